@@ -59,7 +59,8 @@ function(sb_package component package program section)
     set(package_files ${package_files} PARENT_SCOPE)
     install(PROGRAMS ${CMAKE_CURRENT_BINARY_DIR}/${program} DESTINATION bin COMPONENT ${component})
     install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${program}.${section}.gz DESTINATION share/man/man${section} COMPONENT ${component})
-    install(FILES ${CMAKE_CURRENT_BINARY_DIR}/changelog.gz debian/copyright DESTINATION share/doc/${package} COMPONENT ${component})
+    install(FILES ${CMAKE_CURRENT_BINARY_DIR}/changelog.gz ${PROJECT_SOURCE_DIR}/CHANGELOG.md debian/copyright
+        DESTINATION share/doc/${package} COMPONENT ${component})
     install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${component}.spdx.json DESTINATION share/doc/${package} RENAME sbom.spdx.json
         COMPONENT ${component})
 endfunction()

@@ -77,6 +77,11 @@ class Packages(unittest.TestCase):
                 for link in links:
                     self.assertTrue(os.path.exists(f"{os.path.dirname(path)}/{link}"), f"{path}: {link}")
 
+    def test_each_has_the_changes_of_its_version(self):
+        for name in self.packages:
+            with open(f"{self.trees[name]}/usr/share/doc/secret-broker-{name}/CHANGELOG.md", encoding="utf-8") as changes:
+                self.assertIn(f"\n## {self.field(name, 'Version')}", changes.read())
+
     def test_dpkg_has_nothing_to_ask(self):
         """The packages contain no conffiles.
 
