@@ -54,6 +54,9 @@ public:
     /// Tells the user the result of an action, next to the title.
     void tell(const Notice &notice) { m_heading->tell(notice); }
 
+    /// Returns the displayed text of the notice. Empty without one.
+    [[nodiscard]] QString notice() const { return m_heading->notice(); }
+
     /// Sets the focus to the main content. Called when the user opens the page.
     virtual void takeFocus() { setFocus(); }
 

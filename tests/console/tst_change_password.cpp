@@ -88,7 +88,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleBench::waitFor([&] { return dialog.isNull(); }));
         QVERIFY(bench.session().isSignedIn());
         QVERIFY(!bench.window().loginDialog());
-        QCOMPARE(bench.window().currentPage()->heading().notice(), u"Your password was changed."_s);
+        QCOMPARE(bench.window().currentPage()->notice(), u"Your password was changed."_s);
         QCOMPARE(bench.broker.count(
                      "audit_events WHERE action = 'auth.password' AND status = 'success'"),
                  1);

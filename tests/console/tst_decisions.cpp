@@ -199,7 +199,7 @@ private Q_SLOTS:
             QTest::keyClick(send, Qt::Key_Return);
             QVERIFY(ConsoleBench::waitFor([&] { return view.model()->rowCount() == left; }));
             QCOMPARE(bench.broker.statusOf(core::toText(id)), u"approved"_s);
-            const QString notice = inbox->heading().notice();
+            const QString notice = inbox->notice();
             QVERIFY2(notice.contains(u"Approved the request for app/db"_s), qPrintable(notice));
         }
         QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));

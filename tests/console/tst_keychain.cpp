@@ -80,7 +80,7 @@ int signInWithoutKeychain()
     test::clickOn(login, u"send"_s);
     const auto isTold = [&] {
         console::Page *page = console.window().currentPage();
-        return page && page->heading().notice().contains(u"keychain"_s);
+        return page && page->notice().contains(u"keychain"_s);
     };
     if (!ConsoleBench::waitFor(isTold))
         return 3;

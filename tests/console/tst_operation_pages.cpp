@@ -221,13 +221,13 @@ private Q_SLOTS:
         const auto *provider = ConsoleBench::child<QComboBox>(dialog, u"provider"_s);
         QVERIFY(ConsoleBench::waitFor([&] { return provider->currentData() == u"file"_s; }));
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return page->heading().notice() == u"Searching…"_s; }));
+        QVERIFY(ConsoleBench::waitFor([&] { return page->notice() == u"Searching…"_s; }));
         const QJsonObject job =
             bench.broker.asAgent(agent, "POST", u"/jobs/claim"_s, "{}").object();
         const QString path = u"/jobs/%1/complete"_s.arg(job.value("id"_L1).toString());
         const test::Reply completed = bench.broker.asAgent(agent, "POST", path, end);
         QVERIFY2(completed.status / 100 == 2, completed.body.constData());
-        QVERIFY(ConsoleBench::waitFor([&] { return page->heading().notice() == notice; }));
+        QVERIFY(ConsoleBench::waitFor([&] { return page->notice() == notice; }));
     }
 };
 
