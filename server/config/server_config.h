@@ -137,6 +137,8 @@ struct ServerConfig
     bool tlsTerminated = false;
     /// The API's URL as users see it, without a trailing slash. Empty if not configured.
     QString publicUrl = {};
+    /// Where the pages for browsers are, for links to them. Empty: no links.
+    QString pagesUrl = {};
     /// Connections to the API listener. Each `GET /events` client holds one; the default allows for
     /// a thousand of them.
     int maxConnections = 1500;

@@ -33,7 +33,8 @@ Place placeOf(const api::AccessRequest &request)
                          .clusterName = request.clusterName,
                          .kvMount = request.kvMount,
                          .effectiveRef = request.effectiveRef},
-            .isOwned = request.isOwned};
+            .isOwned = request.isOwned,
+            .environmentType = request.environmentType};
 }
 
 const QStringList &scopeKeys()

@@ -26,6 +26,7 @@ struct Place
     /// A target of the environment claims the location. Otherwise, project and environment are only
     /// what the requester has named, and prove nothing about the location.
     bool isOwned = false;
+    std::optional<api::Word<api::EnvironmentType>> environmentType = {};
 
     bool operator==(const Place &) const = default;
 };

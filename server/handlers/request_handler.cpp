@@ -5,6 +5,7 @@
 #include "server/handlers/object_answer.h"
 #include "server/handlers/query_values.h"
 #include "server/handlers/request_body.h"
+#include "shared/api/request_text.h"
 #include "shared/contract/routes.h"
 
 namespace sb::handlers {
@@ -61,13 +62,6 @@ VoteBody voteFrom(const Request &request, domain::Decision decision)
     return vote;
 }
 
-/// Only GET of one request returns the approvals.
-Response answerWithoutApprovals(domain::AccessRequest request, int status = 200)
-{
-    request.approvals.reset();
-    return answerWith(request, status);
-}
-
 void writeEvent(codec::JsonWriter &json, const api::AuditEvent &event)
 {
     api::writeObject(json, api::TimelineEvent{.id = event.id,
@@ -81,6 +75,13 @@ void writeEvent(codec::JsonWriter &json, const api::AuditEvent &event)
 }
 
 } // namespace
+
+Response RequestHandler::answerWithoutApprovals(domain::AccessRequest request, int status) const
+{
+    request.approvals.reset();
+    request.url = api::requestUrl(m_pagesUrl, request.id);
+    return answerWith(request, status);
+}
 
 Response RequestHandler::submit(const Request &request, domain::RequestType type) const
 {
@@ -103,12 +104,17 @@ Response RequestHandler::list(const Request &request) const
 {
     const auto filter = requestFilterFrom(request);
     const auto page = orRefuse(pageRequestOf(request));
-    return answerWithPage(request, orRefuse(m_services.query.list(request.call, filter, page)));
+    auto found = orRefuse(m_services.query.list(request.call, filter, page));
+    for (api::AccessRequest &item : found.items)
+        item.url = api::requestUrl(m_pagesUrl, item.id);
+    return answerWithPage(request, found);
 }
 
 Response RequestHandler::get(const Request &request) const
 {
-    return answerWith(orRefuse(m_services.query.get(request.call, idOf(request))));
+    auto found = orRefuse(m_services.query.get(request.call, idOf(request)));
+    found.url = api::requestUrl(m_pagesUrl, found.id);
+    return answerWith(found);
 }
 
 Response RequestHandler::approve(const Request &request) const

@@ -23,7 +23,10 @@ struct RequestServices
 class RequestHandler
 {
 public:
-    explicit RequestHandler(const RequestServices &services) : m_services(services) {}
+    /// Without `pagesUrl`, requests have no link.
+    explicit RequestHandler(const RequestServices &services, QString pagesUrl = {})
+        : m_services(services), m_pagesUrl(std::move(pagesUrl))
+    {}
 
     [[nodiscard]] http::Response submitPatch(const http::Request &request) const;
     [[nodiscard]] http::Response submitRead(const http::Request &request) const;
@@ -38,8 +41,12 @@ public:
 private:
     [[nodiscard]] http::Response submit(const http::Request &request,
                                         domain::RequestType type) const;
+    /// Only GET of one request returns the approvals.
+    [[nodiscard]] http::Response answerWithoutApprovals(domain::AccessRequest request,
+                                                        int status = 200) const;
 
     RequestServices m_services;
+    QString m_pagesUrl;
 };
 
 } // namespace sb::handlers

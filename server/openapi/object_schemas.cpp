@@ -90,6 +90,7 @@ QJsonObject objectSchemas()
         {u"Project"_s, answerSchema<api::Project>()},
         {u"ProjectInput"_s, creationSchema<api::Project>()},
         {u"ProjectStatusEdit"_s, changeSchema<api::Project>()},
+        {u"RequestHistory"_s, answerSchema<api::RequestHistory>()},
         {u"RevokedTokens"_s, answerSchema<api::RevokedTokens>()},
         {u"Rewrapped"_s, answerSchema<api::Rewrapped>()},
         {u"Role"_s, answerSchema<api::Role>()},

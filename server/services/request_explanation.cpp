@@ -43,10 +43,11 @@ api::Explanation explanationOf(const domain::AccessRequest &request,
 {
     const domain::Place place = domain::placeOf(request);
     const domain::Snapshot &rules = request.snapshot;
-    api::Explanation explanation{
-        .location = place.location,
-        .targetScope = {.projectId = place.projectId, .environment = place.environment},
-        .agents = {.matching = agents.matching, .live = agents.live}};
+    api::Explanation explanation{.location = place.location,
+                                 .targetScope = {.projectId = place.projectId,
+                                                 .environment = place.environment,
+                                                 .environmentType = place.environmentType},
+                                 .agents = {.matching = agents.matching, .live = agents.live}};
     if (rules.policyId)
         explanation.policy = {.id = *rules.policyId, .name = rules.policyName};
     if (rules.workflowId.isNull())

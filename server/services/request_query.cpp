@@ -51,6 +51,19 @@ bool mayDecide(const domain::Identity &caller, const storage::OpenedRequest &ope
 
 Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, const QUuid &id) const
 {
+    auto request = find(call, id);
+    // The history tells of requests that the caller may not see. Only a decision needs it.
+    if (!request || !request->mayDecide || request->requesterId == call.actor.id)
+        return request;
+    return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<api::AccessRequest> {
+        request->history = m_standings.findHistory(tx, id);
+        return *request;
+    });
+}
+
+Result<api::AccessRequest> RequestQuery::find(const domain::CallContext &call,
+                                              const QUuid &id) const
+{
     using Opened = std::optional<storage::OpenedRequest>;
     auto opened = m_unitOfWork.readOnce(
         [&](Transaction &tx) -> Result<Opened> { return m_requests.openToRead(tx, id); });

@@ -13,8 +13,8 @@ class RequestQuery
 public:
     explicit RequestQuery(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
-    /// Returns the request with its approvals and warnings, and with what the caller can do. Also
-    /// returns NotFound for requests that the caller may not see.
+    /// Returns the request with its approvals, warnings and history, and with what the caller can
+    /// do. Also returns NotFound for requests that the caller may not see.
     [[nodiscard]] core::Result<api::AccessRequest> get(const domain::CallContext &call,
                                                        const QUuid &id) const;
     /// Lists requests, newest first, without approvals and warnings.
@@ -22,8 +22,8 @@ public:
     list(const domain::CallContext &call, const storage::RequestFilter &filter,
          const domain::PageRequest &page) const;
 
-    /// Like `get`, but with everything that is stored, and in a transaction that may have changed
-    /// the request.
+    /// Like `get`, but with everything that is stored, without the history, and in a transaction
+    /// that may have changed the request.
     [[nodiscard]] core::Result<domain::AccessRequest>
     details(storage::Transaction &tx, const domain::CallContext &call, const QUuid &id) const;
     /// The same for a request that the caller has submitted in this transaction and that waits for
@@ -33,6 +33,8 @@ public:
                                                      const domain::AccessRequest &submitted) const;
 
 private:
+    [[nodiscard]] core::Result<api::AccessRequest> find(const domain::CallContext &call,
+                                                        const QUuid &id) const;
     [[nodiscard]] static domain::AccessRequest complete(storage::OpenedRequest opened,
                                                         const domain::Identity &caller,
                                                         const storage::RequestStanding &standing);

@@ -185,6 +185,7 @@ AccessRequest requestAt(const domain::Place &place, const Submission &submission
     request.clusterName = place.location.clusterName;
     request.projectId = place.projectId;
     request.environment = place.environment;
+    request.environmentType = place.environmentType;
     request.isOwned = place.isOwned;
     return request;
 }
@@ -281,13 +282,16 @@ Result<ResolvedSubmission> RequestSubmission::resolve(Transaction &tx,
     if (belonging->projectId || belonging->environment) {
         const auto project =
             belonging->projectId ? m_projects.find(tx, *belonging->projectId) : std::nullopt;
-        const QStringList environments =
-            project ? m_environments.listNames(tx, project->id) : QStringList{};
+        const auto types =
+            project ? m_environments.typesByName(tx, project->id) : storage::EnvironmentTypes();
+        const QStringList environments = types.keys();
         if (belonging->environment)
             belonging->environment = domain::spelledAsStored(*belonging->environment, environments);
         const auto exists = domain::checkBelonging(*belonging, project, environments);
         if (!exists)
             return failure(exists);
+        if (belonging->environment)
+            belonging->environmentType = types.value(*belonging->environment);
         // An environment that claims locations accepts only these. Otherwise its grants and rules
         // could be used for any other location.
         if (!isOwned && belonging->environment &&
@@ -299,7 +303,8 @@ Result<ResolvedSubmission> RequestSubmission::resolve(Transaction &tx,
     ResolvedSubmission resolved{.place = {.projectId = belonging->projectId,
                                           .environment = belonging->environment,
                                           .location = std::move(*location),
-                                          .isOwned = isOwned}};
+                                          .isOwned = isOwned,
+                                          .environmentType = belonging->environmentType}};
     resolved.resolution = domain::resolvePolicy(m_policies.listInOrder(tx), m_workflows.list(tx),
                                                 resolved.place, submission.type);
     return resolved;

@@ -60,15 +60,14 @@ std::vector<domain::EnvironmentClaim> claimsFrom(const std::vector<Row> &rows)
 
 } // namespace
 
-QStringList EnvironmentRepository::listNames(Transaction &tx, const QUuid &projectId) const
+EnvironmentTypes EnvironmentRepository::typesByName(Transaction &tx, const QUuid &projectId) const
 {
-    static const QString listEnvironmentNames = uR"(
-        SELECT name FROM environments WHERE project_id = ? ORDER BY name)"_s;
+    static const QString listTypes = u"SELECT name, type FROM environments WHERE project_id = ?"_s;
 
-    QStringList names;
-    for (const Row &row : tx.query(listEnvironmentNames, {projectId}))
-        names.append(row.text("name"_L1));
-    return names;
+    EnvironmentTypes types;
+    for (const Row &row : tx.query(listTypes, {projectId}))
+        readColumn(row, "type"_L1, types[row.text("name"_L1)]);
+    return types;
 }
 
 bool EnvironmentRepository::hasTargets(Transaction &tx, const QUuid &projectId,

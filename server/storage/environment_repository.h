@@ -9,17 +9,20 @@
 #include <optional>
 #include <vector>
 
+#include <QMap>
 #include <QString>
 #include <QStringList>
 #include <QUuid>
 
 namespace sb::storage {
 
+using EnvironmentTypes = QMap<QString, api::Word<api::EnvironmentType>>;
+
 class EnvironmentRepository
 {
 public:
-    /// Returns the names of a project's environments. Empty for an unknown project.
-    [[nodiscard]] QStringList listNames(Transaction &tx, const QUuid &projectId) const;
+    /// Returns the types of a project's environments. Empty for an unknown project.
+    [[nodiscard]] EnvironmentTypes typesByName(Transaction &tx, const QUuid &projectId) const;
     /// Returns whether the environment claims any location.
     [[nodiscard]] bool hasTargets(Transaction &tx, const QUuid &projectId,
                                   const QString &name) const;

@@ -63,11 +63,16 @@ void readColumn(const Row &row, QLatin1StringView name, std::vector<Object> &val
         value.push_back(api::objectFrom<Object>(node).value());
 }
 
+template <typename Value> inline constexpr bool isOptionalObject = false;
+template <api::HasFields Object>
+inline constexpr bool isOptionalObject<std::optional<Object>> = true;
+
 /// Calls `visit` with each field that has a column.
 template <api::HasFields Object, typename Visit> void forEachColumn(Visit visit)
 {
     api::forEachField<Object>([&]<typename Field>(const Field &field) {
-        if constexpr (!api::isListOfObjects<typename Field::Type>) {
+        if constexpr (!api::isListOfObjects<typename Field::Type> &&
+                      !isOptionalObject<typename Field::Type>) {
             if (field.isColumn)
                 visit(field);
         }
@@ -164,6 +169,11 @@ template <typename Value> SqlValue sqlValueOf(const Value &value)
         return value.text();
     else
         return value;
+}
+
+template <typename Enum> SqlValue sqlValueOf(const std::optional<api::Word<Enum>> &word)
+{
+    return word ? std::optional(word->text()) : std::nullopt;
 }
 
 /// Calls `visit` with the fields that a new row has: the id, and what its creator sets.

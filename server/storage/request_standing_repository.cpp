@@ -145,4 +145,41 @@ NewRequest RequestStandingRepository::findNew(Transaction &tx, const QUuid &requ
             .standing = sharedFrom(row)};
 }
 
+api::RequestHistory RequestStandingRepository::findHistory(Transaction &tx,
+                                                           const QUuid &requestId) const
+{
+    // No index has both requester and project. So this reads at most the requester's last thousand
+    // requests, and calls nobody new who has that many. Changes can end in another order than they
+    // were requested, so it compares the newest ones.
+    static const QString findRequestHistory = uR"(
+        SELECT r.project_id IS NOT NULL AND (
+                   SELECT count(*) < 1000
+                          AND count(*) FILTER (WHERE n.project_id = r.project_id AND n.status <> 'cancelled') = 0
+                   FROM (SELECT n.project_id, n.status FROM access_requests n
+                         WHERE n.requester_id = r.requester_id AND n.created_at < r.created_at
+                         ORDER BY n.created_at DESC
+                         LIMIT 1000) AS n) AS is_first,
+               change.finished_at, coalesce(nullif(u.display_name, ''), u.email, '') AS changed_by
+        FROM access_requests r
+        LEFT JOIN LATERAL (
+            SELECT * FROM (
+                SELECT n.finished_at, n.requester_id FROM access_requests n
+                WHERE n.effective_ref = r.effective_ref AND n.type = 'patch' AND n.status = 'executed'
+                  AND n.target_provider_type = r.target_provider_type
+                  AND n.cluster_name IS NOT DISTINCT FROM r.cluster_name AND n.kv_mount IS NOT DISTINCT FROM r.kv_mount
+                ORDER BY n.created_at DESC
+                LIMIT 20) AS newest
+            ORDER BY newest.finished_at DESC NULLS LAST
+            LIMIT 1) AS change ON true
+        LEFT JOIN users u ON u.id = change.requester_id
+        WHERE r.id = ?)"_s;
+
+    const auto row = tx.queryRow(findRequestHistory, {requestId});
+    if (!row)
+        return {};
+    return {.isFirstForProject = row->flag("is_first"_L1),
+            .lastChangeAt = row->optionalTime("finished_at"_L1),
+            .lastChangeBy = row->text("changed_by"_L1)};
+}
+
 } // namespace sb::storage

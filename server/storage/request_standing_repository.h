@@ -3,6 +3,7 @@
 
 #include "server/domain/secret_wrap.h"
 #include "server/storage/transaction.h"
+#include "shared/api/access_request.h"
 #include "shared/core/timestamp.h"
 
 #include <optional>
@@ -54,6 +55,7 @@ public:
     [[nodiscard]] RequestStanding find(Transaction &tx, const QUuid &requestId) const;
     /// For a request that this transaction has stored.
     [[nodiscard]] NewRequest findNew(Transaction &tx, const QUuid &requestId) const;
+    [[nodiscard]] api::RequestHistory findHistory(Transaction &tx, const QUuid &requestId) const;
 };
 
 } // namespace sb::storage

@@ -1,8 +1,7 @@
 // Access requests: what a requester asks for, the votes on it, its history and its values.
 #pragma once
 
-#include "shared/api/value_kinds.h"
-#include "shared/api/words.h"
+#include "shared/api/location.h"
 
 namespace sb::api {
 
@@ -74,6 +73,27 @@ struct GeneratedValue
     bool operator==(const GeneratedValue &) const = default;
 };
 
+/// What came before a request. shared/api/request_text.h has the words for it.
+struct RequestHistory
+{
+    /// The requester has made no earlier request for the project, except withdrawn ones.
+    bool isFirstForProject = false;
+    /// When a request has last changed the secret. The server does not see other changes.
+    std::optional<core::Timestamp> lastChangeAt = {};
+    /// The name of its requester.
+    QString lastChangeBy = {};
+
+    bool operator==(const RequestHistory &) const = default;
+
+    static constexpr auto fields()
+    {
+        using H = RequestHistory;
+        return FieldList{field("is_first_for_project", &H::isFirstForProject).readable(),
+                         field("last_change_at", &H::lastChangeAt).readableIfSet(),
+                         field("last_change_by", &H::lastChangeBy).readableIfSet()};
+    }
+};
+
 struct AccessRequest
 {
     QUuid id = {};
@@ -100,6 +120,8 @@ struct AccessRequest
     std::optional<QString> clusterName = {};
     std::optional<QUuid> projectId = {};
     std::optional<QString> environment = {};
+    /// The type that the environment had at the submission.
+    std::optional<Word<EnvironmentType>> environmentType = {};
     /// A target of the environment claims the location. Otherwise, the request only named its
     /// project and environment, if any.
     bool isOwned = false;
@@ -134,6 +156,10 @@ struct AccessRequest
     core::Timestamp updatedAt = {};
     /// Oldest first. Only the answer with a single request has them.
     std::optional<std::vector<Approval>> approvals = {};
+    /// Only the answer with a single request has it, for others who may decide it now.
+    std::optional<RequestHistory> history = {};
+    /// The address of the request's page. Empty if the server has no pages or no public address.
+    QString url = {};
     /// The answer that a client read, for display. It has no secret value.
     QJsonObject source = {};
 
@@ -142,6 +168,17 @@ struct AccessRequest
     [[nodiscard]] bool isPatch() const { return type == RequestType::Patch; }
 
     [[nodiscard]] bool isPending() const { return status == RequestStatus::Pending; }
+
+    [[nodiscard]] bool isProduction() const
+    {
+        return environmentType && *environmentType == EnvironmentType::Prod;
+    }
+
+    /// Whether values wait for the requester. The status is `executed` before and after that.
+    [[nodiscard]] bool isReadyToReveal() const
+    {
+        return status == RequestStatus::Executed && valuesExpireAt.has_value();
+    }
 
     /// A body with a field that only answers have is an error.
     static constexpr bool refusesAnswerFields = true;
@@ -172,9 +209,11 @@ struct AccessRequest
             field("cluster_name", &R::clusterName).readableIfSet().creatable().ofLength(0, 253),
             field("project_id", &R::projectId),
             field("environment", &R::environment).creatable(),
+            field("environment_type", &R::environmentType),
             field("is_owned", &R::isOwned),
             group("target_scope", field("project_id", &R::projectId).readable(),
-                  field("environment", &R::environment).readable()),
+                  field("environment", &R::environment).readable(),
+                  field("environment_type", &R::environmentType).readableIfSet()),
             group("location", field("provider_type", &R::targetProviderType).readable(),
                   field("cluster_name", &R::clusterName).readableIfSet(),
                   field("kv_mount", &R::kvMount).readableIfSet(),
@@ -197,7 +236,9 @@ struct AccessRequest
             field("expires_at", &R::expiresAt).readable(),
             field("created_at", &R::createdAt).readable(),
             field("updated_at", &R::updatedAt).readable(),
-            field("approvals", &R::approvals).readableIfSet().computed()};
+            field("approvals", &R::approvals).readableIfSet().computed(),
+            field("history", &R::history).readableIfSet().computed(),
+            field("url", &R::url).readableIfSet().computed()};
     }
 };
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "shared/api/value_kinds.h"
+#include "shared/api/words.h"
 
 namespace sb::api {
 
@@ -28,18 +29,32 @@ struct Location
     }
 };
 
+enum class EnvironmentType { Dev, Staging, Uat, Prod, Other };
+
+constexpr WordTable<EnvironmentType, 5> wordsOf(EnvironmentType)
+{
+    return {{{EnvironmentType::Dev, u"dev"},
+             {EnvironmentType::Staging, u"staging"},
+             {EnvironmentType::Uat, u"uat"},
+             {EnvironmentType::Prod, u"prod"},
+             {EnvironmentType::Other, u"other"}}};
+}
+
 /// The project and environment that a secret belongs to.
 struct Belonging
 {
     std::optional<QUuid> projectId = {};
     std::optional<QString> environment = {};
+    /// Only servers set it.
+    std::optional<Word<EnvironmentType>> environmentType = {};
 
     bool operator==(const Belonging &) const = default;
 
     static constexpr auto fields()
     {
         return FieldList{field("project_id", &Belonging::projectId).readable(),
-                         field("environment", &Belonging::environment).readable()};
+                         field("environment", &Belonging::environment).readable(),
+                         field("environment_type", &Belonging::environmentType).readableIfSet()};
     }
 };
 

@@ -1,6 +1,7 @@
 // Projects, their environments, and the locations that an environment claims.
 #pragma once
 
+#include "shared/api/location.h"
 #include "shared/api/policy.h"
 
 namespace sb::api {
@@ -67,17 +68,6 @@ struct EnvironmentTarget
     }
 };
 
-enum class EnvironmentType { Dev, Staging, Uat, Prod, Other };
-
-constexpr WordTable<EnvironmentType, 5> wordsOf(EnvironmentType)
-{
-    return {{{EnvironmentType::Dev, u"dev"},
-             {EnvironmentType::Staging, u"staging"},
-             {EnvironmentType::Uat, u"uat"},
-             {EnvironmentType::Prod, u"prod"},
-             {EnvironmentType::Other, u"other"}}};
-}
-
 struct Environment
 {
     QUuid id = {};
@@ -104,6 +94,17 @@ struct Environment
             field("revision", &Environment::revision),
             field("created_at", &Environment::createdAt).readable(),
             field("updated_at", &Environment::updatedAt).readable()};
+    }
+};
+
+/// The body that changes the type of an environment.
+struct EnvironmentTypeEdit
+{
+    Word<EnvironmentType> type = EnvironmentType::Other;
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("type", &EnvironmentTypeEdit::type).changeable()};
     }
 };
 

@@ -36,6 +36,12 @@ ProjectApi::ProjectApi(const PeopleApi &people)
                      return change(contract::pathOf(routes::environmentTargets, id),
                                    api::changeBody(api::Environment{.targets = targets}), tag);
                  }),
+      setEnvironmentType(
+          people,
+          [](const QUuid &id, const api::Word<api::EnvironmentType> &type, const EntityTag &tag) {
+              return change(contract::pathOf(routes::environmentType, id),
+                            api::changeBody(api::EnvironmentTypeEdit{type}), tag);
+          }),
       removeEnvironment(people, deletionAt(routes::environment))
 {}
 

@@ -24,6 +24,7 @@ public:
     /// Creates the environment without its targets.
     const Method<api::Environment, api::Environment, KeyText> createEnvironment;
     const Method<void, QUuid, std::vector<api::EnvironmentTarget>, EntityTag> setTargets;
+    const Method<void, QUuid, api::Word<api::EnvironmentType>, EntityTag> setEnvironmentType;
     const Method<void, QUuid> removeEnvironment;
 };
 

@@ -126,6 +126,7 @@ inline constexpr char projectEnvironments[] = "/api/v1/projects/{id}/environment
 inline constexpr char environments[] = "/api/v1/environments";
 inline constexpr char environment[] = "/api/v1/environments/{id}";
 inline constexpr char environmentTargets[] = "/api/v1/environments/{id}/targets";
+inline constexpr char environmentType[] = "/api/v1/environments/{id}/type";
 inline constexpr char secrets[] = "/api/v1/secrets";
 inline constexpr char secret[] = "/api/v1/secrets/{id}";
 inline constexpr char permissions[] = "/api/v1/permissions";

@@ -120,7 +120,9 @@ void TestPolicySimulation::tellsTheRule()
     // The environment that claims the location determines project and environment.
     const QJsonObject claimed = simulate(target(u"prod/db"_s));
     QCOMPARE(claimed.value("target_scope"_L1).toObject(),
-             (QJsonObject{{u"project_id"_s, shopId}, {u"environment"_s, u"prod"_s}}));
+             (QJsonObject{{u"project_id"_s, shopId},
+                          {u"environment"_s, u"prod"_s},
+                          {u"environment_type"_s, u"other"_s}}));
     QCOMPARE(claimed.value("policy"_L1).toObject().value("name"_L1).toString(), u"prod"_s);
 }
 

@@ -55,7 +55,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/users/me", "", 1},
         {"/api/v1/auth/second-factor", "", 2},
         {"/api/v1/permissions", "", 1},
-        {"/api/v1/requests/{id}", "request", 6},
+        {"/api/v1/requests/{id}", "request", 7},
         {"/api/v1/roles/{id}", "role", 4},
         {"/api/v1/workflows/{id}", "workflow", 2},
         {"/api/v1/policies/{id}", "policy", 2},
@@ -210,14 +210,16 @@ void TestRoundTrips::oneRequestInEachState()
         u"/api/v1/requests/read"_s, u"developer"_s,
         R"({"target_provider_type":"file","target_secret_ref":"a","justification":"test"})");
     QVERIFY2(submitted.status == 201, submitted.body.constData());
-    const std::vector<std::pair<QString, int>> expected{
-        {submitted.object().value("id"_L1).toString(), 2}, {m_ids["approved"], 7}};
-    for (const auto &[id, trips] : expected) {
-        const int waited = lowestDuring(trips, [&] {
-            QCOMPARE(m_bench->get(u"/api/v1/requests/"_s + id, u"admin"_s).status, 200);
-        });
+    const auto expect = [&](const QString &id, const QString &who, int trips) {
+        const int waited = lowestDuring(
+            trips, [&] { QCOMPARE(m_bench->get(u"/api/v1/requests/"_s + id, who).status, 200); });
         QCOMPARE(waited, trips);
-    }
+    };
+    const QString pending = submitted.object().value("id"_L1).toString();
+    expect(pending, u"developer"_s, 2);
+    // Who may decide gets the history, too.
+    expect(pending, u"admin"_s, 3);
+    expect(m_ids["approved"], u"admin"_s, 7);
 }
 
 void TestRoundTrips::everyReadIsCounted()

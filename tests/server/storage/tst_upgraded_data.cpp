@@ -52,6 +52,7 @@ private Q_SLOTS:
     void doubleGrantsBecomeOne();
     void tokensOfDisabledPeopleEnd();
     void locksGoOn();
+    void openRequestsGetTheTypeOfTheirEnvironment();
     void namesStayAsTheyAre();
     void theNextOneKeepsItsLook();
     void grantsCanBeRestoredWithoutASearchPath();
@@ -97,6 +98,23 @@ void TestUpgradedData::locksGoOn()
     QCOMPARE(db.value("SELECT place || ' ' || failures FROM login_counters WHERE locked_until > "
                       "now() AND signed_in_at IS NULL"),
              u"* 5"_s);
+}
+
+void TestUpgradedData::openRequestsGetTheTypeOfTheirEnvironment()
+{
+    const UpgradedDatabase db(49, people + R"(
+        INSERT INTO projects (name) VALUES ('shop');
+        INSERT INTO environments (project_id, name, type) SELECT id, 'live', 'prod' FROM projects;
+        INSERT INTO access_requests (
+            requester_id, type, status, target_provider_type, target_secret_ref, effective_ref, project_id, environment,
+            workflow_id, workflow_name, min_approvers, allow_self_approval, require_justification, wrap_ttl_created_seconds,
+            wrap_ttl_approved_seconds, wrap_ttl_claimed_seconds, request_ttl_seconds, expires_at)
+        SELECT '0a000000-0000-4000-8000-000000000001', 'read', state, 'file', 'db', 'db', p.id, 'live',
+               gen_random_uuid(), 'standard', 1, false, false, 1, 1, 1, 1, now()
+        FROM projects p, unnest('{pending,approved,rejected}'::text[]) AS state)");
+    QCOMPARE(db.value("SELECT string_agg(status, ' ' ORDER BY status) FROM access_requests "
+                      "WHERE environment_type = 'prod' AND updated_at = created_at"),
+             u"approved pending"_s);
 }
 
 void TestUpgradedData::namesStayAsTheyAre()

@@ -1,0 +1,21 @@
+// What all programs say about a request in the same words.
+#pragma once
+
+#include "shared/api/access_request.h"
+
+#include <functional>
+
+namespace sb::api {
+
+/// Returns one line about what came before the request, or nothing. It has names that users chose.
+/// `ago` returns a text such as `3 days ago`.
+[[nodiscard]] QString historyText(const AccessRequest &request,
+                                  const std::function<QString(core::Timestamp)> &ago);
+
+/// Returns whether people can look up the versions of the request's secret in its store.
+[[nodiscard]] bool hasReadableVersions(const AccessRequest &request);
+
+/// Returns the address of a request's page. Empty if `pagesUrl` is empty.
+[[nodiscard]] QString requestUrl(const QString &pagesUrl, const QUuid &id);
+
+} // namespace sb::api
