@@ -12,6 +12,7 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QTemporaryFile>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -43,7 +44,8 @@ QByteArray canary(const char *kind)
     return "cAnary\"\xc3\xbc\\" + QByteArray(kind) + "-9f31c7";
 }
 
-/// Starts a program without a limit for the size of core files.
+/// Starts a program without a limit for the size of core files. Returns after its first output:
+/// before `main`, it has neither secrets nor a way to forbid a dump.
 pid_t startWithCores(const QString &name, const QByteArrayList &arguments,
                      const QByteArray &fileRoot)
 {
@@ -52,9 +54,14 @@ pid_t startWithCores(const QString &name, const QByteArrayList &arguments,
     for (const QByteArray &argument : arguments)
         words.push_back(const_cast<char *>(argument.constData()));
     words.push_back(nullptr);
+    QTemporaryFile output;
+    if (!output.open())
+        return -1;
     const pid_t child = ::fork();
     if (child != 0)
-        return child;
+        return QTest::qWaitFor([&] { return output.size() > 0; }, 60'000) ? child : -1;
+    ::dup2(output.handle(), STDOUT_FILENO);
+    ::dup2(output.handle(), STDERR_FILENO);
     const rlimit unlimited{RLIM_INFINITY, RLIM_INFINITY};
     ::setrlimit(RLIMIT_CORE, &unlimited);
     for (const auto &[variable, value] :
@@ -378,7 +385,6 @@ void TestCanary::noCoreDump()
     for (const auto &[name, arguments] : programs) {
         const pid_t child = startWithCores(name, arguments, files);
         QVERIFY(child > 0);
-        QTest::qWait(500);
         QCOMPARE(::kill(child, SIGSEGV), 0);
         int status = 0;
         QCOMPARE(::waitpid(child, &status, 0), child);
