@@ -36,6 +36,10 @@ TableFilterModel::TableFilterModel(TableModel &source, QObject *parent)
                 std::fill(m_keys.begin() + first.row(), m_keys.begin() + last.row() + 1,
                           std::nullopt);
             });
+    connect(&m_whenIdle, &QTimer::timeout, this, &TableFilterModel::prepareTexts);
+    connect(&source, &QAbstractItemModel::modelReset, this, [this] { m_whenIdle.start(); });
+    connect(&source, &QAbstractItemModel::rowsInserted, this, [this] { m_whenIdle.start(); });
+    connect(&source, &QAbstractItemModel::dataChanged, this, [this] { m_whenIdle.start(); });
     setSourceModel(&source);
     for (const auto signal : {&QAbstractItemModel::rowsInserted, &QAbstractItemModel::rowsRemoved})
         connect(this, signal, this, &TableFilterModel::rowsChanged);
@@ -89,13 +93,32 @@ bool TableFilterModel::filterAcceptsRow(int row, const QModelIndex &) const
         if (!m_table.cellSearchText(row, column).contains(text, Qt::CaseInsensitive))
             return false;
     }
-    if (m_words.isEmpty())
-        return true;
+    return std::all_of(m_words.begin(), m_words.end(),
+                       [&](const QString &word) { return textOf(row).contains(word); });
+}
+
+const QString &TableFilterModel::textOf(int row) const
+{
     auto &text = m_texts[static_cast<std::size_t>(row)];
     if (!text)
         text = m_table.searchText(row);
-    return std::all_of(m_words.begin(), m_words.end(),
-                       [&text](const QString &word) { return text->contains(word); });
+    return *text;
+}
+
+/// Makes some of the missing texts. Those of a long list would stop the window for seconds at the
+/// first letter of a filter.
+void TableFilterModel::prepareTexts()
+{
+    constexpr int textsAtOnce = 500;
+    int made = 0;
+    for (std::size_t row = 0; row < m_texts.size(); ++row) {
+        if (m_texts[row])
+            continue;
+        m_texts[row] = m_table.searchText(static_cast<int>(row));
+        if (++made == textsAtOnce)
+            return;
+    }
+    m_whenIdle.stop();
 }
 
 bool TableFilterModel::lessThan(const QModelIndex &left, const QModelIndex &right) const
