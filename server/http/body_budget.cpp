@@ -66,6 +66,7 @@ void BodyBudget::serve(std::size_t share)
             takenBy[claim.identity] += claim.bytes;
         }
     }
+    std::vector<Granted> served;
     for (Claim &claim : m_claims) {
         if (claim.share != share || !claim.granted)
             continue;
@@ -75,11 +76,14 @@ void BodyBudget::serve(std::size_t share)
         if (has > 0 && has + claim.bytes > m_limits[share] / identitiesInShare)
             continue;
         if (all + claim.bytes > m_limits[share])
-            return;
+            break;
         all += claim.bytes;
         has += claim.bytes;
-        std::exchange(claim.granted, {})();
+        served.push_back(std::exchange(claim.granted, {}));
     }
+    // After the loop, because they may change the claims.
+    for (const Granted &granted : served)
+        granted();
 }
 
 qint64 BodyBudget::taken() const

@@ -19,7 +19,7 @@ struct Route;
 class BodyBudget
 {
 public:
-    /// Called when there is room. Must not call the budget before it returns.
+    /// Called when there is room.
     using Granted = std::function<void()>;
 
     explicit BodyBudget(const Limits &limits);

@@ -182,7 +182,7 @@ void Door::look()
 void Door::lookAtHead()
 {
     const Limits &limits = m_server.m_options.limits;
-    if (m_head.isEmpty())
+    if (m_call.headSize == 0)
         m_since = Clock::now();
     const QByteArray fresh = m_socket.peek(m_socket.bytesAvailable());
     m_call.headSize += fresh.size();
@@ -323,14 +323,18 @@ void Door::checkCredential()
     const auto identity = std::make_shared<QString>();
     dispatch(
         m_call.request->route->lane,
-        [request = m_call.request, identity, &check = m_server.m_options.headCheck] {
-            const auto passed = check(*request);
+        // A copy, because a small body can arrive meanwhile.
+        [request = *m_call.request, identity, &check = m_server.m_options.headCheck] {
+            const auto passed = check(request);
             if (!passed)
-                return problem(passed.error(), *request);
+                return problem(passed.error(), request);
             *identity = *passed;
             return Response::noContent();
         },
         [this, identity](const Response &response) {
+            // The start of the body was refused meanwhile.
+            if (m_state != State::Checking)
+                return;
             if (response.status == 204)
                 makeRoom(*identity);
             else
@@ -435,7 +439,7 @@ void Door::checkDeadlines(Clock::time_point now)
     if (m_state == State::Handshake) {
         isLate = age > limits.handshake;
     } else if (m_state == State::Head) {
-        isLate = age > (m_head.isEmpty() && m_hasBegun ? limits.idle : limits.head);
+        isLate = age > (m_call.headSize == 0 && m_hasBegun ? limits.idle : limits.head);
     } else if (m_state == State::AwaitingRoom && age > limits.bodyRoom) {
         refuse({.code = ErrorCode::Unavailable,
                 .message = u"The server is receiving too many large bodies. Try again."_s,

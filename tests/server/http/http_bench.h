@@ -171,9 +171,15 @@ struct HttpBench
             ++handled;
             return *request.route->handler(request);
         };
-        options.headCheck = [](const http::Request &request) -> core::Result<QString> {
+        options.headCheck = [this](const http::Request &request) -> core::Result<QString> {
             // The text after `good` distinguishes accounts.
             const QByteArray credential = request.header("authorization").value_or(QByteArray());
+            if (credential.endsWith("hang")) {
+                ++hanging;
+                while (!released)
+                    QThread::msleep(1);
+                --hanging;
+            }
             if (credential.startsWith("good"))
                 return QString::fromLatin1(credential);
             return core::failure(core::ErrorCode::Unauthenticated, u"authentication required"_s);

@@ -2,6 +2,8 @@
 #include "server/http/body_budget.h"
 #include "server/http/route.h"
 
+#include <array>
+
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -41,6 +43,27 @@ private Q_SLOTS:
         budget.leave(&second);
         budget.leave(&third);
         QCOMPARE(budget.taken(), 0);
+    }
+
+    /// A small chunked body has reserved much, and gives it back as soon as it gets it.
+    void roomMayBeGivenBackAtOnce()
+    {
+        Limits limits;
+        limits.userBodyBytes = 4'000;
+        BodyBudget budget(limits);
+        const Route route{};
+        const std::array<int, 5> doors{};
+        QStringList served;
+        budget.ask(&doors[0], u"first"_s, route, 4'000, [] {});
+        budget.ask(&doors[1], u"small"_s, route, 1'000, [&] { budget.leave(&doors[1]); });
+        for (std::size_t at = 2; at < doors.size(); ++at) {
+            const QString name = QString::number(at);
+            budget.ask(&doors.at(at), name, route, 2'000, [&, name] { served.append(name); });
+        }
+        budget.leave(&doors[0]);
+        served.sort();
+        QCOMPARE(served, QStringList({u"2"_s, u"3"_s}));
+        QCOMPARE(budget.taken(), 4'000);
     }
 };
 

@@ -31,6 +31,8 @@ private Q_SLOTS:
     void cutAnywhere();
     void muteConnections();
     void halfHeadIsDropped();
+    void emptyLinesGainNoTime();
+    void aRefusalDuringTheCheckIsTheOnlyAnswer();
     void slowBodyIsDropped();
     void idleConnectionIsClosed();
     void connectionCap();
@@ -205,6 +207,43 @@ void TestHttpAbuse::halfHeadIsDropped()
     const auto socket = connected(bench);
     socket->write("GET /static HTTP/1.1\r\nHo");
     QTRY_COMPARE_WITH_TIMEOUT(socket->state(), QAbstractSocket::UnconnectedState, 3000);
+}
+
+void TestHttpAbuse::emptyLinesGainNoTime()
+{
+    QFETCH_GLOBAL(bool, isTls);
+    http::Limits limits;
+    limits.head = Milliseconds(300);
+    limits.sweep = Milliseconds(50);
+    const HttpBench bench(limits, {}, tlsWhen(isTls));
+    const auto socket = connected(bench);
+    for (int lines = 0; lines < 300 && socket->state() == QAbstractSocket::ConnectedState;
+         ++lines) {
+        socket->write("\r\n");
+        QTest::qWait(20);
+    }
+    QCOMPARE(socket->state(), QAbstractSocket::UnconnectedState);
+}
+
+void TestHttpAbuse::aRefusalDuringTheCheckIsTheOnlyAnswer()
+{
+    QFETCH_GLOBAL(bool, isTls);
+    HttpBench bench({}, {}, tlsWhen(isTls));
+    const auto socket = connected(bench);
+    socket->write("POST /report HTTP/1.1\r\nHost: a\r\nAuthorization: wrong, hang\r\n"
+                  "Transfer-Encoding: chunked\r\n\r\n");
+    QTRY_COMPARE(bench.hanging.load(), 1);
+    // Without a client that reads and closes, the connection stays until the check has ended.
+    socket->write("no size\r\n");
+    QVERIFY(socket->waitForBytesWritten());
+    while (bench.log.empty())
+        QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+    bench.released = true;
+    while (bench.hanging > 0)
+        QThread::msleep(1);
+    QThread::msleep(50);
+    QVERIFY(receive(*socket, "never").startsWith("HTTP/1.1 400"));
+    QCOMPARE(bench.log.size(), 1U);
 }
 
 void TestHttpAbuse::slowBodyIsDropped()
