@@ -61,11 +61,20 @@ void fitAddressSpace()
         ::mallopt(M_ARENA_MAX, 2);
 }
 
+/// The database driver copies a large value several times. The C library would keep that memory for
+/// each thread, far above the limit of invariant S11.
+void returnLargeBlocks()
+{
+    ::mallopt(M_MMAP_THRESHOLD, 512 * 1024);
+    ::mallopt(M_TRIM_THRESHOLD, 2 * 1024 * 1024);
+}
+
 } // namespace
 
 int main(int argc, char *argv[])
 {
     fitAddressSpace();
+    returnLargeBlocks();
     // Memory contains secret values and keys. This disables core dumps and debuggers of the same
     // user.
     ::prctl(PR_SET_DUMPABLE, 0);

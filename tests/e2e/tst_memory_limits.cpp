@@ -1,4 +1,4 @@
-// Invariant S11 with the real program: under any load the server uses at most 384 MiB and still
+// Invariant S11 with the real program: under any load the server uses at most 256 MiB and still
 // answers other clients.
 #include "tests/support/program_bench.h"
 
@@ -21,7 +21,7 @@ namespace {
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
 constexpr qint64 limitKib = 2048 * 1024;
 #else
-constexpr qint64 limitKib = 384 * 1024;
+constexpr qint64 limitKib = 256 * 1024;
 #endif
 
 struct Sockets : std::vector<std::unique_ptr<QTcpSocket>>
@@ -245,7 +245,8 @@ void TestMemoryLimits::friendsSendMuchAtOnce()
     qInfo("201: %d, 503: %d, cut: %d; at most %lld KiB; slowest good call %lld ms", answers["201"],
           answers["503"], answers["cut"], most, slowest);
     QVERIFY(answers["201"] > 0);
-    QCOMPARE(answers["201"] + answers["503"] + answers["cut"], 200);
+    // On a fast machine, the user reaches the limit for the values of open requests.
+    QCOMPARE(answers["201"] + answers["429"] + answers["503"] + answers["cut"], 200);
     QVERIFY2(most < limitKib, qPrintable(QString::number(most)));
     QVERIFY(slowest < 15'000);
     // Each answer 201 stands for one complete request.
