@@ -54,11 +54,13 @@ const QString unseen = uR"(
                           WHERE s.provider_type = r.target_provider_type AND s.cluster_name = r.cluster_name) END
     AND NOT EXISTS (SELECT FROM secrets s
                     WHERE s.provider_type = r.target_provider_type AND s.secret_ref = r.effective_ref
-                      AND (r.cluster_name IS NULL OR s.cluster_name = r.cluster_name))
+                      AND (r.cluster_name IS NULL OR s.cluster_name = r.cluster_name)
+                      AND (r.kv_mount IS NULL OR s.kv_mount IS NULL OR s.kv_mount = r.kv_mount))
     AND NOT EXISTS (SELECT FROM access_requests n
                     WHERE n.effective_ref = r.effective_ref AND n.type = 'patch' AND n.status = 'executed'
                       AND n.target_provider_type = r.target_provider_type
-                      AND n.cluster_name IS NOT DISTINCT FROM r.cluster_name) AS unseen)"_s;
+                      AND n.cluster_name IS NOT DISTINCT FROM r.cluster_name
+                      AND n.kv_mount IS NOT DISTINCT FROM r.kv_mount) AS unseen)"_s;
 
 /// SQL column: why no live agent can use the store of the approved request `r`. An agent without
 /// `trouble` can. Each agent chooses its store as `hasStore` does.

@@ -225,6 +225,18 @@ void TestRequestStanding::aSecretThatNoAgentHasSeen()
     // A request that was executed proves that the secret exists.
     bench.complete(mistyped.id);
     QVERIFY(!ask(u"shop/databse"_s).warnings.contains(code));
+
+    bench.sql(R"(INSERT INTO secrets (cluster_name, provider_type, secret_ref, provider_config)
+                 VALUES ('us', 'vault', 'prod/db', '{"kvMount":"shop"}'))");
+    const auto isUnseenIn = [&](const QString &mount) {
+        auto patch = JobBench::aPatch();
+        patch.targetProviderType = u"vault"_s;
+        patch.targetSecretRef = u"prod/db"_s;
+        patch.targetProviderConfig = {{u"kvMount"_s, mount}};
+        return bench.submission.submit(bench.as(bench.dora), patch)->warnings.contains(code);
+    };
+    QVERIFY(!isUnseenIn(u"shop"_s));
+    QVERIFY(isUnseenIn(u"billing"_s));
 }
 
 void TestRequestStanding::whyAnApprovedRequestWaits()
