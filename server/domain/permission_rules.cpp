@@ -30,10 +30,16 @@ QStringList lackedBy(const Identity &user, const QStringList &permissions)
 
 } // namespace
 
+bool seesOwnRequests(const Identity &user)
+{
+    return user.mayUse(model::permissions::secretRequest) ||
+           user.mayUse(model::permissions::secretApprove);
+}
+
 bool maySee(const Identity &user, const AccessRequest &request)
 {
     const bool isUser = user.kind == IdentityKind::Person || user.kind == IdentityKind::Service;
-    return isUser && (user.id == request.requesterId ||
+    return isUser && ((user.id == request.requesterId && seesOwnRequests(user)) ||
                       user.holdsGlobally(model::permissions::requestReadAll) ||
                       holdsFor(user, model::permissions::secretApprove, placeOf(request)));
 }

@@ -19,6 +19,9 @@ bool opensGate(const Identity &user, const QString &permission);
 /// scope.
 core::Failure lacksGlobally(const QString &permission);
 
+/// False for an API token whose permissions have nothing to do with requests.
+bool seesOwnRequests(const Identity &user);
+
 /// Returns whether the user may see the request. The requester may. So may a holder of
 /// request.read_all, or of a secret.approve that covers the request. Routes return 404 for all
 /// others.

@@ -11,7 +11,8 @@ namespace sb::services {
 storage::RequestViewer viewerOf(const domain::Identity &identity)
 {
     using namespace model::permissions;
-    storage::RequestViewer viewer{.userId = identity.id,
+    storage::RequestViewer viewer{.userId =
+                                      domain::seesOwnRequests(identity) ? identity.id : QUuid(),
                                   .readAll = identity.holdsGlobally(requestReadAll)};
     if (!identity.holdsSomewhere(secretApprove))
         return viewer;

@@ -183,7 +183,19 @@ void TestTokenMatrix::narrowedTokensRevealNothing()
         return bench.http->send({.method = method, .path = where, .headers = test::bearer(token)})
             .status;
     };
-    QCOMPARE(statusOf(other, "GET", path), 200);
+    for (const QString &where : {path, path + u"/timeline"_s, path + u"/explain"_s}) {
+        QCOMPARE(statusOf(other, "GET", where), 404);
+        QCOMPARE(statusOf(own, "GET", where), 200);
+    }
+    const auto listedFor = [&](const QByteArray &token) {
+        const QString all = u"/api/v1/requests"_s;
+        return bench.http->send({.method = "GET", .path = all, .headers = test::bearer(token)})
+            .json()
+            .toArray()
+            .size();
+    };
+    QCOMPARE(listedFor(other), 0);
+    QCOMPARE(listedFor(own), 1);
     for (const auto &[method, where, status] :
          {std::tuple("GET"_ba, path + u"/wraps"_s, 200), std::tuple("GET"_ba, wrap, 404),
           std::tuple("POST"_ba, wrap + u"/consume"_s, 404),
