@@ -255,6 +255,42 @@ private Q_SLOTS:
         QVERIFY2(wanted->has("A=canary", 0), wanted->shown());
     }
 
+    void aRequestTellsItsNoteAndHowLongItsValuesWait()
+    {
+        QFile file(m_bench->programs.filePath(u"noted"_s));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(R"({"PORT":5432})");
+        file.close();
+        const auto executed = [&](const QString &kind, const QByteArray &input) {
+            const QString key = input.isEmpty() ? u"--key"_s : u"--value-stdin"_s;
+            const QStringList words{
+                u"request"_s,         kind,         u"file"_s, u"noted"_s, key, u"PORT"_s,
+                u"--justification"_s, u"to look"_s, u"-o"_s,   u"json"_s};
+            const QString id = m_bench->run(u"developer"_s, words, input).json()[u"id"].toString();
+            m_bench->run(u"approver"_s, {u"request"_s, u"approve"_s, id});
+            m_bench->run(u"developer"_s, {u"request"_s, u"watch"_s, id});
+            return id;
+        };
+        const auto shows = [&](const QString &command, const QString &id, const QByteArray &text) {
+            const auto terminal = open(u"developer"_s, {u"request"_s, command, id});
+            QVERIFY2(terminal->exitCode() == 0 && terminal->has(text, 0), terminal->shown());
+        };
+        const QString read = executed(u"read"_s, {});
+        shows(u"show"_s, read, "reveal until");
+        shows(u"watch"_s, read, "You can reveal the values until");
+        shows(u"timeline"_s, read, "REVEAL UNTIL");
+        QCOMPARE(m_bench->run(u"developer"_s, {u"reveal"_s, read}).out, "PORT=5432\n"_ba);
+        const QString patch = executed(u"patch"_s, "a word\n");
+        const QByteArray note =
+            m_bench->run(u"developer"_s, {u"request"_s, u"show"_s, patch, u"-o"_s, u"json"_s})
+                .json()[u"note"]
+                .toString()
+                .toUtf8();
+        QVERIFY2(note.contains("PORT"), note.constData());
+        shows(u"show"_s, patch, note.first(30));
+        shows(u"watch"_s, patch, note.first(30));
+    }
+
     void knownSecretsAreOffered()
     {
         for (const QString &name : {u"ask-orders"_s, u"ask-payments"_s, u"ask-users"_s}) {

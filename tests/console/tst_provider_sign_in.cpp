@@ -168,6 +168,24 @@ private Q_SLOTS:
         signIn(login, u"send"_s);
         QVERIFY(ConsoleBench::waitFor([&] { return m_bench->session().isSignedIn(); }));
     }
+
+    /// Meanwhile the browser is the active window.
+    void keysReachTheListAfterwards()
+    {
+        QTRY_VERIFY(!m_bench->window().loginDialog());
+        QWidget browser;
+        browser.show();
+        browser.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&browser));
+        m_bench->session().signOut();
+        signIn(m_bench->dialog<console::LoginDialog>(), u"send"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return m_bench->session().isSignedIn(); }));
+        QTRY_VERIFY(!m_bench->window().loginDialog());
+        m_bench->window().activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&m_bench->window()));
+        const auto *page = m_bench->window().currentPage();
+        QVERIFY(page->isAncestorOf(QApplication::focusWidget()));
+    }
 };
 
 QTEST_MAIN(TestProviderSignIn)
