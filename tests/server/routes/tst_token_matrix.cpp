@@ -174,7 +174,9 @@ void TestTokenMatrix::tokensOpenWhatTheyCarry()
 void TestTokenMatrix::narrowedTokensRevealNothing()
 {
     BrokerBench bench(everythingOn);
-    const QByteArray other = bench.makeToken(u"developer"_s, R"(["secret.list","agent.list"])");
+    bench.grant(bench.idOf(u"developer"_s), u"approver"_s, "{}");
+    const QByteArray blind = bench.makeToken(u"developer"_s, R"(["secret.list","agent.list"])");
+    const QByteArray other = bench.makeToken(u"developer"_s, R"(["secret.approve"])");
     const QByteArray own = bench.makeToken(u"developer"_s, R"(["secret.request"])");
     const QString path = u"/api/v1/requests/"_s + bench.submitRead(R"(["K"])");
     const QString wrap = path + u"/wraps/00000000-0000-4000-8000-00000000000a"_s;
@@ -184,7 +186,7 @@ void TestTokenMatrix::narrowedTokensRevealNothing()
             .status;
     };
     for (const QString &where : {path, path + u"/timeline"_s, path + u"/explain"_s}) {
-        QCOMPARE(statusOf(other, "GET", where), 404);
+        QCOMPARE(statusOf(blind, "GET", where), 404);
         QCOMPARE(statusOf(own, "GET", where), 200);
     }
     const auto listedFor = [&](const QByteArray &token) {
@@ -194,12 +196,13 @@ void TestTokenMatrix::narrowedTokensRevealNothing()
             .toArray()
             .size();
     };
-    QCOMPARE(listedFor(other), 0);
+    QCOMPARE(listedFor(blind), 0);
     QCOMPARE(listedFor(own), 1);
     for (const auto &[method, where, status] :
          {std::tuple("GET"_ba, path + u"/wraps"_s, 200), std::tuple("GET"_ba, wrap, 404),
           std::tuple("POST"_ba, wrap + u"/consume"_s, 404),
           std::tuple("POST"_ba, path + u"/cancel"_s, 200)}) {
+        QCOMPARE(statusOf(blind, method, where), 404);
         QCOMPARE(statusOf(other, method, where), 403);
         QCOMPARE(statusOf(own, method, where), status);
     }
