@@ -1,5 +1,8 @@
 #include "cli/listing.h"
 
+#include <QJsonArray>
+#include <QJsonObject>
+
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
@@ -19,7 +22,8 @@ void printHowToContinue(const client::JsonAnswer &page)
 }
 
 int showPage(Session &session, const Invocation &given, const QString &path,
-             const client::Query &filters, const std::vector<Column> &columns)
+             const client::Query &filters, const std::vector<Column> &columns,
+             const std::function<QJsonObject(QJsonObject)> &forPeople)
 {
     client::Query query = filters;
     for (const QString &name : {u"limit"_s, u"cursor"_s}) {
@@ -27,7 +31,14 @@ int showPage(Session &session, const Invocation &given, const QString &path,
             query.emplace_back(name, given.value(u"--"_s + name));
     }
     const auto page = session.get(path, query);
-    const int shown = session.showList(page.value, columns);
+    QJsonValue list = page.value;
+    if (forPeople && session.form() != OutputForm::Json && terminalWidth()) {
+        QJsonArray rows;
+        for (const QJsonValue &row : page.value.toArray())
+            rows.append(forPeople(row.toObject()));
+        list = rows;
+    }
+    const int shown = session.showList(list, columns);
     printHowToContinue(page);
     return shown;
 }

@@ -4,6 +4,8 @@
 #include "cli/command_table.h"
 #include "cli/session.h"
 
+#include <functional>
+
 namespace sb::cli {
 
 /// Adds the options for paging to a list's own options.
@@ -14,7 +16,9 @@ void printHowToContinue(const client::JsonAnswer &page);
 
 /// Shows one page of `path`. Prints on standard error how to get the next one. Returns the exit
 /// code.
+/// `forPeople` adds texts to each row at a terminal.
 [[nodiscard]] int showPage(Session &session, const Invocation &given, const QString &path,
-                           const client::Query &filters, const std::vector<Column> &columns);
+                           const client::Query &filters, const std::vector<Column> &columns,
+                           const std::function<QJsonObject(QJsonObject)> &forPeople = {});
 
 } // namespace sb::cli

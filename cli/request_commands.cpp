@@ -5,7 +5,7 @@
 #include "cli/request_view.h"
 #include "cli/terminal_text.h"
 #include "cli/value_text.h"
-#include "shared/api/access_request.h"
+#include "shared/api/request_text.h"
 #include "shared/client/backoff.h"
 #include "shared/codec/json_writer.h"
 #include "shared/contract/routes.h"
@@ -47,7 +47,7 @@ int listRequests(Session &session, const Invocation &given)
     if (isInbox)
         filters.emplace_back(names::mayDecide, u"true"_s);
     return showPage(session, given, contract::pathOf(routes::requests), filters,
-                    isInbox ? inboxColumns() : requestListColumns());
+                    isInbox ? inboxColumns() : requestListColumns(), requestForPeople);
 }
 
 int showOneRequest(Session &session, const Invocation &given)
@@ -123,12 +123,15 @@ QJsonArray withTexts(const Session &session, const QJsonArray &events)
 {
     if (session.form() == OutputForm::Json)
         return events;
+    // The first event is the submission.
+    const bool hasVersions = api::hasReadableVersions(
+        {.targetProviderType = events.at(0)[u"data"][u"target_provider_type"].toString()});
     QJsonArray told;
     for (const QJsonValue &event : events) {
         QJsonObject object = event.toObject();
         const QString before = event[u"data"][u"version_before"].toString();
         const QString after = event[u"data"][u"version_after"].toString();
-        if (!after.isEmpty())
+        if (hasVersions && !after.isEmpty())
             object.insert(u"version_text"_s, before.isEmpty() ? after : before + u" → "_s + after);
         const auto at = core::timestampFromText(event[u"at"].toString());
         const qint64 kept = event[u"data"][u"ttl_seconds"].toInteger();

@@ -3,6 +3,8 @@
 #include "cli/local_time.h"
 #include "cli/terminal_text.h"
 #include "cli/value_text.h"
+#include "shared/api/object_json.h"
+#include "shared/api/request_text.h"
 #include "shared/core/person_text.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/model/request_warning.h"
@@ -10,6 +12,7 @@
 #include <algorithm>
 
 #include <QJsonArray>
+#include <QJsonDocument>
 #include <QJsonObject>
 
 namespace sb::cli {
@@ -39,6 +42,13 @@ void sayWarnings(const Session &session, const QJsonValue &object)
     for (const QJsonValue &code : object[warningsMember].toArray())
         print(
             u"%1 %2"_s.arg(u"warning:"_s, -18).arg(harmless(model::warningText(code.toString()))));
+}
+
+/// Prints the link in one line, so that a terminal can open it.
+void sayLink(const Session &session, const QJsonValue &request)
+{
+    if (const QString url = request[u"url"].toString(); !url.isEmpty() && !isForPrograms(session))
+        print(u"%1 %2"_s.arg(u"link:"_s, -18).arg(harmless(url)));
 }
 
 QString approvalsText(const QJsonValue &request)
@@ -90,7 +100,8 @@ std::vector<Column> requestColumns()
             {u"secret"_s, u"location/effective_ref"_s},
             {u"keys"_s, u"target_keys"_s},
             {u"project"_s, u"target_scope/project_id"_s, Shown::AtTerminal},
-            {u"environment"_s, u"target_scope/environment"_s, Shown::AtTerminal},
+            {u"environment"_s, u"environment_text"_s, Shown::AtTerminal},
+            {u"history"_s, u"history_text"_s, Shown::AtTerminal},
             {u"justification"_s, u"justification"_s, Shown::InPipes},
             {u"reason"_s, u"justification"_s, Shown::AtTerminal},
             {u"approvals"_s, u"approve_count"_s, Shown::InPipes},
@@ -112,12 +123,41 @@ std::vector<Column> requestColumns()
             {u"expires"_s, u"expires_at"_s},
             {u"requester e-mail"_s, u"requester_email"_s, Shown::InPipes},
             {u"note"_s, u"note"_s, Shown::InPipes},
-            {u"reveal until"_s, u"values_expire_at"_s, Shown::InPipes}};
+            {u"reveal until"_s, u"values_expire_at"_s, Shown::InPipes},
+            {u"link"_s, u"url"_s, Shown::InPipes}};
 }
 
-/// Adds texts for people to the request, and removes what no longer matters.
-QJsonObject withTexts(QJsonObject request)
+/// Uses the words that the other programs use, too.
+void addCommonTexts(QJsonObject &request)
 {
+    const QByteArray json = QJsonDocument(request).toJson(QJsonDocument::Compact);
+    const auto document =
+        orStop(codec::JsonDocument::parse(json, json.size()), exit_codes::refused);
+    const auto read =
+        orStop(api::objectFrom<api::AccessRequest>(document.root()), exit_codes::refused);
+    const core::Timestamp now = core::SystemClock().now();
+    request.insert(u"history_text"_s, api::historyText(read, [&](core::Timestamp time) {
+                       return relativeTime(time, now);
+                   }));
+    request.insert(u"environment_text"_s,
+                   read.environment.value_or(QString()) +
+                       (read.isProduction() ? u" (production)"_s : QString()));
+    // A list at a narrow terminal has no room for environments, but must mark production.
+    if (read.isProduction())
+        request.insert(u"production_text"_s, u"production"_s);
+    if (read.isReadyToReveal())
+        request.insert(u"status"_s, u"ready to reveal"_s);
+    if (!api::hasReadableVersions(read)) {
+        request.remove(u"version_before"_s);
+        request.remove(u"version_after"_s);
+    }
+}
+
+} // namespace
+
+QJsonObject requestForPeople(QJsonObject request)
+{
+    addCommonTexts(request);
     QStringList actions;
     for (const auto &[member, action] :
          {std::pair(u"may_decide"_s, u"approve"_s), std::pair(u"may_reject"_s, u"reject"_s),
@@ -137,8 +177,6 @@ QJsonObject withTexts(QJsonObject request)
     return request;
 }
 
-} // namespace
-
 std::vector<Column> requestListColumns()
 {
     return {{u"ID"_s, u"id"_s},
@@ -150,6 +188,7 @@ std::vector<Column> requestListColumns()
             {u"SECRET"_s, u"location/effective_ref"_s},
             {u"KEYS"_s, u"target_keys"_s},
             {u"ENVIRONMENT"_s, u"target_scope/environment"_s, Shown::AtWideTerminal},
+            {u"STAGE"_s, u"production_text"_s, Shown::AtTerminalIfSet},
             {u"REQUESTER"_s, u"requester_name"_s},
             {u"CREATED"_s, u"created_at"_s}};
 }
@@ -214,7 +253,8 @@ QString stateText(const QJsonValue &request)
 int showRequest(Session &session, const QJsonValue &request)
 {
     const int shown = session.showObject(
-        isForPrograms(session) ? request : withTexts(request.toObject()), requestColumns());
+        isForPrograms(session) ? request : requestForPeople(request.toObject()), requestColumns());
+    sayLink(session, request);
     sayWarnings(session, request);
     return shown;
 }
@@ -225,6 +265,7 @@ int showSubmitted(Session &session, const QJsonValue &request)
         return showRequest(session, request);
     print(u"Requested "_s + requestTitle(request));
     print(stateText(request));
+    sayLink(session, request);
     sayWarnings(session, request);
     print(u"Next: sbctl request watch "_s + shortenedId(request[u"id"].toString()));
     return exit_codes::done;

@@ -9,6 +9,8 @@ namespace sb::cli {
 [[nodiscard]] std::vector<Column> requestListColumns();
 /// For requests that wait for the reader's decision.
 [[nodiscard]] std::vector<Column> inboxColumns();
+/// Returns the request as people read it: with more texts, and without what does not matter.
+[[nodiscard]] QJsonObject requestForPeople(QJsonObject request);
 /// Adds the member `approver_text` with the name and the e-mail address of each voter.
 [[nodiscard]] QJsonArray withVoters(QJsonArray approvals);
 

@@ -48,7 +48,8 @@ const std::vector<MemberOption> &workflowMemberOptions()
          u"every login"_s,
          u"fresh_login_seconds"_s, MemberForm::Seconds},
         {u"--notify"_s, u"CHANNEL"_s,
-         u"Where notifications go: webhook:URL, slack:URL, email:ADDRESS, email:requester, "
+         u"Where notifications go: webhook:URL, slack:URL, teams:URL, email:ADDRESS, "
+         u"email:requester, "
          u"email:approvers, or none"_s,
          u"notification_channels"_s, MemberForm::List},
         {u"--default"_s, u"yes|no"_s,

@@ -53,11 +53,12 @@ storage::DatabaseOptions databaseOptions(const config::ServerConfig &config)
 notify::NotifierSettings notifierSettings(const config::ServerConfig &config)
 {
     const config::NotificationSettings &wanted = config.notifications;
-    notify::NotifierSettings settings{.networks = {.allowed = config.outboundAllow},
-                                      .webhookSecret = wanted.webhookSecret.clone(),
-                                      .previousWebhookSecret = wanted.previousWebhookSecret.clone(),
-                                      .serverUrl = config.publicUrl,
-                                      .caPem = wanted.caPem};
+    notify::NotifierSettings settings{
+        .networks = {.allowed = config.outboundAllow},
+        .webhookSecret = wanted.webhookSecret.clone(),
+        .previousWebhookSecret = wanted.previousWebhookSecret.clone(),
+        .addresses = {.server = config.publicUrl, .pages = config.pagesUrl},
+        .caPem = wanted.caPem};
     if (!wanted.mail.url.isEmpty())
         settings.mail = notify::MailSettings{.url = wanted.mail.url,
                                              .from = wanted.mail.from,

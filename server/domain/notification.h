@@ -1,5 +1,5 @@
-// A message about a request to one channel of its workflow. It contains no secret value and no text
-// that a user typed, such as the justification.
+// A message about a request to one channel of its workflow. It contains no secret value, no
+// justification and no reason.
 #pragma once
 
 #include "server/domain/access_request.h"
@@ -51,8 +51,11 @@ struct Notification
     QString requesterEmail = {};
     QString providerType = {};
     QString secretRef = {};
+    /// Empty in a read: all keys.
+    QStringList keys = {};
     QString clusterName = {};
     QString environment = {};
+    std::optional<api::Word<api::EnvironmentType>> environmentType = {};
     QString workflowName = {};
     /// What the agent has noted about a finished change.
     QString note = {};

@@ -22,8 +22,9 @@ constexpr qsizetype maxChannels = 20;
 /// Replaces the path in a redacted URL.
 const QString redactedPath = QStringLiteral("/…");
 
-constexpr WordTable<ChannelKind, 3> channelKindWords{{{ChannelKind::Webhook, u"webhook"},
+constexpr WordTable<ChannelKind, 4> channelKindWords{{{ChannelKind::Webhook, u"webhook"},
                                                       {ChannelKind::Slack, u"slack"},
+                                                      {ChannelKind::Teams, u"teams"},
                                                       {ChannelKind::Email, u"email"}}};
 
 /// Returns the error in a webhook URL. Empty: no error.
@@ -63,7 +64,8 @@ core::Result<NotificationChannel> notificationChannelFrom(const QString &text,
     const auto kind = colon < 0 ? std::nullopt : channelKindFromWord(text.first(colon));
     if (!kind)
         return core::failure(core::ErrorCode::InvalidValue,
-                             u"must begin with “webhook:”, “slack:” or “email:”"_s, pointer);
+                             u"must begin with “webhook:”, “slack:”, “teams:” or “email:”"_s,
+                             pointer);
     const QString address = text.mid(colon + 1);
     if (*kind == ChannelKind::Email) {
         if (address == "requester"_L1 || address == "approvers"_L1)

@@ -1,5 +1,6 @@
-// Channels that receive a workflow's events: `webhook:<url>`, `slack:<url>` or `email:<address>`.
-// `email:requester` and `email:approvers` stand for the users involved in a request.
+// Channels that receive a workflow's events: `webhook:<url>`, `slack:<url>`, `teams:<url>` or
+// `email:<address>`. `email:requester` and `email:approvers` stand for the users involved in a
+// request.
 #pragma once
 
 #include "shared/core/result.h"
@@ -12,7 +13,7 @@
 
 namespace sb::domain {
 
-enum class ChannelKind { Webhook, Slack, Email };
+enum class ChannelKind { Webhook, Slack, Teams, Email };
 
 /// The prefix before the colon.
 QString toWord(ChannelKind kind);

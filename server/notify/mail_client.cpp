@@ -171,19 +171,30 @@ void boundTimes(CURL *curl, const MailSettings &settings)
     curl_easy_setopt(curl, CURLOPT_FORBID_REUSE, 1L);
 }
 
+/// Base64 has no hyphen and no underscore, so no part can contain this.
+const QByteArray boundary = "next_part";
+
+QByteArray partOf(const QByteArray &type, const QString &content)
+{
+    QByteArray text = content.toUtf8().replace("\r\n", "\n").replace("\n", "\r\n").toBase64();
+    for (qsizetype at = lineLength; at < text.size(); at += lineLength + 2)
+        text.insert(at, "\r\n");
+    return "--" + boundary + "\r\nContent-Type: " + type +
+           "; charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n" + text + "\r\n";
+}
+
 } // namespace
 
 QByteArray mailBytes(const Mail &mail, const QString &from, const QByteArray &date)
 {
-    QByteArray text = mail.text.toUtf8().replace("\r\n", "\n").replace("\n", "\r\n").toBase64();
-    for (qsizetype at = lineLength; at < text.size(); at += lineLength + 2)
-        text.insert(at, "\r\n");
+    // Mail programs show the last part that they can (RFC 2046 5.1.4).
     return "Date: " + date + "\r\nFrom: <" + from.toLatin1() + ">\r\nTo: <" + mail.to.toLatin1() +
            ">\r\n" + headerField("Subject: ", mail.subject) + "\r\nMessage-ID: <" +
            mail.messageId.toLatin1() +
-           ">\r\nAuto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\nContent-Type: text/plain; "
-           "charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n" +
-           text + "\r\n";
+           ">\r\nAuto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\nContent-Type: "
+           "multipart/alternative; boundary=" +
+           boundary + "\r\n\r\n" + partOf("text/plain", mail.text) +
+           partOf("text/html", mail.html) + "--" + boundary + "--\r\n";
 }
 
 MailClient::MailClient(MailSettings settings) : m_settings(std::move(settings))

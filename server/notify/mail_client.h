@@ -41,6 +41,8 @@ struct Mail
     QString subject = {};
     /// Plain text. Its lines end with LF or CRLF.
     QString text = {};
+    /// The same as an HTML document.
+    QString html = {};
     /// Without angle brackets. All attempts use the same ID, so that mail programs can drop
     /// duplicates.
     QString messageId = {};
@@ -62,7 +64,8 @@ private:
     MailSettings m_settings;
 };
 
-/// Returns the message in wire format (RFC 5322, base64 body). `date` is in RFC 5322 format.
+/// Returns the message in wire format (RFC 5322, with two parts in base64). `date` is in RFC 5322
+/// format.
 [[nodiscard]] QByteArray mailBytes(const Mail &mail, const QString &from, const QByteArray &date);
 
 } // namespace sb::notify

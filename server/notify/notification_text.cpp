@@ -1,9 +1,14 @@
 #include "server/notify/notification_text.h"
 
+#include "shared/api/request_text.h"
 #include "shared/codec/json_writer.h"
 #include "shared/core/person_text.h"
 
 #include <QDateTime>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
 
 namespace sb::notify {
 
@@ -79,14 +84,111 @@ QString escapedForSlack(QString text)
     return text.replace(u'&', u"&amp;"_s).replace(u'<', u"&lt;"_s).replace(u'>', u"&gt;"_s);
 }
 
+bool isProduction(const Notification &notification)
+{
+    return notification.environmentType &&
+           *notification.environmentType == api::EnvironmentType::Prod;
+}
+
+QString linkOf(const Notification &notification, const OwnAddresses &own)
+{
+    return api::requestUrl(own.pages, notification.requestId);
+}
+
+const QString openRequest = u"Open request"_s;
+
+/// A request can have a thousand keys.
+QString keysText(const QStringList &keys)
+{
+    constexpr qsizetype most = 20;
+    if (keys.size() <= most)
+        return keys.isEmpty() ? u"all"_s : keys.join(u", "_s);
+    return keys.first(most).join(u", "_s) + u" and %1 more"_s.arg(keys.size() - most);
+}
+
+struct Line
+{
+    QString title = {};
+    QString value = {};
+};
+
+std::vector<Line> withValues(std::vector<Line> lines)
+{
+    std::erase_if(lines, [](const Line &line) { return line.value.isEmpty(); });
+    return lines;
+}
+
+/// Only mails name keys, as the note can, too. A chat has more readers.
+std::vector<Line> factsOf(const Notification &notification, const OwnAddresses &own, bool isMail)
+{
+    const QString stage = isProduction(notification) ? u" (production)"_s : QString();
+    return withValues({{u"Requested by"_s, requesterOf(notification)},
+                       {u"Keys"_s, isMail ? keysText(notification.keys) : QString()},
+                       {u"Environment"_s, notification.environment + stage},
+                       {u"Cluster"_s, notification.clusterName},
+                       {u"Workflow"_s, notification.workflowName},
+                       {u"Note"_s, isMail ? notification.note : QString()},
+                       {u"The values can be revealed until"_s, untilText(notification)},
+                       {u"Request"_s, idOf(notification)},
+                       {u"Server"_s, own.server}});
+}
+
+std::vector<Line> commandsOf(const Notification &notification, const OwnAddresses &own)
+{
+    const QString server = own.server.isEmpty() ? QString() : u" --server "_s + own.server;
+    const auto command = [&](bool isOfUse, const QString &words) {
+        return isOfUse ? u"sbctl %1 %2%3"_s.arg(words, idOf(notification), server) : QString();
+    };
+    const bool isOpen = notification.event == NotificationEvent::Submitted;
+    return withValues(
+        {{u"Show"_s, command(true, u"request show"_s)},
+         {u"Approve"_s, command(isOpen, u"request approve"_s)},
+         {u"Reject"_s, command(isOpen, u"request reject --reason TEXT"_s)},
+         {u"Reveal"_s, command(notification.valuesExpireAt.has_value(), u"reveal"_s)}});
+}
+
+QString plainLines(const std::vector<Line> &lines)
+{
+    QString text;
+    for (const Line &line : lines)
+        text += u"%1: %2\n"_s.arg(line.title, line.value);
+    return text;
+}
+
+/// Mail programs drop style sheets, so each element has its own style.
+QString htmlTable(const std::vector<Line> &lines, const QString &styleOfValues)
+{
+    QString html = u"<table role=\"presentation\" style=\"border-spacing:0;margin:16px 0\">\n"_s;
+    for (const Line &line : lines)
+        html += u"<tr><td style=\"padding:2px 16px 2px 0;vertical-align:top\">%1</td>"
+                "<td style=\"padding:2px 0;word-break:break-word;%2\">%3</td></tr>\n"_s.arg(
+                    line.title, styleOfValues, line.value.toHtmlEscaped());
+    return html + u"</table>\n"_s;
+}
+
+/// Unlike a TextBlock or a FactSet, a TextRun has no Markdown. It still formats `{{DATE(…)}}`.
+QJsonObject textRun(QString text, bool isBold)
+{
+    static const QRegularExpression firstOfTwoBraces(uR"(\{(?=\{))"_s);
+    return {{u"type"_s, u"TextRun"_s},
+            {u"text"_s, text.replace(firstOfTwoBraces, u"{\u2060"_s)},
+            {u"weight"_s, isBold ? u"Bolder"_s : u"Default"_s}};
+}
+
+QJsonObject textBlock(const QJsonArray &runs)
+{
+    return {{u"type"_s, u"RichTextBlock"_s}, {u"spacing"_s, u"Small"_s}, {u"inlines"_s, runs}};
+}
+
 } // namespace
 
 QString headlineOf(const Notification &notification)
 {
     const bool isPatch = notification.type == domain::RequestType::Patch;
-    return u"Request to %1 %2 %3 %4"_s.arg(isPatch ? u"change"_s : u"read"_s,
-                                           notification.providerType, notification.secretRef,
-                                           happened(notification.event));
+    return u"%1Request to %2 %3 %4 %5"_s.arg(
+        isProduction(notification) ? u"[Production] "_s : QString(),
+        isPatch ? u"change"_s : u"read"_s, notification.providerType, notification.secretRef,
+        happened(notification.event));
 }
 
 QString subjectOf(const Notification &notification)
@@ -96,37 +198,36 @@ QString subjectOf(const Notification &notification)
     return headlineOf(brief);
 }
 
-QString mailTextOf(const Notification &notification, const QString &serverUrl)
+QString mailTextOf(const Notification &notification, const OwnAddresses &own)
 {
     QString text = headlineOf(notification) + u".\n\n"_s;
-    const auto line = [&](const QString &title, const QString &value) {
-        if (!value.isEmpty())
-            text += u"%1: %2\n"_s.arg(title, value);
-    };
-    line(u"Request"_s, idOf(notification));
-    line(u"Requested by"_s, requesterOf(notification));
-    line(u"Environment"_s, notification.environment);
-    line(u"Cluster"_s, notification.clusterName);
-    line(u"Workflow"_s, notification.workflowName);
-    line(u"Server"_s, serverUrl);
-    line(u"Note"_s, notification.note);
-    line(u"The values can be revealed until"_s, untilText(notification));
-    const auto command = [&](const QString &title, const QString &words) {
-        text += u"%1: sbctl %2 %3"_s.arg(title, words, idOf(notification));
-        text += serverUrl.isEmpty() ? u"\n"_s : u" --server %1\n"_s.arg(serverUrl);
-    };
-    text += u'\n';
-    command(u"Show"_s, u"request show"_s);
-    if (notification.event == NotificationEvent::Submitted) {
-        command(u"Approve"_s, u"request approve"_s);
-        command(u"Reject"_s, u"request reject --reason TEXT"_s);
-    }
-    if (notification.valuesExpireAt)
-        command(u"Reveal"_s, u"reveal"_s);
-    return text;
+    if (const QString link = linkOf(notification, own); !link.isEmpty())
+        text += plainLines({{openRequest, link}}) + u'\n';
+    return text + plainLines(factsOf(notification, own, true)) + u'\n' +
+           plainLines(commandsOf(notification, own));
 }
 
-QByteArray webhookBodyOf(const Notification &notification, const QString &serverUrl)
+QString mailHtmlOf(const Notification &notification, const OwnAddresses &own)
+{
+    QString html =
+        u"<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
+        "<meta name=\"viewport\" content=\"width=device-width\"></head>\n"
+        "<body style=\"font-family:sans-serif\">\n"
+        "<p style=\"font-size:18px;font-weight:bold;word-break:break-word%1\">%2</p>\n"_s.arg(
+            isProduction(notification) ? u";border-left:6px solid #d97706;padding-left:10px"_s
+                                       : QString(),
+            headlineOf(notification).toHtmlEscaped());
+    if (const QString link = linkOf(notification, own); !link.isEmpty())
+        html +=
+            u"<p><a href=\"%1\" style=\"display:inline-block;padding:12px 20px;border-radius:6px;"
+            "background:#1d4ed8;color:#fff;text-decoration:none\">%2</a></p>\n"_s.arg(
+                link.toHtmlEscaped(), openRequest);
+    return html + htmlTable(factsOf(notification, own, true), {}) +
+           htmlTable(commandsOf(notification, own), u"font-family:monospace"_s) +
+           u"</body></html>\n"_s;
+}
+
+QByteArray webhookBodyOf(const Notification &notification, const OwnAddresses &own)
 {
     JsonWriter json;
     json.beginObject()
@@ -142,23 +243,53 @@ QByteArray webhookBodyOf(const Notification &notification, const QString &server
         .field(u"effective_ref", notification.secretRef)
         .fieldIfPresent(u"cluster_name", notification.clusterName)
         .fieldIfPresent(u"environment", notification.environment)
+        .fieldIfPresent(u"environment_type", notification.environmentType
+                                                 ? notification.environmentType->text()
+                                                 : QString())
         .field(u"workflow_name", notification.workflowName)
-        .fieldIfPresent(u"server_url", serverUrl)
+        .fieldIfPresent(u"server_url", own.server)
+        .fieldIfPresent(u"url", linkOf(notification, own))
         .endObject()
         .endObject();
     return json.take();
 }
 
-QByteArray slackBodyOf(const Notification &notification, const QString &serverUrl)
+QByteArray slackBodyOf(const Notification &notification, const OwnAddresses &own)
 {
     JsonWriter json;
-    const QString place = serverUrl.isEmpty() ? QString() : u" at "_s + serverUrl;
+    const QString link = linkOf(notification, own);
+    const QString place =
+        own.server.isEmpty() || !link.isEmpty() ? QString() : u" at "_s + own.server;
     QString text = u"%1 (by %2, request %3%4)"_s.arg(
         headlineOf(notification), requesterOf(notification), idOf(notification), place);
     if (notification.valuesExpireAt)
         text += u". The values can be revealed until %1."_s.arg(untilText(notification));
-    json.beginObject().field(u"text", escapedForSlack(text)).endObject();
+    text = escapedForSlack(text);
+    if (!link.isEmpty())
+        text += u"\n<%1|%2>"_s.arg(escapedForSlack(link), openRequest);
+    json.beginObject().field(u"text", text).endObject();
     return json.take();
+}
+
+QByteArray teamsBodyOf(const Notification &notification, const OwnAddresses &own)
+{
+    QJsonArray blocks{textBlock({textRun(headlineOf(notification), true)})};
+    for (const Line &line : factsOf(notification, own, false))
+        blocks.append(textBlock({textRun(line.title + u": "_s, true), textRun(line.value, false)}));
+    QJsonObject card{{u"$schema"_s, u"http://adaptivecards.io/schemas/adaptive-card.json"_s},
+                     {u"type"_s, u"AdaptiveCard"_s},
+                     {u"version"_s, u"1.2"_s},
+                     {u"body"_s, blocks}};
+    if (const QString link = linkOf(notification, own); !link.isEmpty())
+        card.insert(u"actions"_s, QJsonArray{QJsonObject{{u"type"_s, u"Action.OpenUrl"_s},
+                                                         {u"title"_s, openRequest},
+                                                         {u"url"_s, link}}});
+    const QJsonObject attachment{{u"contentType"_s, u"application/vnd.microsoft.card.adaptive"_s},
+                                 {u"contentUrl"_s, QJsonValue::Null},
+                                 {u"content"_s, card}};
+    return QJsonDocument(
+               QJsonObject{{u"type"_s, u"message"_s}, {u"attachments"_s, QJsonArray{attachment}}})
+        .toJson(QJsonDocument::Compact);
 }
 
 } // namespace sb::notify

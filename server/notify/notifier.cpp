@@ -2,7 +2,6 @@
 
 #include "server/domain/email_rules.h"
 #include "server/domain/notification_channel.h"
-#include "server/notify/notification_text.h"
 #include "server/notify/webhook_signature.h"
 
 #include <algorithm>
@@ -22,7 +21,7 @@ using domain::Notification;
 namespace {
 
 constexpr int gone = 410;
-/// Timeout of a webhook or Slack call. Standard Webhooks recommends 15 to 30 s.
+/// Timeout of a call. Standard Webhooks recommends 15 to 30 s.
 constexpr std::chrono::seconds patience{20};
 constexpr int longestRetryAfter = 24 * 3600;
 
@@ -74,7 +73,7 @@ std::unique_ptr<MailClient> mailClientFrom(std::optional<MailSettings> settings)
 Notifier::Notifier(NotifierSettings settings)
     : m_https(std::move(settings.networks)), m_webhookSecret(std::move(settings.webhookSecret)),
       m_previousWebhookSecret(std::move(settings.previousWebhookSecret)),
-      m_serverUrl(std::move(settings.serverUrl)), m_caPem(std::move(settings.caPem)),
+      m_addresses(std::move(settings.addresses)), m_caPem(std::move(settings.caPem)),
       m_mail(mailClientFrom(std::move(settings.mail)))
 {}
 
@@ -93,10 +92,17 @@ Result<void> Notifier::deliver(const Notification &notification, const std::stop
     const auto channel = domain::notificationChannelFrom(notification.channel, {});
     if (!channel)
         return failure(ErrorCode::InvalidValue, channel.error().message);
-    if (channel->kind == ChannelKind::Email)
+    switch (channel->kind) {
+    case ChannelKind::Email:
         return sendMail(notification, channel->address, stop);
-    return channel->kind == ChannelKind::Slack ? callSlack(notification, channel->address, stop)
-                                               : callWebhook(notification, channel->address, stop);
+    case ChannelKind::Slack:
+        return callChat(slackBodyOf(notification, m_addresses), channel->address, stop);
+    case ChannelKind::Teams:
+        return callChat(teamsBodyOf(notification, m_addresses), channel->address, stop);
+    case ChannelKind::Webhook:
+        break;
+    }
+    return callWebhook(notification, channel->address, stop);
 }
 
 Result<void> Notifier::callWebhook(const Notification &notification, const QString &url,
@@ -107,7 +113,7 @@ Result<void> Notifier::callWebhook(const Notification &notification, const QStri
     const QByteArray id = textOf(notification.id);
     // Time of this attempt, not of the event: receivers reject old timestamps.
     const QByteArray now = QByteArray::number(QDateTime::currentSecsSinceEpoch());
-    const QByteArray body = webhookBodyOf(notification, m_serverUrl);
+    const QByteArray body = webhookBodyOf(notification, m_addresses);
     QByteArray signatures = webhookSignature(receiverSecret(m_webhookSecret, url), id, now, body);
     if (!m_previousWebhookSecret.isEmpty())
         signatures +=
@@ -124,8 +130,8 @@ Result<void> Notifier::callWebhook(const Notification &notification, const QStri
                                body));
 }
 
-Result<void> Notifier::callSlack(const Notification &notification, const QString &url,
-                                 const std::stop_token &stop) const
+Result<void> Notifier::callChat(const QByteArray &message, const QString &url,
+                                const std::stop_token &stop) const
 {
     return judged(m_https.post({.url = QUrl(url, QUrl::StrictMode),
                                 .headers = {{"Content-Type", "application/json"}},
@@ -133,7 +139,7 @@ Result<void> Notifier::callSlack(const Notification &notification, const QString
                                 .timeout = patience,
                                 .wantsBody = false,
                                 .stop = stop},
-                               slackBodyOf(notification, m_serverUrl)));
+                               message));
 }
 
 Result<void> Notifier::sendMail(const Notification &notification, const QString &address,
@@ -144,7 +150,8 @@ Result<void> Notifier::sendMail(const Notification &notification, const QString 
     return m_mail->send(
         {.to = domain::mailboxOf(address).value_or(address),
          .subject = subjectOf(notification),
-         .text = mailTextOf(notification, m_serverUrl),
+         .text = mailTextOf(notification, m_addresses),
+         .html = mailHtmlOf(notification, m_addresses),
          .messageId = QString::fromLatin1(textOf(notification.id)) + u"@secret-broker"_s},
         stop);
 }

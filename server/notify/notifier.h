@@ -1,8 +1,9 @@
-// Delivers one notification to its channel: a webhook, Slack or mail.
+// Delivers one notification to its channel: a webhook, Slack, Teams or mail.
 #pragma once
 
 #include "server/domain/notification.h"
 #include "server/notify/mail_client.h"
+#include "server/notify/notification_text.h"
 #include "shared/core/secret_bytes.h"
 #include "shared/outbound/https_client.h"
 
@@ -20,9 +21,8 @@ struct NotifierSettings
     /// Second signature while receivers change to the new secret. Empty when no rotation is
     /// running.
     core::SecretBytes previousWebhookSecret = {};
-    /// Public URL of this server, included in messages. May be empty.
-    QString serverUrl = {};
-    /// PEM certificates for webhooks and Slack that replace the system's root certificates. Empty
+    OwnAddresses addresses = {};
+    /// PEM certificates for all but mails that replace the system's root certificates. Empty
     /// means the system's.
     QByteArray caPem = {};
     /// When absent, no mail is sent.
@@ -53,9 +53,8 @@ private:
     [[nodiscard]] core::Result<void> callWebhook(const domain::Notification &notification,
                                                  const QString &url,
                                                  const std::stop_token &stop) const;
-    [[nodiscard]] core::Result<void> callSlack(const domain::Notification &notification,
-                                               const QString &url,
-                                               const std::stop_token &stop) const;
+    [[nodiscard]] core::Result<void> callChat(const QByteArray &message, const QString &url,
+                                              const std::stop_token &stop) const;
     [[nodiscard]] core::Result<void> sendMail(const domain::Notification &notification,
                                               const QString &address,
                                               const std::stop_token &stop) const;
@@ -63,7 +62,7 @@ private:
     outbound::HttpsClient m_https;
     core::SecretBytes m_webhookSecret;
     core::SecretBytes m_previousWebhookSecret;
-    QString m_serverUrl;
+    OwnAddresses m_addresses;
     QByteArray m_caPem;
     std::unique_ptr<MailClient> m_mail;
 };

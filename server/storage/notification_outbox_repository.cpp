@@ -47,7 +47,7 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
         SELECT c.id, c.request_id, c.event, c.channel, c.receiver, c.attempts, sb_us(c.created_at) AS at,
                floor(extract(epoch FROM now() - c.created_at))::bigint AS age, r.type,
                coalesce(nullif(u.display_name, ''), u.email) AS requester_name, u.email AS requester_email, r.target_provider_type,
-               r.effective_ref, r.cluster_name, r.environment, r.workflow_name,
+               r.effective_ref, r.target_keys, r.cluster_name, r.environment, r.environment_type, r.workflow_name,
                CASE WHEN c.event = 'executed' AND r.type = 'patch' THEN j.note END AS note,
                CASE WHEN c.event IN ('executed', 'expiring') THEN )"_s +
                                  valuesExpireAt + uR"( END AS values_expire_at
@@ -79,8 +79,11 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
              .requesterEmail = row.text("requester_email"_L1),
              .providerType = row.text("target_provider_type"_L1),
              .secretRef = row.text("effective_ref"_L1),
+             .keys = row.textList("target_keys"_L1),
              .clusterName = row.text("cluster_name"_L1),
              .environment = row.text("environment"_L1),
+             .environmentType =
+                 api::fromWord<api::EnvironmentType>(row.text("environment_type"_L1)),
              .workflowName = row.text("workflow_name"_L1),
              .note = row.text("note"_L1),
              .valuesExpireAt = row.optionalTime("values_expire_at"_L1)});

@@ -9,6 +9,15 @@
 
 namespace sb::test {
 
+QByteArray ReceivedMail::part(const QByteArray &type) const
+{
+    const qsizetype head = content.indexOf("\r\nContent-Type: " + type);
+    if (head < 0)
+        return {};
+    const qsizetype body = content.indexOf("\r\n\r\n", head);
+    return QByteArray::fromBase64(content.mid(body, content.indexOf("\r\n--", body) - body));
+}
+
 class SmtpServer::Listener : public QTcpServer
 {
 public:

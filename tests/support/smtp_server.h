@@ -21,6 +21,9 @@ struct ReceivedMail
     bool wasEncrypted = false;
     /// The user of AUTH PLAIN, or empty without a login.
     QByteArray user = {};
+
+    /// Returns the decoded part of this media type. Empty if the mail has none.
+    [[nodiscard]] QByteArray part(const QByteArray &type) const;
 };
 
 class SmtpServer

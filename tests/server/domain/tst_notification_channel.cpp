@@ -26,6 +26,9 @@ private Q_SLOTS:
             u"https://hooks.example.org/in?x=1"_s, u"webhook:https://hooks.example.org/…"_s);
         row(u"webhook:https://10.0.0.7:8080/in"_s, u"webhook"_s, u"https://10.0.0.7:8080/in"_s,
             u"webhook:https://10.0.0.7/…"_s);
+        row(u"teams:https://a.example:443/workflows/1/invoke?sp=%2Frun&sig=token"_s, u"teams"_s,
+            u"https://a.example:443/workflows/1/invoke?sp=%2Frun&sig=token"_s,
+            u"teams:https://a.example/…"_s);
         row(u"slack:https://hooks.slack.com/services/T0/B0/token"_s, u"slack"_s,
             u"https://hooks.slack.com/services/T0/B0/token"_s,
             u"slack:https://hooks.slack.com/…"_s);
@@ -80,6 +83,7 @@ private Q_SLOTS:
                                     u"email:nobody"_s,
                                     u"email:Approvers"_s,
                                     u"slack:approvers"_s,
+                                    u"teams:http://a.example/x"_s,
                                     u"email:a@b@c"_s,
                                     u"email:a b@c.example"_s})
             QTest::newRow(qPrintable(text)) << text;

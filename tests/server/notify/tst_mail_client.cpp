@@ -31,12 +31,8 @@ MailSettings inTheClear(const SmtpServer &server)
 const Mail aMail{.to = u"approver@example.org"_s,
                  .subject = u"A request awaits – decide"_s,
                  .text = u"Line one.\n.\nLine three.\n"_s,
+                 .html = u"<p>Line one.</p>"_s,
                  .messageId = u"1@sb"_s};
-
-QByteArray textOf(const QByteArray &content)
-{
-    return QByteArray::fromBase64(content.mid(content.indexOf("\r\n\r\n") + 4));
-}
 
 } // namespace
 
@@ -62,7 +58,8 @@ private Q_SLOTS:
         QCOMPARE(mails[0].to, "<approver@example.org>"_ba);
         QCOMPARE(mails[0].user, "broker"_ba);
         QVERIFY(mails[0].wasEncrypted);
-        QCOMPARE(textOf(mails[0].content), "Line one.\r\n.\r\nLine three.\r\n"_ba);
+        QCOMPARE(mails[0].part("text/plain"), "Line one.\r\n.\r\nLine three.\r\n"_ba);
+        QCOMPARE(mails[0].part("text/html"), "<p>Line one.</p>"_ba);
         QVERIFY(mails[0].content.contains("Message-ID: <1@sb>\r\n"));
         QVERIFY(mails[0].content.contains("Subject: =?UTF-8?B?"));
     }

@@ -1,6 +1,7 @@
 #include "server/notify/notification_text.h"
 #include "server/notify/webhook_signature.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QTest>
@@ -25,6 +26,16 @@ Notification aNotification()
             .secretRef = u"app/db"_s,
             .environment = u"prod"_s,
             .workflowName = u"two eyes"_s};
+}
+
+const notify::OwnAddresses withPages{.server = u"https://sb.example.org"_s,
+                                     .pages = u"https://sb.example.org"_s};
+const QString pageLink = u"https://sb.example.org/requests/22222222-2222-4222-8222-222222222222"_s;
+
+QJsonValue cardOf(const Notification &notification, const notify::OwnAddresses &own)
+{
+    return QJsonDocument::fromJson(
+        notify::teamsBodyOf(notification, own))[u"attachments"][0][u"content"];
 }
 
 } // namespace
@@ -110,18 +121,18 @@ private Q_SLOTS:
         Notification notification = aNotification();
         notification.event = NotificationEvent::Submitted;
         const QString url = u"https://broker.example.org"_s;
-        const QString mail = notify::mailTextOf(notification, url);
+        const QString mail = notify::mailTextOf(notification, {url});
         QVERIFY(mail.contains(u"Server: https://broker.example.org\n"_s));
         QVERIFY(mail.contains(u"sbctl request approve 22222222-2222-4222-8222-222222222222 "
                               "--server https://broker.example.org\n"_s));
         QVERIFY(notify::mailTextOf(notification)
                     .contains(u"sbctl request approve 22222222-2222-4222-8222-222222222222\n"_s));
-        const auto body = QJsonDocument::fromJson(notify::webhookBodyOf(notification, url));
+        const auto body = QJsonDocument::fromJson(notify::webhookBodyOf(notification, {url}));
         QCOMPARE(body[u"data"_s][u"server_url"_s].toString(), url);
-        QVERIFY(notify::slackBodyOf(notification, url).contains(url.toUtf8()));
+        QVERIFY(notify::slackBodyOf(notification, {url}).contains(url.toUtf8()));
         // An executed request needs no decision.
         notification.event = NotificationEvent::Executed;
-        QVERIFY(!notify::mailTextOf(notification, url).contains(u"approve"_s));
+        QVERIFY(!notify::mailTextOf(notification, {url}).contains(u"approve"_s));
     }
 
     void messagesSayUntilWhenValuesCanBeRevealed()
@@ -162,6 +173,89 @@ private Q_SLOTS:
         QCOMPARE(body.keys(), QStringList{u"text"_s});
         QVERIFY(body.value("text"_L1).toString().contains(
             u"(by Ada &lt;ada&amp;co&gt; (eve@example.org), "_s));
+    }
+
+    void everyMessageHasTheLinkIfThereArePages()
+    {
+        const Notification told = aNotification();
+        QVERIFY(
+            notify::mailTextOf(told, withPages).contains(u"Open request: "_s + pageLink + u'\n'));
+        QVERIFY(notify::mailHtmlOf(told, withPages).contains(u"<a href=\""_s + pageLink + u'"'));
+        QVERIFY(notify::slackBodyOf(told, withPages)
+                    .contains('<' + pageLink.toUtf8() + "|Open request>"));
+        QCOMPARE(QJsonDocument::fromJson(notify::webhookBodyOf(told, withPages))[u"data"][u"url"]
+                     .toString(),
+                 pageLink);
+        QCOMPARE(cardOf(told, withPages)[u"actions"][0][u"url"].toString(), pageLink);
+
+        const notify::OwnAddresses without{.server = withPages.server};
+        const QByteArray all =
+            (notify::mailTextOf(told, without) + notify::mailHtmlOf(told, without)).toUtf8() +
+            notify::slackBodyOf(told, without) + notify::webhookBodyOf(told, without) +
+            notify::teamsBodyOf(told, without);
+        QVERIFY(!all.contains("/requests/") && !all.contains("Open request"));
+    }
+
+    void productionIsMarkedByTypeAndNotByName()
+    {
+        Notification told = aNotification();
+        told.environmentType = api::EnvironmentType::Staging;
+        QVERIFY(!notify::mailTextOf(told).contains(u"production"_s, Qt::CaseInsensitive));
+        told.environment = u"live"_s;
+        told.environmentType = api::EnvironmentType::Prod;
+        QCOMPARE(notify::subjectOf(told),
+                 u"[Production] Request to change vault app/db was approved"_s);
+        QVERIFY(notify::mailTextOf(told).contains(u"Environment: live (production)\n"_s));
+        QVERIFY(notify::slackBodyOf(told).contains("[Production]"));
+        QVERIFY(notify::teamsBodyOf(told).contains("[Production]"));
+        QVERIFY(notify::webhookBodyOf(told).contains("\"environment_type\":\"prod\""));
+    }
+
+    void onlyMailsNameKeys()
+    {
+        Notification told = aNotification();
+        QVERIFY(notify::mailTextOf(told).contains(u"Keys: all\n"_s));
+        for (int number = 1; number <= 22; ++number)
+            told.keys.append(u"KEY%1"_s.arg(number));
+        told.note = u"KEY1 was new."_s;
+        QVERIFY(notify::mailTextOf(told).contains(u"KEY19, KEY20 and 2 more\n"_s));
+        QVERIFY(notify::mailHtmlOf(told).contains(u">KEY1, KEY2, "_s));
+        QVERIFY(
+            !(notify::slackBodyOf(told) + notify::teamsBodyOf(told) + notify::webhookBodyOf(told))
+                 .contains("KEY"));
+    }
+
+    void namesAreNoHtml()
+    {
+        Notification told = aNotification();
+        const QString name = u"<b id=\"x\">%1&"_s;
+        told.requesterName = told.secretRef = told.clusterName = told.environment =
+            told.workflowName = told.note = name;
+        told.keys = {name};
+        const QString html = notify::mailHtmlOf(told, withPages);
+        QCOMPARE(html.count(u"&lt;b id=&quot;x&quot;&gt;%1&amp;"_s), 7);
+        QVERIFY(!html.contains(u"<b "_s));
+    }
+
+    void teamsGetsNamesOnlyWhereItReadsNoMarkup()
+    {
+        Notification told = aNotification();
+        told.requesterName = u"[Ada](https://else.example) **<at>Bo</at>**"_s;
+        told.secretRef = u"{{{DATE(2017-02-14T06:00:00Z)}}"_s;
+        const QJsonValue card = cardOf(told, withPages);
+        QCOMPARE(card.toObject().keys(),
+                 (QStringList{u"$schema"_s, u"actions"_s, u"body"_s, u"type"_s, u"version"_s}));
+        QString text;
+        for (const QJsonValue &block : card[u"body"].toArray()) {
+            QCOMPARE(block[u"type"].toString(), u"RichTextBlock"_s);
+            for (const QJsonValue &run : block[u"inlines"].toArray()) {
+                QCOMPARE(run[u"type"].toString(), u"TextRun"_s);
+                text += run[u"text"].toString();
+            }
+        }
+        QVERIFY(text.contains(told.requesterName));
+        QVERIFY(!text.contains(u"{{"_s));
+        QVERIFY(text.remove(u'\u2060').contains(told.secretRef));
     }
 
     void aMailNamesTheRequest()

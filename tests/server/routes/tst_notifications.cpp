@@ -55,7 +55,7 @@ private Q_SLOTS:
     void theOldAndTheGoneAreGivenUp();
     void theGoneAreLeftOutUntilSomebodyMeansThem();
     void privateAddressesAreNotCalled();
-    void slackAndMailAreServed();
+    void chatsAndMailAreServed();
     void nothingIsToldOfWhatDidNotHappen();
 };
 
@@ -318,16 +318,19 @@ void TestNotifications::privateAddressesAreNotCalled()
     QVERIFY(receiver.requests().empty());
 }
 
-void TestNotifications::slackAndMailAreServed()
+void TestNotifications::chatsAndMailAreServed()
 {
     ScriptedHttpServer slack(always(200), receiverIdentity().configuration);
+    ScriptedHttpServer teams(always(202), receiverIdentity().configuration);
     SmtpServer mail(receiverIdentity().configuration);
     BrokerBench bench([&](config::ServerConfig &config) {
         allowReceivers(config);
+        config.pagesUrl = u"https://sb.example.org"_s;
         config.notifications.mail.url = QUrl(u"smtp://localhost:%1"_s.arg(mail.port()));
         config.notifications.mail.from = u"sb@example.org"_s;
     });
-    setChannels(bench, {hookAt(slack, u"slack"_s), u"email:ops@example.org"_s});
+    setChannels(bench,
+                {hookAt(slack, u"slack"_s), hookAt(teams, u"teams"_s), u"email:ops@example.org"_s});
     const QString id = bench.submitPatch();
     QTRY_COMPARE_WITH_TIMEOUT(slack.requests().size(), std::size_t(1), 60'000);
     const QJsonObject body = QJsonDocument::fromJson(slack.requests()[0].body).object();
@@ -337,8 +340,13 @@ void TestNotifications::slackAndMailAreServed()
     QVERIFY(letter.wasEncrypted);
     QCOMPARE(letter.to, "<ops@example.org>"_ba);
     QVERIFY(letter.content.contains("Subject: Request to change file app/db needs approval"));
-    const qsizetype text = letter.content.indexOf("\r\n\r\n") + 4;
-    QVERIFY(QByteArray::fromBase64(letter.content.mid(text)).contains(id.toLatin1()));
+    const QByteArray link = "https://sb.example.org/requests/" + id.toLatin1();
+    QVERIFY(letter.part("text/plain").contains(link));
+    QVERIFY(letter.part("text/plain").contains("Keys: K\r\n"));
+    QVERIFY(letter.part("text/html").contains(link));
+    QTRY_COMPARE_WITH_TIMEOUT(teams.requests().size(), std::size_t(1), 60'000);
+    QVERIFY(teams.requests()[0].body.contains("application/vnd.microsoft.card.adaptive"));
+    QVERIFY(teams.requests()[0].body.contains(link));
     QTRY_COMPARE(bench.count("notification_outbox WHERE finished_at IS NULL"), 0);
     // The server does not retry an address that the mail server reports as unknown.
     mail.recipientReply = "550 5.1.1 nobody";

@@ -222,7 +222,9 @@ void TestSubmissionLimits::environmentsClaimLocations()
     };
     const auto filled = submit({}).object();
     QCOMPARE(filled.value("target_scope"_L1).toObject(),
-             (QJsonObject{{u"project_id"_s, shop}, {u"environment"_s, u"prod"_s}}));
+             (QJsonObject{{u"project_id"_s, shop},
+                          {u"environment"_s, u"prod"_s},
+                          {u"environment_type"_s, u"other"_s}}));
     QCOMPARE(filled.value("required_approvals"_L1).toInt(), 2);
     QCOMPARE(filled.value("status"_L1).toString(), u"pending"_s);
     for (const QJsonObject &dodge :
