@@ -16,7 +16,7 @@ namespace {
 
 tl::unexpected<FieldFault> faultAt(const QString &pointer, const QString &text)
 {
-    return tl::unexpected<FieldFault>({pointer, text});
+    return tl::unexpected(FieldFault{pointer, text});
 }
 
 void chooseFileFor(QLineEdit *field)

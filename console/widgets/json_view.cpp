@@ -16,7 +16,7 @@ QString escaped(const QString &json)
     QString text;
     for (qsizetype at = 0; at < json.size(); ++at) {
         if (isHidden(json, at))
-            text += u"\\u%1"_s.arg(json[at].unicode(), 4, 16, QChar(u'0'));
+            text += u"\\u%1"_s.arg(int{json[at].unicode()}, 4, 16, QChar(u'0'));
         else
             text += json[at];
     }
