@@ -1,16 +1,24 @@
 # Content of the packages, and CPack's configuration. `scripts/package DIR` builds all packages. In
 # a build directory, `cpack -G DEB` packs what is already built as Debian packages.
+#
+# With SB_BUNDLE (bundle/toolchain.cmake), each program comes with its libraries, and CPack creates RPMs. All paths are then relative, so
+# that the same files also run from an archive.
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
 find_program(SB_STRIP strip REQUIRED)
 
-# systemd's unit directory is below /lib up to Debian 12, and below /usr/lib in later releases. Both
-# are the same directory.
-find_package(PkgConfig REQUIRED)
-pkg_get_variable(unit_dir systemd systemdsystemunitdir)
-if(NOT unit_dir)
-    set(unit_dir /usr/lib/systemd/system)
+if(SB_BUNDLE)
+    set(SB_UNIT_DIR lib/systemd/system)
+    set(zsh_dir share/zsh/site-functions)
+else()
+    # systemd's unit directory is below /lib up to Debian 12, and below /usr/lib in later releases. Both
+    # are the same directory.
+    pkg_get_variable(unit_dir systemd systemdsystemunitdir)
+    if(NOT unit_dir)
+        set(unit_dir /usr/lib/systemd/system)
+    endif()
+    set(SB_UNIT_DIR ${unit_dir} CACHE PATH "Where systemd looks for the units of packages")
+    set(zsh_dir share/zsh/vendor-completions)
 endif()
-set(SB_UNIT_DIR ${unit_dir} CACHE PATH "Where systemd looks for the units of packages")
 set(generate ${CMAKE_CURRENT_SOURCE_DIR}/generate)
 set(settings_page ${PROJECT_SOURCE_DIR}/docs/configuration.md)
 set(changelog ${CMAKE_CURRENT_SOURCE_DIR}/debian/changelog)
@@ -51,11 +59,21 @@ function(sb_package component package program section)
     # Strip here and not in CPack, because the bill of materials has the hash of the shipped file.
     add_custom_command(OUTPUT ${program} COMMAND ${SB_STRIP} -o ${program} $<TARGET_FILE:${program}> DEPENDS ${program} VERBATIM)
     list(APPEND package_files ${CMAKE_CURRENT_BINARY_DIR}/${program})
-    sb_generate(${program}.${section}.gz DEPENDS ${program} ${settings_page} ${generate}/man_page.py ${generate}/settings_page.py
+    if(SB_BUNDLE)
+        # The program finds them there in the build directory, too.
+        set(libraries ${PROJECT_BINARY_DIR}/lib/${package})
+        set(bundled ${CMAKE_CURRENT_BINARY_DIR}/${component}.bundled.json)
+        set_target_properties(${program} PROPERTIES INSTALL_RPATH $ORIGIN/../lib/${package}/lib)
+        sb_generate(${component}.bundled.json DEPENDS ${program} bundle/collect.py
+            COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/bundle/collect.py ${SB_BUNDLE} $<TARGET_FILE:${program}> ${libraries})
+        install(DIRECTORY ${libraries}/lib DESTINATION lib/${package} COMPONENT ${component})
+        install(DIRECTORY ${libraries}/licenses/ DESTINATION share/licenses/${package} COMPONENT ${component})
+    endif()
+    sb_generate(${program}.${section}.gz DEPENDS ${program} ${bundled} ${settings_page} ${generate}/man_page.py ${generate}/settings_page.py
         COMMAND ${Python3_EXECUTABLE} ${generate}/man_page.py $<TARGET_FILE:${program}> ${section} ${PROJECT_VERSION} ${epoch}
             ${settings_page} ${ARG_MAN} | gzip -9n)
-    sb_generate(${component}.spdx.json DEPENDS ${CMAKE_CURRENT_BINARY_DIR}/${program} ${generate}/sbom.py
-        COMMAND ${Python3_EXECUTABLE} ${generate}/sbom.py ${package} ${PROJECT_VERSION} ${epoch} ${program} ${ARG_LOADS})
+    sb_generate(${component}.spdx.json DEPENDS ${CMAKE_CURRENT_BINARY_DIR}/${program} ${bundled} ${generate}/sbom.py
+        COMMAND ${Python3_EXECUTABLE} ${generate}/sbom.py ${package} ${PROJECT_VERSION} ${epoch} ${program} ${ARG_LOADS} ${bundled})
     set(package_files ${package_files} PARENT_SCOPE)
     install(PROGRAMS ${CMAKE_CURRENT_BINARY_DIR}/${program} DESTINATION bin COMPONENT ${component})
     install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${program}.${section}.gz DESTINATION share/man/man${section} COMPONENT ${component})
@@ -78,48 +96,60 @@ function(sb_service component)
 endfunction()
 
 sb_generate(changelog.gz DEPENDS ${changelog} COMMAND gzip -9nc ${changelog})
-sb_package(server secret-broker-server sb-server 8 LOADS +libqt6sql6-psql)
-sb_package(agent secret-broker-agent sb-agent 8)
-sb_package(cli secret-broker-cli sbctl 1 MAN --commands)
-sb_package(console secret-broker-console sb-console 1)
-sb_service(server)
-sb_service(agent SB_AGENT_PRIVATE_KEY_FILE=/var/lib/secret-broker-agent/agent.key)
-foreach(shell bash zsh fish)
-    sb_generate(sbctl.${shell} DEPENDS sbctl COMMAND $<TARGET_FILE:sbctl> completion ${shell})
-endforeach()
-install(FILES ${CMAKE_CURRENT_BINARY_DIR}/sbctl.bash DESTINATION share/bash-completion/completions RENAME sbctl COMPONENT cli)
-# The RPM packages use another directory for zsh (before_packing.cmake).
-install(FILES ${CMAKE_CURRENT_BINARY_DIR}/sbctl.zsh DESTINATION share/zsh/vendor-completions RENAME _sbctl COMPONENT cli)
-install(FILES ${CMAKE_CURRENT_BINARY_DIR}/sbctl.fish DESTINATION share/fish/vendor_completions.d COMPONENT cli)
 # The pages link to each other, so each of these packages has all of them. Only the console's page
 # goes into the console's package.
 file(GLOB pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/*.md)
 list(REMOVE_ITEM pages ${PROJECT_SOURCE_DIR}/docs/console.md)
-foreach(component server agent cli)
-    install(FILES ${pages} DESTINATION share/doc/secret-broker-${component} COMPONENT ${component})
-    install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/monitoring ${PROJECT_SOURCE_DIR}/docs/reference-agent
-        DESTINATION share/doc/secret-broker-${component} COMPONENT ${component})
+foreach(component IN LISTS SB_PROGRAMS)
+    if(NOT component STREQUAL "console")
+        install(FILES ${pages} DESTINATION share/doc/secret-broker-${component} COMPONENT ${component})
+        install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/monitoring ${PROJECT_SOURCE_DIR}/docs/reference-agent
+            DESTINATION share/doc/secret-broker-${component} COMPONENT ${component})
+    endif()
 endforeach()
-install(FILES ${PROJECT_SOURCE_DIR}/docs/console.md DESTINATION share/doc/secret-broker-console COMPONENT console)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/images DESTINATION share/doc/secret-broker-console COMPONENT console)
-# The image needs the release that the package is built for.
-cmake_host_system_information(RESULT SB_DEBIAN_RELEASE QUERY DISTRIB_VERSION_ID)
-configure_file(kubernetes/Containerfile Containerfile @ONLY)
-install(FILES ${CMAKE_CURRENT_BINARY_DIR}/Containerfile kubernetes/agent.yaml kubernetes/discovery.yaml
-    DESTINATION share/doc/secret-broker-agent/examples/kubernetes COMPONENT agent)
-install(FILES examples/haproxy.cfg DESTINATION share/doc/secret-broker-server/examples COMPONENT server)
-install(PROGRAMS ${PROJECT_SOURCE_DIR}/scripts/backup ${PROJECT_SOURCE_DIR}/scripts/restore DESTINATION lib/secret-broker COMPONENT server)
-install(FILES ${PROJECT_SOURCE_DIR}/scripts/database-login DESTINATION lib/secret-broker COMPONENT server)
 
-# All paths of the console are relative, so that its tarball runs in any directory.
-execute_process(COMMAND date --utc --date "@${epoch}" +%F OUTPUT_VARIABLE release_day OUTPUT_STRIP_TRAILING_WHITESPACE
-    COMMAND_ERROR_IS_FATAL ANY)
-set(metainfo org.secret_broker.console.metainfo.xml)
-configure_file(desktop/${metainfo} ${metainfo} @ONLY)
-install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${metainfo} DESTINATION share/metainfo COMPONENT console)
-install(FILES desktop/sb-console.desktop DESTINATION share/applications COMPONENT console)
-install(FILES ${PROJECT_SOURCE_DIR}/resources/icons/app.svg DESTINATION share/icons/hicolor/scalable/apps RENAME sb-console.svg
-    COMPONENT console)
+if("server" IN_LIST SB_PROGRAMS)
+    sb_package(server secret-broker-server sb-server 8 LOADS +libqt6sql6-psql)
+    sb_service(server)
+    install(FILES examples/haproxy.cfg DESTINATION share/doc/secret-broker-server/examples COMPONENT server)
+    install(PROGRAMS ${PROJECT_SOURCE_DIR}/scripts/backup ${PROJECT_SOURCE_DIR}/scripts/restore DESTINATION lib/secret-broker COMPONENT server)
+    install(FILES ${PROJECT_SOURCE_DIR}/scripts/database-login DESTINATION lib/secret-broker COMPONENT server)
+endif()
+
+if("agent" IN_LIST SB_PROGRAMS)
+    sb_package(agent secret-broker-agent sb-agent 8)
+    sb_service(agent SB_AGENT_PRIVATE_KEY_FILE=/var/lib/secret-broker-agent/agent.key)
+    # The image needs the release that the package is built for.
+    cmake_host_system_information(RESULT SB_DEBIAN_RELEASE QUERY DISTRIB_VERSION_ID)
+    configure_file(kubernetes/Containerfile Containerfile @ONLY)
+    install(FILES ${CMAKE_CURRENT_BINARY_DIR}/Containerfile kubernetes/agent.yaml kubernetes/discovery.yaml
+        DESTINATION share/doc/secret-broker-agent/examples/kubernetes COMPONENT agent)
+endif()
+
+if("cli" IN_LIST SB_PROGRAMS)
+    sb_package(cli secret-broker-cli sbctl 1 MAN --commands)
+    foreach(shell bash zsh fish)
+        # Like the manual page, it needs a program that runs.
+        sb_generate(sbctl.${shell} DEPENDS sbctl.1.gz COMMAND $<TARGET_FILE:sbctl> completion ${shell})
+    endforeach()
+    install(FILES ${CMAKE_CURRENT_BINARY_DIR}/sbctl.bash DESTINATION share/bash-completion/completions RENAME sbctl COMPONENT cli)
+    install(FILES ${CMAKE_CURRENT_BINARY_DIR}/sbctl.zsh DESTINATION ${zsh_dir} RENAME _sbctl COMPONENT cli)
+    install(FILES ${CMAKE_CURRENT_BINARY_DIR}/sbctl.fish DESTINATION share/fish/vendor_completions.d COMPONENT cli)
+endif()
+
+if("console" IN_LIST SB_PROGRAMS)
+    sb_package(console secret-broker-console sb-console 1)
+    install(FILES ${PROJECT_SOURCE_DIR}/docs/console.md DESTINATION share/doc/secret-broker-console COMPONENT console)
+    install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/images DESTINATION share/doc/secret-broker-console COMPONENT console)
+    execute_process(COMMAND date --utc --date "@${epoch}" +%F OUTPUT_VARIABLE release_day OUTPUT_STRIP_TRAILING_WHITESPACE
+        COMMAND_ERROR_IS_FATAL ANY)
+    set(metainfo org.secret_broker.console.metainfo.xml)
+    configure_file(desktop/${metainfo} ${metainfo} @ONLY)
+    install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${metainfo} DESTINATION share/metainfo COMPONENT console)
+    install(FILES desktop/sb-console.desktop DESTINATION share/applications COMPONENT console)
+    install(FILES ${PROJECT_SOURCE_DIR}/resources/icons/app.svg DESTINATION share/icons/hicolor/scalable/apps RENAME sb-console.svg
+        COMPONENT console)
+endif()
 
 add_custom_target(package_files ALL DEPENDS ${package_files})
 

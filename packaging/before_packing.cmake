@@ -1,24 +1,5 @@
 # CPack runs this script after the installation and before packing, in the tree of all components.
 
-# RPM distributions have systemd's units below /usr/lib, Debian may have them below /lib.
-if(CPACK_GENERATOR STREQUAL "RPM")
-    file(GLOB trees ${CPACK_TEMPORARY_DIRECTORY}/*/lib/systemd)
-    foreach(units ${trees})
-        string(REGEX REPLACE "/lib/systemd$" "" tree ${units})
-        file(MAKE_DIRECTORY ${tree}/usr/lib)
-        file(RENAME ${units} ${tree}/usr/lib/systemd)
-        file(REMOVE_RECURSE ${tree}/lib)
-    endforeach()
-endif()
-
-# Only Debian's zsh reads vendor-completions.
-if(CPACK_GENERATOR STREQUAL "RPM")
-    file(GLOB folders ${CPACK_TEMPORARY_DIRECTORY}/*/usr/share/zsh)
-    foreach(folder ${folders})
-        file(RENAME ${folder}/vendor-completions ${folder}/site-functions)
-    endforeach()
-endif()
-
 # rpm keeps changed settings and installs the new ones as a separate file (%config(noreplace)). dpkg
 # would prompt the administrator instead, so its packages own only the directory.
 file(GLOB templates ${CPACK_TEMPORARY_DIRECTORY}/*/usr/share/secret-broker)

@@ -7,7 +7,7 @@ set(SB_PACKAGE_CONTACT "Secret Broker maintainers <secret-broker@packages.invali
 set(CPACK_PACKAGE_CONTACT "${SB_PACKAGE_CONTACT}")
 set(CPACK_PACKAGE_VERSION ${PROJECT_VERSION})
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "controls who may change or read secrets in other systems")
-set(CPACK_COMPONENTS_ALL server agent cli console)
+set(CPACK_COMPONENTS_ALL ${SB_PROGRAMS})
 set(CPACK_COMPONENTS_GROUPING IGNORE)
 # Allow files outside /usr.
 set(CPACK_SET_DESTDIR ON)
@@ -52,38 +52,36 @@ foreach(component server agent)
     set(CPACK_DEBIAN_${upper}_PACKAGE_CONTROL_EXTRA ${control}/postinst ${control}/prerm ${control}/postrm)
 endforeach()
 
+# The RPMs hold the bundle. Debian's libraries have names and versions that Fedora and RHEL lack.
 set(CPACK_RPM_COMPONENT_INSTALL ON)
 set(CPACK_RPM_FILE_NAME RPM-DEFAULT)
 set(CPACK_RPM_PACKAGE_RELEASE 1)
 set(CPACK_RPM_PACKAGE_LICENSE "None named")
 set(CPACK_RPM_PACKAGE_GROUP "System Environment/Daemons")
-set(CPACK_RPM_PACKAGE_AUTOREQPROV ON)
-# The programs are already stripped, and the dates come from the changelog.
-set(CPACK_RPM_SPEC_MORE_DEFINE "%define __os_install_post %{nil}\n%define _build_id_links none\n%define use_source_date_epoch_as_buildtime 1\n%define _buildhost localhost")
+# Otherwise they would offer the bundled libraries to other packages. The version of glibc is that of the sysroot in bundle/conda.lock.
+set(CPACK_RPM_PACKAGE_AUTOREQPROV no)
+set(CPACK_RPM_PACKAGE_REQUIRES "libc.so.6(GLIBC_2.28)(64bit)")
+set(CPACK_RPM_AGENT_PACKAGE_REQUIRES "${CPACK_RPM_PACKAGE_REQUIRES}")
+set(CPACK_RPM_AGENT_PACKAGE_REQUIRES_PRE "shadow-utils")
+# The programs are already stripped, and the dates come from the changelog. In FIPS mode, rpm needs SHA-256 (8) for the files.
+string(JOIN "\n%define " CPACK_RPM_SPEC_MORE_DEFINE "" "__os_install_post %{nil}" "_build_id_links none" "use_source_date_epoch_as_buildtime 1"
+    "_buildhost localhost" "_binary_payload w2.xzdio" "_binary_filedigest_algorithm 8")
 set(CPACK_RPM_EXCLUDE_FROM_AUTO_FILELIST_ADDITION
-    /etc /usr/lib/systemd /usr/lib/systemd/system /usr/share/man /usr/share/man/man1 /usr/share/man/man8 /usr/share/doc
+    /etc /usr/lib/systemd /usr/lib/systemd/system /usr/share/man /usr/share/man/man1 /usr/share/man/man8 /usr/share/doc /usr/share/licenses
     /usr/share/bash-completion /usr/share/bash-completion/completions /usr/share/zsh /usr/share/zsh/site-functions
     /usr/share/fish /usr/share/fish/vendor_completions.d /usr/share/applications /usr/share/metainfo /usr/share/icons
     /usr/share/icons/hicolor /usr/share/icons/hicolor/scalable /usr/share/icons/hicolor/scalable/apps)
-foreach(component SERVER AGENT CLI CONSOLE)
+foreach(component AGENT CLI CONSOLE)
     string(TOLOWER ${component} lower)
     set(CPACK_RPM_${component}_PACKAGE_NAME secret-broker-${lower})
     set(CPACK_RPM_${component}_PACKAGE_SUMMARY "${CPACK_PACKAGE_DESCRIPTION_SUMMARY}")
 endforeach()
-set(CPACK_RPM_SERVER_PACKAGE_REQUIRES "shadow-utils, procps-ng, qt6-qtbase-postgresql")
-set(CPACK_RPM_AGENT_PACKAGE_REQUIRES "shadow-utils")
 # From 4.19 on, rpm requires the owners of files by name. The scripts below create them.
-set(CPACK_RPM_SERVER_PACKAGE_PROVIDES "user(secret-broker), group(secret-broker)")
 set(CPACK_RPM_AGENT_PACKAGE_PROVIDES "user(secret-broker-agent), group(secret-broker-agent)")
-foreach(component server agent)
-    string(TOUPPER ${component} upper)
-    set(scripts ${CMAKE_CURRENT_SOURCE_DIR}/rpm/${component})
-    set(CPACK_RPM_${upper}_PRE_INSTALL_SCRIPT_FILE ${scripts}/pre)
-    set(CPACK_RPM_${upper}_POST_INSTALL_SCRIPT_FILE ${scripts}/post)
-    set(CPACK_RPM_${upper}_PRE_UNINSTALL_SCRIPT_FILE ${scripts}/preun)
-    set(CPACK_RPM_${upper}_POST_UNINSTALL_SCRIPT_FILE ${scripts}/postun)
-endforeach()
-set(CPACK_RPM_SERVER_USER_FILELIST "%config(noreplace) %attr(0640,root,secret-broker) /etc/secret-broker/server.env")
+set(CPACK_RPM_AGENT_PRE_INSTALL_SCRIPT_FILE ${CMAKE_CURRENT_SOURCE_DIR}/rpm/pre)
+set(CPACK_RPM_AGENT_POST_INSTALL_SCRIPT_FILE ${CMAKE_CURRENT_SOURCE_DIR}/rpm/post)
+set(CPACK_RPM_AGENT_PRE_UNINSTALL_SCRIPT_FILE ${CMAKE_CURRENT_SOURCE_DIR}/rpm/preun)
+set(CPACK_RPM_AGENT_POST_UNINSTALL_SCRIPT_FILE ${CMAKE_CURRENT_SOURCE_DIR}/rpm/postun)
 set(CPACK_RPM_AGENT_USER_FILELIST "%config(noreplace) %attr(0640,root,secret-broker-agent) /etc/secret-broker/agent.env")
 
 include(CPack)

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""sbom.py PACKAGE VERSION EPOCH FILE … [+DEBIAN-PACKAGE …]: prints an SPDX 2.3 bill of materials as JSON.
+"""sbom.py PACKAGE VERSION EPOCH FILE [+DEBIAN-PACKAGE … | BUNDLED.json]: prints an SPDX 2.3 bill of materials as JSON.
 
-Lists the Debian packages of all libraries that the built FILEs load, directly or indirectly.
-+DEBIAN-PACKAGE adds one that is loaded by name at run time. The result depends only on the built files
-and the installed packages.
+Lists the Debian packages of all libraries that the built FILE loads, directly or indirectly.
++DEBIAN-PACKAGE adds one that is loaded by name at run time. With BUNDLED.json from ../bundle/collect.py, it lists
+the bundled libraries instead. The result depends only on these files and the installed packages.
 """
 
 import hashlib
@@ -13,6 +13,7 @@ import re
 import subprocess
 import sys
 import time
+from urllib.parse import quote
 
 
 def said(*command):
@@ -68,6 +69,27 @@ def entry(facts, debian_release):
     }
 
 
+def bundled_entry(record):
+    name, version = record["name"], record["version"]
+    is_conda = "build" in record
+    purl = f"pkg:conda/{name}@{version}?build={record['build']}&channel=conda-forge" if is_conda else f"pkg:generic/{name}@{quote(version)}"
+    return {
+        "name": name,
+        "SPDXID": "SPDXRef-" + re.sub(r"[^A-Za-z0-9.-]", "-", name),
+        "versionInfo": version,
+        "supplier": f"Organization: {'conda-forge' if is_conda else 'Debian'}",
+        "downloadLocation": record.get("url", "NOASSERTION"),
+        "checksums": [{"algorithm": "SHA256", "checksumValue": record["sha256"]}] if "sha256" in record else [],
+        "filesAnalyzed": False,
+        "licenseConcluded": "NOASSERTION",
+        # Not all of conda-forge's names of licences are valid in SPDX.
+        "licenseDeclared": "NOASSERTION",
+        "licenseComments": record["license"],
+        "copyrightText": "NOASSERTION",
+        "externalRefs": [{"referenceCategory": "PACKAGE-MANAGER", "referenceType": "purl", "referenceLocator": purl}],
+    }
+
+
 def own_file(path):
     with open(path, "rb") as content:
         data = content.read()
@@ -89,14 +111,20 @@ def debian_release():
     return found.group(1) if found else "sid"
 
 
-def main(package, version, epoch, *names):
-    files = sorted(name for name in names if not name.startswith("+"))
-    wanted = owners_of({library for path in files for library in libraries_of(path)})
-    wanted |= {name[1:] for name in names if name.startswith("+")}
+def debian_packages(program, loaded):
+    wanted = owners_of(libraries_of(program)) | {name.removeprefix("+") for name in loaded}
     # dpkg may report the same package with and without its architecture.
     release = debian_release()
     by_name = {facts[0]: entry(facts, release) for facts in facts_of(wanted)}
-    packages = [by_name[name] for name in sorted(by_name)]
+    return [by_name[name] for name in sorted(by_name)]
+
+
+def main(package, version, epoch, file, *more):
+    if more and not more[0].startswith("+"):
+        with open(more[0], encoding="utf-8") as records:
+            relation, packages = "CONTAINS", [bundled_entry(record) for record in json.load(records)]
+    else:
+        relation, packages = "DEPENDS_ON", debian_packages(file, more)
     ours = {
         "name": package,
         "SPDXID": "SPDXRef-Package",
@@ -108,10 +136,10 @@ def main(package, version, epoch, *names):
         "licenseDeclared": "NOASSERTION",
         "copyrightText": "NOASSERTION",
     }
-    programs = [own_file(path) for path in files]
+    programs = [own_file(file)]
     relations = [("SPDXRef-DOCUMENT", "DESCRIBES", "SPDXRef-Package")]
     relations += [("SPDXRef-Package", "CONTAINS", program["SPDXID"]) for program in programs]
-    relations += [("SPDXRef-Package", "DEPENDS_ON", other["SPDXID"]) for other in packages]
+    relations += [("SPDXRef-Package", relation, other["SPDXID"]) for other in packages]
     document = {
         "spdxVersion": "SPDX-2.3",
         "dataLicense": "CC0-1.0",

@@ -19,4 +19,4 @@ sb_add_library(sb_core
     PRIVATE PkgConfig::sodium)
 # For programs. Replaces free() and realloc() of the whole process.
 add_library(sb_wiping_heap OBJECT wiping_heap.cpp)
-target_link_libraries(sb_wiping_heap PRIVATE sb_options)
+target_link_libraries(sb_wiping_heap PRIVATE sb_options ${CMAKE_DL_LIBS})

@@ -1,6 +1,7 @@
 #include "shared/outbound/curl_handle.h"
 
 #include <new>
+#include <unistd.h>
 
 namespace sb::outbound {
 
@@ -11,6 +12,20 @@ void initialiseOnce()
     static const CURLcode initialised = curl_global_init(CURL_GLOBAL_DEFAULT);
     if (initialised != CURLE_OK)
         throw std::bad_alloc();
+}
+
+/// libcurl knows one place, which is chosen when it is built. A bundled one runs on any system.
+void trustRootsOfSystem(CURL *curl)
+{
+    for (const char *path : {
+             "/etc/ssl/certs/ca-certificates.crt",                // Debian, Ubuntu
+             "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem", // Fedora, RHEL
+         }) {
+        if (::access(path, R_OK) == 0) {
+            curl_easy_setopt(curl, CURLOPT_CAINFO, path);
+            return;
+        }
+    }
 }
 
 } // namespace
@@ -35,7 +50,9 @@ void prepare(CURL *curl, const QByteArray &caPem)
     curl_easy_setopt(curl, CURLOPT_SSLVERSION, static_cast<long>(CURL_SSLVERSION_TLSv1_2));
     curl_easy_setopt(curl, CURLOPT_SSL_VERIFYPEER, 1L);
     curl_easy_setopt(curl, CURLOPT_SSL_VERIFYHOST, 2L);
-    if (!caPem.isEmpty()) {
+    if (caPem.isEmpty()) {
+        trustRootsOfSystem(curl);
+    } else {
         curl_blob blob{.data = const_cast<char *>(caPem.constData()),
                        .len = static_cast<std::size_t>(caPem.size()),
                        .flags = CURL_BLOB_COPY};

@@ -118,8 +118,8 @@ def release_here():
 
 
 class DebianMachine:
-    def __init__(self):
-        suite = release_here()
+    def __init__(self, suite=None):
+        suite = suite or release_here()
         source = tarball(suite)
         self.tree = tempfile.mkdtemp(prefix=f"{suite}-", dir=CACHE)
         told("tar", "--extract", "--directory", self.tree, "--file", source)
@@ -152,6 +152,10 @@ class DebianMachine:
                 raise AssertionError("the machine does not boot")
             time.sleep(0.5)
         self.run("cp /var/cache/fetched/*.deb /var/cache/apt/archives/")
+
+    def network(self):
+        """Returns the path of the machine's network namespace."""
+        return f"/proc/{self._init}/ns/net"
 
     def _entering(self):
         return ["nsenter", "--target", self._init, "--mount", "--pid", "--uts", "--ipc", "--net", "--cgroup", "--root",

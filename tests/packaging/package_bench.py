@@ -33,13 +33,13 @@ def date_of_packages():
     return run("dpkg-parsechangelog", "--file", f"{SOURCE}/packaging/debian/changelog", "--show-field", "Timestamp").strip()
 
 
-def make_packages(generator, directory, *options):
-    """Packs the current build as "DEB" or "RPM".
+def make_packages(generator, directory, *options, build=BUILD):
+    """Packs the current build as "DEB", or a build of the bundle as "RPM".
 
     Returns a dictionary of paths by name without "secret-broker-".
     """
     try:
-        run("cpack", "--config", f"{BUILD}/CPackConfig.cmake", "-G", generator, "-B", directory, *options,
+        run("cpack", "--config", f"{build}/CPackConfig.cmake", "-G", generator, "-B", directory, *options,
             env={**os.environ, "SOURCE_DATE_EPOCH": date_of_packages()})
     except subprocess.CalledProcessError as failure:
         raise SystemExit(f"cpack failed: {failure.stdout}") from failure
@@ -47,10 +47,10 @@ def make_packages(generator, directory, *options):
     return {re.match(r"secret-broker-([a-z]+)", os.path.basename(path)).group(1): path for path in paths}
 
 
-def make_next_version(generator, directory):
+def make_next_version(generator, directory, *options, build=BUILD):
     """Packs a simulated next version with changed settings files and one more migration."""
     scripts = f"{SOURCE}/tests/packaging/next_version.cmake;{SOURCE}/packaging/before_packing.cmake"
-    return make_packages(generator, directory, "-R", NEXT_VERSION, "-D", f"CPACK_PRE_BUILD_SCRIPTS={scripts}")
+    return make_packages(generator, directory, "-R", NEXT_VERSION, "-D", f"CPACK_PRE_BUILD_SCRIPTS={scripts}", *options, build=build)
 
 
 def make_with_conffiles(packages, directory):

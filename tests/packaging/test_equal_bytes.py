@@ -20,13 +20,12 @@ class EqualBytes(unittest.TestCase):
                 # Without the cache, so that the second run really compiles.
                 sums.append(run(f"{tree}/scripts/package", f"{directory}/out", env={**os.environ, "CCACHE_DISABLE": "1"}))
                 print(sums[-1], flush=True)
-        packages = [line for line in sums[0].splitlines() if line.endswith((".deb", ".rpm", ".tar.gz"))]
-        self.assertGreaterEqual(len(packages), 6)
+        packages = [line for line in sums[0].splitlines() if line.endswith(".deb")]
+        self.assertEqual(len(packages), 4)
         self.assertEqual(sums[0], sums[1])
         release = platform.freedesktop_os_release()
         for name in packages:
-            if name.endswith(".deb"):
-                self.assertIn(f"_{release['ID']}{release['VERSION_ID']}_", name)
+            self.assertIn(f"_{release['ID']}{release['VERSION_ID']}_", name)
 
 
 if __name__ == "__main__":

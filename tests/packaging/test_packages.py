@@ -16,7 +16,7 @@ import tempfile
 import time
 import unittest
 
-from package_bench import BUILD, IS_LONG_RUN, ONE_PACKAGE, SOURCE, cached, date_of_packages, make_packages, run
+from package_bench import BUILD, IS_LONG_RUN, ONE_PACKAGE, SOURCE, cached, make_packages, run
 
 sys.path.insert(0, f"{SOURCE}/packaging/generate")
 from settings_page import settings_of  # noqa: E402
@@ -192,15 +192,10 @@ class Packages(unittest.TestCase):
             icon = re.search(r"^Icon=(.*)$", entry.read(), re.M).group(1)
         self.assertTrue(os.path.exists(f"{share}/icons/hicolor/scalable/apps/{icon}.svg"))
 
-    def test_the_console_runs_where_it_is_unpacked(self):
-        """Uses the same archive as scripts/package."""
-        archive = run(f"{SOURCE}/packaging/console_archive", BUILD, "1.2.3", self.directory,
-                      env={**os.environ, "SOURCE_DATE_EPOCH": date_of_packages()}).strip()
+    def test_the_console_runs(self):
         place = f"{self.directory}/some où else"
         os.makedirs(place)
-        run("tar", "--extract", "--directory", place, "--file", archive)
-        tree = f"{place}/secret-broker-console-1.2.3"
-        self.assertTrue(os.path.exists(f"{tree}/share/applications/sb-console.desktop"))
+        tree = f"{self.trees['console']}/usr"
         surroundings = {"QT_QPA_PLATFORM": "offscreen", "HOME": place, "LC_ALL": "C.UTF-8"}
         self.assertRegex(run(f"{tree}/bin/sb-console", "--version", env=surroundings), r"^sb-console \d")
         # --help must also work in a login without a display.
