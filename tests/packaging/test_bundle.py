@@ -229,8 +229,9 @@ class Bundle(unittest.TestCase):
                                    ">/root/console.log 2>&1 & echo $!").strip()
         try:
             until(lambda: is_active("Secret Broker"), "the console asks for the password")
-            run("xdotool", "sleep", "2", "type", "--", f"{user['password']}\n")
-            until(lambda: is_active("Secret Broker — "), "the approver is signed in")
+            run("xdotool", "sleep", "2", "type", "--", user["password"])
+            run("xdotool", "key", "Return")
+            until(lambda: is_active("(1) Secret Broker"), "the inbox has the request")
             press_until("a", lambda: is_active("Approve"), "the console asks for a confirmation")
             press_until("Return", lambda: self.broker.status(request)["status"] != "pending", "the request is approved")
         finally:
