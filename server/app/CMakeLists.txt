@@ -2,6 +2,7 @@ sb_add_library(sb_app MOC
     SOURCES
         application.cpp
         audit_metrics.cpp
+        browser_pages.cpp
         check_config_command.cpp
         command_line.cpp
         commands.cpp

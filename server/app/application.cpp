@@ -1,5 +1,6 @@
 #include "server/app/application.h"
 
+#include "server/app/browser_pages.h"
 #include "server/app/fault_answer.h"
 #include "server/app/kms_factory.h"
 #include "server/app/log_setup.h"
@@ -266,6 +267,8 @@ Result<void> Application::listen()
                                        return pipeline.handleInner(request);
                                    });
     m_servedRoutes = withFormerPaths(m_routes);
+    if (m_config.hasPages)
+        addPages(m_servedRoutes);
     http::ServerOptions options = serverOptions(m_config.listen);
     options.limits.connections = m_config.maxConnections;
     options.accessLog = [this](const http::AccessRecord &record) {

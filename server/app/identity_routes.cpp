@@ -2,6 +2,7 @@
 
 #include "server/app/route_binding.h"
 #include "server/handlers/login_page.h"
+#include "shared/contract/browser_routes.h"
 #include "shared/contract/fresh_login_routes.h"
 #include "shared/contract/routes.h"
 #include "shared/contract/security_key_routes.h"
@@ -125,6 +126,11 @@ void addSecurityKeys(http::RouteTable &table, const Handlers &all)
                      .auth = AuthClass::Public,
                      .handler = to(all.securityKeys, &Keys::add),
                      .bodyLimit = 64 * 1024});
+    table.push_back({.method = Method::Get,
+                     .path = routes::securityKeyChallenge,
+                     .auth = AuthClass::Public,
+                     .handler = to(all.securityKeys, &Keys::challenge),
+                     .bodyLimit = 64 * 1024});
     table.push_back({.method = Method::Post,
                      .path = routes::securityKeyCode,
                      .auth = AuthClass::Public,
@@ -145,7 +151,7 @@ void addProviderLogin(http::RouteTable &table, const Handlers &all)
                      .path = routes::oidcStart,
                      .auth = AuthClass::Public,
                      .query = {names::challenge, names::port, names::state, names::program,
-                               names::host, names::maxAge},
+                               names::host, names::maxAge, names::returnTo},
                      .handler = to(all.providerLogin, &Logins::start),
                      .errorFormat = handlers::loginErrorPage,
                      .bodyLimit = 64 * 1024});
@@ -186,6 +192,22 @@ void addProviderLogin(http::RouteTable &table, const Handlers &all)
                      .handler = to(all.providerLogin, &Logins::endSession),
                      .errorFormat = handlers::loginErrorPage,
                      .bodyLimit = 64 * 1024});
+}
+
+/// Logins of the pages, which get a cookie in place of the token.
+void addBrowserLogins(http::RouteTable &table, const Handlers &all)
+{
+    const auto post = [&](const char *path, http::Handler handler) {
+        table.push_back({.method = Method::Post,
+                         .path = path,
+                         .auth = AuthClass::Public,
+                         .handler = std::move(handler),
+                         .lane = Lane::Password,
+                         .bodyLimit = 64 * 1024});
+    };
+    post(routes::browserLogin, to(all.auth, &handlers::AuthHandler::browserLogin));
+    post(routes::oidcBrowserLogin,
+         to(all.providerLogin, &handlers::ProviderLoginHandler::browserLogin));
 }
 
 void addUsers(http::RouteTable &table, const Handlers &all)
@@ -350,6 +372,7 @@ void addIdentityRoutes(http::RouteTable &table, const Handlers &handlers)
     addSecondFactors(table, handlers);
     addSecurityKeys(table, handlers);
     addProviderLogin(table, handlers);
+    addBrowserLogins(table, handlers);
     addUsers(table, handlers);
     addRoles(table, handlers);
 }

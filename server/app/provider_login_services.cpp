@@ -1,5 +1,6 @@
 #include "server/app/provider_login_services.h"
 
+#include "server/app/browser_pages.h"
 #include "shared/contract/routes.h"
 
 namespace sb::app {
@@ -47,7 +48,8 @@ ProviderLoginServices::ProviderLoginServices(const ProviderLoginBase &base)
       handler(logins, logouts, sessions,
               {.providerName = base.config.providerLogin.name,
                .publicUrl = base.config.publicUrl,
-               .hasPasswords = !base.config.passwordLoginOnlyFor}),
+               .hasPasswords = !base.config.passwordLoginOnlyFor,
+               .cookie = sessionCookieFrom(base.config)}),
       identityHandler(identities), groupRoleHandler(groupRoles)
 {}
 

@@ -1,5 +1,6 @@
 #include "server/app/service_set.h"
 
+#include "server/app/browser_pages.h"
 #include "server/app/fault_answer.h"
 #include "shared/contract/security_key_routes.h"
 
@@ -137,7 +138,8 @@ ServiceSet::ServiceSet(const Foundation &base, services::FingerprintKey fingerpr
                 {.proxies = trustedProxiesFrom(base.config),
                  .allowUserId = base.config.allowUserIdParameter,
                  .agentCertificates = agentCertificatesFrom(base.config),
-                 .freshLoginSeconds = base.config.adminFreshLogin.count()}),
+                 .freshLoginSeconds = base.config.adminFreshLogin.count(),
+                 .cookie = sessionCookieFrom(base.config)}),
       rateLimit(base.unitOfWork, base.config.requestsPerMinute),
       pipeline({.admission = admission,
                 .rateLimit = rateLimit,
@@ -145,7 +147,8 @@ ServiceSet::ServiceSet(const Foundation &base, services::FingerprintKey fingerpr
                 .idempotentCalls = idempotentCalls,
                 .unitOfWork = base.unitOfWork,
                 .errorOf = faultAnswer}),
-      healthHandler(readiness, base.metricsText), authHandler(passwords, sessions),
+      healthHandler(readiness, base.metricsText),
+      authHandler(passwords, sessions, sessionCookieFrom(base.config)),
       secondFactorHandler(secondFactors), securityKeyHandler(securityKeys),
       userHandler(userAdmin, userDetailsAdmin), userTokenHandler(tokenAdmin),
       userSessionHandler(sessionAdmin), roleHandler(roleAdmin), userRoleHandler(grantAdmin),

@@ -172,7 +172,8 @@ void readEdge(SettingSource &settings, ServerConfig &config)
         settings.number(u"SB_EVENT_LISTENERS_PER_USER"_s, config.listenersPerUser, 1, 20'000);
     config.tlsTerminated = settings.flag(u"SB_TLS_TERMINATED"_s, false);
     config.publicUrl = publicUrl(settings);
-    config.pagesUrl = config.publicUrl;
+    config.hasPages = settings.flag(u"SB_WEB"_s, true);
+    config.pagesUrl = config.hasPages ? config.publicUrl : QString();
     config.trustedProxies = networks(settings, u"SB_TRUSTED_PROXIES"_s);
     config.proxyHeader = static_cast<ProxyHeader>(
         settings.oneOf(u"SB_PROXY_HEADER"_s, {u"X-Forwarded-For"_s, u"Forwarded"_s}, 0));

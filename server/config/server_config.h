@@ -139,6 +139,8 @@ struct ServerConfig
     QString publicUrl = {};
     /// Where the pages for browsers are, for links to them. Empty: no links.
     QString pagesUrl = {};
+    /// Whether the server has pages for browsers, and logins in a cookie.
+    bool hasPages = true;
     /// Connections to the API listener. Each `GET /events` client holds one; the default allows for
     /// a thousand of them.
     int maxConnections = 1500;

@@ -1,6 +1,7 @@
 #include "server/domain/client_program.h"
 
 #include <algorithm>
+#include <array>
 
 namespace sb::domain {
 
@@ -18,11 +19,30 @@ bool isHostName(QStringView text)
            });
 }
 
+/// Every browser calls itself Mozilla, and also names those that it wants to be taken for.
+QString browserIn(QStringView userAgent)
+{
+    static constexpr std::array<std::pair<QStringView, QStringView>, 6> marks{
+        {{u" Edg", u"Edge"},
+         {u"Firefox/", u"Firefox"},
+         {u"FxiOS/", u"Firefox"},
+         {u"Chrome/", u"Chrome"},
+         {u"CriOS/", u"Chrome"},
+         {u"Safari/", u"Safari"}}};
+    for (const auto &[mark, name] : marks) {
+        if (userAgent.startsWith(u"Mozilla/") && userAgent.contains(mark))
+            return name.toString();
+    }
+    return {};
+}
+
 } // namespace
 
 ClientProgram clientProgramFrom(QStringView userAgent)
 {
     const QStringView text = userAgent.trimmed();
+    if (const QString browser = browserIn(text); !browser.isEmpty())
+        return {.name = browser};
     const auto *const nameEnd =
         std::find_if(text.begin(), text.end(), [](QChar c) { return c == u'/' || c == u' '; });
     ClientProgram program{

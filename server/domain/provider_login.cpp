@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <array>
 
+#include <QRegularExpression>
+
 namespace sb::domain {
 
 using namespace Qt::StringLiterals;
@@ -71,6 +73,14 @@ bool isBase64Url(QStringView text)
 
 } // namespace
 
+bool isPageAddress(const QString &address)
+{
+    constexpr qsizetype longestAddress = 4000;
+    static const QRegularExpression page(
+        uR"(\A/(?:login|new|requests/[0-9A-Fa-f-]{36})?(?:\?[A-Za-z0-9%&=+*._~-]*)?\z)"_s);
+    return address.size() <= longestAddress && page.match(address).hasMatch();
+}
+
 Result<void> checkProgram(const AskingProgram &program)
 {
     constexpr qsizetype challengeSize = 43;
@@ -82,6 +92,10 @@ Result<void> checkProgram(const AskingProgram &program)
                        u"challenge"_s);
     if (program.port && (*program.port < 1 || *program.port > lastPort))
         return failure(ErrorCode::InvalidValue, u"must be 1 to 65535"_s, u"port"_s);
+    if (!program.returnTo.isEmpty() && (program.port || !isPageAddress(program.returnTo)))
+        return failure(ErrorCode::InvalidValue,
+                       u"must be the path of a page of this server, and excludes a port"_s,
+                       u"return_to"_s);
     if (program.state.size() > longestState || !isBase64Url(program.state))
         return failure(ErrorCode::InvalidValue,
                        u"must have at most 128 characters of the base64url alphabet"_s, u"state"_s);

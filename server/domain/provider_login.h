@@ -24,7 +24,13 @@ struct AskingProgram
     QString host = {};
     /// The person must log in again at the provider, unless that was at most this long ago.
     std::optional<int> maxAgeSeconds = {};
+    /// Set if the program is a page of this server: its path and query, where the browser returns.
+    QString returnTo = {};
 };
+
+/// Whether this is the path of a page of this server, with or without a query. Other paths could
+/// send the browser on to another site, together with the code of its login.
+[[nodiscard]] bool isPageAddress(const QString &address);
 
 /// Fails with InvalidValue for a malformed or overlong member.
 [[nodiscard]] core::Result<void> checkProgram(const AskingProgram &program);

@@ -1,3 +1,16 @@
+# The server contains the pages of resources/web. As a library of their own, a change of them compiles nothing else.
+file(GLOB pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/web/*)
+set(entries "")
+foreach(file IN LISTS pages)
+    cmake_path(GET file FILENAME name)
+    if(name MATCHES "\\.(html|js|css|svg)$")
+        string(APPEND entries "<file alias=\"${name}\">${file}</file>\n")
+    endif()
+endforeach()
+file(CONFIGURE OUTPUT web.qrc @ONLY CONTENT "<RCC><qresource prefix=\"/web\">\n@entries@</qresource></RCC>\n")
+qt_add_resources(SB_WEB_FILES ${CMAKE_CURRENT_BINARY_DIR}/web.qrc)
+sb_add_library(sb_web_files SOURCES ${SB_WEB_FILES} PUBLIC Qt6::Core)
+
 sb_add_library(sb_handlers
     SOURCES
         agent_handler.cpp
@@ -24,6 +37,7 @@ sb_add_library(sb_handlers
         login_page.cpp
         openapi_handler.cpp
         overview_handler.cpp
+        page_handler.cpp
         paging.cpp
         password_proof.cpp
         permission_handler.cpp
@@ -52,4 +66,5 @@ sb_add_library(sb_handlers
         user_session_handler.cpp
         user_token_handler.cpp
         workflow_handler.cpp
-    PUBLIC sb_services sb_http sb_codec sb_contract)
+    PUBLIC sb_services sb_http sb_codec sb_contract
+    PRIVATE sb_qr sb_web_files)

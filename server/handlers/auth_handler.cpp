@@ -12,6 +12,17 @@ using http::Response;
 
 Response AuthHandler::login(const Request &request) const
 {
+    return loginAnswer(open(request));
+}
+
+Response AuthHandler::browserLogin(const Request &request) const
+{
+    requireOwnPage(m_cookie, request);
+    return cookieAnswer(m_cookie, request, open(request));
+}
+
+services::OpenedSession AuthHandler::open(const Request &request) const
+{
     // Missing and empty members count as wrong credentials, not as a malformed body. The published
     // schema requires both, so that generated clients send them.
     const auto body = orRefuse(codec::JsonDocument::parseObject(request.body));
@@ -24,7 +35,7 @@ Response AuthHandler::login(const Request &request) const
     const auto user =
         orRefuse(m_passwords.prove(request.call, email, password ? *password : none,
                                    services::PasswordUse::Login, code ? *code : none));
-    return loginAnswer(orRefuse(m_sessions.open(request.call, user)));
+    return orRefuse(m_sessions.open(request.call, user));
 }
 
 Response AuthHandler::prove(const Request &request) const
@@ -38,7 +49,10 @@ Response AuthHandler::prove(const Request &request) const
 Response AuthHandler::logout(const Request &request) const
 {
     orRefuse(m_sessions.end(request.call));
-    return Response::noContent();
+    Response response = Response::noContent();
+    if (m_cookie.tokenIn(request))
+        m_cookie.set(response, request, {}, 0);
+    return response;
 }
 
 Response AuthHandler::changePassword(const Request &request) const

@@ -2,6 +2,7 @@
 
 #include "server/http/request.h"
 #include "server/http/response.h"
+#include "server/http/session_cookie.h"
 #include "server/services/password_service.h"
 
 namespace sb::handlers {
@@ -10,18 +11,22 @@ class AuthHandler
 {
 public:
     AuthHandler(const services::PasswordService &passwords,
-                const services::SessionService &sessions)
-        : m_passwords(passwords), m_sessions(sessions)
+                const services::SessionService &sessions, http::SessionCookie cookie)
+        : m_passwords(passwords), m_sessions(sessions), m_cookie(std::move(cookie))
     {}
 
     [[nodiscard]] http::Response login(const http::Request &request) const;
+    [[nodiscard]] http::Response browserLogin(const http::Request &request) const;
     [[nodiscard]] http::Response prove(const http::Request &request) const;
     [[nodiscard]] http::Response logout(const http::Request &request) const;
     [[nodiscard]] http::Response changePassword(const http::Request &request) const;
 
 private:
+    [[nodiscard]] services::OpenedSession open(const http::Request &request) const;
+
     const services::PasswordService &m_passwords;
     const services::SessionService &m_sessions;
+    http::SessionCookie m_cookie;
 };
 
 } // namespace sb::handlers

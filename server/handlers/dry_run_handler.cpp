@@ -160,8 +160,13 @@ Request DryRunHandler::requestOf(const Request &outer, const DryRunCall &call, s
                   .query = target->query,
                   .headers = {{"prefer", "return=representation"}},
                   .call = outer.call};
-    if (const auto credential = outer.header("authorization"))
-        inner.headers.emplace_back("authorization", *credential);
+    // The credential, with all that the server checks about a cookie.
+    static const QByteArrayList kept{"authorization", "cookie",         "host",
+                                     "origin",        "sec-fetch-site", "x-secret-broker"};
+    for (const auto &header : outer.headers) {
+        if (kept.contains(header.first))
+            inner.headers.push_back(header);
+    }
     if (inner.method != http::Method::Delete)
         inner.body = QJsonDocument(call.body).toJson(QJsonDocument::Compact);
     return inner;

@@ -1,8 +1,11 @@
 #include "server/handlers/login_answer.h"
 
+#include "server/http/refusal.h"
 #include "shared/codec/json_writer.h"
 
 namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
 
 http::Response loginAnswer(const services::OpenedSession &session)
 {
@@ -20,6 +23,25 @@ http::Response loginAnswer(const services::OpenedSession &session)
         .endObject();
     http::Response response = http::Response::json(json.take());
     response.secretBody = true;
+    return response;
+}
+
+void requireOwnPage(const http::SessionCookie &cookie, const http::Request &request)
+{
+    if (!cookie.isOn)
+        throw http::Refusal({.code = core::ErrorCode::NotFound,
+                             .message = u"This server has no pages for browsers."_s});
+    if (!cookie.isFromOwnPage(request))
+        throw http::Refusal(
+            {.code = core::ErrorCode::InvalidHeader, .message = http::ownPageRule()});
+}
+
+http::Response cookieAnswer(const http::SessionCookie &cookie, const http::Request &request,
+                            const services::OpenedSession &session)
+{
+    http::Response response = http::Response::noContent();
+    cookie.set(response, request, session.token.view(),
+               session.expiresAt.seconds() - request.call.startedAt.seconds());
     return response;
 }
 

@@ -4,6 +4,7 @@
 #include "server/handlers/login_page.h"
 #include "server/http/refusal.h"
 #include "shared/codec/json_writer.h"
+#include "shared/contract/browser_routes.h"
 #include "shared/contract/routes.h"
 
 #include <QRegularExpression>
@@ -39,8 +40,7 @@ const QString loggedOut = QStringLiteral("logged_out");
 
 using LoginQuery = std::vector<std::pair<QString, QString>>;
 
-/// Status 303 makes the browser send a GET.
-Response redirectTo(const QString &address, const LoginQuery &query = {})
+QByteArray withQuery(const QString &address, const LoginQuery &query)
 {
     QByteArray location = address.toLatin1();
     for (const auto &[name, value] : query) {
@@ -49,9 +49,28 @@ Response redirectTo(const QString &address, const LoginQuery &query = {})
         location += (location.contains('?') ? "&" : "?") + name.toLatin1() + '=' +
                     QUrl::toPercentEncoding(value);
     }
-    return {.status = 303,
-            .contentType = {},
-            .headers = {{"Location", location}, {"Referrer-Policy", "no-referrer"}}};
+    return location;
+}
+
+/// Status 303 makes the browser send a GET.
+Response redirectTo(const QString &address, const LoginQuery &query = {})
+{
+    return {
+        .status = 303,
+        .contentType = {},
+        .headers = {{"Location", withQuery(address, query)}, {"Referrer-Policy", "no-referrer"}}};
+}
+
+/// What the program or page that has asked learns about the end of its login.
+LoginQuery outcomeOf(const Request &request, const services::LoginStep &step)
+{
+    const QString &state = step.program.value().state;
+    if (!step.fault)
+        return {{u"code"_s, QString::fromLatin1(step.code)}, {u"state"_s, state}};
+    return {{u"error"_s, domain::wordOf(*step.fault)},
+            {u"error_description"_s, domain::textOf(*step.fault)},
+            {u"request_id"_s, request.call.requestId},
+            {u"state"_s, state}};
 }
 
 domain::AskingProgram programOf(const Request &request)
@@ -59,7 +78,8 @@ domain::AskingProgram programOf(const Request &request)
     domain::AskingProgram program{.challenge = request.queryText(names::challenge).value_or(u""_s),
                                   .state = request.queryText(names::state).value_or(u""_s),
                                   .name = request.queryText(names::program).value_or(u""_s),
-                                  .host = request.queryText(names::host).value_or(u""_s)};
+                                  .host = request.queryText(names::host).value_or(u""_s),
+                                  .returnTo = request.queryText(names::returnTo).value_or(u""_s)};
     if (const auto port = request.queryText(names::port)) {
         bool isNumber = false;
         program.port = port->toInt(&isNumber);
@@ -124,7 +144,11 @@ Response ProviderLoginHandler::start(const Request &request) const
 {
     requireProvider();
     const QByteArray browser = cookieIn(request, browserCookie).toLatin1();
-    return redirect(request, m_logins.begin(request.call, programOf(request), browser));
+    const domain::AskingProgram program = programOf(request);
+    if (!program.returnTo.isEmpty() && !m_offer.cookie.isOn)
+        http::refuse(ErrorCode::InvalidQuery, u"needs the pages, which SB_WEB switches off"_s,
+                     names::returnTo);
+    return redirect(request, m_logins.begin(request.call, program, browser));
 }
 
 Response ProviderLoginHandler::callback(const Request &request) const
@@ -160,17 +184,16 @@ Response ProviderLoginHandler::redirect(const Request &request,
                   start.resolved(QUrl(u"."_s)));
         return response;
     }
+    if (step.program && !step.program->returnTo.isEmpty()) {
+        // Browsers do not send the part behind # to servers and proxies, so no log has the code.
+        const QByteArray outcome = withQuery({}, outcomeOf(request, step)).sliced(1);
+        return redirectTo(m_offer.publicUrl + step.program->returnTo + u'#' +
+                          QString::fromLatin1(outcome));
+    }
     if (!step.program || !step.program->port)
         return redirectToResult(request, step);
     // RFC 8252, section 8.3: the address, because the name localhost can lead elsewhere.
-    const QString program = u"http://127.0.0.1:%1/"_s.arg(*step.program->port);
-    if (!step.fault)
-        return redirectTo(program, {{u"code"_s, QString::fromLatin1(step.code)},
-                                    {u"state"_s, step.program->state}});
-    return redirectTo(program, {{u"error"_s, domain::wordOf(*step.fault)},
-                                {u"error_description"_s, domain::textOf(*step.fault)},
-                                {u"request_id"_s, request.call.requestId},
-                                {u"state"_s, step.program->state}});
+    return redirectTo(u"http://127.0.0.1:%1/"_s.arg(*step.program->port), outcomeOf(request, step));
 }
 
 Response ProviderLoginHandler::redirectToResult(const Request &request,
@@ -219,6 +242,17 @@ Response ProviderLoginHandler::result(const Request &request) const
 
 Response ProviderLoginHandler::token(const Request &request) const
 {
+    return loginAnswer(open(request));
+}
+
+Response ProviderLoginHandler::browserLogin(const Request &request) const
+{
+    requireOwnPage(m_offer.cookie, request);
+    return cookieAnswer(m_offer.cookie, request, open(request));
+}
+
+services::OpenedSession ProviderLoginHandler::open(const Request &request) const
+{
     const auto body = orRefuse(request.jsonObject());
     codec::ObjectReader reader(body.root());
     const QString code = reader.requiredText(u"code");
@@ -236,7 +270,7 @@ Response ProviderLoginHandler::token(const Request &request) const
     if (!session && session.error().code == ErrorCode::InvalidCredentials)
         session.error().message =
             u"This login has expired or was already used. Start the login again."_s;
-    return loginAnswer(orRefuse(std::move(session)));
+    return orRefuse(std::move(session));
 }
 
 Response ProviderLoginHandler::prove(const Request &request) const

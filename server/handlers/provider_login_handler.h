@@ -2,6 +2,7 @@
 
 #include "server/http/request.h"
 #include "server/http/response.h"
+#include "server/http/session_cookie.h"
 #include "server/services/provider_login.h"
 #include "server/services/provider_logout.h"
 
@@ -16,6 +17,7 @@ struct LoginOffer
     QString publicUrl = {};
     /// Whether everybody can use a password.
     bool hasPasswords = true;
+    http::SessionCookie cookie = {};
 };
 
 class ProviderLoginHandler
@@ -33,12 +35,14 @@ public:
     [[nodiscard]] http::Response callback(const http::Request &request) const;
     [[nodiscard]] http::Response result(const http::Request &request) const;
     [[nodiscard]] http::Response token(const http::Request &request) const;
+    [[nodiscard]] http::Response browserLogin(const http::Request &request) const;
     [[nodiscard]] http::Response prove(const http::Request &request) const;
     [[nodiscard]] http::Response logout(const http::Request &request) const;
     [[nodiscard]] http::Response endSession(const http::Request &request) const;
 
 private:
     void requireProvider() const;
+    [[nodiscard]] services::OpenedSession open(const http::Request &request) const;
     [[nodiscard]] http::Response redirect(const http::Request &request,
                                           const services::LoginStep &step) const;
     [[nodiscard]] http::Response redirectToResult(const http::Request &request,

@@ -2,12 +2,31 @@
 
 #include "server/handlers/object_answer.h"
 #include "server/handlers/password_proof.h"
+#include "shared/qr/qr_code.h"
 
 namespace sb::handlers {
 
 using http::orRefuse;
 using http::Request;
 using http::Response;
+
+namespace {
+
+/// Writes the rows of the QR code. There are none if no QR code can hold the text.
+void writeQrCode(codec::JsonWriter &json, const core::SecretBytes &text)
+{
+    const auto code = qr::qrCodeOf(core::viewOf(text).toByteArray()).value_or(qr::QrCode());
+    json.beginArray();
+    for (int row = 0; row < code.size; ++row) {
+        std::string modules;
+        for (int column = 0; column < code.size; ++column)
+            modules += code.isDark(row, column) ? '1' : '0';
+        json.utf8(modules);
+    }
+    json.endArray();
+}
+
+} // namespace
 
 Response SecondFactorHandler::get(const Request &request) const
 {
@@ -28,7 +47,9 @@ Response SecondFactorHandler::begin(const Request &request) const
         .utf8(made.secret.view())
         .key(u"url")
         .utf8(made.url.view())
-        .endObject();
+        .key(u"qr_code");
+    writeQrCode(json, made.url);
+    json.endObject();
     Response response = Response::json(json.take());
     response.secretBody = true;
     return response;

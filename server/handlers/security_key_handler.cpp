@@ -61,6 +61,13 @@ Response SecurityKeyHandler::add(const Request &request) const
     return Response::noContent();
 }
 
+Response SecurityKeyHandler::challenge(const Request &) const
+{
+    codec::JsonWriter json;
+    json.beginObject().field(u"challenge", QString::fromLatin1(m_keys.challenge())).endObject();
+    return Response::json(json.take());
+}
+
 Response SecurityKeyHandler::logIn(const Request &request) const
 {
     const auto body = orRefuse(request.jsonObject());

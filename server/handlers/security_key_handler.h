@@ -14,6 +14,7 @@ public:
     [[nodiscard]] http::Response page(const http::Request &request) const;
     [[nodiscard]] http::Response begin(const http::Request &request) const;
     [[nodiscard]] http::Response add(const http::Request &request) const;
+    [[nodiscard]] http::Response challenge(const http::Request &request) const;
     [[nodiscard]] http::Response logIn(const http::Request &request) const;
 
 private:

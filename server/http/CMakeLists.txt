@@ -13,6 +13,7 @@ sb_add_library(sb_http MOC
         request.cpp
         router.cpp
         server.cpp
+        session_cookie.cpp
         target.cpp
         tls_configuration.cpp
     PUBLIC sb_domain sb_codec Qt6::Network Qt6::HttpServer

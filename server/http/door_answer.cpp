@@ -47,7 +47,8 @@ Headers headersOf(const Response &response, const Request &request, bool keepAli
     // A 204 and a 304 have no content to describe.
     if (response.status != 204 && response.status != 304)
         headers.emplace_back("Content-Type", response.contentType);
-    if (request.path.startsWith("/api/v1"))
+    if (request.path.startsWith("/api/v1") ||
+        (request.route && !request.route->cacheControl.isEmpty()))
         headers.emplace_back("Cache-Control", cacheControlOf(response, request));
     headers.insert(headers.end(), response.headers.begin(), response.headers.end());
     if (!keepAlive)

@@ -11,6 +11,8 @@ namespace {
 
 bool isMatch(const std::vector<QString> &segments, const std::vector<QString> &path)
 {
+    if (segments.empty())
+        return path.size() == 1 && path.front().isEmpty();
     return std::equal(segments.begin(), segments.end(), path.begin(), path.end(),
                       [](const QString &wanted, const QString &part) {
                           return wanted.isEmpty() ? !part.isEmpty() : wanted == part;
@@ -50,7 +52,9 @@ Router::Router(const RouteTable &routes)
 {
     for (const Route &route : routes) {
         Row row{.route = &route};
-        for (const QString &part : QString::fromLatin1(route.path.mid(1)).split(u'/')) {
+        // The path `/` has no segments, because an empty one stands for an argument.
+        for (const QString &part :
+             QString::fromLatin1(route.path).split(u'/', Qt::SkipEmptyParts)) {
             const bool isArgument = part.startsWith(u'{');
             row.segments.push_back(isArgument ? QString() : part);
             if (isArgument)

@@ -171,6 +171,15 @@ Result<domain::Identity> Admission::identifyUser(const http::Request &request) c
             return m_authentication.byUserId(*userId);
     }
     const auto token = http::bearerTokenOf(request);
+    if (const auto cookie = m_rules.cookie.tokenIn(request)) {
+        if (token)
+            return failure(
+                ErrorCode::Unauthenticated,
+                u"This call has a login in a cookie and a bearer token. Send only one."_s);
+        if (!m_rules.cookie.isFromOwnPage(request))
+            return failure(ErrorCode::Unauthenticated, http::ownPageRule());
+        return m_authentication.bearer(request.call, *cookie);
+    }
     if (!token)
         return failure(ErrorCode::Unauthenticated, u"This call needs a login or an API token."_s);
     return m_authentication.bearer(request.call, *token);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/http/request.h"
+#include "server/http/session_cookie.h"
 #include "server/middleware/client_address.h"
 #include "server/services/authentication.h"
 #include "server/services/scim_tokens.h"
@@ -23,6 +24,7 @@ struct AdmissionRules
     AgentCertificates agentCertificates = AgentCertificates::Ignored;
     /// For routes with `needsFreshLogin`. 0: every login is enough.
     std::int64_t freshLoginSeconds = 0;
+    http::SessionCookie cookie = {};
 };
 
 class Admission

@@ -124,10 +124,14 @@ LoginStep ProviderLogin::finish(const domain::CallContext &call, const ProviderA
         });
     if (!asked || !*asked)
         return {.fault = LoginFault::Expired};
-    // Otherwise somebody could begin a login, and talk another person into finishing it.
-    if (!crypto::equalInConstantTime((*asked)->browserHash, crypto::sha256(answer.browser)))
-        return {.fault = LoginFault::OtherBrowser};
     const AskingProgram &program = (*asked)->program;
+    // Otherwise somebody could begin a login, and talk another person into finishing it.
+    if (!crypto::equalInConstantTime((*asked)->browserHash, crypto::sha256(answer.browser))) {
+        // On a phone, the provider's app may hand back to another browser. The person can start
+        // again on the same page there. A program's port must not hear of a stranger's login.
+        return {.fault = LoginFault::OtherBrowser,
+                .program = program.returnTo.isEmpty() ? std::nullopt : std::optional(program)};
+    }
     if (!answer.error.isEmpty()) {
         logLoginFault(call, u"The provider answered %1 %2."_s.arg(
                                 core::quoted(answer.error), core::quoted(answer.errorDescription)));

@@ -15,15 +15,15 @@ void ProviderLoginRepository::begin(Transaction &tx, const QByteArray &stateHash
         DELETE FROM provider_logins WHERE ctid IN (
             SELECT ctid FROM provider_logins WHERE expires_at < now() LIMIT 10 FOR UPDATE SKIP LOCKED))"_s;
     static const QString insertLogin = uR"(
-        INSERT INTO provider_logins (state_hash, challenge, port, client_state, program, host, browser_hash, max_age, expires_at)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, now() + ? * interval '1 second'))"_s;
+        INSERT INTO provider_logins (state_hash, challenge, port, client_state, program, host, browser_hash, max_age, return_to, expires_at)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, now() + ? * interval '1 second'))"_s;
 
     const AskingProgram &program = login.program;
 
     tx.execute(forgetLogins);
-    tx.execute(insertLogin,
-               {stateHash, program.challenge, program.port, program.state, program.name,
-                program.host, login.browserHash, program.maxAgeSeconds, lifetimeSeconds});
+    tx.execute(insertLogin, {stateHash, program.challenge, program.port, program.state,
+                             program.name, program.host, login.browserHash, program.maxAgeSeconds,
+                             program.returnTo, lifetimeSeconds});
 }
 
 std::optional<BegunLogin> ProviderLoginRepository::take(Transaction &tx,
@@ -31,7 +31,7 @@ std::optional<BegunLogin> ProviderLoginRepository::take(Transaction &tx,
 {
     static const QString takeLogin = uR"(
         DELETE FROM provider_logins WHERE state_hash = ? AND expires_at > now()
-        RETURNING challenge, port, client_state, program, host, browser_hash, max_age)"_s;
+        RETURNING challenge, port, client_state, program, host, browser_hash, max_age, return_to)"_s;
 
     const auto row = tx.queryRow(takeLogin, {stateHash});
     if (!row)
@@ -39,7 +39,8 @@ std::optional<BegunLogin> ProviderLoginRepository::take(Transaction &tx,
     AskingProgram program{.challenge = row->text("challenge"_L1),
                           .state = row->text("client_state"_L1),
                           .name = row->text("program"_L1),
-                          .host = row->text("host"_L1)};
+                          .host = row->text("host"_L1),
+                          .returnTo = row->text("return_to"_L1)};
     if (!row->isNull("port"_L1))
         program.port = static_cast<int>(row->integer("port"_L1));
     if (!row->isNull("max_age"_L1))

@@ -373,6 +373,17 @@ private Q_SLOTS:
         QVERIFY(readOne(u"SB_SECOND_FACTOR"_s, u"Required"_s).config.requiresSecondFactor);
     }
 
+    void withoutPagesThereAreNoLinks()
+    {
+        QProcessEnvironment e;
+        e.insert(u"SB_PUBLIC_URL"_s, u"https://example.org/broker/"_s);
+        QVERIFY(readEnvironment(e).config.hasPages);
+        QCOMPARE(readEnvironment(e).config.pagesUrl, u"https://example.org/broker"_s);
+        e.insert(u"SB_WEB"_s, u"false"_s);
+        QVERIFY(!readEnvironment(e).config.hasPages);
+        QCOMPARE(readEnvironment(e).config.pagesUrl, QString());
+    }
+
     /// `docker --env-file` keeps the quotes.
     void quotesAroundAValueAreNamed()
     {

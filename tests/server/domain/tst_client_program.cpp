@@ -24,6 +24,12 @@ private Q_SLOTS:
                                  << u"Mozilla"_s << QString();
         QTest::newRow("comment of a browser")
             << u"Mozilla/5.0 (X11; Linux x86_64)"_s << u"Mozilla"_s << QString();
+        QTest::newRow("Firefox")
+            << u"Mozilla/5.0 (X11; Linux x86_64; rv:128.0) Gecko/20100101 Firefox/128.0"_s
+            << u"Firefox"_s << QString();
+        QTest::newRow("Edge names two others")
+            << u"Mozilla/5.0 (Windows NT 10.0) Chrome/126.0 Safari/537.36 Edg/126.0"_s << u"Edge"_s
+            << QString();
         QTest::newRow("nothing") << QString() << QString() << QString();
         QTest::newRow("brackets") << u"()"_s << u"()"_s << QString();
         QTest::newRow("long") << QString(5000, u'x') << QString(100, u'x') << QString();

@@ -633,6 +633,8 @@ private Q_SLOTS:
                 broker().get(at(routes::oidcStart) + u"?port=1&challenge="_s + challenge, {}),
                 broker().get(at(routes::oidcCallback) + u"?code=c&state=s"_s, {}),
                 broker().post(at(routes::oidcToken), {}, R"({"code":"c","verifier":"v"})"),
+                broker().post(u"/api/v1/auth/oidc/browser-login"_s, {},
+                              R"({"code":"c","verifier":"v"})", {{"X-Secret-Broker"_ba, "1"_ba}}),
                 broker().http->send(
                     {.method = "POST",
                      .path = at(routes::oidcLogout),

@@ -232,6 +232,7 @@ void TestRoundTrips::everyReadIsCounted()
                                "/api/v1/openapi.json",
                                "/api/v1/events",
                                "/api/v1/kms",
+                               "/api/v1/auth/second-factor/security-keys/challenge",
                                "/api/v1/auth/oidc/start",
                                "/api/v1/auth/oidc/callback",
                                "/api/v1/auth/oidc/result",

@@ -111,6 +111,8 @@ Reply TestRouteErrors::send(const http::Route &route, const QByteArray &body, co
         headers = test::bearer(m_bench->scimToken());
     else if (route.auth != http::AuthClass::Public)
         headers = test::bearer(m_bench->tokenOf(u"admin"_s));
+    else
+        headers.emplace_back("X-Secret-Broker", "1");
     headers.emplace_back("X-Request-Id", "error-" + QByteArray::number(++m_tried));
     return m_bench->http->send({.method = http::nameOf(route.method),
                                 .path = path + query,
@@ -350,7 +352,7 @@ void TestRouteErrors::otherMethodsAndPaths()
         checkProblem(send(other, {}), 404, titleOf(other));
     }
     http::Route nowhere;
-    for (const QByteArray path : {"/", "/api", "/api/v1", "/api/v1/nothing", "/api/v2/requests",
+    for (const QByteArray path : {"/api", "/api/v1", "/api/v1/nothing", "/api/v2/requests",
                                   "/api/v1/requests/read/more/of/it", "/index.html"}) {
         nowhere.path = path;
         checkProblem(send(nowhere, {}), 404, path);

@@ -45,6 +45,8 @@ test::Call callOf(BrokerBench &bench, const http::Route &route,
         call.headers = test::bearer(bench.scimToken());
     else if (route.auth != http::AuthClass::Public)
         call.headers = test::bearer(bench.tokenOf(u"admin"_s));
+    else
+        call.headers = {{"X-Secret-Broker"_ba, "1"_ba}};
     return call;
 }
 
@@ -299,10 +301,12 @@ void TestRouteRefusals::withoutADatabase()
     for (const http::Route &route : bench.application->routes()) {
         if (route.auth != http::AuthClass::Public)
             calls.emplace_back(&route, callOf(bench, route, agent));
-        if (route.path != enrollPath)
+        if (route.path != enrollPath && route.path != "/api/v1/auth/browser-login")
             continue;
         calls.emplace_back(&route, callOf(bench, route, agent));
-        calls.back().second.body = enrollment;
+        calls.back().second.body = route.path == enrollPath
+                                       ? QByteArray(enrollment)
+                                       : R"({"email":"a@b.c","password":"x"})"_ba;
     }
     QVERIFY(calls.size() > 60);
     PostgresFixture::instance().stop();
@@ -333,7 +337,7 @@ void TestRouteRefusals::withABrokenDatabase()
              route.path.contains("/security-key")))
             continue;
         test::Call call = callOf(bench, route, agent);
-        if (route.path == "/api/v1/auth/login")
+        if (route.path.endsWith("login") && route.auth == http::AuthClass::Public)
             call.body = R"({"email":"admin@example.org","password":"x"})";
         if (route.path == enrollPath)
             call.body = enrollment;

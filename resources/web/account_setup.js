@@ -1,0 +1,102 @@
+// What the server requires of a new colleague: an own password, and maybe a second factor.
+import {call, isProblem} from './api.js';
+import {copy} from './clipboard.js';
+import {button, h, say} from './dom.js';
+import {Slip, field, form, messageOf, verbatim} from './forms.js';
+import {showGate} from './gate.js';
+import {provePassword} from './second_factor.js';
+import {accountInput, passwordInput} from './sign_in.js';
+import {counted} from './words.js';
+
+/**
+ * @typedef {object} Newcomer
+ * @property {User} user
+ * @property {string} password Empty unless it was just typed.
+ * @property {() => unknown} signOut
+ */
+
+/**
+ * @param {string} path
+ * @param {object} body
+ */
+function post(path, body) {
+  return call(path, {method: 'POST', body}).catch((error) => {
+    // The session has ended. The page begins with the sign-in again.
+    if (isProblem(error, 'unauthenticated')) location.reload();
+    throw error;
+  });
+}
+
+/**
+ * @param {Newcomer} newcomer
+ * @returns {Promise<string>} The new password.
+ */
+export function choosePassword({user, password, signOut}) {
+  const current = passwordInput(true);
+  const wanted = h('input', {type: 'password', name: 'new', autocomplete: 'new-password', autofocus: true});
+  const again = h('input', {type: 'password', name: 'again', autocomplete: 'new-password'});
+  return new Promise((resolve) => showGate('Choose your password',
+    h('p', {}, 'Somebody else has set your password. Replace it with one that only you know.'),
+    form({
+      fields: [accountInput(user.email), !password && field('Current password', current),
+        field('New password', wanted, 'At least 12 characters.'), field('New password again', again)],
+      submit: 'Change password',
+      others: [button('Sign out', signOut)],
+      action: async () => {
+        if ([...wanted.value].length < 12) throw new Slip(wanted, 'The new password is too short. Use at least 12 characters.');
+        if (wanted.value !== again.value) throw new Slip(again, 'The two new passwords differ. Type them again.');
+        await post('auth/password', {current_password: password || current.value, new_password: wanted.value});
+        // The change has ended all sessions. If this sign-in fails, the usual one follows and tells why.
+        const done = () => resolve(wanted.value);
+        await provePassword('auth/browser-login', {email: user.email, password: wanted.value}, {done, back: done}).catch(done);
+      },
+    })));
+}
+
+/** @param {string[]} rows */
+function qrCode(rows) {
+  const margin = 4;
+  const size = rows.length + 2 * margin;
+  const canvas = h('canvas', {'class': 'qr', 'width': size, 'height': size, 'role': 'img', 'aria-label': 'QR code with the key below'});
+  const pen = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
+  rows.forEach((row, y) => [...row].forEach((module, x) => module === '1' && pen.fillRect(x + margin, y + margin, 1, 1)));
+  return canvas;
+}
+
+/** @param {{recovery_codes: string[], api_tokens?: unknown[]}} enabled */
+function showRecoveryCodes({recovery_codes: codes, api_tokens: tokens = []}) {
+  const told = h('p', {class: 'hint', role: 'status'});
+  const copyAll = () => copy(codes.join('\n')).then(() => say(told, 'Copied.'), (error) => say(told, messageOf(error)));
+  return new Promise((resolve) => showGate('Save your recovery codes',
+    h('p', {}, 'Each code works once if you lose your phone. You see them only now.'),
+    h('ul', {class: 'codes'}, ...codes.map((code) => h('li', {}, code))),
+    tokens.length > 0 && h('p', {class: 'note plain'}, `Your account has ${counted(tokens.length, 'API token')}. Tokens work ` +
+      'without a code. If you do not know all of them, revoke them in the console.'),
+    form({fields: [told], submit: 'Continue', others: [button('Copy codes', copyAll)], action: () => resolve(undefined)})));
+}
+
+/** @param {Newcomer} newcomer */
+export async function setUpSecondFactor({user, password, signOut}) {
+  const title = 'Set up your second factor';
+  const typed = passwordInput(true);
+  /** @type {{secret: string, url: string, qr_code?: string[]}} */
+  const key = await new Promise((resolve) => showGate(title,
+    h('p', {}, 'This server requires a second factor. You need an authenticator app, such as Aegis, Google Authenticator or 1Password.'),
+    form({
+      fields: [accountInput(user.email), !password && field('Password', typed)],
+      submit: 'Continue',
+      others: [button('Sign out', signOut)],
+      action: async () => resolve(await post('auth/second-factor', {password: password || typed.value})),
+    })));
+  const code = h('input', {...verbatim, name: 'code', inputmode: 'numeric', autocomplete: 'one-time-code'});
+  await showRecoveryCodes(await new Promise((resolve) => showGate(title,
+    h('p', {}, 'Scan this with your authenticator app, ', h('a', {href: key.url}, 'open it in an app on this device'), ', or type the key.'),
+    key.qr_code && key.qr_code.length > 0 && qrCode(key.qr_code),
+    h('p', {class: 'app-key'}, key.secret.replace(/(.{4})(?=.)/g, '$1 ')),
+    form({
+      fields: [field('Code', code, 'The six digits that the app shows.')],
+      submit: 'Enable second factor',
+      others: [button('Start again', () => location.reload())],
+      action: async () => resolve(await post('auth/second-factor/confirm', {code: code.value.trim()})),
+    }))));
+}

@@ -1,0 +1,156 @@
+// Calls the API of the server that has served this file. The browser adds the login's cookie.
+import {setServerTime} from './time.js';
+
+/** The address of the start page. It has the path of SB_PUBLIC_URL, if any. */
+export const root = new URL('..', import.meta.url);
+
+/** An error of the API (docs/errors.md), or `offline` if there was no answer. */
+export class Problem extends Error {
+  /**
+   * @param {string} code
+   * @param {string} message
+   * @param {{pointer: string, detail: string}[]} [errors]
+   */
+  constructor(code, message, errors = []) {
+    super(message);
+    this.code = code;
+    this.errors = errors;
+    /** For `fresh_login_required`: the seconds for which a proof counts. */
+    this.maxAge = 0;
+  }
+
+  /** @param {string} pointer */
+  names(pointer) {
+    return this.errors.some((each) => each.pointer === pointer);
+  }
+}
+
+/**
+ * @param {unknown} error
+ * @param {...string} codes
+ * @returns {error is Problem}
+ */
+export function isProblem(error, ...codes) {
+  return error instanceof Problem && codes.includes(error.code);
+}
+
+/** @typedef {{method?: string, body?: unknown, key?: string, signal?: AbortSignal}} Options */
+
+const afterPatience = () => /** @type {AbortSignalWithTimeout} */ (AbortSignal).timeout(30000);
+const noAnswer = () => new Problem('offline', 'The server does not answer. Check your connection and try again.');
+
+/** @type {Record<string, string | undefined>} What people see in place of the members of a body. */
+const fieldNames = {
+  '/code': 'The code',
+  '/comment': 'The comment',
+  '/cluster_name': 'The cluster',
+  '/environment': 'The environment',
+  '/justification': 'The justification',
+  '/new_password': 'The new password',
+  '/reason': 'The reason',
+  '/target_provider_config/kvMount': 'The KV mount',
+  '/target_secret_ref': 'The path of the secret',
+};
+
+/** @param {{detail: string, errors?: Problem['errors']}} told A detail in lower case follows the name of its member. */
+function messageIn({detail, errors = []}) {
+  const sentences = errors.map((each) => {
+    const key = /^\/key_values\/([^/]+)/.exec(each.pointer)?.[1].replaceAll('~1', '/').replaceAll('~0', '~');
+    const name = key ? `The key “${key}”` : fieldNames[each.pointer];
+    return name && /^[a-z]/.test(each.detail) && `${name} ${each.detail.replace(/\.?$/, '.')}`;
+  });
+  return sentences.length > 0 && sentences.every(Boolean) ? sentences.join(' ') : detail;
+}
+
+/** @param {Response} reply */
+async function problemOf(reply) {
+  // A proxy answers in another format.
+  if (reply.headers.get('Content-Type') !== 'application/problem+json') {
+    return reply.status >= 500 ? noAnswer() : new Problem('proxy', `A proxy has refused the call with status ${reply.status}.`);
+  }
+  const told = await reply.json();
+  const reference = told.error === 'internal_error' ? ` ${told.correlation_id}` : '';
+  const problem = new Problem(told.error, messageIn(told) + reference, told.errors);
+  problem.maxAge = Number(/max_age="?(\d+)/.exec(reply.headers.get('WWW-Authenticate') ?? '')?.[1] ?? 0);
+  return problem;
+}
+
+/**
+ * Makes one call, and throws a Problem unless it succeeds.
+ * @param {string} path Behind /api/v1/.
+ * @param {Options} options
+ */
+export async function send(path, {method = 'GET', body, key, signal = afterPatience()}) {
+  const headers = new Headers({'X-Secret-Broker': '1'});
+  if (body !== undefined) headers.set('Content-Type', 'application/json');
+  if (key) headers.set('Idempotency-Key', key);
+  const reply = await fetch(new URL(`api/v1/${path}`, root), {method, headers, signal, body: JSON.stringify(body), cache: 'no-store'})
+    .catch(() => Promise.reject(noAnswer()));
+  setServerTime(reply.headers.get('Date'));
+  if (!reply.ok) throw await problemOf(reply);
+  return reply;
+}
+
+/**
+ * Like `send`, and returns the body. For the steps of signing in, which `get` and `poster` would wait for.
+ * @param {string} path
+ * @param {Options} [options]
+ * @returns {Promise<any>}
+ */
+export async function call(path, options = {}) {
+  const reply = await send(path, options);
+  return reply.status === 204 ? undefined : reply.json().catch(() => Promise.reject(noAnswer()));
+}
+
+/** @type {(error: unknown) => Promise<void>} */
+let recover = (error) => Promise.reject(error);
+
+/** @param {typeof recover} handler Lets the person sign in, so that a call can be repeated, or throws the error. */
+export function recoverWith(handler) {
+  recover = handler;
+}
+
+/**
+ * @param {string} path
+ * @param {Options} options
+ */
+async function callSignedIn(path, options) {
+  for (;;) {
+    try {
+      return await call(path, options);
+    } catch (error) {
+      await recover(error);
+    }
+  }
+}
+
+/**
+ * @param {string} path
+ * @param {Record<string, string>} [query]
+ */
+export function get(path, query) {
+  return callSignedIn(query ? `${path}?${new URLSearchParams(query)}` : path, {});
+}
+
+/**
+ * Returns a function that posts for one button. Each press has its own Idempotency-Key. If an answer
+ * is lost, the same call is repeated with the same key, so the server acts only once.
+ */
+export function poster() {
+  let unanswered = {text: '', key: ''};
+  return async (/** @type {string} */ path, /** @type {unknown} */ body = undefined) => {
+    const text = JSON.stringify([path, body]);
+    if (unanswered.text !== text) unanswered = {text, key: crypto.randomUUID()};
+    for (let attempt = 1; ; ++attempt) {
+      try {
+        const answer = await callSignedIn(path, {method: 'POST', body, key: unanswered.key});
+        unanswered = {text: '', key: ''};
+        return answer;
+      } catch (error) {
+        // The server stores no refusal, so the key can serve the next press, too.
+        if (attempt === 3 || !isProblem(error, 'offline', 'in_progress')) throw error;
+        await new Promise((resolve) => setTimeout(resolve, attempt * 500));
+      }
+    }
+  };
+}

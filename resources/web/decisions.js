@@ -1,0 +1,71 @@
+// The dialogs that approve, reject and withdraw a request. Each states the effect first.
+import {get, isProblem, poster} from './api.js';
+import {h, say} from './dom.js';
+import {Slip, ask, field} from './forms.js';
+import {actionText, approvalEffect, isProduction, productionTag, progressText, requesterName, secretText} from './request_text.js';
+import {me} from './session.js';
+
+/** @param {AccessRequest} request */
+function subject(request) {
+  return h('p', {}, `${actionText(request)} of `, h('strong', {}, secretText(request)), ' ', productionTag(request));
+}
+
+/**
+ * @param {AccessRequest} request
+ * @param {Omit<Parameters<typeof ask>[0], 'action'>} dialog
+ * @param {(post: (verb: string, body: object) => Promise<AccessRequest>) => Promise<AccessRequest>} decide
+ * @returns {Promise<AccessRequest | undefined>} The request afterwards, unless the person has cancelled.
+ */
+async function confirm(request, {fields = [], ...dialog}, decide) {
+  const post = poster();
+  let decided;
+  await ask({...dialog, fields: [subject(request), ...fields], action: async () => {
+    try {
+      decided = await decide((verb, body) => post(`requests/${request.id}/${verb}`, body));
+    } catch (error) {
+      if (!isProblem(error, 'not_pending')) throw error;
+      throw new Error(`This is no longer possible. ${progressText(await get(`requests/${request.id}`))}`);
+    }
+  }});
+  return decided;
+}
+
+/** @param {AccessRequest} request */
+export function approve(request) {
+  let shown = request;
+  const effect = h('p', {class: `note ${isProduction(request) ? 'production' : 'plain'}`}, approvalEffect(shown));
+  const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000});
+  const fields = [effect, field('Comment', comment, 'Optional. The requester sees it.')];
+  return confirm(request, {title: 'Approve this request?', submit: 'Approve', fields}, async (post) => {
+    try {
+      // With the count, nobody gives the last approval without knowing it.
+      return await post('approve', {approver_id: me().id, comment: comment.value.trim(), approve_count: shown.approve_count});
+    } catch (error) {
+      if (!isProblem(error, 'precondition_failed')) throw error;
+      shown = await get(`requests/${request.id}`);
+      say(effect, approvalEffect(shown));
+      throw new Error('The approvals have changed meanwhile. Read the effect above, then approve again.');
+    }
+  });
+}
+
+/** @param {AccessRequest} request */
+export function reject(request) {
+  const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000, required: true});
+  const fields = [field('Reason', reason, `One rejection ends the request. ${requesterName(request)} sees your reason.`)];
+  return confirm(request, {title: 'Reject this request?', submit: 'Reject', isDangerous: true, fields}, (post) => {
+    if (!reason.value.trim()) throw new Slip(reason, 'Enter a reason.');
+    return post('reject', {approver_id: me().id, reason: reason.value.trim()});
+  });
+}
+
+/**
+ * @param {AccessRequest} request
+ * @param {string} [afterwards] Set if the person wants to edit the request: what the form will have.
+ */
+export function withdraw(request, afterwards) {
+  const effect = `The request ends${request.approve_count > 0 ? ', and its approvals no longer count' : ''}. ` +
+    (afterwards ?? (request.type === 'patch' ? 'Its values are deleted, and nothing is written.' : 'Nothing is revealed.'));
+  const dialog = afterwards ? {title: 'Edit this request?', submit: 'Withdraw and edit'} : {title: 'Withdraw this request?', submit: 'Withdraw'};
+  return confirm(request, {...dialog, isDangerous: !afterwards, fields: [h('p', {}, effect)]}, (post) => post('cancel', {actor_id: me().id}));
+}

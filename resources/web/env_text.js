@@ -1,0 +1,68 @@
+// Reads .env files by the rules of the console (console/models/env_text.h). A line that programs read
+// differently gives its key without a value, because a wrong password would go unnoticed.
+
+const entry = /^[ \t]*(?:export[ \t]+(?!=))?([\w.-]+)[ \t]*=/;
+
+/**
+ * @param {string} rest What follows the `=`, up to the end of the line.
+ * @param {string} following The lines below.
+ * @returns {{value?: string, fault?: string}}
+ */
+function plainValue(rest, following) {
+  const hash = rest.indexOf('#');
+  if (hash >= 0 && !/[ \t]/.test(rest[hash - 1] ?? '')) return {fault: 'The # may start a comment or belong to the value.'};
+  const value = (hash < 0 ? rest : rest.slice(0, hash)).replace(/^[ \t]+|[ \t]+$/g, '');
+  if (value.startsWith('`')) return {fault: 'Programs read backquotes differently.'};
+  if (!value && hash < 0 && /^\s*['"`]/.test(following)) return {fault: 'The value seems to be on the next line.'};
+  if (/^[\s\p{Cf}]|[\s\p{Cf}]$/u.test(value)) return {fault: 'The value starts or ends with an invisible space.'};
+  return {value};
+}
+
+/**
+ * @param {string} quote
+ * @param {string} inner
+ * @param {string} behind
+ */
+function quotedValue(quote, inner, behind) {
+  if (!/^[ \t]*(#|$)/.test(behind)) return {fault: 'There is text after the closing quote.'};
+  if ((quote === '"' ? /\\[\\'"$`abftuv]/ : /\\[\\']/).test(inner)) return {fault: 'Programs read the backslash in these quotes differently.'};
+  return {value: quote === '"' ? inner.replaceAll('\\n', '\n').replaceAll('\\r', '\r') : inner};
+}
+
+/**
+ * @param {string} text Begins behind the `=`.
+ * @returns {{value?: string, fault?: string, length: number}} `length` reaches to the end of the value's last line.
+ */
+function valueAt(text) {
+  const quoted = /^[ \t]*(?:"((?:\\[^]|[^"\\])*)"|'((?:\\[^]|[^'\\])*)')([^\n]*)/.exec(text);
+  if (quoted) return {...quotedValue(quoted[1] === undefined ? '\'' : '"', quoted[1] ?? quoted[2], quoted[3]), length: quoted[0].length};
+  const [line] = text.split('\n', 1);
+  const read = /^[ \t]*['"]/.test(line) ? {fault: 'The closing quote is missing.'} : plainValue(line, text.slice(line.length));
+  return {...read, length: line.length};
+}
+
+/**
+ * @param {string} text
+ * @returns {{keys: DraftKey[], unread: number[]}} `unread` has the numbers of the lines without a key.
+ */
+export function readEnv(text) {
+  /** @type {Map<string, DraftKey>} The last line of a key counts. */
+  const keys = new Map();
+  const unread = [];
+  let rest = text.replace(/^\ufeff/, '');
+  for (let number = 1; rest;) {
+    let length = rest.split('\n', 1)[0].length;
+    const start = entry.exec(rest);
+    if (start) {
+      const read = valueAt(rest.slice(start[0].length));
+      const fault = /\$\{[^]*\}/.test(read.value ?? '') ? 'The value refers to another one with ${…}.' : read.fault;
+      keys.set(start[1], fault ? {key: start[1], fault: `Line ${number}: ${fault} Type the value.`} : {key: start[1], value: read.value});
+      length = start[0].length + read.length;
+    } else if (!/^\s*(#|$)/.test(rest.slice(0, length))) {
+      unread.push(number);
+    }
+    number += rest.slice(0, length).split('\n').length;
+    rest = rest.slice(length + 1);
+  }
+  return {keys: [...keys.values()], unread};
+}

@@ -1,0 +1,62 @@
+// Learns from the server's event stream (docs/events.md) when requests change. EventSource cannot
+// send the header that the cookie needs, so the stream is read with fetch.
+import {send} from './api.js';
+import {recover} from './session.js';
+import {onReturn} from './tabs.js';
+
+/** The server sends something at least every 15 seconds. */
+const longestSilence = 35000;
+
+/**
+ * Reads the stream until it ends or the tab is hidden. Browsers allow only six connections to a server.
+ * @param {() => void} changed
+ */
+async function listen(changed) {
+  const stream = new AbortController();
+  const stop = () => stream.abort();
+  let watchdog = setTimeout(stop, longestSilence);
+  document.addEventListener('visibilitychange', stop, {signal: stream.signal});
+  try {
+    const reply = await send('events', {signal: stream.signal});
+    const reader = /** @type {ReadableStream} */ (reply.body).pipeThrough(new TextDecoderStream()).getReader();
+    // Whatever has happened while nobody listened.
+    changed();
+    let rest = '';
+    for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
+      clearTimeout(watchdog);
+      watchdog = setTimeout(stop, longestSilence);
+      const lines = (rest + piece.value).split('\n');
+      rest = lines.pop() ?? '';
+      if (lines.some((line) => line.startsWith('data: ') && JSON.parse(line.slice(6)).request_id)) changed();
+    }
+  } finally {
+    clearTimeout(watchdog);
+    stop();
+  }
+}
+
+/** @param {number} milliseconds Ends early when the person or the network comes back. */
+async function pause(milliseconds) {
+  const waiting = new AbortController();
+  await new Promise((resolve) => {
+    setTimeout(resolve, milliseconds);
+    onReturn(() => resolve(undefined), waiting.signal);
+    window.addEventListener('online', resolve, {signal: waiting.signal});
+  });
+  waiting.abort();
+}
+
+/** @param {() => void} changed Runs when a request may have changed, or the server may be away. */
+export async function watchRequests(changed) {
+  for (let failures = 0; ; await pause(Math.min(1000 * 2 ** failures, 15000))) {
+    if (document.hidden) continue;
+    try {
+      await listen(changed).catch(recover);
+      failures = 0;
+    } catch {
+      ++failures;
+      // Loading the data shows whether the server is away, and keeps the page current without a stream.
+      changed();
+    }
+  }
+}

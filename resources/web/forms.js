@@ -1,0 +1,151 @@
+// Fields, forms and the dialogs that hold them.
+import {button, h, heading, say} from './dom.js';
+
+/** For names, paths and values, which no keyboard or browser may correct, complete or remember. */
+export const verbatim = {autocomplete: 'off', autocapitalize: 'off', autocorrect: 'off', spellcheck: 'false'};
+
+let lastId = 0;
+
+export function newId() {
+  return `id${++lastId}`;
+}
+
+/**
+ * @param {string} label
+ * @param {HTMLElement} control
+ * @param {string | HTMLElement} [hint]
+ */
+export function field(label, control, hint) {
+  control.id = newId();
+  const below = hint && h('div', {class: 'hint', id: newId()}, hint);
+  if (below) control.setAttribute('aria-describedby', below.id);
+  return h('div', {class: 'field'}, h('label', {for: control.id}, label), control, below);
+}
+
+/** Something that the person must correct in a field. */
+export class Slip extends Error {
+  /**
+   * @param {HTMLElement} control
+   * @param {string} message
+   */
+  constructor(control, message) {
+    super(message);
+    this.control = control;
+  }
+}
+
+/** The person has cancelled a step that an action needs. There is nothing to tell. */
+export class Cancelled extends Error {}
+
+/** @param {unknown} error */
+export function messageOf(error) {
+  return error instanceof Error ? error.message : String(error);
+}
+
+/** @returns {HTMLElement} A place for what went wrong, which screen readers read out. */
+export function faultLine() {
+  return h('p', {class: 'note bad', role: 'alert'});
+}
+
+/**
+ * Returns a function that runs an action and shows its error. It ignores calls while the action
+ * runs, such as the second of two taps.
+ * @param {HTMLElement} fault
+ * @param {HTMLElement} area Is marked as busy meanwhile.
+ */
+export function runner(fault, area) {
+  const home = fault.parentElement;
+  const below = fault.nextSibling;
+  return async (/** @type {() => unknown} */ action) => {
+    if (area.classList.contains('busy')) return;
+    area.classList.add('busy');
+    say(fault, '');
+    for (const control of area.querySelectorAll('[aria-invalid]')) control.removeAttribute('aria-invalid');
+    try {
+      await action();
+    } catch (error) {
+      // In a long form, the message must stand where the focus goes.
+      const place = error instanceof Slip && error.control.closest('.field');
+      if (place) place.append(fault);
+      else if (fault.parentElement !== home) home?.insertBefore(fault, below);
+      say(fault, messageOf(error));
+      if (error instanceof Slip) {
+        error.control.setAttribute('aria-invalid', 'true');
+        error.control.focus();
+      }
+      fault.scrollIntoView({block: 'nearest'});
+    } finally {
+      area.classList.remove('busy');
+    }
+  };
+}
+
+/**
+ * @typedef {object} FormParts
+ * @property {Child[]} [fields]
+ * @property {string} submit The label of the button.
+ * @property {boolean} [isDangerous]
+ * @property {Child[]} [others] Further buttons.
+ * @property {() => unknown} action Its error is shown at its field, or above the buttons.
+ */
+
+/** @param {FormParts} parts */
+export function form({fields = [], submit, isDangerous = false, others = [], action}) {
+  const fault = faultLine();
+  const element = h('form', {novalidate: true}, h('div', {class: 'fields'}, ...fields, fault),
+    h('div', {class: 'buttons'}, ...others, h('button', {class: isDangerous ? 'danger' : 'primary'}, submit)));
+  const run = runner(fault, element);
+  element.addEventListener('submit', (event) => {
+    event.preventDefault();
+    run(action);
+  });
+  element.addEventListener('keydown', (event) => {
+    if (event.key !== 'Enter') return;
+    // A key that is still down from opening a dialog must not confirm it.
+    if (event.repeat) event.preventDefault();
+    else if (event.ctrlKey || event.metaKey) element.requestSubmit();
+  });
+  return element;
+}
+
+/**
+ * Asks in a dialog. It stays open if the action fails.
+ * @param {Omit<FormParts, 'others' | 'action'> & {title: string, cancel?: string, action?: () => unknown}} parts
+ * @returns {Promise<boolean>} Whether the action has succeeded.
+ */
+export function ask({title, cancel = 'Cancel', action, ...parts}) {
+  return new Promise((resolve) => {
+    const top = heading(title);
+    top.id = newId();
+    const dialog = h('dialog', {'class': 'question', 'aria-labelledby': top.id}, top);
+    const end = (/** @type {boolean} */ isDone) => {
+      dialog.close();
+      dialog.remove();
+      resolve(isDone);
+    };
+    // What is on its way to the server cannot be cancelled.
+    const giveUp = () => dialog.querySelector('.busy') || end(false);
+    dialog.append(form({...parts, others: [button(cancel, giveUp)], action: async () => {
+      await action?.();
+      end(true);
+    }}));
+    dialog.addEventListener('cancel', (event) => dialog.querySelector('.busy') && event.preventDefault());
+    dialog.addEventListener('close', () => end(false));
+    // The second half of the double click that opened the dialog must not answer it.
+    const openedAt = performance.now();
+    dialog.addEventListener('click', (event) => {
+      if (event.detail < 2 || performance.now() - openedAt > 600) return;
+      event.preventDefault();
+      event.stopPropagation();
+    }, true);
+    document.body.append(dialog);
+    dialog.showModal();
+    /** @type {HTMLElement | null} */ (dialog.querySelector('[required]') ?? top)?.focus();
+  });
+}
+
+// On iOS, the keyboard covers the page instead of making it smaller. Dialogs fit into the rest.
+window.visualViewport?.addEventListener('resize', () => {
+  const {height, scale} = /** @type {VisualViewport} */ (window.visualViewport);
+  document.documentElement.style.setProperty('--visible', `${height * scale}px`);
+});

@@ -1,0 +1,140 @@
+// The keys of a new request, each with a value that is typed, pasted or left to an agent.
+import {button, h, say} from './dom.js';
+import {readEnv} from './env_text.js';
+import {Slip, ask, field, verbatim} from './forms.js';
+import {visible} from './words.js';
+
+const mostKeys = 100;
+
+/** A password field would drop the line breaks of a certificate, and browsers would offer to save it. */
+function hiddenText(rows = 1) {
+  return h('textarea', {...verbatim, name: 'value', class: 'secret masked', rows, wrap: 'off', translate: 'no'});
+}
+
+/** @param {string} value What the dots do not show. */
+function hintFor(value) {
+  const lines = value.split('\n').length;
+  return [lines > 1 && `${lines} lines.`, value !== value.trim() && 'Starts or ends with a space or a line break.'].filter(Boolean).join(' ');
+}
+
+/**
+ * @param {DraftKey} first
+ * @param {() => void} remove
+ */
+function keyRow(first, remove) {
+  const key = h('input', {...verbatim, name: 'key', class: 'secret', value: first.key});
+  const value = hiddenText();
+  value.value = first.value ?? '';
+  // The field turns \r into \n. An untouched value keeps it.
+  let text = first.value ?? '';
+  const hint = h('span', {class: first.fault && 'fault'}, first.fault ?? hintFor(text));
+  const length = h('input', {type: 'number', name: 'length', min: 8, max: 1024, value: first.random ?? 32});
+  const isRandom = h('input', {type: 'checkbox', name: 'random', checked: first.random !== undefined});
+  const typedField = field('Value', value, hint);
+  const randomField = field('Length', length, 'An agent creates the value from letters and digits. Nobody sees it.');
+  const toggle = button('Show', () => show(value.classList.contains('masked')), {class: 'quiet for-values'});
+
+  /** @param {boolean} isShown */
+  function show(isShown) {
+    value.classList.toggle('masked', !isShown);
+    say(toggle, isShown ? 'Hide' : 'Show');
+  }
+
+  function followKind() {
+    typedField.hidden = toggle.hidden = isRandom.checked;
+    randomField.hidden = !isRandom.checked;
+  }
+  followKind();
+  isRandom.addEventListener('change', followKind);
+  value.addEventListener('input', () => {
+    text = value.value;
+    hint.className = '';
+    say(hint, hintFor(text));
+  });
+
+  return {
+    key,
+    hide: () => show(false),
+    hasValue: () => text !== '',
+    element: h('li', {}, field('Key', key), h('div', {class: 'for-values'}, typedField, randomField), h('div', {class: 'tools'},
+      h('label', {class: 'choice for-values'}, isRandom, 'Random'), toggle, button('Remove', remove, {class: 'quiet'}))),
+    /**
+     * @param {boolean} withValue
+     * @returns {DraftKey | undefined} Nothing for an empty row.
+     */
+    read(withValue) {
+      const name = key.value.trim();
+      if (!name && withValue && (text || isRandom.checked)) throw new Slip(key, 'A value has no key. Enter its name.');
+      if (!name || !withValue) return name ? {key: name} : undefined;
+      if (isRandom.checked && !(length.value && length.validity.valid)) throw new Slip(length, 'A random value has 8 to 1,024 characters.');
+      if (isRandom.checked) return {key: name, random: length.valueAsNumber};
+      if (!text) throw new Slip(value, `The key “${visible(name)}” has no value. Enter one, or remove the key.`);
+      return {key: name, value: text};
+    },
+  };
+}
+
+/** @param {DraftKey[]} first */
+export function keyRows(first) {
+  /** @type {ReturnType<typeof keyRow>[]} */
+  let rows = [];
+  const list = h('ul', {class: 'key-rows'});
+  const addButton = button('Add key', () => add({key: ''}).key.focus());
+
+  /** @param {ReturnType<typeof keyRow>} row */
+  function drop(row) {
+    rows = rows.filter((each) => each !== row);
+    row.element.remove();
+  }
+
+  /** @param {DraftKey} draft */
+  function add(draft) {
+    const row = keyRow(draft, async () => {
+      const fields = [h('p', {}, 'The value that you have entered is lost.')];
+      if (row.hasValue() && !await ask({title: 'Remove this key?', fields, submit: 'Remove key', isDangerous: true})) return;
+      drop(row);
+      addButton.focus();
+    });
+    rows.push(row);
+    list.append(row.element);
+    return row;
+  }
+
+  function paste() {
+    const text = hiddenText(4);
+    text.required = true;
+    const fields = [field('Lines', text, 'KEY=value, one in each line. They replace keys with the same name.')];
+    return ask({title: 'Paste .env', fields, submit: 'Add keys', action: () => {
+      const {keys, unread} = readEnv(text.value);
+      if (keys.length === 0 || unread.length > 0) {
+        text.classList.remove('masked');
+        throw new Slip(text, `Line ${unread[0] ?? 1} is not in the form KEY=value. Correct or remove it.`);
+      }
+      if (keys.length > mostKeys) throw new Slip(text, `These are ${keys.length} keys. A request has at most ${mostKeys}.`);
+      const names = keys.map((each) => each.key);
+      rows.filter((row) => row.key.value ? names.includes(row.key.value.trim()) : !row.hasValue()).forEach(drop);
+      keys.forEach(add);
+    }});
+  }
+
+  (first.length > 0 ? first.slice(0, mostKeys) : [{key: ''}]).forEach(add);
+
+  return {
+    element: h('fieldset', {}, h('legend', {}, 'Keys'), h('p', {class: 'hint for-reads'}, 'Optional. Leave empty for all keys.'), list,
+      h('div', {class: 'tools'}, addButton, button('Paste .env…', paste, {class: 'for-values'}))),
+    hasValues: () => rows.some((row) => row.hasValue()),
+    hide: () => rows.forEach((row) => row.hide()),
+    /** @param {boolean} withValues */
+    read(withValues) {
+      /** @type {DraftKey[]} */
+      const keys = [];
+      for (const row of rows) {
+        const read = row.read(withValues);
+        if (keys.some(({key}) => key === read?.key)) throw new Slip(row.key, `The key “${visible(row.key.value)}” is there twice. Remove one.`);
+        if (read) keys.push(read);
+      }
+      if (withValues && keys.length === 0) throw new Slip(rows[0]?.key ?? addButton, 'Enter a key and its value.');
+      return keys;
+    },
+  };
+}

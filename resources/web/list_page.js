@@ -1,0 +1,134 @@
+// The start page: what waits for the person's decision, then their own requests.
+import {get} from './api.js';
+import {button, h, heading, part, say, update} from './dom.js';
+import {actionText, isOpen, isOwn, isReadyToReveal, productionTag, secretText, statusTag} from './request_text.js';
+import {addressOf, reloadData, setTitle} from './router.js';
+import {me} from './session.js';
+import {ago, timeLeft} from './time.js';
+import {personText, visible} from './words.js';
+
+/** The most that the API returns at once. */
+const longestList = 1000;
+const step = 20;
+
+/** The lists outlive the page, so that coming back shows the same place at once. */
+const kept = {
+  /** @type {AccessRequest[] | undefined} */
+  waiting: undefined,
+  /** @type {AccessRequest[]} */
+  own: [],
+  hasOlder: false,
+  ownLimit: step,
+  scrollTop: 0,
+  /** The row that was opened, and its position. */
+  opened: {id: '', at: -1},
+};
+
+/**
+ * The oldest come first, so a new request moves no row away from under a finger.
+ * @returns {Promise<AccessRequest[]>}
+ */
+export async function loadWaiting() {
+  /** @type {AccessRequest[]} */
+  const requests = await get('requests', {may_decide: 'true', limit: String(longestList)});
+  kept.waiting = requests.reverse();
+  return kept.waiting;
+}
+
+async function loadOwn() {
+  const own = {requester_id: me().id};
+  /** @type {AccessRequest[][]} Values that wait are shown even if many requests are newer. */
+  const [newest, reads] = await Promise.all([get('requests', {...own, limit: String(kept.ownLimit)}),
+    get('requests', {...own, type: 'read', status: 'executed'})]);
+  const all = [...new Map([...reads.filter(isReadyToReveal), ...newest].map((each) => [each.id, each])).values()];
+  const rank = (/** @type {AccessRequest} */ request) => Number(isReadyToReveal(request)) + Number(isOpen(request));
+  kept.own = all.sort((one, other) => rank(other) - rank(one) || Date.parse(other.created_at) - Date.parse(one.created_at));
+  kept.hasOlder = newest.length === kept.ownLimit && kept.ownLimit < longestList;
+}
+
+/** @param {AccessRequest} request */
+function timeText(request) {
+  if (request.values_expire_at) return `${timeLeft(request.values_expire_at)} left`;
+  if (request.status !== 'pending') return ago(request.created_at);
+  const votes = request.required_approvals > 1 ? `${request.approve_count} of ${request.required_approvals} approvals, ` : '';
+  return `${votes}expires in ${timeLeft(request.expires_at)}`;
+}
+
+/**
+ * @param {AccessRequest} request
+ * @param {boolean} withStatus
+ */
+function row(request, withStatus) {
+  const keys = request.target_keys.map(visible).join(', ');
+  const who = !isOwn(request) && personText(request.requester_name, request.requester_email);
+  return h('li', {}, h('a', {'class': 'row', 'href': addressOf(`requests/${request.id}`), 'data-key': request.id},
+    h('span', {class: 'what'}, h('strong', {}, secretText(request)), ' ', productionTag(request), ' ', withStatus && statusTag(request)),
+    h('span', {class: 'keys'}, actionText(request), keys && ': ', keys && h('code', {}, keys)),
+    who && h('span', {class: 'who'}, who),
+    request.justification && h('span', {class: 'why', dir: 'auto'}, request.justification),
+    h('span', {class: 'when'}, timeText(request))));
+}
+
+/** @param {string} title */
+function section(title) {
+  const top = h('h2', {'aria-live': 'polite'}, title);
+  const list = h('ul', {class: 'rows'});
+  const below = h('div', {class: 'below'});
+  return {top, list, below, element: h('section', {hidden: true}, top, list, below)};
+}
+
+/** @returns {Page} */
+export function listPage() {
+  const waiting = section('Waiting for you');
+  const own = section('My requests');
+  const lists = h('div', {}, waiting.element, own.element);
+  const rows = () => [...lists.querySelectorAll('a')];
+  const empty = (/** @type {string} */ text) => h('p', {class: 'empty'}, text);
+  let isClosed = false;
+
+  const showOlder = () => {
+    kept.ownLimit = Math.min(kept.ownLimit + step, longestList);
+    reloadData();
+  };
+
+  function draw() {
+    if (!kept.waiting || isClosed) return;
+    const count = kept.waiting.length;
+    const mayRequest = me().permissions.includes('secret.request');
+    waiting.element.hidden = count === 0 && !me().permissions.includes('secret.approve');
+    own.element.hidden = kept.own.length === 0 && !mayRequest && !waiting.element.hidden;
+    setTitle(count > 0 ? `(${count}) Requests` : 'Requests');
+    say(waiting.top, count > 0 ? `Waiting for you (${count})` : 'Waiting for you');
+    update(waiting.list, ...kept.waiting.map((request) => row(request, false)));
+    update(waiting.below, count === 0 && empty('No request waits for your decision.'),
+      count === longestList && empty(`These are the newest ${longestList}. Older ones appear when you have decided some.`));
+    update(own.list, ...kept.own.map((request) => row(request, true)));
+    update(own.below, kept.hasOlder && button('Show older requests', showOlder), kept.own.length === 0 &&
+      empty(mayRequest ? 'You have no requests yet.' : 'You may not create or approve requests. Ask an administrator for a role.'));
+  }
+
+  lists.addEventListener('click', (event) => {
+    const link = event.target instanceof Element && event.target.closest('a');
+    if (link) kept.opened = {id: link.dataset.key ?? '', at: rows().indexOf(link)};
+  });
+
+  return {
+    title: 'Requests',
+    content: [heading('Requests'), lists],
+    opened() {
+      draw();
+      part('scroller').scrollTop = kept.scrollTop;
+      // After a decision, the next request has taken the place of the one that was opened.
+      const {id, at} = kept.opened;
+      (rows().find((each) => each.dataset.key === id) ?? rows()[at])?.focus({preventScroll: true});
+    },
+    async refresh() {
+      await Promise.all([loadWaiting(), loadOwn()]);
+      draw();
+    },
+    close() {
+      isClosed = true;
+      kept.scrollTop = part('scroller').scrollTop;
+    },
+  };
+}

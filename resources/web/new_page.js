@@ -1,0 +1,103 @@
+// The form for a new request.
+import {Problem, poster} from './api.js';
+import {h, heading} from './dom.js';
+import {firstDraft, keepForEditing} from './drafts.js';
+import {Slip, field, form} from './forms.js';
+import {keyRows} from './key_rows.js';
+import {follow} from './notices.js';
+import {nowhere, placeFields} from './place_fields.js';
+import {navigate} from './router.js';
+import {secretPicker} from './secret_picker.js';
+import {me} from './session.js';
+
+/** @param {Draft} draft */
+function bodyOf({type, ref, place, keys, justification}) {
+  const values = keys.map(({key, value, random}) => [key, random ? {generate: {length: random}} : value]);
+  return {
+    // The server refuses the request if another tab has signed in somebody else.
+    requester_id: me().id,
+    target_provider_type: place.provider,
+    target_provider_config: place.mount ? {kvMount: place.mount} : {},
+    target_secret_ref: ref,
+    cluster_name: place.cluster || undefined,
+    project_id: place.project || undefined,
+    environment: place.environment || undefined,
+    justification,
+    ...type === 'read' ? {target_keys: keys.map(({key}) => key)} : {key_values: Object.fromEntries(values)},
+  };
+}
+
+/** @returns {Page} */
+export function newPage() {
+  const title = 'Create request';
+  if (!me().permissions.includes('secret.request')) {
+    return {title, content: [heading(title), h('p', {class: 'empty'}, 'You may not create requests. Ask an administrator for a role.')]};
+  }
+  const first = firstDraft();
+  const place = placeFields(first.place);
+  // A place that came with a secret does not belong to another path.
+  let isPlaceOfSecret = place.hasProvider();
+  const picker = secretPicker(first.ref, {
+    chosen(secret) {
+      place.set({...nowhere, provider: secret.provider_type, cluster: secret.cluster_name, mount: secret.provider_config?.kvMount ?? ''});
+      isPlaceOfSecret = true;
+    },
+    edited() {
+      if (isPlaceOfSecret) place.set(nowhere);
+      isPlaceOfSecret = false;
+    },
+  });
+  const [write, read] = ['patch', 'read'].map((value) => h('input', {type: 'radio', name: 'type', value, checked: first.type === value}));
+  const keys = keyRows(first.keys);
+  const justification = h('textarea', {name: 'justification', rows: 3, maxlength: 4000, autocomplete: 'off'}, first.justification);
+  const post = poster();
+  let isSent = false;
+  let isFirstLoad = true;
+
+  async function submit() {
+    const ref = picker.input.value.trim();
+    if (!ref) throw new Slip(picker.input, 'Enter the path of the secret.');
+    if (!place.hasProvider()) await picker.chooseTyped();
+    const draft = {type: read.checked ? 'read' : 'patch', ref, place: place.read(), keys: keys.read(write.checked), justification: justification.value.trim()};
+    const request = await post(read.checked ? 'requests/read' : 'requests', bodyOf(draft)).catch(explain);
+    isSent = true;
+    keepForEditing(request, draft);
+    follow(request);
+    await navigate(`requests/${request.id}`, {replace: true});
+  }
+
+  /** @param {unknown} error Leads to the field that the server has refused. */
+  function explain(error) {
+    if (!(error instanceof Problem)) throw error;
+    if (error.names('/justification')) throw new Slip(justification, error.message);
+    if (error.names('/target_secret_ref')) throw new Slip(picker.input, error.message);
+    if (['cluster_ambiguous', 'environment_mismatch', 'invalid_target'].includes(error.code)) place.element.open = true;
+    throw error;
+  }
+
+  const element = form({submit: title, action: submit, fields: [
+    h('fieldset', {}, h('legend', {}, 'Action'), h('div', {class: 'switch'},
+      h('label', {class: 'choice'}, write, 'Write values'), h('label', {class: 'choice'}, read, 'Read values'))),
+    h('div', {}, picker.element, place.element),
+    keys.element,
+    field('Justification', justification, 'Approvers and the audit trail see it. Do not put a value here.'),
+  ]});
+  element.classList.add('card', 'new');
+  const followType = () => element.classList.toggle('reads', read.checked);
+  followType();
+  element.addEventListener('change', followType);
+  // On a phone, the keyboard's Enter means “next field” to most people.
+  element.addEventListener('keydown', (event) => event.key === 'Enter' && event.target instanceof HTMLInputElement && event.preventDefault());
+
+  return {
+    title,
+    content: [h('div', {class: 'narrow'}, heading(title), element)],
+    async refresh() {
+      if (isFirstLoad && !place.hasProvider()) await picker.chooseTyped();
+      isFirstLoad = false;
+      await place.loadProjects();
+    },
+    loss: () => !isSent && keys.hasValues() ? 'The values that you have entered are lost.' : '',
+    conceal: keys.hide,
+  };
+}

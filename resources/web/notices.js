@@ -1,0 +1,60 @@
+// Notices below the page. Each follows a request that the person has created or decided, to its end.
+import {get, isProblem} from './api.js';
+import {button, h, part, update} from './dom.js';
+import {isOpen, progressText, secretText, toneOf} from './request_text.js';
+import {addressOf, currentPath} from './router.js';
+
+/** @type {Map<string, AccessRequest>} By ID, the oldest first. */
+const followed = new Map();
+/** More would take too much of a phone's screen. The others go on, and return if they fail. */
+const mostShown = 2;
+
+/** @param {AccessRequest} request */
+const hasGoneWrong = (request) => request.status === 'failed' || request.outcome === 'unknown';
+
+/** @param {AccessRequest} request */
+export function follow(request) {
+  for (const each of followed.values()) {
+    if (!isOpen(each) && !hasGoneWrong(each)) followed.delete(each.id);
+  }
+  followed.delete(request.id);
+  followed.set(request.id, request);
+  draw();
+}
+
+/** @param {AccessRequest} request Its own page shows it. An end that the person has seen there needs no notice. */
+export function seen(request) {
+  if (!isOpen(request)) followed.delete(request.id);
+}
+
+/** @param {AccessRequest} request */
+function notice(request) {
+  const {id} = request;
+  const dismiss = () => {
+    followed.delete(id);
+    draw();
+  };
+  return h('div', {class: `notice ${toneOf(request)}`},
+    h('p', {}, h('a', {'href': addressOf(`requests/${id}`), 'data-key': id}, secretText(request)), ' ', progressText(request)),
+    button('×', dismiss, {'class': 'quiet', 'aria-label': `Close the notice about ${secretText(request)}`}));
+}
+
+function draw() {
+  const others = [...followed.values()].filter(({id}) => currentPath() !== `requests/${id}`);
+  others.sort((one, other) => Number(hasGoneWrong(one)) - Number(hasGoneWrong(other)));
+  update(part('notices'), ...others.slice(-mostShown).map(notice));
+}
+
+export async function refreshNotices() {
+  draw();
+  await Promise.all([...followed.values()].filter(isOpen).map(async ({id}) => {
+    try {
+      const request = await get(`requests/${id}`);
+      if (followed.has(id)) followed.set(id, request);
+    } catch (error) {
+      if (!isProblem(error, 'not_found')) throw error;
+      followed.delete(id);
+    }
+  }));
+  draw();
+}

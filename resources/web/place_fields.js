@@ -1,0 +1,56 @@
+// Where a secret is. A known secret fills these fields, so most people never open them.
+import {get} from './api.js';
+import {h} from './dom.js';
+import {Slip, field, verbatim} from './forms.js';
+import {providerTypes} from './words.js';
+
+/** @type {Place} */
+export const nowhere = {provider: '', cluster: '', mount: '', project: '', environment: ''};
+
+/** @param {Place} first */
+export function placeFields(first) {
+  const provider = h('select', {name: 'provider'}, h('option', {value: ''}, 'Choose…'), ...providerTypes.map((type) => h('option', {}, type)));
+  const project = h('select', {name: 'project'}, h('option', {value: ''}, 'Automatic'), first.project && h('option', {}, first.project));
+  const [cluster, mount, environment] = ['cluster', 'mount', 'environment'].map((name) => h('input', {...verbatim, name, placeholder: 'Automatic'}));
+  const mountField = field('KV mount', mount);
+  const element = h('details', {}, h('summary', {}, 'Store, project and environment'), h('div', {class: 'pairs'},
+    field('Provider', provider), field('Cluster', cluster), mountField, field('Project', project), field('Environment', environment)));
+  const followProvider = () => mountField.hidden = provider.value !== 'vault';
+  provider.addEventListener('change', followProvider);
+  let hasProjects = false;
+
+  /** @param {Place} place */
+  function set(place) {
+    provider.value = providerTypes.includes(place.provider) ? place.provider : '';
+    cluster.value = place.cluster;
+    mount.value = place.mount;
+    project.value = place.project;
+    environment.value = place.environment;
+    followProvider();
+  }
+  set(first);
+
+  return {
+    element,
+    set,
+    hasProvider: () => provider.value !== '',
+    async loadProjects() {
+      if (hasProjects) return;
+      /** @type {{id: string, name: string}[]} */
+      const projects = await get('projects', {limit: '1000'});
+      const chosen = project.value;
+      project.length = 1;
+      project.append(...projects.map(({id, name}) => h('option', {value: id, selected: id === chosen}, name)));
+      hasProjects = true;
+    },
+    /** @returns {Place} */
+    read() {
+      if (!provider.value) {
+        element.open = true;
+        throw new Slip(provider, 'The store of this secret is not known. Choose its provider, or a secret from the search.');
+      }
+      return {provider: provider.value, cluster: cluster.value.trim(), mount: mountField.hidden ? '' : mount.value.trim(),
+        project: project.value, environment: environment.value.trim()};
+    },
+  };
+}

@@ -1,0 +1,61 @@
+// The parts of a request's page that only show something.
+import {h} from './dom.js';
+import {actionText} from './request_text.js';
+import {ago, exact, timeLeft} from './time.js';
+import {personText, visible} from './words.js';
+
+/**
+ * @param {string} name
+ * @param {...Child} content Without any, there is no fact.
+ */
+function fact(name, ...content) {
+  return content.some(Boolean) && h('div', {}, h('dt', {}, name), h('dd', {}, ...content));
+}
+
+/** @param {AccessRequest} request */
+function keyList(request) {
+  const generated = new Map(Object.entries(request.generated_values ?? {}));
+  return h('ul', {class: 'key-list'}, ...request.target_keys.map((key) => h('li', {}, h('code', {}, visible(key)),
+    generated.has(key) && h('span', {class: 'hint'}, ` random, ${generated.get(key)?.length} characters`))));
+}
+
+/**
+ * @param {AccessRequest} request
+ * @param {string} project Its name.
+ */
+export function facts(request, project) {
+  const {provider_type: provider, cluster_name: cluster, kv_mount: mount} = request.location;
+  return [
+    fact('Action', actionText(request), request.target_keys.length > 0 && keyList(request)),
+    fact('Requester', personText(request.requester_name, request.requester_email)),
+    fact('Justification', request.justification ? h('span', {class: 'prose', dir: 'auto'}, request.justification) : 'None'),
+    fact('Project', project),
+    fact('Environment', request.target_scope.environment),
+    fact('Store', [provider, cluster, mount].filter(Boolean).join(' · ')),
+    fact('Requested', exact(request.created_at)),
+    fact('Expires', ['pending', 'approved'].includes(request.status) && `In ${timeLeft(request.expires_at)}`),
+  ];
+}
+
+/** @param {Approval} vote */
+function voteItem(vote) {
+  const isApproval = vote.decision === 'approve';
+  return h('li', {class: isApproval ? 'good' : 'bad'},
+    h('span', {}, personText(vote.approver_name, vote.approver_email)),
+    h('span', {class: 'hint'}, `${isApproval ? 'Approved' : 'Rejected'} ${ago(vote.created_at)}`, vote.counts === false && '. This no longer counts.'),
+    vote.comment && h('span', {class: 'prose', dir: 'auto'}, vote.comment));
+}
+
+/**
+ * @param {AccessRequest} request
+ * @param {string[]} approvers The names of those who can still approve.
+ */
+export function votes(request, approvers) {
+  const given = request.approvals ?? [];
+  const more = approvers.length > 8 ? ' and others' : '';
+  return [
+    h('h2', {}, request.required_approvals > 0 ? `Approvals: ${request.approve_count} of ${request.required_approvals}` : 'No approval needed'),
+    given.length > 0 && h('ul', {class: 'votes'}, ...given.map(voteItem)),
+    approvers.length > 0 && h('p', {class: 'hint'}, `Can approve: ${approvers.slice(0, 8).join(', ')}${more}`),
+  ];
+}

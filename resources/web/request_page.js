@@ -1,0 +1,159 @@
+// One request: what, where, who and why, its votes, and what the person can do. Opening it changes nothing.
+import {get, isProblem} from './api.js';
+import {copy} from './clipboard.js';
+import {approve, reject, withdraw} from './decisions.js';
+import {button, fill, h, heading, say, update} from './dom.js';
+import {draftOf, hasValuesOf, openForm} from './drafts.js';
+import {messageOf} from './forms.js';
+import {loadWaiting} from './list_page.js';
+import {follow, seen} from './notices.js';
+import {facts, votes} from './request_facts.js';
+import {historyText, isOpen, isOwn, productionTag, progressText, secretText, statusTag, toneOf} from './request_text.js';
+import {revealedValues} from './reveal.js';
+import {addressOf, reloadData, setTitle} from './router.js';
+import {me} from './session.js';
+import {nameText, warningTexts} from './words.js';
+
+/** @type {Map<string, string>} */
+const projectNames = new Map();
+
+/** @param {string} id */
+async function projectName(id) {
+  if (id && !projectNames.has(id)) {
+    const project = await get(`projects/${id}`).catch((error) => isProblem(error, 'not_found') ? {name: id} : Promise.reject(error));
+    projectNames.set(id, project.name);
+  }
+  return projectNames.get(id) ?? '';
+}
+
+/** @param {AccessRequest} request */
+async function approverNames(request) {
+  if (request.status !== 'pending') return [];
+  /** @type {{eligible_approvers: {display_name: string}[]}} */
+  const explanation = await get(`requests/${request.id}/explain`);
+  return explanation.eligible_approvers.map((each) => nameText(each.display_name));
+}
+
+/** @param {AccessRequest} request */
+function remarks(request) {
+  // The progress has this one already.
+  const warnings = request.warnings.filter((code) => request.status !== 'approved' || code !== 'no_live_agent');
+  const texts = (/** @type {Tone} */ tone, /** @type {(string | undefined)[]} */ all) =>
+    all.map((text) => Boolean(text) && h('p', {class: `remark ${tone}`}, text));
+  return [...texts('accent', [historyText(request), request.note]),
+    ...texts('bad', [request.what_to_check, ...warnings.map((code) => warningTexts[code] ?? code)])];
+}
+
+/** @param {() => AccessRequest} current */
+function links(current) {
+  const told = h('span', {class: 'hint', role: 'status'});
+  const copyLink = () => copy(current().url ?? addressOf(`requests/${current().id}`))
+    .then(() => say(told, 'Link copied.'), (error) => say(told, messageOf(error)));
+  return h('p', {class: 'links'}, button('Copy link', copyLink, {class: 'quiet'}),
+    h('a', {class: 'button quiet with-desktop', href: `sbroker://request/${current().id}`}, 'Open in the console'), told);
+}
+
+/**
+ * @param {string} id From the address.
+ * @returns {Page}
+ */
+export function requestPage(id) {
+  /** @type {AccessRequest} */
+  let request;
+  /** @type {AccessRequest | undefined} Another request that waits for the person. */
+  let next;
+  let hasVoted = false;
+  let isClosed = false;
+  let lastLoad = 0;
+  const title = heading('Request');
+  const tags = h('p', {class: 'tags'});
+  const progress = h('p', {class: 'note', role: 'status'});
+  const notes = h('div', {class: 'remarks'});
+  const factList = h('dl', {class: 'card facts'});
+  const voteCard = h('section', {class: 'card'});
+  const aside = h('div', {}, voteCard);
+  const values = revealedValues(id);
+  const body = h('div', {class: 'request', hidden: true}, progress, notes, values.element, h('div', {class: 'columns'}, factList, aside));
+  const actions = h('div', {class: 'buttons'});
+
+  /** @param {(request: AccessRequest) => Promise<AccessRequest | undefined>} decision */
+  async function decide(decision) {
+    const decided = await decision(request);
+    if (decided) {
+      hasVoted = decision !== withdraw;
+      follow(decided);
+      // Until the details have arrived, no button offers the same decision again.
+      ++lastLoad;
+      request = {...decided, may_decide: false, may_cancel: false, may_reject: false};
+      drawState();
+    }
+    reloadData();
+  }
+
+  async function edit() {
+    const draft = draftOf(request);
+    const hasAll = request.type !== 'patch' || hasValuesOf(request);
+    if (await withdraw(request, hasAll ? 'The form opens as it was.' : 'The form opens without the values, which you enter again.')) openForm(draft);
+  }
+
+  function drawState() {
+    const onward = h('a', {'class': 'button primary', 'data-key': 'onward', 'href': addressOf(next ? `requests/${next.id}` : '')},
+      next ? 'Next request' : 'All requests');
+    update(tags, productionTag(request), statusTag(request));
+    progress.className = `note ${toneOf(request)}`;
+    say(progress, (hasVoted && request.status === 'pending' ? 'Approved. ' : '') + progressText(request));
+    update(actions,
+      request.may_cancel && request.status === 'pending' && button('Edit…', edit),
+      request.may_cancel && button('Withdraw…', () => decide(withdraw)),
+      request.may_reject && !isOwn(request) && button('Reject…', () => decide(reject)),
+      request.may_decide && button('Approve…', () => decide(approve), {class: 'primary'}),
+      isOwn(request) && !isOpen(request) && button('Request again', () => openForm(draftOf(request))),
+      hasVoted && !request.may_decide && onward);
+  }
+
+  function showMissing() {
+    body.hidden = true;
+    say(title, 'Request not found');
+    fill(tags, `It does not exist, or ${me().email} is not allowed to see it.`);
+    fill(actions);
+  }
+
+  async function refresh() {
+    const load = ++lastLoad;
+    /** @type {AccessRequest | undefined} */
+    const found = /^[0-9a-f-]{36}$/i.test(id)
+      ? await get(`requests/${id}`).catch((error) => isProblem(error, 'not_found', 'invalid_id') ? undefined : Promise.reject(error)) : undefined;
+    if (!found) {
+      showMissing();
+      return;
+    }
+    const hasValues = isOwn(found) && found.type === 'read' && (found.status === 'executed' || !values.element.hidden);
+    const [project, approvers, waiting] = await Promise.all([projectName(found.target_scope.project_id), approverNames(found),
+      hasVoted ? loadWaiting() : [], hasValues && values.load()]);
+    if (isClosed || load !== lastLoad) return;
+    request = found;
+    next = waiting.find((each) => Date.parse(each.created_at) >= Date.parse(found.created_at)) ?? waiting[0];
+    seen(request);
+    if (aside.children.length === 1) aside.append(links(() => request));
+    body.hidden = false;
+    setTitle(secretText(request));
+    say(title, secretText(request));
+    update(notes, ...remarks(request));
+    update(factList, ...facts(request, project));
+    update(voteCard, ...votes(request, approvers));
+    drawState();
+  }
+
+  return {
+    title: 'Request',
+    content: [h('div', {class: 'title'}, title, tags), body],
+    actions,
+    refresh,
+    loss: values.loss,
+    conceal: values.conceal,
+    close() {
+      isClosed = true;
+      values.close();
+    },
+  };
+}

@@ -1,0 +1,113 @@
+// What the pages say about a request, in the words of the console.
+import {tag} from './dom.js';
+import {me} from './session.js';
+import {ago, timeLeft} from './time.js';
+import {counted, nameText, visible} from './words.js';
+
+/** @param {AccessRequest} request */
+export const isOwn = (request) => request.requester_id === me().id;
+/** @param {AccessRequest} request */
+export const isProduction = (request) => request.target_scope.environment_type === 'prod';
+/** @param {AccessRequest} request */
+export const isReadyToReveal = (request) => request.status === 'executed' && Boolean(request.values_expire_at);
+/** @param {AccessRequest} request Something is still to happen. */
+export const isOpen = (request) => ['pending', 'approved'].includes(request.status) || isReadyToReveal(request);
+/** @param {AccessRequest} request */
+export const secretText = (request) => visible(request.location.effective_ref);
+/** @param {AccessRequest} request */
+export const requesterName = (request) => nameText(request.requester_name ?? 'the requester');
+
+/** @param {AccessRequest} request */
+function valuesText(request) {
+  return request.target_keys.length === 0 ? 'all values' : counted(request.target_keys.length, 'value');
+}
+
+/** @param {AccessRequest} request */
+export function actionText(request) {
+  const keys = request.target_keys.length === 0 ? 'all keys' : counted(request.target_keys.length, 'key');
+  return `${request.type === 'patch' ? 'Write' : 'Read'} ${keys}`;
+}
+
+/** @type {Record<string, Tone | undefined>} */
+const tones = {pending: 'plain', approved: 'accent', executed: 'good', failed: 'bad', rejected: 'bad'};
+
+/**
+ * @param {AccessRequest} request
+ * @returns {Tone}
+ */
+export function toneOf(request) {
+  if (request.outcome === 'unknown') return 'bad';
+  return isReadyToReveal(request) ? 'accent' : tones[request.status] ?? 'muted';
+}
+
+/** @param {AccessRequest} request */
+export function statusTag(request) {
+  const word = request.status === 'cancelled' ? 'withdrawn' : request.status;
+  const unclear = request.outcome === 'unknown' ? ', unclear' : '';
+  return tag(isReadyToReveal(request) ? 'ready to reveal' : word + unclear, toneOf(request));
+}
+
+/** @param {AccessRequest} request */
+export function productionTag(request) {
+  return isProduction(request) && tag('Production', 'production');
+}
+
+/** @param {AccessRequest} request */
+function workText(request) {
+  const {environment} = request.target_scope;
+  return request.type === 'patch'
+    ? `writes ${valuesText(request)}${environment ? ` to “${environment}”` : ''}`
+    : `reads ${valuesText(request)} for ${isOwn(request) ? 'you' : requesterName(request)}`;
+}
+
+/** @param {AccessRequest} request What happens after the last approval. */
+function executionText(request) {
+  if (request.warnings.includes('requester_disabled')) return 'Nothing happens until the account of the requester is enabled again.';
+  const work = workText(request);
+  return request.warnings.includes('no_live_agent') ? `No agent is online. The first one that connects ${work}.` : `An agent ${work} now.`;
+}
+
+/** @param {AccessRequest} request */
+export function approvalEffect(request) {
+  const number = request.approve_count + 1;
+  if (number >= request.required_approvals) return `This is the last approval. ${executionText(request)}`;
+  return `This is approval ${number} of ${request.required_approvals}. ` +
+    `Nothing is ${request.type === 'patch' ? 'written' : 'read'} before the last one.`;
+}
+
+/** @param {AccessRequest} request */
+function missingText(request) {
+  const missing = Math.max(1, request.required_approvals - request.approve_count);
+  return `${counted(missing, request.approve_count > 0 ? 'more approval' : 'approval')} ${missing === 1 ? 'is' : 'are'} needed.`;
+}
+
+/** @param {AccessRequest} request */
+function executedText(request) {
+  if (request.type === 'patch') return `An agent has written ${valuesText(request)}.`;
+  if (!request.values_expire_at) return 'No value is left to reveal.';
+  return `${isOwn(request) ? 'You' : requesterName(request)} can reveal the values for ${timeLeft(request.values_expire_at)}.`;
+}
+
+/** @param {AccessRequest} request What has happened, and what is next. */
+export function progressText(request) {
+  const unclear = request.outcome === 'unknown' ? ' An agent may have written the values.' : '';
+  switch (request.status) {
+    case 'pending': return missingText(request) + (request.may_decide ? ` Then an agent ${workText(request)}.` : '');
+    case 'approved': return `Approved. ${executionText(request)}`;
+    case 'executed': return executedText(request);
+    case 'rejected': return `Rejected: ${request.reject_reason ?? ''}${unclear}`;
+    case 'failed': return `Failed: ${request.failure_reason ?? ''}${unclear}`;
+    case 'cancelled': return `The request was withdrawn.${unclear}`;
+    case 'expired': return `The request has expired.${unclear}`;
+    default: return request.status;
+  }
+}
+
+/** @param {AccessRequest} request What is unusual, for somebody who decides. */
+export function historyText(request) {
+  const {is_first_for_project: isFirst, last_change_at: at, last_change_by: by} = request.history ?? {};
+  return [
+    isFirst && `First request of ${requesterName(request)} for this project.`,
+    at && `Last changed through Secret Broker ${ago(at)}${by ? ` by ${nameText(by)}` : ''}.`,
+  ].filter(Boolean).join(' ');
+}

@@ -1,0 +1,106 @@
+// Shows the page that the address names, and asks before leaving one would lose something.
+import {root} from './api.js';
+import {fill, h, part} from './dom.js';
+import {ask} from './forms.js';
+
+/** @type {(path: string) => Page} */
+let pageAt;
+/** @type {Page | undefined} */
+let page;
+let address = '';
+
+/** @param {string} path Without a slash in front, such as `new`. */
+export function addressOf(path) {
+  return new URL(path, root).href;
+}
+
+export function currentPath() {
+  return location.pathname.slice(root.pathname.length);
+}
+
+export function refreshPage() {
+  return page?.refresh?.();
+}
+
+/** Has the data of the page loaded again, as after a change on the server. */
+export function reloadData() {
+  window.dispatchEvent(new Event('stale'));
+}
+
+export function concealPage() {
+  page?.conceal?.();
+}
+
+/** Takes the page and all that it holds away, without a question. */
+export function discardPage() {
+  page?.close?.();
+  page = undefined;
+  for (const dialog of document.querySelectorAll('dialog.question')) /** @type {HTMLDialogElement} */ (dialog).close();
+  fill(part('page'));
+  fill(part('actions'));
+}
+
+/** @param {string} title */
+export function setTitle(title) {
+  document.title = `${title} – Secret Broker`;
+}
+
+function show() {
+  discardPage();
+  address = location.href;
+  page = pageAt(currentPath());
+  setTitle(page.title);
+  fill(part('page'), ...page.content);
+  fill(part('actions'), page.actions);
+  part('scroller').scrollTop = 0;
+  part('page').querySelector('h1')?.focus({preventScroll: true});
+  page.opened?.();
+  window.dispatchEvent(new Event('pagechange'));
+}
+
+export async function mayLeave() {
+  const loss = page?.loss?.();
+  return !loss || ask({title: 'Leave this page?', fields: [h('p', {}, loss)], submit: 'Leave page', cancel: 'Stay', isDangerous: true});
+}
+
+/**
+ * @param {string} path
+ * @param {{replace?: boolean}} how With `replace`, Back does not lead to the current page.
+ */
+export async function navigate(path, {replace = false} = {}) {
+  if (!await mayLeave()) return;
+  if (replace || addressOf(path) === location.href) history.replaceState(null, '', addressOf(path));
+  else history.pushState(null, '', addressOf(path));
+  show();
+}
+
+/** The browser has changed the address already, so a question must put it back first. */
+async function followHistory() {
+  if (!page?.loss?.()) {
+    show();
+    return;
+  }
+  history.pushState(null, '', address);
+  if (!await mayLeave()) return;
+  discardPage();
+  history.back();
+}
+
+/** @param {MouseEvent} event */
+function followLink(event) {
+  const link = event.target instanceof Element && event.target.closest('a');
+  if (!link || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+  if (!link.href.startsWith(root.href) || link.href.startsWith(addressOf('api/'))) return;
+  event.preventDefault();
+  navigate(link.href);
+}
+
+/** @param {typeof pageAt} pages */
+export function startRouter(pages) {
+  pageAt = pages;
+  document.addEventListener('click', followLink);
+  document.addEventListener('visibilitychange', () => document.hidden && concealPage());
+  window.addEventListener('popstate', followHistory);
+  window.addEventListener('beforeunload', (event) => page?.loss?.() && event.preventDefault());
+  show();
+}

@@ -1,0 +1,102 @@
+// The field for a secret's path. It offers the secrets that agents have found.
+import {get} from './api.js';
+import {fill, h, say} from './dom.js';
+import {field, messageOf, newId, verbatim} from './forms.js';
+import {me} from './session.js';
+import {visible} from './words.js';
+
+const mostOffered = 6;
+
+/** @param {KnownSecret} secret */
+export function storeText(secret) {
+  return [secret.provider_type, secret.cluster_name, secret.provider_config?.kvMount, secret.environment].filter(Boolean).join(' · ');
+}
+
+/**
+ * @param {string} ref
+ * @param {{chosen: (secret: KnownSecret) => void, edited: () => void}} then
+ */
+export function secretPicker(ref, {chosen, edited}) {
+  const maySearch = me().permissions.includes('secret.list');
+  const list = h('ul', {'id': newId(), 'class': 'offers', 'role': 'listbox', 'aria-label': 'Known secrets', 'hidden': true});
+  const combobox = {'role': 'combobox', 'aria-autocomplete': 'list', 'aria-controls': list.id, 'aria-expanded': 'false'};
+  const input = h('input', {...verbatim, ...maySearch ? combobox : {}, name: 'ref', value: ref});
+  const usualHint = maySearch ? 'Search for a known secret, or type its path.' : 'The path of the secret, such as shop/prod/db.';
+  const hint = h('span', {role: 'status'}, usualHint);
+  const element = field('Secret', input, hint);
+  input.after(h('div', {class: 'anchor'}, list));
+  /** @type {KnownSecret[]} */
+  let offers = [];
+  let marked = -1;
+  let timer = 0;
+
+  /**
+   * @param {KnownSecret[]} secrets
+   * @param {number} [at] The one that Enter takes.
+   */
+  function offer(secrets, at = secrets.length === 1 ? 0 : -1) {
+    [offers, marked] = [secrets, at];
+    fill(list, ...offers.map((secret, index) => h('li', {
+      'id': `${list.id}-${index}`, 'role': 'option', 'aria-selected': String(index === marked),
+      // The field keeps the focus.
+      'onmousedown': (event) => event.preventDefault(),
+      'onclick': () => choose(secret),
+    }, h('span', {}, visible(secret.secret_ref)), ' ', h('span', {class: 'hint'}, storeText(secret)))));
+    list.hidden = offers.length === 0;
+    if (!maySearch) return;
+    input.setAttribute('aria-expanded', String(!list.hidden));
+    if (marked < 0) input.removeAttribute('aria-activedescendant');
+    else input.setAttribute('aria-activedescendant', `${list.id}-${marked}`);
+  }
+
+  /** @param {KnownSecret} secret */
+  function choose(secret) {
+    clearTimeout(timer);
+    input.value = secret.secret_ref;
+    say(hint, `In ${storeText(secret)}`);
+    offer([]);
+    chosen(secret);
+  }
+
+  /** @returns {Promise<{items: KnownSecret[], total: number}>} */
+  const find = (/** @type {Record<string, string>} */ query) => get('secrets', {...query, status: 'present'});
+
+  async function search() {
+    const text = input.value;
+    const {items, total} = await find({search: text.trim(), limit: String(mostOffered)});
+    if (text !== input.value || document.activeElement !== input) return;
+    offer(items);
+    if (total === 0) say(hint, 'No known secret matches. For a new one, type its path and choose its store.');
+    else if (total > items.length) say(hint, `${total} secrets match. Type more to find yours.`);
+  }
+
+  input.addEventListener('input', () => {
+    edited();
+    say(hint, usualHint);
+    offer(input.value.trim() ? offers : [], -1);
+    clearTimeout(timer);
+    if (maySearch && input.value.trim()) timer = setTimeout(() => search().catch((error) => say(hint, messageOf(error))), 150);
+  });
+  input.addEventListener('blur', () => offer([]));
+  input.addEventListener('keydown', (event) => {
+    if (offers.length === 0) return;
+    if (event.key === 'ArrowDown') offer(offers, (marked + 1) % offers.length);
+    else if (event.key === 'ArrowUp') offer(offers, (Math.max(marked, 0) || offers.length) - 1);
+    else if (event.key === 'Enter' && marked >= 0) choose(offers[marked]);
+    else if (event.key === 'Enter' || event.key === 'Escape') offer([]);
+    else return;
+    event.preventDefault();
+  });
+
+  return {
+    element,
+    input,
+    /** Chooses the known secret with the typed path, if there is exactly one. */
+    async chooseTyped() {
+      const typed = input.value.trim();
+      if (!maySearch || !typed) return;
+      const same = (await find({ref_prefix: typed})).items.filter((secret) => secret.secret_ref === typed);
+      if (same.length === 1 && typed === input.value.trim()) choose(same[0]);
+    },
+  };
+}

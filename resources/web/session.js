@@ -1,0 +1,151 @@
+// Who is signed in, and what happens when the server wants a sign-in.
+import {choosePassword, setUpSecondFactor} from './account_setup.js';
+import {call, isProblem, recoverWith, root} from './api.js';
+import {h} from './dom.js';
+import {form, messageOf} from './forms.js';
+import {closeGate, showGate} from './gate.js';
+import {takeAnswer} from './provider.js';
+import {concealPage, discardPage} from './router.js';
+import {proveAgain, signIn, signInWithCode} from './sign_in.js';
+import {onNews, onReturn, tellTabs} from './tabs.js';
+
+/** @type {User | undefined} */
+let user;
+/** @type {Promise<void> | undefined} The steps in the gate that calls wait for. */
+let recovery;
+let lastInput = 0;
+
+/** The person who is signed in. Pages open only after the sign-in. */
+export function me() {
+  return /** @type {User} */ (user);
+}
+
+/** @returns {Promise<User | undefined>} */
+function findSession() {
+  return call('users/me').catch((error) => isProblem(error, 'unauthenticated') ? undefined : Promise.reject(error));
+}
+
+/**
+ * Loads the pages anew, so that nothing of a person stays in memory.
+ * @param {string} [address] By default the current one.
+ * @returns {Promise<never>}
+ */
+function startOver(address) {
+  discardPage();
+  if (address) history.replaceState(null, '', new URL(address, root));
+  location.reload();
+  return new Promise(() => {});
+}
+
+export async function signOut() {
+  await call('auth/logout', {method: 'POST'}).catch((error) => isProblem(error, 'unauthenticated') || Promise.reject(error));
+  tellTabs('signed-out');
+  await startOver(user && !user.password_login ? 'login#provider-session' : 'login#signed-out');
+}
+
+/** @param {string} text */
+function faultNote(text) {
+  return text && h('p', {class: 'note bad', role: 'alert'}, text);
+}
+
+/**
+ * Shows every step that is missing until the person can work.
+ * @param {Child} [note] Stands above the sign-in.
+ */
+async function establish(note) {
+  let password = '';
+  // If the server does not answer, the new page tells so.
+  const giveUp = () => signOut().catch(() => startOver());
+  for (let found = await findSession(); ; found = await findSession()) {
+    if (!found) {
+      password = await signIn({before: user, note, findSession});
+      note = faultNote('Your browser did not keep the sign-in. Allow cookies for this site, and sign in again.');
+      tellTabs('signed-in');
+    } else if (user && found.id !== user.id) {
+      await startOver();
+    } else if (found.must_change_password) {
+      password = await choosePassword({user: found, password, signOut: giveUp});
+      note = h('p', {class: 'note good'}, 'Your password is changed. Sign in with the new one.');
+    } else if (found.must_set_up_second_factor) {
+      await setUpSecondFactor({user: found, password, signOut: giveUp});
+    } else {
+      user = found;
+      return;
+    }
+  }
+}
+
+/** Otherwise the rest of what somebody is typing would go to the gate. */
+async function pauseInTyping() {
+  while (Date.now() - lastInput < 1500) await new Promise((resolve) => setTimeout(resolve, 250));
+}
+
+/**
+ * Lets the person sign in if the error of a call asks for that. Throws any other error.
+ * @param {unknown} error
+ */
+export function recover(error) {
+  if (isProblem(error, 'fresh_login_required')) return shareGate(() => proveAgain(me(), error.maxAge));
+  if (!isProblem(error, 'unauthenticated', 'password_change_required', 'second_factor_setup_required')) throw error;
+  return shareGate(async () => {
+    concealPage();
+    await pauseInTyping();
+    await establish();
+  });
+}
+
+/** @param {() => Promise<void>} steps Run once for all calls that are refused meanwhile. */
+function shareGate(steps) {
+  recovery = recovery ?? steps().finally(() => {
+    recovery = undefined;
+    closeGate();
+  });
+  return recovery;
+}
+
+/**
+ * Finishes a login if the browser comes from the identity provider.
+ * @returns {Promise<string>} Why it has failed, or nothing.
+ */
+async function finishProviderLogin() {
+  const {errand, proof, fault = ''} = takeAnswer() ?? {};
+  if (!errand) return fault;
+  const isProof = errand.maxAge !== undefined;
+  let reason = fault;
+  try {
+    if (proof && isProof) await call('auth/oidc/fresh-login', {method: 'POST', body: proof});
+    // Another tab may have been faster. A second session would only push the first out of the cookie.
+    else if (proof && !await findSession()) await signInWithCode(proof);
+  } catch (error) {
+    reason = messageOf(error);
+  }
+  if (reason && isProof) {
+    await new Promise((resolve) => showGate('Your sign-in is not confirmed', faultNote(reason),
+      form({submit: 'Go back', action: () => resolve(errand.inNewTab && window.close())})));
+  }
+  if (reason) return reason;
+  tellTabs(isProof ? 'proven' : 'signed-in');
+  // If the browser refuses, the person can work in this tab, too.
+  if (errand.inNewTab) window.close();
+  return '';
+}
+
+function noteOfSignOut() {
+  const endSession = h('a', {href: new URL('api/v1/auth/oidc/end-session', root).href}, 'sign out at your identity provider');
+  if (location.hash === '#signed-out') return h('p', {class: 'note good'}, 'You are signed out.');
+  return location.hash === '#provider-session' &&
+    h('p', {class: 'note good'}, 'You are signed out. If others use this browser, also ', endSession, '.');
+}
+
+/** Returns when somebody is signed in. */
+export async function startSession() {
+  await establish(faultNote(await finishProviderLogin()) || noteOfSignOut());
+  closeGate();
+  recoverWith(recover);
+  document.addEventListener('input', () => lastInput = Date.now());
+  onNews('signed-out', () => startOver());
+  // Somebody else may have signed in in another tab. If the server does not answer, the next call tells so.
+  const compare = () => findSession().then((found) => found && found.id !== me().id && startOver(), () => {});
+  onNews('signed-in', compare);
+  onReturn(compare);
+}

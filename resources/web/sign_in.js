@@ -1,0 +1,130 @@
+// The steps in which people prove who they are: to begin a session, or again for a fresh login.
+import {call, isProblem} from './api.js';
+import {button, h} from './dom.js';
+import {Cancelled, Slip, field, form, messageOf, verbatim} from './forms.js';
+import {showGate} from './gate.js';
+import {goToProvider} from './provider.js';
+import {provePassword} from './second_factor.js';
+import {onNews, onReturn} from './tabs.js';
+
+/** @param {boolean} [autofocus] */
+export function passwordInput(autofocus = false) {
+  return h('input', {type: 'password', name: 'password', autocomplete: 'current-password', autofocus});
+}
+
+/** @param {string} email Tells a password manager whose password a form is about. */
+export function accountInput(email) {
+  return h('input', {name: 'email', autocomplete: 'username', value: email, hidden: true});
+}
+
+/**
+ * @param {string} email
+ * @param {boolean} autofocus
+ * @param {{done: (password: string) => void, back: () => void}} then
+ */
+function passwordForm(email, autofocus, {done, back}) {
+  const address = h('input', {...verbatim, name: 'email', inputmode: 'email', autocomplete: 'username', value: email, autofocus});
+  const password = passwordInput();
+  return form({
+    fields: [field('E-mail address', address), field('Password', password)],
+    submit: 'Sign in',
+    action: () => {
+      if (!address.value.trim()) throw new Slip(address, 'Enter your e-mail address.');
+      if (!password.value) throw new Slip(password, 'Enter your password.');
+      const body = {email: address.value.trim(), password: password.value};
+      return provePassword('auth/browser-login', body, {done: () => done(body.password), back});
+    },
+  });
+}
+
+/**
+ * @param {object} situation
+ * @param {User} [situation.before] Whose session has ended on this page.
+ * @param {Child} situation.note
+ * @param {() => Promise<unknown>} situation.findSession Whether another tab has signed in.
+ * @returns {Promise<string>} The password, if one was typed. The next steps may need it.
+ */
+export async function signIn({before, note, findSession}) {
+  /** @type {LoginMethods} */
+  const methods = await call('auth/methods');
+  const listening = new AbortController();
+  return new Promise((resolve) => {
+    // Without an answer, the form stays, and tells so when it is used.
+    const look = async () => await findSession().catch(() => false) && resolve('');
+    onNews('signed-in', look, listening.signal);
+    onReturn(look, listening.signal);
+    const show = () => {
+      const provider = methods.identity_provider;
+      // After a session has ended, no field gets the focus: the person may be typing a value.
+      const passwords = passwordForm(before?.email ?? '', !before && !provider, {done: resolve, back: show});
+      showGate(before ? 'Sign in again' : 'Sign in',
+        before && h('p', {}, 'Your session has ended. The page stays as you left it.'),
+        !before && location.pathname.includes('/requests/') && h('p', {}, 'The request opens after you sign in.'),
+        note,
+        provider && form({submit: `Sign in with ${provider}`, action: () => goToProvider(methods, {inNewTab: Boolean(before)})}),
+        provider ? h('details', {open: Boolean(before?.password_login)},
+          h('summary', {}, methods.password ? 'Sign in with a password' : 'Sign in with an emergency account'), passwords) : passwords);
+    };
+    show();
+  }).finally(() => listening.abort());
+}
+
+/**
+ * Begins the session for the code of the identity provider.
+ * @param {{code: string, verifier: string}} proof
+ */
+export async function signInWithCode(proof) {
+  const send = (more = {}) => call('auth/oidc/browser-login', {method: 'POST', body: {...proof, ...more}});
+  try {
+    await send();
+  } catch (error) {
+    if (!isProblem(error, 'conflict') || !error.names('/password')) throw error;
+    const password = passwordInput(true);
+    await new Promise((resolve) => showGate('Link your account', h('p', {}, messageOf(error)), form({
+      fields: [field('Password', password)],
+      submit: 'Link account',
+      others: [button('Cancel', () => resolve(undefined))],
+      action: async () => resolve(await send({password: password.value})),
+    })));
+  }
+}
+
+/**
+ * Gets the fresh login that a vote or a value needs. Throws Cancelled if the person does not want to.
+ * @param {User} user
+ * @param {number} maxAge
+ */
+export async function proveAgain(user, maxAge) {
+  /** @type {LoginMethods} */
+  const methods = await call('auth/methods');
+  const listening = new AbortController();
+  await new Promise((resolve, reject) => {
+    const done = () => resolve(undefined);
+    onNews('proven', done, listening.signal);
+    const show = () => {
+      const password = passwordInput(true);
+      const others = [button('Cancel', () => reject(new Cancelled()))];
+      const withPassword = {
+        fields: [accountInput(user.email), field('Password', password)],
+        submit: 'Continue',
+        action: () => {
+          if (!password.value) throw new Slip(password, 'Enter your password.');
+          // If the session has ended meanwhile, the repeated call leads to the sign-in.
+          return provePassword('auth/fresh-login', {password: password.value}, {done, back: show})
+            .catch((error) => isProblem(error, 'unauthenticated') ? done() : Promise.reject(error));
+        },
+      };
+      const withProvider = {
+        submit: `Continue with ${methods.identity_provider}`,
+        action: () => {
+          // A phone may freeze this tab meanwhile, so that it misses the news.
+          onReturn(done, listening.signal);
+          return goToProvider(methods, {maxAge, inNewTab: true});
+        },
+      };
+      showGate('Confirm that it is you', h('p', {}, `This needs a recent sign-in of ${user.email}.`),
+        form({...user.password_login ? withPassword : withProvider, others}));
+    };
+    show();
+  }).finally(() => listening.abort());
+}

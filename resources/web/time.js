@@ -1,0 +1,40 @@
+// Times in words, by the server's clock and in the reader's time zone.
+import {counted} from './words.js';
+
+let serverIsAhead = 0;
+
+/** @param {string | null} header The header Date of an answer. It has whole seconds. */
+export function setServerTime(header) {
+  const difference = Date.parse(header ?? '') - Date.now();
+  if (!Number.isNaN(difference)) serverIsAhead = Math.abs(difference) < 5000 ? 0 : difference;
+}
+
+/** @param {string} time */
+export function secondsUntil(time) {
+  return (Date.parse(time) - Date.now() - serverIsAhead) / 1000;
+}
+
+/** @param {number} seconds */
+function span(seconds) {
+  const minutes = Math.floor(seconds / 60);
+  const hours = Math.floor(minutes / 60);
+  if (hours >= 48) return counted(Math.floor(hours / 24), 'day');
+  if (minutes >= 120) return counted(hours, 'hour');
+  return minutes < 1 ? 'less than a minute' : counted(minutes, 'minute');
+}
+
+/** @param {string} time */
+export function timeLeft(time) {
+  return span(secondsUntil(time));
+}
+
+/** @param {string} time */
+export function ago(time) {
+  const seconds = -secondsUntil(time);
+  return seconds < 60 ? 'just now' : `${span(seconds)} ago`;
+}
+
+/** @param {string} time */
+export function exact(time) {
+  return new Date(time).toLocaleString(undefined, {dateStyle: 'medium', timeStyle: 'short'});
+}

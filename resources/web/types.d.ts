@@ -1,0 +1,121 @@
+// The types that the modules share. Objects of the API have only the members that the pages use.
+
+type Child = Node | string | false | null | undefined;
+type Tone = 'plain' | 'accent' | 'good' | 'bad' | 'muted';
+
+/** TypeScript 4.8 does not know this function yet. */
+type AbortSignalWithTimeout = typeof AbortSignal & {timeout(milliseconds: number): AbortSignal};
+
+interface Page {
+  title: string;
+  content: Child[];
+  /** Stands below the page, always at the same place. */
+  actions?: HTMLElement;
+  /** Loads the data: at first, and whenever a request may have changed. */
+  refresh?(): Promise<void>;
+  /** The page is in the document now. */
+  opened?(): void;
+  /** What is lost if the person leaves now. Empty: nothing. */
+  loss?(): string;
+  /** The person looks at something else, or the session has ended. */
+  conceal?(): void;
+  close?(): void;
+}
+
+interface User {
+  id: string;
+  email: string;
+  display_name: string;
+  permissions: string[];
+  must_change_password: boolean;
+  must_set_up_second_factor: boolean;
+  password_login: boolean;
+}
+
+interface LoginMethods {
+  password: boolean;
+  identity_provider?: string;
+  public_url?: string;
+}
+
+interface Approval {
+  approver_name?: string;
+  approver_email?: string;
+  decision: string;
+  comment?: string;
+  counts?: boolean;
+  created_at: string;
+}
+
+interface AccessRequest {
+  id: string;
+  url?: string;
+  type: string;
+  status: string;
+  requester_id: string;
+  requester_name?: string;
+  requester_email?: string;
+  justification: string;
+  target_keys: string[];
+  generated_values?: Record<string, {length: number}>;
+  target_scope: {project_id: string; environment: string; environment_type?: string};
+  location: {provider_type: string; cluster_name?: string; kv_mount?: string; effective_ref: string};
+  history?: {is_first_for_project: boolean; last_change_at?: string; last_change_by?: string};
+  required_approvals: number;
+  approve_count: number;
+  approvals?: Approval[];
+  may_decide: boolean;
+  may_cancel?: boolean;
+  may_reject?: boolean;
+  warnings: string[];
+  reject_reason?: string;
+  failure_reason?: string;
+  outcome?: string;
+  what_to_check?: string;
+  note?: string;
+  values_expire_at?: string;
+  expires_at: string;
+  created_at: string;
+}
+
+interface Wrap {
+  id: string;
+  key_name?: string;
+  consumed: boolean;
+  expires_at: string;
+}
+
+interface KnownSecret {
+  secret_ref: string;
+  provider_type: string;
+  cluster_name: string;
+  provider_config?: {kvMount?: string};
+  environment?: string;
+}
+
+/** Where a secret is. Empty members are left to the server. */
+interface Place {
+  provider: string;
+  cluster: string;
+  mount: string;
+  project: string;
+  environment: string;
+}
+
+interface DraftKey {
+  key: string;
+  value?: string;
+  /** The length of a random value. */
+  random?: number;
+  /** Why a pasted line gave no value. */
+  fault?: string;
+}
+
+/** What the form for a request holds. */
+interface Draft {
+  type: string;
+  ref: string;
+  place: Place;
+  keys: DraftKey[];
+  justification: string;
+}

@@ -1,0 +1,60 @@
+// Words that the pages share with the console and sbctl. A test compares the two tables with theirs.
+
+/** From shared/api/provider_types.h. */
+export const providerTypes = ['vault', 'aws-sm', 'kubernetes', 'file'];
+
+/**
+ * From shared/model/request_warning.h.
+ * @type {Record<string, string | undefined>}
+ */
+export const warningTexts = {
+  no_live_agent: 'No online agent can carry this out.',
+  no_generating_agent: 'No online agent that serves this secret can create random values.',
+  requester_disabled: 'The account of the requester is disabled, so this request cannot be carried out.',
+  requester_lost_permission: 'The requester may no longer request this secret.',
+  project_archived: 'The project was archived after this request.',
+  environment_gone: 'The project no longer has this environment.',
+  newer_change: 'A newer request has already changed the same key. This one would overwrite it.',
+  other_request_waits: 'Another open request changes the same key.',
+  asked_twice: 'The requester has another request to read the same keys.',
+  unseen_secret: 'No agent has seen this secret. Check its name, unless it is new.',
+  rules_changed: 'The policies have changed since this request. A new one would get other rules.',
+  quorum_unreachable: 'More approvals are missing than people can give.',
+  no_workflow: 'No policy matches, so nobody can approve this request.',
+  justification_required: 'A justification is required.',
+};
+
+/**
+ * @param {number} count
+ * @param {string} thing
+ */
+export function counted(count, thing) {
+  return `${count} ${thing}${count === 1 ? '' : 's'}`;
+}
+
+/**
+ * Spells out the characters of a key or path that have no shape, so that two names never look alike.
+ * @param {string} name
+ */
+export function visible(name) {
+  return name.replace(/[\p{Cc}\p{Cf}]/gu, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
+}
+
+/**
+ * Some people can give themselves the name of a colleague, so the address stands beside it.
+ * @param {string} [name]
+ * @param {string} [email]
+ */
+export function personText(name = '', email = '') {
+  if (!email) return nameText(name) || 'A removed user';
+  return !name || name.includes('@') ? email : `${nameText(name)} (${email})`;
+}
+
+/**
+ * Returns a name that is short, and cannot turn the rest of its sentence around.
+ * @param {string} name
+ */
+export function nameText(name) {
+  const letters = [...name.replace(/[\u202a-\u202e\u2066-\u2069]/g, '')];
+  return letters.length > 60 ? `${letters.slice(0, 60).join('')}…` : letters.join('');
+}
