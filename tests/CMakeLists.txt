@@ -20,6 +20,6 @@ add_library(sb_console_test_precompiled STATIC ${PROJECT_SOURCE_DIR}/cmake/preco
 target_link_libraries(sb_console_test_precompiled PRIVATE sb_options Qt6::Widgets Qt6::Svg sb_test_options Qt6::Network tl::expected)
 target_precompile_headers(sb_console_test_precompiled PRIVATE console/precompiled.h)
 
-foreach(folder support shared server agent cli console e2e architecture packaging clients stores providers)
+foreach(folder support shared server agent cli console web e2e architecture packaging clients stores providers)
     add_subdirectory(${folder})
 endforeach()

@@ -25,7 +25,8 @@ Chromium::Chromium() : m_port(freePort()), m_http(QUrl(u"http://127.0.0.1:%1"_s.
         u"--disable-background-networking"_s, u"--disable-component-update"_s, u"--disable-sync"_s,
         // Otherwise it looks for screens in the local network.
         u"--disable-features=MediaRouter,DialMediaRouteProvider"_s, u"--no-proxy-server"_s,
-        u"--no-first-run"_s, u"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost"_s};
+        u"--no-first-run"_s,
+        u"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1"_s};
     const QJsonObject options{{u"goog:chromeOptions"_s, QJsonObject{{u"args"_s, arguments}}}};
     m_session =
         command(u"/session"_s,
@@ -40,21 +41,25 @@ Chromium::~Chromium()
     m_driver.waitForFinished();
 }
 
-QJsonValue Chromium::command(const QString &path, const QJsonObject &body)
+Reply Chromium::attempt(const QString &path, const QJsonObject &body, const QByteArray &method)
 {
-    const Reply reply =
-        m_http.send({.method = "POST",
-                     .path = m_session.isEmpty() ? path : u"/session/"_s + m_session + path,
-                     .body = QJsonDocument(body).toJson(),
-                     .headers = {{"Content-Type", "application/json"}}});
+    return m_http.send({.method = method,
+                        .path = m_session.isEmpty() ? path : u"/session/"_s + m_session + path,
+                        .body = method == "POST" ? QJsonDocument(body).toJson() : QByteArray(),
+                        .headers = {{"Content-Type", "application/json"}}});
+}
+
+QJsonValue Chromium::command(const QString &path, const QJsonObject &body, const QByteArray &method)
+{
+    const Reply reply = attempt(path, body, method);
     if (reply.status != 200)
         qFatal("%s: %d %s", qPrintable(path), reply.status, reply.body.constData());
     return reply.object().value("value"_L1);
 }
 
-QJsonValue Chromium::evaluate(const QString &script, const QString &argument)
+QJsonValue Chromium::evaluate(const QString &script, const QJsonArray &arguments)
 {
-    return command(u"/execute/sync"_s, {{u"script"_s, script}, {u"args"_s, QJsonArray{argument}}});
+    return command(u"/execute/sync"_s, {{u"script"_s, script}, {u"args"_s, arguments}});
 }
 
 void Chromium::addSecurityKey()
@@ -73,12 +78,12 @@ void Chromium::open(const QString &address)
 
 void Chromium::click(const QString &selector)
 {
-    evaluate(u"document.querySelector(arguments[0]).click()"_s, selector);
+    evaluate(u"document.querySelector(arguments[0]).click()"_s, {selector});
 }
 
 QString Chromium::textOf(const QString &selector)
 {
-    return evaluate(u"return document.querySelector(arguments[0]).textContent"_s, selector)
+    return evaluate(u"return document.querySelector(arguments[0]).textContent"_s, {selector})
         .toString();
 }
 

@@ -3,6 +3,7 @@
 
 #include "tests/support/http_caller.h"
 
+#include <QJsonArray>
 #include <QProcess>
 
 namespace sb::test {
@@ -23,10 +24,16 @@ public:
     void click(const QString &selector);
     [[nodiscard]] QString textOf(const QString &selector);
 
-private:
-    QJsonValue command(const QString &path, const QJsonObject &body);
-    QJsonValue evaluate(const QString &script, const QString &argument);
+    /// Runs the body of a function in the page, and waits if it returns a promise.
+    QJsonValue evaluate(const QString &script, const QJsonArray &arguments = {});
+    /// Sends a command of WebDriver. `path` follows that of the session.
+    QJsonValue command(const QString &path, const QJsonObject &body = {},
+                       const QByteArray &method = "POST");
+    /// The same for a command that may fail, for example because the page is loading.
+    [[nodiscard]] Reply attempt(const QString &path, const QJsonObject &body = {},
+                                const QByteArray &method = "POST");
 
+private:
     QProcess m_driver;
     quint16 m_port;
     HttpCaller m_http;

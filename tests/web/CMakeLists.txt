@@ -1,0 +1,14 @@
+# The pages of resources/web in Chromium, with a real server and agent.
+sb_add_test(tst_web_pages SOURCES visitor.cpp web_bench.cpp ../architecture/source_tree.cpp
+    LIBS sb_test_notified sb_test_browser sb_test_provider sb_test_agent_bench sb_test_authenticator)
+add_dependencies(tst_web_pages sb-agent)
+
+# A build with sanitizers would test nothing more.
+if(NOT SB_SANITIZE)
+    add_test(NAME test_web_sources COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_web_sources.sh)
+    set_tests_properties(test_web_sources PROPERTIES TIMEOUT 600 SKIP_RETURN_CODE 77)
+
+    add_test(NAME test_web_accessibility COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/with_axe.sh ${SB_TESTS_DIR}/tst_web_pages)
+    get_test_property(tst_web_pages ENVIRONMENT environment)
+    set_tests_properties(test_web_accessibility PROPERTIES LABELS all-only TIMEOUT 1800 SKIP_RETURN_CODE 77 ENVIRONMENT "${environment}")
+endif()

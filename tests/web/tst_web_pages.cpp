@@ -1,0 +1,585 @@
+// The pages as people use them, on the screen of a phone.
+#include "shared/api/provider_types.h"
+#include "shared/model/request_warning.h"
+#include "tests/architecture/source_tree.h"
+#include "tests/support/authenticator_app.h"
+#include "tests/support/notified_workflows.h"
+#include "tests/web/visitor.h"
+#include "tests/web/web_bench.h"
+
+#include <QDateTime>
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::BrokerBench;
+
+namespace {
+
+const QString password = u"a good long password"_s;
+const QString storedValue = u"<b>hunter2</b> & \"co\""_s;
+const QString enterKey = u"\uE007"_s;
+const QString escapeKey = u"\uE00C"_s;
+const QJsonObject oneValue{{u"PASSWORD"_s, u"new"_s}};
+const QString asksBeforeClosing =
+    u"!dispatchEvent(new Event('beforeunload', {cancelable: true}))"_s;
+
+QJsonObject personOf(const QString &name)
+{
+    return {{u"sub"_s, name},
+            {u"email"_s, QString(name + u"@example.org"_s)},
+            {u"auth_time"_s, QDateTime::currentSecsSinceEpoch()}};
+}
+
+} // namespace
+
+class TestWebPages : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase();
+    void init();
+    void cleanupTestCase();
+
+    void mailLeadsThroughTheProviderToAnApproval();
+    void valueIsHiddenAndNotLostUnasked();
+    void listIsLiveAndKeepsItsPlace();
+    void voteCountsOnceAndOnlyAsShown();
+    void textsOfUsersStayText();
+    void anotherOriginCannotUseTheCookie();
+    void formWritesTypedPastedAndRandomValues();
+    void formOutlivesTheSession();
+    void providerSignsInAndProvesInAnotherTab();
+    void tabsShareSignInAndSignOut();
+    void envFilesAreReadAsInTheConsole();
+    void wordsAreThoseOfTheOtherPrograms();
+    void newcomerSetsUpPasswordAndSecondFactor();
+
+private:
+    BrokerBench &broker() { return *m_bench->broker; }
+
+    /// Opens a page of the server without the proxy, and signs in there.
+    void visit(const QString &name, const QString &path);
+    void enterPassword(const QString &name, const QString &typed = password);
+    void endSessionsOfBrowser();
+    /// Somebody else approves the request on the page.
+    void approveShown();
+    /// Two taps that are faster than any answer, also if the gate has just covered the form.
+    void submitTwice();
+
+    std::unique_ptr<test::WebBench> m_bench;
+    std::unique_ptr<test::Visitor> m_person;
+};
+
+void TestWebPages::initTestCase()
+{
+    m_bench = std::make_unique<test::WebBench>();
+    m_person = std::make_unique<test::Visitor>();
+}
+
+void TestWebPages::init()
+{
+    m_person->startAfresh();
+    broker().sql("UPDATE workflow_definitions SET min_approvers = 1, fresh_login_seconds = 0, "
+                 "notification_channels = '[]'");
+    for (const QJsonValue each :
+         broker().get(u"/api/v1/requests?status=pending"_s, u"developer"_s).json().toArray())
+        QCOMPARE(
+            broker()
+                .post(u"/api/v1/requests/%1/cancel"_s.arg(each[u"id"].toString()), u"developer"_s)
+                .status,
+            200);
+}
+
+void TestWebPages::cleanupTestCase()
+{
+    m_person.reset();
+    m_bench.reset();
+}
+
+void TestWebPages::enterPassword(const QString &name, const QString &typed)
+{
+    m_person->type(u"E-mail address"_s, name + u"@example.org"_s);
+    m_person->type(u"Password"_s, typed);
+    m_person->pressKey(enterKey);
+}
+
+void TestWebPages::visit(const QString &name, const QString &path)
+{
+    m_person->open(m_bench->directUrl + path);
+    m_person->press(u"Sign in with a password"_s);
+    enterPassword(name);
+    m_person->see(u"Account"_s);
+}
+
+void TestWebPages::endSessionsOfBrowser()
+{
+    broker().sql(
+        "UPDATE sessions SET revoked_at = now() WHERE program = 'Chrome' AND revoked_at IS NULL");
+}
+
+void TestWebPages::approveShown()
+{
+    if (!QTest::currentTestFailed())
+        broker().approve(
+            m_person->browser.evaluate(u"return location.pathname.slice(-36)"_s).toString());
+}
+
+void TestWebPages::submitTwice()
+{
+    m_person->browser.evaluate(uR"(
+        const form = document.querySelector('dialog.question form') ?? document.querySelector('main form');
+        form?.requestSubmit();
+        form?.requestSubmit();)"_s);
+}
+
+void TestWebPages::mailLeadsThroughTheProviderToAnApproval()
+{
+    test::Visitor &person = *m_person;
+    broker().addUser(u"marta"_s, {u"approver"_s});
+    test::setChannels(broker(), {u"email:approvers"_s, u"email:requester"_s});
+    const QString id = m_bench->submit(u"developer"_s, u"shop/prod/db"_s, QJsonArray{u"PASSWORD"_s},
+                                       u"INC-2291: the replica refuses connections since 03:10."_s);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_bench->linkInMailTo("marta").isEmpty(), 30'000);
+    const QString link = m_bench->linkInMailTo("marta");
+    m_bench->provider.behave({.error = u"access_denied"_s});
+    person.open(link);
+    person.see(u"The request opens after you sign in."_s);
+    person.look(u"login"_s);
+    person.press(u"Sign in with Example Corp"_s);
+    person.see(u"The identity provider did not log you in."_s);
+    m_bench->provider.behave({.person = personOf(u"marta"_s)});
+    person.press(u"Sign in with Example Corp"_s);
+    person.see(u"Link your account"_s);
+    person.type(u"Password"_s, password);
+    person.press(u"Link account"_s);
+
+    person.see(u"First request of Sven Okafor for this project."_s);
+    person.see(u"Production"_s);
+    person.expect(
+        u"location.href === '%1' && localStorage.length === 0 && !document.cookie"_s.arg(link));
+    person.look(u"request"_s);
+    person.press(u"Copy link"_s);
+    person.expect(u"await navigator.clipboard.readText() === '%1'"_s.arg(link));
+    QCOMPARE(broker().statusOf(id), u"pending"_s);
+    person.press(u"Approve…"_s);
+    person.see(u"This is the last approval. An agent reads 1 value for Sven Okafor now."_s);
+    person.look(u"approve"_s);
+    person.press(u"Approve"_s);
+    person.see(u"Sven Okafor can reveal the values for 23 hours."_s);
+    person.look(u"approved"_s);
+
+    person.press(u"Account"_s);
+    person.press(u"Sign out"_s);
+    person.see(u"sign out at your identity provider"_s);
+    person.open(link);
+    person.press(u"Sign in with a password"_s);
+    enterPassword(u"developer"_s);
+    person.press(u"Reveal PASSWORD"_s);
+    person.press(u"Show PASSWORD"_s);
+    person.see(storedValue);
+}
+
+void TestWebPages::valueIsHiddenAndNotLostUnasked()
+{
+    test::Visitor &person = *m_person;
+    broker().approve(m_bench->submit(u"developer"_s, u"shop/staging/mailer"_s, QJsonArray()));
+    m_bench->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
+    visit(u"developer"_s, u"/"_s);
+    person.expect(
+        u"/ready to reveal[^]*23 hours left/.test(document.querySelector('.row').innerText)"_s);
+    person.look(u"own-list"_s);
+    person.press(u"shop/staging/mailer"_s);
+    person.see(u"Reveal all"_s);
+    person.look(u"ready"_s);
+    person.press(u"Reveal all"_s);
+    person.see(u"No value is left"_s);
+    person.miss(storedValue);
+    person.press(u"Show PASSWORD"_s);
+    person.see(storedValue);
+    person.look(u"revealed"_s);
+    person.pressKey(escapeKey);
+    person.miss(storedValue);
+
+    person.expect(asksBeforeClosing);
+    person.browser.evaluate(u"history.back()"_s);
+    person.see(u"You have not copied 2 revealed values."_s);
+    person.press(u"Stay"_s);
+    person.press(u"Copy USER"_s);
+    person.expect(u"await navigator.clipboard.readText() === 'shop'"_s);
+    person.press(u"Show PASSWORD"_s);
+    person.switchTo(person.openTab());
+    person.see(u"Revealed and wiped"_s);
+    person.miss(storedValue);
+    person.press(u"Requests"_s);
+    person.see(u"You have not copied 1 revealed value."_s);
+    person.press(u"Stay"_s);
+    person.press(u"Copy PASSWORD"_s);
+    person.expect(u"await navigator.clipboard.readText() === '%1'"_s.arg(storedValue));
+    person.expect(
+        u"!(%1) && localStorage.length + sessionStorage.length === 0"_s.arg(asksBeforeClosing));
+}
+
+void TestWebPages::listIsLiveAndKeepsItsPlace()
+{
+    test::Visitor &person = *m_person;
+    broker().sql("UPDATE workflow_definitions SET min_approvers = 2");
+    visit(u"approver"_s, u"/login"_s);
+    person.see(u"No request waits for your decision."_s);
+    person.look(u"empty-list"_s);
+    m_bench->submit(u"developer"_s, u"shop/prod/payroll"_s, QJsonArray(), u"need it quickly"_s);
+    for (int number = 1; number <= 11; ++number)
+        m_bench->submit(u"developer"_s, u"shop/staging/service-%1"_s.arg(number), oneValue);
+    person.see(u"Waiting for you (12)"_s);
+    person.look(u"list"_s);
+
+    // The agent fails on this file only after the approver has left the request.
+    m_bench->writeSecret(u"shop/staging/service-9"_s, "[]");
+    person.press(u"shop/staging/service-9"_s);
+    person.press(u"Approve…"_s);
+    person.press(u"Approve"_s);
+    person.see(u"Next request"_s);
+    const QString id = person.browser.evaluate(u"return location.pathname.slice(-36)"_s).toString();
+    person.browser.evaluate(u"history.back()"_s);
+    person.see(u"shop/staging/service-9 1 more approval is needed."_s);
+    person.expect(
+        u"document.activeElement.innerText.includes('service-10') && scroller.scrollTop > 100"_s);
+    QCOMPARE(broker().post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status, 200);
+    person.see(u"shop/staging/service-9 Failed:"_s);
+    person.expect(
+        u"scroller.getBoundingClientRect().bottom <= notices.getBoundingClientRect().top"_s);
+    person.look(u"notice"_s);
+
+    person.pressKey(enterKey);
+    person.press(u"Reject…"_s);
+    person.press(u"Reject"_s);
+    person.see(u"Enter a reason."_s);
+    // What the keyboard of a phone leaves.
+    person.setScreen(360, 300);
+    person.expect(u"front.querySelector('.danger').getBoundingClientRect().bottom <= 300"_s);
+    person.type(u"Reason"_s, u"wrong cluster"_s);
+    person.press(u"Reject"_s);
+    person.see(u"Rejected: wrong cluster"_s);
+    person.press(u"Next request"_s);
+    person.expect(u"document.querySelector('h1').innerText === 'shop/staging/service-11'"_s);
+}
+
+void TestWebPages::voteCountsOnceAndOnlyAsShown()
+{
+    test::Visitor &person = *m_person;
+    broker().sql("UPDATE workflow_definitions SET min_approvers = 2, fresh_login_seconds = 900");
+    const QString id = m_bench->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
+    visit(u"approver"_s, u"/requests/"_s + id);
+    person.press(u"Approve…"_s, 2);
+    person.see(u"This is approval 1 of 2."_s);
+    QCOMPARE(broker().post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status, 200);
+    person.press(u"Approve"_s);
+    person.see(u"The approvals have changed meanwhile."_s);
+    person.see(u"This is the last approval."_s);
+
+    broker().sql(
+        "UPDATE sessions SET proven_at = now() - interval '1 hour' WHERE program = 'Chrome'");
+    person.type(u"Comment"_s, u"agreed by phone"_s);
+    // Notes the keys of the votes, and loses the answer to the first one that counts.
+    person.browser.evaluate(uR"(
+        const real = fetch;
+        window.keys = [];
+        window.fetch = async (url, options) => {
+            const reply = await real(url, options);
+            if (!url.href.endsWith('/approve')) return reply;
+            return keys.push(options.headers.get('Idempotency-Key')) === 2 ? Promise.reject(new TypeError()) : reply;
+        };)"_s);
+    submitTwice();
+    person.see(u"Confirm that it is you"_s);
+    person.look(u"fresh-login"_s);
+    person.type(u"Password"_s, password);
+    person.pressKey(enterKey);
+    person.see(u"An agent has written 1 value."_s);
+    person.see(u"agreed by phone"_s);
+    person.expect(u"keys.length === 3 && new Set(keys).size === 1"_s);
+    person.look(u"executed"_s);
+    QCOMPARE(broker().count("approvals WHERE request_id = '" + id.toLatin1() + "'"), 2);
+}
+
+void TestWebPages::textsOfUsersStayText()
+{
+    test::Visitor &person = *m_person;
+    const QString markup = u"<img src=x onerror=\"document.title='run'\">"_s;
+    broker().addUser(u"marked"_s, {u"developer"_s});
+    broker().sql("UPDATE users SET display_name = '<i>Eve</i>' WHERE email LIKE 'marked@%'");
+    const QString ref = u"shop/staging/<u>"_s + QString(150, u'w');
+    m_bench->submit(u"marked"_s, ref, QJsonObject{{markup, markup}, {u"A\u200bB"_s, markup}},
+                    markup + u'\n' + QString(300, u'x'));
+    visit(u"approver"_s, u"/"_s);
+    person.see(u"<i>Eve</i> (marked@example.org)"_s);
+    person.look(u"markup-list"_s);
+    person.press(ref);
+    person.see(u"A\\u{200b}B"_s);
+    person.look(u"markup"_s);
+    person.press(u"Reject…"_s);
+    person.type(u"Reason"_s, markup);
+    person.look(u"reject"_s);
+    person.press(u"Reject"_s);
+    person.see(u"Rejected: "_s + markup);
+    person.expect(u"!document.querySelector('main :is(img, i, u)')"_s);
+    person.open(m_bench->directUrl + u"/requests/3f2504e0-4f89-41d3-9a0c-0305e82c3301"_s);
+    person.see(u"Request not found"_s);
+}
+
+void TestWebPages::anotherOriginCannotUseTheCookie()
+{
+    test::Visitor &person = *m_person;
+    const QString id = m_bench->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
+    visit(u"approver"_s, u"/"_s);
+    const test::ScriptedHttpServer other([](const test::ScriptedRequest &) {
+        return test::ScriptedAnswer{.headers = {{"Content-Type", "text/html"}}, .body = "<body>"};
+    });
+    // Another port of the same host is the same site, so the browser does add the cookie.
+    person.open(u"http://localhost:%1/"_s.arg(other.url().port()));
+    QVERIFY(other.requests().front().header("cookie").contains("sb="));
+    const QJsonValue outcomes = person.browser.evaluate(uR"(
+        const [server, id] = arguments;
+        const vote = (options) => fetch(`${server}/api/v1/requests/${id}/approve`,
+            {method: 'POST', credentials: 'include', body: '{}', ...options}).then((reply) => reply.type, () => 'refused');
+        const headers = {'X-Secret-Broker': '1'};
+        return Promise.all([vote({headers}), vote({}), vote({headers, mode: 'no-cors'})]).then(String);)"_s,
+                                                        {m_bench->directUrl, id});
+    QCOMPARE(outcomes.toString(), u"refused,refused,opaque"_s);
+    QCOMPARE(broker().statusOf(id), u"pending"_s);
+}
+
+void TestWebPages::formWritesTypedPastedAndRandomValues()
+{
+    test::Visitor &person = *m_person;
+    visit(u"developer"_s, u"/new?ref=shop/prod/db&key=CERTIFICATE&value=never"_s);
+    person.see(u"In file · eu-1"_s);
+    person.expect(
+        u"front.querySelector('[name=key]').value === 'CERTIFICATE' && !front.querySelector('[name=value]').value"_s);
+    person.type(u"Value"_s, u"first\n<second>"_s);
+    person.type(u"Justification"_s, u"tpyo"_s);
+    person.type(u"Secret"_s, u"somewhere/else"_s);
+    person.see(u"No known secret matches."_s);
+    person.press(u"Create request"_s);
+    person.see(u"The store of this secret is not known."_s);
+    person.look(u"new-unknown"_s);
+    person.press(u"Store, project and environment"_s);
+    person.type(u"Secret"_s, u"stag"_s);
+    person.see(u"shop/staging/mailer"_s);
+    person.look(u"new-search"_s);
+    person.press(u"shop/staging/mailer"_s);
+
+    person.press(u"Paste .env…"_s);
+    person.type(u"Lines"_s, u"export TOKEN=\"a b\"\nURL=${HOST}/db\n"_s);
+    person.press(u"Add keys"_s);
+    person.see(u"Line 2: The value refers to another one"_s);
+    person.look(u"new-pasted"_s);
+    person.press(u"Create request"_s);
+    person.see(u"The key “URL” has no value."_s);
+    person.press(u"Random"_s);
+    const int before = broker().count("access_requests");
+    submitTwice();
+    person.see(u"1 approval is needed."_s);
+    QCOMPARE(broker().count("access_requests"), before + 1);
+    person.look(u"own-request"_s);
+
+    person.press(u"Edit…"_s);
+    person.press(u"Withdraw and edit"_s);
+    person.type(u"Justification"_s, u"typo"_s);
+    person.press(u"Create request"_s);
+    person.see(u"1 approval is needed."_s);
+    approveShown();
+    person.see(u"An agent has written 3 values."_s);
+    const QJsonObject written = m_bench->secret(u"shop/staging/mailer"_s);
+    QCOMPARE(written[u"CERTIFICATE"].toString(), u"first\n<second>"_s);
+    QCOMPARE(written[u"TOKEN"].toString(), u"a b"_s);
+    QCOMPARE(written[u"URL"].toString().size(), 32);
+
+    person.press(u"Request again"_s);
+    person.press(u"Read values"_s);
+    person.look(u"new-read"_s);
+    person.press(u"Create request"_s);
+    person.see(u"Read 3 keys"_s);
+    person.press(u"Withdraw…"_s);
+    person.press(u"Withdraw"_s);
+    person.see(u"The request was withdrawn."_s);
+}
+
+void TestWebPages::formOutlivesTheSession()
+{
+    test::Visitor &person = *m_person;
+    visit(u"developer"_s, u"/new?ref=shop/staging/db&key=PASSWORD&justification=late"_s);
+    person.see(u"In file · eu-1"_s);
+    person.look(u"new"_s);
+    person.type(u"Value"_s, u"half a val"_s);
+    endSessionsOfBrowser();
+    submitTwice();
+    person.see(u"Your session has ended."_s);
+    person.pressKey(escapeKey);
+    person.pressKey(escapeKey);
+    person.look(u"session-ended"_s);
+    enterPassword(u"developer"_s, u"wrong"_s);
+    person.see(u"Login failed."_s);
+    enterPassword(u"developer"_s);
+    person.see(u"1 approval is needed."_s);
+    approveShown();
+    person.see(u"An agent has written 1 value."_s);
+    QCOMPARE(m_bench->secret(u"shop/staging/db"_s)[u"PASSWORD"].toString(), u"half a val"_s);
+
+    // Somebody else who signs in here gets nothing of the form.
+    person.press(u"Request again"_s);
+    person.type(u"Value"_s, u"only mine"_s);
+    endSessionsOfBrowser();
+    submitTwice();
+    enterPassword(u"approver"_s);
+    person.see(u"You may not create requests."_s);
+}
+
+void TestWebPages::providerSignsInAndProvesInAnotherTab()
+{
+    test::Visitor &person = *m_person;
+    broker().sql("UPDATE workflow_definitions SET fresh_login_seconds = 900");
+    const QString id = m_bench->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
+    const QString page = m_bench->publicUrl + u"/requests/"_s + id;
+    m_bench->provider.behave({.person = personOf(u"ada"_s)});
+    person.open(page + u"#state=unknown&error_description=Call+me"_s);
+    person.see(u"This sign-in began in another browser"_s);
+    person.miss(u"Call me"_s);
+    person.press(u"Sign in with Example Corp"_s);
+    person.see(u"Request not found"_s);
+    broker().grant(broker().idOf(u"ada"_s), u"approver"_s, "{}");
+    person.open(page);
+    person.press(u"Approve…"_s);
+    person.type(u"Comment"_s, u"kept all the way"_s);
+
+    endSessionsOfBrowser();
+    QJsonObject longAgo = personOf(u"ada"_s);
+    longAgo.insert(u"auth_time"_s, QDateTime::currentSecsSinceEpoch() - 3600);
+    m_bench->provider.behave({.person = longAgo});
+    submitTwice();
+    person.press(u"Sign in with Example Corp"_s);
+    person.see(u"Confirm that it is you"_s);
+    m_bench->provider.behave({.person = personOf(u"ada"_s)});
+    person.press(u"Continue with Example Corp"_s);
+    person.see(u"An agent has written 1 value."_s);
+    person.see(u"kept all the way"_s);
+    QTRY_COMPARE(person.browser.command(u"/window/handles"_s, {}, "GET").toArray().size(), 1);
+}
+
+void TestWebPages::tabsShareSignInAndSignOut()
+{
+    test::Visitor &person = *m_person;
+    const QString id =
+        m_bench->submit(u"developer"_s, u"shop/staging/db"_s, oneValue, u"for two tabs"_s);
+    endSessionsOfBrowser();
+    person.open(m_bench->directUrl + u"/requests/"_s + id);
+    person.see(u"Sign in"_s);
+    const QString first = person.openTab();
+    visit(u"approver"_s, u"/"_s);
+    const QString second = person.browser.command(u"/window"_s, {}, "GET").toString();
+    person.switchTo(first);
+    person.see(u"for two tabs"_s);
+    QCOMPARE(broker().count("sessions WHERE program = 'Chrome' AND revoked_at IS NULL"), 1);
+
+    person.open(m_bench->directUrl + u"/new"_s);
+    person.press(u"Account"_s);
+    person.press(u"Sign out"_s);
+    person.see(u"You are signed out."_s);
+    QCOMPARE(broker().count("sessions WHERE program = 'Chrome' AND revoked_at IS NULL"), 0);
+    person.browser.evaluate(u"history.back()"_s);
+    person.see(u"The request opens after you sign in."_s);
+    person.miss(u"for two tabs"_s);
+    person.switchTo(second);
+    person.see(u"Sign in with Example Corp"_s);
+    person.miss(u"for two tabs"_s);
+}
+
+void TestWebPages::envFilesAreReadAsInTheConsole()
+{
+    m_person->open(m_bench->directUrl);
+    // `!` marks a key without a value, and `?` the number of a line without a key.
+    const std::vector<std::pair<QString, QString>> rows{
+        {u"\ufeff# note\n\nexport A = 1 # one\nexport=2"_s, u"A=1,export=2"_s},
+        {u"A='x\\ny'\nB=\"x\\ny\" # two"_s, u"A=x\\ny,B=x\ny"_s},
+        {u"A=\"x\nB=y\"\nnonsense\nC="_s, u"A=x\nB=y,C=,?3"_s},
+        {u"A=1\nA=2\nB=1\nB=x#y"_s, u"A=2,B!"_s},
+        {u"A=\"x\\\"y\"\nB='x' y\nC=`x`\nD=x\u00a0\nE=${A}\nF=\"open"_s, u"A!,B!,C!,D!,E!,F!"_s},
+        {u"A=\n'x'"_s, u"A!,?2"_s}};
+    for (const auto &[text, expected] : rows) {
+        const QJsonValue read = m_person->browser.evaluate(uR"(
+            return import('/web/env_text.js').then(({readEnv}) => readEnv(arguments[0])).then(({keys, unread}) =>
+                String([...keys.map(({key, value, fault}) => fault ? `${key}!` : `${key}=${value}`), ...unread.map((line) => `?${line}`)])))"_s,
+                                                           {text});
+        QCOMPARE(read.toString(), expected);
+    }
+}
+
+void TestWebPages::wordsAreThoseOfTheOtherPrograms()
+{
+    const QString words = test::sourceText(u"resources/web/words.js"_s);
+    QVERIFY(words.contains(u"['%1']"_s.arg(api::providerTypeNames().join(u"', '"_s))));
+    const QString header = test::sourceText(u"shared/model/request_warning.h"_s);
+    int count = 0;
+    for (const auto &match : QRegularExpression(u"\\{u\"(\\w+)\","_s).globalMatch(header)) {
+        const QString line =
+            u"%1: '%2',"_s.arg(match.captured(1), model::warningText(match.captured(1)));
+        QVERIFY2(words.contains(line), qPrintable(line));
+        ++count;
+    }
+    QVERIFY(count > 10);
+}
+
+void TestWebPages::newcomerSetsUpPasswordAndSecondFactor()
+{
+    test::Visitor &person = *m_person;
+    const QString server = m_bench->startStrictServer();
+    const QString own = u"a password of my own"_s;
+    broker().addUser(u"nina"_s, {u"developer"_s});
+    broker().sql("UPDATE users SET must_change_password = true WHERE email LIKE 'nina@%'");
+    person.open(server + u"/new"_s);
+    person.see(u"Sign in"_s);
+    person.look(u"login-password"_s);
+    enterPassword(u"nina"_s);
+    person.type(u"New password"_s, own);
+    person.type(u"New password again"_s, own);
+    person.look(u"first-password"_s);
+    person.press(u"Change password"_s);
+    person.press(u"Continue"_s);
+    person.see(u"Scan this"_s);
+    person.look(u"second-factor"_s);
+    QVERIFY(!QTest::currentTestFailed());
+    const test::AuthenticatorApp app(person.browser.textOf(u".app-key"_s));
+    person.type(u"Code"_s, QString::fromLatin1(app.code()));
+    person.press(u"Enable second factor"_s);
+    person.see(u"Save your recovery codes"_s);
+    person.look(u"recovery-codes"_s);
+    QVERIFY(!QTest::currentTestFailed());
+    const QString recoveryCode = person.browser.textOf(u".codes li"_s);
+    person.press(u"Continue"_s);
+    person.see(u"Justification"_s);
+
+    const QJsonValue keyPage = person.browser.evaluate(uR"(
+        return import('/web/api.js').then(({call}) => call('auth/second-factor/security-keys',
+            {method: 'POST', body: {password: arguments[0], code: arguments[1]}})).then(({url}) => url))"_s,
+                                                       {own, recoveryCode});
+    person.browser.addSecurityKey();
+    person.open(keyPage.toString());
+    person.press(u"Use the security key"_s);
+    person.see(u"Your security key is ready."_s);
+    for (const bool withKey : {true, false}) {
+        endSessionsOfBrowser();
+        person.open(server);
+        enterPassword(u"nina"_s, own);
+        person.see(u"Use your second factor"_s);
+        if (withKey)
+            person.look(u"code"_s);
+        else
+            person.type(u"Code"_s, QString::fromLatin1(app.code(1)));
+        person.press(withKey ? u"Use security key"_s : u"Continue"_s);
+        person.see(u"You have no requests yet."_s);
+    }
+}
+
+QTEST_GUILESS_MAIN(TestWebPages)
+#include "tst_web_pages.moc"

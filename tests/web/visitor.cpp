@@ -1,0 +1,214 @@
+#include "tests/web/visitor.h"
+
+#include <QDeadlineTimer>
+#include <QFile>
+#include <QTest>
+
+namespace sb::test {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int patienceMs = 30'000;
+
+const QString prelude = uR"(
+    const front = [...document.querySelectorAll('dialog[open]')].pop() ?? document.body;
+    const wanted = arguments[0];
+    const all = (selector) => [...front.querySelectorAll(selector)].filter((each) => each.checkVisibility());
+    const reach = (element) => {
+        element?.scrollIntoView({block: 'nearest'});
+        return element;
+    };)"_s;
+
+const QString findingsOfAxe = uR"(
+    return axe.run({preload: false}).then(({violations}) => violations.flatMap(
+        (rule) => rule.nodes.map((node) => `${rule.id}: ${node.html} ${node.failureSummary}`)).join('\n'));)"_s;
+
+void failAt(const QString &message, Visitor::Where where)
+{
+    QTest::qFail(qUtf8Printable(message), where.file_name(), static_cast<int>(where.line()));
+}
+
+QJsonObject scriptCall(const QString &script, const QString &argument = {})
+{
+    return {{u"script"_s, QString(prelude + script)}, {u"args"_s, QJsonArray{argument}}};
+}
+
+QJsonObject actionsOf(const QString &device, const QJsonArray &steps)
+{
+    return {{u"actions"_s, QJsonArray{QJsonObject{
+                               {u"type"_s, device}, {u"id"_s, device}, {u"actions"_s, steps}}}}};
+}
+
+} // namespace
+
+Visitor::Visitor()
+{
+    devTools(
+        u"Browser.grantPermissions"_s,
+        {{u"permissions"_s, QJsonArray{u"clipboardReadWrite"_s, u"clipboardSanitizedWrite"_s}}});
+}
+
+void Visitor::devTools(const QString &command, const QJsonObject &parameters)
+{
+    browser.command(u"/goog/cdp/execute"_s, {{u"cmd"_s, command}, {u"params"_s, parameters}});
+}
+
+void Visitor::startAfresh()
+{
+    const QJsonArray tabs = browser.command(u"/window/handles"_s, {}, "GET").toArray();
+    for (qsizetype at = tabs.size() - 1; at >= 0; --at) {
+        switchTo(tabs[at].toString());
+        if (at > 0)
+            browser.command(u"/window"_s, {}, "DELETE");
+    }
+    browser.open(u"about:blank"_s);
+    devTools(u"Network.clearBrowserCookies"_s);
+    setScreen(360, 800);
+}
+
+void Visitor::open(const QString &address)
+{
+    if (!QTest::currentTestFailed())
+        browser.open(address);
+}
+
+QJsonValue Visitor::waitFor(const QString &script, const QString &argument, Where where)
+{
+    if (QTest::currentTestFailed())
+        return {};
+    Reply reply;
+    for (const QDeadlineTimer end(patienceMs); !end.hasExpired(); QTest::qWait(30)) {
+        reply = browser.attempt(u"/execute/sync"_s, scriptCall(script, argument));
+        const QJsonValue value = reply.object().value("value"_L1);
+        if (reply.status == 200 && (value.isObject() || value.toBool()))
+            return value;
+    }
+    const Reply shown = browser.attempt(u"/execute/sync"_s,
+                                        scriptCall(u"return location + '\\n' + front.innerText"_s));
+    failAt(u"%1 (%2) gives %3 on this page:\n%4"_s.arg(script.simplified(), argument,
+                                                       QString::fromUtf8(reply.body.left(300)),
+                                                       shown.object().value("value"_L1).toString()),
+           where);
+    return {};
+}
+
+void Visitor::click(const QJsonValue &element, int clicks)
+{
+    QJsonArray steps{QJsonObject{{u"type"_s, u"pointerMove"_s},
+                                 {u"origin"_s, element},
+                                 {u"x"_s, 0},
+                                 {u"y"_s, 0},
+                                 {u"duration"_s, 0}}};
+    for (int count = 0; count < clicks; ++count) {
+        for (const QString &step : {u"pointerDown"_s, u"pointerUp"_s})
+            steps.append(QJsonObject{{u"type"_s, step}, {u"button"_s, 0}});
+    }
+    // A live update may replace the element at this moment. The next step then tells what is
+    // missing.
+    (void)browser.attempt(u"/actions"_s, actionsOf(u"pointer"_s, steps));
+}
+
+void Visitor::press(const QString &label, int clicks, Where where)
+{
+    const QJsonValue element = waitFor(uR"(
+        return reach(all('button, a, summary, label, [role=option]').findLast((each) => !each.closest('.busy') &&
+            [each.ariaLabel, each.innerText, each.querySelector('strong, [role=option] span')?.innerText].includes(wanted))))"_s,
+                                       label, where);
+    if (element.isObject())
+        click(element, clicks);
+}
+
+void Visitor::type(const QString &label, const QString &text, Where where)
+{
+    const QJsonValue element = waitFor(
+        u"return reach(all('label').findLast((each) => each.innerText === wanted)?.control)"_s,
+        label, where);
+    if (!element.isObject())
+        return;
+    browser.evaluate(u"arguments[0].focus(); arguments[0].select()"_s, {element});
+    devTools(u"Input.insertText"_s, {{u"text"_s, text}});
+}
+
+void Visitor::pressKey(const QString &key)
+{
+    browser.command(u"/actions"_s,
+                    actionsOf(u"key"_s, {QJsonObject{{u"type"_s, u"keyDown"_s}, {u"value"_s, key}},
+                                         QJsonObject{{u"type"_s, u"keyUp"_s}, {u"value"_s, key}}}));
+}
+
+void Visitor::see(const QString &text, Where where)
+{
+    waitFor(u"return front.innerText.includes(wanted)"_s, text, where);
+}
+
+void Visitor::miss(const QString &text, Where where)
+{
+    waitFor(u"return !document.body.textContent.includes(wanted)"_s, text, where);
+}
+
+void Visitor::expect(const QString &expression, Where where)
+{
+    waitFor(u"return (async () => Boolean(%1))()"_s.arg(expression), {}, where);
+}
+
+void Visitor::setScreen(int width, int height, bool isDark)
+{
+    devTools(u"Emulation.setDeviceMetricsOverride"_s, {{u"width"_s, width},
+                                                       {u"height"_s, height},
+                                                       {u"deviceScaleFactor"_s, 1},
+                                                       {u"mobile"_s, width < 600}});
+    const QJsonObject scheme{{u"name"_s, u"prefers-color-scheme"_s},
+                             {u"value"_s, isDark ? u"dark"_s : u"light"_s}};
+    devTools(u"Emulation.setEmulatedMedia"_s, {{u"features"_s, QJsonArray{scheme}}});
+}
+
+void Visitor::look(const QString &name, Where where)
+{
+    const QString folder = qEnvironmentVariable("SB_TEST_PICTURES");
+    QFile axe(qEnvironmentVariable("SB_TEST_AXE"));
+    const bool hasAxe = !axe.fileName().isEmpty();
+    if (hasAxe && !axe.open(QIODevice::ReadOnly))
+        qFatal("SB_TEST_AXE names no file");
+    if (hasAxe)
+        browser.evaluate(QString::fromUtf8(axe.readAll()));
+    for (const auto &[width, height, isDark] :
+         {std::tuple(1366, 768, true), std::tuple(360, 800, true), std::tuple(1366, 768, false),
+          std::tuple(360, 800, false)}) {
+        if (QTest::currentTestFailed() || (isDark && !hasAxe && folder.isEmpty()))
+            continue;
+        setScreen(width, height, isDark);
+        expect(
+            uR"([document.documentElement, ...document.querySelectorAll('#scroller, dialog, .fields')]
+            .every((each) => each.scrollWidth <= each.clientWidth + 1))"_s,
+            where);
+        const QString title =
+            u"%1-%2-%3"_s.arg(name).arg(width).arg(isDark ? u"dark"_s : u"light"_s);
+        if (const QString findings =
+                hasAxe ? browser.evaluate(findingsOfAxe).toString() : QString();
+            !findings.isEmpty())
+            failAt(title + u": "_s + findings, where);
+        if (folder.isEmpty())
+            continue;
+        QFile picture(u"%1/%2.png"_s.arg(folder, title));
+        if (!picture.open(QIODevice::WriteOnly))
+            qFatal("SB_TEST_PICTURES names no folder");
+        picture.write(QByteArray::fromBase64(
+            browser.command(u"/screenshot"_s, {}, "GET").toString().toLatin1()));
+    }
+}
+
+QString Visitor::openTab()
+{
+    const QString before = browser.command(u"/window"_s, {}, "GET").toString();
+    switchTo(browser.command(u"/window/new"_s, {{u"type"_s, u"tab"_s}})[u"handle"].toString());
+    return before;
+}
+
+void Visitor::switchTo(const QString &tab)
+{
+    browser.command(u"/window"_s, {{u"handle"_s, tab}});
+}
+
+} // namespace sb::test

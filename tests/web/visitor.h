@@ -1,0 +1,48 @@
+// A person at the pages, who finds things by their words and uses a real mouse and keyboard. A step
+// waits until it is possible. If it never is, the test fails, and its further steps do nothing.
+#pragma once
+
+#include "tests/support/chromium.h"
+
+#include <source_location>
+
+namespace sb::test {
+
+class Visitor
+{
+public:
+    using Where = std::source_location;
+
+    Visitor();
+
+    /// Closes all tabs for a new one, without cookies.
+    void startAfresh();
+    void open(const QString &address);
+    /// Clicks the button, link or label in the foremost dialog, or on the page.
+    void press(const QString &label, int clicks = 1, Where where = Where::current());
+    /// Replaces the text of the last field with this label.
+    void type(const QString &label, const QString &text, Where where = Where::current());
+    /// Presses a key. WebDriver has characters for those without one.
+    void pressKey(const QString &key);
+    void see(const QString &text, Where where = Where::current());
+    void miss(const QString &text, Where where = Where::current());
+    /// Waits until an expression in JavaScript is true.
+    void expect(const QString &expression, Where where = Where::current());
+    /// Checks that the page fits a phone and a laptop. With SB_TEST_PICTURES, saves pictures into
+    /// that folder, light and dark. With SB_TEST_AXE, that script must have no finding in them.
+    void look(const QString &name, Where where = Where::current());
+    void setScreen(int width, int height, bool isDark = false);
+
+    /// Returns the tab that was in front before.
+    QString openTab();
+    void switchTo(const QString &tab);
+
+    Chromium browser;
+
+private:
+    QJsonValue waitFor(const QString &script, const QString &argument, Where where);
+    void click(const QJsonValue &element, int clicks);
+    void devTools(const QString &command, const QJsonObject &parameters = {});
+};
+
+} // namespace sb::test
