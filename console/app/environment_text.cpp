@@ -23,9 +23,9 @@ Tone environmentTone(EnvironmentKind kind)
 {
     switch (kind) {
     case EnvironmentKind::Production:
-        return Tone::Bad;
+        return Tone::Production;
     case EnvironmentKind::Staging:
-        return Tone::Warning;
+        return Tone::Info;
     case EnvironmentKind::Development:
         return Tone::Good;
     case EnvironmentKind::Other:

@@ -372,7 +372,7 @@ void MainWindow::showPage(const QString &id, const QString &argument)
         m_navigation->choose(id);
     }
     if (currentPage() != wanted)
-        currentPage()->heading().clearNotice();
+        currentPage()->notices().removeBrief();
     m_pages->setCurrentWidget(wanted);
     // The arrow keys of the navigation lead from page to page.
     if (!m_navigation->hasFocus())

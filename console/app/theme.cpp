@@ -65,6 +65,8 @@ QString styleSheetOf(const Colours &colours, bool isDark)
         {u"goodBack"_s, colours.goodBack},
         {u"warning"_s, colours.warning},
         {u"warningBack"_s, colours.warningBack},
+        {u"production"_s, colours.production},
+        {u"productionBack"_s, colours.productionBack},
         {u"bad"_s, colours.bad},
         {u"badBack"_s, colours.badBack},
         {u"info"_s, colours.info},

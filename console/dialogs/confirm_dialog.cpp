@@ -27,8 +27,8 @@ ConfirmDialog::ConfirmDialog(const Confirmation &confirmation, Action action, QW
                 });
         name->setFocus();
     } else if (confirmation.isDanger) {
-        // No button has the focus, so that a key pressed twice does not confirm.
-        setFocus();
+        // A key that is pressed twice must not confirm.
+        buttons().button(QDialogButtonBox::Cancel)->setFocus();
     } else {
         sendButton().setFocus();
     }

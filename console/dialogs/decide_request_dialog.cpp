@@ -110,12 +110,14 @@ void DecideRequestDialog::showFacts()
         {tr("Environment"), m_request.environment.value_or(QString())},
         {tr("Provider"), storeText(m_request)},
         {tr("Requester"), requesterText(m_request)},
-        {tr("Justification"), m_request.justification},
+        {tr("History"), historyText(m_request)},
+        {.name = tr("Justification"), .value = m_request.justification, .hasLinks = true},
         {tr("Warnings"), warnings.join(u'\n')},
     });
-    if (m_decision == Decision::Approve)
-        m_effect->show(isLastApproval(m_request) ? Tone::Warning : Tone::Info,
-                       approvalEffect(m_request));
+    if (m_decision == Decision::Approve && m_request.isProduction())
+        m_effect->show(Tone::Production, tr("Production. %1").arg(approvalEffect(m_request)));
+    else if (m_decision == Decision::Approve)
+        m_effect->show(Tone::Info, approvalEffect(m_request));
     else
         m_effect->show(isStop() ? Tone::Warning : Tone::Info, rejectionEffect(m_request));
     sendButton().setAccessibleDescription(m_effect->text());

@@ -13,6 +13,7 @@
 
 #include <QDialogButtonBox>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 
 namespace sb::console {
 
@@ -56,7 +57,7 @@ RevealDialog::RevealDialog(Session &session, const api::AccessRequest &request, 
     QPushButton *close = buttons->button(QDialogButtonBox::Close);
     close->setAutoDefault(false);
     close->setText(tr("Close"));
-    close->setToolTip(tr("Wipes the revealed values (Esc)"));
+    close->setToolTip(tr("Wipes the revealed values. Esc hides them first."));
     m_all->setObjectName(u"revealAll"_s);
     m_all->setToolTip(tr("Shows every value and deletes it from the server"));
     m_all->setAutoDefault(false);
@@ -95,6 +96,19 @@ bool RevealDialog::event(QEvent *event)
             resize(sizeOnScreen(*this, {width(), needed}));
     }
     return isHandled;
+}
+
+void RevealDialog::keyPressEvent(QKeyEvent *event)
+{
+    if (!event->matches(QKeySequence::Cancel))
+        return PlainDialog::keyPressEvent(event);
+    if (event->isAutoRepeat())
+        return;
+    if (std::none_of(m_values.begin(), m_values.end(), std::mem_fn(&RevealedValue::isShown)))
+        return reject();
+    m_isRevealingAll = false;
+    for (RevealedValue *value : m_values)
+        value->conceal();
 }
 
 QString RevealDialog::problem() const
@@ -160,6 +174,11 @@ void RevealDialog::add(const api::WrapInfo &wrap)
     m_list->insertWidget(m_list->count() - 1, value);
     m_values.push_back(value);
     connect(value, &RevealedValue::revealStarted, m_problem, &Banner::hide);
+    connect(value, &RevealedValue::kept, this, [this] {
+        // The question before closing is out of date. An error stays.
+        if (m_problem->property("tone") == toneName(Tone::Warning))
+            m_problem->hide();
+    });
     connect(value, &RevealedValue::revealed, m_problem, &Banner::hide);
     connect(value, &RevealedValue::revealed, this, &RevealDialog::revealNext);
     connect(value, &RevealedValue::failed, this, [this](const QString &problem) {
@@ -175,21 +194,27 @@ void RevealDialog::add(const api::WrapInfo &wrap)
 
 bool RevealDialog::asksFirst()
 {
-    const auto any = [this](auto condition) {
-        return std::any_of(m_values.begin(), m_values.end(), condition);
-    };
-    if (any([](const RevealedValue *each) { return each->isLoading(); })) {
+    if (std::any_of(m_values.begin(), m_values.end(), std::mem_fn(&RevealedValue::isLoading))) {
         m_problem->show(Tone::Warning,
                         tr("A value is on its way, and the server no longer has it. Wait for it."),
                         tr("&Discard all values"));
         return true;
     }
-    if (!any([](const RevealedValue *each) { return each->isUntouched(); }))
+    QStringList lost;
+    for (const RevealedValue *value : m_values) {
+        if (value->isUntouched())
+            lost.append(value->name());
+    }
+    if (lost.isEmpty())
         return false;
-    m_problem->show(Tone::Warning,
-                    tr("You have not looked at every revealed value yet, and the server no longer "
-                       "has them. View, copy or save them first."),
-                    tr("&Discard all values"));
+    m_problem->show(
+        Tone::Warning,
+        lost.size() == 1
+            ? tr("You have not copied or saved “%1”. You cannot reveal it again.")
+                  .arg(oneLine(lost.front().left(80)))
+            : tr("You have not copied or saved %1 values. You cannot reveal them again.")
+                  .arg(lost.size()),
+        tr("&Discard all values"));
     return true;
 }
 

@@ -25,12 +25,14 @@ public:
     [[nodiscard]] QString problem() const;
 
     /// Stops revealing all values. Asks for confirmation when closing would lose a value that the
-    /// user has not viewed, copied or saved.
+    /// user has neither copied nor saved.
     void reject() override;
 
 protected:
     void done(int result) override;
     bool event(QEvent *event) override;
+    /// Esc hides the values first, and closes the dialog only if none is shown.
+    void keyPressEvent(QKeyEvent *event) override;
 
 private:
     void list();

@@ -47,6 +47,8 @@ RevealedValue::RevealedValue(Session &session, const QUuid &requestId, const api
         wipe();
         Q_EMIT forgotten();
     });
+    connect(m_secret, &SecretReveal::copied, this, &RevealedValue::kept);
+    connect(m_secret, &SecretReveal::saved, this, &RevealedValue::kept);
     m_left->setWarningTime(std::chrono::minutes(5));
     m_left->setEnd(std::nullopt);
     showState();

@@ -28,14 +28,22 @@ public:
     /// True when the user can reveal it.
     [[nodiscard]] bool isAvailable() const;
 
+    [[nodiscard]] const QString &name() const { return m_name; }
+
+    [[nodiscard]] bool isShown() const { return m_secret->lines().isShown(); }
+
+    void conceal() { m_secret->conceal(); }
+
     [[nodiscard]] bool isLoading() const { return m_call.isRunning(); }
 
-    /// True when the value would be lost: it was not on the screen, and not copied or saved.
+    /// True when the value would be lost: it was neither copied nor saved.
     [[nodiscard]] bool isUntouched() const { return m_secret->isUntouched(); }
 
 Q_SIGNALS:
     void revealStarted();
     void revealed();
+    /// The user has copied or saved the value.
+    void kept();
     void failed(const QString &problem);
     /// The console was locked while the value was open.
     void forgotten();

@@ -360,7 +360,7 @@ void SubmitRequestDialog::search(const QString &words)
 
 void SubmitRequestDialog::choose(const api::DiscoveredSecret &secret)
 {
-    m_chosen = secret;
+    m_isPlaceOfPath = true;
     m_unknownPath.clear();
     QJsonObject options;
     if (const QString mount = mountOf(secret); !mount.isEmpty())
@@ -389,7 +389,7 @@ void SubmitRequestDialog::fillPlace(const Place &place)
 void SubmitRequestDialog::forgetChoice()
 {
     m_unknownPath.clear();
-    if (std::exchange(m_chosen, std::nullopt))
+    if (std::exchange(m_isPlaceOfPath, false))
         fillPlace({.provider = chosenValue(*m_provider)});
     explainPlace();
 }
@@ -408,8 +408,9 @@ void SubmitRequestDialog::explainPlace()
         m_place->setText(
             tr("Press Enter to choose the selected secret. You can also type a whole path."));
     else if (!path.isEmpty() && path == m_unknownPath)
-        m_place->setText(tr("No agent has reported this path. Check it, or set its place under "
-                            "“Advanced”."));
+        m_place->setText(tr("No agent has reported this path in “%1”. Check it, or set its place "
+                            "under “Advanced”.")
+                             .arg(parts.join(u" · "_s)));
     else if (!path.isEmpty())
         m_place->setText(parts.join(u" · "_s));
     else
@@ -446,12 +447,25 @@ void SubmitRequestDialog::startWith(const api::AccessRequest &earlier)
     } else {
         m_names->setPlainText(earlier.targetKeys.join(u'\n'));
     }
+    if (!earlier.isPatch() || !m_values->focusMissingValue())
+        m_justification->setFocus();
+}
+
+void SubmitRequestDialog::edit(const api::AccessRequest &sent,
+                               std::vector<client::PatchValue> values)
+{
+    startWith(sent);
+    // The rows keep the order that the user gave them.
+    m_values->setKeys({});
+    m_values->take(std::move(values), tr("as before"));
+    m_justification->setFocus();
+    m_justification->moveCursor(QTextCursor::End);
 }
 
 void SubmitRequestDialog::clearFields()
 {
     m_isGiven = true;
-    m_chosen.reset();
+    m_isPlaceOfPath = true;
     m_unknownPath.clear();
     m_justification->clear();
     m_names->clear();
@@ -520,11 +534,11 @@ client::PeopleCallback<api::AccessRequest> SubmitRequestDialog::answered()
             return fail(withOneMemberForKeys(answer.error()));
         }
         m_isSent = true;
-        m_values->wipe();
         // A request that began with a given secret has not used the draft.
         if (!m_isGiven)
             m_store.setLayout(m_draftView, {});
         Q_EMIT submitted(*answer);
+        m_values->wipe();
         accept();
     });
 }
@@ -609,6 +623,7 @@ void SubmitRequestDialog::restoreDraft()
     m_read->setChecked(!isPatch);
     m_provider->setCurrentText(texts.takeFirst());
     m_secret->setText(texts.takeFirst());
+    m_isPlaceOfPath = !m_secret->text().isEmpty();
     m_names->setPlainText(texts.takeLast());
     m_justification->setPlainText(texts.takeLast());
     const QStringList place = texts.mid(texts.size() - textCount);

@@ -31,10 +31,13 @@ public:
     void startWith(const api::DiscoveredSecret &secret);
     /// Begins with everything that the earlier request asked for, except its values.
     void startWith(const api::AccessRequest &earlier);
+    /// Begins with the form of a request as it was sent.
+    void edit(const api::AccessRequest &sent, std::vector<client::PatchValue> values);
 
     [[nodiscard]] KeyValueEditor &keys() { return *m_values; }
 
 Q_SIGNALS:
+    /// The keys still have their values.
     void submitted(const sb::api::AccessRequest &request);
 
 protected:
@@ -72,7 +75,7 @@ private:
     void search(const QString &words);
     void choose(const api::DiscoveredSecret &secret);
     void fillPlace(const Place &place);
-    /// Removes the place of a chosen secret, because the user has changed the path.
+    /// Removes the place of the earlier path, because the user has changed the path.
     void forgetChoice();
     /// Explains which secret the request is for.
     void explainPlace();
@@ -112,8 +115,8 @@ private:
     CallSlot m_search{this};
     CallSlot m_environments{this};
     CallSlot m_agents{this};
-    /// The known secret whose place the fields have.
-    std::optional<api::DiscoveredSecret> m_chosen;
+    /// The place was filled in for the current path: by a known secret, a request or the draft.
+    bool m_isPlaceOfPath = false;
     /// Path for which the server has found no secret.
     QString m_unknownPath;
     /// It is a part of other paths, which the field suggests.

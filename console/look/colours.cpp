@@ -25,8 +25,10 @@ const Colours &lightColours()
         .selection = QColor(0xd9, 0xe4, 0xfa),
         .good = QColor(0x1a, 0x73, 0x45),
         .goodBack = QColor(0xe0, 0xf3, 0xe8),
-        .warning = QColor(0x8a, 0x51, 0x00),
-        .warningBack = QColor(0xfd, 0xf0, 0xd6),
+        .warning = QColor(0x1c, 0x23, 0x2d),
+        .warningBack = QColor(0xe3, 0xe6, 0xec),
+        .production = QColor(0x80, 0x4a, 0x00),
+        .productionBack = QColor(0xfd, 0xe7, 0xb8),
         .bad = QColor(0xb0, 0x22, 0x1b),
         .badBack = QColor(0xfb, 0xe4, 0xe2),
         .info = QColor(0x2a, 0x5b, 0xc7),
@@ -54,8 +56,10 @@ const Colours &darkColours()
         .selection = QColor(0x28, 0x38, 0x5c),
         .good = QColor(0x62, 0xcf, 0x97),
         .goodBack = QColor(0x18, 0x33, 0x26),
-        .warning = QColor(0xe9, 0xb8, 0x5c),
-        .warningBack = QColor(0x3a, 0x2e, 0x16),
+        .warning = QColor(0xe6, 0xe9, 0xee),
+        .warningBack = QColor(0x2e, 0x34, 0x3e),
+        .production = QColor(0xf2, 0xc0, 0x62),
+        .productionBack = QColor(0x44, 0x32, 0x10),
         .bad = QColor(0xff, 0x8f, 0x86),
         .badBack = QColor(0x43, 0x20, 0x1f),
         .info = QColor(0x7a, 0xa5, 0xff),
@@ -96,6 +100,8 @@ QColor toneColour(Tone tone, const QPalette &palette)
         return colours.warning;
     case Tone::Bad:
         return colours.bad;
+    case Tone::Production:
+        return colours.production;
     }
     return colours.text;
 }
@@ -115,6 +121,8 @@ QColor toneBackground(Tone tone, const QPalette &palette)
         return colours.warningBack;
     case Tone::Bad:
         return colours.badBack;
+    case Tone::Production:
+        return colours.productionBack;
     }
     return colours.hover;
 }
@@ -134,6 +142,8 @@ QString toneName(Tone tone)
         return u"warning"_s;
     case Tone::Bad:
         return u"bad"_s;
+    case Tone::Production:
+        return u"production"_s;
     }
     return {};
 }

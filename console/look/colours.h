@@ -31,6 +31,8 @@ struct Colours
     QColor goodBack = {};
     QColor warning = {};
     QColor warningBack = {};
+    QColor production = {};
+    QColor productionBack = {};
     QColor bad = {};
     QColor badBack = {};
     QColor info = {};
@@ -48,7 +50,8 @@ struct Colours
 /// Returns the palette that the application uses now.
 [[nodiscard]] QPalette currentPalette();
 
-enum class Tone { Neutral, Muted, Info, Good, Warning, Bad };
+/// Only Production is amber, so that it stands out. A warning has no colour, but a triangle.
+enum class Tone { Neutral, Muted, Info, Good, Warning, Bad, Production };
 
 [[nodiscard]] QColor toneColour(Tone tone, const QPalette &palette);
 [[nodiscard]] QColor toneBackground(Tone tone, const QPalette &palette);

@@ -151,7 +151,7 @@ std::vector<DashboardFigure> figuresOf(const api::Overview &overview)
               [](const DayFigures &day) { return day.executed; }),
         curve(days, u"failed"_s, tr("Failed"), u"error"_s, Tone::Bad,
               [](const DayFigures &day) { return day.failed; }),
-        curve(days, u"declined"_s, tr("Rejected, expired or withdrawn"), u"reject"_s, Tone::Warning,
+        curve(days, u"declined"_s, tr("Rejected, expired or withdrawn"), u"reject"_s, Tone::Muted,
               [](const DayFigures &day) { return day.rejected + day.expired + day.cancelled; })};
     DashboardFigure times{.id = u"time"_s,
                           .title = tr("Requests by time to completion"),

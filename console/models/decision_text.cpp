@@ -3,6 +3,7 @@
 #include "console/look/text_style.h"
 #include "console/look/tr.h"
 #include "console/models/request_columns.h"
+#include "console/models/timeline_text.h"
 
 #include <algorithm>
 
@@ -94,6 +95,29 @@ QString submissionNotice(const AccessRequest &request)
     return request.isPending()
                ? tr("Request created. %1").arg(missingText(request))
                : tr("Request created and approved automatically. %1").arg(executionText(request));
+}
+
+ProgressText progressText(const AccessRequest &request, bool isOwn)
+{
+    using Status = api::RequestStatus;
+    const QString secret = oneLine(request.effectiveRef.left(160));
+    if (request.isPending())
+        return {tr("The request for %1 is pending. %2").arg(secret, missingText(request))};
+    if (isOutcomeUnknown(request))
+        return {tr("It is unclear whether %1 was changed. Check the secret store.").arg(secret),
+                Tone::Bad};
+    if (request.status == Status::Failed)
+        return {tr("The request for %1 failed: %2").arg(secret, request.failureReason), Tone::Bad};
+    if (isOwn && request.isReadyToReveal())
+        return {tr("The values of %1 are ready to reveal.").arg(secret)};
+    if (request.status == Status::Executed)
+        return {(request.isPatch() ? tr("An agent has written %1 to %2.")
+                                   : tr("An agent has read %1 of %2."))
+                    .arg(valuesText(request), secret),
+                Tone::Good};
+    const bool isRefused = request.status == Status::Rejected || request.status == Status::Expired;
+    return {tr("Request for %1: %2").arg(secret, outcomeText(request)),
+            isRefused ? Tone::Bad : Tone::Info};
 }
 
 } // namespace sb::console

@@ -1,6 +1,7 @@
 // What an approval causes, and what a decision has caused.
 #pragma once
 
+#include "console/look/colours.h"
 #include "shared/api/access_request.h"
 
 namespace sb::console {
@@ -15,5 +16,14 @@ namespace sb::console {
 [[nodiscard]] QString decisionNotice(const api::AccessRequest &request);
 /// States what happens with a request that the user has just sent.
 [[nodiscard]] QString submissionNotice(const api::AccessRequest &request);
+
+struct ProgressText
+{
+    QString text = {};
+    Tone tone = Tone::Info;
+};
+
+/// States what has become of a request since the user sent or approved it.
+[[nodiscard]] ProgressText progressText(const api::AccessRequest &request, bool isOwn);
 
 } // namespace sb::console

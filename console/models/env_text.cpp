@@ -84,6 +84,7 @@ private:
     {
         std::erase_if(m_result.values, [&](const auto &each) { return each.keyName == key; });
         complain(what);
+        m_result.refused.push_back({.key = key, .problem = m_result.problems.last()});
     }
 
     void skipTo(std::size_t end)
@@ -181,6 +182,7 @@ private:
         if (reference != std::string_view::npos &&
             value.view().find('}', reference) != std::string_view::npos)
             return refuse(key, tr("The value refers to another one with ${…}. Type the value."));
+        std::erase_if(m_result.refused, [&](const RefusedKey &each) { return each.key == key; });
         const auto same = std::find_if(m_result.values.begin(), m_result.values.end(),
                                        [&](const auto &each) { return each.keyName == key; });
         if (same != m_result.values.end())

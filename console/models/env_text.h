@@ -8,11 +8,20 @@
 
 namespace sb::console {
 
+/// A key whose value the user must enter.
+struct RefusedKey
+{
+    QString key = {};
+    /// One of EnvText::problems.
+    QString problem = {};
+};
+
 struct EnvText
 {
     std::vector<client::PatchValue> values = {};
     /// One message per line that could not be parsed. Contains line numbers, never content.
     QStringList problems = {};
+    std::vector<RefusedKey> refused = {};
 };
 
 /// Accepts `KEY=value` and `export KEY=value` where dotenv for Node and python-dotenv agree.

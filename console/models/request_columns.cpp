@@ -2,6 +2,7 @@
 
 #include "console/look/moment_text.h"
 #include "console/look/tr.h"
+#include "shared/api/request_text.h"
 #include "shared/core/person_text.h"
 #include "shared/core/uuid_text.h"
 
@@ -55,27 +56,79 @@ Column<AccessRequest> timeColumn(const QString &id, const QString &title,
             .exact = [time](const AccessRequest &row) { return exactText(row.*time); }};
 }
 
+Column<AccessRequest> statusColumn()
+{
+    return {.id = u"status"_s,
+            .title = tr("Status"),
+            .text = [](const AccessRequest &row) { return statusOf(row).text; },
+            .width = 160,
+            .exact = [](const AccessRequest &row) { return row.status.text(); },
+            .tone = [](const AccessRequest &row) { return statusOf(row).tone; },
+            .icon = [](const AccessRequest &row) { return statusOf(row).icon; }};
+}
+
+Column<AccessRequest> keysColumn()
+{
+    return {.id = u"keys"_s,
+            .title = tr("Keys"),
+            .text =
+                [](const AccessRequest &row) {
+                    // The number stays in sight in a narrow column.
+                    const qsizetype count = row.targetKeys.size();
+                    return count > 1 ? u"%1: %2"_s.arg(QString::number(count), keysText(row))
+                                     : keysText(row);
+                },
+            .width = 104,
+            .exact = keysText};
+}
+
+/// Empty if the environment has no stage, or the server does not tell it.
+QString stageText(const AccessRequest &request)
+{
+    using Type = api::EnvironmentType;
+    const api::Word<Type> type = request.environmentType.value_or(Type::Other);
+    if (type == Type::Prod)
+        return tr("Production");
+    if (type == Type::Staging)
+        return tr("Staging");
+    if (type == Type::Uat)
+        return tr("Acceptance");
+    return type == Type::Dev ? tr("Development") : QString();
+}
+
+/// Shows the stage where the name would only repeat a part of the path.
+Column<AccessRequest> environmentColumn()
+{
+    const auto name = [](const AccessRequest &row) { return row.environment.value_or(QString()); };
+    return {.id = u"environment"_s,
+            .title = tr("Environment"),
+            .text =
+                [name](const AccessRequest &row) {
+                    const bool isStageEnough =
+                        row.isProduction() ||
+                        row.effectiveRef.split(u'/').contains(name(row), Qt::CaseInsensitive);
+                    const QString stage = stageText(row);
+                    return isStageEnough && !stage.isEmpty() ? stage : name(row);
+                },
+            .width = 104,
+            .less =
+                [name](const AccessRequest &left, const AccessRequest &right) {
+                    return std::pair(!left.isProduction(), name(left).toLower()) <
+                           std::pair(!right.isProduction(), name(right).toLower());
+                },
+            .toolTip = name,
+            .exact = name,
+            .tone =
+                [](const AccessRequest &row) {
+                    return row.isProduction() ? Tone::Production : Tone::Neutral;
+                }};
+}
+
 /// Columns that describe what is requested.
 std::vector<Column<AccessRequest>> whatColumns(const NameOf &projectName)
 {
     return {
-        {.id = u"status"_s,
-         .title = tr("Status"),
-         .text =
-             [](const AccessRequest &row) {
-                 const QString word = wordOfRequestStatus(row.status);
-                 return isOutcomeUnknown(row) ? tr("%1, unclear").arg(word) : word;
-             },
-         .width = 112,
-         .exact = [](const AccessRequest &row) { return row.status.text(); },
-         .tone =
-             [](const AccessRequest &row) {
-                 return isOutcomeUnknown(row) ? Tone::Warning : toneOfRequestStatus(row.status);
-             },
-         .icon =
-             [](const AccessRequest &row) {
-                 return isOutcomeUnknown(row) ? u"warning"_s : iconOfRequestStatus(row.status);
-             }},
+        statusColumn(),
         {.id = u"target"_s,
          .title = tr("Secret"),
          .text = [](const AccessRequest &row) { return row.effectiveRef; },
@@ -88,7 +141,7 @@ std::vector<Column<AccessRequest>> whatColumns(const NameOf &projectName)
          .width = 76,
          .exact = [](const AccessRequest &row) { return row.type.text(); },
          .icon = [](const AccessRequest &row) { return row.isPatch() ? u"patch"_s : u"read"_s; }},
-        textColumn(u"keys"_s, tr("Keys"), 112, keysText),
+        keysColumn(),
         textColumn(u"project"_s, tr("Project"), 88,
                    [projectName](const AccessRequest &row) {
                        const QUuid id = row.projectId.value_or(QUuid());
@@ -96,11 +149,10 @@ std::vector<Column<AccessRequest>> whatColumns(const NameOf &projectName)
                               : projectName ? projectName(id)
                                             : core::toText(id);
                    }),
-        textColumn(u"environment"_s, tr("Environment"), 104,
-                   [](const AccessRequest &row) { return row.environment.value_or(QString()); }),
+        environmentColumn(),
         textColumn(u"cluster"_s, tr("Cluster"), 72,
                    [](const AccessRequest &row) { return row.clusterName.value_or(QString()); }),
-        textColumn(u"requester"_s, tr("Requester"), 96,
+        textColumn(u"requester"_s, tr("Requester"), 112,
                    [](const AccessRequest &row) {
                        // A narrow column cuts the end, and some people can choose their name.
                        return row.requesterEmail.isEmpty() ||
@@ -108,7 +160,7 @@ std::vector<Column<AccessRequest>> whatColumns(const NameOf &projectName)
                                   ? requesterText(row)
                                   : u"%1 (%2)"_s.arg(row.requesterEmail, row.requesterName);
                    }),
-        textColumn(u"justification"_s, tr("Justification"), 160,
+        textColumn(u"justification"_s, tr("Justification"), 300,
                    [](const AccessRequest &row) { return row.justification; }),
     };
 }
@@ -153,15 +205,14 @@ std::vector<Column<AccessRequest>> howColumns()
 }
 
 /// The other columns would need more width than a laptop has. Every request of the inbox is
-/// pending, and its requester has requested it lately.
+/// pending, and its requester has requested it lately. Most paths name their project.
 QStringList firstColumns(RequestList use)
 {
     if (use == RequestList::Inbox)
-        return {u"target"_s,    u"type"_s,          u"project"_s, u"environment"_s,
-                u"requester"_s, u"justification"_s, u"votes"_s,   u"expires"_s};
-    QStringList columns{u"status"_s,        u"target"_s,      u"type"_s,
-                        u"project"_s,       u"environment"_s, u"requester"_s,
-                        u"justification"_s, u"votes"_s,       u"created"_s};
+        return {u"target"_s,    u"type"_s,          u"keys"_s,  u"environment"_s,
+                u"requester"_s, u"justification"_s, u"votes"_s, u"expires"_s};
+    QStringList columns{u"status"_s,    u"target"_s,        u"type"_s,  u"environment"_s,
+                        u"requester"_s, u"justification"_s, u"votes"_s, u"created"_s};
     if (use == RequestList::Own)
         columns.removeAll(u"requester"_s);
     return columns;
@@ -176,7 +227,8 @@ std::vector<Column<AccessRequest>> requestColumns(RequestList use, const NameOf 
     std::move(further.begin(), further.end(), std::back_inserter(columns));
     const QStringList first = firstColumns(use);
     // The details show these, so a narrow list leaves them out, the last one first.
-    const QStringList dispensable{u"type"_s, u"created"_s, u"project"_s, u"justification"_s};
+    const QStringList dispensable{u"type"_s, u"created"_s, u"keys"_s, u"project"_s,
+                                  u"justification"_s};
     for (Column<AccessRequest> &column : columns) {
         column.isHidden = !first.contains(column.id);
         column.rank = static_cast<int>(dispensable.indexOf(column.id)) + 1;
@@ -188,7 +240,7 @@ std::vector<Column<AccessRequest>> requestColumns(RequestList use, const NameOf 
 Tone toneOfRequestStatus(const StatusWord &status)
 {
     if (status == RequestStatus::Pending)
-        return Tone::Warning;
+        return Tone::Neutral;
     if (status == RequestStatus::Approved)
         return Tone::Info;
     if (status == RequestStatus::Executed)
@@ -232,6 +284,33 @@ QString wordOfRequestStatus(const StatusWord &status)
     return status.text();
 }
 
+ShownStatus statusOf(const AccessRequest &request)
+{
+    const QString word = wordOfRequestStatus(request.status);
+    if (isOutcomeUnknown(request))
+        return {.text = tr("%1, unclear").arg(word), .icon = u"warning"_s, .tone = Tone::Bad};
+    const std::chrono::seconds left(request.valuesExpireAt.value_or(core::Timestamp()).seconds() -
+                                    currentTime().seconds());
+    if (request.isReadyToReveal() && left.count() > 0)
+        return {.text = tr("ready to reveal, %1").arg(spanText(left)),
+                .icon = u"reveal"_s,
+                .tone = Tone::Info};
+    return {.text = word,
+            .icon = iconOfRequestStatus(request.status),
+            .tone = toneOfRequestStatus(request.status)};
+}
+
+QString historyText(const AccessRequest &request)
+{
+    return oneLine(
+        api::historyText(request, [](core::Timestamp time) { return relativeText(time); }));
+}
+
+QString linkTo(const AccessRequest &request)
+{
+    return request.url.isEmpty() ? u"sbroker://request/"_s + core::toText(request.id) : request.url;
+}
+
 QString storeText(const AccessRequest &request)
 {
     QStringList parts{request.targetProviderType};
@@ -261,6 +340,8 @@ QString keysText(const AccessRequest &request)
 
 QString versionText(const AccessRequest &request)
 {
+    if (!api::hasReadableVersions(request))
+        return {};
     const QString &before = request.versionBefore;
     const QString &after = request.versionAfter;
     if (!before.isEmpty() && !after.isEmpty())

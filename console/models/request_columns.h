@@ -27,6 +27,20 @@ using StatusWord = api::Word<api::RequestStatus>;
 [[nodiscard]] QString iconOfRequestStatus(const StatusWord &status);
 /// Returns the displayed status: `pending`, `approved`, …
 [[nodiscard]] QString wordOfRequestStatus(const StatusWord &status);
+
+struct ShownStatus
+{
+    QString text = {};
+    QString icon = {};
+    Tone tone = Tone::Neutral;
+};
+
+/// Says more than the status where the user has something to do, e.g. `ready to reveal, 23 h`.
+[[nodiscard]] ShownStatus statusOf(const api::AccessRequest &request);
+/// Returns one line with what came before the request. Empty if the server tells nothing.
+[[nodiscard]] QString historyText(const api::AccessRequest &request);
+/// Returns the address of the request's page, or a link to the console if there is no page.
+[[nodiscard]] QString linkTo(const api::AccessRequest &request);
 /// Returns where the secret is stored, e.g. `vault · eu-1 · secret`.
 [[nodiscard]] QString storeText(const api::AccessRequest &request);
 /// Returns the secret and its store, e.g. `shop/database (vault · eu-1 · secret)`.
@@ -35,7 +49,8 @@ using StatusWord = api::Word<api::RequestStatus>;
 [[nodiscard]] QString actionText(const api::AccessRequest &request);
 /// Returns e.g. `PASSWORD, USER`, or `all keys`.
 [[nodiscard]] QString keysText(const api::AccessRequest &request);
-/// Returns the versions of the secret around a change, e.g. `3 → 4`. Empty if the store told none.
+/// Returns the versions of the secret around a change, e.g. `3 → 4`. Empty if the store has none
+/// that people can read.
 [[nodiscard]] QString versionText(const api::AccessRequest &request);
 /// True if an agent may have written the values, so that a person must look into the store.
 [[nodiscard]] bool isOutcomeUnknown(const api::AccessRequest &request);

@@ -147,6 +147,8 @@ public:
             return exactText(column, row);
         case CutRole:
             return static_cast<int>(column.cut);
+        case ToneRole:
+            return static_cast<int>(column.tone ? column.tone(row) : Tone::Neutral);
         default:
             return {};
         }

@@ -67,6 +67,8 @@ public:
         ExactRole,
         /// Qt::TextElideMode of the column.
         CutRole,
+        /// Tone of the cell.
+        ToneRole,
     };
 
     using QAbstractTableModel::QAbstractTableModel;

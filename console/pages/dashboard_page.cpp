@@ -47,14 +47,10 @@ DashboardPage::DashboardPage(const PageContext &context, QWidget *parent)
       m_tableRow(new QBoxLayout(QBoxLayout::LeftToRight, m_tables)),
       m_days(new FigureTable(m_tables)), m_times(new FigureTable(m_tables))
 {
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(spacing::three, spacing::two, spacing::three, spacing::two);
-    column->setSpacing(spacing::one);
     m_asTables->setObjectName(u"asTables"_s);
     m_asTables->setToolTip(tr("Shows the numbers of the charts"));
     heading().actions().addWidget(m_asTables);
-    column->addWidget(&heading());
-    column->addWidget(m_stack, 1);
+    column().addWidget(m_stack, 1);
     auto *content = new QWidget(this);
     auto *rows = new QVBoxLayout(content);
     rows->setContentsMargins(0, spacing::one, 0, 0);

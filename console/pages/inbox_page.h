@@ -26,6 +26,18 @@ protected:
 
     /// A full page, so that the counter includes all waiting requests.
     [[nodiscard]] int leastRows() const override { return largestPage; }
+
+private:
+    void notePlace();
+    /// Selects the request after the one that was selected last. False if there is no other.
+    bool selectNext();
+    /// Tells why the request has left the inbox.
+    void tellWhyGone(const QUuid &id);
+
+    /// The request that was selected last, and its row on the screen.
+    QString m_selected;
+    int m_place = 0;
+    CallSlot m_gone{this};
 };
 
 } // namespace sb::console

@@ -4,6 +4,7 @@
 #include "console/look/icon.h"
 #include "console/look/text_style.h"
 #include "console/models/table_text.h"
+#include "console/widgets/main_button.h"
 
 namespace sb::console {
 
@@ -26,11 +27,8 @@ void ObjectPage::showObjects(TableModel &model, const EmptyStateText &empty)
 void ObjectPage::addMainAction(const QString &name, const QString &text, const QString &what,
                                const std::function<void()> &action)
 {
-    auto *button = new QPushButton(icon(u"add"_s), text, this);
+    auto *button = new MainButton(text, what, *this);
     button->setObjectName(name);
-    button->setShortcut(QKeySequence::New);
-    button->setToolTip(
-        u"%1 (%2)"_s.arg(what, button->shortcut().toString(QKeySequence::NativeText)));
     headingBar().addWidget(button);
     connect(button, &QPushButton::clicked, this, action);
     connect(&panel(), &TablePanel::emptyActionTriggered, this, action);

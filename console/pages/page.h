@@ -2,11 +2,13 @@
 // TablePage. Then define `pageInfo` and add a line to app/page_registry.cpp.
 #pragma once
 
+#include "console/widgets/notice_bar.h"
 #include "console/widgets/page_heading.h"
 
 #include <functional>
 
 #include <QString>
+#include <QVBoxLayout>
 #include <QWidget>
 
 namespace sb::console {
@@ -39,23 +41,19 @@ class Page : public QWidget
     Q_OBJECT
 
 public:
-    explicit Page(PageInfo info, QWidget *parent = nullptr)
-        : QWidget(parent), m_info(std::move(info)), m_heading(new PageHeading(m_info.title, this))
-    {
-        setObjectName(m_info.id);
-        setAccessibleName(m_info.title);
-    }
+    explicit Page(PageInfo info, QWidget *parent = nullptr);
 
     [[nodiscard]] const PageInfo &info() const { return m_info; }
 
-    /// Every page adds it to the top of its layout.
     [[nodiscard]] PageHeading &heading() { return *m_heading; }
 
-    /// Tells the user the result of an action, next to the title.
-    void tell(const Notice &notice) { m_heading->tell(notice); }
+    [[nodiscard]] NoticeBar &notices() { return *m_notices; }
+
+    /// Tells the user the result of an action, at the bottom of the page.
+    void tell(const Notice &notice) { m_notices->tell(notice); }
 
     /// Returns the displayed text of the notice. Empty without one.
-    [[nodiscard]] QString notice() const { return m_heading->notice(); }
+    [[nodiscard]] QString notice() const { return m_notices->shown().text; }
 
     /// Sets the focus to the main content. Called when the user opens the page.
     virtual void takeFocus() { setFocus(); }
@@ -87,9 +85,15 @@ Q_SIGNALS:
     void noticeRaised(const QString &text);
     void pageWanted(const QString &pageId, const QString &argument);
 
+protected:
+    /// Layout of the page. It begins with the heading.
+    [[nodiscard]] QVBoxLayout &column() { return *m_column; }
+
 private:
     PageInfo m_info;
+    QVBoxLayout *m_column;
     PageHeading *m_heading;
+    NoticeBar *m_notices;
 };
 
 struct PageEntry

@@ -15,6 +15,9 @@
 #include "shared/model/permission.h"
 #include "shared/model/request_warning.h"
 
+#include <QAccessible>
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QVBoxLayout>
 
@@ -80,6 +83,7 @@ QString rejectTip(bool isPending)
 RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidget *parent)
     : QWidget(parent), m_session(session), m_projectName(projectName),
       m_icon(new IconLabel(20, this)), m_title(new LineLabel(this)),
+      m_production(makeLabel(TextRole::Body, tr("Production"), this)),
       m_deadline(new CountdownLabel(tr("Expires in %1"), tr("Expired"), this)),
       m_withdraw(makeAction(tr("&Withdraw…"), tr("Ends your request, if it is not too late"),
                             u"cancel"_s, u"withdraw"_s, {}, this)),
@@ -92,7 +96,10 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
           makeAction(tr("&Reject…"), rejectTip(true), u"reject"_s, u"reject"_s, u"danger"_s, this)),
       m_approve(makeAction(tr("&Approve…"), tr("Shows what your approval causes (A in the list)"),
                            u"approve"_s, u"approve"_s, u"primary"_s, this)),
-      m_outcome(new Banner(this)), m_tabs(new QTabWidget(this)), m_facts(new FactList(this)),
+      m_history(new LineLabel(this)), m_outcome(new Banner(this)),
+      m_link(makeAction(tr("Copy link"), tr("Copies a link that opens this request"), {},
+                        u"copyLink"_s, u"link"_s, this)),
+      m_tabs(new QTabWidget(this)), m_facts(new FactList(this)),
       m_justification(new TextBlock(tr("Justification"), this)), m_decision(new FactList(this)),
       m_timeline(new StateTimeline(this)), m_ruleText(new TextBlock(tr("Policy"), this)),
       m_considered(
@@ -106,7 +113,9 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(spacing::half);
     makeHead();
+    column->addWidget(m_history);
     column->addWidget(m_outcome);
+    makeLink();
     makeOverview();
     m_tabs->addTab(m_timeline, tr("&Timeline"));
     makeRule();
@@ -122,8 +131,30 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
     connect(m_again, &QPushButton::clicked, this, [this] { Q_EMIT againWanted(m_request); });
     connect(m_reveal, &QPushButton::clicked, this, &RequestDetail::reveal);
     connect(&m_session, &Session::reachabilityChanged, this, &RequestDetail::render);
+    m_settling.setSingleShot(true);
+    connect(&m_settling, &QTimer::timeout, this, &RequestDetail::render);
     renewEachMinute(this, [this] { renewTimes(); });
     clear();
+}
+
+QSize RequestDetail::sizeHint() const
+{
+    // The head, the tabs and the facts of a usual request.
+    constexpr int lines = 13;
+    return {QWidget::sizeHint().width(), (fontMetrics().height() + spacing::one) * lines};
+}
+
+void RequestDetail::settle()
+{
+    m_settling.start(std::chrono::seconds(1));
+    render();
+}
+
+void RequestDetail::copyLink(const api::AccessRequest &request)
+{
+    QGuiApplication::clipboard()->setText(linkTo(request));
+    m_link->setText(tr("Copied"));
+    QTimer::singleShot(std::chrono::seconds(2), this, [this] { m_link->setText(tr("Copy link")); });
 }
 
 void RequestDetail::approve()
@@ -149,11 +180,22 @@ void RequestDetail::makeHead()
     auto *head = new QHBoxLayout;
     head->setSpacing(spacing::one);
     head->addWidget(m_icon);
+    m_production->setObjectName(u"production"_s);
+    m_production->setProperty("role", u"production"_s);
+    head->addWidget(m_production, 0, Qt::AlignVCenter);
     head->addWidget(m_title, 1);
+    m_history->setObjectName(u"history"_s);
+    applyRole(*m_history, TextRole::Body);
     head->addWidget(m_deadline);
     for (QPushButton *button : {m_withdraw, m_again, m_reveal, m_reject, m_approve})
         head->addWidget(button);
     static_cast<QVBoxLayout *>(layout())->addLayout(head);
+}
+
+void RequestDetail::makeLink()
+{
+    m_tabs->setCornerWidget(m_link);
+    connect(m_link, &QPushButton::clicked, this, [this] { copyLink(m_request); });
 }
 
 void RequestDetail::makeOverview()
@@ -207,6 +249,7 @@ void RequestDetail::show(const api::AccessRequest &request)
         m_request.mayReject = fetched.mayReject;
         m_request.whatToCheck = std::move(fetched.whatToCheck);
         m_request.note = std::move(fetched.note);
+        m_request.history = std::move(fetched.history);
         m_request.source = std::move(fetched.source);
     }
     render();
@@ -269,8 +312,15 @@ void RequestDetail::take(const api::AccessRequest &request)
 {
     if (request.id != m_request.id)
         return;
+    const QString before = outcome();
     m_request = request;
     render();
+    if (outcome() != before) {
+        // Screen readers announce it, as they do with a notice.
+        m_outcome->setAccessibleName(outcome());
+        QAccessibleEvent alert(m_outcome, QAccessible::Alert);
+        QAccessible::updateAccessibility(&alert);
+    }
     // The request has the comments that the events lack.
     renderTimeline();
     m_rollout->show(m_request);
@@ -298,28 +348,44 @@ QString RequestDetail::outcome() const
     return m_outcome->isHidden() ? QString() : m_outcome->text();
 }
 
-void RequestDetail::render()
+void RequestDetail::renderHead()
 {
     const bool isShown = !m_request.requesterId.isNull();
-    const bool isReachable = m_session.isSignedIn() && !m_session.offlineSince();
-    const bool isOwn = isShown && m_request.requesterId == m_session.user().id;
     m_title->setText(
         isShown
             ? tr("%1 in %2").arg(actionText(m_request), oneLine(m_request.effectiveRef.left(400)))
             : QString());
     m_title->setToolTip(m_title->text().toHtmlEscaped());
-    m_icon->showIcon(isShown ? iconOfRequestStatus(m_request.status) : QString(),
-                     toneOfRequestStatus(m_request.status));
+    const ShownStatus status = statusOf(m_request);
+    m_icon->showIcon(isShown ? status.icon : QString(), status.tone);
+    m_production->setVisible(m_request.isProduction());
     m_deadline->setEnd(isShown && m_request.isPending() ? std::optional(m_request.expiresAt)
                                                         : std::nullopt);
+    m_link->setEnabled(isShown);
+    // The line keeps its room, because its text arrives after the rest.
+    m_history->setVisible(m_request.isPending() && m_request.mayDecide);
+    m_history->setText(historyText(m_request));
+    m_history->setToolTip(m_history->text().toHtmlEscaped());
+    const bool isUnusual = m_request.history && m_request.history->isFirstForProject;
+    QFont font = fontOf(TextRole::Body);
+    font.setWeight(isUnusual ? QFont::DemiBold : QFont::Normal);
+    m_history->setFont(font);
+}
+
+void RequestDetail::render()
+{
+    const bool isShown = !m_request.requesterId.isNull();
+    const bool isReachable = m_session.isSignedIn() && !m_session.offlineSince();
+    const bool isOwn = isShown && m_request.requesterId == m_session.user().id;
+    renderHead();
     const bool mayDecide = m_request.isPending() && m_request.mayDecide;
     m_approve->setVisible(mayDecide);
     m_reject->setVisible(mayDecide || m_request.mayReject.value_or(false));
     const bool isStop = isShown && !m_request.isPending();
     m_reject->setText(isStop ? tr("Sto&p…") : tr("&Reject…"));
     m_reject->setToolTip(rejectTip(!isStop));
-    m_approve->setEnabled(isReachable);
-    m_reject->setEnabled(isReachable);
+    m_approve->setEnabled(isReachable && !m_settling.isActive());
+    m_reject->setEnabled(isReachable && !m_settling.isActive());
     m_withdraw->setVisible(isOwn && (m_request.isPending() || m_request.mayCancel.value_or(false)));
     m_withdraw->setEnabled(isReachable);
     m_reveal->setEnabled(isReachable);
@@ -356,11 +422,9 @@ void RequestDetail::renderOutcome()
     if (isOwn && m_request.status == api::RequestStatus::Failed && !isOutcomeUnknown(m_request))
         outcome += u'\n' + tr("Request it again after the cause has been corrected.");
     if (outcome.isEmpty())
-        m_outcome->hide();
-    else
-        m_outcome->show(isOutcomeUnknown(m_request) ? Tone::Warning
-                                                    : toneOfRequestStatus(m_request.status),
-                        outcome);
+        return m_outcome->hide();
+    m_outcome->show(statusOf(m_request).tone, outcome);
+    Q_EMIT outcomeShown(m_request.id);
 }
 
 void RequestDetail::renderFacts()
@@ -397,7 +461,8 @@ void RequestDetail::renderFacts()
     }
     decision.push_back({tr("Warnings"), warnings.join(u'\n')});
     m_decision->show(decision);
-    m_justification->show(m_request.justification.isEmpty() ? tr("None") : m_request.justification);
+    m_justification->show(m_request.justification.isEmpty() ? tr("None") : m_request.justification,
+                          true);
     m_json->show(m_request.source);
 }
 

@@ -36,6 +36,9 @@ public:
     /// Shows a request that another call has returned.
     void take(const api::AccessRequest &request);
     void clear();
+    /// Disables the decisions for a moment, because the user has not chosen this request.
+    void settle();
+    void copyLink(const api::AccessRequest &request);
 
     /// Shows the names again after they have changed.
     void refreshNames() { renderFacts(); }
@@ -47,6 +50,9 @@ public:
 
     /// Returns the displayed outcome of a finished request, for tests and screen readers.
     [[nodiscard]] QString outcome() const;
+
+    /// The height is the same for all requests, so that the buttons never move. The rest scrolls.
+    [[nodiscard]] QSize sizeHint() const override;
 
 public Q_SLOTS:
     /// Ask the page for the dialog if the user may do this with the request now.
@@ -61,12 +67,16 @@ Q_SIGNALS:
     void revealWanted(const sb::api::AccessRequest &request);
     /// The user wants a new request like this one.
     void againWanted(const sb::api::AccessRequest &request);
+    /// The details say what has become of the request.
+    void outcomeShown(const QUuid &id);
 
 private:
     void makeHead();
+    void makeLink();
     void makeOverview();
     void makeRule();
     void render();
+    void renderHead();
     /// Shows how the request has ended, and offers the next step.
     void renderOutcome();
     /// Updates relative times, and what depends on the time.
@@ -87,15 +97,19 @@ private:
     CallSlot m_explainCall{this};
     /// A refresh was requested during a call, whose reply may be older than the change.
     bool m_isAskedAgain = false;
+    QTimer m_settling;
     IconLabel *m_icon;
     LineLabel *m_title;
+    QLabel *m_production;
     CountdownLabel *m_deadline;
     QPushButton *m_withdraw;
     QPushButton *m_again;
     QPushButton *m_reveal;
     QPushButton *m_reject;
     QPushButton *m_approve;
+    LineLabel *m_history;
     Banner *m_outcome;
+    QPushButton *m_link;
     QTabWidget *m_tabs;
     FactList *m_facts;
     TextBlock *m_justification;

@@ -4,7 +4,7 @@
 #include "console/look/icon.h"
 #include "console/look/text_style.h"
 #include "console/look/tr.h"
-#include "console/models/decision_text.h"
+#include "console/models/link_text.h"
 #include "console/models/request_columns.h"
 #include "console/session/session.h"
 #include "shared/core/uuid_text.h"
@@ -18,6 +18,9 @@ using namespace Qt::StringLiterals;
 using client::Answer;
 
 namespace {
+
+/// The values of a sent request stay in memory for this time, so that it can be edited.
+constexpr std::chrono::minutes editTime(1);
 
 QString whatWithdrawingDoes(const api::AccessRequest &request)
 {
@@ -37,7 +40,7 @@ RequestListPage::RequestListPage(const PageInfo &info, const PageContext &contex
                                  QWidget *parent)
     : TablePage(info, context, parent), m_names(context.session),
       m_model(*new RowTableModel<api::AccessRequest>(requestColumns(use, projectName()), this)),
-      m_detail(new RequestDetail(context.session, projectName(), this))
+      m_detail(new RequestDetail(context.session, projectName(), this)), m_watch(context.session)
 {
     using Decision = DecideRequestDialog::Decision;
     showTable(m_model);
@@ -63,15 +66,39 @@ RequestListPage::RequestListPage(const PageInfo &info, const PageContext &contex
         m_model.refreshTexts();
         m_detail->refreshNames();
     });
-    connect(&panel().view(), &TableView::contextMenuWanted, this, [this](QMenu *menu, int row) {
-        const api::AccessRequest request = m_model.at(row);
-        if (!request.mayDecide || !request.isPending())
-            return;
-        menu->addAction(icon(u"approve"_s), tr("Approve…\tA"), this,
-                        [this, request] { decide(request, Decision::Approve); });
-        menu->addAction(icon(u"reject"_s), tr("Reject…\tR"), this,
-                        [this, request] { decide(request, Decision::Reject); });
+    connect(&panel().view(), &TableView::contextMenuWanted, this,
+            [this](QMenu *menu, int row) { fillMenu(*menu, m_model.at(row)); });
+    connect(&m_watch, &RequestWatch::changed, this, &RequestListPage::tellProgress);
+    connect(m_detail, &RequestDetail::outcomeShown, this, [this](const QUuid &id) {
+        if (!m_detail->isHidden())
+            notices().remove(core::toText(id));
     });
+    m_editTime.setObjectName(u"editTime"_s);
+    m_editTime.setSingleShot(true);
+    connect(&m_editTime, &QTimer::timeout, this, &RequestListPage::forgetSent);
+    connect(&session(), &Session::stateChanged, this, &RequestListPage::forgetSent);
+}
+
+void RequestListPage::fillMenu(QMenu &menu, const api::AccessRequest &request)
+{
+    using Decision = DecideRequestDialog::Decision;
+    if (request.mayDecide && request.isPending()) {
+        menu.addAction(icon(u"approve"_s), tr("Approve…\tA"), this,
+                       [this, request] { decide(request, Decision::Approve); });
+        menu.addAction(icon(u"reject"_s), tr("Reject…\tR"), this,
+                       [this, request] { decide(request, Decision::Reject); });
+    }
+    menu.addAction(icon(u"copy"_s), tr("Copy link"), this,
+                   [this, request] { m_detail->copyLink(request); });
+    // The keyboard cannot reach the links in the details.
+    constexpr std::size_t mostLinks = 5;
+    std::vector<TextLink> links = linksIn(request.justification);
+    links.resize(std::min(links.size(), mostLinks));
+    for (const TextLink &link : links) {
+        const QString host = link.url.host(QUrl::FullyEncoded);
+        menu.addAction(tr("Open link to %1").arg(host), this,
+                       [this, url = link.url] { openLink(url, *m_detail); });
+    }
 }
 
 NameOf RequestListPage::projectName()
@@ -96,6 +123,8 @@ void RequestListPage::addKeys()
 void RequestListPage::clear()
 {
     forgetPaging();
+    m_watch.clear();
+    forgetSent();
     m_names.clear();
     m_model.clear();
     m_detail->clear();
@@ -107,9 +136,12 @@ void RequestListPage::open(const QString &requestId)
     const auto id = core::uuidFromText(requestId);
     if (!id)
         return;
+    const int row = m_model.rowOf(core::toText(*id));
+    if (row >= 0 && !panel().filter().mapFromSource(m_model.index(row, 0)).isValid())
+        clearFilters();
     m_detail->showId(*id);
     m_detail->setVisible(true);
-    panel().view().selectSourceRow(m_model.rowOf(requestId));
+    panel().view().selectSourceRow(row);
 }
 
 void RequestListPage::refresh()
@@ -123,7 +155,10 @@ void RequestListPage::refresh()
 void RequestListPage::fetch(const client::PageRequest &page)
 {
     QObject *context = callContext();
-    session().requests().list(filter(), page, context, receiving(m_model));
+    const auto waitsForUser = [user = session().user().id](const api::AccessRequest &request) {
+        return request.isReadyToReveal() && request.requesterId == user;
+    };
+    session().requests().list(filter(), page, context, receiving(m_model, waitsForUser));
 }
 
 void RequestListPage::received()
@@ -157,11 +192,13 @@ void RequestListPage::chooseFirst()
 void RequestListPage::rowChosen(int row)
 {
     // The details keep showing a request that has left the list, but none that a filter hides.
-    if (row < 0) {
-        if (m_model.rowOf(core::toText(m_detail->shownId())) >= 0)
-            m_detail->hide();
-        return;
-    }
+    // Queued, because a row that is leaving is still in the model.
+    if (row < 0)
+        return QTimer::singleShot(0, this, [this] {
+            if (panel().view().currentSourceRow() < 0 &&
+                m_model.rowOf(core::toText(m_detail->shownId())) >= 0)
+                m_detail->hide();
+        });
     m_detail->setVisible(true);
     m_detail->show(m_model.at(row));
 }
@@ -171,12 +208,11 @@ void RequestListPage::decide(const api::AccessRequest &request,
 {
     auto *dialog = new DecideRequestDialog(session(), request, decision, window(), projectName());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
+    m_decision = dialog;
     connect(dialog, &DecideRequestDialog::decided, this, [this](const api::AccessRequest &answer) {
         m_detail->take(answer);
-        tell({.text = decisionNotice(answer),
-              .action = tr("Show request"),
-              .run = [this, id = core::toText(answer.id)] { open(id); }});
         decided(answer);
+        tellAndFollow(answer, decisionNotice(answer));
         reload();
         m_detail->refresh();
     });
@@ -196,7 +232,7 @@ void RequestListPage::withdraw(const api::AccessRequest &request)
                                         if (!answer)
                                             return done(client::noAnswer(answer));
                                         m_detail->take(*answer);
-                                        tell({.text = tr("Request withdrawn.")});
+                                        tellAndFollow(*answer, tr("Request withdrawn."));
                                         done({});
                                     });
     };
@@ -224,14 +260,126 @@ void RequestListPage::requestAgain(const api::AccessRequest &request)
 void RequestListPage::openSubmit(SubmitRequestDialog *dialog)
 {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &SubmitRequestDialog::submitted, this,
-            [this](const api::AccessRequest &request) {
-                tell({.text = submissionNotice(request)});
-                m_detail->setVisible(true);
-                m_detail->show(request);
-                reload();
-            });
+    expectRequestOf(*dialog);
     dialog->open();
+}
+
+void RequestListPage::expectRequestOf(SubmitRequestDialog &dialog)
+{
+    connect(&dialog, &SubmitRequestDialog::submitted, this,
+            [this, &dialog](const api::AccessRequest &request) {
+                Sent sent{.request = request};
+                if (auto values = dialog.keys().values(); values && request.isPatch())
+                    sent.values = std::move(*values);
+                showSent(std::move(sent));
+            });
+}
+
+void RequestListPage::showSent(Sent sent)
+{
+    const api::AccessRequest request = sent.request;
+    if (!isVisible())
+        Q_EMIT pageWanted(info().id, {});
+    forgetSent();
+    if (request.isPending()) {
+        m_sent = std::move(sent);
+        m_editTime.start(editTime);
+    }
+    showAll();
+    m_detail->setVisible(true);
+    m_detail->show(request);
+    // Its row arrives later.
+    panel().view().selectSourceRow(m_model.rowOf(core::toText(request.id)));
+    tellAndFollow(request, submissionNotice(request));
+    takeFocus();
+    reload();
+}
+
+void RequestListPage::editSent()
+{
+    if (!m_sent)
+        return;
+    m_editTime.start(editTime);
+    QObject *context = m_withdrawal.start();
+    session().requests().cancel(
+        m_sent->request.id, client::makeIdempotencyKey(), context,
+        m_withdrawal.ending<api::AccessRequest>([this](const Answer<api::AccessRequest> &answer) {
+            if (!answer)
+                return tellAbout(
+                    m_sent->request,
+                    {tr("The request was not withdrawn. %1").arg(problemText(answer.error())),
+                     Tone::Bad},
+                    Notice::Stay::UntilReplaced);
+            auto *dialog = new SubmitRequestDialog(session(), store(), window());
+            dialog->edit(m_sent->request, std::move(m_sent->values));
+            forgetSent();
+            m_detail->take(*answer);
+            tellAndFollow(*answer, tr("Request withdrawn."));
+            reload();
+            openSubmit(dialog);
+        }));
+}
+
+void RequestListPage::forgetSent()
+{
+    m_withdrawal.cancel();
+    m_editTime.stop();
+    const std::optional<Sent> sent = std::exchange(m_sent, std::nullopt);
+    // The same notice, with another button.
+    if (const Notice shown = notices().shown();
+        sent && shown.subject == core::toText(sent->request.id))
+        tellAbout(sent->request, {shown.text, shown.tone}, shown.stay);
+}
+
+void RequestListPage::tellAndFollow(const api::AccessRequest &request, const QString &text)
+{
+    m_watch.follow(request);
+    // It would seem to be about this request.
+    notices().removeLatest();
+    // Green only when nothing can fail any more.
+    if (m_watch.isGoingOn(request))
+        tellAbout(request, {text, Tone::Info}, Notice::Stay::UntilReplaced);
+    else
+        tellAbout(request, {text, Tone::Good}, Notice::Stay::AWhile);
+}
+
+void RequestListPage::tellProgress(const api::AccessRequest &before, const api::AccessRequest &now)
+{
+    if (m_sent && m_sent->request.id == now.id && !now.isPending() && !m_withdrawal.isRunning())
+        forgetSent();
+    const QString subject = core::toText(now.id);
+    if (before.isReadyToReveal())
+        return notices().remove(subject);
+    const ProgressText news = progressText(now, now.requesterId == session().user().id);
+    const Notice shown = notices().shown();
+    // Only bad news replaces a notice about something else.
+    if (news.tone == Tone::Bad)
+        tellAbout(now, news, Notice::Stay::UntilClosed);
+    else if (shown.text.isEmpty() || shown.subject == subject)
+        tellAbout(now, news,
+                  m_watch.isGoingOn(now) ? Notice::Stay::UntilReplaced : Notice::Stay::AWhile);
+    else
+        notices().remove(subject);
+}
+
+void RequestListPage::tellAbout(const api::AccessRequest &request, const ProgressText &news,
+                                Notice::Stay stay)
+{
+    const QString id = core::toText(request.id);
+    const bool isInDetails = !m_detail->isHidden() && m_detail->shownId() == request.id;
+    if (isInDetails && !request.isPending())
+        return notices().remove(id);
+    Notice notice{.text = news.text,
+                  .tone = news.tone,
+                  .action = tr("Show request"),
+                  .run = [this, id] { open(id); },
+                  .subject = id,
+                  .stay = stay};
+    if (m_sent && m_sent->request.id == request.id) {
+        notice.action = tr("Withdraw and &edit…");
+        notice.run = [this] { editSent(); };
+    }
+    tell(notice);
 }
 
 void RequestListPage::reveal(const api::AccessRequest &request)

@@ -5,8 +5,10 @@
 #include "console/dialogs/decide_request_dialog.h"
 #include "console/dialogs/reveal_dialog.h"
 #include "console/dialogs/submit_request_dialog.h"
+#include "console/models/decision_text.h"
 #include "console/models/request_columns.h"
 #include "console/pages/request_detail.h"
+#include "console/pages/request_watch.h"
 #include "console/pages/table_page.h"
 #include "console/session/name_directory.h"
 
@@ -24,6 +26,9 @@ public:
 
     [[nodiscard]] RequestDetail &detail() { return *m_detail; }
 
+    /// Shows the request on this page as soon as the dialog has created it.
+    void expectRequestOf(SubmitRequestDialog &dialog);
+
 protected:
     RequestListPage(const PageInfo &info, const PageContext &context, RequestList use,
                     QWidget *parent);
@@ -36,6 +41,15 @@ protected:
     /// Called after the user has decided the request, before the list is fetched again.
     virtual void decided(const api::AccessRequest & /*request*/) {}
 
+    /// Removes the filters that could hide a request of the user.
+    virtual void showAll() { clearFilters(); }
+
+    /// True while a dialog asks for a decision.
+    [[nodiscard]] bool isDeciding() const { return m_decision && m_decision->isVisible(); }
+
+    /// Tells a notice that leads to the request, unless the details say the same.
+    void tellAbout(const api::AccessRequest &request, const ProgressText &news, Notice::Stay stay);
+
     [[nodiscard]] RowTableModel<api::AccessRequest> &model() { return m_model; }
 
     /// Selects the first row when no row is selected.
@@ -44,7 +58,23 @@ protected:
     void openSubmit(SubmitRequestDialog *dialog);
 
 private:
+    /// A request that the user has just sent, and can still edit.
+    struct Sent
+    {
+        api::AccessRequest request = {};
+        std::vector<client::PatchValue> values = {};
+    };
+
     void addKeys();
+    void fillMenu(QMenu &menu, const api::AccessRequest &request);
+    /// Tells what the user has done, and then what becomes of the request.
+    void tellAndFollow(const api::AccessRequest &request, const QString &text);
+    void tellProgress(const api::AccessRequest &before, const api::AccessRequest &now);
+    void showSent(Sent sent);
+    /// Withdraws the sent request, and opens its form again.
+    void editSent();
+    /// Wipes its values.
+    void forgetSent();
     void decide(const api::AccessRequest &request, DecideRequestDialog::Decision decision);
     void withdraw(const api::AccessRequest &request);
     void reveal(const api::AccessRequest &request);
@@ -55,6 +85,11 @@ private:
     NameDirectory m_names;
     RowTableModel<api::AccessRequest> &m_model;
     RequestDetail *m_detail;
+    RequestWatch m_watch;
+    QPointer<QDialog> m_decision;
+    std::optional<Sent> m_sent;
+    QTimer m_editTime{this};
+    CallSlot m_withdrawal{this};
 };
 
 } // namespace sb::console

@@ -3,6 +3,7 @@
 #include "console/look/icon.h"
 #include "console/session/profile_store.h"
 #include "console/session/session.h"
+#include "console/widgets/main_button.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
@@ -79,10 +80,9 @@ RequestsPage::RequestsPage(const PageContext &context, QWidget *parent)
     }
     m_whose->setVisible(seesRequestsOfOthers(session()));
     if (maySubmit) {
-        auto *add = new QPushButton(icon(u"add"_s), tr("&Create request…"), this);
+        auto *add =
+            new MainButton(tr("&Create request…"), tr("Requests access to a secret"), *this);
         add->setObjectName(u"newRequest"_s);
-        add->setShortcut(QKeySequence::New);
-        add->setToolTip(tr("Requests access to a secret (Ctrl+N)"));
         headingBar().addWidget(add);
         connect(add, &QPushButton::clicked, this, &RequestsPage::submit);
         connect(&panel(), &TablePanel::emptyActionTriggered, this, &RequestsPage::submit);
@@ -114,15 +114,22 @@ void RequestsPage::open(const QString &argument)
         return submit();
     if (!argument.contains(u'='))
         return RequestListPage::open(argument);
-    clearFilters();
+    showAll();
     const QUrlQuery filters(argument);
     m_status->setCurrentIndex(std::max(0, m_status->findData(filters.queryItemValue(u"status"_s))));
     setDays(filters.queryItemValue(u"days"_s).toInt());
-    m_type->setCurrentIndex(0);
     m_whose->setCurrentIndex(0);
     // Selects the first request of the list.
     detail().clear();
     startOver();
+}
+
+void RequestsPage::showAll()
+{
+    RequestListPage::showAll();
+    for (QComboBox *combo : {m_status, m_type})
+        combo->setCurrentIndex(0);
+    setDays(0);
 }
 
 void RequestsPage::submit()

@@ -22,6 +22,7 @@ public:
 
 protected:
     [[nodiscard]] client::RequestFilter filter() const override;
+    void showAll() override;
 
 private:
     void setDays(int days);

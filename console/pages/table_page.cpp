@@ -23,12 +23,9 @@ constexpr std::chrono::seconds restPerPage(5);
 
 TablePage::TablePage(const PageInfo &info, const PageContext &context, QWidget *parent)
     : Page(info, parent), m_session(context.session), m_store(context.store),
-      m_column(new QVBoxLayout(this)), m_splitter(new DetailSplitter(this))
+      m_splitter(new DetailSplitter(this))
 {
-    m_column->setContentsMargins(spacing::three, spacing::two, spacing::three, spacing::one);
-    m_column->setSpacing(spacing::one);
-    m_column->addWidget(&heading());
-    m_column->addWidget(m_splitter, 1);
+    column().addWidget(m_splitter, 1);
     m_rest.setSingleShot(true);
     connect(&m_rest, &QTimer::timeout, this, [this] {
         if (m_session.isSignedIn())
@@ -75,7 +72,7 @@ void TablePage::setSide(QWidget *side)
         m_across = new QSplitter(Qt::Horizontal, this);
         m_across->setChildrenCollapsible(false);
         m_across->setHandleWidth(spacing::three);
-        delete m_column->replaceWidget(m_splitter, m_across);
+        delete column().replaceWidget(m_splitter, m_across);
         m_across->addWidget(m_splitter);
         const QString view = info().id + u"/side"_s;
         connect(m_across, &QSplitter::splitterMoved, this,

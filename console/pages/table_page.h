@@ -66,12 +66,15 @@ protected:
 
     [[nodiscard]] bool isFetching() const { return m_call.isRunning(); }
 
-    /// Returns the callback that adds a further page to the model or replaces the rows.
+    /// Returns the callback that adds a further page to the model or replaces the rows. Rows for
+    /// which `isFirst` holds come before the others.
     template <typename Row>
-    client::PeopleCallback<client::Page<Row>> receiving(RowTableModel<Row> &model)
+    client::PeopleCallback<client::Page<Row>>
+    receiving(RowTableModel<Row> &model,
+              const std::type_identity_t<std::function<bool(const Row &)>> &isFirst = {})
     {
         const bool isFurther = m_isFurther;
-        return m_call.ending<client::Page<Row>>([this, &model, isFurther](
+        return m_call.ending<client::Page<Row>>([this, &model, isFurther, isFirst](
                                                     client::Answer<client::Page<Row>> answer) {
             if (!answer)
                 return fail(answer.error());
@@ -84,6 +87,8 @@ protected:
                 const int missing = m_rowsWanted - static_cast<int>(coming.size());
                 if (missing > 0 && !answer->nextCursor.isEmpty())
                     return fetch({.limit = limitFor(missing), .cursor = answer->nextCursor});
+                if (isFirst)
+                    std::stable_partition(coming.begin(), coming.end(), isFirst);
                 model.setRows(std::exchange(coming, {}));
                 if (model.rowCount() <= largestPage)
                     m_rest.stop();
@@ -106,9 +111,6 @@ protected:
     /// Fetches the list from the first page, after a filter has changed.
     void startOver();
     void forgetPaging();
-
-    /// Layout between heading and table.
-    [[nodiscard]] QVBoxLayout &column() { return *m_column; }
 
     /// Layout to the right of the heading, for the main actions.
     [[nodiscard]] QHBoxLayout &headingBar() { return heading().actions(); }
@@ -141,7 +143,6 @@ private:
     ProfileStore &m_store;
     TableModel *m_model = nullptr;
     CallSlot m_call{this};
-    QVBoxLayout *m_column;
     DetailSplitter *m_splitter;
     QSplitter *m_across = nullptr;
     TablePanel *m_panel = nullptr;

@@ -3,6 +3,7 @@
 #include "console/look/icon.h"
 #include "console/models/columns.h"
 #include "console/models/secret_text.h"
+#include "console/pages/requests_page.h"
 #include "console/records/discovery_watch.h"
 #include "console/records/records.h"
 
@@ -57,7 +58,8 @@ std::vector<Fact> secretFacts(const DiscoveredSecret &secret, const NameOf &name
             {tr("Project"), secret.projectId ? nameOf(*secret.projectId) : QString()},
             {tr("Environment"), secret.environment.value_or(QString())},
             {tr("Labels"), labelsText(secret.labels).replace(u", "_s, u"\n"_s)},
-            {tr("Version"), secret.version},
+            // That of a file is its time of change, as a long number.
+            {tr("Version"), secret.providerType == "file"_L1 ? QString() : secret.version},
             {tr("Checksum"), secret.checksum, true},
             {tr("Last changed"),
              secret.updatedAtSource ? exactText(*secret.updatedAtSource) : QString()},
@@ -209,10 +211,8 @@ private:
         auto *dialog = new SubmitRequestDialog(session(), store(), parent);
         dialog->startWith(secret);
         // The requests page shows the request, and what it waits for.
-        connect(dialog, &SubmitRequestDialog::submitted, this,
-                [this](const api::AccessRequest &request) {
-                    Q_EMIT pageWanted(u"requests"_s, core::toText(request.id));
-                });
+        if (auto *requests = window()->findChild<RequestsPage *>())
+            requests->expectRequestOf(*dialog);
         return dialog;
     }
 

@@ -28,7 +28,9 @@ sb_add_console_library(sb_console_widgets
         json_view.cpp
         key_value_editor.cpp
         line_label.cpp
+        main_button.cpp
         navigation_list.cpp
+        notice_bar.cpp
         object_detail.cpp
         offline_banner.cpp
         page_heading.cpp

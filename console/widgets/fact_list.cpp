@@ -39,7 +39,7 @@ void FactList::show(const std::vector<Fact> &facts)
         line.value->setAccessibleName(fact.name);
         line.value->setFont(fontOf(fact.isMono ? TextRole::Mono : TextRole::Body));
         line.value->setVisible(true);
-        line.value->show(fact.value);
+        line.value->show(fact.value, fact.hasLinks);
     }
     for (std::size_t at = used; at < m_lines.size(); ++at) {
         m_lines[at].name->hide();

@@ -18,6 +18,8 @@ struct Fact
     QString name = {};
     QString value = {};
     bool isMono = false;
+    /// Web addresses in the value can be opened.
+    bool hasLinks = false;
 };
 
 class FactList : public QWidget

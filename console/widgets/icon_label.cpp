@@ -38,6 +38,7 @@ QString messageIcon(Tone tone)
     case Tone::Bad:
         return u"error"_s;
     case Tone::Warning:
+    case Tone::Production:
         return u"warning"_s;
     case Tone::Good:
         return u"done"_s;

@@ -3,7 +3,6 @@
 #include "console/look/icon.h"
 #include "console/look/text_style.h"
 #include "console/look/tr.h"
-#include "console/models/env_text.h"
 #include "console/widgets/random_value_fields.h"
 #include "shared/codec/value_hints.h"
 
@@ -15,6 +14,7 @@
 #include <QFileDialog>
 #include <QGuiApplication>
 #include <QHBoxLayout>
+#include <QScreen>
 
 namespace sb::console {
 
@@ -36,14 +36,28 @@ QByteArray wholeOf(const QString &beginning)
     return utf8;
 }
 
-/// The button next to a value loads a file, or clears a loaded or pasted value.
-void offerFile(QToolButton &button, bool isOffered)
+/// Popup for the value of a field. The next click or Esc closes it.
+class ValueViewer final : public QFrame
 {
-    button.setIcon(icon(isOffered ? u"file"_s : u"cancel"_s));
-    button.setAccessibleName(isOffered ? tr("Load from file") : tr("Clear the value"));
-    button.setToolTip(isOffered ? tr("Uses the whole content of a file, unchanged")
-                                : tr("Removes the loaded or pasted value, but not its key"));
-}
+public:
+    explicit ValueViewer(PasswordField &field) : QFrame(&field, Qt::Popup), m_field(field)
+    {
+        setProperty("role", u"viewer"_s);
+        // A click on the eye only closes it.
+        setAttribute(Qt::WA_NoMouseReplay);
+    }
+
+protected:
+    void hideEvent(QHideEvent *event) override
+    {
+        QFrame::hideEvent(event);
+        QMetaObject::invokeMethod(
+            this, [this] { m_field.conceal(); }, Qt::QueuedConnection);
+    }
+
+private:
+    PasswordField &m_field;
+};
 
 } // namespace
 
@@ -58,18 +72,32 @@ struct KeyValueEditor::Row
     RandomValueFields *wanted = nullptr;
     QToolButton *file = nullptr;
     QToolButton *remove = nullptr;
+    QFrame *viewer = nullptr;
     /// Shows `held`, which may have several lines.
     SecretLines *shown = nullptr;
-    bool isShown = false;
-    /// Pasted or loaded value, used instead of the typed one.
+    /// Pasted or loaded value. It counts while nothing is typed, so typing by mistake loses
+    /// nothing.
     std::optional<core::SecretBytes> held = {};
+    QString origin = {};
+    /// Why a pasted line gave no value.
+    QString problem = {};
+
+    [[nodiscard]] bool usesHeld() const
+    {
+        return held && typed->text().isEmpty() && !random->isChecked();
+    }
+
+    [[nodiscard]] bool isUnused() const
+    {
+        return key->text().isEmpty() && typed->text().isEmpty() && !held && !random->isChecked();
+    }
 };
 
 KeyValueEditor::KeyValueEditor(QWidget *parent)
     : QWidget(parent), m_list(new QVBoxLayout),
       m_add(new QPushButton(icon(u"add"_s), tr("Add &key"), this)),
       m_paste(new QPushButton(icon(u"paste"_s), tr("Paste .&env"), this)),
-      m_clipboard(new Banner(this))
+      m_restore(new QPushButton(this)), m_clipboard(new Banner(this))
 {
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
@@ -86,6 +114,12 @@ KeyValueEditor::KeyValueEditor(QWidget *parent)
     buttons->addWidget(m_add);
     buttons->addWidget(m_paste);
     buttons->addStretch(1);
+    m_restore->setObjectName(u"restoreKey"_s);
+    m_restore->setAutoDefault(false);
+    m_restore->setToolTip(tr("Brings back the key that you removed last, with its value"));
+    setTone(*m_restore, u"link"_s);
+    m_restore->hide();
+    buttons->addWidget(m_restore);
     column->addLayout(buttons);
     m_clipboard->setObjectName(u"clipboard"_s);
     column->addWidget(m_clipboard);
@@ -93,6 +127,7 @@ KeyValueEditor::KeyValueEditor(QWidget *parent)
         addRow();
         m_rows.back()->key->setFocus();
     });
+    connect(m_restore, &QPushButton::clicked, this, &KeyValueEditor::restore);
     connect(m_paste, &QPushButton::clicked, this, &KeyValueEditor::pasteEnv);
     connect(m_clipboard, &Banner::actionTriggered, this,
             [] { QGuiApplication::clipboard()->clear(); });
@@ -118,23 +153,22 @@ void KeyValueEditor::addRow(const QString &key)
     made->key->setObjectName(u"key"_s);
     made->key->setToolTip(tr("Name of the key in the secret, such as PASSWORD"));
     made->typed = new PasswordField(made->widget);
-    made->typed->setPlaceholderText(tr("New value"));
     made->typed->setAccessibleName(tr("Value"));
     made->typed->setObjectName(u"value"_s);
-    made->typed->setToolTip(tr("New value of the key. Wiped from this computer after it is sent."));
     addRandom(*made);
     made->file = new QToolButton(made->widget);
-    offerFile(*made->file, true);
+    made->file->setIcon(icon(u"file"_s));
+    made->file->setAccessibleName(tr("Load from file"));
+    made->file->setToolTip(tr("Uses the whole content of a file, unchanged"));
     made->remove = new QToolButton(made->widget);
+    made->remove->setObjectName(u"removeKey"_s);
     made->remove->setIcon(icon(u"delete"_s));
     made->remove->setAccessibleName(tr("Remove"));
     made->remove->setToolTip(tr("Removes this key and its value from the request"));
-    made->shown = new SecretLines(made->widget);
-    made->shown->setObjectName(u"shownValue"_s);
-    made->shown->setAccessibleName(tr("Pasted or loaded value"));
-    made->shown->hide();
+    addViewer(*made);
     made->hints = makeLabel(TextRole::Muted, {}, made->widget);
     made->hints->setObjectName(u"hints"_s);
+    made->hints->setWordWrap(true);
     made->hints->hide();
     line->addWidget(made->key, 0, 0);
     line->addWidget(made->typed, 0, 1);
@@ -142,31 +176,19 @@ void KeyValueEditor::addRow(const QString &key)
     line->addWidget(made->file, 0, 3);
     line->addWidget(made->remove, 0, 4);
     line->addWidget(made->wanted, 1, 1, 1, 4);
-    line->addWidget(made->shown, 2, 0, 1, 5);
-    line->addWidget(made->hints, 3, 1, 1, 4);
+    line->addWidget(made->hints, 2, 1, 1, 4);
     line->setColumnStretch(0, 2);
     line->setColumnStretch(1, 3);
     m_list->addWidget(made->widget);
     connect(made->key, &QLineEdit::textEdited, this, &KeyValueEditor::edited);
     connect(made->typed, &QLineEdit::textEdited, this, [this, made] { followValue(*made); });
-    connect(made->typed, &PasswordField::shownChanged, this,
-            [this, made](bool isShown) { showHeld(*made, isShown); });
     // Queued, because the field is still processing the rejected input.
     connect(
-        made->typed, &QLineEdit::inputRejected, made->widget,
-        [this, made] {
-            QByteArray whole = wholeOf(made->typed->text());
-            made->typed->forget();
-            if (!whole.isEmpty() && whole.size() <= largestValue)
-                return hold(*made, core::SecretBytes::takeFrom(whole), tr("pasted"));
-            core::wipe(whole);
-            Q_EMIT noticeRaised(
-                tr("The value is too long and was not added. A value that is loaded from a file, "
-                   "or pasted into an empty field, may have up to 1 MiB."));
-        },
+        made->typed, &QLineEdit::inputRejected, made->widget, [this, made] { takeLongText(*made); },
         Qt::QueuedConnection);
     connect(made->file, &QToolButton::clicked, this, [this, made] { chooseFile(*made); });
     connect(made->remove, &QToolButton::clicked, this, [this, made] { remove(*made); });
+    showState(*made);
     m_rows.push_back(std::move(row));
     setFocusProxy(m_rows.front()->key);
 }
@@ -185,29 +207,63 @@ void KeyValueEditor::addRandom(Row &row)
     connect(row.wanted, &RandomValueFields::edited, this, &KeyValueEditor::edited);
 }
 
+void KeyValueEditor::addViewer(Row &row)
+{
+    row.viewer = new ValueViewer(*row.typed);
+    row.shown = new SecretLines(row.viewer);
+    row.shown->setObjectName(u"shownValue"_s);
+    row.shown->setAccessibleName(tr("Pasted or loaded value"));
+    auto *inside = new QVBoxLayout(row.viewer);
+    inside->setContentsMargins(0, 0, 0, 0);
+    inside->addWidget(row.shown);
+    connect(row.typed, &PasswordField::shownChanged, this,
+            [&row](bool isShown) { showHeld(row, isShown); });
+}
+
+void KeyValueEditor::takeLongText(Row &row)
+{
+    QByteArray whole = wholeOf(row.typed->text());
+    row.typed->forget();
+    if (!whole.isEmpty() && whole.size() <= largestValue)
+        return hold(row, core::SecretBytes::takeFrom(whole), tr("pasted"));
+    core::wipe(whole);
+    followValue(row);
+    Q_EMIT noticeRaised(
+        tr("The value is too long and was not added. A value that is loaded from a file, "
+           "or pasted into an empty field, may have up to 1 MiB."));
+}
+
 void KeyValueEditor::followRandom(Row &row)
 {
     const bool isRandom = row.random->isChecked();
-    const core::SecretBytes before = row.typed->take();
-    release(row);
+    // The next click on the dice brings the value back.
+    if (isRandom && !row.typed->text().isEmpty()) {
+        row.held = row.typed->take();
+        row.origin = tr("typed");
+    }
     row.typed->setEnabled(!isRandom);
     row.file->setEnabled(!isRandom);
     row.wanted->setVisible(isRandom);
-    if (isRandom)
-        row.typed->setPlaceholderText(tr("Random, made by the agent"));
+    followValue(row);
 }
 
 void KeyValueEditor::showHeld(Row &row, bool isShown)
 {
-    row.isShown = isShown;
-    const bool isVisible = isShown && row.held && codec::isPlainText(row.held->view());
-    if (isVisible) {
-        row.shown->show(row.held->clone());
-        row.shown->setShown(true);
-    } else {
+    if (!isShown || !row.usesHeld() || !codec::isPlainText(row.held->view())) {
         row.shown->wipe();
+        return row.viewer->hide();
     }
-    row.shown->setVisible(isVisible);
+    row.shown->show(row.held->clone());
+    row.shown->setShown(true);
+    QRect place(row.widget->mapToGlobal(QPoint(0, row.typed->geometry().bottom() + 2)),
+                QSize(row.widget->width(), 1));
+    row.viewer->setGeometry(place);
+    row.viewer->show();
+    // The number of lines follows from the width.
+    place.setHeight(row.shown->sizeHint().height() + 2 * row.viewer->frameWidth());
+    if (place.bottom() > row.widget->screen()->availableGeometry().bottom())
+        place.moveBottom(row.typed->mapToGlobal(QPoint()).y() - 2);
+    row.viewer->setGeometry(place);
 }
 
 void KeyValueEditor::setKeys(const QStringList &keys)
@@ -248,41 +304,68 @@ QJsonObject KeyValueEditor::generated() const
 
 void KeyValueEditor::remove(Row &row)
 {
-    row.widget->deleteLater();
-    std::erase_if(m_rows, [&row](const auto &each) { return each.get() == &row; });
+    const auto at = std::find_if(m_rows.begin(), m_rows.end(),
+                                 [&row](const auto &each) { return each.get() == &row; });
+    row.widget->hide();
+    if (row.isUnused())
+        row.widget->deleteLater();
+    else
+        m_removed.push_back(std::move(*at));
+    m_rows.erase(at);
     if (m_rows.empty())
         addRow();
     setFocusProxy(m_rows.front()->key);
+    offerRestore();
     Q_EMIT edited();
+}
+
+void KeyValueEditor::restore()
+{
+    removeUnusedRows();
+    const Row &row = *m_rows.emplace_back(std::move(m_removed.back()));
+    m_removed.pop_back();
+    std::sort(m_rows.begin(), m_rows.end(), [this](const auto &left, const auto &right) {
+        return m_list->indexOf(left->widget) < m_list->indexOf(right->widget);
+    });
+    row.widget->show();
+    row.key->setFocus();
+    setFocusProxy(m_rows.front()->key);
+    offerRestore();
+    Q_EMIT edited();
+}
+
+void KeyValueEditor::offerRestore()
+{
+    m_restore->setVisible(!m_removed.empty());
+    if (m_removed.empty())
+        return;
+    QString key = fontMetrics().elidedText(oneLine(m_removed.back()->key->text()), Qt::ElideRight,
+                                           fontMetrics().averageCharWidth() * 18);
+    m_restore->setText(key.isEmpty() ? tr("Restore key")
+                                     : tr("Restore “%1”").arg(key.replace(u'&', u"&&"_s)));
 }
 
 void KeyValueEditor::hold(Row &row, core::SecretBytes value, const QString &origin)
 {
     row.random->setChecked(false);
-    core::SecretBytes before = row.typed->take();
-    row.typed->setReadOnly(true);
-    row.typed->setPlaceholderText(
-        u"%1, %2"_s.arg(counted(static_cast<int>(value.size()), tr("byte"), tr("bytes")), origin));
+    row.typed->forget();
+    row.typed->conceal();
     row.held = std::move(value);
-    offerFile(*row.file, false);
-    showHeld(row, row.isShown);
+    row.origin = origin;
+    row.problem.clear();
     followValue(row);
 }
 
 void KeyValueEditor::release(Row &row)
 {
+    row.typed->forget();
     row.held.reset();
-    row.typed->setReadOnly(false);
-    row.typed->setPlaceholderText(tr("New value"));
-    offerFile(*row.file, true);
-    showHeld(row, row.isShown);
+    showHeld(row, false);
     followValue(row);
 }
 
 void KeyValueEditor::chooseFile(Row &row)
 {
-    if (row.held)
-        return release(row);
     auto *dialog = new QFileDialog(row.widget, tr("Load value from file"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
@@ -309,8 +392,40 @@ void KeyValueEditor::pasteEnv()
         return Q_EMIT noticeRaised(tr("The clipboard has no KEY=value lines."));
     offerToClear(static_cast<int>(read.values.size()));
     take(std::move(read.values));
+    askForValues(read.refused);
+    for (const RefusedKey &each : read.refused)
+        read.problems.removeOne(each.problem);
     if (!read.problems.isEmpty())
-        Q_EMIT noticeRaised(read.problems.join(u'\n'));
+        Q_EMIT noticeRaised(tr("These lines were left out:\n%1").arg(read.problems.join(u'\n')));
+}
+
+void KeyValueEditor::askForValues(const std::vector<RefusedKey> &keys)
+{
+    if (keys.empty())
+        return;
+    removeUnusedRows();
+    for (const RefusedKey &each : keys) {
+        Row &row = rowOf(each.key);
+        row.problem = each.problem;
+        // The pasted text is meant to replace an earlier value.
+        row.random->setChecked(false);
+        release(row);
+    }
+    focusMissingValue();
+}
+
+bool KeyValueEditor::focusMissingValue()
+{
+    const QStringList missing = keysWithoutValue();
+    for (const auto &row : m_rows) {
+        if (!missing.contains(row->key->text().trimmed()))
+            continue;
+        // The layout would show a new row later, and a hidden widget loses the focus.
+        row->widget->show();
+        row->typed->setFocus();
+        return true;
+    }
+    return false;
 }
 
 void KeyValueEditor::offerToClear(int pasted)
@@ -322,32 +437,46 @@ void KeyValueEditor::offerToClear(int pasted)
                           tr("C&lear clipboard"));
 }
 
-void KeyValueEditor::take(std::vector<client::PatchValue> values)
+void KeyValueEditor::removeUnusedRows()
 {
     std::erase_if(m_rows, [](const auto &row) {
-        const bool isUnused = row->key->text().isEmpty() && row->typed->text().isEmpty() &&
-                              !row->held && !row->random->isChecked();
-        if (isUnused)
-            row->widget->deleteLater();
-        return isUnused;
+        if (!row->isUnused())
+            return false;
+        row->widget->deleteLater();
+        return true;
     });
+}
+
+KeyValueEditor::Row &KeyValueEditor::rowOf(const QString &key)
+{
+    const auto same = std::find_if(m_rows.begin(), m_rows.end(),
+                                   [&key](const auto &row) { return row->key->text() == key; });
+    if (same != m_rows.end())
+        return **same;
+    addRow(key);
+    return *m_rows.back();
+}
+
+void KeyValueEditor::take(std::vector<client::PatchValue> values, const QString &origin)
+{
+    removeUnusedRows();
     for (client::PatchValue &value : values) {
-        auto same = std::find_if(m_rows.begin(), m_rows.end(), [&](const auto &row) {
-            return row->key->text() == value.keyName;
-        });
-        if (same == m_rows.end()) {
-            addRow(value.keyName);
-            same = std::prev(m_rows.end());
+        Row &row = rowOf(value.keyName);
+        if (value.generate) {
+            row.random->setChecked(true);
+            row.wanted->setWanted(*value.generate);
+        } else {
+            hold(row, std::move(value.value), origin);
         }
-        hold(**same, std::move(value.value), tr("pasted"));
     }
     if (m_rows.empty())
         addRow();
+    setFocusProxy(m_rows.front()->key);
 }
 
 core::SecretBytes KeyValueEditor::valueOf(const Row &row)
 {
-    if (row.held)
+    if (row.usesHeld())
         return row.held->clone();
     QByteArray utf8 = row.typed->text().toUtf8();
     return core::SecretBytes::takeFrom(utf8);
@@ -355,12 +484,38 @@ core::SecretBytes KeyValueEditor::valueOf(const Row &row)
 
 void KeyValueEditor::followValue(Row &row)
 {
-    const core::SecretBytes value = valueOf(row);
-    const bool isUntouched = value.isEmpty() && !row.held;
-    const QStringList hints = isUntouched ? QStringList() : codec::valueHints(value);
-    row.hints->setText(hints.isEmpty() ? QString() : tr("Note: %1").arg(hints.join(u", "_s)));
-    row.hints->setVisible(!hints.isEmpty());
+    showState(row);
     Q_EMIT edited();
+}
+
+void KeyValueEditor::showState(Row &row)
+{
+    const bool isRandom = row.random->isChecked();
+    if (isRandom)
+        row.typed->setPlaceholderText(tr("Random, made by the agent"));
+    else if (row.held)
+        row.typed->setPlaceholderText(u"%1, %2"_s.arg(
+            counted(static_cast<int>(row.held->size()), tr("byte"), tr("bytes")), row.origin));
+    else
+        row.typed->setPlaceholderText(tr("New value"));
+    row.typed->setToolTip(
+        row.held ? tr("Type to replace the value. It returns if you delete your text.")
+                 : tr("New value of the key. Wiped from this computer a minute after it is sent."));
+    const core::SecretBytes value = valueOf(row);
+    const bool isUntouched = value.isEmpty() && !row.usesHeld();
+    const QStringList hints = isUntouched ? QStringList() : codec::valueHints(value);
+    const bool isMarked = isUntouched && !isRandom && !row.problem.isEmpty();
+    if (isMarked)
+        row.hints->setText(row.problem);
+    else
+        row.hints->setText(hints.isEmpty() ? QString() : tr("Note: %1").arg(hints.join(u", "_s)));
+    row.hints->setVisible(!row.hints->text().isEmpty());
+    row.typed->setAccessibleDescription(row.hints->text());
+    const QString tone = isMarked ? u"bad"_s : QString();
+    if (row.typed->property("tone").toString() != tone) {
+        setTone(*row.typed, tone);
+        setTone(*row.hints, tone);
+    }
 }
 
 QStringList KeyValueEditor::keys() const
@@ -412,20 +567,20 @@ QStringList KeyValueEditor::keysWithoutValue() const
 
 void KeyValueEditor::wipe()
 {
-    for (const auto &row : m_rows) {
-        // The wish for a random value is no secret.
-        if (row->random->isChecked())
-            continue;
-        const core::SecretBytes typed = row->typed->take();
+    for (const auto &row : std::exchange(m_removed, {})) {
         release(*row);
+        row->widget->deleteLater();
     }
+    offerRestore();
+    for (const auto &row : m_rows)
+        release(*row);
 }
 
 void KeyValueEditor::forget()
 {
     std::vector<Row *> filled;
     for (const auto &row : m_rows) {
-        if (row->held || !row->typed->text().isEmpty())
+        if (row->usesHeld() || !row->typed->text().isEmpty())
             filled.push_back(row.get());
     }
     wipe();

@@ -2,6 +2,7 @@
 // hidden. The agent can also make a random value.
 #pragma once
 
+#include "console/models/env_text.h"
 #include "console/widgets/banner.h"
 #include "console/widgets/password_field.h"
 #include "console/widgets/secret_reveal.h"
@@ -31,8 +32,11 @@ public:
     void setGenerated(const QJsonObject &values);
     /// Returns the random values that are asked for, in the same form.
     [[nodiscard]] QJsonObject generated() const;
-    /// Sets the values of existing keys and adds rows for new ones.
-    void take(std::vector<client::PatchValue> values);
+    /// Sets the values of existing keys and adds rows for new ones. `origin` tells the user where
+    /// they are from.
+    void take(std::vector<client::PatchValue> values, const QString &origin = tr("pasted"));
+    /// Sets the focus to the first key without a value. Returns false if there is none.
+    bool focusMissingValue();
     /// Returns key names without values, for a draft.
     [[nodiscard]] QStringList keys() const;
     /// Returns copies of the values. Skips rows without a name and a value. An error names the row.
@@ -52,12 +56,23 @@ private:
     struct Row;
 
     void addRandom(Row &row);
+    void addViewer(Row &row);
+    /// Holds a pasted text that is too long for the field.
+    void takeLongText(Row &row);
+    /// Returns the row of that key, which is added if there is none.
+    [[nodiscard]] Row &rowOf(const QString &key);
+    void removeUnusedRows();
+    void askForValues(const std::vector<RefusedKey> &keys);
+    /// Brings back the row that was removed last.
+    void restore();
+    void offerRestore();
+    static void showState(Row &row);
     void followRandom(Row &row);
     void pasteEnv();
     /// Offers to clear the clipboard, which still has the pasted values.
     void offerToClear(int pasted);
-    /// Shows a pasted or loaded value below its field.
-    void showHeld(Row &row, bool isShown);
+    /// Shows a pasted or loaded value in a popup below its field, so that no row moves.
+    static void showHeld(Row &row, bool isShown);
     void chooseFile(Row &row);
     void hold(Row &row, core::SecretBytes value, const QString &origin);
     void release(Row &row);
@@ -67,9 +82,12 @@ private:
     [[nodiscard]] static core::SecretBytes valueOf(const Row &row);
 
     std::vector<std::unique_ptr<Row>> m_rows;
+    /// Hidden rows that can be restored, with their values.
+    std::vector<std::unique_ptr<Row>> m_removed;
     QVBoxLayout *m_list;
     QPushButton *m_add;
     QPushButton *m_paste;
+    QPushButton *m_restore;
     Banner *m_clipboard;
 };
 

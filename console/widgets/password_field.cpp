@@ -8,17 +8,17 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-PasswordField::PasswordField(QWidget *parent) : QLineEdit(parent)
+PasswordField::PasswordField(QWidget *parent)
+    : QLineEdit(parent), m_look(addAction(icon(u"reveal"_s, Tone::Muted), TrailingPosition))
 {
     setEchoMode(Password);
     setInputMethodHints(Qt::ImhHiddenText | Qt::ImhNoPredictiveText | Qt::ImhNoAutoUppercase);
-    QAction *look = addAction(icon(u"reveal"_s, Tone::Muted), TrailingPosition);
-    look->setText(tr("Show the typed text"));
-    look->setToolTip(look->text());
-    look->setCheckable(true);
-    connect(look, &QAction::toggled, this, [this, look](bool isShown) {
+    m_look->setText(tr("Show the typed text"));
+    m_look->setToolTip(m_look->text());
+    m_look->setCheckable(true);
+    connect(m_look, &QAction::toggled, this, [this](bool isShown) {
         setEchoMode(isShown ? Normal : Password);
-        look->setIcon(icon(isShown ? u"conceal"_s : u"reveal"_s, Tone::Muted));
+        m_look->setIcon(icon(isShown ? u"conceal"_s : u"reveal"_s, Tone::Muted));
         Q_EMIT shownChanged(isShown);
     });
 }
@@ -32,6 +32,11 @@ core::SecretBytes PasswordField::take()
     setText({});
     core::wipe(typed);
     return core::SecretBytes::takeFrom(utf8);
+}
+
+void PasswordField::conceal()
+{
+    m_look->setChecked(false);
 }
 
 void PasswordField::forget()

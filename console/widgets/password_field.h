@@ -18,10 +18,15 @@ public:
     /// Returns the typed text in UTF-8, empties the field and wipes its buffer.
     [[nodiscard]] core::SecretBytes take();
     void forget() override;
+    /// Hides the text again.
+    void conceal();
 
 Q_SIGNALS:
     /// The user has pressed the button that shows the text.
     void shownChanged(bool isShown);
+
+private:
+    QAction *m_look;
 };
 
 } // namespace sb::console

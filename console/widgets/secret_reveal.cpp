@@ -49,7 +49,6 @@ void SecretLines::show(core::SecretBytes value)
     m_value = std::move(value);
     m_isText = codec::isPlainText(m_value.view());
     m_isShown = false;
-    m_wasSeen = false;
     layOut();
 }
 
@@ -137,8 +136,6 @@ void SecretLines::paintEvent(QPaintEvent *)
         painter.drawText(spacing::one, baseline, QString(dots, QChar(0x2022)));
         return;
     }
-    const QRect firstLine = QRect(0, spacing::half, 1, metrics.height()) & viewport()->rect();
-    m_wasSeen = m_wasSeen || viewport()->visibleRegion().boundingRect().contains(firstLine);
     painter.setPen(toneColour(Tone::Neutral, palette()));
     for (auto line = static_cast<std::size_t>(verticalScrollBar()->value());
          line < m_lines.size() && baseline < viewport()->height() + metrics.height(); ++line) {
@@ -229,7 +226,7 @@ void SecretReveal::forget()
 
 bool SecretReveal::isUntouched() const
 {
-    return !m_lines->value().isEmpty() && !m_isTouched && !m_lines->wasSeen();
+    return !m_lines->value().isEmpty() && !m_isTouched;
 }
 
 void SecretReveal::conceal()
@@ -286,6 +283,7 @@ void SecretReveal::copyText(const core::SecretBytes &text)
             .arg(std::chrono::duration_cast<std::chrono::seconds>(clipboard.keepFor()).count()));
     connect(&clipboard, &SecretClipboard::cleared, this, &SecretReveal::noteCleared,
             Qt::UniqueConnection);
+    Q_EMIT copied();
 }
 
 void SecretReveal::noteCleared()

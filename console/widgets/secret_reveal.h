@@ -34,9 +34,6 @@ public:
 
     [[nodiscard]] bool isText() const { return m_isText; }
 
-    /// True once the beginning of the value was on the screen. In a list, it may be out of sight.
-    [[nodiscard]] bool wasSeen() const { return m_wasSeen; }
-
 protected:
     void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
@@ -56,7 +53,6 @@ private:
     std::vector<Line> m_lines;
     bool m_isShown = false;
     bool m_isText = true;
-    bool m_wasSeen = false;
 };
 
 class SecretReveal : public QWidget, public SecretHolder
@@ -82,12 +78,13 @@ public:
 
     [[nodiscard]] SecretLines &lines() { return *m_lines; }
 
-    /// True when the value would be lost: it was not on the screen, and not copied or saved.
+    /// True when the value would be lost: it was neither copied nor saved.
     [[nodiscard]] bool isUntouched() const;
 
 Q_SIGNALS:
     /// The window was locked while a value was shown.
     void forgotten();
+    void copied();
     /// The user has saved the value in a file.
     void saved();
 

@@ -15,6 +15,7 @@
 #include <QInputDialog>
 #include <QKeyEvent>
 #include <QMenu>
+#include <QPainter>
 #include <QScrollBar>
 #include <QStyledItemDelegate>
 
@@ -24,11 +25,36 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Cuts long texts where the column says.
+/// Cuts long texts where the column says, and draws production as a tag.
 class CellDelegate final : public QStyledItemDelegate
 {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
+
+    void paint(QPainter *painter, const QStyleOptionViewItem &option,
+               const QModelIndex &index) const override
+    {
+        if (static_cast<Tone>(index.data(TableModel::ToneRole).toInt()) != Tone::Production)
+            return QStyledItemDelegate::paint(painter, option, index);
+        QStyleOptionViewItem cell = option;
+        initStyleOption(&cell, index);
+        const QString whole = std::exchange(cell.text, {});
+        cell.widget->style()->drawControl(QStyle::CE_ItemViewItem, &cell, painter, cell.widget);
+        // The text begins where those of the other cells do.
+        constexpr int inside = 6;
+        QRect tag = cell.rect.adjusted(5, 3, 0, -3);
+        const QString text =
+            cell.fontMetrics.elidedText(whole, cell.textElideMode, tag.width() - 2 * inside);
+        tag.setWidth(cell.fontMetrics.horizontalAdvance(text) + 2 * inside);
+        painter->save();
+        painter->setRenderHint(QPainter::Antialiasing);
+        painter->setPen(Qt::NoPen);
+        painter->setBrush(toneBackground(Tone::Production, currentPalette()));
+        painter->drawRoundedRect(tag, spacing::half, spacing::half);
+        painter->setPen(toneColour(Tone::Production, currentPalette()));
+        painter->drawText(tag, Qt::AlignCenter, text);
+        painter->restore();
+    }
 
 protected:
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
@@ -208,6 +234,8 @@ void TableView::selectSourceRow(int row)
     const QModelIndex index = m_table->mapFromSource(m_table->table().index(row, column));
     if (index.isValid())
         setCurrentIndex(index);
+    else
+        selectionModel()->clear();
 }
 
 QByteArray TableView::columnSignature() const

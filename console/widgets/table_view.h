@@ -30,7 +30,7 @@ public:
 
     /// Returns the row of the TableModel, or -1.
     [[nodiscard]] int currentSourceRow() const;
-    /// -1 clears the selection.
+    /// -1 and a row that a filter hides clear the selection.
     void selectSourceRow(int row);
 
     [[nodiscard]] QByteArray saveLayout() const;

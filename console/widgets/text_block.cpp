@@ -1,13 +1,17 @@
 #include "console/widgets/text_block.h"
 
+#include "console/look/colours.h"
 #include "console/look/text_style.h"
+#include "console/models/link_text.h"
 
 #include <memory>
 
-#include <QEvent>
+#include <QDesktopServices>
 #include <QMimeData>
+#include <QMouseEvent>
 #include <QTextFrame>
 #include <QTextOption>
+#include <QToolTip>
 
 namespace sb::console {
 
@@ -26,6 +30,14 @@ qsizetype placeInText(const QString &text, int inDocument)
 }
 
 } // namespace
+
+void openLink(const QUrl &url, QWidget &place)
+{
+    if (!QDesktopServices::openUrl(url))
+        QToolTip::showText(place.mapToGlobal(QPoint()),
+                           TextBlock::tr("No browser could be started. Copy the address instead."),
+                           &place);
+}
 
 TextBlock::TextBlock(const QString &accessibleName, QWidget *parent) : QTextEdit(parent)
 {
@@ -48,18 +60,56 @@ TextBlock::TextBlock(const QString &accessibleName, QWidget *parent) : QTextEdit
     setSizePolicy(policy);
 }
 
-void TextBlock::show(const QString &text)
+void TextBlock::show(const QString &text, bool hasLinks)
 {
     // An unchanged text keeps its selection.
-    if (m_text != text) {
+    if (m_text != text || m_hasLinks != hasLinks) {
         m_text = text;
-        setPlainText(unhidden(text));
+        m_hasLinks = hasLinks;
+        // QTextEdit would give the new text the format of a link that the cursor is in.
+        document()->setPlainText(unhidden(text));
+        markLinks();
         // The dots of a capital umlaut are higher than the line.
         QTextFrameFormat frame = document()->rootFrame()->frameFormat();
         frame.setTopMargin(1);
         document()->rootFrame()->setFrameFormat(frame);
         forgetHeights();
     }
+}
+
+void TextBlock::markLinks()
+{
+    if (!m_hasLinks)
+        return;
+    for (const TextLink &link : linksIn(toPlainText())) {
+        QTextCharFormat format;
+        format.setAnchor(true);
+        format.setAnchorHref(link.url.toString(QUrl::FullyEncoded));
+        format.setToolTip(tr("Opens %1 in your browser").arg(link.url.host(QUrl::FullyEncoded)));
+        format.setFontUnderline(true);
+        format.setForeground(toneColour(Tone::Info, currentPalette()));
+        QTextCursor cursor(document());
+        cursor.setPosition(static_cast<int>(link.from));
+        cursor.setPosition(static_cast<int>(link.from + link.size), QTextCursor::KeepAnchor);
+        cursor.setCharFormat(format);
+    }
+    viewport()->setMouseTracking(true);
+}
+
+void TextBlock::mouseMoveEvent(QMouseEvent *event)
+{
+    QTextEdit::mouseMoveEvent(event);
+    const bool isOnLink = !anchorAt(event->position().toPoint()).isEmpty();
+    viewport()->setCursor(isOnLink ? Qt::PointingHandCursor : Qt::IBeamCursor);
+}
+
+void TextBlock::mouseReleaseEvent(QMouseEvent *event)
+{
+    QTextEdit::mouseReleaseEvent(event);
+    const QString address = anchorAt(event->position().toPoint());
+    // Whoever selects an address wants to copy it.
+    if (event->button() == Qt::LeftButton && !address.isEmpty() && !textCursor().hasSelection())
+        openLink(QUrl(address), *this);
 }
 
 void TextBlock::setIsName(bool isName)
@@ -84,6 +134,9 @@ void TextBlock::changeEvent(QEvent *event)
     QTextEdit::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
         forgetHeights();
+    // The theme has changed.
+    if (event->type() == QEvent::StyleChange)
+        markLinks();
 }
 
 void TextBlock::forgetHeights()

@@ -4,8 +4,12 @@
 
 #include <QHash>
 #include <QTextEdit>
+#include <QUrl>
 
 namespace sb::console {
+
+/// Opens a link of `linksIn` in the browser. A tool tip at `place` tells a failure.
+void openLink(const QUrl &url, QWidget &place);
 
 class TextBlock : public QTextEdit
 {
@@ -14,7 +18,8 @@ class TextBlock : public QTextEdit
 public:
     explicit TextBlock(const QString &accessibleName, QWidget *parent = nullptr);
 
-    void show(const QString &text);
+    /// With `hasLinks`, a click on a web address in the text opens it.
+    void show(const QString &text, bool hasLinks = false);
     /// Set for names and paths, whose parts keep their order. Otherwise each paragraph has the
     /// direction of its script.
     void setIsName(bool isName);
@@ -26,11 +31,15 @@ public:
 protected:
     [[nodiscard]] QMimeData *createMimeDataFromSelection() const override;
     void changeEvent(QEvent *event) override;
+    void mouseMoveEvent(QMouseEvent *event) override;
+    void mouseReleaseEvent(QMouseEvent *event) override;
 
 private:
+    void markLinks();
     void forgetHeights();
 
     QString m_text;
+    bool m_hasLinks = false;
     /// Measured heights by width.
     mutable QHash<int, int> m_heights;
 };

@@ -120,7 +120,7 @@ SeededData seed(BrokerBench &broker)
           u"The relay was moved to another provider."_s);
     data.pendingRequest = patch(
         broker, u"dora"_s, u"vault"_s, u"shop/database"_s, {u"PASSWORD"_s, u"USER"_s},
-        u"The database password leaked into a log on Monday. It has been changed at the database; the shop must get the new one before the old is switched off at 18:00."_s);
+        u"The database password leaked into a log on Monday. It has been changed at the database; the shop must get the new one before the old is switched off at 18:00. See https://tickets.example.org/OPS-812."_s);
     return data;
 }
 
@@ -174,7 +174,8 @@ void seedAdministration(BrokerBench &broker)
     seedRules(broker, project);
     // The requests of `seed` were made before the project.
     broker.sql("UPDATE access_requests SET project_id = '" + project.toLatin1() +
-               "', environment = 'prod' WHERE effective_ref LIKE 'shop/%'");
+               "', environment = 'prod', environment_type = 'prod' "
+               "WHERE effective_ref LIKE 'shop/%'");
     broker.sql("UPDATE access_requests SET min_approvers = 2 "
                "WHERE status = 'pending' AND effective_ref = 'shop/database'");
     broker.addServiceAccount(u"robot"_s, {u"developer"_s});

@@ -322,7 +322,8 @@ private Q_SLOTS:
         dialog.show();
         QVERIFY(QTest::qWaitForWindowActive(&dialog));
         // A key pressed twice must not confirm.
-        QVERIFY(!qobject_cast<QPushButton *>(dialog.focusWidget()));
+        const auto *focused = qobject_cast<QPushButton *>(dialog.focusWidget());
+        QVERIFY(focused && focused->text() == "Cancel"_L1);
         auto *send = ConsoleBench::child<QPushButton>(&dialog, u"send"_s);
         QTest::keyClick(&dialog, Qt::Key_Tab);
         QCOMPARE(dialog.focusWidget(), send);

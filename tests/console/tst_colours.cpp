@@ -86,6 +86,9 @@ private Q_SLOTS:
         check({u"warning"_s, &Colours::warning}, banners[1], leastOfText);
         check({u"bad"_s, &Colours::bad}, banners[2], leastOfText);
         check({u"info"_s, &Colours::info}, banners[3], leastOfText);
+        const Named production{u"productionBack"_s, &Colours::productionBack};
+        check({u"production"_s, &Colours::production}, production, leastOfText);
+        check(texts[0], production, leastOfText);
         for (const Named &button :
              {Named{u"accent"_s, &Colours::accent}, Named{u"accentHover"_s, &Colours::accentHover}})
             check({u"accentText"_s, &Colours::accentText}, button, leastOfText);
@@ -93,7 +96,23 @@ private Q_SLOTS:
             check({u"borderStrong"_s, &Colours::borderStrong}, area, leastOfEdge);
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
     }
+
+    void onlyProductionIsAmber()
+    {
+        using console::Tone;
+        const auto isAmber = [](const QColor &colour) {
+            return colour.hsvHue() >= 25 && colour.hsvHue() <= 60;
+        };
+        for (const QColor window : {Qt::white, Qt::black}) {
+            const QPalette palette(window);
+            for (const Tone tone : {Tone::Neutral, Tone::Muted, Tone::Info, Tone::Good,
+                                    Tone::Warning, Tone::Bad, Tone::Production}) {
+                QCOMPARE(isAmber(toneColour(tone, palette)), tone == Tone::Production);
+                QCOMPARE(isAmber(toneBackground(tone, palette)), tone == Tone::Production);
+            }
+        }
+    }
 };
 
-QTEST_GUILESS_MAIN(TestColours)
+QTEST_MAIN(TestColours)
 #include "tst_colours.moc"

@@ -83,6 +83,7 @@ private Q_SLOTS:
         ConsoleBench bench;
         const QUuid id(bench.broker.submitPatch());
         bench.broker.sql(R"(UPDATE access_requests SET status = 'failed', outcome = 'unknown',
+            target_provider_type = 'vault',
             version_before = '3', failure_reason = 'Vault did not respond.')");
         bench.signIn(u"developer"_s);
         auto *page = bench.page<console::RequestsPage>(u"requests"_s);
@@ -199,8 +200,8 @@ private Q_SLOTS:
             QTest::keyClick(send, Qt::Key_Return);
             QVERIFY(ConsoleBench::waitFor([&] { return view.model()->rowCount() == left; }));
             QCOMPARE(bench.broker.statusOf(core::toText(id)), u"approved"_s);
-            const QString notice = inbox->notice();
-            QVERIFY2(notice.contains(u"Approved the request for app/db"_s), qPrintable(notice));
+            // The last request stays in the details, which tell the same.
+            QCOMPARE(inbox->notice().contains(u"Approved the request for app/db"_s), left > 0);
         }
         QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
     }
@@ -284,7 +285,7 @@ private Q_SLOTS:
         QVERIFY(!ConsoleBench::child<QPushButton>(inbox, u"reject"_s)->isVisible());
     }
 
-    void theShownRequestStaysWhenItsRowGoes()
+    void theNextRequestFollowsTheDecisionOfAnother()
     {
         ConsoleBench bench;
         bench.broker.addUser(u"zoe"_s, {u"approver"_s});
@@ -302,24 +303,27 @@ private Q_SLOTS:
         };
         QCOMPARE(decideElsewhere(shown), 200);
         QVERIFY(ConsoleBench::waitFor([&] { return view.model()->rowCount() == 2; }));
-        // The next click must not apply to the neighbouring request.
-        QCOMPARE(inbox->detail().shownId(), shown);
-        QVERIFY(ConsoleBench::waitFor([&] {
-            return inbox->detail().outcome().startsWith(u"Approved by zoe (zoe@example.org)."_s);
-        }));
-        QVERIFY(!ConsoleBench::child<QPushButton>(inbox, u"approve"_s)->isVisible());
-        QCOMPARE(view.currentSourceRow(), -1);
-
-        // A dialog receives changes of its own request even when the list changes.
-        view.selectSourceRow(0);
         const QUuid next = inbox->detail().shownId();
         QVERIFY(next != shown);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(inbox, u"approve"_s));
+        QCOMPARE(view.currentIndex().row(), 1);
+        QCOMPARE(ConsoleBench::child<QLabel>(&inbox->heading(), u"count"_s)->text(), u"2"_s);
+        // A click that was meant for the other request does nothing.
+        auto *approve = ConsoleBench::child<QPushButton>(inbox, u"approve"_s);
+        QVERIFY(!approve->isEnabled());
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return inbox->notice().contains(u"left your inbox. Approved by zoe"_s); }));
+
+        // A dialog stays with its own request even when the list changes.
+        QVERIFY(ConsoleBench::waitFor([&] { return approve->isEnabled(); }));
+        ConsoleBench::click(approve);
         auto *dialog = bench.dialog<DecideRequestDialog>();
         QCOMPARE(decideElsewhere(next), 200);
         QVERIFY(ConsoleBench::waitFor(
             [&] { return dialog->problem().contains(u"Approved by zoe"_s); }));
         QVERIFY(!ConsoleBench::child<QPushButton>(dialog, u"send"_s)->isVisible());
+        QCOMPARE(inbox->detail().shownId(), next);
+        dialog->close();
+        QVERIFY(ConsoleBench::waitFor([&] { return inbox->detail().shownId() != next; }));
     }
 
     void whatWasApprovedCanBeStopped()

@@ -249,12 +249,6 @@ private Q_SLOTS:
         QVERIFY(ConsoleBench::waitFor([&] {
             return shows(inbox, {u"Secret"_s, u"Requester"_s, u"Approvals"_s, u"Expires"_s});
         }));
-        // A notice that covers the filter has no hole behind its icon.
-        inbox->tell(
-            {.text = u"Approved the request for shop/database. 1 more approval is needed."_s});
-        const auto *sign =
-            ConsoleBench::child<QFrame>(inbox, u"notice"_s)->findChild<IconLabel *>();
-        QTRY_COMPARE(sign->width(), sign->sizeHint().width());
         auto *jobs = bench.page<ObjectPage>(u"jobs"_s);
         chooseRow(jobs, u"sealed"_s);
         QVERIFY(ConsoleBench::waitFor([&] {

@@ -11,7 +11,6 @@
 #include <QFileDialog>
 #include <QMimeData>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QScrollBar>
 #include <QTemporaryDir>
 #include <QTest>
@@ -90,8 +89,9 @@ private Q_SLOTS:
         ConsoleBench::click(buttonOf(dialog, u"B"_s));
         QVERIFY(ConsoleBench::waitFor([&] { return valueIn(dialog, u"B"_s) == "b"; }));
         QVERIFY(secretIn(dialog).lines().isShown() && secretIn(dialog, u"B"_s).lines().isShown());
-        // Until then, closing the window would lose it.
-        QVERIFY(ConsoleBench::waitFor([&] { return !secretIn(dialog, u"B"_s).isUntouched(); }));
+        // Otherwise, closing the window would lose them.
+        for (const QString &key : {u"A"_s, u"B"_s})
+            ConsoleBench::child<QPushButton>(&secretIn(dialog, key), u"copy"_s)->click();
         const QPointer<RevealDialog> open = dialog;
         dialog->reject();
         QVERIFY(!open || valueIn(dialog).isEmpty());
@@ -143,25 +143,26 @@ private Q_SLOTS:
         QVERIFY(!all->isVisible());
     }
 
-    void valuesBelowTheEdgeAreNotLostByAccident()
+    void escapeLosesNothing()
     {
         ConsoleBench bench;
-        std::map<QString, QByteArray> values;
-        for (int key = 10; key < 36; ++key)
-            values[QString::number(key)] = "value";
-        RevealDialog *dialog = openDialog(bench, readableRequest(bench, values));
-        QVERIFY(buttonOf(dialog, u"10"_s));
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(dialog, u"revealAll"_s));
-        // They come one after the other.
-        for (const auto &[key, value] : values)
-            QVERIFY(ConsoleBench::waitFor([&] { return valueIn(dialog, key) == value; }));
-        QVERIFY(ConsoleBench::waitFor([&] { return !secretIn(dialog, u"10"_s).isUntouched(); }));
-        QVERIFY(secretIn(dialog, u"35"_s).lines().isShown());
-        dialog->reject();
+        RevealDialog *dialog = openDialog(bench, readableRequest(bench, {{u"A"_s, "a"}}));
+        ConsoleBench::click(buttonOf(dialog, u"A"_s));
+        QVERIFY(ConsoleBench::waitFor([&] { return secretIn(dialog).lines().isShown(); }));
+        QTest::keyClick(dialog, Qt::Key_Escape);
+        QVERIFY(dialog->isVisible() && !secretIn(dialog).lines().isShown());
+        QCOMPARE(dialog->problem(), QString());
+        QTest::keyClick(dialog, Qt::Key_Escape);
+        QTest::keyClick(dialog, Qt::Key_Escape);
+        dialog->close();
         QVERIFY(dialog->isVisible());
-        QVERIFY2(dialog->problem().contains(u"not looked at"_s), qPrintable(dialog->problem()));
-        dialog->findChild<QScrollArea *>()->ensureWidgetVisible(&secretIn(dialog, u"35"_s));
-        QVERIFY(ConsoleBench::waitFor([&] { return !secretIn(dialog, u"35"_s).isUntouched(); }));
+        QVERIFY2(dialog->problem().contains(u"not copied or saved “A”"_s),
+                 qPrintable(dialog->problem()));
+        QCOMPARE(valueIn(dialog), "a"_ba);
+        ConsoleBench::click(ConsoleBench::child<QPushButton>(&secretIn(dialog), u"copy"_s));
+        QCOMPARE(dialog->problem(), QString());
+        QTest::keyClick(dialog, Qt::Key_Escape);
+        QVERIFY(!dialog->isVisible());
     }
 
     void anOldListDoesNotOfferAValueAgain()

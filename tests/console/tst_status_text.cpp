@@ -2,6 +2,7 @@
 #include "console/look/moment_text.h"
 #include "console/models/decision_text.h"
 #include "console/models/generated_text.h"
+#include "console/models/link_text.h"
 #include "console/models/request_columns.h"
 #include "console/models/timeline_text.h"
 #include "console/records/records.h"
@@ -53,6 +54,38 @@ private Q_SLOTS:
         QCOMPARE(versionText(request), u"3 → 4"_s);
         request.versionBefore.clear();
         QCOMPARE(versionText(request), u"4 after the change"_s);
+        request.targetProviderType = u"file"_s;
+        QCOMPARE(versionText(request), QString());
+    }
+
+    void onlyPlainWebAddressesAreLinks_data()
+    {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("links");
+        const auto row = [](const char *name, const QString &text, const QString &links = {}) {
+            QTest::newRow(name) << text << links;
+        };
+        row("two", u"http://a.example:81/x?y=1#z\nHTTPS://b.example"_s,
+            u"http://a.example:81/x?y=1#z HTTPS://b.example"_s);
+        row("in a sentence", u"(See https://a.example/OPS-1)."_s, u"https://a.example/OPS-1"_s);
+        row("own brackets", u"https://a.example/A_(b), “https://a.example/ü”"_s,
+            u"https://a.example/A_(b) https://a.example/ü"_s);
+        row("other schemes",
+            u"file:///tmp/a javascript:a() sbroker://request/1 xhttp://a.example"_s);
+        row("user name", u"https://a.example@b.example/ https://a.example\\@b.example/"_s);
+        row("look-alike host", u"https://\u0430.example/"_s);
+        row("hidden character", u"https://a.example/"_s + QChar(0x202e) + u"b"_s);
+        row("no host", u"https:// https://... https:///a"_s);
+    }
+
+    void onlyPlainWebAddressesAreLinks()
+    {
+        QFETCH(const QString, text);
+        QFETCH(const QString, links);
+        QStringList found;
+        for (const TextLink &link : linksIn(text))
+            found.append(text.mid(link.from, link.size));
+        QCOMPARE(found.join(u' '), links);
     }
 
     void randomValuesAreDescribed()

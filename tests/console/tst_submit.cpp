@@ -298,6 +298,7 @@ private Q_SLOTS:
         QCOMPARE(ConsoleBench::child<QLineEdit>(dialog, u"secret"_s)->text(), u"app/db"_s);
         QCOMPARE(dialog->keys().keys(), (QStringList{u"A"_s, u"B"_s}));
         // The server has deleted the values.
+        QCOMPARE(dialog->focusWidget()->objectName(), u"value"_s);
         send(dialog);
         auto *question = bench.dialog<QMessageBox>();
         QVERIFY2(question->text().startsWith(u"A, B have no values."_s),
@@ -317,16 +318,98 @@ private Q_SLOTS:
         auto *shown = ConsoleBench::child<console::SecretLines>(dialog, u"shownValue"_s);
         QVERIFY(!shown->isVisible());
         auto *eye = ConsoleBench::child<QLineEdit>(dialog, u"value"_s)->findChild<QToolButton *>();
+        const auto *add = ConsoleBench::child<QPushButton>(dialog, u"addKey"_s);
+        QCoreApplication::processEvents();
+        const QPoint below = add->pos();
         ConsoleBench::click(eye);
         QVERIFY(shown->isVisible() && shown->isShown());
+        QCoreApplication::processEvents();
+        QCOMPARE(add->pos(), below);
         QCOMPARE(shown->value().view(), "canary-5d1e");
-        ConsoleBench::click(eye);
-        QVERIFY(!shown->isVisible() && shown->value().isEmpty());
+        QTest::keyClick(shown, Qt::Key_Escape);
+        QTRY_VERIFY(!shown->isVisible() && shown->value().isEmpty());
+        QVERIFY(dialog->isVisible());
         auto *offer = ConsoleBench::child<console::Banner>(dialog, u"clipboard"_s);
         QVERIFY(offer->isVisible());
         ConsoleBench::click(offer->findChild<QPushButton *>());
         QVERIFY(QGuiApplication::clipboard()->text().isEmpty());
         QVERIFY(ConsoleBench::waitFor([&] { return !offer->isVisible(); }));
+    }
+
+    void aLineWithoutAClearValueGetsAnEmptyRow()
+    {
+        ConsoleBench bench;
+        SubmitRequestDialog *dialog = openDialog(bench);
+        QGuiApplication::clipboard()->setText(u"USER=shop\nURL=db://${USER}\n"_s);
+        ConsoleBench::click(ConsoleBench::child<QPushButton>(dialog, u"pasteEnv"_s));
+        QCOMPARE(dialog->keys().keys(), QStringList({u"USER"_s, u"URL"_s}));
+        QWidget *value = dialog->focusWidget();
+        const auto *hint = ConsoleBench::child<QLabel>(value->parentWidget(), u"hints"_s);
+        QVERIFY(hint->isVisible() && hint->text().startsWith(u"Line 2: The value refers"_s));
+        send(dialog);
+        auto *question = bench.dialog<QMessageBox>();
+        QVERIFY(question->text().startsWith(u"URL has no value."_s));
+        question->reject();
+        QTest::keyClicks(value, u"db://shop"_s);
+        QVERIFY(!hint->text().startsWith(u"Line"_s));
+        send(dialog);
+        QVERIFY(ConsoleBench::waitFor([&] { return bench.broker.count("secret_wraps") == 2; }));
+    }
+
+    void noClickLosesAValue()
+    {
+        console::KeyValueEditor keys;
+        keys.show();
+        keys.take(oneValue("pasted"));
+        keys.addRow(u"L"_s);
+        QTRY_COMPARE(keys.findChildren<QLineEdit *>(u"value"_s).size(), 2);
+        const auto first = [&keys] { return std::string(keys.values()->front().value.view()); };
+        auto *value = ConsoleBench::child<QLineEdit>(&keys, u"value"_s);
+        QTest::keyClick(value, Qt::Key_X);
+        QCOMPARE(first(), "x");
+        QTest::keyClick(value, Qt::Key_Backspace);
+        QCOMPARE(first(), "pasted");
+        QTest::keyClicks(value, u"typed"_s);
+        auto *dice = ConsoleBench::child<QToolButton>(&keys, u"random"_s);
+        dice->click();
+        QCOMPARE(first(), "");
+        dice->click();
+        QCOMPARE(first(), "typed");
+        const QList<QToolButton *> bins = keys.findChildren<QToolButton *>(u"removeKey"_s);
+        for (QToolButton *bin : bins)
+            bin->click();
+        QCOMPARE(keys.keys(), QStringList());
+        auto *restore = ConsoleBench::child<QPushButton>(&keys, u"restoreKey"_s);
+        ConsoleBench::click(restore);
+        ConsoleBench::click(restore);
+        QCOMPARE(keys.keys(), QStringList({u"K"_s, u"L"_s}));
+        QCOMPARE(first(), "typed");
+        // Locking also wipes what was removed.
+        bins.front()->click();
+        keys.forget();
+        QVERIFY(!restore->isVisible());
+    }
+
+    void anotherPathDoesNotKeepTheOldPlace()
+    {
+        ConsoleBench bench;
+        bench.signIn(u"developer"_s);
+        const api::AccessRequest earlier{.justification = u"rotate"_s,
+                                         .targetProviderType = u"file"_s,
+                                         .targetSecretRef = u"shop/staging/db"_s,
+                                         .clusterName = u"eu-1"_s,
+                                         .projectId = QUuid::createUuid(),
+                                         .environment = u"staging"_s};
+        SubmitRequestDialog(bench.session(), bench.store()).startWith(earlier);
+        for (const bool isDraft : {true, false}) {
+            SubmitRequestDialog dialog(bench.session(), bench.store());
+            if (!isDraft)
+                dialog.startWith(earlier);
+            const auto *place = ConsoleBench::child<QLabel>(&dialog, u"place"_s);
+            QVERIFY2(place->text().endsWith(u"staging"_s), qPrintable(place->text()));
+            QTest::keyClicks(ConsoleBench::child<QLineEdit>(&dialog, u"secret"_s), u"2"_s);
+            QCOMPARE(place->text(), u"file"_s);
+        }
     }
 
     void valuesOfAnyKind_data()

@@ -78,7 +78,7 @@ const QByteArray requests = R"(
            (ARRAY['["PASSWORD"]', '["API_KEY", "WEBHOOK_SECRET"]', '["USER", "PASSWORD"]', '["TOKEN"]'])[1 + n % 4]::jsonb AS keys,
            (ARRAY['Monthly rotation.',
                   'The old key expires on Friday; Stripe has issued a new one for the Austrian and the Swiss accounts.',
-                  'Ticket OPS-4711: the relay refuses our password since the update last night.',
+                  'The relay refuses our password since the update last night: https://tickets.example.org/OPS-4711',
                   'Größenänderung der Datenbank: neuer Benutzer für die Übergangszeit.'])[1 + n % 4] AS why,
            interval '2 minutes' * (1 + n % 9 * (n % 9) * 3) AS took
     FROM generate_series(1, 210) n;
@@ -88,6 +88,7 @@ const QByteArray requests = R"(
         'justification', w.why, 'target_keys', w.keys, 'cluster_name', 'eu-central-1', 'kv_mount', 'kv-kundenportal',
         'target_secret_ref', 'kundenportal/' || w.place || '/' || w.name,
         'effective_ref', 'kundenportal/' || w.place || '/' || w.name, 'project_id', p.id, 'environment', w.place,
+        'environment_type', (SELECT type FROM environments e WHERE e.project_id = p.id AND e.name = w.place),
         'min_approvers', 1 + n % 2, 'created_at', w.at, 'updated_at', w.at + w.took, 'expires_at', w.at + interval '14 days',
         'decided_at', CASE WHEN w.status <> 'pending' THEN w.at + w.took END,
         'finished_at', CASE WHEN w.status <> 'pending' THEN w.at + w.took END,

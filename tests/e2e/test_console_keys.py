@@ -139,6 +139,8 @@ class ConsoleKeys(programs.ProgramTest):
             keys.wait_at("Value of PASSWORD, shown")
         # The value itself is only drawn. A copy shows it to the test.
         keys.press("ctrl+c", "Escape")
+        keys.wait_at("Value of PASSWORD, hidden")
+        keys.press("Escape")
         keys.wait_at("Requests")
         keys.press("ctrl+f", "ctrl+v")
         self.assertEqual(self.screen.text("Quick filter of Requests"), "rose")

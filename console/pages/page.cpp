@@ -1,0 +1,25 @@
+#include "console/pages/page.h"
+
+#include "console/look/text_style.h"
+
+namespace sb::console {
+
+Page::Page(PageInfo info, QWidget *parent)
+    : QWidget(parent), m_info(std::move(info)), m_column(new QVBoxLayout),
+      m_heading(new PageHeading(m_info.title, this)), m_notices(new NoticeBar(this))
+{
+    setObjectName(m_info.id);
+    setAccessibleName(m_info.title);
+    m_column->setContentsMargins(spacing::three, spacing::one, spacing::three, 0);
+    m_column->setSpacing(spacing::one);
+    m_column->addWidget(m_heading);
+    auto *whole = new QVBoxLayout(this);
+    whole->setContentsMargins(0, 0, 0, 0);
+    whole->setSpacing(0);
+    whole->addLayout(m_column, 1);
+    whole->addWidget(m_notices);
+}
+
+} // namespace sb::console
+
+#include "moc_page.cpp"

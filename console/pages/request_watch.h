@@ -1,0 +1,49 @@
+// Follows the requests that the user has sent or approved, until nothing more happens to them.
+#pragma once
+
+#include "console/session/call_slot.h"
+#include "console/session/session.h"
+
+#include <vector>
+
+namespace sb::console {
+
+class RequestWatch final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// `session` must outlive the watch.
+    explicit RequestWatch(Session &session, QObject *parent = nullptr);
+
+    /// `request` is the state that the user knows.
+    void follow(const api::AccessRequest &request);
+    void clear();
+
+    /// True while the request waits for approvers, for an agent, or for the user to reveal it.
+    [[nodiscard]] bool isGoingOn(const api::AccessRequest &request) const;
+
+Q_SIGNALS:
+    /// The request has another status or more approvals, or its values are gone.
+    void changed(const sb::api::AccessRequest &before, const sb::api::AccessRequest &now);
+
+private:
+    struct Followed
+    {
+        api::AccessRequest known = {};
+        bool isDue = true;
+    };
+
+    /// Fetches the request with that id again. A null id means all.
+    void look(const QUuid &id);
+    void fetchNext();
+    void take(const QUuid &id, const client::Answer<api::AccessRequest> &answer);
+
+    Session &m_session;
+    std::vector<Followed> m_followed;
+    CallSlot m_call{this};
+    /// A call has failed, so no event tells what was missed.
+    bool m_isBehind = false;
+};
+
+} // namespace sb::console

@@ -1,0 +1,374 @@
+// The pages Inbox and Requests show what matters, and their notices stay true.
+#include "console/look/moment_text.h"
+#include "console/pages/inbox_page.h"
+#include "console/pages/requests_page.h"
+#include "shared/core/uuid_text.h"
+#include "tests/console/admin_clicks.h"
+#include "tests/console/proxied_bench.h"
+#include "tests/console/seeded_data.h"
+
+#include <QClipboard>
+#include <QDesktopServices>
+#include <QJsonDocument>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using namespace sb::console;
+using test::clickOn;
+using test::ConsoleBench;
+
+namespace {
+
+/// The project `shop`, whose environments claim the files below `shop/live/` and `shop/test/`.
+const QByteArray shop = R"(
+    INSERT INTO projects (name) VALUES ('shop');
+    INSERT INTO environments (project_id, name, type)
+    SELECT id, e.name, e.type FROM projects p, (VALUES ('live', 'prod'), ('test', 'staging')) e (name, type)
+    WHERE p.name = 'shop';
+    INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix)
+    SELECT id, 'file', 'shop/' || name || '/' FROM environments WHERE name IN ('live', 'test'))";
+
+QString askToRead(ConsoleBench &bench, const QString &path, const QString &why)
+{
+    const QJsonObject body{{u"target_provider_type"_s, u"file"_s},
+                           {u"target_secret_ref"_s, path},
+                           {u"justification"_s, why}};
+    const test::Reply reply =
+        bench.broker.post(u"/api/v1/requests/read"_s, u"developer"_s, QJsonDocument(body).toJson());
+    if (reply.status != 201)
+        qFatal("no request: %s", reply.body.constData());
+    return reply.object().value("id"_L1).toString();
+}
+
+/// Returns the cell of a visible column.
+QModelIndex cellOf(TablePage *page, int row, const QString &columnId)
+{
+    const TableFilterModel &list = page->panel().filter();
+    for (const int column : page->panel().view().shownColumns()) {
+        if (list.table().columnId(column) == columnId)
+            return list.index(row, column);
+    }
+    return {};
+}
+
+QString selectedId(TablePage *page)
+{
+    return page->panel().view().currentIndex().data(TableModel::IdRole).toString();
+}
+
+bool hasRows(TablePage *page, int count)
+{
+    return ConsoleBench::waitFor([&] { return page->panel().filter().rowCount() == count; });
+}
+
+bool tells(const Page *page, const QString &words)
+{
+    return ConsoleBench::waitFor([&] { return page->notice().contains(words); });
+}
+
+QPushButton *noticeButton(Page *page)
+{
+    return page->notices().findChild<QPushButton *>();
+}
+
+void approveSelected(ConsoleBench &bench, InboxPage *inbox)
+{
+    clickOn(inbox, u"approve"_s);
+    auto *dialog = bench.dialog<DecideRequestDialog>();
+    const auto *send = ConsoleBench::child<QPushButton>(dialog, u"send"_s);
+    QVERIFY(ConsoleBench::waitFor([&] { return send->isEnabled(); }));
+    clickOn(dialog, u"send"_s);
+    test::waitUntilClosed(dialog);
+}
+
+/// Ends the oldest job as an agent.
+void finishJob(ConsoleBench &bench, const QByteArray &result)
+{
+    const auto agent = bench.broker.mintAgent();
+    const QString job =
+        bench.broker.asAgent(agent, "POST", u"/jobs/claim"_s).object().value("id"_L1).toString();
+    const test::Reply reply =
+        bench.broker.asAgent(agent, "POST", u"/jobs/%1/complete"_s.arg(job), result);
+    QVERIFY2(reply.status < 300, reply.body.constData());
+}
+
+SubmitRequestDialog *fillForm(ConsoleBench &bench, RequestsPage *page)
+{
+    page->submit();
+    auto *dialog = bench.dialog<SubmitRequestDialog>();
+    ConsoleBench::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"file"_s);
+    ConsoleBench::child<QLineEdit>(dialog, u"secret"_s)->setText(u"shop/db"_s);
+    ConsoleBench::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"rotat"_s);
+    test::typeInto(dialog, u"key"_s, u"PASSWORD"_s);
+    test::typeInto(dialog, u"value"_s, u"tulip"_s);
+    return dialog;
+}
+
+void sendForm(SubmitRequestDialog *dialog)
+{
+    clickOn(dialog, u"send"_s);
+    test::waitUntilClosed(dialog);
+}
+
+QStringList blueButtonsIn(const Page *page)
+{
+    QStringList names;
+    for (const QPushButton *button : page->findChildren<QPushButton *>()) {
+        if (button->isVisible() && button->property("tone") == u"primary"_s)
+            names.append(button->objectName());
+    }
+    return names;
+}
+
+} // namespace
+
+class TestRequestPages : public QObject
+{
+    Q_OBJECT
+
+public Q_SLOTS:
+
+    void visit(const QUrl &url) { m_visited.append(url); }
+
+private Q_SLOTS:
+
+    void productionAndTheUnusualAreMarked()
+    {
+        ConsoleBench bench;
+        bench.broker.sql(shop);
+        askToRead(bench, u"shop/live/payroll"_s, u"quickly"_s);
+        askToRead(bench, u"shop/test/db"_s, u"rotate"_s);
+        QVERIFY(!bench.broker.submitPatch(R"({"A":"1","B":"2"})").isEmpty());
+        bench.signIn(u"approver"_s);
+        auto *inbox = bench.page<InboxPage>(u"inbox"_s);
+        QVERIFY(hasRows(inbox, 3));
+        const auto cell = [inbox](const QString &column) {
+            return cellOf(inbox, inbox->panel().view().currentIndex().row(), column);
+        };
+        test::chooseRow(inbox, u"app/db"_s);
+        QCOMPARE(cell(u"keys"_s).data(), u"2: A, B"_s);
+        const auto *history = ConsoleBench::child<QLabel>(inbox, u"history"_s);
+        for (const bool isLive : {false, true}) {
+            test::chooseRow(inbox, isLive ? u"payroll"_s : u"shop/test"_s);
+            QCOMPARE(cell(u"keys"_s).data(), u"all keys"_s);
+            QCOMPARE(cell(u"environment"_s).data(), isLive ? u"Production"_s : u"Staging"_s);
+            QCOMPARE(cell(u"environment"_s).data(TableModel::ToneRole).toInt(),
+                     static_cast<int>(isLive ? Tone::Production : Tone::Neutral));
+            QCOMPARE(ConsoleBench::child<QLabel>(inbox, u"production"_s)->isVisible(), isLive);
+            clickOn(inbox, u"approve"_s);
+            auto *dialog = bench.dialog<DecideRequestDialog>();
+            QCOMPARE(test::effectIn(dialog).startsWith(u"Production."_s), isLive);
+            QCOMPARE(ConsoleBench::child<Banner>(dialog, u"effect"_s)->property("tone"),
+                     isLive ? u"production"_s : u"info"_s);
+            dialog->reject();
+        }
+        QVERIFY(ConsoleBench::waitFor([&] {
+            return history->isVisible() && history->text().startsWith(u"First request"_s);
+        }));
+    }
+
+    void anOlderServerLeavesTheNameOfTheEnvironment()
+    {
+        RowTableModel<api::AccessRequest> model(requestColumns());
+        model.setRows({{.effectiveRef = u"shop/prod/db"_s, .environment = u"prod"_s}});
+        QCOMPARE(model.columnId(5), u"environment"_s);
+        QCOMPARE(model.index(0, 5).data(), u"prod"_s);
+        QCOMPARE(historyText(model.at(0)), QString());
+        QCOMPARE(linkTo(model.at(0)), u"sbroker://request/"_s + model.rowId(0));
+    }
+
+    void theReasonHasRoomAndTheButtonsStay()
+    {
+        ConsoleBench bench;
+        askToRead(bench, u"kundenportal/prod-eu-central-1/database"_s, u"short"_s);
+        askToRead(bench, u"kundenportal/staging-eu-central-1/feature-flags"_s,
+                  u"The old key expires on Friday.\n"_s.repeated(12));
+        bench.signIn(u"approver"_s);
+        bench.window().resize(1366, 740);
+        auto *inbox = bench.page<InboxPage>(u"inbox"_s);
+        const auto *approve = ConsoleBench::child<QPushButton>(inbox, u"approve"_s);
+        QList<QPoint> places;
+        for (const QString &row : {u"short"_s, u"Friday"_s}) {
+            test::chooseRow(inbox, row);
+            // The details are whole when they name the approvers.
+            QVERIFY(ConsoleBench::waitFor([&] {
+                const auto facts = inbox->findChildren<TextBlock *>();
+                return std::any_of(facts.begin(), facts.end(), [](const TextBlock *fact) {
+                    return fact->isVisible() && fact->accessibleName() == "Can approve"_L1;
+                });
+            }));
+            QTest::qWait(50);
+            places.append(approve->mapTo(inbox, QPoint()));
+        }
+        QCOMPARE(places.at(1), places.at(0));
+        const TableView &view = inbox->panel().view();
+        QVERIFY(!cellOf(inbox, 0, u"project"_s).isValid());
+        QCOMPARE_GE(view.columnWidth(cellOf(inbox, 0, u"justification"_s).column()),
+                    view.fontMetrics().averageCharWidth() * 40);
+    }
+
+    void theApproverLearnsWhatBecameOfARequest_data()
+    {
+        QTest::addColumn<bool>("hasEvents");
+        QTest::newRow("with events") << true;
+        QTest::newRow("without") << false;
+    }
+
+    void theApproverLearnsWhatBecameOfARequest()
+    {
+        QFETCH(const bool, hasEvents);
+        std::optional<ConsoleBench> direct;
+        std::optional<test::ProxiedBench> proxied;
+        ConsoleBench &bench = hasEvents ? direct.emplace() : proxied.emplace();
+        for (int number = 0; number < 3; ++number)
+            QVERIFY(!bench.broker.submitRead().isEmpty());
+        bench.signIn(u"approver"_s);
+        auto *inbox = bench.page<InboxPage>(u"inbox"_s);
+        QVERIFY(hasRows(inbox, 3));
+        const QString first = selectedId(inbox);
+        approveSelected(bench, inbox);
+        const QString second = selectedId(inbox);
+        approveSelected(bench, inbox);
+        QVERIFY(tells(inbox, u"Approved the request for app/db."_s));
+        QCOMPARE(inbox->notices().shown().tone, Tone::Info);
+        // The console polls a server without events only every few seconds.
+        const auto poll = [&] {
+            if (!hasEvents)
+                Q_EMIT bench.session().refreshDue();
+        };
+        finishJob(bench, R"({"status":"failed","error":"the secret is not a JSON object"})");
+        poll();
+        QVERIFY(tells(inbox, u"failed: the secret is not a JSON object"_s));
+        QCOMPARE(inbox->notices().shown().tone, Tone::Bad);
+        // The failure returns after another notice, also after a visit to another page.
+        inbox->tell({.text = u"Something else."_s});
+        bench.window().showPage(u"requests"_s);
+        bench.window().showPage(u"inbox"_s);
+        QVERIFY(inbox->notice().contains(u"failed"_s));
+        ConsoleBench::click(noticeButton(inbox));
+        QCOMPARE(core::toText(inbox->detail().shownId()), first);
+        test::answerRead(bench.broker, bench.broker.mintAgent(), second, {{u"A"_s, "a"}});
+        poll();
+        QVERIFY(tells(inbox, u"An agent has read all values of app/db."_s));
+        QCOMPARE(inbox->notices().shown().tone, Tone::Good);
+    }
+
+    void aNewRequestIsSelectedAndToldOnce()
+    {
+        ConsoleBench bench;
+        const QString old = bench.broker.submitPatch();
+        bench.signIn(u"developer"_s);
+        auto *page = bench.page<RequestsPage>(u"requests"_s);
+        QVERIFY(hasRows(page, 1));
+        page->panel().quickFilter().setText(u"app/db"_s);
+        sendForm(fillForm(bench, page));
+        const QString id = core::toText(page->detail().shownId());
+        QVERIFY(id != old && selectedId(page) != old);
+        QVERIFY(ConsoleBench::waitFor([&] { return selectedId(page) == id; }));
+        QCOMPARE(page->notice(), u"Request created. 1 approval is needed."_s);
+        bench.broker.approve(id);
+        QVERIFY(ConsoleBench::waitFor([&] { return !page->detail().outcome().isEmpty(); }));
+        QCOMPARE(page->notice(), QString());
+        // The details have the note of the agent, too.
+        bench.broker.sql("UPDATE sync_jobs SET note = 'Vault is sealed.'");
+        page->detail().refresh();
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return page->detail().outcome().endsWith(u"Vault is sealed."_s); }));
+        // A link to a request also removes the filter that hides it.
+        page->panel().quickFilter().setText(u"shop/db"_s);
+        page->open(old);
+        QCOMPARE(selectedId(page), old);
+    }
+
+    void aSentRequestCanBeEditedForAMinute()
+    {
+        ConsoleBench bench;
+        bench.signIn(u"developer"_s);
+        auto *page = bench.page<RequestsPage>(u"requests"_s);
+        sendForm(fillForm(bench, page));
+        const QString first = core::toText(page->detail().shownId());
+        ConsoleBench::click(noticeButton(page));
+        auto *dialog = bench.dialog<SubmitRequestDialog>();
+        QCOMPARE(bench.broker.statusOf(first), u"cancelled"_s);
+        QCOMPARE(dialog->keys().values()->front().value.view(), "tulip");
+        QTest::keyClick(dialog->focusWidget(), Qt::Key_E);
+        sendForm(dialog);
+        QCOMPARE(bench.broker.value("SELECT justification || target_keys::text FROM "
+                                    "access_requests WHERE status = 'pending'"),
+                 u"rotate[\"PASSWORD\"]"_s);
+        const auto mayEdit = [page] { return page->notices().shown().action.contains(u"edit"_s); };
+        QVERIFY(mayEdit());
+        auto *time = ConsoleBench::child<QTimer>(page, u"editTime"_s);
+        QCOMPARE(time->interval(), 60'000);
+        time->start(0);
+        QTRY_VERIFY(!mayEdit());
+        sendForm(fillForm(bench, page));
+        QVERIFY(mayEdit());
+        bench.session().lock();
+        QVERIFY(!mayEdit());
+    }
+
+    void valuesThatWaitAreOnTop()
+    {
+        ConsoleBench bench;
+        const QString id = bench.broker.submitRead();
+        const QString later = bench.broker.submitPatch();
+        bench.signIn(u"developer"_s);
+        auto *page = bench.page<RequestsPage>(u"requests"_s);
+        QVERIFY(hasRows(page, 2));
+        QCOMPARE(selectedId(page), later);
+        bench.broker.approve(id);
+        test::answerRead(bench.broker, bench.broker.mintAgent(), id, {{u"A"_s, "a"}});
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return cellOf(page, 0, u"status"_s).data(TableModel::IdRole) == id; }));
+        const QModelIndex status = cellOf(page, 0, u"status"_s);
+        // A day, or just less.
+        const QString left = status.data().toString();
+        QVERIFY2(left == u"ready to reveal, 23 h"_s ||
+                     left == u"ready to reveal, "_s + spanText(std::chrono::hours(24)),
+                 qPrintable(left));
+        QCOMPARE(status.data(TableModel::ToneRole).toInt(), static_cast<int>(Tone::Info));
+        QCOMPARE(status.data(TableModel::ExactRole), u"executed"_s);
+        QCOMPARE(selectedId(page), later);
+        // The page has one blue button.
+        QTRY_COMPARE(blueButtonsIn(page), QStringList{u"newRequest"_s});
+        page->open(id);
+        QTRY_COMPARE(blueButtonsIn(page), QStringList{u"reveal"_s});
+    }
+
+    void linksAreCopiedAndOpened()
+    {
+        ConsoleBench bench([](config::ServerConfig &config) {
+            config.pagesUrl = u"https://broker.example.org"_s;
+        });
+        const QUrl ticket(u"https://tickets.example.org/OPS-812"_s);
+        const QString id = askToRead(bench, u"app/db"_s, ticket.toString() + u" <b>says</b> why"_s);
+        askToRead(bench, u"app/other"_s, u"no address in this text"_s);
+        bench.signIn(u"approver"_s);
+        auto *inbox = bench.page<InboxPage>(u"inbox"_s);
+        test::chooseRow(inbox, u"app/db"_s);
+        clickOn(inbox, u"copyLink"_s);
+        QCOMPARE(QGuiApplication::clipboard()->text(),
+                 u"https://broker.example.org/requests/"_s + id);
+        QDesktopServices::setUrlHandler(u"https"_s, this, "visit");
+        const auto clickOnReason = [inbox] {
+            QCoreApplication::processEvents();
+            for (const TextBlock *text : inbox->findChildren<TextBlock *>()) {
+                if (text->accessibleName() == "Justification"_L1)
+                    QTest::mouseClick(text->viewport(), Qt::LeftButton, {}, {20, 8});
+            }
+        };
+        clickOnReason();
+        test::chooseRow(inbox, u"app/other"_s);
+        clickOnReason();
+        QDesktopServices::unsetUrlHandler(u"https"_s);
+        QCOMPARE(m_visited, QList{ticket});
+    }
+
+private:
+    QList<QUrl> m_visited;
+};
+
+QTEST_MAIN(TestRequestPages)
+#include "tst_request_pages.moc"
