@@ -1,7 +1,7 @@
 #include "agent/agent.h"
 
+#include "shared/core/build_version.h"
 #include "shared/core/uuid_text.h"
-#include "shared/core/version.h"
 #include "shared/crypto/key_match.h"
 #include "shared/process/json_log.h"
 
@@ -190,7 +190,7 @@ void Agent::beat()
 {
     takeNewCertificate();
     renewSecret();
-    m_api.heartbeat(QString::fromLatin1(core::version), m_watch.served(), m_callContext.get(),
+    m_api.heartbeat(core::versionWord(), m_watch.served(), m_callContext.get(),
                     [this](const Answer<std::optional<std::chrono::seconds>> &answer) {
                         if (answer)
                             keepSecret();

@@ -8,7 +8,7 @@
 #include "agent/providers/file_provider.h"
 #include "agent/providers/kubernetes_provider.h"
 #include "agent/providers/vault_provider.h"
-#include "shared/core/version.h"
+#include "shared/core/build_version.h"
 #include "shared/core/wording.h"
 #include "shared/process/process_signals.h"
 #include "shared/process/service_notifier.h"
@@ -162,7 +162,7 @@ int runAgent(const QStringList &arguments)
         return 0;
     }
     if (arguments.contains(u"--version"_s)) {
-        print(stdout, u"sb-agent "_s + QString::fromLatin1(core::version));
+        print(stdout, u"sb-agent "_s + core::versionText());
         return 0;
     }
     const auto environment = environmentWith(arguments);

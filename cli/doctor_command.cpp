@@ -5,7 +5,7 @@
 #include "shared/client/await.h"
 #include "shared/codec/json_reader.h"
 #include "shared/contract/routes.h"
-#include "shared/core/version.h"
+#include "shared/core/build_version.h"
 
 #include <map>
 
@@ -233,7 +233,7 @@ void checkAgents(Report &report, Session &session)
 int doctor(Session &session, const Invocation &)
 {
     Report report(session);
-    report.good(u"sbctl"_s, QString::fromLatin1(core::version));
+    report.good(u"sbctl"_s, core::versionText());
     client::HttpClient http(session.transport());
     const auto alive = ask(session, http, routes::healthz);
     if (!alive || alive->status != 200) {

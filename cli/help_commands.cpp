@@ -6,6 +6,7 @@
 #include "cli/exit_codes.h"
 #include "cli/help_text.h"
 #include "cli/output.h"
+#include "shared/core/build_version.h"
 #include "shared/core/version.h"
 
 #include <QJsonDocument>
@@ -47,8 +48,8 @@ int version(const Invocation &given)
 {
     const QString number = QString::fromLatin1(core::version);
     if (isJson(given))
-        return printJson({{u"version"_s, number}});
-    print(u"sbctl "_s + number);
+        return printJson({{u"version"_s, number}, {u"commit"_s, core::commit()}});
+    print(u"sbctl "_s + core::versionText());
     return exit_codes::done;
 }
 

@@ -83,11 +83,19 @@ function(sb_add_library name)
     _sb_finish_target(${name})
 endfunction()
 
+# Every build asks for the commit. A new one compiles this one file, and links the programs again.
+set(SB_COMMIT_FILE ${PROJECT_BINARY_DIR}/generated/commit.txt)
+add_custom_target(sb_find_commit BYPRODUCTS ${SB_COMMIT_FILE} ${PROJECT_BINARY_DIR}/generated/commit.cpp VERBATIM
+    COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DTARGET=${PROJECT_BINARY_DIR}/generated -P ${PROJECT_SOURCE_DIR}/cmake/commit.cmake)
+add_library(sb_commit OBJECT ${PROJECT_BINARY_DIR}/generated/commit.cpp)
+set_target_properties(sb_commit PROPERTIES UNITY_BUILD OFF)
+add_dependencies(sb_commit sb_find_commit)
+
 # sb_add_program(NAME SOURCES … LIBS … [MOC] [TEST] [PRECOMPILED …]): adds an executable of the product.
 function(sb_add_program name)
     cmake_parse_arguments(ARG "MOC;TEST" "PRECOMPILED" "SOURCES;LIBS" ${ARGN})
     add_executable(${name} ${ARG_SOURCES})
-    target_link_libraries(${name} PRIVATE sb_options ${ARG_LIBS})
+    target_link_libraries(${name} PRIVATE sb_options sb_commit ${ARG_LIBS})
     _sb_finish_target(${name})
 endfunction()
 

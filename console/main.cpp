@@ -2,7 +2,7 @@
 #include "console/app/console_application.h"
 #include "console/app/deep_link.h"
 #include "console/app/single_instance.h"
-#include "shared/core/version.h"
+#include "shared/core/build_version.h"
 
 #include <cstdio>
 #include <sys/prctl.h>
@@ -41,7 +41,7 @@ int main(int argc, char *argv[])
     ::prctl(PR_SET_DUMPABLE, 0);
     for (int at = 1; at < argc; ++at) {
         if (qstrcmp(argv[at], "--version") == 0) {
-            std::printf("sb-console %s\n", sb::core::version);
+            std::printf("sb-console %s\n", qPrintable(sb::core::versionText()));
             return 0;
         }
     }

@@ -11,8 +11,8 @@
 #include "console/widgets/first_size.h"
 #include "console/widgets/secret_clipboard.h"
 #include "console/widgets/tab_order.h"
+#include "shared/core/build_version.h"
 #include "shared/core/uuid_text.h"
-#include "shared/core/version.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
@@ -197,8 +197,8 @@ void MainWindow::showAbout()
     about->setWindowTitle(tr("About Secret Broker"));
     about->setIconPixmap(
         iconPixmap(u"app"_s, toneColour(Tone::Info, palette()), 48, devicePixelRatioF()));
-    about->setText(tr("Secret Broker %1\nQt %2")
-                       .arg(QString::fromLatin1(core::version), QString::fromLatin1(qVersion())));
+    about->setText(
+        tr("Secret Broker %1\nQt %2").arg(core::versionText(), QString::fromLatin1(qVersion())));
     // People copy the version into their reports.
     about->setTextInteractionFlags(Qt::TextSelectableByMouse);
     about->open();

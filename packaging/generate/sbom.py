@@ -105,6 +105,12 @@ def own_file(path):
     }
 
 
+def source_of(program):
+    """Returns the member that names the commit, if the program knows it."""
+    commit = re.search(r"\((\S+)\)$", said(os.path.abspath(program), "--version").strip())
+    return {"sourceInfo": f"built from commit {commit.group(1)}"} if commit else {}
+
+
 def debian_release():
     with open("/etc/os-release", encoding="utf-8") as facts:
         found = re.search(r"^VERSION_CODENAME=(\S+)$", facts.read(), re.M)
@@ -129,6 +135,7 @@ def main(package, version, epoch, file, *more):
         "name": package,
         "SPDXID": "SPDXRef-Package",
         "versionInfo": version,
+        **source_of(file),
         "supplier": "NOASSERTION",
         "downloadLocation": "NOASSERTION",
         "filesAnalyzed": False,

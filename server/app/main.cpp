@@ -1,8 +1,8 @@
 #include "server/app/command_line.h"
 #include "server/app/commands.h"
 #include "server/storage/storage_error.h"
+#include "shared/core/build_version.h"
 #include "shared/core/utf8_locale.h"
-#include "shared/core/version.h"
 #include "shared/process/json_log.h"
 #include "shared/process/process_signals.h"
 
@@ -42,7 +42,7 @@ int run(const CommandLine &line)
     case Command::MoveIdentities:
         return runMoveIdentities(line);
     case Command::Version:
-        say(u"sb-server "_s + QString::fromLatin1(sb::core::version));
+        say(u"sb-server "_s + sb::core::versionText());
         return exit_codes::done;
     case Command::Help:
         break;

@@ -3,6 +3,7 @@
 #include "server/http/router.h"
 #include "server/openapi/open_schemas.h"
 #include "server/openapi/operation_errors.h"
+#include "shared/core/build_version.h"
 #include "shared/core/version.h"
 
 #include <stdexcept>
@@ -245,6 +246,7 @@ QJsonObject infoObject()
 {
     return {{u"title"_s, u"Secret Broker"_s},
             {u"version"_s, QString::fromLatin1(core::version)},
+            {u"x-commit"_s, core::commit()},
             {u"description"_s, uR"(- **Format:** bodies and responses are JSON in UTF-8.
 - **More members:** responses can have more members than their schemas, and later versions add some. A body can have
   more members only if its schema allows them.

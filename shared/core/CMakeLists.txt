@@ -2,6 +2,7 @@ configure_file(version.h.in ${PROJECT_BINARY_DIR}/generated/shared/core/version.
 sb_add_library(sb_core
     SOURCES
         base64_text.cpp
+        build_version.cpp
         clock.cpp
         duration_text.cpp
         error.cpp

@@ -1,17 +1,13 @@
 // A released migration never changes. Databases store its SHA-256 and reject a server with a
-// different copy. sql/SHA256SUMS contains the released sums. A version with new migrations has a
-// new number, so that people can tell two builds apart.
+// different copy. sql/SHA256SUMS contains the released sums.
 #include "tests/architecture/source_tree.h"
 
 #include <map>
-#include <vector>
 
 #include <QCryptographicHash>
 #include <QDir>
 #include <QFile>
-#include <QRegularExpression>
 #include <QTest>
-#include <QVersionNumber>
 
 using namespace Qt::StringLiterals;
 using namespace sb::test;
@@ -45,27 +41,6 @@ private Q_SLOTS:
             sums.erase(sum);
         }
         QVERIFY2(sums.empty(), qPrintable(sums.empty() ? QString() : sums.begin()->first));
-    }
-
-    void aNewSchemaHasANewVersion()
-    {
-        struct Release
-        {
-            QVersionNumber version;
-            int lastMigration;
-        };
-
-        // Add a line with each release.
-        const std::vector<Release> releases{{QVersionNumber(0, 1, 0), 25},
-                                            {QVersionNumber(0, 2, 0), 49}};
-        static const QRegularExpression project(u"project\\(secret_broker VERSION ([0-9.]+)"_s);
-        const auto now =
-            QVersionNumber::fromString(project.match(sourceText(u"CMakeLists.txt"_s)).captured(1));
-        QVERIFY(!now.isNull());
-        const int migrations = int(QDir(sourceRoot() + u"/sql"_s).entryList({u"0*.sql"_s}).size());
-        const Release &last = releases.back();
-        QVERIFY2(now > last.version || (now == last.version && migrations == last.lastMigration),
-                 "Raise the version in CMakeLists.txt and packaging/debian/changelog.");
     }
 };
 

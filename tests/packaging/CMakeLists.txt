@@ -22,3 +22,5 @@ foreach(test test_packages test_apt_repository test_package_life test_bundle tes
 endforeach()
 set_tests_properties(test_package_life test_chart test_compose test_image PROPERTIES TIMEOUT 1800 LABELS all-only)
 set_tests_properties(test_bundle test_equal_bytes test_debian13 PROPERTIES TIMEOUT 7200 LABELS all-only)
+add_test(NAME test_commit COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_commit.py)
+set_tests_properties(test_commit PROPERTIES ENVIRONMENT "SB_BUILD_DIR=${PROJECT_BINARY_DIR};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")

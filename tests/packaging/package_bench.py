@@ -29,6 +29,12 @@ def cached(name):
         return re.search(rf"^{name}:\w+=(.+)$", cache.read(), re.M).group(1)
 
 
+def built_commit():
+    """Returns the commit that the build has found, or an empty text."""
+    with open(f"{BUILD}/generated/commit.txt", encoding="ascii") as file:
+        return file.read().strip()
+
+
 def date_of_packages():
     return run("dpkg-parsechangelog", "--file", f"{SOURCE}/packaging/debian/changelog", "--show-field", "Timestamp").strip()
 

@@ -16,7 +16,7 @@ import tempfile
 import time
 import unittest
 
-from package_bench import BUILD, IS_LONG_RUN, ONE_PACKAGE, SOURCE, cached, make_packages, run
+from package_bench import BUILD, IS_LONG_RUN, ONE_PACKAGE, SOURCE, built_commit, cached, make_packages, run
 
 sys.path.insert(0, f"{SOURCE}/packaging/generate")
 from settings_page import settings_of  # noqa: E402
@@ -81,6 +81,13 @@ class Packages(unittest.TestCase):
         for name in self.packages:
             with open(f"{self.trees[name]}/usr/share/doc/secret-broker-{name}/CHANGELOG.md", encoding="utf-8") as changes:
                 self.assertIn(f"\n## {self.field(name, 'Version')}", changes.read())
+
+    @unittest.skipUnless(built_commit(), "these sources name no commit")
+    def test_each_names_its_commit(self):
+        for name in self.packages:
+            self.assertIn(f"Built from commit {built_commit()}.", self.field(name, "Description"))
+            with open(f"{self.trees[name]}/usr/share/doc/secret-broker-{name}/sbom.spdx.json", encoding="utf-8") as bill:
+                self.assertEqual(json.load(bill)["packages"][0]["sourceInfo"], f"built from commit {built_commit()}")
 
     def test_dpkg_has_nothing_to_ask(self):
         """The packages contain no conffiles.

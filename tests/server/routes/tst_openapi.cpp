@@ -396,7 +396,12 @@ void TestOpenApi::pageIsMadeOfIt()
         return program.readAllStandardOutput().trimmed();
     };
     QCOMPARE(said({u"openapi"_s, u"--markdown"_s}), page);
-    QCOMPARE(QJsonDocument::fromJson(said({u"openapi"_s})).object(), m_document);
+    // The server inside of a test knows no commit.
+    QJsonObject printed = QJsonDocument::fromJson(said({u"openapi"_s})).object();
+    QJsonObject info = printed.value("info"_L1).toObject();
+    info.insert(u"x-commit"_s, QString());
+    printed.insert(u"info"_s, info);
+    QCOMPARE(printed, m_document);
 }
 
 QTEST_GUILESS_MAIN(TestOpenApi)

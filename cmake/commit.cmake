@@ -1,0 +1,27 @@
+# cmake -DSOURCE=DIR -DTARGET=DIR -P commit.cmake: writes the commit of the sources to commit.txt and commit.cpp in TARGET.
+# Both files change only with the commit. It is empty if the sources do not tell it.
+cmake_minimum_required(VERSION 3.25)
+
+# "git archive" writes the commit into this file.
+file(STRINGS ${SOURCE}/cmake/commit.txt commit REGEX "^[0-9a-f]+$")
+# Without this condition, Git would answer for any repository above the sources.
+if(NOT commit AND EXISTS ${SOURCE}/.git)
+    set(git git --no-optional-locks -C ${SOURCE})
+    execute_process(COMMAND ${git} rev-parse --verify HEAD OUTPUT_VARIABLE commit RESULT_VARIABLE failure ERROR_VARIABLE reason)
+    if(failure)
+        message(WARNING "The programs will not name their commit, because Git failed (${failure}): ${reason}")
+    else()
+        execute_process(COMMAND ${git} status --porcelain --untracked-files=no OUTPUT_VARIABLE changes COMMAND_ERROR_IS_FATAL ANY)
+    endif()
+endif()
+string(SUBSTRING "${commit}" 0 12 commit)
+if(changes)
+    string(APPEND commit -dirty)
+endif()
+
+file(CONFIGURE OUTPUT ${TARGET}/commit.txt CONTENT "@commit@\n" @ONLY)
+file(CONFIGURE OUTPUT ${TARGET}/commit.cpp @ONLY CONTENT [[
+namespace sb::core {
+const char *linkedCommit() { return "@commit@"; }
+}
+]])

@@ -1,0 +1,62 @@
+#!/usr/bin/env python3
+"""The programs name the commit of their sources, which come from a clone, from an archive or from a plain copy."""
+
+import json
+import os
+import shutil
+import tempfile
+import unittest
+
+from package_bench import BUILD, SOURCE, built_commit, cached, run
+
+
+class Commit(unittest.TestCase):
+    def setUp(self):
+        self.directory = tempfile.mkdtemp(prefix="sb-commit-")
+        self.addCleanup(shutil.rmtree, self.directory)
+        self.clone = f"{self.directory}/a clone"
+        os.makedirs(f"{self.clone}/cmake")
+        shutil.copy(f"{SOURCE}/.gitattributes", self.clone)
+        with open(f"{self.clone}/cmake/commit.txt", "w", encoding="ascii") as file:
+            file.write("$Format:%H$\n")
+        self.git("init")
+        self.git("add", ".")
+        self.git("commit", "--message", "First")
+
+    def git(self, *arguments):
+        return run("git", "-c", "user.name=Ada", "-c", "user.email=ada@example.org", *arguments, cwd=self.clone).strip()
+
+    def commit_of(self, source):
+        run("cmake", f"-DSOURCE={source}", f"-DTARGET={self.directory}", "-P", f"{SOURCE}/cmake/commit.cmake")
+        with open(f"{self.directory}/commit.txt", encoding="ascii") as file:
+            return file.read().strip()
+
+    def test_a_clone_and_its_archive_have_the_same(self):
+        commit = self.git("rev-parse", "HEAD")[:12]
+        self.assertEqual(self.commit_of(self.clone), commit)
+        self.git("archive", "--prefix", "archive/", "--output", f"{self.directory}/sources.tar", "HEAD")
+        run("tar", "--extract", "--file", "sources.tar", cwd=self.directory)
+        os.utime(f"{self.directory}/commit.cpp", (1, 1))
+        self.assertEqual(self.commit_of(f"{self.directory}/archive"), commit)
+        # So nothing is compiled again.
+        self.assertEqual(os.path.getmtime(f"{self.directory}/commit.cpp"), 1)
+
+    def test_changed_files_are_told(self):
+        os.remove(f"{self.clone}/.gitattributes")
+        self.assertEqual(self.commit_of(self.clone), self.git("rev-parse", "HEAD")[:12] + "-dirty")
+
+    def test_a_copy_has_none_even_inside_of_another_repository(self):
+        shutil.copytree(f"{self.clone}/cmake", f"{self.clone}/copy/cmake")
+        self.assertEqual(self.commit_of(f"{self.clone}/copy"), "")
+
+    def test_the_programs_name_it(self):
+        version, commit = cached("CMAKE_PROJECT_VERSION"), built_commit()
+        for program in ("sb-server", "sb-agent", "sbctl", "sb-console"):
+            self.assertEqual(run(f"{BUILD}/bin/{program}", "--version"), f"{program} {version}" + (f" ({commit})\n" if commit else "\n"))
+        self.assertEqual(json.loads(run(f"{BUILD}/bin/sbctl", "version", "-o", "json")), {"version": version, "commit": commit})
+        info = json.loads(run(f"{BUILD}/bin/sb-server", "openapi"))["info"]
+        self.assertEqual((info["version"], info["x-commit"]), (version, commit))
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
