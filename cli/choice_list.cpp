@@ -1,9 +1,9 @@
 #include "cli/choice_list.h"
 
 #include "cli/output.h"
-#include "cli/terminal_modes.h"
 #include "cli/terminal_text.h"
 #include "cli/text_width.h"
+#include "shared/process/terminal_modes.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -276,7 +276,7 @@ private:
 
 std::optional<Choice> choose(const ChoiceList &list)
 {
-    const TerminalModes modes(STDIN_FILENO, TerminalModes::Input::Keys);
+    const process::TerminalModes modes(STDIN_FILENO, process::TerminalModes::Input::Keys);
     return OpenList(list).run();
 }
 

@@ -4,6 +4,7 @@
 
 #include "shared/core/result.h"
 #include "shared/core/secret_bytes.h"
+#include "shared/process/secret_prompt.h"
 
 #include <vector>
 
@@ -14,15 +15,9 @@ namespace sb::cli {
 /// Option of commands that read a password from standard input.
 inline const QString passwordFromStdin = QStringLiteral("--password-stdin");
 
-/// Prompts for one line at the terminal with echo off, never on a pipe. Returns Unavailable without
-/// a terminal, NotFound after Ctrl+D, and PayloadTooLarge for input that one line cannot hold. The
-/// message names `otherWay`, which supports it.
-[[nodiscard]] core::Result<core::SecretBytes> promptSecret(const QString &question,
-                                                           const QString &otherWay);
-/// Prompts twice, because the user cannot see a typing error. Empty input is not repeated. Returns
-/// InvalidValue if the two inputs differ.
-[[nodiscard]] core::Result<core::SecretBytes> promptTwice(const QString &question,
-                                                          const QString &otherWay);
+using process::promptSecret;
+using process::promptTwice;
+
 /// Reads a value from standard input. If it is a single line of text, as from `echo`, the line
 /// break is removed. Otherwise every byte is kept.
 [[nodiscard]] core::Result<core::SecretBytes> readValueFromStdin();

@@ -3,7 +3,7 @@
 
 #include <termios.h>
 
-namespace sb::cli {
+namespace sb::process {
 
 /// Changes the modes of a terminal during its lifetime. Restores them, too, when a signal such as
 /// Ctrl+C ends the program. Only one object may exist at a time.
@@ -30,4 +30,4 @@ private:
     bool m_isSet = false;
 };
 
-} // namespace sb::cli
+} // namespace sb::process

@@ -1,9 +1,9 @@
-#include "cli/terminal_modes.h"
+#include "shared/process/terminal_modes.h"
 
 #include <csignal>
 #include <unistd.h>
 
-namespace sb::cli {
+namespace sb::process {
 
 namespace {
 
@@ -60,4 +60,4 @@ TerminalModes::~TerminalModes()
     changedTerminal = -1;
 }
 
-} // namespace sb::cli
+} // namespace sb::process
