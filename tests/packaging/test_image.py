@@ -14,7 +14,7 @@ import sys
 import tempfile
 import unittest
 
-from package_bench import BUILD, SOURCE, make_packages, run
+from package_bench import BUILD, SOURCE, built_commit, make_packages, run
 
 sys.path.insert(0, f"{SOURCE}/tests/stores")
 from broker import free_port, until_told  # noqa: E402
@@ -156,7 +156,7 @@ class Image(unittest.TestCase):
         settings = json.loads(self.podman("image", "inspect", self.image))[0]["Config"]
         labels = {name.rpartition(".")[2]: value for name, value in settings["Labels"].items()}
         self.assertEqual(labels["version"], run("dpkg-deb", "--field", glob.glob(f"{self.packages}/*server*.deb")[0], "Version").strip())
-        self.assertIn(run("git", "-C", SOURCE, "rev-parse", "HEAD").strip(), labels["revision"])
+        self.assertEqual(labels["revision"], built_commit())
         self.assertEqual(settings["User"], f"{USER}:{USER}")
         self.assertNotIn("Entrypoint", settings)
         self.assertEqual(settings["Cmd"], ["sb-server", "serve"])
