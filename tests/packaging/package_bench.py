@@ -81,11 +81,16 @@ def make_with_conffiles(packages, directory):
     return [f"{directory}/secret-broker-{name}.deb" for name in ("server", "agent")]
 
 
+def commands_in(text, heading):
+    """Returns the shell blocks of a section of a page."""
+    section = re.search(rf"^## {heading}\n(.*?)(?=^## |\Z)", text, re.M | re.S).group(1)
+    return re.findall(r"^```sh\n(.*?)^```", section, re.M | re.S)
+
+
 def commands_of(page, heading):
     """Returns the shell blocks of a section of docs/PAGE.md."""
     with open(f"{SOURCE}/docs/{page}.md", encoding="utf-8") as file:
-        section = re.search(rf"^## {heading}\n(.*?)(?=^## |\Z)", file.read(), re.M | re.S).group(1)
-    return re.findall(r"^```sh\n(.*?)^```", section, re.M | re.S)
+        return commands_in(file.read(), heading)
 
 
 def settings_in_docs(program):

@@ -1,0 +1,124 @@
+#!/usr/bin/env python3
+"""The packages of each release are set up by their own manual, get data, and are upgraded to today's with apt.
+
+They are built from their commits once, and kept in build/released-packages. This needs the history of the repository.
+"""
+
+import glob
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+
+from debian_machine import DebianMachine, told
+from package_bench import SOURCE, cached, commands_in, make_packages, run
+
+# Commit, and the preset that builds it fastest.
+RELEASES = {"0.1.0": ("14022555", "dev"), "0.2.0": ("67ef07c3", "quick")}
+COMPONENTS = ("-D", "CPACK_COMPONENTS_ALL=server;agent;cli")
+PASSWORD = "a long enough password"
+PEOPLE = {"ada": "admin", "ben": "approver", "dora": "developer"}
+
+
+def pack(source, preset, target):
+    """Builds the packages, but for the console's, into the directory `target`."""
+    build = f"{source}/build/{preset}"
+    told("sed", "--in-place", "/^sb_package(console /d", f"{source}/packaging/CMakeLists.txt")
+    told("cmake", "-S", source, "--preset", preset, "-DSB_BUILD_TESTS=OFF", "-DSB_BUILD_BENCHMARKS=OFF")
+    told("cmake", "--build", build, "--target", "package_files")
+    told("cpack", "--config", f"{build}/CPackConfig.cmake", "-G", "DEB", "-B", f"{target}.new", *COMPONENTS)
+    shutil.rmtree(f"{target}.new/_CPack_Packages")
+    os.rename(f"{target}.new", target)
+
+
+def packages_of(commit, preset):
+    target = f"{SOURCE}/build/released-packages/{commit}"
+    if not os.path.exists(target):
+        with tempfile.TemporaryDirectory(prefix="sb-released-") as folder:
+            told("git", "-C", SOURCE, "archive", "--output", f"{folder}/sources.tar", commit)
+            told("tar", "--extract", "--directory", folder, "--file", f"{folder}/sources.tar")
+            pack(folder, preset, target)
+    return glob.glob(f"{target}/*.deb")
+
+
+class ReleasedPackages(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        directory = tempfile.mkdtemp(prefix="sb-upgrade-")
+        cls.addClassCleanup(shutil.rmtree, directory)
+        cls.today = make_packages("DEB", directory, *COMPONENTS).values()
+
+    def sbctl(self, person, command):
+        return self.machine.run(f"mkdir -p --mode 0700 /run/{person}; XDG_RUNTIME_DIR=/run/{person} sbctl {command}")
+
+    def submit(self, command):
+        return json.loads(self.sbctl("dora", f"request {command} --justification upgrade -o json 2>/dev/null"))["id"]
+
+    def execute(self, request):
+        self.sbctl("ben", f"request approve {request}")
+        self.sbctl("dora", f"request watch {request}")
+        return request
+
+    def sql(self, query):
+        return self.machine.run(f'cd /; runuser -u postgres -- psql --no-align --tuples-only secret_broker --command "{query}"').split()
+
+    def set_up(self, commit, preset):
+        self.machine = DebianMachine()
+        self.addCleanup(self.machine.end)
+        for folder, packages in (("old", packages_of(commit, preset)), ("new", self.today)):
+            for path in packages:
+                self.machine.put(path, f"/root/{folder}/{os.path.basename(path)}")
+            self.machine.fetch(f"/root/{folder}/*.deb")
+        self.machine.boot()
+        self.machine.run("apt-get install --yes --no-install-recommends /root/old/*.deb")
+        manual = run("git", "-C", SOURCE, "show", f"{commit}:docs/operations.md")
+        self.machine.run("cd /; " + "".join(commands_in(manual, "First run")[:2]))
+        for person, role in PEOPLE.items():
+            self.machine.run("runuser -u secret-broker -- env DATABASE_URL=dbname=secret_broker sb-server user add "
+                             f"--email {person}@example.org --role {role} --password-stdin <<<'{PASSWORD}'")
+            self.sbctl(person, f"login {person}@example.org --password-stdin <<<'{PASSWORD}'")
+        self.machine.run("cd /root; export XDG_RUNTIME_DIR=/run/ada; " + "".join(commands_in(manual, "An agent")))
+
+    def upgrade_from(self, commit, preset):
+        self.set_up(commit, preset)
+        self.execute(self.submit("patch file app/db --value-stdin PASSWORD <<<'from before'"))
+        unseen = self.execute(self.submit("read file app/db --key PASSWORD"))
+        waiting = self.submit("patch file app/db --value-stdin PASSWORD <<<'across the upgrade'")
+        events = self.sql("SELECT id FROM audit_events")
+        settings = self.machine.run("sha256sum /etc/secret-broker/{server.env,agent.env,identity.json}")
+
+        version = cached("CMAKE_PROJECT_VERSION")
+        said = self.machine.run(f"apt-get install --yes --no-install-recommends --only-upgrade /root/new/*_{version}_*.deb </dev/null")
+        self.assertIn("3 upgraded", said)
+        self.assertRegex(said, r"Applied \d+ migrations")
+        self.assertNotRegex(said, "conffile|unable to delete")
+        self.assertEqual(self.machine.run("sha256sum /etc/secret-broker/{server.env,agent.env,identity.json}"), settings)
+        self.assertEqual(self.machine.run("systemctl is-active sb-server sb-agent").split(), ["active", "active"])
+        self.assertNotIn("FAIL", self.machine.run("sb-server doctor"))
+
+        # With the logins from before.
+        self.assertEqual(self.sbctl("dora", f"reveal {unseen} --key PASSWORD").strip(), "from before")
+        self.execute(waiting)
+        self.assertIn("across the upgrade", self.machine.run("cat /srv/secrets/app/db.json"))
+        self.assertLessEqual(set(events), set(self.sql("SELECT id FROM audit_events")))
+        self.assertEqual([name.split("+")[0] for name in self.sql("SELECT agent_version FROM agents")], [version])
+        self.sbctl("ada", f"login ada@example.org --password-stdin <<<'{PASSWORD}'")
+
+    def test_each_release(self):
+        for version, (commit, preset) in RELEASES.items():
+            with self.subTest(version):
+                self.upgrade_from(commit, preset)
+            self.doCleanups()
+
+
+if __name__ == "__main__":
+    if os.geteuid() != 0:
+        print("needs root, for trees and namespaces of its own")
+        sys.exit(77)
+    if subprocess.run(["git", "-C", SOURCE, "show", "--quiet", "--format=", *(commit for commit, _ in RELEASES.values())], check=False).returncode:
+        print("the commits of the releases are not in this clone")
+        sys.exit(77)
+    unittest.main(verbosity=2)
