@@ -1,6 +1,7 @@
 sb_add_library(sb_app MOC
     SOURCES
         application.cpp
+        archive_command.cpp
         audit_metrics.cpp
         browser_pages.cpp
         check_config_command.cpp
@@ -21,6 +22,7 @@ sb_add_library(sb_app MOC
         migrate_command.cpp
         move_identities_command.cpp
         openapi_command.cpp
+        owner_login.cpp
         peer_user.cpp
         port_holder.cpp
         provider_login_services.cpp
@@ -34,6 +36,7 @@ sb_add_library(sb_app MOC
         settings_file.cpp
         surroundings.cpp
         tls_keeper.cpp
+        trial.cpp
         upgrade_notes.cpp
         webhook_secret_command.cpp
     PUBLIC sb_handlers sb_middleware sb_services sb_sweepers sb_config sb_cluster sb_metrics sb_http sb_kms sb_openapi)

@@ -84,9 +84,18 @@ const std::vector<Syntax> &syntaxes()
                      {u"--owner-role"_s, &CommandLine::ownerRole},
                      {u"--app-role"_s, &CommandLine::appRole},
                      {u"--admin-email"_s, &CommandLine::email},
+                     {u"--trial"_s, &CommandLine::trialEmail},
                      {u"--env-file"_s, &CommandLine::envFile},
                      {u"--service-user"_s, &CommandLine::serviceUser}},
-         .flags = {{u"--take-over"_s, &CommandLine::takesOver}}},
+         .flags = {{u"--take-over"_s, &CommandLine::takesOver},
+                   {u"--password-stdin"_s, &CommandLine::passwordFromStdin}}},
+        {.words = {u"archive"_s},
+         .command = Command::Archive,
+         .options = {{u"--before"_s, &CommandLine::before},
+                     {u"--file"_s, &CommandLine::archiveFile},
+                     {u"--env-file"_s, &CommandLine::envFile},
+                     {u"--service-user"_s, &CommandLine::serviceUser}},
+         .required = {u"--before"_s, u"--file"_s}},
     };
     return all;
 }
@@ -123,6 +132,32 @@ QString faultOfOption(const Syntax &syntax, const QString &name)
     return core::unknownWord(u"option", name, known);
 }
 
+/// `seen` has the options that were given with a value.
+Result<void> checkCombination(const Syntax &syntax, const CommandLine &line,
+                              const QStringList &seen)
+{
+    for (const QString &name : syntax.required) {
+        if (!seen.contains(name))
+            return failure(ErrorCode::InvalidValue, u"The command %1 needs the option %2."_s.arg(
+                                                        syntax.words.join(u' '), name));
+    }
+    const bool isTrial = seen.contains(u"--trial"_s);
+    if (isTrial && (line.trialEmail.isEmpty() || line.trialEmail.startsWith("--"_L1) ||
+                    seen.contains(u"--admin-email"_s)))
+        return failure(
+            ErrorCode::InvalidValue,
+            u"Name the administrator directly after --trial, such as: --trial ada@example.org."_s);
+    if (isTrial && line.takesOver)
+        return failure(
+            ErrorCode::InvalidValue,
+            u"A trial needs a new database, so --take-over does not work with --trial."_s);
+    if (line.command == Command::Init && line.passwordFromStdin && !isTrial)
+        return failure(
+            ErrorCode::InvalidValue,
+            u"The option --password-stdin needs --trial. Without it, init prints a password."_s);
+    return {};
+}
+
 } // namespace
 
 Result<CommandLine> commandLineFrom(const QStringList &arguments)
@@ -141,7 +176,7 @@ Result<CommandLine> commandLineFrom(const QStringList &arguments)
         line.appRole = u"sb_app"_s;
     if (line.command == Command::Doctor || line.command == Command::CheckConfig ||
         line.command == Command::Migrate || line.command == Command::WebhookSecret ||
-        line.command == Command::MoveIdentities)
+        line.command == Command::MoveIdentities || line.command == Command::Archive)
         line.envFile = packagedEnvFile;
     QStringList seen;
     for (qsizetype at = syntax->words.size(); at < arguments.size(); ++at) {
@@ -161,11 +196,8 @@ Result<CommandLine> commandLineFrom(const QStringList &arguments)
         line.*option->second = hasValue ? arguments[at].section(u'=', 1) : arguments[++at];
         seen.append(name);
     }
-    for (const QString &name : syntax->required) {
-        if (!seen.contains(name))
-            return failure(ErrorCode::InvalidValue, u"The command %1 needs the option %2."_s.arg(
-                                                        syntax->words.join(u' '), name));
-    }
+    if (const auto fit = checkCombination(*syntax, line, seen); !fit)
+        return failure(fit);
     return line;
 }
 
@@ -214,6 +246,17 @@ QString helpText(const QString &command)
       needs no password. If ROLE of the server exists, --take-over gives it a new
       password, and other servers can no longer log in with the old one. Root tests the
       key service as USER (secret-broker), who runs the server.
+  sb-server init --trial EMAIL [--password-stdin]
+      Sets up a trial on this machine and starts it, with a master key in the settings
+      and plain HTTP on 127.0.0.1:8080. Asks for a password, and creates the
+      administrator EMAIL and an approver with it. If sb-agent is installed, it serves a
+      directory of files. The options above apply, except for --take-over.
+
+  sb-server archive --before DATE --file FILE [--env-file FILE] [--service-user USER]
+      Moves finished requests, jobs and audit events from before DATE (2025-01-31, 0:00
+      UTC) into a new file. Verifies the file before it deletes anything, and leaves an
+      audit event with its checksum. Servers keep running. If it is interrupted, run the
+      same command again. It connects as the owner of the tables, like migrate.
 
   sb-server openapi [--markdown]
       Prints the OpenAPI 3.1 document of all routes, or the page docs/api.md. Needs no

@@ -20,7 +20,8 @@ enum class Command {
     Init,
     OpenApi,
     WebhookSecret,
-    MoveIdentities
+    MoveIdentities,
+    Archive
 };
 
 /// Path of the service's settings file in the packages.
@@ -52,6 +53,11 @@ struct CommandLine
     QString ownerRole = QStringLiteral("sb_owner");
     /// init: allows a new password for a server role that already exists.
     bool takesOver = false;
+    /// init: administrator of a trial. Empty means production.
+    QString trialEmail = {};
+    /// archive: the first day that stays, and the path of the file.
+    QString before = {};
+    QString archiveFile = {};
     /// openapi: prints the Markdown page instead of the JSON document.
     bool asMarkdown = false;
     /// webhook-secret: URL of the receiver.

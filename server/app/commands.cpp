@@ -36,6 +36,8 @@ bool isRefusedForGood(core::ErrorCode code)
            code == core::ErrorCode::NotFound;
 }
 
+} // namespace
+
 core::SecretBytes passwordFromStdin()
 {
     QFile input;
@@ -46,8 +48,6 @@ core::SecretBytes passwordFromStdin()
         line.chop(1);
     return core::SecretBytes::takeFrom(line);
 }
-
-} // namespace
 
 void complain(const QString &text)
 {

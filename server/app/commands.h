@@ -32,6 +32,8 @@ inline constexpr int refused = 78;
 /// it would start. Problems with files return `failed`, because a restart may succeed: a
 /// certificate is renewed, or a secret is only written after the machine has booted.
 [[nodiscard]] int exitCodeBeforeServing(const core::Result<config::ServerConfig> &config);
+/// Returns the first line of standard input.
+[[nodiscard]] core::SecretBytes passwordFromStdin();
 /// Prints one line to standard error.
 void complain(const QString &text);
 /// Prints one line to standard output.
@@ -46,6 +48,7 @@ void say(const QString &text);
 [[nodiscard]] int runInit(const CommandLine &line);
 [[nodiscard]] int runOpenApi(const CommandLine &line);
 [[nodiscard]] int runWebhookSecret(const CommandLine &line);
+[[nodiscard]] int runArchive(const CommandLine &line);
 [[nodiscard]] int runMoveIdentities(const CommandLine &line);
 
 } // namespace sb::app

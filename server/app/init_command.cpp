@@ -1,11 +1,14 @@
 // `sb-server init`: prepares database, keys and settings for the first start of a server.
 #include "server/app/commands.h"
 #include "server/app/kms_factory.h"
+#include "server/app/owner_login.h"
 #include "server/app/peer_user.h"
 #include "server/app/service_user.h"
 #include "server/app/settings_file.h"
+#include "server/app/trial.h"
 #include "server/config/environment_reader.h"
 #include "server/config/serve_refusals.h"
+#include "server/domain/email_rules.h"
 #include "server/services/user_service.h"
 #include "server/storage/conninfo.h"
 #include "server/storage/embedded_migrations.h"
@@ -35,6 +38,8 @@ namespace {
 constexpr std::size_t jwtSecretBytes = 48;
 constexpr qint64 longestAnswer = 4096;
 
+const QString endOfTrial = u"To begin again, see “Ending the trial” in docs/install.md."_s;
+
 /// Asks at the terminal. Returns an empty string without one.
 QString askForEmail()
 {
@@ -51,17 +56,21 @@ QString askForEmail()
 /// Returns the current content of the settings file. The packages install one that contains only
 /// comments. Returns Conflict when the file names a database, because then the server is already
 /// configured.
-Result<QByteArray> contentBefore(const QString &path)
+Result<QByteArray> contentBefore(const CommandLine &line)
 {
+    const QString &path = line.envFile;
     QFile file(path);
     if (!file.exists())
         return QByteArray();
     if (!file.open(QIODevice::ReadOnly))
-        return failure(ErrorCode::Unavailable, path + u": "_s + file.errorString());
+        return failure(ErrorCode::Unavailable,
+                       u"%1 cannot be read: %2. Run this as root."_s.arg(path, file.errorString()));
     QByteArray content = viewOf(codec::plainBytes(file.readAll())).toByteArray();
     const auto known = settingsIn(content);
     if (known.contains(u"DATABASE_URL"_s) || known.contains(u"DATABASE_URL_FILE"_s))
-        return failure(ErrorCode::Conflict, path + u" already has settings. Move it away first."_s);
+        return failure(ErrorCode::Conflict,
+                       path + u" already has settings. "_s +
+                           (line.trialEmail.isEmpty() ? u"Move it away first."_s : endOfTrial));
     if (!content.isEmpty() && !content.endsWith('\n'))
         content += '\n';
     return content;
@@ -184,6 +193,13 @@ Result<void> checkCluster(const QString &maintenanceUrl, const CommandLine &line
         {.url = maintenanceUrl, .applicationName = u"sb-server init"_s});
     if (const QString fault = storage::faultOfVersion(maintenance); !fault.isEmpty())
         return failure(ErrorCode::Unavailable, fault);
+    // The database may be a real one, which must not get the accounts of a trial.
+    if (!line.trialEmail.isEmpty() && (storage::hasRole(maintenance, line.appRole) ||
+                                       storage::hasDatabase(maintenance, line.databaseName)))
+        return failure(
+            ErrorCode::Conflict,
+            u"The database “%1” or the role “%2” already exists. Nothing was changed.\n%3"_s.arg(
+                line.databaseName, line.appRole, endOfTrial));
     if (line.takesOver || !storage::hasRole(maintenance, line.appRole))
         return {};
     return failure(ErrorCode::Conflict, uR"(The role “%1” already exists. Nothing was changed.
@@ -191,6 +207,12 @@ To continue, this command must give the role a new password, which only %2 will
 have. All servers with the old password could then no longer log in. For another server of
 the same database, copy the settings of the first one. After an interrupted init, or to
 replace all settings, add --take-over.)"_s.arg(line.appRole, line.envFile));
+}
+
+QString wayToRepeat(const CommandLine &line)
+{
+    return line.trialEmail.isEmpty() ? u"run this again with --take-over."_s
+                                     : u"begin again. See “Ending the trial” in docs/install.md."_s;
 }
 
 /// Returns a URL with which the server's role can log in, verified by a test login. First tries the
@@ -223,8 +245,8 @@ Result<QString> findServersWay(const QString &maintenanceUrl, const CommandLine 
     return failure(
         ErrorCode::Unavailable,
         u"The role %1 of the server exists now, but cannot log in:\n%2\nNo settings were written. "
-        "Allow the role to log in with a password (pg_hba.conf), then run this again with "
-        "--take-over."_s.arg(line.appRole, faults.join(u'\n')));
+        "Allow the role to log in with a password (pg_hba.conf), then %3"_s.arg(
+            line.appRole, faults.join(u'\n'), wayToRepeat(line)));
 }
 
 /// Connects as the administrator and switches to the owner role, which has no password.
@@ -232,9 +254,9 @@ void makeSchema(const QString &maintenanceUrl, const CommandLine &line)
 {
     const PeerUser administrator(maintenanceUrl);
     const storage::Database owned(
-        {.url = storage::conninfoWith(
-             maintenanceUrl,
-             {{u"dbname"_s, line.databaseName}, {u"options"_s, u"-c role="_s + line.ownerRole}}),
+        {.url =
+             urlWithRole(storage::conninfoWith(maintenanceUrl, {{u"dbname"_s, line.databaseName}}),
+                         line.ownerRole),
          .applicationName = u"sb-server init"_s});
     const storage::Migrator migrator(owned, storage::embeddedMigrations());
     migrator.apply();
@@ -262,9 +284,10 @@ Result<QString> prepareDatabase(const QString &maintenanceUrl, const CommandLine
     return databaseUrl;
 }
 
-Result<void> writeSettings(const QString &path, const QByteArray &before,
+Result<void> writeSettings(const CommandLine &line, const QByteArray &before,
                            const QString &databaseUrl)
 {
+    const QString &path = line.envFile;
     QByteArray content = envFile(before, databaseUrl);
     auto written = core::writePrivateFile(path, content);
     core::wipe(content);
@@ -273,7 +296,8 @@ Result<void> writeSettings(const QString &path, const QByteArray &before,
             ErrorCode::Unavailable,
             written.error().message +
                 u"\nThe database is prepared, but there is no administrator yet. Correct the "
-                "error, then run this again with --take-over."_s);
+                "error, then "_s +
+                wayToRepeat(line));
     say(u"ok: the settings are in %1"_s.arg(path));
     return {};
 }
@@ -325,58 +349,39 @@ Next steps:
         line.envFile, file + user, line.email));
 }
 
-} // namespace
-
-int runInit(const CommandLine &given)
+/// Prints the error and returns its exit code.
+int endInit(const core::Error &error)
 {
-    CommandLine line = given;
-    // Without this user the settings would be tested as root, which has access to other files.
-    const auto serviceUser = serviceUserFrom(line.serviceUser);
-    if (!serviceUser) {
-        complain(serviceUser.error().message);
-        return exit_codes::usage;
-    }
-    if (line.envFile.isEmpty())
-        line.envFile = packagedEnvFile;
-    const auto before = contentBefore(line.envFile);
-    if (!before) {
-        complain(before.error().message);
-        return exit_codes::failed;
-    }
-    if (const auto writable = core::probePrivateFile(line.envFile); !writable) {
-        complain(writable.error().message);
-        return exit_codes::failed;
-    }
-    adopt(settingsIn(*before));
-    // Check before asking for more input, because missing settings cannot be entered here.
-    if (const int checked = checkSettings(*serviceUser); checked != exit_codes::done)
-        return checked;
-    const QString maintenanceUrl =
-        line.maintenanceUrl.isEmpty() ? u"postgresql:///postgres"_s : line.maintenanceUrl;
-    if (const QString fault = storage::faultOfConninfo(maintenanceUrl); !fault.isEmpty()) {
-        complain(u"--database-url "_s + fault);
-        return exit_codes::usage;
-    }
-    if (line.email.isEmpty())
-        line.email = askForEmail();
-    if (line.email.isEmpty()) {
-        complain(u"--admin-email is required."_s);
-        return exit_codes::usage;
-    }
-    if (const auto fit = checkCluster(maintenanceUrl, line); !fit) {
-        complain(fit.error().message);
-        return exit_codes::failed;
-    }
+    complain(error.message);
+    return error.code == ErrorCode::InvalidValue ? exit_codes::usage : exit_codes::failed;
+}
+
+Result<void> checkAdminEmail(const QString &email)
+{
+    if (email.isEmpty())
+        return failure(ErrorCode::InvalidValue, u"--admin-email is required."_s);
+    if (!domain::checkEmail(email, QString()))
+        return failure(
+            ErrorCode::InvalidValue,
+            u"%1 is not an e-mail address such as ada@example.org."_s.arg(core::quoted(email)));
+    return {};
+}
+
+/// The steps that change something. `trial` is empty for production.
+int install(const CommandLine &line, const QByteArray &before, const std::optional<Trial> &trial)
+{
     crypto::SystemRandom random;
     const SecretBytes password = services::makePassword(random);
-    const auto databaseUrl = prepareDatabase(maintenanceUrl, line, password);
-    if (!databaseUrl) {
-        complain(databaseUrl.error().message);
-        return exit_codes::failed;
-    }
-    if (const auto written = writeSettings(line.envFile, *before, *databaseUrl); !written) {
-        complain(written.error().message);
-        return exit_codes::failed;
+    const auto databaseUrl = prepareDatabase(line.maintenanceUrl, line, password);
+    if (!databaseUrl)
+        return endInit(databaseUrl.error());
+    if (const auto written = writeSettings(line, before, *databaseUrl); !written)
+        return endInit(written.error());
+    if (trial) {
+        const auto finished = trial->finish(*databaseUrl);
+        if (!finished)
+            complain(core::textOf(finished.error()) + u'\n' + endOfTrial);
+        return finished ? exit_codes::done : exit_codes::failed;
     }
     const auto adminPassword = makeAdmin(*databaseUrl, line.email);
     if (!adminPassword) {
@@ -387,6 +392,51 @@ int runInit(const CommandLine &given)
     sayAdmin(line.email, *adminPassword);
     sayNext(line);
     return exit_codes::done;
+}
+
+} // namespace
+
+int runInit(const CommandLine &given)
+{
+    CommandLine line = given;
+    // Without this user the settings would be tested as root, which has access to other files.
+    const auto serviceUser = serviceUserFrom(line.serviceUser);
+    if (!serviceUser)
+        return endInit(serviceUser.error());
+    if (line.envFile.isEmpty())
+        line.envFile = packagedEnvFile;
+    const auto before = contentBefore(line);
+    if (!before)
+        return endInit(before.error());
+    if (const auto writable = core::probePrivateFile(line.envFile); !writable)
+        return endInit(writable.error());
+    adopt(settingsIn(*before));
+    std::optional<Trial> trial;
+    if (!line.trialEmail.isEmpty()) {
+        line.email = line.trialEmail;
+        auto prepared = Trial::prepare(line);
+        if (!prepared)
+            return endInit(prepared.error());
+        trial = std::move(*prepared);
+    }
+    // Check before asking for more input, because missing settings cannot be entered here.
+    if (const int checked = checkSettings(*serviceUser); checked != exit_codes::done)
+        return checked;
+    if (line.maintenanceUrl.isEmpty())
+        line.maintenanceUrl = u"postgresql:///postgres"_s;
+    if (const QString fault = storage::faultOfConninfo(line.maintenanceUrl); !fault.isEmpty()) {
+        complain(u"--database-url "_s + fault);
+        return exit_codes::usage;
+    }
+    if (line.email.isEmpty())
+        line.email = askForEmail();
+    if (const auto fit = checkAdminEmail(line.email); !fit)
+        return endInit(fit.error());
+    if (const auto fit = checkCluster(line.maintenanceUrl, line); !fit)
+        return endInit(fit.error());
+    if (const auto chosen = trial ? trial->readPassword() : Result<void>(); !chosen)
+        return endInit(chosen.error());
+    return install(line, *before, trial);
 }
 
 } // namespace sb::app

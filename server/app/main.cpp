@@ -41,6 +41,8 @@ int run(const CommandLine &line)
         return runWebhookSecret(line);
     case Command::MoveIdentities:
         return runMoveIdentities(line);
+    case Command::Archive:
+        return runArchive(line);
     case Command::Version:
         say(u"sb-server "_s + sb::core::versionText());
         return exit_codes::done;

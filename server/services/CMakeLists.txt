@@ -6,6 +6,7 @@ sb_add_library(sb_services
         agent_enrollment.cpp
         agent_lifecycle.cpp
         application_discovery.cpp
+        archive_file.cpp
         argocd_access.cpp
         argocd_endpoint_admin.cpp
         audit_export.cpp
@@ -40,6 +41,7 @@ sb_add_library(sb_services
         last_admin.cpp
         login_guard.cpp
         login_throttle.cpp
+        old_data.cpp
         overview_query.cpp
         password_service.cpp
         places.cpp

@@ -1,5 +1,7 @@
 #include "server/services/event_feed.h"
 
+#include "server/storage/archive_repository.h"
+
 #include <algorithm>
 
 namespace sb::services {
@@ -128,9 +130,10 @@ bool EventFeed::canResume(EventPosition position)
         if (position >= m_begin)
             return true;
     }
-    return valueOf(m_unitOfWork.readOnce([&](Transaction &tx) -> core::Result<int> {
-               return m_rows.countBehind(tx, position, longestBacklog + 1);
-           })) <= longestBacklog;
+    return m_unitOfWork.read([&](Transaction &tx) {
+        return m_rows.countBehind(tx, position, longestBacklog + 1) <= longestBacklog &&
+               !storage::ArchiveRepository::hasGapAfter(tx, position);
+    });
 }
 
 } // namespace sb::services

@@ -14,6 +14,7 @@ sb_add_library(sb_storage
         agent_repository.cpp
         api_token_repository.cpp
         approval_repository.cpp
+        archive_repository.cpp
         argocd_endpoint_repository.cpp
         audit_event_repository.cpp
         audit_stream_repository.cpp

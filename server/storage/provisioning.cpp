@@ -87,6 +87,11 @@ bool hasRole(const Database &maintenance, const QString &name)
     return find(maintenance.connection(), findRole, name).isThere;
 }
 
+bool hasDatabase(const Database &maintenance, const QString &name)
+{
+    return find(maintenance.connection(), findDatabase, name).isThere;
+}
+
 void provision(const Database &maintenance, const ProvisionNames &names,
                const core::SecretBytes &appPassword)
 {

@@ -21,6 +21,9 @@ void provision(const Database &maintenance, const QString &databaseName, const Q
 /// Returns whether the role exists in the cluster. Throws StorageError.
 [[nodiscard]] bool hasRole(const Database &maintenance, const QString &name);
 
+/// Returns whether the database exists in the cluster. Throws StorageError.
+[[nodiscard]] bool hasDatabase(const Database &maintenance, const QString &name);
+
 struct ProvisionNames
 {
     QString database = {};

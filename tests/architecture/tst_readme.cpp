@@ -81,6 +81,18 @@ private Q_SLOTS:
         QVERIFY(seen > 8);
     }
 
+    /// test_trial.py types the commands of the manual.
+    void trialIsThatOfTheManual()
+    {
+        const QStringList commands =
+            captures(sourceText(u"docs/install.md"_s), u"^```sh\n([^`]*)\n```"_s)
+                .value(0)
+                .split(u'\n');
+        QCOMPARE(commands.size(), 3);
+        QCOMPARE(captures(sourceText(u"README.md"_s), u"^    (\\S.*?)(?: +#.*)?$"_s).mid(0, 3),
+                 commands);
+    }
+
     /// The README shows scripts/demo and scripts/test. CI runs only scripts/test.
     void commandsAreThere()
     {

@@ -33,6 +33,11 @@ sb_add_test(tst_agent_named_stores LIBS sb_test_broker sb_test_agent_bench sb_te
 foreach(test tst_discovery_flow tst_agent_identity tst_agent_named_stores)
     add_dependencies(${test} sb-agent)
 endforeach()
+sb_add_test(tst_trial SOURCES server_command.cpp terminal.cpp LIBS sb_test_programs sb_test_support sb_test_authority)
+sb_add_test(tst_archive SOURCES server_command.cpp LIBS sb_test_programs sb_test_support sb_test_authority sb_test_broker)
+foreach(test tst_trial tst_archive)
+    add_dependencies(${test} sb-server sb-agent sbctl)
+endforeach()
 
 # All four programs together. The tests control the console like a user.
 if(NOT SB_SANITIZE)

@@ -2,9 +2,10 @@
 """The sources work on Debian 13 with its own compiler, Qt and PostgreSQL.
 
 In a clean tree they build without warnings and pass the fast tests. The resulting packages can be
-installed there.
+installed there, and lead to a first request on a clean machine.
 """
 
+import glob
 import os
 import shutil
 import sys
@@ -12,6 +13,7 @@ import tempfile
 import unittest
 
 from debian_machine import CACHE, SOURCE, in_tree, release_here, start_no_services, tarball, told
+from trial_steps import try_out
 
 SUITE = "trixie"
 PLACE = "/usr/src/secret-broker"
@@ -38,6 +40,7 @@ class Debian13(unittest.TestCase):
         self.run_there("apt-get install --yes --no-install-recommends /root/packages/*_debian13_*.deb")
         for program in ("sb-server", "sb-agent", "sbctl", "sb-console"):
             self.assertRegex(self.run_there(f"QT_QPA_PLATFORM=offscreen /usr/bin/{program} --version"), rf"^{program} \d")
+        try_out(self, SUITE, glob.glob(f"{self.tree}/root/packages/*.deb"))
 
 
 if __name__ == "__main__":

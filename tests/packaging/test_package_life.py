@@ -17,12 +17,6 @@ from package_bench import NEXT_VERSION, commands_of, make_next_version, make_pac
 
 PEOPLE = {"admin": "ada", "approver": "ben", "developer": "dora"}
 PASSWORD = "a long enough password"
-UUID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-
-
-def request_in(said):
-    """Returns the beginning of the id that sbctl shows at a terminal."""
-    return re.search(r"Requested ([0-9a-f]{8})", said).group(1)
 
 
 class PackageLife(unittest.TestCase):
@@ -87,9 +81,9 @@ class PackageLife(unittest.TestCase):
 
     # The steps build on each other, so one test runs them in this order.
     def test_life(self):
-        for step in (self.conffiles, self.install, self.first_run, self.agent, self.first_request, self.access, self.life_cycle,
+        for step in (self.conffiles, self.install, self.first_run, self.agent, self.access, self.life_cycle,
                      self.hang, self.slow_stop, self.database_comes_late, self.tls, self.production, self.upgrade, self.restore,
-                     self.another_key_service, self.purge):
+                     self.old_data, self.another_key_service, self.purge):
             print(f"   {step.__name__}", file=sys.stderr, flush=True)
             try:
                 step()
@@ -144,9 +138,8 @@ class PackageLife(unittest.TestCase):
         self.assertEqual(self.unit("server", "NRestarts"), "0")
 
     def first_run(self):
-        setup, login = commands_of("install", "First run")
-        said = self.machine.run(setup)
-        once = re.search(r"at the first login: (\S+)", said).group(1)
+        """test_trial.py types this part of the manual."""
+        self.machine.run(f"sb-server init --trial ada@example.org --password-stdin <<<'{PASSWORD}'")
         self.assertEqual(self.unit("server", "ActiveState"), "active")
         self.assertEqual(self.unit("server", "StatusErrno"), "0")
         self.assertNotEqual(self.unit("server", "WatchdogTimestampMonotonic"), "0")
@@ -154,17 +147,10 @@ class PackageLife(unittest.TestCase):
         for command in ("doctor", "check-config"):
             self.assertRegex(self.machine.run(f"sb-server {command}"), r"ok +listener *: API_ADDR 127.0.0.1:8080 is used by the server")
         self.assertRegex(self.machine.run("sb-server doctor"), r"ok +service *: running since")
-        self.type_first_login("admin", login, once)
         self.machine.run("runuser -u postgres -- env DATABASE_URL=dbname=secret_broker sb-server user add "
                          f"--email dora@example.org --role developer --password-stdin <<<'{PASSWORD}'")
-        self.log_in("developer")
-
-    def type_first_login(self, role, commands, once):
-        """Logs in with a one-time password, changes it and logs in again. Returns the output."""
-        question = f"Password of {PEOPLE[role]}@example.org: "
-        return self.machine.run_at_terminal(self.script_of(role, commands), (
-            (question, once), ("Current password: ", once), ("New password: ", PASSWORD), ("New password again: ", PASSWORD),
-            (question, PASSWORD)))
+        for role in PEOPLE:
+            self.log_in(role)
 
     def agent(self):
         create, identify, serve = commands_of("agents", "An agent")
@@ -172,20 +158,6 @@ class PackageLife(unittest.TestCase):
         self.machine.run(f"cd /root; {identify}{serve}")
         self.assertEqual(self.unit("agent", "ActiveState"), "active")
         self.assertEqual(self.machine.run("stat -c %a:%U /var/lib/secret-broker-agent/agent.key").strip(), "600:secret-broker-agent")
-
-    def first_request(self):
-        """Two users run the commands of the page in order and get the value in the end."""
-        person, patch, decide, read, reveal = commands_of("install", "A first request")
-        once = re.search(r"(?m)^password +(\S+)", self.run_as("admin", person)).group(1)
-        written = request_in(self.machine.run_at_terminal(
-            self.script_of("admin", patch), (("PASSWORD: ", "the first value"), ("PASSWORD again: ", "the first value"))))
-        self.type_first_login("approver", decide.replace("ID", written), once)
-        self.log_in("approver")
-        said = self.run_as("admin", read.replace("ID", written))
-        self.assertIn("the first value", self.machine.run("cat /srv/secrets/app/db.json"))
-        request = [name for name in UUID.findall(said) if not name.startswith(written)][0]
-        self.run_as("approver", f"sbctl request approve {request}")
-        self.assertIn("the first value", self.run_as("admin", reveal.replace("ID", request)))
 
     def access(self):
         """Runs the commands of the page about roles and approvals."""
@@ -256,7 +228,8 @@ class PackageLife(unittest.TestCase):
         It covers init, doctor and a second approver. Only init changes Debian's PostgreSQL.
         """
         self.machine.run("systemctl stop sb-agent; systemd-run --unit transit python3 /root/transit_server.py s.token secret-broker")
-        token, trial, init, start, people = commands_of("install", "Production")
+        trial, _ = commands_of("install", "Ending the trial")
+        token, init, start, people = commands_of("install", "Production")
         said = self.machine.run(
             "export VAULT_TOKEN=s.token VAULT_ADDR=http://127.0.0.1:8200\n"
             f"for at in $(seq 60); do (exec 3<>/dev/tcp/127.0.0.1/8200) 2>/dev/null && break; sleep 0.5; done\n{token}{trial}{init}")
@@ -328,6 +301,16 @@ class PackageLife(unittest.TestCase):
         self.assertIn("no end", self.run_as("developer", f"sbctl reveal {request} --key PASSWORD"))
         self.write_and_read("third", "after the restore")
 
+    def old_data(self):
+        """Root archives as the owner, although the service's settings name another role."""
+        self.machine.run("runuser -u postgres -- psql restored <<<\"SET session_replication_role = replica; UPDATE audit_events "
+                         "SET occurred_at = occurred_at - interval '3 years' WHERE action = 'agent.mint'\"")
+        (archive,) = commands_of("operations", "Old data")
+        self.assertIn("Deleted 0 requests, 0 other jobs and 1 audit event", self.machine.run(archive))
+        self.assertEqual(self.machine.run("stat -c %a:%U /var/backups/secret-broker-archives/*").strip(), "600:root")
+        checksum = self.machine.run("sha256sum /var/backups/secret-broker-archives/*").split()[0]
+        self.assertIn(checksum, self.run_as("admin", "sbctl audit --action archive.create -o json"))
+
     def another_key_service(self):
         """A new key service works but cannot decrypt the stored keys.
 
@@ -342,7 +325,7 @@ class PackageLife(unittest.TestCase):
     def purge(self):
         # The agent may also serve files from its own state directory, which needs no change to the
         # systemd unit.
-        self.machine.run("cp --archive /srv/secrets /var/lib/secret-broker-agent/secrets")
+        self.machine.run("cp --archive --no-target-directory /srv/secrets /var/lib/secret-broker-agent/secrets")
         # Credentials at the paths that docs/agents.md recommends must be removed.
         self.machine.run("install --mode 0600 --owner secret-broker-agent /dev/null /etc/secret-broker/vault-secret-id")
         self.machine.run("apt-get purge --yes 'secret-broker-*'")
@@ -355,11 +338,11 @@ class PackageLife(unittest.TestCase):
         left = self.machine.run("find / -xdev \\( -name '*secret-broker*' -o -name '*sb-server*' -o -name '*sb-agent*' -o -name 'sbctl*' \\) "
                                 "-not -path '/root/*' -not -path '/proc/*' -not -path '/var/log/*' -not -path '/var/cache/*'").split()
         # Only the backups and the secrets remain. The agent's key is gone.
-        self.assertEqual(sorted(left), ["/var/backups/secret-broker", "/var/lib/secret-broker-agent"])
+        self.assertEqual(sorted(left), ["/var/backups/secret-broker", "/var/backups/secret-broker-archives", "/var/lib/secret-broker-agent"])
         self.assertEqual(self.machine.run("ls --almost-all /var/lib/secret-broker-agent").split(), ["secrets"])
         self.machine.run("diff --recursive /srv/secrets /var/lib/secret-broker-agent/secrets")
         self.assertIn("secret_broker", self.machine.run("runuser -u postgres -- psql --list --tuples-only --no-align"))
-        self.assertEqual(self.machine.run("ls /srv/secrets | wc -l").strip(), "8")
+        self.assertEqual(self.machine.run("ls /srv/secrets | wc -l").strip(), "7")
 
 
 if __name__ == "__main__":
