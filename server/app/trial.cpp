@@ -35,6 +35,7 @@ namespace {
 
 const QString trialApprover = u"ben@example.org"_s;
 const QString trialAddress = u"127.0.0.1:8080"_s;
+const QString agentKeySetting = u"SB_AGENT_PRIVATE_KEY_FILE"_s;
 constexpr std::size_t masterKeyBytes = 32;
 constexpr int passwordQuestions = 3;
 
@@ -141,7 +142,7 @@ Result<bool> makeTrialAgent(const services::UnitOfWork &unitOfWork, const Comman
     const QByteArray before = file.readAll();
     const auto known = settingsIn(before);
     // The package sets only the key. An agent with more may have access to real secrets.
-    const auto key = known.find(u"SB_AGENT_PRIVATE_KEY_FILE"_s);
+    const auto key = known.find(agentKeySetting);
     if (key == known.end() || known.size() > 1 || QFileInfo::exists(identity)) {
         say(u"No agent was created, because the one on this machine has its own settings or identity in %1.\nApproved requests wait until there is one (docs/agents.md)."_s
                 .arg(QFileInfo(identity).path()));
