@@ -35,7 +35,7 @@ QString synonymOf(const QString &word, const QStringList &known)
     static const std::vector<QStringList> alike{
         {u"create"_s, u"add"_s, u"mint"_s, u"new"_s},
         {u"delete"_s, u"remove"_s, u"revoke"_s, u"archive"_s, u"rm"_s},
-        {u"update"_s, u"set-permissions"_s, u"set-targets"_s, u"edit"_s, u"set"_s},
+        {u"update"_s, u"set-permissions"_s, u"set-targets"_s, u"set-type"_s, u"edit"_s, u"set"_s},
         {u"show"_s, u"get"_s, u"view"_s, u"describe"_s},
         {u"list"_s, u"ls"_s},
         {u"cancel"_s, u"withdraw"_s},

@@ -60,9 +60,8 @@ std::optional<StepCall> completionOf(const ConfigState &state, const ConfigStep 
     if (step.object != StepObject::Environment ||
         step.after.value("targets"_L1).toArray().isEmpty())
         return std::nullopt;
-    return changeOf(
-        state,
-        {.kind = StepKind::Update, .object = step.object, .name = step.name, .after = step.after});
+    return replacing(routes::environmentTargets, state.idOf(step.object, step.name), u"targets"_s,
+                     state.toServer(step.object, step.after));
 }
 
 StepCall changeOf(const ConfigState &state, const ConfigStep &step)
@@ -79,7 +78,9 @@ StepCall changeOf(const ConfigState &state, const ConfigStep &step)
     if (step.object == StepObject::Role)
         return replacing(routes::rolePermissions, id, u"permissions"_s, after);
     if (step.object == StepObject::Environment)
-        return replacing(routes::environmentTargets, id, u"targets"_s, after);
+        return step.before.value("type"_L1) == step.after.value("type"_L1)
+                   ? replacing(routes::environmentTargets, id, u"targets"_s, after)
+                   : replacing(routes::environmentType, id, u"type"_s, after);
     return {.method = "PUT"_ba,
             .path = contract::pathOf(routesOf(step.object).one, {id}),
             .body = after};

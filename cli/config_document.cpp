@@ -121,12 +121,13 @@ const QStringList &placeKeys()
 
 const Members &policyMembers()
 {
-    static const Members members{{u"name"_s},
-                                 {u"workflow"_s},
-                                 {u"selector"_s, Form::Selector, QJsonObject{},
-                                  placeKeys() + QStringList{u"kv_mount"_s, u"type"_s}},
-                                 {u"priority"_s, Form::Integer, 100},
-                                 {u"enabled"_s, Form::Flag, true}};
+    static const Members members{
+        {u"name"_s},
+        {u"workflow"_s},
+        {u"selector"_s, Form::Selector, QJsonObject{},
+         placeKeys() + QStringList{u"environment_type"_s, u"kv_mount"_s, u"type"_s}},
+        {u"priority"_s, Form::Integer, 100},
+        {u"enabled"_s, Form::Flag, true}};
     return members;
 }
 
@@ -165,20 +166,20 @@ const Members &mappingMembers()
 /// `users` hold `role`. An empty scope is everywhere.
 const Members &grantMembers()
 {
-    static const Members members{
-        {u"role"_s},
-        {u"users"_s, Form::Emails},
-        {u"scope"_s, Form::Selector, QJsonObject{}, placeKeys() + QStringList{u"kv_mount"_s}}};
+    static const Members members{{u"role"_s},
+                                 {u"users"_s, Form::Emails},
+                                 {u"scope"_s, Form::Selector, QJsonObject{},
+                                  placeKeys() + QStringList{u"environment_type"_s, u"kv_mount"_s}}};
     return members;
 }
 
 /// `groups` of the identity provider have `role`. Their names are compared exactly.
 const Members &groupRoleMembers()
 {
-    static const Members members{
-        {u"role"_s},
-        {u"groups"_s, Form::TextList},
-        {u"scope"_s, Form::Selector, QJsonObject{}, placeKeys() + QStringList{u"kv_mount"_s}}};
+    static const Members members{{u"role"_s},
+                                 {u"groups"_s, Form::TextList},
+                                 {u"scope"_s, Form::Selector, QJsonObject{},
+                                  placeKeys() + QStringList{u"environment_type"_s, u"kv_mount"_s}}};
     return members;
 }
 

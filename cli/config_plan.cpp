@@ -347,11 +347,23 @@ private:
                 m_steps.push_back(
                     {.object = StepObject::Environment, .name = name, .after = wanted});
             } else if (there->second != wanted) {
-                checkFixed(StepObject::Environment, name, there->second, wanted, u"type"_s);
-                update(StepObject::Environment, name, there->second, wanted);
+                planEnvironment(name, there->second, wanted);
                 there->second = wanted;
             }
         }
+    }
+
+    /// Type and targets have a route each. In this order, the targets that production gains or
+    /// loses never have the other type.
+    void planEnvironment(const QString &name, const QJsonObject &before, const QJsonObject &after)
+    {
+        const QString first = after.value("type"_L1) == "prod"_L1 ? u"type"_s : u"targets"_s;
+        QJsonObject between = before;
+        between.insert(first, after.value(first));
+        if (between != before)
+            update(StepObject::Environment, name, before, between);
+        if (between != after)
+            update(StepObject::Environment, name, between, after);
     }
 
     void checkClaims(const QString &name, const QJsonObject &environment, const ByName &all)

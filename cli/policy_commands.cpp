@@ -22,8 +22,8 @@ const QString policyName = QStringLiteral("policy");
 const QStringList &selectorKeys()
 {
     static const QStringList keys{
-        u"project"_s,      u"environment"_s, u"provider_type"_s, u"secret_ref_prefix"_s,
-        u"cluster_name"_s, u"kv_mount"_s,    u"type"_s};
+        u"project"_s,           u"environment"_s,  u"environment_type"_s, u"provider_type"_s,
+        u"secret_ref_prefix"_s, u"cluster_name"_s, u"kv_mount"_s,         u"type"_s};
     return keys;
 }
 
@@ -132,10 +132,10 @@ std::vector<Command> policyCommands()
         simulated.push_back(std::move(option));
     const Subject policy{.word = policyName, .sample = u"production"_s, .routes = policyRoutes};
     const Form form{.options = policyOptions(), .fill = policyFrom};
-    Command create = creating(policy, form,
-                              u"Create a policy, which assigns a workflow to matching requests"_s +
-                                  aboutSelectors(),
-                              u"production --workflow two-approvers --match environment=prod"_s);
+    Command create = creating(
+        policy, form,
+        u"Create a policy, which assigns a workflow to matching requests"_s + aboutSelectors(),
+        u"production --workflow two-approvers --match environment_type=prod"_s);
     create.run = [run = create.run](Session &session, const Invocation &given) {
         if (!given.has(u"--workflow"_s))
             stop(u"A policy needs a workflow: --workflow WORKFLOW"_s);

@@ -294,18 +294,20 @@ int showExplanation(Session &session, const QJsonValue &explanation)
         told.insert(u"votes_text"_s, ofText(explanation[u"votes"], u"approve", u"required"));
         told.insert(u"agents_text"_s, ofText(explanation[u"agents"], u"live", u"matching"));
     }
-    const int shown =
-        session.showObject(told, {{u"provider"_s, u"location/provider_type"_s},
-                                  {u"secret"_s, u"location/effective_ref"_s},
-                                  {u"policy"_s, u"policy/name"_s},
-                                  {u"workflow"_s, u"workflow/name"_s},
-                                  {u"approvals"_s, u"votes/approve"_s, Shown::InPipes},
-                                  {u"needed"_s, u"votes/required"_s, Shown::InPipes},
-                                  {u"agents"_s, u"agents/matching"_s, Shown::InPipes},
-                                  {u"agents live"_s, u"agents/live"_s, Shown::InPipes},
-                                  {u"warnings"_s, u"warnings"_s, Shown::InPipes},
-                                  {u"approvals"_s, u"votes_text"_s, Shown::AtTerminal},
-                                  {u"agents online"_s, u"agents_text"_s, Shown::AtTerminal}});
+    const int shown = session.showObject(
+        told, {{u"provider"_s, u"location/provider_type"_s},
+               {u"secret"_s, u"location/effective_ref"_s},
+               {u"environment"_s, u"target_scope/environment"_s, Shown::AtTerminal},
+               {u"environment type"_s, u"target_scope/environment_type"_s, Shown::AtTerminal},
+               {u"policy"_s, u"policy/name"_s},
+               {u"workflow"_s, u"workflow/name"_s},
+               {u"approvals"_s, u"votes/approve"_s, Shown::InPipes},
+               {u"needed"_s, u"votes/required"_s, Shown::InPipes},
+               {u"agents"_s, u"agents/matching"_s, Shown::InPipes},
+               {u"agents live"_s, u"agents/live"_s, Shown::InPipes},
+               {u"warnings"_s, u"warnings"_s, Shown::InPipes},
+               {u"approvals"_s, u"votes_text"_s, Shown::AtTerminal},
+               {u"agents online"_s, u"agents_text"_s, Shown::AtTerminal}});
     if (session.form() == OutputForm::Json)
         return shown;
     sayWarnings(session, explanation);

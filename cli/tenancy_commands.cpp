@@ -77,6 +77,21 @@ int setTargets(Session &session, const Invocation &given)
                         environment.id(), u"updated"_s);
 }
 
+int setType(Session &session, const Invocation &given)
+{
+    if (!given.has(u"--type"_s))
+        stop(u"Name the new type with --type."_s);
+    session.requireLogin();
+    const auto environment = environmentOf(session, given);
+    const QString type = given.value(u"--type"_s);
+    (void)replaceObject(session, contract::pathOf(routes::environmentType, {environment.id()}),
+                        {{u"type"_s, type}}, environment.entityTag);
+    return reportChange(session,
+                        u"Environment “%1” now has the type %2. It applies to new requests."_s.arg(
+                            environment.name(), type),
+                        environment.id(), u"updated"_s);
+}
+
 std::vector<Command> environmentCommands()
 {
     return {
@@ -105,6 +120,17 @@ std::vector<Command> environmentCommands()
          .examples = {u"sbctl environment set-targets shop/prod --target "
                       u"provider_type=vault,kv_mount=kv,secret_ref_prefix=prod/"_s},
          .run = setTargets},
+        {.words = {u"environment"_s, u"set-type"_s},
+         .positionals = {environmentName},
+         .options = {{.name = u"--type"_s,
+                      .valueName = u"TYPE"_s,
+                      .help = u"New type"_s,
+                      .words = api::allWords<api::EnvironmentType>()}},
+         .help = u"Change the type of an environment\n\nPolicies and grants with environment_type "
+                 u"follow it. To "
+                 u"change prod into another type, you also need the permission policy.edit."_s,
+         .examples = {u"sbctl environment set-type shop/live --type prod"_s},
+         .run = setType},
         deleting({.word = u"environment"_s,
                   .sample = u"shop/prod"_s,
                   .routes = environmentRoutes,

@@ -7,12 +7,33 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
+std::vector<std::pair<QString, QString>> stages()
+{
+    using Type = api::EnvironmentType;
+    return {{tr("Development"), api::toWord(Type::Dev)},
+            {tr("Staging"), api::toWord(Type::Staging)},
+            {tr("Acceptance"), api::toWord(Type::Uat)},
+            {tr("Production"), api::toWord(Type::Prod)},
+            {tr("Other"), api::toWord(Type::Other)}};
+}
+
+QString wordOfStage(const QString &type)
+{
+    for (const auto &[label, word] : stages()) {
+        if (word == type)
+            return label;
+    }
+    return type;
+}
+
 QString wordOfBound(const QString &key)
 {
     if (key == "project_id"_L1)
         return tr("Project");
     if (key == "environment"_L1)
         return tr("Environment");
+    if (key == "environment_type"_L1)
+        return tr("Stage");
     if (key == "provider_type"_L1)
         return tr("Provider");
     if (key == "secret_ref_prefix"_L1)
@@ -30,6 +51,8 @@ QString valueOfBound(const QString &key, const QString &value, const NameOf &nam
 {
     if (key == "type"_L1 && value == "patch"_L1)
         return tr("write");
+    if (key == "environment_type"_L1)
+        return wordOfStage(value);
     const auto id = core::uuidFromText(value);
     return nameOf && key == "project_id"_L1 && id ? nameOf(*id) : value;
 }

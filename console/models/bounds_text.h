@@ -12,6 +12,11 @@ namespace sb::console {
 /// Returns the name for an id, or the id itself when the name is unknown.
 using NameOf = std::function<QString(const QUuid &)>;
 
+/// Returns the types of environments, each as its label and its word in the API.
+[[nodiscard]] std::vector<std::pair<QString, QString>> stages();
+/// Returns the label of a type of environments. A newer server may have other types.
+[[nodiscard]] QString wordOfStage(const QString &type);
+
 /// Returns the label of a key: `Environment`, `Path begins with`.
 [[nodiscard]] QString wordOfBound(const QString &key);
 /// Returns the value as users read it: a project's name, or `write` for a patch.

@@ -1,5 +1,6 @@
 // Projects, their environments, and the secrets of each environment.
 #include "console/dialogs/record_form.h"
+#include "console/models/bounds_text.h"
 #include "console/models/columns.h"
 #include "console/pages/record_panel.h"
 #include "console/records/records.h"
@@ -37,22 +38,13 @@ QString targetsText(const Environment &environment)
 
 Choices environmentStages()
 {
-    using Type = api::EnvironmentType;
-    return {{tr("Development"), api::toWord(Type::Dev)},
-            {tr("Staging"), api::toWord(Type::Staging)},
-            {tr("Acceptance"), api::toWord(Type::Uat)},
-            {tr("Production"), api::toWord(Type::Prod)},
-            {tr("Other"), api::toWord(Type::Other)}};
+    const auto all = stages();
+    return {all.begin(), all.end()};
 }
 
-QString stageText(const Environment &environment)
+QString stageOf(const Environment &environment)
 {
-    for (const auto &[name, word] : environmentStages()) {
-        if (word == environment.type.text())
-            return name;
-    }
-    // A newer server may have other types.
-    return environment.type.text();
+    return wordOfStage(environment.type.text());
 }
 
 std::vector<Column<Project>> projectColumns()
@@ -72,7 +64,7 @@ std::vector<Column<Project>> projectColumns()
 std::vector<Column<Environment>> environmentColumns()
 {
     return {nameColumn(u"name"_s, tr("Environment"), 160, &Environment::name),
-            textColumn(u"type"_s, tr("Stage"), 104, stageText),
+            textColumn(u"type"_s, tr("Stage"), 104, stageOf),
             {.id = u"targets"_s,
              .title = tr("Secret paths"),
              .text =
@@ -251,6 +243,14 @@ Record<Environment> environments(Session &session, const Project &project)
                                  return editTargets(session, project, environment, parent);
                              },
                          .notice = always(tr("Paths saved. They apply to new requests."))},
+                        {.name = u"editStage"_s,
+                         .text = tr("Edit sta&ge…"),
+                         .what = tr("Whether this environment is production, for example"),
+                         .dialog =
+                             [&](const Environment &environment, QWidget *parent) {
+                                 return editStage(session, project, environment, parent);
+                             },
+                         .notice = always(tr("Stage saved. It applies to new requests."))},
                         {.name = u"deleteEnvironment"_s,
                          .text = tr("Re&move…"),
                          .what = tr("Its secrets no longer belong to an environment"),
@@ -286,8 +286,8 @@ QDialog *newEnvironment(Session &session, const Project &project, QWidget *paren
                                   .whenEmpty = tr("Enter a name.")});
     QComboBox *stage =
         form->choice(u"type"_s, tr("&Stage"), &Environment::type, always(environmentStages()),
-                     {.tip = tr("Only for display; policies do not depend on it")});
-    // The console cannot change the stage later, so a forgotten field should be right.
+                     {.hint = tr("Policies and roles can be for all environments of a stage.")});
+    // Policies depend on the stage, so a forgotten field should be right.
     const auto following =
         QObject::connect(name, &QLineEdit::textChanged, stage, [stage](const QString &typed) {
             int at = 0;
@@ -301,6 +301,33 @@ QDialog *newEnvironment(Session &session, const Project &project, QWidget *paren
                      [following] { QObject::disconnect(following); });
     return form->start(520, {.create = callOf(session, &BrokerApis::projects,
                                               &client::ProjectApi::createEnvironment)});
+}
+
+QDialog *editStage(Session &session, const Project &project, const Environment &environment,
+                   QWidget *parent)
+{
+    auto *form = new RecordForm<Environment>(
+        u"editStageDialog"_s,
+        tr("Edit stage of “%1” in “%2”").arg(oneLine(environment.name), oneLine(project.name)),
+        tr("&Save"), environment, parent);
+    form->choice(u"type"_s, tr("S&tage"), &Environment::type, always(environmentStages()),
+                 {.tip = tr("Requests for the stage Production are marked")});
+    form->tellEffect([before = environment.type](const Environment &changed) -> RuleEffect {
+        if (before == api::EnvironmentType::Prod && changed.type != before)
+            return {tr("Policies and roles for production no longer apply to new requests. You "
+                       "need the permission policy.edit for this."),
+                    Tone::Warning};
+        return {tr("Policies and roles for the stage “%1” apply to new requests.")
+                    .arg(stageOf(changed))};
+    });
+    const auto replace = [&session](const Environment &changed, const QByteArray &tag,
+                                    QObject *context, client::PeopleCallback<void> done) {
+        session.apis().projects.setEnvironmentType(changed.id, changed.type, tag, context,
+                                                   std::move(done));
+    };
+    return form->start(
+        520, {.get = callOf(session, &BrokerApis::projects, &client::ProjectApi::environment),
+              .replace = replace});
 }
 
 QDialog *editTargets(Session &session, const Project &project, const Environment &environment,

@@ -28,6 +28,8 @@ QString withoutBound(const QString &key)
         return tr("Any cluster");
     if (key == "environment"_L1)
         return tr("Any environment");
+    if (key == "environment_type"_L1)
+        return tr("Any stage");
     if (key == "provider_type"_L1)
         return tr("Any provider");
     return key == "type"_L1 ? tr("Write and read") : tr("Any");
@@ -41,7 +43,8 @@ QString exampleOf(const QString &key)
 /// True for keys whose values come from a list. Other keys accept any text.
 bool isFromList(const QString &key)
 {
-    return key == "project_id"_L1 || key == "provider_type"_L1 || key == "type"_L1;
+    return key == "environment_type"_L1 || key == "project_id"_L1 || key == "provider_type"_L1 ||
+           key == "type"_L1;
 }
 
 /// Returns the value in the field. Entries of a list are found in any letter case.
@@ -68,7 +71,7 @@ void showArrow(QComboBox &field)
 
 QStringList BoundsEditor::scopeKeys()
 {
-    return {u"project_id"_s,        u"environment"_s,  u"provider_type"_s,
+    return {u"environment_type"_s,  u"project_id"_s,   u"environment"_s, u"provider_type"_s,
             u"secret_ref_prefix"_s, u"cluster_name"_s, u"kv_mount"_s};
 }
 
@@ -91,6 +94,7 @@ BoundsEditor::BoundsEditor(const QStringList &keys, QWidget *parent)
     for (const api::ProviderType &type : api::providerTypes)
         providers.emplace_back(type.label.toString(), type.name.toString());
     setChoices(u"provider_type"_s, providers);
+    setChoices(u"environment_type"_s, stages());
     setChoices(u"type"_s, {{tr("Write"), u"patch"_s}, {tr("Read"), u"read"_s}});
     m_isOfGrant = keys == scopeKeys();
     connect(this, &BoundsEditor::edited, this, &BoundsEditor::explainMount);
@@ -152,7 +156,9 @@ void BoundsEditor::explainMount()
     explain(*mount, bounds.empty()                      ? withoutBound(u"kv_mount"_s)
                     : bounds.contains(u"environment"_s) ? tr("KV mounts of this environment")
                     : bounds.contains(u"project_id"_s)  ? tr("KV mounts of this project")
-                                                       : tr("Only requests that name no KV mount"));
+                    : bounds.contains(u"environment_type"_s)
+                        ? tr("KV mounts of this stage")
+                        : tr("Only requests that name no KV mount"));
 }
 
 void BoundsEditor::setChoices(const QString &key,

@@ -209,6 +209,7 @@ void addTenancy(http::RouteTable &table, const Handlers &all)
     add(Method::Get, routes::environment, to(all.environments, &Environments::get));
     add(Method::Delete, routes::environment, to(all.environments, &Environments::remove));
     add(Method::Put, routes::environmentTargets, to(all.environments, &Environments::setTargets));
+    add(Method::Put, routes::environmentType, to(all.environments, &Environments::setType));
 }
 
 void addJobsAndAgents(http::RouteTable &table, const Handlers &all)
@@ -401,9 +402,9 @@ void markAdministration(http::RouteTable &table)
     static const QStringList powers{permissions::userEdit,     permissions::userRoleEdit,
                                     permissions::roleEdit,     permissions::policyEdit,
                                     permissions::workflowEdit, permissions::agentMint};
-    // The locations of an environment decide which policy a request gets.
+    // The type and the locations of an environment decide which policy a request gets.
     static const QByteArrayList paths{routes::userTokens, routes::environments, routes::environment,
-                                      routes::environmentTargets};
+                                      routes::environmentTargets, routes::environmentType};
     for (Route &route : table) {
         const bool revokesTokens =
             route.path == routes::userTokens && route.method == Method::Delete;

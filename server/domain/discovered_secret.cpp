@@ -31,6 +31,7 @@ Place placeOf(const api::DiscoveredSecret &secret, const std::vector<Environment
     if (const EnvironmentClaim *claim = winningClaim(claims, place.location)) {
         place.projectId = claim->projectId;
         place.environment = claim->environment;
+        place.environmentType = claim->environmentType;
         place.isOwned = true;
     }
     return place;

@@ -121,11 +121,15 @@ std::vector<Place> placesMeant(const Belonging &sent, const Location &location,
         return Place{.projectId = claim.projectId,
                      .environment = claim.environment,
                      .location = where,
-                     .isOwned = true};
+                     .isOwned = true,
+                     .environmentType = claim.environmentType};
     };
     const EnvironmentClaim *winner = winningClaim(claims, location);
     std::vector<Place> places{winner ? placeOf(*winner, location)
-                                     : Place{sent.projectId, sent.environment, location}};
+                                     : Place{.projectId = sent.projectId,
+                                             .environment = sent.environment,
+                                             .location = location,
+                                             .environmentType = sent.environmentType}};
     for (const EnvironmentClaim *claim : claimsLeftOpen(claims, location))
         places.push_back(placeOf(*claim, namedAs(claim->target, location)));
     return places;

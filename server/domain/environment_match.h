@@ -22,6 +22,7 @@ struct EnvironmentClaim
     QUuid projectId = {};
     QString environment = {};
     api::EnvironmentTarget target = {};
+    api::EnvironmentType environmentType = api::EnvironmentType::Other;
 
     bool operator==(const EnvironmentClaim &) const = default;
 };

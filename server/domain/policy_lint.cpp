@@ -3,6 +3,7 @@
 #include "server/domain/access_request.h"
 #include "server/domain/policy_resolution.h"
 #include "server/domain/prefix_lint.h"
+#include "server/domain/scope_match.h"
 #include "server/domain/selector_keys.h"
 #include "server/domain/selector_reach.h"
 #include "shared/api/provider_types.h"
@@ -76,6 +77,7 @@ public:
             lookForStricter(rule);
             lookForWayOut(at);
         }
+        lookForBareProduction();
         return std::move(m_findings);
     }
 
@@ -127,10 +129,11 @@ private:
     /// type is checked separately.
     bool lookForShadow(std::size_t at)
     {
-        const Policy &policy = *m_rules[at].policy;
-        const Policy *shadow = coverOf(policy.selector, at);
+        const Selector selector =
+            withImpliedType(m_rules[at].policy->selector, m_input.environments);
+        const Policy *shadow = coverOf(selector, at);
         if (!shadow) {
-            for (const Selector &part : partsOf(policy.selector)) {
+            for (const Selector &part : partsOf(selector)) {
                 shadow = coverOf(part, at);
                 if (!shadow)
                     break;
@@ -182,11 +185,12 @@ private:
     [[nodiscard]] bool isEscapable(const Policy &lax, const Policy &strict) const
     {
         Selector ownPart = lax.selector;
-        ownPart.erase(environmentKey);
-        ownPart.erase(projectKey);
         Selector strictPart = strict.selector;
-        const bool namesEither =
-            strictPart.erase(environmentKey) + strictPart.erase(projectKey) > 0;
+        for (const QString &key : {projectKey, environmentKey, environmentTypeKey}) {
+            ownPart.erase(key);
+            strictPart.erase(key);
+        }
+        const bool namesEither = namesOwner(strict.selector);
         // A claimed location always belongs to its own environment.
         if (namesEither && claimsLocations(strict.selector, m_input.environments))
             return false;
@@ -199,8 +203,7 @@ private:
     void lookForStricter(const LiveRule &rule)
     {
         const Selector &selector = rule.policy->selector;
-        if ((!selector.contains(environmentKey) && !selector.contains(projectKey)) ||
-            selector.contains(refPrefixKey) || selector.contains(mountKey))
+        if (!namesOwner(selector) || selector.contains(refPrefixKey) || selector.contains(mountKey))
             return;
         for (const LiveRule &other : m_rules) {
             if (other.policy == rule.policy || !other.workflow ||
@@ -279,6 +282,57 @@ private:
                 softer->policy);
             return;
         }
+    }
+
+    /// Whether the rule only passes all requests on to the default workflow, as that of a new
+    /// server.
+    [[nodiscard]] static bool isDefault(const LiveRule &rule)
+    {
+        return rule.policy->selector.empty() && rule.workflow && rule.workflow->isDefault;
+    }
+
+    /// Returns `“shop/prod”` for each production environment that no rule before `end` is for.
+    [[nodiscard]] QStringList bareProduction(std::vector<LiveRule>::const_iterator end) const
+    {
+        QStringList names;
+        for (const api::Environment &environment : m_input.environments) {
+            const auto isFor = [&](const LiveRule &rule) {
+                return rule.workflow && mayBeFor(rule.policy->selector, environment);
+            };
+            if (environment.type != api::EnvironmentType::Prod ||
+                std::any_of(m_rules.begin(), end, isFor))
+                continue;
+            const auto project = std::find_if(
+                m_input.projects.begin(), m_input.projects.end(),
+                [&](const api::Project &one) { return one.id == environment.projectId; });
+            if (project != m_input.projects.end() && project->isActive())
+                names.append(core::quoted(QString(project->name + u'/' + environment.name)));
+        }
+        names.sort();
+        return names;
+    }
+
+    void lookForBareProduction()
+    {
+        constexpr qsizetype mostNames = 20;
+        const auto fallback = std::find_if(m_rules.cbegin(), m_rules.cend(), isDefault);
+        const QStringList names = bareProduction(fallback);
+        if (names.isEmpty())
+            return;
+        QString listed = names.mid(0, mostNames).join(u", "_s);
+        if (names.size() > mostNames)
+            listed += u" and %1 more"_s.arg(names.size() - mostNames);
+        // Clients know a closed list of codes. This is the nearest one.
+        LintFinding finding{
+            .code = LintCode::LaxByEnvironment,
+            .detail =
+                u"No policy is for production in %1, so only the default workflow applies. Add a "
+                "policy with environment_type=prod."_s.arg(listed)};
+        if (fallback != m_rules.cend()) {
+            finding.policyId = fallback->policy->id;
+            finding.policyName = fallback->policy->name;
+        }
+        m_findings.push_back(std::move(finding));
     }
 
     [[nodiscard]] static bool isLaxer(const Workflow &one, const Workflow &other)

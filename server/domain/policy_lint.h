@@ -21,7 +21,8 @@ struct LintInput
     std::vector<PossibleVoter> voters = {};
 };
 
-/// Returns the findings for enabled policies, ordered by rank.
+/// Returns the findings for enabled policies, ordered by rank. The last one may name production
+/// environments that no policy is for.
 std::vector<api::LintFinding> lintPolicies(const LintInput &input);
 
 } // namespace sb::domain

@@ -2,6 +2,7 @@
 
 #include "server/domain/selector_keys.h"
 #include "server/domain/visible_text.h"
+#include "shared/api/word_list.h"
 #include "shared/core/json_pointer.h"
 #include "shared/core/wording.h"
 
@@ -39,8 +40,9 @@ Place placeOf(const api::AccessRequest &request)
 
 const QStringList &scopeKeys()
 {
-    static const QStringList keys{u"project_id"_s,        u"environment"_s,  u"provider_type"_s,
-                                  u"secret_ref_prefix"_s, u"cluster_name"_s, u"kv_mount"_s};
+    static const QStringList keys{u"project_id"_s,    u"environment"_s,       environmentTypeKey,
+                                  u"provider_type"_s, u"secret_ref_prefix"_s, u"cluster_name"_s,
+                                  u"kv_mount"_s};
     return keys;
 }
 
@@ -51,6 +53,8 @@ std::optional<QString> placeValue(const Place &place, const QString &key)
                                : std::nullopt;
     if (key == u"environment"_s)
         return place.environment;
+    if (key == environmentTypeKey)
+        return place.environmentType ? std::optional(place.environmentType->text()) : std::nullopt;
     if (key == u"provider_type"_s)
         return place.location.providerType;
     if (key == refPrefixKey)
@@ -72,7 +76,8 @@ bool ruleMatches(const Place &place, const QString &key, const QString &rule)
 
 bool namesOwner(const Scope &scope)
 {
-    return scope.contains(projectKey) || scope.contains(environmentKey);
+    return scope.contains(projectKey) || scope.contains(environmentKey) ||
+           scope.contains(environmentTypeKey);
 }
 
 bool scopeCovers(const Scope &scope, const Place &place)
@@ -110,6 +115,8 @@ core::Result<Scope> checkScope(const Scope &scope, const QString &pointer,
             fault = u"must be a string"_s;
         else if (value.isEmpty())
             fault = u"must not be empty"_s;
+        else if (key == environmentTypeKey && !api::fromWord<api::EnvironmentType>(value))
+            fault = api::unknownWord<api::EnvironmentType>(u"type of environment", value);
         else if (key == u"project_id"_s) {
             if (const auto uuid = canonicalUuid(value))
                 value = *uuid;

@@ -43,7 +43,7 @@ std::optional<QString> placeValue(const Place &place, const QString &key);
 /// value, an unknown key and an empty rule never match.
 bool ruleMatches(const Place &place, const QString &key, const QString &rule);
 
-/// Returns whether the scope names a project or an environment.
+/// Returns whether the scope names a project, an environment or a type of environments.
 bool namesOwner(const Scope &scope);
 
 /// Returns whether a grant's scope covers the place. An empty scope covers everything. Any other
@@ -57,7 +57,7 @@ bool holdsFor(const Identity &identity, const QString &permission, const Place &
 
 /// Checks a submitted scope. Fails with 422 invalid_value and one detail per unknown key and per
 /// value that is empty or not a string. project_id must be a UUID and is converted to lower case.
-/// `pointer` refers to the scope.
+/// environment_type must be a known type. `pointer` refers to the scope.
 core::Result<Scope> checkScope(const Scope &scope, const QString &pointer,
                                const QStringList &namedKeys = scopeKeys());
 

@@ -7,6 +7,7 @@ namespace sb::domain {
 
 inline const QString projectKey = QStringLiteral("project_id");
 inline const QString environmentKey = QStringLiteral("environment");
+inline const QString environmentTypeKey = QStringLiteral("environment_type");
 inline const QString providerKey = QStringLiteral("provider_type");
 inline const QString refPrefixKey = QStringLiteral("secret_ref_prefix");
 inline const QString mountKey = QStringLiteral("kv_mount");

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 
 using namespace Qt::StringLiterals;
 
@@ -42,7 +43,8 @@ class Rules
 {
 public:
     explicit Rules(const Selector &selector)
-        : m_environment(ruleOf(selector, environmentKey)), m_prefix(ruleOf(selector, refPrefixKey)),
+        : m_environment(ruleOf(selector, environmentKey)),
+          m_type(ruleOf(selector, environmentTypeKey)), m_prefix(ruleOf(selector, refPrefixKey)),
           m_cluster(ruleOf(selector, clusterKey)), m_mount(ruleOf(selector, mountKey))
     {
         // Projects are compared as text elsewhere, so only the usual form of an id matches.
@@ -60,6 +62,7 @@ public:
     [[nodiscard]] bool match(const Environment &environment) const
     {
         return (!m_environment || environment.name == *m_environment) &&
+               (!m_type || environment.type.text() == *m_type) &&
                (!m_project || environment.projectId == *m_project);
     }
 
@@ -90,6 +93,7 @@ private:
     }
 
     const QString *m_environment;
+    const QString *m_type;
     const QString *m_prefix;
     const QString *m_cluster;
     const QString *m_mount;
@@ -134,15 +138,19 @@ QString faultOfBelonging(const Selector &selector, const std::vector<Project> &p
         !isActive([&](const Project &project) { return rules.match(project); }))
         return u"There is no active project with this project_id."_s;
     const QString *environment = ruleOf(selector, environmentKey);
+    const QString *type = ruleOf(selector, environmentTypeKey);
     const bool exists =
-        !environment ||
+        (!environment && !type) ||
         std::any_of(environments.begin(), environments.end(), [&](const Environment &one) {
             return rules.match(one) &&
                    isActive([&](const Project &project) { return project.id == one.projectId; });
         });
-    if (!exists)
-        return u"No active project has an environment %1."_s.arg(core::quoted(*environment));
-    return {};
+    if (exists)
+        return {};
+    return u"%1 environment%2%3."_s.arg(
+        type && rules.nameProject() ? u"This project has no"_s : u"No active project has an"_s,
+        environment ? u' ' + core::quoted(*environment) : QString(),
+        type ? u" of the type "_s + core::quoted(*type) : QString());
 }
 
 /// Returns another environment that owns everything the selector matches for this provider type.
@@ -229,11 +237,47 @@ bool mayOverlap(const Selector &one, const Selector &other)
     });
 }
 
+Selector withImpliedType(Selector selector, const std::vector<Environment> &environments)
+{
+    if (!selector.contains(environmentKey))
+        return selector;
+    const Rules rules(selector);
+    std::set<QString> types;
+    for (const Environment &environment : environments) {
+        if (rules.match(environment))
+            types.insert(environment.type.text());
+    }
+    if (types.size() == 1)
+        selector.emplace(environmentTypeKey, *types.begin());
+    return selector;
+}
+
+bool mayBeFor(const Selector &selector, const Environment &environment)
+{
+    const Rules rules(selector);
+    const QString *provider = providerOf(selector);
+    const auto isMet = [&](const EnvironmentTarget &target) {
+        return (!provider || *provider == target.providerType) && rules.meet(target);
+    };
+    return rules.match(environment) &&
+           (environment.targets.empty() ||
+            std::any_of(environment.targets.begin(), environment.targets.end(), isMet));
+}
+
 bool mayMeet(const Selector &scope, const Selector &selector,
              const std::vector<Environment> &environments)
 {
     if (!mayOverlap(scope, selector))
         return false;
+    // One may name a type, and the other a project or an environment that does not have it.
+    if (namesOwner(scope) &&
+        scope.contains(environmentTypeKey) != selector.contains(environmentTypeKey)) {
+        const Selector both = bothOf(scope, selector);
+        const Rules rules(both);
+        if (std::none_of(environments.begin(), environments.end(),
+                         [&](const Environment &one) { return rules.match(one); }))
+            return false;
+    }
     return scope.empty() || scope.contains(mountKey) || !selector.contains(mountKey) ||
            (namesOwner(scope) && ownsSome(bothOf(scope, selector), environments));
 }
@@ -245,11 +289,14 @@ bool meetsAll(const Selector &scope, const Selector &selector,
     const bool mayHaveMount = !provider || *provider == "vault"_L1;
     // An environment with targets takes no requests for other places.
     const auto areAllOwned = [&] {
-        return selector.contains(environmentKey) && claimsLocations(selector, environments);
+        return (selector.contains(environmentKey) || selector.contains(environmentTypeKey)) &&
+               claimsLocations(selector, environments);
     };
     return scope.empty() ||
            ((scope.contains(mountKey) || !mayHaveMount || (namesOwner(scope) && areAllOwned())) &&
-            covers(scope, selector));
+            covers(scope, scope.contains(environmentTypeKey)
+                              ? withImpliedType(selector, environments)
+                              : selector));
 }
 
 QString faultOfSelector(const Selector &selector, const std::vector<Project> &projects,

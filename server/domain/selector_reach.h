@@ -15,6 +15,14 @@ bool covers(const api::Selector &whole, const api::Selector &part);
 /// Returns whether some place could match both selectors.
 bool mayOverlap(const api::Selector &one, const api::Selector &other);
 
+/// Adds environment_type to a selector that names an environment, if all of that name have one
+/// type.
+api::Selector withImpliedType(api::Selector selector,
+                              const std::vector<api::Environment> &environments);
+
+/// Returns whether the selector matches some request for the environment.
+bool mayBeFor(const api::Selector &selector, const api::Environment &environment);
+
 /// Returns whether a grant's scope covers some place that the selector matches.
 bool mayMeet(const api::Selector &scope, const api::Selector &selector,
              const std::vector<api::Environment> &environments);
@@ -28,8 +36,8 @@ bool meetsAll(const api::Selector &scope, const api::Selector &selector,
 QString faultOfSelector(const api::Selector &selector, const std::vector<api::Project> &projects,
                         const std::vector<api::Environment> &environments);
 
-/// Returns whether the selector names at least one environment, directly or by its project, and all
-/// of these claim locations.
+/// Returns whether the selector names at least one environment, directly or by its project or type,
+/// and all of these claim locations.
 bool claimsLocations(const api::Selector &selector,
                      const std::vector<api::Environment> &environments);
 

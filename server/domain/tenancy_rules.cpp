@@ -160,6 +160,18 @@ core::Result<void> checkMayEditEnvironment(const Identity &identity, const QUuid
     return notCovered(u"environment"_s);
 }
 
+core::Result<void> checkMayChangeType(const Identity &identity, api::EnvironmentType from,
+                                      api::EnvironmentType to)
+{
+    if (from != api::EnvironmentType::Prod || to == from ||
+        identity.holdsGlobally(model::permissions::policyEdit))
+        return {};
+    return core::failure(
+        core::ErrorCode::MissingPermission,
+        u"The policies for production would no longer apply to this environment. "
+        "For that, you need the permission policy.edit, granted without a scope."_s);
+}
+
 core::Result<void> checkTargets(const std::vector<EnvironmentTarget> &targets,
                                 const QString &pointer)
 {

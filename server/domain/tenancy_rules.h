@@ -29,6 +29,10 @@ core::Result<void> checkMayEditProject(const Identity &identity, const QUuid &pr
 /// Same as above, but a project.edit for this environment is enough.
 core::Result<void> checkMayEditEnvironment(const Identity &identity, const QUuid &projectId,
                                            const QString &name);
+/// Fails with 403 missing_permission if an environment would leave production, and so its rules,
+/// and the identity may not edit policies.
+core::Result<void> checkMayChangeType(const Identity &identity, api::EnvironmentType from,
+                                      api::EnvironmentType to);
 
 /// Checks the targets of an environment; at most 1,000 are allowed. Fails with 422 invalid_value
 /// and one detail per invalid member. Fails with 409 conflict if two targets are the same location.

@@ -46,6 +46,7 @@ bool allowsDryRun(const http::Route &route)
         routes::environments,
         routes::environment,
         routes::environmentTargets,
+        routes::environmentType,
         routes::gitopsAppMappings,
         routes::gitopsAppMapping,
     };

@@ -15,12 +15,12 @@ namespace {
 const std::vector<domain::KeyKind> environmentSortKeys{domain::KeyKind::Uuid,
                                                        domain::KeyKind::Text};
 
-core::Result<void> checkType(const api::Environment &environment)
+core::Result<void> checkType(const api::Word<api::EnvironmentType> &type)
 {
-    if (!environment.type.isKnown())
-        return core::failure(
-            core::ErrorCode::InvalidValue,
-            api::unknownWord<api::EnvironmentType>(u"type", environment.type.text()), u"/type"_s);
+    if (!type.isKnown())
+        return core::failure(core::ErrorCode::InvalidValue,
+                             api::unknownWord<api::EnvironmentType>(u"type", type.text()),
+                             u"/type"_s);
     return {};
 }
 
@@ -32,7 +32,7 @@ Response EnvironmentHandler::create(const Request &request) const
     // An empty string counts as absent.
     if (environment.type.text().isEmpty())
         environment.type = api::EnvironmentType::Other;
-    orRefuse(checkType(environment));
+    orRefuse(checkType(environment.type));
     return answerWith(orRefuse(m_environments.create(request.call, environment)), 201);
 }
 
@@ -70,6 +70,15 @@ Response EnvironmentHandler::setTargets(const Request &request) const
     const auto targets = changeFrom<api::Environment>(request).targets;
     return answerReplaced(request,
                           orRefuse(m_environments.setTargets(request.call, id, targets, match)));
+}
+
+Response EnvironmentHandler::setType(const Request &request) const
+{
+    const QUuid id = idOf(request);
+    const auto match = orRefuse(ifMatchOf(request));
+    const auto type = changeFrom<api::EnvironmentTypeEdit>(request).type;
+    orRefuse(checkType(type));
+    return answerReplaced(request, orRefuse(m_environments.setType(request.call, id, type, match)));
 }
 
 } // namespace sb::handlers

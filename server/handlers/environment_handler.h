@@ -19,6 +19,7 @@ public:
     [[nodiscard]] http::Response get(const http::Request &request) const;
     [[nodiscard]] http::Response remove(const http::Request &request) const;
     [[nodiscard]] http::Response setTargets(const http::Request &request) const;
+    [[nodiscard]] http::Response setType(const http::Request &request) const;
 
 private:
     [[nodiscard]] http::Response listOf(const http::Request &request,

@@ -69,6 +69,7 @@ QJsonObject objectSchemas()
         {u"Environment"_s, answerSchema<api::Environment>()},
         {u"EnvironmentInput"_s, creationSchema<api::Environment>()},
         {u"EnvironmentTarget"_s, answerSchema<api::EnvironmentTarget>()},
+        {u"EnvironmentTypeEdit"_s, changeSchema<api::EnvironmentTypeEdit>()},
         {u"Explanation"_s, answerSchema<api::Explanation>()},
         {u"GitopsAppMapping"_s, answerSchema<api::GitopsAppMapping>()},
         {u"GitopsAppMappingInput"_s, creationSchema<api::WrittenGitopsAppMapping>()},

@@ -225,4 +225,24 @@ EnvironmentAdmin::setTargets(const domain::CallContext &call, const QUuid &id,
     return api::WrittenEnvironment{std::move(*environment), domain::lintPrefixes(targets)};
 }
 
+Result<Environment> EnvironmentAdmin::setType(const domain::CallContext &call, const QUuid &id,
+                                              api::EnvironmentType type,
+                                              const domain::RevisionMatch &match) const
+{
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<Environment>> {
+        const auto current = toEdit(tx, call, id, match);
+        if (!current)
+            return failure(current);
+        if (const auto may = domain::checkMayChangeType(call.actor, current->type, type); !may)
+            return failure(may);
+        if (current->type == type)
+            return MaybeAudited<Environment>{.value = *current};
+        m_environments.setType(tx, id, type);
+        Environment after = m_environments.find(tx, id).value();
+        AuditEvent event = changeEvent(u"environment.update"_s, environmentResource(id),
+                                       recordOf(*current), recordOf(after));
+        return MaybeAudited<Environment>{.value = std::move(after), .events = {std::move(event)}};
+    });
+}
+
 } // namespace sb::services

@@ -38,6 +38,11 @@ public:
     setTargets(const domain::CallContext &call, const QUuid &id,
                const std::vector<api::EnvironmentTarget> &targets,
                const domain::RevisionMatch &match) const;
+    /// Requests keep the type that they have. Returns NotFound, MissingPermission or
+    /// PreconditionFailed.
+    [[nodiscard]] core::Result<api::Environment> setType(const domain::CallContext &call,
+                                                         const QUuid &id, api::EnvironmentType type,
+                                                         const domain::RevisionMatch &match) const;
 
 private:
     /// Returns the current environment and locks its row. Returns NotFound, MissingPermission or

@@ -331,8 +331,14 @@ bool RequestSubmission::mayMeanTheirOwn(Transaction &tx, const domain::CallConte
         }
     }
     const auto claims = m_environments.listClaims(tx, sent->providerType, sent->effectiveRef);
+    domain::Belonging named = belongingOf(submission);
+    if (named.projectId && named.environment) {
+        const auto types = m_environments.typesByName(tx, *named.projectId);
+        if (const auto type = types.find(*named.environment); type != types.end())
+            named.environmentType = *type;
+    }
     return std::any_of(locations.begin(), locations.end(), [&](const domain::Location &location) {
-        const auto places = domain::placesMeant(belongingOf(submission), location, claims);
+        const auto places = domain::placesMeant(named, location, claims);
         return std::any_of(places.begin(), places.end(), [&](const domain::Place &place) {
             return domain::holdsFor(call.actor, model::permissions::secretRequest, place);
         });

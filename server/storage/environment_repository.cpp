@@ -14,7 +14,7 @@ using api::EnvironmentTarget;
 
 namespace {
 
-const QString selectClaim = u"SELECT e.project_id, e.name, "_s +
+const QString selectClaim = u"SELECT e.project_id, e.name, e.type, "_s +
                             columnsOf<EnvironmentTarget>(u"t"_s) +
                             u" FROM environment_targets t"
                             " JOIN environments e ON e.id = t.environment_id "_s;
@@ -51,9 +51,11 @@ std::vector<domain::EnvironmentClaim> claimsFrom(const std::vector<Row> &rows)
     std::vector<domain::EnvironmentClaim> claims;
     claims.reserve(rows.size());
     for (const Row &row : rows) {
-        claims.push_back({.projectId = row.uuid("project_id"_L1),
-                          .environment = row.text("name"_L1),
-                          .target = objectFrom<EnvironmentTarget>(row)});
+        claims.push_back(
+            {.projectId = row.uuid("project_id"_L1),
+             .environment = row.text("name"_L1),
+             .target = objectFrom<EnvironmentTarget>(row),
+             .environmentType = api::fromWord<api::EnvironmentType>(row.text("type"_L1)).value()});
     }
     return claims;
 }
@@ -206,6 +208,15 @@ void EnvironmentRepository::remove(Transaction &tx, const QUuid &id) const
     static const QString deleteEnvironment = u"DELETE FROM environments WHERE id = ?"_s;
 
     tx.execute(deleteEnvironment, {id});
+}
+
+void EnvironmentRepository::setType(Transaction &tx, const QUuid &id,
+                                    api::EnvironmentType type) const
+{
+    static const QString changeType =
+        u"UPDATE environments SET type = ?, revision = revision + 1 WHERE id = ?"_s;
+
+    tx.execute(changeType, {api::toWord(type), id});
 }
 
 void EnvironmentRepository::lockClaims(Transaction &tx) const

@@ -56,6 +56,7 @@ public:
     /// Inserts the environment without targets. Returns false if the project already has one with
     /// this name.
     [[nodiscard]] bool insert(Transaction &tx, const api::Environment &environment) const;
+    void setType(Transaction &tx, const QUuid &id, api::EnvironmentType type) const;
     /// Also deletes its targets.
     void remove(Transaction &tx, const QUuid &id) const;
     /// Serializes changes of targets until the transaction ends.

@@ -1,5 +1,6 @@
 #include "server/storage/request_search.h"
 
+#include "server/domain/scope_match.h"
 #include "shared/core/timestamp_text.h"
 
 #include <algorithm>
@@ -19,6 +20,7 @@ struct Reach
 {
     /// Combination of the filter and the conditions of this reason.
     RequestFilter filter = {};
+    std::optional<QString> environmentType = {};
     std::optional<QString> providerType = {};
     std::optional<QString> refPrefix = {};
     std::optional<QString> clusterName = {};
@@ -43,7 +45,7 @@ std::optional<Reach> reachOfScope(const RequestFilter &filter, const QJsonObject
 {
     Reach reach{.filter = filter,
                 .anyMount = false,
-                .ownedMounts = scope.contains("project_id"_L1) || scope.contains("environment"_L1)};
+                .ownedMounts = domain::namesOwner(domain::scopeFromStored(scope))};
     for (auto rule = scope.begin(); rule != scope.end(); ++rule) {
         const QString wanted = rule.value().toString();
         const QString key = rule.key();
@@ -54,6 +56,8 @@ std::optional<Reach> reachOfScope(const RequestFilter &filter, const QJsonObject
                        narrow(reach.filter.projectId, project);
         } else if (key == u"environment"_s)
             possible = possible && narrow(reach.filter.environment, wanted);
+        else if (key == u"environment_type"_s)
+            reach.environmentType = wanted;
         else if (key == u"provider_type"_s)
             reach.providerType = wanted;
         else if (key == u"secret_ref_prefix"_s)
@@ -103,6 +107,7 @@ const QString isInReach = uR"((
         AND (?::text IS NULL OR r.type = ?::text)
         AND (?::uuid IS NULL OR r.project_id = ?::uuid)
         AND (?::text IS NULL OR r.environment = ?::text)
+        AND (?::text IS NULL OR r.environment_type = ?::text)
         AND (?::text IS NULL OR r.target_provider_type = ?::text)
         AND (?::text IS NULL OR starts_with(r.effective_ref, ?::text))
         AND (?::text IS NULL OR r.cluster_name = ?::text)
@@ -129,6 +134,8 @@ std::vector<SqlValue> valuesOf(const Reach &reach)
             filter.projectId,
             filter.environment,
             filter.environment,
+            reach.environmentType,
+            reach.environmentType,
             reach.providerType,
             reach.providerType,
             reach.refPrefix,

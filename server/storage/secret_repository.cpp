@@ -1,5 +1,6 @@
 #include "server/storage/secret_repository.h"
 
+#include "server/domain/scope_match.h"
 #include "server/storage/object_rows.h"
 #include "shared/codec/json_writer.h"
 
@@ -46,11 +47,11 @@ QString sightingsText(std::span<const domain::SecretSighting> sightings)
 const QString placesOfViewer = uR"(
         WITH scope AS MATERIALIZED (
             SELECT * FROM jsonb_to_recordset(?::jsonb)
-                AS g (project_id text, environment text, provider_type text, secret_ref_prefix text,
-                      cluster_name text, kv_mount text)),
+                AS g (project_id text, environment text, environment_type text, provider_type text,
+                      secret_ref_prefix text, cluster_name text, kv_mount text)),
         place AS MATERIALIZED (
             SELECT provider_type, cluster_name, kv_mount, coalesce(secret_ref_prefix, '') AS prefix, NULL::uuid AS target
-            FROM scope WHERE num_nonnulls(project_id, environment) = 0
+            FROM scope WHERE num_nonnulls(project_id, environment, environment_type) = 0
             UNION ALL
             SELECT t.provider_type, coalesce(g.cluster_name, t.cluster_name), coalesce(g.kv_mount, t.kv_mount),
                    CASE WHEN starts_with(g.secret_ref_prefix, t.secret_ref_prefix) THEN g.secret_ref_prefix
@@ -58,8 +59,9 @@ const QString placesOfViewer = uR"(
             FROM scope g
             JOIN environments e ON (g.project_id IS NULL OR g.project_id = e.project_id::text)
                                AND (g.environment IS NULL OR g.environment = e.name)
+                               AND (g.environment_type IS NULL OR g.environment_type = e.type)
             JOIN environment_targets t ON t.environment_id = e.id
-            WHERE num_nonnulls(g.project_id, g.environment) > 0
+            WHERE num_nonnulls(g.project_id, g.environment, g.environment_type) > 0
               AND (g.provider_type IS NULL OR g.provider_type = t.provider_type)
               AND (g.cluster_name IS NULL OR t.cluster_name IS NULL OR g.cluster_name = t.cluster_name)
               AND (g.kv_mount IS NULL OR t.kv_mount IS NULL OR g.kv_mount = t.kv_mount)
@@ -158,8 +160,7 @@ std::optional<Within> withinOf(const SecretViewer &viewer)
     if (viewer.all)
         return Within{};
     const QJsonObject scope = viewer.scopes.first().toObject();
-    if (viewer.scopes.size() != 1 || scope.contains("project_id"_L1) ||
-        scope.contains("environment"_L1))
+    if (viewer.scopes.size() != 1 || domain::namesOwner(domain::scopeFromStored(scope)))
         return std::nullopt;
     const auto rule = [&](QLatin1StringView key) {
         return scope.contains(key) ? std::optional(scope.value(key).toString()) : std::nullopt;

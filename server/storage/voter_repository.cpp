@@ -49,6 +49,8 @@ QString rowText(const domain::AccessRequest &request)
     add(u"kv_mount"_s, request.kvMount, same);
     add(u"cluster_name"_s, request.clusterName, same);
     add(u"environment"_s, request.environment, same);
+    add(u"environment_type"_s, request.environmentType,
+        [](const auto &type) { return type.text(); });
     add(u"project_id"_s, request.projectId, idText);
     add(u"approver_role_id"_s, request.snapshot.approverRoleId, idText);
     return QString::fromUtf8(QJsonDocument(row).toJson(QJsonDocument::Compact));

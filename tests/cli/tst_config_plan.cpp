@@ -138,7 +138,10 @@ private Q_SLOTS:
             "{roles: [{name: r}], projects: [{name: s, environments: [{name: e}]}]}",
             "{roles: [{name: r, description: x}], projects: [{name: s, owner_team_id: x, "
             "environments: [{name: e, type: prod}]}]}",
-            {u"!role r"_s, u"!project s"_s, u"!environment s/e"_s});
+            {u"!role r"_s, u"!project s"_s});
+        row("another type", "projects: [{name: s, environments: [{name: e}]}]",
+            "projects: [{name: s, environments: [{name: e, type: prod}]}]",
+            {u"~ environment s/e"_s});
         row("names that lead nowhere", "{}",
             "{workflows: [{name: w, approver_role: r}], policies: [{name: p, workflow: x}, {name: "
             "q, "

@@ -64,6 +64,7 @@ private Q_SLOTS:
         m_bench->variables.clear();
         test::runSql(test::PostgresFixture::ownerUrl(m_bench->programs.databaseUrl()),
                      "DELETE FROM gitops_app_mappings; DELETE FROM argocd_endpoints;"
+                     "DELETE FROM user_roles WHERE jsonb_exists(scope, 'environment_type');"
                      "DELETE FROM policy_rules WHERE NOT is_system;"
                      "DELETE FROM workflow_definitions WHERE NOT is_system;"
                      "DELETE FROM projects; DELETE FROM roles WHERE NOT is_system;"
@@ -75,6 +76,7 @@ private Q_SLOTS:
     void exportsWhatIsThere();
     void appliesOnce();
     void changesAndPrunes();
+    void typesOfEnvironments();
     void mappings();
     void grants();
     void rolesOfGroups();
@@ -205,6 +207,29 @@ void TestSbctlConfig::changesAndPrunes()
     const QByteArray left = exported();
     QVERIFY(!left.contains("strict") && !left.contains("shop-approver"));
     QVERIFY(left.contains("standard") && left.contains("name: admin"));
+}
+
+void TestSbctlConfig::typesOfEnvironments()
+{
+    QCOMPARE(apply("projects: [{name: shop, environments: [{name: live}]}]").exitCode, 0);
+    const QByteArray production =
+        "projects: [{name: shop, environments: [{name: live, type: prod, targets: "
+        "[{provider_type: file, secret_ref_prefix: live/}]}]}]\n";
+    const SbctlRun bare = with(production, {u"diff"_s});
+    QVERIFY2(bare.error.contains("No policy is for production in “shop/live”"),
+             bare.error.constData());
+    const QByteArray file =
+        production +
+        "policies: [{name: production, workflow: standard, selector: {environment_type: prod}}]\n"
+        "grants: [{role: approver, users: [developer@secret-broker.dev], scope: {environment_type: "
+        "prod}}]\n";
+    const SbctlRun applied = apply(file);
+    QVERIFY2(applied.exitCode == 0, applied.error.constData());
+    QCOMPARE(exported().count("environment_type: prod"), 2);
+    QCOMPARE(with(file, {u"diff"_s}).exitCode, 0);
+    QCOMPARE(apply("projects: [{name: shop, environments: [{name: live, type: uat}]}]").exitCode,
+             0);
+    QVERIFY(exported().contains("type: uat") && !exported().contains("live/"));
 }
 
 void TestSbctlConfig::mappings()

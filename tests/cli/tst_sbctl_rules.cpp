@@ -275,6 +275,8 @@ void TestSbctlRules::environments()
                  .value("result"_L1)
                  .toString(),
              u"updated"_s);
+    shown({u"environment"_s, u"set-type"_s, u"shop/prod"_s, u"--type"_s, u"uat"_s});
+    QCOMPARE(admin({u"environment"_s, u"list"_s, u"-o"_s, u"json"_s}).json()[0][u"type"], u"uat"_s);
     QCOMPARE(admin({u"environment"_s, u"delete"_s, u"shop/dev"_s}).exitCode, 5);
     QCOMPARE(admin({u"environment"_s, u"delete"_s, u"shop/prod"_s}).exitCode, 0);
 }
@@ -288,6 +290,7 @@ void TestSbctlRules::wrongWords()
           QStringList{u"policy"_s, u"create"_s, u"x"_s, u"--workflow"_s, u"standard"_s,
                       u"--match"_s, u"environment"_s},
           QStringList{u"environment"_s, u"delete"_s, u"prod"_s},
+          QStringList{u"environment"_s, u"set-type"_s, u"shop/prod"_s},
           QStringList{u"environment"_s, u"set-targets"_s, u"shop/prod"_s}}) {
         const SbctlRun run = admin(words);
         QVERIFY2(run.exitCode == 2, qPrintable(words.join(u' ')));

@@ -100,6 +100,20 @@ private Q_SLOTS:
             return environments.view().table()->table().index(0, 2).data().toString().contains(
                 u"eu-1"_s);
         }));
+        clickOn(page, u"editStage"_s);
+        QPointer<console::EditDialogBase> edit =
+            bench.dialog<console::EditDialogBase>(u"editStageDialog"_s);
+        auto *newStage = ConsoleBench::child<QComboBox>(edit, u"type"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return newStage->isEnabled(); }));
+        newStage->setCurrentText(u"Staging"_s);
+        QVERIFY2(test::effectIn(edit).contains(u"production no longer apply"_s),
+                 qPrintable(test::effectIn(edit)));
+        clickOn(edit, u"send"_s);
+        waitUntilClosed(edit.data());
+        QVERIFY(ConsoleBench::waitFor([&] {
+            return environments.view().table()->table().index(0, 1).data() == u"Staging"_s;
+        }));
+
         clickOn(page, u"deleteEnvironment"_s);
         dialog = bench.dialog<console::ConfirmDialog>();
         typeInto(dialog, u"name"_s, u"prod"_s);

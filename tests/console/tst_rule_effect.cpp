@@ -44,6 +44,8 @@ private Q_SLOTS:
                                << u"Applies to requests to write for secrets that start with "
                                   u"“web/” in the environment "
                                   "“prod” of the project “shop”."_s;
+        QTest::newRow("stage") << api::Selector{{u"environment_type"_s, u"prod"_s}}
+                               << u"Applies to requests in the stage “Production”."_s;
         QTest::newRow("no folder")
             << api::Selector{{u"secret_ref_prefix"_s, u"web"_s}}
             << u"Applies to requests for secrets that start with “web”. “web” also covers longer "

@@ -194,16 +194,20 @@ private Q_SLOTS:
 
     void tellsEveryPlaceThatMayBeMeant()
     {
-        const std::vector<EnvironmentClaim> all{{shop, u"dev"_s, target(u"shop/"_s)},
-                                                {shop, u"prod"_s, target(u"shop/"_s, u"eu"_s)}};
+        using enum sb::api::EnvironmentType;
+        const std::vector<EnvironmentClaim> all{
+            {shop, u"dev"_s, target(u"shop/"_s), Dev},
+            {shop, u"prod"_s, target(u"shop/"_s, u"eu"_s), Prod}};
         const Location open = location(u"shop/new"_s);
-        QCOMPARE(placesMeant({pay, u"x"_s}, open, all),
-                 (std::vector<Place>{{shop, u"dev"_s, open, true},
-                                     {shop, u"prod"_s, location(u"shop/new"_s, u"eu"_s), true}}));
+        QCOMPARE(
+            placesMeant({pay, u"x"_s}, open, all),
+            (std::vector<Place>{{shop, u"dev"_s, open, true, Dev},
+                                {shop, u"prod"_s, location(u"shop/new"_s, u"eu"_s), true, Prod}}));
         const Location named = location(u"shop/new"_s, u"eu"_s);
-        QCOMPARE(placesMeant({}, named, all), (std::vector<Place>{{shop, u"prod"_s, named, true}}));
-        QCOMPARE(placesMeant({pay, u"x"_s}, open, {}),
-                 (std::vector<Place>{{pay, u"x"_s, open, false}}));
+        QCOMPARE(placesMeant({}, named, all),
+                 (std::vector<Place>{{shop, u"prod"_s, named, true, Prod}}));
+        QCOMPARE(placesMeant({pay, u"x"_s, Uat}, open, {}),
+                 (std::vector<Place>{{pay, u"x"_s, open, false, Uat}}));
     }
 
     void judgesWhatIsStored_data()

@@ -57,6 +57,17 @@ LintInput world(std::vector<Policy> policies)
             .voters = {voter(1), voter(2), voter(3)}};
 }
 
+/// Its environments have types, production has a target, and `lax` is the default workflow.
+LintInput typedWorld(std::vector<Policy> policies)
+{
+    LintInput input = world(std::move(policies));
+    input.workflows[1].isDefault = true;
+    input.environments[0].type = EnvironmentType::Dev;
+    input.environments[1].type = EnvironmentType::Prod;
+    input.environments[1].targets = {{.providerType = u"vault"_s, .secretRefPrefix = u"prod/"_s}};
+    return input;
+}
+
 /// Returns `code:number` or `code:number>other` per finding.
 QStringList found(const LintInput &input)
 {
@@ -241,6 +252,63 @@ private Q_SLOTS:
     }
 
     void waysOut() { finds(); }
+
+    void types_data()
+    {
+        QTest::addColumn<LintInput>("input");
+        QTest::addColumn<QStringList>("expected");
+        const auto row = [](const char *what, const LintInput &input, const QStringList &expected) {
+            QTest::newRow(what) << input << expected;
+        };
+        const Selector production{{u"environment_type"_s, u"prod"_s}};
+        const Selector development{{u"environment_type"_s, u"dev"_s}};
+        const Policy all = rule(9, {}, lax, 0);
+        const QStringList bare{u"lax_by_environment:9"_s};
+        row("only the default", typedWorld({all}), bare);
+        row("no policy at all", typedWorld({}), {u"lax_by_environment:"_s});
+        row("by type", typedWorld({rule(1, production, strict), all}), {});
+        row("by name", typedWorld({rule(1, prod, strict), all}), {});
+        row("the default on purpose", typedWorld({rule(1, production, lax), all}), {});
+        row("all get another workflow", typedWorld({rule(9, {}, strict, 0)}), {});
+        row("for other secrets", typedWorld({rule(1, app, strict), all}), bare);
+        row("for other environments", typedWorld({rule(1, development, strict), all}), bare);
+        row("behind the default", typedWorld({rule(1, production, strict, -1), all}),
+            QStringList{u"shadowed:1>9"_s} + bare);
+        LintInput archived = typedWorld({all});
+        archived.projects[0].status = ProjectStatus::Archived;
+        row("archived", archived, {});
+        row("no environment has the type", world({rule(1, production, strict)}),
+            {u"never_matches:1"_s});
+        row("a name within the type",
+            typedWorld({rule(1, production, strict, 200), rule(2, prod, strict)}),
+            {u"shadowed:2>1"_s});
+        LintInput unclaimed = typedWorld({rule(1, production, strict), rule(2, development, lax)});
+        row("production has targets", unclaimed, {});
+        unclaimed.environments[1].targets.clear();
+        row("requesters choose the type", unclaimed, {u"lax_by_environment:2>1"_s});
+        LintInput voters = typedWorld({rule(1, prod, strict)});
+        voters.voters = {voter(1), voter(2, production)};
+        row("a voter for the type", voters, {});
+        voters.voters = {voter(1), voter(2, development)};
+        row("a voter for another type", voters, {u"quorum_too_large:1"_s});
+        voters.policies = {rule(1, production, strict)};
+        voters.voters = {voter(1), voter(2, dev)};
+        row("a voter for an environment of another type", voters, {u"quorum_too_large:1"_s});
+    }
+
+    void types() { finds(); }
+
+    void bareProductionIsNamed()
+    {
+        LintInput input = typedWorld({});
+        for (int number = 10; number < 31; ++number)
+            input.environments.push_back({.projectId = project,
+                                          .name = u"live%1"_s.arg(number),
+                                          .type = EnvironmentType::Prod});
+        const QString detail = lintPolicies(input).at(0).detail;
+        QVERIFY2(detail.contains(u"in “shop/live10”, “shop/live11”, "_s), qPrintable(detail));
+        QVERIFY2(detail.contains(u"“shop/live29” and 2 more,"_s), qPrintable(detail));
+    }
 
     void finds()
     {

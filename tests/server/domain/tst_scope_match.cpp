@@ -214,6 +214,8 @@ private Q_SLOTS:
         QJsonObject all;
         for (const QString &key : scopeKeys())
             all.insert(key, project.toString(QUuid::WithoutBraces));
+        QTest::newRow("unknown type") << all << QStringList{u"/scope/environment_type"_s};
+        all.insert(u"environment_type"_s, u"prod"_s);
         QTest::newRow("every key") << all << QStringList{};
         QTest::newRow("unknown key")
             << QJsonObject{{u"cluster"_s, u"eu"_s}} << QStringList{u"/scope/cluster"_s};

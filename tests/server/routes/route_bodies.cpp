@@ -173,6 +173,8 @@ const std::map<QByteArray, BodyOf> &bodies()
           {{u"project_id"_s, uuid}, {u"name"_s, u"dev"_s}}}},
         {"PUT /api/v1/environments/{id}/targets",
          {{{"targets", K::List, true}}, {{u"targets"_s, QJsonArray{}}}, true}},
+        {"PUT /api/v1/environments/{id}/type",
+         {{{"type", K::Text, true}}, {{u"type"_s, u"dev"_s}}, true}},
         {"POST /api/v1/dry-run", {{{"calls", K::List, true}}, {{u"calls"_s, QJsonArray{}}}}},
         {"POST /api/v1/jobs",
          {{{"job_type", K::Text, true},

@@ -182,6 +182,7 @@ void TestFreshLogin::administratorsNeedOne()
     QVERIFY(asksForProof(bench.post(environments, u"admin"_s)));
     QVERIFY(asksForProof(bench.call("DELETE", one, u"admin"_s)));
     QVERIFY(asksForProof(bench.call("PUT", one + u"/targets"_s, u"admin"_s, "[]")));
+    QVERIFY(asksForProof(bench.call("PUT", one + u"/type"_s, u"admin"_s, "{}")));
     // A dry run changes nothing.
     const QByteArray dryRun =
         R"({"calls":[{"method":"POST","path":"/api/v1/roles","body":{"name":"writer"}}]})";

@@ -29,8 +29,8 @@ const QByteArray seed = R"(
     INSERT INTO users (id, email) VALUES ('0a000000-0000-4000-8000-000000000001', 'ada@example.org'),
                                          ('0a000000-0000-4000-8000-000000000002', 'ben@example.org');
     INSERT INTO access_requests (id, requester_id, type, status, target_provider_type, target_secret_ref, effective_ref,
-        cluster_name, kv_mount, is_owned, project_id, environment, workflow_id, workflow_name, min_approvers, allow_self_approval,
-        require_justification, wrap_ttl_created_seconds, wrap_ttl_approved_seconds, wrap_ttl_claimed_seconds,
+        cluster_name, kv_mount, is_owned, project_id, environment, environment_type, workflow_id, workflow_name, min_approvers,
+        allow_self_approval, require_justification, wrap_ttl_created_seconds, wrap_ttl_approved_seconds, wrap_ttl_claimed_seconds,
         request_ttl_seconds, expires_at, created_at)
     SELECT gen_random_uuid(),
            CASE WHEN n % 3 = 0 THEN '0a000000-0000-4000-8000-000000000001' ELSE '0a000000-0000-4000-8000-000000000002' END::uuid,
@@ -39,7 +39,7 @@ const QByteArray seed = R"(
            (ARRAY['pay/db', 'pay', 'payroll/x', 'it''s/x', 'p%y/z'])[1 + n % 5],
            CASE WHEN n % 4 = 0 THEN 'eu' END, CASE WHEN n % 6 = 0 THEN 'kv' END, n % 12 = 0,
            CASE WHEN n % 3 < 2 THEN '0a000000-0000-4000-8000-00000000000b'::uuid END,
-           CASE n % 11 % 3 WHEN 0 THEN 'prod' WHEN 1 THEN 'dev' END,
+           CASE n % 11 % 3 WHEN 0 THEN 'prod' WHEN 1 THEN 'dev' END, (ARRAY['prod', 'uat'])[1 + n % 13 % 3],
            gen_random_uuid(), 'standard', 1, false, true, 60, 60, 60, 60, now() + interval '1 day',
            now() - n / 3 * interval '1 minute'
     FROM generate_series(1, )" +
@@ -70,6 +70,7 @@ QJsonObject randomScope(Chance &chance)
     };
     maybe(u"project_id"_s, {project, project, project.toUpper()});
     maybe(u"environment"_s, {u"prod"_s, u"dev"_s, u""_s});
+    maybe(u"environment_type"_s, {u"prod"_s, u"uat"_s});
     maybe(u"provider_type"_s, {u"vault"_s, u"file"_s});
     maybe(u"secret_ref_prefix"_s, {u"pay/"_s, u"pay"_s, u"p%"_s, u"it's"_s, u"p_y"_s});
     maybe(u"cluster_name"_s, {u"eu"_s, u"us"_s});

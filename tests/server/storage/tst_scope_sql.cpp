@@ -48,7 +48,9 @@ bool coversInCode(const QJsonObject &scope, const QJsonObject &place)
                       .clusterName = textOf(place, "cluster_name"),
                       .kvMount = textOf(place, "kv_mount"),
                       .effectiveRef = place[u"effective_ref"_s].toString()},
-         .isOwned = place[u"is_owned"_s].toBool()});
+         .isOwned = place[u"is_owned"_s].toBool(),
+         .environmentType =
+             api::fromWord<api::EnvironmentType>(place[u"environment_type"_s].toString())});
 }
 
 class Chance
@@ -79,6 +81,8 @@ QJsonObject randomScope(Chance &chance)
     };
     maybe(u"project_id"_s, {project, project.toUpper(), u"0a000000-0000-4000-8000-00000000000c"_s});
     maybe(u"environment"_s, {u"prod"_s, u"dev"_s, u"pr"_s});
+    if (chance.now(2))
+        maybe(u"environment_type"_s, {u"prod"_s, u"prod"_s, u"dev"_s, u"Prod"_s});
     maybe(u"provider_type"_s, {u"vault"_s, u"file"_s, u"Vault"_s});
     maybe(u"secret_ref_prefix"_s, {u"pay/"_s, u"pay/db"_s, u"pay"_s, u"%"_s, u"p_y/"_s, u"it's"_s});
     maybe(u"cluster_name"_s, {u"eu"_s, u"us"_s});
@@ -93,6 +97,7 @@ QJsonObject randomPlace(Chance &chance)
     const QJsonValue none;
     return {{u"project_id"_s, chance.oneOf({none, project})},
             {u"environment"_s, chance.oneOf({none, u"prod"_s, u"dev"_s})},
+            {u"environment_type"_s, chance.oneOf({none, u"prod"_s, u"dev"_s})},
             {u"provider_type"_s, chance.oneOf({u"vault"_s, u"file"_s})},
             {u"effective_ref"_s,
              chance.oneOf({u"pay/db"_s, u"pay"_s, u"payroll/x"_s, u"it's/x"_s, u"pxy/z"_s})},
@@ -150,7 +155,7 @@ private Q_SLOTS:
                 QVERIFY2(answered[at] == expected[at], calls[at].constData());
             covered += static_cast<int>(expected.count('1'));
         }
-        QVERIFY2(covered > 500 && covered < 4500, qPrintable(QString::number(covered)));
+        QVERIFY2(covered > 400 && covered < 4500, qPrintable(QString::number(covered)));
     }
 
     /// PostgreSQL must inline the function. A real call per row takes ten times as long, and lists

@@ -49,6 +49,7 @@ domain::Scope randomScope(Chance &chance)
     };
     maybe(u"project_id"_s, projects);
     maybe(u"environment"_s, {u"prod"_s, u"dev"_s});
+    maybe(u"environment_type"_s, {u"prod"_s, u"other"_s});
     maybe(u"provider_type"_s, {u"vault"_s, u"file"_s});
     maybe(u"secret_ref_prefix"_s, {u"pay/"_s, u"pay"_s, u"p_y"_s, u"%"_s, u"é/"_s});
     maybe(u"cluster_name"_s, {u"eu"_s, u"us"_s});
@@ -73,10 +74,15 @@ World randomWorld(Chance &chance, const QString &owner)
         sql += "INSERT INTO projects (id, name) VALUES (" + literal(project) + ", " +
                literal(project) + "); INSERT INTO environments (project_id, name) VALUES (" +
                literal(project) + ", 'prod'), (" + literal(project) + ", 'dev');";
+    // Names and types differ in the second project.
+    sql += "UPDATE environments SET type = 'prod' WHERE (name = 'prod') = (project_id = " +
+           literal(projects[0]) + ");";
     std::set<QByteArray> taken;
     for (int each = 0; each < 12; ++each) {
         domain::EnvironmentClaim claim{.projectId = QUuid(chance.oneOf(projects)),
                                        .environment = chance.oneOf({u"prod"_s, u"dev"_s})};
+        if ((claim.environment == "prod"_L1) == (claim.projectId == QUuid(projects[0])))
+            claim.environmentType = api::EnvironmentType::Prod;
         claim.target.providerType = chance.oneOf({u"vault"_s, u"file"_s});
         claim.target.secretRefPrefix =
             chance.oneOf({u"pay/"_s, u"pay"_s, u"pay/d"_s, u"p_y/"_s, u"é/"_s});
