@@ -101,9 +101,9 @@ Response movedTo(const QByteArray &target)
 std::optional<ClientCertificate> certificateOf(const QTcpSocket &socket)
 {
     const auto *tls = qobject_cast<const QSslSocket *>(&socket);
-    const QSslCertificate shown = tls ? tls->peerCertificate() : QSslCertificate();
-    if (shown.isNull())
+    if (!tls || tls->peerCertificate().isNull())
         return std::nullopt;
+    const QSslCertificate shown = tls->peerCertificate();
     return ClientCertificate{.isVerified = tls->sslHandshakeErrors().isEmpty(),
                              .names = shown.subjectInfo(QSslCertificate::CommonName) +
                                       shown.subjectAlternativeNames().values(QSsl::DnsEntry)};
