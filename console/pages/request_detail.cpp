@@ -124,6 +124,8 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
             [this, rollout](bool isOffered) { m_tabs->setTabVisible(rollout, isOffered); });
     m_tabs->addTab(m_json, tr("&JSON"));
     m_tabs->setAccessibleName(tr("Views of the request"));
+    // In a low window, the outcome takes its room from the tabs.
+    m_tabs->setMinimumHeight(fontMetrics().height() * 4);
     column->addWidget(m_tabs, 1);
     connect(m_approve, &QPushButton::clicked, this, &RequestDetail::approve);
     connect(m_reject, &QPushButton::clicked, this, &RequestDetail::reject);
@@ -142,6 +144,13 @@ QSize RequestDetail::sizeHint() const
     // The head, the tabs and the facts of a usual request.
     constexpr int lines = 13;
     return {QWidget::sizeHint().width(), (fontMetrics().height() + spacing::one) * lines};
+}
+
+QSize RequestDetail::minimumSizeHint() const
+{
+    constexpr int lines = 7;
+    return QWidget::minimumSizeHint().expandedTo(
+        {0, (fontMetrics().height() + spacing::one) * lines});
 }
 
 void RequestDetail::settle()

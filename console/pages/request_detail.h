@@ -53,6 +53,7 @@ public:
 
     /// The height is the same for all requests, so that the buttons never move. The rest scrolls.
     [[nodiscard]] QSize sizeHint() const override;
+    [[nodiscard]] QSize minimumSizeHint() const override;
 
 public Q_SLOTS:
     /// Ask the page for the dialog if the user may do this with the request now.
