@@ -81,6 +81,9 @@ class Packages(unittest.TestCase):
         for name in self.packages:
             with open(f"{self.trees[name]}/usr/share/doc/secret-broker-{name}/CHANGELOG.md", encoding="utf-8") as changes:
                 self.assertIn(f"\n## {self.field(name, 'Version')}", changes.read())
+            with gzip.open(f"{self.trees[name]}/usr/share/doc/secret-broker-{name}/changelog.gz", "rt", encoding="utf-8") as changes:
+                newest = changes.read().split("\n -- ")[0]
+            self.assertEqual(newest.count("\n  * "), 1, "Changes belong in CHANGELOG.md only.")
 
     @unittest.skipUnless(built_commit(), "these sources name no commit")
     def test_each_names_its_commit(self):
