@@ -34,7 +34,9 @@ AuditEvent eventOfArchive(const ArchiveFacts &facts, const QString &path,
 
 Result<Archived> OldData::moveTo(const domain::CallContext &call, const QString &path) const
 {
-    Archived archived{.isResumed = QFileInfo::exists(path)};
+    // QFile::rename() would copy through a link that leads nowhere, with the rights of root.
+    const QFileInfo place(path);
+    Archived archived{.isResumed = place.exists() || place.isSymLink()};
     if (!archived.isResumed) {
         const auto isWritten = m_unitOfWork.read([&](Transaction &tx) { return write(tx, path); });
         if (!isWritten)

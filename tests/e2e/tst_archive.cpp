@@ -184,6 +184,8 @@ void TestArchive::refusalDeletesNothing_data()
     QTest::newRow("future") << u"a"_s << u"2999-01-01"_s << 2 << "not in the future"_ba;
     QTest::newRow("another file") << u"notes"_s << QString() << 2 << "is not an archive"_ba;
     QTest::newRow("directory") << u"."_s << QString() << 1 << "not a regular file"_ba;
+    QVERIFY(QFile::link(m_dir.filePath(u"elsewhere"_s), m_dir.filePath(u"link"_s)));
+    QTest::newRow("link to nothing") << u"link"_s << QString() << 1 << "not a regular file"_ba;
     QTest::newRow("no directory") << u"missing/a"_s << QString() << 1
                                   << "No such file or directory"_ba;
 }
