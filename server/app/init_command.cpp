@@ -39,6 +39,10 @@ constexpr std::size_t jwtSecretBytes = 48;
 constexpr qint64 longestAnswer = 4096;
 
 const QString endOfTrial = u"To begin again, see “Ending the trial” in docs/install.md."_s;
+/// What init finds may be in production, and the end of a trial deletes it.
+const QString besideEarlierData =
+    u"If that is a server in use, run the trial on another machine. If it is an earlier trial,\n"
+    "see “Ending the trial” in docs/install.md, which deletes its data."_s;
 
 /// Asks at the terminal. Returns an empty string without one.
 QString askForEmail()
@@ -68,9 +72,10 @@ Result<QByteArray> contentBefore(const CommandLine &line)
     QByteArray content = viewOf(codec::plainBytes(file.readAll())).toByteArray();
     const auto known = settingsIn(content);
     if (known.contains(u"DATABASE_URL"_s) || known.contains(u"DATABASE_URL_FILE"_s))
-        return failure(ErrorCode::Conflict,
-                       path + u" already has settings. "_s +
-                           (line.trialEmail.isEmpty() ? u"Move it away first."_s : endOfTrial));
+        return failure(
+            ErrorCode::Conflict,
+            path + u" already has settings. "_s +
+                (line.trialEmail.isEmpty() ? u"Move it away first."_s : besideEarlierData));
     if (!content.isEmpty() && !content.endsWith('\n'))
         content += '\n';
     return content;
@@ -199,7 +204,7 @@ Result<void> checkCluster(const QString &maintenanceUrl, const CommandLine &line
         return failure(
             ErrorCode::Conflict,
             u"The database “%1” or the role “%2” already exists. Nothing was changed.\n%3"_s.arg(
-                line.databaseName, line.appRole, endOfTrial));
+                line.databaseName, line.appRole, besideEarlierData));
     if (line.takesOver || !storage::hasRole(maintenance, line.appRole))
         return {};
     return failure(ErrorCode::Conflict, uR"(The role “%1” already exists. Nothing was changed.

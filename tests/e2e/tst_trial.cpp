@@ -230,6 +230,8 @@ void TestTrial::existingDataIsLeftAlone()
         {{u"API_ADDR"_s, u"127.0.0.1:%1"_s.arg(freePort())}}, chosenPassword);
     QVERIFY2(other.exitCode == 1 && other.error.contains("already exists. Nothing was changed"),
              other.error.constData());
+    for (const QByteArray &error : {again.error, other.error})
+        QVERIFY2(error.contains("If that is a server in use"), error.constData());
     QCOMPARE(sqlValue(m_clusterUrl, "SELECT count(*) FROM pg_roles WHERE rolname LIKE 'other%'"),
              u"0"_s);
 }
