@@ -385,9 +385,11 @@ private Q_SLOTS:
         QCOMPARE(keys.keys(), QStringList({u"K"_s, u"L"_s}));
         QCOMPARE(first(), "typed");
         // Locking also wipes what was removed.
+        QTest::keyClick(value, Qt::Key_X);
         bins.front()->click();
+        QCOMPARE(value->text(), u"x"_s);
         keys.forget();
-        QVERIFY(!restore->isVisible());
+        QVERIFY(!restore->isVisible() && value->text().isEmpty());
     }
 
     void anotherPathDoesNotKeepTheOldPlace()
