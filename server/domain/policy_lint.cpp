@@ -76,6 +76,7 @@ public:
             countVoters(rule);
             lookForStricter(rule);
             lookForWayOut(at);
+            lookForMissingTargets(at);
         }
         lookForBareProduction();
         return std::move(m_findings);
@@ -291,16 +292,13 @@ private:
         return rule.policy->selector.empty() && rule.workflow && rule.workflow->isDefault;
     }
 
-    /// Returns `“shop/prod”` for each production environment that no rule before `end` is for.
-    [[nodiscard]] QStringList bareProduction(std::vector<LiveRule>::const_iterator end) const
+    /// Returns `“shop/live”, “shop/prod”` for the wanted environments of active projects.
+    template <typename Wanted> [[nodiscard]] QString listEnvironments(const Wanted &isWanted) const
     {
+        constexpr qsizetype mostNames = 20;
         QStringList names;
         for (const api::Environment &environment : m_input.environments) {
-            const auto isFor = [&](const LiveRule &rule) {
-                return rule.workflow && mayBeFor(rule.policy->selector, environment);
-            };
-            if (environment.type != api::EnvironmentType::Prod ||
-                std::any_of(m_rules.begin(), end, isFor))
+            if (!isWanted(environment))
                 continue;
             const auto project = std::find_if(
                 m_input.projects.begin(), m_input.projects.end(),
@@ -309,19 +307,46 @@ private:
                 names.append(core::quoted(QString(project->name + u'/' + environment.name)));
         }
         names.sort();
-        return names;
+        QString listed = names.mid(0, mostNames).join(u", "_s);
+        if (names.size() > mostNames)
+            listed += u" and %1 more"_s.arg(names.size() - mostNames);
+        return listed;
+    }
+
+    /// A rule for a type seems to cover all its environments. But a request belongs to one without
+    /// targets only if it names it.
+    void lookForMissingTargets(std::size_t at)
+    {
+        const LiveRule &rule = m_rules[at];
+        if (!rule.policy->selector.contains(environmentTypeKey))
+            return;
+        const auto softer = softerWithout({projectKey, environmentKey, environmentTypeKey}, at);
+        if (!softer)
+            return;
+        const QString listed = listEnvironments([&](const api::Environment &environment) {
+            return environment.targets.empty() && mayBeFor(rule.policy->selector, environment);
+        });
+        if (listed.isEmpty())
+            return;
+        report(LintCode::LaxWhenLeftOut, rule,
+               u"Requests for secrets of %1 get the less strict %2 if they leave out the "
+               "environment. Let each environment claim its locations."_s.arg(
+                   listed,
+                   core::quoted(softer->policy ? softer->policy->name : softer->workflow->name)),
+               softer->policy);
     }
 
     void lookForBareProduction()
     {
-        constexpr qsizetype mostNames = 20;
         const auto fallback = std::find_if(m_rules.cbegin(), m_rules.cend(), isDefault);
-        const QStringList names = bareProduction(fallback);
-        if (names.isEmpty())
+        const QString listed = listEnvironments([&](const api::Environment &environment) {
+            return environment.type == api::EnvironmentType::Prod &&
+                   std::none_of(m_rules.cbegin(), fallback, [&](const LiveRule &rule) {
+                       return rule.workflow && mayBeFor(rule.policy->selector, environment);
+                   });
+        });
+        if (listed.isEmpty())
             return;
-        QString listed = names.mid(0, mostNames).join(u", "_s);
-        if (names.size() > mostNames)
-            listed += u" and %1 more"_s.arg(names.size() - mostNames);
         // Clients know a closed list of codes. This is the nearest one.
         LintFinding finding{
             .code = LintCode::LaxByEnvironment,

@@ -285,7 +285,12 @@ private Q_SLOTS:
         LintInput unclaimed = typedWorld({rule(1, production, strict), rule(2, development, lax)});
         row("production has targets", unclaimed, {});
         unclaimed.environments[1].targets.clear();
-        row("requesters choose the type", unclaimed, {u"lax_by_environment:2>1"_s});
+        row("requesters choose the type", unclaimed,
+            {u"lax_when_left_out:1"_s, u"lax_by_environment:2>1"_s});
+        unclaimed.policies = {rule(1, production, strict), all};
+        row("requesters leave out the environment", unclaimed, {u"lax_when_left_out:1>9"_s});
+        unclaimed.policies = {rule(1, production, strict), rule(9, {}, strict, 0)};
+        row("and gain nothing", unclaimed, {});
         LintInput voters = typedWorld({rule(1, prod, strict)});
         voters.voters = {voter(1), voter(2, production)};
         row("a voter for the type", voters, {});
@@ -308,6 +313,15 @@ private Q_SLOTS:
         const QString detail = lintPolicies(input).at(0).detail;
         QVERIFY2(detail.contains(u"in “shop/live10”, “shop/live11”, "_s), qPrintable(detail));
         QVERIFY2(detail.contains(u"“shop/live29” and 2 more,"_s), qPrintable(detail));
+    }
+
+    void productionWithoutTargetsIsNamed()
+    {
+        LintInput input = typedWorld({rule(1, {{u"environment_type"_s, u"prod"_s}}, strict)});
+        input.environments.push_back(
+            {.projectId = project, .name = u"eu"_s, .type = EnvironmentType::Prod});
+        const QString detail = lintPolicies(input).at(0).detail;
+        QVERIFY2(detail.contains(u"secrets of “shop/eu” get"_s), qPrintable(detail));
     }
 
     void finds()
