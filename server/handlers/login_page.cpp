@@ -13,7 +13,8 @@ constexpr char pageStyle[] =
     "color:#1c2430;background:#f6f7f9}h1{font-size:1.6rem}"
     "code{display:block;font:1.2rem ui-monospace,monospace;padding:1rem;background:#fff;"
     "border:1px solid #c5ccd6;border-radius:.4rem;overflow-wrap:anywhere;user-select:all}"
-    "small{color:#596475}button{font:inherit;padding:.5rem 1.2rem}[hidden]{display:none}"
+    "a{color:inherit}small{color:#596475}button{font:inherit;padding:.5rem "
+    "1.2rem}[hidden]{display:none}"
     "@media(prefers-color-scheme:dark){body{color:#e6e9ee;background:#171b21}"
     "code{background:#222831;border-color:#46505e}small{color:#9aa5b4}}";
 
@@ -25,6 +26,9 @@ http::Response loginPage(const LoginPage &page)
         u"<h1>%1</h1><p>%2</p>"_s.arg(page.title.toHtmlEscaped(), page.text.toHtmlEscaped());
     if (!page.code.isEmpty())
         body += u"<code>%1</code>"_s.arg(page.code.toHtmlEscaped());
+    if (!page.startPage.isEmpty())
+        body += u"<p>If you began in this browser, open your link again, or go to "
+                "<a href=\"%1\">the start page</a>.</p>"_s.arg(page.startPage.toHtmlEscaped());
     if (!page.requestId.isEmpty())
         body += u"<p><small>Request ID: %1</small></p>"_s.arg(page.requestId.toHtmlEscaped());
     return pageOf(page.title, body);

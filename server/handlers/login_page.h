@@ -13,6 +13,8 @@ struct LoginPage
     QString text = {};
     /// A code that the person types into the program that asked. Empty: there is none.
     QString code = {};
+    /// The start page for browsers, if the person may want to begin again there. May be empty.
+    QString startPage = {};
     /// For administrators. May be empty.
     QString requestId = {};
 };

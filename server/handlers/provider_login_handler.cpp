@@ -213,10 +213,14 @@ Response ProviderLoginHandler::redirectToResult(const Request &request,
 Response ProviderLoginHandler::result(const Request &request) const
 {
     const QString outcome = request.queryText(names::outcome).value_or(QString());
-    if (const auto fault = domain::loginFaultFrom(outcome))
+    if (const auto fault = domain::loginFaultFrom(outcome)) {
+        // The server no longer knows whether a program or a page has begun an expired login.
+        const bool mayBeOfPage = *fault == domain::LoginFault::Expired && m_offer.cookie.isOn;
         return loginPage({.title = u"You are not logged in"_s,
                           .text = domain::textOf(*fault),
+                          .startPage = mayBeOfPage ? QString(m_offer.publicUrl + u'/') : QString(),
                           .requestId = request.queryText(names::reference).value_or(QString())});
+    }
     if (outcome == loggedIn)
         return loginPage(
             {.title = u"Continue in the program"_s,

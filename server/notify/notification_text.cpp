@@ -97,7 +97,7 @@ QString linkOf(const Notification &notification, const OwnAddresses &own)
 
 const QString openRequest = u"Open request"_s;
 
-/// A request can have a thousand keys.
+/// A request can have a hundred keys.
 QString keysText(const QStringList &keys)
 {
     constexpr qsizetype most = 20;

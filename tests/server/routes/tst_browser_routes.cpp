@@ -208,6 +208,16 @@ private Q_SLOTS:
             401);
     }
 
+    /// The server checks the credential before it reads such a body.
+    void largeBodyTakesTheCookie()
+    {
+        const HttpHeaders headers = withCookieOf(logIn("developer"));
+        const QString path = u"/api/v1/requests"_s;
+        const QByteArray body = "{" + QByteArray(70'000, ' ');
+        QCOMPARE(broker().post(path, {}, body, headers).error(), u"invalid_json"_s);
+        QCOMPARE(broker().post(path, {}, body, {headers.front()}).error(), u"unauthenticated"_s);
+    }
+
     void dryRunTakesTheCookie()
     {
         const Reply reply = broker().post(
@@ -276,6 +286,16 @@ private Q_SLOTS:
         QCOMPARE(outcomeIn(end, u"code"_s), QString());
     }
 
+    void usedLoginLeadsToTheStartPage()
+    {
+        const QString callback = m_bench->passProvider(m_bench->begin(returningTo(linked)));
+        QCOMPARE(m_bench->comeBack(callback).status, 303);
+        const QString end = QString::fromLatin1(m_bench->comeBack(callback).header("location"));
+        const QByteArray body = page(end.mid(ProviderBench::publicUrl.size())).body;
+        QVERIFY2(body.contains("<a href=\"" + ProviderBench::publicUrl.toLatin1() + "/\">"),
+                 body.constData());
+    }
+
     void passwordsCannotBeGuessed()
     {
         broker().addUser(u"guessed"_s);
@@ -323,6 +343,8 @@ private Q_SLOTS:
         QCOMPARE(logIn("admin").error(), u"not_found"_s);
         QCOMPARE(exchange("#code=a").error(), u"not_found"_s);
         QCOMPARE(m_bench->begin(returningTo(u"/"_s)), QByteArray());
+        const QByteArray expired = page(u"/api/v1/auth/oidc/result?outcome=expired"_s).body;
+        QVERIFY(expired.contains("has expired") && !expired.contains("href"));
     }
 };
 
