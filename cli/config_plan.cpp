@@ -357,6 +357,13 @@ private:
     /// loses never have the other type.
     void planEnvironment(const QString &name, const QJsonObject &before, const QJsonObject &after)
     {
+        // `other` is also what a file without a type has.
+        if (before.value("type"_L1) == "prod"_L1 && after.value("type"_L1) == "other"_L1) {
+            fault(StepObject::Environment, name, u"/type"_s,
+                  u"On the server, this environment is production. Add “type: prod”, or change "
+                  "it with “sbctl environment set-type”."_s);
+            return;
+        }
         const QString first = after.value("type"_L1) == "prod"_L1 ? u"type"_s : u"targets"_s;
         QJsonObject between = before;
         between.insert(first, after.value(first));

@@ -142,6 +142,9 @@ private Q_SLOTS:
         row("another type", "projects: [{name: s, environments: [{name: e}]}]",
             "projects: [{name: s, environments: [{name: e, type: prod}]}]",
             {u"~ environment s/e"_s});
+        row("production without a type",
+            "projects: [{name: s, environments: [{name: e, type: prod}]}]",
+            "projects: [{name: s, environments: [{name: e}]}]", {u"!environment s/e"_s});
         row("names that lead nowhere", "{}",
             "{workflows: [{name: w, approver_role: r}], policies: [{name: p, workflow: x}, {name: "
             "q, "
