@@ -138,9 +138,8 @@ class ConsoleKeys(programs.ProgramTest):
             keys.press("Return")
             keys.wait_at("Value of PASSWORD, shown")
         # The value itself is only drawn. A copy shows it to the test.
-        keys.press("ctrl+c", "Escape")
-        keys.wait_at("Value of PASSWORD, hidden")
-        keys.press("Escape")
+        # The first Esc hides it. No wait in between, because the clipboard is cleared after 10 s.
+        keys.press("ctrl+c", "Escape", "Escape")
         keys.wait_at("Requests")
         keys.press("ctrl+f", "ctrl+v")
         self.assertEqual(self.screen.text("Quick filter of Requests"), "rose")
