@@ -95,12 +95,6 @@ void printForPeople(Session &session, const QJsonArray &list, std::vector<Column
         return print(u"No entries."_s);
     if (haveOwnNames(list))
         std::erase_if(columns, [](const Column &column) { return column.member == "id"_L1; });
-    std::erase_if(columns, [&](const Column &column) {
-        return column.shown == Shown::AtTerminalIfSet &&
-               std::all_of(list.begin(), list.end(), [&](const QJsonValue &object) {
-                   return memberOf(object, column.member).isUndefined();
-               });
-    });
     ReadableText texts(session, ReadableText::Place::Table);
     QStringList ids;
     for (const QJsonValue &object : list)

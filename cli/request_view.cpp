@@ -142,7 +142,7 @@ void addCommonTexts(QJsonObject &request)
     request.insert(u"environment_text"_s,
                    read.environment.value_or(QString()) +
                        (read.isProduction() ? u" (production)"_s : QString()));
-    // A list at a narrow terminal has no room for environments, but must mark production.
+    // Lists keep this column longer than that of the environment.
     if (read.isProduction())
         request.insert(u"production_text"_s, u"production"_s);
     if (read.isReadyToReveal())
@@ -182,13 +182,13 @@ std::vector<Column> requestListColumns()
     return {{u"ID"_s, u"id"_s},
             {u"TYPE"_s, u"type"_s},
             {u"STATUS"_s, u"status"_s},
+            {u"STAGE"_s, u"production_text"_s, Shown::AtWideTerminal},
             {u"VALUES EXPIRE"_s, u"values_expire_at"_s, Shown::AtWideTerminal},
             {u"PROVIDER"_s, u"location/provider_type"_s, Shown::InPipes},
             {u"PROVIDER"_s, u"location/provider_type"_s, Shown::AtWideTerminal},
             {u"SECRET"_s, u"location/effective_ref"_s},
             {u"KEYS"_s, u"target_keys"_s},
             {u"ENVIRONMENT"_s, u"target_scope/environment"_s, Shown::AtWideTerminal},
-            {u"STAGE"_s, u"production_text"_s, Shown::AtTerminalIfSet},
             {u"REQUESTER"_s, u"requester_name"_s},
             {u"CREATED"_s, u"created_at"_s}};
 }

@@ -34,8 +34,6 @@ enum class Shown {
     AtTerminal,
     /// At a terminal that is wide enough for the whole table.
     AtWideTerminal,
-    /// At a terminal, if some row has a value.
-    AtTerminalIfSet,
 };
 
 /// A column of a table, or a line of an object. `member` may be a path such as `location/kv_mount`,

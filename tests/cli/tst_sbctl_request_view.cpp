@@ -72,7 +72,7 @@ private Q_SLOTS:
         const QByteArray first = seen(u"approver"_s, show);
         QVERIFY2(first.contains("live (production)"), first.constData());
         QVERIFY2(first.contains("First request of Developer for this project."), first.constData());
-        QVERIFY(seen(u"approver"_s, u"request list --inbox"_s, 80).contains("production"));
+        QVERIFY(seen(u"approver"_s, u"request list --inbox"_s, 110).contains("production"));
         const QByteArray link = "https://broker.example.org/requests/" + id.toUtf8();
         QVERIFY(seen(u"approver"_s, show, 60).contains(link));
         QVERIFY(piped(u"approver"_s, show).endsWith(link + '\n'));

@@ -319,7 +319,7 @@ void TestSbctlTables::namesReplaceIds()
 void TestSbctlTables::theInboxShowsTheReason()
 {
     const QStringList lines =
-        linesAtTerminal({u"request"_s, u"list"_s, u"--inbox"_s}, u"approver"_s, 152);
+        linesAtTerminal({u"request"_s, u"list"_s, u"--inbox"_s}, u"approver"_s, 140);
     QVERIFY2(lines.at(0).contains(u"JUSTIFICATION"_s), qPrintable(lines.at(0)));
     QVERIFY2(lines.at(1).contains(u"Incident 4711: the shop does not start"_s),
              qPrintable(lines.at(1)));
