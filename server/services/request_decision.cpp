@@ -25,6 +25,16 @@ core::Failure refused(core::Error refusal, const QString &action, const AccessRe
     return auditedRefusal(std::move(refusal), action, requestResource(request.id), request.id);
 }
 
+/// The event names what was decided, so that an auditor need not open the request.
+AuditEvent decisionEvent(const QString &action, const AccessRequest &request, QJsonObject metadata)
+{
+    metadata.insert(u"requester_id"_s, request.requesterId.toString(QUuid::WithoutBraces));
+    metadata.insert(u"request_type"_s, request.type.text());
+    metadata.insert(u"target_provider_type"_s, request.targetProviderType);
+    metadata.insert(u"target_secret_ref"_s, request.targetSecretRef);
+    return requestEvent(action, request.id, metadata);
+}
+
 core::Error alreadyVoted()
 {
     return {.code = ErrorCode::AlreadyVoted,
@@ -121,10 +131,10 @@ Result<AccessRequest> RequestDecision::approve(const domain::CallContext &call, 
         if (!details)
             return failure(details);
         std::vector<AuditEvent> events{
-            requestEvent(action, id,
-                         {{u"approves"_s, details->approveCount},
-                          {u"required"_s, request.snapshot.minApprovers},
-                          {u"became_approved"_s, enqueued.has_value()}})};
+            decisionEvent(action, request,
+                          {{u"approves"_s, details->approveCount},
+                           {u"required"_s, request.snapshot.minApprovers},
+                           {u"became_approved"_s, enqueued.has_value()}})};
         if (enqueued)
             events.push_back(*enqueued);
         if (enqueued)
@@ -187,7 +197,7 @@ Result<AccessRequest> RequestDecision::reject(const domain::CallContext &call, c
         auto details = m_query.details(tx, call, id);
         if (!details)
             return failure(details);
-        AuditEvent event = requestEvent(action, id, *ended);
+        AuditEvent event = decisionEvent(action, request, *ended);
         if (request.isPending())
             event.decidedAfter = timeToDecision(*details);
         return Audited<AccessRequest>(std::move(*details), std::move(event));
@@ -213,7 +223,7 @@ Result<AccessRequest> RequestDecision::cancel(const domain::CallContext &call,
         auto details = m_query.details(tx, call, id);
         if (!details)
             return failure(details);
-        return Audited<AccessRequest>(std::move(*details), requestEvent(action, id, *ended));
+        return Audited<AccessRequest>(std::move(*details), decisionEvent(action, request, *ended));
     });
 }
 

@@ -163,6 +163,24 @@ QJsonObject submitMetadata(const AccessRequest &request, std::size_t keyCount)
             {u"request_type"_s, request.type.text()}};
 }
 
+/// Returns e.g. `read the key “K” of the file secret “app/db”`.
+QString attemptText(const Submission &submission)
+{
+    constexpr qsizetype mostNamed = 10;
+    const QStringList keys = keyNames(submission);
+    QStringList named;
+    for (const QString &key : keys.mid(0, mostNamed))
+        named.append(core::quoted(key));
+    QString what = keys.isEmpty()     ? u"all keys"_s
+                   : keys.size() == 1 ? u"the key "_s + named.front()
+                                      : u"the keys "_s + named.join(u", "_s);
+    if (keys.size() > mostNamed)
+        what += u" and %1 more"_s.arg(keys.size() - mostNamed);
+    return u"%1 %2 of the %3 secret “%4”"_s.arg(
+        submission.type == RequestType::Read ? u"read"_s : u"write"_s, what,
+        submission.targetProviderType, submission.targetSecretRef);
+}
+
 AuditEvent wrapCreated(const SecretWrap &wrap, qint64 ttlSeconds)
 {
     return {.action = u"wrap.create"_s,
@@ -356,9 +374,9 @@ Result<AccessRequest> RequestSubmission::judge(Transaction &tx, const domain::Ca
     if (!isAllowed)
         return auditedRefusal(
             {.code = ErrorCode::MissingPermission,
-             // The audit trail has this message, and no request from which to learn the name.
-             .message = u"You need the permission secret.request for the %1 secret “%2”."_s.arg(
-                 submission.targetProviderType, submission.targetSecretRef)},
+             // The audit trail has this message, and no request that tells what was wanted.
+             .message =
+                 u"You need the permission secret.request to %1."_s.arg(attemptText(submission))},
             u"request.submit"_s, requestResource(requestId), requestId);
     if (!resolved)
         return failure(resolved);
