@@ -17,6 +17,11 @@ public:
     /// Adds its items to `menu`, which owns this object. `session` and `window` must outlive it.
     AccountMenu(Session &session, QWidget &window, QMenu &menu);
 
+    [[nodiscard]] QList<QAction *> items() const
+    {
+        return {m_password, m_secondFactor, m_sessions};
+    }
+
 Q_SIGNALS:
     void passwordChangeWanted();
 

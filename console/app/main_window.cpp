@@ -2,6 +2,7 @@
 
 #include "console/app/account_menu.h"
 #include "console/app/environment_text.h"
+#include "console/app/object_search.h"
 #include "console/dialogs/command_palette.h"
 #include "console/dialogs/settings_dialog.h"
 #include "console/look/icon.h"
@@ -53,9 +54,10 @@ MainWindow::MainWindow(Session &session, ProfileStore &store, CredentialStore &c
     connect(&m_session, &Session::refreshDue, this, &MainWindow::refreshPages);
     connect(&m_session, &Session::reachabilityChanged, this, [this] {
         if (const auto since = m_session.offlineSince())
-            m_offline->showOffline(*since, m_session.offlineStatus());
-        else
-            m_offline->showOnline();
+            return m_offline->showOffline(*since, m_session.offlineStatus());
+        m_offline->showOnline();
+        for (FormDialog *form : findChildren<FormDialog *>())
+            form->noticeServerIsBack();
     });
     connect(m_offline, &Banner::actionTriggered, &m_session, &Session::retryNow);
     connect(m_expired, &Banner::actionTriggered, this, [this] { askForLogin(); });
@@ -132,6 +134,11 @@ void MainWindow::makeMenus()
     session->addSeparator();
     const auto *account = new AccountMenu(m_session, *this, *session);
     connect(account, &AccountMenu::passwordChangeWanted, &m_login, &LoginFlow::changePassword);
+    auto *ofAccount = new QMenu(this);
+    ofAccount->addActions(account->items());
+    ofAccount->addSeparator();
+    ofAccount->addActions({m_lockAction, m_signOutAction});
+    m_strip->setAccountMenu(*ofAccount);
     session->addAction(icon(u"settings"_s), tr("Se&ttings…"), QKeySequence(u"Ctrl+,"_s), this,
                        &MainWindow::showSettings);
     session->addSeparator();
@@ -142,8 +149,8 @@ void MainWindow::makeMenus()
             if (Page *shown = currentPage())
                 shown->refreshAll();
         });
-    m_paletteAction = view->addAction(icon(u"search"_s), tr("&Commands…"),
-                                      QKeySequence(u"Ctrl+K"_s), this, &MainWindow::showPalette);
+    m_paletteAction = view->addAction(icon(u"search"_s), tr("&Search…"), QKeySequence(u"Ctrl+K"_s),
+                                      this, &MainWindow::showPalette);
     QMenu *look = view->addMenu(icon(u"theme"_s), tr("&Theme"));
     auto *looks = new QActionGroup(this);
     const std::pair<QString, LookChoice> choices[] = {{tr("Match &system"), LookChoice::System},
@@ -179,6 +186,7 @@ void MainWindow::showPalette()
     }
     auto *palette = new CommandPalette(std::move(commands), this);
     palette->setAttribute(Qt::WA_DeleteOnClose);
+    new ObjectSearch(m_session, *this, *palette);
     palette->open();
 }
 
@@ -427,6 +435,9 @@ void MainWindow::openRequest(const QUuid &id)
 
 void MainWindow::raiseUp()
 {
+    // The window manager would place a window that appears again like a new one.
+    if (const QByteArray place = std::exchange(m_placeBeforeTray, {}); !place.isEmpty())
+        restoreGeometry(place);
     setWindowState(windowState() & ~Qt::WindowMinimized);
     show();
     raise();
@@ -491,9 +502,15 @@ void MainWindow::closeEvent(QCloseEvent *event)
         return QMainWindow::closeEvent(event);
     event->ignore();
     if (m_store.closing() == ClosingChoice::KeepRunning)
-        hide();
+        hideInTray();
     else
         askWhetherToStay();
+}
+
+void MainWindow::hideInTray()
+{
+    m_placeBeforeTray = saveGeometry();
+    hide();
 }
 
 void MainWindow::askWhetherToStay()
@@ -512,10 +529,11 @@ void MainWindow::askWhetherToStay()
     QPushButton *end = question->addButton(tr("&Quit"), QMessageBox::DestructiveRole);
     question->addButton(QMessageBox::Cancel);
     question->setDefaultButton(stay);
+    setTone(*stay, u"primary"_s);
     connect(stay, &QPushButton::clicked, this, [this, always] {
         if (always->isChecked())
             m_store.setClosing(ClosingChoice::KeepRunning);
-        hide();
+        hideInTray();
     });
     connect(end, &QPushButton::clicked, this, [this, always] {
         if (always->isChecked())

@@ -87,6 +87,7 @@ private:
     void showSettings();
     void applySettings();
     void askWhetherToStay();
+    void hideInTray();
 
     Session &m_session;
     ProfileStore &m_store;
@@ -113,6 +114,8 @@ private:
     bool m_arePagesStale = false;
     int m_waiting = 0;
     bool m_hasTray = false;
+    /// Place and size of the window while it is in the tray.
+    QByteArray m_placeBeforeTray;
     bool m_isQuitting = false;
     /// Page and argument requested before the login.
     std::pair<QString, QString> m_wantedPage;

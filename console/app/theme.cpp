@@ -6,8 +6,8 @@
 #include <QApplication>
 #include <QFile>
 #include <QPixmapCache>
+#include <QProxyStyle>
 #include <QRegularExpression>
-#include <QStyleFactory>
 #if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
 #include <QStyleHints>
 #endif
@@ -17,6 +17,33 @@ namespace sb::console {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+/// Gives message boxes, also those of Qt itself, the icons of the console.
+class ConsoleStyle final : public QProxyStyle
+{
+public:
+    ConsoleStyle() : QProxyStyle(u"Fusion"_s) {}
+
+    QIcon standardIcon(StandardPixmap which, const QStyleOption *option,
+                       const QWidget *widget) const override
+    {
+        if (which == SP_MessageBoxQuestion || which == SP_MessageBoxInformation)
+            return icon(u"info"_s, Tone::Info);
+        if (which == SP_MessageBoxWarning)
+            return icon(u"warning"_s, Tone::Warning);
+        if (which == SP_MessageBoxCritical)
+            return icon(u"error"_s, Tone::Bad);
+        return QProxyStyle::standardIcon(which, option, widget);
+    }
+
+    int pixelMetric(PixelMetric metric, const QStyleOption *option,
+                    const QWidget *widget) const override
+    {
+        constexpr int messageIconSize = 32;
+        return metric == PM_MessageBoxIconSize ? messageIconSize
+                                               : QProxyStyle::pixelMetric(metric, option, widget);
+    }
+};
 
 QPalette paletteOf(const Colours &colours)
 {
@@ -88,7 +115,7 @@ QString styleSheetOf(const Colours &colours, bool isDark)
 Theme::Theme(QObject *parent)
     : QObject(parent), m_systemIsDark(console::isDark(QApplication::palette()))
 {
-    QApplication::setStyle(QStyleFactory::create(u"Fusion"_s));
+    QApplication::setStyle(new ConsoleStyle);
     // Loads the resources, which include the style sheet.
     QApplication::setWindowIcon(icon(u"app"_s, Tone::Info));
 #if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)

@@ -45,15 +45,15 @@ void collect(const QList<QAction *> &actions, const QString &before,
     }
 }
 
-/// True when the title contains every word, in any order.
-bool matches(const QString &title, const QStringList &words)
+} // namespace
+
+bool hasAllWords(const QString &title, const QString &words)
 {
-    return std::all_of(words.begin(), words.end(), [&title](const QString &word) {
+    const QStringList each = words.split(u' ', Qt::SkipEmptyParts);
+    return std::all_of(each.begin(), each.end(), [&title](const QString &word) {
         return title.contains(word, Qt::CaseInsensitive);
     });
 }
-
-} // namespace
 
 std::vector<PaletteCommand> commandsOf(const QList<QAction *> &menus)
 {
@@ -79,39 +79,60 @@ std::vector<PaletteCommand> commandsIn(QWidget &page, const QString &name)
 }
 
 CommandPalette::CommandPalette(std::vector<PaletteCommand> commands, QWidget *parent)
-    : QDialog(parent), m_commands(std::move(commands)), m_words(new QLineEdit(this)),
-      m_list(new QListWidget(this))
+    : QDialog(parent), m_commands(std::move(commands)), m_commandCount(m_commands.size()),
+      m_words(new QLineEdit(this)), m_list(new QListWidget(this)),
+      m_nothing(makeLabel(TextRole::Muted, {}, this))
 {
     setObjectName(u"commandPalette"_s);
-    setWindowTitle(tr("Commands"));
+    setWindowTitle(tr("Search"));
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(spacing::two, spacing::two, spacing::two, spacing::two);
     column->setSpacing(spacing::one);
     m_words->setObjectName(u"words"_s);
-    m_words->setPlaceholderText(tr("Search for a command"));
-    m_words->setAccessibleName(tr("Search for a command"));
-    m_words->setAccessibleDescription(tr("The arrow keys select a command, and Enter runs it."));
+    m_words->setPlaceholderText(tr("Search for a command, a secret, a request or a name"));
+    m_words->setAccessibleName(tr("Search"));
+    m_words->setAccessibleDescription(tr("The arrow keys select a result, and Enter opens it."));
     m_words->installEventFilter(this);
     m_list->setObjectName(u"commands"_s);
-    m_list->setAccessibleName(tr("Commands"));
+    m_list->setAccessibleName(tr("Results"));
     m_list->setAccessibleDescription(
-        tr("Commands that contain the words above. A click runs a command."));
+        tr("Commands and objects that contain the words above. A click opens one."));
     m_list->setIconSize({16, 16});
     // The keyboard focus stays in the search field.
     m_list->setFocusPolicy(Qt::NoFocus);
     column->addWidget(m_words);
     column->addWidget(m_list, 1);
+    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_nothing->setObjectName(u"nothing"_s);
+    m_nothing->setAlignment(Qt::AlignCenter);
+    m_nothing->setWordWrap(true);
+    column->addWidget(m_nothing, 1);
     resize(sizeOnScreen(*this, {std::max(520, fontMetrics().averageCharWidth() * 70),
                                 fontMetrics().height() * 24}));
-    connect(m_words, &QLineEdit::textChanged, this, &CommandPalette::search);
+    connect(m_words, &QLineEdit::textChanged, this, [this] {
+        Q_EMIT wordsChanged();
+        search();
+    });
     connect(m_words, &QLineEdit::returnPressed, this, &CommandPalette::run);
     connect(m_list, &QListWidget::itemClicked, this, &CommandPalette::run);
-    search({});
+    search();
 }
 
 CommandPalette::~CommandPalette() = default;
 
-void CommandPalette::search(const QString &text)
+void CommandPalette::setObjects(std::vector<PaletteCommand> objects, const QString &whenEmpty)
+{
+    m_commands.resize(m_commandCount);
+    std::move(objects.begin(), objects.end(), std::back_inserter(m_commands));
+    m_whenEmpty = whenEmpty;
+    // Objects arrive while the user chooses.
+    const QString chosen = m_list->currentItem() ? m_list->currentItem()->text() : QString();
+    search();
+    if (const auto same = m_list->findItems(chosen, Qt::MatchExactly); !same.isEmpty())
+        m_list->setCurrentItem(same.front());
+}
+
+void CommandPalette::search()
 {
     const int rowHeight =
         std::max(m_list->iconSize().height(), fontMetrics().height()) + spacing::one;
@@ -119,11 +140,10 @@ void CommandPalette::search(const QString &text)
     QPixmap blank(m_list->iconSize());
     blank.fill(Qt::transparent);
     const QIcon nothing(blank);
-    const QStringList words = text.split(u' ', Qt::SkipEmptyParts);
     m_list->clear();
     for (std::size_t at = 0; at < m_commands.size(); ++at) {
         const PaletteCommand &command = m_commands[at];
-        if (!matches(command.title, words))
+        if (!hasAllWords(command.title, words()))
             continue;
         const QString shown = command.shortcut.isEmpty()
                                   ? command.title
@@ -135,6 +155,11 @@ void CommandPalette::search(const QString &text)
         item->setData(Qt::UserRole, static_cast<int>(at));
     }
     m_list->setCurrentRow(0);
+    const bool isEmpty = m_list->count() == 0;
+    m_nothing->setText(m_whenEmpty.isEmpty() ? tr("Nothing matches “%1”.").arg(oneLine(words()))
+                                             : m_whenEmpty);
+    m_nothing->setVisible(isEmpty);
+    m_list->setVisible(!isEmpty);
 }
 
 void CommandPalette::run()

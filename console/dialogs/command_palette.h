@@ -1,10 +1,11 @@
-// Command palette: search over all available actions.
+// Command palette: search over all available actions, and over the objects that others find for it.
 #pragma once
 
 #include <functional>
 #include <vector>
 
 #include <QDialog>
+#include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
 
@@ -27,17 +28,33 @@ public:
     CommandPalette(std::vector<PaletteCommand> commands, QWidget *parent);
     ~CommandPalette() override;
 
+    [[nodiscard]] QString words() const { return m_words->text().simplified(); }
+
+    /// Replaces the objects. Those that match follow the commands. `whenEmpty` is shown if nothing
+    /// matches; without it, the palette says just that.
+    void setObjects(std::vector<PaletteCommand> objects, const QString &whenEmpty);
+
+Q_SIGNALS:
+    void wordsChanged();
+
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void search(const QString &words);
+    void search();
     void run();
 
     std::vector<PaletteCommand> m_commands;
+    /// The objects follow in `m_commands`.
+    std::size_t m_commandCount;
+    QString m_whenEmpty;
     QLineEdit *m_words;
     QListWidget *m_list;
+    QLabel *m_nothing;
 };
+
+/// True when the title contains every word, in any order.
+[[nodiscard]] bool hasAllWords(const QString &title, const QString &words);
 
 /// Returns every enabled action of the menus and their submenus as `Menu: Action`.
 [[nodiscard]] std::vector<PaletteCommand> commandsOf(const QList<QAction *> &menus);

@@ -33,6 +33,9 @@ public:
     /// `action` starts the call.
     ConfirmDialog(const Confirmation &confirmation, Action action, QWidget *parent = nullptr);
 
+    /// Adds something that the user should know, above the buttons.
+    void addNote(QWidget &note) { addBelowForm(note); }
+
 protected:
     void send() override;
 

@@ -61,14 +61,7 @@ void EditDialogBase::hideConflict()
 void EditDialogBase::setReady(bool isReady)
 {
     m_isReady = isReady;
-    for (int row = 0; row < form().rowCount(); ++row) {
-        QLayoutItem *item = form().itemAt(row, QFormLayout::FieldRole);
-        QWidget *field = item ? item->widget() : nullptr;
-        if (item && item->layout() && item->layout()->count() > 0)
-            field = item->layout()->itemAt(0)->widget();
-        if (field)
-            field->setEnabled(isReady);
-    }
+    setFieldsEnabled(isReady);
 }
 
 void EditDialogBase::ensureFocus()

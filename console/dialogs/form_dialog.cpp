@@ -24,6 +24,32 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// Set at a field that stays hidden when “Advanced” opens.
+constexpr const char *leftOutProperty = "leftOut";
+
+bool holdsWidget(QLayoutItem &item, const QWidget &widget)
+{
+    const QLayout *layout = item.layout();
+    for (int at = 0; layout && at < layout->count(); ++at) {
+        if (holdsWidget(*layout->itemAt(at), widget))
+            return true;
+    }
+    return item.widget() == &widget;
+}
+
+void enableWidgets(QLayoutItem &item, bool areEnabled)
+{
+    if (item.widget())
+        item.widget()->setEnabled(areEnabled);
+    const QLayout *layout = item.layout();
+    for (int at = 0; layout && at < layout->count(); ++at)
+        enableWidgets(*layout->itemAt(at), areEnabled);
+}
+
+} // namespace
+
 FormDialog::FormDialog(const QString &title, const QString &sendText, Enter enter, QWidget *parent)
     : PlainDialog(parent), m_enter(enter), m_area(new FormArea(this)),
       m_heading(makeLabel(TextRole::Heading, title, this)), m_form(new QFormLayout),
@@ -100,6 +126,8 @@ void FormDialog::addField(const QString &pointer, const QString &label, QWidget 
     fault->hide();
     placeField(label, field, hint, fault);
     m_fields.push_back({.pointer = pointer, .widget = field, .fault = fault});
+    if (m_fold)
+        showFormRow(m_form->rowCount() - 1, m_fold->isChecked());
     followInput(field, field);
     for (QWidget *part : field->findChildren<QWidget *>())
         followInput(part, field);
@@ -131,8 +159,10 @@ void FormDialog::forgetFault(const QWidget &field)
     if (own == m_fields.end() || !isMarked(*own))
         return;
     if (std::count_if(m_fields.begin(), m_fields.end(), isMarked) == 1)
-        return clearProblem();
-    unmark(*own);
+        clearProblem();
+    else
+        unmark(*own);
+    fit();
 }
 
 void FormDialog::placeField(const QString &label, QWidget *field, const QString &hint,
@@ -185,19 +215,89 @@ void FormDialog::placeField(const QString &label, QWidget *field, const QString 
     m_form->addRow(name, both);
 }
 
-void FormDialog::setFieldVisible(QWidget &field, bool isVisible)
+int FormDialog::rowOfField(const QWidget &field) const
 {
     for (int row = 0; row < m_form->rowCount(); ++row) {
         QLayoutItem *item = m_form->itemAt(row, QFormLayout::FieldRole);
-        const bool isIt = item && (item->widget() == &field ||
-                                   (item->layout() && item->layout()->indexOf(&field) >= 0));
-        if (isIt)
-            m_form->setRowVisible(row, isVisible);
+        if (item && holdsWidget(*item, field))
+            return row;
     }
+    return -1;
+}
+
+void FormDialog::showFormRow(int row, bool isVisible)
+{
+    m_form->setRowVisible(row, isVisible);
     // The layout also shows the label of an error that does not exist.
     for (const Field &each : m_fields) {
-        if (each.widget == &field && each.fault->text().isEmpty())
+        if (each.fault->text().isEmpty())
             each.fault->hide();
+    }
+}
+
+void FormDialog::setFieldVisible(QWidget &field, bool isVisible)
+{
+    const int row = rowOfField(field);
+    if (row < 0)
+        return;
+    field.setProperty(leftOutProperty, !isVisible);
+    const bool isFolded = m_fold && row >= m_firstFoldedRow && !m_fold->isChecked();
+    showFormRow(row, isVisible && !isFolded);
+}
+
+void FormDialog::addBeside(QWidget &field, QPushButton &button)
+{
+    auto *both = static_cast<QVBoxLayout *>(
+        m_form->itemAt(rowOfField(field), QFormLayout::FieldRole)->layout());
+    both->removeWidget(&field);
+    auto *line = new QHBoxLayout;
+    line->setSpacing(spacing::one);
+    both->insertLayout(0, line);
+    line->addWidget(&field, 1);
+    line->addWidget(&button);
+    button.setAutoDefault(false);
+}
+
+void FormDialog::fold(const QString &tip)
+{
+    m_fold = new QToolButton(this);
+    m_fold->setObjectName(u"advanced"_s);
+    m_fold->setText(tr("Advanced"));
+    m_fold->setToolTip(tip);
+    m_fold->setCheckable(true);
+    m_fold->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_fold->setArrowType(Qt::RightArrow);
+    m_form->addRow(m_fold);
+    m_firstFoldedRow = m_form->rowCount();
+    connect(m_fold, &QToolButton::toggled, this, &FormDialog::showFolded);
+}
+
+void FormDialog::showFolded(bool areShown)
+{
+    m_fold->setArrowType(areShown ? Qt::DownArrow : Qt::RightArrow);
+    for (int row = m_firstFoldedRow; row < m_form->rowCount(); ++row)
+        showFormRow(row, areShown);
+    for (const Field &each : m_fields) {
+        if (each.widget->property(leftOutProperty).toBool())
+            setFieldVisible(*each.widget, false);
+    }
+    fit();
+    if (!areShown)
+        return;
+    // On a low screen, the new rows are below the edge.
+    QTimer::singleShot(0, this, [this] {
+        if (m_fold->hasFocus())
+            m_area->ensureVisible(0, m_fold->y() + m_area->height() / 2, 0, m_area->height() / 2);
+    });
+}
+
+void FormDialog::setFieldsEnabled(bool areEnabled)
+{
+    for (int row = 0; row < m_form->rowCount(); ++row) {
+        QLayoutItem *item = m_form->itemAt(row, QFormLayout::FieldRole);
+        // Errors and hints stand below the field, and stay readable.
+        if (item)
+            enableWidgets(item->layout() ? *item->layout()->itemAt(0) : *item, areEnabled);
     }
 }
 
@@ -205,6 +305,15 @@ void FormDialog::addBelowForm(QWidget &widget)
 {
     auto *outer = static_cast<QVBoxLayout *>(layout());
     outer->insertWidget(outer->indexOf(m_problem), &widget);
+    m_belowForm.push_back(&widget);
+}
+
+void FormDialog::hideForm()
+{
+    for (int row = 0; row < m_form->rowCount(); ++row)
+        m_form->setRowVisible(row, false);
+    for (QWidget *widget : m_belowForm)
+        widget->hide();
 }
 
 void FormDialog::setHeading(const QString &text)
@@ -224,6 +333,8 @@ bool FormDialog::markField(const QString &pointer, const QString &what)
         // The pointer is below the field's, so the text names the part that is wrong.
         if (pointer != field.pointer)
             text = u"%1: %2"_s.arg(pointer.mid(field.pointer.size() + 1), what);
+        if (m_fold && rowOfField(*field.widget) >= m_firstFoldedRow)
+            m_fold->setChecked(true);
         const bool isFirst = field.fault->isHidden();
         if (isFirst)
             field.description = field.widget->accessibleDescription();
@@ -263,8 +374,11 @@ void FormDialog::showRefusal(const client::ApiError &error)
         else
             rest.error.details.push_back(detail);
     }
-    if (!isMarked)
-        return showProblem(problemText(error));
+    if (!isMarked) {
+        showProblem(problemText(error));
+        m_isServerAway = error.isServerAway();
+        return;
+    }
     focusFirstMarked();
     showProblem(rest.error.details.empty()
                     ? tr("The server has rejected this. Correct what is marked.")
@@ -279,7 +393,16 @@ void FormDialog::fail(const client::ApiError &error)
 
 void FormDialog::showProblem(const QString &text)
 {
+    m_isServerAway = false;
     m_problem->show(Tone::Bad, text);
+    fit();
+}
+
+void FormDialog::noticeServerIsBack()
+{
+    if (!std::exchange(m_isServerAway, false) || m_problem->isHidden())
+        return;
+    m_problem->show(Tone::Info, tr("The server responds again. Try again."));
     fit();
 }
 

@@ -15,6 +15,8 @@
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QPointer>
+#include <QToolButton>
+#include <QUuid>
 #include <QVBoxLayout>
 
 namespace sb::console {
@@ -32,11 +34,18 @@ public:
 
     [[nodiscard]] QString problem() const;
 
+    /// Replaces an error that says that the server is away.
+    void noticeServerIsBack();
+
     void setVisible(bool isVisible) override;
     /// In another window, the form is as high as its content.
     [[nodiscard]] QSize sizeHint() const override;
     /// False in another window, whose layout then uses `sizeHint`.
     [[nodiscard]] bool hasHeightForWidth() const override;
+
+Q_SIGNALS:
+    /// The server has created the object with this ID.
+    void made(const QUuid &id);
 
 protected:
     [[nodiscard]] QVBoxLayout &column() { return m_area->column(); }
@@ -57,10 +66,11 @@ protected:
     template <typename T> client::PeopleCallback<T> closing()
     {
         return m_call.ending<T>([this](const client::Answer<T> &answer) {
-            if (answer)
-                accept();
-            else
-                fail(answer.error());
+            if (!answer)
+                return fail(answer.error());
+            if constexpr (requires(const T &object) { object.id; })
+                Q_EMIT made(answer->id);
+            accept();
         });
     }
 
@@ -73,8 +83,16 @@ protected:
     /// JSON pointer) or below it are shown at the field.
     void addField(const QString &pointer, const QString &label, QWidget *field,
                   const QString &hint = {});
+    /// Hides all rows and the widgets of `addBelowForm`.
+    void hideForm();
     /// Shows or hides the row of that field.
     void setFieldVisible(QWidget &field, bool isVisible);
+    /// Puts a button to the right of a field of `addField`.
+    void addBeside(QWidget &field, QPushButton &button);
+    /// The rows that follow are hidden under “Advanced”, until the user opens it or one of them has
+    /// an error. `tip` says what they are.
+    void fold(const QString &tip);
+    void setFieldsEnabled(bool areEnabled);
     /// Adds a widget above the buttons, where it stays visible while the form scrolls.
     void addBelowForm(QWidget &widget);
     void setHeading(const QString &text);
@@ -127,6 +145,10 @@ private:
     bool markField(const QString &pointer, const QString &what);
     static void unmark(const Field &field);
     void focusFirstMarked();
+    /// Returns -1 if the form does not have it.
+    [[nodiscard]] int rowOfField(const QWidget &field) const;
+    void showFormRow(int row, bool isVisible);
+    void showFolded(bool areShown);
 
     std::vector<Field> m_fields;
     Enter m_enter;
@@ -140,6 +162,10 @@ private:
     BusyBar *m_busy;
     QDialogButtonBox *m_buttons;
     QPushButton *m_send;
+    std::vector<QWidget *> m_belowForm;
+    QToolButton *m_fold = nullptr;
+    int m_firstFoldedRow = 0;
+    bool m_isServerAway = false;
     /// Focus when the running call began.
     QPointer<QWidget> m_focusBefore;
 };

@@ -2,7 +2,9 @@
 // form then fills, reads, checks and compares it.
 #pragma once
 
+#include "console/dialogs/form_dialog.h"
 #include "console/dialogs/place_choices.h"
+#include "console/look/icon.h"
 #include "console/look/text_style.h"
 #include "console/look/tr.h"
 #include "console/models/rule_effect.h"
@@ -12,6 +14,7 @@
 #include "console/widgets/duration_field.h"
 #include "console/widgets/fact_list.h"
 #include "console/widgets/permission_picker.h"
+#include "console/widgets/tick_list.h"
 #include "shared/model/permission.h"
 
 #include <type_traits>
@@ -86,7 +89,12 @@ public:
         QString pointer = {};
         QString name = {};
         QString whenEmpty = {};
+        QWidget *widget = nullptr;
+        std::function<bool(const T &)> isNeeded{};
+        bool isShown = true;
     };
+
+    using Dialog::fold;
 
     /// Adds a widget of any kind. `changed` is its signal.
     template <typename Widget, typename Changed>
@@ -99,13 +107,21 @@ public:
         field.pointer = key.isEmpty() ? key : QLatin1Char('/') + key;
         field.name = text.name.isEmpty() ? QString(label).remove(QLatin1Char('&')) : text.name;
         field.whenEmpty = text.whenEmpty;
+        field.widget = widget;
         this->addField(field.pointer, label, widget, text.hint);
         QObject::connect(widget, changed, this, [this, widget] {
             this->forgetFault(*widget);
+            showNeededFields();
             showEffect();
         });
         m_fields.push_back(std::move(field));
         return widget;
+    }
+
+    /// Shows and checks the field that was added last only while it is needed.
+    void onlyIf(std::function<bool(const T &)> isNeeded)
+    {
+        m_fields.back().isNeeded = std::move(isNeeded);
     }
 
     QLineEdit *line(const QString &key, const QString &label, const Part<T, QString> &part,
@@ -170,6 +186,17 @@ public:
             {.fill = [=](const T &object) { box->setChecked(part.get(object)); },
              .read = [=](T &object) { part.set(object, box->isChecked()); },
              .tell = [=](const T &object) { return part.get(object) ? tr("Yes") : tr("No"); }});
+    }
+
+    /// Any number of a few words. `offered` has the text and the word of each.
+    TickList *ticks(const QString &key, const QString &label, const Part<T, QStringList> &part,
+                    const std::vector<TickList::Choice> &offered, const FieldText &text = {})
+    {
+        auto *list = new TickList(offered, text.tip, this);
+        return add(key, label, list, &TickList::edited, text,
+                   {.fill = [=](const T &object) { list->setValue(part.get(object)); },
+                    .read = [=](T &object) { part.set(object, list->value()); },
+                    .tell = [=](const T &object) { return part.get(object).join(u", "); }});
     }
 
     /// `offered` returns all choices, with the current one.
@@ -242,7 +269,33 @@ public:
             fill(typed());
             showEffect();
         });
+        names.refresh(kind);
         return list;
+    }
+
+    /// Adds a button to the `reference` that was added last. Its dialog creates an object, which is
+    /// then chosen. The form keeps its input meanwhile.
+    void offerCreation(const QString &text, const QString &tip, NameDirectory &names,
+                       NameDirectory::Kind kind,
+                       std::function<FormDialog *(const T &typed, QWidget *parent)> dialogFor)
+    {
+        auto *list = static_cast<QComboBox *>(m_fields.back().widget);
+        auto *button = new QPushButton(icon(QStringLiteral("add")), text, this);
+        button->setObjectName(QStringLiteral("create-") + list->objectName());
+        button->setToolTip(tip);
+        this->addBeside(*list, *button);
+        const auto choose = [=, &names](const QUuid &id) {
+            list->addItem(names.nameOf(id), id);
+            list->setCurrentIndex(list->count() - 1);
+            list->setFocus();
+            names.reload(kind);
+        };
+        QObject::connect(button, &QPushButton::clicked, this, [=, this] {
+            FormDialog *dialog = dialogFor(typed(), this);
+            dialog->setAttribute(Qt::WA_DeleteOnClose);
+            QObject::connect(dialog, &FormDialog::made, list, choose);
+            dialog->open();
+        });
     }
 
     /// The scope of a grant, or the selector of a policy.
@@ -267,6 +320,8 @@ public:
              .problem = problem});
         QObject::connect(&names, &NameDirectory::changed, editor, offer);
         offer();
+        names.refresh(NameDirectory::Kind::Projects);
+        names.refresh(NameDirectory::Kind::Environments);
         return editor;
     }
 
@@ -290,13 +345,20 @@ public:
         return picker;
     }
 
-    /// Says below the form what it causes, while the user edits it.
-    void tellEffect(std::function<RuleEffect(const T &)> effect)
+    /// Says below the form what it causes, while the user edits it. `remedy` returns the dialog for
+    /// the button of an effect that has one.
+    void tellEffect(std::function<RuleEffect(const T &)> effect,
+                    std::function<QDialog *(const T &, QWidget *parent)> remedy = {})
     {
         m_effect = std::move(effect);
         m_banner = new Banner(this);
         m_banner->setObjectName(QStringLiteral("effect"));
         this->addBelowForm(*m_banner);
+        QObject::connect(m_banner, &Banner::actionTriggered, this, [=, this] {
+            QDialog *dialog = remedy(typed(), this);
+            dialog->setAttribute(Qt::WA_DeleteOnClose);
+            dialog->open();
+        });
         showEffect();
     }
 
@@ -315,6 +377,7 @@ protected:
             if (field.fill)
                 field.fill(object);
         }
+        showNeededFields();
         showEffect();
     }
 
@@ -335,6 +398,8 @@ protected:
     {
         const T object = typed();
         for (const Field &field : m_fields) {
+            if (!field.isShown)
+                continue;
             QString problem = field.problem ? field.problem() : QString();
             if (!field.whenEmpty.isEmpty() && field.tell(object).isEmpty())
                 problem = field.whenEmpty;
@@ -358,12 +423,27 @@ protected:
     }
 
 private:
+    void showNeededFields()
+    {
+        const T object = typed();
+        for (Field &field : m_fields) {
+            if (!field.isNeeded || field.isNeeded(object) == field.isShown)
+                continue;
+            field.isShown = !field.isShown;
+            this->forgetFault(*field.widget);
+            this->setFieldVisible(*field.widget, field.isShown);
+            this->fit();
+        }
+    }
+
     void showEffect()
     {
         if (!m_effect)
             return;
         const RuleEffect effect = m_effect(typed());
-        m_banner->show(effect.tone, effect.text);
+        if (effect.text.isEmpty())
+            return m_banner->hide();
+        m_banner->show(effect.tone, effect.text, effect.action);
     }
 
     /// The object without the user's changes.

@@ -12,7 +12,7 @@
 namespace sb::console {
 
 void fillListDialog(PlainDialog &dialog, TablePanel &panel,
-                    const std::vector<QPushButton *> &buttons, QPushButton &danger,
+                    const std::vector<QPushButton *> &buttons, QPushButton *danger,
                     const ListDialogText &text, const QSize &size)
 {
     dialog.setWindowTitle(text.title);
@@ -30,10 +30,12 @@ void fillListDialog(PlainDialog &dialog, TablePanel &panel,
     column->addWidget(&panel, 1);
     column->addWidget(box);
     QObject::connect(box, &QDialogButtonBox::rejected, &dialog, &QDialog::reject);
+    dialog.resize(sizeOnScreen(dialog, size));
+    if (!danger)
+        return;
     auto *key = new QShortcut(QKeySequence::Delete, &panel.view());
     key->setContext(Qt::WidgetShortcut);
-    QObject::connect(key, &QShortcut::activated, &danger, &QPushButton::click);
-    dialog.resize(sizeOnScreen(dialog, size));
+    QObject::connect(key, &QShortcut::activated, danger, &QPushButton::click);
 }
 
 } // namespace sb::console

@@ -13,9 +13,9 @@ struct ListDialogText
     QString close = {};
 };
 
-/// Fills the empty `dialog`. The Delete key in the list presses `danger`.
+/// Fills the empty `dialog`. The Delete key in the list presses `danger`, if there is one.
 void fillListDialog(PlainDialog &dialog, TablePanel &panel,
-                    const std::vector<QPushButton *> &buttons, QPushButton &danger,
+                    const std::vector<QPushButton *> &buttons, QPushButton *danger,
                     const ListDialogText &text, const QSize &size);
 
 } // namespace sb::console

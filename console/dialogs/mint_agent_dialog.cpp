@@ -6,13 +6,11 @@
 #include "shared/api/provider_types.h"
 #include "shared/client/base_url.h"
 #include "shared/core/private_file.h"
-#include "shared/core/wording.h"
 
 #include <QClipboard>
 #include <QFileDialog>
 #include <QGuiApplication>
 #include <QHBoxLayout>
-#include <QRegularExpression>
 
 namespace sb::console {
 
@@ -23,49 +21,30 @@ namespace {
 
 constexpr std::chrono::hours longestTokenTime(24 * 7);
 
-/// Stands for the token in the displayed configuration.
-const QByteArray tokenPlace = "<token>"_ba;
+/// Enough to open a connection to the agent's machine and an editor. The token works only once.
+constexpr std::chrono::minutes configurationOnClipboard(5);
 
-/// Returns a name for the stores of an agent without clusters, such as `vault-eu-1`. Another agent
-/// must not have the same one, because it may have another store.
-QString clusterFor(const QString &agentName)
+/// The field for the `agentSetting` of a provider.
+struct StoreField
 {
-    static const QRegularExpression others(u"[^\\p{L}\\p{N}.-]+"_s);
-    return agentName.toLower().replace(others, u"-"_s);
-}
+    QString label = {};
+    QString tip = {};
+    /// Every valid value begins with it.
+    QString beginning = {};
+};
 
-/// Returns the lines that name the secret stores. The user replaces the examples.
-QStringList storeLines(const QStringList &providers)
+StoreField storeFieldOf(const api::ProviderType &type)
 {
-    QStringList chosen;
-    QStringList names;
-    for (const api::ProviderType &type : api::providerTypes) {
-        const QString setting = type.agentSetting.toString();
-        names.append(setting.section(u'=', 0, 0));
-        if (providers.contains(type.name))
-            chosen.append(setting);
-    }
-    if (chosen.isEmpty())
-        return {u"# Add your secret store: %1."_s.arg(core::alternatives(names))};
-    return QStringList{u"# Replace the example with your secret store."_s} + chosen;
-}
-
-/// Returns the settings that the agent needs.
-QString snippetFor(const ConnectionProfile &profile, bool hasToken, const QString &cluster,
-                   const QStringList &providers)
-{
-    QStringList lines{u"# /etc/secret-broker/agent.env"_s,
-                      u"SB_CP_ENDPOINT="_s + client::baseOf(profile.server)};
-    if (profile.server.scheme() == "http"_L1)
-        lines.append(u"SB_INSECURE_TRANSPORT=true"_s);
-    if (!profile.caFile.isEmpty())
-        lines.append(u"SB_CP_CA_FILE=/etc/secret-broker/ca.pem"_s);
-    // The service of the package can write only to this directory.
-    lines.append(u"SB_AGENT_PRIVATE_KEY_FILE=/var/lib/secret-broker-agent/agent.key"_s);
-    lines.append(hasToken ? u"SB_ENROLLMENT_TOKEN="_s + QString::fromLatin1(tokenPlace)
-                          : u"SB_IDENTITY_FILE=/etc/secret-broker/identity.json"_s);
-    lines.append(u"SB_CLUSTER_NAME="_s + cluster);
-    return (lines + storeLines(providers)).join(u'\n');
+    if (type.name == u"vault")
+        return {tr("Vault &address"), tr("As the agent reaches Vault or OpenBao"), u"https://"_s};
+    if (type.name == u"aws-sm")
+        return {tr("AWS &region"), tr("The agent finds its credentials as the AWS tools do")};
+    if (type.name == u"kubernetes")
+        return {tr("&Kubeconfig"),
+                tr("Its path, or in-cluster for the account of the agent's pod")};
+    if (type.name == u"file")
+        return {tr("&Directory"), tr("Has the JSON files, on the agent's machine"), u"/"_s};
+    return {type.agentSetting.toString().section(u'=', 0, 0), tr("Setting of the agent")};
 }
 
 } // namespace
@@ -78,30 +57,66 @@ MintAgentDialog::MintAgentDialog(Session &session, QWidget *parent)
     setObjectName(u"mintAgentDialog"_s);
     line(u"name"_s, tr("&Name"), &NewAgent::name,
          {.tip = tr("Shown in lists and in the audit trail"), .whenEmpty = tr("Enter a name.")});
-    words(u"scope/providers"_s, tr("&Providers"), &NewAgent::providers,
-          {.hint = tr("Optional. The agent serves only these, for example vault, file."),
-           .placeholder = tr("Any provider")});
+    addStores();
+    fold(tr("Shows the clusters, and how the agent signs in"));
     words(u"scope/clusters"_s, tr("C&lusters"), &NewAgent::clusters,
           {.hint = tr("Optional. The agent serves only these, for example eu-1."),
            .placeholder = tr("Any cluster")});
     const Choices logins{{tr("Token that works once (recommended)"), true}, {tr("Secret"), false}};
-    QComboBox *login = choice(
-        u"login"_s, tr("&Signs in with"),
-        {[](const NewAgent &agent) { return QVariant(agent.hasToken); },
-         [](NewAgent &agent, const QVariant &hasToken) { agent.hasToken = hasToken.toBool(); }},
-        always(logins),
-        {.hint = tr("With a token, the agent creates its own secret, which nobody else sees.")});
+    choice(u"login"_s, tr("&Signs in with"),
+           {[](const NewAgent &agent) { return QVariant(agent.hasToken); },
+            [](NewAgent &agent, const QVariant &hasToken) { agent.hasToken = hasToken.toBool(); }},
+           always(logins),
+           {.hint = tr("With a token, the agent creates its own secret, which nobody else sees.")});
     DurationField *valid =
         duration(u"valid_seconds"_s, tr("Token &valid for"), &NewAgent::validSeconds,
                  {.tip = tr("The agent must start for the first time within this time")});
     valid->setRange(std::chrono::minutes(1), longestTokenTime);
-    connect(login, &QComboBox::currentIndexChanged, this, [this, valid] {
-        setFieldVisible(*valid, typed().hasToken);
-        fit();
-    });
+    onlyIf(&NewAgent::hasToken);
+    tellEffect([this](const NewAgent &agent) { return RuleEffect{preparations(agent)}; });
     fillFields({});
     makeTools();
     setMinimumWidth(640);
+}
+
+void MintAgentDialog::addStores()
+{
+    std::vector<TickList::Choice> providers;
+    for (const api::ProviderType &type : api::providerTypes)
+        providers.emplace_back(type.label.toString(), type.name.toString());
+    ticks(u"scope/providers"_s, tr("&Providers"), &NewAgent::providers, providers,
+          {.tip = tr("The agent gets only jobs for the providers with a tick")});
+    for (const api::ProviderType &type : api::providerTypes) {
+        const QString provider = type.name.toString();
+        const QString example = type.agentSetting.toString().section(u'=', 1);
+        const StoreField store = storeFieldOf(type);
+        const auto isChosen = [=](const NewAgent &agent) {
+            return agent.providers.contains(provider);
+        };
+        auto *field = new QLineEdit(this);
+        field->setPlaceholderText(tr("For example %1").arg(example));
+        const auto problem = [=] {
+            const QString value = field->text().trimmed();
+            return !value.isEmpty() && value.startsWith(store.beginning)
+                       ? QString()
+                       : tr("Enter a value such as %1.").arg(example);
+        };
+        add(u"store-"_s + provider, store.label, field, &QLineEdit::textChanged, {.tip = store.tip},
+            {.read = [=](NewAgent &agent) { agent.stores[provider] = field->text().trimmed(); },
+             .problem = problem});
+        onlyIf(isChosen);
+        if (provider != "vault"_L1)
+            continue;
+        line(u"vault_token_file"_s, tr("Vault t&oken file"), &NewAgent::vaultTokenFile,
+             {.tip = tr("Has the token with which the agent signs in at Vault"),
+              .whenEmpty = tr("Enter the path of a file on the agent's machine.")});
+        onlyIf(isChosen);
+    }
+}
+
+QString MintAgentDialog::preparations(const NewAgent &agent)
+{
+    return preparationsFor(agent, !session().profile().caFile.isEmpty());
 }
 
 void MintAgentDialog::makeTools()
@@ -126,7 +141,7 @@ void MintAgentDialog::makeTools()
     auto *row = new QHBoxLayout(head);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(spacing::one);
-    row->addWidget(makeLabel(TextRole::Section, tr("CONFIGURATION"), head), 1);
+    row->addWidget(makeLabel(TextRole::Heading, tr("Configuration"), head), 1);
     row->addWidget(m_saveIdentity);
     row->addWidget(copy);
     addTool(head);
@@ -137,18 +152,10 @@ void MintAgentDialog::send()
 {
     if (!isValid())
         return;
-    NewAgent agent = typed();
-    const QStringList &known = api::providerTypeNames();
-    for (QString &provider : agent.providers) {
-        // The server accepts any word, but the agent would never get a job.
-        if (!known.contains(provider.toLower()))
-            return showFault(u"/scope/providers"_s,
-                             core::unknownWord(u"provider", provider, known));
-        provider = provider.toLower();
-    }
-    m_snippet->setPlainText(snippetFor(session().profile(), agent.hasToken,
-                                       agent.clusters.value(0, clusterFor(agent.name)),
-                                       agent.providers));
+    const NewAgent agent = typed();
+    const ConnectionProfile &profile = session().profile();
+    m_snippet->setPlainText(
+        configurationOf(agent, client::baseOf(profile.server), !profile.caFile.isEmpty()));
     QObject *context = call().start();
     if (!agent.hasToken)
         return session().agents().mint(
@@ -173,23 +180,26 @@ void MintAgentDialog::send()
 
 void MintAgentDialog::showToken(client::InvitedAgent agent)
 {
+    Q_EMIT made(agent.id);
     showConfiguration(true);
     setWarning(tr("This token is shown only once. Store it before you close this window."),
                tr("I have s&tored the token"));
     showSecret(tr("Token of “%1”").arg(oneLine(agent.name)),
                tr("Add the configuration on the agent's machine, and start the agent. The token "
-                  "works once, until %1.")
-                   .arg(exactText(agent.expiresAt)),
+                  "works once, until %1. %2")
+                   .arg(exactText(agent.expiresAt), preparations(typed())),
                std::move(agent.token));
 }
 
 void MintAgentDialog::showIdentity(client::MintedAgent agent)
 {
+    Q_EMIT made(agent.id);
     m_id = agent.id;
     m_mintedName = agent.name;
     showConfiguration(false);
     showSecret(tr("Secret of “%1”").arg(oneLine(agent.name)),
-               tr("On the agent's machine, install the identity file and add the configuration."),
+               tr("On the agent's machine, install the identity file and add the configuration. %1")
+                   .arg(preparations(typed())),
                std::move(agent.secret));
 }
 
@@ -205,10 +215,12 @@ void MintAgentDialog::showConfiguration(bool hasToken)
 void MintAgentDialog::copyConfiguration()
 {
     QByteArray text = m_snippet->toPlainText().toUtf8() + '\n';
-    if (!text.contains(tokenPlace))
+    const qsizetype line = text.indexOf(enrollmentSetting);
+    if (line < 0)
         return QGuiApplication::clipboard()->setText(QString::fromUtf8(text));
-    text.replace(tokenPlace, core::viewOf(secret().lines().value()));
-    secret().copyText(core::SecretBytes::takeFrom(text));
+    text.replace(line + enrollmentSetting.size(), enrollmentPlace.size(),
+                 core::viewOf(secret().lines().value()));
+    secret().copyText(core::SecretBytes::takeFrom(text), configurationOnClipboard);
 }
 
 void MintAgentDialog::saveIdentity()

@@ -4,20 +4,11 @@
 
 #include "console/dialogs/form_fields.h"
 #include "console/dialogs/once_dialog.h"
+#include "console/models/agent_configuration.h"
 
 #include <QPlainTextEdit>
 
 namespace sb::console {
-
-struct NewAgent
-{
-    QString name = {};
-    QStringList providers = {};
-    QStringList clusters = {};
-    /// Otherwise it signs in with a secret.
-    bool hasToken = true;
-    std::int64_t validSeconds = 3'600;
-};
 
 class MintAgentDialog final : public FormFields<NewAgent, OnceDialog>
 {
@@ -31,7 +22,9 @@ protected:
     void send() override;
 
 private:
+    void addStores();
     void makeTools();
+    [[nodiscard]] QString preparations(const NewAgent &agent);
     void showToken(client::InvitedAgent agent);
     void showIdentity(client::MintedAgent agent);
     void showConfiguration(bool hasToken);

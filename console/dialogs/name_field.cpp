@@ -1,6 +1,7 @@
 #include "console/dialogs/name_field.h"
 
 #include "console/look/text_style.h"
+#include "console/widgets/only_match.h"
 #include "shared/core/uuid_text.h"
 
 #include <QCompleter>
@@ -24,6 +25,7 @@ NameField::NameField(const QString &placeholder, const QString &name, QWidget *p
     completer()->setCompletionMode(QCompleter::PopupCompletion);
     lineEdit()->setPlaceholderText(placeholder);
     lineEdit()->setAccessibleName(name);
+    takeOnlyMatch(*this);
 }
 
 void NameField::offer(const std::vector<NameDirectory::Entry> &entries)

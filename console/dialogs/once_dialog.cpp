@@ -57,10 +57,8 @@ void OnceDialog::setWarning(const QString &warning, const QString &stored)
 void OnceDialog::showSecret(const QString &name, const QString &what, core::SecretBytes secret)
 {
     m_isShowing = true;
-    Q_EMIT created();
     clearProblem();
-    for (int row = 0; row < form().rowCount(); ++row)
-        form().setRowVisible(row, false);
+    hideForm();
     m_what->setText(what);
     m_secret->show(name, std::move(secret));
     m_result->show();

@@ -19,10 +19,6 @@ public:
 
     void reject() override;
 
-Q_SIGNALS:
-    /// The server has created the object, and the dialog now shows its secret.
-    void created();
-
 protected:
     /// `session` outlives this.
     OnceDialog(Session &session, const QString &title, const QString &sendText, QWidget *parent);

@@ -59,7 +59,12 @@ protected:
     void create(const T &object, QObject *context, client::PeopleCallback<void> done) override
     {
         m_calls.create(object, this->key().text(), context,
-                       client::withoutValue<T>(std::move(done)));
+                       [this, done = std::move(done)](client::Answer<T> answer) {
+                           if (!answer)
+                               return done(client::noAnswer(answer));
+                           Q_EMIT this->made(answer->id);
+                           done({});
+                       });
     }
 
     void replace(const T &object, const QByteArray &entityTag, QObject *context,

@@ -127,6 +127,9 @@ std::vector<Column<AuditEvent>> auditEventColumns(const NameOf &nameOf)
 
 QString accessRequestOf(const AuditEvent &event)
 {
+    // A refused request has an ID, but has never existed.
+    if (event.action == "request.submit"_L1 && event.status != AuditStatus::Success)
+        return {};
     if (event.resource.startsWith("request:"_L1))
         return event.resource.mid(8);
     return event.action.startsWith("wrap."_L1) ? core::toText(event.correlationId) : QString();

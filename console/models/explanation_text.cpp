@@ -10,10 +10,13 @@ using namespace Qt::StringLiterals;
 QString approversText(const api::Explanation &explanation)
 {
     QStringList names;
-    for (const api::EligibleApprover &approver : explanation.eligibleApprovers)
-        names.append(approver.viaRole.isEmpty()
-                         ? approver.displayName
-                         : u"%1 (%2)"_s.arg(approver.displayName, approver.viaRole));
+    // If the workflow asks for a role, that one counts.
+    const QString wanted = explanation.workflow.value_or(api::AppliedWorkflow()).approverRoleName;
+    for (const api::EligibleApprover &approver : explanation.eligibleApprovers) {
+        const QString role = wanted.isEmpty() ? approver.viaRole : wanted;
+        names.append(role.isEmpty() ? approver.displayName
+                                    : u"%1 (%2)"_s.arg(approver.displayName, role));
+    }
     return names.isEmpty() ? tr("nobody") : names.join(u", "_s);
 }
 

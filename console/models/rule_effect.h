@@ -5,6 +5,7 @@
 #include "console/look/colours.h"
 #include "console/models/bounds_text.h"
 #include "shared/api/project.h"
+#include "shared/api/role.h"
 #include "shared/api/workflow.h"
 
 #include <optional>
@@ -16,6 +17,8 @@ struct RuleEffect
     QString text = {};
     /// Info, or a warning where requests need no approval.
     Tone tone = Tone::Info;
+    /// Text of a button that removes the cause of the warning.
+    QString action = {};
 
     bool operator==(const RuleEffect &) const = default;
 };
@@ -26,8 +29,14 @@ struct RuleEffect
                                       const std::optional<api::Workflow> &workflow,
                                       const NameOf &nameOf);
 [[nodiscard]] RuleEffect workflowEffect(const api::Workflow &workflow, const NameOf &nameOf);
-/// Returns where a role applies that is granted with this scope.
-[[nodiscard]] RuleEffect grantEffect(const api::Scope &scope, const NameOf &nameOf);
+/// Adds a warning if fewer people have the approver role than must approve. `holders` is absent if
+/// their number is not known.
+[[nodiscard]] RuleEffect withHolders(RuleEffect effect, const api::Workflow &workflow,
+                                     std::optional<int> holders, const NameOf &nameOf);
+/// Returns what `who` can do with a role in this scope, and where. `role` is absent until one is
+/// chosen.
+[[nodiscard]] RuleEffect grantEffect(const QString &who, const std::optional<api::Role> &role,
+                                     const api::Scope &scope, const NameOf &nameOf);
 /// Also warns of a path that matches more secrets than its folder.
 [[nodiscard]] RuleEffect targetsEffect(const api::Environment &environment);
 

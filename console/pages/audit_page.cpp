@@ -49,6 +49,7 @@ AuditPage::AuditPage(const PageContext &context, QWidget *parent)
     }
     m_correlated->setObjectName(u"correlated"_s);
     m_correlated->setToolTip(tr("Everything that happened for the same request"));
+    m_request->setObjectName(u"openRequest"_s);
     m_request->setToolTip(tr("Shows it in the list of requests, with its timeline"));
     connect(&panel().view(), &TableView::currentSourceRowChanged, this, &AuditPage::showRow);
     connect(&panel().view(), &TableView::contextMenuWanted, this, &AuditPage::offerSearches);

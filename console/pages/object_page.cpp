@@ -1,10 +1,10 @@
 #include "console/pages/object_page.h"
 
-#include "console/dialogs/once_dialog.h"
 #include "console/look/icon.h"
 #include "console/look/text_style.h"
 #include "console/models/table_text.h"
 #include "console/widgets/main_button.h"
+#include "shared/core/uuid_text.h"
 
 namespace sb::console {
 
@@ -70,8 +70,34 @@ void ObjectPage::addFilter(int at, QComboBox &choices, const QString &name, cons
     connect(&choices, &QComboBox::currentIndexChanged, this, &ObjectPage::startOver);
 }
 
+void ObjectPage::select(const QUuid &id)
+{
+    m_wantedId = core::toText(id);
+    selectWanted();
+}
+
+bool ObjectPage::selectWanted()
+{
+    const int row = panel().filter().table().rowOf(m_wantedId);
+    if (row < 0)
+        return false;
+    m_wantedId.clear();
+    panel().view().selectSourceRow(row);
+    if (currentRow() != row) {
+        clearFilters();
+        panel().view().selectSourceRow(row);
+    }
+    return true;
+}
+
 void ObjectPage::received()
 {
+    if (!m_wantedId.isEmpty() && !selectWanted()) {
+        if (panel().filter().table().hasMore())
+            Q_EMIT panel().moreWanted(largestPage);
+        else
+            m_wantedId.clear();
+    }
     if (currentRow() < 0 && !m_shownId.isEmpty())
         panel().view().selectSourceRow(panel().filter().table().rowOf(m_shownId));
     showCurrentRow();
@@ -99,8 +125,11 @@ QString ObjectPage::currentJson()
 void ObjectPage::openDialog(QDialog *dialog, const QString &notice)
 {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    if (const auto *once = qobject_cast<OnceDialog *>(dialog))
-        connect(once, &OnceDialog::created, this, &ObjectPage::reload);
+    if (const auto *form = qobject_cast<FormDialog *>(dialog))
+        connect(form, &FormDialog::made, this, [this](const QUuid &id) {
+            select(id);
+            reload();
+        });
     connect(dialog, &QDialog::accepted, this, [this, notice] {
         if (!notice.isEmpty())
             tell({.text = notice});

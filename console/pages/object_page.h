@@ -44,6 +44,8 @@ protected:
 
     /// Shows the details of the row and enables the matching buttons.
     virtual void showRow(int row) = 0;
+    /// Selects the object as soon as the list has it, and removes filters that hide it.
+    void select(const QUuid &id);
     /// Selects the same object again, at its new position.
     void received() override;
     void showCurrentRow();
@@ -51,13 +53,19 @@ protected:
     [[nodiscard]] int currentRow();
     [[nodiscard]] QString currentJson();
 
-    /// Opens the dialog over the window. The list is refreshed when the user accepts it.
+    /// Opens the dialog over the window. The list is refreshed when the user accepts it, and a
+    /// new object is selected.
     void openDialog(QDialog *dialog, const QString &notice = {});
     void confirm(const Confirmation &confirmation, ConfirmDialog::Action action,
                  const QString &notice);
 
 private:
+    /// Returns false if the list does not have the object of `select`.
+    bool selectWanted();
+
     ObjectDetail *m_detail;
+    /// Id of the object to select.
+    QString m_wantedId;
     /// Id of the object in the details.
     QString m_shownId;
 };

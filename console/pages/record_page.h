@@ -114,9 +114,12 @@ public:
 
     [[nodiscard]] NameDirectory &names() { return m_names; }
 
-    /// Shows only rows whose columns have these texts, such as `status=offline`.
+    /// Shows only rows whose columns have these texts, such as `status=offline`. An ID selects its
+    /// object instead.
     void open(const QString &filter) override
     {
+        if (const auto id = core::uuidFromText(filter))
+            return select(*id);
         clearFilters();
         const QUrlQuery texts(filter);
         for (int column = 0; column < m_model->columnCount(); ++column)

@@ -1,7 +1,6 @@
 // List of objects as a part of a page or of a dialog, such as the environments of a project.
 #pragma once
 
-#include "console/dialogs/once_dialog.h"
 #include "console/look/icon.h"
 #include "console/pages/record_page.h"
 #include "console/session/error_text.h"
@@ -72,6 +71,8 @@ public:
                 if (!answer)
                     return rows().fail(problemText(answer.error()));
                 rows().setRows(std::move(answer->items));
+                if (const int row = rows().rowOf(std::exchange(m_madeId, {})); row >= 0)
+                    view().selectSourceRow(row);
                 offer();
             }));
     }
@@ -137,8 +138,11 @@ private:
             return action.run(object);
         QDialog *dialog = action.makeDialog(object, window());
         dialog->setAttribute(Qt::WA_DeleteOnClose);
-        if (const auto *once = qobject_cast<OnceDialog *>(dialog))
-            connect(once, &OnceDialog::created, this, &RecordPanel::reload);
+        if (const auto *form = qobject_cast<FormDialog *>(dialog))
+            connect(form, &FormDialog::made, this, [this](const QUuid &id) {
+                m_madeId = core::toText(id);
+                reload();
+            });
         connect(dialog, &QDialog::accepted, this,
                 [this, notice = action.notice ? action.notice(object) : QString()] {
                     m_changed(notice);
@@ -149,6 +153,8 @@ private:
     Record<T> m_record;
     std::function<void(const QString &)> m_changed;
     CallSlot m_call{this};
+    /// The next list selects this new object.
+    QString m_madeId;
     std::vector<QPushButton *> m_buttons;
 };
 

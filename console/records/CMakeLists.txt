@@ -4,6 +4,7 @@ sb_add_console_library(sb_console_records
         discovery_watch.cpp
         integrations.cpp
         jobs.cpp
+        known_values.cpp
         policies.cpp
         projects.cpp
         role_grants.cpp

@@ -66,7 +66,7 @@ std::vector<Column<Agent>> agentColumns()
              .alignment = Qt::AlignRight | Qt::AlignVCenter,
              .less = [](const Agent &left,
                         const Agent &right) { return left.claimedJobs < right.claimedJobs; }},
-            textColumn(u"version"_s, tr("Version"), 96, &Agent::agentVersion),
+            textColumn(u"version"_s, tr("Version"), 160, &Agent::agentVersion),
             timeColumn(u"created"_s, tr("Created"), 144, &Agent::createdAt),
             {.id = u"key"_s,
              .title = tr("Key fingerprint"),

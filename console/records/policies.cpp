@@ -55,14 +55,15 @@ bool isWinner(const PolicyRow &row)
 }
 
 /// Returns e.g. `Abe (approver), Zoe (lead)`, and below it those who can approve some requests.
-QString peopleText(const std::vector<api::PolicyApprover> &approvers)
+/// `role` is the one that the workflow asks for, if any.
+QString peopleText(const std::vector<api::PolicyApprover> &approvers, const QString &role)
 {
-    const auto names = [&approvers](bool areForAll) {
+    const auto names = [&](bool areForAll) {
         QStringList each;
         for (const api::PolicyApprover &approver : approvers) {
             if (approver.approvesAll == areForAll)
-                each.append(
-                    u"%1 (%2)"_s.arg(oneLine(approver.displayName), oneLine(approver.viaRole)));
+                each.append(u"%1 (%2)"_s.arg(oneLine(approver.displayName),
+                                             oneLine(role.isEmpty() ? approver.viaRole : role)));
         }
         return each.join(u", "_s);
     };
@@ -162,14 +163,17 @@ private:
         const bool areKnown = m_approvers && m_approversOf == policy.id;
         // Without approvals, the effect says so.
         const bool areNeeded = workflow && workflow->minApprovers > 0;
+        const QString role =
+            workflow ? nameOf(workflow->approverRoleId.value_or(QUuid())) : QString();
         const QString findings = findingsText(policy);
-        return {{tr("Effect"), policyEffect(policy, workflow, nameOf).text},
-                {tr("Can approve"), areKnown && areNeeded ? peopleText(*m_approvers) : QString()},
-                {tr("Warnings"), findings.isEmpty() ? tr("None") : findings},
-                {tr("Priority"), QString::number(policy.priority)},
-                {tr("Status"), policy.enabled ? tr("Enabled") : tr("Disabled")},
-                {tr("Workflow"), nameOf(policy.workflowId)},
-                {tr("Changed"), exactText(policy.updatedAt)}};
+        return {
+            {tr("Effect"), policyEffect(policy, workflow, nameOf).text},
+            {tr("Can approve"), areKnown && areNeeded ? peopleText(*m_approvers, role) : QString()},
+            {tr("Warnings"), findings.isEmpty() ? tr("None") : findings},
+            {tr("Priority"), QString::number(policy.priority)},
+            {tr("Status"), policy.enabled ? tr("Enabled") : tr("Disabled")},
+            {tr("Workflow"), nameOf(policy.workflowId)},
+            {tr("Changed"), exactText(policy.updatedAt)}};
     }
 
     /// Fetches a page, and returns the policies with their findings and the result of the test
@@ -576,16 +580,27 @@ QDialog *editPolicy(Session &session, NameDirectory &names, const Policy &policy
                      .placeholder = tr("Choose a workflow"),
                      .whenEmpty = tr("Choose a workflow.")},
                     {}, approvals);
+    if (session.may(model::permissions::workflowEdit))
+        form->offerCreation(tr("Create work&flow…"), tr("Defines other approvals for this policy"),
+                            names, Kind::Workflows, [&](const Policy &typed, QWidget *owner) {
+                                return editWorkflow(session, names, {.name = typed.name}, owner);
+                            });
     form->number(u"priority"_s, tr("&Priority"), &Policy::priority, -1'000'000, 1'000'000,
                  {.hint = tr("If several policies match, the highest priority decides, then the "
                              "oldest policy.")});
     form->check(u"enabled"_s, tr("Stat&us"), tr("Enabled"), &Policy::enabled,
                 {.name = tr("Enabled")});
-    form->tellEffect([&names](const Policy &typed) {
-        return policyEffect(typed, names.workflow(typed.workflowId), std::cref(names));
-    });
-    for (const Kind kind : {Kind::Workflows, Kind::Projects, Kind::Environments})
-        names.refresh(kind);
+    form->tellEffect(
+        [&names](const Policy &typed) {
+            const auto workflow = names.workflow(typed.workflowId);
+            return withHolders(policyEffect(typed, workflow, std::cref(names)),
+                               workflow.value_or(api::Workflow()), names);
+        },
+        [&](const Policy &typed, QWidget *owner) {
+            return grantApproverRole(
+                session, names, names.workflow(typed.workflowId).value_or(api::Workflow()), owner);
+        });
+    names.refresh(Kind::Grants);
     return form->start(
         640, {.get = callOf(session, &BrokerApis::rules, &client::RuleApi::policy),
               .create = callOf(session, &BrokerApis::rules, &client::RuleApi::createPolicy),

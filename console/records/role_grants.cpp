@@ -102,25 +102,6 @@ Confirmation revocation(const GroupRole &role, const NameOf &nameOf)
             .action = tr("&Revoke role")};
 }
 
-class AssignmentsPage final : public RecordPage<UserRole>
-{
-public:
-    AssignmentsPage(const PageInfo &info, const PageContext &context, QWidget *parent)
-        : RecordPage(info, context, parent)
-    {
-        start(userRoles(session(), names()));
-    }
-
-    /// Opens the dialog that grants a role to a user, given as `ID E-MAIL`. The list of users can
-    /// be long, so the dialog does not wait for it.
-    void open(const QString &user) override
-    {
-        const QUuid id = core::uuidFromText(user.section(u' ', 0, 0)).value_or(QUuid());
-        openDialog(grantRole(session(), names(), {id, user.section(u' ', 1)}, window()),
-                   tr("The role was granted."));
-    }
-};
-
 } // namespace
 
 QString scopeText(const api::Scope &scope, const NameOf &nameOf)
@@ -130,11 +111,12 @@ QString scopeText(const api::Scope &scope, const NameOf &nameOf)
 
 PageEntry assignmentsPage()
 {
-    return pageOf<AssignmentsPage>({.id = u"assignments"_s,
-                                    .title = tr("Assignments"),
-                                    .icon = u"assignment"_s,
-                                    .permission = model::permissions::userRoleEdit,
-                                    .group = tr("People")});
+    return pageOf({.id = u"assignments"_s,
+                   .title = tr("Assignments"),
+                   .icon = u"assignment"_s,
+                   .permission = model::permissions::userRoleEdit,
+                   .group = tr("People")},
+                  userRoles);
 }
 
 PageEntry groupRolesPage()
@@ -168,7 +150,7 @@ Record<UserRole> userRoles(Session &session, NameDirectory &names)
                      .what = tr("Everywhere, or within a scope"),
                      .dialog =
                          [&](const UserRole &, QWidget *parent) {
-                             return grantRole(session, names, {}, parent);
+                             return grantRole(session, names, {}, {}, parent);
                          },
                      .notice = always(tr("The role was granted."))},
         .actions = {{.name = u"revokeGrant"_s,
@@ -220,7 +202,7 @@ Record<GroupRole> groupRoles(Session &session, NameDirectory &names)
 }
 
 QDialog *grantRole(Session &session, NameDirectory &names, const NameDirectory::Entry &user,
-                   QWidget *parent)
+                   const NameDirectory::Entry &role, QWidget *parent)
 {
     auto *form = new RecordForm<UserRole>(u"grantRoleDialog"_s, tr("Grant role"), tr("&Grant role"),
                                           {}, parent);
@@ -239,24 +221,32 @@ QDialog *grantRole(Session &session, NameDirectory &names, const NameDirectory::
                              {.tip = tr("Choose a user or type a part of the address"),
                               .placeholder = tr("E-mail or ID"),
                               .whenEmpty = tr("No user has this name. Choose one from the list.")});
-    NameField *role = search(u"role_id"_s, tr("&Role"), &UserRole::roleId, Kind::Roles,
+    NameField *what = search(u"role_id"_s, tr("&Role"), &UserRole::roleId, Kind::Roles,
                              {.tip = tr("Choose a role or type a part of its name"),
                               .placeholder = tr("Role name"),
                               .whenEmpty = tr("No role has this name. Choose one from the list.")});
     form->bounds(u"scope"_s, tr("S&cope"), &UserRole::scope, BoundsEditor::scopeKeys(), names);
-    form->tellEffect(
-        [&names](const UserRole &typed) { return grantEffect(typed.scope, std::cref(names)); });
-    // Not every page needs all of these names itself.
-    for (const Kind kind : {Kind::Users, Kind::Roles, Kind::Projects, Kind::Environments}) {
-        if (names.entries(kind).empty())
-            names.refresh(kind);
-    }
-    if (!user.first.isNull()) {
-        whom->choose(user);
-        role->setFocus();
-    }
+    form->tellEffect([&names, user](const UserRole &typed) {
+        const QString who = typed.userId == user.first ? user.second : names.nameOf(typed.userId);
+        return grantEffect(who.isEmpty() ? tr("The user") : oneLine(who), names.role(typed.roleId),
+                           typed.scope, std::cref(names));
+    });
+    names.refresh(Kind::Users);
+    names.refresh(Kind::Roles);
+    QObject::connect(form, &QDialog::accepted, &names, [&names] { names.reload(Kind::Grants); });
+    what->choose(role);
+    whom->choose(user);
+    if (!user.first.isNull())
+        what->setFocus();
     return form->start(600,
                        {.create = callOf(session, &BrokerApis::roles, &client::RoleApi::grant)});
+}
+
+QDialog *grantApproverRole(Session &session, NameDirectory &names, const api::Workflow &workflow,
+                           QWidget *parent)
+{
+    const QUuid role = workflow.approverRoleId.value_or(QUuid());
+    return grantRole(session, names, {}, {role, names.nameOf(role)}, parent);
 }
 
 QDialog *grantGroupRole(Session &session, NameDirectory &names, QWidget *parent)
@@ -268,18 +258,16 @@ QDialog *grantGroupRole(Session &session, NameDirectory &names, QWidget *parent)
                {.hint = tr("As the identity provider writes it. Upper and lower case differ."),
                 .whenEmpty = tr("Enter the name of a group.")});
     form->reference(u"role_id"_s, tr("&Role"), &GroupRole::roleId, names, Kind::Roles,
-                    {.tip = tr("Its permissions are on the page Roles"),
+                    {.tip = tr("The text below the form says what it allows"),
                      .placeholder = tr("Choose a role"),
                      .whenEmpty = tr("Choose a role.")});
     form->bounds(u"scope"_s, tr("S&cope"), &GroupRole::scope, BoundsEditor::scopeKeys(), names);
     form->tellEffect([&names](const GroupRole &typed) {
-        RuleEffect effect = grantEffect(typed.scope, std::cref(names));
-        effect.text.prepend(tr("Everybody in the group has the role, at the latest from their next "
-                               "sign-in with the identity provider.") +
-                            u' ');
+        RuleEffect effect = grantEffect(tr("Everybody in the group"), names.role(typed.roleId),
+                                        typed.scope, std::cref(names));
+        effect.text += u' ' + tr("Members get it by their next sign-in.");
         return effect;
     });
-    names.refresh(Kind::Environments);
     return form->start(
         600, {.create = callOf(session, &BrokerApis::groupRoles, &client::GroupRoleApi::create)});
 }

@@ -118,7 +118,7 @@ Record<Role> roles(Session &session, NameDirectory & /*names*/)
              .isDangerous = true}}};
 }
 
-QDialog *editRole(Session &session, const Role &role, QWidget *parent)
+FormDialog *editRole(Session &session, const Role &role, QWidget *parent)
 {
     const bool isNew = role.id.isNull();
     auto *form = new RecordForm<Role>(

@@ -99,6 +99,17 @@ public:
         }
     }
 
+    /// Selects a secret, given as `ID PATH`. The server searches for it, as the list can be long.
+    void open(const QString &secret) override
+    {
+        m_labels->clear();
+        m_status->setCurrentIndex(0);
+        panel().quickFilter().setText(secret.section(u' ', 1));
+        m_typing.stop();
+        startOver();
+        RecordPage::open(secret.section(u' ', 0, 0));
+    }
+
     void clear() override
     {
         m_typing.stop();

@@ -138,7 +138,7 @@ QDialog *showSessions(Session &session, const QUuid &userId, const QString &emai
     dialog->setObjectName(u"sessionsDialog"_s);
     auto *panel = new RecordPanel<UserSession>(u"sessions"_s, tr("Sessions"),
                                                sessions(session, userId, oneLine(email)), dialog);
-    fillListDialog(*dialog, *panel, panel->buttons(), *panel->buttons().front(),
+    fillListDialog(*dialog, *panel, panel->buttons(), panel->buttons().front(),
                    {.title = userId == session.user().id ? tr("My sessions")
                                                          : tr("Sessions of %1").arg(oneLine(email)),
                     .close = tr("Returns to the page (Esc)")},

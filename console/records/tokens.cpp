@@ -88,6 +88,7 @@ protected:
             call().ending<client::NewToken>([this](client::Answer<client::NewToken> answer) {
                 if (!answer)
                     return fail(answer.error());
+                Q_EMIT made(answer->token.id);
                 setHeading(tr("API token created"));
                 setWarning(
                     tr("This token is shown only once. Store it before you close this window."),
@@ -157,7 +158,7 @@ QDialog *showTokens(Session &session, const api::User &user, QWidget *parent)
     dialog->setObjectName(u"tokensDialog"_s);
     auto *panel =
         new RecordPanel<ApiToken>(u"tokens"_s, tr("API tokens"), tokens(session, user), dialog);
-    fillListDialog(*dialog, *panel, panel->buttons(), *panel->buttons().back(),
+    fillListDialog(*dialog, *panel, panel->buttons(), panel->buttons().back(),
                    {.title = tr("API tokens of %1").arg(oneLine(user.email)),
                     .close = tr("Returns to the list of users (Esc)")},
                    {760, 420});

@@ -2,6 +2,7 @@
 #include "console/dialogs/once_dialog.h"
 #include "console/dialogs/set_password_dialog.h"
 #include "console/models/columns.h"
+#include "console/records/known_values.h"
 #include "console/records/records.h"
 
 #include <functional>
@@ -29,10 +30,40 @@ QString userStateText(const User &user)
                             : tr("active");
 }
 
-std::vector<Column<User>> userColumns()
+/// Returns e.g. `developer (Project: shop)` for each role. Empty while they are not known.
+QStringList rolesOf(const User &user, const NameDirectory &names)
 {
+    const auto grants = names.grantsOf(user.id);
+    if (!grants || names.entries(Kind::Roles).empty())
+        return {};
+    QStringList roles;
+    for (const api::UserRole &grant : *grants)
+        roles.append(grant.scope.empty()
+                         ? names.nameOf(grant.roleId)
+                         : u"%1 (%2)"_s.arg(names.nameOf(grant.roleId),
+                                            scopeText(grant.scope, std::cref(names))));
+    roles.sort();
+    return roles.isEmpty() ? QStringList{tr("none")} : roles;
+}
+
+std::vector<Fact> userFacts(const User &user, const NameDirectory &names)
+{
+    return {{tr("E-mail"), user.email},
+            {tr("Roles"), rolesOf(user, names).join(u'\n')},
+            {tr("Type"), userKindText(user)},
+            {tr("Status"), userStateText(user)},
+            {tr("Second factor"), user.hasSecondFactor ? tr("enabled") : QString()},
+            {tr("Last sign-in"), user.lastLoginAt ? exactText(*user.lastLoginAt) : tr("never")},
+            {tr("Created"), exactText(user.createdAt)}};
+}
+
+std::vector<Column<User>> userColumns(const NameDirectory &names, bool seesRoles)
+{
+    Column<User> created = timeColumn(u"created"_s, tr("Created"), 136, &User::createdAt);
+    created.rank = 2;
     Column<User> kind = textColumn(u"kind"_s, tr("Type"), 128, userKindText);
     kind.exact = [](const User &row) { return row.kind.text(); };
+    kind.rank = 1;
     Column<User> state = textColumn(u"state"_s, tr("Status"), 168, userStateText);
     state.tone = [](const User &row) {
         return !row.enabled ? Tone::Muted : row.lockedUntil ? Tone::Warning : Tone::Good;
@@ -42,24 +73,38 @@ std::vector<Column<User>> userColumns()
     };
     return {nameColumn(u"email"_s, tr("E-mail"), 240, &User::email),
             textColumn(u"name"_s, tr("Name"), 176, &User::displayName),
+            {.id = u"roles"_s,
+             .title = tr("Roles"),
+             .text = [&names](const User &row) { return rolesOf(row, names).join(u", "_s); },
+             .width = 240,
+             .isHidden = !seesRoles},
             kind,
             state,
             timeColumn(u"last_login"_s, tr("Last sign-in"), 136, &User::lastLoginAt, tr("never")),
-            timeColumn(u"created"_s, tr("Created"), 136, &User::createdAt),
+            created,
             idColumn<User>()};
 }
 
+/// A new user with the first role.
+struct NewAccount : User
+{
+    QUuid roleId = {};
+    api::Scope scope = {};
+};
+
 /// The server generates the password of a person, which is shown once.
-class NewUserDialog final : public FormFields<User, OnceDialog>
+class NewUserDialog final : public FormFields<NewAccount, OnceDialog>
 {
 public:
-    NewUserDialog(Session &session, std::function<void(const User &)> made, QWidget *parent)
-        : FormFields(session, tr("Create user"), tr("&Create user"), parent),
-          m_made(std::move(made))
+    NewUserDialog(Session &session, NameDirectory &names, std::function<void(const Notice &)> told,
+                  QWidget *parent)
+        : FormFields(session, tr("Create user"), tr("&Create user"), parent), m_names(names),
+          m_told(std::move(told))
     {
         setObjectName(u"newUserDialog"_s);
         const Choices kinds{{tr("Person"), u"person"_s}, {tr("Service account"), u"service"_s}};
-        choice(u"kind"_s, tr("&Type"), &User::kind, always(kinds),
+        api::Word<api::UserKind> NewAccount::*kind = &User::kind;
+        choice(u"kind"_s, tr("&Type"), kind, always(kinds),
                {.hint = tr("A service account signs in with API tokens and cannot approve "
                            "requests.")});
         QLineEdit *email =
@@ -68,6 +113,8 @@ public:
                   .whenEmpty = tr("Enter an e-mail address.")});
         line(u"display_name"_s, tr("&Name"), &User::displayName,
              {.hint = tr("Optional. Leave empty to show the e-mail address.")});
+        if (mayGrant())
+            addRole();
         fillFields({});
         email->setFocus();
     }
@@ -77,26 +124,86 @@ protected:
     {
         if (!isValid())
             return;
+        const NewAccount wanted = typed();
         QObject *context = call().start();
         session().apis().users.create(
-            typed(), key().text(), context,
-            call().ending<client::NewUser>([this](client::Answer<client::NewUser> answer) {
+            wanted, key().text(), context,
+            call().ending<client::NewUser>([this, wanted](client::Answer<client::NewUser> answer) {
                 if (!answer)
                     return fail(answer.error());
-                m_made(answer->user);
-                if (answer->password.isEmpty())
-                    return accept();
-                setHeading(tr("User created"));
-                showSecret(
-                    tr("Password of %1").arg(oneLine(answer->user.email)),
-                    tr("Give this password to the user over a safe channel. The user must change "
-                       "it at the first sign-in, and needs a role before anything else."),
-                    std::move(answer->password));
+                m_user = answer->user;
+                Q_EMIT made(m_user.id);
+                showPassword(std::move(answer->password));
+                if (!wanted.roleId.isNull())
+                    return grant(wanted);
+                finish(mayGrant() ? tr("Grant a role next.")
+                                  : tr("Ask an administrator to grant a role next."));
             }));
     }
 
 private:
-    std::function<void(const User &)> m_made;
+    bool mayGrant() { return session().may(model::permissions::userRoleEdit); }
+
+    void addRole()
+    {
+        reference(u"role_id"_s, tr("&Role"), &NewAccount::roleId, m_names, Kind::Roles,
+                  {.tip = tr("The text below the form says what it allows")}, tr("No role"));
+        bounds(u"scope"_s, tr("Sc&ope"), &NewAccount::scope, {u"project_id"_s, u"environment"_s},
+               m_names);
+        onlyIf([](const NewAccount &account) { return !account.roleId.isNull(); });
+        tellEffect([this](const NewAccount &account) -> RuleEffect {
+            if (isShowing())
+                return {};
+            if (account.roleId.isNull())
+                return {tr("Without a role, the user can sign in, but do nothing else.")};
+            return grantEffect(account.name().isEmpty() ? tr("The user") : oneLine(account.name()),
+                               m_names.role(account.roleId), account.scope, std::cref(m_names));
+        });
+    }
+
+    /// It is shown before the role is granted, so that no error there can lose it.
+    void showPassword(core::SecretBytes password)
+    {
+        if (password.isEmpty())
+            return;
+        setHeading(tr("User created"));
+        showSecret(tr("Password of %1").arg(oneLine(m_user.email)),
+                   tr("Give this password to the user over a safe channel. The user must change it "
+                      "at the first sign-in."),
+                   std::move(password));
+    }
+
+    void grant(const NewAccount &wanted)
+    {
+        const QString role = oneLine(m_names.nameOf(wanted.roleId));
+        QObject *context = call().start();
+        session().apis().roles.grant(
+            {.userId = m_user.id, .roleId = wanted.roleId, .scope = wanted.scope},
+            client::IdempotencyKey().text(), context,
+            call().ending<api::UserRole>([this, role](const client::Answer<api::UserRole> &answer) {
+                m_names.reload(Kind::Grants);
+                if (answer)
+                    return finish(tr("The role “%1” was granted.").arg(role));
+                const QString problem = tr("Granting the role “%1” has failed. %2")
+                                            .arg(role, problemText(answer.error()));
+                showProblem(problem);
+                finish(problem, Tone::Bad);
+            }));
+    }
+
+    void finish(const QString &aboutRole, Tone tone = Tone::Good)
+    {
+        QString text = tr("%1 was created. %2").arg(oneLine(m_user.email), aboutRole);
+        if (m_user.isService() && tone == Tone::Good)
+            text += u' ' + tr("Programs need an API token.");
+        m_told({.text = text, .tone = tone});
+        if (!isShowing())
+            accept();
+    }
+
+    NameDirectory &m_names;
+    std::function<void(const Notice &)> m_told;
+    User m_user;
 };
 
 class EditUserDialog final : public FormFields<User, FormDialog>
@@ -154,41 +261,17 @@ public:
     UsersPage(const PageInfo &info, const PageContext &context, QWidget *parent)
         : RecordPage(info, context, parent)
     {
-        Record<User> record = users(session());
+        Record<User> record = users(context, names());
         record.creation.run = [this](const User &) { create(); };
-        record.facts = [this](const User &user) { return factsOf(user); };
         start(std::move(record));
-    }
-
-    void clear() override
-    {
-        m_rolesCall.cancel();
-        m_rolesOf = {};
-        m_roles.reset();
-        RecordPage::clear();
-    }
-
-protected:
-    void fetchRelated() override
-    {
-        RecordPage::fetchRelated();
-        m_areRolesOld = true;
-    }
-
-    void showRow(int row) override
-    {
-        const User &user = model().at(row);
-        if (m_rolesOf != user.id || m_areRolesOld)
-            fetchRoles(user.id);
-        RecordPage::showRow(row);
     }
 
 private:
     void create()
     {
         auto notice = std::make_shared<Notice>();
-        auto *dialog = new NewUserDialog(
-            session(), [this, notice](const User &user) { *notice = nextStepOf(user); }, window());
+        QDialog *dialog = newUser(
+            session(), names(), [notice](const Notice &told) { *notice = told; }, window());
         // The dialog shows the password first.
         connect(dialog, &QDialog::finished, this, [this, notice] {
             if (!notice->text.isEmpty())
@@ -196,76 +279,6 @@ private:
         });
         openDialog(dialog);
     }
-
-    /// Leads to the role that a new user needs.
-    Notice nextStepOf(const User &user)
-    {
-        const QString email = oneLine(user.email);
-        if (!session().may(model::permissions::userRoleEdit))
-            return {
-                .text =
-                    tr("%1 was created. Ask an administrator to grant a role next.").arg(email)};
-        return {.text =
-                    user.isService()
-                        ? tr("%1 was created. Grant a role, then create an API token.").arg(email)
-                        : tr("%1 was created. Grant a role next.").arg(email),
-                .action = tr("Grant role…"),
-                .run = [this, whom = core::toText(user.id) + u' ' + user.email] {
-                    Q_EMIT pageWanted(u"assignments"_s, whom);
-                }};
-    }
-
-    void fetchRoles(const QUuid &userId)
-    {
-        m_areRolesOld = false;
-        if (std::exchange(m_rolesOf, userId) != userId)
-            m_roles.reset();
-        // Others see only their own roles.
-        if (!session().may(model::permissions::userRoleEdit))
-            return;
-        using Grants = client::Page<api::UserRole>;
-        QObject *context = m_rolesCall.start();
-        session().apis().roles.grantsOf(
-            userId, {.limit = largestPage}, context,
-            m_rolesCall.ending<Grants>([this](client::Answer<Grants> answer) {
-                // The list itself reports errors.
-                if (!answer)
-                    return;
-                m_roles = std::move(answer->items);
-                showCurrentRow();
-            }));
-    }
-
-    /// Empty while the roles are unknown.
-    QString rolesText()
-    {
-        if (!m_roles || names().entries(Kind::Roles).empty())
-            return {};
-        const NameOf nameOf = std::cref(names());
-        QStringList lines;
-        for (const api::UserRole &grant : *m_roles)
-            lines.append(grant.scope.empty() ? nameOf(grant.roleId)
-                                             : u"%1 (%2)"_s.arg(nameOf(grant.roleId),
-                                                                scopeText(grant.scope, nameOf)));
-        return lines.isEmpty() ? tr("none") : lines.join(u'\n');
-    }
-
-    std::vector<Fact> factsOf(const User &user)
-    {
-        return {{tr("E-mail"), user.email},
-                {tr("Roles"), rolesText()},
-                {tr("Type"), userKindText(user)},
-                {tr("Status"), userStateText(user)},
-                {tr("Second factor"), user.hasSecondFactor ? tr("enabled") : QString()},
-                {tr("Last sign-in"), user.lastLoginAt ? exactText(*user.lastLoginAt) : tr("never")},
-                {tr("Created"), exactText(user.createdAt)}};
-    }
-
-    CallSlot m_rolesCall{this};
-    /// The user in the details, and the user's roles.
-    QUuid m_rolesOf;
-    std::optional<std::vector<api::UserRole>> m_roles;
-    bool m_areRolesOld = false;
 };
 
 Confirmation userUnlocking(const User &user)
@@ -295,15 +308,20 @@ Confirmation userEnabling(const User &user)
             .isDanger = false};
 }
 
-Confirmation userDisabling(const User &user)
+QDialog *userDisabling(const PageContext &context, const User &user, QWidget *parent)
 {
-    return {.title = tr("Disable user %1?").arg(oneLine(user.email)),
-            .what =
-                tr("The user is signed out and cannot sign in. The user's approvals of pending "
+    const Confirmation question{
+        .title = tr("Disable user %1?").arg(oneLine(user.email)),
+        .what = tr("The user is signed out and cannot sign in. The user's approvals of pending "
                    "requests no longer count. API tokens are revoked, and approved requests that "
                    "have had no effect yet are rejected. Enabling the user again does not restore "
                    "these."),
-            .action = tr("&Disable user")};
+        .action = tr("&Disable user")};
+    const auto disable =
+        callById(context.session, &BrokerApis::users, &client::UserApi::setEnabled, false);
+    auto *dialog = new ConfirmDialog(question, std::bind_front(disable, user), parent);
+    dialog->addNote(*knownValuesNote(context, user, dialog));
+    return dialog;
 }
 
 QString userChange(const User &user)
@@ -317,11 +335,59 @@ std::function<QString(const User &)> about(const QString &text)
     return [text](const User &user) { return text.arg(oneLine(user.email)); };
 }
 
+/// Returns the actions for the ways in which a user signs in.
+std::vector<RecordAction<User>> signInActions(Session &session)
+{
+    using client::UserApi;
+    const auto isSelf = [&](const User &user) { return user.id == session.user().id; };
+    return {
+        {.name = u"unlockUser"_s,
+         .text = tr("Un&lock…"),
+         .what = tr("Allows the user to sign in again after wrong passwords"),
+         .icon = u"lock"_s,
+         .question = userUnlocking,
+         .call = callById(session, &BrokerApis::users, &UserApi::unlock),
+         .notice = about(tr("%1 was unlocked.")),
+         .isShown = [](const User &user) { return user.lockedUntil.has_value(); }},
+        {.name = u"tokens"_s,
+         .text = tr("API &tokens…"),
+         .what = tr("Programs use them to call the API as this user"),
+         .icon = u"secret"_s,
+         .dialog = std::bind_front(showTokens, std::ref(session)),
+         .isShown = [=](const User &user) { return user.isService() || isSelf(user); }},
+        {.name = u"setPassword"_s,
+         .text = tr("Set &password…"),
+         .what = tr("For a user who has forgotten the password"),
+         .icon = u"settings"_s,
+         .dialog = [&](const User &user,
+                       QWidget *parent) { return new SetPasswordDialog(session, user, parent); },
+         .notice = about(tr("The password of %1 was set.")),
+         .isShown = [=](const User &user) { return !user.isService() && !isSelf(user); }},
+        {.name = u"sessions"_s,
+         .text = tr("Sess&ions…"),
+         .what = tr("Shows where the user is signed in"),
+         .icon = u"user"_s,
+         .dialog =
+             [&](const User &user, QWidget *parent) {
+                 return showSessions(session, user.id, user.email, parent);
+             },
+         .isShown = [](const User &user) { return !user.isService(); }},
+        {.name = u"resetSecondFactor"_s,
+         .text = tr("Remove second &factor…"),
+         .what = tr("For a user who has lost the phone and the recovery codes"),
+         .icon = u"secret"_s,
+         .question = factorRemoval,
+         .call = callById(session, &BrokerApis::secondFactor, &client::SecondFactorApi::reset),
+         .notice = about(tr("The second factor of %1 was removed.")),
+         .isShown = [=](const User &user) { return user.hasSecondFactor && !isSelf(user); }}};
+}
+
 } // namespace
 
-QDialog *newUser(Session &session, std::function<void(const User &)> made, QWidget *parent)
+QDialog *newUser(Session &session, NameDirectory &names, std::function<void(const Notice &)> told,
+                 QWidget *parent)
 {
-    return new NewUserDialog(session, std::move(made), parent);
+    return new NewUserDialog(session, names, std::move(told), parent);
 }
 
 QDialog *editUser(Session &session, const User &user, QWidget *parent)
@@ -338,86 +404,71 @@ PageEntry usersPage()
                               .group = tr("People")});
 }
 
-Record<User> users(Session &session)
+Record<User> users(const PageContext &context, NameDirectory &names)
 {
     using client::UserApi;
-    const auto isSelf = [&](const User &user) { return user.id == session.user().id; };
-    return {
+    Session &session = context.session;
+    const bool mayGrant = session.may(model::permissions::userRoleEdit);
+    Record<User> record{
         .one = tr("user"),
         .many = tr("users"),
         .empty = {.title = tr("No users"),
                   .detail = tr("Everyone who requests or approves needs a user account.")},
-        .columns = userColumns(),
+        .columns = userColumns(names, mayGrant),
         .title = &User::name,
-        .names = {Kind::Roles, Kind::Projects},
+        .facts = [&names](const User &user) { return userFacts(user, names); },
+        .names = {Kind::Roles, Kind::Projects, Kind::Grants},
         .list = callOf(session, &BrokerApis::users, &UserApi::list),
         .creation = {.name = u"newUser"_s,
                      .text = tr("Create &user…"),
                      .what = tr("For a person or a program")},
-        .actions = {
-            {.name = u"unlockUser"_s,
-             .text = tr("Un&lock…"),
-             .what = tr("Allows the user to sign in again after wrong passwords"),
-             .icon = u"lock"_s,
-             .question = userUnlocking,
-             .call = callById(session, &BrokerApis::users, &UserApi::unlock),
-             .notice = about(tr("%1 was unlocked.")),
-             .isShown = [](const User &user) { return user.lockedUntil.has_value(); }},
-            {.name = u"editUser"_s,
-             .text = tr("Edit &name or address…"),
-             .what = tr("After a marriage, for example"),
-             .icon = u"settings"_s,
-             .dialog = std::bind_front(editUser, std::ref(session)),
-             .notice = userChange},
-            {.name = u"tokens"_s,
-             .text = tr("API &tokens…"),
-             .what = tr("Programs use them to call the API as this user"),
-             .icon = u"secret"_s,
-             .dialog = std::bind_front(showTokens, std::ref(session)),
-             .isShown = [=](const User &user) { return user.isService() || isSelf(user); }},
-            {.name = u"setPassword"_s,
-             .text = tr("Set &password…"),
-             .what = tr("For a user who has forgotten the password"),
-             .icon = u"settings"_s,
-             .dialog =
-                 [&](const User &user, QWidget *parent) {
-                     return new SetPasswordDialog(session, user, parent);
-                 },
-             .notice = about(tr("The password of %1 was set.")),
-             .isShown = [=](const User &user) { return !user.isService() && !isSelf(user); }},
-            {.name = u"sessions"_s,
-             .text = tr("Sess&ions…"),
-             .what = tr("Shows where the user is signed in"),
-             .icon = u"user"_s,
-             .dialog =
-                 [&](const User &user, QWidget *parent) {
-                     return showSessions(session, user.id, user.email, parent);
-                 },
-             .isShown = [](const User &user) { return !user.isService(); }},
-            {.name = u"resetSecondFactor"_s,
-             .text = tr("Remove second &factor…"),
-             .what = tr("For a user who has lost the phone and the recovery codes"),
-             .icon = u"secret"_s,
-             .question = factorRemoval,
-             .call = callById(session, &BrokerApis::secondFactor, &client::SecondFactorApi::reset),
-             .notice = about(tr("The second factor of %1 was removed.")),
-             .isShown = [=](const User &user) { return user.hasSecondFactor && !isSelf(user); }},
-            {.name = u"enableUser"_s,
-             .text = tr("&Enable…"),
-             .what = tr("Allows the user to sign in again"),
-             .icon = u"done"_s,
-             .question = userEnabling,
-             .call = callById(session, &BrokerApis::users, &UserApi::setEnabled, true),
-             .notice = about(tr("%1 was enabled.")),
-             .isShown = [](const User &user) { return !user.enabled; }},
-            {.name = u"disableUser"_s,
-             .text = tr("&Disable…"),
-             .what = tr("Signs the user out and revokes all API tokens"),
-             .question = userDisabling,
-             .call = callById(session, &BrokerApis::users, &UserApi::setEnabled, false),
-             .notice = about(tr("%1 was disabled.")),
-             .isShown = [=](const User &user) { return user.enabled && !isSelf(user); },
-             .isDangerous = true}}};
+        .actions = {{.name = u"grantRole"_s,
+                     .text = tr("Gr&ant role…"),
+                     .what = tr("Everywhere, or within a scope"),
+                     .icon = u"assignment"_s,
+                     .dialog =
+                         [&session, &names](const User &user, QWidget *parent) {
+                             return grantRole(session, names, {user.id, user.email}, {}, parent);
+                         },
+                     .notice = about(tr("The role was granted to %1.")),
+                     .isShown = [=](const User &user) { return mayGrant && user.enabled; }},
+                    {.name = u"knownValues"_s,
+                     .text = tr("&Known values…"),
+                     .what = tr("Lists the values that the user has revealed or written"),
+                     .icon = u"reveal"_s,
+                     .dialog = std::bind_front(showKnownValues, context),
+                     .isShown =
+                         [&session](const User &user) {
+                             return !user.enabled && seesKnownValues(session);
+                         }},
+                    {.name = u"editUser"_s,
+                     .text = tr("&Edit…"),
+                     .what = tr("Changes the name or the e-mail address"),
+                     .icon = u"settings"_s,
+                     .dialog = std::bind_front(editUser, std::ref(session)),
+                     .notice = userChange},
+                    {.name = u"enableUser"_s,
+                     .text = tr("E&nable…"),
+                     .what = tr("Allows the user to sign in again"),
+                     .icon = u"done"_s,
+                     .question = userEnabling,
+                     .call = callById(session, &BrokerApis::users, &UserApi::setEnabled, true),
+                     .notice = about(tr("%1 was enabled.")),
+                     .isShown = [](const User &user) { return !user.enabled; }},
+                    {.name = u"disableUser"_s,
+                     .text = tr("&Disable…"),
+                     .what = tr("Signs the user out and revokes all API tokens"),
+                     .dialog = std::bind_front(userDisabling, context),
+                     .notice = about(tr("%1 was disabled.")),
+                     .isShown =
+                         [&session](const User &user) {
+                             return user.enabled && user.id != session.user().id;
+                         },
+                     .isDangerous = true}}};
+    // Enabling and disabling stay the last ones.
+    const auto more = signInActions(session);
+    record.actions.insert(record.actions.end() - 2, more.begin(), more.end());
+    return record;
 }
 
 } // namespace sb::console

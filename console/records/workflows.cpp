@@ -1,6 +1,7 @@
 #include "console/dialogs/record_form.h"
 #include "console/models/columns.h"
 #include "console/records/records.h"
+#include "console/widgets/channels_editor.h"
 
 #include <set>
 
@@ -82,7 +83,7 @@ std::vector<Fact> workflowFacts(const Workflow &workflow, const NameDirectory &n
                   durationText(workflow.wrapTtlClaimedSeconds))},
         {tr("Reveal within"),
          tr("%1 after an agent has read the values").arg(durationText(api::revealTtlOf(workflow)))},
-        {tr("Notifies"), workflow.notificationChannels.join(u'\n')},
+        {tr("Notifies"), channelsText(workflow.notificationChannels)},
         {tr("Changed"), exactText(workflow.updatedAt)}};
 }
 
@@ -103,6 +104,50 @@ Choices freshLogins(const QVariant &chosen)
                                           : tr("At most %1 ago").arg(durationText(seconds)),
                              seconds);
     return choices;
+}
+
+/// Returns a new role with what an approver needs, as far as the user can hand it on.
+api::Role approverRoleOf(const Session &session)
+{
+    QStringList permissions{model::permissions::secretApprove, model::permissions::secretList};
+    permissions.removeIf([&session](const QString &each) { return !session.may(each); });
+    return {.permissions = permissions};
+}
+
+void addChannels(RecordForm<Workflow> &form)
+{
+    auto *editor = new ChannelsEditor(&form);
+    form.add(u"notification_channels"_s, tr("No&tify"), editor, &ChannelsEditor::edited, {},
+             {.fill = [=](const Workflow &each) { editor->setValue(each.notificationChannels); },
+              .read = [=](Workflow &each) { each.notificationChannels = editor->value(); },
+              .tell = [](const Workflow &each) { return channelsText(each.notificationChannels); },
+              .problem = [=] { return editor->problem(); }});
+}
+
+void addTimeLimits(RecordForm<Workflow> &form)
+{
+    form.duration(u"request_ttl_seconds"_s, tr("Requests e&xpire after"),
+                  &Workflow::requestTtlSeconds,
+                  {.tip = tr("The time that approvers have for a decision")});
+    form.duration(u"wrap_ttl_created_seconds"_s, tr("Delete &values after"),
+                  &Workflow::wrapTtlCreatedSeconds,
+                  {.hint = tr("Undecided requests to write expire then, too.")});
+    form.duration(u"wrap_ttl_approved_seconds"_s, tr("&Approval valid for"),
+                  &Workflow::wrapTtlApprovedSeconds,
+                  {.tip = tr("An agent must start within this time")});
+    form.duration(u"wrap_ttl_claimed_seconds"_s, tr("Agent &has at least"),
+                  &Workflow::wrapTtlClaimedSeconds,
+                  {.tip = tr("Once an agent has started, the server keeps the values for at "
+                             "least this time")});
+    form.duration(u"reveal_ttl_seconds"_s, tr("Reveal &within"),
+                  {api::revealTtlOf,
+                   [](Workflow &each, std::int64_t seconds) {
+                       // Otherwise the server's own rule has the same result, and older servers
+                       // refuse the member.
+                       if (seconds != api::revealTtlOf(each))
+                           each.revealTtlSeconds = seconds;
+                   }},
+                  {.tip = tr("The time that requesters have after an agent has read the values")});
 }
 
 } // namespace
@@ -156,8 +201,15 @@ Record<Workflow> workflows(Session &session, NameDirectory &names)
              .isDangerous = true}}};
 }
 
-QDialog *editWorkflow(Session &session, NameDirectory &names, const Workflow &workflow,
-                      QWidget *parent)
+RuleEffect withHolders(const RuleEffect &effect, const Workflow &workflow,
+                       const NameDirectory &names)
+{
+    return withHolders(effect, workflow, names.holdersOf(workflow.approverRoleId.value_or(QUuid())),
+                       std::cref(names));
+}
+
+FormDialog *editWorkflow(Session &session, NameDirectory &names, const Workflow &workflow,
+                         QWidget *parent)
 {
     const bool isNew = workflow.id.isNull();
     auto *form = new RecordForm<Workflow>(
@@ -176,13 +228,18 @@ QDialog *editWorkflow(Session &session, NameDirectory &names, const Workflow &wo
     form->reference(u"approver_role_id"_s, tr("Approver &role"), &Workflow::approverRoleId, names,
                     Kind::Roles, {.tip = tr("Only users with this role can approve")},
                     tr("Any role that can approve"));
+    if (session.may(model::permissions::roleEdit))
+        form->offerCreation(tr("Create rol&e…"), tr("Creates a role for these approvers"), names,
+                            Kind::Roles, [&session](const Workflow &, QWidget *owner) {
+                                return editRole(session, approverRoleOf(session), owner);
+                            });
     form->check(u"allow_self_approval"_s, tr("&Own requests"),
                 tr("Approvers can approve their own requests"), &Workflow::allowSelfApproval,
                 {.name = tr("Approvers can approve their own requests")});
     form->check(u"require_justification"_s, tr("&Justification"), tr("Required"),
                 &Workflow::requireJustification, {.name = tr("Justification required")});
     form->choice(
-        u"fresh_login_seconds"_s, tr("Last si&gn-in"),
+        u"fresh_login_seconds"_s, tr("&Last sign-in"),
         {[](const Workflow &each) { return QVariant(qint64{each.freshLoginSeconds}); },
          [](Workflow &each, const QVariant &seconds) {
              each.freshLoginSeconds = seconds.toLongLong();
@@ -190,39 +247,21 @@ QDialog *editWorkflow(Session &session, NameDirectory &names, const Workflow &wo
         freshLogins,
         {.tip = tr("Who decides a request or reveals a value must have signed in within this "
                    "time")});
-    form->duration(u"request_ttl_seconds"_s, tr("Requests e&xpire after"),
-                   &Workflow::requestTtlSeconds,
-                   {.tip = tr("The time that approvers have for a decision")});
-    form->duration(u"wrap_ttl_created_seconds"_s, tr("Delete &values after"),
-                   &Workflow::wrapTtlCreatedSeconds,
-                   {.hint = tr("Undecided requests to write expire then, too.")});
-    form->duration(u"wrap_ttl_approved_seconds"_s, tr("&Approval valid for"),
-                   &Workflow::wrapTtlApprovedSeconds,
-                   {.tip = tr("An agent must start within this time")});
-    form->duration(u"wrap_ttl_claimed_seconds"_s, tr("Agent has at &least"),
-                   &Workflow::wrapTtlClaimedSeconds,
-                   {.tip = tr("Once an agent has started, the server keeps the values for at "
-                              "least this time")});
-    form->duration(u"reveal_ttl_seconds"_s, tr("Reveal &within"),
-                   {api::revealTtlOf,
-                    [](Workflow &each, std::int64_t seconds) {
-                        // Otherwise the server's own rule has the same result, and older servers
-                        // refuse the member.
-                        if (seconds != api::revealTtlOf(each))
-                            each.revealTtlSeconds = seconds;
-                    }},
-                   {.tip = tr("The time that requesters have after an agent has read the values")});
-    form->words(u"notification_channels"_s, tr("No&tify"), &Workflow::notificationChannels,
-                {.hint = tr("Optional. Separate several with spaces: email:requester, "
-                            "email:approvers, email:ADDRESS, webhook:URL, slack:URL.")});
-    form->check(u"is_default"_s, tr("&Default"), tr("Use for requests that no policy matches"),
-                &Workflow::isDefault);
+    addChannels(*form);
     form->check(u"enabled"_s, tr("Stat&us"), tr("Enabled"), &Workflow::enabled,
                 {.name = tr("Enabled")});
+    form->fold(tr("Shows the time limits, and whether this is the default workflow"));
+    addTimeLimits(*form);
+    form->check(u"is_default"_s, tr("&Default"), tr("Use for requests that no policy matches"),
+                &Workflow::isDefault);
     form->tellEffect(
-        [&names](const Workflow &typed) { return workflowEffect(typed, std::cref(names)); });
+        [&names](const Workflow &typed) {
+            return withHolders(workflowEffect(typed, std::cref(names)), typed, names);
+        },
+        std::bind_front(grantApproverRole, std::ref(session), std::ref(names)));
+    names.refresh(Kind::Grants);
     return form->start(
-        640, {.get = callOf(session, &BrokerApis::rules, &client::RuleApi::workflow),
+        700, {.get = callOf(session, &BrokerApis::rules, &client::RuleApi::workflow),
               .create = callOf(session, &BrokerApis::rules, &client::RuleApi::createWorkflow),
               .replace = callOf(session, &BrokerApis::rules, &client::RuleApi::replaceWorkflow)});
 }

@@ -1,5 +1,6 @@
 #include "console/session/error_text.h"
 
+#include "console/look/permission_text.h"
 #include "console/look/tr.h"
 #include "shared/api/provider_types.h"
 
@@ -92,13 +93,45 @@ QString meaningOf(ErrorCode code)
     }
 }
 
+/// The server names the permission by its key, and perhaps the object or a missing scope after it.
+QString missingPermissionText(const ApiError &error)
+{
+    static const QRegularExpression form(
+        u"^You need the permission ([a-z_]+\\.[a-z_]+)(?: ((?:for|to) .+)|(, granted without a scope))?\\.$"_s);
+    const QRegularExpressionMatch parts = form.match(error.error.message);
+    if (!parts.hasMatch())
+        return error.error.message.contains("permission"_L1)
+                   ? said(error)
+                   : tr("You do not have the permission for this. %1").arg(said(error));
+    const QString ability = abilityOf(parts.captured(1));
+    // `For this secret` or `To read all keys of …`
+    const QString purpose = sentenceOf(parts.captured(2));
+    const QString need =
+        !purpose.isEmpty()
+            ? tr("%1, you need a role that lets you %2.").arg(purpose.chopped(1), ability)
+        : parts.hasCaptured(3)
+            ? tr("You need a role without a scope that lets you %1.").arg(ability)
+            : tr("You need a role that lets you %1.").arg(ability);
+    return need + u' ' + tr("Ask an administrator.");
+}
+
+/// The client's message begins with the method and the address of the call.
+QString silenceText(const ApiError &error)
+{
+    static const QRegularExpression call(u"^[A-Z]+ \\S+: "_s);
+    if (error.error.message.endsWith(" did not respond in time."_L1))
+        return tr("The server did not respond in time.");
+    return tr("The server did not respond. %1")
+        .arg(sentenceOf(QString(error.error.message).remove(call)));
+}
+
 QString refusalText(const ApiError &error)
 {
     QString text = meaningOf(error.error.code);
     if (error.error.code == ErrorCode::NotFound)
         text = tr("Not found. It does not exist, or you are not allowed to see it.");
     else if (error.error.code == ErrorCode::MissingPermission)
-        text = tr("You do not have the permission for this. %1").arg(said(error));
+        text = missingPermissionText(error);
     else if (text.isEmpty() && error.status >= 500)
         text = tr("The server has an internal problem (%1). Try again later.").arg(error.status);
     if (text.isEmpty())
@@ -118,7 +151,7 @@ QString problemText(const ApiError &error)
     switch (error.kind) {
     case ApiError::Kind::Unreachable:
         return error.refusedCertificate.isEmpty()
-                   ? tr("The server did not respond. %1").arg(said(error))
+                   ? silenceText(error)
                    : tr("The server's certificate is not trusted. %1").arg(said(error));
     case ApiError::Kind::Refused:
         return refusalText(error);

@@ -44,8 +44,29 @@ void NameDirectory::refresh(Kind kind)
         return;
     if (kind == Kind::Agents && !m_session.may(permissions::agentList))
         return;
+    // Others see only their own grants.
+    if (kind == Kind::Grants && !m_session.may(permissions::userRoleEdit))
+        return;
     m_coming[static_cast<int>(kind)].clear();
+    if (kind == Kind::Grants)
+        m_comingGrants.clear();
     fetch(kind, {.limit = pageSize});
+    // Texts about a workflow name its approver role.
+    if (kind == Kind::Workflows)
+        refresh(Kind::Roles);
+}
+
+void NameDirectory::reload(Kind kind)
+{
+    slotOf(kind).cancel();
+    refresh(kind);
+}
+
+void NameDirectory::sortGrantsByUser()
+{
+    m_grants.emplace();
+    for (api::UserRole &grant : std::exchange(m_comingGrants, {}))
+        (*m_grants)[grant.userId].push_back(std::move(grant));
 }
 
 void NameDirectory::learn(Kind kind, const QSet<QUuid> &ids)
@@ -59,28 +80,30 @@ void NameDirectory::learn(Kind kind, const QSet<QUuid> &ids)
 template <typename T, typename Name>
 auto NameDirectory::receiving(Kind kind, Name name, std::function<void(client::PageRequest)> next)
 {
-    return slotOf(kind).ending<client::Page<T>>(
-        [this, kind, name, next = std::move(next)](client::Answer<client::Page<T>> answer) {
-            // Views show ids instead of names after an error. The list itself reports the error.
-            if (!answer)
-                return;
-            std::vector<Entry> &coming = m_coming[static_cast<int>(kind)];
-            for (const T &each : answer->items)
-                coming.emplace_back(each.id, name(each));
-            if (!answer->nextCursor.isEmpty())
-                return next({.limit = pageSize, .cursor = answer->nextCursor});
-            std::sort(coming.begin(), coming.end(), [](const Entry &left, const Entry &right) {
-                return QString::localeAwareCompare(left.second, right.second) < 0;
-            });
-            for (const auto &[id, text] : coming)
-                m_names.insert(id, text);
-            const auto known = m_entries.constFind(static_cast<int>(kind));
-            if (known == m_entries.constEnd() || *known != coming)
-                m_hasNews = true;
-            m_entries[static_cast<int>(kind)] = std::move(coming);
-            if (std::exchange(m_hasNews, false))
-                Q_EMIT changed();
+    return slotOf(kind).ending<client::Page<T>>([this, kind, name, next = std::move(next)](
+                                                    client::Answer<client::Page<T>> answer) {
+        // Views show ids instead of names after an error. The list itself reports the error.
+        if (!answer)
+            return;
+        std::vector<Entry> &coming = m_coming[static_cast<int>(kind)];
+        for (const T &each : answer->items)
+            coming.emplace_back(each.id, name(each));
+        if (!answer->nextCursor.isEmpty())
+            return next({.limit = pageSize, .cursor = answer->nextCursor});
+        if (kind == Kind::Grants)
+            sortGrantsByUser();
+        std::stable_sort(coming.begin(), coming.end(), [](const Entry &left, const Entry &right) {
+            return QString::localeAwareCompare(left.second, right.second) < 0;
         });
+        for (const auto &[id, text] : coming)
+            m_names.insert(id, text);
+        const auto known = m_entries.constFind(static_cast<int>(kind));
+        if (known == m_entries.constEnd() || *known != coming)
+            m_hasNews = true;
+        m_entries[static_cast<int>(kind)] = std::move(coming);
+        if (std::exchange(m_hasNews, false))
+            Q_EMIT changed();
+    });
 }
 
 void NameDirectory::fetch(Kind kind, const client::PageRequest &page)
@@ -96,7 +119,26 @@ void NameDirectory::fetch(Kind kind, const client::PageRequest &page)
                             kind, [](const api::User &user) { return user.email; }, again));
         break;
     case Kind::Roles:
-        apis.roles.list(page, context, receiving<api::Role>(kind, plain, again));
+        apis.roles.list(page, context,
+                        receiving<api::Role>(
+                            kind,
+                            [this](const api::Role &role) {
+                                if (putName(m_roles, role.id, role))
+                                    m_hasNews = true;
+                                return role.name;
+                            },
+                            again));
+        break;
+    case Kind::Grants:
+        apis.roles.grants(page, context,
+                          receiving<api::UserRole>(
+                              kind,
+                              [this](const api::UserRole &grant) {
+                                  m_comingGrants.push_back(grant);
+                                  m_comingGrants.back().source = {};
+                                  return QString();
+                              },
+                              again));
         break;
     case Kind::Projects:
         apis.projects.list(page, context, receiving<api::Project>(kind, plain, again));
@@ -141,6 +183,8 @@ void NameDirectory::clear()
     m_names.clear();
     m_learned.clear();
     m_workflows.clear();
+    m_roles.clear();
+    m_grants.reset();
     m_workflowOfPolicy.clear();
 }
 
@@ -161,6 +205,28 @@ std::optional<api::Workflow> NameDirectory::workflow(const QUuid &id) const
 {
     const auto known = m_workflows.constFind(id);
     return known == m_workflows.constEnd() ? std::nullopt : std::optional(*known);
+}
+
+std::optional<api::Role> NameDirectory::role(const QUuid &id) const
+{
+    const auto known = m_roles.constFind(id);
+    return known == m_roles.constEnd() ? std::nullopt : std::optional(*known);
+}
+
+std::optional<std::vector<api::UserRole>> NameDirectory::grantsOf(const QUuid &userId) const
+{
+    return m_grants ? std::optional(m_grants->value(userId)) : std::nullopt;
+}
+
+std::optional<int> NameDirectory::holdersOf(const QUuid &roleId) const
+{
+    if (!m_grants)
+        return std::nullopt;
+    const auto isIt = [&](const api::UserRole &grant) { return grant.roleId == roleId; };
+    return static_cast<int>(
+        std::count_if(m_grants->begin(), m_grants->end(), [&](const auto &grants) {
+            return std::any_of(grants.begin(), grants.end(), isIt);
+        }));
 }
 
 QStringList NameDirectory::policiesOf(const QUuid &workflowId) const

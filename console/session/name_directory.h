@@ -19,7 +19,7 @@ class NameDirectory : public QObject
     Q_OBJECT
 
 public:
-    enum class Kind { Users, Roles, Projects, Workflows, Policies, Agents, Environments };
+    enum class Kind { Users, Roles, Projects, Workflows, Policies, Agents, Environments, Grants };
 
     /// Id and name.
     using Entry = std::pair<QUuid, QString>;
@@ -30,6 +30,8 @@ public:
     /// Fetches all names of that kind that the user may see. Emits `changed` if they are others
     /// than before, so that no list of choices is rebuilt while somebody chooses.
     void refresh(Kind kind);
+    /// The same after a change, which a call that is running may have missed.
+    void reload(Kind kind);
     /// Fetches the names if `ids` has one that was not there before.
     void learn(Kind kind, const QSet<QUuid> &ids);
     /// Called when another user has signed in.
@@ -45,6 +47,12 @@ public:
     [[nodiscard]] std::vector<Entry> entries(Kind kind) const;
     /// Returns nothing while the workflow is unknown.
     [[nodiscard]] std::optional<api::Workflow> workflow(const QUuid &id) const;
+    /// Returns nothing while the role is unknown.
+    [[nodiscard]] std::optional<api::Role> role(const QUuid &id) const;
+    /// Returns nothing until `refresh(Kind::Grants)` has fetched them.
+    [[nodiscard]] std::optional<std::vector<api::UserRole>> grantsOf(const QUuid &userId) const;
+    /// Returns the number of users who have the role in any scope, under the same condition.
+    [[nodiscard]] std::optional<int> holdersOf(const QUuid &roleId) const;
     /// Returns the names of the policies that use the workflow. Needs `refresh(Kind::Policies)`.
     [[nodiscard]] QStringList policiesOf(const QUuid &workflowId) const;
     /// Returns the names of environments as choices for a field, each once. Several projects may
@@ -59,6 +67,7 @@ private:
     auto receiving(Kind kind, Name name, std::function<void(client::PageRequest)> next);
     void fetch(Kind kind, const client::PageRequest &page);
     CallSlot &slotOf(Kind kind);
+    void sortGrantsByUser();
 
     Session &m_session;
     QHash<int, CallSlot *> m_calls;
@@ -67,6 +76,10 @@ private:
     QHash<QUuid, QString> m_names;
     QSet<QUuid> m_learned;
     QHash<QUuid, api::Workflow> m_workflows;
+    QHash<QUuid, api::Role> m_roles;
+    std::vector<api::UserRole> m_comingGrants;
+    /// By id of the user.
+    std::optional<QHash<QUuid, std::vector<api::UserRole>>> m_grants;
     /// By id of the policy.
     QHash<QUuid, QUuid> m_workflowOfPolicy;
     /// Something is new since the last `changed`.

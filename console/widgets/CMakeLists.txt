@@ -7,6 +7,7 @@ sb_add_console_library(sb_console_widgets
         busy_bar.cpp
         button_box.cpp
         button_key.cpp
+        channels_editor.cpp
         choice_field.cpp
         code_field.cpp
         column_fitter.cpp
@@ -33,6 +34,7 @@ sb_add_console_library(sb_console_widgets
         notice_bar.cpp
         object_detail.cpp
         offline_banner.cpp
+        only_match.cpp
         page_heading.cpp
         password_field.cpp
         permission_picker.cpp
@@ -53,6 +55,7 @@ sb_add_console_library(sb_console_widgets
         targets_editor.cpp
         task_card.cpp
         text_block.cpp
+        tick_list.cpp
     PUBLIC sb_console_models sb_qr
     PRIVATE Qt6::Charts
     MOC)

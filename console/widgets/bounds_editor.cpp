@@ -3,6 +3,7 @@
 #include "console/look/text_style.h"
 #include "console/look/tr.h"
 #include "console/widgets/chosen_value.h"
+#include "console/widgets/only_match.h"
 #include "shared/api/provider_types.h"
 #include "shared/core/uuid_text.h"
 
@@ -113,6 +114,8 @@ void BoundsEditor::addLine(const QString &key)
     field->completer()->setCompletionMode(QCompleter::PopupCompletion);
     field->completer()->setFilterMode(Qt::MatchContains);
     field->setCurrentIndex(-1);
+    if (isFromList(key))
+        takeOnlyMatch(*field);
     const QString example = exampleOf(key);
     explain(*field,
             example.isEmpty() ? withoutBound(key) : u"%1, %2"_s.arg(withoutBound(key), example));

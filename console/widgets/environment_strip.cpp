@@ -9,12 +9,17 @@ namespace sb::console {
 
 EnvironmentStrip::EnvironmentStrip(QWidget *parent)
     : QFrame(parent), m_word(makeLabel(TextRole::Section, {}, this)),
-      m_place(makeLabel(TextRole::Body, {}, this)), m_person(makeLabel(TextRole::Muted, {}, this))
+      m_place(makeLabel(TextRole::Body, {}, this)), m_person(new QToolButton(this))
 {
+    m_person->setObjectName(QStringLiteral("account"));
+    m_person->setPopupMode(QToolButton::InstantPopup);
+    m_person->setToolTip(tr("Your account: password, sessions and signing out"));
+    // The menu “Session” has the same items for the keyboard.
+    m_person->setFocusPolicy(Qt::NoFocus);
     // Removes the heading style, because the text has the environment's colour.
     m_word->setProperty("role", QString());
     auto *layout = new QHBoxLayout(this);
-    layout->setContentsMargins(spacing::two, spacing::half + 3, spacing::two, spacing::half);
+    layout->setContentsMargins(spacing::two, 3, spacing::one, 0);
     layout->setSpacing(spacing::one);
     layout->addWidget(m_word);
     layout->addWidget(m_place);
@@ -28,7 +33,8 @@ void EnvironmentStrip::show(const QString &word, Tone tone, const QString &place
     m_tone = tone;
     m_word->setText(word);
     m_place->setText(oneLine(place));
-    m_person->setText(oneLine(person));
+    m_person->setText(oneLine(person).replace(u'&', QStringLiteral("&&")));
+    m_person->setVisible(!person.isEmpty());
     QPalette own = m_word->palette();
     own.setColor(QPalette::WindowText, toneColour(tone, palette()));
     m_word->setPalette(own);

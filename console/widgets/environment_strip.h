@@ -5,6 +5,7 @@
 
 #include <QFrame>
 #include <QLabel>
+#include <QToolButton>
 
 namespace sb::console {
 
@@ -18,6 +19,9 @@ public:
     /// `word` names the kind of environment, e.g. `Production`.
     void show(const QString &word, Tone tone, const QString &place, const QString &person);
 
+    /// A click on the name of the user opens the menu.
+    void setAccountMenu(QMenu &menu) { m_person->setMenu(&menu); }
+
 protected:
     void paintEvent(QPaintEvent *event) override;
 
@@ -25,7 +29,7 @@ private:
     Tone m_tone = Tone::Muted;
     QLabel *m_word;
     QLabel *m_place;
-    QLabel *m_person;
+    QToolButton *m_person;
 };
 
 } // namespace sb::console

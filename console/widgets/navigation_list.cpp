@@ -2,6 +2,7 @@
 
 #include "console/look/icon.h"
 #include "console/look/text_style.h"
+#include "console/widgets/accent_bar.h"
 
 #include <QPainter>
 #include <QResizeEvent>
@@ -15,6 +16,22 @@ namespace {
 
 enum Role { IdRole = Qt::UserRole + 1, TitleRole, CountRole };
 
+/// Draws the bar of the current page, and a frame while the list has the focus.
+void markPage(QPainter &painter, const QStyleOptionViewItem &option)
+{
+    // The margin and the radius are those of console.qss.
+    const QRect page = option.rect.adjusted(0, 1, 0, -1);
+    constexpr qreal radius = 6;
+    drawAccentBar(painter, page.adjusted(0, spacing::half, 0, -spacing::half));
+    if (!option.widget->hasFocus())
+        return;
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(coloursFor(currentPalette()).accent);
+    painter.drawRoundedRect(QRectF(page).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
+    painter.restore();
+}
+
 class CountDelegate final : public QStyledItemDelegate
 {
 public:
@@ -24,6 +41,8 @@ public:
                const QModelIndex &index) const override
     {
         QStyledItemDelegate::paint(painter, option, index);
+        if (option.state & QStyle::State_Selected)
+            markPage(*painter, option);
         const int count = index.data(CountRole).toInt();
         if (count <= 0)
             return;
@@ -103,6 +122,15 @@ void NavigationList::setOffered(const QString &id, bool isOffered)
     if (!item || item->isHidden() != isOffered)
         return;
     item->setHidden(!isOffered);
+    // A heading needs a page below it.
+    bool hasPage = false;
+    for (int at = count() - 1; at >= 0; --at) {
+        QListWidgetItem *each = this->item(at);
+        if (each->data(IdRole).isValid())
+            hasPage = hasPage || !each->isHidden();
+        else
+            each->setHidden(!std::exchange(hasPage, false));
+    }
     // The entry may have pushed the selected one out of sight.
     scrollToItem(currentItem());
 }

@@ -1,5 +1,7 @@
 #include "console/widgets/secret_clipboard.h"
 
+#include <algorithm>
+
 #include <QClipboard>
 #include <QCryptographicHash>
 #include <QGuiApplication>
@@ -56,7 +58,8 @@ SecretClipboard &SecretClipboard::ofProgram()
     return *only;
 }
 
-void SecretClipboard::copy(const core::SecretBytes &text)
+std::chrono::milliseconds SecretClipboard::copy(const core::SecretBytes &text,
+                                                std::chrono::milliseconds atLeast)
 {
     const std::string_view bytes = text.view();
     const QByteArrayView utf8(bytes.data(), static_cast<qsizetype>(bytes.size()));
@@ -68,7 +71,8 @@ void SecretClipboard::copy(const core::SecretBytes &text)
     addHints(*data);
     QGuiApplication::clipboard()->setMimeData(data);
     m_fingerprint = fingerprintOf(utf8);
-    m_timer.start(m_keepFor);
+    m_timer.start(std::max(m_keepFor, atLeast));
+    return m_timer.intervalAsDuration();
 }
 
 void SecretClipboard::clearNow()

@@ -26,7 +26,9 @@ public:
     /// time even after its dialog has closed, and is cleared when the program ends.
     [[nodiscard]] static SecretClipboard &ofProgram();
 
-    void copy(const core::SecretBytes &text);
+    /// The text stays for `keepFor`, or for `atLeast` if that is longer. Returns this time.
+    std::chrono::milliseconds copy(const core::SecretBytes &text,
+                                   std::chrono::milliseconds atLeast = {});
 
     [[nodiscard]] std::chrono::milliseconds keepFor() const { return m_keepFor; }
 

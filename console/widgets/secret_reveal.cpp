@@ -1,6 +1,7 @@
 #include "console/widgets/secret_reveal.h"
 
 #include "console/look/icon.h"
+#include "console/look/moment_text.h"
 #include "console/look/text_style.h"
 #include "console/widgets/secret_clipboard.h"
 #include "shared/codec/value_hints.h"
@@ -273,14 +274,15 @@ void SecretReveal::copy()
     copyText(m_lines->value());
 }
 
-void SecretReveal::copyText(const core::SecretBytes &text)
+void SecretReveal::copyText(const core::SecretBytes &text, std::chrono::milliseconds atLeast)
 {
     SecretClipboard &clipboard = SecretClipboard::ofProgram();
-    clipboard.copy(text);
+    const auto time =
+        std::chrono::duration_cast<std::chrono::seconds>(clipboard.copy(text, atLeast));
     m_isTouched = true;
     m_note->setText(
-        tr("Copied. The clipboard is cleared after %1 s.")
-            .arg(std::chrono::duration_cast<std::chrono::seconds>(clipboard.keepFor()).count()));
+        tr("Copied. The clipboard is cleared after %1.")
+            .arg(time < std::chrono::minutes(2) ? tr("%1 s").arg(time.count()) : spanText(time)));
     connect(&clipboard, &SecretClipboard::cleared, this, &SecretReveal::noteCleared,
             Qt::UniqueConnection);
     Q_EMIT copied();

@@ -73,8 +73,9 @@ public:
     void wipe();
     void conceal();
     void forget() override;
-    /// Copies a text that contains the value, with the same care as the value itself.
-    void copyText(const core::SecretBytes &text);
+    /// Copies a text that contains the value, with the same care as the value itself. It stays
+    /// on the clipboard for the usual time, or for `atLeast`.
+    void copyText(const core::SecretBytes &text, std::chrono::milliseconds atLeast = {});
 
     [[nodiscard]] SecretLines &lines() { return *m_lines; }
 

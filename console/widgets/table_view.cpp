@@ -4,6 +4,7 @@
 #include "console/look/moment_text.h"
 #include "console/look/text_style.h"
 #include "console/models/table_text.h"
+#include "console/widgets/accent_bar.h"
 
 #include <algorithm>
 
@@ -25,7 +26,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Cuts long texts where the column says, and draws production as a tag.
+/// Cuts long texts where the column says, draws production as a tag, and marks the selected row.
 class CellDelegate final : public QStyledItemDelegate
 {
 public:
@@ -34,8 +35,18 @@ public:
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override
     {
-        if (static_cast<Tone>(index.data(TableModel::ToneRole).toInt()) != Tone::Production)
-            return QStyledItemDelegate::paint(painter, option, index);
+        if (static_cast<Tone>(index.data(TableModel::ToneRole).toInt()) == Tone::Production)
+            paintTag(painter, option, index);
+        else
+            QStyledItemDelegate::paint(painter, option, index);
+        const QHeaderView *header = static_cast<QTableView *>(parent())->horizontalHeader();
+        if ((option.state & QStyle::State_Selected) && header->sectionPosition(index.column()) == 0)
+            drawAccentBar(*painter, option.rect);
+    }
+
+    void paintTag(QPainter *painter, const QStyleOptionViewItem &option,
+                  const QModelIndex &index) const
+    {
         QStyleOptionViewItem cell = option;
         initStyleOption(&cell, index);
         const QString whole = std::exchange(cell.text, {});

@@ -38,6 +38,7 @@ core::Result<InvitedAgent> invitedAgentFrom(const codec::JsonNode &node)
 {
     codec::ObjectReader reader(node, codec::Strictness::Lenient);
     InvitedAgent agent;
+    agent.id = reader.requiredUuid(u"id");
     agent.name = reader.requiredText(u"name");
     auto token = reader.secret(u"token");
     const auto expiresAt = reader.time(u"expires_at");

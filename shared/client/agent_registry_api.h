@@ -19,6 +19,7 @@ struct MintedAgent
 /// A new agent that makes its own secret.
 struct InvitedAgent
 {
+    QUuid id = {};
     QString name = {};
     /// For the first start of the agent. Works once.
     core::SecretBytes token = {};

@@ -1,6 +1,7 @@
 #include "tests/console/admin_clicks.h"
 
 #include "console/widgets/bounds_editor.h"
+#include "console/widgets/text_block.h"
 
 #include <QMenuBar>
 
@@ -60,6 +61,15 @@ QComboBox *boundIn(QWidget *dialog, const QString &key)
 QString effectIn(QWidget *dialog)
 {
     return ConsoleBench::child<console::Banner>(dialog, u"effect"_s)->text();
+}
+
+QString factIn(QWidget *page, const QString &name)
+{
+    for (const console::TextBlock *value : page->findChildren<console::TextBlock *>()) {
+        if (value->isVisible() && value->accessibleName() == name)
+            return value->toPlainText();
+    }
+    return {};
 }
 
 void waitUntilClosed(const QPointer<QDialog> &dialog)

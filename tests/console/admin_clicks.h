@@ -25,6 +25,8 @@ void chooseRow(console::TablePage *page, const QString &text);
 [[nodiscard]] QComboBox *boundIn(QWidget *dialog, const QString &key);
 /// Returns the sentence that says what the form causes.
 [[nodiscard]] QString effectIn(QWidget *dialog);
+/// Returns the text that the details of the page show under that name.
+[[nodiscard]] QString factIn(QWidget *page, const QString &name);
 /// Waits until the dialog has closed itself. Otherwise fails the test with the dialog's error
 /// message.
 void waitUntilClosed(const QPointer<QDialog> &dialog);

@@ -277,8 +277,9 @@ private Q_SLOTS:
     {
         ConsoleBench bench;
         bench.signIn(u"admin"_s);
+        console::NameDirectory names(bench.session());
         const std::unique_ptr<QDialog> dialog(
-            console::newUser(bench.session(), [](const api::User &) {}));
+            console::newUser(bench.session(), names, [](const console::Notice &) {}));
         dialog->show();
         auto *email = ConsoleBench::child<QLineEdit>(dialog.get(), u"email"_s);
         const QString hint = email->accessibleDescription();

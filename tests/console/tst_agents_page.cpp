@@ -2,12 +2,14 @@
 #include "console/dialogs/mint_agent_dialog.h"
 #include "console/dialogs/revoke_agent_dialog.h"
 #include "console/pages/object_page.h"
+#include "console/widgets/secret_clipboard.h"
 #include "shared/crypto/sha256.h"
-#include "tests/console/console_bench.h"
+#include "tests/console/admin_clicks.h"
 
 #include <QClipboard>
 #include <QFileDialog>
 #include <QJsonDocument>
+#include <QProcess>
 #include <QPushButton>
 #include <QTemporaryDir>
 #include <QTest>
@@ -29,7 +31,8 @@ private Q_SLOTS:
         test::clickOn(bench.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
         QPointer<console::MintAgentDialog> dialog = bench.dialog<console::MintAgentDialog>();
         ConsoleBench::child<QLineEdit>(dialog, u"name"_s)->setText(u"warehouse"_s);
-        ConsoleBench::child<QLineEdit>(dialog, u"providers"_s)->setText(u"File"_s);
+        ConsoleBench::child<QCheckBox>(dialog, u"file"_s)->setChecked(true);
+        test::typeInto(dialog, u"store-file"_s, u"/srv/secrets"_s);
         ConsoleBench::child<console::DurationField>(dialog, u"valid_seconds"_s)
             ->setValue(std::chrono::hours(2));
         ConsoleBench::click(ConsoleBench::child<QPushButton>(dialog, u"send"_s));
@@ -64,6 +67,46 @@ private Q_SLOTS:
         QCOMPARE(bench.broker.asAgent({id, secret}, "POST", u"/heartbeat"_s, "{}").status / 100, 2);
     }
 
+    void anAgentRunsWithTheConfigurationAsItIsCopied()
+    {
+        ConsoleBench bench;
+        const QTemporaryDir machine;
+        const QString root = machine.filePath(u"our \"$ecrets\" <token>"_s);
+        QVERIFY(QDir().mkdir(root, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
+        bench.signIn(u"admin"_s);
+        auto *page = bench.page<console::ObjectPage>(u"agents"_s);
+        test::clickOn(page, u"newAgent"_s);
+        auto *dialog = bench.dialog<console::MintAgentDialog>();
+        test::typeInto(dialog, u"name"_s, u"Files of the shop"_s);
+        QVERIFY(!ConsoleBench::child<QLineEdit>(dialog, u"store-file"_s)->isVisible());
+        ConsoleBench::child<QCheckBox>(dialog, u"file"_s)->setChecked(true);
+        test::typeInto(dialog, u"store-file"_s, root);
+        test::clickOn(dialog, u"send"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
+        QVERIFY(
+            ConsoleBench::waitFor([&] { return page->panel().view().currentSourceRow() == 0; }));
+        // It outlasts the time for values.
+        console::SecretClipboard::ofProgram().setKeepFor(std::chrono::milliseconds(1));
+        test::clickOn(dialog, u"copyConfiguration"_s);
+        QTest::qWait(50);
+        QString copied = QGuiApplication::clipboard()->text();
+        QVERIFY(copied.contains(u"SB_ENROLLMENT_TOKEN="_s));
+        // Only systemd creates the directory of the service.
+        copied.replace(u"/var/lib/secret-broker-agent"_s, machine.path());
+        copied += u"SB_IDENTITY_FILE=%1\n"_s.arg(machine.filePath(u"agent.identity"_s));
+        QProcess agent;
+        agent.setProcessChannelMode(QProcess::MergedChannels);
+        agent.start(u"env"_s, {u"-i"_s, u"/bin/sh"_s, u"-ac"_s, copied + u"exec \"$0\""_s,
+                               qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-agent"_s});
+        const bool isServing = ConsoleBench::waitFor([&] {
+            return bench.broker.get(u"/api/v1/agents"_s, u"admin"_s)
+                .body.contains(R"("cluster_name":"files-of-the-shop")");
+        });
+        agent.kill();
+        agent.waitForFinished();
+        QVERIFY2(isServing, agent.readAll().constData());
+    }
+
     void aMintedAgentCanLogIn()
     {
         ConsoleBench bench;
@@ -75,26 +118,38 @@ private Q_SLOTS:
         ConsoleBench::click(send);
         QVERIFY(!dialog->problem().isEmpty());
         ConsoleBench::child<QLineEdit>(dialog, u"name"_s)->setText(u"warehouse"_s);
+        auto *advanced = ConsoleBench::child<QToolButton>(dialog, u"advanced"_s);
+        QVERIFY(!ConsoleBench::child<QWidget>(dialog, u"valid_seconds"_s)->isVisible());
+        advanced->click();
+        QVERIFY(ConsoleBench::child<QWidget>(dialog, u"valid_seconds"_s)->isVisible());
         ConsoleBench::child<QComboBox>(dialog, u"login"_s)->setCurrentIndex(1);
+        advanced->click();
+        advanced->click();
         QVERIFY(
             !ConsoleBench::child<console::DurationField>(dialog, u"valid_seconds"_s)->isVisible());
-        // The server would accept it, but the agent would never get a job.
-        auto *providers = ConsoleBench::child<QLineEdit>(dialog, u"providers"_s);
-        providers->setText(u"valut"_s);
+        for (const QString &provider : {u"file"_s, u"vault"_s})
+            ConsoleBench::child<QCheckBox>(dialog, provider)->setChecked(true);
+        test::typeInto(dialog, u"store-file"_s, u"/srv/secrets"_s);
+        // The agent would not start with it.
+        test::typeInto(dialog, u"store-vault"_s, u"vault.example.org"_s);
         ConsoleBench::click(send);
-        QVERIFY(ConsoleBench::child<QLabel>(dialog, u"fault-scope-providers"_s)->isVisible());
-        providers->setText(u"file, vault"_s);
+        QVERIFY(ConsoleBench::child<QLabel>(dialog, u"fault-store-vault"_s)->isVisible());
+        test::typeInto(dialog, u"store-vault"_s, u"https://vault.example.org"_s);
         ConsoleBench::click(send);
         QVERIFY(ConsoleBench::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
         const QByteArray secret = QByteArray(dialog->secret().lines().value().view().data(), 43);
         const QString id = bench.broker.value("SELECT id FROM agents WHERE name = 'warehouse'");
         QCOMPARE(bench.broker.asAgent({id, secret}, "POST", u"/heartbeat"_s, "{}").status / 100, 2);
         QCOMPARE(bench.broker.value("SELECT scope->>'providers' FROM agents"),
-                 u"[\"file\", \"vault\"]"_s);
+                 u"[\"vault\", \"file\"]"_s);
         const QString snippet =
             ConsoleBench::child<QPlainTextEdit>(dialog, u"snippet"_s)->toPlainText();
         QVERIFY(
             snippet.contains(u"SB_CP_ENDPOINT="_s + bench.session().profile().server.toString()));
+        // Without a login at Vault, the agent would not start.
+        QVERIFY(
+            snippet.endsWith(u"SB_VAULT_ADDR=https://vault.example.org\nSB_FILE_ROOT=/srv/secrets\n"
+                             "SB_VAULT_TOKEN_FILE=/etc/secret-broker/vault-token"_s));
         // The agent's service can write only there (packaging/systemd/sb-agent.service).
         QVERIFY(snippet.contains(u"=/var/lib/secret-broker-agent/agent.key"_s));
         // Closing now would lose the secret.

@@ -1,7 +1,7 @@
 // Audit page: filters, saved searches, correlated events and export of all matching events.
 #include "console/pages/audit_page.h"
 #include "console/pages/requests_page.h"
-#include "tests/console/console_bench.h"
+#include "tests/console/admin_clicks.h"
 
 #include <QFile>
 #include <QJsonDocument>
@@ -99,6 +99,30 @@ private Q_SLOTS:
         };
         QVERIFY2(ConsoleBench::waitFor([&] { return shown.rowCount() == 1 && object() == secret; }),
                  qPrintable(object()));
+    }
+
+    void refusalsAndDecisionsSayWhatTheyWereAbout()
+    {
+        ConsoleBench bench;
+        bench.broker.approve(bench.broker.submitPatch());
+        bench.broker.grant(bench.broker.addUser(u"nina"_s), u"developer"_s,
+                           R"({"secret_ref_prefix":"shop/"})");
+        const QByteArray body =
+            R"({"target_provider_type":"file","target_secret_ref":"payroll/db","target_keys":["K"]})";
+        QCOMPARE(bench.broker.post(u"/api/v1/requests/read"_s, u"nina"_s, body).status, 403);
+        console::AuditPage *page = openPage(bench);
+        const auto *open = ConsoleBench::child<QPushButton>(page, u"openRequest"_s);
+        test::chooseRow(page, u"denied"_s);
+        QVERIFY(!open->isVisible());
+        QCOMPARE(test::factIn(page, u"Reason"_s),
+                 u"You need the permission secret.request to read the key “K” of the file secret "
+                 "“payroll/db”."_s);
+        test::chooseRow(page, u"approve request"_s);
+        QVERIFY(open->isVisible());
+        QCOMPARE(test::factIn(page, u"Action"_s), u"write"_s);
+        QCOMPARE(test::factIn(page, u"Secret"_s), u"app/db"_s);
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return test::factIn(page, u"Requester"_s) == u"developer@example.org"_s; }));
     }
 
     void anImpossibleValueIsMarkedAndFiltersNothing_data()

@@ -215,7 +215,7 @@ private Q_SLOTS:
         auto *words = ConsoleBench::child<QLineEdit>(palette, u"words"_s);
         const int all = list->count();
         // The palette does not list itself.
-        QVERIFY(list->findItems(u"Commands"_s, Qt::MatchContains).isEmpty());
+        QVERIFY(list->findItems(u"Search…"_s, Qt::MatchContains).isEmpty());
         QTest::keyClicks(words, u"requ go"_s);
         QVERIFY(list->count() < all);
         QCOMPARE(list->count(), 1);

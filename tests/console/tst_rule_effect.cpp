@@ -1,6 +1,8 @@
 // Sentences that tell what a policy, a workflow or an environment's secrets cause.
+#include "console/look/permission_text.h"
 #include "console/models/rule_effect.h"
 #include "shared/core/uuid_text.h"
+#include "shared/model/permission.h"
 
 #include <QTest>
 
@@ -142,18 +144,48 @@ private Q_SLOTS:
         QVERIFY(!policyEffect(writes, careful, nameOf).text.contains(u"sign-in"_s));
     }
 
-    void aGrantSaysWhereItApplies()
+    void aGrantSaysWhatItsRoleAllowsAndWhere_data()
     {
-        QCOMPARE(grantEffect({}, nameOf).text, u"Without a scope, the role applies everywhere."_s);
-        QCOMPARE(grantEffect({{u"project_id"_s, core::toText(shop)}}, nameOf).text,
-                 u"The role applies only within this scope (Project: shop). Of its permissions, "
-                 "only these have an effect there: secret.request, secret.approve, secret.list, "
-                 "project.edit."_s);
-        QVERIFY(grantEffect({{u"secret_ref_prefix"_s, u"shop"_s}}, nameOf)
-                    .text.endsWith(u" “shop” also covers longer names, such as “shop-2”. End a "
-                                   "folder with “/”."_s));
-        QVERIFY(!grantEffect({{u"secret_ref_prefix"_s, u"shop/"_s}}, nameOf)
-                     .text.contains(u"longer names"_s));
+        QTest::addColumn<QStringList>("permissions");
+        QTest::addColumn<api::Scope>("scope");
+        QTest::addColumn<QString>("text");
+        const api::Scope project{{u"project_id"_s, core::toText(shop)}};
+        const QStringList developer{u"secret.request"_s, u"secret.list"_s, u"agent.list"_s};
+        QTest::newRow("everywhere")
+            << developer << api::Scope()
+            << u"Nina can request access, see the names of secrets and see agents, everywhere."_s;
+        QTest::newRow("one project")
+            << developer << project
+            << u"Nina can request access and see the names of secrets, only for secrets of the "
+               "project “shop”. Only without a scope, the role can also see agents."_s;
+        QTest::newRow("no folder")
+            << QStringList{u"secret.approve"_s} << api::Scope{{u"secret_ref_prefix"_s, u"shop"_s}}
+            << u"Nina can approve requests, only for secrets that start with “shop”. “shop” also "
+               "covers longer names, such as “shop-2”. End a folder with “/”."_s;
+        QTest::newRow("no effect in a scope")
+            << QStringList{u"audit.read"_s} << project
+            << u"The permissions of “r” have an effect only without a scope."_s;
+        QTest::newRow("no permissions")
+            << QStringList() << project << u"The role “r” has no permissions."_s;
+        QTest::newRow("all") << model::allPermissions() << api::Scope()
+                             << u"Nina can do everything, everywhere."_s;
+        QTest::newRow("permission of a newer server")
+            << QStringList{u"x.y"_s} << api::Scope() << u"Nina can use “x.y”, everywhere."_s;
+    }
+
+    void aGrantSaysWhatItsRoleAllowsAndWhere()
+    {
+        QFETCH(QStringList, permissions);
+        QFETCH(api::Scope, scope);
+        QFETCH(QString, text);
+        const api::Role role{.name = u"r"_s, .permissions = permissions};
+        QCOMPARE(grantEffect(u"Nina"_s, role, scope, nameOf).text, text);
+    }
+
+    void everyPermissionHasWords()
+    {
+        for (const QString &key : model::allPermissions())
+            QVERIFY2(!abilityOf(key).contains(key), qPrintable(key));
     }
 
     void anEnvironmentWithoutSecretsIsAWarning()

@@ -1,0 +1,162 @@
+#include "console/app/object_search.h"
+
+#include "console/app/main_window.h"
+#include "console/look/icon.h"
+#include "console/look/text_style.h"
+#include "console/look/tr.h"
+#include "console/models/request_columns.h"
+#include "console/models/secret_text.h"
+#include "console/session/error_text.h"
+#include "shared/core/uuid_text.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int mostOfOneKind = 8;
+/// The server cannot search requests. The page Requests finds older ones.
+constexpr int newestRequests = 500;
+constexpr std::chrono::milliseconds searchPause(150);
+
+struct NamedKind
+{
+    NameDirectory::Kind kind;
+    QString pageId;
+    QString word;
+};
+
+std::vector<NamedKind> namedKinds()
+{
+    using Kind = NameDirectory::Kind;
+    return {{Kind::Users, u"users"_s, tr("User")},
+            {Kind::Projects, u"projects"_s, tr("Project")},
+            {Kind::Policies, u"policies"_s, tr("Policy")},
+            {Kind::Workflows, u"workflows"_s, tr("Workflow")},
+            {Kind::Roles, u"roles"_s, tr("Role")},
+            {Kind::Agents, u"agents"_s, tr("Agent")}};
+}
+
+QString resultTitle(const QString &word, QStringList parts)
+{
+    parts.removeAll(QString());
+    for (QString &part : parts)
+        part = oneLine(part);
+    return u"%1: %2"_s.arg(word, parts.join(u" · "_s));
+}
+
+} // namespace
+
+ObjectSearch::ObjectSearch(Session &session, MainWindow &window, CommandPalette &palette)
+    : QObject(&palette), m_session(session), m_window(window), m_palette(palette), m_names(session)
+{
+    m_typing.setSingleShot(true);
+    m_typing.setInterval(searchPause);
+    connect(&palette, &CommandPalette::wordsChanged, this, &ObjectSearch::follow);
+    connect(&m_typing, &QTimer::timeout, this, &ObjectSearch::fetchSecrets);
+    connect(&m_names, &NameDirectory::changed, this, &ObjectSearch::offer);
+}
+
+void ObjectSearch::follow()
+{
+    if (!std::exchange(m_hasLists, true))
+        fetchLists();
+    if (m_window.page(u"secrets"_s))
+        m_typing.start();
+    offer();
+}
+
+void ObjectSearch::fetchLists()
+{
+    for (const NamedKind &each : namedKinds()) {
+        if (m_window.page(each.pageId))
+            m_names.refresh(each.kind);
+    }
+    using Requests = client::Page<api::AccessRequest>;
+    QObject *context = m_requestCall.start();
+    m_session.requests().list(
+        {}, {.limit = newestRequests}, context,
+        m_requestCall.ending<Requests>([this](client::Answer<Requests> answer) {
+            if (answer)
+                m_requests = std::move(answer->items);
+            else
+                m_problem = problemText(answer.error());
+            offer();
+        }));
+}
+
+void ObjectSearch::fetchSecrets()
+{
+    using Secrets = client::Page<api::DiscoveredSecret>;
+    QObject *context = m_secretCall.start();
+    m_session.apis().inventory.secrets(
+        {.search = m_palette.words()}, {.limit = mostOfOneKind}, context,
+        m_secretCall.ending<Secrets>([this](client::Answer<Secrets> answer) {
+            if (answer)
+                m_secrets = std::move(answer->items);
+            else
+                m_problem = problemText(answer.error());
+            offer();
+        }));
+}
+
+template <typename Objects, typename Title, typename Argument>
+void ObjectSearch::collect(const QString &pageId, const Objects &objects, Title titleOf,
+                           Argument argumentOf, std::vector<PaletteCommand> &found) const
+{
+    const Page *page = m_window.page(pageId);
+    const QString words = m_palette.words();
+    if (!page || words.isEmpty())
+        return;
+    int count = 0;
+    for (const auto &object : objects) {
+        const QString title = titleOf(object);
+        if (!hasAllWords(title, words))
+            continue;
+        found.push_back({.title = title,
+                         .icon = icon(page->info().icon),
+                         .run = [&window = m_window, pageId, argument = argumentOf(object)] {
+                             window.showPage(pageId, argument);
+                         }});
+        if (++count == mostOfOneKind)
+            return;
+    }
+}
+
+void ObjectSearch::offer()
+{
+    std::vector<PaletteCommand> found;
+    for (const NamedKind &each : namedKinds())
+        collect(
+            each.pageId, m_names.entries(each.kind),
+            [&](const NameDirectory::Entry &entry) {
+                return resultTitle(each.word, {entry.second});
+            },
+            [](const NameDirectory::Entry &entry) { return core::toText(entry.first); }, found);
+    collect(
+        u"secrets"_s, m_secrets,
+        [](const api::DiscoveredSecret &secret) {
+            return resultTitle(tr("Secret"), {secret.secretRef, secret.providerType,
+                                              secret.clusterName, mountOf(secret)});
+        },
+        [](const api::DiscoveredSecret &secret) {
+            return core::toText(secret.id) + u' ' + secret.secretRef;
+        },
+        found);
+    collect(
+        u"requests"_s, m_requests,
+        [](const api::AccessRequest &request) {
+            return resultTitle(tr("Request"),
+                               {request.effectiveRef, wordOfRequestStatus(request.status),
+                                request.requesterName, request.justification});
+        },
+        [](const api::AccessRequest &request) { return core::toText(request.id); }, found);
+    const bool isSearching =
+        m_typing.isActive() || m_secretCall.isRunning() || m_requestCall.isRunning();
+    m_palette.setObjects(std::move(found), isSearching ? tr("Searching…") : m_problem);
+}
+
+} // namespace sb::console
+
+#include "moc_object_search.cpp"

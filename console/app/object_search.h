@@ -1,0 +1,43 @@
+// Finds secrets, requests, users and other objects for the command palette.
+#pragma once
+
+#include "console/dialogs/command_palette.h"
+#include "console/session/name_directory.h"
+
+namespace sb::console {
+
+class MainWindow;
+
+class ObjectSearch final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// `palette` owns this object. `session` and `window` must outlive it.
+    ObjectSearch(Session &session, MainWindow &window, CommandPalette &palette);
+
+private:
+    void follow();
+    /// Fetches the names and the newest requests, once.
+    void fetchLists();
+    void fetchSecrets();
+    void offer();
+    /// Adds the first few of those that match. `titleOf` and `argumentOf` take one of `objects`.
+    template <typename Objects, typename Title, typename Argument>
+    void collect(const QString &pageId, const Objects &objects, Title titleOf, Argument argumentOf,
+                 std::vector<PaletteCommand> &found) const;
+
+    Session &m_session;
+    MainWindow &m_window;
+    CommandPalette &m_palette;
+    NameDirectory m_names;
+    CallSlot m_requestCall{this};
+    CallSlot m_secretCall{this};
+    QTimer m_typing;
+    std::vector<api::AccessRequest> m_requests;
+    std::vector<api::DiscoveredSecret> m_secrets;
+    QString m_problem;
+    bool m_hasLists = false;
+};
+
+} // namespace sb::console

@@ -1,0 +1,34 @@
+// The file `agent.env` for a new agent.
+#pragma once
+
+#include <map>
+
+#include <QStringList>
+
+namespace sb::console {
+
+struct NewAgent
+{
+    QString name = {};
+    QStringList providers = {};
+    /// By provider: the value of its `agentSetting`, such as the address of Vault.
+    std::map<QString, QString> stores = {};
+    /// File on the agent's machine.
+    QString vaultTokenFile = QStringLiteral("/etc/secret-broker/vault-token");
+    QStringList clusters = {};
+    /// Otherwise it signs in with a secret.
+    bool hasToken = true;
+    std::int64_t validSeconds = 3'600;
+};
+
+/// The beginning of the line with the token, and what stands for the token there.
+inline constexpr QByteArrayView enrollmentSetting = "\nSB_ENROLLMENT_TOKEN=";
+inline constexpr QByteArrayView enrollmentPlace = "<token>";
+
+/// `server` is its address. With `hasOwnAuthority`, no public authority has issued its certificate.
+[[nodiscard]] QString configurationOf(const NewAgent &agent, const QString &server,
+                                      bool hasOwnAuthority);
+/// Returns what must be on the agent's machine besides the configuration, in sentences.
+[[nodiscard]] QString preparationsFor(const NewAgent &agent, bool hasOwnAuthority);
+
+} // namespace sb::console

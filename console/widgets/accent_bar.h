@@ -1,0 +1,17 @@
+// The bar that marks what is selected. The colour of the selection alone has little contrast.
+#pragma once
+
+#include "console/look/colours.h"
+
+#include <QPainter>
+
+namespace sb::console {
+
+/// Draws it at the left edge of `row`.
+inline void drawAccentBar(QPainter &painter, QRect row)
+{
+    row.setWidth(3);
+    painter.fillRect(row, coloursFor(currentPalette()).accent);
+}
+
+} // namespace sb::console
