@@ -157,14 +157,17 @@ private Q_SLOTS:
         QTest::newRow("one project")
             << developer << project
             << u"Nina can request access and see the names of secrets, only for secrets of the "
-               "project “shop”. Only without a scope, the role can also see agents."_s;
+               "project “shop”. The permission to see agents has no effect in this scope."_s;
         QTest::newRow("no folder")
             << QStringList{u"secret.approve"_s} << api::Scope{{u"secret_ref_prefix"_s, u"shop"_s}}
             << u"Nina can approve requests, only for secrets that start with “shop”. “shop” also "
                "covers longer names, such as “shop-2”. End a folder with “/”."_s;
         QTest::newRow("no effect in a scope")
             << QStringList{u"audit.read"_s} << project
-            << u"The permissions of “r” have an effect only without a scope."_s;
+            << u"The permissions of “r” have no effect in this scope."_s;
+        QTest::newRow("no effect for a stage")
+            << QStringList{u"project.edit"_s} << api::Scope{{u"environment_type"_s, u"prod"_s}}
+            << u"The permissions of “r” have no effect in this scope."_s;
         QTest::newRow("no permissions")
             << QStringList() << project << u"The role “r” has no permissions."_s;
         QTest::newRow("all") << model::allPermissions() << api::Scope()
