@@ -148,7 +148,7 @@ export function poster() {
         return answer;
       } catch (error) {
         // The server stores no refusal, so the key can serve the next press, too.
-        if (attempt === 3 || !isProblem(error, 'offline', 'in_progress')) throw error;
+        if (attempt === 3 || !isProblem(error, 'offline', 'in_progress', 'unavailable')) throw error;
         await new Promise((resolve) => setTimeout(resolve, attempt * 500));
       }
     }

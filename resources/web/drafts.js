@@ -29,12 +29,13 @@ export function hasValuesOf(request) {
  */
 export function draftOf(request) {
   const {location: where, target_scope: scope} = request;
+  const generated = new Map(Object.entries(request.generated_values ?? {}));
   return justSent.get(request.id) ?? {
     type: request.type,
     ref: where.effective_ref,
     place: {provider: where.provider_type, cluster: where.cluster_name ?? '', mount: where.kv_mount ?? '',
       project: scope.project_id, environment: scope.environment},
-    keys: request.target_keys.map((key) => ({key, random: new Map(Object.entries(request.generated_values ?? {})).get(key)?.length})),
+    keys: request.target_keys.map((key) => ({key, random: generated.get(key)?.length, alphabet: generated.get(key)?.alphabet})),
     justification: request.justification,
   };
 }

@@ -2,7 +2,7 @@
 import {button, h, say} from './dom.js';
 import {readEnv} from './env_text.js';
 import {Slip, ask, field, verbatim} from './forms.js';
-import {visible} from './words.js';
+import {alphabetText, visible} from './words.js';
 
 const mostKeys = 100;
 
@@ -31,7 +31,7 @@ function keyRow(first, remove) {
   const length = h('input', {type: 'number', name: 'length', min: 8, max: 1024, value: first.random ?? 32});
   const isRandom = h('input', {type: 'checkbox', name: 'random', checked: first.random !== undefined});
   const typedField = field('Value', value, hint);
-  const randomField = field('Length', length, 'An agent creates the value from letters and digits. Nobody sees it.');
+  const randomField = field('Length', length, `An agent creates the value from ${alphabetText(first.alphabet)}. Nobody sees it.`);
   const toggle = button('Show', () => show(value.classList.contains('masked')), {class: 'quiet for-values'});
 
   /** @param {boolean} isShown */
@@ -67,7 +67,7 @@ function keyRow(first, remove) {
       if (!name && withValue && (text || isRandom.checked)) throw new Slip(key, 'A value has no key. Enter its name.');
       if (!name || !withValue) return name ? {key: name} : undefined;
       if (isRandom.checked && !(length.value && length.validity.valid)) throw new Slip(length, 'A random value has 8 to 1,024 characters.');
-      if (isRandom.checked) return {key: name, random: length.valueAsNumber};
+      if (isRandom.checked) return {key: name, random: length.valueAsNumber, alphabet: first.alphabet};
       if (!text) throw new Slip(value, `The key “${visible(name)}” has no value. Enter one, or remove the key.`);
       return {key: name, value: text};
     },
@@ -123,7 +123,10 @@ export function keyRows(first) {
     element: h('fieldset', {}, h('legend', {}, 'Keys'), h('p', {class: 'hint for-reads'}, 'Optional. Leave empty for all keys.'), list,
       h('div', {class: 'tools'}, addButton, button('Paste .env…', paste, {class: 'for-values'}))),
     hasValues: () => rows.some((row) => row.hasValue()),
-    hide: () => rows.forEach((row) => row.hide()),
+    hide() {
+      rows.forEach((row) => row.hide());
+      document.querySelector('dialog .secret')?.classList.add('masked');
+    },
     /** @param {boolean} withValues */
     read(withValues) {
       /** @type {DraftKey[]} */

@@ -12,7 +12,7 @@ import {me} from './session.js';
 
 /** @param {Draft} draft */
 function bodyOf({type, ref, place, keys, justification}) {
-  const values = keys.map(({key, value, random}) => [key, random ? {generate: {length: random}} : value]);
+  const values = keys.map(({key, value, random, alphabet}) => [key, random ? {generate: {length: random, alphabet}} : value]);
   return {
     // The server refuses the request if another tab has signed in somebody else.
     requester_id: me().id,

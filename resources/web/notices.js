@@ -8,6 +8,8 @@ import {addressOf, currentPath} from './router.js';
 const followed = new Map();
 /** More would take too much of a phone's screen. The others go on, and return if they fail. */
 const mostShown = 2;
+/** Each costs a call whenever anything changes. */
+const mostFollowed = 10;
 
 /** @param {AccessRequest} request */
 const hasGoneWrong = (request) => request.status === 'failed' || request.outcome === 'unknown';
@@ -19,6 +21,7 @@ export function follow(request) {
   }
   followed.delete(request.id);
   followed.set(request.id, request);
+  for (const {id} of [...followed.values()].filter(isOpen).slice(0, -mostFollowed)) followed.delete(id);
   draw();
 }
 

@@ -13,7 +13,9 @@ export function placeFields(first) {
   const project = h('select', {name: 'project'}, h('option', {value: ''}, 'Automatic'), first.project && h('option', {}, first.project));
   const [cluster, mount, environment] = ['cluster', 'mount', 'environment'].map((name) => h('input', {...verbatim, name, placeholder: 'Automatic'}));
   const mountField = field('KV mount', mount);
-  const element = h('details', {}, h('summary', {}, 'Store, project and environment'), h('div', {class: 'pairs'},
+  // Whoever wrote a link may have chosen the store, so the person must see it before typing a value.
+  const open = Boolean(first.provider || first.cluster || first.mount);
+  const element = h('details', {open}, h('summary', {}, 'Store, project and environment'), h('div', {class: 'pairs'},
     field('Provider', provider), field('Cluster', cluster), mountField, field('Project', project), field('Environment', environment)));
   const followProvider = () => mountField.hidden = provider.value !== 'vault';
   provider.addEventListener('change', followProvider);

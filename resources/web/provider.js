@@ -30,6 +30,8 @@ function currentPage() {
 export async function goToProvider(methods, errand) {
   // Browsers open a tab only during the click, so before anything is awaited.
   const tab = errand.inNewTab ? window.open() : null;
+  // The provider's page must not be able to send this one elsewhere.
+  if (tab) tab.opener = null;
   const verifier = randomText();
   const state = randomText();
   // Not sessionStorage: on a phone, the provider's app hands back to a new tab.

@@ -2,7 +2,7 @@
 import {h} from './dom.js';
 import {actionText} from './request_text.js';
 import {ago, exact, timeLeft} from './time.js';
-import {personText, visible} from './words.js';
+import {alphabetText, personText, visible} from './words.js';
 
 /**
  * @param {string} name
@@ -16,7 +16,7 @@ function fact(name, ...content) {
 function keyList(request) {
   const generated = new Map(Object.entries(request.generated_values ?? {}));
   return h('ul', {class: 'key-list'}, ...request.target_keys.map((key) => h('li', {}, h('code', {}, visible(key)),
-    generated.has(key) && h('span', {class: 'hint'}, ` random, ${generated.get(key)?.length} characters`))));
+    generated.has(key) && h('span', {class: 'hint'}, ` random, ${generated.get(key)?.length} characters of ${alphabetText(generated.get(key)?.alphabet)}`))));
 }
 
 /**

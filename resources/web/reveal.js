@@ -4,7 +4,7 @@ import {get, isProblem, poster} from './api.js';
 import {fromBase64} from './bytes.js';
 import {copy} from './clipboard.js';
 import {button, h, say, update} from './dom.js';
-import {faultLine, runner} from './forms.js';
+import {Cancelled, faultLine, runner} from './forms.js';
 import {reloadData} from './router.js';
 import {secondsUntil} from './time.js';
 import {counted, visible} from './words.js';
@@ -53,7 +53,8 @@ export function revealedValues(requestId) {
       const post = asked.get(wrap.id) ?? poster();
       asked.set(wrap.id, post);
       const {value} = await post(`requests/${requestId}/wraps/${wrap.id}/consume`).catch((error) => {
-        if (!isProblem(error, 'offline')) asked.delete(wrap.id);
+        // After any other error, the server may have given the value out, and only the same key gets it.
+        if (isProblem(error, 'wrap_consumed', 'wrap_expired') || error instanceof Cancelled) asked.delete(wrap.id);
         throw error;
       });
       held.set(wrap.id, heldFrom(value));
@@ -118,7 +119,7 @@ export function revealedValues(requestId) {
       draw();
     },
     loss() {
-      const count = [...held.values()].filter((value) => !value.isCopied).length;
+      const count = [...held.values()].filter((value) => !value.isCopied).length + asked.size;
       return count === 0 ? '' : `You have not copied ${counted(count, 'revealed value')}. Seeing ${count === 1 ? 'it' : 'them'} again needs a new request.`;
     },
     /** A value that was never copied stays in memory, because nobody can be asked now. */

@@ -57,7 +57,7 @@ interface AccessRequest {
   requester_email?: string;
   justification: string;
   target_keys: string[];
-  generated_values?: Record<string, {length: number}>;
+  generated_values?: Record<string, {length: number; alphabet?: string}>;
   target_scope: {project_id: string; environment: string; environment_type?: string};
   location: {provider_type: string; cluster_name?: string; kv_mount?: string; effective_ref: string};
   history?: {is_first_for_project: boolean; last_change_at?: string; last_change_by?: string};
@@ -107,6 +107,8 @@ interface DraftKey {
   value?: string;
   /** The length of a random value. */
   random?: number;
+  /** The characters of a random value, if an earlier request has named them. */
+  alphabet?: string;
   /** Why a pasted line gave no value. */
   fault?: string;
 }

@@ -32,6 +32,11 @@ export function counted(count, thing) {
   return `${count} ${thing}${count === 1 ? '' : 's'}`;
 }
 
+/** @param {string} [alphabet] Of a random value. A small one makes it easy to guess, so people must see it. */
+export function alphabetText(alphabet) {
+  return !alphabet || /^[A-Za-z0-9]{62}$/.test(alphabet) ? 'letters and digits' : `“${alphabet}”`;
+}
+
 /**
  * Spells out the characters of a key or path that have no shape, so that two names never look alike.
  * @param {string} name

@@ -25,7 +25,7 @@ Chromium::Chromium() : m_port(freePort()), m_http(QUrl(u"http://127.0.0.1:%1"_s.
         u"--disable-background-networking"_s, u"--disable-component-update"_s, u"--disable-sync"_s,
         // Otherwise it looks for screens in the local network.
         u"--disable-features=MediaRouter,DialMediaRouteProvider"_s, u"--no-proxy-server"_s,
-        u"--no-first-run"_s,
+        u"--no-first-run"_s, u"--disable-gpu"_s,
         u"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1"_s};
     const QJsonObject options{{u"goog:chromeOptions"_s, QJsonObject{{u"args"_s, arguments}}}};
     m_session =

@@ -50,6 +50,7 @@ private Q_SLOTS:
     void textsOfUsersStayText();
     void anotherOriginCannotUseTheCookie();
     void formWritesTypedPastedAndRandomValues();
+    void alphabetAndStoreAreNeverOutOfSight();
     void formOutlivesTheSession();
     void providerSignsInAndProvesInAnotherTab();
     void tabsShareSignInAndSignOut();
@@ -194,7 +195,18 @@ void TestWebPages::valueIsHiddenAndNotLostUnasked()
     person.press(u"shop/staging/mailer"_s);
     person.see(u"Reveal all"_s);
     person.look(u"ready"_s);
+    // The first value is used up, but its answer is late, and then it is an error.
+    person.browser.evaluate(uR"(
+        const real = fetch;
+        window.fetch = async (url, options) => {
+            const reply = await real(url, options);
+            if (!url.href.endsWith('/consume') || window.answer) return reply;
+            await new Promise((resolve) => window.answer = resolve);
+            return new Response('{"error":"unavailable"}', {status: 503, headers: {'Content-Type': 'application/problem+json'}});
+        };)"_s);
     person.press(u"Reveal all"_s);
+    person.expect(u"window.answer && "_s + asksBeforeClosing);
+    person.browser.evaluate(u"window.answer?.()"_s);
     person.see(u"No value is left"_s);
     person.miss(storedValue);
     person.press(u"Show PASSWORD"_s);
@@ -233,6 +245,9 @@ void TestWebPages::listIsLiveAndKeepsItsPlace()
     for (int number = 1; number <= 11; ++number)
         m_bench->submit(u"developer"_s, u"shop/staging/service-%1"_s.arg(number), oneValue);
     person.see(u"Waiting for you (12)"_s);
+    // A stream that the server refuses would be listed here, and the page would poll.
+    person.expect(
+        u"!performance.getEntriesByType('resource').some(({name}) => name.endsWith('/events'))"_s);
     person.look(u"list"_s);
 
     // The agent fails on this file only after the approver has left the request.
@@ -404,6 +419,24 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     person.press(u"Withdraw…"_s);
     person.press(u"Withdraw"_s);
     person.see(u"The request was withdrawn."_s);
+}
+
+void TestWebPages::alphabetAndStoreAreNeverOutOfSight()
+{
+    test::Visitor &person = *m_person;
+    const QJsonObject digits{{u"length"_s, 8}, {u"alphabet"_s, u"0123456789"_s}};
+    const QString id =
+        m_bench->submit(u"developer"_s, u"shop/staging/db"_s,
+                        QJsonObject{{u"PIN"_s, QJsonObject{{u"generate"_s, digits}}}});
+    visit(u"developer"_s, u"/requests/"_s + id);
+    person.see(u"8 characters of “0123456789”"_s);
+    person.press(u"Edit…"_s);
+    person.press(u"Withdraw and edit"_s);
+    person.see(u"creates the value from “0123456789”"_s);
+    person.press(u"Create request"_s);
+    person.see(u"8 characters of “0123456789”"_s);
+    person.open(m_bench->directUrl + u"/new?ref=shop/prod/db&provider=vault&cluster=dev-1"_s);
+    person.expect(u"front.querySelector('[name=cluster]').checkVisibility()"_s);
 }
 
 void TestWebPages::formOutlivesTheSession()

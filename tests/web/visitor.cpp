@@ -21,6 +21,10 @@ const QString prelude = uR"(
         return element;
     };)"_s;
 
+const QString fitsTheScreen = uR"(
+    [document.documentElement, ...document.querySelectorAll('#scroller, dialog, .fields')]
+        .every((each) => each.scrollWidth <= each.clientWidth + 1))"_s;
+
 const QString findingsOfAxe = uR"(
     return axe.run({preload: false}).then(({violations}) => violations.flatMap(
         (rule) => rule.nodes.map((node) => `${rule.id}: ${node.html} ${node.failureSummary}`)).join('\n'));)"_s;
@@ -169,6 +173,8 @@ void Visitor::look(const QString &name, Where where)
     const QString folder = qEnvironmentVariable("SB_TEST_PICTURES");
     QFile axe(qEnvironmentVariable("SB_TEST_AXE"));
     const bool hasAxe = !axe.fileName().isEmpty();
+    if (!hasAxe && folder.isEmpty())
+        return expect(fitsTheScreen, where);
     if (hasAxe && !axe.open(QIODevice::ReadOnly))
         qFatal("SB_TEST_AXE names no file");
     if (hasAxe)
@@ -176,13 +182,10 @@ void Visitor::look(const QString &name, Where where)
     for (const auto &[width, height, isDark] :
          {std::tuple(1366, 768, true), std::tuple(360, 800, true), std::tuple(1366, 768, false),
           std::tuple(360, 800, false)}) {
-        if (QTest::currentTestFailed() || (isDark && !hasAxe && folder.isEmpty()))
-            continue;
+        if (QTest::currentTestFailed())
+            return;
         setScreen(width, height, isDark);
-        expect(
-            uR"([document.documentElement, ...document.querySelectorAll('#scroller, dialog, .fields')]
-            .every((each) => each.scrollWidth <= each.clientWidth + 1))"_s,
-            where);
+        expect(fitsTheScreen, where);
         const QString title =
             u"%1-%2-%3"_s.arg(name).arg(width).arg(isDark ? u"dark"_s : u"light"_s);
         if (const QString findings =

@@ -28,8 +28,9 @@ public:
     void miss(const QString &text, Where where = Where::current());
     /// Waits until an expression in JavaScript is true.
     void expect(const QString &expression, Where where = Where::current());
-    /// Checks that the page fits a phone and a laptop. With SB_TEST_PICTURES, saves pictures into
-    /// that folder, light and dark. With SB_TEST_AXE, that script must have no finding in them.
+    /// Checks that the page fits the screen. Two variables add a laptop's screen and the dark
+    /// theme: SB_TEST_PICTURES names a folder for pictures, and SB_TEST_AXE a script that must find
+    /// nothing.
     void look(const QString &name, Where where = Where::current());
     void setScreen(int width, int height, bool isDark = false);
 
