@@ -235,8 +235,12 @@ void MainWindow::followState(Session::State state)
         QMetaObject::invokeMethod(
             this,
             [this] {
-                if (m_session.isSignedIn())
-                    m_dialogs.showAgain();
+                if (!m_session.isSignedIn())
+                    return;
+                // Nothing has the focus if the browser was in front while the form closed.
+                if (const QWidget *focused = focusWidget(); !focused || !focused->isVisible())
+                    focusPage();
+                m_dialogs.showAgain();
             },
             Qt::QueuedConnection);
         if (const auto wanted = std::exchange(m_wantedPage, {}); !wanted.first.isEmpty())

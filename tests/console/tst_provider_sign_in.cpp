@@ -184,7 +184,7 @@ private Q_SLOTS:
         m_bench->window().activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&m_bench->window()));
         const auto *page = m_bench->window().currentPage();
-        QVERIFY(page->isAncestorOf(QApplication::focusWidget()));
+        QTRY_VERIFY(page->isAncestorOf(QApplication::focusWidget()));
     }
 };
 
