@@ -65,7 +65,9 @@ void TestRolloutVisibility::whoMayLook()
         return bench.http->send({.path = path, .headers = test::bearer(token)}).status;
     };
     QCOMPARE(statusWith(R"(["secret.request"])"), 200);
-    QCOMPARE(statusWith(R"(["secret.list"])"), 403);
+    QCOMPARE(statusWith(R"(["secret.list"])"), 404);
+    bench.grant(bench.idOf(u"developer"_s), u"approver"_s, "{}");
+    QCOMPARE(statusWith(R"(["secret.approve"])"), 403);
     QCOMPARE(bench.get(u"/api/v1/requests/x/gitops"_s, u"developer"_s).status, 400);
     QCOMPARE(bench.get(path + u"?id=1"_s, u"developer"_s).status, 400);
     QCOMPARE(
@@ -79,7 +81,8 @@ void TestRolloutVisibility::whoMayLook()
 void TestRolloutVisibility::nobodyElseIsToldOfIt()
 {
     GitopsBench bench;
-    const QByteArray narrow = bench.makeToken(u"developer"_s, R"(["secret.list"])");
+    bench.grant(bench.idOf(u"developer"_s), u"approver"_s, "{}");
+    const QByteArray narrow = bench.makeToken(u"developer"_s, R"(["secret.approve"])");
     const QString url = bench.application->url();
     test::EventReader own(url, bench.tokenOf(u"developer"_s));
     test::EventReader narrowed(url, narrow);
