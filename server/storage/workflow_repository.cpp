@@ -30,6 +30,7 @@ std::optional<Workflow> workflowFrom(const std::optional<Row> &row)
 std::vector<Workflow> workflowsFrom(const std::vector<Row> &rows)
 {
     std::vector<Workflow> workflows;
+    workflows.reserve(rows.size());
     for (const Row &row : rows)
         workflows.push_back(workflowFrom(row));
     return workflows;
