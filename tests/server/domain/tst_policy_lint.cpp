@@ -271,7 +271,8 @@ private Q_SLOTS:
         row("the default on purpose", typedWorld({rule(1, production, lax), all}), {});
         row("all get another workflow", typedWorld({rule(9, {}, strict, 0)}), {});
         row("for other secrets", typedWorld({rule(1, app, strict), all}), bare);
-        row("for other environments", typedWorld({rule(1, development, strict), all}), bare);
+        row("for other environments", typedWorld({rule(1, development, strict), all}),
+            QStringList{u"lax_when_left_out:1>9"_s} + bare);
         row("behind the default", typedWorld({rule(1, production, strict, -1), all}),
             QStringList{u"shadowed:1>9"_s} + bare);
         LintInput archived = typedWorld({all});
