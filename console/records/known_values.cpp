@@ -213,8 +213,9 @@ QWidget *knownValuesNote(const PageContext &context, const api::User &user, QWid
     new KnownValueSearch(
         context.session, user.id, note, [=](const client::Answer<KnownSecrets> &answer) {
             if (!answer)
-                return note->show(Tone::Bad, tr("The values that %1 knows were not found. %2")
-                                                 .arg(name, problemText(answer.error())));
+                return note->show(Tone::Bad,
+                                  tr("The search for values that %1 knows has failed. %2")
+                                      .arg(name, problemText(answer.error())));
             const bool hasAny = !answer->items.empty();
             note->show(hasAny ? Tone::Warning : Tone::Info, knownValuesText(answer->items, name),
                        hasAny ? tr("&Show them…") : QString());

@@ -59,7 +59,7 @@ public:
             permissions(u"permissions"_s, tr("&Only these"), &NewApiToken::permissions,
                         session.user().permissions,
                         // With the frame of the window.
-                        325, {.hint = tr("The token never has more permissions than its user.")});
+                        340, {.hint = tr("The token never has more permissions than its user.")});
         setFieldVisible(*only, false);
         connect(m_all, &QCheckBox::toggled, this, [this, only](bool isAll) {
             setFieldVisible(*only, !isAll);
