@@ -19,9 +19,7 @@ namespace {
 
 Tone auditEventTone(const AuditEvent &event)
 {
-    if (event.status == AuditStatus::Success)
-        return Tone::Good;
-    return event.status == AuditStatus::Denied ? Tone::Warning : Tone::Bad;
+    return event.status == AuditStatus::Success ? Tone::Good : Tone::Bad;
 }
 
 QString auditEventIcon(const AuditEvent &event)

@@ -461,14 +461,15 @@ void RequestDetail::renderFacts()
         {tr("Requested"),
          u"%1  (%2)"_s.arg(relativeText(m_request.createdAt), exactText(m_request.createdAt))},
     });
-    std::vector<Fact> decision{{tr("Approvals"), votesText(m_request)}};
+    // Warnings come first, because the last lines are below the edge of a small window.
+    std::vector<Fact> decision{{tr("Warnings"), warnings.join(u'\n')},
+                               {tr("Approvals"), votesText(m_request)}};
     // After the end of a request, its possible approvers and agents no longer matter.
     if (m_explanation && !isFinished(m_request)) {
         if (m_request.isPending())
             decision.push_back({tr("Can approve"), approversText(*m_explanation)});
         decision.push_back({tr("Agents"), agentsText(m_explanation->agents)});
     }
-    decision.push_back({tr("Warnings"), warnings.join(u'\n')});
     m_decision->show(decision);
     m_justification->show(m_request.justification.isEmpty() ? tr("None") : m_request.justification,
                           true);
