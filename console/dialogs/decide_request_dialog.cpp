@@ -114,12 +114,12 @@ void DecideRequestDialog::showFacts()
         {.name = tr("Justification"), .value = m_request.justification, .hasLinks = true},
         {tr("Warnings"), warnings.join(u'\n')},
     });
-    if (m_decision == Decision::Approve && m_request.isProduction())
-        m_effect->show(Tone::Production, tr("Production. %1").arg(approvalEffect(m_request)));
-    else if (m_decision == Decision::Approve)
-        m_effect->show(Tone::Info, approvalEffect(m_request));
+    const bool isApproval = m_decision == Decision::Approve;
+    const QString effect = isApproval ? approvalEffect(m_request) : rejectionEffect(m_request);
+    if (m_request.isProduction())
+        m_effect->show(Tone::Production, tr("Production. %1").arg(effect));
     else
-        m_effect->show(isStop() ? Tone::Warning : Tone::Info, rejectionEffect(m_request));
+        m_effect->show(!isApproval && isStop() ? Tone::Warning : Tone::Info, effect);
     sendButton().setAccessibleDescription(m_effect->text());
 }
 

@@ -44,6 +44,9 @@ QString agentsText(const api::AgentCount &agents)
 {
     if (agents.matching == 0)
         return tr("No agent serves this secret");
+    if (agents.matching == 1)
+        return agents.live > 0 ? tr("The agent for this secret is online")
+                               : tr("The agent for this secret is offline");
     return tr("%1 of %2 matching agents online").arg(agents.live).arg(agents.matching);
 }
 

@@ -35,7 +35,7 @@ AuditPage::AuditPage(const PageContext &context, QWidget *parent)
       m_searches(context.store), m_filter(new AuditFilterBar(this)), m_saved(new QComboBox(this)),
       m_detail(new ObjectDetail(this)),
       m_correlated(new QPushButton(tr("Show r&elated events"), m_detail)),
-      m_request(new QPushButton(tr("Open &request"), m_detail))
+      m_request(new QPushButton(tr("Show &request"), m_detail))
 {
     showTable(m_model);
     setDetail(m_detail);

@@ -158,7 +158,7 @@ QDialog *requestNewValues(const PageContext &context, const QString &name, const
     wanted.targetKeys = known.revealed + known.written;
     wanted.targetKeys.removeDuplicates();
     wanted.generatedValues = {};
-    wanted.justification = tr("%1 knows these values and has no access any more.").arg(name);
+    wanted.justification = tr("%1 knows these values, so they must be replaced.").arg(name);
     auto *dialog = new SubmitRequestDialog(context.session, context.store, parent);
     dialog->startWith(wanted);
     return dialog;

@@ -64,7 +64,15 @@ std::vector<Column<Project>> projectColumns()
 std::vector<Column<Environment>> environmentColumns()
 {
     return {nameColumn(u"name"_s, tr("Environment"), 160, &Environment::name),
-            textColumn(u"type"_s, tr("Stage"), 104, stageOf),
+            {.id = u"type"_s,
+             .title = tr("Stage"),
+             .text = stageOf,
+             .width = 104,
+             .tone =
+                 [](const Environment &row) {
+                     return row.type == api::EnvironmentType::Prod ? Tone::Production
+                                                                   : Tone::Neutral;
+                 }},
             {.id = u"targets"_s,
              .title = tr("Secret paths"),
              .text =
@@ -282,7 +290,7 @@ QDialog *newEnvironment(Session &session, const Project &project, QWidget *paren
         parent);
     QLineEdit *name = form->line(u"name"_s, tr("&Name"), &Environment::name,
                                  {.hint = tr("Policies select requests by this name."),
-                                  .placeholder = tr("For example prod"),
+                                  .placeholder = tr("For example dev"),
                                   .whenEmpty = tr("Enter a name.")});
     QComboBox *stage =
         form->choice(u"type"_s, tr("&Stage"), &Environment::type, always(environmentStages()),

@@ -4,11 +4,28 @@
 
 #include <algorithm>
 
+#include <QStyle>
 #include <QVBoxLayout>
 
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The style sheet remembers the font that a widget had when it was polished, and restores it when
+/// the theme changes.
+void changeFont(QWidget &widget, const QFont &font)
+{
+    const bool isOther = widget.font().family() != font.family();
+    if (isOther)
+        widget.style()->unpolish(&widget);
+    widget.setFont(font);
+    if (isOther)
+        widget.style()->polish(&widget);
+}
+
+} // namespace
 
 FactList::FactList(QWidget *parent) : QWidget(parent), m_grid(new QGridLayout)
 {
@@ -37,7 +54,7 @@ void FactList::show(const std::vector<Fact> &facts)
         line.name->setText(fact.name);
         line.name->show();
         line.value->setAccessibleName(fact.name);
-        line.value->setFont(fontOf(fact.isMono ? TextRole::Mono : TextRole::Body));
+        changeFont(*line.value, fontOf(fact.isMono ? TextRole::Mono : TextRole::Body));
         line.value->setVisible(true);
         line.value->show(fact.value, fact.hasLinks);
     }

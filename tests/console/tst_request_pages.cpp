@@ -162,6 +162,10 @@ private Q_SLOTS:
             QCOMPARE(ConsoleBench::child<Banner>(dialog, u"effect"_s)->property("tone"),
                      isLive ? u"production"_s : u"info"_s);
             dialog->reject();
+            clickOn(inbox, u"reject"_s);
+            dialog = bench.dialog<DecideRequestDialog>();
+            QCOMPARE(test::effectIn(dialog).startsWith(u"Production. One rejection"_s), isLive);
+            dialog->reject();
         }
         QVERIFY(ConsoleBench::waitFor([&] {
             return history->isVisible() && history->text().startsWith(u"First request"_s);

@@ -123,7 +123,8 @@ private Q_SLOTS:
     void aWorkflowSaysWhenRequestsExpire()
     {
         QCOMPARE(workflowEffect(workflow(1), nameOf).text,
-                 u"Applies to the policies that use it. 1 approval is needed. Requesters cannot "
+                 u"This workflow applies to the policies that use it. 1 approval is needed. "
+                 "Requesters cannot "
                  "approve their own requests. Undecided requests expire after 14 days, or "
                  "after 7 days if they write values."_s);
     }
