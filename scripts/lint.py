@@ -4,8 +4,7 @@
 clang-tidy spends most of its time on headers. Files with the same compiler flags are therefore
 checked as one text. A file of server/services takes 1.8 s of CPU time with SHALLOW, but 12 s alone
 at full depth. Findings are reported with the name and line of the original file. Files that define
-the same name go to different batches. A file that does not compile together with the others is
-checked alone.
+the same name go to different batches. A batch that does not compile is divided.
 """
 import concurrent.futures
 import functools
@@ -105,11 +104,14 @@ class Linter:
         findings, misfits = self.sort_out(done.stdout, path, origin)
         if done.returncode != 0 and not findings and not misfits:
             findings.append(f"clang-tidy ended with {done.returncode}: {done.stderr.strip()}")
-        if misfits and len(files) > 1:
-            findings = [finding for finding in findings if "[clang-diagnostic-error" not in finding]
-            for file in sorted(misfits):
-                findings += self.run(flags, config, [file])
-        return findings
+        if not misfits or len(files) == 1:
+            return findings
+        # Findings in a text that does not compile may be false. An error in a header does not tell which file causes it.
+        apart = [file for file in files if file in misfits]
+        if len(apart) in (0, len(files)):
+            apart = files[:len(files) // 2]
+        rest = [file for file in files if file not in apart]
+        return self.run(flags, config, apart) + self.run(flags, config, rest)
 
     @staticmethod
     def sort_out(output, path, origin):
