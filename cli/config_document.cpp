@@ -25,7 +25,7 @@ namespace {
 
 /// Prose is a name or a description. The server trims white space around it, such as the line break
 /// that ends a YAML block. Without the same trimming here, each diff would show it as a change.
-enum class Form {
+enum class ValueForm {
     Prose,
     Text,
     Word,
@@ -44,7 +44,7 @@ enum class Form {
 struct Member
 {
     QString name = {};
-    Form form = Form::Prose;
+    ValueForm form = ValueForm::Prose;
     /// Undefined for a required member.
     QJsonValue byDefault = QJsonValue(QJsonValue::Undefined);
     /// Allowed values of a Word, in any letter case, or the keys of a Selector or scope.
@@ -63,8 +63,8 @@ using Members = std::vector<Member>;
 const Members &roleMembers()
 {
     static const Members members{{u"name"_s},
-                                 {u"description"_s, Form::Prose, u""_s},
-                                 {u"permissions"_s, Form::TextList, QJsonArray{}}};
+                                 {u"description"_s, ValueForm::Prose, u""_s},
+                                 {u"permissions"_s, ValueForm::TextList, QJsonArray{}}};
     return members;
 }
 
@@ -78,19 +78,19 @@ QJsonValue defaultRevealTtl(const QJsonObject &workflow)
 template <typename Value> Member workflowMember(const QString &name, const Value &byDefault)
 {
     if constexpr (std::is_same_v<Value, QString>)
-        return {name, Form::Prose, byDefault};
+        return {name, ValueForm::Prose, byDefault};
     else if constexpr (std::is_same_v<Value, int>)
-        return {name, Form::Integer, byDefault};
+        return {name, ValueForm::Integer, byDefault};
     else if constexpr (std::is_same_v<Value, bool>)
-        return {name, Form::Flag, byDefault};
+        return {name, ValueForm::Flag, byDefault};
     else if constexpr (std::is_same_v<Value, std::int64_t>)
-        return {name, Form::Seconds, qint64(byDefault)};
+        return {name, ValueForm::Seconds, qint64(byDefault)};
     else if constexpr (std::is_same_v<Value, QStringList>)
-        return {name, Form::Channels, QJsonArray{}};
+        return {name, ValueForm::Channels, QJsonArray{}};
     else if constexpr (std::is_same_v<Value, std::optional<std::int64_t>>)
-        return {name, Form::Seconds, 86400, {}, defaultRevealTtl};
+        return {name, ValueForm::Seconds, 86400, {}, defaultRevealTtl};
     else if constexpr (std::is_same_v<Value, std::optional<QUuid>>)
-        return {name.chopped(u"_id"_s.size()), Form::Prose, u""_s};
+        return {name.chopped(u"_id"_s.size()), ValueForm::Prose, u""_s};
     else
         throw std::logic_error("no form for " + name.toStdString());
 }
@@ -124,10 +124,10 @@ const Members &policyMembers()
     static const Members members{
         {u"name"_s},
         {u"workflow"_s},
-        {u"selector"_s, Form::Selector, QJsonObject{},
+        {u"selector"_s, ValueForm::Selector, QJsonObject{},
          placeKeys() + QStringList{u"environment_type"_s, u"kv_mount"_s, u"type"_s}},
-        {u"priority"_s, Form::Integer, 100},
-        {u"enabled"_s, Form::Flag, true}};
+        {u"priority"_s, ValueForm::Integer, 100},
+        {u"enabled"_s, ValueForm::Flag, true}};
     return members;
 }
 
@@ -135,9 +135,9 @@ const Members &projectMembers()
 {
     static const Members members{
         {u"name"_s},
-        {u"owner_team_id"_s, Form::Prose, u""_s},
-        {u"status"_s, Form::Word, u"active"_s, {u"active"_s, u"archived"_s}},
-        {u"environments"_s, Form::Environments, QJsonArray{}}};
+        {u"owner_team_id"_s, ValueForm::Prose, u""_s},
+        {u"status"_s, ValueForm::Word, u"active"_s, {u"active"_s, u"archived"_s}},
+        {u"environments"_s, ValueForm::Environments, QJsonArray{}}};
     return members;
 }
 
@@ -145,10 +145,10 @@ const Members &environmentMembers()
 {
     static const Members members{{u"name"_s},
                                  {u"type"_s,
-                                  Form::Word,
+                                  ValueForm::Word,
                                   u"other"_s,
                                   {u"dev"_s, u"staging"_s, u"uat"_s, u"prod"_s, u"other"_s}},
-                                 {u"targets"_s, Form::Targets, QJsonArray{}}};
+                                 {u"targets"_s, ValueForm::Targets, QJsonArray{}}};
     return members;
 }
 
@@ -157,9 +157,9 @@ const Members &mappingMembers()
     static const Members members{
         {u"endpoint"_s},
         {u"application_name"_s},
-        {u"application_namespace"_s, Form::Text, u""_s},
-        {u"project_name"_s, Form::Text, u""_s},
-        {u"selector"_s, Form::Selector, QJsonValue(QJsonValue::Undefined), placeKeys()}};
+        {u"application_namespace"_s, ValueForm::Text, u""_s},
+        {u"project_name"_s, ValueForm::Text, u""_s},
+        {u"selector"_s, ValueForm::Selector, QJsonValue(QJsonValue::Undefined), placeKeys()}};
     return members;
 }
 
@@ -167,8 +167,8 @@ const Members &mappingMembers()
 const Members &grantMembers()
 {
     static const Members members{{u"role"_s},
-                                 {u"users"_s, Form::Emails},
-                                 {u"scope"_s, Form::Selector, QJsonObject{},
+                                 {u"users"_s, ValueForm::Emails},
+                                 {u"scope"_s, ValueForm::Selector, QJsonObject{},
                                   placeKeys() + QStringList{u"environment_type"_s, u"kv_mount"_s}}};
     return members;
 }
@@ -177,8 +177,8 @@ const Members &grantMembers()
 const Members &groupRoleMembers()
 {
     static const Members members{{u"role"_s},
-                                 {u"groups"_s, Form::TextList},
-                                 {u"scope"_s, Form::Selector, QJsonObject{},
+                                 {u"groups"_s, ValueForm::TextList},
+                                 {u"scope"_s, ValueForm::Selector, QJsonObject{},
                                   placeKeys() + QStringList{u"environment_type"_s, u"kv_mount"_s}}};
     return members;
 }
@@ -187,9 +187,9 @@ const Members &groupRoleMembers()
 const Members &targetMembers()
 {
     static const Members members{{u"provider_type"_s},
-                                 {u"cluster_name"_s, Form::Text, u""_s},
-                                 {u"kv_mount"_s, Form::Text, u""_s},
-                                 {u"secret_ref_prefix"_s, Form::Text}};
+                                 {u"cluster_name"_s, ValueForm::Text, u""_s},
+                                 {u"kv_mount"_s, ValueForm::Text, u""_s},
+                                 {u"secret_ref_prefix"_s, ValueForm::Text}};
     return members;
 }
 
@@ -295,26 +295,27 @@ private:
             return fitting(value, value.isArray() && isTexts(value.toArray()),
                            u"must be a list of texts."_s);
         };
-        const bool isList = member.form == Form::Environments || member.form == Form::Targets;
+        const bool isList =
+            member.form == ValueForm::Environments || member.form == ValueForm::Targets;
         if (value.isNull() && !isList)
             return fitting(value, false, u"has no value. Add one, or remove this line."_s);
         switch (member.form) {
-        case Form::Prose:
-        case Form::Text:
-            return fitting(member.form == Form::Prose ? QJsonValue(value.toString().trimmed())
-                                                      : value,
+        case ValueForm::Prose:
+        case ValueForm::Text:
+            return fitting(member.form == ValueForm::Prose ? QJsonValue(value.toString().trimmed())
+                                                           : value,
                            value.isString(), u"must be text. Put a number into quotes."_s);
-        case Form::Word: {
+        case ValueForm::Word: {
             const QString word = value.toString().trimmed().toLower();
             return fitting(word, member.words.contains(word),
                            u"must be "_s + core::alternatives(member.words) + u'.');
         }
-        case Form::Integer: {
+        case ValueForm::Integer: {
             const auto number = integerFrom(value);
             return fitting(number ? QJsonValue(*number) : value, number.has_value(),
                            u"must be a whole number."_s);
         }
-        case Form::Seconds: {
+        case ValueForm::Seconds: {
             const auto number = integerFrom(value);
             const auto duration = durationFromInput(value.toString());
             return fitting(number     ? QJsonValue(*number)
@@ -323,22 +324,22 @@ private:
                            number || duration,
                            u"must be a number of seconds, or a duration such as 2h or 14d."_s);
         }
-        case Form::Flag:
+        case ValueForm::Flag:
             return fitting(value, value.isBool(), u"must be true or false."_s);
-        case Form::TextList:
+        case ValueForm::TextList:
             return texts();
-        case Form::Emails:
+        case ValueForm::Emails:
             return emails(texts());
-        case Form::Channels:
+        case ValueForm::Channels:
             return channels(texts());
-        case Form::Selector:
+        case ValueForm::Selector:
             if (value.isObject() && isTexts(value.toObject()))
                 return selector(value.toObject(), member.words, pointer);
             return fitting(value, false,
                            u"must be an object with texts. Put a number into quotes."_s);
-        case Form::Environments:
+        case ValueForm::Environments:
             return list(value, environmentMembers(), member.name, pointer);
-        case Form::Targets:
+        case ValueForm::Targets:
             return list(value, targetMembers(), member.name, pointer);
         }
         return value;
@@ -404,10 +405,10 @@ QJsonObject sparse(const QJsonObject &object, const Members &members)
         QJsonValue value = object.value(member.name);
         if (value.isUndefined() || value == member.defaultIn(object))
             continue;
-        if (member.form == Form::Environments || member.form == Form::Targets) {
+        if (member.form == ValueForm::Environments || member.form == ValueForm::Targets) {
             QJsonArray inner;
             for (const QJsonValue &one : value.toArray())
-                inner.append(sparse(one.toObject(), member.form == Form::Targets
+                inner.append(sparse(one.toObject(), member.form == ValueForm::Targets
                                                         ? targetMembers()
                                                         : environmentMembers()));
             value = inner;

@@ -246,6 +246,31 @@ private:
                 });
     }
 
+    static bool isDefault(const QJsonObject &workflow)
+    {
+        return workflow.value("is_default"_L1).toBool();
+    }
+
+    void checkDefaults(const ByName &before, const ByName &after)
+    {
+        for (const auto &[name, workflow] : after) {
+            for (const auto &[other, there] : before) {
+                if (isDefault(workflow) && isDefault(there) && !after.contains(other))
+                    fault(
+                        StepObject::Workflow, name, u"/is_default"_s,
+                        u"“%1” is the default already. Add it to the file without this key."_s.arg(
+                            other));
+            }
+            const auto second =
+                std::find_if(after.begin(), after.end(), [&, own = name](const auto &one) {
+                    return one.first < own && isDefault(one.second);
+                });
+            if (isDefault(workflow) && second != after.end())
+                fault(StepObject::Workflow, name, u"/is_default"_s,
+                      u"“%1” is a default, too. There can be only one."_s.arg(second->first));
+        }
+    }
+
     void planWorkflows()
     {
         const ByName before = workflowsOf(m_current.workflows);
@@ -264,26 +289,8 @@ private:
                 fault(StepObject::Workflow, name, u"/approver_role"_s,
                       noSuch(u"role"_s, role, m_roles.values()));
         }
+        checkDefaults(before, after);
         // Only one workflow can be the default, so the current one must lose the flag first.
-        const auto isDefault = [](const QJsonObject &workflow) {
-            return workflow.value("is_default"_L1).toBool();
-        };
-        for (const auto &[name, workflow] : after) {
-            for (const auto &[other, there] : before) {
-                if (isDefault(workflow) && isDefault(there) && !after.contains(other))
-                    fault(
-                        StepObject::Workflow, name, u"/is_default"_s,
-                        u"“%1” is the default already. Add it to the file without this key."_s.arg(
-                            other));
-            }
-            const auto second =
-                std::find_if(after.begin(), after.end(), [&, own = name](const auto &one) {
-                    return one.first < own && isDefault(one.second);
-                });
-            if (isDefault(workflow) && second != after.end())
-                fault(StepObject::Workflow, name, u"/is_default"_s,
-                      u"“%1” is a default, too. There can be only one."_s.arg(second->first));
-        }
         for (const auto &[name, wanted] : after) {
             const auto there = before.find(name);
             if (there != before.end() && isDefault(there->second) && !isDefault(wanted))

@@ -201,9 +201,7 @@ Result<CommandLine> commandLineFrom(const QStringList &arguments)
     return line;
 }
 
-QString helpText(const QString &command)
-{
-    static const QString text = uR"(sb-server - the server of Secret Broker
+static const QString wholeHelp = uR"(sb-server - the server of Secret Broker
 
   sb-server dev --data-dir DIR [--listen ADDR:PORT] [--ready-file FILE]
       Runs a complete server for development, with a private PostgreSQL in DIR, new
@@ -281,9 +279,11 @@ server rejected a setting when it used it, such as the PIN of an HSM, a key that
 match the database, or the first administrator. After 2 and 78, a restart does not help.
 )"_s;
 
+QString helpText(const QString &command)
+{
     if (command.isEmpty())
-        return text;
-    const QStringList parts = text.split(u"\n\n"_s);
+        return wholeHelp;
+    const QStringList parts = wholeHelp.split(u"\n\n"_s);
     const auto part = std::find_if(parts.begin(), parts.end(), [&](const QString &each) {
         return each.startsWith(u"  sb-server "_s + command);
     });

@@ -267,7 +267,10 @@ void addUsers(http::RouteTable &table, const Handlers &all)
                      .path = routes::userIdentity,
                      .permission = permissions::userEdit,
                      .handler = to(all.userIdentities, &Identities::unlink)});
+}
 
+void addTokensAndSessions(http::RouteTable &table, const Handlers &all)
+{
     using Tokens = handlers::UserTokenHandler;
     // Users need no permission for their own tokens, so the service checks access.
     table.push_back({.method = Method::Get,
@@ -374,6 +377,7 @@ void addIdentityRoutes(http::RouteTable &table, const Handlers &handlers)
     addProviderLogin(table, handlers);
     addBrowserLogins(table, handlers);
     addUsers(table, handlers);
+    addTokensAndSessions(table, handlers);
     addRoles(table, handlers);
 }
 
