@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
-"""Runs clang-tidy on sources in batches: lint.py BUILD_DIR FILE…
+"""Runs clang-tidy on sources in batches: lint.py [--no-analyzer] BUILD_DIR FILE…
 
 clang-tidy spends most of its time on headers. Files with the same compiler flags are therefore
 checked as one text. A file of server/services takes 1.8 s of CPU time with SHALLOW, but 12 s alone
 at full depth. Findings are reported with the name and line of the original file. Files that define
 the same name go to different batches. A batch that does not compile is divided.
 """
+import argparse
 import concurrent.futures
 import functools
 import json
@@ -81,7 +82,8 @@ def batches(alike):
 
 
 class Linter:
-    def __init__(self, build, root):
+    def __init__(self, build, root, options):
+        self.options = options
         self.directory = os.path.join(build, "lint")
         self.root = root
         self.header_filter = "^" + re.escape(root) + "/(shared|server|agent|cli|console|tests|benchmarks)/"
@@ -99,8 +101,8 @@ class Linter:
         path = os.path.join(self.directory, os.path.relpath(files[0], self.root).replace("/", "_"))
         with open(path, "w", encoding="utf-8") as out:
             out.write("\n".join(text) + "\n")
-        done = subprocess.run(["clang-tidy", "--quiet", f"--config={config}", f"--header-filter={self.header_filter}", path, "--",
-                               *flags, *SHALLOW], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, check=False)
+        done = subprocess.run(["clang-tidy", "--quiet", f"--config={config}", f"--header-filter={self.header_filter}", *self.options,
+                               path, "--", *flags, *SHALLOW], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, check=False)
         findings, misfits = self.sort_out(done.stdout, path, origin)
         if done.returncode != 0 and not findings and not misfits:
             findings.append(f"clang-tidy ended with {done.returncode}: {done.stderr.strip()}")
@@ -140,7 +142,12 @@ class Linter:
 
 
 def main():
-    build, wanted = os.path.abspath(sys.argv[1]), {os.path.abspath(file) for file in sys.argv[2:]}
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--no-analyzer", action="store_true", help="leave out the static analyzer, which takes minutes for some files")
+    parser.add_argument("build")
+    parser.add_argument("files", nargs="+")
+    given = parser.parse_args()
+    build, wanted = os.path.abspath(given.build), {os.path.abspath(file) for file in given.files}
     root = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
     alike, known = {}, set()
     for entry in json.load(open(os.path.join(build, "compile_commands.json"), encoding="utf-8")):
@@ -150,7 +157,8 @@ def main():
     if wanted - known:
         sys.exit("not part of the build: " + ", ".join(sorted(wanted - known)))
 
-    linter, seen, checked = Linter(build, root), set(), 0
+    linter = Linter(build, root, ["--checks=-clang-analyzer-*"] if given.no_analyzer else [])
+    seen, checked = set(), 0
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         runs = {pool.submit(linter.run, *batch): batch[-1] for batch in batches(alike)}
         for run in concurrent.futures.as_completed(runs):
