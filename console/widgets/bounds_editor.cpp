@@ -92,6 +92,7 @@ BoundsEditor::BoundsEditor(const QStringList &keys, QWidget *parent)
     for (const QString &key : keys)
         addLine(key);
     std::vector<std::pair<QString, QString>> providers;
+    providers.reserve(std::size(api::providerTypes));
     for (const api::ProviderType &type : api::providerTypes)
         providers.emplace_back(type.label.toString(), type.name.toString());
     setChoices(u"provider_type"_s, providers);

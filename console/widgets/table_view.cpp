@@ -479,7 +479,7 @@ void TableView::focusInEvent(QFocusEvent *event)
     // user has not selected.
     if (currentIndex().isValid())
         return QTableView::focusInEvent(event);
-    QAbstractScrollArea::focusInEvent(event);
+    QAbstractScrollArea::focusInEvent(event); // NOLINT(bugprone-parent-virtual-call)
     viewport()->update();
 }
 
