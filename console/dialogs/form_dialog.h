@@ -68,7 +68,7 @@ protected:
         return m_call.ending<T>([this](const client::Answer<T> &answer) {
             if (!answer)
                 return fail(answer.error());
-            if constexpr (requires(const T &object) { object.id; })
+            if constexpr (requires { T::id; })
                 Q_EMIT made(answer->id);
             accept();
         });

@@ -82,6 +82,7 @@ MintAgentDialog::MintAgentDialog(Session &session, QWidget *parent)
 void MintAgentDialog::addStores()
 {
     std::vector<TickList::Choice> providers;
+    providers.reserve(api::providerTypes.size());
     for (const api::ProviderType &type : api::providerTypes)
         providers.emplace_back(type.label.toString(), type.name.toString());
     ticks(u"scope/providers"_s, tr("&Providers"), &NewAgent::providers, providers,
