@@ -14,7 +14,6 @@ using test::PostgresFixture;
 using test::ProviderBench;
 using test::ProviderManners;
 using test::Reply;
-using test::ScriptedProvider;
 using test::valueIn;
 namespace routes = contract::routes;
 
