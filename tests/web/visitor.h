@@ -4,14 +4,15 @@
 
 #include "tests/support/chromium.h"
 
-#include <source_location>
+#include <experimental/source_location>
 
 namespace sb::test {
 
 class Visitor
 {
 public:
-    using Where = std::source_location;
+    /// clang-tidy 14 does not know std::source_location.
+    using Where = std::experimental::source_location;
 
     Visitor();
 
