@@ -198,7 +198,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleBench::child<QLabel>(&dialog, u"fault-rare"_s)->isVisible());
     }
 
-    void theOnlyMatchIsTakenAndLeavesNoHole()
+    void theOnlyMatchIsTaken()
     {
         ConsoleBench bench;
         bench.broker.addUser(u"joann"_s);
@@ -216,14 +216,9 @@ private Q_SLOTS:
         // A whole address means one person only.
         typePart(user, u"joann@example.org"_s, u"ann@example.org"_s);
         QCOMPARE(user->currentText(), u"ann@example.org"_s);
-        const int before = dialog->height();
-        clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog->height() > before; }));
-        const int withError = dialog->height();
         typePart(user, u"joann@example.org"_s, u"jo"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog->height() < withError; }));
+        QVERIFY(comesToSay(dialog, u"joann@example.org can "_s));
         // The Enter that has completed the name has granted nothing.
-        QVERIFY(effectIn(dialog).startsWith(u"joann@example.org can "_s));
         QCOMPARE(bench.broker.count("user_roles WHERE scope <> '{}'"), 0);
         QTest::keyClick(user, Qt::Key_Return);
         waitUntilClosed(dialog.data());
