@@ -220,34 +220,35 @@ int rotate(Session &session, const Invocation &given)
         u"The secret is shown only once. Store it now."_s);
 }
 
-int listJobs(Session &session, const Invocation &given)
+Command jobList()
 {
     namespace names = contract::query_names;
-    session.requireLogin();
-    client::Query filters;
-    for (const auto &[option, name] :
-         {std::pair(u"--status"_s, names::status), std::pair(u"--job-type"_s, names::jobType)}) {
-        if (given.has(option))
-            filters.emplace_back(name, given.value(option));
-    }
-    for (const auto &[option, name, kind] :
-         {std::tuple(u"--agent-id"_s, names::agentId, &agentRoutes),
-          std::tuple(u"--request-id"_s, names::requestId, &requestRoutes)}) {
-        if (!given.has(option))
-            continue;
-        const auto id = lookUpId(session, *kind, given.value(option));
-        filters.emplace_back(name, id);
-    }
-    return showPage(session, given, contract::pathOf(routes::jobs), filters,
-                    {{u"ID"_s, u"id"_s},
-                     {u"TYPE"_s, u"job_type"_s},
-                     {u"STATUS"_s, u"status"_s},
-                     {u"ATTEMPTS"_s, u"attempts"_s},
-                     {u"AGENT"_s, u"claimed_by"_s},
-                     {u"SECRET"_s, u"secret_ref"_s, Shown::AtTerminal},
-                     {u"REQUEST"_s, u"request_id"_s},
-                     {u"CREATED"_s, u"created_at"_s},
-                     {u"ERROR"_s, u"error"_s}});
+    return listing(
+        {.word = u"job"_s, .routes = jobRoutes}, u"List the jobs of agents, newest first"_s,
+        {{u"ID"_s, u"id"_s},
+         {u"TYPE"_s, u"job_type"_s},
+         {u"STATUS"_s, u"status"_s},
+         {u"ATTEMPTS"_s, u"attempts"_s},
+         {u"AGENT"_s, u"claimed_by"_s},
+         {u"SECRET"_s, u"secret_ref"_s, Shown::AtTerminal},
+         {u"REQUEST"_s, u"request_id"_s},
+         {u"CREATED"_s, u"created_at"_s},
+         {u"ERROR"_s, u"error"_s}},
+        {.filters = {{{.name = u"--status"_s,
+                       .valueName = u"STATUS"_s,
+                       .help = u"Only jobs with this status"_s,
+                       .words = api::allWords<api::JobStatus>()},
+                      names::status},
+                     {{u"--job-type"_s, u"patch|read|discover"_s, u"Only jobs of this type"_s},
+                      names::jobType},
+                     {.option = {u"--agent-id"_s, u"AGENT"_s,
+                                 u"Only jobs that this agent has claimed"_s},
+                      .parameter = names::agentId,
+                      .find = finderOf(agentRoutes)},
+                     {.option = {u"--request-id"_s, u"REQUEST"_s, u"Only jobs of this request"_s},
+                      .parameter = names::requestId,
+                      .find = finderOf(requestRoutes)}},
+         .examples = {u"--status failed"_s, u"--agent-id edge-1 --limit 10"_s}});
 }
 
 std::vector<Column> jobColumns()
@@ -335,19 +336,7 @@ std::vector<Command> adminCommands()
                  u"can take them."_s,
          .examples = {u"sbctl agent revoke edge-1 --reason \"the cluster is gone\""_s},
          .run = revoke},
-        {.words = {u"job"_s, u"list"_s},
-         .options =
-             withPaging({{.name = u"--status"_s,
-                          .valueName = u"STATUS"_s,
-                          .help = u"Only jobs with this status"_s,
-                          .words = api::allWords<api::JobStatus>()},
-                         {u"--job-type"_s, u"patch|read|discover"_s, u"Only jobs of this type"_s},
-                         {u"--agent-id"_s, u"AGENT"_s, u"Only jobs that this agent has claimed"_s},
-                         {u"--request-id"_s, u"REQUEST"_s, u"Only jobs of this request"_s}}),
-         .help = u"List the jobs of agents, newest first"_s,
-         .examples = {u"sbctl job list --status failed"_s,
-                      u"sbctl job list --agent-id edge-1 --limit 10"_s},
-         .run = listJobs},
+        jobList(),
         showing({.word = u"job"_s, .sample = u"7c9e6679"_s, .routes = jobRoutes}, u"Show a job"_s,
                 jobColumns()),
         {.words = {u"audit"_s},

@@ -31,14 +31,20 @@ int showPage(Session &session, const Invocation &given, const QString &path,
             query.emplace_back(name, given.value(u"--"_s + name));
     }
     const auto page = session.get(path, query);
-    QJsonValue list = page.value;
-    if (forPeople && session.form() != OutputForm::Json && terminalWidth()) {
+    // The list of secrets is an object with `items` and `total`.
+    const bool hasTotal = page.value.isObject();
+    const bool isJson = session.form() == OutputForm::Json;
+    QJsonValue list = hasTotal ? page.value[u"items"] : page.value;
+    if (forPeople && !isJson && terminalWidth()) {
         QJsonArray rows;
-        for (const QJsonValue &row : page.value.toArray())
+        for (const QJsonValue &row : list.toArray())
             rows.append(forPeople(row.toObject()));
         list = rows;
     }
-    const int shown = session.showList(list, columns);
+    const int shown =
+        hasTotal && isJson ? session.showObject(page.value, {}) : session.showList(list, columns);
+    if (hasTotal && !isJson)
+        printNote(u"Total: %1"_s.arg(page.value[u"total"].toInteger()));
     printHowToContinue(page);
     return shown;
 }

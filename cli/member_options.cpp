@@ -40,6 +40,8 @@ Result<QJsonValue> valueOf(const MemberOption &member, const QStringList &given)
                            u"%1 needs a duration such as 14d, 2h30m or 90m."_s.arg(member.option));
         return QJsonValue(qint64(duration->count()));
     }
+    case MemberForm::Texts:
+        return QJsonValue(QJsonArray::fromStringList(given));
     case MemberForm::List:
         break;
     }
@@ -66,8 +68,9 @@ std::vector<Option> optionsOf(const std::vector<MemberOption> &members)
     std::vector<Option> options;
     options.reserve(members.size());
     for (const MemberOption &member : members)
-        options.push_back(
-            {member.option, member.valueName, member.help, member.form == MemberForm::List});
+        options.push_back({member.option, member.valueName, member.help,
+                           member.form == MemberForm::List || member.form == MemberForm::Texts,
+                           member.words});
     return options;
 }
 

@@ -19,6 +19,8 @@ enum class MemberForm {
     Seconds,
     /// Repeatable. A single `none` empties the list.
     List,
+    /// Repeatable. `none` is a text like any other.
+    Texts,
 };
 
 struct MemberOption
@@ -30,6 +32,8 @@ struct MemberOption
     MemberForm form = MemberForm::Text;
     /// The value `none` removes the member.
     bool mayBeNone = false;
+    /// The only values, if there are too many for `valueName`.
+    QStringList words = {};
 };
 
 [[nodiscard]] std::vector<Option> optionsOf(const std::vector<MemberOption> &members);

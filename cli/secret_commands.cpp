@@ -1,5 +1,4 @@
 #include "cli/command_groups.h"
-#include "cli/listing.h"
 #include "cli/object_columns.h"
 #include "cli/object_commands.h"
 #include "shared/api/discovered_secret.h"
@@ -15,40 +14,14 @@ namespace names = contract::query_names;
 
 namespace {
 
-client::Query queryFrom(const Invocation &given)
+std::vector<Column> secretListColumns()
 {
-    static const std::vector<std::pair<QString, QString>> parameters{
-        {u"--cluster"_s, names::clusterName}, {u"--provider"_s, names::provider},
-        {u"--prefix"_s, names::refPrefix},    {u"--status"_s, names::status},
-        {u"--label"_s, names::label},         {u"--limit"_s, names::limit},
-        {u"--cursor"_s, names::cursor}};
-    client::Query query;
-    for (const auto &[option, parameter] : parameters) {
-        for (const QString &value : given.options.value(option))
-            query.emplace_back(parameter, value);
-    }
-    return query;
-}
-
-int listSecrets(Session &session, const Invocation &given)
-{
-    session.requireLogin();
-    const auto page = session.get(contract::pathOf(routes::secrets), queryFrom(given));
-    const QJsonValue items = page.value[u"items"];
-    int shown = exit_codes::done;
-    if (session.form() == OutputForm::Json) {
-        shown = session.showObject(page.value, {});
-    } else {
-        auto columns = listColumnsOf<api::DiscoveredSecret>(
-            {u"id", u"cluster_name", u"provider_type", u"secret_ref", u"status", u"version",
-             u"last_seen_at", u"labels"});
-        columns.insert(columns.begin() + 3,
-                       {u"MOUNT"_s, u"provider_config/kvMount"_s, Shown::AtTerminal});
-        shown = session.showList(items, columns);
-        printNote(u"Total: %1"_s.arg(page.value[u"total"].toInteger()));
-    }
-    printHowToContinue(page);
-    return shown;
+    auto columns = listColumnsOf<api::DiscoveredSecret>({u"id", u"cluster_name", u"provider_type",
+                                                         u"secret_ref", u"status", u"version",
+                                                         u"last_seen_at", u"labels"});
+    columns.insert(columns.begin() + 3,
+                   {u"MOUNT"_s, u"provider_config/kvMount"_s, Shown::AtTerminal});
+    return columns;
 }
 
 /// Writes `key=value` pairs as members of an object. Returns false if one has no key.
@@ -114,20 +87,26 @@ int discover(Session &session, const Invocation &given)
 
 std::vector<Command> secretCommands()
 {
+    const Subject secret{.word = u"secret"_s, .sample = u"shop/db"_s, .routes = secretRoutes};
     return {
-        {.words = {u"secret"_s, u"list"_s},
-         .options = withPaging(
-             {{u"--cluster"_s, u"CLUSTER"_s, u"Only secrets of this cluster"_s},
-              {u"--provider"_s, u"PROVIDER"_s, u"Only secrets in stores of this type"_s},
-              {u"--prefix"_s, u"TEXT"_s, u"Only secrets whose path begins with this text"_s},
-              {u"--status"_s, u"present|missing"_s, u"Only secrets with this status"_s},
-              {u"--label"_s, u"KEY:VALUE"_s, u"Only secrets with this label"_s, true}}),
-         .help = u"List secrets that agents have discovered\n\nThe list has no values. “sbctl "
-                 u"request read” requests them."_s,
-         .examples = {u"sbctl secret list --prefix shop/"_s},
-         .run = listSecrets},
-        showing({.word = u"secret"_s, .sample = u"shop/db"_s, .routes = secretRoutes},
-                u"Show a discovered secret, without its values"_s,
+        listing(
+            secret,
+            u"List secrets that agents have discovered\n\nThe list has no values. “sbctl "
+            u"request read” requests them."_s,
+            secretListColumns(),
+            {.filters =
+                 {{{u"--cluster"_s, u"CLUSTER"_s, u"Only secrets of this cluster"_s},
+                   names::clusterName},
+                  {{u"--provider"_s, u"PROVIDER"_s, u"Only secrets in stores of this type"_s},
+                   names::provider},
+                  {{u"--prefix"_s, u"TEXT"_s, u"Only secrets whose path begins with this text"_s},
+                   names::refPrefix},
+                  {{u"--status"_s, u"present|missing"_s, u"Only secrets with this status"_s},
+                   names::status},
+                  {{u"--label"_s, u"KEY:VALUE"_s, u"Only secrets with this label"_s, true},
+                   names::label}},
+             .examples = {u"--prefix shop/"_s}}),
+        showing(secret, u"Show a discovered secret, without its values"_s,
                 columnsOf<api::DiscoveredSecret>()),
         {.words = {u"job"_s, u"discover"_s},
          .positionals = {u"provider"_s},

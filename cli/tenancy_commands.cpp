@@ -23,33 +23,6 @@ NamedObject environmentOf(Session &session, const Invocation &given)
                   lookUpEnvironment(session, given.argument(environmentName)));
 }
 
-int listEnvironments(Session &session, const Invocation &given)
-{
-    session.requireLogin();
-    if (!given.has(u"--project"_s))
-        return session.showList(
-            fetchAll(session, contract::pathOf(routes::environments)),
-            listColumnsOf<api::Environment>({u"id", u"project_id", u"name", u"type", u"targets"}));
-    const auto project = lookUpId(session, projectRoutes, given.value(u"--project"_s));
-    const auto list = fetchAll(session, contract::pathOf(routes::projectEnvironments, {project}));
-    return session.showList(list,
-                            listColumnsOf<api::Environment>({u"id", u"name", u"type", u"targets"}));
-}
-
-int createEnvironment(Session &session, const Invocation &given)
-{
-    session.requireLogin();
-    const auto project = lookUpId(session, projectRoutes, given.argument(projectName));
-    QJsonObject object{{u"project_id"_s, project}, {u"name"_s, given.argument(u"name"_s)}};
-    if (given.has(u"--type"_s))
-        object.insert(u"type"_s, given.value(u"--type"_s));
-    const auto made = createObject(session, environmentRoutes, object);
-    return reportCreation(session,
-                          u"Created environment “%1/%2”."_s.arg(given.argument(projectName),
-                                                                given.argument(u"name"_s)),
-                          made);
-}
-
 /// Parses targets such as `provider_type=vault,cluster_name=edge,secret_ref_prefix=app/`.
 QJsonArray targetsFrom(const QStringList &texts)
 {
@@ -92,23 +65,32 @@ int setType(Session &session, const Invocation &given)
                         environment.id(), u"updated"_s);
 }
 
-std::vector<Command> environmentCommands()
+std::vector<Command> environmentCommands(const Subject &project)
 {
+    const Subject environment{.word = u"environment"_s,
+                              .sample = u"shop/prod"_s,
+                              .routes = environmentRoutes,
+                              .argument = environmentName,
+                              .find = lookUpEnvironment};
     return {
-        {.words = {u"environment"_s, u"list"_s},
-         .options = {{u"--project"_s, u"PROJECT"_s, u"Only environments of this project"_s}},
-         .help = u"List environments and their targets, which are the places of their secrets"_s,
-         .examples = {u"sbctl environment list --project shop"_s},
-         .run = listEnvironments},
-        {.words = {u"environment"_s, u"create"_s},
-         .positionals = {projectName, u"name"_s},
-         .options = {{.name = u"--type"_s,
-                      .valueName = u"TYPE"_s,
-                      .help = u"Type of the environment (default: other)"_s,
-                      .words = api::allWords<api::EnvironmentType>()}},
-         .help = u"Create an environment in a project"_s,
-         .examples = {u"sbctl environment create shop prod --type prod"_s},
-         .run = createEnvironment},
+        listingAll(
+            environment,
+            u"List environments and their targets, which are the places of their secrets"_s,
+            listColumnsOf<api::Environment>({u"id", u"project_id", u"name", u"type", u"targets"}),
+            {.filters = {{.option = {u"--project"_s, u"PROJECT"_s,
+                                     u"Only environments of this project"_s},
+                          .route = routes::projectEnvironments,
+                          .find = project.find,
+                          .repeated = u"project_id"_s}},
+             .examples = {u"--project shop"_s}}),
+        creating(environment,
+                 formOf({{.option = u"--type"_s,
+                          .valueName = u"TYPE"_s,
+                          .help = u"Type of the environment (default: other)"_s,
+                          .member = u"type"_s,
+                          .words = api::allWords<api::EnvironmentType>()}}),
+                 u"Create an environment in a project"_s, u"shop prod --type prod"_s,
+                 {.owner = project, .ownerMember = u"project_id"_s}),
         {.words = {u"environment"_s, u"set-targets"_s},
          .positionals = {environmentName},
          .options = {{u"--target"_s, u"KEY=VALUE,…"_s,
@@ -131,12 +113,7 @@ std::vector<Command> environmentCommands()
                  u"change prod into another type, you also need the permission policy.edit."_s,
          .examples = {u"sbctl environment set-type shop/live --type prod"_s},
          .run = setType},
-        deleting({.word = u"environment"_s,
-                  .sample = u"shop/prod"_s,
-                  .routes = environmentRoutes,
-                  .argument = environmentName,
-                  .find = lookUpEnvironment},
-                 u"Delete an environment"_s),
+        deleting(environment, u"Delete an environment"_s),
     };
 }
 
@@ -165,7 +142,7 @@ std::vector<Command> tenancyCommands()
                            .result = u"active"_s,
                            .said = u"Restored project “%1”."_s}),
     };
-    for (Command &command : environmentCommands())
+    for (Command &command : environmentCommands(project))
         commands.push_back(std::move(command));
     return commands;
 }

@@ -1,7 +1,6 @@
 #include "cli/command_groups.h"
-#include "cli/listing.h"
-#include "cli/named_objects.h"
 #include "cli/object_columns.h"
+#include "cli/object_commands.h"
 #include "cli/report.h"
 #include "cli/terminal_text.h"
 #include "cli/time_input.h"
@@ -25,15 +24,6 @@ const ObjectRoutes tokenRoutes{
 const QString validOption = u"--valid"_s;
 constexpr std::chrono::seconds longestLifetime = std::chrono::days(365);
 constexpr std::chrono::seconds usualLifetime = std::chrono::days(90);
-
-int listTokens(Session &session, const Invocation &given)
-{
-    session.requireLogin();
-    const auto user = lookUpUser(session, given.argument(u"user"_s));
-    return showPage(session, given, contract::pathOf(routes::userTokens, {user}), {},
-                    listColumnsOf<api::ApiToken>({u"id", u"name", u"expires_at", u"last_used_at",
-                                                  u"all_permissions", u"permissions"}));
-}
 
 std::chrono::seconds lifetimeFrom(const Invocation &given)
 {
@@ -114,12 +104,12 @@ int revokeToken(Session &session, const Invocation &given)
 std::vector<Command> tokenCommands()
 {
     return {
-        {.words = {u"token"_s, u"list"_s},
-         .positionals = {u"user"_s},
-         .options = withPaging({}),
-         .help = u"List the API tokens of a service account, or your own (me)"_s,
-         .examples = {u"sbctl token list me"_s},
-         .run = listTokens},
+        listing(
+            {.word = tokenName}, u"List the API tokens of a service account, or your own (me)"_s,
+            listColumnsOf<api::ApiToken>({u"id", u"name", u"expires_at", u"last_used_at",
+                                          u"all_permissions", u"permissions"}),
+            {.filters = {{.option = {u"user"_s}, .route = routes::userTokens, .find = lookUpUser}},
+             .examples = {u"me"_s}}),
         {.words = {u"token"_s, u"create"_s},
          .positionals = {u"user"_s, u"name"_s},
          .options = {{.name = validOption,

@@ -1,7 +1,6 @@
 #include "cli/command_groups.h"
-#include "cli/listing.h"
-#include "cli/named_objects.h"
 #include "cli/object_columns.h"
+#include "cli/object_commands.h"
 #include "cli/report.h"
 #include "shared/api/user_session.h"
 #include "shared/contract/routes.h"
@@ -26,16 +25,6 @@ const ObjectRoutes sessionRoutes{.all = routes::userSessions,
 QString userNamed(Session &session, const QString &name)
 {
     return lookUpUser(session, name.isEmpty() ? u"me"_s : name);
-}
-
-int listSessions(Session &session, const Invocation &given)
-{
-    session.requireLogin();
-    const auto user = userNamed(session, given.argument(u"user"_s));
-    return showPage(
-        session, given, contract::pathOf(routes::userSessions, {user}), {},
-        listColumnsOf<api::UserSession>({u"id", u"program", u"host", u"address", u"method",
-                                         u"created_at", u"last_used_at", u"is_current"}));
 }
 
 int endOtherSessions(Session &session, const QString &user)
@@ -68,13 +57,16 @@ int endSessions(Session &session, const Invocation &given)
 std::vector<Command> userSessionCommands()
 {
     return {
-        {.words = {sessionName, u"list"_s},
-         .optionalPositionals = {u"user"_s},
-         .options = withPaging({}),
-         .help = u"List the sessions in which you are logged in\n\nWith the permission user.edit, "
-                 u"you can also list those of another user."_s,
-         .examples = {u"sbctl session list"_s, u"sbctl session list ada@example.org"_s},
-         .run = listSessions},
+        listing({.word = sessionName},
+                u"List the sessions in which you are logged in\n\nWith the permission user.edit, "
+                u"you can also list those of another user."_s,
+                listColumnsOf<api::UserSession>({u"id", u"program", u"host", u"address", u"method",
+                                                 u"created_at", u"last_used_at", u"is_current"}),
+                {.filters = {{.option = {u"user"_s},
+                              .route = routes::userSessions,
+                              .find = lookUpUser,
+                              .usual = u"me"_s}},
+                 .examples = {QString(), u"ada@example.org"_s}}),
         {.words = {sessionName, u"end"_s},
          .optionalPositionals = {sessionName},
          .options = {{allOthers, {}, u"End all sessions except the one that sbctl uses"_s},
