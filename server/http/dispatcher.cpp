@@ -83,8 +83,9 @@ void Dispatcher::stop(Pool &pool)
     {
         const std::lock_guard lock(pool.mutex);
         pool.stopping = true;
+        for (std::condition_variable *worker : pool.idle)
+            worker->notify_one();
     }
-    pool.ready.notify_all();
     for (std::thread &thread : pool.threads)
         thread.join();
 }
@@ -111,15 +112,16 @@ bool Dispatcher::enqueue(const std::shared_ptr<Call> &call)
                            : lane == Lane::Normal ? m_settings.normalQueue
                                                   : std::numeric_limits<qsizetype>::max();
     Pool &pool = poolOf(lane);
-    {
-        const std::lock_guard lock(pool.mutex);
-        Calls &queue = pool.queueOf(lane);
-        if (static_cast<qsizetype>(queue.size()) >= room)
-            return false;
-        call->queuedSince.start();
-        queue.push_back(call);
+    const std::lock_guard lock(pool.mutex);
+    Calls &queue = pool.queueOf(lane);
+    if (static_cast<qsizetype>(queue.size()) >= room)
+        return false;
+    call->queuedSince.start();
+    queue.push_back(call);
+    if (!pool.idle.empty()) {
+        pool.idle.back()->notify_one();
+        pool.idle.pop_back();
     }
-    pool.ready.notify_one();
     return true;
 }
 
@@ -133,26 +135,30 @@ void Dispatcher::run(Task task)
 
 void Dispatcher::loop(Pool &pool)
 {
-    for (;;) {
-        std::shared_ptr<Call> call;
-        {
-            std::unique_lock lock(pool.mutex);
-            pool.ready.wait(lock, [&] { return pool.stopping || !pool.next().empty(); });
-            Calls &queue = pool.next();
-            if (queue.empty())
-                break;
-            if (&queue != &pool.reserved)
-                pool.peopleInARow = &queue == &pool.normal ? pool.peopleInARow + 1 : 0;
-            call = std::move(queue.front());
-            queue.pop_front();
+    std::condition_variable wakeUp;
+    std::unique_lock lock(pool.mutex);
+    while (!pool.stopping || !pool.next().empty()) {
+        Calls &queue = pool.next();
+        if (queue.empty()) {
+            pool.idle.push_back(&wakeUp);
+            wakeUp.wait(lock);
+            std::erase(pool.idle, &wakeUp);
+            continue;
         }
+        if (&queue != &pool.reserved)
+            pool.peopleInARow = &queue == &pool.normal ? pool.peopleInARow + 1 : 0;
+        std::shared_ptr<Call> call = std::move(queue.front());
+        queue.pop_front();
+        lock.unlock();
         perform(*call);
-        const std::lock_guard lock(m_finishedMutex);
+        lock.lock();
+        const std::lock_guard finishing(m_finishedMutex);
         m_finished.push_back(std::move(call));
         // The event loop collects all results at once.
         if (m_finished.size() == 1)
             Q_EMIT hasFinished();
     }
+    lock.unlock();
     if (m_onThreadEnd)
         m_onThreadEnd();
 }

@@ -104,7 +104,9 @@ private:
     struct Pool
     {
         std::mutex mutex;
-        std::condition_variable ready;
+        /// The worker that finished last gets the next call. Its connection to the database is open
+        /// and has its statements prepared, and a quiet server needs few connections.
+        std::vector<std::condition_variable *> idle;
         /// Served before `normal`.
         Calls reserved;
         Calls normal;

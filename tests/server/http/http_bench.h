@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <atomic>
 #include <memory>
+#include <unistd.h>
 
 #include <QCoreApplication>
 #include <QElapsedTimer>
@@ -146,6 +147,9 @@ struct HttpBench
         });
         add(Method::Get, "/none", Lane::Normal,
             [](const http::Request &) { return Response::noContent(); });
+        add(Method::Get, "/worker", Lane::Normal, [](const http::Request &) {
+            return Response::json('[' + QByteArray::number(::gettid()) + ']');
+        });
         add(Method::Get, "/throw", Lane::Normal,
             [](const http::Request &) -> Response { throw std::runtime_error("inside text"); });
         add(Method::Get, "/wait", Lane::Normal, [this](const http::Request &) {

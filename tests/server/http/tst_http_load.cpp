@@ -66,6 +66,7 @@ private Q_SLOTS:
     void peopleComeBeforeAgentsThatAsk();
     void agentsThatAskGetTheirTurn();
     void aPauseTakesNoWorker();
+    void oneWorkerServesCallsInARow();
     void theGoneAreNotServed();
     void drainParksNothing();
     void busyAnswerNamesTheRequest();
@@ -274,6 +275,23 @@ void TestHttpLoad::aPauseTakesNoWorker()
         QVERIFY(receive(*socket, "\r\n\r\n").startsWith("HTTP/1.1 204"));
     QVERIFY(timer.elapsed() >= 300);
     QVERIFY(timer.elapsed() < 20 * 300);
+}
+
+/// Each worker that serves a call opens a connection to the database.
+void TestHttpLoad::oneWorkerServesCallsInARow()
+{
+    const HttpBench bench;
+    const auto socket = connected(bench);
+    QList<QByteArray> workers;
+    for (int call = 0; call < 20; ++call) {
+        socket->write("GET /worker HTTP/1.1\r\nHost: a\r\n\r\n");
+        const QByteArray answer = receive(*socket, "]");
+        QVERIFY(answer.startsWith("HTTP/1.1 200"));
+        workers.append(answer.sliced(answer.lastIndexOf('[')));
+    }
+    // A worker whose thread starts late takes over, but none gets a second turn.
+    workers.erase(std::unique(workers.begin(), workers.end()), workers.end());
+    QVERIFY(workers.size() <= http::WorkerSettings().workers);
 }
 
 /// A job claimed for a closed connection would be leased without an agent.
