@@ -123,7 +123,8 @@ int exitCodeBeforeServing(const core::Result<config::ServerConfig> &config)
     const QStringList refusals = config::refusalsToServe(*config);
     for (const QString &refusal : refusals)
         complain(refusal);
-    const auto tls = config->tls ? loadTlsOf(*config->tls) : core::Result<http::LoadedTls>();
+    const auto tls =
+        config->tls ? config::loadTls(*config->tls) : core::Result<config::LoadedTls>();
     if (!tls)
         complain(u"SB_TLS_CERT_FILE, SB_TLS_KEY_FILE: "_s + tls.error().message);
     if (!refusals.isEmpty())

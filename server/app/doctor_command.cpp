@@ -38,7 +38,7 @@ void checkTls(CheckReport &report, const config::ServerConfig &config)
 {
     if (!config.tls)
         return;
-    const auto tls = loadTlsOf(*config.tls);
+    const auto tls = config::loadTls(*config.tls);
     if (!tls) {
         report.bad(u"certificate"_s, tls.error().message);
         return;

@@ -28,13 +28,6 @@ QString stampOf(const QString &path)
 
 } // namespace
 
-core::Result<http::LoadedTls> loadTlsOf(const config::TlsSettings &settings)
-{
-    return http::loadTls({.certificate = settings.certificateFile,
-                          .key = settings.keyFile,
-                          .clientIssuers = settings.agentIssuersFile});
-}
-
 TlsKeeper::TlsKeeper(const config::TlsSettings &settings, metrics::Metrics &metrics,
                      std::chrono::milliseconds interval)
     : m_settings(settings), m_metrics(metrics)
@@ -46,7 +39,7 @@ TlsKeeper::TlsKeeper(const config::TlsSettings &settings, metrics::Metrics &metr
 core::Result<QSslConfiguration> TlsKeeper::load()
 {
     m_stamps = stamps();
-    const auto loaded = loadTlsOf(m_settings);
+    const auto loaded = config::loadTls(m_settings);
     if (!loaded)
         return core::failure(loaded);
     m_metrics.setCertificateEnd(static_cast<double>(loaded->notAfter.toSecsSinceEpoch()));
@@ -71,7 +64,7 @@ void TlsKeeper::reload()
 void TlsKeeper::look()
 {
     // Retry without a file change: a certificate that was not valid yet becomes valid with time.
-    if (stamps() != m_stamps || (m_isFailing && loadTlsOf(m_settings)))
+    if (stamps() != m_stamps || (m_isFailing && config::loadTls(m_settings)))
         reload();
 }
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "server/config/server_config.h"
+#include "server/config/tls_configuration.h"
 #include "server/http/server.h"
-#include "server/http/tls_configuration.h"
 #include "server/metrics/metrics.h"
 
 #include <chrono>
@@ -15,9 +15,6 @@
 #include <QTimer>
 
 namespace sb::app {
-
-/// Loads the files that `settings` names. See http::loadTls.
-[[nodiscard]] core::Result<http::LoadedTls> loadTlsOf(const config::TlsSettings &settings);
 
 class TlsKeeper : public QObject
 {

@@ -29,10 +29,13 @@ enum class ProxyHeader { XForwardedFor, Forwarded };
 /// Paths of PEM files.
 struct TlsSettings
 {
+    /// The server's certificate first, then its issuers up to the root.
     QString certificateFile = {};
+    /// RSA or EC, not encrypted, readable by the owner only.
     QString keyFile = {};
     AgentMtls agents = AgentMtls::Off;
-    /// CA certificates that issue the agents' client certificates.
+    /// CA certificates that issue the agents' client certificates. If empty, the server asks for
+    /// none.
     QString agentIssuersFile = {};
 };
 

@@ -15,6 +15,4 @@ sb_add_library(sb_http MOC
         server.cpp
         session_cookie.cpp
         target.cpp
-        tls_configuration.cpp
-    PUBLIC sb_domain sb_codec Qt6::Network Qt6::HttpServer
-    PRIVATE sb_crypto OpenSSL::Crypto)
+    PUBLIC sb_domain sb_codec Qt6::Network Qt6::HttpServer)

@@ -1,9 +1,9 @@
 // A server with a few routes and a raw client, for the tests of the HTTP server.
 #pragma once
 
+#include "server/config/tls_configuration.h"
 #include "server/http/error_mapping.h"
 #include "server/http/server.h"
-#include "server/http/tls_configuration.h"
 #include "tests/support/test_authority.h"
 
 #include <algorithm>
@@ -221,9 +221,9 @@ inline const TestAuthority &authority()
 inline QSslConfiguration tlsOf(const Issued &issued)
 {
     const QTemporaryDir dir;
-    const auto loaded =
-        http::loadTls({.certificate = writeFile(dir.path(), u"cert.pem"_s, issued.certificate),
-                       .key = writeFile(dir.path(), u"key.pem"_s, issued.key)});
+    const auto loaded = config::loadTls(
+        {.certificateFile = writeFile(dir.path(), u"cert.pem"_s, issued.certificate),
+         .keyFile = writeFile(dir.path(), u"key.pem"_s, issued.key)});
     if (!loaded)
         qFatal("%s", qPrintable(loaded.error().message));
     return loaded->configuration;

@@ -1,5 +1,5 @@
 // Accepted certificate and key files, and the error messages for others.
-#include "server/http/tls_configuration.h"
+#include "server/config/tls_configuration.h"
 #include "tests/support/test_authority.h"
 
 #include <QSslKey>
@@ -42,8 +42,8 @@ void TestTlsConfiguration::takesBothKinds()
     const Issued issued =
         m_authority.issue({.commonName = u"a"_s, .validUntil = 7200, .key = kind});
     const auto loaded =
-        http::loadTls({.certificate = writeFile(m_dir.path(), u"cert"_s, issued.certificate),
-                       .key = writeFile(m_dir.path(), u"key"_s, issued.key)});
+        config::loadTls({.certificateFile = writeFile(m_dir.path(), u"cert"_s, issued.certificate),
+                         .keyFile = writeFile(m_dir.path(), u"key"_s, issued.key)});
     QVERIFY2(loaded, qPrintable(loaded ? QString() : loaded.error().message));
     QCOMPARE(loaded->configuration.privateKey().algorithm(), algorithm);
     QCOMPARE(loaded->configuration.peerVerifyMode(), QSslSocket::VerifyNone);
@@ -55,8 +55,9 @@ void TestTlsConfiguration::takesAChain()
 {
     const Issued issued = m_authority.issueLocal();
     const QByteArray chain = issued.certificate + m_authority.certificate();
-    const auto loaded = http::loadTls({.certificate = writeFile(m_dir.path(), u"cert"_s, chain),
-                                       .key = writeFile(m_dir.path(), u"key"_s, issued.key)});
+    const auto loaded =
+        config::loadTls({.certificateFile = writeFile(m_dir.path(), u"cert"_s, chain),
+                         .keyFile = writeFile(m_dir.path(), u"key"_s, issued.key)});
     QVERIFY(loaded);
     QCOMPARE(loaded->configuration.localCertificateChain().size(), 2);
 }
@@ -64,10 +65,10 @@ void TestTlsConfiguration::takesAChain()
 void TestTlsConfiguration::asksForCertificatesOnlyWithIssuers()
 {
     const Issued issued = m_authority.issueLocal();
-    const auto loaded = http::loadTls(
-        {.certificate = writeFile(m_dir.path(), u"cert"_s, issued.certificate),
-         .key = writeFile(m_dir.path(), u"key"_s, issued.key),
-         .clientIssuers = writeFile(m_dir.path(), u"ca"_s, m_authority.certificate())});
+    const auto loaded = config::loadTls(
+        {.certificateFile = writeFile(m_dir.path(), u"cert"_s, issued.certificate),
+         .keyFile = writeFile(m_dir.path(), u"key"_s, issued.key),
+         .agentIssuersFile = writeFile(m_dir.path(), u"ca"_s, m_authority.certificate())});
     QVERIFY(loaded);
     QCOMPARE(loaded->configuration.peerVerifyMode(), QSslSocket::QueryPeer);
     // Only this authority. The system's roots issue no client certificates for agents.
@@ -111,19 +112,21 @@ void TestTlsConfiguration::refusals()
     QFETCH(QByteArray, key);
     QFETCH(unsigned, keyMode);
     QFETCH(QString, message);
-    const http::TlsFiles files{.certificate = writeFile(m_dir.path(), u"cert"_s, certificate),
-                               .key = writeFile(m_dir.path(), u"key"_s, key, keyMode)};
-    const auto loaded = http::loadTls(files);
+    const config::TlsSettings files{.certificateFile =
+                                        writeFile(m_dir.path(), u"cert"_s, certificate),
+                                    .keyFile = writeFile(m_dir.path(), u"key"_s, key, keyMode)};
+    const auto loaded = config::loadTls(files);
     QVERIFY(!loaded);
     QVERIFY2(loaded.error().message.contains(message), qPrintable(loaded.error().message));
     QVERIFY(loaded.error().message.startsWith(m_dir.path()));
     for (const QByteArray &line : key.split('\n'))
         QVERIFY(line.size() < 20 || !loaded.error().message.contains(QString::fromLatin1(line)));
     // The error also names a missing file.
-    for (const http::TlsFiles &missing :
-         {http::TlsFiles{.certificate = u"/nowhere/cert"_s, .key = files.key},
-          http::TlsFiles{.certificate = files.certificate, .key = u"/nowhere/key"_s}})
-        QVERIFY(!http::loadTls(missing));
+    for (const config::TlsSettings &missing :
+         {config::TlsSettings{.certificateFile = u"/nowhere/cert"_s, .keyFile = files.keyFile},
+          config::TlsSettings{.certificateFile = files.certificateFile,
+          .keyFile = u"/nowhere/key"_s}})
+        QVERIFY(!config::loadTls(missing));
 }
 
 QTEST_GUILESS_MAIN(TestTlsConfiguration)

@@ -2,24 +2,14 @@
 // agents' certificates.
 #pragma once
 
+#include "server/config/server_config.h"
 #include "shared/core/result.h"
 
 #include <QDateTime>
 #include <QSslConfiguration>
 #include <QString>
 
-namespace sb::http {
-
-/// Paths of PEM files.
-struct TlsFiles
-{
-    /// The server's certificate first, then its issuers up to the root.
-    QString certificate = {};
-    /// RSA or EC, not encrypted, readable by the owner only.
-    QString key = {};
-    /// Issuers of client certificates. If empty, the server requests none.
-    QString clientIssuers = {};
-};
+namespace sb::config {
 
 struct LoadedTls
 {
@@ -33,6 +23,6 @@ struct LoadedTls
 /// does not match the other. Returns Forbidden if other users can read the key. The message names
 /// the file and the necessary change.
 [[nodiscard]] core::Result<LoadedTls>
-loadTls(const TlsFiles &files, const QDateTime &now = QDateTime::currentDateTimeUtc());
+loadTls(const TlsSettings &files, const QDateTime &now = QDateTime::currentDateTimeUtc());
 
-} // namespace sb::http
+} // namespace sb::config

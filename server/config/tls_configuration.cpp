@@ -1,4 +1,4 @@
-#include "server/http/tls_configuration.h"
+#include "server/config/tls_configuration.h"
 
 #include "shared/codec/plain_bytes.h"
 #include "shared/core/private_file.h"
@@ -9,7 +9,7 @@
 #include <QSslDiffieHellmanParameters>
 #include <QSslKey>
 
-namespace sb::http {
+namespace sb::config {
 
 using namespace Qt::StringLiterals;
 using core::ErrorCode;
@@ -60,9 +60,9 @@ Result<void> checkValidity(const QString &path, const QSslCertificate &leaf, con
 }
 
 /// Returns the key if it belongs to the first certificate in `chain`.
-Result<QSslKey> keyOf(const TlsFiles &files, const QByteArray &chain)
+Result<QSslKey> keyOf(const TlsSettings &files, const QByteArray &chain)
 {
-    const auto content = core::readPrivateFile(files.key);
+    const auto content = core::readPrivateFile(files.keyFile);
     if (!content)
         return failure(content);
     const QByteArray pem = viewOf(codec::plainBytes(viewOf(*content))).toByteArray();
@@ -71,24 +71,26 @@ Result<QSslKey> keyOf(const TlsFiles &files, const QByteArray &chain)
         if (key.isNull())
             continue;
         if (!crypto::isKeyOfCertificate(pem, chain))
-            return unusable(files.key, u"has a key that does not belong to the certificate in "_s +
-                                           files.certificate);
+            return unusable(files.keyFile,
+                            u"has a key that does not belong to the certificate in "_s +
+                                files.certificateFile);
         return key;
     }
-    return unusable(files.key, u"must have an RSA or EC key in PEM format without a passphrase"_s);
+    return unusable(files.keyFile,
+                    u"must have an RSA or EC key in PEM format without a passphrase"_s);
 }
 
 } // namespace
 
-Result<LoadedTls> loadTls(const TlsFiles &files, const QDateTime &now)
+Result<LoadedTls> loadTls(const TlsSettings &files, const QDateTime &now)
 {
-    const auto content = contentOf(files.certificate);
+    const auto content = contentOf(files.certificateFile);
     if (!content)
         return failure(content);
-    const auto chain = certificatesOf(files.certificate, *content);
+    const auto chain = certificatesOf(files.certificateFile, *content);
     if (!chain)
         return failure(chain);
-    if (const auto valid = checkValidity(files.certificate, chain->first(), now); !valid)
+    if (const auto valid = checkValidity(files.certificateFile, chain->first(), now); !valid)
         return failure(valid);
     const auto key = keyOf(files, *content);
     if (!key)
@@ -104,11 +106,11 @@ Result<LoadedTls> loadTls(const TlsFiles &files, const QDateTime &now)
     tls.setPrivateKey(*key);
     tls.setPeerVerifyMode(QSslSocket::VerifyNone);
     tls.setCaCertificates({});
-    if (!files.clientIssuers.isEmpty()) {
-        const auto issuers = contentOf(files.clientIssuers);
+    if (!files.agentIssuersFile.isEmpty()) {
+        const auto issuers = contentOf(files.agentIssuersFile);
         if (!issuers)
             return failure(issuers);
-        const auto certificates = certificatesOf(files.clientIssuers, *issuers);
+        const auto certificates = certificatesOf(files.agentIssuersFile, *issuers);
         if (!certificates)
             return failure(certificates);
         tls.setCaCertificates(*certificates);
@@ -119,4 +121,4 @@ Result<LoadedTls> loadTls(const TlsFiles &files, const QDateTime &now)
     return LoadedTls{.configuration = tls, .notAfter = chain->first().expiryDate().toUTC()};
 }
 
-} // namespace sb::http
+} // namespace sb::config
