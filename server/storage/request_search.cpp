@@ -199,6 +199,8 @@ std::vector<domain::PageCursor> searchRequests(Transaction &tx, const RequestVie
         const auto more = search(tx, viewer, reach, page);
         found.insert(found.end(), more.begin(), more.end());
     }
+    // Planning the statement that reads the rows takes as long as running it.
+    tx.planAsUsual();
     if (reaches.size() > 1) {
         std::sort(found.begin(), found.end(), isNewer);
         found.erase(std::unique(found.begin(), found.end()), found.end());

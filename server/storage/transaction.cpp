@@ -101,6 +101,11 @@ void Transaction::planForTheseValues()
     m_connection.run(u"SET LOCAL plan_cache_mode = force_custom_plan"_s);
 }
 
+void Transaction::planAsUsual()
+{
+    m_connection.run(u"SET LOCAL plan_cache_mode TO DEFAULT"_s);
+}
+
 void Transaction::commit()
 {
     if (!std::exchange(m_isOpen, false))

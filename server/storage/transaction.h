@@ -62,6 +62,8 @@ public:
     /// Plans every further statement of this transaction for its actual values. For lists with
     /// optional filters: a plan for all values could use no index.
     void planForTheseValues();
+    /// Ends that, so that further statements keep their plans.
+    void planAsUsual();
 
     /// Throws StorageError. No statement may run afterwards.
     void commit();

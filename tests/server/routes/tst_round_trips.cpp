@@ -75,7 +75,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/users/{id}/tokens", "user", 5},
         {"/api/v1/users/{id}/roles", "user", 5},
         {"/api/v1/projects/{id}/environments", "project", 2},
-        {"/api/v1/requests", "", 6},
+        {"/api/v1/requests", "", 7},
         {"/api/v1/auth/methods", "", 0},
         {"/api/v1/group-roles", "", 4},
         {"/api/v1/scim-tokens", "", 4},
