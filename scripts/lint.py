@@ -1,14 +1,12 @@
 #!/usr/bin/env python3
 """Runs clang-tidy on sources in batches: lint.py [--no-analyzer] BUILD_DIR FILE…
 
-clang-tidy spends most of its time on headers. Files with the same compiler flags are therefore
-checked as one text. A file of server/services takes 1.8 s of CPU time with SHALLOW, but 12 s alone
-at full depth. Findings are reported with the name and line of the original file. Files that define
-the same name go to different batches. A batch that does not compile is divided.
+clang-tidy spends most of its time on headers. The files of a program, or of a folder of tests, are
+therefore checked as one text. Findings are reported with the name and line of the original file.
+Files that define the same name go to different batches. A batch that does not compile is divided.
 """
 import argparse
 import concurrent.futures
-import functools
 import json
 import os
 import re
@@ -16,7 +14,7 @@ import shlex
 import subprocess
 import sys
 
-BATCH = 20
+BATCH = 60
 # Matches top-level functions, types and constants. Two files with the same name cannot share a
 # batch.
 DEFINITIONS = re.compile(
@@ -33,11 +31,11 @@ SHALLOW = ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
 
 
 def compile_flags(entry):
-    """Returns the flags of an entry of compile_commands.json.
+    """Returns the flags of an entry of compile_commands.json, each as one word.
 
     Launcher, compiler, input and output are left out.
     """
-    words = shlex.split(entry["command"])
+    words = shlex.split(entry["command"].replace(" -isystem ", " -isystem"))
     start = next(i for i, word in enumerate(words) if word.startswith("-"))
     flags, skip = [], False
     for word in words[start:]:
@@ -47,10 +45,9 @@ def compile_flags(entry):
             skip = True
         else:
             flags.append(word)
-    return tuple(flags)
+    return flags
 
 
-@functools.cache
 def config_for(directory):
     """Returns the combined .clang-tidy configuration for a directory."""
     asked = ["clang-tidy", "--dump-config", os.path.join(directory, "any.cpp"), "--"]
@@ -62,12 +59,19 @@ def own_names(text):
     return {name for match in DEFINITIONS.finditer(text) for name in match.groups() if name}
 
 
-def batches(alike):
-    """Yields (flags, config, files).
+def family_of(path):
+    """Returns the folder of the files that can share a batch. Tests of different folders use different namespaces."""
+    return os.path.dirname(path) if path.startswith("tests/") else path.split("/")[0]
 
-    Files of a batch share flags and configuration, and define no common name.
+
+def batches(families):
+    """Yields (flags, config, files) for {folder: {file: flags}}.
+
+    A batch has the flags of all files of its family. Its files define no common name.
     """
-    for (flags, config), files in alike.items():
+    for folder, files in families.items():
+        flags = list(dict.fromkeys(flag for own in files.values() for flag in own))
+        config = config_for(folder)
         waiting = [(file, own_names(open(file, encoding="utf-8").read())) for file in sorted(files)]
         while waiting:
             batch, taken, rest = [], set(), []
@@ -149,18 +153,19 @@ def main():
     given = parser.parse_args()
     build, wanted = os.path.abspath(given.build), {os.path.abspath(file) for file in given.files}
     root = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-    alike, known = {}, set()
+    families, known = {}, set()
     for entry in json.load(open(os.path.join(build, "compile_commands.json"), encoding="utf-8")):
         if entry["file"] in wanted - known:
             known.add(entry["file"])
-            alike.setdefault((compile_flags(entry), config_for(os.path.dirname(entry["file"]))), []).append(entry["file"])
+            folder = os.path.join(root, family_of(os.path.relpath(entry["file"], root)))
+            families.setdefault(folder, {})[entry["file"]] = compile_flags(entry)
     if wanted - known:
         sys.exit("not part of the build: " + ", ".join(sorted(wanted - known)))
 
     linter = Linter(build, root, ["--checks=-clang-analyzer-*"] if given.no_analyzer else [])
     seen, checked = set(), 0
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        runs = {pool.submit(linter.run, *batch): batch[-1] for batch in batches(alike)}
+        runs = {pool.submit(linter.run, *batch): batch[-1] for batch in batches(families)}
         for run in concurrent.futures.as_completed(runs):
             for finding in run.result():
                 # Every batch that includes a header reports the header's findings.
