@@ -31,11 +31,6 @@ qint64 revealTtlSeconds(const Snapshot &snapshot)
     return bounded(snapshot.revealTtlSeconds.value_or(snapshot.wrapTtlApprovedSeconds));
 }
 
-qint64 claimedTtlSeconds(const Snapshot &snapshot)
-{
-    return bounded(snapshot.wrapTtlClaimedSeconds);
-}
-
 bool isOverdue(const AccessRequest &request, const std::optional<api::Job> &job,
                core::Timestamp now)
 {

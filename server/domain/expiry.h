@@ -24,10 +24,6 @@ qint64 approvedTtlSeconds(const Snapshot &snapshot);
 /// Time in which the requester can reveal a value after an agent has read it.
 qint64 revealTtlSeconds(const Snapshot &snapshot);
 
-/// The minimum remaining lifetime that a patch's wraps get when an agent claims the job or renews
-/// the claim.
-qint64 claimedTtlSeconds(const Snapshot &snapshot);
-
 /// Returns whether the request must become `expired` at `now`. A request does not expire while an
 /// agent holds its job.
 bool isOverdue(const AccessRequest &request, const std::optional<api::Job> &job,

@@ -65,24 +65,6 @@ bool isLive(api::JobStatus status)
     return status == api::JobStatus::Queued || status == api::JobStatus::Claimed;
 }
 
-core::Result<void> checkLiveClaim(const api::Job &job, const QUuid &agentId,
-                                  const std::optional<QUuid> &claimId, core::Timestamp now)
-{
-    const bool leased =
-        job.status == api::JobStatus::Claimed && job.claimExpiresAt && *job.claimExpiresAt > now;
-    if (!leased || !isHolder(job, agentId, claimId))
-        return claimLost();
-    return {};
-}
-
-core::Timestamp renewedLease(const api::Job &job, core::Timestamp now, int leaseSeconds,
-                             int longestSeconds)
-{
-    const core::Timestamp latest = job.claimedAt.value_or(now).plusSeconds(longestSeconds);
-    return std::max(job.claimExpiresAt.value_or(core::Timestamp{}),
-                    std::min(now.plusSeconds(leaseSeconds), latest));
-}
-
 core::Result<Completion> checkMayComplete(const api::Job &job, const QUuid &agentId,
                                           const std::optional<QUuid> &claimId,
                                           api::JobStatus outcome)

@@ -52,16 +52,6 @@ LapseVerdict afterLapse(const api::Job &job, const ClaimLimits &limits);
 
 bool isLive(api::JobStatus status);
 
-/// Checks that the agent holds an unexpired lease on the job, and that `claimId`, if sent, matches.
-/// Fails with 409 claim_lost.
-core::Result<void> checkLiveClaim(const api::Job &job, const QUuid &agentId,
-                                  const std::optional<QUuid> &claimId, core::Timestamp now);
-
-/// Returns the end of a lease that is renewed at `now`: `leaseSeconds` later, but at most
-/// `longestSeconds` after the claim. Never earlier than the current end.
-core::Timestamp renewedLease(const api::Job &job, core::Timestamp now, int leaseSeconds,
-                             int longestSeconds);
-
 enum class Completion {
     Ends,
     /// The agent repeats the same result. Nothing changes.

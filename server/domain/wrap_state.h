@@ -25,8 +25,8 @@ enum class FetchKind {
 QString auditAction(FetchKind kind);
 
 /// Checks that the holder of a patch job may fetch the value. The caller must have checked the
-/// claim on `job` with checkLiveClaim. `claimId` is the client's X-Claim-Id. Fails with 410
-/// wrap_consumed or wrap_expired.
+/// claim on `job`. `claimId` is the client's X-Claim-Id. Fails with 410 wrap_consumed or
+/// wrap_expired.
 core::Result<FetchKind> checkAgentFetch(const SecretWrap &wrap, const api::Job &job,
                                         const std::optional<QUuid> &claimId);
 

@@ -40,9 +40,8 @@ private Q_SLOTS:
 
     void takesTheOthersFromTheSnapshot()
     {
-        const Snapshot snapshot{.wrapTtlApprovedSeconds = 7, .wrapTtlClaimedSeconds = 9};
+        const Snapshot snapshot{.wrapTtlApprovedSeconds = 7};
         QCOMPARE(approvedTtlSeconds(snapshot), qint64{7});
-        QCOMPARE(claimedTtlSeconds(snapshot), qint64{9});
     }
 
     void expires_data()

@@ -99,64 +99,6 @@ private Q_SLOTS:
         QVERIFY(!afterLapse(lapsed, {.maxAttempts = 2}).failureReason);
     }
 
-    void knowsALiveClaim_data()
-    {
-        QTest::addColumn<int>("status");
-        QTest::addColumn<QUuid>("agent");
-        QTest::addColumn<QUuid>("sent");
-        QTest::addColumn<qint64>("second");
-        QTest::addColumn<bool>("live");
-        const int claimed = int(api::JobStatus::Claimed);
-        QTest::newRow("holder, no claim id")
-            << claimed << holder << QUuid() << qint64{1100} << true;
-        QTest::newRow("holder, claim id") << claimed << holder << claim << qint64{1100} << true;
-        QTest::newRow("former claim id")
-            << claimed << holder << formerClaim << qint64{1100} << false;
-        QTest::newRow("another agent") << claimed << other << QUuid() << qint64{1100} << false;
-        QTest::newRow("another agent with the claim id")
-            << claimed << other << claim << qint64{1100} << false;
-        QTest::newRow("last moment") << claimed << holder << claim << qint64{1119} << true;
-        QTest::newRow("lapsed") << claimed << holder << claim << qint64{1120} << false;
-        for (const api::JobStatus status : {api::JobStatus::Queued, api::JobStatus::Succeeded,
-                                            api::JobStatus::Failed, api::JobStatus::Expired})
-            QTest::newRow(qPrintable(toWord(status)))
-                << int(status) << holder << QUuid() << qint64{1100} << false;
-    }
-
-    void knowsALiveClaim()
-    {
-        QFETCH(int, status);
-        QFETCH(QUuid, agent);
-        QFETCH(QUuid, sent);
-        QFETCH(qint64, second);
-        const auto checked = checkLiveClaim(job(api::JobStatus(status)), agent,
-                                            sent.isNull() ? std::nullopt : std::optional(sent),
-                                            core::Timestamp::fromSeconds(second));
-        QTEST(checked.has_value(), "live");
-        if (!checked)
-            QCOMPARE(checked.error().code, core::ErrorCode::ClaimLost);
-    }
-
-    void renewsWithinItsBound_data()
-    {
-        QTest::addColumn<qint64>("now");
-        QTest::addColumn<qint64>("end");
-        QTest::newRow("early") << qint64{1010} << qint64{1130};
-        QTest::newRow("at once") << qint64{1000} << qint64{1120};
-        QTest::newRow("clock behind keeps the end") << qint64{990} << qint64{1120};
-        QTest::newRow("just inside") << qint64{1780} << qint64{1900};
-        QTest::newRow("bounded") << qint64{1800} << qint64{1900};
-        QTest::newRow("far beyond") << qint64{5000} << qint64{1900};
-    }
-
-    void renewsWithinItsBound()
-    {
-        QFETCH(qint64, now);
-        QFETCH(qint64, end);
-        const auto renewed = renewedLease(job(), core::Timestamp::fromSeconds(now), 120, 900);
-        QCOMPARE(renewed.seconds(), end);
-    }
-
     void completesForTheLastClaimer_data()
     {
         QTest::addColumn<int>("status");
