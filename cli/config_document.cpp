@@ -38,7 +38,8 @@ enum class ValueForm {
     Channels,
     Selector,
     Environments,
-    Targets
+    Targets,
+    Groups
 };
 
 struct Member
@@ -89,6 +90,8 @@ template <typename Value> Member workflowMember(const QString &name, const Value
         return {name, ValueForm::Channels, QJsonArray{}};
     else if constexpr (std::is_same_v<Value, std::optional<std::int64_t>>)
         return {name, ValueForm::Seconds, 86400, {}, defaultRevealTtl};
+    else if constexpr (std::is_same_v<Value, api::ApproverGroups>)
+        return {name, ValueForm::Groups, QJsonArray{}};
     else if constexpr (std::is_same_v<Value, std::optional<QUuid>>)
         return {name.chopped(u"_id"_s.size()), ValueForm::Prose, u""_s};
     else
@@ -193,6 +196,21 @@ const Members &targetMembers()
     return members;
 }
 
+const Members &approverGroupMembers()
+{
+    static const Members members{{u"role"_s}, {u"min_approvers"_s, ValueForm::Integer, 1}};
+    return members;
+}
+
+/// Returns the members of the objects in a list. Null for any other form.
+const Members *membersInside(ValueForm form)
+{
+    return form == ValueForm::Environments ? &environmentMembers()
+           : form == ValueForm::Targets    ? &targetMembers()
+           : form == ValueForm::Groups     ? &approverGroupMembers()
+                                           : nullptr;
+}
+
 /// Also accepts integers that the YAML reader leaves as text: +5, 007, 0x1F, 0o17.
 std::optional<qint64> integerFrom(const QJsonValue &value)
 {
@@ -295,9 +313,7 @@ private:
             return fitting(value, value.isArray() && isTexts(value.toArray()),
                            u"must be a list of texts."_s);
         };
-        const bool isList =
-            member.form == ValueForm::Environments || member.form == ValueForm::Targets;
-        if (value.isNull() && !isList)
+        if (value.isNull() && !membersInside(member.form))
             return fitting(value, false, u"has no value. Add one, or remove this line."_s);
         switch (member.form) {
         case ValueForm::Prose:
@@ -338,9 +354,9 @@ private:
             return fitting(value, false,
                            u"must be an object with texts. Put a number into quotes."_s);
         case ValueForm::Environments:
-            return list(value, environmentMembers(), member.name, pointer);
         case ValueForm::Targets:
-            return list(value, targetMembers(), member.name, pointer);
+        case ValueForm::Groups:
+            return list(value, *membersInside(member.form), member.name, pointer);
         }
         return value;
     }
@@ -405,12 +421,10 @@ QJsonObject sparse(const QJsonObject &object, const Members &members)
         QJsonValue value = object.value(member.name);
         if (value.isUndefined() || value == member.defaultIn(object))
             continue;
-        if (member.form == ValueForm::Environments || member.form == ValueForm::Targets) {
+        if (const Members *inside = membersInside(member.form)) {
             QJsonArray inner;
             for (const QJsonValue &one : value.toArray())
-                inner.append(sparse(one.toObject(), member.form == ValueForm::Targets
-                                                        ? targetMembers()
-                                                        : environmentMembers()));
+                inner.append(sparse(one.toObject(), *inside));
             value = inner;
         }
         said.insert(member.name, value);
@@ -494,7 +508,8 @@ QJsonObject laterMembers(StepObject kind, const QJsonObject &answer)
 {
     QJsonObject later;
     for (const Member &member : membersOf(kind)) {
-        const bool isAlwaysThere = member.byDefault.isDouble() || member.byDefault.isBool();
+        const bool isAlwaysThere = member.byDefault.isDouble() || member.byDefault.isBool() ||
+                                   member.form == ValueForm::Groups;
         if (isAlwaysThere && !answer.contains(member.name))
             later.insert(member.name, member.defaultIn(answer));
     }

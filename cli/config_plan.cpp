@@ -1,6 +1,7 @@
 #include "cli/config_plan.h"
 
 #include "cli/config_grants.h"
+#include "cli/workflow_roles.h"
 
 #include <algorithm>
 #include <map>
@@ -127,6 +128,17 @@ QStringList usersOf(const ByName &objects, StepObject object, QLatin1StringView 
     return users;
 }
 
+/// Returns the titles of the workflows that name the role.
+QStringList workflowsWith(const ByName &workflows, const QString &role)
+{
+    QStringList users;
+    for (const auto &[name, workflow] : workflows) {
+        if (std::ranges::count(rolesOf(workflow), role, &RoleReference::role) > 0)
+            users.append(titleOf(StepObject::Workflow, name));
+    }
+    return users;
+}
+
 /// Returns one fault for each step that the server would reject in the middle of a plan: a workflow
 /// is deleted or disabled while policies use it, or a role is deleted while a workflow or a grant
 /// of the file uses it.
@@ -147,7 +159,7 @@ std::vector<PlanFault> brokenReferences(const ConfigDocument &current, const Con
         if (step.object == StepObject::Workflow && (isDeleted || isDisabled))
             users = usersOf(policies, StepObject::Policy, "workflow"_L1, step.name, isDisabled);
         else if (step.object == StepObject::Role && isDeleted)
-            users = usersOf(workflows, StepObject::Workflow, "approver_role"_L1, step.name, false) +
+            users = workflowsWith(workflows, step.name) +
                     usersOf(grants, StepObject::Grant, "role"_L1, step.name, false) +
                     usersOf(groupRoles, StepObject::GroupRole, "role"_L1, step.name, false);
         if (!users.isEmpty())
@@ -284,10 +296,11 @@ private:
             sortMember(workflow, u"notification_channels"_s);
         }
         for (const auto &[name, workflow] : after) {
-            const QString role = workflow.value("approver_role"_L1).toString();
-            if (!role.isEmpty() && !m_roles.contains(role))
-                fault(StepObject::Workflow, name, u"/approver_role"_s,
-                      noSuch(u"role"_s, role, m_roles.values()));
+            for (const auto &[pointer, role] : rolesOf(workflow)) {
+                if (!m_roles.contains(role))
+                    fault(StepObject::Workflow, name, pointer,
+                          noSuch(u"role"_s, role, m_roles.values()));
+            }
         }
         checkDefaults(before, after);
         // Only one workflow can be the default, so the current one must lose the flag first.

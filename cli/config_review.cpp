@@ -2,6 +2,7 @@
 
 #include "cli/config_trial.h"
 #include "cli/suggestion.h"
+#include "cli/workflow_roles.h"
 #include "shared/contract/routes.h"
 #include "shared/core/wording.h"
 
@@ -160,8 +161,7 @@ private:
         const QJsonArray details = body.value("errors"_L1).toArray();
         for (const QJsonValue &detail : details) {
             const QString pointer = pointerInFile(detail["pointer"_L1].toString());
-            const QString key = keyIn(pointer);
-            if (!isConsequence(step, key))
+            if (!isConsequence(step, pointer))
                 addError(step.object, step.name, pointer,
                          core::sentencesOf({{pointer, detail["detail"_L1].toString()}}));
         }
@@ -169,14 +169,19 @@ private:
             addError(step.object, step.name, {}, message);
     }
 
-    /// Returns whether `key` names an object that does not exist because of an error of its own.
-    [[nodiscard]] bool isConsequence(const ConfigStep &step, const QString &key) const
+    /// Returns whether the member names an object that does not exist because of an error of its
+    /// own.
+    [[nodiscard]] bool isConsequence(const ConfigStep &step, const QString &pointer) const
     {
-        static const std::map<QString, StepObject> references{
-            {u"approver_role"_s, StepObject::Role},
-            {u"role"_s, StepObject::Role},
-            {u"workflow"_s, StepObject::Workflow},
-            {u"project"_s, StepObject::Project}};
+        if (step.object == StepObject::Workflow)
+            return std::ranges::any_of(rolesOf(step.after), [&](const RoleReference &named) {
+                return named.pointer == pointer &&
+                       m_faulty.contains({StepObject::Role, named.role});
+            });
+        const QString key = keyIn(pointer);
+        static const std::map<QString, StepObject> references{{u"role"_s, StepObject::Role},
+                                                              {u"workflow"_s, StepObject::Workflow},
+                                                              {u"project"_s, StepObject::Project}};
         const auto reference = references.find(key);
         if (reference == references.end())
             return false;

@@ -3,8 +3,11 @@
 #include "cli/config_grants.h"
 #include "cli/own_permissions.h"
 #include "cli/spelling.h"
+#include "cli/stop.h"
+#include "cli/workflow_roles.h"
 #include "shared/api/object_json.h"
 #include "shared/contract/routes.h"
+#include "shared/core/wording.h"
 
 namespace sb::cli {
 
@@ -135,6 +138,23 @@ ConfigDocument ConfigState::named(ConfigDocument wanted) const
     return spelledAsIn(m_document, std::move(wanted));
 }
 
+void ConfigState::checkIsNewEnough(const ConfigDocument &wanted) const
+{
+    const auto later = m_later.find(StepObject::Workflow);
+    if (later == m_later.end())
+        return;
+    for (const QJsonValue &workflow : wanted.workflows.value_or(QJsonArray())) {
+        const QJsonObject said = withoutDefaults(StepObject::Workflow, workflow.toObject());
+        for (const QString &name : later->second) {
+            if (said.contains(name))
+                stop(
+                    u"This server is too old for %1 in the workflow %2. Upgrade it, or remove this key."_s
+                        .arg(core::quoted(name), core::quoted(workflow["name"_L1].toString())),
+                    exit_codes::refused);
+        }
+    }
+}
+
 QJsonObject ConfigState::fromServer(StepObject object, QJsonObject given) const
 {
     const QJsonObject later = laterMembers(object, given);
@@ -143,12 +163,11 @@ QJsonObject ConfigState::fromServer(StepObject object, QJsonObject given) const
     switch (object) {
     case StepObject::Role:
         return picked(given, memberNames(object));
-    case StepObject::Workflow: {
-        QJsonObject read = picked(given, memberNames(object));
-        read.insert(u"approver_role"_s,
-                    nameOf(StepObject::Role, given.value("approver_role_id"_L1).toString()));
-        return read;
-    }
+    case StepObject::Workflow:
+        return picked(
+            withRoleNames(given,
+                          [this](const QString &id) { return nameOf(StepObject::Role, id); }),
+            memberNames(object));
     case StepObject::Policy: {
         QJsonObject read = picked(given, memberNames(object));
         read.insert(u"workflow"_s,
@@ -187,12 +206,9 @@ QJsonObject ConfigState::toServer(StepObject object, const QJsonObject &wanted) 
             sent.remove(name);
     }
     switch (object) {
-    case StepObject::Workflow: {
-        const QString role = sent.take(u"approver_role"_s).toString();
-        if (!role.isEmpty())
-            sent.insert(u"approver_role_id"_s, idOf(StepObject::Role, role));
-        break;
-    }
+    case StepObject::Workflow:
+        return withRoleIds(sent,
+                           [this](const QString &name) { return idOf(StepObject::Role, name); });
     case StepObject::Policy: {
         sent.insert(u"workflow_id"_s,
                     idOf(StepObject::Workflow, sent.take(u"workflow"_s).toString()));

@@ -38,6 +38,9 @@ public:
     /// id, and accents in the server's form.
     [[nodiscard]] ConfigDocument named(ConfigDocument wanted) const;
 
+    /// Ends the command if a workflow has a setting that the server does not know.
+    void checkIsNewEnough(const ConfigDocument &wanted) const;
+
     /// Returns an empty text for an unknown object.
     [[nodiscard]] QString idOf(StepObject object, const QString &name) const;
     void remember(StepObject object, const QString &name, const QString &id);

@@ -15,7 +15,7 @@ namespace routes = contract::routes;
 struct ObjectNames::Kind
 {
     QString name = {};
-    /// Members that refer to such an object, besides `NAME_id`.
+    /// Members that refer to such an object, besides `NAME_id` and `…_NAME_id`.
     QStringList members = {};
     const char *all = nullptr;
     const char *one = nullptr;
@@ -30,7 +30,7 @@ const std::vector<ObjectNames::Kind> &ObjectNames::kinds()
          routes::users,
          routes::user,
          u"email"_s},
-        {u"role"_s, {u"approver_role_id"_s}, routes::roles, routes::role},
+        {u"role"_s, {}, routes::roles, routes::role},
         {u"workflow"_s, {}, routes::workflows, routes::workflow},
         {u"policy"_s, {}, routes::policies, routes::policy},
         {u"project"_s, {}, routes::projects, routes::project},
@@ -76,7 +76,7 @@ QString ObjectNames::nameOf(const QString &reference, const QString &id)
 {
     const auto kind = std::find_if(kinds().begin(), kinds().end(), [&](const Kind &each) {
         return reference == each.name || reference == each.name + u"_id"_s ||
-               each.members.contains(reference);
+               reference.endsWith(u"_%1_id"_s.arg(each.name)) || each.members.contains(reference);
     });
     if (kind == kinds().end())
         return {};

@@ -104,7 +104,8 @@ int listApprovers(Session &session, const Invocation &given)
     const auto people = session.get(contract::pathOf(routes::policyApprovers, {policy.id()}));
     return session.showList(people.value, {{u"MAY APPROVE"_s, u"display_name"_s},
                                            {u"THROUGH"_s, u"via_role"_s},
-                                           {u"ALL REQUESTS"_s, u"approves_all"_s}});
+                                           {u"ALL REQUESTS"_s, u"approves_all"_s},
+                                           {u"GROUPS"_s, u"group_roles"_s, Shown::AtWideTerminal}});
 }
 
 int simulate(Session &session, const Invocation &given)

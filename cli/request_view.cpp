@@ -34,14 +34,33 @@ bool isPatch(const QJsonValue &request)
     return request[u"type"].toString() == "patch"_L1;
 }
 
+template <api::HasFields Object> Object parsed(const QJsonObject &answer)
+{
+    const QByteArray json = QJsonDocument(answer).toJson(QJsonDocument::Compact);
+    const auto document =
+        orStop(codec::JsonDocument::parse(json, json.size()), exit_codes::refused);
+    return orStop(api::objectFrom<Object>(document.root()), exit_codes::refused);
+}
+
 /// Prints one line for each warning code. Programs get the codes.
 void sayWarnings(const Session &session, const QJsonValue &object)
 {
     if (isForPrograms(session))
         return;
+    const QString aboutGroups = object[u"quorum"][u"warning"].toString();
     for (const QJsonValue &code : object[warningsMember].toArray())
-        print(
-            u"%1 %2"_s.arg(u"warning:"_s, -18).arg(harmless(model::warningText(code.toString()))));
+        print(u"%1 %2"_s.arg(u"warning:"_s, -18)
+                  .arg(harmless(model::warningText(code.toString(), aboutGroups))));
+}
+
+/// Prints one line for each group, if there are several.
+void sayGroups(const Session &session, const QJsonValue &object)
+{
+    if (isForPrograms(session) || !object[u"quorum"].isObject())
+        return;
+    const auto quorum = parsed<api::Quorum>(object[u"quorum"].toObject());
+    for (const QString &line : api::groupLines(quorum, !quorum.waitsFor.isEmpty()))
+        print(u"%1 %2"_s.arg(u"group:"_s, -18).arg(harmless(line)));
 }
 
 /// Prints the link in one line, so that a terminal can open it.
@@ -56,8 +75,11 @@ QString approvalsText(const QJsonValue &request)
     const int given = request[u"approve_count"].toInt();
     const int missing = request[u"required_approvals"].toInt() - given;
     const QString more = given > 0 ? u" more"_s : QString();
-    return missing == 1 ? u"1%1 approval is needed."_s.arg(more)
-                        : u"%1%2 approvals are needed."_s.arg(missing).arg(more);
+    const QString open = harmless(request[u"quorum"][u"waits_for"].toString());
+    const QString from = open.isEmpty() ? open : u" from "_s + open;
+    return missing == 1
+               ? u"1%1 approval is needed%2."_s.arg(more, from)
+               : u"%1%2 approvals are needed%3."_s.arg(QString::number(missing), more, from);
 }
 
 /// Says what an agent does after the approval, or why it cannot.
@@ -124,17 +146,30 @@ std::vector<Column> requestColumns()
             {u"requester e-mail"_s, u"requester_email"_s, Shown::InPipes},
             {u"note"_s, u"note"_s, Shown::InPipes},
             {u"reveal until"_s, u"values_expire_at"_s, Shown::InPipes},
-            {u"link"_s, u"url"_s, Shown::InPipes}};
+            {u"link"_s, u"url"_s, Shown::InPipes},
+            {u"waits for"_s, u"quorum/waits_for"_s, Shown::InPipes}};
+}
+
+/// Returns `“security” (Ana, Ben)`, or nothing.
+QString openText(const api::Quorum &quorum)
+{
+    QStringList people;
+    bool hasMore = false;
+    for (const api::GroupVotes &group : quorum.groups) {
+        people += group.approvers;
+        hasMore = hasMore || group.hasMoreApprovers;
+    }
+    people.removeDuplicates();
+    if (hasMore)
+        people.append(u"…"_s);
+    return people.isEmpty() ? quorum.waitsFor
+                            : u"%1 (%2)"_s.arg(quorum.waitsFor, people.join(u", "_s));
 }
 
 /// Uses the words that the other programs use, too.
 void addCommonTexts(QJsonObject &request)
 {
-    const QByteArray json = QJsonDocument(request).toJson(QJsonDocument::Compact);
-    const auto document =
-        orStop(codec::JsonDocument::parse(json, json.size()), exit_codes::refused);
-    const auto read =
-        orStop(api::objectFrom<api::AccessRequest>(document.root()), exit_codes::refused);
+    const auto read = parsed<api::AccessRequest>(request);
     const core::Timestamp now = core::SystemClock().now();
     request.insert(u"history_text"_s, api::historyText(read, [&](core::Timestamp time) {
                        return relativeTime(time, now);
@@ -142,6 +177,8 @@ void addCommonTexts(QJsonObject &request)
     request.insert(u"environment_text"_s,
                    read.environment.value_or(QString()) +
                        (read.isProduction() ? u" (production)"_s : QString()));
+    if (read.quorum)
+        request.insert(u"open_text"_s, openText(*read.quorum));
     // Lists keep this column longer than that of the environment.
     if (read.isProduction())
         request.insert(u"production_text"_s, u"production"_s);
@@ -207,6 +244,7 @@ std::vector<Column> inboxColumns()
                    {{u"REQUESTER"_s, u"requester_email|requester_name"_s, Shown::AtTerminal},
                     {u"NAME"_s, u"requester_name"_s, Shown::AtWideTerminal}});
     columns.insert(columns.end() - 1, {u"JUSTIFICATION"_s, u"justification"_s, Shown::AtTerminal});
+    columns.insert(columns.end() - 2, {u"WAITS FOR"_s, u"open_text"_s, Shown::AtWideTerminal});
     return columns;
 }
 
@@ -254,6 +292,7 @@ int showRequest(Session &session, const QJsonValue &request)
 {
     const int shown = session.showObject(
         isForPrograms(session) ? request : requestForPeople(request.toObject()), requestColumns());
+    sayGroups(session, request);
     sayLink(session, request);
     sayWarnings(session, request);
     return shown;
@@ -265,6 +304,7 @@ int showSubmitted(Session &session, const QJsonValue &request)
         return showRequest(session, request);
     print(u"Requested "_s + requestTitle(request));
     print(stateText(request));
+    sayGroups(session, request);
     sayLink(session, request);
     sayWarnings(session, request);
     print(u"Next: sbctl request watch "_s + shortenedId(request[u"id"].toString()));
@@ -310,6 +350,7 @@ int showExplanation(Session &session, const QJsonValue &explanation)
                {u"agents online"_s, u"agents_text"_s, Shown::AtTerminal}});
     if (session.form() == OutputForm::Json)
         return shown;
+    sayGroups(session, explanation);
     sayWarnings(session, explanation);
     print({});
     (void)session.showList(

@@ -1,5 +1,7 @@
 #include "cli/spelling.h"
 
+#include "cli/workflow_roles.h"
+
 #include <map>
 #include <utility>
 #include <vector>
@@ -118,7 +120,12 @@ ConfigDocument spelledAsIn(const ConfigDocument &current, ConfigDocument wanted)
     environments.addPairsOf(environmentsOf(wanted.projects));
     const Names place{{"project"_L1, &projects}, {"environment"_L1, &environments}};
     respell(wanted.roles, {{"name"_L1, &roles}});
-    respell(wanted.workflows, {{"name"_L1, &workflows}, {"approver_role"_L1, &roles}});
+    respell(wanted.workflows, {{"name"_L1, &workflows}});
+    if (wanted.workflows) {
+        for (QJsonValueRef workflow : *wanted.workflows)
+            workflow = withRolesRenamed(workflow.toObject(),
+                                        [&](const QString &name) { return roles.of(name); });
+    }
     respell(wanted.policies, {{"name"_L1, &policies}, {"workflow"_L1, &workflows}}, "selector"_L1,
             place);
     respell(wanted.projects, {{"name"_L1, &projects}}, "environments"_L1,

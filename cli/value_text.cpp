@@ -97,6 +97,9 @@ QString ReadableText::of(const QString &member, const QJsonValue &value)
     if (!value.isObject())
         return plainText(value);
     const QJsonObject object = value.toObject();
+    // As the option --further-group takes it.
+    if (name == "further_groups"_L1)
+        return object["role_name"_L1].toString() + u'=' + plainText(object["min_approvers"_L1]);
     for (auto part = object.begin(); part != object.end(); ++part) {
         // Commands accept such rules with this key and the name of the project.
         const QString key = part.key() == "project_id"_L1 ? u"project"_s : part.key();

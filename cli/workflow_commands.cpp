@@ -3,6 +3,10 @@
 #include "cli/object_columns.h"
 #include "cli/object_commands.h"
 #include "shared/api/workflow.h"
+#include "shared/contract/routes.h"
+
+#include <QJsonArray>
+#include <QRegularExpression>
 
 namespace sb::cli {
 
@@ -10,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString roleMember = QStringLiteral("approver_role_id");
+const QString groupsMember = u"further_groups"_s;
 
 const std::vector<MemberOption> &workflowMemberOptions()
 {
@@ -22,7 +26,10 @@ const std::vector<MemberOption> &workflowMemberOptions()
          u"min_approvers"_s, MemberForm::Integer},
         {u"--approver-role"_s, u"ROLE"_s,
          u"Role that approvers must hold, or none for everyone who can approve requests"_s,
-         roleMember, MemberForm::Text, true},
+         u"approver_role_id"_s, MemberForm::Text, true},
+        {u"--further-group"_s, u"ROLE[=N]"_s,
+         u"Another role from which N people must approve, by default 1; at most two groups, or none"_s,
+         groupsMember, MemberForm::List},
         {u"--request-ttl"_s, u"DURATION"_s,
          u"Time that a request waits for approval, such as 14d or 2h"_s, u"request_ttl_seconds"_s,
          MemberForm::Seconds},
@@ -61,13 +68,36 @@ const std::vector<MemberOption> &workflowMemberOptions()
     return table;
 }
 
-/// Applies the options to the object. Replaces a role's name by its id.
+/// Turns each `ROLE[=N]` into a group. Ends the command if the server knows no groups.
+QJsonArray groupsFrom(Session &session, const QJsonArray &texts)
+{
+    static const QRegularExpression numbered(u"^(.+)=\\s*(-?[0-9]{1,9})\\s*$"_s);
+    const QJsonArray some = session.get(contract::pathOf(workflowRoutes.all)).value.toArray();
+    if (!some.isEmpty() && !some.first().toObject().contains(groupsMember))
+        stop(u"This server is too old for --further-group. Upgrade it."_s, exit_codes::refused);
+    QJsonArray groups;
+    for (const QJsonValue &text : texts) {
+        const auto match = numbered.match(text.toString());
+        const QString role = match.hasMatch() ? match.captured(1) : text.toString();
+        groups.append(
+            QJsonObject{{u"role_id"_s, lookUpId(session, roleRoutes, role)},
+                        {u"min_approvers"_s, match.hasMatch() ? match.captured(2).toInt() : 1}});
+    }
+    return groups;
+}
+
+/// Applies the options to the object. Replaces the names of roles by their ids.
 QJsonObject workflowFrom(Session &session, QJsonObject object, const Invocation &given)
 {
     orStop(setMembers(object, workflowMemberOptions(), given));
-    if (given.has(u"--approver-role"_s) && object.contains(roleMember)) {
-        const auto role = lookUpId(session, roleRoutes, object.value(roleMember).toString());
-        object.insert(roleMember, role);
+    for (const MemberOption &set : workflowMemberOptions()) {
+        if (!given.has(set.option) || !object.contains(set.member))
+            continue;
+        const QJsonValue value = object.value(set.member);
+        if (set.member == groupsMember)
+            object.insert(set.member, groupsFrom(session, value.toArray()));
+        else if (set.member.endsWith("_role_id"_L1))
+            object.insert(set.member, lookUpId(session, roleRoutes, value.toString()));
     }
     return object;
 }
@@ -83,11 +113,12 @@ std::vector<Command> workflowCommands()
         .word = u"workflow"_s, .sample = u"standard"_s, .routes = workflowRoutes};
     Subject ownWorkflow = workflow;
     ownWorkflow.sample = u"two-approvers"_s;
+    std::vector<Column> listed = listColumnsOf<api::Workflow>(
+        {u"id", u"name", u"min_approvers", u"is_default", u"enabled", u"description"});
+    listed.insert(listed.begin() + 3, {u"FURTHER GROUPS"_s, groupsMember, Shown::AtWideTerminal});
     const Form form{.options = optionsOf(workflowMemberOptions()), .fill = workflowFrom};
     return {
-        listingAll(workflow, u"List workflows by name"_s,
-                   listColumnsOf<api::Workflow>({u"id", u"name", u"min_approvers", u"is_default",
-                                                 u"enabled", u"description"})),
+        listingAll(workflow, u"List workflows by name"_s, listed),
         showing(workflow, u"Show a workflow"_s, columns),
         creating(workflow, form,
                  u"Create a workflow\n\nSettings without an option get their defaults, which the "

@@ -98,7 +98,7 @@ void DecideRequestDialog::showFacts()
     const QUuid project = m_request.projectId.value_or(QUuid());
     QStringList warnings;
     for (const QString &code : m_request.warnings)
-        warnings.append(model::warningText(code));
+        warnings.append(model::warningText(code, m_request.quorum.value_or(api::Quorum()).warning));
     m_facts->facts().show({
         {tr("Action"), actionText(m_request)},
         {tr("Secret"), m_request.effectiveRef, true},

@@ -37,11 +37,13 @@ QString environmentText(const AccessRequest &request)
 QString missingText(const AccessRequest &request)
 {
     const int missing = requiredOf(request) - request.approveCount;
+    const QString number = QString::number(missing);
+    const QString from = api::fromOpenGroups(request.quorum);
     if (request.approveCount == 0)
-        return missing == 1 ? tr("1 approval is needed.")
-                            : tr("%1 approvals are needed.").arg(missing);
-    return missing == 1 ? tr("1 more approval is needed.")
-                        : tr("%1 more approvals are needed.").arg(missing);
+        return missing == 1 ? tr("1 approval is needed%1.").arg(from)
+                            : tr("%1 approvals are needed%2.").arg(number, from);
+    return missing == 1 ? tr("1 more approval is needed%1.").arg(from)
+                        : tr("%1 more approvals are needed%2.").arg(number, from);
 }
 
 } // namespace
@@ -66,11 +68,13 @@ QString executionText(const AccessRequest &request)
 
 bool isLastApproval(const AccessRequest &request)
 {
-    return request.approveCount + 1 >= requiredOf(request);
+    return request.approveCount + 1 >= requiredOf(request) && api::needsCaller(request.quorum);
 }
 
 QString approvalEffect(const AccessRequest &request)
 {
+    if (!api::needsCaller(request.quorum))
+        return tr("Your group has approved already. %1").arg(missingText(request));
     if (isLastApproval(request))
         return tr("This is the last approval. %1").arg(executionText(request));
     const QString effect =

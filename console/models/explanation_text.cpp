@@ -9,6 +9,8 @@ using namespace Qt::StringLiterals;
 
 QString approversText(const api::Explanation &explanation)
 {
+    if (explanation.quorum)
+        return api::groupLines(*explanation.quorum, true).join(u'\n');
     QStringList names;
     // If the workflow asks for a role, that one counts.
     const QString wanted = explanation.workflow.value_or(api::AppliedWorkflow()).approverRoleName;
@@ -26,7 +28,8 @@ QString ruleText(const api::Explanation &explanation)
     const QString approvals =
         counted(explanation.votes.required, tr("approval is needed"), tr("approvals are needed"));
     const QString who =
-        workflow.approverRoleName.isEmpty()
+        !workflow.furtherGroups.empty() ? u", "_s + api::groupsText(api::groupsOf(workflow))
+        : workflow.approverRoleName.isEmpty()
             ? QString()
             : u' ' + tr("from the role “%1”").arg(oneLine(workflow.approverRoleName));
     const QString rule = explanation.policy

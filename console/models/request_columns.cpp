@@ -184,7 +184,11 @@ std::vector<Column<AccessRequest>> howColumns()
          .title = tr("Approvals"),
          .text =
              [](const AccessRequest &row) {
-                 return tr("%1 of %2").arg(row.approveCount).arg(row.requiredApprovals);
+                 const QString given =
+                     tr("%1 of %2").arg(row.approveCount).arg(row.requiredApprovals);
+                 return row.quorum && !row.quorum->waitsFor.isEmpty()
+                            ? tr("%1, waits for %2").arg(given, row.quorum->waitsFor)
+                            : given;
              },
          .width = 92,
          .less = [](const AccessRequest &left,

@@ -29,10 +29,9 @@ struct RuleEffect
                                       const std::optional<api::Workflow> &workflow,
                                       const NameOf &nameOf);
 [[nodiscard]] RuleEffect workflowEffect(const api::Workflow &workflow, const NameOf &nameOf);
-/// Adds a warning if fewer people have the approver role than must approve. `holders` is absent if
-/// their number is not known.
-[[nodiscard]] RuleEffect withHolders(RuleEffect effect, const api::Workflow &workflow,
-                                     std::optional<int> holders, const NameOf &nameOf);
+/// Adds the warning that fewer people have a role than must approve.
+[[nodiscard]] RuleEffect withHolders(const RuleEffect &effect, const QString &roleName,
+                                     int holders);
 /// Returns what `who` can do with a role in this scope, and where. `role` is absent until one is
 /// chosen.
 [[nodiscard]] RuleEffect grantEffect(const QString &who, const std::optional<api::Role> &role,

@@ -447,7 +447,7 @@ void RequestDetail::renderFacts()
     }
     QStringList warnings;
     for (const QString &code : m_request.warnings)
-        warnings.append(model::warningText(code));
+        warnings.append(model::warningText(code, m_request.quorum.value_or(api::Quorum()).warning));
     const QUuid project = m_request.projectId.value_or(QUuid());
     m_facts->show({
         {tr("Secret"), m_request.effectiveRef, true},
@@ -464,9 +464,12 @@ void RequestDetail::renderFacts()
     // Warnings come first, because the last lines are below the edge of a small window.
     std::vector<Fact> decision{{tr("Warnings"), warnings.join(u'\n')},
                                {tr("Approvals"), votesText(m_request)}};
+    if (m_request.quorum)
+        decision.push_back(
+            {tr("Groups"), api::groupLines(*m_request.quorum, m_request.isPending()).join(u'\n')});
     // After the end of a request, its possible approvers and agents no longer matter.
     if (m_explanation && !isFinished(m_request)) {
-        if (m_request.isPending())
+        if (m_request.isPending() && !m_request.quorum)
             decision.push_back({tr("Can approve"), approversText(*m_explanation)});
         decision.push_back({tr("Agents"), agentsText(m_explanation->agents)});
     }

@@ -61,9 +61,11 @@ QString peopleText(const std::vector<api::PolicyApprover> &approvers, const QStr
     const auto names = [&](bool areForAll) {
         QStringList each;
         for (const api::PolicyApprover &approver : approvers) {
+            const QString roles = !approver.groupRoles.isEmpty() ? approver.groupRoles.join(u", "_s)
+                                  : role.isEmpty()               ? approver.viaRole
+                                                                 : role;
             if (approver.approvesAll == areForAll)
-                each.append(u"%1 (%2)"_s.arg(oneLine(approver.displayName),
-                                             oneLine(role.isEmpty() ? approver.viaRole : role)));
+                each.append(u"%1 (%2)"_s.arg(oneLine(approver.displayName), oneLine(roles)));
         }
         return each.join(u", "_s);
     };
@@ -569,10 +571,10 @@ QDialog *editPolicy(Session &session, NameDirectory &names, const Policy &policy
                  names, {.hint = tr("A request must match every field that you fill in.")});
     const auto approvals = [&names](const NameDirectory::Entry &entry) {
         const api::Workflow workflow = names.workflow(entry.first).value_or(api::Workflow());
-        return u"%1 (%2)"_s.arg(
-            entry.second, workflow.enabled
-                              ? counted(workflow.minApprovers, tr("approval"), tr("approvals"))
-                              : tr("disabled"));
+        return u"%1 (%2)"_s.arg(entry.second, workflow.enabled
+                                                  ? counted(api::approvalsNeeded(workflow),
+                                                            tr("approval"), tr("approvals"))
+                                                  : tr("disabled"));
     };
     // A new policy has no workflow. Any preset could let requests through without approval.
     form->reference(u"workflow_id"_s, tr("&Workflow"), &Policy::workflowId, names, Kind::Workflows,

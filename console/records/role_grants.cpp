@@ -242,10 +242,20 @@ QDialog *grantRole(Session &session, NameDirectory &names, const NameDirectory::
                        {.create = callOf(session, &BrokerApis::roles, &client::RoleApi::grant)});
 }
 
+QUuid roleWithTooFew(const api::Workflow &workflow, const NameDirectory &names)
+{
+    for (const api::ApproverGroup &group : api::groupsOf(workflow)) {
+        if (!group.roleId.isNull() &&
+            names.holdersOf(group.roleId).value_or(group.minApprovers) < group.minApprovers)
+            return group.roleId;
+    }
+    return {};
+}
+
 QDialog *grantApproverRole(Session &session, NameDirectory &names, const api::Workflow &workflow,
                            QWidget *parent)
 {
-    const QUuid role = workflow.approverRoleId.value_or(QUuid());
+    const QUuid role = roleWithTooFew(workflow, names);
     return grantRole(session, names, {}, {role, names.nameOf(role)}, parent);
 }
 

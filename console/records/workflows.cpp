@@ -124,6 +124,63 @@ void addChannels(RecordForm<Workflow> &form)
               .problem = [=] { return editor->problem(); }});
 }
 
+bool isServerTooOldForGroups(const NameDirectory &names)
+{
+    const auto known = names.entries(Kind::Workflows);
+    const auto workflow = known.empty() ? std::nullopt : names.workflow(known.front().first);
+    return workflow && !workflow->source.contains("further_groups"_L1);
+}
+
+/// Adds role and number of a further group. They appear once the group before it has a role.
+void addGroup(RecordForm<Workflow> &form, NameDirectory &names, std::size_t at,
+              const QString &roleLabel, const QString &numberLabel)
+{
+    const QString key = u"further_groups/%1/"_s.arg(at);
+    const auto exists = [at](const Workflow &each) { return at < each.furtherGroups.size(); };
+    const auto groupOf = [=](const Workflow &each) {
+        return exists(each) ? each.furtherGroups[at] : api::ApproverGroup();
+    };
+    const auto setRole = [at](Workflow &each, const QUuid &role) {
+        api::ApproverGroups &groups = each.furtherGroups;
+        if (at > groups.size())
+            return;
+        groups.resize(role.isNull() ? at : std::max(groups.size(), at + 1));
+        if (!role.isNull() && groups[at].roleId != role)
+            groups[at] = {.roleId = role};
+    };
+    form.reference(
+            key + u"role_id"_s, roleLabel,
+            {[=](const Workflow &each) { return groupOf(each).roleId; }, setRole}, names,
+            Kind::Roles,
+            {.tip = tr("Users with this role must approve, too. A person counts for one group")},
+            tr("None"))
+        ->setObjectName(u"groupRole%1"_s.arg(at));
+    form.onlyIf([at](const Workflow &each) { return at <= each.furtherGroups.size(); });
+    auto *number = new QSpinBox(&form);
+    number->setRange(1, api::maxApprovers);
+    form.add(key + u"min_approvers"_s, numberLabel, number, &QSpinBox::valueChanged,
+             {.tip = tr("Number of people from this group who must approve"),
+              .name = tr("Approvals from the %1").arg(QString(roleLabel).remove(u'&'))},
+             {.fill = [=](const Workflow &each) { number->setValue(groupOf(each).minApprovers); },
+              .read =
+                  [=](Workflow &each) {
+                      if (exists(each))
+                          each.furtherGroups[at].minApprovers = number->value();
+                  },
+              .tell =
+                  [=](const Workflow &each) {
+                      return exists(each) ? QString::number(groupOf(each).minApprovers) : QString();
+                  },
+              .problem =
+                  [&names] {
+                      return isServerTooOldForGroups(names)
+                                 ? tr("This server is too old for several groups. Upgrade it.")
+                                 : QString();
+                  }})
+        ->setObjectName(u"groupNumber%1"_s.arg(at));
+    form.onlyIf(exists);
+}
+
 void addTimeLimits(RecordForm<Workflow> &form)
 {
     form.duration(u"request_ttl_seconds"_s, tr("Requests e&xpire after"),
@@ -204,8 +261,10 @@ Record<Workflow> workflows(Session &session, NameDirectory &names)
 RuleEffect withHolders(const RuleEffect &effect, const Workflow &workflow,
                        const NameDirectory &names)
 {
-    return withHolders(effect, workflow, names.holdersOf(workflow.approverRoleId.value_or(QUuid())),
-                       std::cref(names));
+    const QUuid role = roleWithTooFew(workflow, names);
+    return role.isNull()
+               ? effect
+               : withHolders(effect, names.nameOf(role), names.holdersOf(role).value_or(0));
 }
 
 FormDialog *editWorkflow(Session &session, NameDirectory &names, const Workflow &workflow,
@@ -233,6 +292,9 @@ FormDialog *editWorkflow(Session &session, NameDirectory &names, const Workflow 
                             Kind::Roles, [&session](const Workflow &, QWidget *owner) {
                                 return editRole(session, approverRoleOf(session), owner);
                             });
+    addGroup(*form, names, 0, tr("&2nd group"), tr("Approvals &from it"));
+    addGroup(*form, names, 1, tr("&3rd group"), tr("Approvals fro&m it"));
+    names.refresh(Kind::Workflows);
     form->check(u"allow_self_approval"_s, tr("&Own requests"),
                 tr("Approvers can approve their own requests"), &Workflow::allowSelfApproval,
                 {.name = tr("Approvers can approve their own requests")});

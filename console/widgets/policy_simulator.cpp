@@ -156,8 +156,10 @@ void PolicySimulator::ask()
 void PolicySimulator::show(const api::Explanation &explanation)
 {
     m_verdict->show(ruleText(explanation) + u' ' + tr("You are the requester in this test."));
-    m_facts->show({{tr("Can approve"), approversText(explanation)},
-                   {tr("Agents"), agentsText(explanation.agents)}});
+    m_facts->show(
+        {{tr("Warnings"), explanation.quorum.value_or(api::Quorum()).warning},
+         {explanation.quorum ? tr("Groups") : tr("Can approve"), approversText(explanation)},
+         {tr("Agents"), agentsText(explanation.agents)}});
     scrollToResult();
 }
 

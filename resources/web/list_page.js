@@ -5,7 +5,7 @@ import {actionText, isOpen, isOwn, isReadyToReveal, productionTag, secretText, s
 import {addressOf, reloadData, setTitle} from './router.js';
 import {me} from './session.js';
 import {ago, timeLeft} from './time.js';
-import {personText, visible} from './words.js';
+import {nameText, personText, visible} from './words.js';
 
 /** The most that the API returns at once. */
 const longestList = 1000;
@@ -46,12 +46,20 @@ async function loadOwn() {
   kept.hasOlder = newest.length === kept.ownLimit && kept.ownLimit < longestList;
 }
 
+/** @param {AccessRequest} request Names the open groups, and a few of their people. */
+function openText({quorum}) {
+  if (!quorum?.waits_for) return '';
+  const people = [...new Set(quorum.groups.flatMap((group) => group.approvers))].map(nameText);
+  const names = people.slice(0, 3).join(', ') + (people.length > 3 ? ', …' : '');
+  return `waits for ${quorum.waits_for}${names && ` (${names})`}, `;
+}
+
 /** @param {AccessRequest} request */
 function timeText(request) {
   if (request.values_expire_at) return `${timeLeft(request.values_expire_at)} left`;
   if (request.status !== 'pending') return ago(request.created_at);
   const votes = request.required_approvals > 1 ? `${request.approve_count} of ${request.required_approvals} approvals, ` : '';
-  return `${votes}expires in ${timeLeft(request.expires_at)}`;
+  return `${votes}${openText(request)}expires in ${timeLeft(request.expires_at)}`;
 }
 
 /**

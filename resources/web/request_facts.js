@@ -2,7 +2,7 @@
 import {h} from './dom.js';
 import {actionText} from './request_text.js';
 import {ago, exact, timeLeft} from './time.js';
-import {alphabetText, personText, visible} from './words.js';
+import {alphabetText, nameText, personText, visible} from './words.js';
 
 /**
  * @param {string} name
@@ -47,6 +47,18 @@ function voteItem(vote) {
 }
 
 /**
+ * @param {GroupVotes} group
+ * @param {boolean} isPending
+ */
+function groupItem(group, isPending) {
+  const people = group.approvers.map(nameText).join(', ') + (group.has_more_approvers ? ' and others' : '');
+  const open = people ? `Open. Can approve: ${people}` : 'Open. Nobody can approve.';
+  return h('li', {class: group.is_open ? 'muted' : 'good'},
+    h('span', {}, `${group.min_approvers} from ${group.role_name ? `“${nameText(group.role_name)}”` : 'any approver'}`),
+    h('span', {class: 'hint'}, !group.is_open ? 'Complete' : isPending ? open : 'Not complete'));
+}
+
+/**
  * @param {AccessRequest} request
  * @param {string[]} approvers The names of those who can still approve.
  */
@@ -55,6 +67,8 @@ export function votes(request, approvers) {
   const more = approvers.length > 8 ? ' and others' : '';
   return [
     h('h2', {}, request.required_approvals > 0 ? `Approvals: ${request.approve_count} of ${request.required_approvals}` : 'No approval needed'),
+    request.quorum && h('ul', {'class': 'votes', 'aria-label': 'Groups'},
+      ...request.quorum.groups.map((group) => groupItem(group, request.status === 'pending'))),
     given.length > 0 && h('ul', {class: 'votes'}, ...given.map(voteItem)),
     approvers.length > 0 && h('p', {class: 'hint'}, `Can approve: ${approvers.slice(0, 8).join(', ')}${more}`),
   ];

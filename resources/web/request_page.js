@@ -28,7 +28,7 @@ async function projectName(id) {
 
 /** @param {AccessRequest} request */
 async function approverNames(request) {
-  if (request.status !== 'pending') return [];
+  if (request.status !== 'pending' || request.quorum) return [];
   /** @type {{eligible_approvers: {display_name: string}[]}} */
   const explanation = await get(`requests/${request.id}/explain`);
   return explanation.eligible_approvers.map((each) => nameText(each.display_name));
@@ -40,8 +40,9 @@ function remarks(request) {
   const warnings = request.warnings.filter((code) => request.status !== 'approved' || code !== 'no_live_agent');
   const texts = (/** @type {Tone} */ tone, /** @type {(string | undefined)[]} */ all) =>
     all.map((text) => Boolean(text) && h('p', {class: `remark ${tone}`}, text));
+  const warningText = (/** @type {string} */ code) => (code === 'quorum_unreachable' && request.quorum?.warning) || (warningTexts[code] ?? code);
   return [...texts('accent', [historyText(request), request.note]),
-    ...texts('bad', [request.what_to_check, ...warnings.map((code) => warningTexts[code] ?? code)])];
+    ...texts('bad', [request.what_to_check, ...warnings.map(warningText)])];
 }
 
 /** @param {() => AccessRequest} current */

@@ -69,6 +69,10 @@ function executionText(request) {
 
 /** @param {AccessRequest} request */
 export function approvalEffect(request) {
+  const {quorum} = request;
+  if (quorum?.missing && !quorum.groups.some((group) => group.is_open && group.includes_caller)) {
+    return `Your group has approved already. ${missingText(request)}`;
+  }
   const number = request.approve_count + 1;
   if (number >= request.required_approvals) return `This is the last approval. ${executionText(request)}`;
   return `This is approval ${number} of ${request.required_approvals}. ` +
@@ -78,7 +82,8 @@ export function approvalEffect(request) {
 /** @param {AccessRequest} request */
 function missingText(request) {
   const missing = Math.max(1, request.required_approvals - request.approve_count);
-  return `${counted(missing, request.approve_count > 0 ? 'more approval' : 'approval')} ${missing === 1 ? 'is' : 'are'} needed.`;
+  const from = request.quorum?.waits_for ? ` from ${request.quorum.waits_for}` : '';
+  return `${counted(missing, request.approve_count > 0 ? 'more approval' : 'approval')} ${missing === 1 ? 'is' : 'are'} needed${from}.`;
 }
 
 /** @param {AccessRequest} request */

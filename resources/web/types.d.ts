@@ -47,6 +47,15 @@ interface Approval {
   created_at: string;
 }
 
+interface GroupVotes {
+  min_approvers: number;
+  role_name?: string;
+  is_open: boolean;
+  includes_caller: boolean;
+  approvers: string[];
+  has_more_approvers: boolean;
+}
+
 interface AccessRequest {
   id: string;
   url?: string;
@@ -63,6 +72,7 @@ interface AccessRequest {
   history?: {is_first_for_project: boolean; last_change_at?: string; last_change_by?: string};
   required_approvals: number;
   approve_count: number;
+  quorum?: {groups: GroupVotes[]; missing: number; waits_for?: string; warning?: string};
   approvals?: Approval[];
   may_decide: boolean;
   may_cancel?: boolean;

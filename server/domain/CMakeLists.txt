@@ -16,6 +16,7 @@ sb_add_library(sb_domain
         failure_reason.cpp
         fresh_login.cpp
         gitops_app_mapping.cpp
+        group_rules.cpp
         id_token_rules.cpp
         identity.cpp
         job_state.cpp

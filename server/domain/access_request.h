@@ -23,6 +23,7 @@ struct Snapshot
     int minApprovers = 1;
     std::optional<QUuid> approverRoleId = {};
     QString approverRoleName = {};
+    api::ApproverGroups furtherGroups = {};
     bool allowSelfApproval = false;
     bool requireJustification = true;
     qint64 freshLoginSeconds = 0;
@@ -47,6 +48,7 @@ struct Snapshot
                               field("min_approvers", &S::minApprovers),
                               field("approver_role_id", &S::approverRoleId),
                               field("approver_role_name", &S::approverRoleName),
+                              field("further_groups", &S::furtherGroups),
                               field("allow_self_approval", &S::allowSelfApproval),
                               field("require_justification", &S::requireJustification),
                               field("fresh_login_seconds", &S::freshLoginSeconds),

@@ -1,12 +1,9 @@
 #include "server/domain/approval_rules.h"
 
-#include "server/domain/scope_match.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
-
-#include <QSet>
 
 using namespace Qt::StringLiterals;
 
@@ -14,14 +11,26 @@ namespace sb::domain {
 
 namespace {
 
-bool holdsRole(const std::vector<Grant> &grants, const AccessRequest &request)
+/// A null role is that of everybody.
+bool holdsRole(const std::vector<Grant> &grants, const QUuid &roleId, const Place &place)
 {
-    if (!request.snapshot.approverRoleId)
-        return true;
+    return roleId.isNull() || std::any_of(grants.begin(), grants.end(), [&](const Grant &grant) {
+               return grant.roleId == roleId && scopeCovers(grant.scope, place);
+           });
+}
+
+core::Result<void> checkIsInGroup(const Identity &actor, const AccessRequest &request)
+{
     const Place place = placeOf(request);
-    return std::any_of(grants.begin(), grants.end(), [&](const Grant &grant) {
-        return grant.roleId == *request.snapshot.approverRoleId && scopeCovers(grant.scope, place);
-    });
+    QStringList roles;
+    for (const api::ApproverGroup &group : api::groupsOf(request.snapshot)) {
+        if (holdsRole(actor.grants, group.roleId, place))
+            return {};
+        roles.append(core::quoted(group.roleName));
+    }
+    return core::failure(
+        core::ErrorCode::NotEligible,
+        u"Only people with the role %1 can decide this request."_s.arg(core::alternatives(roles)));
 }
 
 bool isForbiddenSelf(const QUuid &voterId, const AccessRequest &request)
@@ -30,14 +39,6 @@ bool isForbiddenSelf(const QUuid &voterId, const AccessRequest &request)
 }
 
 } // namespace
-
-bool isEligible(const Voter &voter, const AccessRequest &request)
-{
-    const Identity identity{.kind = IdentityKind::Person, .id = voter.id, .grants = voter.grants};
-    return voter.enabled && voter.kind == UserKind::Person && !isForbiddenSelf(voter.id, request) &&
-           holdsFor(identity, model::permissions::secretApprove, placeOf(request)) &&
-           holdsRole(voter.grants, request);
-}
 
 core::Result<void> checkMayVote(const Identity &actor, const AccessRequest &request)
 {
@@ -59,36 +60,12 @@ core::Result<void> checkIsVoter(const Identity &actor, const AccessRequest &requ
     if (!holdsFor(actor, model::permissions::secretApprove, placeOf(request)))
         return core::failure(ErrorCode::NotEligible,
                              u"Your permission secret.approve does not cover this request."_s);
-    if (!holdsRole(actor.grants, request))
-        return core::failure(ErrorCode::NotEligible,
-                             u"Only people with the role %1 can decide this request."_s.arg(
-                                 core::quoted(request.snapshot.approverRoleName)));
-    return {};
+    return checkIsInGroup(actor, request);
 }
 
 bool approvesItself(const Snapshot &snapshot)
 {
     return snapshot.minApprovers == 0;
-}
-
-Tally tallyVotes(const AccessRequest &request, const std::vector<Approval> &votes,
-                 const std::vector<Voter> &voters)
-{
-    // A request with a quorum of 0 is approved at submit. A request that waits for votes needs at
-    // least one.
-    Tally tally{.required = std::max(1, request.snapshot.minApprovers)};
-    QSet<QUuid> counted;
-    for (const Approval &vote : votes) {
-        const bool counts = vote.requestId == request.id && !counted.contains(vote.approverId) &&
-                            std::any_of(voters.begin(), voters.end(), [&](const Voter &voter) {
-                                return voter.id == vote.approverId && isEligible(voter, request);
-                            });
-        if (!counts)
-            continue;
-        counted += vote.approverId;
-        ++(vote.decision == Decision::Approve ? tally.approve : tally.reject);
-    }
-    return tally;
 }
 
 int countApprovals(const std::vector<Approval> &votes)
@@ -98,11 +75,12 @@ int countApprovals(const std::vector<Approval> &votes)
     }));
 }
 
-RequestStatus decide(const Tally &tally)
+void markGroupsOf(const Identity &caller, const Place &place, api::Quorum &quorum)
 {
-    if (tally.reject > 0)
-        return RequestStatus::Rejected;
-    return tally.approve >= tally.required ? RequestStatus::Approved : RequestStatus::Pending;
+    if (!holdsFor(caller, model::permissions::secretApprove, place))
+        return;
+    for (api::GroupVotes &group : quorum.groups)
+        group.includesCaller = holdsRole(caller.grants, group.roleId, place);
 }
 
 } // namespace sb::domain

@@ -57,6 +57,8 @@ struct Notification
     QString environment = {};
     std::optional<api::Word<api::EnvironmentType>> environmentType = {};
     QString workflowName = {};
+    /// For the message that a request with several groups needs approval.
+    std::optional<api::Quorum> quorum = {};
     /// What the agent has noted about a finished change.
     QString note = {};
     /// For an executed read: when the next value is deleted that the requester has not revealed.

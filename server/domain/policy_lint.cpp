@@ -38,6 +38,21 @@ std::int64_t oldestLogin(const Workflow &workflow)
                                            : workflow.freshLoginSeconds;
 }
 
+/// Whether `other` has several groups, and `one` needs fewer people of one of their roles.
+bool lacksGroup(const Workflow &one, const Workflow &other)
+{
+    if (other.furtherGroups.empty())
+        return false;
+    const api::ApproverGroups own = api::groupsOf(one);
+    return std::ranges::any_of(api::groupsOf(other), [&](const api::ApproverGroup &wanted) {
+        return !wanted.roleId.isNull() &&
+               std::ranges::none_of(own, [&](const api::ApproverGroup &group) {
+                   return group.roleId == wanted.roleId &&
+                          group.minApprovers >= wanted.minApprovers;
+               });
+    });
+}
+
 QString quorumText(int wanted, int possible)
 {
     const QString needed = wanted == 1 ? u"1 approval"_s : u"%1 approvals"_s.arg(wanted);
@@ -170,15 +185,19 @@ private:
 
     void countVoters(const LiveRule &rule)
     {
-        const Selector &selector = rule.policy->selector;
-        const auto &role = rule.workflow->approverRoleId;
-        const auto count = std::count_if(
-            m_input.voters.begin(), m_input.voters.end(), [&](const PossibleVoter &voter) {
-                return reachOf(voter, selector, role, m_input.environments) != VoterReach::None;
-            });
-        if (count < rule.workflow->minApprovers)
+        const api::ApproverGroups groups = api::groupsOf(*rule.workflow);
+        std::vector<GroupMember> people;
+        for (const PossibleVoter &voter : m_input.voters) {
+            if (const GroupSet reached =
+                    groupsReached(voter, rule.policy->selector, groups, m_input.environments))
+                people.push_back({.name = voter.name, .groups = reached});
+        }
+        const QString shortage = shortageOf(groups, people);
+        if (!shortage.isEmpty())
             report(LintCode::QuorumTooLarge, rule,
-                   quorumText(rule.workflow->minApprovers, static_cast<int>(count)));
+                   groups.size() > 1
+                       ? shortage
+                       : quorumText(rule.workflow->minApprovers, static_cast<int>(people.size())));
     }
 
     /// Returns whether a requester can avoid the strict rule by naming another environment or
@@ -362,9 +381,9 @@ private:
 
     [[nodiscard]] static bool isLaxer(const Workflow &one, const Workflow &other)
     {
-        return one.minApprovers < other.minApprovers ||
+        return api::approvalsNeeded(one) < api::approvalsNeeded(other) || lacksGroup(one, other) ||
                (one.allowSelfApproval && !other.allowSelfApproval) ||
-               (!one.approverRoleId && other.approverRoleId) ||
+               (!one.approverRoleId && one.furtherGroups.empty() && other.approverRoleId) ||
                oldestLogin(one) > oldestLogin(other) ||
                (!one.requireJustification && other.requireJustification);
     }

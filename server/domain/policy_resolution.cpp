@@ -143,6 +143,7 @@ core::Result<Snapshot> snapshotOf(const Resolution &resolution)
                       .minApprovers = workflow.minApprovers,
                       .approverRoleId = workflow.approverRoleId,
                       .approverRoleName = workflow.approverRoleName,
+                      .furtherGroups = workflow.furtherGroups,
                       .allowSelfApproval = workflow.allowSelfApproval,
                       .requireJustification = workflow.requireJustification,
                       .freshLoginSeconds = workflow.freshLoginSeconds,

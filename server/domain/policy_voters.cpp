@@ -36,6 +36,11 @@ QString approvingRole(const PossibleVoter &voter, const api::Selector &selector,
     return first;
 }
 
+std::optional<QUuid> roleOf(const api::ApproverGroup &group)
+{
+    return group.roleId.isNull() ? std::nullopt : std::optional(group.roleId);
+}
+
 } // namespace
 
 VoterReach reachOf(const PossibleVoter &voter, const api::Selector &selector,
@@ -54,19 +59,40 @@ VoterReach reachOf(const PossibleVoter &voter, const api::Selector &selector,
     return std::min(approving, holding);
 }
 
+GroupSet groupsReached(const PossibleVoter &voter, const api::Selector &selector,
+                       const api::ApproverGroups &groups,
+                       const std::vector<api::Environment> &environments)
+{
+    GroupSet reached = 0;
+    for (std::size_t at = 0; at < groups.size(); ++at) {
+        if (reachOf(voter, selector, roleOf(groups[at]), environments) != VoterReach::None)
+            reached |= 1U << at;
+    }
+    return reached;
+}
+
 std::vector<api::PolicyApprover> approversOf(const api::Selector &selector,
-                                             const std::optional<QUuid> &approverRole,
+                                             const api::Workflow &workflow,
                                              const std::vector<PossibleVoter> &voters,
                                              const std::vector<api::Environment> &environments)
 {
+    const api::ApproverGroups groups = api::groupsOf(workflow);
     std::vector<api::PolicyApprover> approvers;
     for (const PossibleVoter &voter : voters) {
-        const VoterReach reach = reachOf(voter, selector, approverRole, environments);
-        if (reach != VoterReach::None)
+        VoterReach widest = VoterReach::None;
+        QStringList roles;
+        for (const api::ApproverGroup &group : groups) {
+            const VoterReach reach = reachOf(voter, selector, roleOf(group), environments);
+            widest = std::max(widest, reach);
+            if (reach != VoterReach::None && groups.size() > 1 && !group.roleId.isNull())
+                roles.append(group.roleName);
+        }
+        if (widest != VoterReach::None)
             approvers.push_back({.userId = voter.userId,
                                  .displayName = voter.name,
                                  .viaRole = approvingRole(voter, selector, environments),
-                                 .approvesAll = reach == VoterReach::All});
+                                 .approvesAll = widest == VoterReach::All,
+                                 .groupRoles = roles});
     }
     std::sort(approvers.begin(), approvers.end(),
               [](const api::PolicyApprover &left, const api::PolicyApprover &right) {

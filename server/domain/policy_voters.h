@@ -1,10 +1,12 @@
 // Finds the people who can approve the requests of a policy.
 #pragma once
 
+#include "server/domain/group_rules.h"
 #include "server/domain/identity.h"
 #include "shared/api/policy.h"
 #include "shared/api/policy_approver.h"
 #include "shared/api/project.h"
+#include "shared/api/workflow.h"
 
 #include <optional>
 #include <vector>
@@ -30,9 +32,14 @@ VoterReach reachOf(const PossibleVoter &voter, const api::Selector &selector,
                    const std::optional<QUuid> &approverRole,
                    const std::vector<api::Environment> &environments);
 
+/// Returns the groups for which the voter can approve at least some of the requests.
+GroupSet groupsReached(const PossibleVoter &voter, const api::Selector &selector,
+                       const api::ApproverGroups &groups,
+                       const std::vector<api::Environment> &environments);
+
 /// Returns everyone who can approve at least some of the requests, ordered by name.
 std::vector<api::PolicyApprover> approversOf(const api::Selector &selector,
-                                             const std::optional<QUuid> &approverRole,
+                                             const api::Workflow &workflow,
                                              const std::vector<PossibleVoter> &voters,
                                              const std::vector<api::Environment> &environments);
 

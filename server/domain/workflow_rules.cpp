@@ -8,11 +8,11 @@ using namespace Qt::StringLiterals;
 
 namespace sb::domain {
 
+using api::maxApprovers;
 using api::Workflow;
 
 namespace {
 
-constexpr int maxApprovers = 1000;
 constexpr qsizetype maxWorkflowDescription = 4000;
 /// With less, people could not finish what they confirm.
 constexpr std::int64_t leastFreshLoginSeconds = 60;
@@ -21,6 +21,34 @@ bool isFreshLoginTime(std::int64_t seconds)
 {
     return seconds == 0 ||
            (seconds >= leastFreshLoginSeconds && seconds <= api::maxFreshLoginSeconds);
+}
+
+std::vector<core::ErrorDetail> faultsOfGroups(const Workflow &workflow)
+{
+    const api::ApproverGroups &groups = workflow.furtherGroups;
+    if (groups.size() > api::maxFurtherGroups)
+        return {
+            {u"/further_groups"_s, u"must have at most %1 groups"_s.arg(api::maxFurtherGroups)}};
+    std::vector<core::ErrorDetail> faults;
+    if (workflow.minApprovers == 0 && !groups.empty())
+        faults.push_back(
+            {u"/min_approvers"_s,
+             u"A workflow with further groups needs at least 1 approval from its first group. Remove the further groups to approve requests at once."_s});
+    QList<QUuid> roles{workflow.approverRoleId.value_or(QUuid())};
+    for (std::size_t at = 0; at < groups.size(); ++at) {
+        const QString pointer = u"/further_groups/%1/"_s.arg(at);
+        if (groups[at].minApprovers < 1 || groups[at].minApprovers > maxApprovers)
+            faults.push_back(
+                {pointer + u"min_approvers"_s, u"must be from 1 to %1"_s.arg(maxApprovers)});
+        if (groups[at].roleId.isNull())
+            faults.push_back({pointer + u"role_id"_s, u"A further group needs a role."_s});
+        else if (roles.contains(groups[at].roleId))
+            faults.push_back(
+                {pointer + u"role_id"_s,
+                 u"Two groups have the same role. Use one group with more approvals."_s});
+        roles.append(groups[at].roleId);
+    }
+    return faults;
 }
 
 } // namespace
@@ -48,6 +76,8 @@ core::Result<Workflow> checkWorkflow(const Workflow &workflow, const QString &ke
           u"must have at most %1 characters"_s.arg(maxWorkflowDescription));
     judge(u"/min_approvers"_s, workflow.minApprovers >= 0 && workflow.minApprovers <= maxApprovers,
           u"must be from 0 to %1"_s.arg(maxApprovers));
+    for (core::ErrorDetail &fault : faultsOfGroups(workflow))
+        error.details.push_back(std::move(fault));
     for (const auto &[pointer, seconds] :
          {std::pair(u"/wrap_ttl_created_seconds"_s, workflow.wrapTtlCreatedSeconds),
           std::pair(u"/wrap_ttl_approved_seconds"_s, workflow.wrapTtlApprovedSeconds),

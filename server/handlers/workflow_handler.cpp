@@ -37,11 +37,10 @@ services::WorkflowEdit editFrom(const Request &request)
     services::WorkflowEdit edit{.workflow =
                                     orRefuse(api::replacementFrom<WrittenWorkflow>(body.root()))};
     const codec::ObjectReader reader(body.root());
-    if (reader.has(u"is_default"))
-        edit.isDefault = edit.workflow.isDefault;
-    // Older programs do not know this member.
-    if (reader.has(u"fresh_login_seconds"))
-        edit.freshLoginSeconds = edit.workflow.freshLoginSeconds;
+    api::forEachField<api::Workflow>([&](const auto &field) {
+        if (field.changing == api::Changing::Optional && !reader.has(QString(field.name)))
+            edit.absent.append(field.name);
+    });
     return edit;
 }
 

@@ -118,19 +118,45 @@ std::vector<Line> withValues(std::vector<Line> lines)
     return lines;
 }
 
-/// Only mails name keys, as the note can, too. A chat has more readers.
+/// Returns `1 from “team” and 1 from “security”`. Empty for a request with one group.
+QString groupsText(const Notification &notification)
+{
+    api::ApproverGroups groups;
+    for (const api::GroupVotes &group : notification.quorum.value_or(api::Quorum()).groups)
+        groups.push_back({.roleName = group.roleName, .minApprovers = group.minApprovers});
+    return api::groupsText(groups);
+}
+
+std::vector<Line> groupFacts(const Notification &notification, bool isMail)
+{
+    if (!notification.quorum)
+        return {};
+    const api::Quorum &quorum = *notification.quorum;
+    if (!isMail || quorum.waitsFor.isEmpty())
+        return {{u"Approvals"_s, groupsText(notification)}};
+    std::vector<Line> lines;
+    for (const QString &line : api::groupLines(quorum, true))
+        lines.push_back({u"Approvals"_s, line});
+    lines.push_back({u"Warning"_s, quorum.warning});
+    return lines;
+}
+
+/// Only mails name keys, as the note can, too, and approvers. A chat has more readers.
 std::vector<Line> factsOf(const Notification &notification, const OwnAddresses &own, bool isMail)
 {
     const QString stage = isProduction(notification) ? u" (production)"_s : QString();
-    return withValues({{u"Requested by"_s, requesterOf(notification)},
-                       {u"Keys"_s, isMail ? keysText(notification.keys) : QString()},
-                       {u"Environment"_s, notification.environment + stage},
-                       {u"Cluster"_s, notification.clusterName},
-                       {u"Workflow"_s, notification.workflowName},
-                       {u"Note"_s, isMail ? notification.note : QString()},
-                       {u"The values can be revealed until"_s, untilText(notification)},
-                       {u"Request"_s, idOf(notification)},
-                       {u"Server"_s, own.server}});
+    std::vector<Line> lines{{u"Requested by"_s, requesterOf(notification)},
+                            {u"Keys"_s, isMail ? keysText(notification.keys) : QString()},
+                            {u"Environment"_s, notification.environment + stage},
+                            {u"Cluster"_s, notification.clusterName},
+                            {u"Workflow"_s, notification.workflowName}};
+    for (Line &line : groupFacts(notification, isMail))
+        lines.push_back(std::move(line));
+    lines.insert(lines.end(), {{u"Note"_s, isMail ? notification.note : QString()},
+                               {u"The values can be revealed until"_s, untilText(notification)},
+                               {u"Request"_s, idOf(notification)},
+                               {u"Server"_s, own.server}});
+    return withValues(std::move(lines));
 }
 
 std::vector<Line> commandsOf(const Notification &notification, const OwnAddresses &own)
@@ -248,9 +274,17 @@ QByteArray webhookBodyOf(const Notification &notification, const OwnAddresses &o
                                                  : QString())
         .field(u"workflow_name", notification.workflowName)
         .fieldIfPresent(u"server_url", own.server)
-        .fieldIfPresent(u"url", linkOf(notification, own))
-        .endObject()
-        .endObject();
+        .fieldIfPresent(u"url", linkOf(notification, own));
+    if (notification.quorum) {
+        json.key(u"groups").beginArray();
+        for (const api::GroupVotes &group : notification.quorum->groups)
+            json.beginObject()
+                .fieldIfPresent(u"role_name", group.roleName)
+                .field(u"min_approvers", group.minApprovers)
+                .endObject();
+        json.endArray();
+    }
+    json.endObject().endObject();
     return json.take();
 }
 
@@ -264,6 +298,8 @@ QByteArray slackBodyOf(const Notification &notification, const OwnAddresses &own
         headlineOf(notification), requesterOf(notification), idOf(notification), place);
     if (notification.valuesExpireAt)
         text += u". The values can be revealed until %1."_s.arg(untilText(notification));
+    if (notification.quorum)
+        text += u". Approvals: %1."_s.arg(groupsText(notification));
     text = escapedForSlack(text);
     if (!link.isEmpty())
         text += u"\n<%1|%2>"_s.arg(escapedForSlack(link), openRequest);

@@ -185,7 +185,7 @@ Result<std::vector<api::PolicyApprover>> PolicyAdmin::approvers(const QUuid &id)
         const auto voters = m_voters.possible(tx);
         const auto environments = m_environments.listAll(tx);
         Approvers approvers =
-            domain::approversOf(policy->selector, workflow->approverRoleId, voters, environments);
+            domain::approversOf(policy->selector, *workflow, voters, environments);
         approvers.resize(std::min(approvers.size(), std::size_t{maxApproversNamed}));
         return approvers;
     });

@@ -1,5 +1,6 @@
 #include "server/services/policy_simulation.h"
 
+#include "server/domain/approval_rules.h"
 #include "server/domain/key_rules.h"
 
 namespace sb::services {
@@ -45,8 +46,14 @@ Result<api::Explanation> PolicySimulation::simulate(const domain::CallContext &c
             return explanation;
         }
         explanation.eligibleApprovers = m_voters.eligibleFor(tx, request, maxApproversNamed);
-        explanation.warnings +=
-            quorumWarnings(snapshot->minApprovers, explanation.eligibleApprovers);
+        explanation.quorum = m_voters.quorumFor(tx, request);
+        if (explanation.quorum)
+            domain::markGroupsOf(call.actor, resolved->place, *explanation.quorum);
+        else
+            explanation.warnings +=
+                quorumWarnings(snapshot->minApprovers, explanation.eligibleApprovers);
+        if (explanation.quorum && !explanation.quorum->warning.isEmpty())
+            explanation.warnings.append(u"quorum_unreachable"_s);
         if (snapshot->requireJustification && submission.justification.trimmed().isEmpty())
             explanation.warnings.append(u"justification_required"_s);
         return explanation;

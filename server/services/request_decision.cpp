@@ -48,21 +48,30 @@ std::optional<std::chrono::milliseconds> timeToDecision(const AccessRequest &req
     return std::chrono::milliseconds((request.decidedAt->micros - request.createdAt.micros) / 1000);
 }
 
+/// Checks that the voter has seen the last approval of another.
+Result<void> checkSeen(const AccessRequest &request, std::optional<std::int64_t> seenApprovals)
+{
+    if (!seenApprovals || *seenApprovals == request.approveCount)
+        return {};
+    return failure(ErrorCode::PreconditionFailed,
+                   u"The number of approvals has changed to %1. Look at the request again."_s.arg(
+                       request.approveCount),
+                   u"/approve_count"_s);
+}
+
 } // namespace
 
 Result<RequestDecision::Locked> RequestDecision::lockVisible(Transaction &tx,
                                                              const domain::CallContext &call,
                                                              const QUuid &id) const
 {
-    // Lock before reading, so that the checks below see the last committed state.
-    auto opened = m_requests.lock(tx, id) ? m_requests.open(tx, id) : std::nullopt;
-    if (!opened || !domain::maySee(call.actor, opened->request))
+    // Lock before reading, so that the checks see the last committed state. The identity was read
+    // at the start of the call, but a vote depends on the permissions after the lock.
+    auto locked =
+        m_requests.lock(tx, id) ? m_requests.openToDecide(tx, id, call.actor.id) : std::nullopt;
+    if (!locked || !domain::maySee(call.actor, locked->request))
         return notVisible(u"request");
-    // The identity was read at the start of the call, but a vote depends on the permissions after
-    // the lock.
-    return Locked{.request = std::move(opened->request),
-                  .isOverdue = opened->isOverdue,
-                  .isEligible = m_requests.isEligible(tx, id, call.actor.id)};
+    return std::move(*locked);
 }
 
 Result<void> RequestDecision::checkVote(const Locked &locked)
@@ -86,21 +95,6 @@ bool RequestDecision::castVote(Transaction &tx, const domain::CallContext &call,
                                    .comment = comment});
 }
 
-/// Checks that the voter has seen the last approval of another.
-Result<void> RequestDecision::checkSeen(Transaction &tx, const AccessRequest &request,
-                                        std::optional<std::int64_t> seenApprovals) const
-{
-    if (!seenApprovals)
-        return {};
-    const int count = domain::countApprovals(m_approvals.listByRequest(tx, request.id));
-    if (*seenApprovals == count)
-        return {};
-    return failure(
-        ErrorCode::PreconditionFailed,
-        u"The number of approvals has changed to %1. Look at the request again."_s.arg(count),
-        u"/approve_count"_s);
-}
-
 Result<AccessRequest> RequestDecision::approve(const domain::CallContext &call, const QUuid &id,
                                                const QString &comment,
                                                std::optional<std::int64_t> seenApprovals) const
@@ -117,7 +111,7 @@ Result<AccessRequest> RequestDecision::approve(const domain::CallContext &call, 
                     domain::checkFreshLogin(call, request.snapshot.freshLoginSeconds);
                 !fresh)
                 return failure(fresh);
-            if (const auto seen = checkSeen(tx, request, seenApprovals); !seen)
+            if (const auto seen = checkSeen(request, seenApprovals); !seen)
                 return failure(seen);
             allowed = checkVote(*locked);
         }
@@ -133,7 +127,7 @@ Result<AccessRequest> RequestDecision::approve(const domain::CallContext &call, 
         std::vector<AuditEvent> events{
             decisionEvent(action, request,
                           {{u"approves"_s, details->approveCount},
-                           {u"required"_s, request.snapshot.minApprovers},
+                           {u"required"_s, request.requiredApprovals},
                            {u"became_approved"_s, enqueued.has_value()}})};
         if (enqueued)
             events.push_back(*enqueued);

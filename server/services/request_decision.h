@@ -42,20 +42,11 @@ public:
 
 private:
     /// A request as it is while its row is locked.
-    struct Locked
-    {
-        domain::AccessRequest request = {};
-        bool isOverdue = false;
-        /// Whether the caller may vote on it now.
-        bool isEligible = false;
-    };
+    using Locked = storage::RequestToDecide;
 
     [[nodiscard]] core::Result<Locked>
     lockVisible(storage::Transaction &tx, const domain::CallContext &call, const QUuid &id) const;
     [[nodiscard]] static core::Result<void> checkVote(const Locked &locked);
-    [[nodiscard]] core::Result<void> checkSeen(storage::Transaction &tx,
-                                               const domain::AccessRequest &request,
-                                               std::optional<std::int64_t> seenApprovals) const;
     /// Returns false if the caller has already approved the request and approves it again.
     [[nodiscard]] bool castVote(storage::Transaction &tx, const domain::CallContext &call,
                                 const domain::AccessRequest &request, domain::Decision decision,

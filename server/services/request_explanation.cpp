@@ -57,10 +57,12 @@ api::Explanation explanationOf(const domain::AccessRequest &request,
                             .minApprovers = rules.minApprovers,
                             .approverRoleId = rules.approverRoleId,
                             .approverRoleName = rules.approverRoleName,
+                            .furtherGroups = rules.furtherGroups,
                             .allowSelfApproval = rules.allowSelfApproval,
                             .requireJustification = rules.requireJustification,
                             .revealTtlSeconds = domain::revealTtlSeconds(rules)};
-    explanation.votes.required = rules.minApprovers;
+    explanation.votes.required = api::approvalsNeeded(rules);
+    explanation.quorum = request.quorum;
     return explanation;
 }
 
@@ -84,7 +86,7 @@ Result<api::Explanation> RequestExplainer::explain(const domain::CallContext &ca
         explanation.warnings = request->warnings;
         if (haveChanged(request->snapshot, today))
             explanation.warnings.append(u"rules_changed"_s);
-        if (request->isPending())
+        if (request->isPending() && !request->quorum)
             explanation.warnings +=
                 quorumWarnings(explanation.votes.required - explanation.votes.approve,
                                explanation.eligibleApprovers);

@@ -47,6 +47,12 @@ bool mayDecide(const domain::Identity &caller, const storage::OpenedRequest &ope
     return !opened.isOverdue && !hasVoted && domain::checkMayVote(caller, opened.request);
 }
 
+void markGroups(const domain::Identity &caller, api::AccessRequest &request)
+{
+    if (request.quorum)
+        domain::markGroupsOf(caller, domain::placeOf(request), *request.quorum);
+}
+
 } // namespace
 
 Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, const QUuid &id) const
@@ -88,7 +94,10 @@ Result<domain::Page<api::AccessRequest>> RequestQuery::list(const domain::CallCo
                                                             const domain::PageRequest &page) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::AccessRequest>> {
-        return m_requests.list(tx, viewerOf(call.actor), filter, page);
+        auto found = m_requests.list(tx, viewerOf(call.actor), filter, page);
+        for (api::AccessRequest &request : found.items)
+            markGroups(call.actor, request);
+        return found;
     });
 }
 
@@ -116,7 +125,8 @@ AccessRequest RequestQuery::detailsOfNew(Transaction &tx, const domain::CallCont
     request.requesterEmail = call.actor.email;
     request.policyId = request.snapshot.policyId;
     request.workflowId = request.snapshot.workflowId;
-    request.requiredApprovals = request.snapshot.minApprovers;
+    request.requiredApprovals = api::approvalsNeeded(request.snapshot);
+    request.quorum = m_voters.quorumFor(tx, request);
     request.expiresAt = stored.expiresAt;
     request.createdAt = request.updatedAt = stored.createdAt;
     request.approvals.emplace();
@@ -124,7 +134,7 @@ AccessRequest RequestQuery::detailsOfNew(Transaction &tx, const domain::CallCont
     // These are for the requester. To find them takes too long for each read of a request.
     if (stored.isAskedTwice)
         details.warnings.append(u"asked_twice"_s);
-    if (!stored.isQuorumReachable)
+    if (!stored.isQuorumReachable && !details.quorum)
         details.warnings.append(u"quorum_unreachable"_s);
     return details;
 }
@@ -133,7 +143,9 @@ AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain
                                      const storage::RequestStanding &standing)
 {
     AccessRequest &request = opened.request;
-    request.approveCount = domain::countApprovals(*request.approvals);
+    if (!request.quorum)
+        request.approveCount = domain::countApprovals(*request.approvals);
+    markGroups(caller, request);
     request.mayDecide = mayDecide(caller, opened);
     request.whatToCheck = domain::whatToCheck(request);
     request.valuesExpireAt = standing.valuesExpireAt;
@@ -183,6 +195,7 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened,
     warn(standing.isEnvironmentGone, u"environment_gone"_s);
     warn(standing.hasNewerChange, u"newer_change"_s);
     warn(standing.hasRival, u"other_request_waits"_s);
+    warn(request.quorum && !request.quorum->warning.isEmpty(), u"quorum_unreachable"_s);
     warn(standing.isUnseen, u"unseen_secret"_s);
 }
 

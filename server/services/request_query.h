@@ -5,6 +5,7 @@
 #include "server/storage/access_request_repository.h"
 #include "server/storage/approval_repository.h"
 #include "server/storage/request_standing_repository.h"
+#include "server/storage/voter_repository.h"
 
 namespace sb::services {
 
@@ -47,6 +48,7 @@ private:
     storage::AccessRequestRepository m_requests;
     storage::ApprovalRepository m_approvals;
     storage::RequestStandingRepository m_standings;
+    storage::VoterRepository m_voters;
 };
 
 } // namespace sb::services

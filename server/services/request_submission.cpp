@@ -159,7 +159,7 @@ QJsonObject submitMetadata(const AccessRequest &request, std::size_t keyCount)
             {u"target_provider_type"_s, request.targetProviderType},
             {u"target_secret_ref"_s, request.targetSecretRef},
             {u"key_count"_s, static_cast<qint64>(keyCount)},
-            {u"min_approvers"_s, request.snapshot.minApprovers},
+            {u"min_approvers"_s, api::approvalsNeeded(request.snapshot)},
             {u"request_type"_s, request.type.text()}};
 }
 
@@ -385,9 +385,11 @@ Result<AccessRequest> RequestSubmission::judge(Transaction &tx, const domain::Ca
         return failure(snapshot);
     // Since the workflow was read, another transaction may have removed the role from it and
     // deleted the role.
-    if (snapshot->approverRoleId && !m_roles.lockForUse(tx, *snapshot->approverRoleId))
-        return failure(ErrorCode::Conflict,
-                       u"The workflow has just changed. Send the request again."_s);
+    for (const api::ApproverGroup &group : api::groupsOf(*snapshot)) {
+        if (!group.roleId.isNull() && !m_roles.lockForUse(tx, group.roleId))
+            return failure(ErrorCode::Conflict,
+                           u"The workflow has just changed. Send the request again."_s);
+    }
     // This request is approved on submission. A concurrent transaction that disables the requester
     // cannot see it yet and so cannot stop it. The lock orders the two transactions.
     if (domain::approvesItself(*snapshot))

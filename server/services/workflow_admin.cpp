@@ -58,9 +58,12 @@ Workflow edited(const Workflow &current, const WorkflowEdit &edit)
     Workflow workflow = edit.workflow;
     workflow.id = current.id;
     workflow.name = current.name;
-    workflow.isDefault = edit.isDefault.value_or(current.isDefault);
-    workflow.freshLoginSeconds = edit.freshLoginSeconds.value_or(current.freshLoginSeconds);
-    // Older programs do not send it. Others send back what they have read.
+    api::forEachField<Workflow>([&](const auto &field) {
+        if (edit.absent.contains(field.name) && field.name != "description"_L1 &&
+            field.name != "approver_role_id"_L1)
+            workflow.*field.member = current.*field.member;
+    });
+    // Programs send back what they have read, which may be the default.
     workflow.revealTtlSeconds = current.revealTtlSeconds;
     const auto wanted = edit.workflow.revealTtlSeconds;
     if (wanted && *wanted != api::revealTtlOf(workflow))
@@ -87,6 +90,18 @@ core::Failure stillUsed(const QString &what, const QStringList &policies)
 }
 
 } // namespace
+
+Result<void> WorkflowAdmin::nameGroups(Transaction &tx, Workflow &workflow) const
+{
+    for (std::size_t at = 0; at < workflow.furtherGroups.size(); ++at) {
+        api::ApproverGroup &group = workflow.furtherGroups[at];
+        if (!m_roles.lockForUse(tx, group.roleId))
+            return failure(ErrorCode::InvalidValue, u"There is no role with this ID."_s,
+                           u"/further_groups/%1/role_id"_s.arg(at));
+        group.roleName = m_roles.find(tx, group.roleId).value().name;
+    }
+    return {};
+}
 
 Result<void> WorkflowAdmin::checkReferences(Transaction &tx, const Workflow &workflow) const
 {
@@ -126,6 +141,8 @@ Result<WrittenWorkflow> WorkflowAdmin::create(const domain::CallContext &call,
         return failure(workflow);
     workflow->id = QUuid::createUuid();
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<WrittenWorkflow>> {
+        if (const auto named = nameGroups(tx, *workflow); !named)
+            return failure(named);
         if (const auto sound = checkReferences(tx, *workflow); !sound)
             return failure(sound);
         if (!m_workflows.insert(tx, *workflow))
@@ -167,9 +184,11 @@ Result<WrittenWorkflow> WorkflowAdmin::update(const domain::CallContext &call, c
             return notFound(u"workflow");
         if (const auto fresh = domain::checkRevision(match, current->revision); !fresh)
             return failure(fresh);
-        const auto workflow = domain::checkWorkflow(edited(*current, edit), current->name);
+        auto workflow = domain::checkWorkflow(edited(*current, edit), current->name);
         if (!workflow)
             return failure(workflow);
+        if (const auto named = nameGroups(tx, *workflow); !named)
+            return failure(named);
         if (*workflow == *current)
             return MaybeAudited<WrittenWorkflow>{.value = written(tx, id),
                                                  .whyNone = AuditExemption::Outbox};

@@ -17,10 +17,9 @@ namespace sb::services {
 struct WorkflowEdit
 {
     api::Workflow workflow = {};
-    // nullopt keeps the current value.
-
-    std::optional<bool> isDefault = {};
-    std::optional<std::int64_t> freshLoginSeconds = {};
+    /// Optional fields that the body lacks. Older programs do not know them, so they keep their
+    /// values. Only the description and the approver role are removed, as they always were.
+    QStringList absent = {};
 };
 
 class WorkflowAdmin
@@ -50,6 +49,10 @@ public:
                                             const domain::RevisionMatch &match) const;
 
 private:
+    /// Checks that the roles of the further groups exist, keeps them from being deleted, and adds
+    /// their names.
+    [[nodiscard]] core::Result<void> nameGroups(storage::Transaction &tx,
+                                                api::Workflow &workflow) const;
     [[nodiscard]] core::Result<void> checkReferences(storage::Transaction &tx,
                                                      const api::Workflow &workflow) const;
     [[nodiscard]] api::WrittenWorkflow written(storage::Transaction &tx, const QUuid &id) const;

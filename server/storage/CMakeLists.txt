@@ -44,6 +44,7 @@ sb_add_library(sb_storage
         project_repository.cpp
         provider_login_repository.cpp
         provisioning.cpp
+        quorum_column.cpp
         reach_gain.cpp
         refresh_token_repository.cpp
         request_event_repository.cpp

@@ -3,6 +3,7 @@
 #include "server/storage/agent_repository.h"
 #include "server/storage/approval_repository.h"
 #include "server/storage/object_rows.h"
+#include "server/storage/quorum_column.h"
 #include "server/storage/request_search.h"
 #include "server/storage/secret_wrap_repository.h"
 
@@ -62,10 +63,18 @@ template <typename Request> Request requestFrom(const Row &row)
     return request;
 }
 
+/// Adds what `quorumColumn` says about a request with several groups.
+void addQuorum(const Row &row, api::AccessRequest &request)
+{
+    if (auto quorum = quorumFrom(row, request.isPending()))
+        domain::setQuorum(request, std::move(*quorum));
+}
+
 domain::AccessRequest storedRequestFrom(const Row &row)
 {
     auto request = requestFrom<domain::AccessRequest>(row);
     request.snapshot = objectFrom<domain::Snapshot>(row);
+    request.requiredApprovals = api::approvalsNeeded(request.snapshot);
     request.decidedAt = row.optionalTime("decided_at"_L1);
     request.finishedAt = row.optionalTime("finished_at"_L1);
     return request;
@@ -79,7 +88,8 @@ std::optional<domain::AccessRequest> storedRequestFrom(const std::optional<Row> 
 /// Returns the statement that finds `columns` of a request and how things stand with it.
 QString openStatement(const QString &columns)
 {
-    return u"SELECT "_s + columns + uR"(, r.expires_at <= clock_timestamp() AS overdue,
+    return u"SELECT "_s + columns + u", "_s + quorumColumn +
+           uR"(, r.expires_at <= clock_timestamp() AS overdue,
                CASE WHEN j.status IN ('queued', 'succeeded') THEN j.note END AS note,
                u.enabled AS requester_enabled, EXISTS (SELECT FROM approvals a WHERE a.request_id = r.id) AS has_votes,
                EXISTS (SELECT)"_s +
@@ -90,6 +100,7 @@ QString openStatement(const QString &columns)
 OpenedRequest openedFrom(const Row &row, domain::AccessRequest request)
 {
     request.note = row.text("note"_L1);
+    addQuorum(row, request);
     return {.request = std::move(request),
             .isOverdue = row.flag("overdue"_L1),
             .isRequesterEnabled = row.flag("requester_enabled"_L1),
@@ -172,7 +183,8 @@ std::optional<OpenedRequest> AccessRequestRepository::openToRead(Transaction &tx
                                                                  const QUuid &id) const
 {
     static const QString openRequest = openStatement(
-        requestColumns + u", r.approver_role_id, r.approver_role_name, r.allow_self_approval"_s);
+        requestColumns +
+        u", r.approver_role_id, r.approver_role_name, r.further_groups, r.allow_self_approval"_s);
 
     const auto row = tx.queryRow(openRequest, {id});
     if (!row)
@@ -180,8 +192,28 @@ std::optional<OpenedRequest> AccessRequestRepository::openToRead(Transaction &tx
     auto request = requestFrom<domain::AccessRequest>(*row);
     request.snapshot.approverRoleId = row->optionalUuid("approver_role_id"_L1);
     request.snapshot.approverRoleName = row->text("approver_role_name"_L1);
+    readColumn(*row, "further_groups"_L1, request.snapshot.furtherGroups);
     request.snapshot.allowSelfApproval = row->flag("allow_self_approval"_L1);
     return openedFrom(*row, std::move(request));
+}
+
+std::optional<RequestToDecide>
+AccessRequestRepository::openToDecide(Transaction &tx, const QUuid &id, const QUuid &voterId) const
+{
+    static const QString openRequest =
+        u"SELECT "_s + allColumns + u", "_s + approveCount + u", "_s + quorumColumn +
+        u", r.expires_at <= clock_timestamp() AS overdue, sb_may_vote(r, ?::uuid) AS eligible"_s +
+        fromRequests + u"WHERE r.id = ?"_s;
+
+    const auto row = tx.queryRow(openRequest, {voterId, id});
+    if (!row)
+        return std::nullopt;
+    RequestToDecide found{.request = storedRequestFrom(*row),
+                          .isOverdue = row->flag("overdue"_L1),
+                          .isEligible = row->flag("eligible"_L1)};
+    found.request.approveCount = static_cast<int>(row->integer("approve_count"_L1));
+    addQuorum(*row, found.request);
+    return found;
 }
 
 bool AccessRequestRepository::lock(Transaction &tx, const QUuid &id) const
@@ -272,9 +304,9 @@ AccessRequestRepository::list(Transaction &tx, const RequestViewer &viewer,
 {
     // Rows found with the filter `may_decide` need no second check.
     static const QString listRequests =
-        u"SELECT "_s + requestColumns + u", "_s + approveCount + u", "_s + valuesExpireAt +
-        u" AS values_expire_at, (?::boolean OR "_s + mayDecideCondition + u") AS may_decide"_s +
-        fromRequests + uR"(WHERE r.id = ANY (?::uuid[])
+        u"SELECT "_s + requestColumns + u", "_s + approveCount + u", "_s + quorumColumn + u", "_s +
+        valuesExpireAt + u" AS values_expire_at, (?::boolean OR "_s + mayDecideCondition +
+        u") AS may_decide"_s + fromRequests + uR"(WHERE r.id = ANY (?::uuid[])
         ORDER BY r.created_at DESC, r.id DESC)"_s;
 
     std::vector<domain::PageCursor> found = searchRequests(tx, viewer, filter, page);
@@ -292,6 +324,7 @@ AccessRequestRepository::list(Transaction &tx, const RequestViewer &viewer,
                                                   viewer.userId, u'{' + ids.join(u',') + u'}'})) {
         requests.items.push_back(requestFrom<api::AccessRequest>(row));
         requests.items.back().approveCount = static_cast<int>(row.integer("approve_count"_L1));
+        addQuorum(row, requests.items.back());
         requests.items.back().mayDecide = row.flag("may_decide"_L1);
         requests.items.back().valuesExpireAt = row.optionalTime("values_expire_at"_L1);
     }
@@ -331,9 +364,7 @@ bool AccessRequestRepository::approveAtQuorum(Transaction &tx, const QUuid &id, 
             expires_at = now() + ?::bigint * interval '1 second'
         WHERE r.id = ? AND r.status = 'pending' AND r.expires_at > clock_timestamp()
           AND EXISTS (SELECT FROM users u WHERE u.id = r.requester_id AND u.enabled)
-          AND r.min_approvers <= (
-              SELECT count(*) FROM approvals a
-              WHERE a.request_id = r.id AND a.decision = 'approve' AND sb_may_vote(r, a.approver_id)))"_s;
+          AND sb_is_complete(r))"_s;
 
     return tx.execute(approveRequest, {jobId, expiresInSeconds, id}) == 1;
 }
@@ -356,10 +387,9 @@ std::vector<QUuid> AccessRequestRepository::listAtQuorum(Transaction &tx, int li
         SELECT r.id FROM access_requests r
         WHERE r.status = 'pending' AND r.expires_at > now()
           AND EXISTS (SELECT FROM users u WHERE u.id = r.requester_id AND u.enabled)
-          AND r.min_approvers <= (SELECT count(*) FROM approvals a
-                                  WHERE a.request_id = r.id AND a.decision = 'approve')
-          AND r.min_approvers <= (SELECT count(*) FROM approvals a
-                                  WHERE a.request_id = r.id AND a.decision = 'approve' AND sb_may_vote(r, a.approver_id))
+          AND CASE WHEN r.min_approvers <= (SELECT count(*) FROM approvals a
+                                            WHERE a.request_id = r.id AND a.decision = 'approve')
+                   THEN sb_is_complete(r) END
         LIMIT ?)"_s;
 
     std::vector<QUuid> ids;

@@ -74,6 +74,15 @@ struct OpenedRequest
     bool hasLiveAgent = false;
 };
 
+/// A request with its number of approvals, for a caller who wants to vote on it.
+struct RequestToDecide
+{
+    domain::AccessRequest request = {};
+    bool isOverdue = false;
+    /// As `isEligible`.
+    bool isEligible = false;
+};
+
 /// What a request is about, for lists of its jobs.
 struct RequestSubject
 {
@@ -102,6 +111,9 @@ public:
     /// needs would cost time.
     [[nodiscard]] std::optional<OpenedRequest> openToRead(Transaction &tx, const QUuid &id) const;
 
+    [[nodiscard]] std::optional<RequestToDecide> openToDecide(Transaction &tx, const QUuid &id,
+                                                              const QUuid &voterId) const;
+
     /// Returns false if the row does not exist.
     [[nodiscard]] bool lock(Transaction &tx, const QUuid &id) const;
     /// Locks a user's requests that are still in progress: pending and approved ones, and reads
@@ -125,10 +137,10 @@ public:
                                   domain::RequestStatus to,
                                   const TransitionFields &fields = {}) const;
 
-    /// Approves a pending request that is not overdue if it has a quorum. Only voters who are
-    /// enabled and eligible now count. Sets job_id, and expires_at to now + `expiresInSeconds`. The
-    /// caller must lock the row first, otherwise two concurrent last votes may miss each other.
-    /// Returns false without a quorum or if the status was another.
+    /// Approves a pending request that is not overdue if it has a quorum (sb_is_complete). Only
+    /// voters who are enabled and eligible now count. Sets job_id, and expires_at to now +
+    /// `expiresInSeconds`. The caller must lock the row first, otherwise two concurrent last votes
+    /// may miss each other. Returns false without a quorum or if the status was another.
     [[nodiscard]] bool approveAtQuorum(Transaction &tx, const QUuid &id, const QUuid &jobId,
                                        qint64 expiresInSeconds) const;
     /// Returns whether the user may vote on the request, whether or not they have voted already.

@@ -1,6 +1,7 @@
 #include "server/storage/notification_outbox_repository.h"
 
 #include "server/storage/json_text.h"
+#include "server/storage/quorum_column.h"
 #include "server/storage/secret_wrap_repository.h"
 
 #include <QJsonArray>
@@ -50,7 +51,9 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
                r.effective_ref, r.target_keys, r.cluster_name, r.environment, r.environment_type, r.workflow_name,
                CASE WHEN c.event = 'executed' AND r.type = 'patch' THEN j.note END AS note,
                CASE WHEN c.event IN ('executed', 'expiring') THEN )"_s +
-                                 valuesExpireAt + uR"( END AS values_expire_at
+                                 valuesExpireAt + uR"( END AS values_expire_at,
+               (SELECT )"_s + quorumColumn +
+                                 uR"( WHERE c.event = 'submitted') AS quorum, r.status
         FROM claimed c JOIN access_requests r ON r.id = c.request_id JOIN users u ON u.id = r.requester_id
         LEFT JOIN sync_jobs j ON j.id = r.job_id
         ORDER BY c.created_at)"_s;
@@ -85,6 +88,7 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
              .environmentType =
                  api::fromWord<api::EnvironmentType>(row.text("environment_type"_L1)),
              .workflowName = row.text("workflow_name"_L1),
+             .quorum = quorumFrom(row, row.text("status"_L1) == "pending"_L1),
              .note = row.text("note"_L1),
              .valuesExpireAt = row.optionalTime("values_expire_at"_L1)});
     return notifications;

@@ -52,11 +52,13 @@ void readColumn(const Row &row, QLatin1StringView name, std::optional<Value> &va
         readColumn(row, name, value.emplace());
 }
 
-/// A jsonb array of objects.
+/// A jsonb array of objects. NULL is an empty one.
 template <api::HasFields Object>
 void readColumn(const Row &row, QLatin1StringView name, std::vector<Object> &value)
 {
     const QByteArray text = row.text(name).toUtf8();
+    if (text.isEmpty() || text == "[]")
+        return;
     // The limits of request bodies do not apply. Each value has at least one byte.
     const auto stored = codec::JsonDocument::parse(text, text.size()).value();
     for (const codec::JsonNode &node : stored.root().elements())
@@ -67,12 +69,28 @@ template <typename Value> inline constexpr bool isOptionalObject = false;
 template <api::HasFields Object>
 inline constexpr bool isOptionalObject<std::optional<Object>> = true;
 
+/// Other lists of objects are rows of another table.
+template <typename Value> inline constexpr bool isListInColumn = false;
+template <api::HasFields Object>
+inline constexpr bool isListInColumn<std::vector<Object>> = requires
+{
+    Object::isStoredAsJson;
+};
+
+template <api::HasFields Object> QString jsonText(const std::vector<Object> &objects)
+{
+    codec::JsonWriter json;
+    api::writeValue(json, objects, codec::TimeFormat::Tn);
+    return QString::fromUtf8(json.take());
+}
+
 /// Calls `visit` with each field that has a column.
 template <api::HasFields Object, typename Visit> void forEachColumn(Visit visit)
 {
     api::forEachField<Object>([&]<typename Field>(const Field &field) {
-        if constexpr (!api::isListOfObjects<typename Field::Type> &&
-                      !isOptionalObject<typename Field::Type>) {
+        using Value = typename Field::Type;
+        if constexpr (isListInColumn<Value> ||
+                      (!api::isListOfObjects<Value> && !isOptionalObject<Value>)) {
             if (field.isColumn)
                 visit(field);
         }
@@ -139,7 +157,7 @@ inline constexpr bool isTimeColumn =
 template <typename Value>
 inline constexpr bool isJsonColumn =
     std::is_same_v<Value, QStringList> || std::is_same_v<Value, QJsonObject> ||
-    std::is_same_v<Value, api::Scope>;
+    std::is_same_v<Value, api::Scope> || isListInColumn<Value>;
 
 /// Returns all columns as a SELECT list. `table` is the alias of the table where a query has
 /// several.

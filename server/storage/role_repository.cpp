@@ -80,12 +80,14 @@ void RoleRepository::setPermissions(Transaction &tx, const QUuid &id,
 RoleUse RoleRepository::useOf(Transaction &tx, const QUuid &id) const
 {
     static const QString findUse = uR"(
-        SELECT (SELECT name FROM workflow_definitions WHERE approver_role_id = ? ORDER BY name LIMIT 1)
-                   AS workflow,
+        SELECT (SELECT name FROM workflow_definitions WHERE approver_role_id = ? OR further_groups @> ?::jsonb
+                ORDER BY name LIMIT 1) AS workflow,
                EXISTS (SELECT FROM access_requests
-                       WHERE approver_role_id = ? AND status IN ('pending', 'approved')) AS is_open)"_s;
+                       WHERE (approver_role_id = ? OR further_groups @> ?::jsonb)
+                         AND status IN ('pending', 'approved')) AS is_open)"_s;
 
-    const Row row = tx.queryRow(findUse, {id, id}).value();
+    const QString group = uR"([{"role_id": "%1"}])"_s.arg(id.toString(QUuid::WithoutBraces));
+    const Row row = tx.queryRow(findUse, {id, group, id, group}).value();
     return {.workflow = row.text("workflow"_L1), .byOpenRequest = row.flag("is_open"_L1)};
 }
 

@@ -2,6 +2,7 @@
 
 #include "server/domain/scope_match.h"
 #include "server/storage/object_rows.h"
+#include "server/storage/quorum_column.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -33,14 +34,20 @@ QString idText(const QUuid &id)
     return id.toString(QUuid::WithoutBraces);
 }
 
-/// Returns the columns of access_requests that sb_may_vote reads.
+/// Returns the columns of access_requests that sb_may_vote and sb_quorum read.
 QString rowText(const domain::AccessRequest &request)
 {
-    QJsonObject row{{u"requester_id"_s, idText(request.requesterId)},
-                    {u"target_provider_type"_s, request.targetProviderType},
-                    {u"effective_ref"_s, request.effectiveRef},
-                    {u"is_owned"_s, request.isOwned},
-                    {u"allow_self_approval"_s, request.snapshot.allowSelfApproval}};
+    QJsonObject row{
+        {u"requester_id"_s, idText(request.requesterId)},
+        {u"target_provider_type"_s, request.targetProviderType},
+        {u"effective_ref"_s, request.effectiveRef},
+        {u"status"_s, u"pending"_s},
+        {u"min_approvers"_s, request.snapshot.minApprovers},
+        {u"approver_role_name"_s, request.snapshot.approverRoleName},
+        {u"further_groups"_s,
+         QJsonDocument::fromJson(jsonText(request.snapshot.furtherGroups).toUtf8()).array()},
+        {u"is_owned"_s, request.isOwned},
+        {u"allow_self_approval"_s, request.snapshot.allowSelfApproval}};
     const auto add = [&](const QString &column, const auto &value, auto &&textOf) {
         if (value)
             row.insert(column, textOf(*value));
@@ -77,6 +84,18 @@ VoterRepository::eligibleFor(Transaction &tx, const domain::AccessRequest &reque
         byName;
 
     return objectsFrom<api::EligibleApprover>(tx.query(listEligible, {rowText(request), limit}));
+}
+
+std::optional<api::Quorum> VoterRepository::quorumFor(Transaction &tx,
+                                                      const domain::AccessRequest &request) const
+{
+    static const QString findQuorum =
+        u"SELECT "_s + quorumColumn +
+        u" FROM jsonb_populate_record(NULL::access_requests, ?::jsonb) r"_s;
+
+    if (request.snapshot.furtherGroups.empty())
+        return std::nullopt;
+    return quorumFrom(tx.queryRow(findQuorum, {rowText(request)}).value(), true);
 }
 
 std::vector<domain::PossibleVoter> VoterRepository::possible(Transaction &tx) const

@@ -20,10 +20,14 @@ public:
     /// `limit`.
     [[nodiscard]] std::vector<api::EligibleApprover>
     eligible(Transaction &tx, const QUuid &requestId, int limit) const;
-    /// Same for a request that was not submitted. Uses its requester, location, approver role and
+    /// Same for a request that was not submitted. Uses its requester, location, groups and
     /// self-approval rule.
     [[nodiscard]] std::vector<api::EligibleApprover>
     eligibleFor(Transaction &tx, const domain::AccessRequest &request, int limit) const;
+    /// Returns the quorum of a request without votes, which need not be stored. Returns nothing if
+    /// it has one group.
+    [[nodiscard]] std::optional<api::Quorum> quorumFor(Transaction &tx,
+                                                       const domain::AccessRequest &request) const;
     /// Lists every enabled person who may approve in some scope, with all their permissions.
     [[nodiscard]] std::vector<domain::PossibleVoter> possible(Transaction &tx) const;
 };

@@ -3,6 +3,7 @@ sb_add_library(sb_api
         gitops.cpp
         object_json.cpp
         provider_types.cpp
+        quorum.cpp
         request_text.cpp
         store_rules.cpp
         value_json.cpp

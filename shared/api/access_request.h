@@ -2,6 +2,7 @@
 #pragma once
 
 #include "shared/api/location.h"
+#include "shared/api/quorum.h"
 
 namespace sb::api {
 
@@ -140,9 +141,13 @@ struct AccessRequest
     QString note = {};
     /// For an executed read: when the next value is deleted that the requester has not revealed.
     std::optional<core::Timestamp> valuesExpireAt = {};
+    /// Of all groups together.
     int requiredApprovals = 0;
-    /// Approve votes that count now. After the decision: those that counted then.
+    /// Approve votes that count now. After the decision: those that counted then. With several
+    /// groups, a vote counts only if a group needs it.
     int approveCount = 0;
+    /// Only if the request has several groups.
+    std::optional<Quorum> quorum = {};
     /// The caller may vote now: the request is pending and not overdue, and the caller is eligible
     /// and has not voted.
     bool mayDecide = false;
@@ -229,6 +234,7 @@ struct AccessRequest
             field("values_expire_at", &R::valuesExpireAt).readableIfSet().computed(),
             field("required_approvals", &R::requiredApprovals).readable().computed(),
             field("approve_count", &R::approveCount).readable().computed(),
+            field("quorum", &R::quorum).readableIfSet().computed(),
             field("may_decide", &R::mayDecide).readable().computed(),
             field("may_cancel", &R::mayCancel).readableIfSet().computed(),
             field("may_reject", &R::mayReject).readableIfSet().computed(),

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "shared/api/location.h"
+#include "shared/api/quorum.h"
 #include "shared/api/words.h"
 
 namespace sb::api {
@@ -85,6 +86,7 @@ struct AppliedWorkflow
     int minApprovers = 0;
     std::optional<QUuid> approverRoleId = {};
     QString approverRoleName = {};
+    ApproverGroups furtherGroups = {};
     bool allowSelfApproval = false;
     bool requireJustification = false;
     /// Time in which the requester can reveal the values of a read.
@@ -100,6 +102,7 @@ struct AppliedWorkflow
                          field("min_approvers", &W::minApprovers).readable(),
                          field("approver_role_id", &W::approverRoleId).readableIfSet(),
                          field("approver_role_name", &W::approverRoleName).readableIfSet(),
+                         field("further_groups", &W::furtherGroups).readableIfSet(),
                          field("allow_self_approval", &W::allowSelfApproval).readable(),
                          field("require_justification", &W::requireJustification).readable(),
                          field("reveal_ttl_seconds", &W::revealTtlSeconds).readable()};
@@ -168,6 +171,8 @@ struct Explanation
     /// All current policies, in the order of their evaluation.
     std::vector<ConsideredPolicy> considered = {};
     VoteCount votes = {};
+    /// Only if the workflow has several groups.
+    std::optional<Quorum> quorum = {};
     /// Excludes users who have already voted.
     std::vector<EligibleApprover> eligibleApprovers = {};
     AgentCount agents = {};
@@ -186,6 +191,7 @@ struct Explanation
                          field("workflow", &E::workflow).readableIfSet(),
                          field("considered", &E::considered).readable(),
                          field("votes", &E::votes).readable(),
+                         field("quorum", &E::quorum).readableIfSet(),
                          field("eligible_approvers", &E::eligibleApprovers).readable(),
                          field("agents", &E::agents).readable(),
                          field("warnings", &E::warnings).readable()};

@@ -13,6 +13,8 @@ struct PolicyApprover
     QString viaRole = {};
     /// False: their grants cover only a part of the requests.
     bool approvesAll = false;
+    /// If the workflow has several groups: the roles of those that the person is in.
+    QStringList groupRoles = {};
 
     bool operator==(const PolicyApprover &) const = default;
 
@@ -21,7 +23,8 @@ struct PolicyApprover
         return FieldList{field("user_id", &PolicyApprover::userId).readable(),
                          field("display_name", &PolicyApprover::displayName).readable(),
                          field("via_role", &PolicyApprover::viaRole).readable(),
-                         field("approves_all", &PolicyApprover::approvesAll).readable()};
+                         field("approves_all", &PolicyApprover::approvesAll).readable(),
+                         field("group_roles", &PolicyApprover::groupRoles).readableIfSet()};
     }
 };
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "shared/api/policy.h"
+#include "shared/api/quorum.h"
 
 namespace sb::api {
 
@@ -22,6 +23,8 @@ struct Workflow
     std::optional<QUuid> approverRoleId = {};
     /// Only servers set it.
     QString approverRoleName = {};
+    /// The members above are the first group. A person counts for one group only.
+    ApproverGroups furtherGroups = {};
     std::int64_t wrapTtlCreatedSeconds = 604'800;
     std::int64_t wrapTtlApprovedSeconds = usualApprovedTtlSeconds;
     std::int64_t wrapTtlClaimedSeconds = 300;
@@ -68,10 +71,14 @@ struct Workflow
                 .readable()
                 .creatable()
                 .changeable()
-                .between(0, 1000)
+                .between(0, maxApprovers)
                 .titled("votes"),
             field("approver_role_id", &Workflow::approverRoleId)
                 .readableIfSet()
+                .creatable()
+                .optionalToChange(),
+            field("further_groups", &Workflow::furtherGroups)
+                .readable()
                 .creatable()
                 .optionalToChange(),
             ttl("wrap_ttl_created_seconds", &Workflow::wrapTtlCreatedSeconds),

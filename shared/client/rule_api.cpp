@@ -2,6 +2,7 @@
 
 #include "shared/client/typed_method.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -22,9 +23,13 @@ QByteArray forAnyServer(const api::Workflow &workflow, const QByteArray &body)
         unknown.append(u"fresh_login_seconds"_s);
     if (!workflow.source.isEmpty() && !hasSent(u"reveal_ttl_seconds"_s))
         unknown.append(u"reveal_ttl_seconds"_s);
-    if (unknown.isEmpty())
+    // Without the member, the server would keep the groups that it has.
+    const bool dropsGroups = workflow.furtherGroups.empty() && hasSent(u"further_groups"_s);
+    if (unknown.isEmpty() && !dropsGroups)
         return body;
     QJsonObject members = QJsonDocument::fromJson(body).object();
+    if (dropsGroups)
+        members.insert(u"further_groups"_s, QJsonArray());
     for (const QString &member : unknown)
         members.remove(member);
     return QJsonDocument(members).toJson(QJsonDocument::Compact);

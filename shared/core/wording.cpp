@@ -59,6 +59,13 @@ QString alternatives(const QStringList &words)
     return words.first(words.size() - 1).join(u", "_s) + u" or "_s + words.last();
 }
 
+QString enumeration(const QStringList &words)
+{
+    if (words.size() < 2)
+        return words.join(QString());
+    return words.first(words.size() - 1).join(u", "_s) + u" and "_s + words.last();
+}
+
 QString unknownWord(QStringView what, QStringView word, const QStringList &valid)
 {
     const QString text = u"Unknown %1 %2."_s.arg(what, quoted(word));

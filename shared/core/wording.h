@@ -15,6 +15,9 @@ namespace sb::core {
 /// Returns `dev, uat or prod`.
 [[nodiscard]] QString alternatives(const QStringList &words);
 
+/// Returns `dev, uat and prod`.
+[[nodiscard]] QString enumeration(const QStringList &words);
+
 /// Returns `Unknown status “pendin”. Use pending, approved or rejected.`
 [[nodiscard]] QString unknownWord(QStringView what, QStringView word, const QStringList &valid);
 

@@ -9,9 +9,12 @@
 
 namespace sb::model {
 
-/// Returns one sentence, or the code itself if it is unknown.
-inline QString warningText(const QString &code)
+/// Returns one sentence, or the code itself if it is unknown. `aboutGroups` is the warning of the
+/// request's quorum, which says more than the code.
+inline QString warningText(const QString &code, const QString &aboutGroups = {})
 {
+    if (code == u"quorum_unreachable" && !aboutGroups.isEmpty())
+        return aboutGroups;
     static constexpr std::array<std::pair<QStringView, QStringView>, 14> texts{{
         {u"no_live_agent", u"No online agent can carry this out."},
         {u"no_generating_agent",

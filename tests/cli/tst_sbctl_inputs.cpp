@@ -85,6 +85,7 @@ private Q_SLOTS:
             ++changes;
             QVERIFY2(!asked.body.contains("fresh_login"), asked.body.constData());
             QVERIFY2(!asked.body.contains("reveal_ttl"), asked.body.constData());
+            QVERIFY2(!asked.body.contains("further_groups"), asked.body.constData());
             if (asked.method == "POST")
                 QCOMPARE(bodyOf(asked)[u"request_ttl_seconds"].toInt(), 2 * 86'400);
         }
@@ -92,6 +93,23 @@ private Q_SLOTS:
     }
 
     /// Otherwise people type secrets for nothing.
+    void anOlderServerGetsNoGroups()
+    {
+        const ScriptedHttpServer server(oldAnswer);
+        const QString file = writeFile(m_dir.path(), u"groups.yaml"_s,
+                                       "roles: [{name: security}]\nworkflows: [{name: w, "
+                                       "further_groups: [{role: security}]}]\n");
+        for (const QStringList &words : {QStringList{u"apply"_s, u"--yes"_s, u"-f"_s, file},
+                                         QStringList{u"workflow"_s, u"create"_s, u"w"_s,
+                                                     u"--further-group"_s, u"security"_s}}) {
+            const Run refused = run(server, words);
+            QVERIFY2(refused.exitCode == 1 && refused.error.contains("This server is too old"),
+                     refused.error.constData());
+        }
+        for (const ScriptedRequest &asked : server.requests())
+            QCOMPARE(asked.method, "GET"_ba);
+    }
+
     void anEndedLoginIsToldBeforeAnyQuestion_data()
     {
         QTest::addColumn<QStringList>("words");

@@ -103,6 +103,57 @@ private Q_SLOTS:
         piped(u"developer"_s, u"reveal "_s + id);
         QVERIFY(seen(u"developer"_s, show).contains("executed"));
     }
+
+    void twoGroupsApproveAChange()
+    {
+        const auto shows = [](const QByteArray &out, const char *text) {
+            if (!out.contains(text))
+                qWarning("no “%s” in: %s", text, out.constData());
+            return out.contains(text);
+        };
+        const QString admin = u"admin"_s;
+        piped(admin, u"role create security --permission secret.approve"_s);
+        piped(admin, u"workflow create both --approver-role approver --further-group security=1"_s);
+        piped(admin, u"policy create both --workflow both --match secret_ref_prefix=pay/"_s);
+        QVERIFY(shows(seen(admin, u"workflow show both"_s), "security=1"));
+        QVERIFY(shows(m_bench->run(admin, {u"policy"_s, u"lint"_s}).out,
+                      "1 from “security”, but nobody can approve"));
+        QVERIFY(
+            shows(seen(admin, u"policy simulate file pay/key"_s), "Too few people can approve."));
+        QVERIFY(
+            shows(m_bench->run(admin, {u"role"_s, u"delete"_s, u"security"_s}).error, "“both”"));
+        piped(admin, u"grant add %1 security"_s.arg(m_bench->programs.loginOf(admin).first));
+
+        // An older program does not send the groups.
+        QJsonObject workflow =
+            QJsonDocument::fromJson(piped(admin, u"workflow show both -o json"_s)).object();
+        workflow.remove(u"further_groups"_s);
+        workflow.insert(u"description"_s, u"edited"_s);
+        const Reply edited =
+            m_bench->programs.call("PUT", u"/api/v1/workflows/"_s + workflow[u"id"].toString(),
+                                   admin, QJsonDocument(workflow).toJson());
+        QCOMPARE(edited.status, 204);
+        const QByteArray file = piped(admin, u"export"_s);
+        QVERIFY(shows(file, "- role: security"));
+
+        const QString id = submit(u"patch file pay/key --generate KEY"_s);
+        piped(admin, u"workflow update both --further-group none"_s);
+        QVERIFY(!piped(admin, u"export"_s).contains("further_groups"));
+        QVERIFY(shows(seen(u"approver"_s, u"request approve "_s + id),
+                      "1 more approval is needed from “security”."));
+        QVERIFY(shows(seen(u"developer"_s, u"request show "_s + id),
+                      "1 from “security”: open. Can approve: "));
+        QVERIFY(shows(seen(admin, u"request list --inbox"_s, 250), "“security” ("));
+        piped(admin, u"request approve "_s + id);
+        piped(u"developer"_s, u"request watch "_s + id);
+        QVERIFY(QFile::exists(m_bench->programs.filePath(u"pay/key"_s)));
+
+        const SbctlRun applied =
+            m_bench->run(admin, {u"apply"_s, u"--yes"_s, u"-f"_s, u"-"_s}, file);
+        QVERIFY2(applied.exitCode == 0, applied.error.constData());
+        QVERIFY(shows(applied.out, "further_groups"));
+        QCOMPARE(piped(admin, u"export"_s), file);
+    }
 };
 
 QTEST_GUILESS_MAIN(TestSbctlRequestView)

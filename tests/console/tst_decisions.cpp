@@ -78,6 +78,33 @@ private Q_SLOTS:
         QVERIFY(ConsoleBench::waitFor([&] { return approve->isVisible(); }));
     }
 
+    void anOpenGroupIsNamedWithItsPeople()
+    {
+        ConsoleBench bench;
+        bench.broker.sql("INSERT INTO roles (name, permissions) VALUES ('security', '[]');"
+                         "UPDATE workflow_definitions SET further_groups = (SELECT "
+                         "jsonb_build_array(jsonb_build_object("
+                         "'role_id', id, 'role_name', name, 'min_approvers', 1)) FROM roles WHERE "
+                         "name = 'security')");
+        bench.broker.addUser(u"sam"_s, {u"approver"_s, u"security"_s});
+        const QString id = bench.broker.submitPatch();
+        QCOMPARE(bench.broker.post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status,
+                 200);
+        console::InboxPage *inbox = openInbox(bench);
+        QVERIFY(ConsoleBench::waitFor([&] {
+            return std::ranges::any_of(inbox->findChildren<console::TextBlock *>(),
+                                       [](const console::TextBlock *fact) {
+                                           return fact->toPlainText().endsWith(
+                                               u"1 from “security”: open. Can approve: sam"_s);
+                                       });
+        }));
+        ConsoleBench::click(ConsoleBench::child<QPushButton>(inbox, u"approve"_s));
+        auto *dialog = bench.dialog<DecideRequestDialog>();
+        waitForSend(dialog);
+        QCOMPARE(effectIn(dialog),
+                 u"Your group has approved already. 1 more approval is needed from “security”."_s);
+    }
+
     void anUnknownOutcomeNeedsAPerson()
     {
         ConsoleBench bench;

@@ -1,6 +1,11 @@
+# The rule for votes, with which tests compare the SQL.
+sb_add_library(sb_test_published_rule TEST
+    SOURCES published_rule.cpp
+    PUBLIC sb_domain)
+
 sb_add_library(sb_test_support TEST
     SOURCES fake_kms.cpp postgres_fixture.cpp request_bench.cpp job_bench.cpp
-    PUBLIC sb_services
+    PUBLIC sb_services sb_test_published_rule
     PRIVATE PkgConfig::libpq)
 
 # A separate library, so that tests of cryptography do not link the database code.

@@ -47,6 +47,7 @@ private Q_SLOTS:
     void valueIsHiddenAndNotLostUnasked();
     void listIsLiveAndKeepsItsPlace();
     void voteCountsOnceAndOnlyAsShown();
+    void openGroupIsNamedWithItsPeople();
     void textsOfUsersStayText();
     void anotherOriginCannotUseTheCookie();
     void formWritesTypedPastedAndRandomValues();
@@ -84,7 +85,7 @@ void TestWebPages::init()
 {
     m_person->startAfresh();
     broker().sql("UPDATE workflow_definitions SET min_approvers = 1, fresh_login_seconds = 0, "
-                 "notification_channels = '[]'");
+                 "further_groups = '[]', notification_channels = '[]'");
     for (const QJsonValue each :
          broker().get(u"/api/v1/requests?status=pending"_s, u"developer"_s).json().toArray())
         QCOMPARE(
@@ -316,6 +317,30 @@ void TestWebPages::voteCountsOnceAndOnlyAsShown()
     person.expect(u"keys.length === 3 && new Set(keys).size === 1"_s);
     person.look(u"executed"_s);
     QCOMPARE(broker().count("approvals WHERE request_id = '" + id.toLatin1() + "'"), 2);
+}
+
+void TestWebPages::openGroupIsNamedWithItsPeople()
+{
+    test::Visitor &person = *m_person;
+    broker().sql("INSERT INTO roles (name, permissions) VALUES ('security', '[]');"
+                 "UPDATE workflow_definitions SET further_groups = (SELECT "
+                 "jsonb_build_array(jsonb_build_object("
+                 "'role_id', id, 'role_name', name, 'min_approvers', 1)) FROM roles WHERE name = "
+                 "'security')");
+    const QString id = m_bench->submit(u"developer"_s, u"shop/prod/db"_s, oneValue);
+    QCOMPARE(broker().post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status, 200);
+    visit(u"approver"_s, u"/"_s);
+    person.see(u"1 of 2 approvals, waits for “security”"_s);
+    person.look(u"groups-list"_s);
+    person.press(u"shop/prod/db"_s);
+    person.see(u"The request needs 1 from “security”, but nobody can approve for this group."_s);
+    person.look(u"groups-nobody"_s);
+    broker().addUser(u"sam"_s, {u"approver"_s, u"security"_s});
+    person.open(m_bench->directUrl + u"/requests/"_s + id);
+    person.see(u"Open. Can approve: sam"_s);
+    person.look(u"groups"_s);
+    person.press(u"Approve…"_s);
+    person.see(u"Your group has approved already. 1 more approval is needed from “security”."_s);
 }
 
 void TestWebPages::textsOfUsersStayText()

@@ -1,7 +1,5 @@
 foreach(test
         tst_agent_targeting
-        tst_approval_rules
-        tst_approval_schedules
         tst_argocd_endpoint_rules
         tst_calendar_days
         tst_client_program
@@ -14,6 +12,7 @@ foreach(test
         tst_failure_reason
         tst_fresh_login_rules
         tst_gitops_app_mapping
+        tst_group_rules
         tst_id_token_rules
         tst_identity
         tst_job_state
@@ -42,3 +41,5 @@ foreach(test
         tst_wrap_state)
     sb_add_test(${test} LIBS sb_domain)
 endforeach()
+sb_add_test(tst_approval_rules LIBS sb_test_published_rule)
+sb_add_test(tst_approval_schedules LIBS sb_test_published_rule)

@@ -1,10 +1,14 @@
 #include "server/domain/approval_rules.h"
+#include "tests/support/published_rule.h"
 
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 using namespace sb;
 using namespace sb::domain;
+using api::UserKind;
+using test::Tally;
+using test::Voter;
 
 namespace {
 
@@ -50,7 +54,7 @@ Voter voter(int number, const std::vector<Grant> &grants = {approving()})
 
 } // namespace
 
-Q_DECLARE_METATYPE(sb::domain::Voter)
+Q_DECLARE_METATYPE(sb::test::Voter)
 Q_DECLARE_METATYPE(sb::domain::Snapshot)
 Q_DECLARE_METATYPE(std::vector<sb::domain::Approval>)
 

@@ -4,6 +4,7 @@
 #include "server/domain/approval_rules.h"
 #include "server/domain/expiry.h"
 #include "server/domain/request_state.h"
+#include "tests/support/published_rule.h"
 
 #include <functional>
 #include <random>
@@ -15,6 +16,9 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using namespace sb::domain;
+using api::UserKind;
+using test::Tally;
+using test::Voter;
 
 namespace {
 

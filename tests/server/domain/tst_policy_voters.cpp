@@ -92,7 +92,7 @@ private Q_SLOTS:
             {.userId = QUuid::createUuid(),
              .name = u"Abe"_s,
              .grants = {approver({{u"environment"_s, u"prod"_s}})}}};
-        const std::vector<PolicyApprover> found = approversOf({}, std::nullopt, voters, {});
+        const std::vector<PolicyApprover> found = approversOf({}, {}, voters, {});
         QCOMPARE(found.size(), std::size_t{2});
         QCOMPARE(found[0], (PolicyApprover{voters[2].userId, u"Abe"_s, u"approver"_s, false}));
         QCOMPARE(found[1], (PolicyApprover{voters[0].userId, u"Zoe"_s, u"approver"_s, true}));

@@ -46,6 +46,32 @@ class TestNotificationText : public QObject
 
 private Q_SLOTS:
 
+    void onlyMailsNameThePeopleOfGroups()
+    {
+        Notification notification = aNotification();
+        notification.event = NotificationEvent::Submitted;
+        notification.quorum = {.groups = {{.isOpen = true},
+                                          {.minApprovers = 2,
+                                           .roleName = u"<sec>"_s,
+                                           .isOpen = true,
+                                           .approvers = {u"Sam"_s}}},
+                               .missing = 3,
+                               .waitsFor = u"them"_s,
+                               .warning = u"Only Sam."_s};
+        QVERIFY(
+            notify::mailTextOf(notification, {})
+                .contains(
+                    u"Approvals: 2 from “<sec>”: open. Can approve: Sam\nWarning: Only Sam.\n"_s));
+        QVERIFY(!notify::mailHtmlOf(notification, {}).contains(u"<sec>"_s));
+        const QByteArray webhook = notify::webhookBodyOf(notification, {});
+        QVERIFY(webhook.contains(R"("groups":[{"min_approvers":1},{"role_name":)"));
+        const QByteArray slack = notify::slackBodyOf(notification, {});
+        QVERIFY(slack.contains("Approvals: 1 from any approver and 2 from "));
+        const QByteArray teams = notify::teamsBodyOf(notification, {});
+        QVERIFY(teams.contains("1 from any approver and 2 from "));
+        QVERIFY(!QByteArray(webhook + slack + teams).contains("Sam"));
+    }
+
     /// The example of the Standard Webhooks specification.
     void signaturesAreThoseOfTheStandard()
     {

@@ -44,6 +44,7 @@ const std::map<QByteArray, BodyOf> &bodies()
     const std::vector<BodyMember> workflow{{"description"},
                                            {"min_approvers", K::Integer},
                                            {"approver_role_id", K::Uuid},
+                                           {"further_groups", K::List},
                                            {"wrap_ttl_created_seconds", K::Integer},
                                            {"wrap_ttl_approved_seconds", K::Integer},
                                            {"wrap_ttl_claimed_seconds", K::Integer},

@@ -45,6 +45,30 @@ class TestNotifiedPeople : public QObject
 
 private Q_SLOTS:
 
+    void mailsNameTheGroupsAndTheirPeople()
+    {
+        SmtpServer mail(test::receiverIdentity().configuration);
+        BrokerBench bench([&](config::ServerConfig &config) {
+            test::allowReceivers(config);
+            config.notifications.mail.url = QUrl(u"smtp://localhost:%1"_s.arg(mail.port()));
+            config.notifications.mail.from = u"sb@example.org"_s;
+        });
+        bench.sql(
+            R"(INSERT INTO roles (name, permissions) VALUES ('security', '["secret.approve"]');
+            UPDATE workflow_definitions SET approver_role_id = (SELECT id FROM roles WHERE name = 'approver'),
+                further_groups = (SELECT jsonb_build_array(jsonb_build_object('role_id', id, 'role_name', name, 'min_approvers', 1))
+                                  FROM roles WHERE name = 'security'))");
+        bench.addUser(u"sam"_s, {u"security"_s});
+        test::setChannels(bench, {u"email:approvers"_s});
+        (void)bench.submitPatch();
+        const QStringList expected{letter(u"approver"_s, u"needs approval"_s),
+                                   letter(u"sam"_s, u"needs approval"_s)};
+        QTRY_COMPARE_WITH_TIMEOUT(lettersOf(mail), expected, 60'000);
+        const QString text = QString::fromUtf8(mail.mails().front().part("text/plain"));
+        QVERIFY2(text.contains(u"Approvals: 1 from “security”: open. Can approve: sam"_s),
+                 qPrintable(text));
+    }
+
     void eachIsToldWhatConcernsThem()
     {
         SmtpServer mail(test::receiverIdentity().configuration);

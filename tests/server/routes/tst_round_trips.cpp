@@ -262,7 +262,7 @@ void TestRoundTrips::writes()
 
     // With GitOps, a completed job also looks for the applications that use the secret.
     const std::map<QByteArray, int> expected{{"submit", 12},  {"submit 3 values", 12},
-                                             {"approve", 16}, {"heartbeat", 4},
+                                             {"approve", 15}, {"heartbeat", 4},
                                              {"claim", 6},    {"complete", 10}};
     std::map<QByteArray, int> waited;
     const auto count = [&](const char *what, const auto &call) {

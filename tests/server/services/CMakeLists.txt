@@ -1,4 +1,5 @@
 foreach(test
+        tst_approver_groups
         tst_call_rates
         tst_event_feed
         tst_grant_reach

@@ -1,5 +1,5 @@
 // Votes on a request, and its cancellation.
-#include "server/domain/approval_rules.h"
+#include "tests/support/published_rule.h"
 #include "tests/support/request_bench.h"
 
 #include <QJsonArray>
@@ -354,16 +354,16 @@ void TestRequestDecision::databaseAndProgramAgreeOnVoters()
             const auto call = bench.as(person);
             const bool enabled =
                 bench.value("SELECT enabled FROM users WHERE id = " + quoted(person)) == u"t";
-            const domain::Voter voter{.id = person,
-                                      .kind = call.actor.kind == domain::IdentityKind::Service
-                                                  ? domain::UserKind::Service
-                                                  : domain::UserKind::Person,
-                                      .enabled = enabled,
-                                      .grants = call.actor.grants};
+            const test::Voter voter{.id = person,
+                                    .kind = call.actor.kind == domain::IdentityKind::Service
+                                                ? api::UserKind::Service
+                                                : api::UserKind::Person,
+                                    .enabled = enabled,
+                                    .grants = call.actor.grants};
             storage::Transaction tx(bench.db.database.connection());
             const bool inDatabase =
                 storage::AccessRequestRepository().isEligible(tx, request.id, person);
-            QCOMPARE(inDatabase, domain::isEligible(voter, request));
+            QCOMPARE(inDatabase, test::isEligible(voter, request));
             eligible += inDatabase;
         }
     }

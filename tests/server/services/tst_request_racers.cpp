@@ -51,6 +51,7 @@ private Q_SLOTS:
     void oneRevealWins();
     void oneKeyWins();
     void oneVoteDecides();
+    void oneVoteCompletesTheGroups();
 };
 
 void TestRequestRacers::oneRevealWins()
@@ -154,6 +155,52 @@ void TestRequestRacers::oneVoteDecides()
     QCOMPARE(bench.value("SELECT count(DISTINCT request_id) FROM sync_jobs").toInt(), rounds);
     QCOMPARE(bench.count("approvals"), 2 * rounds);
     QCOMPARE(bench.count("audit_events WHERE metadata->>'became_approved' = 'true'"), rounds);
+}
+
+/// Most voters are in the first group only, so their votes must not be enough.
+void TestRequestRacers::oneVoteCompletesTheGroups()
+{
+    RequestBench bench;
+    const QByteArray security = bench.addRole(u"security"_s, {}).toByteArray(QUuid::WithoutBraces);
+    bench.setWorkflow(R"(further_groups = '[{"role_id":")" + security +
+                      R"(","role_name":"security","min_approvers":2}]')");
+    std::vector<domain::CallContext> voters;
+    for (int racer = 0; racer < racers; ++racer) {
+        const QUuid voter = bench.addUser(u"Voter%1"_s.arg(racer), {u"approver"_s});
+        if (racer % 3 == 0)
+            bench.grant(voter, u"security"_s);
+        voters.push_back(bench.as(voter));
+    }
+    multiply(bench,
+             bench.submitted(bench.addUser(u"Dora"_s, {u"developer"_s}), RequestBench::aRead()));
+    const std::vector<QUuid> requests = ids(bench, "SELECT id FROM access_requests");
+
+    // Such a round has more votes than the others, and takes longer.
+    const int used = (rounds + 2) / 3;
+    std::vector<std::atomic<int>> decided(static_cast<std::size_t>(used));
+    std::atomic<int> strange = 0;
+    race(bench, [&](int racer, int round) {
+        if (round >= used)
+            return;
+        const auto at = static_cast<std::size_t>(round);
+        const auto vote =
+            bench.decision.approve(voters[static_cast<std::size_t>(racer)], requests[at], {});
+        if (vote)
+            decided[at] += vote->status == domain::RequestStatus::Approved;
+        else if (vote.error().code != ErrorCode::NotPending)
+            ++strange;
+    });
+    QCOMPARE(strange.load(), 0);
+    for (const auto &count : decided)
+        QCOMPARE(count.load(), 1);
+    QCOMPARE(bench.count("sync_jobs"), used);
+    // Each request has just enough votes: without the last one, a place would be empty.
+    QCOMPARE(
+        bench.count(
+            "(SELECT count(*) AS votes, count(*) FILTER (WHERE counted_for = 3) AS of_security "
+            "FROM approvals GROUP BY request_id) q "
+            "WHERE votes >= 3 AND (of_security = 2 OR (of_security = 3 AND votes = 3))"),
+        used);
 }
 
 QTEST_GUILESS_MAIN(TestRequestRacers)

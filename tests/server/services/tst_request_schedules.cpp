@@ -1,7 +1,7 @@
 // Random schedules of votes, cancellations, expiry, lost permissions and crashes (invariants S1,
 // S2). The database is checked after every step. SB_SCHEDULES sets the number of schedules,
 // SB_SCHEDULE_SEED repeats one.
-#include "server/domain/approval_rules.h"
+#include "tests/support/published_rule.h"
 #include "tests/support/request_bench.h"
 
 #include <QRandomGenerator>
@@ -97,10 +97,10 @@ private:
         (void)storage::SecretWrapRepository().shredByRequest(tx, m_request);
     }
 
-    /// Counts the votes with the domain rules and the current state of the database.
-    domain::Tally tally()
+    /// Counts the votes with the published rule and the current state of the database.
+    test::Tally tally()
     {
-        std::vector<domain::Voter> voters;
+        std::vector<test::Voter> voters;
         for (const QUuid &person : m_people) {
             const auto call = m_bench.as(person);
             voters.push_back({.id = person,
@@ -110,8 +110,8 @@ private:
         }
         storage::Transaction tx(m_bench.db.database.connection());
         const auto request = storage::AccessRequestRepository().find(tx, m_request).value();
-        return domain::tallyVotes(
-            request, storage::ApprovalRepository().listByRequest(tx, m_request), voters);
+        return test::tallyVotes(request, storage::ApprovalRepository().listByRequest(tx, m_request),
+                                voters);
     }
 
     QString fault()

@@ -1,0 +1,124 @@
+// Groups of approvers, such as one from the team and one from security, and how far their votes
+// are.
+#pragma once
+
+#include "shared/api/value_kinds.h"
+
+namespace sb::api {
+
+/// Besides the first group, which is `min_approvers` and `approver_role_id`.
+inline constexpr std::size_t maxFurtherGroups = 2;
+inline constexpr int maxApprovers = 1000;
+
+/// A number of people with a role.
+struct ApproverGroup
+{
+    /// Null for a first group that has everybody who may approve.
+    QUuid roleId = {};
+    /// Only servers set it.
+    QString roleName = {};
+    int minApprovers = 1;
+
+    bool operator==(const ApproverGroup &) const = default;
+
+    static constexpr QLatin1StringView schemaName{"ApproverGroup"};
+    /// A list of them is one jsonb column.
+    static constexpr bool isStoredAsJson = true;
+
+    static constexpr auto fields()
+    {
+        using G = ApproverGroup;
+        return FieldList{field("role_id", &G::roleId).readable().requiredToCreate(),
+                         field("role_name", &G::roleName).readableIfSet(),
+                         field("min_approvers", &G::minApprovers).readable().requiredToCreate()};
+    }
+};
+
+using ApproverGroups = std::vector<ApproverGroup>;
+
+/// Returns all groups of a workflow, or of the rules that a request keeps.
+template <typename Rules> ApproverGroups groupsOf(const Rules &rules)
+{
+    ApproverGroups groups{{.roleId = rules.approverRoleId.value_or(QUuid()),
+                           .roleName = rules.approverRoleName,
+                           .minApprovers = rules.minApprovers}};
+    groups.insert(groups.end(), rules.furtherGroups.begin(), rules.furtherGroups.end());
+    return groups;
+}
+
+/// Returns the number of different people who must approve.
+template <typename Rules> int approvalsNeeded(const Rules &rules)
+{
+    int needed = rules.minApprovers;
+    for (const ApproverGroup &group : rules.furtherGroups)
+        needed += group.minApprovers;
+    return needed;
+}
+
+struct GroupVotes
+{
+    int minApprovers = 1;
+    /// Null: everybody who may approve.
+    QUuid roleId = {};
+    QString roleName = {};
+    /// An approval from this group would bring the request closer to its end.
+    bool isOpen = false;
+    /// The caller has the role for this request.
+    bool includesCaller = false;
+    /// Names of those who can still approve, for an open group of a pending request.
+    QStringList approvers = {};
+    bool hasMoreApprovers = false;
+
+    bool operator==(const GroupVotes &) const = default;
+
+    static constexpr QLatin1StringView schemaName{"GroupVotes"};
+
+    static constexpr auto fields()
+    {
+        using G = GroupVotes;
+        return FieldList{field("min_approvers", &G::minApprovers).readable(),
+                         field("role_id", &G::roleId).readableIfSet(),
+                         field("role_name", &G::roleName).readableIfSet(),
+                         field("is_open", &G::isOpen).readable(),
+                         field("includes_caller", &G::includesCaller).readable(),
+                         field("approvers", &G::approvers).readable(),
+                         field("has_more_approvers", &G::hasMoreApprovers).readable()};
+    }
+};
+
+/// The votes on a request with several groups.
+struct Quorum
+{
+    std::vector<GroupVotes> groups = {};
+    /// Approvals that are still needed, at least.
+    int missing = 0;
+    /// The open groups of a pending request in words: `“team” and “security”`.
+    QString waitsFor = {};
+    /// If too few people can approve: sentences with the groups, their people and a way out.
+    QString warning = {};
+
+    bool operator==(const Quorum &) const = default;
+
+    static constexpr QLatin1StringView schemaName{"Quorum"};
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("groups", &Quorum::groups).readable(),
+                         field("missing", &Quorum::missing).readable(),
+                         field("waits_for", &Quorum::waitsFor).readableIfSet(),
+                         field("warning", &Quorum::warning).readableIfSet()};
+    }
+};
+
+/// Returns `“security”`, or `any approver` for a group without a role.
+[[nodiscard]] QString groupName(const QString &roleName);
+/// Returns `1 from “team” and 2 from “security”`.
+[[nodiscard]] QString groupsText(const ApproverGroups &groups);
+/// Returns a line for each group: `1 from “security”: open. Can approve: Ana, Ben`.
+[[nodiscard]] QStringList groupLines(const Quorum &quorum, bool isPending);
+/// Returns ` from “security”`, to follow `1 more approval is needed`. Empty with only one group.
+[[nodiscard]] QString fromOpenGroups(const std::optional<Quorum> &quorum);
+/// Returns false if all groups of the caller are complete, so that an approval changes nothing.
+[[nodiscard]] bool needsCaller(const std::optional<Quorum> &quorum);
+
+} // namespace sb::api
