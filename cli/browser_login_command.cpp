@@ -1,12 +1,12 @@
 #include "cli/browser_login_command.h"
 
+#include "cli/host.h"
 #include "cli/secret_input.h"
 #include "cli/terminal_text.h"
 #include "shared/client/browser_login.h"
 #include "shared/contract/routes.h"
 
 #include <QJsonObject>
-#include <QProcess>
 #include <QTimer>
 
 namespace sb::cli {
@@ -22,12 +22,6 @@ namespace {
 const QString withoutBrowser = u"--no-browser"_s;
 /// The server forgets a login after this time.
 constexpr std::chrono::minutes loginPatience(10);
-
-bool hasDesktop()
-{
-    return qEnvironmentVariableIsSet("DISPLAY") || qEnvironmentVariableIsSet("WAYLAND_DISPLAY") ||
-           qEnvironmentVariableIsSet("BROWSER");
-}
 
 /// Waits for the browser. Returns an empty code after printing why there is none.
 QString codeFromBrowser(BrowserLogin &login)
@@ -69,7 +63,7 @@ QString codeOf(BrowserLogin &login, bool isTyped)
     if (isTyped)
         return typedCode(login);
     const QString address = login.address().toString(QUrl::FullyEncoded);
-    const bool isOpen = QProcess::startDetached(u"xdg-open"_s, {address});
+    const bool isOpen = openInBrowser(address);
     printError((isOpen ? u"Continue in your browser. If it did not open, go to:\n\n  %1\n"_s
                        : u"Open this address in a browser on this machine:\n\n  %1\n"_s)
                    .arg(address));

@@ -3,13 +3,10 @@
 #include "cli/output.h"
 #include "cli/terminal_text.h"
 #include "cli/text_width.h"
+#include "shared/process/terminal.h"
 #include "shared/process/terminal_modes.h"
 
 #include <algorithm>
-#include <cerrno>
-#include <poll.h>
-#include <sys/ioctl.h>
-#include <unistd.h>
 
 #include <QStringDecoder>
 #include <QTextBoundaryFinder>
@@ -26,11 +23,10 @@ enum class Key { Up, Down, Enter, Erase, EraseAll, End, Text, None };
 class Keyboard
 {
 public:
-    /// Returns true if a key was pressed within that time. -1 waits for one.
+    /// Returns true if a key was pressed within that time.
     static bool isPressed(int milliseconds)
     {
-        pollfd input{.fd = STDIN_FILENO, .events = POLLIN, .revents = 0};
-        return ::poll(&input, 1, milliseconds) != 0;
+        return process::isKeyWaiting(process::standardInput, milliseconds);
     }
 
     Key next()
@@ -66,14 +62,7 @@ public:
     [[nodiscard]] const QString &text() const { return m_text; }
 
 private:
-    static bool read(char &byte)
-    {
-        for (;;) {
-            const ssize_t got = ::read(STDIN_FILENO, &byte, 1);
-            if (got >= 0 || errno != EINTR)
-                return got > 0;
-        }
-    }
+    static bool read(char &byte) { return process::readByte(process::standardInput, byte); }
 
     /// Reads the rest of an escape sequence. The key Esc sends none.
     static Key sequence()
@@ -192,10 +181,9 @@ private:
         constexpr int mostRows = 10;
         // The question, the titles, the typed text and the line below the list.
         constexpr int otherLines = 4;
-        winsize window = {};
-        const bool isKnown = ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &window) == 0 && window.ws_row > 0;
-        return static_cast<std::size_t>(
-            isKnown ? std::clamp(window.ws_row - otherLines, 1, mostRows) : mostRows);
+        const int rows = process::terminalSize().rows;
+        return static_cast<std::size_t>(rows > 0 ? std::clamp(rows - otherLines, 1, mostRows)
+                                                 : mostRows);
     }
 
     QStringList lines(int width)
@@ -276,7 +264,7 @@ private:
 
 std::optional<Choice> choose(const ChoiceList &list)
 {
-    const process::TerminalModes modes(STDIN_FILENO, process::TerminalModes::Input::Keys);
+    const process::TerminalModes modes(process::standardInput, process::TerminalModes::Input::Keys);
     return OpenList(list).run();
 }
 

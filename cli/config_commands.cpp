@@ -3,10 +3,10 @@
 #include "cli/config_review.h"
 #include "cli/terminal_text.h"
 #include "cli/yaml_text.h"
+#include "shared/process/terminal.h"
 
 #include <cstdio>
 #include <set>
-#include <unistd.h>
 
 #include <QFile>
 #include <QJsonDocument>
@@ -201,7 +201,7 @@ int diff(Session &session, const Invocation &given)
 /// Returns false without a terminal, and for every answer but yes.
 bool isConfirmed()
 {
-    if (isatty(STDIN_FILENO) == 0) {
+    if (!process::isTerminal(process::standardInput)) {
         printLine(u"There is no terminal for a question. To apply the changes, pass --yes."_s);
         return false;
     }

@@ -3,6 +3,7 @@
 #include "cli/session.h"
 #include "cli/terminal_text.h"
 #include "shared/core/duration_text.h"
+#include "shared/core/system.h"
 
 #include <QJsonArray>
 
@@ -45,6 +46,10 @@ std::optional<conformance::ExaminationSettings> settingsFrom(const Invocation &g
 
 int examine(Session &session, const Invocation &given)
 {
+    if (core::isWindows) {
+        printError(u"This command needs a shell and signals. Run it on Linux."_s);
+        return exit_codes::usage;
+    }
     const auto settings = settingsFrom(given);
     if (!settings)
         return exit_codes::usage;

@@ -1,4 +1,5 @@
 #include "cli/command_groups.h"
+#include "cli/host.h"
 #include "cli/local_time.h"
 #include "cli/terminal_text.h"
 #include "cli/value_text.h"
@@ -6,11 +7,8 @@
 #include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
 
-#include <unistd.h>
-
 #include <QEventLoop>
 #include <QJsonDocument>
-#include <QSocketNotifier>
 
 namespace sb::cli {
 
@@ -69,8 +67,7 @@ int follow(Session &session, const Invocation &given)
     });
     // Ends the stream as soon as the output's reader closes. Otherwise it would occupy one of the
     // user's limited event streams until the next event.
-    QSocketNotifier reader(STDOUT_FILENO, QSocketNotifier::Exception);
-    QObject::connect(&reader, &QSocketNotifier::activated, &loop, end);
+    const auto reader = watchReader(end);
     QObject::connect(&events, &EventStream::resetRequired, &loop, [] {
         printError(u"The server no longer has the events after that ID. New events follow."_s);
     });

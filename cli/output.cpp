@@ -1,10 +1,10 @@
 #include "cli/output.h"
 
+#include "cli/host.h"
+#include "shared/process/terminal.h"
+
 #include <cerrno>
 #include <cstdio>
-#include <poll.h>
-#include <sys/ioctl.h>
-#include <unistd.h>
 
 namespace sb::cli {
 
@@ -21,15 +21,6 @@ OutputState &state()
 {
     static OutputState state;
     return state;
-}
-
-/// True if the reader of standard output has closed it. A reader such as `head` does so shortly
-/// after it has read enough.
-bool isReaderGone()
-{
-    constexpr int readerTime = 30;
-    pollfd output{.fd = STDOUT_FILENO, .events = 0, .revents = 0};
-    return ::isatty(STDOUT_FILENO) == 0 && ::poll(&output, 1, readerTime) > 0;
 }
 
 bool write(std::FILE *stream, QByteArrayView text)
@@ -79,19 +70,19 @@ bool isOutputTaken()
 
 std::optional<int> terminalWidth()
 {
-    if (::isatty(STDOUT_FILENO) == 0)
+    if (!process::isTerminal(process::standardOutput))
         return std::nullopt;
-    if (const int columns = qEnvironmentVariableIntValue("COLUMNS"); columns > 0)
-        return columns;
+    if (const int wanted = qEnvironmentVariableIntValue("COLUMNS"); wanted > 0)
+        return wanted;
     constexpr int usualWidth = 80;
-    winsize window = {};
-    const bool isKnown = ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &window) == 0 && window.ws_col > 0;
-    return isKnown ? window.ws_col : usualWidth;
+    const int columns = process::terminalSize().columns;
+    return columns > 0 ? columns : usualWidth;
 }
 
 bool canAsk()
 {
-    return ::isatty(STDIN_FILENO) != 0 && ::isatty(STDOUT_FILENO) != 0;
+    return process::isTerminal(process::standardInput) &&
+           process::isTerminal(process::standardOutput);
 }
 
 } // namespace sb::cli

@@ -1,10 +1,7 @@
 #include "cli/questions.h"
 
 #include "cli/output.h"
-
-#include <cerrno>
-#include <termios.h>
-#include <unistd.h>
+#include "shared/process/terminal.h"
 
 namespace sb::cli {
 
@@ -12,14 +9,11 @@ using namespace Qt::StringLiterals;
 
 std::optional<QString> askLine(const QString &question)
 {
-    ::tcflush(STDIN_FILENO, TCIFLUSH);
+    process::discardInput(process::standardInput);
     (void)writeOutput((question + u' ').toUtf8());
     QByteArray line;
     for (char byte = 0; byte != '\n';) {
-        const ssize_t got = ::read(STDIN_FILENO, &byte, 1);
-        if (got < 0 && errno == EINTR)
-            continue;
-        if (got <= 0) {
+        if (!process::readByte(process::standardInput, byte)) {
             print({});
             return std::nullopt;
         }

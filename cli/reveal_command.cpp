@@ -1,4 +1,5 @@
 #include "cli/command_groups.h"
+#include "cli/host.h"
 #include "cli/named_objects.h"
 #include "cli/questions.h"
 #include "cli/request_view.h"
@@ -11,11 +12,9 @@
 #include "shared/core/base64_text.h"
 #include "shared/core/private_file.h"
 #include "shared/core/uuid_text.h"
+#include "shared/process/terminal.h"
 
 #include <algorithm>
-#include <cerrno>
-#include <poll.h>
-#include <unistd.h>
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -109,27 +108,6 @@ qint64 roomFor(std::size_t values)
     return static_cast<qint64>(values) * usualValue;
 }
 
-bool writeOut(const QByteArray &text)
-{
-    qsizetype written = 0;
-    while (written < text.size()) {
-        const ssize_t count = ::write(STDOUT_FILENO, text.constData() + written,
-                                      static_cast<std::size_t>(text.size() - written));
-        if (count < 0 && errno == EINTR)
-            continue;
-        // The non-blocking pipe is full for now.
-        if (count < 0 && errno == EAGAIN) {
-            pollfd room{.fd = STDOUT_FILENO, .events = POLLOUT, .revents = 0};
-            (void)::poll(&room, 1, -1);
-            continue;
-        }
-        if (count <= 0)
-            return false;
-        written += count;
-    }
-    return true;
-}
-
 int hand(Session &session, const Invocation &given, const std::vector<RevealedValue> &values)
 {
     const bool isForShell = given.value(outputOption) == forShell;
@@ -142,12 +120,12 @@ int hand(Session &session, const Invocation &given, const std::vector<RevealedVa
             printError(harmless(written.error().message));
         return written ? exit_codes::done : exit_codes::refused;
     }
-    if (isForShell && ::isatty(STDOUT_FILENO) != 0)
+    if (isForShell && process::isTerminal(process::standardOutput))
         text = harmlessLines(text);
     // A line break keeps the next prompt off the value's line. A pipe gets the exact bytes.
-    if (isOne && ::isatty(STDOUT_FILENO) != 0)
+    if (isOne && process::isTerminal(process::standardOutput))
         text += '\n';
-    const bool isWritten = writeOut(text);
+    const bool isWritten = writeUnbuffered(text);
     core::wipe(text);
     if (isWritten)
         return exit_codes::done;

@@ -1,14 +1,13 @@
 #include "cli/secret_input.h"
 
+#include "cli/host.h"
 #include "shared/codec/file_text.h"
+#include "shared/process/terminal.h"
 
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
-#include <fcntl.h>
 #include <unistd.h>
-
-#include <QFile>
 
 namespace sb::cli {
 
@@ -35,18 +34,6 @@ core::Failure tooLarge()
                    u"The value is larger than 1 MiB, which is the limit."_s);
 }
 
-/// Reads once. Returns 0 at the end of the input.
-Result<std::size_t> readSome(int descriptor, std::span<unsigned char> room)
-{
-    for (;;) {
-        const ssize_t got = ::read(descriptor, room.data(), room.size());
-        if (got >= 0)
-            return static_cast<std::size_t>(got);
-        if (errno != EINTR)
-            return systemFailure(u"Cannot read the value"_s);
-    }
-}
-
 /// Reads to the end of the input. The buffer never grows, because that would leave a copy in
 /// memory.
 Result<SecretBytes> readAll(int descriptor)
@@ -54,9 +41,9 @@ Result<SecretBytes> readAll(int descriptor)
     SecretBytes room(longestSecret + 1);
     std::size_t size = 0;
     while (size < room.size()) {
-        const auto got = readSome(descriptor, room.span().subspan(size));
+        const auto got = process::readSome(descriptor, room.span().subspan(size));
         if (!got)
-            return failure(got);
+            return systemFailure(u"Cannot read the value"_s);
         if (*got == 0)
             return SecretBytes::copyOf(room.span().first(size));
         size += *got;
@@ -86,7 +73,7 @@ bool isText(std::string_view bytes)
 
 Result<std::vector<SecretBytes>> readAllLinesFromStdin()
 {
-    const auto all = readAll(STDIN_FILENO);
+    const auto all = readAll(process::standardInput);
     if (!all)
         return failure(all);
     // Passwords and tokens are text. Their file may come from any system, with any text encoding.
@@ -114,7 +101,7 @@ core::Failure wrongLineCount(std::size_t lines, const QString &wanted)
 
 Result<SecretBytes> readValueFromStdin()
 {
-    auto secret = readAll(STDIN_FILENO);
+    auto secret = readAll(process::standardInput);
     if (!secret)
         return secret;
     const std::string_view text = secret->view();
@@ -149,7 +136,7 @@ Result<SecretBytes> readLineFromStdin()
 
 Result<SecretBytes> readSecretFromFile(const QString &path)
 {
-    const int descriptor = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC);
+    const int descriptor = openForReading(path);
     if (descriptor < 0)
         return systemFailure(u"Cannot open "_s + path);
     auto secret = readAll(descriptor);

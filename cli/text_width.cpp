@@ -1,6 +1,6 @@
 #include "cli/text_width.h"
 
-#include <cwchar>
+#include "cli/host.h"
 
 #include <QTextBoundaryFinder>
 
@@ -9,14 +9,6 @@ namespace sb::cli {
 namespace {
 
 constexpr QChar ellipsis(u'…');
-
-/// The C library knows only the characters of its Unicode version. Most terminals show later ones
-/// in one cell, too.
-int cellsOfCharacter(char32_t character)
-{
-    const int cells = ::wcwidth(static_cast<wchar_t>(character));
-    return cells < 0 ? 1 : cells;
-}
 
 } // namespace
 

@@ -13,8 +13,7 @@ namespace sb::cli {
 class TokenStore
 {
 public:
-    /// `runtimeDirectory` is XDG_RUNTIME_DIR. If it is empty, a private directory under the
-    /// system's temporary one is used.
+    /// `runtimeDirectory` is XDG_RUNTIME_DIR. If it is empty, usualLoginDirectory() is used.
     TokenStore(const QString &runtimeDirectory, const QUrl &server);
 
     /// Creates the directory of the file. Fails if the login could not be stored safely.

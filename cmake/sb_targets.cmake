@@ -11,7 +11,13 @@ target_compile_options(sb_options INTERFACE
     $<$<CONFIG:Release,RelWithDebInfo>:${SB_OPTIMIZATION} -D_FORTIFY_SOURCE=2 -fstack-protector-strong -Wno-maybe-uninitialized>
     # Builds in different directories produce identical files.
     $<$<CONFIG:Release,RelWithDebInfo>:-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.>)
-target_link_options(sb_options INTERFACE -Wl,-z,relro,-z,now)
+if(WIN32)
+    # The first option allows the many sections of large files. The second one adds the library for the checks of stack and buffers.
+    target_compile_options(sb_options INTERFACE -Wa,-mbig-obj)
+    target_link_options(sb_options INTERFACE -fstack-protector-strong)
+else()
+    target_link_options(sb_options INTERFACE -Wl,-z,relro,-z,now)
+endif()
 target_compile_definitions(sb_options INTERFACE
     QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_CAST_FROM_BYTEARRAY QT_NO_URL_CAST_FROM_STRING QT_NO_FOREACH
     QT_NO_NARROWING_CONVERSIONS_IN_CONNECT QT_DISABLE_DEPRECATED_BEFORE=0x060400 QT_NO_KEYWORDS)
@@ -26,7 +32,7 @@ if(SB_SANITIZE)
     target_link_options(sb_options INTERFACE -fsanitize=${SB_SANITIZE})
 endif()
 find_program(SB_MOLD mold)
-if(SB_MOLD)
+if(SB_MOLD AND NOT WIN32)
     target_link_options(sb_options INTERFACE -fuse-ld=mold)
 endif()
 
@@ -75,9 +81,23 @@ function(_sb_finish_target name)
     endif()
 endfunction()
 
-# sb_add_library(NAME SOURCES … [PUBLIC …] [PRIVATE …] [MOC] [TEST] [PRECOMPILED …]): adds a static library for a folder.
+# sb_add_library(NAME SOURCES … [LINUX …] [WINDOWS …] [PUBLIC …] [PRIVATE …] [MOC] [TEST] [PRECOMPILED …]): adds a static library for a folder.
+#
+# LINUX and WINDOWS list the files that only this system has. On Windows, a file X_windows.cpp also replaces the X.cpp of SOURCES.
 function(sb_add_library name)
-    cmake_parse_arguments(ARG "MOC;TEST" "PRECOMPILED" "SOURCES;PUBLIC;PRIVATE" ${ARGN})
+    cmake_parse_arguments(ARG "MOC;TEST" "PRECOMPILED" "SOURCES;LINUX;WINDOWS;PUBLIC;PRIVATE" ${ARGN})
+    if(WIN32)
+        file(GLOB replacements CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_windows.cpp)
+        foreach(replacement IN LISTS replacements)
+            string(REPLACE _windows.cpp .cpp replaced ${replacement})
+            list(TRANSFORM ARG_SOURCES REPLACE "^${replaced}$" ${replacement})
+            # The macros of windows.h must not reach other files.
+            set_source_files_properties(${replacement} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+        endforeach()
+        list(APPEND ARG_SOURCES ${ARG_WINDOWS})
+    else()
+        list(APPEND ARG_SOURCES ${ARG_LINUX})
+    endif()
     add_library(${name} STATIC ${ARG_SOURCES})
     target_link_libraries(${name} PUBLIC sb_options ${ARG_PUBLIC} PRIVATE ${ARG_PRIVATE})
     _sb_finish_target(${name})

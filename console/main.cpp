@@ -1,51 +1,64 @@
 // sb-console: desktop console for requesters, approvers and administrators.
 #include "console/app/console_application.h"
 #include "console/app/deep_link.h"
+#include "console/app/desktop.h"
 #include "console/app/single_instance.h"
 #include "shared/core/build_version.h"
+#include "shared/core/system.h"
 
-#include <cstdio>
-#include <sys/prctl.h>
+#include <algorithm>
 
 #include <QApplication>
 #include <QCommandLineParser>
 
 namespace {
 
-/// Returns false when there is no display, because Qt would abort. Help needs no display.
-bool findDisplay(int argc, char *argv[])
+using namespace Qt::StringLiterals;
+using sb::console::report;
+using sb::console::SingleInstance;
+
+/// What a later start sends instead of a link.
+const QString quitMessage = u"quit"_s;
+
+/// Returns the exit code of a start that has only left its message, or nullopt for the first one.
+std::optional<int> handOver(SingleInstance &instance, const QString &message,
+                            const sb::console::StartOptions &options)
 {
-    if (!qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM"))
-        return true;
-    for (int at = 1; at < argc; ++at) {
-        const QByteArrayView word(argv[at]);
-        if (word == "--help" || word == "-h" || word == "--help-all")
-            return qputenv("QT_QPA_PLATFORM", "offscreen");
-        if (word == "-platform" || word == "--platform")
-            return true;
+    sb::console::yieldFocus();
+    switch (instance.begin(message)) {
+    case SingleInstance::Role::First:
+        return message == quitMessage ? std::optional(0) : std::nullopt;
+    case SingleInstance::Role::Second:
+        if (!options.server.isEmpty() || !options.email.isEmpty())
+            report(
+                stderr,
+                u"sb-console: The running console was opened. It ignores --server and --email."_s);
+        return 0;
+    case SingleInstance::Role::Unanswered:
+        break;
     }
-    if (!qEnvironmentVariableIsEmpty("DISPLAY") || !qEnvironmentVariableIsEmpty("WAYLAND_DISPLAY"))
-        return true;
-    std::fprintf(stderr, "sb-console: no display found (DISPLAY, WAYLAND_DISPLAY). Use sbctl in a "
-                         "terminal.\n");
-    return false;
+    // The installer has its own message.
+    if (message != quitMessage || !sb::core::isWindows)
+        report(stderr, u"sb-console: Another console is running, but it does not respond."_s);
+    return 1;
 }
 
 } // namespace
 
 int main(int argc, char *argv[])
 {
-    using namespace Qt::StringLiterals;
-    // Memory holds secret values and tokens. This disables core dumps and debuggers of the same
-    // user.
-    ::prctl(PR_SET_DUMPABLE, 0);
+    sb::core::forbidMemoryDumps();
+    // Windows starts `sb-console -- "LINK"`. Quotes in a link would add words, and Qt follows
+    // options such as -platformpluginpath even behind the two dashes.
+    if (argc > 1 && qstrcmp(argv[1], "--") == 0)
+        argc = std::min(argc, 3);
     for (int at = 1; at < argc; ++at) {
         if (qstrcmp(argv[at], "--version") == 0) {
-            std::printf("sb-console %s\n", qPrintable(sb::core::versionText()));
+            report(stdout, u"sb-console "_s + sb::core::versionText());
             return 0;
         }
     }
-    if (!findDisplay(argc, argv))
+    if (!sb::console::findDisplay(argc, argv))
         return 1;
     const QApplication application(argc, argv);
     QApplication::setApplicationName(u"sb-console"_s);
@@ -66,6 +79,9 @@ int main(int argc, char *argv[])
         u"email"_s, QApplication::translate("main", "Sign in with this e-mail address."),
         u"EMAIL"_s);
     parser.addOption(email);
+    const QCommandLineOption quit(
+        u"quit"_s, QApplication::translate("main", "Ask the running console to quit."));
+    parser.addOption(quit);
     parser.addPositionalArgument(
         u"link"_s,
         QApplication::translate("main", "Open the request of a link sbroker://request/<id>."),
@@ -77,27 +93,16 @@ int main(int argc, char *argv[])
     const QString link = parser.positionalArguments().value(0);
     if (!link.isEmpty()) {
         if (const auto request = sb::console::requestOfLink(link); !request) {
-            std::fprintf(stderr, "sb-console: %s\n", qPrintable(request.error().message));
+            report(stderr, u"sb-console: "_s + request.error().message);
             return 2;
         }
     }
-    using sb::console::SingleInstance;
     SingleInstance instance(sb::console::settingsPathOf(options));
-    switch (instance.begin(link)) {
-    case SingleInstance::Role::First:
-        break;
-    case SingleInstance::Role::Second:
-        if (!options.server.isEmpty() || !options.email.isEmpty())
-            std::fprintf(stderr, "sb-console: The running console was opened. It ignores "
-                                 "--server and --email.\n");
-        return 0;
-    case SingleInstance::Role::Unanswered:
-        std::fprintf(stderr, "sb-console: Another console is running, but it does not respond.\n");
-        return 1;
-    }
+    if (const auto code = handOver(instance, parser.isSet(quit) ? quitMessage : link, options))
+        return *code;
     sb::console::ConsoleApplication console(options);
     if (const auto chosen = console.chooseServer(options); !chosen) {
-        std::fprintf(stderr, "sb-console: --server: %s\n", qPrintable(chosen.error().message));
+        report(stderr, u"sb-console: --server: "_s + chosen.error().message);
         return 2;
     }
     console.window().show();
@@ -105,6 +110,12 @@ int main(int argc, char *argv[])
     if (!link.isEmpty())
         console.follow(link);
     QObject::connect(&instance, &SingleInstance::messageReceived, &console.window(),
-                     [&console](const QString &message) { console.follow(message); });
+                     [&console](const QString &message) {
+                         // A dialog with a draft may ask first.
+                         if (message == quitMessage)
+                             console.window().quit();
+                         else
+                             console.follow(message);
+                     });
     return QApplication::exec();
 }

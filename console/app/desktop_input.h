@@ -1,12 +1,14 @@
-// Tells when somebody has last used keyboard or mouse, in any program of the desktop. X11 knows it,
-// and under Wayland GNOME, KDE Plasma and the compositors based on wlroots.
+// Tells when somebody has last used keyboard or mouse, in any program of the desktop. Windows and
+// X11 know it, and under Wayland GNOME, KDE Plasma and the compositors based on wlroots.
 #pragma once
-
-#include "console/app/wayland_input.h"
 
 #include <chrono>
 
 #include <QObject>
+
+#ifndef Q_OS_WIN
+#include "console/app/wayland_input.h"
+#endif
 
 namespace sb::console {
 
@@ -24,10 +26,12 @@ Q_SIGNALS:
     /// The last input was this long ago.
     void seen(std::chrono::milliseconds ago);
 
+#ifndef Q_OS_WIN
 private:
     void askMutter();
 
     WaylandInput m_wayland;
+#endif
 };
 
 } // namespace sb::console

@@ -5,31 +5,17 @@
 
 #include <algorithm>
 
-#include <QDBusMessage>
-#include <QDBusPendingCallWatcher>
-#include <QDBusPendingReply>
-
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString service = u"org.freedesktop.Notifications"_s;
-const QString path = u"/org/freedesktop/Notifications"_s;
-
 /// Notices that arrive within this time are shown together.
 constexpr std::chrono::milliseconds gathering(600);
 /// Above this number, open messages are merged into one.
 constexpr std::size_t mostMessages = 3;
 constexpr std::size_t mostNamed = 4;
-
-QDBusMessage callOf(const QString &method, const QVariantList &arguments)
-{
-    QDBusMessage call = QDBusMessage::createMethodCall(service, path, service, method);
-    call.setArguments(arguments);
-    return call;
-}
 
 } // namespace
 
@@ -48,7 +34,7 @@ DesktopNotice summaryOf(const std::vector<DesktopNotice> &notices)
     return summary;
 }
 
-DesktopMessages::DesktopMessages(QObject *parent) : QObject(parent), m_bus(QString())
+DesktopMessages::DesktopMessages(QObject *parent) : QObject(parent)
 {
     m_gather.setSingleShot(true);
     m_gather.setInterval(gathering);
@@ -59,20 +45,6 @@ DesktopMessages::~DesktopMessages()
 {
     // After this, a click on a message could no longer open anything.
     withdraw();
-}
-
-void DesktopMessages::connectBus()
-{
-    if (m_isConnected)
-        return;
-    m_bus = QDBusConnection::sessionBus();
-    m_isConnected = m_bus.isConnected() &&
-                    m_bus.connect(service, path, service, u"ActionInvoked"_s, this,
-                                  SLOT(invoked(uint, QString))) &&
-                    m_bus.connect(service, path, service, u"NotificationClosed"_s, this,
-                                  SLOT(closed(uint, uint))) &&
-                    m_bus.connect(service, path, service, u"ActivationToken"_s, this,
-                                  SLOT(activationCame(uint, QString)));
 }
 
 void DesktopMessages::tell(const DesktopNotice &notice)
@@ -104,38 +76,6 @@ void DesktopMessages::tellDue()
     }
     std::move(due.begin(), due.end(), std::back_inserter(all.notices));
     show(std::move(all));
-}
-
-void DesktopMessages::show(Message message)
-{
-    const DesktopNotice notice = summaryOf(message.notices);
-    const QVariantMap hints{{u"desktop-entry"_s, u"sb-console"_s}};
-    const QVariantList arguments{tr("Secret Broker"),
-                                 0U,
-                                 u"sb-console"_s,
-                                 notice.title,
-                                 notice.text,
-                                 QStringList{u"default"_s, tr("Open")},
-                                 hints,
-                                 -1};
-    auto *answer =
-        new QDBusPendingCallWatcher(m_bus.asyncCall(callOf(u"Notify"_s, arguments)), this);
-    connect(answer, &QDBusPendingCallWatcher::finished, this,
-            [this, answer, notice, epoch = m_epoch, message = std::move(message)]() mutable {
-                answer->deleteLater();
-                const QDBusPendingReply<uint> reply = *answer;
-                if (reply.isError())
-                    return Q_EMIT untold(notice);
-                message.id = reply.value();
-                if (epoch != m_epoch)
-                    return close(message.id);
-                m_open.push_back(std::move(message));
-            });
-}
-
-void DesktopMessages::close(uint id)
-{
-    m_bus.asyncCall(callOf(u"CloseNotification"_s, {id}));
 }
 
 void DesktopMessages::withdraw()

@@ -6,7 +6,6 @@
 
 #include <vector>
 
-#include <QDBusConnection>
 #include <QTimer>
 
 namespace sb::console {
@@ -43,12 +42,12 @@ private:
         std::vector<DesktopNotice> notices = {};
     };
 
-    void connectBus();
     void tellDue();
+    // These three are in notification_service.cpp.
+    void connectBus();
     void show(Message message);
     void close(uint id);
 
-    QDBusConnection m_bus;
     bool m_isConnected = false;
     std::vector<DesktopNotice> m_due;
     std::vector<Message> m_open;

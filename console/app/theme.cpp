@@ -1,5 +1,6 @@
 #include "console/app/theme.h"
 
+#include "console/app/desktop.h"
 #include "console/look/colours.h"
 #include "console/look/icon.h"
 
@@ -8,9 +9,6 @@
 #include <QPixmapCache>
 #include <QProxyStyle>
 #include <QRegularExpression>
-#if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
-#include <QStyleHints>
-#endif
 
 namespace sb::console {
 
@@ -118,19 +116,15 @@ Theme::Theme(QObject *parent)
     QApplication::setStyle(new ConsoleStyle);
     // Loads the resources, which include the style sheet.
     QApplication::setWindowIcon(icon(u"app"_s, Tone::Info));
-#if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
-    connect(QApplication::styleHints(), &QStyleHints::colorSchemeChanged, this,
-            [this] { apply(m_choice); });
-#endif
+    watchDesktopTheme(this, [this] {
+        if (m_choice == LookChoice::System && systemIsDark() != m_isDark)
+            paint(!m_isDark);
+    });
 }
 
 bool Theme::systemIsDark() const
 {
-#if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
-    return QApplication::styleHints()->colorScheme() == Qt::ColorScheme::Dark;
-#else
-    return m_systemIsDark;
-#endif
+    return isDesktopDark().value_or(m_systemIsDark);
 }
 
 void Theme::apply(LookChoice choice)

@@ -1,12 +1,11 @@
 #include "console/look/icon.h"
 
-#include <QFile>
+#include "console/look/icon_drawing.h"
+
 #include <QGuiApplication>
-#include <QHash>
 #include <QIconEngine>
 #include <QPainter>
 #include <QPixmapCache>
-#include <QSvgRenderer>
 
 // Resources of a static library are linked only if the program calls this macro.
 static void loadResources()
@@ -20,28 +19,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QByteArray drawing(const QString &name)
-{
-    static QHash<QString, QByteArray> known;
-    const auto found = known.constFind(name);
-    if (found != known.constEnd())
-        return *found;
-    static const bool areLoaded = (loadResources(), true);
-    Q_UNUSED(areLoaded)
-    QFile file(u":/icons/"_s + name + u".svg"_s);
-    // A wrong name is a programming error, so the program aborts.
-    if (!file.open(QIODevice::ReadOnly))
-        qFatal("there is no icon %s", qPrintable(name));
-    return *known.insert(name, file.readAll());
-}
-
 void paint(QPainter &painter, const QString &name, const QColor &colour, const QRectF &place)
 {
-    QByteArray svg = drawing(name);
-    svg.replace("#000000", colour.name().toLatin1());
-    QSvgRenderer renderer(svg);
-    renderer.setAspectRatioMode(Qt::KeepAspectRatio);
-    renderer.render(&painter, place);
+    static const bool areLoaded = (loadResources(), true);
+    Q_UNUSED(areLoaded)
+    drawIcon(painter, name, colour, place);
 }
 
 class TextColouredIcon final : public QIconEngine

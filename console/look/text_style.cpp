@@ -1,5 +1,7 @@
 #include "console/look/text_style.h"
 
+#include "shared/core/system.h"
+
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -152,6 +154,9 @@ QFont fontOf(TextRole role)
         break;
     case TextRole::Mono:
         font = QFontDatabase::systemFont(QFontDatabase::FixedFont);
+        // Qt's choice is Courier New, in which 0 and O, or 1 and l, look alike.
+        if (core::isWindows)
+            font.setFamilies({QStringLiteral("Consolas"), font.family()});
         font.setPointSizeF(size);
         break;
     }

@@ -1,6 +1,7 @@
 #include "console/models/table_filter_model.h"
 
 #include "console/look/icon.h"
+#include "shared/core/system.h"
 
 #include <algorithm>
 
@@ -125,6 +126,9 @@ bool TableFilterModel::lessThan(const QModelIndex &left, const QModelIndex &righ
 {
     if (m_table.hasOrder(left.column()))
         return m_table.isLess(left.column(), left.row(), right.row());
+    // There, Qt compares the bytes of two keys in the wrong order.
+    if (core::isWindows)
+        return m_collator.compare(left.data().toString(), right.data().toString()) < 0;
     if (std::exchange(m_keyColumn, left.column()) != left.column())
         std::fill(m_keys.begin(), m_keys.end(), std::nullopt);
     return keyOf(left).compare(keyOf(right)) < 0;

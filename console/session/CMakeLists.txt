@@ -15,6 +15,6 @@ sb_add_console_library(sb_console_session
         server_search.cpp
         session.cpp
         transport.cpp
-    PUBLIC sb_client Qt6::Widgets Qt6::Svg
+    PUBLIC sb_client Qt6::Widgets ${svg}
     PRIVATE Qt6Keychain::Qt6Keychain
     MOC)

@@ -1,7 +1,6 @@
 #include "console/session/idle_lock.h"
 
 #include <algorithm>
-#include <ctime>
 
 #include <QCoreApplication>
 #include <QEvent>
@@ -15,15 +14,6 @@ namespace {
 constexpr std::chrono::milliseconds longestWait = std::chrono::seconds(5);
 
 } // namespace
-
-std::chrono::milliseconds timeSinceBoot()
-{
-    timespec time = {};
-    ::clock_gettime(CLOCK_BOOTTIME, &time);
-    return std::chrono::seconds(time.tv_sec) +
-           std::chrono::duration_cast<std::chrono::milliseconds>(
-               std::chrono::nanoseconds(time.tv_nsec));
-}
 
 IdleLock::IdleLock(QObject *parent, Clock clock) : QObject(parent), m_clock(std::move(clock))
 {

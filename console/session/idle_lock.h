@@ -1,6 +1,8 @@
 // Detects that there was no user input for some time, including sleep.
 #pragma once
 
+#include "shared/core/system.h"
+
 #include <chrono>
 #include <functional>
 
@@ -8,9 +10,6 @@
 #include <QTimer>
 
 namespace sb::console {
-
-/// Returns the time since boot, including sleep.
-[[nodiscard]] std::chrono::milliseconds timeSinceBoot();
 
 class IdleLock : public QObject
 {
@@ -21,7 +20,7 @@ public:
 
     /// Watches keyboard and mouse events of the whole application. `noteInput` adds those of other
     /// programs.
-    explicit IdleLock(QObject *parent = nullptr, Clock clock = timeSinceBoot);
+    explicit IdleLock(QObject *parent = nullptr, Clock clock = core::timeSinceBoot);
 
     /// Zero disables the lock.
     void setLimit(std::chrono::milliseconds limit);

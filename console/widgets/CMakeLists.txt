@@ -8,18 +8,17 @@ sb_add_console_library(sb_console_widgets
         button_box.cpp
         button_key.cpp
         channels_editor.cpp
+        chart_parts.cpp
         choice_field.cpp
         code_field.cpp
         column_fitter.cpp
         countdown_label.cpp
-        day_chart.cpp
         detail_splitter.cpp
         duration_field.cpp
         empty_state.cpp
         environment_strip.cpp
         fact_area.cpp
         fact_list.cpp
-        figure_chart.cpp
         figure_table.cpp
         figure_view.cpp
         filter_chips.cpp
@@ -38,7 +37,6 @@ sb_add_console_library(sb_console_widgets
         page_heading.cpp
         password_field.cpp
         permission_picker.cpp
-        plain_chart.cpp
         policy_simulator.cpp
         random_value_fields.cpp
         reading_area.cpp
@@ -56,6 +54,8 @@ sb_add_console_library(sb_console_widgets
         task_card.cpp
         text_block.cpp
         tick_list.cpp
+    LINUX day_chart.cpp figure_chart.cpp plain_chart.cpp
+    WINDOWS charts_windows.cpp
     PUBLIC sb_console_models sb_qr
-    PRIVATE Qt6::Charts
+    PRIVATE ${charts}
     MOC)

@@ -1,32 +1,13 @@
 #include "console/widgets/day_chart.h"
 
 #include "console/look/text_style.h"
+#include "console/widgets/chart_parts.h"
 
 #include <algorithm>
 
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-/// Number of named days. More names would overlap in a narrow window.
-constexpr int namedDays = 4;
-
-/// Returns the smallest height of a scale with whole numbers in the middle and at the top.
-int roundHeight(int most)
-{
-    int step = 1;
-    while (step * 10 < most)
-        step *= 10;
-    for (const int height : {2 * step, 4 * step, 6 * step, 10 * step}) {
-        if (height >= most)
-            return height;
-    }
-    return most;
-}
-
-} // namespace
 
 DayChart::DayChart(QWidget *parent)
     : PlainChart(parent), m_top(new QLineSeries(this)), m_area(new QAreaSeries(m_top)),
@@ -53,18 +34,13 @@ void DayChart::show(const DashboardFigure &figure)
 {
     m_tone = figure.tone;
     QList<QPointF> points;
-    QStringList texts;
-    int most = 0;
-    for (const auto &day : figure.counts) {
+    for (const auto &day : figure.counts)
         points.append(QPointF(static_cast<double>(points.size()), day.second));
-        texts.append(countText(day));
-        most = std::max(most, day.second);
-    }
     m_top->replace(points);
     m_line->replace(points);
-    m_height->setRange(0, roundHeight(most));
+    m_height->setRange(0, scaleHeight(figure));
     nameDays(figure);
-    setToolTip(texts.join(u'\n'));
+    setToolTip(countTexts(figure).join(u'\n'));
     describe(figure);
 }
 
@@ -74,9 +50,7 @@ void DayChart::nameDays(const DashboardFigure &figure)
         m_days->remove(label);
     const int last = static_cast<int>(figure.counts.size()) - 1;
     m_days->setRange(0, std::max(1, last));
-    // The last day is always named.
-    const int step = std::max(1, (last + namedDays - 1) / namedDays);
-    for (int day = last % step; day <= last; day += step)
+    for (const int day : namedDays(figure))
         m_days->append(figure.counts[static_cast<std::size_t>(day)].first, day);
 }
 

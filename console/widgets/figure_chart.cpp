@@ -2,6 +2,7 @@
 
 #include "console/look/colours.h"
 #include "console/look/text_style.h"
+#include "console/widgets/chart_parts.h"
 
 #include <algorithm>
 
@@ -26,20 +27,17 @@ FigureChart::FigureChart(QWidget *parent)
 void FigureChart::show(const DashboardFigure &figure)
 {
     auto *counts = new QBarSet(figure.title);
-    QStringList names;
-    int most = 1;
+    // Qt draws no value label for an empty bar, so the number is part of the name.
+    QStringList names = countTexts(figure);
     // The axis starts at the bottom.
-    for (auto bar = figure.counts.rbegin(); bar != figure.counts.rend(); ++bar) {
+    std::reverse(names.begin(), names.end());
+    for (auto bar = figure.counts.rbegin(); bar != figure.counts.rend(); ++bar)
         counts->append(bar->second);
-        // Qt draws no value label for an empty bar, so the number is part of the name.
-        names.append(countText(*bar));
-        most = std::max(most, bar->second);
-    }
     m_rows = static_cast<int>(names.size());
     m_bars->clear();
     m_bars->append(counts);
     m_names->setCategories(names);
-    m_length->setRange(0, most);
+    m_length->setRange(0, largestCount(figure));
     describe(figure);
 }
 

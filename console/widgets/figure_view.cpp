@@ -1,8 +1,7 @@
 #include "console/widgets/figure_view.h"
 
 #include "console/look/text_style.h"
-#include "console/widgets/day_chart.h"
-#include "console/widgets/figure_chart.h"
+#include "console/widgets/charts.h"
 
 #include <QHBoxLayout>
 #include <QLocale>

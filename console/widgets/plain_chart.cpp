@@ -1,11 +1,11 @@
 #include "console/widgets/plain_chart.h"
 
 #include "console/look/colours.h"
+#include "console/widgets/chart_parts.h"
 
 #include <QEvent>
 #include <QGraphicsLayout>
 #include <QLegend>
-#include <QLocale>
 
 namespace sb::console {
 
@@ -26,11 +26,8 @@ PlainChart::PlainChart(QWidget *parent) : QChartView(parent)
 
 void PlainChart::describe(const DashboardFigure &figure)
 {
-    QStringList counts;
-    for (const auto &each : figure.counts)
-        counts.append(countText(each));
     setAccessibleName(figure.title);
-    setAccessibleDescription(counts.join(u", "_s));
+    setAccessibleDescription(countTexts(figure).join(u", "_s));
     repaintAll();
 }
 
@@ -47,11 +44,6 @@ void PlainChart::changeEvent(QEvent *event)
     QChartView::changeEvent(event);
     if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
         repaintAll();
-}
-
-QString countText(const std::pair<QString, int> &count)
-{
-    return u"%1: %2"_s.arg(count.first, QLocale().toString(count.second));
 }
 
 } // namespace sb::console

@@ -25,7 +25,4 @@ private:
     void repaintAll();
 };
 
-/// Returns e.g. `18 Dec: 4`.
-[[nodiscard]] QString countText(const std::pair<QString, int> &count);
-
 } // namespace sb::console

@@ -11,13 +11,19 @@ sb_add_library(sb_core
         private_file.cpp
         secret_bytes.cpp
         setting_quotes.cpp
+        system.cpp
         time_zone.cpp
         timestamp_text.cpp
-        utf8_locale.cpp
         uuid_text.cpp
         wording.cpp
+    LINUX utf8_locale.cpp
     PUBLIC Qt6::Core tl::expected
     PRIVATE PkgConfig::sodium)
+if(WIN32)
+    # packaging/windows/toolchain.cmake adds its own to every program.
+    add_library(sb_wiping_heap INTERFACE)
+    return()
+endif()
 # For programs. Replaces free() and realloc() of the whole process.
 add_library(sb_wiping_heap OBJECT wiping_heap.cpp)
 target_link_libraries(sb_wiping_heap PRIVATE sb_options ${CMAKE_DL_LIBS})

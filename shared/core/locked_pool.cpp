@@ -1,12 +1,12 @@
 #include "shared/core/locked_pool.h"
 
+#include "shared/core/system.h"
+
 #include <array>
 #include <bit>
-#include <cstdlib>
 #include <mutex>
 #include <new>
 #include <sodium.h>
-#include <unistd.h>
 #include <vector>
 
 namespace sb::core {
@@ -18,13 +18,6 @@ constexpr std::size_t smallestBlock = 32;
 constexpr std::size_t blockSizes = 8;
 constexpr std::size_t largestBlock = smallestBlock << (blockSizes - 1);
 
-/// Some ARM kernels have larger pages than 4,096 bytes.
-std::size_t pageSize()
-{
-    static const auto size = static_cast<std::size_t>(::sysconf(_SC_PAGESIZE));
-    return size;
-}
-
 std::size_t roundedUp(std::size_t size, std::size_t unit)
 {
     return (size + unit - 1) / unit * unit;
@@ -34,7 +27,7 @@ std::size_t roundedUp(std::size_t size, std::size_t unit)
 /// unlock its neighbours.
 unsigned char *lockedPages(std::size_t size)
 {
-    void *memory = std::aligned_alloc(pageSize(), size);
+    void *memory = allocatePages(size);
     if (!memory)
         throw std::bad_alloc();
     sodium_memzero(memory, size);
@@ -103,7 +96,7 @@ void giveLocked(unsigned char *memory, std::size_t size) noexcept
     sodium_memzero(memory, size);
     if (size > largestBlock) {
         (void)sodium_munlock(memory, roundedUp(size, pageSize()));
-        std::free(memory);
+        freePages(memory);
         return;
     }
     blocksOf(blockSizeFor(size)).give(memory);

@@ -1,11 +1,10 @@
 #include "shared/process/secret_prompt.h"
 
+#include "shared/process/terminal.h"
 #include "shared/process/terminal_modes.h"
 
 #include <cerrno>
 #include <cstring>
-#include <fcntl.h>
-#include <termios.h>
 #include <unistd.h>
 
 namespace sb::process {
@@ -35,32 +34,16 @@ Result<SecretBytes> readTypedLine(int terminal)
 {
     SecretBytes room(longestLine + 1);
     for (std::size_t size = 0; size < room.size();) {
-        const ssize_t got = ::read(terminal, room.data() + size, 1);
-        if (got < 0 && errno == EINTR)
-            continue;
-        if (got < 0)
+        const auto got = readSome(terminal, room.span().subspan(size, 1));
+        if (!got)
             return terminalFailure(u"Cannot read the value"_s);
-        if (got == 0)
+        if (*got == 0)
             return failure(ErrorCode::NotFound, u"Nothing was entered."_s);
         if (room.data()[size] == '\n')
             return SecretBytes::copyOf(room.span().first(size));
         ++size;
     }
     return room;
-}
-
-/// True if more input follows the line, for example after a paste. Only a terminal in non-canonical
-/// mode reveals that. TerminalModes restores the mode.
-bool hasMore(int terminal)
-{
-    termios modes = {};
-    if (::tcgetattr(terminal, &modes) != 0)
-        return false;
-    modes.c_lflag &= ~static_cast<tcflag_t>(ICANON);
-    modes.c_cc[VMIN] = 0;
-    modes.c_cc[VTIME] = 1; // tenths of a second
-    char byte = 0;
-    return ::tcsetattr(terminal, TCSANOW, &modes) == 0 && ::read(terminal, &byte, 1) > 0;
 }
 
 /// Returns one complete line, or an error.
@@ -74,7 +57,7 @@ Result<SecretBytes> readLine(int terminal, const QString &otherWay)
             ErrorCode::PayloadTooLarge,
             u"The line is too long: a terminal passes on %1 bytes. Use %2."_s.arg(longestLine)
                 .arg(otherWay));
-    if (hasMore(terminal))
+    if (hasMoreLines(terminal))
         return failure(
             ErrorCode::PayloadTooLarge,
             u"More than one line was entered. Use %1 for a value with several lines."_s.arg(
@@ -86,7 +69,7 @@ Result<SecretBytes> readLine(int terminal, const QString &otherWay)
 
 Result<SecretBytes> promptSecret(const QString &question, const QString &otherWay)
 {
-    const int terminal = ::open("/dev/tty", O_RDWR | O_CLOEXEC | O_NOCTTY);
+    const int terminal = openTerminal();
     if (terminal < 0)
         return failure(ErrorCode::Unavailable,
                        u"There is no terminal to ask at. Use %1."_s.arg(otherWay));
@@ -94,12 +77,11 @@ Result<SecretBytes> promptSecret(const QString &question, const QString &otherWa
         const TerminalModes quiet(terminal, TerminalModes::Input::HiddenLines);
         if (!quiet.isSet())
             return terminalFailure(u"Cannot hide what is typed at the terminal"_s);
-        const QByteArray text = question.toUtf8() + ": ";
-        if (::write(terminal, text.constData(), static_cast<std::size_t>(text.size())) < 0)
+        if (!writeToTerminal(terminal, question.toUtf8() + ": "))
             return terminalFailure(u"Cannot ask at the terminal"_s);
         return readLine(terminal, otherWay);
     }();
-    (void)!::write(terminal, "\n", 1);
+    (void)writeToTerminal(terminal, "\n");
     ::close(terminal);
     return answer;
 }

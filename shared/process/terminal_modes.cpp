@@ -1,6 +1,7 @@
 #include "shared/process/terminal_modes.h"
 
 #include <csignal>
+#include <termios.h>
 #include <unistd.h>
 
 namespace sb::process {

@@ -1,8 +1,6 @@
 // Changes how a terminal passes typed characters on, and always restores it.
 #pragma once
 
-#include <termios.h>
-
 namespace sb::process {
 
 /// Changes the modes of a terminal during its lifetime. Restores them, too, when a signal such as

@@ -101,6 +101,35 @@ private Q_SLOTS:
         QCOMPARE(heard.size(), 1);
     }
 
+    void quitEndsTheRunningConsole()
+    {
+        const QTemporaryDir settings;
+        const QString path = settings.filePath(u"console.ini"_s);
+        const QString program = qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-console"_s;
+        const QStringList quit{u"--settings"_s, path, u"--quit"_s};
+        // It starts none.
+        QCOMPARE(QProcess::execute(program, quit), 0);
+        QProcess running;
+        running.start(program, {u"--settings"_s, path});
+        QVERIFY(
+            ConsoleBench::waitFor([&] { return QFile::exists(console::instanceLockOf(path)); }));
+        // On a busy machine, the console may still be starting.
+        QVERIFY(ConsoleBench::waitFor([&] { return QProcess::execute(program, quit) == 0; }));
+        QVERIFY(running.waitForFinished());
+        QCOMPARE(running.exitStatus(), QProcess::NormalExit);
+        QCOMPARE(running.exitCode(), 0);
+    }
+
+    void aLinkAddsNoOptions()
+    {
+        QProcess program;
+        program.start(qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-console"_s,
+                      {u"--"_s, u"sbroker://x"_s, u"-platform"_s, u"other"_s, u"--version"_s});
+        QVERIFY(program.waitForFinished());
+        QCOMPARE(program.exitStatus(), QProcess::NormalExit);
+        QCOMPARE(program.exitCode(), 2);
+    }
+
     void anotherAllocatorGetsBackWhatItGave()
     {
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)

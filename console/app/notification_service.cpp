@@ -1,0 +1,73 @@
+// The calls of DesktopMessages to org.freedesktop.Notifications.
+#include "console/app/desktop_messages.h"
+
+#include <QDBusConnection>
+#include <QDBusMessage>
+#include <QDBusPendingCallWatcher>
+#include <QDBusPendingReply>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString service = u"org.freedesktop.Notifications"_s;
+const QString path = u"/org/freedesktop/Notifications"_s;
+
+QDBusMessage callOf(const QString &method, const QVariantList &arguments)
+{
+    QDBusMessage call = QDBusMessage::createMethodCall(service, path, service, method);
+    call.setArguments(arguments);
+    return call;
+}
+
+} // namespace
+
+void DesktopMessages::connectBus()
+{
+    if (m_isConnected)
+        return;
+    QDBusConnection bus = QDBusConnection::sessionBus();
+    m_isConnected = bus.isConnected() &&
+                    bus.connect(service, path, service, u"ActionInvoked"_s, this,
+                                SLOT(invoked(uint, QString))) &&
+                    bus.connect(service, path, service, u"NotificationClosed"_s, this,
+                                SLOT(closed(uint, uint))) &&
+                    bus.connect(service, path, service, u"ActivationToken"_s, this,
+                                SLOT(activationCame(uint, QString)));
+}
+
+void DesktopMessages::show(Message message)
+{
+    const DesktopNotice notice = summaryOf(message.notices);
+    const QVariantMap hints{{u"desktop-entry"_s, u"sb-console"_s}};
+    const QVariantList arguments{tr("Secret Broker"),
+                                 0U,
+                                 u"sb-console"_s,
+                                 notice.title,
+                                 notice.text,
+                                 QStringList{u"default"_s, tr("Open")},
+                                 hints,
+                                 -1};
+    auto *answer = new QDBusPendingCallWatcher(
+        QDBusConnection::sessionBus().asyncCall(callOf(u"Notify"_s, arguments)), this);
+    connect(answer, &QDBusPendingCallWatcher::finished, this,
+            [this, answer, notice, epoch = m_epoch, message = std::move(message)]() mutable {
+                answer->deleteLater();
+                const QDBusPendingReply<uint> reply = *answer;
+                if (reply.isError())
+                    return Q_EMIT untold(notice);
+                message.id = reply.value();
+                if (epoch != m_epoch)
+                    return close(message.id);
+                m_open.push_back(std::move(message));
+            });
+}
+
+void DesktopMessages::close(uint id)
+{
+    QDBusConnection::sessionBus().asyncCall(callOf(u"CloseNotification"_s, {id}));
+}
+
+} // namespace sb::console

@@ -1,0 +1,47 @@
+// Reads from terminals and other descriptors in the same way on Linux and on Windows: text is
+// UTF-8, a line ends with \n, and special keys are escape sequences.
+#pragma once
+
+#include <optional>
+#include <span>
+
+#include <QByteArrayView>
+
+namespace sb::process {
+
+inline constexpr int standardInput = 0;
+inline constexpr int standardOutput = 1;
+
+struct TerminalSize
+{
+    /// 0 if the terminal does not tell.
+    int columns = 0;
+    int rows = 0;
+};
+
+[[nodiscard]] bool isTerminal(int descriptor);
+[[nodiscard]] TerminalSize terminalSize();
+
+/// Opens the terminal of the program, even if its input and output go elsewhere. Returns -1 if it
+/// has none.
+[[nodiscard]] int openTerminal();
+[[nodiscard]] bool writeToTerminal(int terminal, QByteArrayView text);
+
+/// Waits for input and reads once. Returns 0 at the end of the input, and nullopt with errno.
+[[nodiscard]] std::optional<std::size_t> readSome(int descriptor, std::span<unsigned char> room);
+
+/// Returns false at the end of the input, and after an error.
+[[nodiscard]] inline bool readByte(int descriptor, char &byte)
+{
+    return readSome(descriptor, {reinterpret_cast<unsigned char *>(&byte), 1}).value_or(0) == 1;
+}
+
+/// Waits that long for a key. The terminal must pass on single keys (TerminalModes).
+[[nodiscard]] bool isKeyWaiting(int terminal, int milliseconds);
+/// True if more input follows the line that was read, for example after a paste. It may change the
+/// modes of the terminal, so a TerminalModes must exist.
+[[nodiscard]] bool hasMoreLines(int terminal);
+/// Drops what was typed and not read yet.
+void discardInput(int terminal);
+
+} // namespace sb::process
