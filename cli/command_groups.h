@@ -5,9 +5,11 @@
 
 namespace sb::cli {
 
-/// `request patch` and `request read`.
+/// `request patch`, `request read` and `request correct`.
 [[nodiscard]] std::vector<Command> submitCommands();
 [[nodiscard]] std::vector<Command> requestCommands();
+/// `request comment` and `request comments`.
+[[nodiscard]] std::vector<Command> commentCommands();
 [[nodiscard]] std::vector<Command> revealCommands();
 /// `secret` and `job discover`.
 [[nodiscard]] std::vector<Command> secretCommands();

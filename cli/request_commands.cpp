@@ -1,4 +1,5 @@
 #include "cli/command_groups.h"
+#include "cli/comment_commands.h"
 #include "cli/listing.h"
 #include "cli/local_time.h"
 #include "cli/named_objects.h"
@@ -64,6 +65,11 @@ int showOneRequest(Session &session, const Invocation &given)
             told.insert(u"warnings"_s, explanation->value[u"warnings"]);
     }
     const int shown = showRequest(session, told);
+    if (session.form() != OutputForm::Json && terminalWidth() &&
+        told.value("comment_count"_L1).toInt() > 0) {
+        print({});
+        sayComments(session, told.value("id"_L1).toString());
+    }
     const QJsonArray approvals = withVoters(told.value("approvals"_L1).toArray());
     if (session.form() == OutputForm::Json || approvals.isEmpty())
         return shown;

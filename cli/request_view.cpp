@@ -3,6 +3,7 @@
 #include "cli/local_time.h"
 #include "cli/terminal_text.h"
 #include "cli/value_text.h"
+#include "shared/api/later_text.h"
 #include "shared/api/object_json.h"
 #include "shared/api/request_text.h"
 #include "shared/core/person_text.h"
@@ -82,9 +83,25 @@ QString approvalsText(const QJsonValue &request)
                : u"%1%2 approvals are needed%3."_s.arg(QString::number(missing), more, from);
 }
 
+/// Returns the time for which the change waits, or nothing.
+QString waitText(const QJsonValue &request)
+{
+    const auto time = core::timestampFromText(request[u"not_before"].toString());
+    return time > core::SystemClock().now() ? api::laterText(*time) : QString();
+}
+
+QString pendingText(const QJsonValue &request)
+{
+    const QString time = waitText(request);
+    return approvalsText(request) +
+           (time.isEmpty() ? QString() : u" Nothing is written before %1."_s.arg(time));
+}
+
 /// Says what an agent does after the approval, or why it cannot.
 QString workText(const QJsonValue &request)
 {
+    if (const QString time = waitText(request); !time.isEmpty())
+        return u"An agent writes the new values on %1."_s.arg(time);
     if (const QString note = request[u"note"].toString(); !note.isEmpty())
         return harmless(note);
     const QString work = isPatch(request) ? u"writes the new values"_s : u"reads the values"_s;
@@ -114,6 +131,9 @@ std::vector<Column> requestColumns()
     return {{u"id"_s, u"id"_s},
             {u"type"_s, u"type"_s},
             {u"status"_s, u"status"_s},
+            {u"not before"_s, u"not_before_text"_s, Shown::AtTerminal},
+            {u"corrects"_s, u"corrects_id"_s, Shown::AtTerminal},
+            {u"corrected by"_s, u"corrected_by_id"_s, Shown::AtTerminal},
             {u"requester"_s, u"requester_name"_s, Shown::InPipes},
             {u"requester"_s, u"requester_text"_s, Shown::AtTerminal},
             {u"provider"_s, u"location/provider_type"_s},
@@ -147,7 +167,10 @@ std::vector<Column> requestColumns()
             {u"note"_s, u"note"_s, Shown::InPipes},
             {u"reveal until"_s, u"values_expire_at"_s, Shown::InPipes},
             {u"link"_s, u"url"_s, Shown::InPipes},
-            {u"waits for"_s, u"quorum/waits_for"_s, Shown::InPipes}};
+            {u"waits for"_s, u"quorum/waits_for"_s, Shown::InPipes},
+            {u"not before"_s, u"not_before"_s, Shown::InPipes},
+            {u"corrects"_s, u"corrects_id"_s, Shown::InPipes},
+            {u"corrected by"_s, u"corrected_by_id"_s, Shown::InPipes}};
 }
 
 /// Returns `“security” (Ana, Ben)`, or nothing.
@@ -174,6 +197,7 @@ void addCommonTexts(QJsonObject &request)
     request.insert(u"history_text"_s, api::historyText(read, [&](core::Timestamp time) {
                        return relativeTime(time, now);
                    }));
+    request.insert(u"not_before_text"_s, api::notBeforeText(read, now));
     request.insert(u"environment_text"_s,
                    read.environment.value_or(QString()) +
                        (read.isProduction() ? u" (production)"_s : QString()));
@@ -198,7 +222,8 @@ QJsonObject requestForPeople(QJsonObject request)
     QStringList actions;
     for (const auto &[member, action] :
          {std::pair(u"may_decide"_s, u"approve"_s), std::pair(u"may_reject"_s, u"reject"_s),
-          std::pair(u"may_cancel"_s, u"cancel"_s)}) {
+          std::pair(u"may_cancel"_s, u"cancel"_s), std::pair(u"may_correct"_s, u"correct"_s),
+          std::pair(u"may_comment"_s, u"comment"_s)}) {
         if (request[member].toBool())
             actions.append(action);
     }
@@ -221,6 +246,7 @@ std::vector<Column> requestListColumns()
             {u"STATUS"_s, u"status"_s},
             {u"STAGE"_s, u"production_text"_s, Shown::AtWideTerminal},
             {u"VALUES EXPIRE"_s, u"values_expire_at"_s, Shown::AtWideTerminal},
+            {u"NOT BEFORE"_s, u"not_before"_s, Shown::AtWideTerminal},
             {u"PROVIDER"_s, u"location/provider_type"_s, Shown::InPipes},
             {u"PROVIDER"_s, u"location/provider_type"_s, Shown::AtWideTerminal},
             {u"SECRET"_s, u"location/effective_ref"_s},
@@ -272,11 +298,13 @@ QString stateText(const QJsonValue &request)
 {
     const QString status = request[u"status"].toString();
     if (status == "pending"_L1)
-        return u"Pending. "_s + approvalsText(request);
+        return u"Pending. "_s + pendingText(request);
     if (status == "approved"_L1)
         return u"Approved. "_s + workText(request);
     if (status == "executed"_L1)
         return harmless(doneText(request) + u' ' + request[u"note"].toString()).trimmed();
+    if (const QString next = request[u"corrected_by_id"].toString(); !next.isEmpty())
+        return harmless(u"Withdrawn for the corrected request %1."_s.arg(shortenedId(next)));
     if (status == "cancelled"_L1)
         return u"Withdrawn by the requester."_s;
     if (status == "expired"_L1)
@@ -303,6 +331,8 @@ int showSubmitted(Session &session, const QJsonValue &request)
     if (isForPrograms(session))
         return showRequest(session, request);
     print(u"Requested "_s + requestTitle(request));
+    if (const QString earlier = request[u"corrects_id"].toString(); !earlier.isEmpty())
+        print(harmless(u"The request %1 is withdrawn."_s.arg(shortenedId(earlier))));
     print(stateText(request));
     sayGroups(session, request);
     sayLink(session, request);
@@ -318,7 +348,7 @@ int showDecided(Session &session, const QJsonValue &request, const QString &done
     print(u"Request "_s + requestTitle(request));
     const QString status = request[u"status"].toString();
     if (status == "pending"_L1)
-        print(done + u' ' + approvalsText(request));
+        print(done + u' ' + pendingText(request));
     else if (status == "approved"_L1)
         print(done + u' ' + workText(request));
     else

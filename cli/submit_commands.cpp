@@ -6,6 +6,9 @@
 #include "cli/request_view.h"
 #include "cli/secret_input.h"
 #include "cli/terminal_text.h"
+#include "shared/api/later_text.h"
+#include "shared/core/clock.h"
+#include "shared/core/uuid_text.h"
 
 #include <QFileInfo>
 
@@ -28,6 +31,10 @@ const QString generateOption = u"--generate"_s;
 const QString lengthOption = u"--length"_s;
 const QString alphabetOption = u"--alphabet"_s;
 const QString projectOption = u"--project"_s;
+const QString notBeforeOption = u"--not-before"_s;
+const QString atOnceOption = u"--at-once"_s;
+const QString withoutOption = u"--without"_s;
+const QString secretOption = u"--secret"_s;
 
 std::vector<Option> targetOptions()
 {
@@ -43,22 +50,38 @@ std::vector<Option> targetOptions()
     return options;
 }
 
-/// Logs in, and finds the project by its name.
-RequestDraft draftFrom(Session &session, const Invocation &given)
+/// Changes what the options name. Finds the project by its name.
+void applyOptions(Session &session, const Invocation &given, RequestDraft &draft)
 {
-    session.requireLogin();
-    RequestDraft draft{{.justification = given.value(justification),
-                        .targetProviderType = given.argument(u"provider"_s),
-                        .targetSecretRef = given.argument(u"secret"_s),
-                        .clusterName = given.value(u"--cluster"_s),
-                        .environment = given.value(u"--environment"_s)},
-                       {}};
+    if (given.has(justification))
+        draft.justification = given.value(justification);
+    if (given.has(u"--cluster"_s))
+        draft.clusterName = given.value(u"--cluster"_s);
+    if (given.has(u"--environment"_s))
+        draft.environment = given.value(u"--environment"_s);
     if (const QString project = given.value(projectOption); !project.isEmpty())
         draft.project = lookUpId(session, projectRoutes, project);
     for (const MemberOption &option : providerMemberOptions()) {
         if (given.has(option.option))
             draft.targetProviderConfig.insert(option.member, given.value(option.option));
     }
+    if (!given.has(notBeforeOption))
+        return;
+    const auto time =
+        api::laterFromText(given.value(notBeforeOption), QDateTime::currentDateTime());
+    if (!time)
+        stop(u"%1: %2"_s.arg(notBeforeOption, time.error().message));
+    draft.notBefore = *time;
+}
+
+/// Logs in.
+RequestDraft draftFrom(Session &session, const Invocation &given)
+{
+    session.requireLogin();
+    RequestDraft draft{{.targetProviderType = given.argument(u"provider"_s),
+                        .targetSecretRef = given.argument(u"secret"_s)},
+                       {}};
+    applyOptions(session, given, draft);
     return draft;
 }
 
@@ -116,9 +139,6 @@ PatchValues valuesFrom(const Invocation &given)
     }
     if (given.has(valueStdin))
         addValue(values, given, given.value(valueStdin), readValueFromStdin());
-    if (values.all().empty())
-        stop(u"Name the key to change with --key, --value-file, --value-stdin or "
-             "--generate."_s);
     return values;
 }
 
@@ -127,7 +147,11 @@ int submitPatch(Session &session, const Invocation &given)
     const auto draft = draftFrom(session, given);
     if (given.has(keyOption))
         session.confirmLogin();
-    const auto made = session.orStop(sendPatch(session, draft, valuesFrom(given)));
+    const PatchValues values = valuesFrom(given);
+    if (values.all().empty())
+        stop(u"Name the key to change with --key, --value-file, --value-stdin or "
+             "--generate."_s);
+    const auto made = session.orStop(sendPatch(session, draft, values));
     return showSubmitted(session, made.source);
 }
 
@@ -138,13 +162,125 @@ int submitRead(Session &session, const Invocation &given)
     return showSubmitted(session, made.source);
 }
 
+/// Returns what `earlier` asks for, changed by the options.
+RequestDraft correctionOf(Session &session, const Invocation &given, const AccessRequest &earlier)
+{
+    RequestDraft draft{earlier, earlier.projectId ? core::toText(*earlier.projectId) : QString()};
+    draft.correctsId = earlier.id;
+    if (given.has(atOnceOption) && given.has(notBeforeOption))
+        stop(u"Use either %1 or %2."_s.arg(atOnceOption, notBeforeOption));
+    if (given.has(atOnceOption))
+        draft.notBefore.reset();
+    if (draft.notBefore && !given.has(notBeforeOption) &&
+        !api::waitsUntil(draft, core::SystemClock().now()))
+        stop(u"The time of this request has passed. Add %1 TIME or %2."_s.arg(notBeforeOption,
+                                                                              atOnceOption));
+    if (given.has(secretOption)) {
+        // These were found for the other secret.
+        draft.clusterName.reset();
+        draft.environment.reset();
+        draft.project.clear();
+        draft.targetSecretRef = given.value(secretOption);
+    }
+    applyOptions(session, given, draft);
+    return draft;
+}
+
+QStringList keysThatStay(const Invocation &given, const AccessRequest &earlier)
+{
+    QStringList keys = earlier.targetKeys;
+    for (const QString &key : given.options.value(withoutOption)) {
+        if (keys.removeAll(key) == 0)
+            stop(harmless(u"The request has no key “%1”."_s.arg(key)));
+    }
+    return keys;
+}
+
+Answer<AccessRequest> correctPatch(Session &session, const Invocation &given,
+                                   const RequestDraft &draft)
+{
+    const QStringList staying = keysThatStay(given, draft);
+    PatchValues values = valuesFrom(given);
+    for (const QString &key : staying) {
+        const QJsonValue random = draft.generatedValues.value(key);
+        if (values.has(key))
+            continue;
+        if (random.isObject())
+            orStop(
+                values.add(key, api::GeneratedValue{.length = random[u"length"].toInt(),
+                                                    .alphabet = random[u"alphabet"].toString()}));
+        else
+            values.keep(key);
+    }
+    return sendPatch(session, draft, values);
+}
+
+Answer<AccessRequest> correctRead(Session &session, const Invocation &given,
+                                  const RequestDraft &draft)
+{
+    for (const QString &option :
+         {valueFile, valueStdin, generateOption, lengthOption, alphabetOption, notBeforeOption}) {
+        if (given.has(option))
+            stop(option + u" is for changes, and this request reads values."_s);
+    }
+    QStringList keys = keysThatStay(given, draft) + given.options.value(keyOption);
+    keys.removeDuplicates();
+    // Without keys, it would ask for all.
+    if (keys.isEmpty() && !draft.targetKeys.isEmpty())
+        stop(u"No key is left. Add one with %1, or withdraw the request."_s.arg(keyOption));
+    return sendRead(session, draft, keys);
+}
+
+int correct(Session &session, const Invocation &given)
+{
+    session.requireLogin();
+    const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
+    const AccessRequest earlier = session.call(RequestApi(session.api()).get, id);
+    const RequestDraft draft = correctionOf(session, given, earlier);
+    const auto made = session.orStop(earlier.isPatch() ? correctPatch(session, given, draft)
+                                                       : correctRead(session, given, draft));
+    return showSubmitted(session, made.source);
+}
+
+Command correctCommand(std::vector<Option> options)
+{
+    for (Option &option : options) {
+        if (option.name == keyOption)
+            option.help =
+                u"Key to add or change, whose value sbctl asks for. In a read: key to add"_s;
+    }
+    options.push_back({atOnceOption, {}, u"Write right after the approval, not at a named time"_s});
+    options.push_back({withoutOption, u"KEY"_s, u"Key to leave out"_s, true});
+    options.push_back(
+        {secretOption, u"PATH"_s, u"Another secret, for which you enter all values again"_s});
+    return {
+        .words = {u"request"_s, u"correct"_s},
+        .positionals = {u"request"_s},
+        .options = std::move(options),
+        .help =
+            u"Replace your request with a corrected one\n\nWhat you do not name stays, also the "
+            u"values. The first request is withdrawn, and its approvals do not count for the "
+            u"new one."_s,
+        .examples = {u"sbctl request correct d68d11b5 --key PASSWORD"_s,
+                     u"sbctl request correct d68d11b5 --not-before \"sat 22:00\""_s},
+        .run = correct};
+}
+
+template <typename Start> Answer<AccessRequest> sendRequest(Session &session, const Start &start)
+{
+    auto answer = session.waitWithRetry<AccessRequest>(start);
+    if (!answer)
+        return client::noAnswer(client::namingOldServer(answer.error()));
+    return answer;
+}
+
 } // namespace
 
 Answer<AccessRequest> sendPatch(Session &session, const RequestDraft &draft,
                                 const PatchValues &values)
 {
     const QString key = client::makeIdempotencyKey();
-    return session.waitWithRetry<AccessRequest>([&](QObject *context, auto callback) {
+    return sendRequest(session, [&](QObject *context, auto callback) {
         RequestApi(session.api()).submitPatch(draft, values.all(), key, context, callback);
     });
 }
@@ -152,7 +288,7 @@ Answer<AccessRequest> sendPatch(Session &session, const RequestDraft &draft,
 Answer<AccessRequest> sendRead(Session &session, const RequestDraft &draft, const QStringList &keys)
 {
     const QString key = client::makeIdempotencyKey();
-    return session.waitWithRetry<AccessRequest>([&](QObject *context, auto callback) {
+    return sendRequest(session, [&](QObject *context, auto callback) {
         RequestApi(session.api()).submitRead(draft, keys, key, context, callback);
     });
 }
@@ -176,12 +312,15 @@ std::vector<Command> submitCommands()
                             u"Length of the random values, from 8 to 1,024 (default: 32)"_s});
     patchOptions.push_back({alphabetOption, u"CHARACTERS"_s,
                             u"Characters of the random values (default: letters and digits)"_s});
+    patchOptions.push_back(
+        {notBeforeOption, u"TIME"_s,
+         u"Write nothing before this local time, such as 22:00, \"sat 6am\" or \"in 2h\""_s});
     std::vector<Option> readOptions = targetOptions();
     readOptions.push_back({keyOption, u"KEY"_s, u"Key to read (default: all)"_s, true});
     return {
         {.words = {u"request"_s, u"patch"_s},
          .positionals = {u"provider"_s, u"secret"_s},
-         .options = std::move(patchOptions),
+         .options = patchOptions,
          .help = u"Request new values for a secret\n\nAn agent writes them after the approval. "
                  u"Values are never arguments, because other users of the machine can read "
                  u"those."_s,
@@ -196,7 +335,8 @@ std::vector<Command> submitCommands()
                  u"shows them."_s,
          .examples = {u"sbctl request read vault shop/db --key PASSWORD --justification "
                       u"\"incident 4711\""_s},
-         .run = submitRead}};
+         .run = submitRead},
+        correctCommand(patchOptions)};
 }
 
 } // namespace sb::cli

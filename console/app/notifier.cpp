@@ -96,6 +96,8 @@ void Notifier::consider(const client::ChangeNotice &notice)
     const auto id = core::uuidFromText(notice.requestId());
     const bool isMine = notice.content.value("actor"_L1).toString() ==
                         u"user:"_s + core::toText(m_session.user().id);
+    if (id && !isMine && m_due.size() < mostDue && notice.type == "request.comment"_L1)
+        m_commenters.insert(*id, notice.content);
     if (!id || isMine || m_due.size() >= mostDue ||
         std::find(m_due.begin(), m_due.end(), *id) != m_due.end())
         return;
@@ -122,6 +124,21 @@ void Notifier::fetchNext()
 
 void Notifier::judge(const api::AccessRequest &request)
 {
+    // A comment is for the other side.
+    const QJsonObject comment = m_commenters.take(request.id);
+    const bool isOfRequester =
+        comment.value("actor"_L1).toString() == u"user:"_s + core::toText(request.requesterId);
+    if (!comment.isEmpty()) {
+        if (request.requesterId == m_session.user().id ||
+            (isOfRequester && request.mayComment.value_or(false)))
+            Q_EMIT told({.title = tr("%1 commented on a request")
+                                      .arg(plain(comment.value("actor_display"_L1).toString())),
+                         .text = placeOf(request),
+                         .requestId = request.id});
+        // The state is no news, unless it has changed since the last notice.
+        if (!m_told.contains(request.id))
+            m_told.insert(request.id, request.status.text());
+    }
     const auto notice = noticeOf(request, m_session.user().id);
     if (!notice || m_told.value(request.id) == request.status.text())
         return;
@@ -135,6 +152,7 @@ void Notifier::forget()
 {
     m_due.clear();
     m_told.clear();
+    m_commenters.clear();
     delete std::exchange(m_call, nullptr);
     m_waiting = -1;
 }

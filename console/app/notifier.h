@@ -47,6 +47,8 @@ private:
     QObject *m_call = nullptr;
     /// Last announced status of each request.
     QHash<QUuid, QString> m_told;
+    /// By request: the event of a comment that is still to be told.
+    QHash<QUuid, QJsonObject> m_commenters;
     int m_waiting = -1;
 };
 

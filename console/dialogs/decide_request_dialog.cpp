@@ -1,5 +1,6 @@
 #include "console/dialogs/decide_request_dialog.h"
 
+#include "console/look/moment_text.h"
 #include "console/look/text_style.h"
 #include "console/look/tr.h"
 #include "console/models/decision_text.h"
@@ -7,6 +8,7 @@
 #include "console/models/request_columns.h"
 #include "console/models/timeline_text.h"
 #include "console/session/error_text.h"
+#include "shared/api/later_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/request_warning.h"
 
@@ -101,6 +103,7 @@ void DecideRequestDialog::showFacts()
         warnings.append(model::warningText(code, m_request.quorum.value_or(api::Quorum()).warning));
     m_facts->facts().show({
         {tr("Action"), actionText(m_request)},
+        {tr("Not before"), api::notBeforeText(m_request, currentTime())},
         {tr("Secret"), m_request.effectiveRef, true},
         {tr("Keys"), keysText(m_request), true},
         {tr("Random values"), generatedText(m_request.generatedValues)},

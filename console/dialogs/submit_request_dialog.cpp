@@ -132,7 +132,7 @@ SubmitRequestDialog::~SubmitRequestDialog()
     m_secret->disconnect(this);
     const bool isUnused =
         m_isGiven && m_justification->toPlainText().isEmpty() && m_values->keys().isEmpty();
-    if (!m_isSent && !isUnused)
+    if (!m_isSent && !isUnused && !m_corrected)
         keepDraft();
 }
 
@@ -173,6 +173,7 @@ void SubmitRequestDialog::makeFields()
     form().addRow(QString(), m_place);
     addField(u"/justification"_s, tr("&Justification"), m_justification);
     makeKeys();
+    addField(u"/not_before"_s, tr("Not &before"), m_later);
     makePlaceFields();
     column().addStretch(1);
 }
@@ -250,6 +251,7 @@ void SubmitRequestDialog::followKind()
 {
     m_what->setCurrentIndex(m_patch->isChecked() ? 0 : 1);
     m_what->setFocusProxy(m_what->currentWidget());
+    setFieldVisible(*m_later, m_patch->isChecked());
     // The error was about the other keys.
     forgetFault(*m_what);
 }
@@ -429,39 +431,6 @@ void SubmitRequestDialog::startWith(const api::DiscoveredSecret &secret)
     m_justification->setFocus();
 }
 
-void SubmitRequestDialog::startWith(const api::AccessRequest &earlier)
-{
-    clearFields();
-    m_patch->setChecked(earlier.isPatch());
-    m_read->setChecked(!earlier.isPatch());
-    m_secret->setText(earlier.targetSecretRef);
-    m_justification->setPlainText(earlier.justification);
-    fillPlace({.provider = earlier.targetProviderType,
-               .options = earlier.targetProviderConfig,
-               .cluster = earlier.clusterName.value_or(QString()),
-               .project = earlier.projectId ? core::toText(*earlier.projectId) : QString(),
-               .environment = earlier.environment.value_or(QString())});
-    if (earlier.isPatch()) {
-        m_values->setKeys(earlier.targetKeys);
-        m_values->setGenerated(earlier.generatedValues);
-    } else {
-        m_names->setPlainText(earlier.targetKeys.join(u'\n'));
-    }
-    if (!earlier.isPatch() || !m_values->focusMissingValue())
-        m_justification->setFocus();
-}
-
-void SubmitRequestDialog::edit(const api::AccessRequest &sent,
-                               std::vector<client::PatchValue> values)
-{
-    startWith(sent);
-    // The rows keep the order that the user gave them.
-    m_values->setKeys({});
-    m_values->take(std::move(values), tr("as before"));
-    m_justification->setFocus();
-    m_justification->moveCursor(QTextCursor::End);
-}
-
 void SubmitRequestDialog::clearFields()
 {
     m_isGiven = true;
@@ -469,6 +438,7 @@ void SubmitRequestDialog::clearFields()
     m_unknownPath.clear();
     m_justification->clear();
     m_names->clear();
+    m_later->setTime({});
     m_values->setKeys({});
 }
 
@@ -484,6 +454,9 @@ RequestDraft SubmitRequestDialog::draft() const
     draft.clusterName = typed(m_cluster->text());
     draft.environment = typed(m_environment->currentText());
     draft.project = m_project->currentData().toString();
+    draft.correctsId = m_corrected;
+    if (m_patch->isChecked() && m_later->time())
+        draft.notBefore = *m_later->time();
     for (const auto &[type, option, field] : m_options) {
         if (field->isEnabled() && !field->text().isEmpty())
             draft.targetProviderConfig.insert(option->name.toString(), field->text().trimmed());
@@ -515,6 +488,8 @@ void SubmitRequestDialog::send()
     if (m_patch->isChecked()) {
         if (const auto values = m_values->values(); !values)
             refuse(u"/key_values"_s, values.error().message);
+        if (!m_later->time())
+            refuse(u"/not_before"_s, m_later->time().error().message);
     }
     if (!isComplete)
         return;
@@ -531,7 +506,7 @@ client::PeopleCallback<api::AccessRequest> SubmitRequestDialog::answered()
             // The user must see the field with the error.
             if (isAboutPlace(answer.error()))
                 m_advanced->setChecked(true);
-            return fail(withOneMemberForKeys(answer.error()));
+            return fail(withOneMemberForKeys(client::namingOldServer(answer.error())));
         }
         m_isSent = true;
         // A request that began with a given secret has not used the draft.
@@ -592,7 +567,7 @@ void SubmitRequestDialog::keepDraft()
     for (const OptionField &option : m_options)
         texts.append(option.field->text());
     const QStringList place{m_cluster->text(), m_project->currentData().toString(),
-                            m_environment->currentText()};
+                            m_environment->currentText(), m_later->input().text()};
     texts << place << m_justification->toPlainText() << m_names->toPlainText();
     QByteArray bytes;
     QDataStream out(&bytes, QIODevice::WriteOnly);
@@ -633,6 +608,7 @@ void SubmitRequestDialog::restoreDraft()
     if (core::uuidFromText(place.value(1)))
         chooseProject(place.value(1));
     m_environment->setEditText(place.value(2));
+    m_later->input().setText(place.value(3));
     for (const OptionField &option : m_options)
         option.field->setText(texts.isEmpty() ? QString() : texts.takeFirst());
     m_values->setKeys(keys);

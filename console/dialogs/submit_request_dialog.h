@@ -7,6 +7,7 @@
 #include "console/session/profile_store.h"
 #include "console/session/session.h"
 #include "console/widgets/key_value_editor.h"
+#include "console/widgets/later_field.h"
 #include "console/widgets/secret_picker.h"
 #include "shared/api/provider_types.h"
 
@@ -29,15 +30,13 @@ public:
 
     /// Begins with this secret instead of the draft.
     void startWith(const api::DiscoveredSecret &secret);
-    /// Begins with everything that the earlier request asked for, except its values.
+    /// Begins with everything that the earlier request asked for. If that can still be corrected,
+    /// sending replaces it and its values can stay. Otherwise the user enters them again.
     void startWith(const api::AccessRequest &earlier);
-    /// Begins with the form of a request as it was sent.
-    void edit(const api::AccessRequest &sent, std::vector<client::PatchValue> values);
 
     [[nodiscard]] KeyValueEditor &keys() { return *m_values; }
 
 Q_SIGNALS:
-    /// The keys still have their values.
     void submitted(const sb::api::AccessRequest &request);
 
 protected:
@@ -90,6 +89,7 @@ private:
     void submitPatch(const client::RequestDraft &draft);
     void sendRead(const client::RequestDraft &draft);
     [[nodiscard]] client::PeopleCallback<api::AccessRequest> answered();
+    void makeCorrection(const api::AccessRequest &earlier);
     void clearFields();
     void keepDraft();
     void restoreDraft();
@@ -112,6 +112,9 @@ private:
     QStackedWidget *m_what;
     KeyValueEditor *m_values;
     QPlainTextEdit *m_names;
+    LaterField *m_later = new LaterField(this);
+    /// The request that this one replaces.
+    std::optional<QUuid> m_corrected;
     CallSlot m_search{this};
     CallSlot m_environments{this};
     CallSlot m_agents{this};

@@ -66,6 +66,7 @@ constexpr NamedAction namedActions[] = {
     {"project.update", "Edit project"},
     {"request.approve", "Approve request"},
     {"request.cancel", "Withdraw request"},
+    {"request.comment", "Comment on request"},
     {"request.expire", "Expire request"},
     {"request.gitops", "View rollout"},
     {"request.gitops_observation_finished", "Finish rollout check"},

@@ -1,9 +1,11 @@
 #include "console/models/decision_text.h"
 
+#include "console/look/moment_text.h"
 #include "console/look/text_style.h"
 #include "console/look/tr.h"
 #include "console/models/request_columns.h"
 #include "console/models/timeline_text.h"
+#include "shared/api/later_text.h"
 
 #include <algorithm>
 
@@ -54,6 +56,9 @@ QString executionText(const AccessRequest &request)
     const QString requester = oneLine(requesterText(request));
     if (request.warnings.contains("requester_disabled"_L1))
         return tr("Nothing happens until the account of the requester is enabled again.");
+    if (const auto time = api::waitsUntil(request, currentTime()))
+        return tr("An agent writes %1%2 on %3.")
+            .arg(values, environmentText(request), api::laterText(*time));
     const bool hasAgent = !request.warnings.contains("no_live_agent"_L1);
     if (request.isPatch())
         return hasAgent ? tr("An agent writes %1%2 now.").arg(values, environmentText(request))

@@ -2,6 +2,7 @@
 
 #include "console/look/moment_text.h"
 #include "console/look/tr.h"
+#include "shared/api/later_text.h"
 #include "shared/api/request_text.h"
 #include "shared/core/person_text.h"
 #include "shared/core/uuid_text.h"
@@ -137,7 +138,12 @@ std::vector<Column<AccessRequest>> whatColumns(const NameOf &projectName)
          .cut = Qt::ElideLeft},
         {.id = u"type"_s,
          .title = tr("Action"),
-         .text = [](const AccessRequest &row) { return row.isPatch() ? tr("write") : tr("read"); },
+         .text =
+             [](const AccessRequest &row) {
+                 if (row.notBefore)
+                     return tr("write later");
+                 return row.isPatch() ? tr("write") : tr("read");
+             },
          .width = 76,
          .exact = [](const AccessRequest &row) { return row.type.text(); },
          .icon = [](const AccessRequest &row) { return row.isPatch() ? u"patch"_s : u"read"_s; }},
@@ -194,6 +200,10 @@ std::vector<Column<AccessRequest>> howColumns()
          .less = [](const AccessRequest &left,
                     const AccessRequest &right) { return left.approveCount < right.approveCount; }},
         expiry,
+        textColumn(u"not_before"_s, tr("Not before"), 160,
+                   [](const AccessRequest &row) {
+                       return row.notBefore ? exactText(*row.notBefore) : QString();
+                   }),
         timeColumn(u"created"_s, tr("Requested"), &AccessRequest::createdAt),
         textColumn(u"provider"_s, tr("Provider"), 88,
                    [](const AccessRequest &row) { return row.targetProviderType; }),
@@ -298,6 +308,11 @@ ShownStatus statusOf(const AccessRequest &request)
     if (request.isReadyToReveal() && left.count() > 0)
         return {.text = tr("ready to reveal, %1").arg(spanText(left)),
                 .icon = u"reveal"_s,
+                .tone = Tone::Info};
+    if (const auto time = api::waitsUntil(request, currentTime());
+        time && request.status == RequestStatus::Approved)
+        return {.text = tr("approved, %1").arg(relativeText(*time)),
+                .icon = u"clock"_s,
                 .tone = Tone::Info};
     return {.text = word,
             .icon = iconOfRequestStatus(request.status),

@@ -32,6 +32,7 @@ const QMap<QString, ActionText> &actions()
         {u"request.approve"_s, {"%1 approved", "approve", Tone::Good}},
         {u"request.reject"_s, {"%1 rejected the request", "reject", Tone::Bad}},
         {u"request.cancel"_s, {"%1 withdrew the request", "cancel"}},
+        {u"request.comment"_s, {"%1 commented", "info", Tone::Info}},
         {u"request.expire"_s, {"The request expired", "clock", Tone::Warning}},
         {u"job.enqueue"_s, {"Queued for an agent", "job"}},
         {u"job.claim"_s, {"%1 started the job", "agents"}},
@@ -70,6 +71,8 @@ ActionText actionOf(const api::TimelineEvent &event)
         return {"%1 could not finish the job", "error", Tone::Bad};
     if (event.type == "request.approve"_L1 && event.data.value("required"_L1).toInt(-1) == 0)
         return {"Approved automatically", "approve", Tone::Good};
+    if (event.data.contains("corrected_by_id"_L1))
+        return {"%1 replaced the request with a corrected one", "cancel"};
     return actions().value(event.type);
 }
 
@@ -184,7 +187,9 @@ QString outcomeText(const api::AccessRequest &request)
     if (request.status == api::RequestStatus::Rejected)
         text = names.isEmpty() ? tr("Rejected.") : tr("Rejected by %1.").arg(names);
     else if (request.status == api::RequestStatus::Cancelled)
-        text = tr("Withdrawn by %1.").arg(requesterText(request));
+        text = (request.correctedById ? tr("%1 has replaced it with a corrected request.")
+                                      : tr("Withdrawn by %1."))
+                   .arg(requesterText(request));
     else if (request.status == api::RequestStatus::Expired && !request.jobId)
         text = tr("Expired. Nobody decided in time.");
     else if (request.status == api::RequestStatus::Expired && isOutcomeUnknown(request))

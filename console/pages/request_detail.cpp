@@ -11,6 +11,7 @@
 #include "console/session/error_text.h"
 #include "console/widgets/reading_area.h"
 #include "console/widgets/table_view.h"
+#include "shared/api/later_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 #include "shared/model/request_warning.h"
@@ -104,7 +105,13 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
       m_timeline(new StateTimeline(this)), m_ruleText(new TextBlock(tr("Policy"), this)),
       m_considered(
           new RowTableModel<api::ConsideredPolicy>(consideredPolicyColumns(projectName), this)),
-      m_rollout(new RequestRollout(session, this)), m_json(new JsonView(this))
+      m_rollout(new RequestRollout(session, this)), m_json(new JsonView(this)),
+      m_later(makeLabel(TextRole::Section, {}, this)),
+      m_comment(makeAction(tr("Co&mment…"), tr("Asks or answers without a vote (C in the list)"),
+                           {}, u"comment"_s, u"link"_s, this)),
+      m_other(makeAction(tr("Show correction"), tr("One of the two requests replaces the other"),
+                         {}, u"otherRequest"_s, u"link"_s, this)),
+      m_comments(new RequestComments(session, this))
 {
     setObjectName(u"requestDetail"_s);
     m_outcome->setObjectName(u"outcome"_s);
@@ -113,6 +120,9 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(spacing::half);
     makeHead();
+    m_later->setObjectName(u"later"_s);
+    m_later->setWordWrap(true);
+    column->addWidget(m_later);
     column->addWidget(m_history);
     column->addWidget(m_outcome);
     makeLink();
@@ -184,6 +194,12 @@ void RequestDetail::reveal()
         Q_EMIT revealWanted(m_request);
 }
 
+void RequestDetail::comment()
+{
+    if (m_comment->isVisible() && m_comment->isEnabled())
+        Q_EMIT commentWanted(m_request);
+}
+
 void RequestDetail::makeHead()
 {
     auto *head = new QHBoxLayout;
@@ -203,7 +219,19 @@ void RequestDetail::makeHead()
 
 void RequestDetail::makeLink()
 {
-    m_tabs->setCornerWidget(m_link);
+    auto *corner = new QWidget(this);
+    auto *links = new QHBoxLayout(corner);
+    links->setContentsMargins(0, 0, 0, 0);
+    links->setSpacing(spacing::one);
+    links->addWidget(m_comment);
+    links->addWidget(m_link);
+    m_tabs->setCornerWidget(corner);
+    connect(m_comment, &QPushButton::clicked, this, &RequestDetail::comment);
+    connect(m_other, &QPushButton::clicked, this, [this] {
+        Q_EMIT otherWanted(
+            m_request.correctedById.value_or(m_request.correctsId.value_or(QUuid())));
+    });
+    connect(m_comments, &RequestComments::arrived, this, &RequestDetail::renderTimeline);
     connect(m_link, &QPushButton::clicked, this, [this] { copyLink(m_request); });
 }
 
@@ -220,6 +248,8 @@ void RequestDetail::makeOverview()
     right->setSpacing(spacing::half);
     right->addWidget(makeLabel(TextRole::Section, tr("Justification"), content));
     right->addWidget(m_justification);
+    right->addWidget(m_other, 0, Qt::AlignLeft);
+    right->addWidget(m_comments);
     right->addSpacing(spacing::one);
     right->addWidget(makeLabel(TextRole::Section, tr("Decision"), content));
     right->addWidget(m_decision);
@@ -256,6 +286,8 @@ void RequestDetail::show(const api::AccessRequest &request)
         m_request.warnings = std::move(fetched.warnings);
         m_request.mayCancel = fetched.mayCancel;
         m_request.mayReject = fetched.mayReject;
+        m_request.mayCorrect = fetched.mayCorrect;
+        m_request.mayComment = fetched.mayComment;
         m_request.whatToCheck = std::move(fetched.whatToCheck);
         m_request.note = std::move(fetched.note);
         m_request.history = std::move(fetched.history);
@@ -381,12 +413,25 @@ void RequestDetail::renderHead()
     m_history->setFont(font);
 }
 
+void RequestDetail::renderTalk()
+{
+    m_later->setVisible(m_request.isPending() && m_request.notBefore);
+    m_later->setText(tr("Not before %1").arg(api::notBeforeText(m_request, currentTime())));
+    m_comment->setVisible(m_request.mayComment.value_or(false));
+    m_comment->setEnabled(m_session.isSignedIn() && !m_session.offlineSince());
+    m_other->setVisible(m_request.correctsId || m_request.correctedById);
+    m_other->setText(m_request.correctedById ? tr("Show correction")
+                                             : tr("Show the request that this corrects"));
+    m_comments->follow(m_request);
+}
+
 void RequestDetail::render()
 {
     const bool isShown = !m_request.requesterId.isNull();
     const bool isReachable = m_session.isSignedIn() && !m_session.offlineSince();
     const bool isOwn = isShown && m_request.requesterId == m_session.user().id;
     renderHead();
+    renderTalk();
     const bool mayDecide = m_request.isPending() && m_request.mayDecide;
     m_approve->setVisible(mayDecide);
     m_reject->setVisible(mayDecide || m_request.mayReject.value_or(false));
@@ -404,7 +449,7 @@ void RequestDetail::render()
 
 void RequestDetail::renewTimes()
 {
-    if (m_reveal->isHidden())
+    if (m_reveal->isHidden() && !m_request.notBefore)
         renderFacts();
     else
         render();
@@ -422,8 +467,13 @@ void RequestDetail::renderOutcome()
     // The events arrive after the request.
     const bool isWaiting = isRevealable && (values || m_events.empty());
     m_reveal->setVisible(isRevealable);
-    m_again->setVisible(isOwn && isFinished(m_request) && !isWaiting &&
+    const bool mayCorrect = m_request.mayCorrect.value_or(false);
+    m_again->setVisible((mayCorrect || (isOwn && isFinished(m_request) && !isWaiting &&
+                                        !m_request.correctedById)) &&
                         m_session.may(model::permissions::secretRequest));
+    m_again->setText(mayCorrect ? tr("Corr&ect…") : tr("Re&quest again…"));
+    m_again->setToolTip(mayCorrect ? tr("Replaces your request with a new one. Its values can stay")
+                                   : tr("Opens a new request for the same secret"));
     QString outcome = isShown ? outcomeText(m_request) : QString();
     if (values)
         outcome += u' ' + revealText(*values, currentTime());
@@ -454,6 +504,8 @@ void RequestDetail::renderFacts()
         {tr("Keys"), keysText(m_request), true},
         {tr("Random values"), generatedText(m_request.generatedValues)},
         {tr("Version"), versionText(m_request)},
+        {tr("Not before"),
+         isFinished(m_request) ? api::notBeforeText(m_request, currentTime()) : QString()},
         {tr("Project"), project.isNull() ? QString() : m_projectName(project)},
         {tr("Environment"), m_request.environment.value_or(QString())},
         {tr("Provider"), storeText(m_request)},
@@ -491,7 +543,9 @@ void RequestDetail::renderTimeline()
 {
     std::vector<TimelineEntry> entries;
     for (const api::TimelineEvent &event : m_events) {
-        const EventText text = eventText(event, m_request);
+        EventText text = eventText(event, m_request);
+        if (event.type == "request.comment"_L1)
+            text.detail = m_comments->textOf(QUuid(event.data.value("comment_id"_L1).toString()));
         entries.push_back({.icon = text.icon,
                            .tone = text.tone,
                            .title = text.title,

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "console/models/considered_policy_columns.h"
+#include "console/pages/request_comments.h"
 #include "console/pages/request_rollout.h"
 #include "console/session/call_slot.h"
 #include "console/session/session.h"
@@ -60,13 +61,17 @@ public Q_SLOTS:
     void approve();
     void reject();
     void reveal();
+    void comment();
 
 Q_SIGNALS:
     void approveWanted(const sb::api::AccessRequest &request);
     void rejectWanted(const sb::api::AccessRequest &request);
     void withdrawWanted(const sb::api::AccessRequest &request);
     void revealWanted(const sb::api::AccessRequest &request);
-    /// The user wants a new request like this one.
+    void commentWanted(const sb::api::AccessRequest &request);
+    /// The user wants to see the correction of this request, or the request that it corrects.
+    void otherWanted(const QUuid &id);
+    /// The user wants a new request like this one, which replaces it if it is still open.
     void againWanted(const sb::api::AccessRequest &request);
     /// The details say what has become of the request.
     void outcomeShown(const QUuid &id);
@@ -78,6 +83,8 @@ private:
     void makeRule();
     void render();
     void renderHead();
+    /// Shows the named time, the comments and the link to a correction.
+    void renderTalk();
     /// Shows how the request has ended, and offers the next step.
     void renderOutcome();
     /// Updates relative times, and what depends on the time.
@@ -120,6 +127,10 @@ private:
     RowTableModel<api::ConsideredPolicy> *m_considered;
     RequestRollout *m_rollout;
     JsonView *m_json;
+    QLabel *m_later;
+    QPushButton *m_comment;
+    QPushButton *m_other;
+    RequestComments *m_comments;
 };
 
 } // namespace sb::console

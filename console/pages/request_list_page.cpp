@@ -1,5 +1,6 @@
 #include "console/pages/request_list_page.h"
 
+#include "console/dialogs/comment_dialog.h"
 #include "console/dialogs/confirm_dialog.h"
 #include "console/look/icon.h"
 #include "console/look/text_style.h"
@@ -18,9 +19,6 @@ using namespace Qt::StringLiterals;
 using client::Answer;
 
 namespace {
-
-/// The values of a sent request stay in memory for this time, so that it can be edited.
-constexpr std::chrono::minutes editTime(1);
 
 QString whatWithdrawingDoes(const api::AccessRequest &request)
 {
@@ -62,6 +60,9 @@ RequestListPage::RequestListPage(const PageInfo &info, const PageContext &contex
     connect(m_detail, &RequestDetail::withdrawWanted, this, &RequestListPage::withdraw);
     connect(m_detail, &RequestDetail::revealWanted, this, &RequestListPage::reveal);
     connect(m_detail, &RequestDetail::againWanted, this, &RequestListPage::requestAgain);
+    connect(m_detail, &RequestDetail::commentWanted, this, &RequestListPage::comment);
+    connect(m_detail, &RequestDetail::otherWanted, this,
+            [this](const QUuid &id) { open(core::toText(id)); });
     connect(&m_names, &NameDirectory::changed, this, [this] {
         m_model.refreshTexts();
         m_detail->refreshNames();
@@ -73,10 +74,6 @@ RequestListPage::RequestListPage(const PageInfo &info, const PageContext &contex
         if (!m_detail->isHidden())
             notices().remove(core::toText(id));
     });
-    m_editTime.setObjectName(u"editTime"_s);
-    m_editTime.setSingleShot(true);
-    connect(&m_editTime, &QTimer::timeout, this, &RequestListPage::forgetSent);
-    connect(&session(), &Session::stateChanged, this, &RequestListPage::forgetSent);
 }
 
 void RequestListPage::fillMenu(QMenu &menu, const api::AccessRequest &request)
@@ -117,6 +114,7 @@ void RequestListPage::addKeys()
     };
     add(Qt::Key_A, &RequestDetail::approve);
     add(Qt::Key_R, &RequestDetail::reject);
+    add(Qt::Key_C, &RequestDetail::comment);
     connect(&panel().view(), &TableView::rowActivated, m_detail, &RequestDetail::reveal);
 }
 
@@ -124,7 +122,6 @@ void RequestListPage::clear()
 {
     forgetPaging();
     m_watch.clear();
-    forgetSent();
     m_names.clear();
     m_model.clear();
     m_detail->clear();
@@ -266,25 +263,13 @@ void RequestListPage::openSubmit(SubmitRequestDialog *dialog)
 
 void RequestListPage::expectRequestOf(SubmitRequestDialog &dialog)
 {
-    connect(&dialog, &SubmitRequestDialog::submitted, this,
-            [this, &dialog](const api::AccessRequest &request) {
-                Sent sent{.request = request};
-                if (auto values = dialog.keys().values(); values && request.isPatch())
-                    sent.values = std::move(*values);
-                showSent(std::move(sent));
-            });
+    connect(&dialog, &SubmitRequestDialog::submitted, this, &RequestListPage::showSent);
 }
 
-void RequestListPage::showSent(Sent sent)
+void RequestListPage::showSent(const api::AccessRequest &request)
 {
-    const api::AccessRequest request = sent.request;
     if (!isVisible())
         Q_EMIT pageWanted(info().id, {});
-    forgetSent();
-    if (request.isPending()) {
-        m_sent = std::move(sent);
-        m_editTime.start(editTime);
-    }
     showAll();
     m_detail->setVisible(true);
     m_detail->show(request);
@@ -295,40 +280,14 @@ void RequestListPage::showSent(Sent sent)
     reload();
 }
 
-void RequestListPage::editSent()
+void RequestListPage::comment(const api::AccessRequest &request)
 {
-    if (!m_sent)
-        return;
-    m_editTime.start(editTime);
-    QObject *context = m_withdrawal.start();
-    session().requests().cancel(
-        m_sent->request.id, client::makeIdempotencyKey(), context,
-        m_withdrawal.ending<api::AccessRequest>([this](const Answer<api::AccessRequest> &answer) {
-            if (!answer)
-                return tellAbout(
-                    m_sent->request,
-                    {tr("The request was not withdrawn. %1").arg(problemText(answer.error())),
-                     Tone::Bad},
-                    Notice::Stay::UntilReplaced);
-            auto *dialog = new SubmitRequestDialog(session(), store(), window());
-            dialog->edit(m_sent->request, std::move(m_sent->values));
-            forgetSent();
-            m_detail->take(*answer);
-            tellAndFollow(*answer, tr("Request withdrawn."));
-            reload();
-            openSubmit(dialog);
-        }));
-}
-
-void RequestListPage::forgetSent()
-{
-    m_withdrawal.cancel();
-    m_editTime.stop();
-    const std::optional<Sent> sent = std::exchange(m_sent, std::nullopt);
-    // The same notice, with another button.
-    if (const Notice shown = notices().shown();
-        sent && shown.subject == core::toText(sent->request.id))
-        tellAbout(sent->request, {shown.text, shown.tone}, shown.stay);
+    auto *dialog = new CommentDialog(session(), request, window());
+    connect(dialog, &QDialog::finished, m_detail, &RequestDetail::refresh);
+    // The page keeps its selection meanwhile, as during a decision.
+    m_decision = dialog;
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->open();
 }
 
 void RequestListPage::tellAndFollow(const api::AccessRequest &request, const QString &text)
@@ -345,10 +304,9 @@ void RequestListPage::tellAndFollow(const api::AccessRequest &request, const QSt
 
 void RequestListPage::tellProgress(const api::AccessRequest &before, const api::AccessRequest &now)
 {
-    if (m_sent && m_sent->request.id == now.id && !now.isPending() && !m_withdrawal.isRunning())
-        forgetSent();
     const QString subject = core::toText(now.id);
-    if (before.isReadyToReveal())
+    // The user follows the correction instead.
+    if (before.isReadyToReveal() || (now.correctedById && now.requesterId == session().user().id))
         return notices().remove(subject);
     const ProgressText news = progressText(now, now.requesterId == session().user().id);
     const Notice shown = notices().shown();
@@ -369,16 +327,12 @@ void RequestListPage::tellAbout(const api::AccessRequest &request, const Progres
     const bool isInDetails = !m_detail->isHidden() && m_detail->shownId() == request.id;
     if (isInDetails && !request.isPending())
         return notices().remove(id);
-    Notice notice{.text = news.text,
-                  .tone = news.tone,
-                  .action = tr("Show request"),
-                  .run = [this, id] { open(id); },
-                  .subject = id,
-                  .stay = stay};
-    if (m_sent && m_sent->request.id == request.id) {
-        notice.action = tr("Withdraw and &edit…");
-        notice.run = [this] { editSent(); };
-    }
+    const Notice notice{.text = news.text,
+                        .tone = news.tone,
+                        .action = tr("Show request"),
+                        .run = [this, id] { open(id); },
+                        .subject = id,
+                        .stay = stay};
     tell(notice);
 }
 

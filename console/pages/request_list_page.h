@@ -58,23 +58,13 @@ protected:
     void openSubmit(SubmitRequestDialog *dialog);
 
 private:
-    /// A request that the user has just sent, and can still edit.
-    struct Sent
-    {
-        api::AccessRequest request = {};
-        std::vector<client::PatchValue> values = {};
-    };
-
     void addKeys();
     void fillMenu(QMenu &menu, const api::AccessRequest &request);
     /// Tells what the user has done, and then what becomes of the request.
     void tellAndFollow(const api::AccessRequest &request, const QString &text);
     void tellProgress(const api::AccessRequest &before, const api::AccessRequest &now);
-    void showSent(Sent sent);
-    /// Withdraws the sent request, and opens its form again.
-    void editSent();
-    /// Wipes its values.
-    void forgetSent();
+    void showSent(const api::AccessRequest &request);
+    void comment(const api::AccessRequest &request);
     void decide(const api::AccessRequest &request, DecideRequestDialog::Decision decision);
     void withdraw(const api::AccessRequest &request);
     void reveal(const api::AccessRequest &request);
@@ -87,9 +77,6 @@ private:
     RequestDetail *m_detail;
     RequestWatch m_watch;
     QPointer<QDialog> m_decision;
-    std::optional<Sent> m_sent;
-    QTimer m_editTime{this};
-    CallSlot m_withdrawal{this};
 };
 
 } // namespace sb::console

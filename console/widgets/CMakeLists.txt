@@ -27,6 +27,7 @@ sb_add_console_library(sb_console_widgets
         icon_label.cpp
         json_view.cpp
         key_value_editor.cpp
+        later_field.cpp
         line_label.cpp
         main_button.cpp
         navigation_list.cpp

@@ -81,6 +81,14 @@ struct KeyValueEditor::Row
     QString origin = {};
     /// Why a pasted line gave no value.
     QString problem = {};
+    /// The key for which the server has a value from the corrected request.
+    QString keptKey = {};
+
+    [[nodiscard]] bool usesKept() const
+    {
+        return !keptKey.isEmpty() && key->text() == keptKey && typed->text().isEmpty() && !held &&
+               !random->isChecked();
+    }
 
     [[nodiscard]] bool usesHeld() const
     {
@@ -180,7 +188,7 @@ void KeyValueEditor::addRow(const QString &key)
     line->setColumnStretch(0, 2);
     line->setColumnStretch(1, 3);
     m_list->addWidget(made->widget);
-    connect(made->key, &QLineEdit::textEdited, this, &KeyValueEditor::edited);
+    connect(made->key, &QLineEdit::textEdited, this, [this, made] { followValue(*made); });
     connect(made->typed, &QLineEdit::textEdited, this, [this, made] { followValue(*made); });
     // Queued, because the field is still processing the rejected input.
     connect(
@@ -287,6 +295,14 @@ void KeyValueEditor::setGenerated(const QJsonObject &values)
         row->random->setChecked(true);
         row->wanted->setWanted({.length = value.toObject().value("length"_L1).toInt(32),
                                 .alphabet = value.toObject().value("alphabet"_L1).toString()});
+    }
+}
+
+void KeyValueEditor::keepValues()
+{
+    for (const auto &row : m_rows) {
+        row->keptKey = row->random->isChecked() ? QString() : row->key->text();
+        showState(*row);
     }
 }
 
@@ -407,6 +423,7 @@ void KeyValueEditor::askForValues(const std::vector<RefusedKey> &keys)
     for (const RefusedKey &each : keys) {
         Row &row = rowOf(each.key);
         row.problem = each.problem;
+        row.keptKey.clear();
         // The pasted text is meant to replace an earlier value.
         row.random->setChecked(false);
         release(row);
@@ -457,7 +474,7 @@ KeyValueEditor::Row &KeyValueEditor::rowOf(const QString &key)
     return *m_rows.back();
 }
 
-void KeyValueEditor::take(std::vector<client::PatchValue> values, const QString &origin)
+void KeyValueEditor::take(std::vector<client::PatchValue> values)
 {
     removeUnusedRows();
     for (client::PatchValue &value : values) {
@@ -466,7 +483,7 @@ void KeyValueEditor::take(std::vector<client::PatchValue> values, const QString 
             row.random->setChecked(true);
             row.wanted->setWanted(*value.generate);
         } else {
-            hold(row, std::move(value.value), origin);
+            hold(row, std::move(value.value), tr("pasted"));
         }
     }
     if (m_rows.empty())
@@ -497,10 +514,10 @@ void KeyValueEditor::showState(Row &row)
         row.typed->setPlaceholderText(u"%1, %2"_s.arg(
             counted(static_cast<int>(row.held->size()), tr("byte"), tr("bytes")), row.origin));
     else
-        row.typed->setPlaceholderText(tr("New value"));
+        row.typed->setPlaceholderText(row.usesKept() ? tr("Stays as it was") : tr("New value"));
     row.typed->setToolTip(
         row.held ? tr("Type to replace the value. It returns if you delete your text.")
-                 : tr("New value of the key. Wiped from this computer a minute after it is sent."));
+                 : tr("New value of the key. Wiped from this computer when it is sent."));
     const core::SecretBytes value = valueOf(row);
     const bool isUntouched = value.isEmpty() && !row.usesHeld();
     const QStringList hints = isUntouched ? QStringList() : codec::valueHints(value);
@@ -533,7 +550,7 @@ core::Result<std::vector<client::PatchValue>> KeyValueEditor::values() const
     std::vector<client::PatchValue> all;
     std::set<QString> names;
     for (const auto &row : m_rows) {
-        const QString name = row->key->text().trimmed();
+        const QString name = row->usesKept() ? row->keptKey : row->key->text().trimmed();
         core::SecretBytes value = valueOf(*row);
         const bool isRandom = row->random->isChecked();
         if (name.isEmpty() && value.isEmpty() && !row->held && !isRandom)
@@ -546,7 +563,8 @@ core::Result<std::vector<client::PatchValue>> KeyValueEditor::values() const
                                  tr("The key %1 is listed twice.").arg(name));
         all.push_back({.keyName = name,
                        .value = std::move(value),
-                       .generate = isRandom ? std::optional(row->wanted->wanted()) : std::nullopt});
+                       .generate = isRandom ? std::optional(row->wanted->wanted()) : std::nullopt,
+                       .isKept = row->usesKept()});
     }
     if (all.empty())
         return core::failure(core::ErrorCode::InvalidValue, tr("Add at least one key."));
@@ -558,7 +576,8 @@ QStringList KeyValueEditor::keysWithoutValue() const
     QStringList names;
     for (const auto &row : m_rows) {
         // A pasted value or a file may be empty too.
-        const bool isMissing = !row->random->isChecked() && valueOf(*row).isEmpty();
+        const bool isMissing =
+            !row->random->isChecked() && !row->usesKept() && valueOf(*row).isEmpty();
         if (!row->key->text().trimmed().isEmpty() && isMissing)
             names.append(row->key->text().trimmed());
     }
@@ -584,8 +603,11 @@ void KeyValueEditor::forget()
             filled.push_back(row.get());
     }
     wipe();
-    for (const Row *row : filled)
+    for (Row *row : filled) {
+        // The user wanted another value than the kept one.
+        row->keptKey.clear();
         row->typed->setPlaceholderText(tr("Wiped when the console was locked"));
+    }
 }
 
 } // namespace sb::console

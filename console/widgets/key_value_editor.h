@@ -30,11 +30,13 @@ public:
     void setKeys(const QStringList &keys);
     /// Asks for random values for these keys. `values` is AccessRequest::generatedValues.
     void setGenerated(const QJsonObject &values);
+    /// For a correction: the keys that are there now keep their values on the server, unless the
+    /// user enters others. Call it after `setGenerated`.
+    void keepValues();
     /// Returns the random values that are asked for, in the same form.
     [[nodiscard]] QJsonObject generated() const;
-    /// Sets the values of existing keys and adds rows for new ones. `origin` tells the user where
-    /// they are from.
-    void take(std::vector<client::PatchValue> values, const QString &origin = tr("pasted"));
+    /// Sets the values of existing keys and adds rows for new ones.
+    void take(std::vector<client::PatchValue> values);
     /// Sets the focus to the first key without a value. Returns false if there is none.
     bool focusMissingValue();
     /// Returns key names without values, for a draft.

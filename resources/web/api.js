@@ -50,6 +50,7 @@ const fieldNames = {
   '/reason': 'The reason',
   '/target_provider_config/kvMount': 'The KV mount',
   '/target_secret_ref': 'The path of the secret',
+  '/text': 'The comment',
 };
 
 /** @param {{detail: string, errors?: Problem['errors']}} told A detail in lower case follows the name of its member. */

@@ -1,13 +1,13 @@
-// The dialogs that approve, reject and withdraw a request. Each states the effect first.
+// The dialogs that approve, reject and withdraw a request, or comment on it. Each states the effect first.
 import {get, isProblem, poster} from './api.js';
 import {h, say} from './dom.js';
 import {Slip, ask, field} from './forms.js';
-import {actionText, approvalEffect, isProduction, productionTag, progressText, requesterName, secretText} from './request_text.js';
+import {actionText, approvalEffect, isProduction, laterTag, productionTag, progressText, requesterName, secretText} from './request_text.js';
 import {me} from './session.js';
 
 /** @param {AccessRequest} request */
 function subject(request) {
-  return h('p', {}, `${actionText(request)} of `, h('strong', {}, secretText(request)), ' ', productionTag(request));
+  return h('p', {}, `${actionText(request)} of `, h('strong', {}, secretText(request)), ' ', productionTag(request), ' ', laterTag(request));
 }
 
 /**
@@ -59,13 +59,20 @@ export function reject(request) {
   });
 }
 
-/**
- * @param {AccessRequest} request
- * @param {string} [afterwards] Set if the person wants to edit the request: what the form will have.
- */
-export function withdraw(request, afterwards) {
+/** @param {AccessRequest} request */
+export function withdraw(request) {
   const effect = `The request ends${request.approve_count > 0 ? ', and its approvals no longer count' : ''}. ` +
-    (afterwards ?? (request.type === 'patch' ? 'Its values are deleted, and nothing is written.' : 'Nothing is revealed.'));
-  const dialog = afterwards ? {title: 'Edit this request?', submit: 'Withdraw and edit'} : {title: 'Withdraw this request?', submit: 'Withdraw'};
-  return confirm(request, {...dialog, isDangerous: !afterwards, fields: [h('p', {}, effect)]}, (post) => post('cancel', {actor_id: me().id}));
+    (request.type === 'patch' ? 'Its values are deleted, and nothing is written.' : 'Nothing is revealed.');
+  return confirm(request, {title: 'Withdraw this request?', submit: 'Withdraw', isDangerous: true, fields: [h('p', {}, effect)]},
+    (post) => post('cancel', {actor_id: me().id}));
+}
+
+/** @param {AccessRequest} request */
+export async function addComment(request) {
+  const text = h('textarea', {name: 'text', rows: 3, maxlength: 4000, required: true});
+  const hint = 'This is no vote. Everyone who can see the request reads it, and it cannot be removed. Do not put a value here.';
+  await confirm(request, {title: 'Comment on this request', submit: 'Add comment', fields: [field('Comment', text, hint)]}, (post) => {
+    if (!text.value.trim()) throw new Slip(text, 'Enter a comment.');
+    return post('comments', {text: text.value.trim()});
+  });
 }

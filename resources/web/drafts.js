@@ -1,42 +1,27 @@
 // What the form for a request begins with: an address, an earlier request, or nothing.
+import {waitsUntil} from './request_text.js';
 import {navigate} from './router.js';
 
-/** For this long after sending, a request can be edited without typing its values again. */
-const editTime = 60000;
-
-/** @type {Map<string, Draft>} By the ID of the request. Only in memory. */
-const justSent = new Map();
 /** @type {Draft | undefined} */
 let handedOver;
 
 /**
- * @param {AccessRequest} request
- * @param {Draft} draft
- */
-export function keepForEditing(request, draft) {
-  justSent.set(request.id, draft);
-  setTimeout(() => justSent.delete(request.id), editTime);
-}
-
-/** @param {AccessRequest} request */
-export function hasValuesOf(request) {
-  return justSent.has(request.id);
-}
-
-/**
- * @param {AccessRequest} request
+ * @param {AccessRequest} request If it can still be corrected, the form replaces it and its values can stay.
  * @returns {Draft}
  */
 export function draftOf(request) {
   const {location: where, target_scope: scope} = request;
   const generated = new Map(Object.entries(request.generated_values ?? {}));
-  return justSent.get(request.id) ?? {
+  return {
     type: request.type,
     ref: where.effective_ref,
     place: {provider: where.provider_type, cluster: where.cluster_name ?? '', mount: where.kv_mount ?? '',
       project: scope.project_id, environment: scope.environment},
-    keys: request.target_keys.map((key) => ({key, random: generated.get(key)?.length, alphabet: generated.get(key)?.alphabet})),
+    keys: request.target_keys.map((key) => ({key, random: generated.get(key)?.length, alphabet: generated.get(key)?.alphabet,
+      isKept: request.may_correct && request.type === 'patch' && !generated.has(key)})),
     justification: request.justification,
+    notBefore: request.may_correct ? request.not_before : waitsUntil(request),
+    corrects: request.may_correct ? request.id : undefined,
   };
 }
 

@@ -27,6 +27,10 @@ function keyRow(first, remove) {
   value.value = first.value ?? '';
   // The field turns \r into \n. An untouched value keeps it.
   let text = first.value ?? '';
+  const isKept = () => Boolean(first.isKept) && key.value === first.key;
+  const followKey = () => value.placeholder = isKept() ? 'Stays as it was' : '';
+  followKey();
+  key.addEventListener('input', followKey);
   const hint = h('span', {class: first.fault && 'fault'}, first.fault ?? hintFor(text));
   const length = h('input', {type: 'number', name: 'length', min: 8, max: 1024, value: first.random ?? 32});
   const isRandom = h('input', {type: 'checkbox', name: 'random', checked: first.random !== undefined});
@@ -68,6 +72,7 @@ function keyRow(first, remove) {
       if (!name || !withValue) return name ? {key: name} : undefined;
       if (isRandom.checked && !(length.value && length.validity.valid)) throw new Slip(length, 'A random value has 8 to 1,024 characters.');
       if (isRandom.checked) return {key: name, random: length.valueAsNumber, alphabet: first.alphabet};
+      if (!text && isKept()) return {key: first.key, isKept: true};
       if (!text) throw new Slip(value, `The key “${visible(name)}” has no value. Enter one, or remove the key.`);
       return {key: name, value: text};
     },

@@ -1,7 +1,7 @@
 // The start page: what waits for the person's decision, then their own requests.
 import {get} from './api.js';
 import {button, h, heading, part, say, update} from './dom.js';
-import {actionText, isOpen, isOwn, isReadyToReveal, productionTag, secretText, statusTag} from './request_text.js';
+import {actionText, isOpen, isOwn, isReadyToReveal, laterTag, productionTag, secretText, statusTag} from './request_text.js';
 import {addressOf, reloadData, setTitle} from './router.js';
 import {me} from './session.js';
 import {ago, timeLeft} from './time.js';
@@ -70,7 +70,8 @@ function row(request, withStatus) {
   const keys = request.target_keys.map(visible).join(', ');
   const who = !isOwn(request) && personText(request.requester_name, request.requester_email);
   return h('li', {}, h('a', {'class': 'row', 'href': addressOf(`requests/${request.id}`), 'data-key': request.id},
-    h('span', {class: 'what'}, h('strong', {}, secretText(request)), ' ', productionTag(request), ' ', withStatus && statusTag(request)),
+    h('span', {class: 'what'}, h('strong', {}, secretText(request)), ' ', productionTag(request), ' ', withStatus && statusTag(request), ' ',
+      laterTag(request)),
     h('span', {class: 'keys'}, actionText(request), keys && ': ', keys && h('code', {}, keys)),
     who && h('span', {class: 'who'}, who),
     request.justification && h('span', {class: 'why', dir: 'auto'}, request.justification),

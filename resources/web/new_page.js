@@ -1,9 +1,10 @@
 // The form for a new request.
 import {Problem, poster} from './api.js';
 import {h, heading} from './dom.js';
-import {firstDraft, keepForEditing} from './drafts.js';
+import {firstDraft} from './drafts.js';
 import {Slip, field, form} from './forms.js';
 import {keyRows} from './key_rows.js';
+import {laterField} from './later_field.js';
 import {follow} from './notices.js';
 import {nowhere, placeFields} from './place_fields.js';
 import {navigate} from './router.js';
@@ -11,8 +12,9 @@ import {secretPicker} from './secret_picker.js';
 import {me} from './session.js';
 
 /** @param {Draft} draft */
-function bodyOf({type, ref, place, keys, justification}) {
-  const values = keys.map(({key, value, random, alphabet}) => [key, random ? {generate: {length: random, alphabet}} : value]);
+function bodyOf({type, ref, place, keys, justification, notBefore, corrects}) {
+  const values = keys.map(({key, value, random, alphabet, isKept}) =>
+    [key, random ? {generate: {length: random, alphabet}} : isKept ? {keep: true} : value]);
   return {
     // The server refuses the request if another tab has signed in somebody else.
     requester_id: me().id,
@@ -23,17 +25,19 @@ function bodyOf({type, ref, place, keys, justification}) {
     project_id: place.project || undefined,
     environment: place.environment || undefined,
     justification,
+    not_before: notBefore,
+    corrects_id: corrects,
     ...type === 'read' ? {target_keys: keys.map(({key}) => key)} : {key_values: Object.fromEntries(values)},
   };
 }
 
 /** @returns {Page} */
 export function newPage() {
-  const title = 'Create request';
+  const first = firstDraft();
+  const title = first.corrects ? 'Correct request' : 'Create request';
   if (!me().permissions.includes('secret.request')) {
     return {title, content: [heading(title), h('p', {class: 'empty'}, 'You may not create requests. Ask an administrator for a role.')]};
   }
-  const first = firstDraft();
   const place = placeFields(first.place);
   // A place that came with a secret does not belong to another path.
   let isPlaceOfSecret = place.hasProvider();
@@ -50,6 +54,7 @@ export function newPage() {
   const [write, read] = ['patch', 'read'].map((value) => h('input', {type: 'radio', name: 'type', value, checked: first.type === value}));
   const keys = keyRows(first.keys);
   const justification = h('textarea', {name: 'justification', rows: 3, maxlength: 4000, autocomplete: 'off'}, first.justification);
+  const later = laterField(first.notBefore);
   const post = poster();
   let isSent = false;
   let isFirstLoad = true;
@@ -58,10 +63,10 @@ export function newPage() {
     const ref = picker.input.value.trim();
     if (!ref) throw new Slip(picker.input, 'Enter the path of the secret.');
     if (!place.hasProvider()) await picker.chooseTyped();
-    const draft = {type: read.checked ? 'read' : 'patch', ref, place: place.read(), keys: keys.read(write.checked), justification: justification.value.trim()};
+    const draft = {type: read.checked ? 'read' : 'patch', ref, place: place.read(), keys: keys.read(write.checked),
+      justification: justification.value.trim(), notBefore: write.checked ? later.read() : undefined, corrects: first.corrects};
     const request = await post(read.checked ? 'requests/read' : 'requests', bodyOf(draft)).catch(explain);
     isSent = true;
-    keepForEditing(request, draft);
     follow(request);
     await navigate(`requests/${request.id}`, {replace: true});
   }
@@ -70,17 +75,20 @@ export function newPage() {
   function explain(error) {
     if (!(error instanceof Problem)) throw error;
     if (error.names('/justification')) throw new Slip(justification, error.message);
+    if (error.names('/not_before')) throw new Slip(later.input, error.message);
     if (error.names('/target_secret_ref')) throw new Slip(picker.input, error.message);
     if (['cluster_ambiguous', 'environment_mismatch', 'invalid_target'].includes(error.code)) place.element.open = true;
     throw error;
   }
 
   const element = form({submit: title, action: submit, fields: [
+    first.corrects && h('p', {class: 'note plain'}, 'A new request replaces the first one, and needs its own approvals.'),
     h('fieldset', {}, h('legend', {}, 'Action'), h('div', {class: 'switch'},
       h('label', {class: 'choice'}, write, 'Write values'), h('label', {class: 'choice'}, read, 'Read values'))),
     h('div', {}, picker.element, place.element),
     keys.element,
     field('Justification', justification, 'Approvers and the audit trail see it. Do not put a value here.'),
+    later.element,
   ]});
   element.classList.add('card', 'new');
   const followType = () => element.classList.toggle('reads', read.checked);

@@ -1,7 +1,7 @@
 // The parts of a request's page that only show something.
 import {h} from './dom.js';
 import {actionText} from './request_text.js';
-import {ago, exact, timeLeft} from './time.js';
+import {ago, exact, planned, timeLeft} from './time.js';
 import {alphabetText, nameText, personText, visible} from './words.js';
 
 /**
@@ -33,6 +33,7 @@ export function facts(request, project) {
     fact('Environment', request.target_scope.environment),
     fact('Store', [provider, cluster, mount].filter(Boolean).join(' · ')),
     fact('Requested', exact(request.created_at)),
+    fact('Not before', request.not_before && planned(request.not_before)),
     fact('Expires', ['pending', 'approved'].includes(request.status) && `In ${timeLeft(request.expires_at)}`),
   ];
 }
@@ -72,4 +73,12 @@ export function votes(request, approvers) {
     given.length > 0 && h('ul', {class: 'votes'}, ...given.map(voteItem)),
     approvers.length > 0 && h('p', {class: 'hint'}, `Can approve: ${approvers.slice(0, 8).join(', ')}${more}`),
   ];
+}
+
+/** @param {RequestComment[]} all */
+export function comments(all) {
+  return all.length > 0 && h('ul', {class: 'votes'}, ...all.map((each) => h('li', {class: 'accent'},
+    h('span', {}, personText(each.author_name, each.author_email)),
+    h('span', {class: 'hint'}, ago(each.created_at)),
+    h('span', {class: 'prose', dir: 'auto'}, each.text))));
 }

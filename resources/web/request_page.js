@@ -1,18 +1,18 @@
 // One request: what, where, who and why, its votes, and what the person can do. Opening it changes nothing.
 import {get, isProblem} from './api.js';
 import {copy} from './clipboard.js';
-import {approve, reject, withdraw} from './decisions.js';
+import {addComment, approve, reject, withdraw} from './decisions.js';
 import {button, fill, h, heading, say, update} from './dom.js';
-import {draftOf, hasValuesOf, openForm} from './drafts.js';
+import {draftOf, openForm} from './drafts.js';
 import {messageOf} from './forms.js';
 import {loadWaiting} from './list_page.js';
 import {follow, seen} from './notices.js';
-import {facts, votes} from './request_facts.js';
-import {historyText, isOpen, isOwn, productionTag, progressText, secretText, statusTag, toneOf} from './request_text.js';
+import {comments, facts, votes} from './request_facts.js';
+import {historyText, isOpen, isOwn, laterTag, missedTimeText, productionTag, progressText, secretText, statusTag, toneOf} from './request_text.js';
 import {revealedValues} from './reveal.js';
 import {addressOf, reloadData, setTitle} from './router.js';
 import {me} from './session.js';
-import {nameText, warningTexts} from './words.js';
+import {counted, nameText, warningTexts} from './words.js';
 
 /** @type {Map<string, string>} */
 const projectNames = new Map();
@@ -41,8 +41,13 @@ function remarks(request) {
   const texts = (/** @type {Tone} */ tone, /** @type {(string | undefined)[]} */ all) =>
     all.map((text) => Boolean(text) && h('p', {class: `remark ${tone}`}, text));
   const warningText = (/** @type {string} */ code) => (code === 'quorum_unreachable' && request.quorum?.warning) || (warningTexts[code] ?? code);
-  return [...texts('accent', [historyText(request), request.note]),
-    ...texts('bad', [request.what_to_check, ...warnings.map(warningText)])];
+  const link = (/** @type {string | undefined} */ id, /** @type {string} */ label) =>
+    Boolean(id) && h('p', {class: 'remark accent'}, h('a', {href: addressOf(`requests/${id}`)}, label));
+  // On a phone, the comments are out of sight.
+  const commentNote = request.comment_count ? `This request has ${counted(request.comment_count, 'comment')}.` : '';
+  return [link(request.corrected_by_id, 'Show correction'), link(request.corrects_id, 'Show the request that this corrects'),
+    ...texts('accent', [historyText(request), request.note, commentNote]),
+    ...texts('bad', [missedTimeText(request), request.what_to_check, ...warnings.map(warningText)])];
 }
 
 /** @param {() => AccessRequest} current */
@@ -72,7 +77,8 @@ export function requestPage(id) {
   const notes = h('div', {class: 'remarks'});
   const factList = h('dl', {class: 'card facts'});
   const voteCard = h('section', {class: 'card'});
-  const aside = h('div', {}, voteCard);
+  const commentCard = h('section', {class: 'card comments', hidden: true});
+  const aside = h('div', {}, voteCard, commentCard);
   const values = revealedValues(id);
   const body = h('div', {class: 'request', hidden: true}, progress, notes, values.element, h('div', {class: 'columns'}, factList, aside));
   const actions = h('div', {class: 'buttons'});
@@ -85,30 +91,29 @@ export function requestPage(id) {
       follow(decided);
       // Until the details have arrived, no button offers the same decision again.
       ++lastLoad;
-      request = {...decided, may_decide: false, may_cancel: false, may_reject: false};
+      request = {...decided, may_decide: false, may_cancel: false, may_reject: false, may_correct: false};
       drawState();
     }
     reloadData();
   }
 
-  async function edit() {
-    const draft = draftOf(request);
-    const hasAll = request.type !== 'patch' || hasValuesOf(request);
-    if (await withdraw(request, hasAll ? 'The form opens as it was.' : 'The form opens without the values, which you enter again.')) openForm(draft);
+  async function comment() {
+    await addComment(request);
+    reloadData();
   }
 
   function drawState() {
     const onward = h('a', {'class': 'button primary', 'data-key': 'onward', 'href': addressOf(next ? `requests/${next.id}` : '')},
       next ? 'Next request' : 'All requests');
-    update(tags, productionTag(request), statusTag(request));
+    update(tags, productionTag(request), statusTag(request), laterTag(request));
     progress.className = `note ${toneOf(request)}`;
     say(progress, (hasVoted && request.status === 'pending' ? 'Approved. ' : '') + progressText(request));
     update(actions,
-      request.may_cancel && request.status === 'pending' && button('Edit…', edit),
+      request.may_correct && button('Correct…', () => openForm(draftOf(request))),
       request.may_cancel && button('Withdraw…', () => decide(withdraw)),
       request.may_reject && !isOwn(request) && button('Reject…', () => decide(reject)),
       request.may_decide && button('Approve…', () => decide(approve), {class: 'primary'}),
-      isOwn(request) && !isOpen(request) && button('Request again', () => openForm(draftOf(request))),
+      isOwn(request) && !isOpen(request) && !request.corrected_by_id && button('Request again', () => openForm(draftOf(request))),
       hasVoted && !request.may_decide && onward);
   }
 
@@ -129,19 +134,21 @@ export function requestPage(id) {
       return;
     }
     const hasValues = isOwn(found) && found.type === 'read' && (found.status === 'executed' || !values.element.hidden);
-    const [project, approvers, waiting] = await Promise.all([projectName(found.target_scope.project_id), approverNames(found),
-      hasVoted ? loadWaiting() : [], hasValues && values.load()]);
+    const [project, approvers, waiting, said] = await Promise.all([projectName(found.target_scope.project_id), approverNames(found),
+      hasVoted ? loadWaiting() : [], found.comment_count ? get(`requests/${id}/comments`) : [], hasValues && values.load()]);
     if (isClosed || load !== lastLoad) return;
     request = found;
     next = waiting.find((each) => Date.parse(each.created_at) >= Date.parse(found.created_at)) ?? waiting[0];
     seen(request);
-    if (aside.children.length === 1) aside.append(links(() => request));
+    if (aside.children.length === 2) aside.append(links(() => request));
     body.hidden = false;
     setTitle(secretText(request));
     say(title, secretText(request));
     update(notes, ...remarks(request));
     update(factList, ...facts(request, project));
     update(voteCard, ...votes(request, approvers));
+    commentCard.hidden = said.length === 0 && !request.may_comment;
+    update(commentCard, h('h2', {}, 'Comments'), comments(said), request.may_comment && button('Comment…', comment));
     drawState();
   }
 

@@ -1,7 +1,7 @@
 // What the pages say about a request, in the words of the console.
 import {tag} from './dom.js';
 import {me} from './session.js';
-import {ago, timeLeft} from './time.js';
+import {ago, planned, secondsUntil, timeLeft} from './time.js';
 import {counted, nameText, visible} from './words.js';
 
 /** @param {AccessRequest} request */
@@ -52,6 +52,23 @@ export function productionTag(request) {
   return isProduction(request) && tag('Production', 'production');
 }
 
+/** @param {AccessRequest} request Returns its time if that still lies ahead. */
+export function waitsUntil({not_before: time}) {
+  return time && secondsUntil(time) > 0 ? time : undefined;
+}
+
+/** @param {AccessRequest} request */
+export function laterTag(request) {
+  const time = isOpen(request) && waitsUntil(request);
+  return time && tag(`Not before ${planned(time)}`, 'accent');
+}
+
+/** @param {AccessRequest} request */
+export function missedTimeText(request) {
+  const isLate = request.status === 'pending' && request.not_before && !waitsUntil(request);
+  return isLate ? 'The time for this change has passed, so the last approval writes at once.' : '';
+}
+
 /** @param {AccessRequest} request */
 function workText(request) {
   const {environment} = request.target_scope;
@@ -64,6 +81,8 @@ function workText(request) {
 function executionText(request) {
   if (request.warnings.includes('requester_disabled')) return 'Nothing happens until the account of the requester is enabled again.';
   const work = workText(request);
+  const time = waitsUntil(request);
+  if (time) return `An agent ${work} on ${planned(time)}.`;
   return request.warnings.includes('no_live_agent') ? `No agent is online. The first one that connects ${work}.` : `An agent ${work} now.`;
 }
 
@@ -102,7 +121,7 @@ export function progressText(request) {
     case 'executed': return executedText(request);
     case 'rejected': return `Rejected: ${request.reject_reason ?? ''}${unclear}`;
     case 'failed': return `Failed: ${request.failure_reason ?? ''}${unclear}`;
-    case 'cancelled': return `The request was withdrawn.${unclear}`;
+    case 'cancelled': return request.corrected_by_id ? 'A corrected request has replaced this one.' : `The request was withdrawn.${unclear}`;
     case 'expired': return `The request has expired.${unclear}`;
     default: return request.status;
   }

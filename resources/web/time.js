@@ -38,3 +38,9 @@ export function ago(time) {
 export function exact(time) {
   return new Date(time).toLocaleString(undefined, {dateStyle: 'medium', timeStyle: 'short'});
 }
+
+/** @param {string} time Has the day of the week and the zone, because people plan by it. */
+export function planned(time) {
+  return new Date(time).toLocaleString(undefined,
+    {weekday: 'short', month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit', timeZoneName: 'short'});
+}

@@ -56,6 +56,13 @@ interface GroupVotes {
   has_more_approvers: boolean;
 }
 
+interface RequestComment {
+  author_name: string;
+  author_email: string;
+  text: string;
+  created_at: string;
+}
+
 interface AccessRequest {
   id: string;
   url?: string;
@@ -77,6 +84,12 @@ interface AccessRequest {
   may_decide: boolean;
   may_cancel?: boolean;
   may_reject?: boolean;
+  may_correct?: boolean;
+  may_comment?: boolean;
+  not_before?: string;
+  corrects_id?: string;
+  corrected_by_id?: string;
+  comment_count?: number;
   warnings: string[];
   reject_reason?: string;
   failure_reason?: string;
@@ -119,6 +132,8 @@ interface DraftKey {
   random?: number;
   /** The characters of a random value, if an earlier request has named them. */
   alphabet?: string;
+  /** The server has a value for this key, from the corrected request. */
+  isKept?: boolean;
   /** Why a pasted line gave no value. */
   fault?: string;
 }
@@ -130,4 +145,7 @@ interface Draft {
   place: Place;
   keys: DraftKey[];
   justification: string;
+  notBefore?: string;
+  /** The ID of the request that this one replaces. */
+  corrects?: string;
 }

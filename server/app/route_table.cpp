@@ -99,6 +99,15 @@ void addRequests(http::RouteTable &table, const Handlers &all)
     decide(routes::requestApprove, &Requests::approve);
     decide(routes::requestReject, &Requests::reject);
     decide(routes::requestCancel, &Requests::cancel);
+    using Comments = handlers::RequestCommentHandler;
+    table.push_back({.method = Method::Post,
+                     .path = routes::requestComments,
+                     .handler = to(all.requestComments, &Comments::add),
+                     .idempotency = Idempotency::Replay,
+                     .replayCheck = to(all.requests, &Requests::get)});
+    table.push_back({.method = Method::Get,
+                     .path = routes::requestComments,
+                     .handler = to(all.requestComments, &Comments::list)});
     get(routes::requestExplain, &Requests::explain);
     get(routes::requestTimeline, &Requests::timeline);
     table.back().query = {names::limit, names::cursor};

@@ -22,6 +22,7 @@
 #include "server/handlers/policy_handler.h"
 #include "server/handlers/project_handler.h"
 #include "server/handlers/provider_login_handler.h"
+#include "server/handlers/request_comment_handler.h"
 #include "server/handlers/request_gitops_handler.h"
 #include "server/handlers/request_handler.h"
 #include "server/handlers/request_wrap_handler.h"
@@ -62,6 +63,7 @@ struct Handlers
     const handlers::AuditEventHandler &auditEvents;
     const handlers::EventHandler &events;
     const handlers::RequestHandler &requests;
+    const handlers::RequestCommentHandler &requestComments;
     const handlers::RequestWrapHandler &requestWraps;
     const handlers::OverviewHandler &overview;
     const handlers::WorkflowHandler &workflows;

@@ -86,6 +86,7 @@ struct ServiceSet
     services::RequestDecision decision;
     services::RequestExplainer explainer;
     services::RequestTimeline timeline;
+    services::RequestComments comments;
     services::RequestExpiry expiry;
     services::WrapReveal reveal;
     services::WorkflowAdmin workflowAdmin;
@@ -122,6 +123,7 @@ struct ServiceSet
     handlers::AuditEventHandler auditEventHandler;
     handlers::EventHandler eventHandler;
     handlers::RequestHandler requestHandler;
+    handlers::RequestCommentHandler requestCommentHandler{comments};
     handlers::RequestWrapHandler requestWrapHandler;
     handlers::OverviewHandler overviewHandler;
     handlers::WorkflowHandler workflowHandler;

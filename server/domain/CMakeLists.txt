@@ -37,6 +37,7 @@ sb_add_library(sb_domain
         provider_login.cpp
         request_job.cpp
         request_state.cpp
+        request_talk.cpp
         revision_match.cpp
         rollout_verdict.cpp
         scim_group.cpp

@@ -9,14 +9,16 @@ namespace sb::domain {
 
 namespace {
 
-constexpr WordTable<NotificationEvent, 8> eventWords{{{NotificationEvent::Submitted, u"submitted"},
-                                                      {NotificationEvent::Approved, u"approved"},
-                                                      {NotificationEvent::Rejected, u"rejected"},
-                                                      {NotificationEvent::Executed, u"executed"},
-                                                      {NotificationEvent::Failed, u"failed"},
-                                                      {NotificationEvent::Expired, u"expired"},
-                                                      {NotificationEvent::Cancelled, u"cancelled"},
-                                                      {NotificationEvent::Expiring, u"expiring"}}};
+constexpr WordTable<NotificationEvent, 9> eventWords{
+    {{NotificationEvent::Submitted, u"submitted"},
+     {NotificationEvent::Approved, u"approved"},
+     {NotificationEvent::Rejected, u"rejected"},
+     {NotificationEvent::Executed, u"executed"},
+     {NotificationEvent::Failed, u"failed"},
+     {NotificationEvent::Expired, u"expired"},
+     {NotificationEvent::Cancelled, u"cancelled"},
+     {NotificationEvent::Expiring, u"expiring"},
+     {NotificationEvent::Commented, u"commented"}}};
 
 constexpr double firstPause = 5;
 constexpr double longestPause = 3600;
@@ -34,6 +36,14 @@ QString toWord(NotificationEvent event)
 std::optional<NotificationEvent> notificationEventFromWord(QStringView word)
 {
     return fromWord(eventWords, word);
+}
+
+QStringList notificationEventWords()
+{
+    QStringList words;
+    for (const auto &[event, word] : eventWords)
+        words.append(word.toString());
+    return words;
 }
 
 std::optional<std::chrono::seconds> retryPause(int attempts, double draw, std::chrono::seconds age,

@@ -19,15 +19,19 @@ enum class NotificationEvent {
     Executed,
     Failed,
     Expired,
-    /// The requester has withdrawn the request. Webhooks do not get this and the next one.
+    /// The requester has withdrawn the request. Webhooks do not get this and later ones.
     Cancelled,
     /// Values that the requester has not revealed are about to be deleted.
     Expiring,
+    /// Servers up to version 0.2.0 never get this and later ones
+    /// (NotificationOutboxRepository::add).
+    Commented,
 };
 
 /// Words used in the database.
 QString toWord(NotificationEvent event);
 std::optional<NotificationEvent> notificationEventFromWord(QStringView word);
+QStringList notificationEventWords();
 
 struct Notification
 {
@@ -63,6 +67,10 @@ struct Notification
     QString note = {};
     /// For an executed read: when the next value is deleted that the requester has not revealed.
     std::optional<core::Timestamp> valuesExpireAt = {};
+    std::optional<core::Timestamp> notBefore = {};
+    std::optional<QUuid> correctsId = {};
+    /// Name and address of whoever has caused the message, such as the author of a comment.
+    QString actor = {};
 };
 
 /// Returns the delay before the next attempt after `attempts` failed ones. It doubles from 5 s up

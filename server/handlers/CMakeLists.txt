@@ -48,6 +48,7 @@ sb_add_library(sb_handlers
         query_values.cpp
         replacement_body.cpp
         request_body.cpp
+        request_comment_handler.cpp
         request_gitops_handler.cpp
         request_handler.cpp
         request_wrap_handler.cpp

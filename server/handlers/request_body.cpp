@@ -50,6 +50,15 @@ std::optional<api::GeneratedValue> generatedFrom(ObjectReader &outer, const Json
     return wanted ? std::optional(value) : std::nullopt;
 }
 
+/// True for exactly `{"keep": true}`.
+bool isKeep(const JsonNode &node)
+{
+    ObjectReader reader(node);
+    bool keeps = false;
+    api::readValue(reader, u"keep"_s, keeps);
+    return keeps && reader.finish();
+}
+
 /// Values never pass through QString.
 void readValues(ObjectReader &reader, Submission &submission)
 {
@@ -58,6 +67,11 @@ void readValues(ObjectReader &reader, Submission &submission)
         if (!object)
             return;
         for (const auto &[name, node] : object->members()) {
+            if (node.isObject() && isKeep(node)) {
+                submission.values.push_back(
+                    {.keyName = name, .isKept = true, .pointer = node.pointer()});
+                continue;
+            }
             if (node.isObject()) {
                 const auto generate = generatedFrom(reader, node);
                 if (!generate)

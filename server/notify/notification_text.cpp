@@ -3,6 +3,7 @@
 #include "shared/api/request_text.h"
 #include "shared/codec/json_writer.h"
 #include "shared/core/person_text.h"
+#include "shared/core/timestamp_text.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -39,17 +40,43 @@ QString happened(NotificationEvent event)
         return u"was withdrawn"_s;
     case NotificationEvent::Expiring:
         return u"has values that will be deleted soon"_s;
+    case NotificationEvent::Commented:
+        return u"has a new comment"_s;
     }
     return u"expired"_s;
 }
 
 /// Readers are in any time zone.
+QString utcText(const std::optional<core::Timestamp> &time)
+{
+    return time ? QDateTime::fromSecsSinceEpoch(time->seconds(), Qt::UTC)
+                      .toString(u"yyyy-MM-dd HH:mm 'UTC'"_s)
+                : QString();
+}
+
 QString untilText(const Notification &notification)
 {
-    return notification.valuesExpireAt
-               ? QDateTime::fromSecsSinceEpoch(notification.valuesExpireAt->seconds(), Qt::UTC)
-                     .toString(u"yyyy-MM-dd HH:mm 'UTC'"_s)
-               : QString();
+    return utcText(notification.valuesExpireAt);
+}
+
+/// Empty when the change no longer waits.
+QString notBeforeText(const Notification &notification)
+{
+    const bool waits = notification.event == NotificationEvent::Submitted ||
+                       notification.event == NotificationEvent::Approved ||
+                       notification.event == NotificationEvent::Commented;
+    return waits ? utcText(notification.notBefore) : QString();
+}
+
+QString commenterOf(const Notification &notification)
+{
+    return notification.event == NotificationEvent::Commented ? notification.actor : QString();
+}
+
+QString correctedOf(const Notification &notification)
+{
+    return notification.correctsId ? notification.correctsId->toString(QUuid::WithoutBraces)
+                                   : QString();
 }
 
 QString idOf(const Notification &notification)
@@ -145,7 +172,9 @@ std::vector<Line> groupFacts(const Notification &notification, bool isMail)
 std::vector<Line> factsOf(const Notification &notification, const OwnAddresses &own, bool isMail)
 {
     const QString stage = isProduction(notification) ? u" (production)"_s : QString();
-    std::vector<Line> lines{{u"Requested by"_s, requesterOf(notification)},
+    std::vector<Line> lines{{u"Comment by"_s, commenterOf(notification)},
+                            {u"Not before"_s, notBeforeText(notification)},
+                            {u"Requested by"_s, requesterOf(notification)},
                             {u"Keys"_s, isMail ? keysText(notification.keys) : QString()},
                             {u"Environment"_s, notification.environment + stage},
                             {u"Cluster"_s, notification.clusterName},
@@ -155,6 +184,7 @@ std::vector<Line> factsOf(const Notification &notification, const OwnAddresses &
     lines.insert(lines.end(), {{u"Note"_s, isMail ? notification.note : QString()},
                                {u"The values can be revealed until"_s, untilText(notification)},
                                {u"Request"_s, idOf(notification)},
+                               {u"Corrects the request"_s, correctedOf(notification)},
                                {u"Server"_s, own.server}});
     return withValues(std::move(lines));
 }
@@ -170,6 +200,8 @@ std::vector<Line> commandsOf(const Notification &notification, const OwnAddresse
         {{u"Show"_s, command(true, u"request show"_s)},
          {u"Approve"_s, command(isOpen, u"request approve"_s)},
          {u"Reject"_s, command(isOpen, u"request reject --reason TEXT"_s)},
+         {u"Answer"_s, command(notification.event == NotificationEvent::Commented,
+                               u"request comment --text TEXT"_s)},
          {u"Reveal"_s, command(notification.valuesExpireAt.has_value(), u"reveal"_s)}});
 }
 
@@ -273,6 +305,11 @@ QByteArray webhookBodyOf(const Notification &notification, const OwnAddresses &o
                                                  ? notification.environmentType->text()
                                                  : QString())
         .field(u"workflow_name", notification.workflowName)
+        .fieldIfPresent(u"not_before",
+                        notification.notBefore
+                            ? QString::fromLatin1(core::toTextTn(*notification.notBefore))
+                            : QString())
+        .fieldIfPresent(u"corrects_id", correctedOf(notification))
         .fieldIfPresent(u"server_url", own.server)
         .fieldIfPresent(u"url", linkOf(notification, own));
     if (notification.quorum) {
@@ -300,6 +337,10 @@ QByteArray slackBodyOf(const Notification &notification, const OwnAddresses &own
         text += u". The values can be revealed until %1."_s.arg(untilText(notification));
     if (notification.quorum)
         text += u". Approvals: %1."_s.arg(groupsText(notification));
+    if (const QString time = notBeforeText(notification); !time.isEmpty())
+        text += u"\nNot before: "_s + time;
+    if (const QString author = commenterOf(notification); !author.isEmpty())
+        text += u"\nComment by: "_s + author;
     text = escapedForSlack(text);
     if (!link.isEmpty())
         text += u"\n<%1|%2>"_s.arg(escapedForSlack(link), openRequest);

@@ -57,6 +57,8 @@ QJsonObject objectSchemas()
         {u"ArgocdEndpointInput"_s, creationSchema<api::ArgocdEndpoint>()},
         {u"AuditActor"_s, answerSchema<api::AuditActor>()},
         {u"AuditEvent"_s, answerSchema<api::AuditEvent>()},
+        {u"Comment"_s, answerSchema<api::Comment>()},
+        {u"CommentInput"_s, creationSchema<api::Comment>()},
         {u"CreatedApiToken"_s, answerWithSecretSchema<api::ApiToken>()},
         {u"CreatedScimToken"_s, answerWithSecretSchema<api::ScimToken>()},
         {u"CreatedUser"_s, answerSchema<api::User>()},

@@ -57,6 +57,8 @@ sb_add_library(sb_services
         provider_tokens.cpp
         readiness.cpp
         request_audit.cpp
+        request_comments.cpp
+        request_correction.cpp
         request_decision.cpp
         request_dispatch.cpp
         request_expiry.cpp

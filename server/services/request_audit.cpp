@@ -27,6 +27,16 @@ AuditEvent requestEvent(const QString &action, const QUuid &requestId, const QJs
             .correlationId = requestId};
 }
 
+AuditEvent decisionEvent(const QString &action, const domain::AccessRequest &request,
+                         QJsonObject metadata)
+{
+    metadata.insert(u"requester_id"_s, request.requesterId.toString(QUuid::WithoutBraces));
+    metadata.insert(u"request_type"_s, request.type.text());
+    metadata.insert(u"target_provider_type"_s, request.targetProviderType);
+    metadata.insert(u"target_secret_ref"_s, request.targetSecretRef);
+    return requestEvent(action, request.id, metadata);
+}
+
 core::Failure auditedRefusal(core::Error refusal, const QString &action, const QString &resource,
                              const QUuid &requestId)
 {

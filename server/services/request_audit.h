@@ -13,6 +13,10 @@ QString jobResource(const QUuid &jobId);
 
 AuditEvent requestEvent(const QString &action, const QUuid &requestId, const QJsonObject &metadata);
 
+/// The event names what was decided, so that an auditor need not open the request.
+AuditEvent decisionEvent(const QString &action, const domain::AccessRequest &request,
+                         QJsonObject metadata);
+
 /// Returns the error, marked to be audited under `action`.
 [[nodiscard]] core::Failure auditedRefusal(core::Error refusal, const QString &action,
                                            const QString &resource, const QUuid &requestId);

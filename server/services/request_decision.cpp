@@ -25,16 +25,6 @@ core::Failure refused(core::Error refusal, const QString &action, const AccessRe
     return auditedRefusal(std::move(refusal), action, requestResource(request.id), request.id);
 }
 
-/// The event names what was decided, so that an auditor need not open the request.
-AuditEvent decisionEvent(const QString &action, const AccessRequest &request, QJsonObject metadata)
-{
-    metadata.insert(u"requester_id"_s, request.requesterId.toString(QUuid::WithoutBraces));
-    metadata.insert(u"request_type"_s, request.type.text());
-    metadata.insert(u"target_provider_type"_s, request.targetProviderType);
-    metadata.insert(u"target_secret_ref"_s, request.targetSecretRef);
-    return requestEvent(action, request.id, metadata);
-}
-
 core::Error alreadyVoted()
 {
     return {.code = ErrorCode::AlreadyVoted,

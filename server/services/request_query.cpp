@@ -4,6 +4,7 @@
 #include "server/domain/patch_outcome.h"
 #include "server/domain/permission_rules.h"
 #include "server/domain/request_state.h"
+#include "server/domain/request_talk.h"
 #include "server/services/not_found.h"
 #include "server/services/request_visibility.h"
 
@@ -172,6 +173,9 @@ void RequestQuery::addActions(const domain::Identity &caller, storage::OpenedReq
                         domain::checkMayCancel(request, caller).has_value();
     request.mayReject = canBeEnded && !(request.isPending() && opened.isOverdue) &&
                         domain::checkIsVoter(caller, request).has_value();
+    request.mayCorrect = *request.mayCancel &&
+                         domain::checkMayCorrect(request, opened.isOverdue, caller).has_value();
+    request.mayComment = isOpen(request) && domain::checkMayComment(request, caller).has_value();
 }
 
 /// Adds the warnings for the request's voters.

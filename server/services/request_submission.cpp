@@ -5,9 +5,12 @@
 #include "server/domain/cluster_fill.h"
 #include "server/domain/expiry.h"
 #include "server/domain/key_rules.h"
+#include "server/domain/request_talk.h"
 #include "server/services/request_audit.h"
 #include "shared/api/store_rules.h"
+#include "shared/core/clock.h"
 #include "shared/core/json_pointer.h"
+#include "shared/core/timestamp_text.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
 
@@ -104,6 +107,29 @@ Result<void> checkTotalSize(const Submission &submission)
                    u"/key_values"_s);
 }
 
+Result<void> checkValue(const Submission &submission, const SubmittedValue &value)
+{
+    // A kept value was checked for the same store. An error would tell something about it.
+    if (value.isKept && submission.correctsId)
+        return {};
+    if (value.isKept)
+        return failure(ErrorCode::InvalidValue, u"can be kept only with “corrects_id”"_s,
+                       value.pointer);
+    if (value.generate) {
+        if (const auto made = domain::checkGenerated(*value.generate, value.pointer); !made)
+            return failure(made);
+    }
+    if (auto sized = domain::checkValueSize(value.value.size(), value.pointer); !sized)
+        return sized;
+    const QString &store = submission.targetProviderType;
+    for (const QString &fault : {api::faultOfStoreKey(store, value.keyName),
+                                 api::faultOfStoreValue(store, value.keyName, value.value)}) {
+        if (!fault.isEmpty())
+            return failure(ErrorCode::InvalidValue, fault, value.pointer);
+    }
+    return {};
+}
+
 /// Checks everything that needs no database.
 Result<void> checkShape(const Submission &submission)
 {
@@ -118,6 +144,8 @@ Result<void> checkShape(const Submission &submission)
         domain::checkJustification(submission.justification, false, u"/justification"_s);
     if (!text)
         return text;
+    if (auto time = domain::checkNotBefore(submission, core::SystemClock().now()); !time)
+        return time;
     if (submission.type == RequestType::Read)
         return checkKeysToRead(submission);
 
@@ -137,30 +165,25 @@ Result<void> checkShape(const Submission &submission)
                            u"The key %1 is listed twice."_s.arg(core::quoted(value.keyName)),
                            value.pointer);
         names.append(value.keyName);
-        if (value.generate) {
-            if (const auto made = domain::checkGenerated(*value.generate, value.pointer); !made)
-                return failure(made);
-        }
-        const auto sized = domain::checkValueSize(value.value.size(), value.pointer);
-        if (!sized)
-            return sized;
-        for (const QString &fault : {api::faultOfStoreKey(store, value.keyName),
-                                     api::faultOfStoreValue(store, value.keyName, value.value)}) {
-            if (!fault.isEmpty())
-                return failure(ErrorCode::InvalidValue, fault, value.pointer);
-        }
+        if (auto valid = checkValue(submission, value); !valid)
+            return valid;
     }
     return checkTotalSize(submission);
 }
 
 QJsonObject submitMetadata(const AccessRequest &request, std::size_t keyCount)
 {
-    return {{u"workflow_id"_s, request.snapshot.workflowId.toString(QUuid::WithoutBraces)},
-            {u"target_provider_type"_s, request.targetProviderType},
-            {u"target_secret_ref"_s, request.targetSecretRef},
-            {u"key_count"_s, static_cast<qint64>(keyCount)},
-            {u"min_approvers"_s, api::approvalsNeeded(request.snapshot)},
-            {u"request_type"_s, request.type.text()}};
+    QJsonObject told{{u"workflow_id"_s, request.snapshot.workflowId.toString(QUuid::WithoutBraces)},
+                     {u"target_provider_type"_s, request.targetProviderType},
+                     {u"target_secret_ref"_s, request.targetSecretRef},
+                     {u"key_count"_s, static_cast<qint64>(keyCount)},
+                     {u"min_approvers"_s, api::approvalsNeeded(request.snapshot)},
+                     {u"request_type"_s, request.type.text()}};
+    if (request.notBefore)
+        told.insert(u"not_before"_s, QString::fromLatin1(core::toTextTn(*request.notBefore)));
+    if (request.correctsId)
+        told.insert(u"corrects_id"_s, core::toText(*request.correctsId));
+    return told;
 }
 
 /// Returns e.g. `read the key “K” of the file secret “app/db”`.
@@ -216,7 +239,7 @@ Result<AccessRequest> RequestSubmission::submit(const domain::CallContext &call,
         return failure(shape);
     // Encrypt before the transaction starts, so that a slow KMS does not hold locks.
     const QUuid requestId = QUuid::createUuid();
-    const auto wraps = seal(requestId, submission.values);
+    const auto wraps = sealAll(call, requestId, submission);
     if (!wraps)
         return failure(wraps);
 
@@ -224,9 +247,17 @@ Result<AccessRequest> RequestSubmission::submit(const domain::CallContext &call,
         const auto request = judge(tx, call, requestId, submission);
         if (!request)
             return failure(request);
+        std::vector<AuditEvent> events;
+        if (submission.correctsId) {
+            auto withdrawn = m_correction.withdraw(tx, call, submission, *request);
+            if (!withdrawn)
+                return failure(withdrawn);
+            events.push_back(std::move(*withdrawn));
+        }
         if (const auto room = checkRoom(tx, call, *wraps); !room)
             return failure(room);
-        std::vector<AuditEvent> events = store(tx, *request, *wraps);
+        for (AuditEvent &event : store(tx, *request, *wraps))
+            events.push_back(std::move(event));
         auto details = domain::approvesItself(request->snapshot)
                            ? m_query.details(tx, call, requestId)
                            : Result<AccessRequest>(m_query.detailsOfNew(tx, call, *request));
@@ -256,7 +287,7 @@ RequestSubmission::seal(const QUuid &requestId, const std::vector<SubmittedValue
 {
     std::vector<SecretWrap> wraps;
     for (const SubmittedValue &value : values) {
-        if (value.generate)
+        if (value.generate || value.isKept)
             continue;
         const QUuid wrapId = QUuid::createUuid();
         auto envelope = crypto::sealForStorage(
@@ -274,6 +305,22 @@ RequestSubmission::seal(const QUuid &requestId, const std::vector<SubmittedValue
                          .byteLength = static_cast<int>(value.value.size())});
     }
     return wraps;
+}
+
+Result<std::vector<SecretWrap>> RequestSubmission::sealAll(const domain::CallContext &call,
+                                                           const QUuid &requestId,
+                                                           const Submission &submission) const
+{
+    auto wraps = seal(requestId, submission.values);
+    if (!wraps || !submission.correctsId)
+        return wraps;
+    const auto kept = m_correction.openKept(call, submission);
+    if (!kept)
+        return failure(kept);
+    auto again = seal(requestId, *kept);
+    if (again)
+        again->insert(again->end(), wraps->begin(), wraps->end());
+    return again;
 }
 
 Result<ResolvedSubmission> RequestSubmission::resolve(Transaction &tx,

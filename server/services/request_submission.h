@@ -6,6 +6,7 @@
 #include "server/domain/environment_match.h"
 #include "server/domain/location.h"
 #include "server/domain/policy_resolution.h"
+#include "server/services/request_correction.h"
 #include "server/services/request_dispatch.h"
 #include "server/services/request_query.h"
 #include "server/services/unit_of_work.h"
@@ -31,6 +32,8 @@ struct SubmittedValue
     core::SecretBytes value = {};
     /// Set if an agent makes the value. `value` is empty then.
     std::optional<api::GeneratedValue> generate = {};
+    /// Set if the key keeps the value that it has in the corrected request. `value` is empty then.
+    bool isKept = false;
     /// JSON pointer to the value in the request body, for error messages.
     QString pointer = {};
 };
@@ -61,7 +64,8 @@ public:
     {}
 
     /// Returns the pending request. If the rules require no approval, the request is already
-    /// approved and its job queued.
+    /// approved and its job queued. With `correctsId`, the same transaction withdraws that request,
+    /// and the errors of RequestCorrection are possible, too.
     ///
     /// Returns InvalidTarget, InvalidValue, EnvironmentMismatch, ClusterAmbiguous or NoWorkflow
     /// with JSON pointers into the body. Returns MissingPermission when no grant covers the
@@ -78,6 +82,10 @@ public:
 private:
     [[nodiscard]] core::Result<std::vector<domain::SecretWrap>>
     seal(const QUuid &requestId, const std::vector<SubmittedValue> &values) const;
+    /// Encrypts the new values and the kept ones.
+    [[nodiscard]] core::Result<std::vector<domain::SecretWrap>>
+    sealAll(const domain::CallContext &call, const QUuid &requestId,
+            const Submission &submission) const;
     [[nodiscard]] bool mayMeanTheirOwn(storage::Transaction &tx, const domain::CallContext &call,
                                        const Submission &submission) const;
     [[nodiscard]] core::Result<domain::AccessRequest> judge(storage::Transaction &tx,
@@ -99,6 +107,7 @@ private:
     const UnitOfWork &m_unitOfWork;
     crypto::Kms &m_kms;
     const RequestQuery &m_query;
+    RequestCorrection m_correction{m_unitOfWork, m_kms};
     RequestDispatch m_dispatch;
     storage::AgentRepository m_agents;
     storage::AccessRequestRepository m_requests;

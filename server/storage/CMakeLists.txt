@@ -20,6 +20,7 @@ sb_add_library(sb_storage
         audit_stream_repository.cpp
         call_rate_repository.cpp
         change_channel.cpp
+        comment_repository.cpp
         connection.cpp
         conninfo.cpp
         database.cpp

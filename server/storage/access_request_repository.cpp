@@ -108,12 +108,12 @@ OpenedRequest openedFrom(const Row &row, domain::AccessRequest request)
             .hasLiveAgent = row.flag("has_live_agent"_L1)};
 }
 
-/// Calls `visit` with the columns of a new row. The database sets the times. What only the end of a
-/// request tells is NULL until then.
+/// Calls `visit` with the columns of a new row. The database sets the times that every request has.
+/// What only the end of a request tells is NULL until then.
 template <api::HasFields Object, typename Visit> void forEachInserted(Visit visit)
 {
     forEachColumn<Object>([&]<typename Field>(const Field &field) {
-        if constexpr (!isTimeColumn<typename Field::Type>) {
+        if constexpr (!std::is_same_v<typename Field::Type, core::Timestamp>) {
             static constexpr std::array toldAtTheEnd{"reject_reason"_L1, "failure_reason"_L1,
                                                      "outcome"_L1, "version_before"_L1,
                                                      "version_after"_L1};
@@ -353,6 +353,14 @@ bool AccessRequestRepository::transition(Transaction &tx, const QUuid &id,
                                     fields.outcome, fields.versionBefore, fields.versionAfter,
                                     fields.jobId, fields.expiresInSeconds, isDecision(to),
                                     isFinal(to), id, api::toWord(from)}) == 1;
+}
+
+void AccessRequestRepository::nameCorrection(Transaction &tx, const QUuid &id,
+                                             const QUuid &correctionId) const
+{
+    static const QString name = u"UPDATE access_requests SET corrected_by_id = ? WHERE id = ?"_s;
+
+    tx.execute(name, {correctionId, id});
 }
 
 bool AccessRequestRepository::approveAtQuorum(Transaction &tx, const QUuid &id, const QUuid &jobId,

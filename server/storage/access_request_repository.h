@@ -94,8 +94,8 @@ struct RequestSubject
 class AccessRequestRepository
 {
 public:
-    /// Sets created_at to now and expires_at to now + `expiresInSeconds`. Ignores the times in
-    /// `request`.
+    /// Sets created_at to now and expires_at to `expiresInSeconds` after now, or after the
+    /// request's `notBefore`.
     void insert(Transaction &tx, const domain::AccessRequest &request,
                 qint64 expiresInSeconds) const;
     // These return a request without its number of approvals.
@@ -136,6 +136,8 @@ public:
     [[nodiscard]] bool transition(Transaction &tx, const QUuid &id, domain::RequestStatus from,
                                   domain::RequestStatus to,
                                   const TransitionFields &fields = {}) const;
+
+    void nameCorrection(Transaction &tx, const QUuid &id, const QUuid &correctionId) const;
 
     /// Approves a pending request that is not overdue if it has a quorum (sb_is_complete). Only
     /// voters who are enabled and eligible now count. Sets job_id, and expires_at to now +

@@ -51,6 +51,7 @@ ArchiveSql sqlOfRequests()
     // The columns of wraps are named one by one, so that no later one with a secret gets in.
     const QString record = uR"((to_jsonb(x) - 'notification_channels') || jsonb_build_object(
         'approvals', ARRAY(SELECT to_jsonb(a) FROM approvals a WHERE a.request_id = x.id ORDER BY a.created_at, a.id),
+        'comments', ARRAY(SELECT to_jsonb(c) FROM request_comments c WHERE c.request_id = x.id ORDER BY c.created_at, c.id),
         'jobs', ARRAY(SELECT %1 FROM sync_jobs j WHERE j.request_id = x.id ORDER BY j.created_at, j.id),
         'rollouts', ARRAY(SELECT to_jsonb(o) FROM gitops_observations o WHERE o.request_id = x.id ORDER BY o.created_at, o.id),
         'wraps', ARRAY(SELECT to_jsonb(w) FROM (
@@ -61,7 +62,8 @@ ArchiveSql sqlOfRequests()
             .isOld = isOldRequest(u"x"_s),
             .record = record.arg(jobRecord(u"j"_s)),
             .names = uR"((SELECT jsonb_object_agg(u.id, u.email) FROM users u
-                WHERE u.id = ANY (ARRAY(SELECT a.approver_id FROM approvals a WHERE a.request_id = x.id) || x.requester_id)))"_s};
+                WHERE u.id = ANY (ARRAY(SELECT a.approver_id FROM approvals a WHERE a.request_id = x.id)
+                                  || ARRAY(SELECT c.author_id FROM request_comments c WHERE c.request_id = x.id) || x.requester_id)))"_s};
 }
 
 ArchiveSql sqlOfJobs()

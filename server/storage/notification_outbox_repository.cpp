@@ -3,6 +3,7 @@
 #include "server/storage/json_text.h"
 #include "server/storage/quorum_column.h"
 #include "server/storage/secret_wrap_repository.h"
+#include "shared/core/person_text.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -12,12 +13,25 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
+void NotificationOutboxRepository::add(Transaction &tx, const QUuid &requestId,
+                                       domain::NotificationEvent topic, const QStringList &channels,
+                                       const std::optional<QUuid> &actorId) const
+{
+    static const QString addMessages = uR"(
+        INSERT INTO notification_outbox (request_id, topic, actor_id, channel)
+        SELECT ?::uuid, ?::text, ?::uuid, jsonb_array_elements_text(?::jsonb))"_s;
+
+    if (!channels.isEmpty())
+        tx.execute(addMessages, {requestId, domain::toWord(topic), actorId, jsonText(channels)});
+}
+
 std::vector<domain::Notification>
 NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
                                        const DeliveryRoom &room, const DeliveryLease &lease) const
 {
     // Finds each receiver with waiting messages by one step in the index. Reads no more rows per
-    // receiver than may be delivered. `turn_at` puts the requesters in turns (sb_take_turn).
+    // receiver than may be delivered. `turn_at` puts the requesters in turns (sb_take_turn). A
+    // topic of a later version waits for a server that knows it.
     static const QString claim = uR"(
         WITH RECURSIVE waiting (receiver) AS (
             (SELECT receiver FROM notification_outbox WHERE finished_at IS NULL ORDER BY receiver LIMIT 1)
@@ -28,7 +42,8 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
         due AS (
             SELECT d.id FROM (SELECT DISTINCT ON (l.channel) l.* FROM waiting w CROSS JOIN LATERAL (
                 SELECT o.id, o.channel, o.attempts, o.turn_at FROM notification_outbox o
-                WHERE o.receiver = w.receiver AND o.finished_at IS NULL AND o.next_attempt_at <= now()
+                WHERE o.receiver = w.receiver AND o.finished_at IS NULL AND least(o.next_attempt_at, o.due_at) <= now()
+                  AND jsonb_exists(?::jsonb, coalesce(o.topic, o.event))
                   AND NOT jsonb_exists(?::jsonb, o.channel)
                   AND (split_part(o.channel, ':', 1) <> ALL (?::text[]) OR o.created_at < now() - interval '5 minutes')
                 ORDER BY o.attempts, o.turn_at
@@ -37,25 +52,26 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
             ORDER BY d.attempts, d.turn_at LIMIT ?),
         free AS (
             SELECT o.id FROM notification_outbox o
-            WHERE o.id IN (SELECT id FROM due) AND o.finished_at IS NULL AND o.next_attempt_at <= now()
+            WHERE o.id IN (SELECT id FROM due) AND o.finished_at IS NULL AND least(o.next_attempt_at, o.due_at) <= now()
             FOR UPDATE SKIP LOCKED),
         claimed AS (
             UPDATE notification_outbox
             SET claim_id = ?, attempts = attempts + 1,
                 next_attempt_at = now() + CASE WHEN starts_with(channel, 'email:') THEN ?::bigint ELSE ?::bigint END * interval '1 second'
             WHERE id IN (SELECT id FROM free)
-            RETURNING id, request_id, coalesce(topic, event) AS event, channel, receiver, attempts, created_at)
+            RETURNING id, request_id, coalesce(topic, event) AS event, channel, receiver, attempts, created_at, actor_id)
         SELECT c.id, c.request_id, c.event, c.channel, c.receiver, c.attempts, sb_us(c.created_at) AS at,
                floor(extract(epoch FROM now() - c.created_at))::bigint AS age, r.type,
                coalesce(nullif(u.display_name, ''), u.email) AS requester_name, u.email AS requester_email, r.target_provider_type,
                r.effective_ref, r.target_keys, r.cluster_name, r.environment, r.environment_type, r.workflow_name,
+               r.not_before, r.corrects_id, actor.display_name AS actor_name, actor.email AS actor_email,
                CASE WHEN c.event = 'executed' AND r.type = 'patch' THEN j.note END AS note,
                CASE WHEN c.event IN ('executed', 'expiring') THEN )"_s +
                                  valuesExpireAt + uR"( END AS values_expire_at,
                (SELECT )"_s + quorumColumn +
                                  uR"( WHERE c.event = 'submitted') AS quorum, r.status
         FROM claimed c JOIN access_requests r ON r.id = c.request_id JOIN users u ON u.id = r.requester_id
-        LEFT JOIN sync_jobs j ON j.id = r.job_id
+        LEFT JOIN sync_jobs j ON j.id = r.job_id LEFT JOIN users actor ON actor.id = c.actor_id
         ORDER BY c.created_at)"_s;
 
     QJsonObject running;
@@ -65,9 +81,9 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
         QString::fromUtf8(QJsonDocument(running).toJson(QJsonDocument::Compact));
     std::vector<domain::Notification> notifications;
     for (const Row &row :
-         tx.query(claim, {jsonText(room.busyChannels), u'{' + room.lackingKinds.join(u',') + u'}',
-                          room.each, runningText, room.overall, claimId, lease.mail.count(),
-                          lease.call.count()}))
+         tx.query(claim, {jsonText(domain::notificationEventWords()), jsonText(room.busyChannels),
+                          u'{' + room.lackingKinds.join(u',') + u'}', room.each, runningText,
+                          room.overall, claimId, lease.mail.count(), lease.call.count()}))
         notifications.push_back(
             {.id = row.uuid("id"_L1),
              .event = domain::notificationEventFromWord(row.text("event"_L1)).value(),
@@ -90,7 +106,10 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
              .workflowName = row.text("workflow_name"_L1),
              .quorum = quorumFrom(row, row.text("status"_L1) == "pending"_L1),
              .note = row.text("note"_L1),
-             .valuesExpireAt = row.optionalTime("values_expire_at"_L1)});
+             .valuesExpireAt = row.optionalTime("values_expire_at"_L1),
+             .notBefore = row.optionalTime("not_before"_L1),
+             .correctsId = row.optionalUuid("corrects_id"_L1),
+             .actor = core::personText(row.text("actor_name"_L1), row.text("actor_email"_L1))});
     return notifications;
 }
 

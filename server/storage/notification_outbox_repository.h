@@ -37,6 +37,10 @@ struct DeliveryLease
 class NotificationOutboxRepository
 {
 public:
+    /// Adds a message that is no change of the request's status, for each channel. It may repeat an
+    /// earlier one. Only servers that know the topic deliver it.
+    void add(Transaction &tx, const QUuid &requestId, domain::NotificationEvent topic,
+             const QStringList &channels, const std::optional<QUuid> &actorId = {}) const;
     /// Claims due messages within `room` for the duration of `lease`, and counts the attempt. Other
     /// servers skip them. Messages with the fewest attempts come first, then the longest overdue.
     /// Claims one message per channel.

@@ -1,6 +1,7 @@
 sb_add_library(sb_api
     SOURCES
         gitops.cpp
+        later_text.cpp
         object_json.cpp
         provider_types.cpp
         quorum.cpp

@@ -64,6 +64,32 @@ struct Approval
     }
 };
 
+/// A question or an answer about a request. It is no vote.
+struct Comment
+{
+    QUuid id = {};
+    QUuid requestId = {};
+    QUuid authorId = {};
+    QString authorName = {};
+    QString authorEmail = {};
+    QString text = {};
+    core::Timestamp createdAt = {};
+
+    bool operator==(const Comment &) const = default;
+
+    static constexpr auto fields()
+    {
+        return FieldList{
+            field("id", &Comment::id).readable(),
+            field("request_id", &Comment::requestId).readable(),
+            field("author_id", &Comment::authorId).readable(),
+            field("author_name", &Comment::authorName).readable().computed(),
+            field("author_email", &Comment::authorEmail).readable().computed(),
+            field("text", &Comment::text).readable().requiredToCreate().ofLength(1, 4000),
+            field("created_at", &Comment::createdAt).readable()};
+    }
+};
+
 /// A random value that the agent makes. Nobody else sees it.
 struct GeneratedValue
 {
@@ -127,6 +153,12 @@ struct AccessRequest
     /// project and environment, if any.
     bool isOwned = false;
     std::optional<QUuid> jobId = {};
+    /// For a patch: nothing is written before this time.
+    std::optional<core::Timestamp> notBefore = {};
+    /// The request that was withdrawn for this one, and the other way round.
+    std::optional<QUuid> correctsId = {};
+    std::optional<QUuid> correctedById = {};
+    int commentCount = 0;
     QString rejectReason = {};
     QString failureReason = {};
     /// `unknown`: a patch has ended without a result, and an agent may have written its values.
@@ -154,6 +186,9 @@ struct AccessRequest
     /// Whether the caller can still cancel or reject the request. Not set in lists.
     std::optional<bool> mayCancel = {};
     std::optional<bool> mayReject = {};
+    /// Not set in lists, or by servers up to version 0.2.0.
+    std::optional<bool> mayCorrect = {};
+    std::optional<bool> mayComment = {};
     /// Codes for the voters. shared/model/request_warning.h has their texts.
     QStringList warnings = {};
     core::Timestamp expiresAt = {};
@@ -224,6 +259,10 @@ struct AccessRequest
                   field("kv_mount", &R::kvMount).readableIfSet(),
                   field("effective_ref", &R::effectiveRef).readable()),
             field("job_id", &R::jobId).readableIfSet(),
+            field("not_before", &R::notBefore).readableIfSet().creatable(),
+            field("corrects_id", &R::correctsId).readableIfSet().creatable(),
+            field("corrected_by_id", &R::correctedById).readableIfSet(),
+            field("comment_count", &R::commentCount).readableIfSet(),
             field("reject_reason", &R::rejectReason).readableIfSet(),
             field("failure_reason", &R::failureReason).readableIfSet(),
             field("outcome", &R::outcome).readableIfSet(),
@@ -238,6 +277,8 @@ struct AccessRequest
             field("may_decide", &R::mayDecide).readable().computed(),
             field("may_cancel", &R::mayCancel).readableIfSet().computed(),
             field("may_reject", &R::mayReject).readableIfSet().computed(),
+            field("may_correct", &R::mayCorrect).readableIfSet().computed(),
+            field("may_comment", &R::mayComment).readableIfSet().computed(),
             field("warnings", &R::warnings).readable().computed(),
             field("expires_at", &R::expiresAt).readable(),
             field("created_at", &R::createdAt).readable(),

@@ -63,6 +63,8 @@ struct PatchValue
     core::SecretBytes value = {};
     /// Set if the agent makes the value. `value` is not sent then.
     std::optional<api::GeneratedValue> generate = {};
+    /// In a correction: the server takes the value that the key has in the corrected request.
+    bool isKept = false;
 };
 
 /// An access request before it is submitted, without values. Only the fields that a requester

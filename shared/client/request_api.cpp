@@ -69,6 +69,8 @@ void writeValues(JsonWriter &json, const std::vector<PatchValue> &values)
     for (const PatchValue &value : values) {
         if (value.generate)
             writeGenerated(json.key(value.keyName), *value.generate);
+        else if (value.isKept)
+            json.key(value.keyName).beginObject().field(u"keep", true).endObject();
         else if (isText(value.value))
             json.key(value.keyName).utf8(viewOf(value.value));
         else
@@ -107,6 +109,19 @@ ApiCall readCall(const RequestDraft &draft, const QStringList &keys, const KeyTe
 
 } // namespace
 
+ApiError namingOldServer(ApiError error)
+{
+    const bool isAboutTime = isUnknownMember(error, u"not_before");
+    if (!isAboutTime && !isUnknownMember(error, u"corrects_id"))
+        return error;
+    error.error.details.clear();
+    error.error.message =
+        isAboutTime ? u"This server is too old to write a change later. Nothing was requested."_s
+                    : u"This server is too old for corrections. Withdraw the request, and create a "
+                      "new one."_s;
+    return error;
+}
+
 RequestApi::RequestApi(const PeopleApi &people)
     : list(people,
            [](const RequestFilter &filter, const PageRequest &page) {
@@ -131,6 +146,12 @@ RequestApi::RequestApi(const PeopleApi &people)
              [](const QUuid &id, const KeyText &key) {
                  return creation(contract::pathOf(routes::requestCancel, id), key, "{}"_ba);
              }),
+      comments(people, callAt(routes::requestComments)),
+      comment(people,
+              [](const QUuid &id, const QString &text, const KeyText &key) {
+                  return creation(contract::pathOf(routes::requestComments, id), key,
+                                  api::creationBody(api::Comment{.text = text}));
+              }),
       m_people(people)
 {}
 

@@ -29,6 +29,10 @@ struct ApprovalVote
     std::optional<int> seenApprovals = {};
 };
 
+/// Replaces the error of a server that does not know `not_before` or `corrects_id` with one that
+/// says so. Returns other errors as they are.
+[[nodiscard]] ApiError namingOldServer(ApiError error);
+
 class RequestApi
 {
 public:
@@ -57,6 +61,9 @@ public:
     /// The text is the reason.
     const Method<api::AccessRequest, QUuid, QString, KeyText> reject;
     const Method<api::AccessRequest, QUuid, KeyText> cancel;
+    /// Oldest first. Servers up to version 0.2.0 return 404.
+    const Method<Page<api::Comment>, QUuid> comments;
+    const Method<api::Comment, QUuid, QString, KeyText> comment;
 
 private:
     void goOnWithTimeline(const QUuid &id, Page<api::TimelineEvent> soFar, QObject *context,

@@ -94,6 +94,7 @@ inline constexpr char request[] = "/api/v1/requests/{id}";
 inline constexpr char requestApprove[] = "/api/v1/requests/{id}/approve";
 inline constexpr char requestReject[] = "/api/v1/requests/{id}/reject";
 inline constexpr char requestCancel[] = "/api/v1/requests/{id}/cancel";
+inline constexpr char requestComments[] = "/api/v1/requests/{id}/comments";
 inline constexpr char requestExplain[] = "/api/v1/requests/{id}/explain";
 inline constexpr char requestTimeline[] = "/api/v1/requests/{id}/timeline";
 inline constexpr char requestWraps[] = "/api/v1/requests/{id}/wraps";

@@ -104,6 +104,46 @@ private Q_SLOTS:
         QVERIFY(seen(u"developer"_s, show).contains("executed"));
     }
 
+    void aQuestionLeadsToACorrectionThatIsWrittenAtItsTime()
+    {
+        const SbctlRun asked =
+            m_bench->run(u"developer"_s,
+                         u"request patch file talk --value-stdin KEPT --generate WRONG --generate "
+                         u"PIN --length 8 --not-before 2h "
+                         "--justification test -o json"_s.split(u' '),
+                         "tulip");
+        const QString first = asked.json()[u"id"].toString();
+        QVERIFY(seen(u"approver"_s, u"request comment %1 --text Why?"_s.arg(first))
+                    .contains("no vote"));
+        const QByteArray shown = seen(u"developer"_s, u"request show "_s + first);
+        QVERIFY2(shown.contains("  | Why?") && shown.contains("not before"), shown.constData());
+        QVERIFY(piped(u"developer"_s, u"request comments "_s + first).contains("Why?"));
+        QVERIFY(seen(u"approver"_s, u"request approve "_s + first)
+                    .contains("writes the new values on "));
+        const QString correct = u"request correct %1 "_s.arg(first);
+        for (const auto &[options, why] :
+             {std::pair(u"--secret mine"_s, "cannot move to another secret"),
+              std::pair(u"--not-before 22"_s, "Enter a time such as"),
+              std::pair(u"--not-before 31d"_s, "at most 30 days"),
+              std::pair(u"--without NONE"_s, "has no key")}) {
+            const SbctlRun refused =
+                m_bench->run(u"developer"_s, QString(correct + options).split(u' '));
+            QVERIFY2(refused.exitCode != 0 && refused.error.contains(why),
+                     refused.error.constData());
+        }
+        const auto second = QJsonDocument::fromJson(
+            piped(u"developer"_s, correct + u"--without WRONG --not-before 4s -o json"_s));
+        carryOut(second[u"id"].toString());
+        QFile file(m_bench->programs.filePath(u"talk"_s));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QVERIFY(file.fileTime(QFile::FileModificationTime) >=
+                QDateTime::fromString(second[u"not_before"].toString(), Qt::ISODate));
+        const QJsonDocument written = QJsonDocument::fromJson(file.readAll());
+        QCOMPARE(written[u"KEPT"], u"tulip"_s);
+        QCOMPARE(written[u"PIN"].toString().size(), 8);
+        QVERIFY(written[u"WRONG"].isUndefined());
+    }
+
     void twoGroupsApproveAChange()
     {
         const auto shows = [](const QByteArray &out, const char *text) {

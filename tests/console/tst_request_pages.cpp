@@ -1,4 +1,5 @@
 // The pages Inbox and Requests show what matters, and their notices stay true.
+#include "console/dialogs/comment_dialog.h"
 #include "console/look/moment_text.h"
 #include "console/pages/inbox_page.h"
 #include "console/pages/requests_page.h"
@@ -285,32 +286,56 @@ private Q_SLOTS:
         QCOMPARE(selectedId(page), old);
     }
 
-    void aSentRequestCanBeEditedForAMinute()
+    void aQuestionIsAnsweredAndTheRequestCorrected()
     {
         ConsoleBench bench;
         bench.signIn(u"developer"_s);
+        QStringList told;
+        connect(&bench.console().notifier(), &Notifier::told, this,
+                [&](const DesktopNotice &notice) { told.append(notice.title); });
         auto *page = bench.page<RequestsPage>(u"requests"_s);
         sendForm(fillForm(bench, page));
         const QString first = core::toText(page->detail().shownId());
-        ConsoleBench::click(noticeButton(page));
+        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isLive(); }));
+        QCOMPARE(bench.broker
+                     .post(u"/api/v1/requests/%1/comments"_s.arg(first), u"approver"_s,
+                           R"({"text":"<b>Why</b> now?"})")
+                     .status,
+                 201);
+        const auto *comments = ConsoleBench::child<QWidget>(page, u"comments"_s);
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return comments->findChild<TextBlock *>() && told.size() == 1; }));
+        QCOMPARE(comments->findChild<TextBlock *>()->toPlainText(), u"<b>Why</b> now?"_s);
+        QVERIFY(told.front().endsWith(u"commented on a request"_s));
+        clickOn(page, u"comment"_s);
+        auto *answer = bench.dialog<CommentDialog>();
+        QTest::keyClicks(ConsoleBench::child<QPlainTextEdit>(answer, u"text"_s), u"It can wait."_s);
+        clickOn(answer, u"send"_s);
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return comments->findChildren<TextBlock *>().size() == 2; }));
+
+        clickOn(page, u"again"_s);
         auto *dialog = bench.dialog<SubmitRequestDialog>();
-        QCOMPARE(bench.broker.statusOf(first), u"cancelled"_s);
-        QCOMPARE(dialog->keys().values()->front().value.view(), "tulip");
         QTest::keyClick(dialog->focusWidget(), Qt::Key_E);
+        test::typeInto(dialog, u"notBefore"_s, u"tomorrow 22"_s);
+        clickOn(dialog, u"send"_s);
+        QCOMPARE(bench.broker.statusOf(first), u"pending"_s);
+        QTest::keyClicks(ConsoleBench::child<QLineEdit>(dialog, u"notBefore"_s), u":00"_s);
         sendForm(dialog);
-        QCOMPARE(bench.broker.value("SELECT justification || target_keys::text FROM "
-                                    "access_requests WHERE status = 'pending'"),
-                 u"rotate[\"PASSWORD\"]"_s);
-        const auto mayEdit = [page] { return page->notices().shown().action.contains(u"edit"_s); };
-        QVERIFY(mayEdit());
-        auto *time = ConsoleBench::child<QTimer>(page, u"editTime"_s);
-        QCOMPARE(time->interval(), 60'000);
-        time->start(0);
-        QTRY_VERIFY(!mayEdit());
-        sendForm(fillForm(bench, page));
-        QVERIFY(mayEdit());
-        bench.session().lock();
-        QVERIFY(!mayEdit());
+        QCOMPARE(bench.broker.value("SELECT justification || key_name || byte_length FROM "
+                                    "access_requests r JOIN secret_wraps "
+                                    "ON request_id = r.id WHERE status = 'pending'"),
+                 u"rotatePASSWORD5"_s);
+        const QDateTime time(QDate::currentDate().addDays(1), {22, 0});
+        QCOMPARE(page->detail().request().notBefore.value().seconds(), time.toSecsSinceEpoch());
+        QVERIFY(ConsoleBench::child<QLabel>(page, u"later"_s)->text().contains(u" 22:00 "_s));
+        bench.broker.approve(core::toText(page->detail().shownId()));
+        QVERIFY(
+            ConsoleBench::waitFor([&] { return page->detail().outcome().contains(u" 22:00 "_s); }));
+        clickOn(page, u"otherRequest"_s);
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return page->detail().outcome().endsWith(u"with a corrected request."_s); }));
+        QCOMPARE(core::toText(page->detail().shownId()), first);
     }
 
     void valuesThatWaitAreOnTop()

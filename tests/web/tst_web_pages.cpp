@@ -4,6 +4,7 @@
 #include "tests/architecture/source_tree.h"
 #include "tests/support/authenticator_app.h"
 #include "tests/support/notified_workflows.h"
+#include "tests/web/scenes.h"
 #include "tests/web/visitor.h"
 #include "tests/web/web_bench.h"
 
@@ -52,6 +53,7 @@ private Q_SLOTS:
     void anotherOriginCannotUseTheCookie();
     void formWritesTypedPastedAndRandomValues();
     void alphabetAndStoreAreNeverOutOfSight();
+    void questionLeadsToALaterChange();
     void formOutlivesTheSession();
     void providerSignsInAndProvesInAnotherTab();
     void tabsShareSignInAndSignOut();
@@ -424,11 +426,11 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     QCOMPARE(broker().count("access_requests"), before + 1);
     person.look(u"own-request"_s);
 
-    person.press(u"Edit…"_s);
-    person.press(u"Withdraw and edit"_s);
+    person.press(u"Correct…"_s);
     person.type(u"Justification"_s, u"typo"_s);
-    person.press(u"Create request"_s);
-    person.see(u"1 approval is needed."_s);
+    person.look(u"correction"_s);
+    person.press(u"Correct request"_s);
+    person.see(u"Show the request that this corrects"_s);
     approveShown();
     person.see(u"An agent has written 3 values."_s);
     const QJsonObject written = m_bench->secret(u"shop/staging/mailer"_s);
@@ -455,13 +457,19 @@ void TestWebPages::alphabetAndStoreAreNeverOutOfSight()
                         QJsonObject{{u"PIN"_s, QJsonObject{{u"generate"_s, digits}}}});
     visit(u"developer"_s, u"/requests/"_s + id);
     person.see(u"8 characters of “0123456789”"_s);
-    person.press(u"Edit…"_s);
-    person.press(u"Withdraw and edit"_s);
+    person.press(u"Correct…"_s);
     person.see(u"creates the value from “0123456789”"_s);
-    person.press(u"Create request"_s);
+    person.press(u"Correct request"_s);
     person.see(u"8 characters of “0123456789”"_s);
     person.open(m_bench->directUrl + u"/new?ref=shop/prod/db&provider=vault&cluster=dev-1"_s);
     person.expect(u"front.querySelector('[name=cluster]').checkVisibility()"_s);
+}
+
+void TestWebPages::questionLeadsToALaterChange()
+{
+    const QString id = m_bench->submit(u"developer"_s, u"shop/prod/db"_s, oneValue);
+    visit(u"developer"_s, u"/requests/"_s + id);
+    test::answerAndPostpone(*m_person, broker(), id);
 }
 
 void TestWebPages::formOutlivesTheSession()

@@ -83,6 +83,24 @@ private Q_SLOTS:
                  "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE="_ba);
     }
 
+    void timeCorrectionAndCommentAreNamed()
+    {
+        Notification told = aNotification();
+        told.event = domain::NotificationEvent::Commented;
+        told.actor = u"Bo <b>"_s;
+        told.notBefore = core::Timestamp::fromSeconds(1'700'000'000);
+        told.correctsId = told.id;
+        const QString lines = u"Comment by: Bo <b>\nNot before: 2023-11-14 22:13 UTC\n"_s;
+        const QString mail = notify::mailTextOf(told, {});
+        QVERIFY2(mail.contains(u"has a new comment.\n\n"_s + lines), qPrintable(mail));
+        QVERIFY(mail.contains(u"Corrects the request: "_s) &&
+                mail.contains(u"Answer: sbctl request comment"_s));
+        QVERIFY(notify::slackBodyOf(told, {}).contains(R"(22:13 UTC\nComment by: Bo &lt;b&gt;)"));
+        const QJsonValue data = QJsonDocument::fromJson(notify::webhookBodyOf(told, {}))[u"data"];
+        QCOMPARE(data[u"not_before"], u"2023-11-14T22:13:20Z"_s);
+        QCOMPARE(QUuid(data[u"corrects_id"].toString()), told.id);
+    }
+
     /// Computed with another program. Receivers are configured with these secrets, so they must not
     /// change.
     void eachReceiverHasASecretOfItsOwn()

@@ -31,10 +31,13 @@ const std::map<QByteArray, BodyOf> &bodies()
     std::vector<BodyMember> patch = target;
     patch.push_back({"key_values", K::Object});
     patch.push_back({"key_values_b64", K::Object});
+    patch.push_back({"not_before"});
+    patch.push_back({"corrects_id", K::Uuid});
     std::vector<BodyMember> read = target;
     read.push_back({"target_keys", K::List});
     std::vector<BodyMember> simulated = read;
     simulated.push_back({"type"});
+    read.push_back({"corrects_id", K::Uuid});
     const QJsonObject asked{{u"target_provider_type"_s, u"file"_s},
                             {u"target_secret_ref"_s, u"app/db"_s},
                             {u"justification"_s, u"because"_s}};
@@ -144,6 +147,8 @@ const std::map<QByteArray, BodyOf> &bodies()
         {"POST /api/v1/requests/{id}/reject",
          {{{"approver_id"}, {"reason", K::Text, true}}, {{u"reason"_s, u"no"_s}}}},
         {"POST /api/v1/requests/{id}/cancel", {{{"actor_id"}}, {}, false, true}},
+        {"POST /api/v1/requests/{id}/comments",
+         {{{"text", K::Text, true}}, {{u"text"_s, u"why?"_s}}}},
         {"POST /api/v1/workflows", {named(workflow, true), {{u"name"_s, u"strict"_s}}}},
         {"PUT /api/v1/workflows/{id}", {workflow, workflowValues}},
         {"POST /api/v1/policies",

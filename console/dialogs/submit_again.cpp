@@ -1,0 +1,53 @@
+// The part of SubmitRequestDialog that begins with an earlier request.
+#include "console/dialogs/submit_request_dialog.h"
+#include "console/look/moment_text.h"
+#include "console/look/text_style.h"
+#include "shared/api/later_text.h"
+#include "shared/core/uuid_text.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+void SubmitRequestDialog::startWith(const api::AccessRequest &earlier)
+{
+    clearFields();
+    m_patch->setChecked(earlier.isPatch());
+    m_read->setChecked(!earlier.isPatch());
+    m_secret->setText(earlier.targetSecretRef);
+    m_justification->setPlainText(earlier.justification);
+    fillPlace({.provider = earlier.targetProviderType,
+               .options = earlier.targetProviderConfig,
+               .cluster = earlier.clusterName.value_or(QString()),
+               .project = earlier.projectId ? core::toText(*earlier.projectId) : QString(),
+               .environment = earlier.environment.value_or(QString())});
+    if (earlier.isPatch()) {
+        m_values->setKeys(earlier.targetKeys);
+        m_values->setGenerated(earlier.generatedValues);
+    } else {
+        m_names->setPlainText(earlier.targetKeys.join(u'\n'));
+    }
+    if (earlier.mayCorrect.value_or(false))
+        makeCorrection(earlier);
+    else
+        m_later->setTime(api::waitsUntil(earlier, currentTime()));
+    if (!earlier.isPatch() || !m_values->focusMissingValue())
+        m_justification->setFocus();
+}
+
+void SubmitRequestDialog::makeCorrection(const api::AccessRequest &earlier)
+{
+    m_corrected = earlier.id;
+    m_later->setTime(earlier.notBefore);
+    m_values->keepValues();
+    setHeading(tr("Correct request"));
+    sendButton().setText(tr("&Correct request"));
+    QLabel *effect =
+        makeLabel(TextRole::Body,
+                  tr("A new request replaces the first one, and needs its own approvals."), this);
+    effect->setWordWrap(true);
+    column().insertWidget(1, effect);
+    m_justification->moveCursor(QTextCursor::End);
+}
+
+} // namespace sb::console

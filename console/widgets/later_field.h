@@ -1,0 +1,40 @@
+// Field for the time before which nothing is written. It says how it has understood the text.
+#pragma once
+
+#include "shared/core/result.h"
+#include "shared/core/timestamp.h"
+
+#include <optional>
+
+#include <QLabel>
+#include <QLineEdit>
+
+namespace sb::console {
+
+class LaterField : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit LaterField(QWidget *parent = nullptr);
+
+    [[nodiscard]] QLineEdit &input() { return *m_input; }
+
+    void setTime(const std::optional<core::Timestamp> &time);
+
+    /// Returns the time that the field shows, or none if it is empty. So `22:00` does not become
+    /// tomorrow's while the form is open.
+    [[nodiscard]] const core::Result<std::optional<core::Timestamp>> &time() const
+    {
+        return m_time;
+    }
+
+private:
+    void read();
+
+    QLineEdit *m_input;
+    QLabel *m_meaning;
+    core::Result<std::optional<core::Timestamp>> m_time;
+};
+
+} // namespace sb::console

@@ -1,0 +1,27 @@
+// The field for the time before which nothing is written, in the reader's clock.
+import {h} from './dom.js';
+import {Slip, field} from './forms.js';
+
+/** @param {Date} time */
+function localText(time) {
+  return new Date(time.getTime() - time.getTimezoneOffset() * 60000).toISOString().slice(0, 16);
+}
+
+/** @param {string} [first] */
+export function laterField(first) {
+  const firstText = first ? localText(new Date(first)) : '';
+  const input = h('input', {type: 'datetime-local', name: 'not-before', value: firstText});
+  return {
+    input,
+    element: h('div', {class: 'for-values'}, field('Not before', input, 'Optional, by your clock. Leave empty to write right after the approval.')),
+    read() {
+      // Half a time has no value, and must not count as none.
+      if (input.validity.badInput) throw new Slip(input, 'Enter the day and the time, or clear both.');
+      if (!input.value) return undefined;
+      if (input.value === firstText) return first;
+      const time = new Date(input.value);
+      if (Number.isNaN(time.getTime()) || localText(time) !== input.value) throw new Slip(input, 'Your clock has no such time. Enter another one.');
+      return time.toISOString();
+    },
+  };
+}

@@ -1,0 +1,79 @@
+#include "server/domain/request_talk.h"
+
+#include "server/domain/approval_rules.h"
+#include "server/domain/permission_rules.h"
+#include "server/domain/request_state.h"
+#include "server/domain/scope_match.h"
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+
+namespace {
+
+bool hasEnded(const AccessRequest &request)
+{
+    return !request.isPending() && request.status != RequestStatus::Approved;
+}
+
+} // namespace
+
+core::Result<void> checkMayComment(const AccessRequest &request, const Identity &actor)
+{
+    const bool isRequester = checkMayCancel(request, actor) && checkActsAsRequester(actor);
+    if (!isRequester && !checkIsVoter(actor, request))
+        return failure(ErrorCode::Forbidden,
+                       u"Only the requester and those who may vote can comment on a request."_s);
+    if (hasEnded(request))
+        return failure(ErrorCode::NotPending,
+                       u"This request has ended, so it takes no more comments."_s);
+    return {};
+}
+
+core::Result<void> checkMayCorrect(const AccessRequest &request, bool isOverdue,
+                                   const Identity &actor)
+{
+    if (!checkMayCancel(request, actor))
+        return failure(ErrorCode::Forbidden, u"Only the requester can correct a request."_s);
+    if (auto carried = checkActsAsRequester(actor); !carried)
+        return carried;
+    if (request.correctedById)
+        return failure(ErrorCode::NotPending,
+                       u"This request was already corrected. Correct the new one: %1."_s.arg(
+                           request.correctedById->toString(QUuid::WithoutBraces)));
+    if (hasEnded(request) || isOverdue)
+        return failure(ErrorCode::NotPending,
+                       u"This request has ended, so it cannot be corrected. Create a new one."_s);
+    return {};
+}
+
+core::Result<void> checkMayKeep(const AccessRequest &corrected, const AccessRequest &correction,
+                                const QString &pointer)
+{
+    if (placeOf(corrected).location == placeOf(correction).location)
+        return {};
+    return failure(ErrorCode::InvalidValue,
+                   u"A value cannot move to another secret. Enter it again."_s, pointer);
+}
+
+core::Result<void> checkNotBefore(const api::AccessRequest &request, core::Timestamp now)
+{
+    constexpr qint64 secondsOfDay = 24LL * 3600;
+    const auto refuse = [](const QString &why) {
+        return failure(ErrorCode::InvalidValue, why, u"/not_before"_s);
+    };
+    if (!request.notBefore)
+        return {};
+    if (!request.isPatch())
+        return refuse(u"Only a change can wait for a time."_s);
+    if (*request.notBefore <= now)
+        return refuse(u"This time has passed. Name a later one, or none."_s);
+    if (*request.notBefore > now.plusSeconds(mostDaysAhead * secondsOfDay))
+        return refuse(
+            u"A change can wait for at most %1 days. Name an earlier time."_s.arg(mostDaysAhead));
+    return {};
+}
+
+} // namespace sb::domain

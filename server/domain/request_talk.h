@@ -1,0 +1,33 @@
+// Rules for comments, corrections and later changes.
+#pragma once
+
+#include "server/domain/access_request.h"
+#include "server/domain/identity.h"
+#include "shared/core/result.h"
+
+namespace sb::domain {
+
+/// For each person, so that nobody can use up the room for the other side's answer.
+constexpr int mostCommentsEach = 20;
+/// The server stores the values until then.
+constexpr qint64 mostDaysAhead = 30;
+
+/// The requester and those who may vote can comment while the request is pending or approved.
+/// Fails with 403 forbidden or 409 not_pending.
+core::Result<void> checkMayComment(const AccessRequest &request, const Identity &actor);
+
+/// Only the requester can correct a request, while it is pending or approved. Fails with 403, or
+/// with 409 not_pending. Does not check whether an agent has begun (checkCanBeEnded).
+core::Result<void> checkMayCorrect(const AccessRequest &request, bool isOverdue,
+                                   const Identity &actor);
+
+/// A value stays only at its secret. Whoever holds the requester's login need not know the value,
+/// and could otherwise send it to a secret that they can read. Fails with 422 invalid_value at
+/// `pointer`.
+core::Result<void> checkMayKeep(const AccessRequest &corrected, const AccessRequest &correction,
+                                const QString &pointer);
+
+/// Fails with 422 invalid_value at `/not_before`.
+core::Result<void> checkNotBefore(const api::AccessRequest &request, core::Timestamp now);
+
+} // namespace sb::domain

@@ -1,0 +1,23 @@
+#pragma once
+
+#include "server/http/request.h"
+#include "server/http/response.h"
+#include "server/services/request_comments.h"
+
+namespace sb::handlers {
+
+class RequestCommentHandler
+{
+public:
+    /// `comments` must outlive the handler.
+    explicit RequestCommentHandler(const services::RequestComments &comments) : m_comments(comments)
+    {}
+
+    [[nodiscard]] http::Response add(const http::Request &request) const;
+    [[nodiscard]] http::Response list(const http::Request &request) const;
+
+private:
+    const services::RequestComments &m_comments;
+};
+
+} // namespace sb::handlers

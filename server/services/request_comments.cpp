@@ -1,0 +1,59 @@
+#include "server/services/request_comments.h"
+
+#include "server/domain/key_rules.h"
+#include "server/domain/request_talk.h"
+#include "server/services/request_audit.h"
+#include "server/services/request_visibility.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+Result<api::Comment> RequestComments::add(const domain::CallContext &call, const QUuid &requestId,
+                                          const QString &text) const
+{
+    static const QString action = u"request.comment"_s;
+    if (const auto readable = domain::checkJustification(text, true, u"/text"_s); !readable)
+        return failure(readable);
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::Comment>> {
+        const domain::Identity &author = call.actor;
+        const auto request = ifVisible(m_requests.findForUpdate(tx, requestId), author);
+        if (!request)
+            return failure(request);
+        if (const auto may = domain::checkMayComment(*request, author); !may)
+            return auditedRefusal(may.error(), action, requestResource(requestId), requestId);
+        if (m_comments.countOf(tx, requestId, author.id) >= domain::mostCommentsEach)
+            return failure(
+                core::ErrorCode::WrongState,
+                u"You have written %1 comments on this request, which is the limit."_s.arg(
+                    domain::mostCommentsEach));
+        api::Comment comment{.id = QUuid::createUuid(),
+                             .requestId = requestId,
+                             .authorId = author.id,
+                             .authorName = author.name.isEmpty() ? author.email : author.name,
+                             .authorEmail = author.email,
+                             .text = text};
+        comment.createdAt = m_comments.insert(tx, comment);
+        m_outbox.add(tx, requestId, domain::NotificationEvent::Commented,
+                     m_comments.channelsToTell(tx, comment), author.id);
+        // The audit trail leaves the server and cannot be changed, so it gets no free text.
+        AuditEvent event =
+            requestEvent(action, requestId, {{u"comment_id"_s, core::toText(comment.id)}});
+        return Audited<api::Comment>(std::move(comment), std::move(event));
+    });
+}
+
+Result<std::vector<api::Comment>> RequestComments::list(const domain::CallContext &call,
+                                                        const QUuid &requestId) const
+{
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<std::vector<api::Comment>> {
+        if (const auto request = ifVisible(m_requests.find(tx, requestId), call.actor); !request)
+            return failure(request);
+        return m_comments.listByRequest(tx, requestId);
+    });
+}
+
+} // namespace sb::services

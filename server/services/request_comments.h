@@ -1,0 +1,31 @@
+// Questions and answers about a request. They decide nothing.
+#pragma once
+
+#include "server/services/unit_of_work.h"
+#include "server/storage/access_request_repository.h"
+#include "server/storage/comment_repository.h"
+#include "server/storage/notification_outbox_repository.h"
+
+namespace sb::services {
+
+class RequestComments
+{
+public:
+    explicit RequestComments(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+
+    /// Adds a comment, and a message to the other side. Returns NotFound, Forbidden, NotPending,
+    /// InvalidValue, or WrongState if the caller has written too many.
+    [[nodiscard]] core::Result<api::Comment> add(const domain::CallContext &call,
+                                                 const QUuid &requestId, const QString &text) const;
+    /// For everybody who may see the request. Oldest first.
+    [[nodiscard]] core::Result<std::vector<api::Comment>> list(const domain::CallContext &call,
+                                                               const QUuid &requestId) const;
+
+private:
+    const UnitOfWork &m_unitOfWork;
+    storage::AccessRequestRepository m_requests;
+    storage::CommentRepository m_comments;
+    storage::NotificationOutboxRepository m_outbox;
+};
+
+} // namespace sb::services

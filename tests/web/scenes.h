@@ -1,0 +1,13 @@
+// Longer steps of tst_web_pages. They share its server and browser, whose start takes seconds.
+#pragma once
+
+#include "tests/support/broker_bench.h"
+#include "tests/web/visitor.h"
+
+namespace sb::test {
+
+/// The requester, who has the page of a pending change open, answers a question and corrects the
+/// request to a later time.
+void answerAndPostpone(Visitor &person, BrokerBench &broker, const QString &id);
+
+} // namespace sb::test
