@@ -31,6 +31,9 @@ NameField::NameField(const QString &placeholder, const QString &name, QWidget *p
 void NameField::offer(const std::vector<NameDirectory::Entry> &entries)
 {
     const QString typed = currentText();
+    const std::optional<QUuid> before = value();
+    // Names arrive at any time. That is no input, which would remove the error at the field.
+    QSignalBlocker quiet(this);
     clear();
     for (const auto &[id, name] : entries) {
         addItem(oneLine(name), id);
@@ -39,6 +42,9 @@ void NameField::offer(const std::vector<NameDirectory::Entry> &entries)
     setCurrentIndex(findText(typed));
     if (currentIndex() < 0)
         setEditText(typed);
+    quiet.unblock();
+    if (value() != before)
+        Q_EMIT editTextChanged(currentText());
 }
 
 void NameField::choose(const NameDirectory::Entry &entry)

@@ -1,5 +1,6 @@
 // Jobs of administrators that one form does from beginning to end.
 #include "console/dialogs/confirm_dialog.h"
+#include "console/dialogs/name_field.h"
 #include "console/dialogs/once_dialog.h"
 #include "console/dialogs/submit_request_dialog.h"
 #include "console/pages/object_page.h"
@@ -40,6 +41,14 @@ void typePart(QComboBox *list, const QString &entry, const QString &part)
     QTest::keyClicks(list, part);
     QWidget *popup = list->completer()->popup();
     QTest::keyClick(popup->isVisible() ? popup : list, Qt::Key_Return);
+}
+
+/// Returns how much higher the form is than its content, after all pending layouts.
+int spareHeightOf(QWidget *dialog)
+{
+    QCoreApplication::processEvents();
+    const auto *area = dialog->findChild<console::FormArea *>();
+    return area->height() - area->heightNeeded(area->width());
 }
 
 void chooseEntry(QWidget *dialog, const QString &name, const QString &entry)
@@ -198,7 +207,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleBench::child<QLabel>(&dialog, u"fault-rare"_s)->isVisible());
     }
 
-    void theOnlyMatchIsTaken()
+    void theOnlyMatchIsTakenAndLeavesNoHole()
     {
         ConsoleBench bench;
         bench.broker.addUser(u"joann"_s);
@@ -216,8 +225,17 @@ private Q_SLOTS:
         // A whole address means one person only.
         typePart(user, u"joann@example.org"_s, u"ann@example.org"_s);
         QCOMPARE(user->currentText(), u"ann@example.org"_s);
+        const auto *fault = ConsoleBench::child<QLabel>(dialog, u"fault-user_id"_s);
+        clickOn(dialog, u"send"_s);
+        // Names that arrive late leave the error where it is.
+        ConsoleBench::child<console::NameField>(dialog, u"user_id"_s)
+            ->offer({{bench.broker.idOf(u"joann"_s), u"joann@example.org"_s}});
+        QVERIFY(fault->isVisible());
+        QTRY_COMPARE(spareHeightOf(dialog), 0);
         typePart(user, u"joann@example.org"_s, u"jo"_s);
         QVERIFY(comesToSay(dialog, u"joann@example.org can "_s));
+        QVERIFY(!fault->isVisible());
+        QTRY_COMPARE(spareHeightOf(dialog), 0);
         // The Enter that has completed the name has granted nothing.
         QCOMPARE(bench.broker.count("user_roles WHERE scope <> '{}'"), 0);
         QTest::keyClick(user, Qt::Key_Return);
