@@ -46,7 +46,8 @@ QStringList labelsFrom(const QString &text)
     return labels;
 }
 
-std::vector<Fact> secretFacts(const DiscoveredSecret &secret, const NameOf &nameOf)
+std::vector<Fact> secretFacts(const DiscoveredSecret &secret, const NameOf &nameOf,
+                              bool isProduction)
 {
     // A small window shows only the first ones without scrolling.
     return {{tr("Secret"), secret.secretRef, true},
@@ -56,7 +57,8 @@ std::vector<Fact> secretFacts(const DiscoveredSecret &secret, const NameOf &name
             {tr("Cluster"), secret.clusterName},
             {tr("KV mount"), mountOf(secret)},
             {tr("Project"), secret.projectId ? nameOf(*secret.projectId) : QString()},
-            {tr("Environment"), secret.environment.value_or(QString())},
+            {tr("Environment"), (isProduction ? tr("%1 (production)") : u"%1"_s)
+                                    .arg(secret.environment.value_or(QString()))},
             {tr("Labels"), labelsText(secret.labels).replace(u", "_s, u"\n"_s)},
             // That of a file is its time of change, as a long number.
             {tr("Version"), secret.providerType == "file"_L1 ? QString() : secret.version},
@@ -135,12 +137,20 @@ private:
     Record<DiscoveredSecret> record()
     {
         const NameOf nameOf = std::cref(names());
+        const auto isProduction = [this](const DiscoveredSecret &secret) {
+            return names().isProduction(secret.projectId.value_or(QUuid()),
+                                        secret.environment.value_or(QString()));
+        };
         Record<DiscoveredSecret> record{
             .one = tr("secret"),
             .many = tr("secrets"),
-            .columns = secretColumns(nameOf),
+            .columns = secretColumns(nameOf, isProduction),
             .title = &DiscoveredSecret::secretRef,
-            .facts = [=](const DiscoveredSecret &secret) { return secretFacts(secret, nameOf); },
+            .facts =
+                [=](const DiscoveredSecret &secret) {
+                    return secretFacts(secret, nameOf, isProduction(secret));
+                },
+            .names = {NameDirectory::Kind::Environments},
             .list =
                 [this](const client::PageRequest &page, QObject *caller,
                        client::PeopleCallback<client::Page<DiscoveredSecret>> done) {
@@ -238,8 +248,13 @@ private:
 
 } // namespace
 
-std::vector<Column<DiscoveredSecret>> secretColumns(const NameOf &projectName)
+std::vector<Column<DiscoveredSecret>>
+secretColumns(const NameOf &projectName,
+              const std::function<bool(const DiscoveredSecret &)> &isProduction)
 {
+    const auto environment = [](const DiscoveredSecret &row) {
+        return row.environment.value_or(QString());
+    };
     Column<DiscoveredSecret> provider =
         textColumn(u"provider"_s, tr("Provider"), 88, &DiscoveredSecret::providerType);
     provider.rank = 1;
@@ -269,8 +284,17 @@ std::vector<Column<DiscoveredSecret>> secretColumns(const NameOf &projectName)
          .width = 104},
         {.id = u"environment"_s,
          .title = tr("Environment"),
-         .text = [](const DiscoveredSecret &row) { return row.environment.value_or(QString()); },
-         .width = 104},
+         .text =
+             [=](const DiscoveredSecret &row) {
+                 return isProduction(row) ? tr("Production") : environment(row);
+             },
+         .width = 104,
+         .toolTip = environment,
+         .exact = environment,
+         .tone =
+             [=](const DiscoveredSecret &row) {
+                 return isProduction(row) ? Tone::Production : Tone::Neutral;
+             }},
         {.id = u"status"_s,
          .title = tr("Status"),
          .text =

@@ -12,7 +12,8 @@ namespace {
 constexpr int pageSize = 1000;
 
 /// Returns true if the value is new.
-template <typename T> bool putName(QHash<QUuid, T> &known, const QUuid &id, const T &value)
+template <typename Key, typename T>
+bool putName(QHash<Key, T> &known, const Key &id, const T &value)
 {
     const auto before = known.constFind(id);
     if (before != known.constEnd() && *before == value)
@@ -169,10 +170,25 @@ void NameDirectory::fetch(Kind kind, const client::PageRequest &page)
         apis.agents.list(page, context, receiving<api::Agent>(kind, plain, again));
         break;
     case Kind::Environments:
-        apis.projects.allEnvironments(page, context,
-                                      receiving<api::Environment>(kind, plain, again));
+        apis.projects.allEnvironments(
+            page, context,
+            receiving<api::Environment>(
+                kind, std::bind_front(&NameDirectory::noteEnvironment, this), again));
         break;
     }
+}
+
+QString NameDirectory::noteEnvironment(const api::Environment &environment)
+{
+    if (putName(m_isProduction, std::pair(environment.projectId, environment.name),
+                environment.type == api::EnvironmentType::Prod))
+        m_hasNews = true;
+    return environment.name;
+}
+
+bool NameDirectory::isProduction(const QUuid &projectId, const QString &environment) const
+{
+    return m_isProduction.value({projectId, environment});
 }
 
 void NameDirectory::clear()
@@ -184,6 +200,7 @@ void NameDirectory::clear()
     m_learned.clear();
     m_workflows.clear();
     m_roles.clear();
+    m_isProduction.clear();
     m_grants.reset();
     m_workflowOfPolicy.clear();
 }

@@ -58,6 +58,8 @@ public:
     /// Returns the names of environments as choices for a field, each once. Several projects may
     /// have an environment of the same name.
     [[nodiscard]] std::vector<std::pair<QString, QString>> environmentChoices() const;
+    /// False until `refresh(Kind::Environments)` has fetched the environment.
+    [[nodiscard]] bool isProduction(const QUuid &projectId, const QString &environment) const;
 
 Q_SIGNALS:
     void changed();
@@ -68,6 +70,8 @@ private:
     void fetch(Kind kind, const client::PageRequest &page);
     CallSlot &slotOf(Kind kind);
     void sortGrantsByUser();
+    /// Returns its name.
+    QString noteEnvironment(const api::Environment &environment);
 
     Session &m_session;
     QHash<int, CallSlot *> m_calls;
@@ -77,6 +81,8 @@ private:
     QSet<QUuid> m_learned;
     QHash<QUuid, api::Workflow> m_workflows;
     QHash<QUuid, api::Role> m_roles;
+    /// By id of the project and name of the environment.
+    QHash<std::pair<QUuid, QString>, bool> m_isProduction;
     std::vector<api::UserRole> m_comingGrants;
     /// By id of the user.
     std::optional<QHash<QUuid, std::vector<api::UserRole>>> m_grants;

@@ -172,9 +172,31 @@ private Q_SLOTS:
                          .status /
                      100,
                  2);
+        const auto make = [&](const QString &path, const QByteArray &body) {
+            return bench.broker.post(u"/api/v1/"_s + path, u"admin"_s, body)
+                .object()["id"_L1]
+                .toString();
+        };
+        const QString project = make(u"projects"_s, R"({"name":"shop"})");
+        const QString live =
+            make(u"environments"_s,
+                 R"({"name":"live","type":"prod","project_id":")" + project.toUtf8() + "\"}");
+        QCOMPARE(
+            bench.broker
+                    .call("PUT", u"/api/v1/environments/%1/targets"_s.arg(live), u"admin"_s,
+                          R"({"targets":[{"provider_type":"file","secret_ref_prefix":"shop/"}]})")
+                    .status /
+                100,
+            2);
         bench.signIn(u"developer"_s);
         auto *secrets = bench.page<console::ObjectPage>(u"secrets"_s);
         chooseRow(secrets, u"shop/database"_s);
+        QTRY_COMPARE(test::factIn(secrets, u"Environment"_s), u"live (production)"_s);
+        const QModelIndex environment = secrets->panel().view().model()->index(0, 5);
+        QCOMPARE(environment.data().toString(), u"Production"_s);
+        QCOMPARE(environment.data(console::TableModel::ToneRole).toInt(),
+                 int(console::Tone::Production));
+        QCOMPARE(environment.data(console::TableModel::ExactRole).toString(), u"live"_s);
         clickOn(secrets, u"requestAccess"_s);
         auto *dialog = bench.dialog<console::SubmitRequestDialog>();
         dialog->findChildren<QRadioButton *>().at(1)->setChecked(true);
