@@ -7,6 +7,8 @@
 #include "shared/core/person_text.h"
 #include "shared/core/uuid_text.h"
 
+#include <QHash>
+
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
@@ -243,7 +245,13 @@ std::vector<Column<AccessRequest>> requestColumns(RequestList use, const NameOf 
     // The details show these, so a narrow list leaves them out, the last one first.
     const QStringList dispensable{u"type"_s, u"created"_s, u"keys"_s, u"project"_s,
                                   u"justification"_s};
+    // Approvers tell requests apart by keys and requester. No column has room for a whole
+    // justification, which the details show.
+    const QHash<QString, int> inboxWidths{
+        {u"keys"_s, 168}, {u"requester"_s, 192}, {u"justification"_s, 200}};
     for (Column<AccessRequest> &column : columns) {
+        if (use == RequestList::Inbox)
+            column.width = inboxWidths.value(column.id, column.width);
         column.isHidden = !first.contains(column.id);
         column.rank = static_cast<int>(dispensable.indexOf(column.id)) + 1;
         column.isFirstOrder = use == RequestList::Inbox && column.id == "expires"_L1;

@@ -177,6 +177,26 @@ private Q_SLOTS:
         QVERIFY(!passed.isColumnHidden(columnOf(model, u"expires"_s)));
     }
 
+    void theInboxOfALaptopShowsWhoAsksForWhichKeys()
+    {
+        RowTableModel<api::AccessRequest> model(requestColumns(RequestList::Inbox));
+        TableFilterModel filter(model);
+        TableView view;
+        view.setTable(filter);
+        api::AccessRequest request =
+            pendingRequest(u"kundenportal/prod-eu-central-1/search-index"_s);
+        request.requesterName = request.requesterEmail = u"dora.lind@example.org"_s;
+        request.targetKeys = {u"PASSWORD"_s, u"USER"_s};
+        model.setRows({request});
+        // What a window of 1366 pixels leaves for the list.
+        view.resize(1104, 200);
+        view.show();
+        QTRY_COMPARE(view.horizontalHeader()->length(), view.viewport()->width());
+        QCOMPARE(view.shownColumns(), view.wantedColumns());
+        for (const int column : {columnOf(model, u"keys"_s), columnOf(model, u"requester"_s)})
+            QTRY_VERIFY(view.columnWidth(column) >= view.widthOfTexts(column));
+    }
+
     void theSecretsOfAnApplicationStay()
     {
         RowTableModel<api::ArgocdApplication> model(

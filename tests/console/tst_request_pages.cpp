@@ -210,7 +210,7 @@ private Q_SLOTS:
         const TableView &view = inbox->panel().view();
         QVERIFY(!cellOf(inbox, 0, u"project"_s).isValid());
         QCOMPARE_GE(view.columnWidth(cellOf(inbox, 0, u"justification"_s).column()),
-                    view.fontMetrics().averageCharWidth() * 40);
+                    view.fontMetrics().averageCharWidth() * 24);
     }
 
     void theApproverLearnsWhatBecameOfARequest_data()
