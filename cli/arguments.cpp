@@ -135,7 +135,7 @@ Result<void> addPositionals(Invocation &invocation, const Command &command,
     const QString usage = u"\nUsage: "_s + usageOf(command);
     if (words.size() < command.positionals.size())
         return wrong(u"The argument <%1> is missing."_s.arg(names[words.size()]) + usage);
-    if (words.size() > names.size()) {
+    if (words.size() > names.size() && !command.repeatsLast) {
         // `sbctl audit exprt` fits `sbctl audit`, and `sbctl audit export` is meant.
         const QStringList seconds = secondWords(command.words.first());
         const QString meant =
@@ -144,8 +144,9 @@ Result<void> addPositionals(Invocation &invocation, const Command &command,
             return wrong(unknownCommand({command.words.first(), words.first()}));
         return wrong(u"There are too many arguments."_s + usage);
     }
-    for (qsizetype at = 0; at < words.size(); ++at)
+    for (qsizetype at = 0; at < std::min(words.size(), names.size()); ++at)
         invocation.positionals.insert(names[at], words[at]);
+    invocation.further = words.mid(names.size());
     return {};
 }
 

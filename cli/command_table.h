@@ -43,6 +43,8 @@ struct Invocation
 {
     QMap<QString, QString> positionals = {};
     QMap<QString, QStringList> options = {};
+    /// Values of a repeatable argument after its first one.
+    QStringList further = {};
 
     /// Returns an empty text if the argument is missing.
     [[nodiscard]] QString argument(const QString &name) const { return positionals.value(name); }
@@ -64,6 +66,8 @@ struct Command
     QStringList positionals = {};
     /// Names of the arguments after them that may be missing.
     QStringList optionalPositionals = {};
+    /// The last argument can be given several times.
+    bool repeatsLast = false;
     std::vector<Option> options = {};
     /// The first line says in a few words what the command does: verb first, no full stop. Further
     /// paragraphs follow after an empty line.

@@ -67,7 +67,8 @@ public:
             m_command ? m_command->positionals + m_command->optionalPositionals : QStringList();
         for (qsizetype at = 0; at < std::min(given.size(), all.size()); ++at)
             m_positionals.insert(all[at], given[at]);
-        m_next = all.value(given.size());
+        m_next =
+            all.value(given.size(), m_command && m_command->repeatsLast ? all.last() : QString());
     }
 
     [[nodiscard]] Completion complete() const

@@ -218,6 +218,8 @@ QString usageOf(const Command &command)
         usage += u" <"_s + name + u'>';
     for (const QString &name : command.optionalPositionals)
         usage += u" ["_s + name + u']';
+    if (command.repeatsLast)
+        usage += u"..."_s;
     return command.options.empty() ? usage : usage + u" [options]"_s;
 }
 

@@ -1,5 +1,6 @@
 #include "cli/command_groups.h"
 #include "cli/comment_commands.h"
+#include "cli/decide_several.h"
 #include "cli/listing.h"
 #include "cli/local_time.h"
 #include "cli/named_objects.h"
@@ -99,6 +100,8 @@ int decide(Session &session, const Invocation &given, const char *route, QString
 
 int approve(Session &session, const Invocation &given)
 {
+    if (namesSeveralRequests(given))
+        return decideSeveral(session, given, api::Decision::Approve, given.value(u"--comment"_s));
     return decide(session, given, routes::requestApprove, u"comment", given.value(u"--comment"_s),
                   u"Approved."_s);
 }
@@ -107,6 +110,8 @@ int reject(Session &session, const Invocation &given)
 {
     if (given.value(u"--reason"_s).isEmpty())
         stop(u"Give the reason with --reason. The requester reads it."_s);
+    if (namesSeveralRequests(given))
+        return decideSeveral(session, given, api::Decision::Reject, given.value(u"--reason"_s));
     return decide(session, given, routes::requestReject, u"reason", given.value(u"--reason"_s),
                   u"Rejected. The requester sees the reason."_s);
 }
@@ -275,15 +280,15 @@ std::vector<Command> requestCommands()
          .examples = {u"sbctl request list --inbox"_s, u"sbctl request list --status pending"_s},
          .run = listRequests},
         onAnyRequest(u"show"_s, showOneRequest, u"Show a request and its votes"_s),
-        onRequest(u"approve"_s, approve, u"Approve a request"_s,
-                  u"sbctl request approve d68d11b5"_s,
-                  {{u"--comment"_s, u"TEXT"_s, u"Comment that is kept with your vote"_s}}),
-        onRequest(
+        forSeveralRequests(onRequest(
+            u"approve"_s, approve, u"Approve a request"_s, u"sbctl request approve d68d11b5"_s,
+            {{u"--comment"_s, u"TEXT"_s, u"Comment that is kept with your vote"_s}})),
+        forSeveralRequests(onRequest(
             u"reject"_s, reject,
             u"Reject a request\n\nYou can also reject an approved request, until an agent has "
             u"fetched a new value or the requester has revealed one."_s,
             u"sbctl request reject d68d11b5 --reason \"use the staging database\""_s,
-            {{u"--reason"_s, u"TEXT"_s, u"Reason, which the requester reads (required)"_s}}),
+            {{u"--reason"_s, u"TEXT"_s, u"Reason, which the requester reads (required)"_s}})),
         onRequest(u"cancel"_s, cancel,
                   u"Withdraw your own request\n\nYou can also withdraw an approved request, until "
                   u"an agent has fetched a new value or you have revealed one."_s,

@@ -3,9 +3,11 @@
 #include "cli/command_groups.h"
 #include "cli/member_options.h"
 #include "cli/named_objects.h"
+#include "cli/request_series.h"
 #include "cli/request_view.h"
 #include "cli/secret_input.h"
 #include "cli/terminal_text.h"
+#include "shared/api/alike_requests.h"
 #include "shared/api/later_text.h"
 #include "shared/core/clock.h"
 #include "shared/core/uuid_text.h"
@@ -31,6 +33,8 @@ const QString generateOption = u"--generate"_s;
 const QString lengthOption = u"--length"_s;
 const QString alphabetOption = u"--alphabet"_s;
 const QString projectOption = u"--project"_s;
+/// An option, because a further argument may be a key or a value that was typed by mistake.
+const QString alsoOption = u"--also"_s;
 const QString notBeforeOption = u"--not-before"_s;
 const QString atOnceOption = u"--at-once"_s;
 const QString withoutOption = u"--without"_s;
@@ -40,6 +44,8 @@ std::vector<Option> targetOptions()
 {
     std::vector<Option> options{
         {justification, u"TEXT"_s, u"Reason, which the approvers read"_s},
+        {alsoOption, u"SECRET"_s, u"Further secret, which gets the same request of its own"_s,
+         true},
         {projectOption, u"PROJECT"_s, u"Project of the secret (default: the one that claims it)"_s},
         {u"--environment"_s, u"ENVIRONMENT"_s,
          u"Environment of the project (default: the one that claims the secret)"_s},
@@ -77,6 +83,8 @@ void applyOptions(Session &session, const Invocation &given, RequestDraft &draft
 /// Logs in.
 RequestDraft draftFrom(Session &session, const Invocation &given)
 {
+    if (given.options.value(alsoOption).size() >= api::mostAtOnce)
+        stop(u"You can request at most %1 secrets at once."_s.arg(api::mostAtOnce));
     session.requireLogin();
     RequestDraft draft{{.targetProviderType = given.argument(u"provider"_s),
                         .targetSecretRef = given.argument(u"secret"_s)},
@@ -142,6 +150,22 @@ PatchValues valuesFrom(const Invocation &given)
     return values;
 }
 
+/// Makes one request for each secret that the command names.
+int submitEach(Session &session, const Invocation &given, RequestDraft draft,
+               const std::function<Answer<AccessRequest>(const RequestDraft &)> &send)
+{
+    if (!given.has(alsoOption))
+        return showSubmitted(session, session.orStop(send(draft)).source);
+    QStringList secrets = QStringList{draft.targetSecretRef} + given.options.value(alsoOption);
+    secrets.removeDuplicates();
+    RequestSeries series(session, u"requested"_s);
+    for (const QString &secret : secrets) {
+        draft.targetSecretRef = secret;
+        series.send({}, secret, [&] { return send(draft); });
+    }
+    return series.end();
+}
+
 int submitPatch(Session &session, const Invocation &given)
 {
     const auto draft = draftFrom(session, given);
@@ -151,15 +175,15 @@ int submitPatch(Session &session, const Invocation &given)
     if (values.all().empty())
         stop(u"Name the key to change with --key, --value-file, --value-stdin or "
              "--generate."_s);
-    const auto made = session.orStop(sendPatch(session, draft, values));
-    return showSubmitted(session, made.source);
+    return submitEach(session, given, draft,
+                      [&](const RequestDraft &each) { return sendPatch(session, each, values); });
 }
 
 int submitRead(Session &session, const Invocation &given)
 {
-    const auto draft = draftFrom(session, given);
-    const auto made = session.orStop(sendRead(session, draft, given.options.value(keyOption)));
-    return showSubmitted(session, made.source);
+    return submitEach(session, given, draftFrom(session, given), [&](const RequestDraft &each) {
+        return sendRead(session, each, given.options.value(keyOption));
+    });
 }
 
 /// Returns what `earlier` asks for, changed by the options.
@@ -244,6 +268,7 @@ int correct(Session &session, const Invocation &given)
 
 Command correctCommand(std::vector<Option> options)
 {
+    std::erase_if(options, [](const Option &option) { return option.name == alsoOption; });
     for (Option &option : options) {
         if (option.name == keyOption)
             option.help =
@@ -334,7 +359,8 @@ std::vector<Command> submitCommands()
          .help = u"Request to see values of a secret\n\nAfter the approval, “sbctl reveal” "
                  u"shows them."_s,
          .examples = {u"sbctl request read vault shop/db --key PASSWORD --justification "
-                      u"\"incident 4711\""_s},
+                      u"\"incident 4711\""_s,
+                      u"sbctl request read vault shop/db --also shop/mail --also shop/search"_s},
          .run = submitRead},
         correctCommand(patchOptions)};
 }

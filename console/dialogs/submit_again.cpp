@@ -42,6 +42,7 @@ void SubmitRequestDialog::makeCorrection(const api::AccessRequest &earlier)
     m_values->keepValues();
     setHeading(tr("Correct request"));
     sendButton().setText(tr("&Correct request"));
+    findChild<QPushButton *>(u"anotherSecret"_s)->hide();
     QLabel *effect =
         makeLabel(TextRole::Body,
                   tr("A new request replaces the first one, and needs its own approvals."), this);

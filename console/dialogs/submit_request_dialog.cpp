@@ -156,6 +156,7 @@ void SubmitRequestDialog::makeFields()
     kind->addWidget(m_read);
     kind->addStretch(1);
     column().insertLayout(1, kind);
+    offerSeveral(*kind);
     m_patch->setToolTip(tr("An agent writes the values after approval"));
     m_read->setToolTip(tr("After approval, you can reveal each value once"));
     m_secret->setObjectName(u"secret"_s);
@@ -396,9 +397,8 @@ void SubmitRequestDialog::forgetChoice()
     explainPlace();
 }
 
-void SubmitRequestDialog::explainPlace()
+QStringList SubmitRequestDialog::placeParts() const
 {
-    const QString path = m_secret->text().trimmed();
     QStringList parts{chosenValue(*m_provider), m_cluster->text().trimmed()};
     for (const OptionField &option : m_options)
         parts.append(option.field->isEnabled() ? option.field->text().trimmed() : QString());
@@ -406,6 +406,13 @@ void SubmitRequestDialog::explainPlace()
         parts.append(m_project->currentText());
     parts.append(m_environment->currentText().trimmed());
     parts.removeAll(QString());
+    return parts;
+}
+
+void SubmitRequestDialog::explainPlace()
+{
+    const QString path = m_secret->text().trimmed();
+    const QStringList parts = placeParts();
     if (!path.isEmpty() && path == m_unknownPath && m_isOffering && m_secret->hasFocus())
         m_place->setText(
             tr("Press Enter to choose the selected secret. You can also type a whole path."));
@@ -483,7 +490,7 @@ void SubmitRequestDialog::send()
         showFault(pointer, what);
         isComplete = false;
     };
-    if (asked.targetSecretRef.isEmpty())
+    if (asked.targetSecretRef.isEmpty() && m_several->isEmpty())
         refuse(u"/target_secret_ref"_s, tr("Enter the path of the secret."));
     if (m_patch->isChecked()) {
         if (const auto values = m_values->values(); !values)
@@ -508,14 +515,19 @@ client::PeopleCallback<api::AccessRequest> SubmitRequestDialog::answered()
                 m_advanced->setChecked(true);
             return fail(withOneMemberForKeys(client::namingOldServer(answer.error())));
         }
-        m_isSent = true;
-        // A request that began with a given secret has not used the draft.
-        if (!m_isGiven)
-            m_store.setLayout(m_draftView, {});
         Q_EMIT submitted(*answer);
-        m_values->wipe();
-        accept();
+        endAsSent();
     });
+}
+
+void SubmitRequestDialog::endAsSent()
+{
+    m_isSent = true;
+    // A request that began with a given secret has not used the draft.
+    if (!m_isGiven)
+        m_store.setLayout(m_draftView, {});
+    m_values->wipe();
+    accept();
 }
 
 void SubmitRequestDialog::sendPatch(const RequestDraft &asked)
@@ -548,15 +560,19 @@ void SubmitRequestDialog::askWhetherEmpty(const RequestDraft &asked, const QStri
 
 void SubmitRequestDialog::submitPatch(const RequestDraft &asked)
 {
-    const auto values = m_values->values();
+    auto values = m_values->values();
     if (!values)
         return showFault(u"/key_values"_s, values.error().message);
+    if (!m_several->isEmpty())
+        return submitSeveral(std::move(*values));
     QObject *context = call().start();
     m_session.requests().submitPatch(asked, *values, key().text(), context, answered());
 }
 
 void SubmitRequestDialog::sendRead(const RequestDraft &asked)
 {
+    if (!m_several->isEmpty())
+        return submitSeveral({});
     QObject *context = call().start();
     m_session.requests().submitRead(asked, keysToRead(), key().text(), context, answered());
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "console/dialogs/form_dialog.h"
+#include "console/dialogs/secret_list.h"
 #include "console/session/name_directory.h"
 #include "console/session/profile_store.h"
 #include "console/session/session.h"
@@ -11,6 +12,7 @@
 #include "console/widgets/secret_picker.h"
 #include "shared/api/provider_types.h"
 
+#include <QBoxLayout>
 #include <QComboBox>
 #include <QPlainTextEdit>
 #include <QRadioButton>
@@ -36,8 +38,13 @@ public:
 
     [[nodiscard]] KeyValueEditor &keys() { return *m_values; }
 
+    /// Does nothing while several requests are on their way.
+    void reject() override;
+
 Q_SIGNALS:
     void submitted(const sb::api::AccessRequest &request);
+    /// Instead of `submitted`, if the user has listed secrets. It comes again after a retry.
+    void submittedSeveral(const std::vector<sb::api::AccessRequest> &requests);
 
 protected:
     void send() override;
@@ -78,6 +85,7 @@ private:
     void forgetChoice();
     /// Explains which secret the request is for.
     void explainPlace();
+    [[nodiscard]] QStringList placeParts() const;
     /// Limits the providers to those of online agents, if the user may see the agents.
     void offerServedProviders();
     [[nodiscard]] client::RequestDraft draft() const;
@@ -89,6 +97,14 @@ private:
     void submitPatch(const client::RequestDraft &draft);
     void sendRead(const client::RequestDraft &draft);
     [[nodiscard]] client::PeopleCallback<api::AccessRequest> answered();
+    void endAsSent();
+    /// Adds the button for further secrets to `row`, and their list below it.
+    void offerSeveral(QBoxLayout &row);
+    /// Moves the secret of the form, if any, into the list. False if the list is full.
+    [[nodiscard]] bool listSecret();
+    void countSecrets();
+    void submitSeveral(std::vector<client::PatchValue> values);
+    void endSeveral(const std::vector<api::AccessRequest> &created);
     void makeCorrection(const api::AccessRequest &earlier);
     void clearFields();
     void keepDraft();
@@ -112,6 +128,7 @@ private:
     QStackedWidget *m_what;
     KeyValueEditor *m_values;
     QPlainTextEdit *m_names;
+    SecretList *m_several = new SecretList(call(), this);
     LaterField *m_later = new LaterField(this);
     /// The request that this one replaces.
     std::optional<QUuid> m_corrected;

@@ -1,6 +1,9 @@
 #include "console/pages/inbox_page.h"
 
+#include "console/dialogs/decide_several_dialog.h"
+#include "console/models/several_text.h"
 #include "console/models/timeline_text.h"
+#include "shared/api/alike_requests.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
@@ -25,6 +28,76 @@ InboxPage::InboxPage(const PageContext &context, QWidget *parent)
                           .detail = tr("New requests appear here automatically.")});
     connect(&panel().view(), &TableView::currentSourceRowChanged, this, &InboxPage::notePlace);
     connect(&panel().filter(), &TableFilterModel::rowsChanged, this, &InboxPage::notePlace);
+    m_rejectAlike = addAlikeAction(api::Decision::Reject, Qt::SHIFT | Qt::Key_R);
+    m_approveAlike = addAlikeAction(api::Decision::Approve, Qt::SHIFT | Qt::Key_A);
+    // Once after all changes of the current event.
+    m_counting.setSingleShot(true);
+    connect(&m_counting, &QTimer::timeout, this, &InboxPage::offerAlike);
+    const auto countSoon = [this] { m_counting.start(0); };
+    connect(&panel().view(), &TableView::currentSourceRowChanged, &m_counting, countSoon);
+    connect(&panel().filter(), &TableFilterModel::rowsChanged, &m_counting, countSoon);
+    offerAlike();
+}
+
+QPushButton *InboxPage::addAlikeAction(api::Decision decision, const QKeySequence &key)
+{
+    auto *button = new QPushButton(this);
+    button->setObjectName(api::toWord(decision) + u"Alike"_s);
+    button->setToolTip(
+        tr("Lists all requests of this requester for this environment, unless it is production"));
+    button->setAutoDefault(false);
+    headingBar().addWidget(button);
+    addListKey(key, *button);
+    connect(button, &QPushButton::clicked, this, [this, decision] { decideAlike(decision); });
+    return button;
+}
+
+std::vector<api::AccessRequest> InboxPage::alike()
+{
+    const int selected = panel().view().currentSourceRow();
+    if (selected < 0 || selected >= model().rowCount())
+        return {};
+    const api::AccessRequest &chosen = model().at(selected);
+    std::vector<api::AccessRequest> shown;
+    for (int row = 0; row < model().rowCount(); ++row) {
+        if (model().at(row).requesterId == chosen.requesterId &&
+            panel().filter().mapFromSource(model().index(row, 0)).isValid())
+            shown.push_back(model().at(row));
+    }
+    return api::alikeRequests(chosen, shown);
+}
+
+void InboxPage::offerAlike()
+{
+    const std::size_t count = alike().size();
+    m_rejectAlike->setText(count > 1 ? tr("Reject %1 alike…").arg(count) : tr("Reject alike…"));
+    m_approveAlike->setText(count > 1 ? tr("Approve %1 alike…").arg(count) : tr("Approve alike…"));
+    // They keep their place, so that the list does not move with the selection.
+    for (QPushButton *button : {m_rejectAlike, m_approveAlike}) {
+        button->setEnabled(count > 1);
+        button->setVisible(model().rowCount() > 1);
+    }
+}
+
+void InboxPage::decideAlike(api::Decision decision)
+{
+    const std::vector<api::AccessRequest> requests = alike();
+    if (requests.size() < 2 || isDeciding())
+        return;
+    auto *dialog = new DecideSeveralDialog(session(), requests, decision, projectName(), window());
+    connect(dialog, &QDialog::finished, this, [this, dialog] {
+        if (const auto voted = dialog->decided(); !voted.empty()) {
+            // The new list begins with its first request.
+            m_selected.clear();
+            detail().clear();
+            detail().hide();
+            panel().view().selectSourceRow(-1);
+            tellAndFollow(voted, noticeOfVotes(voted));
+        }
+        panel().takeFocus();
+        reload();
+    });
+    openDecision(dialog);
 }
 
 void InboxPage::clear()
@@ -49,6 +122,7 @@ void InboxPage::received()
         tellWhyGone(shown);
     }
     RequestListPage::received();
+    offerAlike();
     Q_EMIT countChanged(model().rowCount());
 }
 

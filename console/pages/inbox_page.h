@@ -29,6 +29,12 @@ protected:
 
 private:
     void notePlace();
+    /// Adds the button and the key that decide the selected request with those that are alike.
+    QPushButton *addAlikeAction(api::Decision decision, const QKeySequence &key);
+    /// Returns these requests. Only those count that the filters show.
+    [[nodiscard]] std::vector<api::AccessRequest> alike();
+    void offerAlike();
+    void decideAlike(api::Decision decision);
     /// Selects the request after the one that was selected last. False if there is no other.
     bool selectNext();
     /// Tells why the request has left the inbox.
@@ -38,6 +44,9 @@ private:
     QString m_selected;
     int m_place = 0;
     CallSlot m_gone{this};
+    QTimer m_counting{this};
+    QPushButton *m_rejectAlike = nullptr;
+    QPushButton *m_approveAlike = nullptr;
 };
 
 } // namespace sb::console

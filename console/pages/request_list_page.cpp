@@ -7,6 +7,7 @@
 #include "console/look/tr.h"
 #include "console/models/link_text.h"
 #include "console/models/request_columns.h"
+#include "console/models/several_text.h"
 #include "console/session/session.h"
 #include "shared/core/uuid_text.h"
 
@@ -204,8 +205,6 @@ void RequestListPage::decide(const api::AccessRequest &request,
                              DecideRequestDialog::Decision decision)
 {
     auto *dialog = new DecideRequestDialog(session(), request, decision, window(), projectName());
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    m_decision = dialog;
     connect(dialog, &DecideRequestDialog::decided, this, [this](const api::AccessRequest &answer) {
         m_detail->take(answer);
         decided(answer);
@@ -217,6 +216,13 @@ void RequestListPage::decide(const api::AccessRequest &request,
         reload();
         m_detail->refresh();
     });
+    openDecision(dialog);
+}
+
+void RequestListPage::openDecision(QDialog *dialog)
+{
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    m_decision = dialog;
     dialog->open();
 }
 
@@ -264,6 +270,14 @@ void RequestListPage::openSubmit(SubmitRequestDialog *dialog)
 void RequestListPage::expectRequestOf(SubmitRequestDialog &dialog)
 {
     connect(&dialog, &SubmitRequestDialog::submitted, this, &RequestListPage::showSent);
+    connect(&dialog, &SubmitRequestDialog::submittedSeveral, this,
+            &RequestListPage::showSentSeveral);
+}
+
+void RequestListPage::showSentSeveral(const std::vector<api::AccessRequest> &requests)
+{
+    showSent(requests.back());
+    tellAndFollow(requests, noticeOfSubmissions(requests));
 }
 
 void RequestListPage::showSent(const api::AccessRequest &request)
@@ -285,9 +299,7 @@ void RequestListPage::comment(const api::AccessRequest &request)
     auto *dialog = new CommentDialog(session(), request, window());
     connect(dialog, &QDialog::finished, m_detail, &RequestDetail::refresh);
     // The page keeps its selection meanwhile, as during a decision.
-    m_decision = dialog;
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->open();
+    openDecision(dialog);
 }
 
 void RequestListPage::tellAndFollow(const api::AccessRequest &request, const QString &text)
@@ -300,6 +312,14 @@ void RequestListPage::tellAndFollow(const api::AccessRequest &request, const QSt
         tellAbout(request, {text, Tone::Info}, Notice::Stay::UntilReplaced);
     else
         tellAbout(request, {text, Tone::Good}, Notice::Stay::AWhile);
+}
+
+void RequestListPage::tellAndFollow(const std::vector<api::AccessRequest> &requests,
+                                    const QString &text)
+{
+    for (const api::AccessRequest &request : requests)
+        m_watch.follow(request);
+    tell({.text = text, .tone = Tone::Info});
 }
 
 void RequestListPage::tellProgress(const api::AccessRequest &before, const api::AccessRequest &now)

@@ -56,6 +56,11 @@ protected:
     void chooseFirst();
     /// Opens the dialog. It reports its result on this page.
     void openSubmit(SubmitRequestDialog *dialog);
+    /// Opens a dialog that asks for a decision.
+    void openDecision(QDialog *dialog);
+    /// Tells what the user has done with the requests, and later if one of them fails.
+    void tellAndFollow(const std::vector<api::AccessRequest> &requests, const QString &text);
+    [[nodiscard]] NameOf projectName();
 
 private:
     void addKeys();
@@ -64,13 +69,13 @@ private:
     void tellAndFollow(const api::AccessRequest &request, const QString &text);
     void tellProgress(const api::AccessRequest &before, const api::AccessRequest &now);
     void showSent(const api::AccessRequest &request);
+    void showSentSeveral(const std::vector<api::AccessRequest> &requests);
     void comment(const api::AccessRequest &request);
     void decide(const api::AccessRequest &request, DecideRequestDialog::Decision decision);
     void withdraw(const api::AccessRequest &request);
     void reveal(const api::AccessRequest &request);
     void requestAgain(const api::AccessRequest &request);
     void rowChosen(int row);
-    [[nodiscard]] NameOf projectName();
 
     NameDirectory m_names;
     RowTableModel<api::AccessRequest> &m_model;

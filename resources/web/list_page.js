@@ -1,11 +1,13 @@
 // The start page: what waits for the person's decision, then their own requests.
+import {alikeSets, decideAlike} from './alike_requests.js';
 import {get} from './api.js';
 import {button, h, heading, part, say, update} from './dom.js';
-import {actionText, isOpen, isOwn, isReadyToReveal, laterTag, productionTag, secretText, statusTag} from './request_text.js';
+import {faultLine, runner} from './forms.js';
+import {actionText, isOpen, isOwn, isReadyToReveal, laterTag, productionTag, requesterName, secretText, statusTag} from './request_text.js';
 import {addressOf, reloadData, setTitle} from './router.js';
 import {me} from './session.js';
 import {ago, timeLeft} from './time.js';
-import {nameText, personText, visible} from './words.js';
+import {counted, nameText, personText, visible} from './words.js';
 
 /** The most that the API returns at once. */
 const longestList = 1000;
@@ -86,9 +88,32 @@ function section(title) {
   return {top, list, below, element: h('section', {hidden: true}, top, list, below)};
 }
 
+/** Offers to decide the waiting requests that are alike. */
+function alikeOffers() {
+  const offers = h('div');
+  const told = h('p', {role: 'status'});
+  const fault = faultLine();
+  const element = h('div', {class: 'together'}, offers, told, fault);
+  const run = runner(fault, element);
+  const decide = (/** @type {string} */ key, /** @type {'approve' | 'reject'} */ verb) => run(async () => {
+    const alike = alikeSets(kept.waiting ?? []).get(key);
+    const votes = alike ? await decideAlike(alike, verb) : 0;
+    say(told, votes > 0 ? `You have ${verb === 'approve' ? 'approved' : 'rejected'} ${counted(votes, 'request')}.` : '');
+    reloadData();
+  });
+  const offer = (/** @type {[string, AccessRequest[]]} */ [key, alike]) => h('div', {class: 'card'},
+    h('p', {}, `${alike.length} requests of ${requesterName(alike[0])} are for “${visible(alike[0].target_scope.environment)}”.`),
+    h('div', {class: 'buttons'}, button(`Reject ${alike.length} alike…`, () => decide(key, 'reject'), {'data-key': `reject ${key}`}),
+      button(`Approve ${alike.length} alike…`, () => decide(key, 'approve'), {'data-key': `approve ${key}`})));
+  return {element, draw: () => update(offers, ...[...alikeSets(kept.waiting ?? [])].map(offer))};
+}
+
 /** @returns {Page} */
 export function listPage() {
   const waiting = section('Waiting for you');
+  // Below the rows, which must not move when an offer appears.
+  const alike = alikeOffers();
+  waiting.element.append(alike.element);
   const own = section('My requests');
   const lists = h('div', {}, waiting.element, own.element);
   const rows = () => [...lists.querySelectorAll('a')];
@@ -111,6 +136,7 @@ export function listPage() {
     update(waiting.list, ...kept.waiting.map((request) => row(request, false)));
     update(waiting.below, count === 0 && empty('No request waits for your decision.'),
       count === longestList && empty(`These are the newest ${longestList}. Older ones appear when you have decided some.`));
+    alike.draw();
     update(own.list, ...kept.own.map((request) => row(request, true)));
     update(own.below, kept.hasOlder && button('Show older requests', showOlder), kept.own.length === 0 &&
       empty(mayRequest ? 'You have no requests yet.' : 'You may not create or approve requests. Ask an administrator for a role.'));

@@ -13,7 +13,7 @@ function fact(name, ...content) {
 }
 
 /** @param {AccessRequest} request */
-function keyList(request) {
+export function keyList(request) {
   const generated = new Map(Object.entries(request.generated_values ?? {}));
   return h('ul', {class: 'key-list'}, ...request.target_keys.map((key) => h('li', {}, h('code', {}, visible(key)),
     generated.has(key) && h('span', {class: 'hint'}, ` random, ${generated.get(key)?.length} characters of ${alphabetText(generated.get(key)?.alphabet)}`))));

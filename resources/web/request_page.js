@@ -7,24 +7,13 @@ import {draftOf, openForm} from './drafts.js';
 import {messageOf} from './forms.js';
 import {loadWaiting} from './list_page.js';
 import {follow, seen} from './notices.js';
+import {projectName} from './project_names.js';
 import {comments, facts, votes} from './request_facts.js';
-import {historyText, isOpen, isOwn, laterTag, missedTimeText, productionTag, progressText, secretText, statusTag, toneOf} from './request_text.js';
+import {historyText, isOpen, isOwn, laterTag, missedTimeText, productionTag, progressText, secretText, statusTag, toneOf, warningText} from './request_text.js';
 import {revealedValues} from './reveal.js';
 import {addressOf, reloadData, setTitle} from './router.js';
 import {me} from './session.js';
-import {counted, nameText, warningTexts} from './words.js';
-
-/** @type {Map<string, string>} */
-const projectNames = new Map();
-
-/** @param {string} id */
-async function projectName(id) {
-  if (id && !projectNames.has(id)) {
-    const project = await get(`projects/${id}`).catch((error) => isProblem(error, 'not_found') ? {name: id} : Promise.reject(error));
-    projectNames.set(id, project.name);
-  }
-  return projectNames.get(id) ?? '';
-}
+import {counted, nameText} from './words.js';
 
 /** @param {AccessRequest} request */
 async function approverNames(request) {
@@ -40,14 +29,13 @@ function remarks(request) {
   const warnings = request.warnings.filter((code) => request.status !== 'approved' || code !== 'no_live_agent');
   const texts = (/** @type {Tone} */ tone, /** @type {(string | undefined)[]} */ all) =>
     all.map((text) => Boolean(text) && h('p', {class: `remark ${tone}`}, text));
-  const warningText = (/** @type {string} */ code) => (code === 'quorum_unreachable' && request.quorum?.warning) || (warningTexts[code] ?? code);
   const link = (/** @type {string | undefined} */ id, /** @type {string} */ label) =>
     Boolean(id) && h('p', {class: 'remark accent'}, h('a', {href: addressOf(`requests/${id}`)}, label));
   // On a phone, the comments are out of sight.
   const commentNote = request.comment_count ? `This request has ${counted(request.comment_count, 'comment')}.` : '';
   return [link(request.corrected_by_id, 'Show correction'), link(request.corrects_id, 'Show the request that this corrects'),
     ...texts('accent', [historyText(request), request.note, commentNote]),
-    ...texts('bad', [missedTimeText(request), request.what_to_check, ...warnings.map(warningText)])];
+    ...texts('bad', [missedTimeText(request), request.what_to_check, ...warnings.map((code) => warningText(request, code))])];
 }
 
 /** @param {() => AccessRequest} current */

@@ -2,7 +2,7 @@
 import {tag} from './dom.js';
 import {me} from './session.js';
 import {ago, planned, secondsUntil, timeLeft} from './time.js';
-import {counted, nameText, visible} from './words.js';
+import {counted, nameText, visible, warningTexts} from './words.js';
 
 /** @param {AccessRequest} request */
 export const isOwn = (request) => request.requester_id === me().id;
@@ -134,4 +134,12 @@ export function historyText(request) {
     isFirst && `First request of ${requesterName(request)} for this project.`,
     at && `Last changed through Secret Broker ${ago(at)}${by ? ` by ${nameText(by)}` : ''}.`,
   ].filter(Boolean).join(' ');
+}
+
+/**
+ * @param {AccessRequest} request
+ * @param {string} code One of its warnings.
+ */
+export function warningText(request, code) {
+  return (code === 'quorum_unreachable' && request.quorum?.warning) || (warningTexts[code] ?? code);
 }

@@ -1,5 +1,6 @@
 sb_add_library(sb_api
     SOURCES
+        alike_requests.cpp
         gitops.cpp
         later_text.cpp
         object_json.cpp

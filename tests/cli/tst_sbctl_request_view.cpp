@@ -2,6 +2,7 @@
 #include "tests/cli/sbctl_bench.h"
 #include "tests/e2e/terminal.h"
 
+#include <QJsonArray>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -46,6 +47,25 @@ private:
         piped(u"developer"_s, u"request watch "_s + id);
     }
 
+    SbctlRun tried(const QString &person, const QString &command)
+    {
+        return m_bench->run(person, command.split(u' '));
+    }
+
+    /// Returns one member of each row of `-o json`.
+    static QStringList column(const SbctlRun &run, QStringView member)
+    {
+        QStringList texts;
+        for (const QJsonValue row : run.json().toArray())
+            texts.append(row[member].toString());
+        return texts;
+    }
+
+    QString statusOf(const QString &id)
+    {
+        return tried(u"developer"_s, u"request show -o json "_s + id).json()[u"status"].toString();
+    }
+
 private Q_SLOTS:
 
     void initTestCase()
@@ -61,6 +81,10 @@ private Q_SLOTS:
         piped(
             u"admin"_s,
             u"environment set-targets shop/live --target provider_type=file,secret_ref_prefix=db"_s);
+        piped(u"admin"_s, u"environment create shop test --type staging"_s);
+        piped(
+            u"admin"_s,
+            u"environment set-targets shop/test --target provider_type=file,secret_ref_prefix=test/"_s);
     }
 
     void cleanupTestCase() { m_bench.reset(); }
@@ -102,6 +126,60 @@ private Q_SLOTS:
         }
         piped(u"developer"_s, u"reveal "_s + id);
         QVERIFY(seen(u"developer"_s, show).contains("executed"));
+    }
+
+    void aScriptRequestsAndDecidesSeveral()
+    {
+        const SbctlRun made = tried(
+            u"developer"_s, u"request patch file test/a --also ../up --also test/b --also test/a "
+                            "--generate K --justification test -o json"_s);
+        QCOMPARE(made.exitCode, 1);
+        QCOMPARE(column(made, u"result").join(u' '), u"requested failed requested"_s);
+        QVERIFY2(made.error.contains("Not requested: ../up"), made.error.constData());
+        const QString first = column(made, u"id").first();
+        const QString second = column(made, u"id").last();
+        const QString production = submit(u"read file db"_s);
+        const QString reject = u"request reject --reason no -o json %1 %2"_s.arg(second, first);
+        for (const auto &[more, said] :
+             {std::pair(u""_s, "confirm this list with --yes"),
+              std::pair(u" --yes "_s + production, "production are decided one by one"),
+              std::pair(u" --alike"_s, "Name one request")}) {
+            const SbctlRun refused = tried(u"approver"_s, reject + more);
+            QCOMPARE(refused.exitCode, 2);
+            QVERIFY2(refused.error.contains(said), refused.error.constData());
+        }
+        QCOMPARE(tried(u"approver"_s, u"request approve --alike --yes "_s + first).exitCode, 2);
+        piped(u"developer"_s, u"request cancel "_s + second);
+        const SbctlRun done = tried(u"approver"_s, reject + u" --yes"_s);
+        QCOMPARE(done.exitCode, 6);
+        QCOMPARE(column(done, u"result").join(u' '), u"not_sent rejected"_s);
+        QCOMPARE(statusOf(first), u"rejected"_s);
+        QCOMPARE(statusOf(production), u"pending"_s);
+    }
+
+    void onlyWhatTheQuestionListsGetsAVote()
+    {
+        const QStringList ids = column(
+            tried(u"developer"_s, u"request patch file test/a --also test/b --also test/c "
+                                  "--also test/d --generate USER --justification test -o json"_s),
+            u"id");
+        const QString twice = submit(u"patch file test/d --generate USER"_s);
+        Terminal terminal(programPath(u"sbctl"_s),
+                          {u"request"_s, u"approve"_s, ids[2].first(8), u"--alike"_s},
+                          m_bench->environmentOf(u"approver"_s), 120);
+        for (const char *text :
+             {"for shop/test:", "change USER of test/a", "random values", "change USER of test/d",
+              "changes the same key", "Approve these 5 requests? [y/N]"})
+            QVERIFY2(terminal.hasNext(text), terminal.shown());
+        const QString late = submit(u"read file test/late"_s);
+        piped(u"developer"_s, u"request cancel "_s + ids[1]);
+        terminal.type("y\n");
+        QCOMPARE(terminal.exitCode(), 6);
+        for (const char *text :
+             {"Not approved: ", "for test/b", "change USER of test/c", "You have approved 4 of 5."})
+            QVERIFY2(terminal.hasNext(text), terminal.shown());
+        QVERIFY(statusOf(twice) != u"pending"_s);
+        QCOMPARE(statusOf(late), u"pending"_s);
     }
 
     void aQuestionLeadsToACorrectionThatIsWrittenAtItsTime()

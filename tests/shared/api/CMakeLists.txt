@@ -1,3 +1,4 @@
+sb_add_test(tst_alike_requests LIBS sb_api)
 sb_add_test(tst_later_text LIBS sb_api)
 sb_add_test(tst_object_json LIBS sb_api)
 sb_add_test(tst_request_text LIBS sb_api)

@@ -1,0 +1,19 @@
+// `sbctl request approve` and `reject` for several requests: one confirmation, and a vote for each.
+#pragma once
+
+#include "cli/command_table.h"
+#include "cli/session.h"
+#include "shared/api/access_request.h"
+
+namespace sb::cli {
+
+/// Returns the command with a repeatable argument, and with the options and the help for that.
+[[nodiscard]] Command forSeveralRequests(Command command);
+
+[[nodiscard]] bool namesSeveralRequests(const Invocation &given);
+
+/// `text` is the comment or the reason. Returns the exit code.
+[[nodiscard]] int decideSeveral(Session &session, const Invocation &given, api::Decision decision,
+                                const QString &text);
+
+} // namespace sb::cli

@@ -1,0 +1,155 @@
+#include "console/dialogs/secret_list.h"
+
+#include "console/look/icon.h"
+#include "console/look/text_style.h"
+#include "console/models/decision_text.h"
+#include "console/session/error_text.h"
+#include "console/widgets/text_block.h"
+#include "shared/api/alike_requests.h"
+#include "shared/client/call_series.h"
+
+#include <algorithm>
+
+#include <QGridLayout>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using client::RequestDraft;
+
+namespace {
+
+/// Returns the members that say which secret a request is for.
+template <typename Draft> auto secretIn(Draft &draft)
+{
+    return std::tie(draft.targetSecretRef, draft.targetProviderType, draft.targetProviderConfig,
+                    draft.clusterName, draft.project, draft.environment);
+}
+
+} // namespace
+
+SecretList::SecretList(CallSlot &call, QWidget *parent) : QWidget(parent), m_call(call)
+{
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(spacing::one);
+    QLabel *hint = makeLabel(
+        TextRole::Muted,
+        tr("Each secret gets a request of its own, with the same justification, keys and values."),
+        this);
+    hint->setWordWrap(true);
+    column->addWidget(hint);
+    hide();
+}
+
+bool SecretList::add(const RequestDraft &secret, const QString &placeText)
+{
+    if (std::any_of(m_entries.begin(), m_entries.end(),
+                    [&](const Entry &each) { return secretIn(each.secret) == secretIn(secret); }))
+        return true;
+    if (m_entries.size() == api::mostAtOnce)
+        return false;
+    auto *row = new QWidget(this);
+    auto *name = new TextBlock(tr("Secret"), row);
+    name->setIsName(true);
+    name->show(u"%1  (%2)"_s.arg(secret.targetSecretRef, placeText));
+    const Entry entry{.secret = secret,
+                      .row = row,
+                      .result = makeLabel(TextRole::Body, {}, row),
+                      .remove = new QToolButton(row)};
+    entry.result->setObjectName(u"result-"_s + secret.targetSecretRef);
+    entry.result->setWordWrap(true);
+    entry.result->hide();
+    entry.remove->setObjectName(u"remove-"_s + secret.targetSecretRef);
+    entry.remove->setIcon(icon(u"delete"_s));
+    entry.remove->setAccessibleName(tr("Remove %1").arg(oneLine(secret.targetSecretRef)));
+    entry.remove->setToolTip(tr("Creates no request for this secret"));
+    connect(entry.remove, &QToolButton::clicked, this, [this, row] { removeRow(row); });
+    auto *grid = new QGridLayout(row);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setVerticalSpacing(0);
+    grid->addWidget(name, 0, 0, Qt::AlignVCenter);
+    grid->addWidget(entry.remove, 0, 1);
+    grid->addWidget(entry.result, 1, 0, 1, 2);
+    layout()->addWidget(row);
+    m_entries.push_back(entry);
+    show();
+    Q_EMIT changed();
+    return true;
+}
+
+void SecretList::removeRow(QWidget *row)
+{
+    if (m_call.isRunning())
+        return;
+    std::erase_if(m_entries, [row](const Entry &each) { return each.row == row; });
+    row->hide();
+    row->deleteLater();
+    setVisible(!isEmpty());
+    Q_EMIT changed();
+}
+
+QStringList SecretList::missing() const
+{
+    QStringList paths;
+    for (const Entry &entry : m_entries) {
+        if (!entry.isCreated)
+            paths.append(entry.secret.targetSecretRef);
+    }
+    return paths;
+}
+
+void SecretList::submitEach(const RequestDraft &form, const Submit &submit)
+{
+    for (const Entry &entry : m_entries) {
+        // Its answer replaces this.
+        if (!entry.isCreated) {
+            entry.result->setText(tr("Not sent yet."));
+            setTone(*entry.result, {});
+            entry.result->show();
+        }
+    }
+    submitFrom(0, form, submit);
+}
+
+void SecretList::submitFrom(std::size_t at, const RequestDraft &form, const Submit &submit)
+{
+    while (at < m_entries.size() && m_entries[at].isCreated)
+        ++at;
+    if (at == m_entries.size()) {
+        Q_EMIT changed();
+        Q_EMIT ended(std::exchange(m_created, {}));
+        return;
+    }
+    RequestDraft draft = form;
+    secretIn(draft) = secretIn(m_entries[at].secret);
+    QObject *context = m_call.start();
+    submit(draft, m_entries[at].key.text(), context,
+           m_call.ending<api::AccessRequest>(
+               [this, at, form, submit](const client::Answer<api::AccessRequest> &answer) {
+                   takeAnswer(m_entries[at], answer);
+                   const bool isOver = !answer && client::endsSeries(answer.error());
+                   submitFrom(isOver ? m_entries.size() : at + 1, form, submit);
+               }));
+}
+
+void SecretList::takeAnswer(Entry &entry, const client::Answer<api::AccessRequest> &answer)
+{
+    setTone(*entry.result, answer ? u"good"_s : u"bad"_s);
+    if (!answer) {
+        entry.key.follow(answer.error());
+        const QString text =
+            client::mayHaveWorked(answer.error())
+                ? tr("It is unclear whether the request exists. You can send it again. %1")
+                : tr("No request was created. %1");
+        return entry.result->setText(text.arg(problemText(answer.error())));
+    }
+    entry.isCreated = true;
+    entry.remove->hide();
+    entry.result->setText(submissionNotice(*answer));
+    m_created.push_back(*answer);
+}
+
+} // namespace sb::console
+
+#include "moc_secret_list.cpp"

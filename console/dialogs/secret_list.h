@@ -1,0 +1,63 @@
+// The secrets for which one form creates a request each, and what has become of each.
+#pragma once
+
+#include "console/session/call_slot.h"
+#include "shared/client/idempotency_key.h"
+
+#include <functional>
+#include <vector>
+
+#include <QLabel>
+#include <QToolButton>
+#include <QWidget>
+
+namespace sb::console {
+
+class SecretList final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// Starts the call for one secret, with its Idempotency-Key.
+    using Submit = std::function<void(const client::RequestDraft &, const QString &, QObject *,
+                                      client::PeopleCallback<api::AccessRequest>)>;
+
+    /// `call` must outlive the list.
+    SecretList(CallSlot &call, QWidget *parent);
+
+    /// Takes the path and the place of `secret`, unless they are listed. False if the list is full.
+    [[nodiscard]] bool add(const client::RequestDraft &secret, const QString &placeText);
+
+    [[nodiscard]] bool isEmpty() const { return m_entries.empty(); }
+
+    /// Returns the paths that have no request yet.
+    [[nodiscard]] QStringList missing() const;
+    /// Sends `form` for each of these, one after the other. Then emits `ended`.
+    void submitEach(const client::RequestDraft &form, const Submit &submit);
+
+Q_SIGNALS:
+    void changed();
+    /// Carries the requests that this attempt has created.
+    void ended(const std::vector<sb::api::AccessRequest> &created);
+
+private:
+    struct Entry
+    {
+        client::RequestDraft secret = {};
+        QWidget *row = nullptr;
+        QLabel *result = nullptr;
+        QToolButton *remove = nullptr;
+        client::IdempotencyKey key = {};
+        bool isCreated = false;
+    };
+
+    void removeRow(QWidget *row);
+    void submitFrom(std::size_t at, const client::RequestDraft &form, const Submit &submit);
+    void takeAnswer(Entry &entry, const client::Answer<api::AccessRequest> &answer);
+
+    CallSlot &m_call;
+    std::vector<Entry> m_entries;
+    std::vector<api::AccessRequest> m_created;
+};
+
+} // namespace sb::console

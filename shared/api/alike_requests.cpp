@@ -1,0 +1,56 @@
+#include "shared/api/alike_requests.h"
+
+#include <algorithm>
+
+#include <QSet>
+
+namespace sb::api {
+
+using namespace Qt::StringLiterals;
+
+QString whyNotTogether(const AccessRequest &first, const AccessRequest &request)
+{
+    if (!request.isPending() || !request.mayDecide)
+        return u"The request does not wait for your vote."_s;
+    if (request.isProduction())
+        return u"Requests for production are decided one by one."_s;
+    if (request.projectId.value_or(QUuid()).isNull() ||
+        request.environment.value_or(QString()).isEmpty())
+        return u"Requests without an environment are decided one by one."_s;
+    if (!request.environmentType)
+        return u"Requests from before version 0.3.0 of the server are decided one by one, because "
+               "they may be for production."_s;
+    if (request.requesterId != first.requesterId)
+        return u"Only requests of one requester are decided together."_s;
+    if (request.projectId != first.projectId || request.environment != first.environment)
+        return u"Only requests for one environment are decided together."_s;
+    return {};
+}
+
+std::vector<AccessRequest> alikeRequests(const AccessRequest &chosen,
+                                         const std::vector<AccessRequest> &others)
+{
+    if (!whyNotTogether(chosen, chosen).isEmpty())
+        return {};
+    const auto isOlder = [](const AccessRequest *left, const AccessRequest *right) {
+        return left->createdAt < right->createdAt;
+    };
+    std::vector<const AccessRequest *> found;
+    QSet<QUuid> seen{chosen.id};
+    for (const AccessRequest &other : others) {
+        if (!seen.contains(other.id) && whyNotTogether(chosen, other).isEmpty()) {
+            seen.insert(other.id);
+            found.push_back(&other);
+        }
+    }
+    std::stable_sort(found.begin(), found.end(), isOlder);
+    found.resize(std::min<std::size_t>(found.size(), mostAtOnce - 1));
+    found.insert(std::lower_bound(found.begin(), found.end(), &chosen, isOlder), &chosen);
+    std::vector<AccessRequest> alike;
+    alike.reserve(found.size());
+    for (const AccessRequest *request : found)
+        alike.push_back(*request);
+    return alike;
+}
+
+} // namespace sb::api

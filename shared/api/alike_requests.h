@@ -1,0 +1,23 @@
+// Which requests a person may decide with one confirmation. The server knows nothing of this: each
+// gets a vote of its own. resources/web/alike_requests.js has the same rule.
+#pragma once
+
+#include "shared/api/access_request.h"
+
+#include <vector>
+
+namespace sb::api {
+
+/// Nobody reads a longer list before confirming it.
+inline constexpr int mostAtOnce = 50;
+
+/// Returns one sentence with the reason why `request` cannot be decided together with `first`.
+/// Empty if it can. `first` must pass this check with itself, too.
+[[nodiscard]] QString whyNotTogether(const AccessRequest &first, const AccessRequest &request);
+
+/// Returns `chosen` and the oldest of `others` that can be decided with it, each once. Empty if
+/// `chosen` must be decided alone. The oldest comes first, so that a newer value is written last.
+[[nodiscard]] std::vector<AccessRequest> alikeRequests(const AccessRequest &chosen,
+                                                       const std::vector<AccessRequest> &others);
+
+} // namespace sb::api

@@ -1,0 +1,235 @@
+// Several requests are decided with one confirmation, or created with one form.
+#include "console/dialogs/decide_several_dialog.h"
+#include "console/dialogs/fresh_login_dialog.h"
+#include "console/pages/inbox_page.h"
+#include "console/pages/requests_page.h"
+#include "tests/console/admin_clicks.h"
+#include "tests/console/proxied_bench.h"
+
+#include <QJsonDocument>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using console::DecideSeveralDialog;
+using test::clickOn;
+using test::ConsoleBench;
+
+namespace {
+
+/// The project “shop” with the environments “staging” and “prod”.
+class Shop
+{
+public:
+    explicit Shop(test::BrokerBench &broker)
+        : m_broker(broker), m_id(make(u"projects"_s, u"admin"_s, {{u"name"_s, u"shop"_s}}))
+    {
+        for (const QString &name : {u"staging"_s, u"prod"_s})
+            make(u"environments"_s, u"admin"_s,
+                 {{u"name"_s, name}, {u"type"_s, name}, {u"project_id"_s, m_id}});
+    }
+
+    /// `ref` begins with the environment.
+    QString submit(const QString &ref, const QString &who = u"developer"_s)
+    {
+        return make(u"requests"_s, who,
+                    {{u"target_provider_type"_s, u"file"_s},
+                     {u"target_secret_ref"_s, ref},
+                     {u"project_id"_s, m_id},
+                     {u"environment"_s, ref.section(u'/', 0, 0)},
+                     {u"justification"_s, u"rotation"_s},
+                     {u"key_values"_s, QJsonObject{{u"PASSWORD"_s, u"v"_s}}}});
+    }
+
+private:
+    QString make(const QString &path, const QString &who, const QJsonObject &body)
+    {
+        const test::Reply reply =
+            m_broker.post(u"/api/v1/"_s + path, who, QJsonDocument(body).toJson());
+        if (reply.status != 201)
+            qFatal("%s", reply.body.constData());
+        return reply.object()["id"_L1].toString();
+    }
+
+    test::BrokerBench &m_broker;
+    QString m_id;
+};
+
+QPushButton *awaitButton(QWidget *parent, const QString &name, const QString &text)
+{
+    auto *button = ConsoleBench::child<QPushButton>(parent, name);
+    if (!ConsoleBench::waitFor(
+            [&] { return button->isVisible() && button->isEnabled() && button->text() == text; }))
+        qFatal("“%s” is not offered, but “%s”", qPrintable(text), qPrintable(button->text()));
+    return button;
+}
+
+void pressSend(QWidget *dialog, const QString &text)
+{
+    ConsoleBench::click(awaitButton(dialog, u"send"_s, text));
+}
+
+bool comesToTell(QWidget *dialog, const QString &name, const QString &text)
+{
+    const auto *label = ConsoleBench::child<QLabel>(dialog, name);
+    return ConsoleBench::waitFor(
+        [&] { return label->isVisible() && label->text().contains(text); });
+}
+
+} // namespace
+
+class TestSeveralRequests : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void twoKeysApproveTenAndNoOther()
+    {
+        ConsoleBench bench;
+        Shop shop(bench.broker);
+        bench.broker.addUser(u"li"_s, {u"developer"_s});
+        QStringList ids;
+        for (int number = 0; number < 10; ++number)
+            ids.append(shop.submit(u"staging/service-%1"_s.arg(number % 9)));
+        shop.submit(u"staging/of-li"_s, u"li"_s);
+        shop.submit(u"prod/a"_s);
+        shop.submit(u"prod/b"_s);
+        bench.signIn(u"approver"_s);
+        auto *inbox = bench.page<console::InboxPage>(u"inbox"_s);
+        test::chooseRow(inbox, u"service-3"_s);
+        const QPushButton *offer = awaitButton(inbox, u"approveAlike"_s, u"Approve 10 alike…"_s);
+        test::chooseRow(inbox, u"prod/a"_s);
+        QTRY_VERIFY(!offer->isEnabled());
+        test::chooseRow(inbox, u"service-3"_s);
+        QTRY_VERIFY(offer->isEnabled());
+        inbox->panel().view().setFocus();
+        QTest::keyClick(&inbox->panel().view(), Qt::Key_A, Qt::ShiftModifier);
+        const QPointer<DecideSeveralDialog> dialog = bench.dialog<DecideSeveralDialog>();
+        // Typed ahead, before the user can have read the list.
+        QTest::keyClick(dialog, Qt::Key_Return, Qt::ControlModifier);
+        QPushButton *send = awaitButton(dialog, u"send"_s, u"&Approve 10 requests"_s);
+        QCOMPARE(bench.broker.count("approvals"), 0);
+        QVERIFY(comesToTell(dialog, u"warnings-"_s + ids[9], u"changes the same key"_s));
+        QVERIFY(ConsoleBench::child<console::TextBlock>(dialog, u"facts-"_s + ids[0])
+                    ->toPlainText()
+                    .contains(u"Write PASSWORD"_s));
+        const QString late = shop.submit(u"staging/late"_s);
+        QTRY_COMPARE(inbox->panel().filter().rowCount(), 14);
+        QTRY_COMPARE(dialog->focusWidget(), send);
+        QTest::keyClick(send, Qt::Key_Return);
+        test::waitUntilClosed(dialog.data());
+        QCOMPARE(bench.broker.count("approvals"), 10);
+        QCOMPARE(bench.broker.count("access_requests WHERE status = 'approved' AND effective_ref "
+                                    "LIKE 'staging/service-%'"),
+                 10);
+        QTRY_COMPARE(inbox->panel().filter().rowCount(), 4);
+        QCOMPARE(inbox->notice(), u"Approved 10 requests. 10 are ready for an agent."_s);
+        QVERIFY(inbox->panel().view().currentSourceRow() >= 0);
+
+        // A request that is decided while the list is open leaves it.
+        const QString other = shop.submit(u"staging/other"_s);
+        QTRY_COMPARE(inbox->panel().filter().rowCount(), 5);
+        test::chooseRow(inbox, u"staging/late"_s);
+        ConsoleBench::click(awaitButton(inbox, u"rejectAlike"_s, u"Reject 2 alike…"_s));
+        const QPointer<DecideSeveralDialog> rejection = bench.dialog<DecideSeveralDialog>();
+        pressSend(rejection, u"&Reject 2 requests"_s);
+        QVERIFY(comesToTell(rejection, u"fault-reason"_s, u"Enter a reason."_s));
+        bench.broker.approve(other);
+        QVERIFY(comesToTell(rejection, u"result-"_s + other, u"Left out. Approved by"_s));
+        ConsoleBench::child<QPlainTextEdit>(rejection, u"reason"_s)->setPlainText(u"no"_s);
+        pressSend(rejection, u"&Reject 1 request"_s);
+        test::waitUntilClosed(rejection.data());
+        QCOMPARE(bench.broker.statusOf(late), u"rejected"_s);
+    }
+
+    void aVoteThatFailsHidesNoOther()
+    {
+        // The console gets no events through the proxy.
+        test::ProxiedBench bench;
+        bench.broker.sql(
+            "UPDATE workflow_definitions SET min_approvers = 2, fresh_login_seconds = 900");
+        Shop shop(bench.broker);
+        QMap<QString, QString> ids;
+        for (const QString &name : u"good gone voted lost last unticked"_s.split(u' '))
+            ids.insert(name, shop.submit(u"staging/"_s + name));
+        const auto path = [&](const QString &name, const QString &verb) {
+            return u"/api/v1/requests/%1/%2"_s.arg(ids.value(name), verb);
+        };
+        bench.signIn(u"approver"_s);
+        ConsoleBench::click(awaitButton(bench.page<console::InboxPage>(u"inbox"_s),
+                                        u"approveAlike"_s, u"Approve 6 alike…"_s));
+        const QPointer<DecideSeveralDialog> dialog = bench.dialog<DecideSeveralDialog>();
+        const auto tells = [&](const QString &name, const QString &text) {
+            return comesToTell(dialog, u"result-"_s + ids.value(name), text);
+        };
+        ConsoleBench::child<QCheckBox>(dialog, u"tick-"_s + ids.value(u"unticked"_s))->click();
+        bench.broker.sql("UPDATE sessions SET proven_at = now() - interval '1 hour'");
+        pressSend(dialog, u"&Approve 5 requests"_s);
+        bench.dialog<console::FreshLoginDialog>()->reject();
+        QVERIFY(tells(u"good"_s, u"needs a recent sign-in"_s));
+        QVERIFY(tells(u"last"_s, u"Not sent yet."_s));
+
+        bench.broker.sql("UPDATE sessions SET proven_at = now()");
+        awaitButton(dialog, u"send"_s, u"&Approve 5 requests"_s);
+        QCOMPARE(bench.broker.post(path(u"gone"_s, u"cancel"_s), u"developer"_s).status, 200);
+        QCOMPARE(bench.broker.post(path(u"voted"_s, u"approve"_s), u"admin"_s).status, 200);
+        bench.proxy.spoil("POST " + path(u"lost"_s, u"approve"_s).toUtf8(), {.status = 504});
+        pressSend(dialog, u"&Approve 5 requests"_s);
+        QVERIFY(tells(u"good"_s, u"1 more approval is needed."_s));
+        QVERIFY(tells(u"gone"_s, u"Withdrawn"_s));
+        QVERIFY(tells(u"voted"_s, u"somebody else has voted"_s));
+        QVERIFY(tells(u"lost"_s, u"Approved the request"_s));
+        QVERIFY(tells(u"last"_s, u"Not sent yet."_s));
+        QVERIFY2(dialog->problem().startsWith(u"You have approved 2 requests."_s) &&
+                     dialog->problem().contains(u"staging/gone"_s),
+                 qPrintable(dialog->problem()));
+        pressSend(dialog, u"&Approve 2 requests"_s);
+        test::waitUntilClosed(dialog.data());
+        QCOMPARE(bench.broker.count("approvals"), 5);
+        QCOMPARE(bench.broker.statusOf(ids.value(u"voted"_s)), u"approved"_s);
+        QCOMPARE(bench.broker.count("approvals WHERE request_id = '" +
+                                    ids.value(u"unticked"_s).toUtf8() + '\''),
+                 0);
+    }
+
+    void oneFormCreatesARequestForEachSecret()
+    {
+        test::ProxiedBench bench;
+        bench.signIn(u"developer"_s);
+        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
+        clickOn(page, u"newRequest"_s);
+        const QPointer<console::SubmitRequestDialog> dialog =
+            bench.dialog<console::SubmitRequestDialog>();
+        ConsoleBench::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"file"_s);
+        for (const QString &ref : {u"shop/a"_s, u"../up"_s, u"shop/a"_s}) {
+            test::typeInto(dialog, u"secret"_s, ref);
+            clickOn(dialog, u"anotherSecret"_s);
+        }
+        test::typeInto(dialog, u"secret"_s, u"shop/b"_s);
+        ConsoleBench::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"rotate"_s);
+        test::typeInto(dialog, u"key"_s, u"PASSWORD"_s);
+        test::typeInto(dialog, u"value"_s, u"hidden"_s);
+        bench.proxy.spoil("POST /api/v1/requests", {.status = 504});
+        pressSend(dialog, u"&Create 3 requests"_s);
+        QVERIFY(comesToTell(dialog, u"result-shop/a"_s, u"unclear"_s));
+        QVERIFY(comesToTell(dialog, u"result-shop/b"_s, u"Not sent yet."_s));
+        bench.proxy.spoilNothing();
+        pressSend(dialog, u"&Create 3 requests"_s);
+        QVERIFY(comesToTell(dialog, u"result-shop/b"_s, u"Request created."_s));
+        QVERIFY(comesToTell(dialog, u"result-../up"_s, u"No request was created."_s));
+        QVERIFY2(dialog->problem().contains(u"../up"_s), qPrintable(dialog->problem()));
+        QCOMPARE(page->notice(), u"Created 2 requests. 2 wait for approvers."_s);
+        ConsoleBench::click(ConsoleBench::child<QToolButton>(dialog, u"remove-../up"_s));
+        test::typeInto(dialog, u"secret"_s, u"shop/c"_s);
+        pressSend(dialog, u"&Create request"_s);
+        test::waitUntilClosed(dialog.data());
+        QCOMPARE(bench.broker.value("SELECT string_agg(effective_ref, ' ' ORDER BY created_at) "
+                                    "FROM access_requests WHERE justification = 'rotate'"),
+                 u"shop/a shop/b shop/c"_s);
+        QCOMPARE(bench.broker.count("secret_wraps"), 3);
+    }
+};
+
+QTEST_MAIN(TestSeveralRequests)
+#include "tst_several_requests.moc"

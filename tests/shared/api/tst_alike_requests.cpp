@@ -1,0 +1,78 @@
+#include "shared/api/alike_requests.h"
+
+#include <functional>
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using api::AccessRequest;
+
+namespace {
+
+QUuid idNamed(const QString &name)
+{
+    return QUuid::createUuidV5(QUuid(), name);
+}
+
+AccessRequest waiting(int second)
+{
+    return {.id = idNamed(QString::number(second)),
+            .requesterId = idNamed(u"dora"_s),
+            .projectId = idNamed(u"shop"_s),
+            .environment = u"test"_s,
+            .environmentType = api::EnvironmentType::Staging,
+            .mayDecide = true,
+            .createdAt = core::Timestamp::fromSeconds(second)};
+}
+
+} // namespace
+
+class TestAlikeRequests : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void eachObstacleIsNamed()
+    {
+        using R = AccessRequest;
+        const std::vector<std::pair<QString, std::function<void(R &)>>> rows{
+            {u"your vote"_s, [](R &r) { r.mayDecide = false; }},
+            {u"your vote"_s, [](R &r) { r.status = api::RequestStatus::Approved; }},
+            {u"for production are"_s, [](R &r) { r.environmentType = api::EnvironmentType::Prod; }},
+            {u"may be for production"_s, [](R &r) { r.environmentType.reset(); }},
+            {u"without an environment"_s, [](R &r) { r.environment = QString(); }},
+            {u"without an environment"_s, [](R &r) { r.projectId = QUuid(); }},
+            {u"one requester"_s, [](R &r) { r.requesterId = idNamed(u"li"_s); }},
+            {u"one environment"_s, [](R &r) { r.environment = u"dev"_s; }},
+            {u"one environment"_s, [](R &r) { r.projectId = idNamed(u"mail"_s); }}};
+        for (const auto &[reason, change] : rows) {
+            R other = waiting(2);
+            change(other);
+            QVERIFY2(api::whyNotTogether(waiting(1), other).contains(reason), qPrintable(reason));
+            QCOMPARE(api::alikeRequests(waiting(1), {other}).size(), 1U);
+            QVERIFY(api::alikeRequests(other, {waiting(1)}).size() <= 1);
+        }
+        R read = waiting(2);
+        read.type = api::RequestType::Read;
+        QCOMPARE(api::whyNotTogether(waiting(1), read), QString());
+    }
+
+    void theOldestComeFirstAndTheChosenOneStays()
+    {
+        std::vector<AccessRequest> all;
+        for (int second = 60; second > 0; --second)
+            all.insert(all.end(), 2, waiting(second));
+        for (const int chosen : {1, 20, 60}) {
+            const auto alike = api::alikeRequests(waiting(chosen), all);
+            QCOMPARE(int(alike.size()), api::mostAtOnce);
+            for (int at = 0; at < api::mostAtOnce - 1; ++at)
+                QCOMPARE(alike[std::size_t(at)].id, waiting(at + 1).id);
+            QCOMPARE(alike.back().id, waiting(std::max(chosen, api::mostAtOnce)).id);
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(TestAlikeRequests)
+#include "tst_alike_requests.moc"
