@@ -2,6 +2,7 @@
 #include "console/app/desktop_messages.h"
 
 #include <QApplication>
+#include <QDBusConnection>
 #include <QProcess>
 #include <QTest>
 
