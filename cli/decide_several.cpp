@@ -100,6 +100,7 @@ QStringList confirmationLines(Session &session, const RequestSet &requests)
                           request.kvMount.value_or(QString())};
         store.removeAll(QString());
         add(u"store"_s, store.join(u", "_s));
+        add(u"access"_s, told[u"access_text"].toString());
         add(u"not before"_s, told[u"not_before_text"].toString());
         add(u"comments"_s,
             request.commentCount > 0 ? QString::number(request.commentCount) : QString());

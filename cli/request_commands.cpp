@@ -45,6 +45,8 @@ int listRequests(Session &session, const Invocation &given)
         if (given.has(option))
             filters.emplace_back(name, given.value(option));
     }
+    if (given.has(u"--running"_s))
+        filters.emplace_back(names::runningAccess, u"true"_s);
     const bool isInbox = given.has(u"--inbox"_s);
     if (isInbox)
         filters.emplace_back(names::mayDecide, u"true"_s);
@@ -119,6 +121,19 @@ int reject(Session &session, const Invocation &given)
 int cancel(Session &session, const Invocation &given)
 {
     return decide(session, given, routes::requestCancel, u"", {}, u"Withdrawn."_s);
+}
+
+int endAccess(Session &session, const Invocation &given)
+{
+    session.requireLogin();
+    const auto id = lookUpRequest(session, given.argument(requestWord));
+    // An older server would only say that a path is unknown.
+    const QJsonValue request = session.get(contract::pathOf(routes::request, {id})).value;
+    if (request[u"comment_count"].isUndefined())
+        stop(u"This server is too old for access that lasts."_s, exit_codes::refused);
+    const auto ended = session.post(contract::pathOf(routes::requestEndAccess, {id}), {},
+                                    client::makeIdempotencyKey());
+    return showDecided(session, ended.value, u"Values that were not revealed are deleted."_s);
 }
 
 int explain(Session &session, const Invocation &given)
@@ -271,6 +286,7 @@ std::vector<Command> requestCommands()
     return {
         {.words = {requestWord, u"list"_s},
          .options = withPaging({{u"--inbox"_s, {}, u"Only requests that you can decide now"_s},
+                                {u"--running"_s, {}, u"Only requests whose access runs now"_s},
                                 {.name = u"--status"_s,
                                  .valueName = u"STATUS"_s,
                                  .help = u"Only requests with this status"_s,
@@ -293,6 +309,10 @@ std::vector<Command> requestCommands()
                   u"Withdraw your own request\n\nYou can also withdraw an approved request, until "
                   u"an agent has fetched a new value or you have revealed one."_s,
                   u"sbctl request cancel d68d11b5"_s),
+        onRequest(u"end-access"_s, endAccess,
+                  u"End a running access\n\nThe requester and approvers can end it. Values that "
+                  u"are not revealed yet are deleted."_s,
+                  u"sbctl request end-access d68d11b5"_s),
         onAnyRequest(u"explain"_s, explain,
                      u"Show which policy applies to a request and who can approve it"_s),
         onAnyRequest(u"timeline"_s, timeline, u"Show what has happened to a request"_s),

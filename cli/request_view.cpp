@@ -3,6 +3,7 @@
 #include "cli/local_time.h"
 #include "cli/terminal_text.h"
 #include "cli/value_text.h"
+#include "shared/api/access_text.h"
 #include "shared/api/later_text.h"
 #include "shared/api/object_json.h"
 #include "shared/api/request_text.h"
@@ -62,6 +63,14 @@ void sayGroups(const Session &session, const QJsonValue &object)
     const auto quorum = parsed<api::Quorum>(object[u"quorum"].toObject());
     for (const QString &line : api::groupLines(quorum, !quorum.waitsFor.isEmpty()))
         print(u"%1 %2"_s.arg(u"group:"_s, -18).arg(harmless(line)));
+}
+
+void sayAccess(const QJsonValue &request)
+{
+    const QString text =
+        api::accessText(parsed<api::AccessRequest>(request.toObject()), core::SystemClock().now());
+    if (!text.isEmpty())
+        print(text);
 }
 
 /// Prints the link in one line, so that a terminal can open it.
@@ -132,6 +141,8 @@ std::vector<Column> requestColumns()
             {u"type"_s, u"type"_s},
             {u"status"_s, u"status"_s},
             {u"not before"_s, u"not_before_text"_s, Shown::AtTerminal},
+            {u"access"_s, u"access_text"_s, Shown::AtTerminal},
+            {u"first request"_s, u"access_request_id"_s, Shown::AtTerminal},
             {u"corrects"_s, u"corrects_id"_s, Shown::AtTerminal},
             {u"corrected by"_s, u"corrected_by_id"_s, Shown::AtTerminal},
             {u"requester"_s, u"requester_name"_s, Shown::InPipes},
@@ -170,7 +181,10 @@ std::vector<Column> requestColumns()
             {u"waits for"_s, u"quorum/waits_for"_s, Shown::InPipes},
             {u"not before"_s, u"not_before"_s, Shown::InPipes},
             {u"corrects"_s, u"corrects_id"_s, Shown::InPipes},
-            {u"corrected by"_s, u"corrected_by_id"_s, Shown::InPipes}};
+            {u"corrected by"_s, u"corrected_by_id"_s, Shown::InPipes},
+            {u"access"_s, u"access_seconds"_s, Shown::InPipes},
+            {u"access until"_s, u"access_ends_at"_s, Shown::InPipes},
+            {u"first request"_s, u"access_request_id"_s, Shown::InPipes}};
 }
 
 /// Returns `“security” (Ana, Ben)`, or nothing.
@@ -198,6 +212,9 @@ void addCommonTexts(QJsonObject &request)
                        return relativeTime(time, now);
                    }));
     request.insert(u"not_before_text"_s, api::notBeforeText(read, now));
+    request.insert(u"access_text"_s, api::accessText(read, now));
+    if (read.accessSeconds)
+        request.insert(u"type_text"_s, u"read for "_s + api::accessLengthText(*read.accessSeconds));
     request.insert(u"environment_text"_s,
                    read.environment.value_or(QString()) +
                        (read.isProduction() ? u" (production)"_s : QString()));
@@ -206,7 +223,9 @@ void addCommonTexts(QJsonObject &request)
     // Lists keep this column longer than that of the environment.
     if (read.isProduction())
         request.insert(u"production_text"_s, u"production"_s);
-    if (read.isReadyToReveal())
+    if (read.accessSeconds && api::hasRunningAccess(read, now))
+        request.insert(u"status"_s, api::accessLeftText(read, now) + u" left"_s);
+    else if (read.isReadyToReveal())
         request.insert(u"status"_s, u"ready to reveal"_s);
     if (!api::hasReadableVersions(read)) {
         request.remove(u"version_before"_s);
@@ -223,7 +242,8 @@ QJsonObject requestForPeople(QJsonObject request)
     for (const auto &[member, action] :
          {std::pair(u"may_decide"_s, u"approve"_s), std::pair(u"may_reject"_s, u"reject"_s),
           std::pair(u"may_cancel"_s, u"cancel"_s), std::pair(u"may_correct"_s, u"correct"_s),
-          std::pair(u"may_comment"_s, u"comment"_s)}) {
+          std::pair(u"may_comment"_s, u"comment"_s),
+          std::pair(u"may_end_access"_s, u"end-access"_s)}) {
         if (request[member].toBool())
             actions.append(action);
     }
@@ -242,7 +262,7 @@ QJsonObject requestForPeople(QJsonObject request)
 std::vector<Column> requestListColumns()
 {
     return {{u"ID"_s, u"id"_s},
-            {u"TYPE"_s, u"type"_s},
+            {u"TYPE"_s, u"type_text|type"_s},
             {u"STATUS"_s, u"status"_s},
             {u"STAGE"_s, u"production_text"_s, Shown::AtWideTerminal},
             {u"VALUES EXPIRE"_s, u"values_expire_at"_s, Shown::AtWideTerminal},
@@ -333,6 +353,7 @@ int showSubmitted(Session &session, const QJsonValue &request)
     print(u"Requested "_s + requestTitle(request));
     if (const QString earlier = request[u"corrects_id"].toString(); !earlier.isEmpty())
         print(harmless(u"The request %1 is withdrawn."_s.arg(shortenedId(earlier))));
+    sayAccess(request);
     print(stateText(request));
     sayGroups(session, request);
     sayLink(session, request);
@@ -346,6 +367,7 @@ int showDecided(Session &session, const QJsonValue &request, const QString &done
     if (isForPrograms(session))
         return showRequest(session, request);
     print(u"Request "_s + requestTitle(request));
+    sayAccess(request);
     const QString status = request[u"status"].toString();
     if (status == "pending"_L1)
         print(done + u' ' + pendingText(request));
@@ -361,6 +383,9 @@ int showExplanation(Session &session, const QJsonValue &explanation)
 {
     QJsonObject told = explanation.toObject();
     if (!isForPrograms(session)) {
+        told.insert(
+            u"access_text"_s,
+            api::accessLengthText(explanation[u"workflow"][u"max_access_seconds"].toInteger()));
         told.insert(u"votes_text"_s, ofText(explanation[u"votes"], u"approve", u"required"));
         told.insert(u"agents_text"_s, ofText(explanation[u"agents"], u"live", u"matching"));
     }
@@ -377,6 +402,7 @@ int showExplanation(Session &session, const QJsonValue &explanation)
                {u"agents live"_s, u"agents/live"_s, Shown::InPipes},
                {u"warnings"_s, u"warnings"_s, Shown::InPipes},
                {u"approvals"_s, u"votes_text"_s, Shown::AtTerminal},
+               {u"longest access"_s, u"access_text"_s, Shown::AtTerminal},
                {u"agents online"_s, u"agents_text"_s, Shown::AtTerminal}});
     if (session.form() == OutputForm::Json)
         return shown;

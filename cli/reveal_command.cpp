@@ -1,4 +1,5 @@
 #include "cli/command_groups.h"
+#include "cli/further_look.h"
 #include "cli/host.h"
 #include "cli/named_objects.h"
 #include "cli/questions.h"
@@ -10,7 +11,9 @@
 #include "shared/codec/value_hints.h"
 #include "shared/contract/routes.h"
 #include "shared/core/base64_text.h"
+#include "shared/core/clock.h"
 #include "shared/core/private_file.h"
+#include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/process/terminal.h"
 
@@ -41,6 +44,8 @@ struct Wrap
     QUuid id = {};
     QString keyName = {};
     bool isConsumed = false;
+    /// By this machine's clock, so the server has the last word.
+    bool isOverdue = false;
 };
 
 std::vector<Wrap> wrapsFrom(const QJsonValue &list)
@@ -51,8 +56,20 @@ std::vector<Wrap> wrapsFrom(const QJsonValue &list)
         wraps.push_back(
             {.id = core::uuidFromText(object.value("id"_L1).toString()).value_or(QUuid()),
              .keyName = object.value("key_name"_L1).toString(),
-             .isConsumed = object.value("consumed"_L1).toBool()});
+             .isConsumed = object.value("consumed"_L1).toBool(),
+             .isOverdue = core::timestampFromText(object.value("expires_at"_L1).toString()) <=
+                          core::SystemClock().now()});
     }
+    return wraps;
+}
+
+/// With a `key`, returns only its wrap.
+std::vector<Wrap> wrapsOf(Session &session, const QString &requestId, const QString &key)
+{
+    std::vector<Wrap> wraps =
+        wrapsFrom(session.get(contract::pathOf(routes::requestWraps, {requestId})).value);
+    if (!key.isEmpty())
+        std::erase_if(wraps, [&](const Wrap &wrap) { return wrap.keyName != key; });
     return wraps;
 }
 
@@ -168,6 +185,8 @@ QString proposeRequest(Session &session)
             if (!wrap.isConsumed)
                 keys.append(wrap.keyName);
         }
+        if (keys.isEmpty() && request[u"access_is_running"].toBool())
+            keys.append(u"access to the values"_s);
         if (keys.isEmpty())
             continue;
         print(harmless(u"Your newest request with values: %1 of %2, made %3"_s.arg(
@@ -196,13 +215,17 @@ int reveal(Session &session, const Invocation &given)
     const bool isNamed = given.positionals.contains(requestArgument);
     if (isNamed)
         session.requireLogin();
-    const auto requestId =
+    QString requestId =
         isNamed ? lookUpRequest(session, given.argument(requestArgument)) : proposeRequest(session);
-    const auto list = session.get(contract::pathOf(routes::requestWraps, {requestId}));
-    std::vector<Wrap> wraps = wrapsFrom(list.value);
     const QString key = given.value(u"--key"_s);
-    if (!key.isEmpty())
-        std::erase_if(wraps, [&](const Wrap &wrap) { return wrap.keyName != key; });
+    std::vector<Wrap> wraps = wrapsOf(session, requestId, key);
+    const bool isAnySpent = std::ranges::any_of(
+        wraps, [](const Wrap &wrap) { return wrap.isConsumed || wrap.isOverdue; });
+    if (const QString look = isAnySpent ? lookAgain(session, requestId, key) : QString();
+        !look.isEmpty()) {
+        requestId = look;
+        wraps = wrapsOf(session, look, key);
+    }
     const bool wasAny = !wraps.empty();
     std::erase_if(wraps, [](const Wrap &wrap) { return wrap.isConsumed; });
     if (wraps.empty())
@@ -252,7 +275,9 @@ std::vector<Command> revealCommands()
          .help =
              u"Reveal the values of your read request\n\n"
              u"Each value can be revealed only once. Without a request, sbctl proposes your newest "
-             u"one that has values, and asks first.\n\n"
+             u"one that has values, and asks first. While the access of a request runs, an agent "
+             u"reads "
+             u"the values again, and sbctl waits for that.\n\n"
              u"Without --key, each value is a line KEY=VALUE. A value with other characters than "
              u"letters, digits and _-.,:/@%+ is a JSON string, and binary data is base64:… With "
              u"-o json, the output is an object with the values in Base64.\n\n"

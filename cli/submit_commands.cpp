@@ -7,6 +7,7 @@
 #include "cli/request_view.h"
 #include "cli/secret_input.h"
 #include "cli/terminal_text.h"
+#include "cli/time_input.h"
 #include "shared/api/alike_requests.h"
 #include "shared/api/later_text.h"
 #include "shared/core/clock.h"
@@ -39,6 +40,7 @@ const QString notBeforeOption = u"--not-before"_s;
 const QString atOnceOption = u"--at-once"_s;
 const QString withoutOption = u"--without"_s;
 const QString secretOption = u"--secret"_s;
+const QString forOption = u"--for"_s;
 
 std::vector<Option> targetOptions()
 {
@@ -70,6 +72,13 @@ void applyOptions(Session &session, const Invocation &given, RequestDraft &draft
     for (const MemberOption &option : providerMemberOptions()) {
         if (given.has(option.option))
             draft.targetProviderConfig.insert(option.member, given.value(option.option));
+    }
+    if (given.has(forOption)) {
+        const auto length = durationFromInput(given.value(forOption));
+        if (!length)
+            stop(forOption + u" needs a duration such as 4h or 30m."_s);
+        draft.accessSeconds =
+            length->count() > 0 ? std::optional<std::int64_t>(length->count()) : std::nullopt;
     }
     if (!given.has(notBeforeOption))
         return;
@@ -223,6 +232,8 @@ QStringList keysThatStay(const Invocation &given, const AccessRequest &earlier)
 Answer<AccessRequest> correctPatch(Session &session, const Invocation &given,
                                    const RequestDraft &draft)
 {
+    if (given.has(forOption))
+        stop(forOption + u" is for reads, and this request changes values."_s);
     const QStringList staying = keysThatStay(given, draft);
     PatchValues values = valuesFrom(given);
     for (const QString &key : staying) {
@@ -275,6 +286,8 @@ Command correctCommand(std::vector<Option> options)
                 u"Key to add or change, whose value sbctl asks for. In a read: key to add"_s;
     }
     options.push_back({atOnceOption, {}, u"Write right after the approval, not at a named time"_s});
+    options.push_back(
+        {forOption, u"DURATION"_s, u"In a read: time of the access, or 0 for one reveal"_s});
     options.push_back({withoutOption, u"KEY"_s, u"Key to leave out"_s, true});
     options.push_back(
         {secretOption, u"PATH"_s, u"Another secret, for which you enter all values again"_s});
@@ -342,6 +355,8 @@ std::vector<Command> submitCommands()
          u"Write nothing before this local time, such as 22:00, \"sat 6am\" or \"in 2h\""_s});
     std::vector<Option> readOptions = targetOptions();
     readOptions.push_back({keyOption, u"KEY"_s, u"Key to read (default: all)"_s, true});
+    readOptions.push_back({forOption, u"DURATION"_s,
+                           u"Ask for access for this time after the first reveal, such as 4h"_s});
     return {
         {.words = {u"request"_s, u"patch"_s},
          .positionals = {u"provider"_s, u"secret"_s},
@@ -357,9 +372,10 @@ std::vector<Command> submitCommands()
          .positionals = {u"provider"_s, u"secret"_s},
          .options = std::move(readOptions),
          .help = u"Request to see values of a secret\n\nAfter the approval, “sbctl reveal” "
-                 u"shows them."_s,
+                 u"shows them. While you have access to them, the request needs no new approval."_s,
          .examples = {u"sbctl request read vault shop/db --key PASSWORD --justification "
                       u"\"incident 4711\""_s,
+                      u"sbctl request read vault shop/db --for 4h --justification \"migration\""_s,
                       u"sbctl request read vault shop/db --also shop/mail --also shop/search"_s},
          .run = submitRead},
         correctCommand(patchOptions)};

@@ -54,6 +54,9 @@ const std::vector<MemberOption> &workflowMemberOptions()
          u"Longest time since the login of those who vote or reveal values, such as 15m; 0 allows "
          u"every login"_s,
          u"fresh_login_seconds"_s, MemberForm::Seconds},
+        {u"--max-access"_s, u"DURATION"_s,
+         u"Longest access that a read can ask for, such as 8h; 0 allows one reveal"_s,
+         u"max_access_seconds"_s, MemberForm::Seconds},
         {u"--notify"_s, u"CHANNEL"_s,
          u"Where notifications go: webhook:URL, slack:URL, teams:URL, email:ADDRESS, "
          u"email:requester, "
@@ -68,13 +71,19 @@ const std::vector<MemberOption> &workflowMemberOptions()
     return table;
 }
 
+/// Ends the command if the workflows of the server lack the member.
+void requireMember(Session &session, const QString &member, const QString &option)
+{
+    const QJsonArray some = session.get(contract::pathOf(workflowRoutes.all)).value.toArray();
+    if (!some.isEmpty() && !some.first().toObject().contains(member))
+        stop(u"This server is too old for %1. Upgrade it."_s.arg(option), exit_codes::refused);
+}
+
 /// Turns each `ROLE[=N]` into a group. Ends the command if the server knows no groups.
 QJsonArray groupsFrom(Session &session, const QJsonArray &texts)
 {
     static const QRegularExpression numbered(u"^(.+)=\\s*(-?[0-9]{1,9})\\s*$"_s);
-    const QJsonArray some = session.get(contract::pathOf(workflowRoutes.all)).value.toArray();
-    if (!some.isEmpty() && !some.first().toObject().contains(groupsMember))
-        stop(u"This server is too old for --further-group. Upgrade it."_s, exit_codes::refused);
+    requireMember(session, groupsMember, u"--further-group"_s);
     QJsonArray groups;
     for (const QJsonValue &text : texts) {
         const auto match = numbered.match(text.toString());
@@ -90,6 +99,8 @@ QJsonArray groupsFrom(Session &session, const QJsonArray &texts)
 QJsonObject workflowFrom(Session &session, QJsonObject object, const Invocation &given)
 {
     orStop(setMembers(object, workflowMemberOptions(), given));
+    if (given.has(u"--max-access"_s))
+        requireMember(session, u"max_access_seconds"_s, u"--max-access"_s);
     for (const MemberOption &set : workflowMemberOptions()) {
         if (!given.has(set.option) || !object.contains(set.member))
             continue;

@@ -8,6 +8,7 @@
 #include "console/models/request_columns.h"
 #include "console/models/timeline_text.h"
 #include "console/session/error_text.h"
+#include "shared/api/access_text.h"
 #include "shared/api/later_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/request_warning.h"
@@ -103,6 +104,7 @@ void DecideRequestDialog::showFacts()
         warnings.append(model::warningText(code, m_request.quorum.value_or(api::Quorum()).warning));
     m_facts->facts().show({
         {tr("Action"), actionText(m_request)},
+        {tr("Access"), api::accessText(m_request, currentTime())},
         {tr("Not before"), api::notBeforeText(m_request, currentTime())},
         {tr("Secret"), m_request.effectiveRef, true},
         {tr("Keys"), keysText(m_request), true},

@@ -9,6 +9,7 @@
 #include "console/models/several_text.h"
 #include "console/models/timeline_text.h"
 #include "console/session/error_text.h"
+#include "shared/api/access_text.h"
 #include "shared/api/alike_requests.h"
 #include "shared/api/later_text.h"
 #include "shared/client/call_series.h"
@@ -155,6 +156,7 @@ bool DecideSeveralDialog::showRequest(Row &row)
     // The line breaks of users must not look like further facts.
     QStringList facts{
         action.arg(oneLine(keysText(request)), oneLine(storeText(request))),
+        api::accessText(request, currentTime()),
         request.notBefore ? tr("Not before %1").arg(api::notBeforeText(request, currentTime()))
                           : QString(),
         request.commentCount > 0

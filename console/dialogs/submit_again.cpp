@@ -25,6 +25,7 @@ void SubmitRequestDialog::startWith(const api::AccessRequest &earlier)
         m_values->setKeys(earlier.targetKeys);
         m_values->setGenerated(earlier.generatedValues);
     } else {
+        m_access->setSeconds(earlier.accessSeconds);
         m_names->setPlainText(earlier.targetKeys.join(u'\n'));
     }
     if (earlier.mayCorrect.value_or(false))

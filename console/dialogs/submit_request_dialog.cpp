@@ -175,6 +175,7 @@ void SubmitRequestDialog::makeFields()
     addField(u"/justification"_s, tr("&Justification"), m_justification);
     makeKeys();
     addField(u"/not_before"_s, tr("Not &before"), m_later);
+    addField(u"/access_seconds"_s, tr("Acce&ss"), m_access);
     makePlaceFields();
     column().addStretch(1);
 }
@@ -253,6 +254,7 @@ void SubmitRequestDialog::followKind()
     m_what->setCurrentIndex(m_patch->isChecked() ? 0 : 1);
     m_what->setFocusProxy(m_what->currentWidget());
     setFieldVisible(*m_later, m_patch->isChecked());
+    setFieldVisible(*m_access, !m_patch->isChecked());
     // The error was about the other keys.
     forgetFault(*m_what);
 }
@@ -446,6 +448,7 @@ void SubmitRequestDialog::clearFields()
     m_justification->clear();
     m_names->clear();
     m_later->setTime({});
+    m_access->setSeconds({});
     m_values->setKeys({});
 }
 
@@ -462,6 +465,8 @@ RequestDraft SubmitRequestDialog::draft() const
     draft.environment = typed(m_environment->currentText());
     draft.project = m_project->currentData().toString();
     draft.correctsId = m_corrected;
+    if (!m_patch->isChecked())
+        draft.accessSeconds = m_access->seconds();
     if (m_patch->isChecked() && m_later->time())
         draft.notBefore = *m_later->time();
     for (const auto &[type, option, field] : m_options) {

@@ -7,6 +7,7 @@
 #include "console/session/name_directory.h"
 #include "console/session/profile_store.h"
 #include "console/session/session.h"
+#include "console/widgets/access_field.h"
 #include "console/widgets/key_value_editor.h"
 #include "console/widgets/later_field.h"
 #include "console/widgets/secret_picker.h"
@@ -130,6 +131,7 @@ private:
     QPlainTextEdit *m_names;
     SecretList *m_several = new SecretList(call(), this);
     LaterField *m_later = new LaterField(this);
+    AccessField *m_access = new AccessField(this);
     /// The request that this one replaces.
     std::optional<QUuid> m_corrected;
     CallSlot m_search{this};

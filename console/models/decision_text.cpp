@@ -5,6 +5,7 @@
 #include "console/look/tr.h"
 #include "console/models/request_columns.h"
 #include "console/models/timeline_text.h"
+#include "shared/api/access_text.h"
 #include "shared/api/later_text.h"
 
 #include <algorithm>
@@ -76,7 +77,9 @@ bool isLastApproval(const AccessRequest &request)
     return request.approveCount + 1 >= requiredOf(request) && api::needsCaller(request.quorum);
 }
 
-QString approvalEffect(const AccessRequest &request)
+namespace {
+
+QString effectOfVote(const AccessRequest &request)
 {
     if (!api::needsCaller(request.quorum))
         return tr("Your group has approved already. %1").arg(missingText(request));
@@ -86,6 +89,16 @@ QString approvalEffect(const AccessRequest &request)
         request.isPatch() ? tr("This is approval %1 of %2. Nothing is written before the last one.")
                           : tr("This is approval %1 of %2. Nothing is read before the last one.");
     return effect.arg(request.approveCount + 1).arg(requiredOf(request));
+}
+
+} // namespace
+
+QString approvalEffect(const AccessRequest &request)
+{
+    if (!request.accessSeconds)
+        return effectOfVote(request);
+    return tr("%1 The access lasts %2.")
+        .arg(effectOfVote(request), api::accessLengthText(*request.accessSeconds));
 }
 
 QString decisionNotice(const AccessRequest &request)

@@ -2,6 +2,7 @@
 
 #include "console/look/text_style.h"
 #include "console/look/tr.h"
+#include "shared/api/access_text.h"
 
 namespace sb::console {
 
@@ -37,10 +38,15 @@ QString ruleText(const api::Explanation &explanation)
                                    .arg(oneLine(explanation.policy->name), oneLine(workflow.name))
                              : tr("No policy matches. The default workflow “%1” applies")
                                    .arg(oneLine(workflow.name));
-    return u"%1: %2%3. %4"_s.arg(rule, approvals, who,
-                                 workflow.allowSelfApproval
-                                     ? tr("Requesters may approve their own requests.")
-                                     : tr("Requesters cannot approve their own requests."));
+    const QString access = workflow.maxAccessSeconds == 0
+                               ? QString()
+                               : u' ' + tr("A read can ask for access for up to %1.")
+                                            .arg(api::accessLengthText(workflow.maxAccessSeconds));
+    return u"%1: %2%3. %4%5"_s.arg(rule, approvals, who,
+                                   workflow.allowSelfApproval
+                                       ? tr("Requesters may approve their own requests.")
+                                       : tr("Requesters cannot approve their own requests."),
+                                   access);
 }
 
 QString agentsText(const api::AgentCount &agents)

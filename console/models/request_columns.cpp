@@ -2,6 +2,7 @@
 
 #include "console/look/moment_text.h"
 #include "console/look/tr.h"
+#include "shared/api/access_text.h"
 #include "shared/api/later_text.h"
 #include "shared/api/request_text.h"
 #include "shared/core/person_text.h"
@@ -144,6 +145,8 @@ std::vector<Column<AccessRequest>> whatColumns(const NameOf &projectName)
              [](const AccessRequest &row) {
                  if (row.notBefore)
                      return tr("write later");
+                 if (row.accessSeconds)
+                     return tr("read for %1").arg(api::accessLengthText(*row.accessSeconds));
                  return row.isPatch() ? tr("write") : tr("read");
              },
          .width = 76,
@@ -313,6 +316,12 @@ ShownStatus statusOf(const AccessRequest &request)
         return {.text = tr("%1, unclear").arg(word), .icon = u"warning"_s, .tone = Tone::Bad};
     const std::chrono::seconds left(request.valuesExpireAt.value_or(core::Timestamp()).seconds() -
                                     currentTime().seconds());
+    if (request.accessSeconds && api::hasRunningAccess(request, currentTime()))
+        return {.text = tr("access, %1")
+                            .arg(spanText(std::chrono::seconds(
+                                request.accessEndsAt.value().seconds() - currentTime().seconds()))),
+                .icon = u"reveal"_s,
+                .tone = Tone::Info};
     if (request.isReadyToReveal() && left.count() > 0)
         return {.text = tr("ready to reveal, %1").arg(spanText(left)),
                 .icon = u"reveal"_s,

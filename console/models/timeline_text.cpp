@@ -33,6 +33,8 @@ const QMap<QString, ActionText> &actions()
         {u"request.reject"_s, {"%1 rejected the request", "reject", Tone::Bad}},
         {u"request.cancel"_s, {"%1 withdrew the request", "cancel"}},
         {u"request.comment"_s, {"%1 commented", "info", Tone::Info}},
+        {u"request.reveal_again"_s, {"%1 asked for a further look", "reveal", Tone::Info}},
+        {u"request.end_access"_s, {"%1 ended the access", "cancel"}},
         {u"request.expire"_s, {"The request expired", "clock", Tone::Warning}},
         {u"job.enqueue"_s, {"Queued for an agent", "job"}},
         {u"job.claim"_s, {"%1 started the job", "agents"}},
@@ -69,6 +71,8 @@ ActionText actionOf(const api::TimelineEvent &event)
     if (event.type == "job.complete"_L1 &&
         event.data.value("job_status"_L1).toString() == "failed"_L1)
         return {"%1 could not finish the job", "error", Tone::Bad};
+    if (event.type == "request.approve"_L1 && event.data.contains("access_request_id"_L1))
+        return {"Approved with the first request of the access", "approve", Tone::Good};
     if (event.type == "request.approve"_L1 && event.data.value("required"_L1).toInt(-1) == 0)
         return {"Approved automatically", "approve", Tone::Good};
     if (event.data.contains("corrected_by_id"_L1))

@@ -11,6 +11,7 @@
 #include "console/session/error_text.h"
 #include "console/widgets/reading_area.h"
 #include "console/widgets/table_view.h"
+#include "shared/api/access_text.h"
 #include "shared/api/later_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
@@ -123,6 +124,9 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
     m_later->setObjectName(u"later"_s);
     m_later->setWordWrap(true);
     column->addWidget(m_later);
+    column->addWidget(m_access);
+    connect(m_access, &RequestAccess::changed, this, &RequestDetail::refresh);
+    connect(m_access, &RequestAccess::firstWanted, this, &RequestDetail::otherWanted);
     column->addWidget(m_history);
     column->addWidget(m_outcome);
     makeLink();
@@ -190,7 +194,11 @@ void RequestDetail::reject()
 
 void RequestDetail::reveal()
 {
-    if (m_reveal->isVisible() && m_reveal->isEnabled())
+    if (!m_reveal->isVisible() || !m_reveal->isEnabled())
+        return;
+    if (m_revealsAgain)
+        Q_EMIT revealAgainWanted(m_request);
+    else
         Q_EMIT revealWanted(m_request);
 }
 
@@ -288,6 +296,8 @@ void RequestDetail::show(const api::AccessRequest &request)
         m_request.mayReject = fetched.mayReject;
         m_request.mayCorrect = fetched.mayCorrect;
         m_request.mayComment = fetched.mayComment;
+        m_request.mayRevealAgain = fetched.mayRevealAgain;
+        m_request.mayEndAccess = fetched.mayEndAccess;
         m_request.whatToCheck = std::move(fetched.whatToCheck);
         m_request.note = std::move(fetched.note);
         m_request.history = std::move(fetched.history);
@@ -432,6 +442,7 @@ void RequestDetail::render()
     const bool isOwn = isShown && m_request.requesterId == m_session.user().id;
     renderHead();
     renderTalk();
+    m_access->follow(m_request);
     const bool mayDecide = m_request.isPending() && m_request.mayDecide;
     m_approve->setVisible(mayDecide);
     m_reject->setVisible(mayDecide || m_request.mayReject.value_or(false));
@@ -449,7 +460,7 @@ void RequestDetail::render()
 
 void RequestDetail::renewTimes()
 {
-    if (m_reveal->isHidden() && !m_request.notBefore)
+    if (m_reveal->isHidden() && !m_request.notBefore && !m_request.accessEndsAt)
         renderFacts();
     else
         render();
@@ -461,15 +472,21 @@ void RequestDetail::renderOutcome()
     const bool isOwn = isShown && m_request.requesterId == m_session.user().id;
     const bool hadValues =
         isOwn && !m_request.isPatch() && m_request.status == api::RequestStatus::Executed;
-    const std::optional<ReadValues> values = hadValues ? readValuesIn(m_events) : std::nullopt;
+    std::optional<ReadValues> values = hadValues ? readValuesIn(m_events) : std::nullopt;
+    if (values && m_request.accessEndsAt)
+        values->end = std::min(values->end, *m_request.accessEndsAt);
     const bool isRevealable =
         hadValues && (!values || (values->waiting > 0 && values->end > currentTime()));
     // The events arrive after the request.
     const bool isWaiting = isRevealable && (values || m_events.empty());
-    m_reveal->setVisible(isRevealable);
+    m_revealsAgain = !isRevealable && isFinished(m_request) &&
+                     m_request.mayRevealAgain.value_or(false) &&
+                     api::hasRunningAccess(m_request, currentTime());
+    m_reveal->setVisible(isRevealable || m_revealsAgain);
+    m_reveal->setText(m_revealsAgain ? tr("&Reveal again") : tr("&Reveal values…"));
     const bool mayCorrect = m_request.mayCorrect.value_or(false);
     m_again->setVisible((mayCorrect || (isOwn && isFinished(m_request) && !isWaiting &&
-                                        !m_request.correctedById)) &&
+                                        !m_revealsAgain && !m_request.correctedById)) &&
                         m_session.may(model::permissions::secretRequest));
     m_again->setText(mayCorrect ? tr("Corr&ect…") : tr("Re&quest again…"));
     m_again->setToolTip(mayCorrect ? tr("Replaces your request with a new one. Its values can stay")

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "console/models/considered_policy_columns.h"
+#include "console/pages/request_access.h"
 #include "console/pages/request_comments.h"
 #include "console/pages/request_rollout.h"
 #include "console/session/call_slot.h"
@@ -73,6 +74,7 @@ Q_SIGNALS:
     void otherWanted(const QUuid &id);
     /// The user wants a new request like this one, which replaces it if it is still open.
     void againWanted(const sb::api::AccessRequest &request);
+    void revealAgainWanted(const sb::api::AccessRequest &request);
     /// The details say what has become of the request.
     void outcomeShown(const QUuid &id);
 
@@ -131,6 +133,9 @@ private:
     QPushButton *m_comment;
     QPushButton *m_other;
     RequestComments *m_comments;
+    RequestAccess *m_access = new RequestAccess(m_session, this);
+    /// The button to reveal asks for a further look.
+    bool m_revealsAgain = false;
 };
 
 } // namespace sb::console

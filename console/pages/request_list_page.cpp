@@ -8,9 +8,11 @@
 #include "console/models/link_text.h"
 #include "console/models/request_columns.h"
 #include "console/models/several_text.h"
+#include "console/session/error_text.h"
 #include "console/session/session.h"
 #include "shared/core/uuid_text.h"
 
+#include <QApplication>
 #include <QMenu>
 #include <QShortcut>
 
@@ -60,6 +62,7 @@ RequestListPage::RequestListPage(const PageInfo &info, const PageContext &contex
             [this](const auto &request) { decide(request, Decision::Reject); });
     connect(m_detail, &RequestDetail::withdrawWanted, this, &RequestListPage::withdraw);
     connect(m_detail, &RequestDetail::revealWanted, this, &RequestListPage::reveal);
+    connect(m_detail, &RequestDetail::revealAgainWanted, this, &RequestListPage::revealAgain);
     connect(m_detail, &RequestDetail::againWanted, this, &RequestListPage::requestAgain);
     connect(m_detail, &RequestDetail::commentWanted, this, &RequestListPage::comment);
     connect(m_detail, &RequestDetail::otherWanted, this,
@@ -123,6 +126,7 @@ void RequestListPage::clear()
 {
     forgetPaging();
     m_watch.clear();
+    m_lookCall.cancel();
     m_names.clear();
     m_model.clear();
     m_detail->clear();
@@ -325,6 +329,13 @@ void RequestListPage::tellAndFollow(const std::vector<api::AccessRequest> &reque
 void RequestListPage::tellProgress(const api::AccessRequest &before, const api::AccessRequest &now)
 {
     const QString subject = core::toText(now.id);
+    // No dialog interrupts a user who has turned to something else.
+    if (now.id == m_awaitedLook && now.isReadyToReveal()) {
+        m_awaitedLook = {};
+        if (m_detail->isVisible() && m_detail->shownId() == now.id &&
+            !QApplication::activeModalWidget())
+            reveal(now);
+    }
     // The user follows the correction instead.
     if (before.isReadyToReveal() || (now.correctedById && now.requesterId == session().user().id))
         return notices().remove(subject);
@@ -354,6 +365,23 @@ void RequestListPage::tellAbout(const api::AccessRequest &request, const Progres
                         .subject = id,
                         .stay = stay};
     tell(notice);
+}
+
+void RequestListPage::revealAgain(const api::AccessRequest &request)
+{
+    if (m_lookCall.isRunning())
+        return;
+    QObject *context = m_lookCall.start();
+    session().requests().revealAgain(
+        request.id, {}, client::makeIdempotencyKey(), context,
+        m_lookCall.ending<api::AccessRequest>([this](const Answer<api::AccessRequest> &look) {
+            if (!look) {
+                tell({.text = problemText(look.error()), .tone = Tone::Bad});
+                return m_detail->refresh();
+            }
+            m_awaitedLook = look->id;
+            showSent(*look);
+        }));
 }
 
 void RequestListPage::reveal(const api::AccessRequest &request)

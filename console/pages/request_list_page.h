@@ -74,6 +74,8 @@ private:
     void decide(const api::AccessRequest &request, DecideRequestDialog::Decision decision);
     void withdraw(const api::AccessRequest &request);
     void reveal(const api::AccessRequest &request);
+    /// Submits a further look, and lists its values when an agent has read them.
+    void revealAgain(const api::AccessRequest &request);
     void requestAgain(const api::AccessRequest &request);
     void rowChosen(int row);
 
@@ -82,6 +84,8 @@ private:
     RequestDetail *m_detail;
     RequestWatch m_watch;
     QPointer<QDialog> m_decision;
+    CallSlot m_lookCall{this};
+    QUuid m_awaitedLook;
 };
 
 } // namespace sb::console

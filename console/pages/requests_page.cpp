@@ -16,6 +16,9 @@ using api::RequestStatus;
 
 namespace {
 
+/// In the list of statuses, although it is none.
+const QString runningAccess = u"running"_s;
+
 /// All others see only their own requests.
 bool seesRequestsOfOthers(const Session &session)
 {
@@ -53,6 +56,7 @@ RequestsPage::RequestsPage(const PageContext &context, QWidget *parent)
           RequestStatus::Cancelled})
         m_status->addItem(icon(iconOfRequestStatus(status), toneOfRequestStatus(status)),
                           wordOfRequestStatus(status), api::toWord(status));
+    m_status->addItem(icon(u"reveal"_s, Tone::Info), tr("running access"), runningAccess);
     m_status->setAccessibleName(tr("Status"));
     m_status->setToolTip(tr("Shows only requests with this status"));
     m_type->addItem(tr("Any action"));
@@ -94,6 +98,9 @@ client::RequestFilter RequestsPage::filter() const
     client::RequestFilter filter{.status = m_status->currentData().toString(),
                                  .type = m_type->currentData().toString(),
                                  .requesterId = m_whose->currentData().toString()};
+    filter.runningAccess = filter.status == runningAccess;
+    if (filter.runningAccess)
+        filter.status.clear();
     // The first day begins at midnight, as on the dashboard.
     if (m_days > 0)
         filter.since = core::Timestamp::fromSeconds(

@@ -1,7 +1,9 @@
 #include "console/dialogs/record_form.h"
 #include "console/models/columns.h"
 #include "console/records/records.h"
+#include "console/widgets/access_field.h"
 #include "console/widgets/channels_editor.h"
+#include "shared/api/access_text.h"
 
 #include <set>
 
@@ -104,6 +106,35 @@ Choices freshLogins(const QVariant &chosen)
                                           : tr("At most %1 ago").arg(durationText(seconds)),
                              seconds);
     return choices;
+}
+
+Choices longestAccesses(const QVariant &chosen)
+{
+    Choices choices;
+    for (const qint64 seconds : accessLengths(chosen.toLongLong()))
+        choices.emplace_back(seconds == 0 ? tr("One reveal")
+                                          : tr("Up to %1").arg(api::accessLengthText(seconds)),
+                             seconds);
+    return choices;
+}
+
+void addLongestAccess(RecordForm<Workflow> &form, const NameDirectory &names)
+{
+    form.choice(
+        u"max_access_seconds"_s, tr("Access"),
+        {[](const Workflow &each) { return QVariant(qint64{each.maxAccessSeconds}); },
+         [](Workflow &each, const QVariant &seconds) {
+             each.maxAccessSeconds = seconds.toLongLong();
+         }},
+        longestAccesses,
+        {.tip = tr(
+             "For how long one approval can let the requester of a read reveal the values again")});
+    // An older server has no such setting.
+    form.onlyIf([&names](const Workflow &) {
+        const auto known = names.entries(Kind::Workflows);
+        const auto some = known.empty() ? std::nullopt : names.workflow(known.front().first);
+        return !some || some->source.contains("max_access_seconds"_L1);
+    });
 }
 
 /// Returns a new role with what an approver needs, as far as the user can hand it on.
@@ -314,6 +345,7 @@ FormDialog *editWorkflow(Session &session, NameDirectory &names, const Workflow 
                 {.name = tr("Enabled")});
     form->fold(tr("Shows the time limits, and whether this is the default workflow"));
     addTimeLimits(*form);
+    addLongestAccess(*form, names);
     form->check(u"is_default"_s, tr("&Default"), tr("Use for requests that no policy matches"),
                 &Workflow::isDefault);
     form->tellEffect(

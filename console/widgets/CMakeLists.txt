@@ -1,5 +1,6 @@
 sb_add_console_library(sb_console_widgets
     SOURCES
+        access_field.cpp
         app_key_view.cpp
         audit_filter_bar.cpp
         banner.cpp

@@ -1,4 +1,5 @@
 // Decides several requests with one confirmation. Each gets a vote of its own.
+import {accessTag} from './access.js';
 import {get, isProblem, poster} from './api.js';
 import {h, say, update} from './dom.js';
 import {Cancelled, Slip, ask, field, messageOf} from './forms.js';
@@ -65,6 +66,7 @@ class Entry {
     const history = historyText(request);
     update(this.facts, h('p', {}, `${actionText(request)} (${[provider, cluster, mount].filter(Boolean).join(' · ')})`),
       request.target_keys.length > 0 && keyList(request),
+      Boolean(request.access_seconds) && h('p', {}, accessTag(request)),
       request.not_before && h('p', {}, laterTag(request), missedTimeText(request)),
       Boolean(request.comment_count) && h('p', {class: 'hint'}, `Its page has ${counted(request.comment_count ?? 0, 'comment')}.`),
       request.justification && h('p', {class: 'prose', dir: 'auto'}, request.justification),

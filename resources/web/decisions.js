@@ -1,19 +1,21 @@
 // The dialogs that approve, reject and withdraw a request, or comment on it. Each states the effect first.
+import {accessTag} from './access.js';
 import {get, isProblem, poster} from './api.js';
 import {h, say} from './dom.js';
 import {Slip, ask, field} from './forms.js';
-import {actionText, approvalEffect, isProduction, laterTag, productionTag, progressText, requesterName, secretText} from './request_text.js';
+import {actionText, approvalEffect, isOwn, isProduction, laterTag, productionTag, progressText, requesterName, secretText} from './request_text.js';
 import {me} from './session.js';
 
 /** @param {AccessRequest} request */
 function subject(request) {
-  return h('p', {}, `${actionText(request)} of `, h('strong', {}, secretText(request)), ' ', productionTag(request), ' ', laterTag(request));
+  return h('p', {}, `${actionText(request)} of `, h('strong', {}, secretText(request)), ' ', productionTag(request), ' ',
+    laterTag(request), accessTag(request));
 }
 
 /**
  * @param {AccessRequest} request
  * @param {Omit<Parameters<typeof ask>[0], 'action'>} dialog
- * @param {(post: (verb: string, body: object) => Promise<AccessRequest>) => Promise<AccessRequest>} decide
+ * @param {(post: (verb: string, body?: object) => Promise<AccessRequest>) => Promise<AccessRequest>} decide
  * @returns {Promise<AccessRequest | undefined>} The request afterwards, unless the person has cancelled.
  */
 async function confirm(request, {fields = [], ...dialog}, decide) {
@@ -65,6 +67,14 @@ export function withdraw(request) {
     (request.type === 'patch' ? 'Its values are deleted, and nothing is written.' : 'Nothing is revealed.');
   return confirm(request, {title: 'Withdraw this request?', submit: 'Withdraw', isDangerous: true, fields: [h('p', {}, effect)]},
     (post) => post('cancel', {actor_id: me().id}));
+}
+
+/** @param {AccessRequest} request */
+export function endAccess(request) {
+  const effect = `${isOwn(request) ? 'You' : requesterName(request)} can no longer reveal the values without a new request. ` +
+    'Values that are not revealed yet are deleted.';
+  return confirm(request, {title: 'End this access?', submit: 'End access', isDangerous: true, fields: [h('p', {}, effect)]},
+    (post) => post('end-access'));
 }
 
 /** @param {AccessRequest} request */

@@ -20,6 +20,7 @@ export function draftOf(request) {
     keys: request.target_keys.map((key) => ({key, random: generated.get(key)?.length, alphabet: generated.get(key)?.alphabet,
       isKept: request.may_correct && request.type === 'patch' && !generated.has(key)})),
     justification: request.justification,
+    accessSeconds: request.access_seconds,
     notBefore: request.may_correct ? request.not_before : waitsUntil(request),
     corrects: request.may_correct ? request.id : undefined,
   };

@@ -1,6 +1,7 @@
 // The start page: what waits for the person's decision, then their own requests.
+import {accessTag} from './access.js';
 import {alikeSets, decideAlike} from './alike_requests.js';
-import {get} from './api.js';
+import {get, isProblem} from './api.js';
 import {button, h, heading, part, say, update} from './dom.js';
 import {faultLine, runner} from './forms.js';
 import {actionText, isOpen, isOwn, isReadyToReveal, laterTag, productionTag, requesterName, secretText, statusTag} from './request_text.js';
@@ -19,6 +20,8 @@ const kept = {
   waiting: undefined,
   /** @type {AccessRequest[]} */
   own: [],
+  /** @type {AccessRequest[]} */
+  running: [],
   hasOlder: false,
   ownLimit: step,
   scrollTop: 0,
@@ -56,6 +59,12 @@ function openText({quorum}) {
   return `waits for ${quorum.waits_for}${names && ` (${names})`}, `;
 }
 
+async function loadRunning() {
+  // During an upgrade, a server that does not know the filter may answer.
+  kept.running = await get('requests', {running_access: 'true', limit: String(longestList)})
+    .catch((error) => isProblem(error, 'invalid_query') ? kept.running : Promise.reject(error));
+}
+
 /** @param {AccessRequest} request */
 function timeText(request) {
   if (request.values_expire_at) return `${timeLeft(request.values_expire_at)} left`;
@@ -73,7 +82,7 @@ function row(request, withStatus) {
   const who = !isOwn(request) && personText(request.requester_name, request.requester_email);
   return h('li', {}, h('a', {'class': 'row', 'href': addressOf(`requests/${request.id}`), 'data-key': request.id},
     h('span', {class: 'what'}, h('strong', {}, secretText(request)), ' ', productionTag(request), ' ', withStatus && statusTag(request), ' ',
-      laterTag(request)),
+      laterTag(request), accessTag(request)),
     h('span', {class: 'keys'}, actionText(request), keys && ': ', keys && h('code', {}, keys)),
     who && h('span', {class: 'who'}, who),
     request.justification && h('span', {class: 'why', dir: 'auto'}, request.justification),
@@ -115,7 +124,8 @@ export function listPage() {
   const alike = alikeOffers();
   waiting.element.append(alike.element);
   const own = section('My requests');
-  const lists = h('div', {}, waiting.element, own.element);
+  const running = section('Running access');
+  const lists = h('div', {}, waiting.element, running.element, own.element);
   const rows = () => [...lists.querySelectorAll('a')];
   const empty = (/** @type {string} */ text) => h('p', {class: 'empty'}, text);
   let isClosed = false;
@@ -130,14 +140,17 @@ export function listPage() {
     const count = kept.waiting.length;
     const mayRequest = me().permissions.includes('secret.request');
     waiting.element.hidden = count === 0 && !me().permissions.includes('secret.approve');
-    own.element.hidden = kept.own.length === 0 && !mayRequest && !waiting.element.hidden;
+    const ownRows = kept.own.filter(({id}) => !kept.running.some((each) => each.id === id));
+    own.element.hidden = ownRows.length === 0 && (kept.own.length > 0 || !mayRequest && !waiting.element.hidden);
     setTitle(count > 0 ? `(${count}) Requests` : 'Requests');
     say(waiting.top, count > 0 ? `Waiting for you (${count})` : 'Waiting for you');
     update(waiting.list, ...kept.waiting.map((request) => row(request, false)));
     update(waiting.below, count === 0 && empty('No request waits for your decision.'),
       count === longestList && empty(`These are the newest ${longestList}. Older ones appear when you have decided some.`));
     alike.draw();
-    update(own.list, ...kept.own.map((request) => row(request, true)));
+    running.element.hidden = kept.running.length === 0;
+    update(running.list, ...kept.running.map((request) => row(request, false)));
+    update(own.list, ...ownRows.map((request) => row(request, true)));
     update(own.below, kept.hasOlder && button('Show older requests', showOlder), kept.own.length === 0 &&
       empty(mayRequest ? 'You have no requests yet.' : 'You may not create or approve requests. Ask an administrator for a role.'));
   }
@@ -158,7 +171,7 @@ export function listPage() {
       (rows().find((each) => each.dataset.key === id) ?? rows()[at])?.focus({preventScroll: true});
     },
     async refresh() {
-      await Promise.all([loadWaiting(), loadOwn()]);
+      await Promise.all([loadWaiting(), loadRunning(), loadOwn()]);
       draw();
     },
     close() {

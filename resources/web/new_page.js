@@ -1,4 +1,5 @@
 // The form for a new request.
+import {accessField} from './access.js';
 import {Problem, poster} from './api.js';
 import {h, heading} from './dom.js';
 import {firstDraft} from './drafts.js';
@@ -12,7 +13,7 @@ import {secretPicker} from './secret_picker.js';
 import {me} from './session.js';
 
 /** @param {Draft} draft */
-function bodyOf({type, ref, place, keys, justification, notBefore, corrects}) {
+function bodyOf({type, ref, place, keys, justification, accessSeconds, notBefore, corrects}) {
   const values = keys.map(({key, value, random, alphabet, isKept}) =>
     [key, random ? {generate: {length: random, alphabet}} : isKept ? {keep: true} : value]);
   return {
@@ -25,6 +26,7 @@ function bodyOf({type, ref, place, keys, justification, notBefore, corrects}) {
     project_id: place.project || undefined,
     environment: place.environment || undefined,
     justification,
+    access_seconds: accessSeconds,
     not_before: notBefore,
     corrects_id: corrects,
     ...type === 'read' ? {target_keys: keys.map(({key}) => key)} : {key_values: Object.fromEntries(values)},
@@ -55,6 +57,7 @@ export function newPage() {
   const keys = keyRows(first.keys);
   const justification = h('textarea', {name: 'justification', rows: 3, maxlength: 4000, autocomplete: 'off'}, first.justification);
   const later = laterField(first.notBefore);
+  const access = accessField(first.accessSeconds);
   const post = poster();
   let isSent = false;
   let isFirstLoad = true;
@@ -64,6 +67,7 @@ export function newPage() {
     if (!ref) throw new Slip(picker.input, 'Enter the path of the secret.');
     if (!place.hasProvider()) await picker.chooseTyped();
     const draft = {type: read.checked ? 'read' : 'patch', ref, place: place.read(), keys: keys.read(write.checked),
+      accessSeconds: read.checked ? access.read() : undefined,
       justification: justification.value.trim(), notBefore: write.checked ? later.read() : undefined, corrects: first.corrects};
     const request = await post(read.checked ? 'requests/read' : 'requests', bodyOf(draft)).catch(explain);
     isSent = true;
@@ -75,6 +79,7 @@ export function newPage() {
   function explain(error) {
     if (!(error instanceof Problem)) throw error;
     if (error.names('/justification')) throw new Slip(justification, error.message);
+    if (error.names('/access_seconds')) throw new Slip(access.input, error.message);
     if (error.names('/not_before')) throw new Slip(later.input, error.message);
     if (error.names('/target_secret_ref')) throw new Slip(picker.input, error.message);
     if (['cluster_ambiguous', 'environment_mismatch', 'invalid_target'].includes(error.code)) place.element.open = true;
@@ -89,6 +94,7 @@ export function newPage() {
     keys.element,
     field('Justification', justification, 'Approvers and the audit trail see it. Do not put a value here.'),
     later.element,
+    access.element,
   ]});
   element.classList.add('card', 'new');
   const followType = () => element.classList.toggle('reads', read.checked);

@@ -1,4 +1,5 @@
 // The parts of a request's page that only show something.
+import {accessText} from './access.js';
 import {h} from './dom.js';
 import {actionText} from './request_text.js';
 import {ago, exact, planned, timeLeft} from './time.js';
@@ -33,6 +34,7 @@ export function facts(request, project) {
     fact('Environment', request.target_scope.environment),
     fact('Store', [provider, cluster, mount].filter(Boolean).join(' · ')),
     fact('Requested', exact(request.created_at)),
+    fact('Access', accessText(request)),
     fact('Not before', request.not_before && planned(request.not_before)),
     fact('Expires', ['pending', 'approved'].includes(request.status) && `In ${timeLeft(request.expires_at)}`),
   ];

@@ -1,17 +1,18 @@
 // One request: what, where, who and why, its votes, and what the person can do. Opening it changes nothing.
-import {get, isProblem} from './api.js';
+import {accessLeft, accessTag} from './access.js';
+import {get, isProblem, poster} from './api.js';
 import {copy} from './clipboard.js';
-import {addComment, approve, reject, withdraw} from './decisions.js';
+import {addComment, approve, endAccess, reject, withdraw} from './decisions.js';
 import {button, fill, h, heading, say, update} from './dom.js';
 import {draftOf, openForm} from './drafts.js';
-import {messageOf} from './forms.js';
+import {faultLine, messageOf, runner} from './forms.js';
 import {loadWaiting} from './list_page.js';
 import {follow, seen} from './notices.js';
 import {projectName} from './project_names.js';
 import {comments, facts, votes} from './request_facts.js';
 import {historyText, isOpen, isOwn, laterTag, missedTimeText, productionTag, progressText, secretText, statusTag, toneOf, warningText} from './request_text.js';
 import {revealedValues} from './reveal.js';
-import {addressOf, reloadData, setTitle} from './router.js';
+import {addressOf, navigate, reloadData, setTitle} from './router.js';
 import {me} from './session.js';
 import {counted, nameText} from './words.js';
 
@@ -34,6 +35,7 @@ function remarks(request) {
   // On a phone, the comments are out of sight.
   const commentNote = request.comment_count ? `This request has ${counted(request.comment_count, 'comment')}.` : '';
   return [link(request.corrected_by_id, 'Show correction'), link(request.corrects_id, 'Show the request that this corrects'),
+    link(request.access_request_id, 'Show the first request of this access'),
     ...texts('accent', [historyText(request), request.note, commentNote]),
     ...texts('bad', [missedTimeText(request), request.what_to_check, ...warnings.map((code) => warningText(request, code))])];
 }
@@ -68,8 +70,11 @@ export function requestPage(id) {
   const commentCard = h('section', {class: 'card comments', hidden: true});
   const aside = h('div', {}, voteCard, commentCard);
   const values = revealedValues(id);
-  const body = h('div', {class: 'request', hidden: true}, progress, notes, values.element, h('div', {class: 'columns'}, factList, aside));
+  const fault = faultLine();
+  const body = h('div', {class: 'request', hidden: true}, progress, fault, notes, values.element, h('div', {class: 'columns'}, factList, aside));
   const actions = h('div', {class: 'buttons'});
+  const run = runner(fault, actions);
+  const post = poster();
 
   /** @param {(request: AccessRequest) => Promise<AccessRequest | undefined>} decision */
   async function decide(decision) {
@@ -90,18 +95,27 @@ export function requestPage(id) {
     reloadData();
   }
 
+  async function revealAgain() {
+    /** @type {AccessRequest} */
+    const look = await post(`requests/${id}/reveal-again`).finally(reloadData);
+    if (!isClosed) await navigate(`requests/${look.id}`);
+  }
+
   function drawState() {
     const onward = h('a', {'class': 'button primary', 'data-key': 'onward', 'href': addressOf(next ? `requests/${next.id}` : '')},
       next ? 'Next request' : 'All requests');
-    update(tags, productionTag(request), statusTag(request), laterTag(request));
+    update(tags, productionTag(request), statusTag(request), laterTag(request), accessTag(request));
     progress.className = `note ${toneOf(request)}`;
     say(progress, (hasVoted && request.status === 'pending' ? 'Approved. ' : '') + progressText(request));
+    const revealsAgain = request.may_reveal_again && !isOpen(request) && Boolean(accessLeft(request));
     update(actions,
       request.may_correct && button('Correct…', () => openForm(draftOf(request))),
       request.may_cancel && button('Withdraw…', () => decide(withdraw)),
       request.may_reject && !isOwn(request) && button('Reject…', () => decide(reject)),
       request.may_decide && button('Approve…', () => decide(approve), {class: 'primary'}),
-      isOwn(request) && !isOpen(request) && !request.corrected_by_id && button('Request again', () => openForm(draftOf(request))),
+      request.may_end_access && Boolean(accessLeft(request)) && button('End access…', () => endAccess(request).then(reloadData)),
+      revealsAgain && button('Reveal again', () => run(revealAgain), {class: 'primary'}),
+      isOwn(request) && !isOpen(request) && !revealsAgain && !request.corrected_by_id && button('Request again', () => openForm(draftOf(request))),
       hasVoted && !request.may_decide && onward);
   }
 

@@ -86,6 +86,12 @@ interface AccessRequest {
   may_reject?: boolean;
   may_correct?: boolean;
   may_comment?: boolean;
+  access_seconds?: number;
+  access_request_id?: string;
+  access_ends_at?: string;
+  access_is_running?: boolean;
+  may_reveal_again?: boolean;
+  may_end_access?: boolean;
   not_before?: string;
   corrects_id?: string;
   corrected_by_id?: string;
@@ -145,6 +151,7 @@ interface Draft {
   place: Place;
   keys: DraftKey[];
   justification: string;
+  accessSeconds?: number;
   notBefore?: string;
   /** The ID of the request that this one replaces. */
   corrects?: string;

@@ -17,6 +17,8 @@ export const warningTexts = {
   newer_change: 'A newer request has already changed the same key. This one would overwrite it.',
   other_request_waits: 'Another open request changes the same key.',
   asked_twice: 'The requester has another request to read the same keys.',
+  allows_repeated_reveals: 'The requester can reveal the values again and again, until the access ends.',
+  access_not_allowed: 'The workflow does not allow access for this time.',
   unseen_secret: 'No agent has seen this secret. Check its name, unless it is new.',
   rules_changed: 'The policies have changed since this request. A new one would get other rules.',
   quorum_unreachable: 'More approvals are missing than people can give.',

@@ -88,7 +88,7 @@ void addRequests(http::RouteTable &table, const Handlers &all)
                      .path = routes::requests,
                      .query = {names::idPrefix, names::requesterId, names::status, names::type,
                                names::projectId, names::environment, names::since, names::until,
-                               names::mayDecide, names::limit, names::cursor},
+                               names::mayDecide, names::runningAccess, names::limit, names::cursor},
                      .handler = to(all.requests, &Requests::list)});
     get(routes::request, &Requests::get);
     const auto decide = [&](const char *path, auto method) {
@@ -99,6 +99,16 @@ void addRequests(http::RouteTable &table, const Handlers &all)
     decide(routes::requestApprove, &Requests::approve);
     decide(routes::requestReject, &Requests::reject);
     decide(routes::requestCancel, &Requests::cancel);
+    using Access = handlers::RequestAccessHandler;
+    const auto onAccess = [&](const char *path, auto method) {
+        table.push_back({.method = Method::Post,
+                         .path = path,
+                         .handler = to(all.requestAccess, method),
+                         .idempotency = Idempotency::Replay,
+                         .replayCheck = to(all.requests, &Requests::get)});
+    };
+    onAccess(routes::requestRevealAgain, &Access::revealAgain);
+    onAccess(routes::requestEndAccess, &Access::end);
     using Comments = handlers::RequestCommentHandler;
     table.push_back({.method = Method::Post,
                      .path = routes::requestComments,

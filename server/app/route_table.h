@@ -22,6 +22,7 @@
 #include "server/handlers/policy_handler.h"
 #include "server/handlers/project_handler.h"
 #include "server/handlers/provider_login_handler.h"
+#include "server/handlers/request_access_handler.h"
 #include "server/handlers/request_comment_handler.h"
 #include "server/handlers/request_gitops_handler.h"
 #include "server/handlers/request_handler.h"
@@ -64,6 +65,7 @@ struct Handlers
     const handlers::EventHandler &events;
     const handlers::RequestHandler &requests;
     const handlers::RequestCommentHandler &requestComments;
+    const handlers::RequestAccessHandler &requestAccess;
     const handlers::RequestWrapHandler &requestWraps;
     const handlers::OverviewHandler &overview;
     const handlers::WorkflowHandler &workflows;

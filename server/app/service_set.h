@@ -87,6 +87,7 @@ struct ServiceSet
     services::RequestExplainer explainer;
     services::RequestTimeline timeline;
     services::RequestComments comments;
+    services::RequestAccess requestAccess;
     services::RequestExpiry expiry;
     services::WrapReveal reveal;
     services::WorkflowAdmin workflowAdmin;
@@ -124,6 +125,7 @@ struct ServiceSet
     handlers::EventHandler eventHandler;
     handlers::RequestHandler requestHandler;
     handlers::RequestCommentHandler requestCommentHandler{comments};
+    handlers::RequestAccessHandler requestAccessHandler;
     handlers::RequestWrapHandler requestWrapHandler;
     handlers::OverviewHandler overviewHandler;
     handlers::WorkflowHandler workflowHandler;

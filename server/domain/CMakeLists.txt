@@ -1,5 +1,6 @@
 sb_add_library(sb_domain
     SOURCES
+        access_rules.cpp
         agent_targeting.cpp
         approval_rules.cpp
         argocd_endpoint_rules.cpp

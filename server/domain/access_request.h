@@ -27,6 +27,7 @@ struct Snapshot
     bool allowSelfApproval = false;
     bool requireJustification = true;
     qint64 freshLoginSeconds = 0;
+    qint64 maxAccessSeconds = 0;
     qint64 wrapTtlCreatedSeconds = 604800;
     qint64 wrapTtlApprovedSeconds = 3600;
     qint64 wrapTtlClaimedSeconds = 300;
@@ -52,6 +53,7 @@ struct Snapshot
                               field("allow_self_approval", &S::allowSelfApproval),
                               field("require_justification", &S::requireJustification),
                               field("fresh_login_seconds", &S::freshLoginSeconds),
+                              field("max_access_seconds", &S::maxAccessSeconds),
                               field("wrap_ttl_created_seconds", &S::wrapTtlCreatedSeconds),
                               field("wrap_ttl_approved_seconds", &S::wrapTtlApprovedSeconds),
                               field("wrap_ttl_claimed_seconds", &S::wrapTtlClaimedSeconds),

@@ -69,6 +69,8 @@ struct Notification
     std::optional<core::Timestamp> valuesExpireAt = {};
     std::optional<core::Timestamp> notBefore = {};
     std::optional<QUuid> correctsId = {};
+    std::optional<std::int64_t> accessSeconds = {};
+    std::optional<QUuid> accessRequestId = {};
     /// Name and address of whoever has caused the message, such as the author of a comment.
     QString actor = {};
 };

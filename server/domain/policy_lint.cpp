@@ -385,6 +385,8 @@ private:
                (one.allowSelfApproval && !other.allowSelfApproval) ||
                (!one.approverRoleId && one.furtherGroups.empty() && other.approverRoleId) ||
                oldestLogin(one) > oldestLogin(other) ||
+               // Access for some time makes no difference where nobody has to approve.
+               (one.maxAccessSeconds > other.maxAccessSeconds && other.minApprovers > 0) ||
                (!one.requireJustification && other.requireJustification);
     }
 

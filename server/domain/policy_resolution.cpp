@@ -147,6 +147,7 @@ core::Result<Snapshot> snapshotOf(const Resolution &resolution)
                       .allowSelfApproval = workflow.allowSelfApproval,
                       .requireJustification = workflow.requireJustification,
                       .freshLoginSeconds = workflow.freshLoginSeconds,
+                      .maxAccessSeconds = workflow.maxAccessSeconds,
                       .wrapTtlCreatedSeconds = workflow.wrapTtlCreatedSeconds,
                       .wrapTtlApprovedSeconds = workflow.wrapTtlApprovedSeconds,
                       .wrapTtlClaimedSeconds = workflow.wrapTtlClaimedSeconds,

@@ -89,6 +89,11 @@ core::Result<Workflow> checkWorkflow(const Workflow &workflow, const QString &ke
     judge(u"/fresh_login_seconds"_s, isFreshLoginTime(workflow.freshLoginSeconds),
           u"must be 0, or from %1 to %2 seconds (31 days)"_s.arg(leastFreshLoginSeconds)
               .arg(api::maxFreshLoginSeconds));
+    const std::int64_t access = workflow.maxAccessSeconds;
+    judge(u"/max_access_seconds"_s,
+          access == 0 || (access >= api::leastAccessSeconds && access <= api::mostAccessSeconds),
+          u"must be 0, or from %1 to %2 seconds (7 days)"_s.arg(api::leastAccessSeconds)
+              .arg(api::mostAccessSeconds));
     take(notificationChannelsFrom(workflow.notificationChannels, u"/notification_channels"_s),
          [&](const std::vector<NotificationChannel> &channels) {
              checked.notificationChannels.clear();

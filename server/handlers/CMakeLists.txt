@@ -47,6 +47,7 @@ sb_add_library(sb_handlers
         provider_login_handler.cpp
         query_values.cpp
         replacement_body.cpp
+        request_access_handler.cpp
         request_body.cpp
         request_comment_handler.cpp
         request_gitops_handler.cpp

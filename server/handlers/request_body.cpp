@@ -106,6 +106,8 @@ Submission readSubmission(const http::Request &request, const ReadMore &readMore
     const auto requester = reader.text(u"requester_id");
     auto submission = api::newFieldsFrom<Submission>(reader);
     readBelonging(reader, submission);
+    if (submission.accessSeconds == 0)
+        submission.accessSeconds.reset();
     readMore(reader, submission);
     orRefuse(reader.finish());
     if (!submission.type.isKnown())

@@ -29,7 +29,8 @@ storage::RequestFilter requestFilterFrom(const Request &request)
             .environment = request.queryText(names::environment),
             .since = orRefuse(timeQuery(request, names::since)),
             .until = orRefuse(timeQuery(request, names::until)),
-            .mayDecide = orRefuse(flagQuery(request, names::mayDecide))};
+            .mayDecide = orRefuse(flagQuery(request, names::mayDecide)),
+            .runningAccess = orRefuse(flagQuery(request, names::runningAccess))};
 }
 
 struct VoteBody

@@ -1,5 +1,6 @@
 #include "server/notify/notification_text.h"
 
+#include "shared/api/access_text.h"
 #include "shared/api/request_text.h"
 #include "shared/codec/json_writer.h"
 #include "shared/core/person_text.h"
@@ -66,6 +67,18 @@ QString notBeforeText(const Notification &notification)
                        notification.event == NotificationEvent::Approved ||
                        notification.event == NotificationEvent::Commented;
     return waits ? utcText(notification.notBefore) : QString();
+}
+
+QString lengthOf(const Notification &notification)
+{
+    return api::accessLengthText(notification.accessSeconds.value_or(0));
+}
+
+QString accessOf(const Notification &notification)
+{
+    return notification.accessSeconds
+               ? u"any number of reveals for %1, from the first one"_s.arg(lengthOf(notification))
+               : QString();
 }
 
 QString commenterOf(const Notification &notification)
@@ -174,6 +187,7 @@ std::vector<Line> factsOf(const Notification &notification, const OwnAddresses &
     const QString stage = isProduction(notification) ? u" (production)"_s : QString();
     std::vector<Line> lines{{u"Comment by"_s, commenterOf(notification)},
                             {u"Not before"_s, notBeforeText(notification)},
+                            {u"Access"_s, accessOf(notification)},
                             {u"Requested by"_s, requesterOf(notification)},
                             {u"Keys"_s, isMail ? keysText(notification.keys) : QString()},
                             {u"Environment"_s, notification.environment + stage},
@@ -245,7 +259,9 @@ QString headlineOf(const Notification &notification)
     const bool isPatch = notification.type == domain::RequestType::Patch;
     return u"%1Request to %2 %3 %4 %5"_s.arg(
         isProduction(notification) ? u"[Production] "_s : QString(),
-        isPatch ? u"change"_s : u"read"_s, notification.providerType, notification.secretRef,
+        isPatch ? u"change"_s : u"read"_s, notification.providerType,
+        notification.secretRef +
+            (notification.accessSeconds ? u" for "_s + lengthOf(notification) : QString()),
         happened(notification.event));
 }
 
@@ -312,6 +328,10 @@ QByteArray webhookBodyOf(const Notification &notification, const OwnAddresses &o
         .fieldIfPresent(u"corrects_id", correctedOf(notification))
         .fieldIfPresent(u"server_url", own.server)
         .fieldIfPresent(u"url", linkOf(notification, own));
+    if (notification.accessSeconds)
+        json.field(u"access_seconds", *notification.accessSeconds);
+    if (notification.accessRequestId)
+        json.field(u"access_request_id", *notification.accessRequestId);
     if (notification.quorum) {
         json.key(u"groups").beginArray();
         for (const api::GroupVotes &group : notification.quorum->groups)

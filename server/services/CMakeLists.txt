@@ -22,6 +22,7 @@ sb_add_library(sb_services
         external_accounts.cpp
         failed_attempts.cpp
         fingerprint_key.cpp
+        further_looks.cpp
         grant_admin.cpp
         grant_audit.cpp
         grant_parts.cpp
@@ -56,6 +57,7 @@ sb_add_library(sb_services
         provider_renewal.cpp
         provider_tokens.cpp
         readiness.cpp
+        request_access.cpp
         request_audit.cpp
         request_comments.cpp
         request_correction.cpp

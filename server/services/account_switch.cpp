@@ -32,6 +32,7 @@ Result<std::vector<AuditEvent>> AccountSwitch::turn(storage::Transaction &tx, co
                                     .resource = userResource(user.id),
                                     .metadata = std::move(metadata)}};
     events.insert(events.end(), stopped.events.begin(), stopped.events.end());
+    events.insert(events.end(), stopped.accessEvents.begin(), stopped.accessEvents.end());
     return events;
 }
 

@@ -1,5 +1,6 @@
 #include "server/services/policy_simulation.h"
 
+#include "server/domain/access_rules.h"
 #include "server/domain/approval_rules.h"
 #include "server/domain/key_rules.h"
 
@@ -54,6 +55,8 @@ Result<api::Explanation> PolicySimulation::simulate(const domain::CallContext &c
                 quorumWarnings(snapshot->minApprovers, explanation.eligibleApprovers);
         if (explanation.quorum && !explanation.quorum->warning.isEmpty())
             explanation.warnings.append(u"quorum_unreachable"_s);
+        if (!domain::checkAccessWish(request))
+            explanation.warnings.append(u"access_not_allowed"_s);
         if (snapshot->requireJustification && submission.justification.trimmed().isEmpty())
             explanation.warnings.append(u"justification_required"_s);
         return explanation;

@@ -60,7 +60,8 @@ api::Explanation explanationOf(const domain::AccessRequest &request,
                             .furtherGroups = rules.furtherGroups,
                             .allowSelfApproval = rules.allowSelfApproval,
                             .requireJustification = rules.requireJustification,
-                            .revealTtlSeconds = domain::revealTtlSeconds(rules)};
+                            .revealTtlSeconds = domain::revealTtlSeconds(rules),
+                            .maxAccessSeconds = rules.maxAccessSeconds};
     explanation.votes.required = api::approvalsNeeded(rules);
     explanation.quorum = request.quorum;
     return explanation;

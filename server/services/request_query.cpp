@@ -1,5 +1,6 @@
 #include "server/services/request_query.h"
 
+#include "server/domain/access_rules.h"
 #include "server/domain/approval_rules.h"
 #include "server/domain/patch_outcome.h"
 #include "server/domain/permission_rules.h"
@@ -173,9 +174,13 @@ void RequestQuery::addActions(const domain::Identity &caller, storage::OpenedReq
                         domain::checkMayCancel(request, caller).has_value();
     request.mayReject = canBeEnded && !(request.isPending() && opened.isOverdue) &&
                         domain::checkIsVoter(caller, request).has_value();
-    request.mayCorrect = *request.mayCancel &&
+    request.mayCorrect = *request.mayCancel && !request.accessRequestId &&
                          domain::checkMayCorrect(request, opened.isOverdue, caller).has_value();
     request.mayComment = isOpen(request) && domain::checkMayComment(request, caller).has_value();
+    if (request.accessIsRunning.value_or(false)) {
+        request.mayRevealAgain = domain::checkMayRevealAgain(request, caller).has_value();
+        request.mayEndAccess = domain::checkMayEndAccess(request, caller).has_value();
+    }
 }
 
 /// Adds the warnings for the request's voters.
@@ -200,6 +205,8 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened,
     warn(standing.hasNewerChange, u"newer_change"_s);
     warn(standing.hasRival, u"other_request_waits"_s);
     warn(request.quorum && !request.quorum->warning.isEmpty(), u"quorum_unreachable"_s);
+    // Older clients do not show the duration, but they show this.
+    warn(request.accessSeconds && request.mayDecide, u"allows_repeated_reveals"_s);
     warn(standing.isUnseen, u"unseen_secret"_s);
 }
 

@@ -38,9 +38,44 @@ Result<QJsonObject> RequestStop::end(Transaction &tx, const AccessRequest &reque
     return told;
 }
 
+std::vector<AuditEvent> RequestStop::endAccess(Transaction &tx, const AccessRequest &first,
+                                               AccessEnder by) const
+{
+    if (!m_accesses.stop(tx, first.id))
+        return {};
+    const auto to =
+        by == AccessEnder::Requester ? RequestStatus::Cancelled : RequestStatus::Rejected;
+    std::vector<AuditEvent> events;
+    int shredded = 0;
+    for (const QUuid &id : m_accesses.lockOpenLooks(tx, first.id)) {
+        auto told = end(tx, m_requests.find(tx, id).value(), to, u"The access was ended."_s);
+        // A request with a revealed value stays executed.
+        if (!told) {
+            shredded += m_wraps.shredByRequest(tx, id);
+            continue;
+        }
+        shredded += told->value("shredded_wraps"_L1).toInt();
+        told->insert(u"target"_s, domain::toWord(to));
+        told->insert(u"cause"_s, u"access ended"_s);
+        events.push_back(requestEvent(u"request.transition"_s, id, *told));
+    }
+    QJsonObject told{{u"stopped_looks"_s, static_cast<qint64>(events.size())},
+                     {u"shredded_wraps"_s, shredded}};
+    if (by == AccessEnder::Disabling)
+        told.insert(u"cause"_s, u"requester disabled"_s);
+    events.insert(events.begin(), decisionEvent(u"request.end_access"_s, first, told));
+    return events;
+}
+
 StoppedRequests RequestStop::endAllOfDisabled(Transaction &tx, const QUuid &userId) const
 {
     StoppedRequests stopped;
+    // First, because accesses are locked before requests.
+    for (const QUuid &id : m_accesses.listRunning(tx, userId, std::nullopt)) {
+        for (AuditEvent &event :
+             endAccess(tx, m_requests.find(tx, id).value(), AccessEnder::Disabling))
+            stopped.accessEvents.push_back(std::move(event));
+    }
     for (const QUuid &id : m_requests.lockOpenOf(tx, userId)) {
         const auto request = m_requests.find(tx, id);
         // A pending request needs no action: it cannot be approved while its requester is disabled.

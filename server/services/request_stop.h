@@ -4,6 +4,7 @@
 
 #include "server/domain/access_request.h"
 #include "server/services/audit_log.h"
+#include "server/storage/access_repository.h"
 #include "server/storage/access_request_repository.h"
 #include "server/storage/secret_wrap_repository.h"
 #include "server/storage/sync_job_repository.h"
@@ -23,7 +24,10 @@ struct StoppedRequests
     std::vector<AuditEvent> events = {};
     /// Number of requests that could no longer be stopped.
     int tooLate = 0;
+    std::vector<AuditEvent> accessEvents = {};
 };
+
+enum class AccessEnder { Requester, Approver, Disabling };
 
 class RequestStop
 {
@@ -44,14 +48,20 @@ public:
                                                 domain::RequestStatus to,
                                                 const QString &rejectReason = {}) const;
 
+    /// Ends the access of this first request, stops its further looks and shreds the values of all.
+    /// Returns the audit events, or none if the access does not run.
+    [[nodiscard]] std::vector<AuditEvent>
+    endAccess(storage::Transaction &tx, const domain::AccessRequest &first, AccessEnder by) const;
+
     /// Rejects all approved requests of a user or service account, and executed reads without a
     /// revealed value. Call it after disabling the account, in the same transaction. It then finds
     /// approvals that commit at the same time. Later approvals fail because the account is
-    /// disabled.
+    /// disabled. Also ends its accesses.
     [[nodiscard]] StoppedRequests endAllOfDisabled(storage::Transaction &tx,
                                                    const QUuid &userId) const;
 
 private:
+    storage::AccessRepository m_accesses;
     storage::AccessRequestRepository m_requests;
     storage::SyncJobRepository m_jobs;
     storage::SecretWrapRepository m_wraps;

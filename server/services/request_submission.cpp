@@ -181,6 +181,10 @@ QJsonObject submitMetadata(const AccessRequest &request, std::size_t keyCount)
                      {u"request_type"_s, request.type.text()}};
     if (request.notBefore)
         told.insert(u"not_before"_s, QString::fromLatin1(core::toTextTn(*request.notBefore)));
+    if (request.accessSeconds)
+        told.insert(u"access_seconds"_s, qint64{*request.accessSeconds});
+    if (request.accessRequestId)
+        told.insert(u"access_request_id"_s, core::toText(*request.accessRequestId));
     if (request.correctsId)
         told.insert(u"corrects_id"_s, core::toText(*request.correctsId));
     return told;
@@ -263,6 +267,9 @@ Result<AccessRequest> RequestSubmission::submit(const domain::CallContext &call,
                            : Result<AccessRequest>(m_query.detailsOfNew(tx, call, *request));
         if (!details)
             return failure(details);
+        if (details->accessRequestId && details->isPending())
+            return failure(ErrorCode::WrongState,
+                           u"The access has just ended. Create a new request."_s);
         if (const auto named = checkCluster(tx, *details); !named)
             return failure(named);
         return Audited<AccessRequest>(std::move(*details), std::move(events));
@@ -427,29 +434,32 @@ Result<AccessRequest> RequestSubmission::judge(Transaction &tx, const domain::Ca
             u"request.submit"_s, requestResource(requestId), requestId);
     if (!resolved)
         return failure(resolved);
-    const auto snapshot = domain::snapshotOf(resolved->resolution);
-    if (!snapshot)
-        return failure(snapshot);
+    const auto rules = domain::snapshotOf(resolved->resolution);
+    if (!rules)
+        return failure(rules);
+    AccessRequest wanted = requestAt(resolved->place, submission, call.actor.id);
+    wanted.id = requestId;
+    wanted.targetKeys = keyNames(submission);
+    wanted.generatedValues = generatedValuesOf(submission);
+    wanted.snapshot = *rules;
+    auto request = m_looks.underAccess(tx, call, std::move(wanted));
+    if (!request)
+        return request;
     // Since the workflow was read, another transaction may have removed the role from it and
     // deleted the role.
-    for (const api::ApproverGroup &group : api::groupsOf(*snapshot)) {
+    for (const api::ApproverGroup &group : api::groupsOf(*rules)) {
         if (!group.roleId.isNull() && !m_roles.lockForUse(tx, group.roleId))
             return failure(ErrorCode::Conflict,
                            u"The workflow has just changed. Send the request again."_s);
     }
     // This request is approved on submission. A concurrent transaction that disables the requester
     // cannot see it yet and so cannot stop it. The lock orders the two transactions.
-    if (domain::approvesItself(*snapshot))
+    if (domain::approvesItself(request->snapshot))
         m_users.holdUnchanged(tx, call.actor.id);
     const auto justified = domain::checkJustification(
-        submission.justification, snapshot->requireJustification, u"/justification"_s);
+        request->justification, request->snapshot.requireJustification, u"/justification"_s);
     if (!justified)
         return failure(justified);
-    AccessRequest request = requestAt(resolved->place, submission, call.actor.id);
-    request.id = requestId;
-    request.targetKeys = keyNames(submission);
-    request.generatedValues = generatedValuesOf(submission);
-    request.snapshot = *snapshot;
     return request;
 }
 
@@ -489,6 +499,11 @@ std::vector<AuditEvent> RequestSubmission::store(Transaction &tx, const AccessRe
             requestEvent(u"request.approve"_s, request.id,
                          {{u"approves"_s, 0}, {u"required"_s, 0}, {u"became_approved"_s, true}});
         approved.actor = u"system"_s;
+        if (request.accessRequestId) {
+            approved.metadata.insert(u"access_request_id"_s,
+                                     core::toText(*request.accessRequestId));
+            events.push_back(FurtherLooks::eventOf(request));
+        }
         events.push_back(std::move(approved));
         events.push_back(*enqueued);
     }

@@ -6,6 +6,7 @@
 #include "server/domain/environment_match.h"
 #include "server/domain/location.h"
 #include "server/domain/policy_resolution.h"
+#include "server/services/further_looks.h"
 #include "server/services/request_correction.h"
 #include "server/services/request_dispatch.h"
 #include "server/services/request_query.h"
@@ -66,6 +67,7 @@ public:
     /// Returns the pending request. If the rules require no approval, the request is already
     /// approved and its job queued. With `correctsId`, the same transaction withdraws that request,
     /// and the errors of RequestCorrection are possible, too.
+    /// A read that a running access covers is a further look, with the errors of FurtherLooks.
     ///
     /// Returns InvalidTarget, InvalidValue, EnvironmentMismatch, ClusterAmbiguous or NoWorkflow
     /// with JSON pointers into the body. Returns MissingPermission when no grant covers the
@@ -108,6 +110,7 @@ private:
     crypto::Kms &m_kms;
     const RequestQuery &m_query;
     RequestCorrection m_correction{m_unitOfWork, m_kms};
+    FurtherLooks m_looks;
     RequestDispatch m_dispatch;
     storage::AgentRepository m_agents;
     storage::AccessRequestRepository m_requests;

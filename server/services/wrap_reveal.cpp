@@ -7,6 +7,7 @@
 #include "server/services/not_found.h"
 #include "server/services/request_audit.h"
 #include "server/services/request_visibility.h"
+#include "shared/core/timestamp_text.h"
 #include "shared/crypto/sha256.h"
 
 namespace sb::services {
@@ -38,6 +39,7 @@ struct WrapReveal::Revealable
 {
     SecretWrap wrap = {};
     domain::RevealKind kind = domain::RevealKind::First;
+    bool hasAccess = false;
 };
 
 Result<domain::AccessRequest> WrapReveal::visibleRequest(Transaction &tx,
@@ -90,7 +92,9 @@ Result<WrapReveal::Revealable> WrapReveal::revealable(Transaction &tx,
         if (const auto fresh = domain::checkFreshLogin(call, request->snapshot.freshLoginSeconds);
             !fresh)
             return failure(fresh);
-        return Revealable{.wrap = std::move(*wrap), .kind = *allowed};
+        return Revealable{.wrap = std::move(*wrap),
+                          .kind = *allowed,
+                          .hasAccess = request->accessSeconds.has_value()};
     }
     // Attempts on spent values and on values of other users are audited. Missing values and values
     // that are not ready are not.
@@ -127,6 +131,12 @@ Result<RevealedWrap> WrapReveal::reveal(const domain::CallContext &call, const Q
                                    .message = u"This value has expired and was deleted."_s},
                                   retrieve, wrapResource(wrapId), requestId);
 
+        QJsonObject told{{u"key_name"_s, wrap->keyName}};
+        // The database has started the access with the first reveal.
+        const auto end =
+            found->hasAccess ? m_requests.find(tx, requestId).value().accessEndsAt : std::nullopt;
+        if (end)
+            told.insert(u"access_ends_at"_s, QString::fromLatin1(core::toTextTn(*end)));
         RevealedWrap revealed{.wrapId = wrap->id,
                               .requestId = wrap->requestId,
                               .keyName = wrap->keyName,
@@ -135,7 +145,7 @@ Result<RevealedWrap> WrapReveal::reveal(const domain::CallContext &call, const Q
         return Audited<RevealedWrap>(std::move(revealed),
                                      AuditEvent{.action = isFirst ? retrieve : u"wrap.refetch"_s,
                                                 .resource = wrapResource(wrapId),
-                                                .metadata = {{u"key_name"_s, wrap->keyName}},
+                                                .metadata = told,
                                                 .correlationId = requestId});
     });
 }

@@ -19,9 +19,16 @@ namespace {
 const QString requesterName = u"coalesce(nullif(u.display_name, ''), u.email) AS requester_name"_s;
 const QString requesterColumns = requesterName + u", u.email AS requester_email"_s;
 
+/// Other requests cost no call.
+const QString accessColumns = uR"(
+    CASE WHEN r.access_seconds IS NOT NULL OR r.access_request_id IS NOT NULL
+         THEN sb_us(sb_access_end(coalesce(r.access_request_id, r.id))) END AS access_ends_at,
+    CASE WHEN r.access_seconds IS NOT NULL OR r.access_request_id IS NOT NULL
+         THEN sb_access_runs(coalesce(r.access_request_id, r.id)) END AS access_is_running)"_s;
+
 /// For `requestFrom`.
 const QString requestColumns = columnsOf<api::AccessRequest>(u"r"_s) + u", "_s + requesterColumns +
-                               u", r.policy_id, r.workflow_id, r.min_approvers"_s;
+                               u", r.policy_id, r.workflow_id, r.min_approvers, "_s + accessColumns;
 
 const QString approveCount =
     u"(SELECT count(*) FROM approvals a WHERE a.request_id = r.id AND a.decision = 'approve' AND "_s +
@@ -30,7 +37,7 @@ const QString approveCount =
 /// For `storedRequestFrom`. The snapshot has the rules.
 const QString allColumns = columnsOf<api::AccessRequest>(u"r"_s) + u", "_s + requesterColumns +
                            u", "_s + columnsOf<domain::Snapshot>(u"r"_s) +
-                           u", r.decided_at, r.finished_at"_s;
+                           u", r.decided_at, r.finished_at, "_s + accessColumns;
 
 const QString fromRequests = uR"(
     FROM access_requests r JOIN users u ON u.id = r.requester_id )"_s;
@@ -60,6 +67,8 @@ template <typename Request> Request requestFrom(const Row &row)
     request.policyId = row.optionalUuid("policy_id"_L1);
     request.workflowId = row.uuid("workflow_id"_L1);
     request.requiredApprovals = static_cast<int>(row.integer("min_approvers"_L1));
+    readColumn(row, "access_ends_at"_L1, request.accessEndsAt);
+    readColumn(row, "access_is_running"_L1, request.accessIsRunning);
     return request;
 }
 

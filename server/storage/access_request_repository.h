@@ -60,6 +60,8 @@ struct RequestFilter
     std::optional<core::Timestamp> until = {};
     /// Only requests that the viewer may decide now.
     bool mayDecide = false;
+    /// Only the first requests of accesses that run.
+    bool runningAccess = false;
 };
 
 /// A request and its state at this moment.

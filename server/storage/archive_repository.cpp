@@ -33,6 +33,7 @@ QString isOldRequest(const QString &row)
     return uR"(%1.status NOT IN ('pending', 'approved') AND %1.created_at < %2 AND coalesce(%1.finished_at, %1.updated_at) < %2
         AND coalesce(
             (SELECT false FROM secret_wraps w WHERE w.request_id = %1.id AND w.shredded_at IS NULL LIMIT 1),
+            (SELECT false FROM request_accesses a WHERE a.request_id = %1.id AND a.ends_at >= least(%2, now())),
             (SELECT false FROM sync_jobs j WHERE j.request_id = %1.id AND j.status IN ('queued', 'claimed') LIMIT 1),
             (SELECT false FROM gitops_observations o WHERE o.request_id = %1.id AND o.terminal_at IS NULL LIMIT 1),
             (SELECT false FROM notification_outbox n WHERE n.request_id = %1.id AND n.finished_at IS NULL LIMIT 1),
@@ -52,6 +53,7 @@ ArchiveSql sqlOfRequests()
     const QString record = uR"((to_jsonb(x) - 'notification_channels') || jsonb_build_object(
         'approvals', ARRAY(SELECT to_jsonb(a) FROM approvals a WHERE a.request_id = x.id ORDER BY a.created_at, a.id),
         'comments', ARRAY(SELECT to_jsonb(c) FROM request_comments c WHERE c.request_id = x.id ORDER BY c.created_at, c.id),
+        'access', (SELECT to_jsonb(a) FROM request_accesses a WHERE a.request_id = x.id),
         'jobs', ARRAY(SELECT %1 FROM sync_jobs j WHERE j.request_id = x.id ORDER BY j.created_at, j.id),
         'rollouts', ARRAY(SELECT to_jsonb(o) FROM gitops_observations o WHERE o.request_id = x.id ORDER BY o.created_at, o.id),
         'wraps', ARRAY(SELECT to_jsonb(w) FROM (

@@ -64,6 +64,7 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
                floor(extract(epoch FROM now() - c.created_at))::bigint AS age, r.type,
                coalesce(nullif(u.display_name, ''), u.email) AS requester_name, u.email AS requester_email, r.target_provider_type,
                r.effective_ref, r.target_keys, r.cluster_name, r.environment, r.environment_type, r.workflow_name,
+               r.access_seconds, r.access_request_id,
                r.not_before, r.corrects_id, actor.display_name AS actor_name, actor.email AS actor_email,
                CASE WHEN c.event = 'executed' AND r.type = 'patch' THEN j.note END AS note,
                CASE WHEN c.event IN ('executed', 'expiring') THEN )"_s +
@@ -109,6 +110,10 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
              .valuesExpireAt = row.optionalTime("values_expire_at"_L1),
              .notBefore = row.optionalTime("not_before"_L1),
              .correctsId = row.optionalUuid("corrects_id"_L1),
+             .accessSeconds = row.isNull("access_seconds"_L1)
+                                  ? std::nullopt
+                                  : std::optional<std::int64_t>(row.integer("access_seconds"_L1)),
+             .accessRequestId = row.optionalUuid("access_request_id"_L1),
              .actor = core::personText(row.text("actor_name"_L1), row.text("actor_email"_L1))});
     return notifications;
 }

@@ -160,6 +160,7 @@ std::vector<domain::PageCursor> search(Transaction &tx, const RequestViewer &vie
         FROM access_requests r
         WHERE )"_s + isInReach + uR"(
           AND (?::bigint IS NULL OR (r.created_at, r.id) < (sb_ts(?::bigint), ?::uuid))
+          AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
           AND (NOT ?::boolean OR )"_s + mayDecideCondition +
                                         uR"()
         ORDER BY r.created_at DESC, r.id DESC
@@ -169,8 +170,8 @@ std::vector<domain::PageCursor> search(Transaction &tx, const RequestViewer &vie
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
     std::vector<SqlValue> values = valuesOf(reach);
     for (const SqlValue &value : std::initializer_list<SqlValue>{
-             afterTime, afterTime, afterId, reach.filter.mayDecide, viewer.canVote, viewer.userId,
-             viewer.userId, page.limit + 1})
+             afterTime, afterTime, afterId, reach.filter.runningAccess, reach.filter.mayDecide,
+             viewer.canVote, viewer.userId, viewer.userId, page.limit + 1})
         values.push_back(value);
     std::vector<domain::PageCursor> found;
     for (const Row &row : tx.query(findRequests, values))

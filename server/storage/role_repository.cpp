@@ -84,7 +84,7 @@ RoleUse RoleRepository::useOf(Transaction &tx, const QUuid &id) const
                 ORDER BY name LIMIT 1) AS workflow,
                EXISTS (SELECT FROM access_requests
                        WHERE (approver_role_id = ? OR further_groups @> ?::jsonb)
-                         AND status IN ('pending', 'approved')) AS is_open)"_s;
+                         AND (status IN ('pending', 'approved') OR id = ANY (ARRAY(SELECT request_id FROM running_accesses)))) AS is_open)"_s;
 
     const QString group = uR"([{"role_id": "%1"}])"_s.arg(id.toString(QUuid::WithoutBraces));
     const Row row = tx.queryRow(findUse, {id, group, id, group}).value();

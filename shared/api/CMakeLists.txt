@@ -1,5 +1,6 @@
 sb_add_library(sb_api
     SOURCES
+        access_text.cpp
         alike_requests.cpp
         gitops.cpp
         later_text.cpp

@@ -159,6 +159,16 @@ struct AccessRequest
     std::optional<QUuid> correctsId = {};
     std::optional<QUuid> correctedById = {};
     int commentCount = 0;
+    /// For a read: for how long after the first reveal the requester may look again.
+    std::optional<std::int64_t> accessSeconds = {};
+    /// For a further look: the request whose access it uses.
+    std::optional<QUuid> accessRequestId = {};
+    /// The next two are set once that access has started.
+    std::optional<core::Timestamp> accessEndsAt = {};
+    std::optional<bool> accessIsRunning = {};
+    /// Set while it runs, but not in lists.
+    std::optional<bool> mayRevealAgain = {};
+    std::optional<bool> mayEndAccess = {};
     QString rejectReason = {};
     QString failureReason = {};
     /// `unknown`: a patch has ended without a result, and an agent may have written its values.
@@ -263,6 +273,12 @@ struct AccessRequest
             field("corrects_id", &R::correctsId).readableIfSet().creatable(),
             field("corrected_by_id", &R::correctedById).readableIfSet(),
             field("comment_count", &R::commentCount).readableIfSet(),
+            field("access_seconds", &R::accessSeconds).readableIfSet().creatable(),
+            field("access_request_id", &R::accessRequestId).readableIfSet(),
+            field("access_ends_at", &R::accessEndsAt).readableIfSet().computed(),
+            field("access_is_running", &R::accessIsRunning).readableIfSet().computed(),
+            field("may_reveal_again", &R::mayRevealAgain).readableIfSet().computed(),
+            field("may_end_access", &R::mayEndAccess).readableIfSet().computed(),
             field("reject_reason", &R::rejectReason).readableIfSet(),
             field("failure_reason", &R::failureReason).readableIfSet(),
             field("outcome", &R::outcome).readableIfSet(),

@@ -91,6 +91,7 @@ struct AppliedWorkflow
     bool requireJustification = false;
     /// Time in which the requester can reveal the values of a read.
     std::int64_t revealTtlSeconds = 0;
+    std::int64_t maxAccessSeconds = 0;
 
     bool operator==(const AppliedWorkflow &) const = default;
 
@@ -105,6 +106,7 @@ struct AppliedWorkflow
                          field("further_groups", &W::furtherGroups).readableIfSet(),
                          field("allow_self_approval", &W::allowSelfApproval).readable(),
                          field("require_justification", &W::requireJustification).readable(),
+                         field("max_access_seconds", &W::maxAccessSeconds).readable(),
                          field("reveal_ttl_seconds", &W::revealTtlSeconds).readable()};
     }
 };

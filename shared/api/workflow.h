@@ -11,6 +11,9 @@ inline constexpr std::int64_t maxFreshLoginSeconds = 2'678'400;
 /// Lifetimes are at most 100 years.
 inline constexpr std::int64_t maxTtlSeconds = 3'153'600'000;
 inline constexpr std::int64_t usualApprovedTtlSeconds = 3'600;
+/// An access lasts from a minute to 7 days.
+inline constexpr std::int64_t leastAccessSeconds = 60;
+inline constexpr std::int64_t mostAccessSeconds = 604'800;
 
 struct Workflow
 {
@@ -37,6 +40,8 @@ struct Workflow
     /// Voters, and the requester who reveals a value, must have proven their identity within this
     /// time. 0: every login is enough.
     std::int64_t freshLoginSeconds = 0;
+    /// The longest access that a read may ask for. 0: an approval is for one reveal.
+    std::int64_t maxAccessSeconds = 0;
     QStringList notificationChannels = {};
     bool isDefault = false;
     bool enabled = true;
@@ -103,6 +108,11 @@ struct Workflow
                 .creatable()
                 .optionalToChange()
                 .between(0, maxFreshLoginSeconds),
+            field("max_access_seconds", &Workflow::maxAccessSeconds)
+                .readable()
+                .creatable()
+                .optionalToChange()
+                .between(0, mostAccessSeconds),
             field("notification_channels", &Workflow::notificationChannels)
                 .readable()
                 .creatable()

@@ -24,6 +24,7 @@ Query queryOf(const RequestFilter &filter)
                     {names::projectId, filter.projectId},
                     {names::environment, filter.environment},
                     {names::mayDecide, filter.mayDecide ? u"true"_s : QString()},
+                    {names::runningAccess, filter.runningAccess ? u"true"_s : QString()},
                     {names::since, textOf(filter.since)},
                     {names::until, textOf(filter.until)}});
 }
@@ -111,6 +112,12 @@ ApiCall readCall(const RequestDraft &draft, const QStringList &keys, const KeyTe
 
 ApiError namingOldServer(ApiError error)
 {
+    if (isUnknownMember(error, u"access_seconds")) {
+        error.error.details.clear();
+        error.error.message =
+            u"This server is too old for access that lasts. Ask for one reveal."_s;
+        return error;
+    }
     const bool isAboutTime = isUnknownMember(error, u"not_before");
     if (!isAboutTime && !isUnknownMember(error, u"corrects_id"))
         return error;
@@ -146,6 +153,17 @@ RequestApi::RequestApi(const PeopleApi &people)
              [](const QUuid &id, const KeyText &key) {
                  return creation(contract::pathOf(routes::requestCancel, id), key, "{}"_ba);
              }),
+      revealAgain(people,
+                  [](const QUuid &id, const QStringList &keys, const KeyText &key) {
+                      JsonWriter json;
+                      json.beginObject().field(u"target_keys", keys).endObject();
+                      return creation(contract::pathOf(routes::requestRevealAgain, id), key,
+                                      json.take());
+                  }),
+      endAccess(people,
+                [](const QUuid &id, const KeyText &key) {
+                    return creation(contract::pathOf(routes::requestEndAccess, id), key, {});
+                }),
       comments(people, callAt(routes::requestComments)),
       comment(people,
               [](const QUuid &id, const QString &text, const KeyText &key) {

@@ -19,6 +19,8 @@ struct RequestFilter
     bool mayDecide = false;
     std::optional<core::Timestamp> since = {};
     std::optional<core::Timestamp> until = {};
+    /// Only the first requests of accesses that run. Servers up to version 0.2.0 refuse it.
+    bool runningAccess = false;
 };
 
 struct ApprovalVote
@@ -61,6 +63,9 @@ public:
     /// The text is the reason.
     const Method<api::AccessRequest, QUuid, QString, KeyText> reject;
     const Method<api::AccessRequest, QUuid, KeyText> cancel;
+    /// Returns the further look. Without keys, it has those of the named request.
+    const Method<api::AccessRequest, QUuid, QStringList, KeyText> revealAgain;
+    const Method<api::AccessRequest, QUuid, KeyText> endAccess;
     /// Oldest first. Servers up to version 0.2.0 return 404.
     const Method<Page<api::Comment>, QUuid> comments;
     const Method<api::Comment, QUuid, QString, KeyText> comment;

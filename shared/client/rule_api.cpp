@@ -21,6 +21,8 @@ QByteArray forAnyServer(const api::Workflow &workflow, const QByteArray &body)
     QStringList unknown;
     if (workflow.freshLoginSeconds == 0 && !hasSent(u"fresh_login_seconds"_s))
         unknown.append(u"fresh_login_seconds"_s);
+    if (workflow.maxAccessSeconds == 0 && !hasSent(u"max_access_seconds"_s))
+        unknown.append(u"max_access_seconds"_s);
     if (!workflow.source.isEmpty() && !hasSent(u"reveal_ttl_seconds"_s))
         unknown.append(u"reveal_ttl_seconds"_s);
     // Without the member, the server would keep the groups that it has.

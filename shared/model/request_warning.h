@@ -15,7 +15,7 @@ inline QString warningText(const QString &code, const QString &aboutGroups = {})
 {
     if (code == u"quorum_unreachable" && !aboutGroups.isEmpty())
         return aboutGroups;
-    static constexpr std::array<std::pair<QStringView, QStringView>, 14> texts{{
+    static constexpr auto texts = std::to_array<std::pair<QStringView, QStringView>>({
         {u"no_live_agent", u"No online agent can carry this out."},
         {u"no_generating_agent",
          u"No online agent that serves this secret can create random values."},
@@ -28,13 +28,16 @@ inline QString warningText(const QString &code, const QString &aboutGroups = {})
          u"A newer request has already changed the same key. This one would overwrite it."},
         {u"other_request_waits", u"Another open request changes the same key."},
         {u"asked_twice", u"The requester has another request to read the same keys."},
+        {u"allows_repeated_reveals",
+         u"The requester can reveal the values again and again, until the access ends."},
+        {u"access_not_allowed", u"The workflow does not allow access for this time."},
         {u"unseen_secret", u"No agent has seen this secret. Check its name, unless it is new."},
         {u"rules_changed",
          u"The policies have changed since this request. A new one would get other rules."},
         {u"quorum_unreachable", u"More approvals are missing than people can give."},
         {u"no_workflow", u"No policy matches, so nobody can approve this request."},
         {u"justification_required", u"A justification is required."},
-    }};
+    });
     for (const auto &[known, text] : texts) {
         if (code == known)
             return text.toString();

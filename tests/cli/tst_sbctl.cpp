@@ -28,6 +28,7 @@ private Q_SLOTS:
     void readAndReveal();
     void oddKeysAreRevealed();
     void revealIntoAFile();
+    void accessLastsForSomeHours();
     void rejectAndCancel();
     void lists();
     void agents();
@@ -200,6 +201,40 @@ void TestSbctl::oddKeysAreRevealed()
     QVERIFY2(refused.error.contains("cannot be the name of a variable"), refused.error.constData());
     const SbctlRun rest = m_bench->run(u"developer"_s, {u"reveal"_s, id});
     QCOMPARE(rest.out, "\"a\\nb\\u001b[2J\"=odd\n"_ba);
+}
+
+void TestSbctl::accessLastsForSomeHours()
+{
+    const auto store = [&](const QByteArray &content) {
+        QFile file(m_bench->programs.filePath(u"cli-hours"_s));
+        return file.open(QIODevice::WriteOnly) && file.write(content) > 0;
+    };
+    const auto run = [&](const QString &person, const QString &line) {
+        return m_bench->run(person, line.split(u' '));
+    };
+    const auto own = [&](const QString &line) { return run(u"developer"_s, line); };
+    QVERIFY(store(R"({"A":"old"})"));
+    QCOMPARE(run(u"admin"_s, u"workflow update standard --max-access 4h"_s).exitCode, 0);
+    const QString ask =
+        u"request read file cli-hours --key A --justification move -o json --for "_s;
+    const SbctlRun tooLong = own(ask + u"5h"_s);
+    QVERIFY2(tooLong.error.contains("at most 4 hours"), tooLong.error.constData());
+    const QString id = idFrom(own(ask + u"2h"_s));
+    QCOMPARE(run(u"approver"_s, u"request approve "_s + id).exitCode, 0);
+    QCOMPARE(own(u"request watch "_s + id).exitCode, 0);
+    QCOMPARE(own(u"reveal "_s + id).out, "A=old\n"_ba);
+    QVERIFY(store(R"({"A":"new"})"));
+    QCOMPARE(own(u"reveal "_s + id).out, "A=new\n"_ba);
+    const SbctlRun same = own(ask + u"2h"_s);
+    QCOMPARE(same.json()[u"access_request_id"], id);
+    QCOMPARE(own(u"request watch "_s + idFrom(same)).exitCode, 0);
+    QCOMPARE(run(u"approver"_s, u"request list --running -o json"_s).json()[0][u"id"], id);
+    QCOMPARE(run(u"approver"_s, u"request end-access "_s + id).exitCode, 0);
+    for (const QString &each : {id, idFrom(same)}) {
+        const SbctlRun late = own(u"reveal "_s + each);
+        QVERIFY(late.exitCode != 0 && late.out.isEmpty());
+    }
+    QCOMPARE(run(u"admin"_s, u"workflow update standard --max-access 0"_s).exitCode, 0);
 }
 
 void TestSbctl::revealIntoAFile()

@@ -1,4 +1,5 @@
 // Revealed values: shown once, hidden by default and wiped afterwards.
+#include "console/dialogs/confirm_dialog.h"
 #include "console/dialogs/reveal_dialog.h"
 #include "console/look/moment_text.h"
 #include "console/pages/requests_page.h"
@@ -103,6 +104,62 @@ private Q_SLOTS:
             const auto *again = dialog->findChild<QPushButton *>(u"reveal-A"_s);
             return again && !again->isVisible();
         }));
+    }
+
+    void runningAccessRevealsAgainUntilItIsEnded()
+    {
+        ConsoleBench bench;
+        bench.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
+        bench.signIn(u"developer"_s);
+        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
+        const auto press = [](QWidget *parent, const QString &name) {
+            auto *button = ConsoleBench::child<QPushButton>(parent, name);
+            QVERIFY(
+                ConsoleBench::waitFor([&] { return button->isVisible() && button->isEnabled(); }));
+            ConsoleBench::click(button);
+        };
+        const auto says = [page](const QString &words) {
+            return ConsoleBench::waitFor([&] {
+                return ConsoleBench::child<QLabel>(page, u"access"_s)->text().contains(words);
+            });
+        };
+        const auto newest = [&] {
+            return bench.broker.value(
+                "SELECT id FROM access_requests ORDER BY created_at DESC LIMIT 1");
+        };
+        page->open(u"new"_s);
+        auto *form = bench.dialog<console::SubmitRequestDialog>();
+        form->startWith(api::AccessRequest{.type = api::RequestType::Read,
+                                           .justification = u"migration"_s,
+                                           .targetProviderType = u"file"_s,
+                                           .targetSecretRef = u"app/db"_s,
+                                           .accessSeconds = 7200});
+        press(form, u"send"_s);
+        QVERIFY(says(u"Access for 2 hours, from the first reveal."_s));
+        const auto agent = bench.broker.mintAgent();
+        bench.broker.approve(newest());
+        test::answerRead(bench.broker, agent, newest(), {{u"A"_s, "old"}});
+        QCOMPARE(bench.broker
+                     .post(u"/api/v1/requests/%1/wraps/%2/consume"_s.arg(
+                               newest(), bench.broker.value("SELECT id FROM secret_wraps")),
+                           u"developer"_s)
+                     .status,
+                 200);
+        QVERIFY(says(u"It ends in "_s));
+        const auto *reveal = ConsoleBench::child<QPushButton>(page, u"reveal"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return reveal->text() == u"&Reveal again"_s; }));
+        press(page, u"reveal"_s);
+        QVERIFY(says(u"Further look"_s));
+        test::answerRead(bench.broker, agent, newest(), {{u"A"_s, "new"}});
+        auto *dialog = bench.dialog<RevealDialog>();
+        ConsoleBench::click(buttonOf(dialog, u"A"_s));
+        QVERIFY(ConsoleBench::waitFor([&] { return valueIn(dialog) == "new"; }));
+        ConsoleBench::child<QPushButton>(&secretIn(dialog), u"copy"_s)->click();
+        dialog->reject();
+        press(page, u"endAccess"_s);
+        press(bench.dialog<console::ConfirmDialog>(), u"send"_s);
+        QVERIFY(says(u"It has ended."_s));
+        QVERIFY(!reveal->isVisible());
     }
 
     void theRequestSaysHowLongItsValuesWait()

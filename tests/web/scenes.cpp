@@ -47,4 +47,36 @@ void answerAndPostpone(Visitor &person, BrokerBench &broker, const QString &id)
     person.see(u"The request was withdrawn."_s);
 }
 
+void askForHoursAndRevealAgain(Visitor &person, BrokerBench &broker)
+{
+    broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
+    person.see(u"The workflow sets the limit."_s);
+    const auto askFor = [&](int seconds) {
+        person.browser.evaluate(
+            u"document.querySelector('[name=access]').value = '%1'"_s.arg(seconds));
+        person.press(u"Create request"_s);
+    };
+    askFor(28'800);
+    person.see(u"at most 4 hours"_s);
+    person.look(u"access-form"_s);
+    askFor(7'200);
+    person.see(u"Access for 2 hours, from the first reveal."_s);
+    broker.approve(broker.value("SELECT id FROM access_requests WHERE status = 'pending'"));
+    person.press(u"Reveal PASSWORD"_s);
+    person.press(u"Copy PASSWORD"_s);
+    person.see(u"Access ends in "_s);
+    person.look(u"access-running"_s);
+    person.press(u"Reveal again"_s);
+    person.see(u"Show the first request of this access"_s);
+    person.see(u"You can reveal the values for "_s);
+    person.press(u"End access…"_s);
+    person.look(u"access-end"_s);
+    person.press(u"End access"_s);
+    person.see(u"It has ended."_s);
+    QCOMPARE(broker.count("secret_wraps w JOIN access_requests r ON r.id = w.request_id WHERE "
+                          "r.access_request_id IS NOT NULL AND w.shredded_at IS NOT NULL"),
+             1);
+    broker.sql("UPDATE workflow_definitions SET max_access_seconds = 0");
+}
+
 } // namespace sb::test

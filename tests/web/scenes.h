@@ -10,4 +10,7 @@ namespace sb::test {
 /// request to a later time.
 void answerAndPostpone(Visitor &person, BrokerBench &broker, const QString &id);
 
+/// Begins at the form for a read of `shop/prod/db`, with its justification.
+void askForHoursAndRevealAgain(Visitor &person, BrokerBench &broker);
+
 } // namespace sb::test

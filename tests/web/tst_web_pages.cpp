@@ -55,6 +55,7 @@ private Q_SLOTS:
     void formWritesTypedPastedAndRandomValues();
     void alphabetAndStoreAreNeverOutOfSight();
     void questionLeadsToALaterChange();
+    void accessLastsForSomeHours();
     void formOutlivesTheSession();
     void providerSignsInAndProvesInAnotherTab();
     void tabsShareSignInAndSignOut();
@@ -496,6 +497,14 @@ void TestWebPages::alphabetAndStoreAreNeverOutOfSight()
     person.see(u"8 characters of “0123456789”"_s);
     person.open(m_bench->directUrl + u"/new?ref=shop/prod/db&provider=vault&cluster=dev-1"_s);
     person.expect(u"front.querySelector('[name=cluster]').checkVisibility()"_s);
+}
+
+void TestWebPages::accessLastsForSomeHours()
+{
+    m_bench->writeSecret(u"shop/prod/db"_s, R"({"PASSWORD":"hunter2"})");
+    visit(u"developer"_s,
+          u"/new?action=read&provider=file&ref=shop/prod/db&key=PASSWORD&justification=move"_s);
+    test::askForHoursAndRevealAgain(*m_person, broker());
 }
 
 void TestWebPages::questionLeadsToALaterChange()

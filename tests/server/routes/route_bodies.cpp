@@ -35,6 +35,7 @@ const std::map<QByteArray, BodyOf> &bodies()
     patch.push_back({"corrects_id", K::Uuid});
     std::vector<BodyMember> read = target;
     read.push_back({"target_keys", K::List});
+    read.push_back({"access_seconds", K::Integer});
     std::vector<BodyMember> simulated = read;
     simulated.push_back({"type"});
     read.push_back({"corrects_id", K::Uuid});
@@ -56,6 +57,7 @@ const std::map<QByteArray, BodyOf> &bodies()
                                            {"require_justification", K::Boolean},
                                            {"allow_self_approval", K::Boolean},
                                            {"fresh_login_seconds", K::Integer},
+                                           {"max_access_seconds", K::Integer},
                                            {"notification_channels", K::List},
                                            {"is_default", K::Boolean},
                                            {"enabled", K::Boolean}};
@@ -147,6 +149,7 @@ const std::map<QByteArray, BodyOf> &bodies()
         {"POST /api/v1/requests/{id}/reject",
          {{{"approver_id"}, {"reason", K::Text, true}}, {{u"reason"_s, u"no"_s}}}},
         {"POST /api/v1/requests/{id}/cancel", {{{"actor_id"}}, {}, false, true}},
+        {"POST /api/v1/requests/{id}/reveal-again", {{{"target_keys", K::List}}, {}, false, true}},
         {"POST /api/v1/requests/{id}/comments",
          {{{"text", K::Text, true}}, {{u"text"_s, u"why?"_s}}}},
         {"POST /api/v1/workflows", {named(workflow, true), {{u"name"_s, u"strict"_s}}}},

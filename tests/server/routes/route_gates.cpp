@@ -98,6 +98,8 @@ const std::map<QByteArray, QString> &gates()
         {"POST /api/v1/requests/{id}/cancel", u"bearer"_s},
         {"POST /api/v1/requests/{id}/comments", u"bearer"_s},
         {"GET /api/v1/requests/{id}/comments", u"bearer"_s},
+        {"POST /api/v1/requests/{id}/reveal-again", u"bearer"_s},
+        {"POST /api/v1/requests/{id}/end-access", u"bearer"_s},
         {"GET /api/v1/requests/{id}/explain", u"bearer"_s},
         {"GET /api/v1/requests/{id}/timeline", u"bearer"_s},
         {"GET /api/v1/requests/{id}/wraps", u"bearer"_s},

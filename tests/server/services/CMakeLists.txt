@@ -14,7 +14,7 @@ foreach(test
 endforeach()
 sb_add_test(tst_request_racers LIBS sb_services sb_test_support LABELS slow TIMEOUT 900)
 sb_add_test(tst_request_schedules LIBS sb_services sb_test_support LABELS slow)
-foreach(test tst_agent_lifecycle tst_corrections tst_generated_values tst_job_completion tst_job_queue tst_recorded_writes tst_request_standing
+foreach(test tst_access_for_hours tst_agent_lifecycle tst_corrections tst_generated_values tst_job_completion tst_job_queue tst_recorded_writes tst_request_standing
              tst_request_stop tst_store_troubles tst_wrap_exchange)
     sb_add_test(${test} LIBS sb_test_support)
 endforeach()

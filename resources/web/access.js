@@ -1,0 +1,53 @@
+// Access for some hours: its words, as in shared/api/access_text.h, and its field.
+import {h, tag} from './dom.js';
+import {field} from './forms.js';
+import {secondsUntil} from './time.js';
+import {counted} from './words.js';
+
+/** @param {number} seconds Nothing is rounded, because people approve this time. */
+function lengthText(seconds) {
+  /** @type {[number, string][]} */
+  const parts = [[seconds / 86400, 'day'], [seconds % 86400 / 3600, 'hour'], [seconds % 3600 / 60, 'minute'], [seconds % 60, 'second']];
+  return parts.filter(([count]) => count >= 1).map(([count, unit]) => counted(Math.floor(count), unit)).join(' ');
+}
+
+/** @param {AccessRequest} request Returns the time that is left, or nothing if no access runs. */
+export function accessLeft({access_is_running: isRunning, access_ends_at: end}) {
+  const left = isRunning && end ? secondsUntil(end) : 0;
+  if (left <= 0) return '';
+  return left < 60 ? 'less than a minute' : lengthText(left - left % 60);
+}
+
+/** @param {AccessRequest} request */
+function canStart(request) {
+  return !request.access_ends_at && (['pending', 'approved'].includes(request.status) || Boolean(request.values_expire_at));
+}
+
+/** @param {AccessRequest} request */
+export function accessTag(request) {
+  if (!request.access_seconds) return request.access_request_id && tag('Further look', 'muted');
+  if (accessLeft(request)) return tag(`Access ends in ${accessLeft(request)}`, 'accent');
+  return canStart(request) && tag(`Access for ${lengthText(request.access_seconds)}`, 'accent');
+}
+
+/** @param {AccessRequest} request */
+export function accessText(request) {
+  if (!request.access_seconds && !request.access_request_id) return '';
+  const what = request.access_seconds ? `Access for ${lengthText(request.access_seconds)}` : 'Further look within an access';
+  if (accessLeft(request)) return `${what}. It ends in ${accessLeft(request)}.`;
+  if (request.access_ends_at || request.access_request_id) return `${what}. It has ended.`;
+  return canStart(request) ? `${what}, from the first reveal.` : `${what}. It never started.`;
+}
+
+/** @param {number} [first] */
+export function accessField(first = 0) {
+  const lengths = [...new Set([0, 900, 1800, 3600, 7200, 14400, 28800, 43200, 86400, 259200, 604800, first])].sort((one, other) => one - other);
+  const input = h('select', {name: 'access'}, ...lengths.map((seconds) =>
+    h('option', {value: String(seconds), selected: seconds === first}, seconds ? `${lengthText(seconds)} from the first reveal` : 'One reveal')));
+  return {
+    input,
+    element: h('div', {class: 'for-reads'},
+      field('Access', input, 'During this time, you can reveal the values again without a new approval. The workflow sets the limit.')),
+    read: () => Number(input.value) || undefined,
+  };
+}

@@ -1,0 +1,57 @@
+#include "server/services/further_looks.h"
+
+#include "server/domain/access_rules.h"
+#include "server/domain/fresh_login.h"
+#include "server/services/request_audit.h"
+#include "shared/core/uuid_text.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::failure;
+using domain::AccessRequest;
+
+std::optional<AccessRequest> FurtherLooks::findCovering(storage::Transaction &tx,
+                                                        const AccessRequest &wanted) const
+{
+    // Without a reason to look, a submission does not wait for the database once more.
+    const bool mayHaveAccess =
+        wanted.accessRequestId || wanted.accessSeconds || wanted.snapshot.maxAccessSeconds > 0;
+    if (wanted.isPatch() || wanted.correctsId || !mayHaveAccess)
+        return std::nullopt;
+    for (const QUuid &id : m_accesses.listRunning(tx, wanted.requesterId, wanted.effectiveRef)) {
+        auto first =
+            wanted.accessRequestId.value_or(id) == id ? m_requests.find(tx, id) : std::nullopt;
+        if (first && domain::accessCovers(*first, wanted))
+            return first;
+    }
+    return std::nullopt;
+}
+
+core::Result<AccessRequest> FurtherLooks::underAccess(storage::Transaction &tx,
+                                                      const domain::CallContext &call,
+                                                      AccessRequest wanted) const
+{
+    if (const auto first = findCovering(tx, wanted)) {
+        // No agent reads values that the caller could not reveal.
+        if (const auto fresh = domain::checkFreshLogin(call, first->snapshot.freshLoginSeconds);
+            !fresh)
+            return failure(fresh);
+        return domain::furtherLook(*first, std::move(wanted));
+    }
+    if (wanted.accessRequestId)
+        return failure(core::ErrorCode::WrongState,
+                       u"This access has ended, or the secret now belongs to another cluster or "
+                       "environment. Create a new request."_s);
+    if (const auto allowed = domain::checkAccessWish(wanted); !allowed)
+        return failure(allowed);
+    return wanted;
+}
+
+AuditEvent FurtherLooks::eventOf(const AccessRequest &look)
+{
+    return requestEvent(u"request.reveal_again"_s, look.accessRequestId.value(),
+                        {{u"look_id"_s, core::toText(look.id)}});
+}
+
+} // namespace sb::services
