@@ -26,6 +26,12 @@ template <typename Members> auto memberNamed(Members &members, const QString &na
                         [&](const codec::ObjectMember &member) { return member.name == name; });
 }
 
+/// Strings are the same however they are escaped.
+bool isSameValue(const codec::ObjectMember &one, const codec::ObjectMember &other)
+{
+    return one.text && other.text ? one.text->equals(*other.text) : one.json.equals(other.json);
+}
+
 /// Returns the first character of a JSON value, which tells its type. All numbers count as `0`, and
 /// both booleans as `t`.
 char typeOf(std::string_view json)
@@ -113,15 +119,52 @@ Result<Bundle::Change> Bundle::set(const QString &key, const SecretBytes &value)
     const auto known = memberNamed(m_members, key);
     codec::ObjectMember member =
         memberFor(key, value, known == m_members.end() ? nullptr : &*known);
+    const bool isRetyped =
+        known != m_members.end() && !known->text && member.text && known->json.view() != "null";
+    put(std::move(member));
+    return isRetyped ? Change::MadeText : Change::Made;
+}
+
+void Bundle::put(codec::ObjectMember member)
+{
+    const auto known = memberNamed(m_members, member.name);
     if (known == m_members.end()) {
-        m_layout.append(key, member.json);
+        m_layout.append(member.name, member.json);
         m_members.push_back(std::move(member));
+    } else {
+        m_layout.replace(static_cast<std::size_t>(known - m_members.begin()), member.json);
+        *known = std::move(member);
+    }
+}
+
+Result<Bundle::Change> Bundle::setAsIn(const Bundle &other, const QString &key)
+{
+    if (holdsAsIn(other, key))
+        return Change::None;
+    const auto wanted = memberNamed(other.m_members, key);
+    if (wanted == other.m_members.end()) {
+        const auto known = memberNamed(m_members, key);
+        m_layout.remove(static_cast<std::size_t>(known - m_members.begin()));
+        m_members.erase(known);
         return Change::Made;
     }
-    m_layout.replace(static_cast<std::size_t>(known - m_members.begin()), member.json);
-    const bool isRetyped = !known->text && member.text && known->json.view() != "null";
-    *known = std::move(member);
-    return isRetyped ? Change::MadeText : Change::Made;
+    if (m_values != other.m_values)
+        return set(key, other.bytesOf(*wanted));
+    put({.name = key,
+         .json = wanted->json.clone(),
+         .text = wanted->text ? std::optional(wanted->text->clone()) : std::nullopt});
+    return Change::Made;
+}
+
+bool Bundle::holdsAsIn(const Bundle &other, const QString &key) const
+{
+    const auto known = memberNamed(m_members, key);
+    const auto wanted = memberNamed(other.m_members, key);
+    if (wanted == other.m_members.end())
+        return known == m_members.end();
+    if (m_values != other.m_values)
+        return holds(key, other.bytesOf(*wanted));
+    return known != m_members.end() && isSameValue(*known, *wanted);
 }
 
 bool Bundle::holds(const QString &key, const SecretBytes &value) const
@@ -131,9 +174,7 @@ bool Bundle::holds(const QString &key, const SecretBytes &value) const
         m_values == ValueForm::Base64 || api::faultOfJsonValue(key, value).isEmpty();
     if (known == m_members.end() || !isStorable)
         return false;
-    const codec::ObjectMember wanted = memberFor(key, value, &*known);
-    return known->text && wanted.text ? wanted.text->equals(*known->text)
-                                      : wanted.json.equals(known->json);
+    return isSameValue(*known, memberFor(key, value, &*known));
 }
 
 std::vector<Bundle::Value> Bundle::values(const QStringList &wanted) const

@@ -40,6 +40,12 @@ public:
     /// Returns whether the key has this value, so that `set` would change nothing.
     [[nodiscard]] bool holds(const QString &key, const core::SecretBytes &value) const;
 
+    /// Gives the key the value and the JSON type that it has in `other`. Removes it if `other` does
+    /// not have it. Fails like `set` if only one of the two has its values in base64.
+    [[nodiscard]] core::Result<Change> setAsIn(const Bundle &other, const QString &key);
+    /// Returns whether `setAsIn` would change nothing.
+    [[nodiscard]] bool holdsAsIn(const Bundle &other, const QString &key) const;
+
     struct Value
     {
         QString key = {};
@@ -58,6 +64,8 @@ private:
     /// Returns the member that `set` would store. `known` is the current one.
     [[nodiscard]] codec::ObjectMember memberFor(const QString &key, const core::SecretBytes &value,
                                                 const codec::ObjectMember *known) const;
+    /// Replaces the member of the same name, or adds it.
+    void put(codec::ObjectMember member);
     [[nodiscard]] core::SecretBytes bytesOf(const codec::ObjectMember &member) const;
 
     ValueForm m_values;

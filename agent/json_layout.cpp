@@ -91,6 +91,14 @@ void JsonLayout::append(const QString &name, const SecretBytes &json)
     m_members.push_back(std::move(added));
 }
 
+void JsonLayout::remove(std::size_t at)
+{
+    // The first member has no comma before it.
+    if (at == 0 && m_members.size() > 1)
+        m_members[1].before = m_members.front().before;
+    m_members.erase(m_members.begin() + static_cast<std::ptrdiff_t>(at));
+}
+
 SecretBytes JsonLayout::text() const
 {
     qsizetype size = m_begin.size() + m_end.size();

@@ -22,6 +22,8 @@ public:
     void replace(std::size_t at, const core::SecretBytes &json);
     /// Adds a member at the end, spaced like the one before it.
     void append(const QString &name, const core::SecretBytes &json);
+    /// Removes the member with this place. The others keep their spacing.
+    void remove(std::size_t at);
 
     [[nodiscard]] core::SecretBytes text() const;
 

@@ -1,8 +1,8 @@
 #include "agent/new_values.h"
 
-#include "agent/job_work.h"
 #include "agent/retry.h"
 #include "shared/core/base64_text.h"
+#include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 #include "shared/crypto/hkdf.h"
@@ -95,6 +95,32 @@ Result<std::vector<NewValue>> generatedValuesFor(const JobTools &tools, const Cl
     return values;
 }
 
+Result<std::vector<NewValue>> earlierValuesFor(const JobTools &tools, const QJsonValue &undo,
+                                               const Work &work, const std::stop_token &stop)
+{
+    // Without a version, all keys would be removed.
+    if (!undo["version_before"_L1].isString() || work.keys.isEmpty())
+        return failure(ErrorCode::InvalidValue,
+                       u"The job is not valid: an undo needs version_before and target_keys."_s);
+    const EarlierVersion version{.name = undo["version_before"_L1].toString(),
+                                 .replacedAt =
+                                     core::timestampFromText(undo["executed_at"_L1].toString())};
+    const auto stored = retryProvider<StoredSecret>(
+        tools.random, stop, [&] { return work.provider->readEarlier(work.target, version, stop); });
+    const QString what = u"The previous values cannot be read."_s;
+    if (!stored)
+        return explained(what, stored.error());
+    auto bundle =
+        stored->exists ? Bundle::parse(stored->content, stored->values) : Result<Bundle>(Bundle());
+    if (!bundle)
+        return explained(what, bundle.error());
+    const auto earlier = std::make_shared<const Bundle>(std::move(*bundle));
+    std::vector<NewValue> values;
+    for (const QString &key : work.keys)
+        values.push_back({.key = key, .asIn = earlier});
+    return values;
+}
+
 /// Applications often ask a password for a character of each kind. A text of 12 letters and digits
 /// lacks one in one case of eight. Shorter texts would have to be drawn too often.
 constexpr int shortestOfAllKinds = 8;
@@ -171,11 +197,16 @@ core::SecretBytes randomText(crypto::RandomSource &random, int length, const QBy
 }
 
 Result<std::vector<NewValue>> newValuesFor(const JobTools &tools, const ClaimedJob &job,
-                                           const std::stop_token &stop)
+                                           const Work &work, const std::stop_token &stop)
 {
+    if (job.payload.contains("undo"_L1))
+        return earlierValuesFor(tools, job.payload.value("undo"_L1), work, stop);
     auto values = generatedValuesFor(tools, job);
     if (!values)
         return values;
+    const auto nothing = std::make_shared<const Bundle>();
+    for (const QJsonValue &key : job.payload.value("remove"_L1).toArray())
+        values->push_back({.key = key.toString(), .asIn = nothing});
     for (const QJsonValue &entry : job.payload.value("wraps"_L1).toArray()) {
         const QString key = entry.toObject().value("key_name"_L1).toString();
         const auto id = core::uuidFromText(entry.toObject().value("wrap_id"_L1).toString());
@@ -218,6 +249,10 @@ Holds holdsValues(const JobTools &tools, const QUuid &jobId, const StoredSecret 
     std::vector<std::pair<QString, core::SecretBytes>> made;
     bool isOfThisClaim = true;
     for (const NewValue &value : values) {
+        if (value.asIn && !bundle->holdsAsIn(*value.asIn, value.key))
+            return Holds::No;
+        if (value.asIn)
+            continue;
         auto held = bundle->values({value.key});
         const bool isSame = bundle->holds(value.key, value.bytes);
         if (held.empty() || (!isSame && !value.isGenerated))

@@ -1,9 +1,11 @@
-// The new values of a patch: fetched from the server, or made by the agent.
+// The new values of a patch: fetched from the server, made by the agent, or taken from an earlier
+// version of the secret.
 #pragma once
 
 #include "agent/bundle.h"
-#include "agent/job_execution.h"
+#include "agent/job_work.h"
 
+#include <memory>
 #include <vector>
 
 namespace sb::agent {
@@ -14,6 +16,9 @@ struct NewValue
     core::SecretBytes bytes = {};
     /// The agent has made the value. Nobody else knows it.
     bool isGenerated = false;
+    /// If set, the key becomes as it is in this bundle, and `bytes` do not count. The key is
+    /// removed if the bundle does not have it.
+    std::shared_ptr<const Bundle> asIn = {};
 };
 
 /// Returns `length` characters of `alphabet`, each as likely as any other. From eight characters
@@ -22,9 +27,12 @@ struct NewValue
 [[nodiscard]] core::SecretBytes randomText(crypto::RandomSource &random, int length,
                                            const QByteArray &alphabet);
 
-/// Fetches all values of the job, and makes those that it wants to have made.
-[[nodiscard]] core::Result<std::vector<NewValue>>
-newValuesFor(const JobTools &tools, const client::ClaimedJob &job, const std::stop_token &stop);
+/// Fetches all values of the job, makes those that it wants to have made, and adds the keys that it
+/// removes. For an undo, it reads the earlier version from the store.
+[[nodiscard]] core::Result<std::vector<NewValue>> newValuesFor(const JobTools &tools,
+                                                               const client::ClaimedJob &job,
+                                                               const Work &work,
+                                                               const std::stop_token &stop);
 
 /// Returns a text by which this agent recognises the values that it has made, also after a restart.
 /// Only its private key can compute it. Empty if it has made none.

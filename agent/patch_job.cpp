@@ -7,6 +7,8 @@
 
 #include <algorithm>
 
+#include <QJsonArray>
+
 namespace sb::agent {
 
 using namespace Qt::StringLiterals;
@@ -39,11 +41,19 @@ core::Failure stopped()
     return failure(ErrorCode::Unavailable, u"The agent was stopped."_s);
 }
 
-/// A new secret may be the result of a wrong name or setting. `retyped` has the keys
-/// that hold a string now, and had another type of JSON value.
-QString noteOnPatch(const StoredSecret &before, const QStringList &retyped)
+/// Begins with a space, or is empty.
+QString placeText(const StoredSecret &missing)
 {
-    const QString place = before.place.isEmpty() ? QString() : u' ' + before.place;
+    return missing.place.isEmpty() ? QString() : u' ' + missing.place;
+}
+
+/// A new secret may be the result of a wrong name or setting. `retyped` has the keys
+/// that hold a string now, and had another type of JSON value. `absent` has the keys that were
+/// to be removed.
+QString noteOnPatch(const StoredSecret &before, const QStringList &retyped,
+                    const QStringList &absent)
+{
+    const QString place = placeText(before);
     QStringList notes{before.exists
                           ? before.remark
                           : u"The secret did not exist%1, so the agent created it."_s.arg(place)};
@@ -52,8 +62,23 @@ QString noteOnPatch(const StoredSecret &before, const QStringList &retyped)
                             "the old one"_s,
                             retyped) +
                      u'.');
+    if (!absent.isEmpty())
+        notes.append(noteOf(u"Not removed, because the secret has no such key"_s, absent) + u'.');
     notes.removeAll(QString());
     return notes.join(u' ');
+}
+
+/// Adds to the note of an undo if it has found another version than the undone change has left.
+JobResult withUndoNote(const ClaimedJob &job, JobResult result)
+{
+    const QString left = job.payload.value("undo"_L1)["version_after"_L1].toString();
+    if (!left.isEmpty() && left != result.versionBefore)
+        result.note =
+            (u"Somebody had changed the secret since: it had version %1, not %2. Only the "
+             "keys of the undone change were set back. "_s.arg(result.versionBefore, left) +
+             result.note)
+                .trimmed();
+    return result;
 }
 
 Result<StoredSecret> readForPatch(const JobTools &tools, const Work &work,
@@ -154,32 +179,59 @@ Result<void> record(const PatchJob &run, const StoredSecret &before)
                                                  recorded));
 }
 
-/// Merges the values into the stored secret and writes it. Returns nullopt if the secret has
-/// changed since `before`, and this patch has had no effect.
-Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecret &before)
+/// A stored secret with the changes of a patch.
+struct Merged
 {
-    Bundle bundle(before.values);
-    if (before.exists) {
-        auto parsed = Bundle::parse(before.content, before.values);
-        if (!parsed)
-            return explained(u"The secret cannot be read."_s, parsed.error());
-        bundle = std::move(*parsed);
-    }
+    Bundle bundle;
+    bool isChanged = false;
+    QString note = {};
+};
+
+Result<Merged> mergedWith(const PatchJob &run, const StoredSecret &before)
+{
+    // After a wrong name, a success would say that a key is gone while it is still in use.
+    const auto needsSecret = [](const NewValue &value) { return value.asIn != nullptr; };
+    if (!before.exists && std::any_of(run.values.begin(), run.values.end(), needsSecret))
+        return failure(ErrorCode::InvalidValue,
+                       u"The secret does not exist%1, so nothing was changed or created."_s.arg(
+                           placeText(before)));
+    auto bundle = before.exists ? Bundle::parse(before.content, before.values)
+                                : Result<Bundle>(Bundle(before.values));
+    if (!bundle)
+        return explained(u"The secret cannot be read."_s, bundle.error());
+    const QJsonArray removed = run.job.payload.value("remove"_L1).toArray();
     bool isChanged = !before.exists;
     QStringList retyped;
+    QStringList absent;
     for (const NewValue &value : run.values) {
-        const auto change = bundle.set(value.key, value.bytes);
+        const auto change = value.asIn ? bundle->setAsIn(*value.asIn, value.key)
+                                       : bundle->set(value.key, value.bytes);
         if (!change)
             return explained(u"The secret cannot be written."_s, change.error());
         isChanged = isChanged || *change != Bundle::Change::None;
         if (*change == Bundle::Change::MadeText)
             retyped.append(core::quoted(value.key));
+        if (*change == Bundle::Change::None && removed.contains(value.key))
+            absent.append(core::quoted(value.key));
     }
-    JobResult result{.note = noteOnPatch(before, retyped),
+    return Merged{.bundle = std::move(*bundle),
+                  .isChanged = isChanged,
+                  .note = noteOnPatch(before, retyped, absent)};
+}
+
+/// Merges the values into the stored secret and writes it. Returns nullopt if the secret has
+/// changed since `before`, and this patch has had no effect.
+Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecret &before)
+{
+    const auto merged = mergedWith(run, before);
+    if (!merged)
+        return failure(merged);
+    const Bundle &bundle = merged->bundle;
+    JobResult result{.note = merged->note,
                      .versionBefore = before.shownVersion,
                      .versionAfter = before.shownVersion};
     // A previous attempt already wrote the values, so nothing is written again (invariant S2).
-    if (!isChanged)
+    if (!merged->isChanged)
         return std::optional(std::move(result));
     const JobTools &tools = run.tools;
     if (const auto recorded = record(run, before); !recorded)
@@ -236,7 +288,7 @@ Result<JobResult> patch(const JobTools &tools, const ClaimedJob &job, const std:
     auto before = readForPatch(tools, *work, stop);
     if (!before)
         return failure(before);
-    const auto values = newValuesFor(tools, job, stop);
+    const auto values = newValuesFor(tools, job, *work, stop);
     if (!values)
         return failure(values);
     const PatchJob run{.tools = tools,
@@ -250,7 +302,7 @@ Result<JobResult> patch(const JobTools &tools, const ClaimedJob &job, const std:
         if (!settled)
             return failure(settled);
         if (*settled)
-            return std::move(**settled);
+            return withUndoNote(job, std::move(**settled));
     }
     client::Backoff backoff(tools.random, {.first = std::chrono::milliseconds(20),
                                            .most = std::chrono::milliseconds(250)});
@@ -263,7 +315,7 @@ Result<JobResult> patch(const JobTools &tools, const ClaimedJob &job, const std:
         if (!written)
             return failure(written);
         if (*written)
-            return std::move(**written);
+            return withUndoNote(job, std::move(**written));
         if (!client::pauseFor(backoff.next(), stop))
             return stopped();
         before = readForPatch(tools, *work, stop);

@@ -5,7 +5,7 @@
 
 namespace sb::cli {
 
-/// `request patch`, `request read` and `request correct`.
+/// `request patch`, `request read`, `request correct` and `request undo`.
 [[nodiscard]] std::vector<Command> submitCommands();
 [[nodiscard]] std::vector<Command> requestCommands();
 /// `request comment` and `request comments`.

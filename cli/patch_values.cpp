@@ -44,6 +44,14 @@ Result<void> PatchValues::add(const QString &key, const api::GeneratedValue &val
     return {};
 }
 
+Result<void> PatchValues::remove(const QString &key)
+{
+    if (const auto named = checkKey(key); !named)
+        return named;
+    m_all.push_back({.keyName = key, .isRemoved = true});
+    return {};
+}
+
 Result<void> PatchValues::add(const QString &key, Result<core::SecretBytes> value)
 {
     if (const auto named = checkKey(key); !named)

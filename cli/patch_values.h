@@ -22,6 +22,9 @@ public:
     /// Adds a key that keeps the value that it has in the corrected request.
     void keep(const QString &key) { m_all.push_back({.keyName = key, .isKept = true}); }
 
+    /// Adds a key that is removed from the secret. Returns InvalidValue like `add`.
+    [[nodiscard]] core::Result<void> remove(const QString &key);
+
     [[nodiscard]] bool has(const QString &key) const;
     [[nodiscard]] QStringList keys() const;
 

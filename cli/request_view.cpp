@@ -4,6 +4,7 @@
 #include "cli/terminal_text.h"
 #include "cli/value_text.h"
 #include "shared/api/access_text.h"
+#include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
 #include "shared/api/object_json.h"
 #include "shared/api/request_text.h"
@@ -106,14 +107,21 @@ QString pendingText(const QJsonValue &request)
            (time.isEmpty() ? QString() : u" Nothing is written before %1."_s.arg(time));
 }
 
+QString changeOf(const QJsonValue &request, api::Tense tense)
+{
+    return api::changeText(parsed<api::AccessRequest>(request.toObject()), tense);
+}
+
 /// Says what an agent does after the approval, or why it cannot.
 QString workText(const QJsonValue &request)
 {
+    QString work = changeOf(request, api::Tense::Present);
+    if (work.isEmpty())
+        work = isPatch(request) ? u"writes the new values"_s : u"reads the values"_s;
     if (const QString time = waitText(request); !time.isEmpty())
-        return u"An agent writes the new values on %1."_s.arg(time);
+        return u"An agent %1 on %2."_s.arg(work, time);
     if (const QString note = request[u"note"].toString(); !note.isEmpty())
         return harmless(note);
-    const QString work = isPatch(request) ? u"writes the new values"_s : u"reads the values"_s;
     const bool hasAgent = !request[warningsMember].toArray().contains("no_live_agent"_L1);
     return hasAgent ? u"An agent %1 now."_s.arg(work)
                     : u"The first agent that connects %1."_s.arg(work);
@@ -121,6 +129,8 @@ QString workText(const QJsonValue &request)
 
 QString doneText(const QJsonValue &request)
 {
+    if (const QString done = changeOf(request, api::Tense::Perfect); !done.isEmpty())
+        return u"Done. An agent has %1."_s.arg(done);
     if (isPatch(request))
         return u"Done. The new values are in the secret store."_s;
     // Servers up to version 0.2.0 do not tell.
@@ -151,7 +161,10 @@ std::vector<Column> requestColumns()
             {u"cluster"_s, u"location/cluster_name"_s},
             {u"mount"_s, u"location/kv_mount"_s},
             {u"secret"_s, u"location/effective_ref"_s},
-            {u"keys"_s, u"target_keys"_s},
+            {u"keys"_s, u"target_keys"_s, Shown::InPipes},
+            {u"keys"_s, u"keys_text"_s, Shown::AtTerminal},
+            {u"undoes"_s, u"undoes_id"_s, Shown::AtTerminal},
+            {u"effect"_s, u"undo_text"_s, Shown::AtTerminal},
             {u"project"_s, u"target_scope/project_id"_s, Shown::AtTerminal},
             {u"environment"_s, u"environment_text"_s, Shown::AtTerminal},
             {u"history"_s, u"history_text"_s, Shown::AtTerminal},
@@ -179,6 +192,8 @@ std::vector<Column> requestColumns()
             {u"reveal until"_s, u"values_expire_at"_s, Shown::InPipes},
             {u"link"_s, u"url"_s, Shown::InPipes},
             {u"waits for"_s, u"quorum/waits_for"_s, Shown::InPipes},
+            {u"removes"_s, u"removed_keys"_s, Shown::InPipes},
+            {u"undoes"_s, u"undoes_id"_s, Shown::InPipes},
             {u"not before"_s, u"not_before"_s, Shown::InPipes},
             {u"corrects"_s, u"corrects_id"_s, Shown::InPipes},
             {u"corrected by"_s, u"corrected_by_id"_s, Shown::InPipes},
@@ -211,6 +226,10 @@ void addCommonTexts(QJsonObject &request)
     request.insert(u"history_text"_s, api::historyText(read, [&](core::Timestamp time) {
                        return relativeTime(time, now);
                    }));
+    request.insert(u"keys_text"_s,
+                   (read.undoesId ? u"undo: "_s : QString()) +
+                       api::markedKeys(read.targetKeys, read.removedKeys).join(u", "_s));
+    request.insert(u"undo_text"_s, api::undoText(read));
     request.insert(u"not_before_text"_s, api::notBeforeText(read, now));
     request.insert(u"access_text"_s, api::accessText(read, now));
     if (read.accessSeconds)
@@ -243,7 +262,7 @@ QJsonObject requestForPeople(QJsonObject request)
          {std::pair(u"may_decide"_s, u"approve"_s), std::pair(u"may_reject"_s, u"reject"_s),
           std::pair(u"may_cancel"_s, u"cancel"_s), std::pair(u"may_correct"_s, u"correct"_s),
           std::pair(u"may_comment"_s, u"comment"_s),
-          std::pair(u"may_end_access"_s, u"end-access"_s)}) {
+          std::pair(u"may_end_access"_s, u"end-access"_s), std::pair(u"may_undo"_s, u"undo"_s)}) {
         if (request[member].toBool())
             actions.append(action);
     }
@@ -270,7 +289,8 @@ std::vector<Column> requestListColumns()
             {u"PROVIDER"_s, u"location/provider_type"_s, Shown::InPipes},
             {u"PROVIDER"_s, u"location/provider_type"_s, Shown::AtWideTerminal},
             {u"SECRET"_s, u"location/effective_ref"_s},
-            {u"KEYS"_s, u"target_keys"_s},
+            {u"KEYS"_s, u"target_keys"_s, Shown::InPipes},
+            {u"KEYS"_s, u"keys_text"_s, Shown::AtTerminal},
             {u"ENVIRONMENT"_s, u"target_scope/environment"_s, Shown::AtWideTerminal},
             {u"REQUESTER"_s, u"requester_name"_s},
             {u"CREATED"_s, u"created_at"_s}};
@@ -307,9 +327,11 @@ QJsonArray withVoters(QJsonArray approvals)
 
 QString requestTitle(const QJsonValue &request)
 {
-    const QString keys = plainText(request[u"target_keys"]);
+    const auto read = parsed<api::AccessRequest>(request.toObject());
+    const QString keys = api::markedKeys(read.targetKeys, read.removedKeys).join(u", "_s);
+    const QString change = read.undoesId ? u"undo the change of"_s : u"change"_s;
     return harmless(u"%1: %2 %3 of %4"_s.arg(shortenedId(request[u"id"].toString()),
-                                             isPatch(request) ? u"change"_s : u"read"_s,
+                                             isPatch(request) ? change : u"read"_s,
                                              keys.isEmpty() ? u"all values"_s : keys,
                                              request[u"location"][u"effective_ref"].toString()));
 }

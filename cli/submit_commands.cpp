@@ -12,6 +12,7 @@
 #include "shared/api/later_text.h"
 #include "shared/core/clock.h"
 #include "shared/core/uuid_text.h"
+#include "shared/model/request_warning.h"
 
 #include <QFileInfo>
 
@@ -31,6 +32,8 @@ const QString valueFile = u"--value-file"_s;
 const QString valueStdin = u"--value-stdin"_s;
 const QString allowEmpty = u"--allow-empty"_s;
 const QString generateOption = u"--generate"_s;
+const QString removeKeyOption = u"--remove"_s;
+const QString anywayOption = u"--anyway"_s;
 const QString lengthOption = u"--length"_s;
 const QString alphabetOption = u"--alphabet"_s;
 const QString projectOption = u"--project"_s;
@@ -148,6 +151,8 @@ PatchValues valuesFrom(const Invocation &given)
 {
     PatchValues values;
     addGenerated(values, given);
+    for (const QString &key : given.options.value(removeKeyOption))
+        orStop(values.remove(key));
     for (const QString &key : given.options.value(keyOption))
         addValue(values, given, key, promptTwice(u"Value of "_s + key, valueFile));
     for (const QString &pair : given.options.value(valueFile)) {
@@ -182,8 +187,8 @@ int submitPatch(Session &session, const Invocation &given)
         session.confirmLogin();
     const PatchValues values = valuesFrom(given);
     if (values.all().empty())
-        stop(u"Name the key to change with --key, --value-file, --value-stdin or "
-             "--generate."_s);
+        stop(u"Name the key to change with --key, --value-file, --value-stdin, "
+             "--generate or --remove."_s);
     return submitEach(session, given, draft,
                       [&](const RequestDraft &each) { return sendPatch(session, each, values); });
 }
@@ -240,7 +245,9 @@ Answer<AccessRequest> correctPatch(Session &session, const Invocation &given,
         const QJsonValue random = draft.generatedValues.value(key);
         if (values.has(key))
             continue;
-        if (random.isObject())
+        if (draft.removedKeys.contains(key))
+            orStop(values.remove(key));
+        else if (random.isObject())
             orStop(
                 values.add(key, api::GeneratedValue{.length = random[u"length"].toInt(),
                                                     .alphabet = random[u"alphabet"].toString()}));
@@ -253,8 +260,8 @@ Answer<AccessRequest> correctPatch(Session &session, const Invocation &given,
 Answer<AccessRequest> correctRead(Session &session, const Invocation &given,
                                   const RequestDraft &draft)
 {
-    for (const QString &option :
-         {valueFile, valueStdin, generateOption, lengthOption, alphabetOption, notBeforeOption}) {
+    for (const QString &option : {valueFile, valueStdin, generateOption, removeKeyOption,
+                                  lengthOption, alphabetOption, notBeforeOption}) {
         if (given.has(option))
             stop(option + u" is for changes, and this request reads values."_s);
     }
@@ -266,12 +273,73 @@ Answer<AccessRequest> correctRead(Session &session, const Invocation &given,
     return sendRead(session, draft, keys);
 }
 
-int correct(Session &session, const Invocation &given)
+/// `draft` has the justification, the time and the corrected request.
+int submitUndo(Session &session, const QUuid &undone, const RequestDraft &draft)
+{
+    const client::UndoDraft undo{.justification = draft.justification,
+                                 .notBefore = draft.notBefore,
+                                 .correctsId = draft.correctsId};
+    const QString key = client::makeIdempotencyKey();
+    const auto made = session.waitWithRetry<AccessRequest>([&](QObject *context, auto callback) {
+        RequestApi(session.api()).undo(undone, undo, key, context, callback);
+    });
+    return showSubmitted(session, session.orStop(made).source);
+}
+
+int requestUndo(Session &session, const Invocation &given)
+{
+    session.requireLogin();
+    const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
+    if (!session.call(RequestApi(session.api()).get, id).mayUndo)
+        stop(u"This server is too old to undo a change. Nothing was requested."_s);
+    // A workflow without approvers would write before anybody reads the warning.
+    const QStringList warnings = session.call(RequestApi(session.api()).previewUndo, id).warnings;
+    if (warnings.contains("changed_since"_L1) && !given.has(anywayOption))
+        stop(model::warningText(u"changed_since"_s) +
+             u" If that is intended, add %1."_s.arg(anywayOption));
+    RequestDraft draft;
+    applyOptions(session, given, draft);
+    return submitUndo(session, id, draft);
+}
+
+Command undoCommand(std::vector<Option> options)
+{
+    std::erase_if(options, [](const Option &option) {
+        return option.name != justification && option.name != notBeforeOption;
+    });
+    options.push_back({anywayOption, {}, u"Go on although the secret has changed since"_s});
+    return {
+        .words = {u"request"_s, u"undo"_s},
+        .positionals = {u"request"_s},
+        .options = std::move(options),
+        .help = u"Request the keys of an executed change as they were before\n\nAfter the "
+                u"approval, an agent writes the previous values and removes added keys. Nobody "
+                u"sees the values. This works in Vault and AWS."_s,
+        .examples = {u"sbctl request undo d68d11b5 --justification \"the shop cannot log in\""_s},
+        .run = requestUndo};
+}
+
+/// An undo has the secret and the keys of the change that it undoes.
+void checkCorrectsUndo(const Invocation &given, const std::vector<Option> &options)
+{
+    for (const Option &option : options) {
+        if (given.has(option.name) &&
+            !QStringList{justification, notBeforeOption, atOnceOption}.contains(option.name))
+            stop(u"%1 is not possible for an undo. You can correct its justification and its "
+                 "time."_s.arg(option.name));
+    }
+}
+
+int correct(Session &session, const Invocation &given, const std::vector<Option> &options)
 {
     session.requireLogin();
     const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
     const AccessRequest earlier = session.call(RequestApi(session.api()).get, id);
+    if (earlier.undoesId)
+        checkCorrectsUndo(given, options);
     const RequestDraft draft = correctionOf(session, given, earlier);
+    if (earlier.undoesId)
+        return submitUndo(session, *earlier.undoesId, draft);
     const auto made = session.orStop(earlier.isPatch() ? correctPatch(session, given, draft)
                                                        : correctRead(session, given, draft));
     return showSubmitted(session, made.source);
@@ -294,14 +362,16 @@ Command correctCommand(std::vector<Option> options)
     return {
         .words = {u"request"_s, u"correct"_s},
         .positionals = {u"request"_s},
-        .options = std::move(options),
+        .options = options,
         .help =
             u"Replace your request with a corrected one\n\nWhat you do not name stays, also the "
             u"values. The first request is withdrawn, and its approvals do not count for the "
             u"new one."_s,
         .examples = {u"sbctl request correct d68d11b5 --key PASSWORD"_s,
                      u"sbctl request correct d68d11b5 --not-before \"sat 22:00\""_s},
-        .run = correct};
+        .run = [options](Session &session, const Invocation &given) {
+            return correct(session, given, options);
+        }};
 }
 
 template <typename Start> Answer<AccessRequest> sendRequest(Session &session, const Start &start)
@@ -346,6 +416,7 @@ std::vector<Command> submitCommands()
                             u"Key to change, with a random value that the agent creates and nobody "
                             u"sees"_s,
                             true});
+    patchOptions.push_back({removeKeyOption, u"KEY"_s, u"Key to remove from the secret"_s, true});
     patchOptions.push_back({lengthOption, u"NUMBER"_s,
                             u"Length of the random values, from 8 to 1,024 (default: 32)"_s});
     patchOptions.push_back({alphabetOption, u"CHARACTERS"_s,
@@ -366,7 +437,8 @@ std::vector<Command> submitCommands()
                  u"those."_s,
          .examples =
              {u"sbctl request patch vault shop/db --key PASSWORD --justification \"rotation\""_s,
-              u"sbctl request patch vault shop/db --generate PASSWORD --length 40"_s},
+              u"sbctl request patch vault shop/db --generate PASSWORD --length 40"_s,
+              u"sbctl request patch vault shop/db --remove OLD_PASSWORD"_s},
          .run = submitPatch},
         {.words = {u"request"_s, u"read"_s},
          .positionals = {u"provider"_s, u"secret"_s},
@@ -378,7 +450,8 @@ std::vector<Command> submitCommands()
                       u"sbctl request read vault shop/db --for 4h --justification \"migration\""_s,
                       u"sbctl request read vault shop/db --also shop/mail --also shop/search"_s},
          .run = submitRead},
-        correctCommand(patchOptions)};
+        correctCommand(patchOptions),
+        undoCommand(patchOptions)};
 }
 
 } // namespace sb::cli

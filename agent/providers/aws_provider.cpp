@@ -54,10 +54,10 @@ QString draftId(const QUuid &jobId, const QString &before)
     return id.first(longest);
 }
 
-QByteArray bodyFor(const QString &name)
+QByteArray bodyFor(const QString &name, const QString &version = {})
 {
     JsonWriter json;
-    json.beginObject().field(u"SecretId", name).endObject();
+    json.beginObject().field(u"SecretId", name).fieldIfPresent(u"VersionId", version).endObject();
     return json.take();
 }
 
@@ -249,6 +249,20 @@ Result<StoredSecret> AwsProvider::read(const Target &target, const std::stop_tok
     return answer ? awsSecretFrom(answer->root()) : absentOr(answer.error());
 }
 
+Result<StoredSecret> AwsProvider::readEarlier(const Target &target, const EarlierVersion &version,
+                                              const std::stop_token &stop)
+{
+    if (const auto fit = checkAwsTarget(target); !fit)
+        return failure(fit);
+    if (version.name.isEmpty())
+        return StoredSecret{};
+    const auto answer = call("GetSecretValue", bodyFor(target.secretRef, version.name), stop);
+    if (!answer && answer.error().code == ErrorCode::NotFound)
+        return failure(ErrorCode::InvalidValue,
+                       u"AWS no longer keeps the version %1."_s.arg(version.name));
+    return answer ? awsSecretFrom(answer->root()) : failure(answer);
+}
+
 Result<QString> AwsProvider::checkFacts(const Target &target, const Facts &facts) const
 {
     if (facts.isDeleted)
@@ -302,9 +316,7 @@ Result<Settled> AwsProvider::settle(const Target &target, const QString &version
     // A write first adds a draft after the recorded version. AWS deletes the oldest versions first,
     // so if only the draft is missing, it was never made.
     const auto isKept = [&](const QString &id) -> Result<bool> {
-        JsonWriter json;
-        json.beginObject().field(u"SecretId", target.secretRef).field(u"VersionId", id).endObject();
-        const auto found = call("GetSecretValue", json.take(), stop);
+        const auto found = call("GetSecretValue", bodyFor(target.secretRef, id), stop);
         if (!found && found.error().code != ErrorCode::NotFound)
             return failure(found);
         return found.has_value();

@@ -18,6 +18,9 @@ public:
     /// A secret that is not a JSON object has the single key `value`.
     [[nodiscard]] core::Result<StoredSecret> read(const Target &target,
                                                   const std::stop_token &stop) override;
+    [[nodiscard]] core::Result<StoredSecret> readEarlier(const Target &target,
+                                                         const EarlierVersion &version,
+                                                         const std::stop_token &stop) override;
     [[nodiscard]] core::Result<QString> write(const Target &target, const StoredSecret &before,
                                               const core::SecretBytes &content,
                                               const std::stop_token &stop) override;

@@ -44,6 +44,10 @@ Result<SecretBytes> onlyValueIn(const SecretBytes &content)
     auto members = codec::membersOf(viewOf(content));
     if (!members)
         return failure(members);
+    if (members->empty())
+        return failure(ErrorCode::InvalidValue,
+                       u"The secret is plain text, so its only key “value” cannot be removed. "
+                       "Delete the secret in AWS instead."_s);
     if (members->size() != 1 || members->front().name != onlyKey || !members->front().text)
         return failure(
             ErrorCode::InvalidValue,

@@ -28,8 +28,11 @@ std::optional<SecretBytes> mergePatchFrom(const SecretBytes &before, const Secre
             return std::nullopt;
         changed.push_back(std::move(member));
     }
-    if (!left.isEmpty())
-        return std::nullopt;
+    for (const ObjectMember &member : *known) {
+        if (left.contains(member.name))
+            changed.push_back(
+                {.name = member.name, .json = SecretBytes::copyOf(std::string_view("null"))});
+    }
     return codec::objectFrom(changed);
 }
 

@@ -8,8 +8,8 @@
 namespace sb::agent {
 
 /// Returns a JSON merge patch (RFC 7396) from `before` to `after`, two JSON objects. Returns
-/// nullopt if only the whole content can express the change. This is the case for a removed key and
-/// for a new value that is an object or null, which a merge patch would merge or delete.
+/// nullopt if only the whole content can express the change. This is the case for a new value that
+/// is an object or null, which a merge patch would merge or delete.
 [[nodiscard]] std::optional<core::SecretBytes> mergePatchFrom(const core::SecretBytes &before,
                                                               const core::SecretBytes &after);
 

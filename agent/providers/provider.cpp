@@ -49,6 +49,13 @@ core::Failure maybeWritten(const QString &why)
     return core::failure(core::ErrorCode::AlreadyDone, why);
 }
 
+core::Result<StoredSecret> Provider::readEarlier(const Target &, const EarlierVersion &,
+                                                 const std::stop_token &)
+{
+    return core::failure(core::ErrorCode::InvalidValue,
+                         u"This kind of secret store keeps no earlier versions."_s);
+}
+
 core::Result<Settled> Provider::settle(const Target &, const QString &version,
                                        const StoredSecret &now,
                                        const std::function<Holds(const StoredSecret &)> &holds,

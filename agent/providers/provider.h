@@ -86,6 +86,15 @@ struct StoredSecret
     QString remark = {};
 };
 
+/// The version of a secret that a patch has replaced.
+struct EarlierVersion
+{
+    /// A `shownVersion`.
+    QString name = {};
+    /// When that patch was reported as done. Unset if the job does not tell.
+    std::optional<core::Timestamp> replacedAt = {};
+};
+
 /// Whether a secret has the new values of a job.
 enum class Holds {
     Yes,
@@ -171,7 +180,7 @@ template <typename T> bool isMaybeWritten(const core::Result<T> &written)
     return !written && written.error().code == core::ErrorCode::AlreadyDone;
 }
 
-/// Errors of `read`, `write` and `list`, and what happens to the job:
+/// Errors of `read`, `readEarlier`, `write` and `list`, and what happens to the job:
 /// - `storeTrouble(why)`: the fault concerns every secret. Examples are a sealed Vault, an expired
 ///   token, a rejected login and a missing root. The job is released at once and its request keeps
 ///   waiting. The agent claims nothing more for this provider until `probe` succeeds.
@@ -200,6 +209,11 @@ public:
     /// Returns Unavailable if the provider does not respond.
     [[nodiscard]] virtual core::Result<StoredSecret> read(const Target &target,
                                                           const std::stop_token &stop) = 0;
+    /// Reads an earlier version. Returns `exists` as false only if the version says that there was
+    /// no secret. Returns InvalidValue if the store no longer has it. This implementation is for
+    /// stores that keep only the latest content.
+    [[nodiscard]] virtual core::Result<StoredSecret>
+    readEarlier(const Target &target, const EarlierVersion &version, const std::stop_token &stop);
     /// Replaces the whole content if the secret still has the version of `before`. Returns the new
     /// version for users. Returns Conflict, without any write, if another writer changed it. Also
     /// succeeds without a write if the store shows that an earlier write of this job took effect.

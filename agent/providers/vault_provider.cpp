@@ -5,10 +5,12 @@
 #include "agent/providers/vault_listing.h"
 #include "agent/providers/vault_writing.h"
 #include "agent/retry.h"
+#include "shared/core/timestamp_text.h"
 
 #include <algorithm>
 #include <utility>
 
+#include <QJsonDocument>
 #include <QStringList>
 
 namespace sb::agent {
@@ -58,6 +60,29 @@ Result<HttpResponse> found(Result<HttpResponse> response)
             u"Vault does not have this mount. Check kvMount of the request and SB_VAULT_KV_MOUNT "
             "of the agent."_s);
     return response;
+}
+
+/// Returns why an answer does not have the earlier version, whose number is `%1`. Empty if it has.
+QString lossOf(int status, const std::optional<SecretBytes> &metadata,
+               const EarlierVersion &version)
+{
+    // The clocks of Vault and of the server may differ.
+    constexpr qint64 skewSeconds = 60;
+    const QJsonObject facts =
+        metadata ? QJsonDocument::fromJson(viewOf(*metadata).toByteArray()).object()
+                 : QJsonObject();
+    const auto created = core::timestampFromText(facts.value("created_time"_L1).toString());
+    // Vault counts from 1 again after all versions of a secret were deleted.
+    if (created && version.replacedAt && *created > version.replacedAt->plusSeconds(skewSeconds))
+        return u"The secret was deleted and created again, so its version %1 is another one now."_s;
+    if (status == 200)
+        return {};
+    if (facts.value("destroyed"_L1).toBool())
+        return u"Version %1 was destroyed in Vault."_s;
+    if (!facts.value("deletion_time"_L1).toString().isEmpty())
+        return u"Version %1 is deleted in Vault. If it has the right values, restore it with "
+               "“vault kv undelete” and request the undo again."_s;
+    return u"Vault no longer keeps version %1."_s;
 }
 
 } // namespace
@@ -263,6 +288,33 @@ Result<StoredSecret> VaultProvider::read(const Target &target, const std::stop_t
                         .content = std::move(*content),
                         .version = QString::number(*version),
                         .shownVersion = QString::number(*version)};
+}
+
+Result<StoredSecret> VaultProvider::readEarlier(const Target &target, const EarlierVersion &version,
+                                                const std::stop_token &stop)
+{
+    const auto entry = entryOf(target);
+    if (!entry)
+        return failure(entry);
+    // Vault would answer version 0 with the latest one.
+    if (version.name == "0"_L1 || version.name.isEmpty())
+        return StoredSecret{};
+    const qint64 number = version.name.toLongLong();
+    if (number < 1)
+        return failure(ErrorCode::InvalidValue, u"The recorded version is not one of Vault."_s);
+    VaultChannel channel(m_settings);
+    const auto response = found(
+        call(channel, {.path = entry->path + u"?version="_s + QString::number(number)}, stop));
+    if (!response)
+        return failure(response);
+    const auto outer = memberJson(response->body, u"data"_s);
+    const QString loss = lossOf(response->status, memberJson(outer, u"metadata"_s), version);
+    if (!loss.isEmpty())
+        return failure(ErrorCode::InvalidValue, loss.arg(number));
+    auto content = memberJson(outer, u"data"_s);
+    if (!content)
+        return vaultNonsense();
+    return StoredSecret{.exists = true, .content = std::move(*content)};
 }
 
 Result<Settled> VaultProvider::settle(const Target &target, const QString &version,

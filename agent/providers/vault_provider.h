@@ -27,6 +27,9 @@ public:
 
     [[nodiscard]] core::Result<StoredSecret> read(const Target &target,
                                                   const std::stop_token &stop) override;
+    [[nodiscard]] core::Result<StoredSecret> readEarlier(const Target &target,
+                                                         const EarlierVersion &version,
+                                                         const std::stop_token &stop) override;
     [[nodiscard]] core::Result<QString> write(const Target &target, const StoredSecret &before,
                                               const core::SecretBytes &content,
                                               const std::stop_token &stop) override;

@@ -285,6 +285,7 @@ PlainAnswer ControlPlane::complete(const PlainRequest &request, const QUuid &id)
                      u"complete: the status must be succeeded or failed"_s);
     found->second.status = status;
     found->second.error = body.value(u"error"_s).toString();
+    found->second.versionAfter = body.value(u"version_after"_s).toString();
     found->second.wroteNothing = body.value(u"wrote_nothing"_s).toBool();
     return {.status = 204};
 }

@@ -44,6 +44,7 @@ struct Job
     std::optional<QString> recordedVersion = {};
     /// The agent reported that no write took effect.
     bool wroteNothing = false;
+    QString versionAfter = {};
     /// Values that the agent posted, decrypted.
     std::map<QString, QByteArray> posted = {};
     /// Bodies of the calls to secrets/bulk.

@@ -1,5 +1,6 @@
 #include "cli/conformance/examination.h"
 
+#include "shared/api/store_rules.h"
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
@@ -61,6 +62,10 @@ bool Examination::run()
             examineVersions();
         if (m_plane.isAble(u"generate"_s))
             examineGenerated();
+        if (m_plane.isAble(u"remove"_s))
+            examineRemoval();
+        if (m_plane.isAble(u"undo"_s))
+            examineUndo();
         if (m_settings.withDiscovery)
             examineDiscovery();
         examineTrouble();
@@ -220,6 +225,61 @@ void Examination::examineGenerated()
                                    [&](char character) { return alphabet.contains(character); });
     check(u"makes it as long as wanted, from the wanted characters"_s, isFit,
           u"the value has %1 bytes"_s.arg(value.size()));
+}
+
+void Examination::examineRemoval()
+{
+    const QString &provider = m_settings.provider;
+    const QString &ref = m_settings.secretRef;
+    const QStringList keys{u"X"_s, u"Y"_s};
+    const auto remove = [&](const QString &from, const std::vector<GivenValue> &values) {
+        const QUuid id = m_plane.addPatch(provider, from, values);
+        QJsonObject &payload = m_plane.waiting(id).payload;
+        payload.insert(u"remove"_s, QJsonArray{u"X"_s});
+        payload.insert(u"target_keys"_s, payload.value(u"target_keys"_s).toArray() << u"X"_s);
+        return id;
+    };
+    expectEnd(u"writes a key that is to be removed"_s,
+              m_plane.addPatch(provider, ref, {{u"X"_s, first}}), u"succeeded"_s);
+    expectEnd(u"removes a key beside a new value"_s, remove(ref, {{u"Y"_s, second}}),
+              u"succeeded"_s);
+    expectValues(u"has removed the key and written the value"_s,
+                 m_plane.addRead(provider, ref, keys), {{u"Y"_s, second}});
+    expectEnd(u"accepts that a key to remove is not there"_s, remove(ref, {}), u"succeeded"_s);
+    expectEnd(u"creates no secret in a job that removes a key"_s,
+              remove(ref + u"-absent"_s, {{u"Y"_s, neverWritten}}), u"failed"_s);
+}
+
+void Examination::examineUndo()
+{
+    const QString &provider = m_settings.provider;
+    const QString &ref = m_settings.secretRef;
+    const QStringList keys{u"U"_s, u"W"_s};
+    const auto undo = [&](const QString &before, const QString &after) {
+        return m_plane.addJob(u"patch"_s, {{u"target_provider_type"_s, provider},
+                                           {u"target_provider_config"_s, QJsonObject()},
+                                           {u"target_secret_ref"_s, ref},
+                                           {u"target_keys"_s, QJsonArray::fromStringList(keys)},
+                                           {u"wraps"_s, QJsonArray()},
+                                           {u"undo"_s, QJsonObject{{u"version_before"_s, before},
+                                                                   {u"version_after"_s, after}}}});
+    };
+    expectEnd(u"writes a value that is to come back"_s,
+              m_plane.addPatch(provider, ref, {{u"U"_s, first}}), u"succeeded"_s);
+    const QUuid change = m_plane.addPatch(provider, ref, {{u"U"_s, second}, {u"W"_s, third}});
+    expectEnd(u"makes a change that is to be undone"_s, change, u"succeeded"_s);
+    const QString before = m_plane.job(change).recordedVersion.value_or(QString());
+    const QString after = m_plane.job(change).versionAfter;
+    // Vault takes it for a number, and AWS needs 32 characters.
+    const QString unknown = u"999999"_s.rightJustified(32, u'0');
+    expectEnd(u"fails an undo of a version that is not there"_s, undo(unknown, after), u"failed"_s);
+    expectValues(u"has changed nothing then"_s, m_plane.addRead(provider, ref, keys),
+                 {{u"U"_s, second}, {u"W"_s, third}});
+    if (!api::keepsVersions(provider))
+        return;
+    expectEnd(u"undoes a change"_s, undo(before, after), u"succeeded"_s);
+    expectValues(u"has set the value back and removed the added key"_s,
+                 m_plane.addRead(provider, ref, keys), {{u"U"_s, first}});
 }
 
 void Examination::examineDiscovery()

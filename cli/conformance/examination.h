@@ -53,6 +53,8 @@ private:
     void examineRefusals();
     void examineVersions();
     void examineGenerated();
+    void examineRemoval();
+    void examineUndo();
     void examineDiscovery();
     void examineTrouble();
     void examineStore();

@@ -9,6 +9,7 @@
 #include "console/models/timeline_text.h"
 #include "console/session/error_text.h"
 #include "shared/api/access_text.h"
+#include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/request_warning.h"
@@ -108,6 +109,7 @@ void DecideRequestDialog::showFacts()
         {tr("Not before"), api::notBeforeText(m_request, currentTime())},
         {tr("Secret"), m_request.effectiveRef, true},
         {tr("Keys"), keysText(m_request), true},
+        {tr("Undo"), api::undoText(m_request)},
         {tr("Random values"), generatedText(m_request.generatedValues)},
         {tr("Project"), project.isNull() ? QString()
                         : m_projectName  ? m_projectName(project)

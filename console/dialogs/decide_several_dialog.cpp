@@ -11,6 +11,7 @@
 #include "console/session/error_text.h"
 #include "shared/api/access_text.h"
 #include "shared/api/alike_requests.h"
+#include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
 #include "shared/client/call_series.h"
 #include "shared/core/uuid_text.h"
@@ -151,12 +152,16 @@ void DecideSeveralDialog::addRequest(const AccessRequest &request, QGridLayout &
 bool DecideSeveralDialog::showRequest(Row &row)
 {
     const AccessRequest &request = row.request;
-    const QString action = request.isPatch() ? tr("Write %1 (%2)") : tr("Read %1 (%2)");
+    const QString change = api::changeText(request, api::Tense::Order);
+    const QString action = !change.isEmpty()   ? change + u": %1 (%2)"_s
+                           : request.isPatch() ? tr("Write %1 (%2)")
+                                               : tr("Read %1 (%2)");
     const QString random = generatedText(request.generatedValues);
     // The line breaks of users must not look like further facts.
     QStringList facts{
         action.arg(oneLine(keysText(request)), oneLine(storeText(request))),
         api::accessText(request, currentTime()),
+        oneLine(api::undoText(request)),
         request.notBefore ? tr("Not before %1").arg(api::notBeforeText(request, currentTime()))
                           : QString(),
         request.commentCount > 0

@@ -24,6 +24,7 @@ void SubmitRequestDialog::startWith(const api::AccessRequest &earlier)
     if (earlier.isPatch()) {
         m_values->setKeys(earlier.targetKeys);
         m_values->setGenerated(earlier.generatedValues);
+        m_values->setRemoved(earlier.removedKeys);
     } else {
         m_access->setSeconds(earlier.accessSeconds);
         m_names->setPlainText(earlier.targetKeys.join(u'\n'));

@@ -593,7 +593,7 @@ void SubmitRequestDialog::keepDraft()
     QByteArray bytes;
     QDataStream out(&bytes, QIODevice::WriteOnly);
     out << m_patch->isChecked() << texts << m_values->keys() << qint32(place.size())
-        << m_values->generated();
+        << m_values->generated() << m_values->removed();
     m_store.setLayout(m_draftView, bytes);
 }
 
@@ -613,6 +613,9 @@ void SubmitRequestDialog::restoreDraft()
     QJsonObject generated;
     if (!in.atEnd())
         in >> generated;
+    QStringList removed;
+    if (!in.atEnd())
+        in >> removed;
     if (!isRead || textCount < 0 || texts.size() < textCount + 4)
         return;
     m_patch->setChecked(isPatch);
@@ -634,6 +637,7 @@ void SubmitRequestDialog::restoreDraft()
         option.field->setText(texts.isEmpty() ? QString() : texts.takeFirst());
     m_values->setKeys(keys);
     m_values->setGenerated(generated);
+    m_values->setRemoved(removed);
 }
 
 } // namespace sb::console

@@ -6,6 +6,7 @@
 #include "console/models/request_columns.h"
 #include "console/models/timeline_text.h"
 #include "shared/api/access_text.h"
+#include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
 
 #include <algorithm>
@@ -29,12 +30,15 @@ QString valuesText(const AccessRequest &request)
     return counted(static_cast<int>(request.targetKeys.size()), tr("value"), tr("values"));
 }
 
-/// Begins with `to`, or is empty.
-QString environmentText(const AccessRequest &request)
+/// Returns e.g. `writes 2 values to “prod”`.
+QString writingText(const AccessRequest &request)
 {
-    return request.environment && !request.environment->isEmpty()
-               ? u' ' + tr("to “%1”").arg(oneLine(request.environment->left(80)))
-               : QString();
+    const QString change = api::changeText(request, api::Tense::Present);
+    const QString work = change.isEmpty() ? tr("writes %1").arg(valuesText(request)) : change;
+    if (request.environment.value_or(QString()).isEmpty())
+        return work;
+    return (change.isEmpty() ? tr("%1 to “%2”") : tr("%1 in “%2”"))
+        .arg(work, oneLine(request.environment->left(80)));
 }
 
 QString missingText(const AccessRequest &request)
@@ -58,14 +62,12 @@ QString executionText(const AccessRequest &request)
     if (request.warnings.contains("requester_disabled"_L1))
         return tr("Nothing happens until the account of the requester is enabled again.");
     if (const auto time = api::waitsUntil(request, currentTime()))
-        return tr("An agent writes %1%2 on %3.")
-            .arg(values, environmentText(request), api::laterText(*time));
+        return tr("An agent %1 on %2.").arg(writingText(request), api::laterText(*time));
     const bool hasAgent = !request.warnings.contains("no_live_agent"_L1);
     if (request.isPatch())
-        return hasAgent ? tr("An agent writes %1%2 now.").arg(values, environmentText(request))
-                        : tr("No agent is online. The first one that connects "
-                             "writes %1%2.")
-                              .arg(values, environmentText(request));
+        return hasAgent ? tr("An agent %1 now.").arg(writingText(request))
+                        : tr("No agent is online. The first one that connects %1.")
+                              .arg(writingText(request));
     return hasAgent ? tr("An agent reads %1 for %2 now.").arg(values, requester)
                     : tr("No agent is online. The first one that connects reads %1 "
                          "for %2.")
@@ -132,6 +134,9 @@ ProgressText progressText(const AccessRequest &request, bool isOwn)
         return {tr("The request for %1 failed: %2").arg(secret, request.failureReason), Tone::Bad};
     if (isOwn && request.isReadyToReveal())
         return {tr("The values of %1 are ready to reveal.").arg(secret)};
+    if (const QString done = api::changeText(request, api::Tense::Perfect);
+        request.status == Status::Executed && !done.isEmpty())
+        return {tr("An agent has %1 in %2.").arg(done, secret), Tone::Good};
     if (request.status == Status::Executed)
         return {(request.isPatch() ? tr("An agent has written %1 to %2.")
                                    : tr("An agent has read %1 of %2."))

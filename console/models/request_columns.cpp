@@ -3,6 +3,7 @@
 #include "console/look/moment_text.h"
 #include "console/look/tr.h"
 #include "shared/api/access_text.h"
+#include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
 #include "shared/api/request_text.h"
 #include "shared/core/person_text.h"
@@ -79,6 +80,8 @@ Column<AccessRequest> keysColumn()
                 [](const AccessRequest &row) {
                     // The number stays in sight in a narrow column.
                     const qsizetype count = row.targetKeys.size();
+                    if (row.undoesId)
+                        return tr("Undo: %1").arg(keysText(row));
                     return count > 1 ? u"%1: %2"_s.arg(QString::number(count), keysText(row))
                                      : keysText(row);
                 },
@@ -364,6 +367,8 @@ QString locationText(const AccessRequest &request)
 
 QString actionText(const AccessRequest &request)
 {
+    if (QString change = api::changeText(request, api::Tense::Order); !change.isEmpty())
+        return change;
     const int keys = static_cast<int>(request.targetKeys.size());
     const QString what = keys == 0 ? tr("all keys") : counted(keys, tr("key"), tr("keys"));
     return request.isPatch() ? tr("Write %1").arg(what) : tr("Read %1").arg(what);
@@ -371,7 +376,9 @@ QString actionText(const AccessRequest &request)
 
 QString keysText(const AccessRequest &request)
 {
-    return request.targetKeys.isEmpty() ? tr("all keys") : request.targetKeys.join(u", "_s);
+    return request.targetKeys.isEmpty()
+               ? tr("all keys")
+               : api::markedKeys(request.targetKeys, request.removedKeys).join(u", "_s);
 }
 
 QString versionText(const AccessRequest &request)

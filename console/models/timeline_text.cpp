@@ -5,6 +5,7 @@
 #include "console/models/decision_text.h"
 #include "console/models/request_columns.h"
 #include "console/models/rollout_columns.h"
+#include "shared/api/change_text.h"
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
@@ -204,7 +205,10 @@ QString outcomeText(const api::AccessRequest &request)
         text = names.isEmpty() ? tr("Approved.") : tr("Approved by %1.").arg(names);
     if (request.status == api::RequestStatus::Approved)
         text += u' ' + executionText(request);
-    if (request.status == api::RequestStatus::Executed)
+    const QString done = api::changeText(request, api::Tense::Perfect);
+    if (request.status == api::RequestStatus::Executed && !done.isEmpty())
+        text += u' ' + tr("An agent has %1.").arg(done);
+    else if (request.status == api::RequestStatus::Executed)
         text += u' ' + (request.isPatch() ? tr("An agent has written the values.")
                                           : tr("An agent has read the values."));
     if (request.status == api::RequestStatus::Failed)

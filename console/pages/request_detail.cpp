@@ -12,6 +12,7 @@
 #include "console/widgets/reading_area.h"
 #include "console/widgets/table_view.h"
 #include "shared/api/access_text.h"
+#include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
@@ -120,6 +121,7 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(spacing::half);
+    makeUndo();
     makeHead();
     m_later->setObjectName(u"later"_s);
     m_later->setWordWrap(true);
@@ -208,6 +210,17 @@ void RequestDetail::comment()
         Q_EMIT commentWanted(m_request);
 }
 
+void RequestDetail::makeUndo()
+{
+    m_undo = makeAction(tr("&Undo…"), tr("Requests the keys as they were before this change"),
+                        u"undo"_s, u"undo"_s, {}, this);
+    m_undone = makeAction(tr("Show the change that this undoes"), tr("Opens that request"), {},
+                          u"undoneRequest"_s, u"link"_s, this);
+    connect(m_undo, &QPushButton::clicked, this, [this] { Q_EMIT undoWanted(m_request); });
+    connect(m_undone, &QPushButton::clicked, this,
+            [this] { Q_EMIT otherWanted(m_request.undoesId.value_or(QUuid())); });
+}
+
 void RequestDetail::makeHead()
 {
     auto *head = new QHBoxLayout;
@@ -220,7 +233,7 @@ void RequestDetail::makeHead()
     m_history->setObjectName(u"history"_s);
     applyRole(*m_history, TextRole::Body);
     head->addWidget(m_deadline);
-    for (QPushButton *button : {m_withdraw, m_again, m_reveal, m_reject, m_approve})
+    for (QPushButton *button : {m_withdraw, m_undo, m_again, m_reveal, m_reject, m_approve})
         head->addWidget(button);
     static_cast<QVBoxLayout *>(layout())->addLayout(head);
 }
@@ -257,6 +270,7 @@ void RequestDetail::makeOverview()
     right->addWidget(makeLabel(TextRole::Section, tr("Justification"), content));
     right->addWidget(m_justification);
     right->addWidget(m_other, 0, Qt::AlignLeft);
+    right->addWidget(m_undone, 0, Qt::AlignLeft);
     right->addWidget(m_comments);
     right->addSpacing(spacing::one);
     right->addWidget(makeLabel(TextRole::Section, tr("Decision"), content));
@@ -298,6 +312,7 @@ void RequestDetail::show(const api::AccessRequest &request)
         m_request.mayComment = fetched.mayComment;
         m_request.mayRevealAgain = fetched.mayRevealAgain;
         m_request.mayEndAccess = fetched.mayEndAccess;
+        m_request.mayUndo = fetched.mayUndo;
         m_request.whatToCheck = std::move(fetched.whatToCheck);
         m_request.note = std::move(fetched.note);
         m_request.history = std::move(fetched.history);
@@ -454,6 +469,9 @@ void RequestDetail::render()
     m_withdraw->setVisible(isOwn && (m_request.isPending() || m_request.mayCancel.value_or(false)));
     m_withdraw->setEnabled(isReachable);
     m_reveal->setEnabled(isReachable);
+    m_undo->setVisible(m_request.mayUndo.value_or(false));
+    m_undo->setEnabled(isReachable);
+    m_undone->setVisible(m_request.undoesId.has_value());
     renderOutcome();
     renderFacts();
 }
@@ -519,6 +537,7 @@ void RequestDetail::renderFacts()
     m_facts->show({
         {tr("Secret"), m_request.effectiveRef, true},
         {tr("Keys"), keysText(m_request), true},
+        {tr("Undo"), api::undoText(m_request)},
         {tr("Random values"), generatedText(m_request.generatedValues)},
         {tr("Version"), versionText(m_request)},
         {tr("Not before"),

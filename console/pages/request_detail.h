@@ -75,11 +75,14 @@ Q_SIGNALS:
     /// The user wants a new request like this one, which replaces it if it is still open.
     void againWanted(const sb::api::AccessRequest &request);
     void revealAgainWanted(const sb::api::AccessRequest &request);
+    /// The user wants the keys of this executed change as they were before it.
+    void undoWanted(const sb::api::AccessRequest &request);
     /// The details say what has become of the request.
     void outcomeShown(const QUuid &id);
 
 private:
     void makeHead();
+    void makeUndo();
     void makeLink();
     void makeOverview();
     void makeRule();
@@ -136,6 +139,8 @@ private:
     RequestAccess *m_access = new RequestAccess(m_session, this);
     /// The button to reveal asks for a further look.
     bool m_revealsAgain = false;
+    QPushButton *m_undo = nullptr;
+    QPushButton *m_undone = nullptr;
 };
 
 } // namespace sb::console

@@ -64,6 +64,9 @@ RequestListPage::RequestListPage(const PageInfo &info, const PageContext &contex
     connect(m_detail, &RequestDetail::revealWanted, this, &RequestListPage::reveal);
     connect(m_detail, &RequestDetail::revealAgainWanted, this, &RequestListPage::revealAgain);
     connect(m_detail, &RequestDetail::againWanted, this, &RequestListPage::requestAgain);
+    connect(m_detail, &RequestDetail::undoWanted, this, [this](const api::AccessRequest &request) {
+        openUndo(new UndoDialog(session(), request, UndoDialog::Start::FromChange, window()));
+    });
     connect(m_detail, &RequestDetail::commentWanted, this, &RequestListPage::comment);
     connect(m_detail, &RequestDetail::otherWanted, this,
             [this](const QUuid &id) { open(core::toText(id)); });
@@ -257,8 +260,17 @@ void RequestListPage::withdraw(const api::AccessRequest &request)
     dialog->open();
 }
 
+void RequestListPage::openUndo(UndoDialog *dialog)
+{
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &UndoDialog::submitted, this, &RequestListPage::showSent);
+    dialog->open();
+}
+
 void RequestListPage::requestAgain(const api::AccessRequest &request)
 {
+    if (request.undoesId)
+        return openUndo(new UndoDialog(session(), request, UndoDialog::Start::FromUndo, window()));
     auto *dialog = new SubmitRequestDialog(session(), store(), window());
     dialog->startWith(request);
     openSubmit(dialog);

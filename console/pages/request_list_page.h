@@ -5,6 +5,7 @@
 #include "console/dialogs/decide_request_dialog.h"
 #include "console/dialogs/reveal_dialog.h"
 #include "console/dialogs/submit_request_dialog.h"
+#include "console/dialogs/undo_dialog.h"
 #include "console/models/decision_text.h"
 #include "console/models/request_columns.h"
 #include "console/pages/request_detail.h"
@@ -76,6 +77,7 @@ private:
     void reveal(const api::AccessRequest &request);
     /// Submits a further look, and lists its values when an agent has read them.
     void revealAgain(const api::AccessRequest &request);
+    void openUndo(UndoDialog *dialog);
     void requestAgain(const api::AccessRequest &request);
     void rowChosen(int row);
 

@@ -89,8 +89,9 @@ private:
         if (!request.isPatch() || !isWritten)
             return;
         for (const QString &key : request.targetKeys) {
-            // Nobody has seen a random value.
-            if (!request.generatedValues.contains(key))
+            // Nobody has seen a random value, or one that an undo has set back.
+            if (!request.generatedValues.contains(key) && !request.removedKeys.contains(key) &&
+                !request.undoesId)
                 note(request, &KnownSecret::written, key, request.createdAt);
         }
     }

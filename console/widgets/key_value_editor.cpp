@@ -70,6 +70,8 @@ struct KeyValueEditor::Row
     /// Checked if the agent makes the value.
     QToolButton *random = nullptr;
     RandomValueFields *wanted = nullptr;
+    /// Checked if the key is removed from the secret.
+    QToolButton *removal = nullptr;
     QToolButton *file = nullptr;
     QToolButton *remove = nullptr;
     QFrame *viewer = nullptr;
@@ -84,20 +86,22 @@ struct KeyValueEditor::Row
     /// The key for which the server has a value from the corrected request.
     QString keptKey = {};
 
+    [[nodiscard]] bool takesNoValue() const { return random->isChecked() || removal->isChecked(); }
+
     [[nodiscard]] bool usesKept() const
     {
         return !keptKey.isEmpty() && key->text() == keptKey && typed->text().isEmpty() && !held &&
-               !random->isChecked();
+               !takesNoValue();
     }
 
     [[nodiscard]] bool usesHeld() const
     {
-        return held && typed->text().isEmpty() && !random->isChecked();
+        return held && typed->text().isEmpty() && !takesNoValue();
     }
 
     [[nodiscard]] bool isUnused() const
     {
-        return key->text().isEmpty() && typed->text().isEmpty() && !held && !random->isChecked();
+        return key->text().isEmpty() && typed->text().isEmpty() && !held && !takesNoValue();
     }
 };
 
@@ -164,6 +168,7 @@ void KeyValueEditor::addRow(const QString &key)
     made->typed->setAccessibleName(tr("Value"));
     made->typed->setObjectName(u"value"_s);
     addRandom(*made);
+    addRemoval(*made);
     made->file = new QToolButton(made->widget);
     made->file->setIcon(icon(u"file"_s));
     made->file->setAccessibleName(tr("Load from file"));
@@ -182,9 +187,10 @@ void KeyValueEditor::addRow(const QString &key)
     line->addWidget(made->typed, 0, 1);
     line->addWidget(made->random, 0, 2);
     line->addWidget(made->file, 0, 3);
-    line->addWidget(made->remove, 0, 4);
-    line->addWidget(made->wanted, 1, 1, 1, 4);
-    line->addWidget(made->hints, 2, 1, 1, 4);
+    line->addWidget(made->removal, 0, 4);
+    line->addWidget(made->remove, 0, 5);
+    line->addWidget(made->wanted, 1, 1, 1, 5);
+    line->addWidget(made->hints, 2, 1, 1, 5);
     line->setColumnStretch(0, 2);
     line->setColumnStretch(1, 3);
     m_list->addWidget(made->widget);
@@ -213,6 +219,21 @@ void KeyValueEditor::addRandom(Row &row)
     row.wanted->hide();
     connect(row.random, &QToolButton::toggled, this, [this, &row] { followRandom(row); });
     connect(row.wanted, &RandomValueFields::edited, this, &KeyValueEditor::edited);
+}
+
+void KeyValueEditor::addRemoval(Row &row)
+{
+    row.removal = new QToolButton(row.widget);
+    row.removal->setObjectName(u"removal"_s);
+    row.removal->setIcon(icon(u"erase"_s));
+    row.removal->setCheckable(true);
+    row.removal->setAccessibleName(tr("Remove from secret"));
+    row.removal->setToolTip(tr("The agent removes this key and its value from the secret"));
+    connect(row.removal, &QToolButton::toggled, this, [this, &row](bool isChecked) {
+        if (isChecked)
+            row.random->setChecked(false);
+        followRandom(row);
+    });
 }
 
 void KeyValueEditor::addViewer(Row &row)
@@ -244,13 +265,15 @@ void KeyValueEditor::takeLongText(Row &row)
 void KeyValueEditor::followRandom(Row &row)
 {
     const bool isRandom = row.random->isChecked();
-    // The next click on the dice brings the value back.
-    if (isRandom && !row.typed->text().isEmpty()) {
+    if (isRandom)
+        row.removal->setChecked(false);
+    // The next click on the same button brings the value back.
+    if (row.takesNoValue() && !row.typed->text().isEmpty()) {
         row.held = row.typed->take();
         row.origin = tr("typed");
     }
-    row.typed->setEnabled(!isRandom);
-    row.file->setEnabled(!isRandom);
+    row.typed->setEnabled(!row.takesNoValue());
+    row.file->setEnabled(!row.takesNoValue());
     row.wanted->setVisible(isRandom);
     followValue(row);
 }
@@ -298,10 +321,26 @@ void KeyValueEditor::setGenerated(const QJsonObject &values)
     }
 }
 
+void KeyValueEditor::setRemoved(const QStringList &keys)
+{
+    for (const auto &row : m_rows)
+        row->removal->setChecked(keys.contains(row->key->text()));
+}
+
+QStringList KeyValueEditor::removed() const
+{
+    QStringList names;
+    for (const auto &row : m_rows) {
+        if (row->removal->isChecked())
+            names.append(row->key->text());
+    }
+    return names;
+}
+
 void KeyValueEditor::keepValues()
 {
     for (const auto &row : m_rows) {
-        row->keptKey = row->random->isChecked() ? QString() : row->key->text();
+        row->keptKey = row->takesNoValue() ? QString() : row->key->text();
         showState(*row);
     }
 }
@@ -363,6 +402,7 @@ void KeyValueEditor::offerRestore()
 
 void KeyValueEditor::hold(Row &row, core::SecretBytes value, const QString &origin)
 {
+    row.removal->setChecked(false);
     row.random->setChecked(false);
     row.typed->forget();
     row.typed->conceal();
@@ -425,6 +465,7 @@ void KeyValueEditor::askForValues(const std::vector<RefusedKey> &keys)
         row.problem = each.problem;
         row.keptKey.clear();
         // The pasted text is meant to replace an earlier value.
+        row.removal->setChecked(false);
         row.random->setChecked(false);
         release(row);
     }
@@ -482,6 +523,8 @@ void KeyValueEditor::take(std::vector<client::PatchValue> values)
         if (value.generate) {
             row.random->setChecked(true);
             row.wanted->setWanted(*value.generate);
+        } else if (value.isRemoved) {
+            row.removal->setChecked(true);
         } else {
             hold(row, std::move(value.value), tr("pasted"));
         }
@@ -510,6 +553,8 @@ void KeyValueEditor::showState(Row &row)
     const bool isRandom = row.random->isChecked();
     if (isRandom)
         row.typed->setPlaceholderText(tr("Random, made by the agent"));
+    else if (row.removal->isChecked())
+        row.typed->setPlaceholderText(tr("Removed from the secret"));
     else if (row.held)
         row.typed->setPlaceholderText(u"%1, %2"_s.arg(
             counted(static_cast<int>(row.held->size()), tr("byte"), tr("bytes")), row.origin));
@@ -521,7 +566,7 @@ void KeyValueEditor::showState(Row &row)
     const core::SecretBytes value = valueOf(row);
     const bool isUntouched = value.isEmpty() && !row.usesHeld();
     const QStringList hints = isUntouched ? QStringList() : codec::valueHints(value);
-    const bool isMarked = isUntouched && !isRandom && !row.problem.isEmpty();
+    const bool isMarked = isUntouched && !row.takesNoValue() && !row.problem.isEmpty();
     if (isMarked)
         row.hints->setText(row.problem);
     else
@@ -553,7 +598,7 @@ core::Result<std::vector<client::PatchValue>> KeyValueEditor::values() const
         const QString name = row->usesKept() ? row->keptKey : row->key->text().trimmed();
         core::SecretBytes value = valueOf(*row);
         const bool isRandom = row->random->isChecked();
-        if (name.isEmpty() && value.isEmpty() && !row->held && !isRandom)
+        if (name.isEmpty() && value.isEmpty() && !row->held && !row->takesNoValue())
             continue;
         if (name.isEmpty())
             return core::failure(core::ErrorCode::InvalidValue,
@@ -564,7 +609,8 @@ core::Result<std::vector<client::PatchValue>> KeyValueEditor::values() const
         all.push_back({.keyName = name,
                        .value = std::move(value),
                        .generate = isRandom ? std::optional(row->wanted->wanted()) : std::nullopt,
-                       .isKept = row->usesKept()});
+                       .isKept = row->usesKept(),
+                       .isRemoved = row->removal->isChecked()});
     }
     if (all.empty())
         return core::failure(core::ErrorCode::InvalidValue, tr("Add at least one key."));
@@ -576,8 +622,7 @@ QStringList KeyValueEditor::keysWithoutValue() const
     QStringList names;
     for (const auto &row : m_rows) {
         // A pasted value or a file may be empty too.
-        const bool isMissing =
-            !row->random->isChecked() && !row->usesKept() && valueOf(*row).isEmpty();
+        const bool isMissing = !row->takesNoValue() && !row->usesKept() && valueOf(*row).isEmpty();
         if (!row->key->text().trimmed().isEmpty() && isMissing)
             names.append(row->key->text().trimmed());
     }

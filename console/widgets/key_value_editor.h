@@ -30,6 +30,10 @@ public:
     void setKeys(const QStringList &keys);
     /// Asks for random values for these keys. `values` is AccessRequest::generatedValues.
     void setGenerated(const QJsonObject &values);
+    /// Marks these keys for removal from the secret.
+    void setRemoved(const QStringList &keys);
+    /// Returns the keys that are marked so.
+    [[nodiscard]] QStringList removed() const;
     /// For a correction: the keys that are there now keep their values on the server, unless the
     /// user enters others. Call it after `setGenerated`.
     void keepValues();
@@ -58,6 +62,7 @@ private:
     struct Row;
 
     void addRandom(Row &row);
+    void addRemoval(Row &row);
     void addViewer(Row &row);
     /// Holds a pasted text that is too long for the field.
     void takeLongText(Row &row);

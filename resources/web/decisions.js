@@ -1,6 +1,7 @@
 // The dialogs that approve, reject and withdraw a request, or comment on it. Each states the effect first.
 import {accessTag} from './access.js';
 import {get, isProblem, poster} from './api.js';
+import {changeText, markedKeys} from './change_text.js';
 import {h, say} from './dom.js';
 import {Slip, ask, field} from './forms.js';
 import {actionText, approvalEffect, isOwn, isProduction, laterTag, productionTag, progressText, requesterName, secretText} from './request_text.js';
@@ -8,8 +9,8 @@ import {me} from './session.js';
 
 /** @param {AccessRequest} request */
 function subject(request) {
-  return h('p', {}, `${actionText(request)} of `, h('strong', {}, secretText(request)), ' ', productionTag(request), ' ',
-    laterTag(request), accessTag(request));
+  return h('p', {}, `${actionText(request)} ${changeText(request, 'order') ? 'in' : 'of'} `, h('strong', {}, secretText(request)), ' ',
+    productionTag(request), ' ', laterTag(request), accessTag(request));
 }
 
 /**
@@ -37,7 +38,8 @@ export function approve(request) {
   let shown = request;
   const effect = h('p', {class: `note ${isProduction(request) ? 'production' : 'plain'}`}, approvalEffect(shown));
   const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000});
-  const fields = [effect, field('Comment', comment, 'Optional. The requester sees it.')];
+  const keys = changeText(request, 'order') && h('p', {}, h('code', {}, markedKeys(request).join(', ')));
+  const fields = [keys, effect, field('Comment', comment, 'Optional. The requester sees it.')];
   return confirm(request, {title: 'Approve this request?', submit: 'Approve', fields}, async (post) => {
     try {
       // With the count, nobody gives the last approval without knowing it.

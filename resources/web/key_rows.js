@@ -34,6 +34,8 @@ function keyRow(first, remove) {
   const hint = h('span', {class: first.fault && 'fault'}, first.fault ?? hintFor(text));
   const length = h('input', {type: 'number', name: 'length', min: 8, max: 1024, value: first.random ?? 32});
   const isRandom = h('input', {type: 'checkbox', name: 'random', checked: first.random !== undefined});
+  const isRemoved = h('input', {type: 'checkbox', name: 'remove', checked: Boolean(first.isRemoved)});
+  const removedNote = h('p', {class: 'hint'}, 'An agent removes this key and its value from the secret.');
   const typedField = field('Value', value, hint);
   const randomField = field('Length', length, `An agent creates the value from ${alphabetText(first.alphabet)}. Nobody sees it.`);
   const toggle = button('Show', () => show(value.classList.contains('masked')), {class: 'quiet for-values'});
@@ -45,11 +47,17 @@ function keyRow(first, remove) {
   }
 
   function followKind() {
-    typedField.hidden = toggle.hidden = isRandom.checked;
+    typedField.hidden = toggle.hidden = isRandom.checked || isRemoved.checked;
+    removedNote.hidden = !isRemoved.checked;
     randomField.hidden = !isRandom.checked;
   }
   followKind();
-  isRandom.addEventListener('change', followKind);
+  for (const [box, other] of [[isRandom, isRemoved], [isRemoved, isRandom]]) {
+    box.addEventListener('change', () => {
+      other.checked = false;
+      followKind();
+    });
+  }
   value.addEventListener('input', () => {
     text = value.value;
     hint.className = '';
@@ -60,16 +68,18 @@ function keyRow(first, remove) {
     key,
     hide: () => show(false),
     hasValue: () => text !== '',
-    element: h('li', {}, field('Key', key), h('div', {class: 'for-values'}, typedField, randomField), h('div', {class: 'tools'},
-      h('label', {class: 'choice for-values'}, isRandom, 'Random'), toggle, button('Remove', remove, {class: 'quiet'}))),
+    element: h('li', {}, field('Key', key), h('div', {class: 'for-values'}, typedField, randomField, removedNote), h('div', {class: 'tools'},
+      h('label', {class: 'choice for-values'}, isRandom, 'Random'), h('label', {class: 'choice for-values'}, isRemoved, 'Remove from secret'),
+      toggle, button('Remove', remove, {class: 'quiet'}))),
     /**
      * @param {boolean} withValue
      * @returns {DraftKey | undefined} Nothing for an empty row.
      */
     read(withValue) {
       const name = key.value.trim();
-      if (!name && withValue && (text || isRandom.checked)) throw new Slip(key, 'A value has no key. Enter its name.');
+      if (!name && withValue && (text || isRandom.checked || isRemoved.checked)) throw new Slip(key, 'A value has no key. Enter its name.');
       if (!name || !withValue) return name ? {key: name} : undefined;
+      if (isRemoved.checked) return {key: name, isRemoved: true};
       if (isRandom.checked && !(length.value && length.validity.valid)) throw new Slip(length, 'A random value has 8 to 1,024 characters.');
       if (isRandom.checked) return {key: name, random: length.valueAsNumber, alphabet: first.alphabet};
       if (!text && isKept()) return {key: first.key, isKept: true};

@@ -2,6 +2,7 @@
 import {accessTag} from './access.js';
 import {alikeSets, decideAlike} from './alike_requests.js';
 import {get, isProblem} from './api.js';
+import {markedKeys} from './change_text.js';
 import {button, h, heading, part, say, update} from './dom.js';
 import {faultLine, runner} from './forms.js';
 import {actionText, isOpen, isOwn, isReadyToReveal, laterTag, productionTag, requesterName, secretText, statusTag} from './request_text.js';
@@ -78,7 +79,7 @@ function timeText(request) {
  * @param {boolean} withStatus
  */
 function row(request, withStatus) {
-  const keys = request.target_keys.map(visible).join(', ');
+  const keys = markedKeys(request).join(', ');
   const who = !isOwn(request) && personText(request.requester_name, request.requester_email);
   return h('li', {}, h('a', {'class': 'row', 'href': addressOf(`requests/${request.id}`), 'data-key': request.id},
     h('span', {class: 'what'}, h('strong', {}, secretText(request)), ' ', productionTag(request), ' ', withStatus && statusTag(request), ' ',

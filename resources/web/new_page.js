@@ -14,8 +14,8 @@ import {me} from './session.js';
 
 /** @param {Draft} draft */
 function bodyOf({type, ref, place, keys, justification, accessSeconds, notBefore, corrects}) {
-  const values = keys.map(({key, value, random, alphabet, isKept}) =>
-    [key, random ? {generate: {length: random, alphabet}} : isKept ? {keep: true} : value]);
+  const values = keys.map(({key, value, random, alphabet, isKept, isRemoved}) =>
+    [key, isRemoved ? {remove: true} : random ? {generate: {length: random, alphabet}} : isKept ? {keep: true} : value]);
   return {
     // The server refuses the request if another tab has signed in somebody else.
     requester_id: me().id,

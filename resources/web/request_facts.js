@@ -1,5 +1,6 @@
 // The parts of a request's page that only show something.
 import {accessText} from './access.js';
+import {undoEffect} from './change_text.js';
 import {h} from './dom.js';
 import {actionText} from './request_text.js';
 import {ago, exact, planned, timeLeft} from './time.js';
@@ -17,6 +18,7 @@ function fact(name, ...content) {
 export function keyList(request) {
   const generated = new Map(Object.entries(request.generated_values ?? {}));
   return h('ul', {class: 'key-list'}, ...request.target_keys.map((key) => h('li', {}, h('code', {}, visible(key)),
+    request.removed_keys?.includes(key) && h('strong', {class: 'fault'}, ' remove'),
     generated.has(key) && h('span', {class: 'hint'}, ` random, ${generated.get(key)?.length} characters of ${alphabetText(generated.get(key)?.alphabet)}`))));
 }
 
@@ -35,6 +37,7 @@ export function facts(request, project) {
     fact('Store', [provider, cluster, mount].filter(Boolean).join(' · ')),
     fact('Requested', exact(request.created_at)),
     fact('Access', accessText(request)),
+    fact('Undo', request.undone && undoEffect(request.undone.version_before)),
     fact('Not before', request.not_before && planned(request.not_before)),
     fact('Expires', ['pending', 'approved'].includes(request.status) && `In ${timeLeft(request.expires_at)}`),
   ];

@@ -14,6 +14,7 @@ import {historyText, isOpen, isOwn, laterTag, missedTimeText, productionTag, pro
 import {revealedValues} from './reveal.js';
 import {addressOf, navigate, reloadData, setTitle} from './router.js';
 import {me} from './session.js';
+import {undo, undoAgain} from './undo.js';
 import {counted, nameText} from './words.js';
 
 /** @param {AccessRequest} request */
@@ -36,6 +37,7 @@ function remarks(request) {
   const commentNote = request.comment_count ? `This request has ${counted(request.comment_count, 'comment')}.` : '';
   return [link(request.corrected_by_id, 'Show correction'), link(request.corrects_id, 'Show the request that this corrects'),
     link(request.access_request_id, 'Show the first request of this access'),
+    link(request.undoes_id, 'Show the change that this undoes'),
     ...texts('accent', [historyText(request), request.note, commentNote]),
     ...texts('bad', [missedTimeText(request), request.what_to_check, ...warnings.map((code) => warningText(request, code))])];
 }
@@ -101,6 +103,8 @@ export function requestPage(id) {
     if (!isClosed) await navigate(`requests/${look.id}`);
   }
 
+  const again = () => request.undoes_id ? undoAgain(request) : openForm(draftOf(request));
+
   function drawState() {
     const onward = h('a', {'class': 'button primary', 'data-key': 'onward', 'href': addressOf(next ? `requests/${next.id}` : '')},
       next ? 'Next request' : 'All requests');
@@ -109,13 +113,14 @@ export function requestPage(id) {
     say(progress, (hasVoted && request.status === 'pending' ? 'Approved. ' : '') + progressText(request));
     const revealsAgain = request.may_reveal_again && !isOpen(request) && Boolean(accessLeft(request));
     update(actions,
-      request.may_correct && button('Correct…', () => openForm(draftOf(request))),
+      request.may_correct && button('Correct…', again),
       request.may_cancel && button('Withdraw…', () => decide(withdraw)),
       request.may_reject && !isOwn(request) && button('Reject…', () => decide(reject)),
       request.may_decide && button('Approve…', () => decide(approve), {class: 'primary'}),
       request.may_end_access && Boolean(accessLeft(request)) && button('End access…', () => endAccess(request).then(reloadData)),
       revealsAgain && button('Reveal again', () => run(revealAgain), {class: 'primary'}),
-      isOwn(request) && !isOpen(request) && !revealsAgain && !request.corrected_by_id && button('Request again', () => openForm(draftOf(request))),
+      request.may_undo && button('Undo…', () => undo(request)),
+      isOwn(request) && !isOpen(request) && !revealsAgain && !request.corrected_by_id && button('Request again', again),
       hasVoted && !request.may_decide && onward);
   }
 

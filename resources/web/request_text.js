@@ -1,4 +1,5 @@
 // What the pages say about a request, in the words of the console.
+import {changeText} from './change_text.js';
 import {tag} from './dom.js';
 import {me} from './session.js';
 import {ago, planned, secondsUntil, timeLeft} from './time.js';
@@ -25,7 +26,7 @@ function valuesText(request) {
 /** @param {AccessRequest} request */
 export function actionText(request) {
   const keys = request.target_keys.length === 0 ? 'all keys' : counted(request.target_keys.length, 'key');
-  return `${request.type === 'patch' ? 'Write' : 'Read'} ${keys}`;
+  return changeText(request, 'order') || `${request.type === 'patch' ? 'Write' : 'Read'} ${keys}`;
 }
 
 /** @type {Record<string, Tone | undefined>} */
@@ -72,6 +73,8 @@ export function missedTimeText(request) {
 /** @param {AccessRequest} request */
 function workText(request) {
   const {environment} = request.target_scope;
+  const change = changeText(request, 'present');
+  if (change) return change + (environment ? ` in “${environment}”` : '');
   return request.type === 'patch'
     ? `writes ${valuesText(request)}${environment ? ` to “${environment}”` : ''}`
     : `reads ${valuesText(request)} for ${isOwn(request) ? 'you' : requesterName(request)}`;
@@ -107,7 +110,7 @@ function missingText(request) {
 
 /** @param {AccessRequest} request */
 function executedText(request) {
-  if (request.type === 'patch') return `An agent has written ${valuesText(request)}.`;
+  if (request.type === 'patch') return `An agent has ${changeText(request, 'perfect') || `written ${valuesText(request)}`}.`;
   if (!request.values_expire_at) return 'No value is left to reveal.';
   return `${isOwn(request) ? 'You' : requesterName(request)} can reveal the values for ${timeLeft(request.values_expire_at)}.`;
 }

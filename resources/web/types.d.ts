@@ -73,6 +73,11 @@ interface AccessRequest {
   requester_email?: string;
   justification: string;
   target_keys: string[];
+  removed_keys?: string[];
+  undoes_id?: string;
+  undone?: {version_before: string};
+  version_before?: string;
+  may_undo?: boolean;
   generated_values?: Record<string, {length: number; alphabet?: string}>;
   target_scope: {project_id: string; environment: string; environment_type?: string};
   location: {provider_type: string; cluster_name?: string; kv_mount?: string; effective_ref: string};
@@ -140,6 +145,8 @@ interface DraftKey {
   alphabet?: string;
   /** The server has a value for this key, from the corrected request. */
   isKept?: boolean;
+  /** The key is removed from the secret. */
+  isRemoved?: boolean;
   /** Why a pasted line gave no value. */
   fault?: string;
 }

@@ -10,6 +10,9 @@ export const providerTypes = ['vault', 'aws-sm', 'kubernetes', 'file'];
 export const warningTexts = {
   no_live_agent: 'No online agent can carry this out.',
   no_generating_agent: 'No online agent that serves this secret can create random values.',
+  no_removing_agent: 'No online agent that serves this secret can remove keys. Upgrade the agent.',
+  no_undoing_agent: 'No online agent that serves this secret can undo a change. Upgrade the agent.',
+  changed_since: 'Somebody has changed the secret since. The undo would overwrite newer values of its keys.',
   requester_disabled: 'The account of the requester is disabled, so this request cannot be carried out.',
   requester_lost_permission: 'The requester may no longer request this secret.',
   project_archived: 'The project was archived after this request.',

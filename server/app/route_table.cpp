@@ -69,6 +69,20 @@ void addDescription(http::RouteTable &table, const Handlers &all)
                      .cacheControl = "no-cache"});
 }
 
+void addUndo(http::RouteTable &table, const Handlers &all)
+{
+    using Undo = handlers::RequestUndoHandler;
+    table.push_back({.method = Method::Get,
+                     .path = routes::requestUndo,
+                     .permission = permissions::secretRequest,
+                     .handler = to(all.requestUndo, &Undo::preview)});
+    table.push_back({.method = Method::Post,
+                     .path = routes::requestUndo,
+                     .permission = permissions::secretRequest,
+                     .handler = to(all.requestUndo, &Undo::submit),
+                     .idempotency = Idempotency::Replay});
+}
+
 void addRequests(http::RouteTable &table, const Handlers &all)
 {
     using Requests = handlers::RequestHandler;
@@ -446,6 +460,7 @@ http::RouteTable routeTable(const Handlers &handlers, MetricsPlace metrics, Gito
     addIdentityRoutes(table, handlers);
     addScimRoutes(table, handlers);
     addRequests(table, handlers);
+    addUndo(table, handlers);
     addRequestWraps(table, handlers);
     addRules(table, handlers);
     addTenancy(table, handlers);

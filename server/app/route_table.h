@@ -26,6 +26,7 @@
 #include "server/handlers/request_comment_handler.h"
 #include "server/handlers/request_gitops_handler.h"
 #include "server/handlers/request_handler.h"
+#include "server/handlers/request_undo_handler.h"
 #include "server/handlers/request_wrap_handler.h"
 #include "server/handlers/role_handler.h"
 #include "server/handlers/scim_handler.h"
@@ -66,6 +67,7 @@ struct Handlers
     const handlers::RequestHandler &requests;
     const handlers::RequestCommentHandler &requestComments;
     const handlers::RequestAccessHandler &requestAccess;
+    const handlers::RequestUndoHandler &requestUndo;
     const handlers::RequestWrapHandler &requestWraps;
     const handlers::OverviewHandler &overview;
     const handlers::WorkflowHandler &workflows;

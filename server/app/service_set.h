@@ -83,6 +83,7 @@ struct ServiceSet
     services::RequestQuery requestQuery;
     services::OverviewQuery overviewQuery;
     services::RequestSubmission submission;
+    services::RequestUndo undo;
     services::RequestDecision decision;
     services::RequestExplainer explainer;
     services::RequestTimeline timeline;
@@ -126,6 +127,7 @@ struct ServiceSet
     handlers::RequestHandler requestHandler;
     handlers::RequestCommentHandler requestCommentHandler{comments};
     handlers::RequestAccessHandler requestAccessHandler;
+    handlers::RequestUndoHandler requestUndoHandler;
     handlers::RequestWrapHandler requestWrapHandler;
     handlers::OverviewHandler overviewHandler;
     handlers::WorkflowHandler workflowHandler;

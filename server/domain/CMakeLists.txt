@@ -49,6 +49,7 @@ sb_add_library(sb_domain
         security_key_rules.cpp
         selector_reach.cpp
         tenancy_rules.cpp
+        undo_rules.cpp
         visible_text.cpp
         workflow_rules.cpp
         wrap_state.cpp

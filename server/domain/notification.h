@@ -57,6 +57,9 @@ struct Notification
     QString secretRef = {};
     /// Empty in a read: all keys.
     QStringList keys = {};
+    /// Those of `keys` that the patch removes.
+    QStringList removedKeys = {};
+    std::optional<QUuid> undoesId = {};
     QString clusterName = {};
     QString environment = {};
     std::optional<api::Word<api::EnvironmentType>> environmentType = {};

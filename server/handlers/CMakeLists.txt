@@ -52,6 +52,7 @@ sb_add_library(sb_handlers
         request_comment_handler.cpp
         request_gitops_handler.cpp
         request_handler.cpp
+        request_undo_handler.cpp
         request_wrap_handler.cpp
         role_handler.cpp
         scim_answer.cpp

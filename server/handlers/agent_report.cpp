@@ -63,8 +63,13 @@ std::optional<QJsonArray> storesFrom(ObjectReader &reader)
 QStringList abilitiesFrom(ObjectReader &reader)
 {
     QStringList known;
-    for (const QString &word : reader.textList(u"abilities").value_or(QStringList())) {
-        if ((word == "versions"_L1 || word == "generate"_L1) && !known.contains(word))
+    const QStringList told = reader.textList(u"abilities").value_or(QStringList());
+    QStringList words{u"versions"_s, u"generate"_s};
+    // The later abilities build on these two.
+    if (told.contains(words[0]) && told.contains(words[1]))
+        words << u"remove"_s << u"undo"_s;
+    for (const QString &word : told) {
+        if (words.contains(word) && !known.contains(word))
             known.append(word);
     }
     return known;

@@ -50,13 +50,13 @@ std::optional<api::GeneratedValue> generatedFrom(ObjectReader &outer, const Json
     return wanted ? std::optional(value) : std::nullopt;
 }
 
-/// True for exactly `{"keep": true}`.
-bool isKeep(const JsonNode &node)
+/// True for exactly `{"flag": true}`.
+bool isOnly(const JsonNode &node, const QString &flag)
 {
     ObjectReader reader(node);
-    bool keeps = false;
-    api::readValue(reader, u"keep"_s, keeps);
-    return keeps && reader.finish();
+    bool isSet = false;
+    api::readValue(reader, flag, isSet);
+    return isSet && reader.finish();
 }
 
 /// Values never pass through QString.
@@ -67,7 +67,14 @@ void readValues(ObjectReader &reader, Submission &submission)
         if (!object)
             return;
         for (const auto &[name, node] : object->members()) {
-            if (node.isObject() && isKeep(node)) {
+            if (node.isObject() && node.member(u"remove")) {
+                if (!isOnly(node, u"remove"_s))
+                    reader.fault(node.pointer(), uR"(must be exactly {"remove": true})"_s);
+                submission.values.push_back(
+                    {.keyName = name, .isRemoved = true, .pointer = node.pointer()});
+                continue;
+            }
+            if (node.isObject() && isOnly(node, u"keep"_s)) {
                 submission.values.push_back(
                     {.keyName = name, .isKept = true, .pointer = node.pointer()});
                 continue;
@@ -92,7 +99,8 @@ void readValues(ObjectReader &reader, Submission &submission)
             submitted.pointer = node.pointer();
         }
     };
-    each(reader.object(u"key_values"), u"must be a string, or an object with “generate”"_s,
+    each(reader.object(u"key_values"),
+         u"must be a string, or an object with “generate” or “remove”"_s,
          [](const JsonNode &node) { return std::optional(node.toSecret()); });
     each(reader.object(u"key_values_b64"), u"must be a string in base64"_s,
          [](const JsonNode &node) { return core::bytesFromBase64(node.utf8()); });

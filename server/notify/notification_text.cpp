@@ -1,6 +1,7 @@
 #include "server/notify/notification_text.h"
 
 #include "shared/api/access_text.h"
+#include "shared/api/change_text.h"
 #include "shared/api/request_text.h"
 #include "shared/codec/json_writer.h"
 #include "shared/core/person_text.h"
@@ -90,6 +91,28 @@ QString correctedOf(const Notification &notification)
 {
     return notification.correctsId ? notification.correctsId->toString(QUuid::WithoutBraces)
                                    : QString();
+}
+
+QString undoneOf(const Notification &notification)
+{
+    return notification.undoesId ? notification.undoesId->toString(QUuid::WithoutBraces)
+                                 : QString();
+}
+
+/// Returns the words after `Request to`.
+QString actionOf(const Notification &notification)
+{
+    if (notification.type != domain::RequestType::Patch)
+        return u"read"_s;
+    if (notification.undoesId)
+        return u"undo a change of"_s;
+    const qsizetype removed = notification.removedKeys.size();
+    if (removed == 0)
+        return u"change"_s;
+    const QString keys = removed == 1 ? u"1 key"_s : u"%1 keys"_s.arg(removed);
+    return (removed == notification.keys.size() ? u"remove %1 from"_s
+                                                : u"write values and remove %1 in"_s)
+        .arg(keys);
 }
 
 QString idOf(const Notification &notification)
@@ -185,19 +208,22 @@ std::vector<Line> groupFacts(const Notification &notification, bool isMail)
 std::vector<Line> factsOf(const Notification &notification, const OwnAddresses &own, bool isMail)
 {
     const QString stage = isProduction(notification) ? u" (production)"_s : QString();
-    std::vector<Line> lines{{u"Comment by"_s, commenterOf(notification)},
-                            {u"Not before"_s, notBeforeText(notification)},
-                            {u"Access"_s, accessOf(notification)},
-                            {u"Requested by"_s, requesterOf(notification)},
-                            {u"Keys"_s, isMail ? keysText(notification.keys) : QString()},
-                            {u"Environment"_s, notification.environment + stage},
-                            {u"Cluster"_s, notification.clusterName},
-                            {u"Workflow"_s, notification.workflowName}};
+    std::vector<Line> lines{
+        {u"Comment by"_s, commenterOf(notification)},
+        {u"Not before"_s, notBeforeText(notification)},
+        {u"Access"_s, accessOf(notification)},
+        {u"Requested by"_s, requesterOf(notification)},
+        {u"Keys"_s, isMail ? keysText(api::markedKeys(notification.keys, notification.removedKeys))
+                           : QString()},
+        {u"Environment"_s, notification.environment + stage},
+        {u"Cluster"_s, notification.clusterName},
+        {u"Workflow"_s, notification.workflowName}};
     for (Line &line : groupFacts(notification, isMail))
         lines.push_back(std::move(line));
     lines.insert(lines.end(), {{u"Note"_s, isMail ? notification.note : QString()},
                                {u"The values can be revealed until"_s, untilText(notification)},
                                {u"Request"_s, idOf(notification)},
+                               {u"Undoes the request"_s, undoneOf(notification)},
                                {u"Corrects the request"_s, correctedOf(notification)},
                                {u"Server"_s, own.server}});
     return withValues(std::move(lines));
@@ -256,10 +282,9 @@ QJsonObject textBlock(const QJsonArray &runs)
 
 QString headlineOf(const Notification &notification)
 {
-    const bool isPatch = notification.type == domain::RequestType::Patch;
     return u"%1Request to %2 %3 %4 %5"_s.arg(
-        isProduction(notification) ? u"[Production] "_s : QString(),
-        isPatch ? u"change"_s : u"read"_s, notification.providerType,
+        isProduction(notification) ? u"[Production] "_s : QString(), actionOf(notification),
+        notification.providerType,
         notification.secretRef +
             (notification.accessSeconds ? u" for "_s + lengthOf(notification) : QString()),
         happened(notification.event));
@@ -326,12 +351,15 @@ QByteArray webhookBodyOf(const Notification &notification, const OwnAddresses &o
                             ? QString::fromLatin1(core::toTextTn(*notification.notBefore))
                             : QString())
         .fieldIfPresent(u"corrects_id", correctedOf(notification))
+        .fieldIfPresent(u"undoes_id", undoneOf(notification))
         .fieldIfPresent(u"server_url", own.server)
         .fieldIfPresent(u"url", linkOf(notification, own));
     if (notification.accessSeconds)
         json.field(u"access_seconds", *notification.accessSeconds);
     if (notification.accessRequestId)
         json.field(u"access_request_id", *notification.accessRequestId);
+    if (!notification.removedKeys.isEmpty())
+        json.field(u"removed_key_count", static_cast<int>(notification.removedKeys.size()));
     if (notification.quorum) {
         json.key(u"groups").beginArray();
         for (const api::GroupVotes &group : notification.quorum->groups)

@@ -57,6 +57,7 @@ QJsonObject objectSchemas()
         {u"ArgocdEndpointInput"_s, creationSchema<api::ArgocdEndpoint>()},
         {u"AuditActor"_s, answerSchema<api::AuditActor>()},
         {u"AuditEvent"_s, answerSchema<api::AuditEvent>()},
+        {u"UndoPreview"_s, answerSchema<api::UndoPreview>()},
         {u"Comment"_s, answerSchema<api::Comment>()},
         {u"CommentInput"_s, creationSchema<api::Comment>()},
         {u"CreatedApiToken"_s, answerWithSecretSchema<api::ApiToken>()},

@@ -69,6 +69,7 @@ sb_add_library(sb_services
         request_stop.cpp
         request_submission.cpp
         request_timeline.cpp
+        request_undo.cpp
         request_visibility.cpp
         role_admin.cpp
         scim_groups.cpp

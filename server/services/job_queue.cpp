@@ -95,7 +95,9 @@ Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
                                       .exceptPatchesOf = wish.exceptPatchesOf,
                                       .stores = wish.stores,
                                       .records = wish.abilities.contains(u"versions"_s),
-                                      .generates = wish.abilities.contains(u"generate"_s)});
+                                      .generates = wish.abilities.contains(u"generate"_s),
+                                      .removes = wish.abilities.contains(u"remove"_s),
+                                      .undoes = wish.abilities.contains(u"undo"_s)});
                 if (!claimed)
                     return MaybeAudited<std::optional<api::Job>>{};
                 if (claimed->job.requestId)

@@ -6,6 +6,7 @@
 #include "server/domain/permission_rules.h"
 #include "server/domain/request_state.h"
 #include "server/domain/request_talk.h"
+#include "server/domain/undo_rules.h"
 #include "server/services/not_found.h"
 #include "server/services/request_visibility.h"
 
@@ -176,6 +177,8 @@ void RequestQuery::addActions(const domain::Identity &caller, storage::OpenedReq
                         domain::checkIsVoter(caller, request).has_value();
     request.mayCorrect = *request.mayCancel && !request.accessRequestId &&
                          domain::checkMayCorrect(request, opened.isOverdue, caller).has_value();
+    request.mayUndo = request.status == RequestStatus::Executed &&
+                      domain::checkMayUndo(request, caller).has_value();
     request.mayComment = isOpen(request) && domain::checkMayComment(request, caller).has_value();
     if (request.accessIsRunning.value_or(false)) {
         request.mayRevealAgain = domain::checkMayRevealAgain(request, caller).has_value();
@@ -197,6 +200,9 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened,
     warn(!opened.hasLiveAgent, u"no_live_agent"_s);
     warn(opened.hasLiveAgent && !standing.hasGeneratingAgent && !request.generatedValues.isEmpty(),
          u"no_generating_agent"_s);
+    warn(opened.hasLiveAgent && standing.lacksAbleAgent,
+         request.undoesId ? u"no_undoing_agent"_s : u"no_removing_agent"_s);
+    warn(standing.isChangedSince, u"changed_since"_s);
     warn(!opened.isRequesterEnabled, u"requester_disabled"_s);
     warn(opened.isRequesterEnabled && !standing.mayRequesterRequest,
          u"requester_lost_permission"_s);

@@ -16,6 +16,8 @@
 
 #include <algorithm>
 
+#include <QJsonArray>
+
 namespace sb::services {
 
 using namespace Qt::StringLiterals;
@@ -40,11 +42,21 @@ constexpr int secondsUntilRoom = 60;
 
 QStringList keyNames(const Submission &submission)
 {
-    if (submission.type == RequestType::Read)
+    if (submission.type == RequestType::Read || submission.undoesId)
         return submission.targetKeys;
     QStringList names;
     for (const SubmittedValue &value : submission.values)
         names.append(value.keyName);
+    return names;
+}
+
+QStringList removedKeysOf(const Submission &submission)
+{
+    QStringList names;
+    for (const SubmittedValue &value : submission.values) {
+        if (value.isRemoved)
+            names.append(value.keyName);
+    }
     return names;
 }
 
@@ -148,6 +160,8 @@ Result<void> checkShape(const Submission &submission)
         return time;
     if (submission.type == RequestType::Read)
         return checkKeysToRead(submission);
+    if (submission.undoesId)
+        return {};
 
     if (submission.values.empty())
         return failure(ErrorCode::InvalidValue, u"must have at least one entry"_s,
@@ -185,6 +199,10 @@ QJsonObject submitMetadata(const AccessRequest &request, std::size_t keyCount)
         told.insert(u"access_seconds"_s, qint64{*request.accessSeconds});
     if (request.accessRequestId)
         told.insert(u"access_request_id"_s, core::toText(*request.accessRequestId));
+    if (!request.removedKeys.isEmpty())
+        told.insert(u"removed_keys"_s, QJsonArray::fromStringList(request.removedKeys));
+    if (request.undoesId)
+        told.insert(u"undoes_id"_s, core::toText(*request.undoesId));
     if (request.correctsId)
         told.insert(u"corrects_id"_s, core::toText(*request.correctsId));
     return told;
@@ -294,7 +312,7 @@ RequestSubmission::seal(const QUuid &requestId, const std::vector<SubmittedValue
 {
     std::vector<SecretWrap> wraps;
     for (const SubmittedValue &value : values) {
-        if (value.generate || value.isKept)
+        if (value.generate || value.isKept || value.isRemoved)
             continue;
         const QUuid wrapId = QUuid::createUuid();
         auto envelope = crypto::sealForStorage(

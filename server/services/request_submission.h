@@ -35,6 +35,8 @@ struct SubmittedValue
     std::optional<api::GeneratedValue> generate = {};
     /// Set if the key keeps the value that it has in the corrected request. `value` is empty then.
     bool isKept = false;
+    /// Set if the key is removed from the secret. `value` is empty then.
+    bool isRemoved = false;
     /// JSON pointer to the value in the request body, for error messages.
     QString pointer = {};
 };
@@ -42,7 +44,7 @@ struct SubmittedValue
 /// The fields of a request that the caller sets, not yet checked.
 struct Submission : api::AccessRequest
 {
-    /// Only for a patch, which needs at least one.
+    /// Only for a patch, which needs at least one unless it is an undo.
     std::vector<SubmittedValue> values = {};
 };
 

@@ -80,13 +80,23 @@ const QString generatingAgent =
     u"r.generated_values <> '{}' AND EXISTS (SELECT"_s + fromLiveAgents +
     u" AND jsonb_exists(a.abilities, 'generate')) AS has_generating_agent"_s;
 
+/// SQL columns about a request `r` that removes keys or is an undo.
+const QString removalAndUndo =
+    u"(r.undoes_id IS NOT NULL OR r.removed_keys <> '[]') AND NOT EXISTS (SELECT"_s +
+    fromLiveAgents + uR"(
+        AND jsonb_exists(a.abilities, CASE WHEN r.undoes_id IS NULL THEN 'remove' ELSE 'undo' END)) AS lacks_able_agent,
+    r.undoes_id IS NOT NULL
+        AND sb_changed_since(r, r.undone ->> 'version_after', (r.undone ->> 'executed_at')::timestamptz) AS changed_since)"_s;
+
 /// What both a new request and an older one can have.
-const QString shared = QStringList{rival, generatingAgent, unseen}.join(u", "_s);
+const QString shared = QStringList{rival, generatingAgent, removalAndUndo, unseen}.join(u", "_s);
 
 RequestStanding sharedFrom(const Row &row)
 {
     return {.hasRival = row.flag("rival"_L1),
             .hasGeneratingAgent = row.flag("has_generating_agent"_L1),
+            .lacksAbleAgent = row.flag("lacks_able_agent"_L1),
+            .isChangedSince = row.flag("changed_since"_L1),
             .isUnseen = row.flag("unseen"_L1)};
 }
 
@@ -182,6 +192,13 @@ api::RequestHistory RequestStandingRepository::findHistory(Transaction &tx,
     return {.isFirstForProject = row->flag("is_first"_L1),
             .lastChangeAt = row->optionalTime("finished_at"_L1),
             .lastChangeBy = row->text("changed_by"_L1)};
+}
+
+bool RequestStandingRepository::hasChangedSince(Transaction &tx, const QUuid &requestId) const
+{
+    static const QString findChange = uR"(
+        SELECT r.id FROM access_requests r WHERE r.id = ? AND sb_changed_since(r, r.version_after, r.finished_at))"_s;
+    return tx.queryRow(findChange, {requestId}).has_value();
 }
 
 } // namespace sb::storage

@@ -25,6 +25,10 @@ struct RequestStanding
     bool hasRival = false;
     /// A live agent can make the values that the request wants to have made.
     bool hasGeneratingAgent = false;
+    /// It removes keys or is an undo, and no live agent can do that.
+    bool lacksAbleAgent = false;
+    /// For an undo: the secret has changed since the undone request.
+    bool isChangedSince = false;
     /// For a patch: agents have reported other secrets of the store, but not this one.
     bool isUnseen = false;
     /// While it waits for an agent: why none can use the store. Empty if one can.
@@ -56,6 +60,8 @@ public:
     /// For a request that this transaction has stored.
     [[nodiscard]] NewRequest findNew(Transaction &tx, const QUuid &requestId) const;
     [[nodiscard]] api::RequestHistory findHistory(Transaction &tx, const QUuid &requestId) const;
+    /// Whether the server knows of a change of the secret after this executed patch.
+    [[nodiscard]] bool hasChangedSince(Transaction &tx, const QUuid &requestId) const;
 };
 
 } // namespace sb::storage

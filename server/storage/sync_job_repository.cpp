@@ -22,11 +22,14 @@ const QString laneOf = uR"(
     sb_job_lane(c.scope_provider, c.scope_cluster, c.scope_agent, c.payload, c.job_type, c.generates, c.write_version)
     COLLATE "C")"_s;
 
-/// Whether agent `me` may run job `c`. The same for all jobs of a lane.
+/// Whether agent `me` may run job `c`. The same for all jobs of a lane. The two IDs stand for
+/// abilities (0070_remove_and_undo.sql).
 const QString isForMe = uR"(
     (c.scope_provider IS NULL OR me.scope_providers IS NULL OR c.scope_provider = ANY (me.scope_providers))
     AND (c.scope_cluster IS NULL OR me.scope_clusters IS NULL OR c.scope_cluster = ANY (me.scope_clusters))
-    AND (c.scope_agent IS NULL OR c.scope_agent = me.id)
+    AND (c.scope_agent IS NULL OR c.scope_agent = me.id
+         OR (me.removes AND c.scope_agent = '00000000-0000-0000-0000-000000000001')
+         OR (me.undoes AND c.scope_agent = '00000000-0000-0000-0000-000000000002'))
     AND (c.write_version IS NULL OR me.records)
     AND (me.generates OR NOT c.generates)
     AND jsonb_exists(me.no_jobs_of, coalesce(c.scope_provider, c.payload ->> 'target_provider_type', '')) IS FALSE
@@ -63,8 +66,8 @@ QString claimStatement()
     QString statement = uR"(
         WITH RECURSIVE me AS (
             SELECT id, scope_providers, scope_clusters, told.*
-            FROM agents, (VALUES (?::uuid, ?::jsonb, ?::boolean, ?::boolean, ?::jsonb, ?::jsonb))
-                         AS told (agent_id, claimed_stores, records, generates, no_jobs_of, no_patches_of)
+            FROM agents, (VALUES (?::uuid, ?::jsonb, ?::boolean, ?::boolean, ?::boolean, ?::boolean, ?::jsonb, ?::jsonb))
+                         AS told (agent_id, claimed_stores, records, generates, removes, undoes, no_jobs_of, no_patches_of)
             WHERE id = told.agent_id AND status <> 'revoked'
         ), lanes AS (
             (SELECT %lane AS lane, c.id FROM sync_jobs c
@@ -212,9 +215,9 @@ std::optional<ClaimedJob> SyncJobRepository::claim(Transaction &tx, const Claime
     const auto row = tx.queryRow(
         claimOldest,
         {claimer.agentId, claimer.stores ? std::optional(jsonText(*claimer.stores)) : std::nullopt,
-         claimer.records, claimer.generates, jsonText(claimer.exceptProviders),
-         jsonText(claimer.exceptPatchesOf), claimer.maxAttempts, claimer.maxIdleClaims,
-         claimer.newClaimId, claimer.leaseSeconds});
+         claimer.records, claimer.generates, claimer.removes, claimer.undoes,
+         jsonText(claimer.exceptProviders), jsonText(claimer.exceptPatchesOf), claimer.maxAttempts,
+         claimer.maxIdleClaims, claimer.newClaimId, claimer.leaseSeconds});
     if (!row)
         return std::nullopt;
     return ClaimedJob{.job = objectFrom<api::Job>(*row),

@@ -35,6 +35,9 @@ struct Claimer
     bool records = false;
     /// The agent can make random values.
     bool generates = false;
+    /// The agent can remove keys, and undo a change.
+    bool removes = false;
+    bool undoes = false;
 };
 
 /// What an agent records before it writes.

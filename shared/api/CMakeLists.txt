@@ -3,6 +3,7 @@ sb_add_library(sb_api
         access_text.cpp
         alike_requests.cpp
         gitops.cpp
+        change_text.cpp
         later_text.cpp
         object_json.cpp
         provider_types.cpp

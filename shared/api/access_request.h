@@ -121,6 +121,20 @@ struct RequestHistory
     }
 };
 
+/// What a requester should know before they ask to undo a change.
+struct UndoPreview
+{
+    /// Codes as in a request.
+    QStringList warnings = {};
+
+    bool operator==(const UndoPreview &) const = default;
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("warnings", &UndoPreview::warnings).readable()};
+    }
+};
+
 struct AccessRequest
 {
     QUuid id = {};
@@ -141,6 +155,12 @@ struct AccessRequest
     QStringList targetKeys = {};
     /// Keys whose values the agent makes, each with the `length` and `alphabet` of its value.
     QJsonObject generatedValues = {};
+    /// Those of `targetKeys` that the patch removes.
+    QStringList removedKeys = {};
+    /// The executed patch whose keys this one sets back.
+    std::optional<QUuid> undoesId = {};
+    /// Its `version_before`, `version_after` and `executed_at`.
+    QJsonObject undone = {};
     /// The prefix of the provider's configuration and `targetSecretRef`, joined by a slash.
     QString effectiveRef = {};
     std::optional<QString> kvMount = {};
@@ -199,6 +219,7 @@ struct AccessRequest
     /// Not set in lists, or by servers up to version 0.2.0.
     std::optional<bool> mayCorrect = {};
     std::optional<bool> mayComment = {};
+    std::optional<bool> mayUndo = {};
     /// Codes for the voters. shared/model/request_warning.h has their texts.
     QStringList warnings = {};
     core::Timestamp expiresAt = {};
@@ -254,6 +275,9 @@ struct AccessRequest
                 .ofLength(1, 1024),
             field("target_keys", &R::targetKeys).readable(),
             field("generated_values", &R::generatedValues).readableIfSet(),
+            field("removed_keys", &R::removedKeys).readableIfSet(),
+            field("undoes_id", &R::undoesId).readableIfSet(),
+            field("undone", &R::undone).readableIfSet(),
             field("effective_ref", &R::effectiveRef),
             field("kv_mount", &R::kvMount),
             field("cluster_name", &R::clusterName).readableIfSet().creatable().ofLength(0, 253),
@@ -295,6 +319,7 @@ struct AccessRequest
             field("may_reject", &R::mayReject).readableIfSet().computed(),
             field("may_correct", &R::mayCorrect).readableIfSet().computed(),
             field("may_comment", &R::mayComment).readableIfSet().computed(),
+            field("may_undo", &R::mayUndo).readableIfSet().computed(),
             field("warnings", &R::warnings).readable().computed(),
             field("expires_at", &R::expiresAt).readable(),
             field("created_at", &R::createdAt).readable(),

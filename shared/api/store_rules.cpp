@@ -84,4 +84,9 @@ std::optional<std::size_t> mostBytesOfSecret(QStringView providerType)
     return std::nullopt;
 }
 
+bool keepsVersions(QStringView providerType)
+{
+    return providerType == u"vault" || providerType == u"aws-sm";
+}
+
 } // namespace sb::api

@@ -30,4 +30,7 @@ namespace sb::api {
 /// Returns how many bytes all values of one secret can have. nullopt: the store's settings say it.
 [[nodiscard]] std::optional<std::size_t> mostBytesOfSecret(QStringView providerType);
 
+/// True if the store keeps earlier versions of a secret, from which a change can be undone.
+[[nodiscard]] bool keepsVersions(QStringView providerType);
+
 } // namespace sb::api

@@ -184,7 +184,7 @@ Answer<FetchedWrap> fetchedWrap(const HttpResponse &response)
 }
 
 /// What this client can do beyond the first version of the protocol.
-const QStringList agentAbilities{u"versions"_s, u"generate"_s};
+const QStringList agentAbilities{u"versions"_s, u"generate"_s, u"remove"_s, u"undo"_s};
 
 void writeStores(JsonWriter &json, const std::vector<ServedStore> &stores)
 {

@@ -65,6 +65,8 @@ struct PatchValue
     std::optional<api::GeneratedValue> generate = {};
     /// In a correction: the server takes the value that the key has in the corrected request.
     bool isKept = false;
+    /// The key is removed from the secret.
+    bool isRemoved = false;
 };
 
 /// An access request before it is submitted, without values. Only the fields that a requester

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include <QRegularExpression>
 #include <QStringDecoder>
 
 namespace sb::client {
@@ -72,6 +73,8 @@ void writeValues(JsonWriter &json, const std::vector<PatchValue> &values)
             writeGenerated(json.key(value.keyName), *value.generate);
         else if (value.isKept)
             json.key(value.keyName).beginObject().field(u"keep", true).endObject();
+        else if (value.isRemoved)
+            json.key(value.keyName).beginObject().field(u"remove", true).endObject();
         else if (isText(value.value))
             json.key(value.keyName).utf8(viewOf(value.value));
         else
@@ -108,7 +111,36 @@ ApiCall readCall(const RequestDraft &draft, const QStringList &keys, const KeyTe
     return creation(contract::pathOf(routes::requestsRead), key, json.take());
 }
 
+ApiCall undoCall(const QUuid &id, const UndoDraft &draft, const KeyText &key)
+{
+    JsonWriter json;
+    json.beginObject().field(u"justification", draft.justification);
+    if (draft.notBefore)
+        json.field(u"not_before", *draft.notBefore, codec::TimeFormat::Tn);
+    if (draft.correctsId)
+        json.field(u"corrects_id", *draft.correctsId);
+    return creation(contract::pathOf(routes::requestUndo, id), key, json.endObject().take());
+}
+
+/// True if the server does not know `{"remove": true}`. Version 0.2.0 points at that member.
+bool isUnknownRemoval(const ApiError &error)
+{
+    static const QRegularExpression member(u"\\A/key_values/[^/]*/remove\\z"_s);
+    const auto &details = error.error.details;
+    return std::any_of(details.begin(), details.end(), [](const core::ErrorDetail &detail) {
+        return member.match(detail.pointer).hasMatch();
+    });
+}
+
 } // namespace
+
+ApiError namingServerWithoutUndo(ApiError error)
+{
+    if (error.status == 404)
+        error.error.message = u"The server does not know this change any more, or is too old to "
+                              "undo one. Nothing was requested."_s;
+    return error;
+}
 
 ApiError namingOldServer(ApiError error)
 {
@@ -116,6 +148,11 @@ ApiError namingOldServer(ApiError error)
         error.error.details.clear();
         error.error.message =
             u"This server is too old for access that lasts. Ask for one reveal."_s;
+        return error;
+    }
+    if (isUnknownRemoval(error)) {
+        error.error.details.clear();
+        error.error.message = u"This server is too old to remove keys. Nothing was requested."_s;
         return error;
     }
     const bool isAboutTime = isUnknownMember(error, u"not_before");
@@ -170,7 +207,7 @@ RequestApi::RequestApi(const PeopleApi &people)
                   return creation(contract::pathOf(routes::requestComments, id), key,
                                   api::creationBody(api::Comment{.text = text}));
               }),
-      m_people(people)
+      previewUndo(people, callAt(routes::requestUndo)), undo(people, undoCall), m_people(people)
 {}
 
 void RequestApi::timeline(const QUuid &id, QObject *context,

@@ -31,6 +31,18 @@ struct ApprovalVote
     std::optional<int> seenApprovals = {};
 };
 
+/// What a requester adds to an undo. Everything else comes from the undone request.
+struct UndoDraft
+{
+    QString justification = {};
+    std::optional<core::Timestamp> notBefore = {};
+    std::optional<QUuid> correctsId = {};
+};
+
+/// Returns the error of `previewUndo` for a request that the caller has just read. It says so if
+/// the server does not know the route.
+[[nodiscard]] ApiError namingServerWithoutUndo(ApiError error);
+
 /// Replaces the error of a server that does not know `not_before` or `corrects_id` with one that
 /// says so. Returns other errors as they are.
 [[nodiscard]] ApiError namingOldServer(ApiError error);
@@ -69,6 +81,9 @@ public:
     /// Oldest first. Servers up to version 0.2.0 return 404.
     const Method<Page<api::Comment>, QUuid> comments;
     const Method<api::Comment, QUuid, QString, KeyText> comment;
+    /// The id is that of the executed change. Both fail with the reason if it cannot be undone.
+    const Method<api::UndoPreview, QUuid> previewUndo;
+    const Method<api::AccessRequest, QUuid, UndoDraft, KeyText> undo;
 
 private:
     void goOnWithTimeline(const QUuid &id, Page<api::TimelineEvent> soFar, QObject *context,

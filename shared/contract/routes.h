@@ -94,6 +94,7 @@ inline constexpr char request[] = "/api/v1/requests/{id}";
 inline constexpr char requestApprove[] = "/api/v1/requests/{id}/approve";
 inline constexpr char requestReject[] = "/api/v1/requests/{id}/reject";
 inline constexpr char requestCancel[] = "/api/v1/requests/{id}/cancel";
+inline constexpr char requestUndo[] = "/api/v1/requests/{id}/undo";
 inline constexpr char requestComments[] = "/api/v1/requests/{id}/comments";
 inline constexpr char requestRevealAgain[] = "/api/v1/requests/{id}/reveal-again";
 inline constexpr char requestEndAccess[] = "/api/v1/requests/{id}/end-access";

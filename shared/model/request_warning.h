@@ -19,6 +19,12 @@ inline QString warningText(const QString &code, const QString &aboutGroups = {})
         {u"no_live_agent", u"No online agent can carry this out."},
         {u"no_generating_agent",
          u"No online agent that serves this secret can create random values."},
+        {u"no_removing_agent",
+         u"No online agent that serves this secret can remove keys. Upgrade the agent."},
+        {u"no_undoing_agent",
+         u"No online agent that serves this secret can undo a change. Upgrade the agent."},
+        {u"changed_since", u"Somebody has changed the secret since. The undo would overwrite newer "
+                           u"values of its keys."},
         {u"requester_disabled",
          u"The account of the requester is disabled, so this request cannot be carried out."},
         {u"requester_lost_permission", u"The requester may no longer request this secret."},

@@ -15,7 +15,7 @@ sb_add_test(tst_patch_job LIBS sb_agent sb_test_agent_bench sb_test_kubernetes s
 
 # sb-agent as a process, with a scripted server.
 foreach(test tst_agent_discovery tst_agent_effects tst_agent_jobs tst_agent_kubernetes tst_agent_life tst_agent_program tst_agent_stores
-        tst_agent_vault)
+        tst_agent_undo tst_agent_vault)
     sb_add_test(${test} LIBS sb_test_agent_bench sb_test_aws_secrets sb_test_crypto sb_test_kubernetes sb_test_kv2 SOURCES agent_bench.h)
     add_dependencies(${test} sb-agent)
 endforeach()

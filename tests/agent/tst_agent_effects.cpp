@@ -10,6 +10,7 @@
 #include <csignal>
 #include <random>
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QTemporaryDir>
@@ -37,6 +38,9 @@ public:
     virtual void put(const QString &ref, const QJsonObject &secret) = 0;
     /// Returns all contents that clients could read, oldest first.
     [[nodiscard]] virtual std::vector<QJsonObject> history(const QString &ref) const = 0;
+
+    /// Empty if the store keeps no earlier versions.
+    [[nodiscard]] virtual QString version(const QString &) const { return {}; }
 
 protected:
     /// True in `percent` of all calls.
@@ -95,6 +99,11 @@ public:
         return contents;
     }
 
+    [[nodiscard]] QString version(const QString &ref) const override
+    {
+        return QString::number(m_vault.version("kv/data/" + ref.toLatin1()));
+    }
+
 private:
     Kv2Server m_vault;
 };
@@ -141,6 +150,11 @@ public:
         for (const QByteArray &content : m_aws.history(ref))
             contents.push_back(QJsonDocument::fromJson(content).object());
         return contents;
+    }
+
+    [[nodiscard]] QString version(const QString &ref) const override
+    {
+        return m_aws.versionWith(ref, u"AWSCURRENT"_s);
     }
 
 private:
@@ -314,6 +328,74 @@ private Q_SLOTS:
             else
                 QCOMPARE(effects.value(key), 1);
         }
+    }
+
+    void removalsAndUndosAreWholeAndOnce_data() { addSeeds(); }
+
+    /// Each job removes one key and writes another one: a random value, or that of an earlier
+    /// version. Its secret has no other job.
+    void removalsAndUndosAreWholeAndOnce()
+    {
+        QFETCH(QString, provider);
+        QFETCH(unsigned, seed);
+        constexpr int jobs = 16;
+        QStringList refs;
+        for (int job = 0; job < jobs; ++job)
+            refs.append(u"shop/s%1"_s.arg(job));
+        const std::unique_ptr<FaultyStore> store = storeOf(provider, seed, refs);
+        const QTemporaryDir keys;
+        AgentBench bench;
+        bench.variables.erase(u"SB_FILE_ROOT"_s);
+        bench.variables.merge(store->settings());
+        bench.variables[u"SB_CLAIM_CONCURRENCY"_s] = u"16"_s;
+        bench.variables[u"SB_AGENT_PRIVATE_KEY_FILE"_s] = keys.filePath(u"agent.key"_s);
+        std::map<QString, QUuid> jobOfRef;
+        for (const QString &ref : refs) {
+            store->put(ref, {{othersKey, u"0"_s}, {u"set"_s, u"old"_s}});
+            const QString before = store->version(ref);
+            store->put(ref, {{othersKey, u"0"_s}, {u"set"_s, u"new"_s}, {u"gone"_s, u"x"_s}});
+            QJsonObject payload{{u"target_provider_type"_s, provider},
+                                {u"target_secret_ref"_s, ref},
+                                {u"target_keys"_s, QJsonArray{u"gone"_s, u"set"_s}}};
+            const QJsonObject wanted{{u"length"_s, 20}, {u"alphabet"_s, u"0123456789abcdef"_s}};
+            if (before.isEmpty() || jobOfRef.size() % 2 == 0) {
+                payload[u"remove"] = QJsonArray{u"gone"_s};
+                payload[u"generate"] = QJsonObject{{u"set"_s, wanted}};
+            } else {
+                payload[u"undo"] = QJsonObject{{u"version_before"_s, before}};
+            }
+            jobOfRef[ref] = bench.plane.addJob(u"patch"_s, payload);
+        }
+        std::mt19937 random(seed);
+        for (int kill = 0; kill < 3; ++kill) {
+            bench.start();
+            (void)bench.agent->probes();
+            QTest::qWait(static_cast<int>(random() % 200));
+            ::kill(static_cast<pid_t>(bench.agent->pid()), SIGKILL);
+            QCOMPARE(bench.agent->exitCode(), -1);
+            bench.plane.lapse();
+        }
+        bench.start();
+        int succeeded = 0;
+        for (const auto &[ref, job] : jobOfRef) {
+            const JobEnd end = bench.endOf(job);
+            const std::vector<QJsonObject> history = store->history(ref);
+            int writes = 0;
+            // The test has made the first three versions.
+            for (std::size_t at = 3; at < history.size(); ++at) {
+                QStringList changed = changesBetween(history[at - 1], history[at]);
+                if (changed == QStringList{othersKey})
+                    continue;
+                changed.sort();
+                QCOMPARE(changed, (QStringList{u"gone"_s, u"set"_s}));
+                ++writes;
+            }
+            const bool isDone = end.status == "succeeded"_L1;
+            succeeded += isDone ? 1 : 0;
+            QVERIFY2(isDone ? writes == 1 : writes <= (end.wroteNothing ? 0 : 1),
+                     qPrintable(ref + u' ' + end.error));
+        }
+        QVERIFY(succeeded > jobs / 2);
     }
 
     void killedAgentsWriteOnce_data() { addSeeds(); }

@@ -59,10 +59,10 @@ private Q_SLOTS:
         row("new and changed", R"({"a":"1","n":1.50,"z":null})",
             R"({"a":"2","n":1.50,"z":null,"b":"3"})", R"({"a":"2","b":"3"})");
         row("an empty text", R"({"a":"1"})", R"({"a":""})", R"({"a":""})");
+        row("a key that goes", R"({"a":"1","b":"2"})", R"({"a":"1"})", R"({"b":null})");
         // These changes cannot be expressed as a merge patch, so the whole content is sent.
         row("null would delete", R"({"a":"1"})", R"({"a":null})", {});
         row("objects would be merged", R"({"a":{"b":1}})", R"({"a":{"c":1}})", {});
-        row("a key that goes", R"({"a":"1","b":"2"})", R"({"a":"1"})", {});
     }
 
     void aPatchSaysWhatChanges()

@@ -222,6 +222,28 @@ private Q_SLOTS:
         QVERIFY(written[u"WRONG"].isUndefined());
     }
 
+    void aKeyIsRemovedAndAFileHasNoUndo()
+    {
+        const auto request = [&](const QString &words) {
+            const QByteArray made =
+                piped(u"developer"_s, u"request %1 --justification test -o json"_s.arg(words));
+            return QJsonDocument::fromJson(made)[u"id"].toString();
+        };
+        carryOut(request(u"patch file gone --generate OLD --generate STAYS"_s));
+        const QString first = request(u"patch file gone --remove OLD"_s);
+        const QString id = request(u"correct %1 --generate NEW"_s.arg(first));
+        const QByteArray shown = seen(u"approver"_s, u"request show "_s + id);
+        QVERIFY2(shown.contains("OLD (remove), NEW"), shown.constData());
+        carryOut(id);
+        QFile file(m_bench->programs.filePath(u"gone"_s));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(QJsonDocument::fromJson(file.readAll()).object().keys(),
+                 (QStringList{u"NEW"_s, u"STAYS"_s}));
+        const SbctlRun refused = m_bench->run(u"developer"_s, {u"request"_s, u"undo"_s, id});
+        QVERIFY2(refused.exitCode != 0 && refused.error.contains("keeps no earlier versions"),
+                 refused.error.constData());
+    }
+
     void twoGroupsApproveAChange()
     {
         const auto shows = [](const QByteArray &out, const char *text) {

@@ -1,12 +1,14 @@
 // The pages Inbox and Requests show what matters, and their notices stay true.
 #include "console/dialogs/comment_dialog.h"
 #include "console/look/moment_text.h"
+#include "console/models/request_columns.h"
 #include "console/pages/inbox_page.h"
 #include "console/pages/requests_page.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/admin_clicks.h"
 #include "tests/console/proxied_bench.h"
 #include "tests/console/seeded_data.h"
+#include "tests/support/executed_change.h"
 
 #include <QClipboard>
 #include <QDesktopServices>
@@ -336,6 +338,44 @@ private Q_SLOTS:
         QVERIFY(ConsoleBench::waitFor(
             [&] { return page->detail().outcome().endsWith(u"with a corrected request."_s); }));
         QCOMPARE(core::toText(page->detail().shownId()), first);
+    }
+
+    void aRemovalIsCorrectedAndUndone()
+    {
+        ConsoleBench bench;
+        bench.signIn(u"developer"_s);
+        auto *page = bench.page<RequestsPage>(u"requests"_s);
+        const auto shown = [&] { return page->detail().request(); };
+        auto *form = fillForm(bench, page);
+        clickOn(form, u"addKey"_s);
+        QTest::keyClicks(form->focusWidget(), u"OLD"_s);
+        form->findChildren<QToolButton *>(u"removal"_s).back()->click();
+        sendForm(form);
+        QCOMPARE(keysText(shown()), u"OLD (remove), PASSWORD"_s);
+        QCOMPARE(actionText(shown()), u"Write 1 value and remove 1 key"_s);
+        clickOn(page, u"again"_s);
+        sendForm(bench.dialog<SubmitRequestDialog>());
+        QVERIFY(shown().correctsId && shown().removedKeys == QStringList{u"OLD"_s});
+
+        const QUuid change = shown().id;
+        test::executeInVault(bench.broker, core::toText(change));
+        test::changeBehindTheServer(bench.broker, core::toText(change));
+        page->detail().refresh();
+        QVERIFY(ConsoleBench::waitFor([&] { return shown().mayUndo.value_or(false); }));
+        const auto send = [&](const QString &button) {
+            clickOn(page, button);
+            auto *dialog = bench.dialog<UndoDialog>();
+            const auto *warnings = ConsoleBench::child<Banner>(dialog, u"warnings"_s);
+            QVERIFY(ConsoleBench::waitFor([&] { return warnings->text().contains(u"changed"_s); }));
+            QTest::keyClicks(dialog->focusWidget(), u"x"_s);
+            clickOn(dialog, u"send"_s);
+            test::waitUntilClosed(dialog);
+        };
+        send(u"undo"_s);
+        QCOMPARE(actionText(shown()), u"Undo a change of 2 keys"_s);
+        send(u"again"_s);
+        QVERIFY(shown().correctsId && shown().undoesId == change);
+        QCOMPARE(shown().justification, u"xx"_s);
     }
 
     void valuesThatWaitAreOnTop()

@@ -40,6 +40,24 @@ class BesideAws(unittest.TestCase):
         self.executed(read)
         self.assertIn("new", self.broker.sbctl("developer", "reveal", read, "--key", "PASSWORD"))
 
+    def test_a_removal_and_its_undo(self):
+        self.aws.must("CreateSecret", Name="shop/undo", SecretString='{"PORT":5432,"OLD":"x"}')
+        change = self.broker.approved("patch", "aws-sm", "shop/undo", "--remove", "OLD", "--value-stdin", "NEW", given="y")
+        self.executed(change)
+        self.assertEqual(self.aws.value("shop/undo"), '{"PORT":5432,"NEW":"y"}')
+        # The version before the change has no label after this one.
+        self.executed(self.broker.patch("shop/undo", "PORT", "5433"))
+        undo = self.broker.approved("undo", change, "--anyway")
+        self.executed(undo)
+        self.assertEqual(self.aws.value("shop/undo"), '{"PORT":5433,"OLD":"x"}')
+        self.assertIn("had changed the secret since", self.broker.status(undo)["note"])
+
+    def test_the_undo_of_a_new_secret(self):
+        change = self.broker.patch("shop/made", "K", "v")
+        self.executed(change)
+        self.executed(self.broker.approved("undo", change))
+        self.assertEqual(self.aws.value("shop/made"), "{}")
+
     def test_plain_text(self):
         self.aws.must("CreateSecret", Name="shop/plain", SecretString="old")
         self.executed(self.broker.patch("shop/plain", "value", "new"))

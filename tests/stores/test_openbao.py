@@ -76,6 +76,44 @@ class BesideOpenBao(unittest.TestCase):
         self.executed(read)
         self.assertIn("new", self.broker.sbctl("developer", "reveal", read, "--key", "PASSWORD"))
 
+    def test_a_removal_and_its_undo(self):
+        # Of a large secret, the agent sends only the changes.
+        for name, rest in (("small", {}), ("large", {"LARGE": "x" * 5000})):
+            before = {"PORT": 5432, "OLD": "x", **rest}
+            self.bao.must("POST", f"kv/data/app/{name}", {"data": before})
+            change = self.broker.approved("patch", "vault", f"app/{name}", "--remove", "OLD", "--remove", "PORT", "--value-stdin", "NEW", given="y")
+            self.executed(change)
+            self.assertEqual(self.bao.secret(f"app/{name}"), ({"NEW": "y", **rest}, 2))
+            self.executed(self.broker.approved("undo", change))
+            self.assertEqual(self.bao.secret(f"app/{name}"), (before, 3))
+
+    def test_the_undo_of_a_new_secret(self):
+        change = self.broker.patch("app/made", "K", "v")
+        self.executed(change)
+        self.executed(self.broker.approved("undo", change))
+        self.assertEqual(self.bao.secret("app/made"), ({}, 2))
+        self.executed(self.broker.patch("app/made", "K", "again"))
+
+    def test_the_undo_of_a_lost_version(self):
+        self.bao.must("POST", "kv/data/app/lost", {"data": {"K": "old"}})
+        change = self.broker.patch("app/lost", "K", "new")
+        self.executed(change)
+
+        def fails(why):
+            before = self.bao.secret("app/lost")
+            ended = self.broker.ended(self.broker.approved("undo", change, "--anyway"))
+            self.assertIn(why, ended.get("failure_reason", ""), ended)
+            self.assertNotIn("outcome", ended)
+            self.assertEqual(self.bao.secret("app/lost"), before)
+
+        self.bao.must("POST", "kv/delete/app/lost", {"versions": [1]})
+        fails("is deleted")
+        self.bao.must("POST", "kv/destroy/app/lost", {"versions": [1]})
+        fails("was destroyed")
+        self.bao.must("POST", "kv/metadata/app/lost", {"max_versions": 1})
+        self.bao.must("POST", "kv/data/app/lost", {"data": {"K": "newer"}})
+        fails("no longer keeps")
+
     def test_sealed_while_a_patch_is_approved(self):
         # The server's keys are in the same store, so the request must be submitted before the store
         # is sealed.

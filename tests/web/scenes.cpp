@@ -1,5 +1,7 @@
 #include "tests/web/scenes.h"
 
+#include "tests/support/executed_change.h"
+
 #include <QDateTime>
 #include <QTest>
 
@@ -77,6 +79,43 @@ void askForHoursAndRevealAgain(Visitor &person, BrokerBench &broker)
                           "r.access_request_id IS NOT NULL AND w.shredded_at IS NOT NULL"),
              1);
     broker.sql("UPDATE workflow_definitions SET max_access_seconds = 0");
+}
+
+void removeAndUndo(Visitor &person, BrokerBench &broker)
+{
+    const auto newest = [&] {
+        return broker.value("SELECT id FROM access_requests ORDER BY created_at DESC LIMIT 1");
+    };
+    person.press(u"Correct…"_s);
+    person.see(u"Remove from secret"_s);
+    person.browser.evaluate(u"document.querySelector('[name=remove]').click()"_s);
+    person.see(u"An agent removes this key"_s);
+    person.look(u"removal-form"_s);
+    person.press(u"Correct request"_s);
+    person.see(u"Remove 1 key"_s);
+    person.look(u"removal"_s);
+    const QString change = newest();
+    executeInVault(broker, change);
+    changeBehindTheServer(broker, change);
+    person.browser.evaluate(u"location.reload()"_s);
+    person.see(u"An agent has removed 1 key."_s);
+    person.press(u"Undo…"_s);
+    person.see(u"Somebody has changed the secret since."_s);
+    person.type(u"Justification"_s, u"still in use"_s);
+    person.look(u"undo-dialog"_s);
+    person.press(u"Request undo"_s);
+    person.see(u"Undo a change of 1 key"_s);
+    person.look(u"undo"_s);
+    const QString first = newest();
+    person.press(u"Correct…"_s);
+    person.press(u"Correct request"_s);
+    person.see(u"Show the request that this corrects"_s);
+    person.see(u"Show the change that this undoes"_s);
+    QCOMPARE(broker.statusOf(first), u"cancelled"_s);
+    person.press(u"Withdraw…"_s);
+    person.press(u"Withdraw"_s);
+    person.see(u"The request was withdrawn."_s);
+    broker.sql("DELETE FROM secrets WHERE provider_type = 'vault' AND version = '5'");
 }
 
 } // namespace sb::test

@@ -13,4 +13,8 @@ void answerAndPostpone(Visitor &person, BrokerBench &broker, const QString &id);
 /// Begins at the form for a read of `shop/prod/db`, with its justification.
 void askForHoursAndRevealAgain(Visitor &person, BrokerBench &broker);
 
+/// The requester, who has the page of a pending change of one key open, corrects it to a removal.
+/// After its execution, they ask to undo it.
+void removeAndUndo(Visitor &person, BrokerBench &broker);
+
 } // namespace sb::test

@@ -56,6 +56,7 @@ private Q_SLOTS:
     void alphabetAndStoreAreNeverOutOfSight();
     void questionLeadsToALaterChange();
     void accessLastsForSomeHours();
+    void removalIsUndone();
     void formOutlivesTheSession();
     void providerSignsInAndProvesInAnotherTab();
     void tabsShareSignInAndSignOut();
@@ -512,6 +513,13 @@ void TestWebPages::questionLeadsToALaterChange()
     const QString id = m_bench->submit(u"developer"_s, u"shop/prod/db"_s, oneValue);
     visit(u"developer"_s, u"/requests/"_s + id);
     test::answerAndPostpone(*m_person, broker(), id);
+}
+
+void TestWebPages::removalIsUndone()
+{
+    const QString id = m_bench->submit(u"developer"_s, u"shop/prod/legacy"_s, oneValue);
+    visit(u"developer"_s, u"/requests/"_s + id);
+    test::removeAndUndo(*m_person, broker());
 }
 
 void TestWebPages::formOutlivesTheSession()

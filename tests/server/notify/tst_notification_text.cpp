@@ -83,6 +83,26 @@ private Q_SLOTS:
                  "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE="_ba);
     }
 
+    void removalsAndUndosAreNamed()
+    {
+        Notification told = aNotification();
+        told.type = domain::RequestType::Patch;
+        told.keys = {u"NEW"_s, u"OLD"_s};
+        told.removedKeys = {u"OLD"_s};
+        QVERIFY(notify::mailTextOf(told, {}).contains(u"Keys: OLD (remove), NEW\n"_s));
+        for (const QByteArray &chat :
+             {notify::slackBodyOf(told, {}), notify::teamsBodyOf(told, {})})
+            QVERIFY(chat.contains("Request to write values and remove 1 key in") &&
+                    !chat.contains("OLD"));
+        QVERIFY(notify::webhookBodyOf(told, {}).contains(R"("removed_key_count":1)"));
+        told.removedKeys = told.keys;
+        QVERIFY(notify::subjectOf(told).contains(u"Request to remove 2 keys from"_s));
+        told.removedKeys.clear();
+        told.undoesId = told.id;
+        QVERIFY(notify::subjectOf(told).contains(u"Request to undo a change of"_s));
+        QVERIFY(notify::webhookBodyOf(told, {}).contains("undoes_id"));
+    }
+
     void timeCorrectionAndCommentAreNamed()
     {
         Notification told = aNotification();

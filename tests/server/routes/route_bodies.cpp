@@ -150,6 +150,8 @@ const std::map<QByteArray, BodyOf> &bodies()
          {{{"approver_id"}, {"reason", K::Text, true}}, {{u"reason"_s, u"no"_s}}}},
         {"POST /api/v1/requests/{id}/cancel", {{{"actor_id"}}, {}, false, true}},
         {"POST /api/v1/requests/{id}/reveal-again", {{{"target_keys", K::List}}, {}, false, true}},
+        {"POST /api/v1/requests/{id}/undo",
+         {{{"requester_id"}, {"justification"}, {"not_before"}, {"corrects_id", K::Uuid}}, {}}},
         {"POST /api/v1/requests/{id}/comments",
          {{{"text", K::Text, true}}, {{u"text"_s, u"why?"_s}}}},
         {"POST /api/v1/workflows", {named(workflow, true), {{u"name"_s, u"strict"_s}}}},

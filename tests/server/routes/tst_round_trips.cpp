@@ -2,6 +2,7 @@
 // so a change that adds one fails here. Change a number only on purpose.
 #include "server/http/router.h"
 #include "tests/support/broker_bench.h"
+#include "tests/support/executed_change.h"
 
 #include <algorithm>
 #include <chrono>
@@ -70,6 +71,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/requests/{id}/explain", "request", 9},
         {"/api/v1/requests/{id}/timeline", "request", 5},
         {"/api/v1/requests/{id}/comments", "request", 5},
+        {"/api/v1/requests/{id}/undo", "executed", 5},
         {"/api/v1/requests/{id}/wraps", "request", 5},
         {"/api/v1/requests/{id}/gitops", "request", 5},
         {"/api/v1/users/{id}/sessions", "user", 4},
@@ -175,6 +177,8 @@ void TestRoundTrips::initTestCase()
     bench.approve(m_ids["approved"]);
     m_ids["job"] = bench.value("SELECT id FROM sync_jobs LIMIT 1");
     m_ids["wrap"] = bench.value("SELECT id FROM secret_wraps LIMIT 1");
+    m_ids["executed"] = bench.submitPatch();
+    test::executeInVault(bench, m_ids["executed"]);
     // Logs both in.
     for (const QString &who : {u"admin"_s, u"developer"_s})
         QCOMPARE(bench.get(u"/api/v1/users/me"_s, who).status, 200);

@@ -1,0 +1,53 @@
+// The dialog that requests the keys of an executed change as they were before it.
+import {Problem, get, poster} from './api.js';
+import {undoEffect} from './change_text.js';
+import {h} from './dom.js';
+import {Slip, ask, field, messageOf} from './forms.js';
+import {laterField} from './later_field.js';
+import {follow} from './notices.js';
+import {productionTag, secretText} from './request_text.js';
+import {navigate} from './router.js';
+import {me} from './session.js';
+import {visible, warningTexts} from './words.js';
+
+/**
+ * @param {AccessRequest} request The change to undo, or an undo that the new one repeats.
+ * @param {boolean} isAgain It is an undo. The new one replaces it if it is still open.
+ */
+async function askForUndo(request, isAgain) {
+  const path = `requests/${isAgain ? request.undoes_id : request.id}/undo`;
+  const corrects = isAgain && request.may_correct ? request.id : undefined;
+  /** @type {{warnings: string[], refusal?: string}} */
+  const {warnings, refusal} = await get(path).catch((error) => ({warnings: [], refusal: messageOf(error)}));
+  if (refusal) {
+    await ask({title: 'The undo is not possible now', submit: 'OK', fields: [h('p', {}, refusal)]});
+    return;
+  }
+  const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000}, isAgain ? request.justification : '');
+  const later = laterField(corrects && request.not_before);
+  const post = poster();
+  let madeId = '';
+  const fields = [
+    h('p', {}, h('code', {}, request.target_keys.map(visible).join(', ')), ' of ', h('strong', {}, secretText(request)), ' ', productionTag(request)),
+    h('p', {class: 'note plain'}, undoEffect(isAgain ? request.undone?.version_before : request.version_before),
+      ' This needs the same approvals as any change of this secret.'),
+    ...warnings.map((code) => h('p', {class: 'remark bad'}, warningTexts[code] ?? code)),
+    field('Justification', justification, 'Approvers and the audit trail see it. Do not put a value here.'), later.element];
+  await ask({title: corrects ? 'Correct request' : 'Undo this change?', submit: corrects ? 'Correct request' : 'Request undo', fields, action: async () => {
+    try {
+      const made = await post(path, {requester_id: me().id, justification: justification.value.trim(), not_before: later.read(), corrects_id: corrects});
+      follow(made);
+      madeId = made.id;
+    } catch (error) {
+      if (error instanceof Problem && error.names('/justification')) throw new Slip(justification, error.message);
+      if (error instanceof Problem && error.names('/not_before')) throw new Slip(later.input, error.message);
+      throw error;
+    }
+  }});
+  if (madeId) await navigate(`requests/${madeId}`);
+}
+
+/** @param {AccessRequest} change */
+export const undo = (change) => askForUndo(change, false);
+/** @param {AccessRequest} earlier An undo. */
+export const undoAgain = (earlier) => askForUndo(earlier, true);

@@ -1,0 +1,54 @@
+#include "server/domain/undo_rules.h"
+
+#include "server/domain/permission_rules.h"
+#include "server/domain/scope_match.h"
+#include "shared/api/store_rules.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/model/permission.h"
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString whyNoUndo(const AccessRequest &request)
+{
+    if (!request.isPatch())
+        return u"This request reads values, so there is nothing to undo."_s;
+    if (request.status != RequestStatus::Executed || !request.finishedAt)
+        return u"Only an executed change can be undone."_s;
+    if (!api::keepsVersions(request.targetProviderType))
+        return u"A store of the type “%1” keeps no earlier versions, so only changes in Vault and "
+               "AWS can be undone. Request the previous values instead."_s.arg(
+                   request.targetProviderType);
+    if (request.versionAfter.isEmpty())
+        return u"The agent has recorded no version for this change, so it cannot be undone. "
+               u"Request "
+               "the previous values instead."_s;
+    if (request.versionBefore == request.versionAfter)
+        return u"This request has changed nothing, so there is nothing to undo."_s;
+    return {};
+}
+
+} // namespace
+
+core::Result<void> checkMayUndo(const AccessRequest &request, const Identity &actor)
+{
+    if (const QString why = whyNoUndo(request); !why.isEmpty())
+        return core::failure(core::ErrorCode::WrongState, why);
+    if (!holdsFor(actor, model::permissions::secretRequest, placeOf(request)))
+        return core::failure(core::ErrorCode::MissingPermission,
+                             u"You need the permission secret.request to undo a change of this "
+                             "secret."_s);
+    return {};
+}
+
+QJsonObject undoneOf(const AccessRequest &request)
+{
+    return {{u"version_before"_s, request.versionBefore},
+            {u"version_after"_s, request.versionAfter},
+            {u"executed_at"_s, QString::fromLatin1(core::toTextTn(request.finishedAt.value()))}};
+}
+
+} // namespace sb::domain

@@ -1,0 +1,57 @@
+#include "shared/api/change_text.h"
+
+#include <array>
+
+namespace sb::api {
+
+using namespace Qt::StringLiterals;
+
+QString changeText(const AccessRequest &request, Tense tense)
+{
+    const auto part = [tense](const std::array<QStringView, 3> &verb, qsizetype count,
+                              QStringView what) {
+        return u"%1 %2 %3%4"_s.arg(verb.at(static_cast<std::size_t>(tense)), QString::number(count),
+                                   what, count == 1 ? u""_s : u"s"_s);
+    };
+    const qsizetype removed = request.removedKeys.size();
+    const qsizetype written = request.targetKeys.size() - removed;
+    if (!request.undoesId && removed == 0)
+        return {};
+    QString text = request.undoesId
+                       ? part({u"undo a change of", u"undoes a change of", u"undone a change of"},
+                              written, u"key")
+                       : part({u"remove", u"removes", u"removed"}, removed, u"key");
+    if (!request.undoesId && written > 0)
+        text.prepend(part({u"write", u"writes", u"written"}, written, u"value") + u" and "_s);
+    if (tense == Tense::Order)
+        text[0] = text[0].toUpper();
+    return text;
+}
+
+QStringList markedKeys(const QStringList &keys, const QStringList &removed)
+{
+    QStringList marked;
+    for (const QString &key : removed)
+        marked.append(key + u" (remove)"_s);
+    for (const QString &key : keys) {
+        if (!removed.contains(key))
+            marked.append(key);
+    }
+    return marked;
+}
+
+QString undoEffect(const QString &versionBefore)
+{
+    if (versionBefore.isEmpty() || versionBefore == "0"_L1)
+        return u"The change has created the secret, so its keys are removed. The secret stays."_s;
+    return u"The keys get their values of version %1 back. Keys that the change has added are "
+           "removed. Nobody sees the values."_s.arg(versionBefore);
+}
+
+QString undoText(const AccessRequest &request)
+{
+    return request.undoesId ? undoEffect(request.undone.value("version_before"_L1).toString())
+                            : QString();
+}
+
+} // namespace sb::api

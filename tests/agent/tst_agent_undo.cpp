@@ -1,0 +1,179 @@
+// sb-agent removes keys and undoes changes.
+#include "tests/agent/agent_bench.h"
+#include "tests/support/aws_secrets_server.h"
+#include "tests/support/kv2_server.h"
+
+#include <QJsonArray>
+#include <QJsonObject>
+
+using namespace Qt::StringLiterals;
+using namespace sb::test;
+
+class TestAgentUndo : public QObject
+{
+    Q_OBJECT
+
+private:
+    Kv2Server m_vault;
+    AwsSecretsServer m_aws;
+    AgentBench m_bench;
+
+    JobEnd run(const QString &provider, const QString &ref, QJsonObject payload)
+    {
+        payload.insert(u"target_provider_type"_s, provider);
+        payload.insert(u"target_secret_ref"_s, ref);
+        return m_bench.endOf(m_bench.plane.addJob(u"patch"_s, payload));
+    }
+
+    JobEnd remove(const QString &provider, const QString &ref, const QStringList &keys)
+    {
+        return run(provider, ref, {{u"remove"_s, QJsonArray::fromStringList(keys)}});
+    }
+
+    JobEnd undo(const QString &provider, const QString &ref, const QString &before,
+                const QString &after, const QString &time = u"2026-06-01T00:00:00Z"_s)
+    {
+        return run(provider, ref,
+                   {{u"target_keys"_s, QJsonArray{u"N"_s, u"ADDED"_s, u"GONE"_s}},
+                    {u"undo"_s, QJsonObject{{u"version_before"_s, before},
+                                            {u"version_after"_s, after},
+                                            {u"executed_at"_s, time}}}});
+    }
+
+    static void expectRefusal(const JobEnd &end, const char *why)
+    {
+        QCOMPARE(end.status, u"failed"_s);
+        QVERIFY2(end.error.contains(QString::fromUtf8(why)), qPrintable(end.error));
+        QVERIFY(end.wroteNothing);
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_bench.variables.insert({{u"SB_VAULT_ADDR"_s, m_vault.url().toString()},
+                                  {u"SB_VAULT_TOKEN"_s, QString::fromLatin1(m_vault.token())},
+                                  {u"SB_AWS_REGION"_s, u"eu-central-1"_s},
+                                  {u"SB_AWS_ENDPOINT"_s, m_aws.url().toString()},
+                                  {u"AWS_ACCESS_KEY_ID"_s, AwsSecretsServer::accessKey()},
+                                  {u"AWS_SECRET_ACCESS_KEY"_s, u"a secret"_s},
+                                  {u"AWS_EC2_METADATA_DISABLED"_s, u"true"_s}});
+        m_bench.start();
+    }
+
+    void cleanupTestCase() { m_bench.agent.reset(); }
+
+    void aFileKeepsItsLayout_data()
+    {
+        QTest::addColumn<QStringList>("keys");
+        QTest::addColumn<QByteArray>("left");
+        QTest::newRow("first") << QStringList{u"a"_s} << "{\n  \"b\": 2,\n  \"c\": \"3\"\n}\n"_ba;
+        QTest::newRow("middle") << QStringList{u"b"_s} << "{\n  \"a\": 1,\n  \"c\": \"3\"\n}\n"_ba;
+        QTest::newRow("last") << QStringList{u"c"_s} << "{\n  \"a\": 1,\n  \"b\": 2\n}\n"_ba;
+        QTest::newRow("all") << QStringList{u"a"_s, u"c"_s, u"b"_s} << "{\n}\n"_ba;
+    }
+
+    void aFileKeepsItsLayout()
+    {
+        QFETCH(QStringList, keys);
+        QFETCH(QByteArray, left);
+        m_bench.writeSecret(u"app"_s, "{\n  \"a\": 1,\n  \"b\": 2,\n  \"c\": \"3\"\n}\n");
+        QCOMPARE(remove(u"file"_s, u"app"_s, keys).status, u"succeeded"_s);
+        QCOMPARE(m_bench.secret(u"app"_s), left);
+    }
+
+    void aKeyThatIsNotThereIsNoted()
+    {
+        m_vault.put("kv/data/noted", R"({"K":"v"})");
+        const JobEnd end = remove(u"vault"_s, u"noted"_s, {u"k"_s});
+        QCOMPARE(end.status, u"succeeded"_s);
+        QCOMPARE(end.note, u"Not removed, because the secret has no such key: “k”."_s);
+        QCOMPARE(m_vault.version("kv/data/noted"), 1);
+    }
+
+    void noSecretIsCreated()
+    {
+        const QJsonObject random{{u"length"_s, 20}, {u"alphabet"_s, u"0123456789"_s}};
+        for (const QString &provider : {u"file"_s, u"vault"_s, u"aws-sm"_s}) {
+            expectRefusal(remove(provider, u"none"_s, {u"K"_s}), "does not exist");
+            expectRefusal(run(provider, u"none"_s,
+                              {{u"remove"_s, QJsonArray{u"K"_s}},
+                               {u"generate"_s, QJsonObject{{u"R"_s, random}}}}),
+                          "does not exist");
+        }
+        expectRefusal(undo(u"vault"_s, u"none"_s, u"0"_s, u"1"_s), "does not exist");
+        QVERIFY(m_bench.secret(u"none"_s).isEmpty() && m_aws.content(u"none"_s).isEmpty());
+        QCOMPARE(m_vault.version("kv/data/none"), 0);
+    }
+
+    void plainTextKeepsItsOnlyKey()
+    {
+        m_aws.put(u"plain"_s, "text");
+        expectRefusal(remove(u"aws-sm"_s, u"plain"_s, {u"value"_s}), "cannot be removed");
+    }
+
+    void anUndoSetsBackItsKeysWithTheirTypes()
+    {
+        const QByteArray path = "kv/data/back";
+        m_vault.put(path, R"({"N":1.50,"GONE":{"a":null},"other":"1"})");
+        m_vault.put(path, R"({"N":"text","ADDED":"x","other":"1"})");
+        const JobEnd first = undo(u"vault"_s, u"back"_s, u"1"_s, u"2"_s);
+        QCOMPARE(first.status + first.error + first.note, u"succeeded"_s);
+        QCOMPARE(m_vault.content(path), R"({"N":1.50,"other":"1","GONE":{"a":null}})"_ba);
+
+        m_vault.put(path, R"({"N":"newer","other":"2"})");
+        const JobEnd second = undo(u"vault"_s, u"back"_s, u"1"_s, u"2"_s);
+        QVERIFY2(second.note.contains("it had version 4, not 2"_L1), qPrintable(second.note));
+        QCOMPARE(m_vault.content(path), R"({"N":1.50,"other":"2","GONE":{"a":null}})"_ba);
+
+        QCOMPARE(undo(u"vault"_s, u"back"_s, u"0"_s, u"1"_s).status, u"succeeded"_s);
+        QCOMPARE(m_vault.content(path), R"({"other":"2"})"_ba);
+    }
+
+    void anUndoInAwsReadsTheVersionById()
+    {
+        const QString name = u"back"_s;
+        m_aws.put(name, R"({"N":"old"})");
+        const QString before = m_aws.versionWith(name, u"AWSCURRENT"_s);
+        m_aws.put(name, R"({"N":"new","ADDED":"x"})");
+        const QString after = m_aws.versionWith(name, u"AWSCURRENT"_s);
+        expectRefusal(undo(u"aws-sm"_s, name, QString(32, u'0'), after), "no longer keeps");
+        const JobEnd end = undo(u"aws-sm"_s, name, before, after);
+        QCOMPARE(end.status + end.error + end.note, u"succeeded"_s);
+        QCOMPARE(m_aws.content(name), R"({"N":"old"})"_ba);
+    }
+
+    void aLostVersionChangesNothing()
+    {
+        m_vault.put("kv/data/lost", R"({"N":"old"})");
+        m_vault.put("kv/data/lost", R"({"N":"new"})");
+        const auto back = [&](const QString &version) {
+            return undo(u"vault"_s, u"lost"_s, version, u"2"_s);
+        };
+        expectRefusal(back(u"7"_s), "no longer keeps version 7");
+        expectRefusal(back(u"1&x"_s), "not one of Vault");
+        expectRefusal(undo(u"vault"_s, u"lost"_s, u"1"_s, u"2"_s, u"2026-05-01T00:00:00Z"_s),
+                      "created again");
+        expectRefusal(run(u"vault"_s, u"lost"_s,
+                          {{u"target_keys"_s, QJsonArray{u"N"_s}}, {u"undo"_s, QJsonObject()}}),
+                      "not valid");
+        for (const auto &[facts, why] :
+             {std::pair(R"("destroyed":true)", "was destroyed"),
+              std::pair(R"("deletion_time":"2026-05-30T10:11:13Z")", "is deleted")}) {
+            const QByteArray body = R"({"data":{"data":null,"metadata":{)"_ba + facts + "}}}";
+            m_vault.intercept([body](const ScriptedRequest &request) {
+                return request.target.contains("?version=")
+                           ? std::optional(ScriptedAnswer{.status = 404, .body = body})
+                           : std::nullopt;
+            });
+            expectRefusal(back(u"1"_s), why);
+        }
+        m_vault.intercept({});
+        QCOMPARE(m_vault.version("kv/data/lost"), 2);
+        m_bench.writeSecret(u"app"_s, R"({"N":"new"})");
+        expectRefusal(undo(u"file"_s, u"app"_s, {}, u"2"_s), "keeps no earlier versions");
+    }
+};
+
+QTEST_GUILESS_MAIN(TestAgentUndo)
+#include "tst_agent_undo.moc"
