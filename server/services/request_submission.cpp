@@ -459,6 +459,7 @@ Result<AccessRequest> RequestSubmission::judge(Transaction &tx, const domain::Ca
     wanted.id = requestId;
     wanted.targetKeys = keyNames(submission);
     wanted.generatedValues = generatedValuesOf(submission);
+    wanted.removedKeys = removedKeysOf(submission);
     wanted.snapshot = *rules;
     auto request = m_looks.underAccess(tx, call, std::move(wanted));
     if (!request)
