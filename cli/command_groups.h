@@ -10,6 +10,8 @@ namespace sb::cli {
 [[nodiscard]] std::vector<Command> requestCommands();
 /// `request comment` and `request comments`.
 [[nodiscard]] std::vector<Command> commentCommands();
+/// `request emergency` and `request review`.
+[[nodiscard]] std::vector<Command> emergencyCommands();
 [[nodiscard]] std::vector<Command> revealCommands();
 /// `secret` and `job discover`.
 [[nodiscard]] std::vector<Command> secretCommands();

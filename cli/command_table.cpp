@@ -37,15 +37,15 @@ const std::vector<Command> &commandTable()
 {
     static const std::vector<Command> table = [] {
         std::vector<Command> all;
-        for (auto commands : {submitCommands(),   requestCommands(),     commentCommands(),
-                              revealCommands(),   secretCommands(),      sessionCommands(),
-                              userCommands(),     roleCommands(),        tokenCommands(),
-                              policyCommands(),   workflowCommands(),    tenancyCommands(),
-                              configCommands(),   adminCommands(),       conformanceCommands(),
-                              gitopsCommands(),   doctorCommands(),      auditExportCommands(),
-                              eventCommands(),    kmsCommands(),         helpCommands(),
-                              overviewCommands(), userSessionCommands(), secondFactorCommands(),
-                              scimTokenCommands()})
+        for (auto commands : {submitCommands(),       requestCommands(),  commentCommands(),
+                              emergencyCommands(),    revealCommands(),   secretCommands(),
+                              sessionCommands(),      userCommands(),     roleCommands(),
+                              tokenCommands(),        policyCommands(),   workflowCommands(),
+                              tenancyCommands(),      configCommands(),   adminCommands(),
+                              conformanceCommands(),  gitopsCommands(),   doctorCommands(),
+                              auditExportCommands(),  eventCommands(),    kmsCommands(),
+                              helpCommands(),         overviewCommands(), userSessionCommands(),
+                              secondFactorCommands(), scimTokenCommands()})
             std::move(commands.begin(), commands.end(), std::back_inserter(all));
         std::stable_sort(all.begin(), all.end(), [](const Command &left, const Command &right) {
             return placeOf(left) < placeOf(right);

@@ -38,7 +38,9 @@ public:
 
     void apply(const ConfigStep &step)
     {
-        if (step.kind == StepKind::Create)
+        // Granting again moves the end of a grant.
+        if (step.kind == StepKind::Create ||
+            (step.kind == StepKind::Update && step.object == StepObject::Grant))
             return create(step);
         // Without a route that edits these objects, there is no change to check for.
         if (isContentItsName(step.object))

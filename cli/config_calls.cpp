@@ -74,13 +74,19 @@ StepCall changeOf(const ConfigState &state, const ConfigStep &step)
                          isDeleted ? QJsonObject{{u"status"_s, u"archived"_s}} : step.after);
     if (isDeleted)
         return {.method = "DELETE"_ba, .path = contract::pathOf(routesOf(step.object).one, {id})};
-    const QJsonObject after = state.toServer(step.object, step.after);
+    QJsonObject after = state.toServer(step.object, step.after);
+    if (step.object == StepObject::Grant)
+        return creationOf(state, step);
     if (step.object == StepObject::Role)
         return replacing(routes::rolePermissions, id, u"permissions"_s, after);
     if (step.object == StepObject::Environment)
         return step.before.value("type"_L1) == step.after.value("type"_L1)
                    ? replacing(routes::environmentTargets, id, u"targets"_s, after)
                    : replacing(routes::environmentType, id, u"type"_s, after);
+    // Without the member, the server would keep the role.
+    if (!step.before.value("emergency_role"_L1).toString().isEmpty() &&
+        !after.contains("emergency_role_id"_L1))
+        after.insert(u"emergency_role_id"_s, QUuid().toString(QUuid::WithoutBraces));
     return {.method = "PUT"_ba,
             .path = contract::pathOf(routesOf(step.object).one, {id}),
             .body = after};

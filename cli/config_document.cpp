@@ -4,6 +4,7 @@
 #include "cli/time_input.h"
 #include "shared/api/workflow.h"
 #include "shared/core/json_pointer.h"
+#include "shared/core/timestamp_text.h"
 #include "shared/core/wording.h"
 
 #include <stdexcept>
@@ -32,6 +33,8 @@ enum class ValueForm {
     Integer,
     /// A number of seconds, or a duration.
     Seconds,
+    /// A time with its zone, or `never`.
+    End,
     Flag,
     TextList,
     Emails,
@@ -171,6 +174,7 @@ const Members &grantMembers()
 {
     static const Members members{{u"role"_s},
                                  {u"users"_s, ValueForm::Emails},
+                                 {u"until"_s, ValueForm::End, u""_s},
                                  {u"scope"_s, ValueForm::Selector, QJsonObject{},
                                   placeKeys() + QStringList{u"environment_type"_s, u"kv_mount"_s}}};
     return members;
@@ -339,6 +343,14 @@ private:
                                       : value,
                            number || duration,
                            u"must be a number of seconds, or a duration such as 2h or 14d."_s);
+        }
+        case ValueForm::End: {
+            // A file is applied by people in any time zone.
+            const auto time = core::timestampFromText(value.toString());
+            return fitting(
+                time ? QJsonValue(QString::fromLatin1(core::toTextTs(*time))) : value,
+                time || value == "never"_L1,
+                u"must be a time with its zone, such as 2027-01-10T18:00:00+01:00, or never."_s);
         }
         case ValueForm::Flag:
             return fitting(value, value.isBool(), u"must be true or false."_s);

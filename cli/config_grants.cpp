@@ -3,6 +3,7 @@
 #include "cli/config_step.h"
 
 #include <set>
+#include <tuple>
 #include <utility>
 
 namespace sb::cli {
@@ -31,10 +32,13 @@ std::vector<QJsonObject> grantsIn(const QJsonObject &element)
 {
     std::vector<QJsonObject> grants;
     const QString member = element.contains("groups"_L1) ? u"group"_s : u"user"_s;
-    for (const QJsonValue &holder : element.value(member + u's').toArray())
+    for (const QJsonValue &holder : element.value(member + u's').toArray()) {
         grants.push_back({{u"role"_s, element.value("role"_L1)},
                           {member, holder},
                           {u"scope"_s, element.value("scope"_L1)}});
+        if (const QString until = element.value("until"_L1).toString(); !until.isEmpty())
+            grants.back().insert(u"until"_s, until);
+    }
     return grants;
 }
 
@@ -51,13 +55,15 @@ std::map<QString, QJsonObject> grantsByName(const QJsonArray &section)
 QJsonArray grantSection(const std::map<QString, QJsonObject> &grants)
 {
     // An empty scope comes first.
-    std::map<std::pair<QString, QString>, std::pair<QJsonValue, std::set<QString>>> holders;
+    std::map<std::tuple<QString, QString, QString>, std::pair<QJsonValue, std::set<QString>>>
+        holders;
     QString member = u"user"_s;
     for (const auto &[name, grant] : grants) {
         const QJsonObject scope = grant.value("scope"_L1).toObject();
         member = holderMember(grant);
         auto &element = holders[{grant.value("role"_L1).toString(),
-                                 scope.isEmpty() ? QString() : compact(scope)}];
+                                 scope.isEmpty() ? QString() : compact(scope),
+                                 grant.value("until"_L1).toString()}];
         element.first = scope;
         element.second.insert(grant.value(member).toString());
     }
@@ -66,8 +72,11 @@ QJsonArray grantSection(const std::map<QString, QJsonObject> &grants)
         QJsonArray list;
         for (const QString &holder : element.second)
             list.append(holder);
-        section.append(QJsonObject{
-            {u"role"_s, key.first}, {member + u's', list}, {u"scope"_s, element.first}});
+        QJsonObject entry{
+            {u"role"_s, std::get<0>(key)}, {member + u's', list}, {u"scope"_s, element.first}};
+        if (!std::get<2>(key).isEmpty())
+            entry.insert(u"until"_s, std::get<2>(key));
+        section.append(entry);
     }
     return section;
 }

@@ -2,6 +2,8 @@
 
 #include "cli/config_grants.h"
 #include "cli/workflow_roles.h"
+#include "shared/core/clock.h"
+#include "shared/core/timestamp_text.h"
 
 #include <algorithm>
 #include <map>
@@ -472,7 +474,37 @@ private:
                 fault(object, name, {}, noSuch(u"role"_s, role, m_roles.values()));
             checkProject(object, name, grant, u"scope"_s);
         }
-        compareNames(object, grantsByName(*current), after);
+        const ByName before = grantsByName(*current);
+        for (const auto &[name, grant] : after) {
+            const auto there = before.find(name);
+            planGrant(object, name, there == before.end() ? QJsonObject() : there->second, grant);
+        }
+    }
+
+    /// `before` is empty if the server has no such grant.
+    void planGrant(StepObject object, const QString &name, const QJsonObject &before,
+                   QJsonObject after)
+    {
+        const QString until = after.value("until"_L1).toString();
+        const QString current = before.value("until"_L1).toString();
+        const auto end = core::timestampFromText(until);
+        if (end && *end <= core::SystemClock().now()) {
+            if (!before.isEmpty())
+                m_steps.push_back(
+                    {.kind = StepKind::Delete, .object = object, .name = name, .before = before});
+        } else if (before.isEmpty()) {
+            if (!end)
+                after.remove(u"until"_s);
+            m_steps.push_back({.object = object, .name = name, .after = after});
+        } else if (until.isEmpty() && !current.isEmpty()) {
+            // After its end, this file would grant the role again, and for ever.
+            fault(
+                object, name, {},
+                u"This grant has an end on the server. Add “until: %1” to keep it, or “until: never”."_s
+                    .arg(current));
+        } else if (current != (end ? until : QString())) {
+            update(object, name, before, after);
+        }
     }
 
     /// For objects that are identified by their content. A changed one is a new one.

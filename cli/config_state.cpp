@@ -7,6 +7,7 @@
 #include "cli/workflow_roles.h"
 #include "shared/api/object_json.h"
 #include "shared/contract/routes.h"
+#include "shared/core/timestamp_text.h"
 #include "shared/core/wording.h"
 
 namespace sb::cli {
@@ -143,9 +144,19 @@ void ConfigState::checkIsNewEnough(const ConfigDocument &wanted) const
     const auto later = m_later.find(StepObject::Workflow);
     if (later == m_later.end())
         return;
+    QStringList unknown = later->second;
+    // These came with the same version, but answers do not always have them.
+    if (unknown.contains("remind_after_seconds"_L1)) {
+        unknown.append(u"emergency_role"_s);
+        for (const QJsonValue &grant : wanted.grants.value_or(QJsonArray())) {
+            if (core::timestampFromText(grant["until"_L1].toString()))
+                stop(u"This server is too old for “until” in grants. Upgrade it."_s,
+                     exit_codes::refused);
+        }
+    }
     for (const QJsonValue &workflow : wanted.workflows.value_or(QJsonArray())) {
         const QJsonObject said = withoutDefaults(StepObject::Workflow, workflow.toObject());
-        for (const QString &name : later->second) {
+        for (const QString &name : unknown) {
             if (said.contains(name))
                 stop(
                     u"This server is too old for %1 in the workflow %2. Upgrade it, or remove this key."_s
@@ -179,10 +190,15 @@ QJsonObject ConfigState::fromServer(StepObject object, QJsonObject given) const
         return picked(given, {"name"_L1, "owner_team_id"_L1, "status"_L1});
     case StepObject::Mapping:
         return mappingFrom(given);
-    case StepObject::Grant:
-        return {{u"role"_s, nameOf(StepObject::Role, given.value("role_id"_L1).toString())},
-                {u"user"_s, m_emails.value(given.value("user_id"_L1).toString())},
-                {u"scope"_s, named(given.value("scope"_L1).toObject())}};
+    case StepObject::Grant: {
+        QJsonObject grant{
+            {u"role"_s, nameOf(StepObject::Role, given.value("role_id"_L1).toString())},
+            {u"user"_s, m_emails.value(given.value("user_id"_L1).toString())},
+            {u"scope"_s, named(given.value("scope"_L1).toObject())}};
+        if (const auto end = core::timestampFromText(given.value("ends_at"_L1).toString()))
+            grant.insert(u"until"_s, QString::fromLatin1(core::toTextTs(*end)));
+        return grant;
+    }
     case StepObject::GroupRole:
         return {{u"role"_s, nameOf(StepObject::Role, given.value("role_id"_L1).toString())},
                 {u"group"_s, given.value("group_name"_L1)},
@@ -229,9 +245,14 @@ QJsonObject ConfigState::toServer(StepObject object, const QJsonObject &wanted) 
                     m_endpoints.value(wanted.value("endpoint"_L1).toString()));
         break;
     case StepObject::Grant:
-        return {{u"user_id"_s, m_users.value(wanted.value("user"_L1).toString())},
+        sent = {{u"user_id"_s, m_users.value(wanted.value("user"_L1).toString())},
                 {u"role_id"_s, idOf(StepObject::Role, wanted.value("role"_L1).toString())},
                 {u"scope"_s, withIds(wanted.value("scope"_L1).toObject())}};
+        if (const QString until = wanted.value("until"_L1).toString(); until == "never"_L1)
+            sent.insert(u"never_ends"_s, true);
+        else if (!until.isEmpty())
+            sent.insert(u"ends_at"_s, until);
+        break;
     case StepObject::GroupRole:
         return {{u"group_name"_s, wanted.value("group"_L1)},
                 {u"role_id"_s, idOf(StepObject::Role, wanted.value("role"_L1).toString())},

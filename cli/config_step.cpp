@@ -161,8 +161,12 @@ QStringList linesOf(const ConfigStep &step)
     if (step.kind == StepKind::Delete)
         return {step.object == StepObject::Project ? u"- "_s + what + u" (archived)"_s
                                                    : u"- "_s + what};
+    const QString until = step.after.value("until"_L1).toString();
+    if (step.object == StepObject::Grant && step.kind == StepKind::Update)
+        return {u"~ "_s + what, u"    until: %1 → %2"_s.arg(
+                                    step.before.value("until"_L1).toString(u"never"_s), until)};
     if (isContentItsName(step.object))
-        return {u"+ "_s + what};
+        return {u"+ "_s + what + (until.isEmpty() ? until : u" until "_s + until)};
     return step.kind == StepKind::Create ? QStringList{u"+ "_s + what} + linesOfNew(step)
                                          : QStringList{u"~ "_s + what} + linesOfChange(step);
 }

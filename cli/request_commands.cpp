@@ -48,8 +48,23 @@ int listRequests(Session &session, const Invocation &given)
     if (given.has(u"--running"_s))
         filters.emplace_back(names::runningAccess, u"true"_s);
     const bool isInbox = given.has(u"--inbox"_s);
+    const bool isToReview = given.has(u"--to-review"_s);
     if (isInbox)
         filters.emplace_back(names::mayDecide, u"true"_s);
+    if (isInbox || isToReview) {
+        // Servers up to version 0.2.0 have no reviews, and may refuse the parameters.
+        const auto probe = session.tryGet(contract::pathOf(routes::requests),
+                                          {{names::toReview, u"true"_s}, {names::limit, u"1"_s}});
+        const bool isOld =
+            probe ? !probe->value.toArray().isEmpty() && !probe->value[0][u"emergency"].isObject()
+                  : probe.error().status == 400;
+        if (isOld && isToReview)
+            stop(u"This server is too old for emergencies. Upgrade it."_s, exit_codes::refused);
+        if (!isOld && isInbox)
+            filters.emplace_back(names::withReviews, u"true"_s);
+        if (isToReview)
+            filters.emplace_back(names::toReview, u"true"_s);
+    }
     return showPage(session, given, contract::pathOf(routes::requests), filters,
                     isInbox ? inboxColumns() : requestListColumns(), requestForPeople);
 }
@@ -285,13 +300,15 @@ std::vector<Command> requestCommands()
     };
     return {
         {.words = {requestWord, u"list"_s},
-         .options = withPaging({{u"--inbox"_s, {}, u"Only requests that you can decide now"_s},
-                                {u"--running"_s, {}, u"Only requests whose access runs now"_s},
-                                {.name = u"--status"_s,
-                                 .valueName = u"STATUS"_s,
-                                 .help = u"Only requests with this status"_s,
-                                 .words = api::allWords<api::RequestStatus>()},
-                                {u"--type"_s, u"patch|read"_s, u"Only requests of this type"_s}}),
+         .options =
+             withPaging({{u"--inbox"_s, {}, u"Only requests that you can decide or review now"_s},
+                         {u"--to-review"_s, {}, u"Only emergencies whose review is open"_s},
+                         {u"--running"_s, {}, u"Only requests whose access runs now"_s},
+                         {.name = u"--status"_s,
+                          .valueName = u"STATUS"_s,
+                          .help = u"Only requests with this status"_s,
+                          .words = api::allWords<api::RequestStatus>()},
+                         {u"--type"_s, u"patch|read"_s, u"Only requests of this type"_s}}),
          .help = u"List requests that you may see, newest first"_s,
          .examples = {u"sbctl request list --inbox"_s, u"sbctl request list --status pending"_s},
          .run = listRequests},

@@ -150,6 +150,8 @@ std::vector<Column> requestColumns()
     return {{u"id"_s, u"id"_s},
             {u"type"_s, u"type"_s},
             {u"status"_s, u"status"_s},
+            {u"emergency"_s, u"emergency_text"_s, Shown::AtTerminal},
+            {u"review"_s, u"review_text"_s, Shown::AtTerminal},
             {u"not before"_s, u"not_before_text"_s, Shown::AtTerminal},
             {u"access"_s, u"access_text"_s, Shown::AtTerminal},
             {u"first request"_s, u"access_request_id"_s, Shown::AtTerminal},
@@ -199,7 +201,9 @@ std::vector<Column> requestColumns()
             {u"corrected by"_s, u"corrected_by_id"_s, Shown::InPipes},
             {u"access"_s, u"access_seconds"_s, Shown::InPipes},
             {u"access until"_s, u"access_ends_at"_s, Shown::InPipes},
-            {u"first request"_s, u"access_request_id"_s, Shown::InPipes}};
+            {u"first request"_s, u"access_request_id"_s, Shown::InPipes},
+            {u"emergency by"_s, u"emergency/user_email"_s, Shown::InPipes},
+            {u"reviewed by"_s, u"emergency/reviewer_email"_s, Shown::InPipes}};
 }
 
 /// Returns `“security” (Ana, Ben)`, or nothing.
@@ -242,6 +246,12 @@ void addCommonTexts(QJsonObject &request)
     // Lists keep this column longer than that of the environment.
     if (read.isProduction())
         request.insert(u"production_text"_s, u"production"_s);
+    if (read.emergency) {
+        request.insert(u"emergency_text"_s, api::emergencyText(*read.emergency));
+        request.insert(u"review_text"_s, api::reviewText(*read.emergency));
+    }
+    if (read.isToReview())
+        request.insert(u"to_review_text"_s, u"to review"_s);
     if (read.accessSeconds && api::hasRunningAccess(read, now))
         request.insert(u"status"_s, api::accessLeftText(read, now) + u" left"_s);
     else if (read.isReadyToReveal())
@@ -262,7 +272,9 @@ QJsonObject requestForPeople(QJsonObject request)
          {std::pair(u"may_decide"_s, u"approve"_s), std::pair(u"may_reject"_s, u"reject"_s),
           std::pair(u"may_cancel"_s, u"cancel"_s), std::pair(u"may_correct"_s, u"correct"_s),
           std::pair(u"may_comment"_s, u"comment"_s),
-          std::pair(u"may_end_access"_s, u"end-access"_s), std::pair(u"may_undo"_s, u"undo"_s)}) {
+          std::pair(u"may_end_access"_s, u"end-access"_s), std::pair(u"may_undo"_s, u"undo"_s),
+          std::pair(u"may_use_emergency"_s, u"emergency"_s),
+          std::pair(u"may_review"_s, u"review"_s)}) {
         if (request[member].toBool())
             actions.append(action);
     }
@@ -283,6 +295,7 @@ std::vector<Column> requestListColumns()
     return {{u"ID"_s, u"id"_s},
             {u"TYPE"_s, u"type_text|type"_s},
             {u"STATUS"_s, u"status"_s},
+            {u"EMERGENCY"_s, u"to_review_text"_s, Shown::AtTerminal},
             {u"STAGE"_s, u"production_text"_s, Shown::AtWideTerminal},
             {u"VALUES EXPIRE"_s, u"values_expire_at"_s, Shown::AtWideTerminal},
             {u"NOT BEFORE"_s, u"not_before"_s, Shown::AtWideTerminal},
@@ -299,7 +312,7 @@ std::vector<Column> requestListColumns()
 std::vector<Column> inboxColumns()
 {
     std::vector<Column> columns = requestListColumns();
-    // All of them are pending.
+    // All of them are pending, unless the next column marks them.
     columns[2].shown = Shown::InPipes;
     // A name alone does not tell who asks.
     const auto requester = std::find_if(columns.begin(), columns.end(), [](const Column &column) {
@@ -409,6 +422,14 @@ int showExplanation(Session &session, const QJsonValue &explanation)
             u"access_text"_s,
             api::accessLengthText(explanation[u"workflow"][u"max_access_seconds"].toInteger()));
         told.insert(u"votes_text"_s, ofText(explanation[u"votes"], u"approve", u"required"));
+        const QJsonValue workflow = explanation[u"workflow"];
+        told.insert(
+            u"emergency_text"_s,
+            api::emergencyRoleText(workflow[u"emergency_role_name"].toString(),
+                                   explanation[u"emergency_approvers"].toVariant().toStringList()));
+        if (const std::chrono::seconds time(workflow[u"remind_after_seconds"].toInteger());
+            time.count() > 0)
+            told.insert(u"reminder_text"_s, u"after "_s + durationText(time));
         told.insert(u"agents_text"_s, ofText(explanation[u"agents"], u"live", u"matching"));
     }
     const int shown = session.showObject(
@@ -425,6 +446,8 @@ int showExplanation(Session &session, const QJsonValue &explanation)
                {u"warnings"_s, u"warnings"_s, Shown::InPipes},
                {u"approvals"_s, u"votes_text"_s, Shown::AtTerminal},
                {u"longest access"_s, u"access_text"_s, Shown::AtTerminal},
+               {u"reminder"_s, u"reminder_text"_s, Shown::AtTerminal},
+               {u"in an emergency"_s, u"emergency_text"_s, Shown::AtTerminal},
                {u"agents online"_s, u"agents_text"_s, Shown::AtTerminal}});
     if (session.form() == OutputForm::Json)
         return shown;

@@ -15,6 +15,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString groupsMember = u"further_groups"_s;
+const QString emergencyMember = u"emergency_role_id"_s;
 
 const std::vector<MemberOption> &workflowMemberOptions()
 {
@@ -30,6 +31,12 @@ const std::vector<MemberOption> &workflowMemberOptions()
         {u"--further-group"_s, u"ROLE[=N]"_s,
          u"Another role from which N people must approve, by default 1; at most two groups, or none"_s,
          groupsMember, MemberForm::List},
+        {u"--remind-after"_s, u"DURATION"_s,
+         u"Time after which those who can still decide a request get a mail, such as 4h; 0 sends none"_s,
+         u"remind_after_seconds"_s, MemberForm::Seconds},
+        {u"--emergency-role"_s, u"ROLE"_s,
+         u"Role whose holders can approve in an emergency, without votes, or none for nobody"_s,
+         emergencyMember, MemberForm::Text, true},
         {u"--request-ttl"_s, u"DURATION"_s,
          u"Time that a request waits for approval, such as 14d or 2h"_s, u"request_ttl_seconds"_s,
          MemberForm::Seconds},
@@ -95,9 +102,18 @@ QJsonArray groupsFrom(Session &session, const QJsonArray &texts)
     return groups;
 }
 
+/// Ends the command if the server knows neither reminders nor emergencies.
+void checkKnowsAbsence(Session &session, const QString &option)
+{
+    const QJsonArray some = session.get(contract::pathOf(workflowRoutes.all)).value.toArray();
+    if (!some.isEmpty() && !some.first().toObject().contains(u"remind_after_seconds"_s))
+        stop(u"This server is too old for %1. Upgrade it."_s.arg(option), exit_codes::refused);
+}
+
 /// Applies the options to the object. Replaces the names of roles by their ids.
 QJsonObject workflowFrom(Session &session, QJsonObject object, const Invocation &given)
 {
+    const bool hadEmergencyRole = object.contains(emergencyMember);
     orStop(setMembers(object, workflowMemberOptions(), given));
     if (given.has(u"--max-access"_s))
         requireMember(session, u"max_access_seconds"_s, u"--max-access"_s);
@@ -109,7 +125,12 @@ QJsonObject workflowFrom(Session &session, QJsonObject object, const Invocation 
             object.insert(set.member, groupsFrom(session, value.toArray()));
         else if (set.member.endsWith("_role_id"_L1))
             object.insert(set.member, lookUpId(session, roleRoutes, value.toString()));
+        if (set.member == emergencyMember || set.member == "remind_after_seconds"_L1)
+            checkKnowsAbsence(session, set.option);
     }
+    // Without the member, the server would keep the role.
+    if (hadEmergencyRole && !object.contains(emergencyMember))
+        object.insert(emergencyMember, QUuid().toString(QUuid::WithoutBraces));
     return object;
 }
 

@@ -48,6 +48,11 @@ std::optional<DesktopNotice> noticeOf(const api::AccessRequest &request, const Q
             placeOf(request) + u'\n' + tr("Expires %1").arg(relativeText(request.expiresAt));
         return notice;
     }
+    if (request.mayReview.value_or(false) && request.emergency) {
+        notice.title = tr("%1 approved in an emergency").arg(plain(request.emergency->userName));
+        notice.text = placeOf(request) + u'\n' + tr("It needs a review");
+        return notice;
+    }
     if (request.requesterId != user)
         return {};
     static const QHash<RequestStatus, QString> titles{
@@ -140,11 +145,13 @@ void Notifier::judge(const api::AccessRequest &request)
             m_told.insert(request.id, request.status.text());
     }
     const auto notice = noticeOf(request, m_session.user().id);
-    if (!notice || m_told.value(request.id) == request.status.text())
+    // An emergency is told once, whatever becomes of its request.
+    const QString state = request.mayReview.value_or(false) ? u"review"_s : request.status.text();
+    if (!notice || m_told.value(request.id) == state)
         return;
     if (m_told.size() >= mostTold)
         m_told.clear();
-    m_told.insert(request.id, request.status.text());
+    m_told.insert(request.id, state);
     Q_EMIT told(*notice);
 }
 

@@ -3,6 +3,7 @@
 #include "console/look/text_style.h"
 #include "console/look/tr.h"
 #include "shared/api/access_text.h"
+#include "shared/api/emergency.h"
 
 namespace sb::console {
 
@@ -47,6 +48,13 @@ QString ruleText(const api::Explanation &explanation)
                                        ? tr("Requesters may approve their own requests.")
                                        : tr("Requesters cannot approve their own requests."),
                                    access);
+}
+
+QString emergencyApproversText(const api::Explanation &explanation)
+{
+    return api::emergencyRoleText(
+        explanation.workflow.value_or(api::AppliedWorkflow()).emergencyRoleName,
+        explanation.emergencyApprovers);
 }
 
 QString agentsText(const api::AgentCount &agents)

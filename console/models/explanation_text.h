@@ -12,5 +12,7 @@ namespace sb::console {
 [[nodiscard]] QString agentsText(const api::AgentCount &agents);
 /// Returns e.g. `Ann (admin), Abe (approver)`, or `nobody`.
 [[nodiscard]] QString approversText(const api::Explanation &explanation);
+/// Says who can approve in an emergency. Empty if the workflow has no role for that.
+[[nodiscard]] QString emergencyApproversText(const api::Explanation &explanation);
 
 } // namespace sb::console

@@ -198,6 +198,8 @@ std::vector<Column<AccessRequest>> howColumns()
          .title = tr("Approvals"),
          .text =
              [](const AccessRequest &row) {
+                 if (row.emergency)
+                     return row.isToReview() ? tr("To review") : tr("Emergency");
                  const QString given =
                      tr("%1 of %2").arg(row.approveCount).arg(row.requiredApprovals);
                  return row.quorum && !row.quorum->waitsFor.isEmpty()
@@ -206,7 +208,9 @@ std::vector<Column<AccessRequest>> howColumns()
              },
          .width = 92,
          .less = [](const AccessRequest &left,
-                    const AccessRequest &right) { return left.approveCount < right.approveCount; }},
+                    const AccessRequest &right) { return left.approveCount < right.approveCount; },
+         .tone =
+             [](const AccessRequest &row) { return row.isToReview() ? Tone::Bad : Tone::Neutral; }},
         expiry,
         textColumn(u"not_before"_s, tr("Not before"), 160,
                    [](const AccessRequest &row) {

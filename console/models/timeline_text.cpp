@@ -1,6 +1,7 @@
 #include "console/models/timeline_text.h"
 
 #include "console/look/moment_text.h"
+#include "console/look/text_style.h"
 #include "console/look/tr.h"
 #include "console/models/decision_text.h"
 #include "console/models/request_columns.h"
@@ -36,6 +37,8 @@ const QMap<QString, ActionText> &actions()
         {u"request.comment"_s, {"%1 commented", "info", Tone::Info}},
         {u"request.reveal_again"_s, {"%1 asked for a further look", "reveal", Tone::Info}},
         {u"request.end_access"_s, {"%1 ended the access", "cancel"}},
+        {u"request.emergency"_s, {"%1 approved in an emergency", "warning", Tone::Warning}},
+        {u"request.review"_s, {"%1 closed the review", "done", Tone::Good}},
         {u"request.expire"_s, {"The request expired", "clock", Tone::Warning}},
         {u"job.enqueue"_s, {"Queued for an agent", "job"}},
         {u"job.claim"_s, {"%1 started the job", "agents"}},
@@ -112,6 +115,10 @@ QString detailOf(const api::TimelineEvent &event, const api::AccessRequest &requ
                  inQuotes(voteText(event, request))};
     else if (event.type == "request.reject"_L1)
         parts = {inQuotes(voteText(event, request))};
+    else if (event.type == "request.emergency"_L1 && request.emergency)
+        parts = {inQuotes(request.emergency->reason)};
+    else if (event.type == "request.review"_L1 && request.emergency)
+        parts = {inQuotes(request.emergency->reviewComment)};
     else if (event.type == "job.complete"_L1)
         parts = {text("job_status"_L1) == "failed"_L1 ? request.failureReason : text("note"_L1)};
     else if (event.type.startsWith("job."_L1))
@@ -201,6 +208,8 @@ QString outcomeText(const api::AccessRequest &request)
         text = tr("Expired. An agent has taken the values, but reported no result.");
     else if (request.status == api::RequestStatus::Expired)
         text = tr("Expired. It was approved, but no agent executed it in time.");
+    else if (request.emergency)
+        text = tr("Approved in an emergency by %1.").arg(oneLine(request.emergency->userName));
     else
         text = names.isEmpty() ? tr("Approved.") : tr("Approved by %1.").arg(names);
     if (request.status == api::RequestStatus::Approved)

@@ -103,12 +103,26 @@ void InboxPage::decideAlike(api::Decision decision)
 void InboxPage::clear()
 {
     RequestListPage::clear();
+    m_asksForReviews = true;
     Q_EMIT countChanged(0);
 }
 
 client::RequestFilter InboxPage::filter() const
 {
-    return {.mayDecide = true};
+    return {.mayDecide = true, .withReviews = m_asksForReviews};
+}
+
+void InboxPage::fetch(const client::PageRequest &page)
+{
+    QObject *context = callContext();
+    const auto take = receiving(model(), &api::AccessRequest::isToReview);
+    session().requests().list(
+        filter(), page, context,
+        [this, page, take](client::Answer<client::Page<api::AccessRequest>> answer) {
+            if (!answer && answer.error().status == 400 && std::exchange(m_asksForReviews, false))
+                return fetch(page);
+            take(std::move(answer));
+        });
 }
 
 void InboxPage::received()

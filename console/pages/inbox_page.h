@@ -1,4 +1,4 @@
-// Requests that the user may decide now.
+// Requests that the user may decide now, and emergencies that they may review.
 #pragma once
 
 #include "console/pages/request_list_page.h"
@@ -20,6 +20,7 @@ public:
 
 protected:
     [[nodiscard]] client::RequestFilter filter() const override;
+    void fetch(const client::PageRequest &page) override;
     void received() override;
     /// Selects the next request.
     void decided(const api::AccessRequest &request) override;
@@ -43,6 +44,8 @@ private:
     /// The request that was selected last, and its row on the screen.
     QString m_selected;
     int m_place = 0;
+    /// False once the server has refused that, because it is too old for emergencies.
+    bool m_asksForReviews = true;
     CallSlot m_gone{this};
     QTimer m_counting{this};
     QPushButton *m_rejectAlike = nullptr;

@@ -92,6 +92,7 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
                             u"cancel"_s, u"withdraw"_s, {}, this)),
       m_again(makeAction(tr("Re&quest again…"), tr("Opens a new request for the same secret"),
                          u"submit"_s, u"again"_s, {}, this)),
+      m_emergency(makeAction(tr("Emer&gency…"), {}, u"warning"_s, u"emergency"_s, {}, this)),
       m_reveal(makeAction(tr("&Reveal values…"),
                           tr("Lists the values. You can see each one once (Enter in the list)"),
                           u"reveal"_s, u"reveal"_s, u"primary"_s, this)),
@@ -147,6 +148,8 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
     connect(m_reject, &QPushButton::clicked, this, &RequestDetail::reject);
     connect(m_withdraw, &QPushButton::clicked, this, [this] { Q_EMIT withdrawWanted(m_request); });
     connect(m_again, &QPushButton::clicked, this, [this] { Q_EMIT againWanted(m_request); });
+    connect(m_emergency, &QPushButton::clicked, this,
+            [this] { Q_EMIT emergencyWanted(m_request); });
     connect(m_reveal, &QPushButton::clicked, this, &RequestDetail::reveal);
     connect(&m_session, &Session::reachabilityChanged, this, &RequestDetail::render);
     m_settling.setSingleShot(true);
@@ -233,7 +236,8 @@ void RequestDetail::makeHead()
     m_history->setObjectName(u"history"_s);
     applyRole(*m_history, TextRole::Body);
     head->addWidget(m_deadline);
-    for (QPushButton *button : {m_withdraw, m_undo, m_again, m_reveal, m_reject, m_approve})
+    for (QPushButton *button :
+         {m_withdraw, m_undo, m_again, m_emergency, m_reveal, m_reject, m_approve})
         head->addWidget(button);
     static_cast<QVBoxLayout *>(layout())->addLayout(head);
 }
@@ -313,6 +317,7 @@ void RequestDetail::show(const api::AccessRequest &request)
         m_request.mayRevealAgain = fetched.mayRevealAgain;
         m_request.mayEndAccess = fetched.mayEndAccess;
         m_request.mayUndo = fetched.mayUndo;
+        m_request.mayUseEmergency = fetched.mayUseEmergency;
         m_request.whatToCheck = std::move(fetched.whatToCheck);
         m_request.note = std::move(fetched.note);
         m_request.history = std::move(fetched.history);
@@ -450,6 +455,19 @@ void RequestDetail::renderTalk()
     m_comments->follow(m_request);
 }
 
+void RequestDetail::renderEmergency()
+{
+    const bool mayReview = m_request.mayReview.value_or(false);
+    m_emergency->setVisible(mayReview ||
+                            (m_request.isPending() && m_request.mayUseEmergency.value_or(false)));
+    m_emergency->setEnabled(m_session.isSignedIn() && !m_session.offlineSince() &&
+                            !m_settling.isActive());
+    m_emergency->setText(mayReview ? tr("Re&view…") : tr("Emer&gency…"));
+    m_emergency->setToolTip(
+        mayReview ? tr("Closes the review of this emergency with your comment")
+                  : tr("Approves the request without votes. An approver must review it later"));
+}
+
 void RequestDetail::render()
 {
     const bool isShown = !m_request.requesterId.isNull();
@@ -458,6 +476,7 @@ void RequestDetail::render()
     renderHead();
     renderTalk();
     m_access->follow(m_request);
+    renderEmergency();
     const bool mayDecide = m_request.isPending() && m_request.mayDecide;
     m_approve->setVisible(mayDecide);
     m_reject->setVisible(mayDecide || m_request.mayReject.value_or(false));
@@ -552,6 +571,10 @@ void RequestDetail::renderFacts()
     // Warnings come first, because the last lines are below the edge of a small window.
     std::vector<Fact> decision{{tr("Warnings"), warnings.join(u'\n')},
                                {tr("Approvals"), votesText(m_request)}};
+    if (m_request.emergency)
+        decision.insert(decision.begin(),
+                        {{tr("Emergency"), api::emergencyText(*m_request.emergency)},
+                         {tr("Review"), api::reviewText(*m_request.emergency)}});
     if (m_request.quorum)
         decision.push_back(
             {tr("Groups"), api::groupLines(*m_request.quorum, m_request.isPending()).join(u'\n')});
@@ -559,6 +582,8 @@ void RequestDetail::renderFacts()
     if (m_explanation && !isFinished(m_request)) {
         if (m_request.isPending() && !m_request.quorum)
             decision.push_back({tr("Can approve"), approversText(*m_explanation)});
+        if (m_request.isPending())
+            decision.push_back({tr("In an emergency"), emergencyApproversText(*m_explanation)});
         decision.push_back({tr("Agents"), agentsText(m_explanation->agents)});
     }
     m_decision->show(decision);

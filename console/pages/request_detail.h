@@ -70,6 +70,8 @@ Q_SIGNALS:
     void withdrawWanted(const sb::api::AccessRequest &request);
     void revealWanted(const sb::api::AccessRequest &request);
     void commentWanted(const sb::api::AccessRequest &request);
+    /// The user wants to approve in an emergency, or to close the review of one.
+    void emergencyWanted(const sb::api::AccessRequest &request);
     /// The user wants to see the correction of this request, or the request that it corrects.
     void otherWanted(const QUuid &id);
     /// The user wants a new request like this one, which replaces it if it is still open.
@@ -90,6 +92,7 @@ private:
     void renderHead();
     /// Shows the named time, the comments and the link to a correction.
     void renderTalk();
+    void renderEmergency();
     /// Shows how the request has ended, and offers the next step.
     void renderOutcome();
     /// Updates relative times, and what depends on the time.
@@ -117,6 +120,7 @@ private:
     CountdownLabel *m_deadline;
     QPushButton *m_withdraw;
     QPushButton *m_again;
+    QPushButton *m_emergency;
     QPushButton *m_reveal;
     QPushButton *m_reject;
     QPushButton *m_approve;

@@ -2,6 +2,7 @@
 
 #include "console/dialogs/comment_dialog.h"
 #include "console/dialogs/confirm_dialog.h"
+#include "console/dialogs/emergency_dialog.h"
 #include "console/look/icon.h"
 #include "console/look/text_style.h"
 #include "console/look/tr.h"
@@ -68,6 +69,7 @@ RequestListPage::RequestListPage(const PageInfo &info, const PageContext &contex
         openUndo(new UndoDialog(session(), request, UndoDialog::Start::FromChange, window()));
     });
     connect(m_detail, &RequestDetail::commentWanted, this, &RequestListPage::comment);
+    connect(m_detail, &RequestDetail::emergencyWanted, this, &RequestListPage::openEmergency);
     connect(m_detail, &RequestDetail::otherWanted, this,
             [this](const QUuid &id) { open(core::toText(id)); });
     connect(&m_names, &NameDirectory::changed, this, [this] {
@@ -308,6 +310,23 @@ void RequestListPage::showSent(const api::AccessRequest &request)
     tellAndFollow(request, submissionNotice(request));
     takeFocus();
     reload();
+}
+
+void RequestListPage::openEmergency(const api::AccessRequest &request)
+{
+    auto *dialog = new EmergencyDialog(session(), request, window());
+    connect(dialog, &QDialog::accepted, this, [this, request] {
+        if (!request.emergency)
+            return m_watch.follow(request);
+        decided(request);
+        tell({.text = tr("The review is closed."), .tone = Tone::Good});
+    });
+    // The call may have succeeded even if its reply was lost.
+    connect(dialog, &QDialog::finished, this, [this] {
+        reload();
+        m_detail->refresh();
+    });
+    openDecision(dialog);
 }
 
 void RequestListPage::comment(const api::AccessRequest &request)

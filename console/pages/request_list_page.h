@@ -72,6 +72,7 @@ private:
     void showSent(const api::AccessRequest &request);
     void showSentSeveral(const std::vector<api::AccessRequest> &requests);
     void comment(const api::AccessRequest &request);
+    void openEmergency(const api::AccessRequest &request);
     void decide(const api::AccessRequest &request, DecideRequestDialog::Decision decision);
     void withdraw(const api::AccessRequest &request);
     void reveal(const api::AccessRequest &request);

@@ -3,6 +3,7 @@
 #include "console/dialogs/record_form.h"
 #include "console/models/columns.h"
 #include "console/records/records.h"
+#include "shared/api/grant_end.h"
 
 namespace sb::console {
 
@@ -52,7 +53,9 @@ std::vector<Column<UserRole>> userRoleColumns(const NameOf &nameOf)
                                 .text = [=](const UserRole &row) { return nameOf(row.userId); },
                                 .width = 240,
                                 .isName = true};
-    return withGrantColumns(user, &UserRole::grantedBy, &UserRole::grantedAt, nameOf);
+    auto columns = withGrantColumns(user, &UserRole::grantedBy, &UserRole::grantedAt, nameOf);
+    columns.insert(columns.begin() + 3, timeColumn(u"ends"_s, tr("Ends"), 104, &UserRole::endsAt));
+    return columns;
 }
 
 std::vector<Column<GroupRole>> groupRoleColumns(const NameOf &nameOf)
@@ -69,6 +72,7 @@ std::vector<Fact> userRoleFacts(const UserRole &grant, const NameOf &nameOf)
     return {{tr("User"), nameOf(grant.userId)},
             {tr("Role"), nameOf(grant.roleId)},
             {tr("Scope"), bounds.isEmpty() ? tr("everywhere") : bounds.join(u'\n')},
+            {tr("Until"), grant.endsAt ? api::grantEndText(*grant.endsAt) : QString()},
             {tr("Granted by"), granterText(grant.grantedBy, nameOf)},
             {tr("Granted"), exactText(grant.grantedAt)}};
 }
@@ -100,6 +104,59 @@ Confirmation revocation(const GroupRole &role, const NameOf &nameOf)
                    "user or from another group stay.")
                     .arg(oneLine(role.group), oneLine(nameOf(role.roleId))),
             .action = tr("&Revoke role")};
+}
+
+void addGrantEnd(RecordForm<UserRole> &form, const FieldText &text)
+{
+    auto *line = new QLineEdit(&form);
+    line->setPlaceholderText(text.placeholder);
+    const auto isNever = [=] {
+        return line->text().trimmed().compare(tr("never"), Qt::CaseInsensitive) == 0;
+    };
+    const auto typed = [=] {
+        return api::grantEndFromText(line->text(),
+                                     QDateTime::fromSecsSinceEpoch(currentTime().seconds()));
+    };
+    form.add(u"ends_at"_s, tr("Un&til"), line, &QLineEdit::textChanged, text,
+             {.read =
+                  [=](UserRole &grant) {
+                      const auto end = typed();
+                      grant.endsAt = end ? std::optional(*end) : std::nullopt;
+                      grant.neverEnds = isNever() ? std::optional(true) : std::nullopt;
+                  },
+              .tell = [=](const UserRole &) { return line->text().trimmed(); },
+              .problem =
+                  [=] {
+                      const auto end = typed();
+                      return end || isNever() || line->text().trimmed().isEmpty()
+                                 ? QString()
+                                 : end.error().message;
+                  }});
+}
+
+QString grantEndEffect(const UserRole &grant)
+{
+    return grant.endsAt      ? tr("The role lasts until %1.").arg(api::grantEndText(*grant.endsAt))
+           : grant.neverEnds ? tr("The role has no end.")
+                             : QString();
+}
+
+QDialog *changeGrantEnd(Session &session, const UserRole &grant, const NameOf &nameOf,
+                        QWidget *parent)
+{
+    // Granting again moves the end.
+    auto *form = new RecordForm<UserRole>(
+        u"grantEndDialog"_s,
+        tr("Set the end of “%1” for %2")
+            .arg(oneLine(nameOf(grant.roleId)), oneLine(nameOf(grant.userId))),
+        tr("&Set end"), {.userId = grant.userId, .roleId = grant.roleId, .scope = grant.scope},
+        parent);
+    addGrantEnd(*form, {.tip = tr("The last day, a time or a duration, by your clock"),
+                        .placeholder = tr("2027-01-10, 14d or never"),
+                        .whenEmpty = tr("Enter the last day, or “never”.")});
+    form->tellEffect([](const UserRole &typed) { return RuleEffect{grantEndEffect(typed)}; });
+    return form->start(520,
+                       {.create = callOf(session, &BrokerApis::roles, &client::RoleApi::grant)});
 }
 
 } // namespace
@@ -153,7 +210,17 @@ Record<UserRole> userRoles(Session &session, NameDirectory &names)
                              return grantRole(session, names, {}, {}, parent);
                          },
                      .notice = always(tr("The role was granted."))},
-        .actions = {{.name = u"revokeGrant"_s,
+        .actions = {{.name = u"setGrantEnd"_s,
+                     .text = tr("Set &end…"),
+                     .what = tr("Moves or removes the end of this role"),
+                     .icon = u"clock"_s,
+                     .dialog =
+                         [=, &session](const UserRole &grant, QWidget *parent) {
+                             return changeGrantEnd(session, grant, nameOf, parent);
+                         },
+                     .notice = always(tr("The end was set.")),
+                     .isPossible = [](const UserRole &grant) { return !grant.fromGroup; }},
+                    {.name = u"revokeGrant"_s,
                      .text = tr("&Revoke role…"),
                      .what = tr("The user loses the permissions at once"),
                      .question = [=](const UserRole &grant) { return revocation(grant, nameOf); },
@@ -226,10 +293,15 @@ QDialog *grantRole(Session &session, NameDirectory &names, const NameDirectory::
                               .placeholder = tr("Role name"),
                               .whenEmpty = tr("No role has this name. Choose one from the list.")});
     form->bounds(u"scope"_s, tr("S&cope"), &UserRole::scope, BoundsEditor::scopeKeys(), names);
+    addGrantEnd(*form,
+                {.tip = tr("The last day, a time or a duration, by your clock"),
+                 .placeholder = tr("Optional: 2027-01-10 or 14d. Leave empty to set no end")});
     form->tellEffect([&names, user](const UserRole &typed) {
         const QString who = typed.userId == user.first ? user.second : names.nameOf(typed.userId);
-        return grantEffect(who.isEmpty() ? tr("The user") : oneLine(who), names.role(typed.roleId),
-                           typed.scope, std::cref(names));
+        RuleEffect effect = grantEffect(who.isEmpty() ? tr("The user") : oneLine(who),
+                                        names.role(typed.roleId), typed.scope, std::cref(names));
+        effect.text = QString(effect.text + u' ' + grantEndEffect(typed)).trimmed();
+        return effect;
     });
     names.refresh(Kind::Users);
     names.refresh(Kind::Roles);
@@ -249,6 +321,8 @@ QUuid roleWithTooFew(const api::Workflow &workflow, const NameDirectory &names)
             names.holdersOf(group.roleId).value_or(group.minApprovers) < group.minApprovers)
             return group.roleId;
     }
+    if (workflow.emergencyRoleId && names.holdersOf(*workflow.emergencyRoleId) == 0)
+        return *workflow.emergencyRoleId;
     return {};
 }
 

@@ -85,6 +85,8 @@ std::vector<Fact> workflowFacts(const Workflow &workflow, const NameDirectory &n
                   durationText(workflow.wrapTtlClaimedSeconds))},
         {tr("Reveal within"),
          tr("%1 after an agent has read the values").arg(durationText(api::revealTtlOf(workflow)))},
+        {tr("Reminds after"),
+         workflow.remindAfterSeconds > 0 ? durationText(workflow.remindAfterSeconds) : QString()},
         {tr("Notifies"), channelsText(workflow.notificationChannels)},
         {tr("Changed"), exactText(workflow.updatedAt)}};
 }
@@ -210,6 +212,41 @@ void addGroup(RecordForm<Workflow> &form, NameDirectory &names, std::size_t at,
                   }})
         ->setObjectName(u"groupNumber%1"_s.arg(at));
     form.onlyIf(exists);
+}
+
+/// A value that sbctl has set is offered, too.
+Choices reminderTimes(const QVariant &chosen)
+{
+    Choices choices;
+    for (const qint64 seconds :
+         std::set<qint64>{0, 900, 3'600, 14'400, 86'400, 259'200, chosen.toLongLong()})
+        choices.emplace_back(seconds == 0 ? tr("Never") : tr("After %1").arg(durationText(seconds)),
+                             seconds);
+    return choices;
+}
+
+/// Adds what helps when no approver is there.
+void addAbsence(RecordForm<Workflow> &form, NameDirectory &names)
+{
+    // An older server would refuse both. They came with the same version as groups.
+    const auto isOfUse = [&names](const Workflow &each) {
+        return each.minApprovers > 0 && !isServerTooOldForGroups(names);
+    };
+    form.choice(u"remind_after_seconds"_s, tr("Remind &by mail"),
+                {[](const Workflow &each) { return QVariant(qint64{each.remindAfterSeconds}); },
+                 [](Workflow &each, const QVariant &seconds) {
+                     each.remindAfterSeconds = seconds.toLongLong();
+                 }},
+                reminderTimes,
+                {.tip = tr("Each approver gets one mail with everything that waits for them")});
+    form.onlyIf(isOfUse);
+    form.reference(
+        u"emergency_role_id"_s, tr("Emer&gency role"), &Workflow::emergencyRoleId, names,
+        Kind::Roles,
+        {.tip = tr(
+             "Users with this role can approve without votes. An approver must review it later")},
+        tr("Nobody"));
+    form.onlyIf(isOfUse);
 }
 
 void addTimeLimits(RecordForm<Workflow> &form)
@@ -343,7 +380,9 @@ FormDialog *editWorkflow(Session &session, NameDirectory &names, const Workflow 
     addChannels(*form);
     form->check(u"enabled"_s, tr("Stat&us"), tr("Enabled"), &Workflow::enabled,
                 {.name = tr("Enabled")});
-    form->fold(tr("Shows the time limits, and whether this is the default workflow"));
+    form->fold(
+        tr("Shows reminders, emergencies, time limits, and whether this is the default workflow"));
+    addAbsence(*form, names);
     addTimeLimits(*form);
     addLongestAccess(*form, names);
     form->check(u"is_default"_s, tr("&Default"), tr("Use for requests that no policy matches"),

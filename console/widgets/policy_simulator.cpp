@@ -159,6 +159,7 @@ void PolicySimulator::show(const api::Explanation &explanation)
     m_facts->show(
         {{tr("Warnings"), explanation.quorum.value_or(api::Quorum()).warning},
          {explanation.quorum ? tr("Groups") : tr("Can approve"), approversText(explanation)},
+         {tr("In an emergency"), emergencyApproversText(explanation)},
          {tr("Agents"), agentsText(explanation.agents)}});
     scrollToResult();
 }

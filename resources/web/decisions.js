@@ -4,7 +4,8 @@ import {get, isProblem, poster} from './api.js';
 import {changeText, markedKeys} from './change_text.js';
 import {h, say} from './dom.js';
 import {Slip, ask, field} from './forms.js';
-import {actionText, approvalEffect, isOwn, isProduction, laterTag, productionTag, progressText, requesterName, secretText} from './request_text.js';
+import {actionText, approvalEffect, executionText, isOwn, isProduction, laterTag, productionTag, progressText,
+  requesterName, secretText} from './request_text.js';
 import {me} from './session.js';
 
 /** @param {AccessRequest} request */
@@ -86,5 +87,28 @@ export async function addComment(request) {
   await confirm(request, {title: 'Comment on this request', submit: 'Add comment', fields: [field('Comment', text, hint)]}, (post) => {
     if (!text.value.trim()) throw new Slip(text, 'Enter a comment.');
     return post('comments', {text: text.value.trim()});
+  });
+}
+
+const noValue = 'Everyone who can see the request reads it. Do not put a value here.';
+
+/** @param {AccessRequest} request */
+export function approveInEmergency(request) {
+  const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000, required: true});
+  const effect = h('p', {class: 'note bad'}, `${executionText(request)} All approvers are told, and one of them must review what you have done.`);
+  const fields = [effect, field('Reason', reason, noValue)];
+  return confirm(request, {title: 'Approve in an emergency?', submit: 'Approve without votes', isDangerous: true, fields}, (post) => {
+    if (!reason.value.trim()) throw new Slip(reason, 'Enter why this cannot wait.');
+    return post('emergency', {reason: reason.value.trim()});
+  });
+}
+
+/** @param {AccessRequest} request */
+export function closeReview(request) {
+  const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000, required: true});
+  const fields = [h('p', {}, 'The review ends for all approvers. Nothing is undone.'), field('Comment', comment, noValue)];
+  return confirm(request, {title: 'Close the review of this emergency?', submit: 'Close review', fields}, (post) => {
+    if (!comment.value.trim()) throw new Slip(comment, 'Enter what you have found.');
+    return post('review', {comment: comment.value.trim()});
   });
 }

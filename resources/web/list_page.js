@@ -5,7 +5,7 @@ import {get, isProblem} from './api.js';
 import {markedKeys} from './change_text.js';
 import {button, h, heading, part, say, update} from './dom.js';
 import {faultLine, runner} from './forms.js';
-import {actionText, isOpen, isOwn, isReadyToReveal, laterTag, productionTag, requesterName, secretText, statusTag} from './request_text.js';
+import {actionText, emergencyTag, isOpen, isOwn, isReadyToReveal, laterTag, productionTag, requesterName, secretText, statusTag} from './request_text.js';
 import {addressOf, reloadData, setTitle} from './router.js';
 import {me} from './session.js';
 import {ago, timeLeft} from './time.js';
@@ -36,7 +36,7 @@ const kept = {
  */
 export async function loadWaiting() {
   /** @type {AccessRequest[]} */
-  const requests = await get('requests', {may_decide: 'true', limit: String(longestList)});
+  const requests = await get('requests', {may_decide: 'true', with_reviews: 'true', limit: String(longestList)});
   kept.waiting = requests.reverse();
   return kept.waiting;
 }
@@ -83,7 +83,7 @@ function row(request, withStatus) {
   const who = !isOwn(request) && personText(request.requester_name, request.requester_email);
   return h('li', {}, h('a', {'class': 'row', 'href': addressOf(`requests/${request.id}`), 'data-key': request.id},
     h('span', {class: 'what'}, h('strong', {}, secretText(request)), ' ', productionTag(request), ' ', withStatus && statusTag(request), ' ',
-      laterTag(request), accessTag(request)),
+      laterTag(request), accessTag(request), ' ', emergencyTag(request)),
     h('span', {class: 'keys'}, actionText(request), keys && ': ', keys && h('code', {}, keys)),
     who && h('span', {class: 'who'}, who),
     request.justification && h('span', {class: 'why', dir: 'auto'}, request.justification),

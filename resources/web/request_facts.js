@@ -64,6 +64,19 @@ function groupItem(group, isPending) {
     h('span', {class: 'hint'}, !group.is_open ? 'Complete' : isPending ? open : 'Not complete'));
 }
 
+/** @param {Emergency} emergency */
+function emergencyItems(emergency) {
+  const reviewers = (emergency.reviewers ?? []).map(nameText).join(', ');
+  return h('ul', {'class': 'votes', 'aria-label': 'Emergency'},
+    h('li', {class: 'bad'}, h('span', {}, personText(emergency.user_name, emergency.user_email)),
+      h('span', {class: 'hint'}, `Approved in an emergency ${ago(emergency.created_at)}`), h('span', {class: 'prose', dir: 'auto'}, emergency.reason)),
+    emergency.reviewed_at
+      ? h('li', {class: 'good'}, h('span', {}, personText(emergency.reviewer_name, emergency.reviewer_email)),
+        h('span', {class: 'hint'}, `Closed the review ${ago(emergency.reviewed_at)}`), h('span', {class: 'prose', dir: 'auto'}, emergency.review_comment))
+      : h('li', {class: 'muted'}, h('span', {}, 'The review is open'), h('span', {class: 'hint'},
+        reviewers ? `Can close it: ${reviewers}` : 'Nobody can close it. Ask an administrator to make another person an approver of this request.')));
+}
+
 /**
  * @param {AccessRequest} request
  * @param {string[]} approvers The names of those who can still approve.
@@ -73,6 +86,7 @@ export function votes(request, approvers) {
   const more = approvers.length > 8 ? ' and others' : '';
   return [
     h('h2', {}, request.required_approvals > 0 ? `Approvals: ${request.approve_count} of ${request.required_approvals}` : 'No approval needed'),
+    request.emergency && emergencyItems(request.emergency),
     request.quorum && h('ul', {'class': 'votes', 'aria-label': 'Groups'},
       ...request.quorum.groups.map((group) => groupItem(group, request.status === 'pending'))),
     given.length > 0 && h('ul', {class: 'votes'}, ...given.map(voteItem)),

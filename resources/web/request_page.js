@@ -2,7 +2,7 @@
 import {accessLeft, accessTag} from './access.js';
 import {get, isProblem, poster} from './api.js';
 import {copy} from './clipboard.js';
-import {addComment, approve, endAccess, reject, withdraw} from './decisions.js';
+import {addComment, approve, approveInEmergency, closeReview, endAccess, reject, withdraw} from './decisions.js';
 import {button, fill, h, heading, say, update} from './dom.js';
 import {draftOf, openForm} from './drafts.js';
 import {faultLine, messageOf, runner} from './forms.js';
@@ -10,7 +10,7 @@ import {loadWaiting} from './list_page.js';
 import {follow, seen} from './notices.js';
 import {projectName} from './project_names.js';
 import {comments, facts, votes} from './request_facts.js';
-import {historyText, isOpen, isOwn, laterTag, missedTimeText, productionTag, progressText, secretText, statusTag, toneOf, warningText} from './request_text.js';
+import {emergencyTag, historyText, isOpen, isOwn, laterTag, missedTimeText, productionTag, progressText, secretText, statusTag, toneOf, warningText} from './request_text.js';
 import {revealedValues} from './reveal.js';
 import {addressOf, navigate, reloadData, setTitle} from './router.js';
 import {me} from './session.js';
@@ -82,11 +82,11 @@ export function requestPage(id) {
   async function decide(decision) {
     const decided = await decision(request);
     if (decided) {
-      hasVoted = decision !== withdraw;
-      follow(decided);
+      hasVoted = decision !== withdraw && decision !== approveInEmergency;
+      if (decision !== closeReview) follow(decided);
       // Until the details have arrived, no button offers the same decision again.
       ++lastLoad;
-      request = {...decided, may_decide: false, may_cancel: false, may_reject: false, may_correct: false};
+      request = {...decided, may_decide: false, may_cancel: false, may_reject: false, may_correct: false, may_use_emergency: false};
       drawState();
     }
     reloadData();
@@ -108,7 +108,7 @@ export function requestPage(id) {
   function drawState() {
     const onward = h('a', {'class': 'button primary', 'data-key': 'onward', 'href': addressOf(next ? `requests/${next.id}` : '')},
       next ? 'Next request' : 'All requests');
-    update(tags, productionTag(request), statusTag(request), laterTag(request), accessTag(request));
+    update(tags, productionTag(request), statusTag(request), laterTag(request), accessTag(request), emergencyTag(request));
     progress.className = `note ${toneOf(request)}`;
     say(progress, (hasVoted && request.status === 'pending' ? 'Approved. ' : '') + progressText(request));
     const revealsAgain = request.may_reveal_again && !isOpen(request) && Boolean(accessLeft(request));
@@ -116,6 +116,8 @@ export function requestPage(id) {
       request.may_correct && button('Correct…', again),
       request.may_cancel && button('Withdraw…', () => decide(withdraw)),
       request.may_reject && !isOwn(request) && button('Reject…', () => decide(reject)),
+      request.may_use_emergency && button('Emergency…', () => decide(approveInEmergency)),
+      request.may_review && button('Review…', () => decide(closeReview), {class: 'primary'}),
       request.may_decide && button('Approve…', () => decide(approve), {class: 'primary'}),
       request.may_end_access && Boolean(accessLeft(request)) && button('End access…', () => endAccess(request).then(reloadData)),
       revealsAgain && button('Reveal again', () => run(revealAgain), {class: 'primary'}),

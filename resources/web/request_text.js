@@ -53,6 +53,11 @@ export function productionTag(request) {
   return isProduction(request) && tag('Production', 'production');
 }
 
+/** @param {AccessRequest} request */
+export function emergencyTag({emergency}) {
+  return emergency && (emergency.reviewed_at ? tag('Emergency', 'muted') : tag('Emergency, to review', 'bad'));
+}
+
 /** @param {AccessRequest} request Returns its time if that still lies ahead. */
 export function waitsUntil({not_before: time}) {
   return time && secondsUntil(time) > 0 ? time : undefined;
@@ -81,7 +86,7 @@ function workText(request) {
 }
 
 /** @param {AccessRequest} request What happens after the last approval. */
-function executionText(request) {
+export function executionText(request) {
   if (request.warnings.includes('requester_disabled')) return 'Nothing happens until the account of the requester is enabled again.';
   const work = workText(request);
   const time = waitsUntil(request);

@@ -63,6 +63,18 @@ interface RequestComment {
   created_at: string;
 }
 
+interface Emergency {
+  user_name: string;
+  user_email: string;
+  reason: string;
+  created_at: string;
+  reviewer_name?: string;
+  reviewer_email?: string;
+  review_comment?: string;
+  reviewed_at?: string;
+  reviewers?: string[];
+}
+
 interface AccessRequest {
   id: string;
   url?: string;
@@ -97,6 +109,9 @@ interface AccessRequest {
   access_is_running?: boolean;
   may_reveal_again?: boolean;
   may_end_access?: boolean;
+  may_use_emergency?: boolean;
+  may_review?: boolean;
+  emergency?: Emergency;
   not_before?: string;
   corrects_id?: string;
   corrected_by_id?: string;

@@ -330,6 +330,10 @@ void Application::startSweepers()
     add(u"quorums-complete"_s, times.requestsExpired, [&set](const auto &system, int most) {
         return set.decision.approveComplete(system, most);
     });
+    add(u"approvers-reminded"_s, times.requestsExpired,
+        [this](const auto &system, int most) { return m_outbox.remindApprovers(system, most); });
+    add(u"grants-ended"_s, times.requestsExpired,
+        [&set](const auto &system, int most) { return set.grantAdmin.removeEnded(system, most); });
     add(u"wraps-expired"_s, times.wrapsExpired, [&set](const auto &system, int most) {
         return set.expiry.shredExpiredWraps(system, most);
     });

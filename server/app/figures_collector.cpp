@@ -67,7 +67,8 @@ void FiguresCollector::collect() const
              .secrets = countsOf(figures.secrets),
              .waitingNotifications = static_cast<double>(figures.waitingNotifications),
              .oldestNotification = static_cast<double>(figures.oldestNotification),
-             .auditRows = static_cast<double>(figures.auditRows)});
+             .auditRows = static_cast<double>(figures.auditRows),
+             .openReviews = static_cast<double>(figures.openReviews)});
     } catch (const std::exception &error) {
         qCWarning(metricsLog, "figures cannot be read: %s", error.what());
         m_metrics.countFiguresFailure();

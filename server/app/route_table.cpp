@@ -102,7 +102,8 @@ void addRequests(http::RouteTable &table, const Handlers &all)
                      .path = routes::requests,
                      .query = {names::idPrefix, names::requesterId, names::status, names::type,
                                names::projectId, names::environment, names::since, names::until,
-                               names::mayDecide, names::runningAccess, names::limit, names::cursor},
+                               names::mayDecide, names::runningAccess, names::withReviews,
+                               names::toReview, names::limit, names::cursor},
                      .handler = to(all.requests, &Requests::list)});
     get(routes::request, &Requests::get);
     const auto decide = [&](const char *path, auto method) {
@@ -139,6 +140,20 @@ void addRequests(http::RouteTable &table, const Handlers &all)
                      .path = routes::overview,
                      .query = {names::days, names::timeZone},
                      .handler = to(all.overview, &handlers::OverviewHandler::get)});
+}
+
+void addEmergencies(http::RouteTable &table, const Handlers &all)
+{
+    // The right depends on the request, so the service checks it.
+    const auto post = [&](const char *path, auto method) {
+        table.push_back({.method = Method::Post,
+                         .path = path,
+                         .handler = to(all.emergencies, method),
+                         .idempotency = Idempotency::Replay,
+                         .replayCheck = to(all.requests, &handlers::RequestHandler::get)});
+    };
+    post(routes::requestEmergency, &handlers::EmergencyHandler::approve);
+    post(routes::requestReview, &handlers::EmergencyHandler::closeReview);
 }
 
 void addRequestWraps(http::RouteTable &table, const Handlers &all)
@@ -461,6 +476,7 @@ http::RouteTable routeTable(const Handlers &handlers, MetricsPlace metrics, Gito
     addScimRoutes(table, handlers);
     addRequests(table, handlers);
     addUndo(table, handlers);
+    addEmergencies(table, handlers);
     addRequestWraps(table, handlers);
     addRules(table, handlers);
     addTenancy(table, handlers);

@@ -9,6 +9,7 @@
 #include "server/handlers/audit_event_handler.h"
 #include "server/handlers/auth_handler.h"
 #include "server/handlers/dry_run_handler.h"
+#include "server/handlers/emergency_handler.h"
 #include "server/handlers/environment_handler.h"
 #include "server/handlers/event_handler.h"
 #include "server/handlers/gitops_app_mapping_handler.h"
@@ -64,6 +65,7 @@ struct Handlers
     const handlers::PermissionHandler &permissions;
     const handlers::AuditEventHandler &auditEvents;
     const handlers::EventHandler &events;
+    const handlers::EmergencyHandler &emergencies;
     const handlers::RequestHandler &requests;
     const handlers::RequestCommentHandler &requestComments;
     const handlers::RequestAccessHandler &requestAccess;

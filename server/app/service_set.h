@@ -85,6 +85,7 @@ struct ServiceSet
     services::RequestSubmission submission;
     services::RequestUndo undo;
     services::RequestDecision decision;
+    services::RequestEmergency emergency;
     services::RequestExplainer explainer;
     services::RequestTimeline timeline;
     services::RequestComments comments;
@@ -124,6 +125,7 @@ struct ServiceSet
     handlers::PermissionHandler permissionHandler;
     handlers::AuditEventHandler auditEventHandler;
     handlers::EventHandler eventHandler;
+    handlers::EmergencyHandler emergencyHandler;
     handlers::RequestHandler requestHandler;
     handlers::RequestCommentHandler requestCommentHandler{comments};
     handlers::RequestAccessHandler requestAccessHandler;

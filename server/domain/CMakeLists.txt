@@ -11,6 +11,7 @@ sb_add_library(sb_domain
         discovered_secret.cpp
         discovery.cpp
         email_rules.cpp
+        emergency_rules.cpp
         environment_match.cpp
         event_position.cpp
         expiry.cpp

@@ -24,6 +24,9 @@ struct Snapshot
     std::optional<QUuid> approverRoleId = {};
     QString approverRoleName = {};
     api::ApproverGroups furtherGroups = {};
+    qint64 remindAfterSeconds = 0;
+    std::optional<QUuid> emergencyRoleId = {};
+    QString emergencyRoleName = {};
     bool allowSelfApproval = false;
     bool requireJustification = true;
     qint64 freshLoginSeconds = 0;
@@ -50,6 +53,9 @@ struct Snapshot
                               field("approver_role_id", &S::approverRoleId),
                               field("approver_role_name", &S::approverRoleName),
                               field("further_groups", &S::furtherGroups),
+                              field("remind_after_seconds", &S::remindAfterSeconds),
+                              field("emergency_role_id", &S::emergencyRoleId),
+                              field("emergency_role_name", &S::emergencyRoleName),
                               field("allow_self_approval", &S::allowSelfApproval),
                               field("require_justification", &S::requireJustification),
                               field("fresh_login_seconds", &S::freshLoginSeconds),

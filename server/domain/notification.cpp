@@ -9,16 +9,17 @@ namespace sb::domain {
 
 namespace {
 
-constexpr WordTable<NotificationEvent, 9> eventWords{
-    {{NotificationEvent::Submitted, u"submitted"},
-     {NotificationEvent::Approved, u"approved"},
-     {NotificationEvent::Rejected, u"rejected"},
-     {NotificationEvent::Executed, u"executed"},
-     {NotificationEvent::Failed, u"failed"},
-     {NotificationEvent::Expired, u"expired"},
-     {NotificationEvent::Cancelled, u"cancelled"},
-     {NotificationEvent::Expiring, u"expiring"},
-     {NotificationEvent::Commented, u"commented"}}};
+constexpr WordTable<NotificationEvent, 11> eventWords{{{NotificationEvent::Submitted, u"submitted"},
+                                                       {NotificationEvent::Approved, u"approved"},
+                                                       {NotificationEvent::Rejected, u"rejected"},
+                                                       {NotificationEvent::Executed, u"executed"},
+                                                       {NotificationEvent::Failed, u"failed"},
+                                                       {NotificationEvent::Expired, u"expired"},
+                                                       {NotificationEvent::Cancelled, u"cancelled"},
+                                                       {NotificationEvent::Expiring, u"expiring"},
+                                                       {NotificationEvent::Commented, u"commented"},
+                                                       {NotificationEvent::Emergency, u"emergency"},
+                                                       {NotificationEvent::Waiting, u"waiting"}}};
 
 constexpr double firstPause = 5;
 constexpr double longestPause = 3600;

@@ -26,12 +26,36 @@ enum class NotificationEvent {
     /// Servers up to version 0.2.0 never get this and later ones
     /// (NotificationOutboxRepository::add).
     Commented,
+    /// Somebody has approved the request without votes.
+    Emergency,
+    /// A reminder for one person, with everything that waits for them.
+    Waiting,
 };
 
 /// Words used in the database.
 QString toWord(NotificationEvent event);
 std::optional<NotificationEvent> notificationEventFromWord(QStringView word);
 QStringList notificationEventWords();
+
+/// A line of a reminder.
+struct WaitingRequest
+{
+    QUuid id = {};
+    RequestType type = RequestType::Patch;
+    QString secretRef = {};
+    /// Name and address.
+    QString requester = {};
+    bool isProduction = false;
+    core::Timestamp expiresAt = {};
+};
+
+/// What waits for a person's decision.
+struct Reminder
+{
+    /// The first ones to expire.
+    std::vector<WaitingRequest> requests = {};
+    int count = 0;
+};
 
 struct Notification
 {
@@ -76,6 +100,11 @@ struct Notification
     std::optional<QUuid> accessRequestId = {};
     /// Name and address of whoever has caused the message, such as the author of a comment.
     QString actor = {};
+    /// For a reminder, this is whom it is for.
+    std::optional<QUuid> actorId = {};
+    /// Name and address of whoever has approved the request in an emergency.
+    QString emergencyBy = {};
+    Reminder reminder = {};
 };
 
 /// Returns the delay before the next attempt after `attempts` failed ones. It doubles from 5 s up

@@ -1,9 +1,11 @@
 #include "server/domain/permission_rules.h"
 
+#include "server/domain/emergency_rules.h"
 #include "shared/core/json_pointer.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
 
+#include <algorithm>
 #include <vector>
 
 using namespace Qt::StringLiterals;
@@ -28,6 +30,35 @@ QStringList lackedBy(const Identity &user, const QStringList &permissions)
     return missing;
 }
 
+core::Result<void> checkMayTakeOverNow(const Identity &taker, const AccountPower &account)
+{
+    const QStringList permissions =
+        account.followsGroups ? model::allPermissions() : account.permissions;
+    if (const QStringList missing = lackedBy(taker, permissions); !missing.isEmpty())
+        return core::failure(
+            core::ErrorCode::Escalation,
+            (account.followsGroups
+                 ? u"Groups of the identity provider can give this user any role, so you must hold "
+                   "every permission without a scope. You do not hold: %1."_s
+                 : u"You could then act as this user, who has permissions that you do not hold "
+                   "without a scope: %1."_s)
+                .arg(missing.join(u", "_s)));
+    if (taker.holdsGlobally(model::permissions::userRoleEdit))
+        return {};
+    if (permissions.contains(model::permissions::secretApprove))
+        return core::failure(
+            core::ErrorCode::Escalation,
+            u"You could then log in as a user who can approve requests. That needs the permission "
+            "user_role.edit, granted without a scope."_s);
+    if (permissions.contains(model::permissions::secretRequest) &&
+        taker.holdsSomewhere(model::permissions::secretApprove))
+        return core::failure(
+            core::ErrorCode::Escalation,
+            u"You could then request secrets as this user and approve the requests yourself. That "
+            "needs the permission user_role.edit, granted without a scope."_s);
+    return {};
+}
+
 } // namespace
 
 bool seesOwnRequests(const Identity &user)
@@ -39,9 +70,12 @@ bool seesOwnRequests(const Identity &user)
 bool maySee(const Identity &user, const AccessRequest &request)
 {
     const bool isUser = user.kind == IdentityKind::Person || user.kind == IdentityKind::Service;
-    return isUser && ((user.id == request.requesterId && seesOwnRequests(user)) ||
-                      user.holdsGlobally(model::permissions::requestReadAll) ||
-                      holdsFor(user, model::permissions::secretApprove, placeOf(request)));
+    return isUser &&
+           ((user.id == request.requesterId && seesOwnRequests(user)) ||
+            user.holdsGlobally(model::permissions::requestReadAll) ||
+            holdsFor(user, model::permissions::secretApprove, placeOf(request)) ||
+            ((request.isPending() || (request.emergency && request.emergency->userId == user.id)) &&
+             holdsEmergencyRole(user, request)));
 }
 
 core::Result<void> checkMayRequest(const Identity &user, const Place &place)
@@ -104,43 +138,50 @@ core::Result<void> checkNoEscalation(const Identity &granter, const QStringList 
     return {};
 }
 
+core::Result<void> checkLasts(const Identity &user, const QStringList &permissions,
+                              const std::optional<core::Timestamp> &until)
+{
+    Identity later = user;
+    std::erase_if(later.grants, [&](const Grant &grant) {
+        return grant.endsAt && (!until || *grant.endsAt < *until);
+    });
+    QStringList ending = lackedBy(later, permissions);
+    ending.removeIf([&](const QString &permission) { return !user.holdsGlobally(permission); });
+    if (ending.isEmpty())
+        return {};
+    return core::failure(
+        core::ErrorCode::Escalation,
+        u"This would last longer than your own grant of %1. Ask an administrator whose grant has "
+        "no end. You can grant roles that end no later than yours."_s.arg(
+            ending.size() > 3 ? u"these permissions"_s : ending.join(u", "_s)));
+}
+
 core::Result<void> checkHoldsAll(const Identity &user)
 {
-    return checkNoEscalation(user, model::allPermissions());
+    if (auto held = checkNoEscalation(user, model::allPermissions()); !held)
+        return held;
+    return checkLasts(user, model::allPermissions());
 }
 
 core::Result<void> checkMayTakeOver(const Identity &taker, const AccountPower &account)
 {
-    const QStringList permissions =
-        account.followsGroups ? model::allPermissions() : account.permissions;
-    if (const QStringList missing = lackedBy(taker, permissions); !missing.isEmpty())
-        return core::failure(
-            core::ErrorCode::Escalation,
-            (account.followsGroups
-                 ? u"Groups of the identity provider can give this user any role, so you must hold "
-                   "every permission without a scope. You do not hold: %1."_s
-                 : u"You could then act as this user, who has permissions that you do not hold "
-                   "without a scope: %1."_s)
-                .arg(missing.join(u", "_s)));
-    if (taker.holdsGlobally(model::permissions::userRoleEdit))
-        return {};
-    if (permissions.contains(model::permissions::secretApprove))
-        return core::failure(
-            core::ErrorCode::Escalation,
-            u"You could then log in as a user who can approve requests. That needs the permission "
-            "user_role.edit, granted without a scope."_s);
-    if (permissions.contains(model::permissions::secretRequest) &&
-        taker.holdsSomewhere(model::permissions::secretApprove))
-        return core::failure(
-            core::ErrorCode::Escalation,
-            u"You could then request secrets as this user and approve the requests yourself. That "
-            "needs the permission user_role.edit, granted without a scope."_s);
-    return {};
+    if (auto may = checkMayTakeOverNow(taker, account); !may)
+        return may;
+    if (auto lasts = checkLasts(taker, account.followsGroups ? model::allPermissions()
+                                                             : account.permissions);
+        !lasts)
+        return lasts;
+    // The account could be the second person in a request.
+    Identity later = taker;
+    std::erase_if(later.grants, [](const Grant &grant) { return grant.endsAt.has_value(); });
+    return checkMayTakeOverNow(later, account)
+               ? core::Result<void>()
+               : checkLasts(taker, {model::permissions::userRoleEdit});
 }
 
 core::Result<void> checkMayWeaken(const Identity &taker, const QStringList &permissions)
 {
-    if (checkMayTakeOver(taker, {.permissions = permissions}))
+    if (checkMayTakeOverNow(taker, {.permissions = permissions}))
         return {};
     const QStringList missing = lackedBy(taker, permissions);
     return core::failure(

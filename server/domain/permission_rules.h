@@ -23,8 +23,8 @@ core::Failure lacksGlobally(const QString &permission);
 bool seesOwnRequests(const Identity &user);
 
 /// Returns whether the user may see the request. The requester may. So may a holder of
-/// request.read_all, or of a secret.approve that covers the request. Routes return 404 for all
-/// others.
+/// request.read_all, or of a secret.approve that covers the request. A holder of its emergency role
+/// may while it is pending, or after using it. Routes return 404 for all others.
 bool maySee(const Identity &user, const AccessRequest &request);
 
 /// Fails with 403 missing_permission unless a secret.request grant of the user covers the place.
@@ -46,8 +46,13 @@ core::Result<void> checkPermissionList(const QStringList &permissions, const QSt
 /// grants a role, edits a role or creates a token.
 core::Result<void> checkNoEscalation(const Identity &granter, const QStringList &permissions);
 
-/// Fails with 403 escalation unless the user holds every permission globally. For power over
-/// accounts that can get any role later.
+/// Fails with 403 escalation if the user holds one of the permissions globally, but only until a
+/// time before `until`. nullopt is for ever. Otherwise a stand-in could make their own power last.
+core::Result<void> checkLasts(const Identity &user, const QStringList &permissions,
+                              const std::optional<core::Timestamp> &until = {});
+
+/// Fails with 403 escalation unless the user holds every permission globally and without an end.
+/// For power over accounts that can get any role later.
 core::Result<void> checkHoldsAll(const Identity &user);
 
 /// What an account can do for somebody who gets into it.
@@ -64,7 +69,7 @@ struct AccountPower
 /// caller lacks a permission that the account has or can get without an administrator.
 /// It also fails if the caller could then act twice in one request: as requester and voter, or as
 /// two voters. Holders of a global user_role.edit are exempt, because they can create such accounts
-/// anyway.
+/// anyway. The way into the account stays open, so grants with an end are not enough.
 core::Result<void> checkMayTakeOver(const Identity &taker, const AccountPower &account);
 
 /// Checks that the caller may take these permissions from the users of a role. It needs the same as

@@ -62,6 +62,25 @@ QString quorumText(int wanted, int possible)
     return u"The workflow of this policy needs %1, but %2."_s.arg(needed, voters);
 }
 
+/// Names each group in which a single person can approve.
+QStringList lonelyApprovers(const api::ApproverGroups &groups,
+                            const std::vector<GroupMember> &people)
+{
+    QStringList texts;
+    for (std::size_t at = 0; at < groups.size(); ++at) {
+        const auto isIn = [at](const GroupMember &one) { return (one.groups & (1U << at)) != 0; };
+        if (groups[at].minApprovers == 0 || std::ranges::count_if(people, isIn) != 1)
+            continue;
+        const QString role = groups[at].roleId.isNull()
+                                 ? QString()
+                                 : u" for the role "_s + core::quoted(groups[at].roleName);
+        texts.append(
+            u"Only %1 can approve%2, so requests wait when this person is away. Make a "
+            "second person an approver."_s.arg(std::ranges::find_if(people, isIn)->name, role));
+    }
+    return texts;
+}
+
 class Lint
 {
 public:
@@ -198,6 +217,14 @@ private:
                    groups.size() > 1
                        ? shortage
                        : quorumText(rule.workflow->minApprovers, static_cast<int>(people.size())));
+        // Clients know a closed list of codes. This is the nearest one.
+        for (const QString &text :
+             shortage.isEmpty() ? lonelyApprovers(groups, people) : QStringList())
+            report(LintCode::QuorumTooLarge, rule, text);
+        const QString unheld = faultOfEmergencyRole(rule.policy->selector, *rule.workflow,
+                                                    m_input.voters, m_input.environments);
+        if (!unheld.isEmpty())
+            report(LintCode::QuorumTooLarge, rule, unheld);
     }
 
     /// Returns whether a requester can avoid the strict rule by naming another environment or

@@ -1,12 +1,15 @@
 #include "server/domain/policy_voters.h"
 
 #include "server/domain/selector_reach.h"
+#include "shared/core/wording.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
 #include <tuple>
 
 namespace sb::domain {
+
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -69,6 +72,25 @@ GroupSet groupsReached(const PossibleVoter &voter, const api::Selector &selector
             reached |= 1U << at;
     }
     return reached;
+}
+
+QString faultOfEmergencyRole(const api::Selector &selector, const api::Workflow &workflow,
+                             const std::vector<PossibleVoter> &voters,
+                             const std::vector<api::Environment> &environments)
+{
+    const auto holdsIt = [&](const PossibleVoter &voter) {
+        return std::ranges::any_of(voter.grants, [&](const Grant &grant) {
+            return grant.roleId == workflow.emergencyRoleId &&
+                   mayMeet(grant.scope, selector, environments);
+        });
+    };
+    if (!workflow.emergencyRoleId || workflow.minApprovers == 0 ||
+        std::ranges::any_of(voters, holdsIt))
+        return {};
+    return u"Nobody can approve in an emergency, because nobody has the role %1 for these "
+           u"requests. "
+           "Grant it to a person, or remove it from the workflow %2."_s.arg(
+               core::quoted(workflow.emergencyRoleName), core::quoted(workflow.name));
 }
 
 std::vector<api::PolicyApprover> approversOf(const api::Selector &selector,

@@ -16,6 +16,8 @@ namespace {
 constexpr qsizetype maxWorkflowDescription = 4000;
 /// With less, people could not finish what they confirm.
 constexpr std::int64_t leastFreshLoginSeconds = 60;
+/// With less, the reminder would arrive together with the first message.
+constexpr std::int64_t leastRemindSeconds = 60;
 
 bool isFreshLoginTime(std::int64_t seconds)
 {
@@ -94,6 +96,13 @@ core::Result<Workflow> checkWorkflow(const Workflow &workflow, const QString &ke
           access == 0 || (access >= api::leastAccessSeconds && access <= api::mostAccessSeconds),
           u"must be 0, or from %1 to %2 seconds (7 days)"_s.arg(api::leastAccessSeconds)
               .arg(api::mostAccessSeconds));
+    judge(u"/remind_after_seconds"_s,
+          workflow.remindAfterSeconds == 0 || (workflow.remindAfterSeconds >= leastRemindSeconds &&
+                                               workflow.remindAfterSeconds <= maxTtlSeconds),
+          u"must be 0, or from %1 to %2 seconds (100 years)"_s.arg(leastRemindSeconds)
+              .arg(maxTtlSeconds));
+    if (workflow.emergencyRoleId == QUuid())
+        checked.emergencyRoleId.reset();
     take(notificationChannelsFrom(workflow.notificationChannels, u"/notification_channels"_s),
          [&](const std::vector<NotificationChannel> &channels) {
              checked.notificationChannels.clear();

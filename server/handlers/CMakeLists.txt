@@ -25,6 +25,7 @@ sb_add_library(sb_handlers
         claim_header.cpp
         claimed_identity.cpp
         dry_run_handler.cpp
+        emergency_handler.cpp
         entity_tag.cpp
         event_handler.cpp
         gitops_app_mapping_handler.cpp

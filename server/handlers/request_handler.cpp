@@ -30,7 +30,9 @@ storage::RequestFilter requestFilterFrom(const Request &request)
             .since = orRefuse(timeQuery(request, names::since)),
             .until = orRefuse(timeQuery(request, names::until)),
             .mayDecide = orRefuse(flagQuery(request, names::mayDecide)),
-            .runningAccess = orRefuse(flagQuery(request, names::runningAccess))};
+            .runningAccess = orRefuse(flagQuery(request, names::runningAccess)),
+            .withReviews = orRefuse(flagQuery(request, names::withReviews)),
+            .toReview = orRefuse(flagQuery(request, names::toReview))};
 }
 
 struct VoteBody

@@ -55,6 +55,7 @@ struct DatabaseFigures
     /// In seconds.
     double oldestNotification = 0;
     double auditRows = 0;
+    double openReviews = 0;
 };
 
 class Metrics

@@ -80,6 +80,9 @@ Metrics::DatabaseSeries::DatabaseSeries(prometheus::Registry &registry)
                         "Time that the oldest job has waited for an agent.")),
       agents(gauges(registry, "sb_agents", "Agents by state.")),
       secrets(gauges(registry, "sb_discovered_secrets", "Discovered secrets by state.")),
+      openReviews(gauges(registry, "sb_emergency_reviews_open",
+                         "Emergency approvals that nobody has reviewed yet.")
+                      .Add({})),
       waitingNotifications(
           gauges(registry, "sb_notifications_waiting", "Notifications that are not delivered yet.")
               .Add({})),
@@ -110,6 +113,7 @@ void Metrics::DatabaseSeries::set(const DatabaseFigures &figures)
     setAll(oldestJobs, m_told.oldestJobs, now.oldestJobs, "type");
     setAll(agents, m_told.agents, now.agents, "status");
     setAll(secrets, m_told.secrets, now.secrets, "status");
+    openReviews.Set(now.openReviews);
     waitingNotifications.Set(now.waitingNotifications);
     oldestNotification.Set(now.oldestNotification);
     auditRows.Set(now.auditRows);

@@ -38,6 +38,7 @@ struct Metrics::DatabaseSeries
     prometheus::Family<prometheus::Gauge> &oldestJobs;
     prometheus::Family<prometheus::Gauge> &agents;
     prometheus::Family<prometheus::Gauge> &secrets;
+    prometheus::Gauge &openReviews;
     prometheus::Gauge &waitingNotifications;
     prometheus::Gauge &oldestNotification;
     prometheus::Gauge &auditRows;

@@ -7,6 +7,8 @@
 #include "shared/core/person_text.h"
 #include "shared/core/timestamp_text.h"
 
+#include <algorithm>
+
 #include <QDateTime>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -27,6 +29,7 @@ QString happened(NotificationEvent event)
 {
     switch (event) {
     case NotificationEvent::Submitted:
+    case NotificationEvent::Waiting:
         return u"needs approval"_s;
     case NotificationEvent::Approved:
         return u"was approved"_s;
@@ -44,6 +47,8 @@ QString happened(NotificationEvent event)
         return u"has values that will be deleted soon"_s;
     case NotificationEvent::Commented:
         return u"has a new comment"_s;
+    case NotificationEvent::Emergency:
+        return u"was approved in an emergency and needs a review"_s;
     }
     return u"expired"_s;
 }
@@ -66,6 +71,7 @@ QString notBeforeText(const Notification &notification)
 {
     const bool waits = notification.event == NotificationEvent::Submitted ||
                        notification.event == NotificationEvent::Approved ||
+                       notification.event == NotificationEvent::Emergency ||
                        notification.event == NotificationEvent::Commented;
     return waits ? utcText(notification.notBefore) : QString();
 }
@@ -149,6 +155,9 @@ QString escapedForSlack(QString text)
 
 bool isProduction(const Notification &notification)
 {
+    if (notification.event == NotificationEvent::Waiting)
+        return std::ranges::any_of(notification.reminder.requests,
+                                   &domain::WaitingRequest::isProduction);
     return notification.environmentType &&
            *notification.environmentType == api::EnvironmentType::Prod;
 }
@@ -210,6 +219,7 @@ std::vector<Line> factsOf(const Notification &notification, const OwnAddresses &
     const QString stage = isProduction(notification) ? u" (production)"_s : QString();
     std::vector<Line> lines{
         {u"Comment by"_s, commenterOf(notification)},
+        {u"Approved without votes by"_s, notification.emergencyBy},
         {u"Not before"_s, notBeforeText(notification)},
         {u"Access"_s, accessOf(notification)},
         {u"Requested by"_s, requesterOf(notification)},
@@ -242,6 +252,8 @@ std::vector<Line> commandsOf(const Notification &notification, const OwnAddresse
          {u"Reject"_s, command(isOpen, u"request reject --reason TEXT"_s)},
          {u"Answer"_s, command(notification.event == NotificationEvent::Commented,
                                u"request comment --text TEXT"_s)},
+         {u"Close the review"_s, command(notification.event == NotificationEvent::Emergency,
+                                         u"request review --comment TEXT"_s)},
          {u"Reveal"_s, command(notification.valuesExpireAt.has_value(), u"reveal"_s)}});
 }
 
@@ -264,6 +276,60 @@ QString htmlTable(const std::vector<Line> &lines, const QString &styleOfValues)
     return html + u"</table>\n"_s;
 }
 
+QString reminderHeadline(const Notification &notification)
+{
+    const domain::Reminder &reminder = notification.reminder;
+    return (isProduction(notification) ? u"[Production] "_s : QString()) +
+           (reminder.count == 1 ? u"1 request waits for your decision"_s
+                                : u"%1 requests wait for your decision"_s.arg(reminder.count));
+}
+
+QString waitingTitle(const domain::WaitingRequest &request)
+{
+    return u"%1%2 %3"_s.arg(request.isProduction ? u"[Production] "_s : QString(),
+                            request.type == domain::RequestType::Patch ? u"Change"_s : u"Read"_s,
+                            request.secretRef);
+}
+
+QString waitingDetails(const domain::WaitingRequest &request)
+{
+    return u"Requested by %1. Expires %2. ID: %3"_s.arg(
+        request.requester, utcText(request.expiresAt), request.id.toString(QUuid::WithoutBraces));
+}
+
+std::vector<Line> reminderEnd(const domain::Reminder &reminder, const OwnAddresses &own)
+{
+    const qsizetype more = reminder.count - std::ssize(reminder.requests);
+    return withValues(
+        {{u"Not listed here"_s, more > 0 ? u"%1 more"_s.arg(more) : QString()},
+         {u"List all"_s, u"sbctl request list --inbox"_s +
+                             (own.server.isEmpty() ? QString() : u" --server "_s + own.server)}});
+}
+
+QString reminderText(const domain::Reminder &reminder, const OwnAddresses &own)
+{
+    QString text;
+    for (const domain::WaitingRequest &request : reminder.requests) {
+        const QString link = api::requestUrl(own.pages, request.id);
+        text += u"%1\n%2\n%3\n"_s.arg(waitingTitle(request), waitingDetails(request),
+                                      link.isEmpty() ? link : link + u'\n');
+    }
+    return text + plainLines(reminderEnd(reminder, own));
+}
+
+QString reminderHtml(const domain::Reminder &reminder, const OwnAddresses &own)
+{
+    QString html;
+    for (const domain::WaitingRequest &request : reminder.requests) {
+        const QString link = api::requestUrl(own.pages, request.id).toHtmlEscaped();
+        const QString title = waitingTitle(request).toHtmlEscaped();
+        html += u"<p style=\"word-break:break-word\"><b>%1</b><br>%2</p>\n"_s.arg(
+            link.isEmpty() ? title : u"<a href=\"%1\">%2</a>"_s.arg(link, title),
+            waitingDetails(request).toHtmlEscaped());
+    }
+    return html + htmlTable(reminderEnd(reminder, own), u"font-family:monospace"_s);
+}
+
 /// Unlike a TextBlock or a FactSet, a TextRun has no Markdown. It still formats `{{DATE(…)}}`.
 QJsonObject textRun(QString text, bool isBold)
 {
@@ -282,6 +348,8 @@ QJsonObject textBlock(const QJsonArray &runs)
 
 QString headlineOf(const Notification &notification)
 {
+    if (notification.event == NotificationEvent::Waiting)
+        return reminderHeadline(notification);
     return u"%1Request to %2 %3 %4 %5"_s.arg(
         isProduction(notification) ? u"[Production] "_s : QString(), actionOf(notification),
         notification.providerType,
@@ -300,6 +368,8 @@ QString subjectOf(const Notification &notification)
 QString mailTextOf(const Notification &notification, const OwnAddresses &own)
 {
     QString text = headlineOf(notification) + u".\n\n"_s;
+    if (notification.event == NotificationEvent::Waiting)
+        return text + reminderText(notification.reminder, own);
     if (const QString link = linkOf(notification, own); !link.isEmpty())
         text += plainLines({{openRequest, link}}) + u'\n';
     return text + plainLines(factsOf(notification, own, true)) + u'\n' +
@@ -316,6 +386,8 @@ QString mailHtmlOf(const Notification &notification, const OwnAddresses &own)
             isProduction(notification) ? u";border-left:6px solid #d97706;padding-left:10px"_s
                                        : QString(),
             headlineOf(notification).toHtmlEscaped());
+    if (notification.event == NotificationEvent::Waiting)
+        return html + reminderHtml(notification.reminder, own) + u"</body></html>\n"_s;
     if (const QString link = linkOf(notification, own); !link.isEmpty())
         html +=
             u"<p><a href=\"%1\" style=\"display:inline-block;padding:12px 20px;border-radius:6px;"
@@ -352,6 +424,7 @@ QByteArray webhookBodyOf(const Notification &notification, const OwnAddresses &o
                             : QString())
         .fieldIfPresent(u"corrects_id", correctedOf(notification))
         .fieldIfPresent(u"undoes_id", undoneOf(notification))
+        .fieldIfPresent(u"emergency_by", notification.emergencyBy)
         .fieldIfPresent(u"server_url", own.server)
         .fieldIfPresent(u"url", linkOf(notification, own));
     if (notification.accessSeconds)
@@ -389,6 +462,8 @@ QByteArray slackBodyOf(const Notification &notification, const OwnAddresses &own
         text += u"\nNot before: "_s + time;
     if (const QString author = commenterOf(notification); !author.isEmpty())
         text += u"\nComment by: "_s + author;
+    if (!notification.emergencyBy.isEmpty())
+        text += u"\nApproved without votes by: "_s + notification.emergencyBy;
     text = escapedForSlack(text);
     if (!link.isEmpty())
         text += u"\n<%1|%2>"_s.arg(escapedForSlack(link), openRequest);

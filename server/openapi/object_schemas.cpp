@@ -82,6 +82,7 @@ QJsonObject objectSchemas()
         {u"GrantInput"_s, creationSchema<api::WrittenUserRole>()},
         {u"GroupRole"_s, answerSchema<api::GroupRole>()},
         {u"GroupRoleInput"_s, creationSchema<api::WrittenGroupRole>()},
+        {u"Emergency"_s, answerSchema<api::Emergency>()},
         {u"GroupVotes"_s, answerSchema<api::GroupVotes>()},
         {u"Job"_s, answerSchema<api::Job>()},
         {u"KmsStatus"_s, answerSchema<api::KmsStatus>()},

@@ -63,6 +63,7 @@ sb_add_library(sb_services
         request_correction.cpp
         request_decision.cpp
         request_dispatch.cpp
+        request_emergency.cpp
         request_expiry.cpp
         request_explanation.cpp
         request_query.cpp

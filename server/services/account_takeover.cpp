@@ -11,7 +11,7 @@ core::Result<void> checkMayTakeOver(storage::Transaction &tx, const domain::Iden
 {
     return domain::checkMayTakeOver(
         taker,
-        {.permissions = storage::UserRoleRepository().permissionsOf(tx, userId),
+        {.permissions = storage::UserRoleRepository().powersOf(tx, userId),
          .followsGroups = storage::ScimUserRepository().findByAccount(tx, userId).has_value()});
 }
 

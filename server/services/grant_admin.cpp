@@ -8,6 +8,7 @@
 #include "server/services/grant_parts.h"
 #include "server/services/last_admin.h"
 #include "server/services/not_found.h"
+#include "shared/core/timestamp_text.h"
 #include "shared/model/permission.h"
 
 namespace sb::services {
@@ -29,6 +30,61 @@ bool seesAll(const domain::Identity &viewer)
 
 } // namespace
 
+Result<std::optional<QUuid>> GrantAdmin::putEnding(Transaction &tx, api::UserRole grant,
+                                                   const Same &same) const
+{
+    const bool wasByHand = same.lasting && !same.lasting->fromGroup;
+    if (same.lasting && !wasByHand && !same.ending)
+        return failure(ErrorCode::WrongState,
+                       u"A group of the identity provider gives this role, so an end would have no "
+                       "effect. Remove the user from the group first."_s);
+    if (!wasByHand && same.ending && same.ending->endsAt == grant.endsAt)
+        return std::optional<QUuid>();
+    if (wasByHand) {
+        const LastAdmin lastAdmin(tx);
+        (void)m_grants.remove(tx, same.lasting->id);
+        if (const auto left = lastAdmin.check(); !left)
+            return failure(left);
+    }
+    if (same.ending || wasByHand)
+        grant.id = same.ending ? same.ending->id : same.lasting->id;
+    m_grants.putEnding(tx, grant);
+    return std::optional(grant.id);
+}
+
+std::optional<QUuid> GrantAdmin::putLasting(Transaction &tx, api::UserRole grant,
+                                            const Same &same) const
+{
+    if (same.ending) {
+        // A program that knows no ends must not remove one.
+        if (grant.neverEnds != true)
+            return std::nullopt;
+        (void)m_grants.remove(tx, same.ending->id);
+        grant.id = same.ending->id;
+    }
+    if (m_grants.insert(tx, grant))
+        return grant.id;
+    const QUuid id = same.lasting.value().id;
+    return m_grants.keepWithoutGroup(tx, id, grant.grantedBy) || same.ending ? std::optional(id)
+                                                                             : std::nullopt;
+}
+
+int GrantAdmin::removeEnded(const domain::CallContext &system, int limit) const
+{
+    const auto removed =
+        m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<int>> {
+            MaybeAudited<int> done;
+            for (const api::UserRole &grant : m_grants.removeEnded(tx, limit)) {
+                done.events.push_back(
+                    revokeEvent(grant, m_roles.find(tx, grant.roleId).value().name));
+                done.events.back().metadata.insert(u"cause"_s, u"the grant has ended"_s);
+                ++done.value;
+            }
+            return done;
+        });
+    return removed.value_or(0);
+}
+
 Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
                                              const api::UserRole &wanted) const
 {
@@ -39,7 +95,12 @@ Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
                               .userId = wanted.userId,
                               .roleId = wanted.roleId,
                               .scope = *scope,
-                              .grantedBy = call.actor.actor()};
+                              .grantedBy = call.actor.actor(),
+                              .endsAt = wanted.endsAt,
+                              .neverEnds = wanted.neverEnds};
+    if (grant.endsAt && grant.neverEnds == true)
+        return failure(ErrorCode::InvalidValue, u"A grant cannot both have an end and never end."_s,
+                       u"/never_ends"_s);
     const auto added = [&](Transaction &tx) -> Result<MaybeAudited<api::UserRole>> {
         // The lock keeps the role from gaining permissions between this check and the grant.
         m_grants.lockChanges(tx);
@@ -49,18 +110,27 @@ Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
         if (!m_users.find(tx, grant.userId))
             return failure(ErrorCode::InvalidValue, u"There is no user with this ID."_s,
                            u"/user_id"_s);
-        const auto role = grantedRole(tx, *actor, grant.roleId, grant.scope);
+        const auto role = grantedRole(tx, *actor, grant.roleId, grant.scope, grant.endsAt);
         if (!role)
             return failure(role);
-        if (!m_grants.insert(tx, grant)) {
-            const api::UserRole same = m_grants.findSame(tx, grant).value();
-            if (!m_grants.keepWithoutGroup(tx, same.id, grant.grantedBy))
-                return MaybeAudited<api::UserRole>{.value = same};
-            return MaybeAudited<api::UserRole>{.value = m_grants.find(tx, same.id).value(),
-                                               .events = {grantEvent(same, role->name)}};
-        }
-        return MaybeAudited<api::UserRole>{.value = m_grants.find(tx, grant.id).value(),
-                                           .events = {grantEvent(grant, role->name)}};
+        const Same same = m_grants.findSame(tx, grant);
+        const auto id = grant.endsAt ? putEnding(tx, grant, same) : putLasting(tx, grant, same);
+        if (!id)
+            return failure(id);
+        const auto &before = same.ending ? same.ending : same.lasting;
+        if (!*id)
+            return MaybeAudited<api::UserRole>{.value = before.value()};
+        // The clock of the database decides whether a grant holds.
+        const auto stored = m_grants.find(tx, **id);
+        if (!stored)
+            return failure(ErrorCode::InvalidValue, u"This time has passed. Name a later end."_s,
+                           u"/ends_at"_s);
+        AuditEvent event = grantEvent(*stored, role->name);
+        if (before && before->endsAt != stored->endsAt)
+            event.metadata.insert(
+                u"former_end"_s,
+                before->endsAt ? QString::fromLatin1(core::toTextTn(*before->endsAt)) : u"never"_s);
+        return MaybeAudited<api::UserRole>{.value = *stored, .events = {event}};
     };
     auto made = m_unitOfWork.write(call, added);
     if (!made)

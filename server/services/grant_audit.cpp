@@ -1,5 +1,6 @@
 #include "server/services/grant_audit.h"
 
+#include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
 
 namespace sb::services {
@@ -13,12 +14,15 @@ AuditEvent eventOf(const QString &action, const api::UserRole &grant, const QStr
     QJsonObject scope;
     for (const auto &[key, value] : grant.scope)
         scope.insert(key, value);
-    return {.action = action,
-            .resource = u"user_role:"_s + core::toText(grant.id),
-            .metadata = {{u"user_id"_s, core::toText(grant.userId)},
-                         {u"role_id"_s, core::toText(grant.roleId)},
-                         {u"role"_s, roleName},
-                         {u"scope"_s, scope}}};
+    AuditEvent event{.action = action,
+                     .resource = u"user_role:"_s + core::toText(grant.id),
+                     .metadata = {{u"user_id"_s, core::toText(grant.userId)},
+                                  {u"role_id"_s, core::toText(grant.roleId)},
+                                  {u"role"_s, roleName},
+                                  {u"scope"_s, scope}}};
+    if (grant.endsAt)
+        event.metadata.insert(u"ends_at"_s, QString::fromLatin1(core::toTextTn(*grant.endsAt)));
+    return event;
 }
 
 } // namespace

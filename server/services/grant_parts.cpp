@@ -5,6 +5,7 @@
 #include "server/storage/project_repository.h"
 #include "server/storage/role_repository.h"
 #include "shared/core/uuid_text.h"
+#include "shared/model/permission.h"
 
 namespace sb::services {
 
@@ -23,7 +24,8 @@ core::Result<api::Scope> grantedScope(const api::Scope &wanted)
 }
 
 core::Result<api::Role> grantedRole(storage::Transaction &tx, const domain::Identity &actor,
-                                    const QUuid &roleId, const api::Scope &scope)
+                                    const QUuid &roleId, const api::Scope &scope,
+                                    const std::optional<core::Timestamp> &endsAt)
 {
     auto role = storage::RoleRepository().findForUpdate(tx, roleId);
     if (!role)
@@ -34,8 +36,14 @@ core::Result<api::Role> grantedRole(storage::Transaction &tx, const domain::Iden
             return failure(ErrorCode::InvalidValue, u"There is no project with this ID."_s,
                            u"/scope/project_id"_s);
     }
-    if (const auto held = domain::checkNoEscalation(actor, role->permissions); !held)
+    QStringList powers = role->permissions;
+    if (storage::RoleRepository().useOf(tx, roleId).isForEmergencies)
+        powers.append(model::permissions::secretApprove);
+    if (const auto held = domain::checkNoEscalation(actor, powers); !held)
         return failure(held);
+    powers.append(model::permissions::userRoleEdit);
+    if (const auto lasts = domain::checkLasts(actor, powers, endsAt); !lasts)
+        return failure(lasts);
     return std::move(*role);
 }
 

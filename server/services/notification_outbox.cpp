@@ -13,19 +13,45 @@ constexpr storage::DeliveryLease lease{.call = std::chrono::minutes(1),
                                        .mail = std::chrono::minutes(6)};
 } // namespace
 
+int NotificationOutbox::remindApprovers(const domain::CallContext &system, int limit) const
+{
+    const auto taken = m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<int>> {
+        return Unaudited<int>{AuditExemption::Outbox, m_reminders.queueDue(tx, limit)};
+    });
+    return taken.value_or(0);
+}
+
+void NotificationOutbox::fillReminders(Transaction &tx, const QUuid &claimId,
+                                       std::vector<domain::Notification> &claimed) const
+{
+    const auto isReminder = [](const domain::Notification &one) {
+        return one.event == domain::NotificationEvent::Waiting;
+    };
+    for (domain::Notification &one : claimed) {
+        if (!isReminder(one))
+            continue;
+        one.reminder = m_reminders.waitingFor(tx, one.actorId.value());
+        if (one.reminder.count == 0)
+            m_outbox.markDelivered(tx, one.id, claimId);
+    }
+    std::erase_if(claimed,
+                  [&](const auto &one) { return isReminder(one) && one.reminder.count == 0; });
+}
+
 ClaimedNotifications NotificationOutbox::claimDue(const domain::CallContext &system,
                                                   const storage::DeliveryRoom &room) const
 {
     ClaimedNotifications claimed{.claimId = QUuid::createUuid()};
     using Claimed = Unaudited<std::vector<domain::Notification>>;
-    claimed.notifications =
-        m_unitOfWork
-            .write(system,
-                   [&](Transaction &tx) -> Result<Claimed> {
-                       return Claimed{AuditExemption::Outbox,
-                                      m_outbox.claimDue(tx, claimed.claimId, room, lease)};
-                   })
-            .value();
+    claimed.notifications = m_unitOfWork
+                                .write(system,
+                                       [&](Transaction &tx) -> Result<Claimed> {
+                                           auto due =
+                                               m_outbox.claimDue(tx, claimed.claimId, room, lease);
+                                           fillReminders(tx, claimed.claimId, due);
+                                           return Claimed{AuditExemption::Outbox, std::move(due)};
+                                       })
+                                .value();
     return claimed;
 }
 

@@ -4,6 +4,7 @@
 
 #include "server/services/unit_of_work.h"
 #include "server/storage/notification_outbox_repository.h"
+#include "server/storage/reminder_repository.h"
 
 #include <vector>
 
@@ -23,6 +24,8 @@ public:
         : m_unitOfWork(unitOfWork), m_mostAge(mostAge)
     {}
 
+    /// Queues the reminders of up to `limit` requests, and returns the number of these requests.
+    int remindApprovers(const domain::CallContext &system, int limit) const;
     /// Claims due messages within the limits in `room`. A claim lasts 6 min for mails and 1 min for
     /// others, so deliver them within that time.
     [[nodiscard]] ClaimedNotifications claimDue(const domain::CallContext &system,
@@ -44,9 +47,14 @@ public:
                  const domain::Notification &notification) const;
 
 private:
+    /// Gives each reminder its list. Finishes and removes those for which nothing waits any more.
+    void fillReminders(storage::Transaction &tx, const QUuid &claimId,
+                       std::vector<domain::Notification> &claimed) const;
+
     const UnitOfWork &m_unitOfWork;
     std::chrono::seconds m_mostAge;
     storage::NotificationOutboxRepository m_outbox;
+    storage::ReminderRepository m_reminders;
 };
 
 } // namespace sb::services

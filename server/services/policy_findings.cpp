@@ -44,12 +44,22 @@ std::vector<LintFinding> PolicyFindings::ofPolicy(Transaction &tx, const QUuid &
 std::vector<LintFinding> PolicyFindings::ofWorkflow(Transaction &tx, const QUuid &workflowId) const
 {
     const domain::LintInput rules = input(tx);
-    return about(rules, [&](const QUuid &id) {
+    std::vector<LintFinding> findings = about(rules, [&](const QUuid &id) {
         return std::any_of(rules.policies.begin(), rules.policies.end(),
                            [&](const api::Policy &policy) {
                                return policy.id == id && policy.workflowId == workflowId;
                            });
     });
+    // A new workflow has no policy yet.
+    const auto workflow = std::ranges::find(rules.workflows, workflowId, &api::Workflow::id);
+    if (workflow == rules.workflows.end())
+        return findings;
+    const QString unheld =
+        domain::faultOfEmergencyRole({}, *workflow, rules.voters, rules.environments);
+    if (!unheld.isEmpty() &&
+        std::ranges::find(findings, unheld, &LintFinding::detail) == findings.end())
+        findings.push_back({.code = api::LintCode::QuorumTooLarge, .detail = unheld});
+    return findings;
 }
 
 } // namespace sb::services

@@ -47,6 +47,8 @@ Result<api::Explanation> PolicySimulation::simulate(const domain::CallContext &c
             return explanation;
         }
         explanation.eligibleApprovers = m_voters.eligibleFor(tx, request, maxApproversNamed);
+        explanation.emergencyApprovers =
+            m_voters.emergencyApprovers(tx, request, maxApproversNamed);
         explanation.quorum = m_voters.quorumFor(tx, request);
         if (explanation.quorum)
             domain::markGroupsOf(call.actor, resolved->place, *explanation.quorum);

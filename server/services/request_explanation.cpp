@@ -58,6 +58,8 @@ api::Explanation explanationOf(const domain::AccessRequest &request,
                             .approverRoleId = rules.approverRoleId,
                             .approverRoleName = rules.approverRoleName,
                             .furtherGroups = rules.furtherGroups,
+                            .remindAfterSeconds = rules.remindAfterSeconds,
+                            .emergencyRoleName = rules.emergencyRoleName,
                             .allowSelfApproval = rules.allowSelfApproval,
                             .requireJustification = rules.requireJustification,
                             .revealTtlSeconds = domain::revealTtlSeconds(rules),
@@ -82,6 +84,8 @@ Result<api::Explanation> RequestExplainer::explain(const domain::CallContext &ca
         explanation.votes.approve = request->approveCount;
         explanation.votes.reject = countRejects(*request->approvals);
         explanation.eligibleApprovers = m_voters.eligible(tx, id, maxApproversNamed);
+        explanation.emergencyApprovers =
+            m_voters.emergencyApprovers(tx, *request, maxApproversNamed);
         domain::Resolution today =
             domain::resolvePolicy(policies, workflows, domain::placeOf(*request), request->type);
         explanation.warnings = request->warnings;

@@ -2,6 +2,7 @@
 
 #include "server/domain/access_rules.h"
 #include "server/domain/approval_rules.h"
+#include "server/domain/emergency_rules.h"
 #include "server/domain/patch_outcome.h"
 #include "server/domain/permission_rules.h"
 #include "server/domain/request_state.h"
@@ -184,6 +185,11 @@ void RequestQuery::addActions(const domain::Identity &caller, storage::OpenedReq
         request.mayRevealAgain = domain::checkMayRevealAgain(request, caller).has_value();
         request.mayEndAccess = domain::checkMayEndAccess(request, caller).has_value();
     }
+    if (request.emergency)
+        request.mayReview = domain::checkMayReview(caller, request).has_value();
+    if (request.snapshot.emergencyRoleId && !opened.isOverdue &&
+        domain::checkMayUseEmergency(caller, request))
+        request.mayUseEmergency = true;
 }
 
 /// Adds the warnings for the request's voters.

@@ -51,6 +51,19 @@ Result<void> checkUnused(const api::Role &role, const storage::RoleUse &use)
         return failure(
             ErrorCode::Conflict,
             u"An open request needs approvers with this role. Wait until it is decided."_s);
+    if (!use.emergencyWorkflow.isEmpty())
+        return failure(
+            ErrorCode::Conflict,
+            u"This is the emergency role of the workflow %1. Change the workflow first."_s.arg(
+                core::quoted(use.emergencyWorkflow)));
+    if (use.isForEmergencies)
+        return failure(
+            ErrorCode::Conflict,
+            u"This is the emergency role of an open request. Wait until it is decided."_s);
+    if (use.byOpenReview)
+        return failure(
+            ErrorCode::Conflict,
+            u"Approvers with this role must review an emergency. Close its review first."_s);
     return {};
 }
 
@@ -154,6 +167,8 @@ Result<api::Role> RoleAdmin::setPermissions(const domain::CallContext &call, con
         const QStringList added = without(permissions, role->permissions);
         if (const auto held = domain::checkNoEscalation(*actor, added); !held)
             return failure(held);
+        if (const auto lasts = domain::checkLasts(*actor, added); !lasts && isGranted(tx, id))
+            return failure(lasts);
         // All users with this role get the new permissions, and API tokens must not grant any.
         if (actor->tokenId && !added.isEmpty() && isGranted(tx, id))
             return failure(
@@ -194,8 +209,12 @@ Result<void> RoleAdmin::remove(const domain::CallContext &call, const QUuid &id,
         if (const auto held = checkTaking(tx, *actor, id, role->permissions); !held)
             return failure(held);
         std::vector<AuditEvent> events;
-        for (const api::UserRole &grant : m_grants.listOfRole(tx, id))
+        for (const api::UserRole &grant : m_grants.listOfRole(tx, id)) {
             events.push_back(revokeEvent(grant, role->name));
+            // The database deletes no role that a grant with an end has.
+            if (grant.endsAt)
+                (void)m_grants.remove(tx, grant.id);
+        }
         const auto groups = static_cast<qint64>(m_groupRoles.listOfRole(tx, id).size());
         m_roles.remove(tx, id);
         if (const auto kept = checkNoneLost(tx, role->permissions); !kept)

@@ -131,7 +131,7 @@ Result<void> UserAdmin::setEnabled(const domain::CallContext &call, const QUuid 
         // It may be the caller's own old account. Groups can only give more to a person who logs in
         // with the identity provider, which this does not change.
         if (enabled) {
-            const domain::AccountPower asBefore{.permissions = m_grants.permissionsOf(tx, id)};
+            const domain::AccountPower asBefore{.permissions = m_grants.powersOf(tx, id)};
             if (const auto may = domain::checkMayTakeOver(*actor, asBefore); !may)
                 return failure(may);
         }

@@ -74,7 +74,23 @@ Workflow edited(const Workflow &current, const WorkflowEdit &edit)
     workflow.updatedAt = current.updatedAt;
     if (workflow.approverRoleId == current.approverRoleId)
         workflow.approverRoleName = current.approverRoleName;
+    if (workflow.emergencyRoleId == current.emergencyRoleId)
+        workflow.emergencyRoleName = current.emergencyRoleName;
     return workflow;
+}
+
+QStringList faultsOfMails(const Workflow &workflow, const domain::ChannelMeans &means)
+{
+    QStringList faults;
+    if (workflow.remindAfterSeconds >= workflow.requestTtlSeconds)
+        faults.append(u"Requests expire before the reminder is due. Remind earlier."_s);
+    if (workflow.remindAfterSeconds > 0 && !means.hasMailServer)
+        faults.append(
+            u"Approvers receive no reminders: the server needs the setting SB_SMTP_URL."_s);
+    if (workflow.emergencyRoleId && !means.hasMailServer)
+        faults.append(
+            u"Approvers receive no mail about an emergency: the server needs the setting SB_SMTP_URL."_s);
+    return faults;
 }
 
 core::Failure stillUsed(const QString &what, const QStringList &policies)
@@ -108,6 +124,9 @@ Result<void> WorkflowAdmin::checkReferences(Transaction &tx, const Workflow &wor
     if (workflow.approverRoleId && !m_roles.lockForUse(tx, *workflow.approverRoleId))
         return failure(ErrorCode::InvalidValue, u"There is no role with this ID."_s,
                        u"/approver_role_id"_s);
+    if (workflow.emergencyRoleId && !m_roles.lockForUse(tx, *workflow.emergencyRoleId))
+        return failure(ErrorCode::InvalidValue, u"There is no role with this ID."_s,
+                       u"/emergency_role_id"_s);
     if (!workflow.isDefault)
         return {};
     const auto other = m_workflows.holdDefault(tx);
@@ -123,6 +142,8 @@ WrittenWorkflow WorkflowAdmin::written(Transaction &tx, const QUuid &id) const
 {
     WrittenWorkflow written{m_workflows.find(tx, id).value(), m_findings.ofWorkflow(tx, id)};
     for (const QString &fault : domain::faultsOfChannels(written.notificationChannels, m_means))
+        written.warnings.push_back({.code = api::LintCode::ChannelNotServed, .detail = fault});
+    for (const QString &fault : faultsOfMails(written, m_means))
         written.warnings.push_back({.code = api::LintCode::ChannelNotServed, .detail = fault});
     for (const QString &channel : m_outbox.takeBack(tx, written.notificationChannels))
         written.warnings.push_back(

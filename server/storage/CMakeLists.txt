@@ -26,6 +26,7 @@ sb_add_library(sb_storage
         conninfo.cpp
         database.cpp
         embedded_migrations.cpp
+        emergency_repository.cpp
         environment_repository.cpp
         failed_attempt_repository.cpp
         fingerprint_key_repository.cpp
@@ -49,6 +50,7 @@ sb_add_library(sb_storage
         quorum_column.cpp
         reach_gain.cpp
         refresh_token_repository.cpp
+        reminder_repository.cpp
         request_event_repository.cpp
         request_search.cpp
         request_standing_repository.cpp

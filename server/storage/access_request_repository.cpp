@@ -2,6 +2,7 @@
 
 #include "server/storage/agent_repository.h"
 #include "server/storage/approval_repository.h"
+#include "server/storage/emergency_repository.h"
 #include "server/storage/object_rows.h"
 #include "server/storage/quorum_column.h"
 #include "server/storage/request_search.h"
@@ -28,7 +29,8 @@ const QString accessColumns = uR"(
 
 /// For `requestFrom`.
 const QString requestColumns = columnsOf<api::AccessRequest>(u"r"_s) + u", "_s + requesterColumns +
-                               u", r.policy_id, r.workflow_id, r.min_approvers, "_s + accessColumns;
+                               u", r.policy_id, r.workflow_id, r.min_approvers, "_s +
+                               accessColumns + u", "_s + emergencyColumn;
 
 const QString approveCount =
     u"(SELECT count(*) FROM approvals a WHERE a.request_id = r.id AND a.decision = 'approve' AND "_s +
@@ -37,7 +39,8 @@ const QString approveCount =
 /// For `storedRequestFrom`. The snapshot has the rules.
 const QString allColumns = columnsOf<api::AccessRequest>(u"r"_s) + u", "_s + requesterColumns +
                            u", "_s + columnsOf<domain::Snapshot>(u"r"_s) +
-                           u", r.decided_at, r.finished_at, "_s + accessColumns;
+                           u", r.decided_at, r.finished_at, "_s + accessColumns + u", "_s +
+                           emergencyColumn;
 
 const QString fromRequests = uR"(
     FROM access_requests r JOIN users u ON u.id = r.requester_id )"_s;
@@ -69,6 +72,7 @@ template <typename Request> Request requestFrom(const Row &row)
     request.requiredApprovals = static_cast<int>(row.integer("min_approvers"_L1));
     readColumn(row, "access_ends_at"_L1, request.accessEndsAt);
     readColumn(row, "access_is_running"_L1, request.accessIsRunning);
+    request.emergency = emergencyFrom(row);
     return request;
 }
 
@@ -193,7 +197,7 @@ std::optional<OpenedRequest> AccessRequestRepository::openToRead(Transaction &tx
 {
     static const QString openRequest = openStatement(
         requestColumns +
-        u", r.approver_role_id, r.approver_role_name, r.further_groups, r.allow_self_approval"_s);
+        u", r.approver_role_id, r.approver_role_name, r.further_groups, r.allow_self_approval, r.emergency_role_id"_s);
 
     const auto row = tx.queryRow(openRequest, {id});
     if (!row)
@@ -203,6 +207,7 @@ std::optional<OpenedRequest> AccessRequestRepository::openToRead(Transaction &tx
     request.snapshot.approverRoleName = row->text("approver_role_name"_L1);
     readColumn(*row, "further_groups"_L1, request.snapshot.furtherGroups);
     request.snapshot.allowSelfApproval = row->flag("allow_self_approval"_L1);
+    request.snapshot.emergencyRoleId = row->optionalUuid("emergency_role_id"_L1);
     return openedFrom(*row, std::move(request));
 }
 
@@ -315,7 +320,8 @@ AccessRequestRepository::list(Transaction &tx, const RequestViewer &viewer,
     static const QString listRequests =
         u"SELECT "_s + requestColumns + u", "_s + approveCount + u", "_s + quorumColumn + u", "_s +
         valuesExpireAt + u" AS values_expire_at, (?::boolean OR "_s + mayDecideCondition +
-        u") AS may_decide"_s + fromRequests + uR"(WHERE r.id = ANY (?::uuid[])
+        u") AS may_decide, CASE WHEN r.is_emergency THEN sb_may_review(r, ?::uuid) END AS may_review"_s +
+        fromRequests + uR"(WHERE r.id = ANY (?::uuid[])
         ORDER BY r.created_at DESC, r.id DESC)"_s;
 
     std::vector<domain::PageCursor> found = searchRequests(tx, viewer, filter, page);
@@ -329,12 +335,16 @@ AccessRequestRepository::list(Transaction &tx, const RequestViewer &viewer,
     QStringList ids;
     for (const domain::PageCursor &one : found)
         ids.append(one.id.toString(QUuid::WithoutBraces));
-    for (const Row &row : tx.query(listRequests, {filter.mayDecide, viewer.canVote, viewer.userId,
-                                                  viewer.userId, u'{' + ids.join(u',') + u'}'})) {
+    for (const Row &row :
+         tx.query(listRequests, {filter.mayDecide, viewer.canVote, viewer.userId, viewer.userId,
+                                 viewer.userId, u'{' + ids.join(u',') + u'}'})) {
         requests.items.push_back(requestFrom<api::AccessRequest>(row));
         requests.items.back().approveCount = static_cast<int>(row.integer("approve_count"_L1));
         addQuorum(row, requests.items.back());
-        requests.items.back().mayDecide = row.flag("may_decide"_L1);
+        requests.items.back().mayDecide =
+            row.flag("may_decide"_L1) && requests.items.back().isPending();
+        if (requests.items.back().emergency)
+            requests.items.back().mayReview = viewer.canVote && row.flag("may_review"_L1);
         requests.items.back().valuesExpireAt = row.optionalTime("values_expire_at"_L1);
     }
     return requests;

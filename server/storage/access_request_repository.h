@@ -62,6 +62,10 @@ struct RequestFilter
     bool mayDecide = false;
     /// Only the first requests of accesses that run.
     bool runningAccess = false;
+    /// With `mayDecide`: also those whose review the viewer can close.
+    bool withReviews = false;
+    /// Only emergencies whose review is open.
+    bool toReview = false;
 };
 
 /// A request and its state at this moment.

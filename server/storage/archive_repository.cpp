@@ -37,6 +37,7 @@ QString isOldRequest(const QString &row)
             (SELECT false FROM sync_jobs j WHERE j.request_id = %1.id AND j.status IN ('queued', 'claimed') LIMIT 1),
             (SELECT false FROM gitops_observations o WHERE o.request_id = %1.id AND o.terminal_at IS NULL LIMIT 1),
             (SELECT false FROM notification_outbox n WHERE n.request_id = %1.id AND n.finished_at IS NULL LIMIT 1),
+            (SELECT false FROM emergencies m WHERE m.request_id = %1.id AND m.reviewed_at IS NULL),
             (SELECT false FROM audit_events later WHERE later.correlation_id = %1.id AND later.occurred_at >= %2 LIMIT 1),
             true))"_s.arg(row, archiveDate);
 }
@@ -54,6 +55,7 @@ ArchiveSql sqlOfRequests()
         'approvals', ARRAY(SELECT to_jsonb(a) FROM approvals a WHERE a.request_id = x.id ORDER BY a.created_at, a.id),
         'comments', ARRAY(SELECT to_jsonb(c) FROM request_comments c WHERE c.request_id = x.id ORDER BY c.created_at, c.id),
         'access', (SELECT to_jsonb(a) FROM request_accesses a WHERE a.request_id = x.id),
+        'emergency', (SELECT to_jsonb(m) FROM emergencies m WHERE m.request_id = x.id),
         'jobs', ARRAY(SELECT %1 FROM sync_jobs j WHERE j.request_id = x.id ORDER BY j.created_at, j.id),
         'rollouts', ARRAY(SELECT to_jsonb(o) FROM gitops_observations o WHERE o.request_id = x.id ORDER BY o.created_at, o.id),
         'wraps', ARRAY(SELECT to_jsonb(w) FROM (
@@ -65,6 +67,7 @@ ArchiveSql sqlOfRequests()
             .record = record.arg(jobRecord(u"j"_s)),
             .names = uR"((SELECT jsonb_object_agg(u.id, u.email) FROM users u
                 WHERE u.id = ANY (ARRAY(SELECT a.approver_id FROM approvals a WHERE a.request_id = x.id)
+                                  || ARRAY(SELECT unnest(ARRAY[m.user_id, m.reviewer_id]) FROM emergencies m WHERE m.request_id = x.id)
                                   || ARRAY(SELECT c.author_id FROM request_comments c WHERE c.request_id = x.id) || x.requester_id)))"_s};
 }
 

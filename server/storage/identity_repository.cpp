@@ -14,11 +14,11 @@ namespace {
 /// Selects one row for each grant, because building one JSON value costs PostgreSQL as much as the
 /// rest of the query.
 const QString selectPerson = uR"(
-    SELECT u.id, u.email, u.display_name, u.kind, u.must_change_password, g.id AS grant_id, g.granted_at, g.scope,
+    SELECT u.id, u.email, u.display_name, u.kind, u.must_change_password, g.id AS grant_id, g.granted_at, g.scope, g.ends_at,
            r.id AS role_id, r.name AS role_name, r.permissions)"_s;
 
 const QString joinGrants = uR"(
-    LEFT JOIN user_roles g ON g.user_id = u.id
+    LEFT JOIN held_roles g ON g.user_id = u.id
     LEFT JOIN roles r ON r.id = g.role_id)"_s;
 
 /// Looks twice before somebody counts as unknown. A statement that has waited for a migration sees
@@ -35,7 +35,8 @@ domain::Grant grantFrom(const Row &row)
             .roleId = row.uuid("role_id"_L1),
             .roleName = row.text("role_name"_L1),
             .permissions = row.textList("permissions"_L1),
-            .scope = domain::scopeFromStored(row.jsonObject("scope"_L1))};
+            .scope = domain::scopeFromStored(row.jsonObject("scope"_L1)),
+            .endsAt = row.optionalTime("ends_at"_L1)};
 }
 
 /// The grants are in the order in which they were made.

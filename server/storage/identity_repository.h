@@ -1,5 +1,5 @@
 // Current identity and permissions behind a credential. Each look-up is one indexed statement over
-// sessions, api_tokens, users, user_roles, roles and agents.
+// sessions, api_tokens, users, held_roles, roles and agents.
 #pragma once
 
 #include "server/domain/identity.h"

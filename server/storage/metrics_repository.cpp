@@ -39,6 +39,8 @@ DatabaseMetrics MetricsRepository::read(Transaction &tx) const
         FROM notification_outbox WHERE finished_at IS NULL)"_s;
     static const QString estimateAuditRows = uR"(
         SELECT greatest(0, reltuples)::bigint AS rows FROM pg_class WHERE oid = 'audit_events'::regclass)"_s;
+    static const QString countReviews =
+        u"SELECT count(*) AS how_many FROM emergencies WHERE reviewed_at IS NULL"_s;
 
     const Row waiting = tx.queryRow(countWaiting).value();
     return {.requests = countsOf(tx, countRequests),
@@ -48,7 +50,8 @@ DatabaseMetrics MetricsRepository::read(Transaction &tx) const
             .secrets = countsOf(tx, countSecrets),
             .waitingNotifications = waiting.integer("how_many"_L1),
             .oldestNotification = waiting.integer("oldest"_L1),
-            .auditRows = tx.queryRow(estimateAuditRows).value().integer("rows"_L1)};
+            .auditRows = tx.queryRow(estimateAuditRows).value().integer("rows"_L1),
+            .openReviews = tx.queryRow(countReviews).value().integer("how_many"_L1)};
 }
 
 } // namespace sb::storage

@@ -35,6 +35,8 @@ struct DatabaseMetrics
     std::int64_t oldestNotification = 0;
     /// PostgreSQL's estimate. 0 until it has analyzed the table.
     std::int64_t auditRows = 0;
+    /// Emergencies that nobody has reviewed yet.
+    std::int64_t openReviews = 0;
 };
 
 class MetricsRepository

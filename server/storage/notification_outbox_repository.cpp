@@ -66,7 +66,8 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
                r.removed_keys, r.undoes_id,
                r.effective_ref, r.target_keys, r.cluster_name, r.environment, r.environment_type, r.workflow_name,
                r.access_seconds, r.access_request_id,
-               r.not_before, r.corrects_id, actor.display_name AS actor_name, actor.email AS actor_email,
+               r.not_before, r.corrects_id, actor.display_name AS actor_name, actor.email AS actor_email, c.actor_id,
+               urgent.display_name AS emergency_name, urgent.email AS emergency_email,
                CASE WHEN c.event = 'executed' AND r.type = 'patch' THEN j.note END AS note,
                CASE WHEN c.event IN ('executed', 'expiring') THEN )"_s +
                                  valuesExpireAt + uR"( END AS values_expire_at,
@@ -74,6 +75,7 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
                                  uR"( WHERE c.event = 'submitted') AS quorum, r.status
         FROM claimed c JOIN access_requests r ON r.id = c.request_id JOIN users u ON u.id = r.requester_id
         LEFT JOIN sync_jobs j ON j.id = r.job_id LEFT JOIN users actor ON actor.id = c.actor_id
+        LEFT JOIN emergencies e ON e.request_id = r.id AND c.event <> 'submitted' LEFT JOIN users urgent ON urgent.id = e.user_id
         ORDER BY c.created_at)"_s;
 
     QJsonObject running;
@@ -117,7 +119,10 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
                                   ? std::nullopt
                                   : std::optional<std::int64_t>(row.integer("access_seconds"_L1)),
              .accessRequestId = row.optionalUuid("access_request_id"_L1),
-             .actor = core::personText(row.text("actor_name"_L1), row.text("actor_email"_L1))});
+             .actor = core::personText(row.text("actor_name"_L1), row.text("actor_email"_L1)),
+             .actorId = row.optionalUuid("actor_id"_L1),
+             .emergencyBy =
+                 core::personText(row.text("emergency_name"_L1), row.text("emergency_email"_L1))});
     return notifications;
 }
 

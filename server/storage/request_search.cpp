@@ -29,6 +29,8 @@ struct Reach
     bool anyMount = true;
     std::optional<QString> kvMount = {};
     bool ownedMounts = false;
+    /// Only requests whose review the viewer can close.
+    bool mayReview = false;
 };
 
 /// Restricts a member of the filter. Returns false if no row can match both values.
@@ -163,6 +165,8 @@ std::vector<domain::PageCursor> search(Transaction &tx, const RequestViewer &vie
           AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
           AND (NOT ?::boolean OR )"_s + mayDecideCondition +
                                         uR"()
+          AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM emergencies WHERE reviewed_at IS NULL)))
+          AND (NOT ?::boolean OR (r.is_emergency AND sb_may_review(r, ?::uuid)))
         ORDER BY r.created_at DESC, r.id DESC
         LIMIT ?)"_s;
 
@@ -171,7 +175,8 @@ std::vector<domain::PageCursor> search(Transaction &tx, const RequestViewer &vie
     std::vector<SqlValue> values = valuesOf(reach);
     for (const SqlValue &value : std::initializer_list<SqlValue>{
              afterTime, afterTime, afterId, reach.filter.runningAccess, reach.filter.mayDecide,
-             viewer.canVote, viewer.userId, viewer.userId, page.limit + 1})
+             viewer.canVote, viewer.userId, viewer.userId, reach.filter.toReview, reach.mayReview,
+             viewer.userId, page.limit + 1})
         values.push_back(value);
     std::vector<domain::PageCursor> found;
     for (const Row &row : tx.query(findRequests, values))
@@ -195,7 +200,12 @@ std::vector<domain::PageCursor> searchRequests(Transaction &tx, const RequestVie
 {
     tx.planForTheseValues();
     std::vector<domain::PageCursor> found;
-    const std::vector<Reach> reaches = reachesOf(viewer, filter);
+    std::vector<Reach> reaches = reachesOf(viewer, filter);
+    if (filter.mayDecide && filter.withReviews && viewer.canVote) {
+        Reach &reviews = reaches.emplace_back(Reach{.filter = filter, .mayReview = true});
+        reviews.filter.mayDecide = false;
+        reviews.filter.toReview = true;
+    }
     for (const Reach &reach : reaches) {
         const auto more = search(tx, viewer, reach, page);
         found.insert(found.end(), more.begin(), more.end());

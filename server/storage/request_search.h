@@ -43,7 +43,7 @@ struct RequestCount
 };
 
 /// Counts the requests that the viewer may see and that match the filter, each once. Does not
-/// support `mayDecide`.
+/// support `mayDecide` and `toReview`.
 std::vector<RequestCount> countRequests(Transaction &tx, const RequestViewer &viewer,
                                         const RequestFilter &filter, const RequestClasses &classes);
 

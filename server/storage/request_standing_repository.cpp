@@ -39,7 +39,7 @@ const QString quorumReachable = uR"(
     r.min_approvers <= (
         SELECT count(*) FROM (
             SELECT FROM users u
-            WHERE u.id IN (SELECT g.user_id FROM user_roles g JOIN roles held ON held.id = g.role_id
+            WHERE u.id IN (SELECT g.user_id FROM held_roles g JOIN roles held ON held.id = g.role_id
                            WHERE jsonb_exists(held.permissions, 'secret.approve'))
               AND sb_may_vote(r, u.id)
             LIMIT r.min_approvers) AS voters) AS quorum_reachable)"_s;
@@ -101,7 +101,7 @@ RequestStanding sharedFrom(const Row &row)
 }
 
 const QString mayRequest = uR"(
-    EXISTS (SELECT FROM user_roles g JOIN roles o ON o.id = g.role_id
+    EXISTS (SELECT FROM held_roles g JOIN roles o ON o.id = g.role_id
             WHERE g.user_id = r.requester_id AND jsonb_exists(o.permissions, 'secret.request')
               AND sb_scope_covers(g.scope, r)) AS may_request)"_s;
 

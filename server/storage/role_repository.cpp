@@ -84,11 +84,17 @@ RoleUse RoleRepository::useOf(Transaction &tx, const QUuid &id) const
                 ORDER BY name LIMIT 1) AS workflow,
                EXISTS (SELECT FROM access_requests
                        WHERE (approver_role_id = ? OR further_groups @> ?::jsonb)
-                         AND (status IN ('pending', 'approved') OR id = ANY (ARRAY(SELECT request_id FROM running_accesses)))) AS is_open)"_s;
+                         AND (status IN ('pending', 'approved') OR id = ANY (ARRAY(SELECT request_id FROM running_accesses)))) AS is_open,
+               (SELECT name FROM workflow_definitions WHERE emergency_role_id = ? ORDER BY name LIMIT 1) AS emergency_workflow,
+               sb_is_emergency_role(?::uuid) AS for_emergencies, sb_is_reviewer_role(?::uuid) AS for_reviews)"_s;
 
     const QString group = uR"([{"role_id": "%1"}])"_s.arg(id.toString(QUuid::WithoutBraces));
-    const Row row = tx.queryRow(findUse, {id, group, id, group}).value();
-    return {.workflow = row.text("workflow"_L1), .byOpenRequest = row.flag("is_open"_L1)};
+    const Row row = tx.queryRow(findUse, {id, group, id, group, id, id, id}).value();
+    return {.workflow = row.text("workflow"_L1),
+            .byOpenRequest = row.flag("is_open"_L1),
+            .emergencyWorkflow = row.text("emergency_workflow"_L1),
+            .isForEmergencies = row.flag("for_emergencies"_L1),
+            .byOpenReview = row.flag("for_reviews"_L1)};
 }
 
 void RoleRepository::remove(Transaction &tx, const QUuid &id) const

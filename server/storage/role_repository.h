@@ -20,6 +20,12 @@ struct RoleUse
     QString workflow = {};
     /// A pending or approved request needs approvers with this role.
     bool byOpenRequest = false;
+    /// The name of a workflow whose emergency role it is.
+    QString emergencyWorkflow = {};
+    /// It is the emergency role of a workflow or of a pending request.
+    bool isForEmergencies = false;
+    /// Its holders must close the review of an emergency.
+    bool byOpenReview = false;
 };
 
 class RoleRepository

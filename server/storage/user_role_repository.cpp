@@ -1,6 +1,7 @@
 #include "server/storage/user_role_repository.h"
 
 #include "server/storage/object_rows.h"
+#include "shared/model/permission.h"
 
 namespace sb::storage {
 
@@ -10,7 +11,7 @@ namespace {
 
 /// In ORDER BY, a time column needs its table name. The bare name refers to the converted number in
 /// this list, which has no index.
-const QString selectGrant = u"SELECT "_s + columnsOf<api::UserRole>() + u" FROM user_roles "_s;
+const QString selectGrant = u"SELECT "_s + columnsOf<api::UserRole>() + u" FROM held_roles "_s;
 
 } // namespace
 
@@ -24,11 +25,34 @@ std::optional<QUuid> UserRoleRepository::findRole(Transaction &tx, const QString
 
 bool UserRoleRepository::insert(Transaction &tx, const api::UserRole &grant) const
 {
-    static const QString insertGrant =
-        insertInto<api::UserRole>(u"user_roles"_s) +
-        u" ON CONFLICT (user_id, role_id, sb_scope_key(scope)) DO NOTHING"_s;
+    static const QString insertGrant = uR"(
+        INSERT INTO user_roles (id, user_id, role_id, scope, granted_by) VALUES (?, ?, ?, ?::jsonb, ?)
+        ON CONFLICT (user_id, role_id, sb_scope_key(scope)) DO NOTHING)"_s;
 
-    return tx.execute(insertGrant, newRowOf(grant)) == 1;
+    return tx.execute(insertGrant, {grant.id, grant.userId, grant.roleId, jsonText(grant.scope),
+                                    grant.grantedBy}) == 1;
+}
+
+void UserRoleRepository::putEnding(Transaction &tx, const api::UserRole &grant) const
+{
+    static const QString putGrant = insertInto<api::UserRole>(u"ending_roles"_s) + uR"(
+        ON CONFLICT (user_id, role_id, sb_scope_key(scope))
+        DO UPDATE SET id = excluded.id, granted_by = excluded.granted_by, granted_at = now(), ends_at = excluded.ends_at)"_s;
+
+    tx.execute(putGrant, newRowOf(grant));
+}
+
+std::vector<api::UserRole> UserRoleRepository::removeEnded(Transaction &tx, int limit) const
+{
+    static const QString deleteEnded = uR"(
+        WITH ended AS (
+            DELETE FROM ending_roles
+            WHERE id = ANY (ARRAY(SELECT id FROM ending_roles WHERE ends_at <= now() LIMIT ? FOR UPDATE SKIP LOCKED))
+            RETURNING *, false AS from_group)
+        SELECT )"_s + columnsOf<api::UserRole>() +
+                                       u" FROM ended"_s;
+
+    return objectsFrom<api::UserRole>(tx.query(deleteEnded, {limit}));
 }
 
 std::optional<api::UserRole> UserRoleRepository::find(Transaction &tx, const QUuid &id) const
@@ -39,14 +63,16 @@ std::optional<api::UserRole> UserRoleRepository::find(Transaction &tx, const QUu
     return row ? std::optional(objectFrom<api::UserRole>(*row)) : std::nullopt;
 }
 
-std::optional<api::UserRole> UserRoleRepository::findSame(Transaction &tx,
-                                                          const api::UserRole &grant) const
+UserRoleRepository::Same UserRoleRepository::findSame(Transaction &tx,
+                                                      const api::UserRole &grant) const
 {
     static const QString findEqual =
         selectGrant + u"WHERE user_id = ? AND role_id = ? AND scope = ?::jsonb"_s;
 
-    const auto row = tx.queryRow(findEqual, {grant.userId, grant.roleId, jsonText(grant.scope)});
-    return row ? std::optional(objectFrom<api::UserRole>(*row)) : std::nullopt;
+    Same same;
+    for (const Row &row : tx.query(findEqual, {grant.userId, grant.roleId, jsonText(grant.scope)}))
+        (row.isNull("ends_at"_L1) ? same.lasting : same.ending) = objectFrom<api::UserRole>(row);
+    return same;
 }
 
 bool UserRoleRepository::keepWithoutGroup(Transaction &tx, const QUuid &id,
@@ -62,7 +88,7 @@ std::vector<api::UserRole> UserRoleRepository::listOfRole(Transaction &tx,
                                                           const QUuid &roleId) const
 {
     static const QString listGrants =
-        selectGrant + u"WHERE role_id = ? ORDER BY user_roles.granted_at, user_roles.id"_s;
+        selectGrant + u"WHERE role_id = ? ORDER BY held_roles.granted_at, held_roles.id"_s;
 
     std::vector<api::UserRole> grants;
     for (const Row &row : tx.query(listGrants, {roleId}))
@@ -77,7 +103,7 @@ domain::Page<api::UserRole> UserRoleRepository::list(Transaction &tx,
     static const QString listGrants = selectGrant + uR"(
         WHERE (?::uuid IS NULL OR user_id = ?::uuid)
           AND (?::bigint IS NULL OR (granted_at, id) > (sb_ts(?::bigint), ?::uuid))
-        ORDER BY user_roles.granted_at, user_roles.id
+        ORDER BY held_roles.granted_at, held_roles.id
         LIMIT ?)"_s;
 
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
@@ -91,15 +117,16 @@ domain::Page<api::UserRole> UserRoleRepository::list(Transaction &tx,
 bool UserRoleRepository::remove(Transaction &tx, const QUuid &id) const
 {
     static const QString deleteGrant = u"DELETE FROM user_roles WHERE id = ?"_s;
+    static const QString deleteEnding = u"DELETE FROM ending_roles WHERE id = ?"_s;
 
-    return tx.execute(deleteGrant, {id}) == 1;
+    return tx.execute(deleteGrant, {id}) == 1 || tx.execute(deleteEnding, {id}) == 1;
 }
 
 QStringList UserRoleRepository::permissionsOf(Transaction &tx, const QUuid &userId) const
 {
     static const QString listPermissions = uR"(
         SELECT DISTINCT held.permission
-        FROM user_roles g
+        FROM held_roles g
         JOIN roles r ON r.id = g.role_id
         CROSS JOIN LATERAL jsonb_array_elements_text(r.permissions) AS held (permission)
         WHERE g.user_id = ?
@@ -111,10 +138,22 @@ QStringList UserRoleRepository::permissionsOf(Transaction &tx, const QUuid &user
     return permissions;
 }
 
+QStringList UserRoleRepository::powersOf(Transaction &tx, const QUuid &userId) const
+{
+    static const QString findEmergencyRole =
+        u"SELECT FROM held_roles WHERE user_id = ? AND sb_is_emergency_role(role_id) LIMIT 1"_s;
+
+    QStringList powers = permissionsOf(tx, userId);
+    if (!powers.contains(model::permissions::secretApprove) &&
+        tx.queryRow(findEmergencyRole, {userId}))
+        powers.append(model::permissions::secretApprove);
+    return powers;
+}
+
 bool UserRoleRepository::hasGrantByHand(Transaction &tx, const QUuid &userId) const
 {
     static const QString findGrantByHand = uR"(
-        SELECT EXISTS (SELECT FROM user_roles WHERE user_id = ? AND NOT from_group) AS found)"_s;
+        SELECT EXISTS (SELECT FROM held_roles WHERE user_id = ? AND NOT from_group) AS found)"_s;
 
     return tx.queryRow(findGrantByHand, {userId}).value().flag("found"_L1);
 }

@@ -19,7 +19,7 @@ const QString selectEligible = uR"(
 
 const QString whoMayVote = uR"( r
     CROSS JOIN users u
-    JOIN user_roles ur ON ur.user_id = u.id
+    JOIN held_roles ur ON ur.user_id = u.id
     JOIN roles ro ON ro.id = ur.role_id AND jsonb_exists(ro.permissions, 'secret.approve')
     WHERE sb_may_vote(r, u.id)
       AND sb_scope_covers(ur.scope, r))"_s;
@@ -60,6 +60,7 @@ QString rowText(const domain::AccessRequest &request)
         [](const auto &type) { return type.text(); });
     add(u"project_id"_s, request.projectId, idText);
     add(u"approver_role_id"_s, request.snapshot.approverRoleId, idText);
+    add(u"emergency_role_id"_s, request.snapshot.emergencyRoleId, idText);
     return QString::fromUtf8(QJsonDocument(row).toJson(QJsonDocument::Compact));
 }
 
@@ -98,15 +99,35 @@ std::optional<api::Quorum> VoterRepository::quorumFor(Transaction &tx,
     return quorumFrom(tx.queryRow(findQuorum, {rowText(request)}).value(), true);
 }
 
+QStringList VoterRepository::emergencyApprovers(Transaction &tx,
+                                                const domain::AccessRequest &request,
+                                                int limit) const
+{
+    static const QString listHolders = uR"(
+        SELECT coalesce(nullif(u.display_name, ''), u.email) AS name
+        FROM jsonb_populate_record(NULL::access_requests, ?::jsonb) r
+        CROSS JOIN sb_role_holders(r, r.emergency_role_id) h JOIN users u ON u.id = h.user_id
+        WHERE sb_may_use_emergency(r, u.id)
+        ORDER BY 1 LIMIT ?)"_s;
+
+    QStringList names;
+    if (!request.snapshot.emergencyRoleId)
+        return names;
+    for (const Row &row : tx.query(listHolders, {rowText(request), limit}))
+        names.append(row.text("name"_L1));
+    return names;
+}
+
 std::vector<domain::PossibleVoter> VoterRepository::possible(Transaction &tx) const
 {
     static const QString listGrants = uR"(
         SELECT u.id AS user_id, coalesce(nullif(u.display_name, ''), u.email) AS display_name,
                g.role_id, r.name AS role_name, r.permissions, g.scope
-        FROM users u JOIN user_roles g ON g.user_id = u.id JOIN roles r ON r.id = g.role_id
+        FROM users u JOIN held_roles g ON g.user_id = u.id JOIN roles r ON r.id = g.role_id
         WHERE u.enabled AND u.kind = 'person'
-          AND u.id IN (SELECT held.user_id FROM user_roles held JOIN roles ON roles.id = held.role_id
-                       WHERE jsonb_exists(roles.permissions, 'secret.approve'))
+          AND u.id IN (SELECT held.user_id FROM held_roles held JOIN roles ON roles.id = held.role_id
+                       WHERE jsonb_exists(roles.permissions, 'secret.approve')
+                          OR roles.id IN (SELECT emergency_role_id FROM workflow_definitions))
         ORDER BY u.id)"_s;
 
     std::vector<domain::PossibleVoter> people;

@@ -1,4 +1,4 @@
-// Eligible voters of a request. Reads users, user_roles and roles, and applies sb_may_vote.
+// Eligible voters of a request. Reads users, held_roles and roles, and applies sb_may_vote.
 #pragma once
 
 #include "server/domain/access_request.h"
@@ -28,7 +28,12 @@ public:
     /// it has one group.
     [[nodiscard]] std::optional<api::Quorum> quorumFor(Transaction &tx,
                                                        const domain::AccessRequest &request) const;
-    /// Lists every enabled person who may approve in some scope, with all their permissions.
+    /// Returns the names of up to `limit` people who can approve the request in an emergency. It
+    /// need not be stored.
+    [[nodiscard]] QStringList
+    emergencyApprovers(Transaction &tx, const domain::AccessRequest &request, int limit) const;
+    /// Lists every enabled person who may approve in some scope, also in an emergency, with all
+    /// their permissions.
     [[nodiscard]] std::vector<domain::PossibleVoter> possible(Transaction &tx) const;
 };
 

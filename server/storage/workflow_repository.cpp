@@ -12,13 +12,15 @@ namespace {
 
 const QString selectWorkflow =
     u"SELECT "_s + columnsOf<Workflow>(u"w"_s) +
-    u", r.name AS approver_role_name"
+    u", r.name AS approver_role_name,"
+    " (SELECT name FROM roles WHERE id = w.emergency_role_id) AS emergency_role_name"
     " FROM workflow_definitions w LEFT JOIN roles r ON r.id = w.approver_role_id "_s;
 
 Workflow workflowFrom(const Row &row)
 {
     Workflow workflow = objectFrom<Workflow>(row);
     workflow.approverRoleName = row.text("approver_role_name"_L1);
+    workflow.emergencyRoleName = row.text("emergency_role_name"_L1);
     return workflow;
 }
 

@@ -2,8 +2,10 @@ sb_add_library(sb_api
     SOURCES
         access_text.cpp
         alike_requests.cpp
+        emergency.cpp
         gitops.cpp
         change_text.cpp
+        grant_end.cpp
         later_text.cpp
         object_json.cpp
         provider_types.cpp

@@ -1,6 +1,7 @@
 // Access requests: what a requester asks for, the votes on it, its history and its values.
 #pragma once
 
+#include "shared/api/emergency.h"
 #include "shared/api/location.h"
 #include "shared/api/quorum.h"
 
@@ -210,6 +211,12 @@ struct AccessRequest
     int approveCount = 0;
     /// Only if the request has several groups.
     std::optional<Quorum> quorum = {};
+    /// Only if somebody has approved the request in an emergency.
+    std::optional<Emergency> emergency = {};
+    /// Only with `emergency`: whether the caller can close its review.
+    std::optional<bool> mayReview = {};
+    /// Only set if the caller can approve the request in an emergency. Not set in lists.
+    std::optional<bool> mayUseEmergency = {};
     /// The caller may vote now: the request is pending and not overdue, and the caller is eligible
     /// and has not voted.
     bool mayDecide = false;
@@ -239,6 +246,8 @@ struct AccessRequest
     [[nodiscard]] bool isPatch() const { return type == RequestType::Patch; }
 
     [[nodiscard]] bool isPending() const { return status == RequestStatus::Pending; }
+
+    [[nodiscard]] bool isToReview() const { return emergency && !emergency->reviewedAt; }
 
     [[nodiscard]] bool isProduction() const
     {
@@ -314,6 +323,9 @@ struct AccessRequest
             field("required_approvals", &R::requiredApprovals).readable().computed(),
             field("approve_count", &R::approveCount).readable().computed(),
             field("quorum", &R::quorum).readableIfSet().computed(),
+            field("emergency", &R::emergency).readableIfSet().computed(),
+            field("may_review", &R::mayReview).readableIfSet().computed(),
+            field("may_use_emergency", &R::mayUseEmergency).readableIfSet().computed(),
             field("may_decide", &R::mayDecide).readable().computed(),
             field("may_cancel", &R::mayCancel).readableIfSet().computed(),
             field("may_reject", &R::mayReject).readableIfSet().computed(),

@@ -87,6 +87,8 @@ struct AppliedWorkflow
     std::optional<QUuid> approverRoleId = {};
     QString approverRoleName = {};
     ApproverGroups furtherGroups = {};
+    std::int64_t remindAfterSeconds = 0;
+    QString emergencyRoleName = {};
     bool allowSelfApproval = false;
     bool requireJustification = false;
     /// Time in which the requester can reveal the values of a read.
@@ -104,6 +106,8 @@ struct AppliedWorkflow
                          field("approver_role_id", &W::approverRoleId).readableIfSet(),
                          field("approver_role_name", &W::approverRoleName).readableIfSet(),
                          field("further_groups", &W::furtherGroups).readableIfSet(),
+                         field("remind_after_seconds", &W::remindAfterSeconds).readableIfSet(),
+                         field("emergency_role_name", &W::emergencyRoleName).readableIfSet(),
                          field("allow_self_approval", &W::allowSelfApproval).readable(),
                          field("require_justification", &W::requireJustification).readable(),
                          field("max_access_seconds", &W::maxAccessSeconds).readable(),
@@ -177,6 +181,8 @@ struct Explanation
     std::optional<Quorum> quorum = {};
     /// Excludes users who have already voted.
     std::vector<EligibleApprover> eligibleApprovers = {};
+    /// The names of some people who can approve the request in an emergency.
+    QStringList emergencyApprovers = {};
     AgentCount agents = {};
     /// Codes. shared/model/request_warning.h has their texts.
     QStringList warnings = {};
@@ -195,6 +201,7 @@ struct Explanation
                          field("votes", &E::votes).readable(),
                          field("quorum", &E::quorum).readableIfSet(),
                          field("eligible_approvers", &E::eligibleApprovers).readable(),
+                         field("emergency_approvers", &E::emergencyApprovers).readableIfSet(),
                          field("agents", &E::agents).readable(),
                          field("warnings", &E::warnings).readable()};
     }

@@ -54,7 +54,8 @@ enum class LintCode {
     NeverMatches,
     /// Rules of higher rank match everything that this rule matches.
     Shadowed,
-    /// The workflow needs more votes than there are eligible users.
+    /// The workflow needs more votes than there are eligible users, depends on one person, or has
+    /// an emergency role without holders.
     QuorumTooLarge,
     /// A prefix without a trailing slash also matches other names that begin with it.
     PrefixWithoutSlash,

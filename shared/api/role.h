@@ -48,6 +48,10 @@ struct UserRole
     core::Timestamp grantedAt = {};
     /// The role comes from a group of the identity provider (GroupRole) and ends with it.
     bool fromGroup = false;
+    /// From this time on, the user does not have the role. Granting again without it keeps the end.
+    std::optional<core::Timestamp> endsAt = {};
+    /// Only for granting again: true removes the end.
+    std::optional<bool> neverEnds = {};
     QJsonObject source = {};
 
     bool operator==(const UserRole &) const = default;
@@ -61,7 +65,9 @@ struct UserRole
             field("scope", &UserRole::scope).readable().creatable(),
             field("granted_by", &UserRole::grantedBy).readableIfSet().creatable().titled("by"),
             field("granted_at", &UserRole::grantedAt).readable(),
-            field("from_group", &UserRole::fromGroup).readable()};
+            field("from_group", &UserRole::fromGroup).readable(),
+            field("ends_at", &UserRole::endsAt).readableIfSet().creatable().titled("until"),
+            field("never_ends", &UserRole::neverEnds).creatable().computed()};
     }
 };
 

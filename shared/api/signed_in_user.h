@@ -13,6 +13,7 @@ struct Grant
     QString roleName = {};
     QStringList permissions = {};
     Scope scope = {};
+    std::optional<core::Timestamp> endsAt = {};
 
     bool operator==(const Grant &) const = default;
 
@@ -21,7 +22,8 @@ struct Grant
         return FieldList{field("role_id", &Grant::roleId).readable(),
                          field("role_name", &Grant::roleName).readable(),
                          field("permissions", &Grant::permissions).readable(),
-                         field("scope", &Grant::scope).readable()};
+                         field("scope", &Grant::scope).readable(),
+                         field("ends_at", &Grant::endsAt).readableIfSet()};
     }
 };
 

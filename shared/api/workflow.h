@@ -28,6 +28,13 @@ struct Workflow
     QString approverRoleName = {};
     /// The members above are the first group. A person counts for one group only.
     ApproverGroups furtherGroups = {};
+    /// Time after which those who can decide a request get a reminder. 0: never.
+    std::int64_t remindAfterSeconds = 0;
+    /// Its holders can approve a request without votes. nullopt: nobody can. A change without the
+    /// member keeps the role, and one with the null UUID removes it.
+    std::optional<QUuid> emergencyRoleId = {};
+    /// Only servers set it.
+    QString emergencyRoleName = {};
     std::int64_t wrapTtlCreatedSeconds = 604'800;
     std::int64_t wrapTtlApprovedSeconds = usualApprovedTtlSeconds;
     std::int64_t wrapTtlClaimedSeconds = 300;
@@ -84,6 +91,15 @@ struct Workflow
                 .optionalToChange(),
             field("further_groups", &Workflow::furtherGroups)
                 .readable()
+                .creatable()
+                .optionalToChange(),
+            field("remind_after_seconds", &Workflow::remindAfterSeconds)
+                .readable()
+                .creatable()
+                .optionalToChange()
+                .between(0, maxTtlSeconds),
+            field("emergency_role_id", &Workflow::emergencyRoleId)
+                .readableIfSet()
                 .creatable()
                 .optionalToChange(),
             ttl("wrap_ttl_created_seconds", &Workflow::wrapTtlCreatedSeconds),

@@ -26,6 +26,7 @@ Query queryOf(const RequestFilter &filter)
                     {names::environment, filter.environment},
                     {names::mayDecide, filter.mayDecide ? u"true"_s : QString()},
                     {names::runningAccess, filter.runningAccess ? u"true"_s : QString()},
+                    {names::withReviews, filter.withReviews ? u"true"_s : QString()},
                     {names::since, textOf(filter.since)},
                     {names::until, textOf(filter.until)}});
 }
@@ -132,6 +133,16 @@ bool isUnknownRemoval(const ApiError &error)
     });
 }
 
+/// A call about a request whose body has one text.
+auto callWithText(const char *route, QStringView member)
+{
+    return [=](const QUuid &id, const QString &text, const KeyText &key) {
+        JsonWriter json;
+        json.beginObject().field(member, text).endObject();
+        return creation(contract::pathOf(route, id), key, json.take());
+    };
+}
+
 } // namespace
 
 ApiError namingServerWithoutUndo(ApiError error)
@@ -179,13 +190,7 @@ RequestApi::RequestApi(const PeopleApi &people)
           }),
       get(people, callAt(routes::request)), explain(people, callAt(routes::requestExplain)),
       wraps(people, callAt(routes::requestWraps)), submitPatch(people, patchCall),
-      submitRead(people, readCall),
-      reject(people,
-             [](const QUuid &id, const QString &reason, const KeyText &key) {
-                 JsonWriter json;
-                 json.beginObject().field(u"reason", reason).endObject();
-                 return creation(contract::pathOf(routes::requestReject, id), key, json.take());
-             }),
+      submitRead(people, readCall), reject(people, callWithText(routes::requestReject, u"reason")),
       cancel(people,
              [](const QUuid &id, const KeyText &key) {
                  return creation(contract::pathOf(routes::requestCancel, id), key, "{}"_ba);
@@ -207,7 +212,9 @@ RequestApi::RequestApi(const PeopleApi &people)
                   return creation(contract::pathOf(routes::requestComments, id), key,
                                   api::creationBody(api::Comment{.text = text}));
               }),
-      previewUndo(people, callAt(routes::requestUndo)), undo(people, undoCall), m_people(people)
+      previewUndo(people, callAt(routes::requestUndo)), undo(people, undoCall),
+      approveInEmergency(people, callWithText(routes::requestEmergency, u"reason")),
+      closeReview(people, callWithText(routes::requestReview, u"comment")), m_people(people)
 {}
 
 void RequestApi::timeline(const QUuid &id, QObject *context,

@@ -17,6 +17,9 @@ struct RequestFilter
     QString environment = {};
     /// Only requests that the caller may decide now.
     bool mayDecide = false;
+    /// With `mayDecide`: also those whose review the caller can close. Servers up to version 0.2.0
+    /// may refuse it with 400.
+    bool withReviews = false;
     std::optional<core::Timestamp> since = {};
     std::optional<core::Timestamp> until = {};
     /// Only the first requests of accesses that run. Servers up to version 0.2.0 refuse it.
@@ -84,6 +87,10 @@ public:
     /// The id is that of the executed change. Both fail with the reason if it cannot be undone.
     const Method<api::UndoPreview, QUuid> previewUndo;
     const Method<api::AccessRequest, QUuid, UndoDraft, KeyText> undo;
+    /// The text is the reason.
+    const Method<api::AccessRequest, QUuid, QString, KeyText> approveInEmergency;
+    /// The text is the comment.
+    const Method<api::AccessRequest, QUuid, QString, KeyText> closeReview;
 
 private:
     void goOnWithTimeline(const QUuid &id, Page<api::TimelineEvent> soFar, QObject *context,

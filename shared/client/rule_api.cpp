@@ -23,15 +23,20 @@ QByteArray forAnyServer(const api::Workflow &workflow, const QByteArray &body)
         unknown.append(u"fresh_login_seconds"_s);
     if (workflow.maxAccessSeconds == 0 && !hasSent(u"max_access_seconds"_s))
         unknown.append(u"max_access_seconds"_s);
+    if (workflow.remindAfterSeconds == 0 && !hasSent(u"remind_after_seconds"_s))
+        unknown.append(u"remind_after_seconds"_s);
     if (!workflow.source.isEmpty() && !hasSent(u"reveal_ttl_seconds"_s))
         unknown.append(u"reveal_ttl_seconds"_s);
     // Without the member, the server would keep the groups that it has.
     const bool dropsGroups = workflow.furtherGroups.empty() && hasSent(u"further_groups"_s);
-    if (unknown.isEmpty() && !dropsGroups)
+    const bool dropsRole = !workflow.emergencyRoleId && hasSent(u"emergency_role_id"_s);
+    if (unknown.isEmpty() && !dropsGroups && !dropsRole)
         return body;
     QJsonObject members = QJsonDocument::fromJson(body).object();
     if (dropsGroups)
         members.insert(u"further_groups"_s, QJsonArray());
+    if (dropsRole)
+        members.insert(u"emergency_role_id"_s, QUuid().toString(QUuid::WithoutBraces));
     for (const QString &member : unknown)
         members.remove(member);
     return QJsonDocument(members).toJson(QJsonDocument::Compact);

@@ -3,6 +3,7 @@
 #include "tests/e2e/terminal.h"
 
 #include <QJsonArray>
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -242,6 +243,61 @@ private Q_SLOTS:
         const SbctlRun refused = m_bench->run(u"developer"_s, {u"request"_s, u"undo"_s, id});
         QVERIFY2(refused.exitCode != 0 && refused.error.contains("keeps no earlier versions"),
                  refused.error.constData());
+    }
+
+    void aStandInUsesAnEmergency()
+    {
+        const QString admin = u"admin"_s;
+        const QString developer = u"developer"_s;
+        const auto applied = [&](const QByteArray &file) {
+            return m_bench->run(admin, u"apply --yes -f -"_s.split(u' '), file);
+        };
+        piped(admin, u"role create oncall"_s);
+        const SbctlRun made = m_bench->run(
+            admin,
+            u"workflow create night --emergency-role oncall --remind-after 4h"_s.split(u' '));
+        QVERIFY2(made.error.contains("nobody has the role “oncall”") &&
+                     made.error.contains("SB_SMTP_URL"),
+                 made.error.constData());
+        piped(admin, u"policy create night --workflow night --match secret_ref_prefix=night/"_s);
+        const QString grant =
+            u"grant add %1 oncall"_s.arg(m_bench->programs.loginOf(developer).first);
+        QVERIFY(m_bench->run(admin, QString(grant + u" --until 2001-01-10"_s).split(u' '))
+                    .error.contains("has passed"));
+        QVERIFY(seen(admin, grant + u" --until 2097-01-10"_s)
+                    .contains("until the end of Thu 2097-01-10"));
+        QVERIFY(seen(admin, grant).contains("keeps its end"));
+
+        const QByteArray file = piped(admin, u"export --grants"_s);
+        QVERIFY2(file.contains("until: ") && file.contains("emergency_role: oncall"),
+                 file.constData());
+        const QByteArray endless =
+            QString::fromUtf8(file).remove(QRegularExpression(u"\\n +until: .*"_s)).toUtf8();
+        QVERIFY(applied(endless).exitCode != 0);
+        QVERIFY(applied(QByteArray(file).replace("2097-", "2098-")).out.contains("→ 2098-"));
+        QCOMPARE(applied(QByteArray(file)
+                             .replace("2097-", "2001-")
+                             .replace("emergency_role: oncall", "emergency_role: ''"))
+                     .exitCode,
+                 0);
+        const QByteArray ended = piped(admin, u"export --grants"_s);
+        QVERIFY2(!ended.contains("until") && !ended.contains("emergency_role"), ended.constData());
+        QCOMPARE(applied(file).exitCode, 0);
+        QCOMPARE(piped(admin, u"export --grants"_s), file);
+
+        QVERIFY(seen(admin, u"policy simulate file night/key"_s).contains("(role “oncall”)"));
+        const QString id = submit(u"patch file night/key --generate KEY"_s);
+        QVERIFY(seen(developer, u"request emergency %1 --reason outage"_s.arg(id))
+                    .contains("must review it"));
+        piped(developer, u"request watch "_s + id);
+        QVERIFY(QFile::exists(m_bench->programs.filePath(u"night/key"_s)));
+        QVERIFY(seen(u"approver"_s, u"request list --inbox"_s).contains("to review"));
+        QVERIFY(seen(u"approver"_s, u"request show "_s + id)
+                    .contains("approved without votes: “outage”"));
+        piped(u"approver"_s, u"request review %1 --comment needed"_s.arg(id));
+        QVERIFY(!piped(admin, u"request list --to-review"_s).contains("night/key"));
+        piped(admin, u"workflow update night --emergency-role none"_s);
+        piped(admin, u"role delete oncall"_s);
     }
 
     void twoGroupsApproveAChange()

@@ -1,8 +1,11 @@
 // The pages Inbox and Requests show what matters, and their notices stay true.
 #include "console/dialogs/comment_dialog.h"
+#include "console/dialogs/edit_dialog.h"
+#include "console/dialogs/emergency_dialog.h"
 #include "console/look/moment_text.h"
 #include "console/models/request_columns.h"
 #include "console/pages/inbox_page.h"
+#include "console/pages/object_page.h"
 #include "console/pages/requests_page.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/admin_clicks.h"
@@ -286,6 +289,58 @@ private Q_SLOTS:
         page->panel().quickFilter().setText(u"shop/db"_s);
         page->open(old);
         QCOMPARE(selectedId(page), old);
+    }
+
+    void anEmergencyIsUsedAndAnotherReviewed()
+    {
+        ConsoleBench bench;
+        bench.broker.sql(shop +
+                         "; UPDATE workflow_definitions SET min_approvers = 2, emergency_role_id = "
+                         "(SELECT id FROM roles WHERE name = 'admin');"
+                         "INSERT INTO user_roles (user_id, role_id) SELECT u.id, r.id FROM users "
+                         "u, roles r WHERE u.email = 'approver@example.org' AND r.name = 'admin'");
+        const QString used = askToRead(bench, u"shop/live/db"_s, u"outage"_s);
+        bench.signIn(u"admin"_s);
+        auto *page = bench.page<InboxPage>(u"inbox"_s);
+        const auto answer = [&](const QString &row, const QString &text) {
+            test::chooseRow(page, row);
+            const auto *button = ConsoleBench::child<QPushButton>(page, u"emergency"_s);
+            QVERIFY(
+                ConsoleBench::waitFor([&] { return button->isVisible() && button->isEnabled(); }));
+            clickOn(page, u"emergency"_s);
+            auto *dialog = bench.dialog<EmergencyDialog>();
+            QTest::keyClicks(ConsoleBench::child<QPlainTextEdit>(dialog, u"text"_s), text);
+            const QPointer<QDialog> open = dialog;
+            clickOn(dialog, u"send"_s);
+            test::waitUntilClosed(open);
+            QVERIFY(ConsoleBench::waitFor([&] { return page->panel().filter().rowCount() == 0; }));
+        };
+        answer(u"shop/live/db"_s, u"down"_s);
+        QCOMPARE(bench.broker.statusOf(used), u"approved"_s);
+        QVERIFY(ConsoleBench::waitFor([&] {
+            return page->detail().outcome().startsWith(u"Approved in an emergency by "_s);
+        }));
+        const QString other = askToRead(bench, u"shop/live/mail"_s, u"outage"_s);
+        QCOMPARE(bench.broker
+                     .post(u"/api/v1/requests/%1/emergency"_s.arg(other), u"approver"_s,
+                           R"({"reason":"No mail leaves."})")
+                     .status,
+                 200);
+        answer(u"To review"_s, u"needed"_s);
+        QCOMPARE(bench.broker.value("SELECT string_agg(review_comment, '') FROM emergencies"),
+                 u"needed"_s);
+
+        auto *grants = bench.page<ObjectPage>(u"assignments"_s);
+        test::chooseRow(grants, u"auditor"_s);
+        clickOn(grants, u"setGrantEnd"_s);
+        const QPointer<EditDialogBase> form = bench.dialog<EditDialogBase>();
+        test::typeInto(form, u"ends_at"_s, u"2097-01-10"_s);
+        QVERIFY(test::effectIn(form).contains(u"until the end of Thu 2097-01-10"_s));
+        clickOn(form, u"send"_s);
+        test::waitUntilClosed(form.data());
+        QCOMPARE(bench.broker.value("SELECT extract(epoch FROM ends_at)::bigint FROM ending_roles")
+                     .toLongLong(),
+                 QDate(2097, 1, 11).startOfDay().toSecsSinceEpoch());
     }
 
     void aQuestionIsAnsweredAndTheRequestCorrected()

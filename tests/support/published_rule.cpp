@@ -56,6 +56,25 @@ bool isEligible(const Voter &voter, const AccessRequest &request)
                [&](const api::ApproverGroup &group) { return isInGroup(voter, group, request); });
 }
 
+std::vector<domain::Grant> grantsAt(std::vector<domain::Grant> grants, core::Timestamp time)
+{
+    std::erase_if(
+        grants, [&](const domain::Grant &grant) { return grant.endsAt && *grant.endsAt <= time; });
+    return grants;
+}
+
+bool mayUseEmergency(const Voter &voter, const AccessRequest &request)
+{
+    const std::optional<QUuid> &role = request.snapshot.emergencyRoleId;
+    return voter.enabled && voter.kind == api::UserKind::Person && role &&
+           isInGroup(voter, {.roleId = *role}, request);
+}
+
+bool mayReview(const Voter &voter, const AccessRequest &request, const QUuid &usedBy)
+{
+    return isEligible(voter, request) && voter.id != request.requesterId && voter.id != usedBy;
+}
+
 Tally tallyVotes(const AccessRequest &request, const std::vector<domain::Approval> &votes,
                  const std::vector<Voter> &voters)
 {

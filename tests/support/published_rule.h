@@ -24,6 +24,16 @@ struct Voter
 /// role of a group, if it has one, must be held through a grant that covers the request too.
 bool isEligible(const Voter &voter, const domain::AccessRequest &request);
 
+/// Returns the grants that hold at this time: those without an end, or with a later one.
+std::vector<domain::Grant> grantsAt(std::vector<domain::Grant> grants, core::Timestamp time);
+
+/// An enabled person may approve in an emergency with a grant of the request's emergency role that
+/// covers it, also the requester. Without such a role, nobody may.
+bool mayUseEmergency(const Voter &voter, const domain::AccessRequest &request);
+
+/// Whoever may vote can close the review, except the requester and who has used the emergency.
+bool mayReview(const Voter &voter, const domain::AccessRequest &request, const QUuid &usedBy);
+
 struct Tally
 {
     int required = 1;

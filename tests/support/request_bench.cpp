@@ -121,8 +121,8 @@ domain::CallContext RequestBench::as(const QUuid &user)
 {
     static const QString findUser = u"SELECT email, display_name, kind FROM users WHERE id = ?"_s;
     static const QString findGrants = uR"(
-        SELECT g.id, r.id AS role_id, r.name, r.permissions, g.scope
-        FROM user_roles g JOIN roles r ON r.id = g.role_id WHERE g.user_id = ?)"_s;
+        SELECT g.id, r.id AS role_id, r.name, r.permissions, g.scope, g.ends_at
+        FROM held_roles g JOIN roles r ON r.id = g.role_id WHERE g.user_id = ?)"_s;
 
     Transaction tx(db.database.connection());
     const storage::Row row = tx.queryRow(findUser, {user}).value();
@@ -133,12 +133,12 @@ domain::CallContext RequestBench::as(const QUuid &user)
                   .email = row.text("email"_L1),
                   .name = row.text("display_name"_L1)};
     for (const storage::Row &grant : tx.query(findGrants, {user})) {
-        call.actor.grants.push_back(
-            {.id = grant.uuid("id"_L1),
-             .roleId = grant.uuid("role_id"_L1),
-             .roleName = grant.text("name"_L1),
-             .permissions = grant.textList("permissions"_L1),
-             .scope = domain::scopeFromStored(grant.jsonObject("scope"_L1))});
+        call.actor.grants.push_back({.id = grant.uuid("id"_L1),
+                                     .roleId = grant.uuid("role_id"_L1),
+                                     .roleName = grant.text("name"_L1),
+                                     .permissions = grant.textList("permissions"_L1),
+                                     .scope = domain::scopeFromStored(grant.jsonObject("scope"_L1)),
+                                     .endsAt = grant.optionalTime("ends_at"_L1)});
     }
     return call;
 }

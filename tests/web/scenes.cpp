@@ -118,4 +118,36 @@ void removeAndUndo(Visitor &person, BrokerBench &broker)
     broker.sql("DELETE FROM secrets WHERE provider_type = 'vault' AND version = '5'");
 }
 
+void useAndReviewEmergency(Visitor &person, BrokerBench &broker, const QString &other,
+                           const QString &listUrl)
+{
+    broker.sql("UPDATE sessions SET proven_at = now(); UPDATE access_requests SET "
+               "emergency_role_name = 'on call', emergency_role_id = "
+               "(SELECT id FROM roles WHERE name = CASE WHEN access_requests.id = '" +
+               other.toUtf8() + "' THEN 'admin' ELSE 'approver' END) WHERE status = 'pending'");
+    QCOMPARE(broker
+                 .post(u"/api/v1/requests/%1/emergency"_s.arg(other), u"admin"_s,
+                       R"({"reason":"<b>No</b> mail leaves."})")
+                 .status,
+             200);
+    person.browser.evaluate(u"location.reload()"_s);
+    person.press(u"Emergency…"_s);
+    person.type(u"Reason"_s, u"The shop is down."_s);
+    person.look(u"emergency"_s);
+    person.press(u"Approve without votes"_s);
+    person.see(u"The review is open"_s);
+    person.miss(u"Review…"_s);
+    person.open(listUrl);
+    person.see(u"Emergency, to review"_s);
+    person.look(u"emergency-inbox"_s);
+    person.open(listUrl + u"requests/"_s + other);
+    person.see(u"<b>No</b> mail leaves."_s);
+    person.look(u"emergency-request"_s);
+    person.press(u"Review…"_s);
+    person.type(u"Comment"_s, u"It was needed."_s);
+    person.look(u"emergency-review"_s);
+    person.press(u"Close review"_s);
+    person.see(u"Closed the review"_s);
+}
+
 } // namespace sb::test

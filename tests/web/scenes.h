@@ -17,4 +17,9 @@ void askForHoursAndRevealAgain(Visitor &person, BrokerBench &broker);
 /// After its execution, they ask to undo it.
 void removeAndUndo(Visitor &person, BrokerBench &broker);
 
+/// The approver, who has the page of a pending request open and holds its emergency role, approves
+/// it in an emergency. Then they review the emergency of the admin in the request `other`.
+void useAndReviewEmergency(Visitor &person, BrokerBench &broker, const QString &other,
+                           const QString &listUrl);
+
 } // namespace sb::test

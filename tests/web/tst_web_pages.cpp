@@ -57,6 +57,7 @@ private Q_SLOTS:
     void questionLeadsToALaterChange();
     void accessLastsForSomeHours();
     void removalIsUndone();
+    void emergencyIsUsedAndReviewed();
     void formOutlivesTheSession();
     void providerSignsInAndProvesInAnotherTab();
     void tabsShareSignInAndSignOut();
@@ -506,6 +507,13 @@ void TestWebPages::accessLastsForSomeHours()
     visit(u"developer"_s,
           u"/new?action=read&provider=file&ref=shop/prod/db&key=PASSWORD&justification=move"_s);
     test::askForHoursAndRevealAgain(*m_person, broker());
+}
+
+void TestWebPages::emergencyIsUsedAndReviewed()
+{
+    const auto ask = [&] { return m_bench->submit(u"developer"_s, u"shop/prod/db"_s, oneValue); };
+    visit(u"approver"_s, u"/requests/"_s + ask());
+    test::useAndReviewEmergency(*m_person, broker(), ask(), m_bench->directUrl + u'/');
 }
 
 void TestWebPages::questionLeadsToALaterChange()

@@ -45,6 +45,7 @@ sb_add_test(tst_audit_export_size LIBS sb_test_broker LABELS slow TIMEOUT 600)
 sb_add_test(tst_notifications LIBS sb_test_notified)
 sb_add_test(tst_notification_receivers LIBS sb_test_notified)
 sb_add_test(tst_notified_people LIBS sb_test_notified)
+sb_add_test(tst_absent_approvers LIBS sb_test_notified)
 
 # The long form for `scripts/test --all`.
 add_test(NAME tst_audit_export_million COMMAND ${SB_TESTS_DIR}/tst_audit_export_size)

@@ -1,10 +1,14 @@
 // Requests that need approvals from several groups (invariant S1). SB_SCHEDULE_SEED repeats one
 // seed of the comparison with the published rule.
+#include "server/services/request_emergency.h"
 #include "server/storage/role_repository.h"
 #include "server/storage/storage_error.h"
+#include "shared/core/clock.h"
 #include "tests/support/long_run.h"
 #include "tests/support/published_rule.h"
 #include "tests/support/request_bench.h"
+
+#include <array>
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -70,7 +74,7 @@ struct GroupBench : RequestBench
     QUuid dora = addUser(u"Dora"_s, {u"developer"_s});
 };
 
-/// Random groups, people and votes, on one database.
+/// Random groups, people, ends of grants, votes and emergencies, on one database.
 class Draw
 {
 public:
@@ -78,7 +82,6 @@ public:
     {
         for (int at = 0; at < 6; ++at)
             m_people.push_back(bench.addUser(u"P%1"_s.arg(at)));
-        bench.addRole(u"bystander"_s, {u"secret.approve"_s});
         bench.sql("UPDATE roles SET permissions = '[]' WHERE name = 'legal'");
     }
 
@@ -90,6 +93,9 @@ public:
         for (int &number : numbers)
             number = 1 + m_random.bounded(4) / 3;
         m_bench.need(numbers, m_random.bounded(4) > 0);
+        m_bench.setWorkflow(
+            "emergency_role_id = " +
+            (m_random.bounded(4) > 0 ? quoted(m_bench.roles[m_random.bounded(3U)]) : "NULL"_ba));
         const QUuid id = m_bench.submitted(m_bench.dora, RequestBench::aRead());
         m_bench.sql(drawPeople(id));
         const auto asker = m_bench.as(m_bench.dora);
@@ -97,7 +103,7 @@ public:
         const api::AccessRequest shown = m_bench.query.get(asker, id).value();
         std::vector<domain::Approval> everybody;
         for (test::Voter &voter : m_voters) {
-            voter.grants = m_bench.as(voter.id).actor.grants;
+            voter.grants = test::grantsAt(voter.grants, m_now);
             everybody.push_back({.requestId = id, .approverId = voter.id});
         }
         const test::Tally tally = test::tallyVotes(request, *shown.approvals, m_voters);
@@ -114,11 +120,15 @@ public:
             return fault;
         if (m_bench.decision.approveComplete(RequestBench::asSystem(), 10) != (isComplete ? 1 : 0))
             return u"another decision"_s;
+        if (const QString fault = isComplete ? QString() : tryEmergency(request); !fault.isEmpty())
+            return fault;
         return m_bench.decision.cancel(asker, id) ? QString() : u"it cannot be withdrawn"_s;
     }
 
     int complete = 0;
     int unreachable = 0;
+    int emergencies = 0;
+    int reviews = 0;
 
 private:
     /// Returns the statements that give everybody new roles, and some a vote.
@@ -126,6 +136,7 @@ private:
     {
         QByteArray sql =
             "DELETE FROM user_roles WHERE role_id IN (SELECT id FROM roles WHERE NOT is_system);"
+            "DELETE FROM ending_roles;"
             "UPDATE access_requests SET allow_self_approval = " +
             QByteArray(m_random.bounded(2) == 0 ? "true" : "false") +
             " WHERE id = " + quoted(request) + ';';
@@ -137,16 +148,64 @@ private:
                    " WHERE id = " + quoted(person) + ';';
             for (const QString &role : roleNames + QStringList{u"bystander"_s}) {
                 if (m_random.bounded(5) < 2)
-                    sql += "INSERT INTO user_roles (user_id, role_id, scope) SELECT " +
-                           quoted(person) + ", id, '" +
-                           (m_random.bounded(8) == 0 ? R"({"secret_ref_prefix":"x/"})" : "{}") +
-                           "' FROM roles WHERE name = '" + role.toUtf8() + "';";
+                    sql += drawGrant(m_voters.back(), role);
             }
             if (m_random.bounded(3) > 0)
                 sql += "INSERT INTO approvals (request_id, approver_id, decision) VALUES (" +
                        quoted(request) + ", " + quoted(person) + ", 'approve');";
         }
         return sql;
+    }
+
+    /// Gives the voter the role, and returns the statement that does the same.
+    QByteArray drawGrant(test::Voter &voter, const QString &role)
+    {
+        const bool isElsewhere = m_random.bounded(8) == 0;
+        const int hours = std::array{0, 0, 0, 1, 1, -1}[m_random.bounded(6U)];
+        voter.grants.push_back(
+            {.roleId = roleNames.contains(role)
+                           ? m_bench.roles[std::size_t(roleNames.indexOf(role))]
+                           : m_bystander,
+             .permissions = role == "legal"_L1 ? QStringList() : QStringList{u"secret.approve"_s},
+             .scope = isElsewhere ? api::Scope{{u"secret_ref_prefix"_s, u"x/"_s}} : api::Scope(),
+             .endsAt =
+                 hours == 0 ? std::nullopt : std::optional(m_now.plusSeconds(3600LL * hours))});
+        const QByteArray values = quoted(voter.id) + ", " + quoted(voter.grants.back().roleId) +
+                                  (isElsewhere ? R"(, '{"secret_ref_prefix":"x/"}')" : ", '{}'");
+        if (hours == 0)
+            return "INSERT INTO user_roles (user_id, role_id, scope) VALUES (" + values + ");";
+        return "INSERT INTO ending_roles (user_id, role_id, scope, ends_at) VALUES (" + values +
+               ", now() + interval '" + QByteArray::number(hours) + " hour');";
+    }
+
+    /// Somebody tries an emergency, and then everybody tries its review.
+    QString tryEmergency(const domain::AccessRequest &request)
+    {
+        const services::RequestEmergency emergency(m_bench.unitOfWork, m_bench.query);
+        const test::Voter &user = m_voters[m_random.bounded(7U)];
+        domain::CallContext call = m_bench.as(user.id);
+        call.startedAt = m_now;
+        call.actor.provenAt = m_now;
+        const auto approved = emergency.approve(call, request.id, u"down"_s);
+        if (approved.has_value() != test::mayUseEmergency(user, request))
+            return u"another emergency"_s;
+        if (!approved)
+            return {};
+        ++emergencies;
+        bool isOpen = true;
+        for (const test::Voter &voter : m_voters) {
+            const bool may = isOpen && test::mayReview(voter, request, user.id);
+            const QString inSql =
+                m_bench.value("SELECT sb_may_review(r, " + quoted(voter.id) +
+                              ")::int FROM access_requests r WHERE id = " + quoted(request.id));
+            if (inSql.toInt() != int(may) ||
+                emergency.closeReview(m_bench.as(voter.id), request.id, u"fine"_s).has_value() !=
+                    may)
+                return u"another reviewer"_s;
+            isOpen = isOpen && !may;
+        }
+        reviews += isOpen ? 0 : 1;
+        return approved->status == RequestStatus::Approved ? QString() : u"not approved"_s;
     }
 
     QString compareVoters(const domain::AccessRequest &request)
@@ -164,6 +223,8 @@ private:
     std::vector<QUuid> m_people;
     std::vector<test::Voter> m_voters;
     QRandomGenerator m_random;
+    QUuid m_bystander = m_bench.addRole(u"bystander"_s, {u"secret.approve"_s});
+    core::Timestamp m_now = core::SystemClock().now();
 };
 
 } // namespace
@@ -252,6 +313,7 @@ void TestApproverGroups::theDatabaseAgreesWithThePublishedRule()
         QVERIFY2(fault.isEmpty(), qPrintable(u"seed %1: %2"_s.arg(seed).arg(fault)));
     }
     QVERIFY(hasSeed || (draw.complete >= 10 && draw.unreachable >= 10));
+    QVERIFY(hasSeed || (draw.emergencies >= 5 && draw.reviews >= 3));
 }
 
 void TestApproverGroups::tooFewPeopleAreNamed()

@@ -1,6 +1,7 @@
 // 64 threads compete for one value and for one deciding vote, in rounds (invariants S1, S3). The
 // database lets exactly one win. SB_RACER_ROUNDS sets the number of rounds, SB_RACERS the number of
 // threads.
+#include "server/services/request_emergency.h"
 #include "tests/server/services/race.h"
 #include "tests/support/request_bench.h"
 
@@ -52,6 +53,7 @@ private Q_SLOTS:
     void oneKeyWins();
     void oneVoteDecides();
     void oneVoteCompletesTheGroups();
+    void oneEmergencyOrVoteWinsAndOneReview();
 };
 
 void TestRequestRacers::oneRevealWins()
@@ -201,6 +203,41 @@ void TestRequestRacers::oneVoteCompletesTheGroups()
             "FROM approvals GROUP BY request_id) q "
             "WHERE votes >= 3 AND (of_security = 2 OR (of_security = 3 AND votes = 3))"),
         used);
+}
+
+void TestRequestRacers::oneEmergencyOrVoteWinsAndOneReview()
+{
+    RequestBench bench;
+    const services::RequestEmergency emergency(bench.unitOfWork, bench.query);
+    bench.setWorkflow("min_approvers = 2, emergency_role_id = " +
+                      quoted(bench.addRole(u"oncall"_s, {})));
+    std::vector<domain::CallContext> people;
+    for (int racer = 0; racer < racers; ++racer) {
+        people.push_back(
+            bench.as(bench.addUser(u"P%1"_s.arg(racer), {u"approver"_s, u"oncall"_s})));
+        people.back().actor.provenAt = people.back().startedAt;
+    }
+    multiply(bench,
+             bench.submitted(bench.addUser(u"Dora"_s, {u"developer"_s}), RequestBench::aRead()));
+    const std::vector<QUuid> requests = ids(bench, "SELECT id FROM access_requests");
+
+    const int used = (rounds + 5) / 6;
+    std::atomic<int> decided = 0;
+    std::atomic<int> reviewed = 0;
+    race(bench, [&](int racer, int round) {
+        if (round >= used)
+            return;
+        const domain::CallContext &person = people[static_cast<std::size_t>(racer)];
+        const QUuid &id = requests[static_cast<std::size_t>(round)];
+        const auto done = racer % 2 == 0 ? emergency.approve(person, id, u"down"_s)
+                                         : bench.decision.approve(person, id, {});
+        decided += done && !done->isPending();
+        reviewed += emergency.closeReview(person, id, u"fine"_s).has_value();
+    });
+    QCOMPARE(decided.load(), used);
+    QCOMPARE(bench.count("sync_jobs"), used);
+    QCOMPARE(bench.count("emergencies"), reviewed.load());
+    QCOMPARE(bench.count("access_requests WHERE is_emergency"), reviewed.load());
 }
 
 QTEST_GUILESS_MAIN(TestRequestRacers)

@@ -1,0 +1,30 @@
+// Approves a request without votes, or closes the review of such an approval.
+#pragma once
+
+#include "console/dialogs/form_dialog.h"
+#include "console/session/session.h"
+
+#include <QPlainTextEdit>
+
+namespace sb::console {
+
+class EmergencyDialog final : public FormDialog
+{
+    Q_OBJECT
+
+public:
+    /// It is for the review if `request` has an emergency. `session` must outlive the dialog.
+    EmergencyDialog(Session &session, const api::AccessRequest &request, QWidget *parent = nullptr);
+
+protected:
+    void send() override;
+
+private:
+    Session &m_session;
+    QUuid m_requestId;
+    bool m_isReview;
+    QString m_pointer;
+    QPlainTextEdit *m_text;
+};
+
+} // namespace sb::console
