@@ -12,6 +12,8 @@ namespace sb::cli {
 [[nodiscard]] std::vector<Command> commentCommands();
 /// `request emergency` and `request review`.
 [[nodiscard]] std::vector<Command> emergencyCommands();
+/// `value`.
+[[nodiscard]] std::vector<Command> valueCommands();
 [[nodiscard]] std::vector<Command> revealCommands();
 /// `secret` and `job discover`.
 [[nodiscard]] std::vector<Command> secretCommands();

@@ -37,15 +37,15 @@ const std::vector<Command> &commandTable()
 {
     static const std::vector<Command> table = [] {
         std::vector<Command> all;
-        for (auto commands : {submitCommands(),       requestCommands(),  commentCommands(),
-                              emergencyCommands(),    revealCommands(),   secretCommands(),
-                              sessionCommands(),      userCommands(),     roleCommands(),
-                              tokenCommands(),        policyCommands(),   workflowCommands(),
-                              tenancyCommands(),      configCommands(),   adminCommands(),
-                              conformanceCommands(),  gitopsCommands(),   doctorCommands(),
-                              auditExportCommands(),  eventCommands(),    kmsCommands(),
-                              helpCommands(),         overviewCommands(), userSessionCommands(),
-                              secondFactorCommands(), scimTokenCommands()})
+        for (auto commands : {submitCommands(),       requestCommands(),   commentCommands(),
+                              emergencyCommands(),    revealCommands(),    secretCommands(),
+                              sessionCommands(),      userCommands(),      roleCommands(),
+                              tokenCommands(),        policyCommands(),    workflowCommands(),
+                              tenancyCommands(),      configCommands(),    adminCommands(),
+                              conformanceCommands(),  gitopsCommands(),    doctorCommands(),
+                              auditExportCommands(),  eventCommands(),     kmsCommands(),
+                              helpCommands(),         overviewCommands(),  userSessionCommands(),
+                              secondFactorCommands(), scimTokenCommands(), valueCommands()})
             std::move(commands.begin(), commands.end(), std::back_inserter(all));
         std::stable_sort(all.begin(), all.end(), [](const Command &left, const Command &right) {
             return placeOf(left) < placeOf(right);
@@ -71,6 +71,7 @@ const std::vector<CommandSection> &commandSections()
          {{u"request"_s, u"Request access, decide on requests and follow them"_s,
            u"“sbctl request” alone asks at the terminal for everything that a request needs."_s},
           {u"reveal"_s},
+          {u"value"_s, u"Enter values that others ask of you, and create links for them"_s},
           {u"secret"_s, u"Find secrets that agents have discovered"_s}}},
         {u"Your login"_s,
          {{u"login"_s},

@@ -52,6 +52,14 @@ Result<void> PatchValues::remove(const QString &key)
     return {};
 }
 
+Result<void> PatchValues::ask(const QString &key, const api::ValueAsk &whom)
+{
+    if (const auto named = checkKey(key); !named)
+        return named;
+    m_all.push_back({.keyName = key, .ask = whom});
+    return {};
+}
+
 Result<void> PatchValues::add(const QString &key, Result<core::SecretBytes> value)
 {
     if (const auto named = checkKey(key); !named)

@@ -19,6 +19,9 @@ public:
     /// Adds a key whose value the agent makes. Returns InvalidValue like the other one.
     [[nodiscard]] core::Result<void> add(const QString &key, const api::GeneratedValue &value);
 
+    /// Adds a key whose value somebody else enters. Returns InvalidValue like the other ones.
+    [[nodiscard]] core::Result<void> ask(const QString &key, const api::ValueAsk &whom);
+
     /// Adds a key that keeps the value that it has in the corrected request.
     void keep(const QString &key) { m_all.push_back({.keyName = key, .isKept = true}); }
 

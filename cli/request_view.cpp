@@ -74,6 +74,24 @@ void sayAccess(const QJsonValue &request)
         print(text);
 }
 
+api::AskedValues askedValuesOf(const QJsonValue &request)
+{
+    api::AskedValues values;
+    for (const QJsonValue &value : request[u"asked_values"].toArray())
+        values.push_back(parsed<api::AskedValue>(value.toObject()));
+    return values;
+}
+
+/// Prints one line for each value that somebody else enters.
+void sayAskedValues(const Session &session, const QJsonValue &request)
+{
+    if (isForPrograms(session))
+        return;
+    const bool isPending = request[u"status"].toString() == "pending"_L1;
+    for (const QString &line : api::askedValueLines(askedValuesOf(request), isPending))
+        print(u"%1 %2"_s.arg(u"value:"_s, -18).arg(harmless(line)));
+}
+
 /// Prints the link in one line, so that a terminal can open it.
 void sayLink(const Session &session, const QJsonValue &request)
 {
@@ -102,6 +120,8 @@ QString waitText(const QJsonValue &request)
 
 QString pendingText(const QJsonValue &request)
 {
+    if (const QString who = api::missingSuppliers(askedValuesOf(request)); !who.isEmpty())
+        return harmless(u"It waits for a value from %1."_s.arg(who));
     const QString time = waitText(request);
     return approvalsText(request) +
            (time.isEmpty() ? QString() : u" Nothing is written before %1."_s.arg(time));
@@ -362,6 +382,9 @@ QString stateText(const QJsonValue &request)
         return harmless(u"Withdrawn for the corrected request %1."_s.arg(shortenedId(next)));
     if (status == "cancelled"_L1)
         return u"Withdrawn by the requester."_s;
+    const QString missing = api::missingSuppliers(askedValuesOf(request));
+    if (status == "expired"_L1 && !missing.isEmpty())
+        return harmless(u"Expired. No value came from %1."_s.arg(missing));
     if (status == "expired"_L1)
         return harmless(u"Expired. "_s + request[u"what_to_check"].toString()).trimmed();
     const bool isRejected = status == "rejected"_L1;
@@ -375,6 +398,7 @@ int showRequest(Session &session, const QJsonValue &request)
 {
     const int shown = session.showObject(
         isForPrograms(session) ? request : requestForPeople(request.toObject()), requestColumns());
+    sayAskedValues(session, request);
     sayGroups(session, request);
     sayLink(session, request);
     sayWarnings(session, request);
@@ -390,10 +414,16 @@ int showSubmitted(Session &session, const QJsonValue &request)
         print(harmless(u"The request %1 is withdrawn."_s.arg(shortenedId(earlier))));
     sayAccess(request);
     print(stateText(request));
+    sayAskedValues(session, request);
     sayGroups(session, request);
     sayLink(session, request);
     sayWarnings(session, request);
-    print(u"Next: sbctl request watch "_s + shortenedId(request[u"id"].toString()));
+    const api::AskedValues asked = askedValuesOf(request);
+    const bool needsLink = std::any_of(asked.begin(), asked.end(), [](const api::AskedValue &one) {
+        return one.isByLink() && !one.enteredAt;
+    });
+    print(u"Next: sbctl %1 %2"_s.arg(needsLink ? u"value link"_s : u"request watch"_s,
+                                     shortenedId(request[u"id"].toString())));
     return exit_codes::done;
 }
 

@@ -36,6 +36,9 @@ const QString removeKeyOption = u"--remove"_s;
 const QString anywayOption = u"--anyway"_s;
 const QString lengthOption = u"--length"_s;
 const QString alphabetOption = u"--alphabet"_s;
+const QString askOption = u"--ask"_s;
+const QString askLinkOption = u"--ask-link"_s;
+const QString askNoteOption = u"--ask-note"_s;
 const QString projectOption = u"--project"_s;
 /// An option, because a further argument may be a key or a value that was typed by mistake.
 const QString alsoOption = u"--also"_s;
@@ -146,6 +149,31 @@ void addGenerated(PatchValues &values, const Invocation &given)
         orStop(values.add(key, wanted));
 }
 
+/// Adds the keys whose values others enter.
+void addAsked(PatchValues &values, const Invocation &given)
+{
+    const QString note = given.value(askNoteOption);
+    if (given.has(askNoteOption) && !given.has(askOption) && !given.has(askLinkOption))
+        stop(u"%1 needs %2 or %3."_s.arg(askNoteOption, askOption, askLinkOption));
+    for (const QString &pair : given.options.value(askOption)) {
+        const qsizetype at = pair.lastIndexOf(u'=');
+        if (at <= 0 || !pair.sliced(at).contains(u'@'))
+            stop(askOption + u" needs KEY=EMAIL, such as API_KEY=ana@example.org."_s);
+        orStop(values.ask(pair.first(at), {.email = pair.sliced(at + 1), .note = note}));
+    }
+    for (const QString &key : given.options.value(askLinkOption))
+        orStop(values.ask(key, {.note = note}));
+}
+
+std::vector<Option> askOptions()
+{
+    return {
+        {askOption, u"KEY=EMAIL"_s, u"Key to change, whose value this colleague enters"_s, true},
+        {askLinkOption, u"KEY"_s,
+         u"Key to change, whose value somebody without an account enters through a link"_s, true},
+        {askNoteOption, u"TEXT"_s, u"What to enter, for those who are asked"_s}};
+}
+
 /// Reads the prompted values first, then those from files, then the one from standard input.
 PatchValues valuesFrom(const Invocation &given)
 {
@@ -153,6 +181,7 @@ PatchValues valuesFrom(const Invocation &given)
     addGenerated(values, given);
     for (const QString &key : given.options.value(removeKeyOption))
         orStop(values.remove(key));
+    addAsked(values, given);
     for (const QString &key : given.options.value(keyOption))
         addValue(values, given, key, promptTwice(u"Value of "_s + key, valueFile));
     for (const QString &pair : given.options.value(valueFile)) {
@@ -241,6 +270,10 @@ Answer<AccessRequest> correctPatch(Session &session, const Invocation &given,
         stop(forOption + u" is for reads, and this request changes values."_s);
     const QStringList staying = keysThatStay(given, draft);
     PatchValues values = valuesFrom(given);
+    for (const api::AskedValue &asked : draft.askedValues) {
+        if (!asked.enteredAt && staying.contains(asked.keyName) && !values.has(asked.keyName))
+            orStop(values.ask(asked.keyName, {.email = asked.email, .note = asked.note}));
+    }
     for (const QString &key : staying) {
         const QJsonValue random = draft.generatedValues.value(key);
         if (values.has(key))
@@ -260,8 +293,9 @@ Answer<AccessRequest> correctPatch(Session &session, const Invocation &given,
 Answer<AccessRequest> correctRead(Session &session, const Invocation &given,
                                   const RequestDraft &draft)
 {
-    for (const QString &option : {valueFile, valueStdin, generateOption, removeKeyOption,
-                                  lengthOption, alphabetOption, notBeforeOption}) {
+    for (const QString &option :
+         {valueFile, valueStdin, generateOption, removeKeyOption, askOption, askLinkOption,
+          askNoteOption, lengthOption, alphabetOption, notBeforeOption}) {
         if (given.has(option))
             stop(option + u" is for changes, and this request reads values."_s);
     }
@@ -421,6 +455,8 @@ std::vector<Command> submitCommands()
                             u"Length of the random values, from 8 to 1,024 (default: 32)"_s});
     patchOptions.push_back({alphabetOption, u"CHARACTERS"_s,
                             u"Characters of the random values (default: letters and digits)"_s});
+    for (Option &option : askOptions())
+        patchOptions.push_back(std::move(option));
     patchOptions.push_back(
         {notBeforeOption, u"TIME"_s,
          u"Write nothing before this local time, such as 22:00, \"sat 6am\" or \"in 2h\""_s});
@@ -438,7 +474,8 @@ std::vector<Command> submitCommands()
          .examples =
              {u"sbctl request patch vault shop/db --key PASSWORD --justification \"rotation\""_s,
               u"sbctl request patch vault shop/db --generate PASSWORD --length 40"_s,
-              u"sbctl request patch vault shop/db --remove OLD_PASSWORD"_s},
+              u"sbctl request patch vault shop/db --remove OLD_PASSWORD"_s,
+              u"sbctl request patch vault shop/pay --ask API_KEY=ana@example.org"_s},
          .run = submitPatch},
         {.words = {u"request"_s, u"read"_s},
          .positionals = {u"provider"_s, u"secret"_s},

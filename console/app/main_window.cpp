@@ -8,6 +8,7 @@
 #include "console/look/icon.h"
 #include "console/look/moment_text.h"
 #include "console/look/text_style.h"
+#include "console/pages/asked_value_banners.h"
 #include "console/widgets/button_key.h"
 #include "console/widgets/first_size.h"
 #include "console/widgets/secret_clipboard.h"
@@ -116,6 +117,7 @@ void MainWindow::makeCentral()
     column->setSpacing(0);
     for (QWidget *banner : std::initializer_list<QWidget *>{m_strip, m_offline, m_expired})
         column->addWidget(banner);
+    column->addWidget(new WantedValuesBanner(m_session, central));
     column->addWidget(m_cover, 1);
     setCentralWidget(central);
 }

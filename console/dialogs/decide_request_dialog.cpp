@@ -111,6 +111,8 @@ void DecideRequestDialog::showFacts()
         {tr("Keys"), keysText(m_request), true},
         {tr("Undo"), api::undoText(m_request)},
         {tr("Random values"), generatedText(m_request.generatedValues)},
+        {tr("Values from others"),
+         api::askedValueLines(m_request.askedValues, m_request.isPending()).join(u'\n')},
         {tr("Project"), project.isNull() ? QString()
                         : m_projectName  ? m_projectName(project)
                                          : core::toText(project)},

@@ -25,6 +25,14 @@ void SubmitRequestDialog::startWith(const api::AccessRequest &earlier)
         m_values->setKeys(earlier.targetKeys);
         m_values->setGenerated(earlier.generatedValues);
         m_values->setRemoved(earlier.removedKeys);
+        QJsonObject asked;
+        for (const api::AskedValue &value : earlier.askedValues) {
+            // A correction keeps what was entered.
+            if (!value.enteredAt || !earlier.mayCorrect.value_or(false))
+                asked.insert(value.keyName,
+                             QJsonObject{{u"email"_s, value.email}, {u"note"_s, value.note}});
+        }
+        m_values->setAsked(asked);
     } else {
         m_access->setSeconds(earlier.accessSeconds);
         m_names->setPlainText(earlier.targetKeys.join(u'\n'));

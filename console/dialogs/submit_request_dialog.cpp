@@ -593,7 +593,7 @@ void SubmitRequestDialog::keepDraft()
     QByteArray bytes;
     QDataStream out(&bytes, QIODevice::WriteOnly);
     out << m_patch->isChecked() << texts << m_values->keys() << qint32(place.size())
-        << m_values->generated() << m_values->removed();
+        << m_values->generated() << m_values->removed() << m_values->asked();
     m_store.setLayout(m_draftView, bytes);
 }
 
@@ -616,6 +616,9 @@ void SubmitRequestDialog::restoreDraft()
     QStringList removed;
     if (!in.atEnd())
         in >> removed;
+    QJsonObject asked;
+    if (!in.atEnd())
+        in >> asked;
     if (!isRead || textCount < 0 || texts.size() < textCount + 4)
         return;
     m_patch->setChecked(isPatch);
@@ -638,6 +641,7 @@ void SubmitRequestDialog::restoreDraft()
     m_values->setKeys(keys);
     m_values->setGenerated(generated);
     m_values->setRemoved(removed);
+    m_values->setAsked(asked);
 }
 
 } // namespace sb::console

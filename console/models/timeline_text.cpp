@@ -40,6 +40,8 @@ const QMap<QString, ActionText> &actions()
         {u"request.emergency"_s, {"%1 approved in an emergency", "warning", Tone::Warning}},
         {u"request.review"_s, {"%1 closed the review", "done", Tone::Good}},
         {u"request.expire"_s, {"The request expired", "clock", Tone::Warning}},
+        {u"value.link"_s, {"%1 created a link for a value", "info"}},
+        {u"value.enter"_s, {"%1 entered a value", "user", Tone::Info}},
         {u"job.enqueue"_s, {"Queued for an agent", "job"}},
         {u"job.claim"_s, {"%1 started the job", "agents"}},
         {u"job.renew"_s, {"%1 is still working", "agents"}},
@@ -79,6 +81,8 @@ ActionText actionOf(const api::TimelineEvent &event)
         return {"Approved with the first request of the access", "approve", Tone::Good};
     if (event.type == "request.approve"_L1 && event.data.value("required"_L1).toInt(-1) == 0)
         return {"Approved automatically", "approve", Tone::Good};
+    if (event.data.value("by_link"_L1).toBool())
+        return {"Somebody with the link entered a value", "user", Tone::Info};
     if (event.data.contains("corrected_by_id"_L1))
         return {"%1 replaced the request with a corrected one", "cancel"};
     return actions().value(event.type);
@@ -202,6 +206,9 @@ QString outcomeText(const api::AccessRequest &request)
         text = (request.correctedById ? tr("%1 has replaced it with a corrected request.")
                                       : tr("Withdrawn by %1."))
                    .arg(requesterText(request));
+    else if (request.status == api::RequestStatus::Expired && request.lacksValues())
+        text =
+            tr("Expired. No value came from %1.").arg(api::missingSuppliers(request.askedValues));
     else if (request.status == api::RequestStatus::Expired && !request.jobId)
         text = tr("Expired. Nobody decided in time.");
     else if (request.status == api::RequestStatus::Expired && isOutcomeUnknown(request))

@@ -132,6 +132,8 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
     connect(m_access, &RequestAccess::firstWanted, this, &RequestDetail::otherWanted);
     column->addWidget(m_history);
     column->addWidget(m_outcome);
+    m_valueLink = new ValueLinkBanner(session, this);
+    column->addWidget(m_valueLink);
     makeLink();
     makeOverview();
     m_tabs->addTab(m_timeline, tr("&Timeline"));
@@ -453,6 +455,7 @@ void RequestDetail::renderTalk()
     m_other->setText(m_request.correctedById ? tr("Show correction")
                                              : tr("Show the request that this corrects"));
     m_comments->follow(m_request);
+    m_valueLink->follow(m_request);
 }
 
 void RequestDetail::renderEmergency()
@@ -558,6 +561,8 @@ void RequestDetail::renderFacts()
         {tr("Keys"), keysText(m_request), true},
         {tr("Undo"), api::undoText(m_request)},
         {tr("Random values"), generatedText(m_request.generatedValues)},
+        {tr("Values from others"),
+         api::askedValueLines(m_request.askedValues, m_request.isPending()).join(u'\n')},
         {tr("Version"), versionText(m_request)},
         {tr("Not before"),
          isFinished(m_request) ? api::notBeforeText(m_request, currentTime()) : QString()},

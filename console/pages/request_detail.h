@@ -3,6 +3,7 @@
 #pragma once
 
 #include "console/models/considered_policy_columns.h"
+#include "console/pages/asked_value_banners.h"
 #include "console/pages/request_access.h"
 #include "console/pages/request_comments.h"
 #include "console/pages/request_rollout.h"
@@ -126,6 +127,7 @@ private:
     QPushButton *m_approve;
     LineLabel *m_history;
     Banner *m_outcome;
+    ValueLinkBanner *m_valueLink = nullptr;
     QPushButton *m_link;
     QTabWidget *m_tabs;
     FactList *m_facts;

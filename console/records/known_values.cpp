@@ -159,6 +159,7 @@ QDialog *requestNewValues(const PageContext &context, const QString &name, const
     wanted.targetKeys = known.revealed + known.written;
     wanted.targetKeys.removeDuplicates();
     wanted.generatedValues = {};
+    wanted.askedValues = {};
     wanted.justification = tr("%1 knows these values, so they must be replaced.").arg(name);
     auto *dialog = new SubmitRequestDialog(context.session, context.store, parent);
     dialog->startWith(wanted);

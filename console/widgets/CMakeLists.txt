@@ -2,6 +2,7 @@ sb_add_console_library(sb_console_widgets
     SOURCES
         access_field.cpp
         app_key_view.cpp
+        ask_fields.cpp
         audit_filter_bar.cpp
         banner.cpp
         bounds_editor.cpp
@@ -28,6 +29,7 @@ sb_add_console_library(sb_console_widgets
         icon_label.cpp
         json_view.cpp
         key_value_editor.cpp
+        key_value_kinds.cpp
         later_field.cpp
         line_label.cpp
         main_button.cpp

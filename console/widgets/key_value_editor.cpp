@@ -3,7 +3,7 @@
 #include "console/look/icon.h"
 #include "console/look/text_style.h"
 #include "console/look/tr.h"
-#include "console/widgets/random_value_fields.h"
+#include "console/widgets/key_value_row.h"
 #include "shared/codec/value_hints.h"
 
 #include <algorithm>
@@ -60,50 +60,6 @@ private:
 };
 
 } // namespace
-
-struct KeyValueEditor::Row
-{
-    QWidget *widget = nullptr;
-    QLineEdit *key = nullptr;
-    PasswordField *typed = nullptr;
-    QLabel *hints = nullptr;
-    /// Checked if the agent makes the value.
-    QToolButton *random = nullptr;
-    RandomValueFields *wanted = nullptr;
-    /// Checked if the key is removed from the secret.
-    QToolButton *removal = nullptr;
-    QToolButton *file = nullptr;
-    QToolButton *remove = nullptr;
-    QFrame *viewer = nullptr;
-    /// Shows `held`, which may have several lines.
-    SecretLines *shown = nullptr;
-    /// Pasted or loaded value. It counts while nothing is typed, so typing by mistake loses
-    /// nothing.
-    std::optional<core::SecretBytes> held = {};
-    QString origin = {};
-    /// Why a pasted line gave no value.
-    QString problem = {};
-    /// The key for which the server has a value from the corrected request.
-    QString keptKey = {};
-
-    [[nodiscard]] bool takesNoValue() const { return random->isChecked() || removal->isChecked(); }
-
-    [[nodiscard]] bool usesKept() const
-    {
-        return !keptKey.isEmpty() && key->text() == keptKey && typed->text().isEmpty() && !held &&
-               !takesNoValue();
-    }
-
-    [[nodiscard]] bool usesHeld() const
-    {
-        return held && typed->text().isEmpty() && !takesNoValue();
-    }
-
-    [[nodiscard]] bool isUnused() const
-    {
-        return key->text().isEmpty() && typed->text().isEmpty() && !held && !takesNoValue();
-    }
-};
 
 KeyValueEditor::KeyValueEditor(QWidget *parent)
     : QWidget(parent), m_list(new QVBoxLayout),
@@ -168,6 +124,7 @@ void KeyValueEditor::addRow(const QString &key)
     made->typed->setAccessibleName(tr("Value"));
     made->typed->setObjectName(u"value"_s);
     addRandom(*made);
+    addAsk(*made);
     addRemoval(*made);
     made->file = new QToolButton(made->widget);
     made->file->setIcon(icon(u"file"_s));
@@ -186,11 +143,13 @@ void KeyValueEditor::addRow(const QString &key)
     line->addWidget(made->key, 0, 0);
     line->addWidget(made->typed, 0, 1);
     line->addWidget(made->random, 0, 2);
-    line->addWidget(made->file, 0, 3);
-    line->addWidget(made->removal, 0, 4);
-    line->addWidget(made->remove, 0, 5);
-    line->addWidget(made->wanted, 1, 1, 1, 5);
-    line->addWidget(made->hints, 2, 1, 1, 5);
+    line->addWidget(made->ask, 0, 3);
+    line->addWidget(made->file, 0, 4);
+    line->addWidget(made->removal, 0, 5);
+    line->addWidget(made->remove, 0, 6);
+    line->addWidget(made->wanted, 1, 1, 1, 6);
+    line->addWidget(made->whom, 2, 1, 1, 6);
+    line->addWidget(made->hints, 3, 1, 1, 6);
     line->setColumnStretch(0, 2);
     line->setColumnStretch(1, 3);
     m_list->addWidget(made->widget);
@@ -205,35 +164,6 @@ void KeyValueEditor::addRow(const QString &key)
     showState(*made);
     m_rows.push_back(std::move(row));
     setFocusProxy(m_rows.front()->key);
-}
-
-void KeyValueEditor::addRandom(Row &row)
-{
-    row.random = new QToolButton(row.widget);
-    row.random->setObjectName(u"random"_s);
-    row.random->setIcon(icon(u"random"_s));
-    row.random->setCheckable(true);
-    row.random->setAccessibleName(tr("Random value"));
-    row.random->setToolTip(tr("The agent makes the value and writes it. Nobody else sees it."));
-    row.wanted = new RandomValueFields(row.widget);
-    row.wanted->hide();
-    connect(row.random, &QToolButton::toggled, this, [this, &row] { followRandom(row); });
-    connect(row.wanted, &RandomValueFields::edited, this, &KeyValueEditor::edited);
-}
-
-void KeyValueEditor::addRemoval(Row &row)
-{
-    row.removal = new QToolButton(row.widget);
-    row.removal->setObjectName(u"removal"_s);
-    row.removal->setIcon(icon(u"erase"_s));
-    row.removal->setCheckable(true);
-    row.removal->setAccessibleName(tr("Remove from secret"));
-    row.removal->setToolTip(tr("The agent removes this key and its value from the secret"));
-    connect(row.removal, &QToolButton::toggled, this, [this, &row](bool isChecked) {
-        if (isChecked)
-            row.random->setChecked(false);
-        followRandom(row);
-    });
 }
 
 void KeyValueEditor::addViewer(Row &row)
@@ -260,22 +190,6 @@ void KeyValueEditor::takeLongText(Row &row)
     Q_EMIT noticeRaised(
         tr("The value is too long and was not added. A value that is loaded from a file, "
            "or pasted into an empty field, may have up to 1 MiB."));
-}
-
-void KeyValueEditor::followRandom(Row &row)
-{
-    const bool isRandom = row.random->isChecked();
-    if (isRandom)
-        row.removal->setChecked(false);
-    // The next click on the same button brings the value back.
-    if (row.takesNoValue() && !row.typed->text().isEmpty()) {
-        row.held = row.typed->take();
-        row.origin = tr("typed");
-    }
-    row.typed->setEnabled(!row.takesNoValue());
-    row.file->setEnabled(!row.takesNoValue());
-    row.wanted->setVisible(isRandom);
-    followValue(row);
 }
 
 void KeyValueEditor::showHeld(Row &row, bool isShown)
@@ -309,52 +223,12 @@ void KeyValueEditor::setKeys(const QStringList &keys)
         addRow();
 }
 
-void KeyValueEditor::setGenerated(const QJsonObject &values)
-{
-    for (const auto &row : m_rows) {
-        const QJsonValue value = values.value(row->key->text());
-        if (!value.isObject())
-            continue;
-        row->random->setChecked(true);
-        row->wanted->setWanted({.length = value.toObject().value("length"_L1).toInt(32),
-                                .alphabet = value.toObject().value("alphabet"_L1).toString()});
-    }
-}
-
-void KeyValueEditor::setRemoved(const QStringList &keys)
-{
-    for (const auto &row : m_rows)
-        row->removal->setChecked(keys.contains(row->key->text()));
-}
-
-QStringList KeyValueEditor::removed() const
-{
-    QStringList names;
-    for (const auto &row : m_rows) {
-        if (row->removal->isChecked())
-            names.append(row->key->text());
-    }
-    return names;
-}
-
 void KeyValueEditor::keepValues()
 {
     for (const auto &row : m_rows) {
         row->keptKey = row->takesNoValue() ? QString() : row->key->text();
         showState(*row);
     }
-}
-
-QJsonObject KeyValueEditor::generated() const
-{
-    QJsonObject values;
-    for (const auto &row : m_rows) {
-        const api::GeneratedValue wanted = row->wanted->wanted();
-        if (row->random->isChecked())
-            values.insert(row->key->text(), QJsonObject{{u"length"_s, wanted.length},
-                                                        {u"alphabet"_s, wanted.alphabet}});
-    }
-    return values;
 }
 
 void KeyValueEditor::remove(Row &row)
@@ -402,8 +276,7 @@ void KeyValueEditor::offerRestore()
 
 void KeyValueEditor::hold(Row &row, core::SecretBytes value, const QString &origin)
 {
-    row.removal->setChecked(false);
-    row.random->setChecked(false);
+    row.uncheckKindsBut();
     row.typed->forget();
     row.typed->conceal();
     row.held = std::move(value);
@@ -465,8 +338,7 @@ void KeyValueEditor::askForValues(const std::vector<RefusedKey> &keys)
         row.problem = each.problem;
         row.keptKey.clear();
         // The pasted text is meant to replace an earlier value.
-        row.removal->setChecked(false);
-        row.random->setChecked(false);
+        row.uncheckKindsBut();
         release(row);
     }
     focusMissingValue();
@@ -555,6 +427,8 @@ void KeyValueEditor::showState(Row &row)
         row.typed->setPlaceholderText(tr("Random, made by the agent"));
     else if (row.removal->isChecked())
         row.typed->setPlaceholderText(tr("Removed from the secret"));
+    else if (row.ask->isChecked())
+        row.typed->setPlaceholderText(tr("Entered by somebody else"));
     else if (row.held)
         row.typed->setPlaceholderText(u"%1, %2"_s.arg(
             counted(static_cast<int>(row.held->size()), tr("byte"), tr("bytes")), row.origin));
@@ -606,11 +480,13 @@ core::Result<std::vector<client::PatchValue>> KeyValueEditor::values() const
         if (!names.insert(name).second)
             return core::failure(core::ErrorCode::InvalidValue,
                                  tr("The key %1 is listed twice.").arg(name));
-        all.push_back({.keyName = name,
-                       .value = std::move(value),
-                       .generate = isRandom ? std::optional(row->wanted->wanted()) : std::nullopt,
-                       .isKept = row->usesKept(),
-                       .isRemoved = row->removal->isChecked()});
+        all.push_back(
+            {.keyName = name,
+             .value = std::move(value),
+             .generate = isRandom ? std::optional(row->wanted->wanted()) : std::nullopt,
+             .isKept = row->usesKept(),
+             .isRemoved = row->removal->isChecked(),
+             .ask = row->ask->isChecked() ? std::optional(row->whom->ask()) : std::nullopt});
     }
     if (all.empty())
         return core::failure(core::ErrorCode::InvalidValue, tr("Add at least one key."));

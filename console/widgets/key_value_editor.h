@@ -34,6 +34,9 @@ public:
     void setRemoved(const QStringList &keys);
     /// Returns the keys that are marked so.
     [[nodiscard]] QStringList removed() const;
+    /// Asks others for the values of these keys. Each member has `email` and `note`.
+    void setAsked(const QJsonObject &values);
+    [[nodiscard]] QJsonObject asked() const;
     /// For a correction: the keys that are there now keep their values on the server, unless the
     /// user enters others. Call it after `setGenerated`.
     void keepValues();
@@ -63,6 +66,8 @@ private:
 
     void addRandom(Row &row);
     void addRemoval(Row &row);
+    void addAsk(Row &row);
+    void watchKind(Row &row, QToolButton &kind);
     void addViewer(Row &row);
     /// Holds a pasted text that is too long for the field.
     void takeLongText(Row &row);
@@ -74,7 +79,7 @@ private:
     void restore();
     void offerRestore();
     static void showState(Row &row);
-    void followRandom(Row &row);
+    void followKind(Row &row);
     void pasteEnv();
     /// Offers to clear the clipboard, which still has the pasted values.
     void offerToClear(int pasted);

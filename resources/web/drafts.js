@@ -12,14 +12,17 @@ let handedOver;
 export function draftOf(request) {
   const {location: where, target_scope: scope} = request;
   const generated = new Map(Object.entries(request.generated_values ?? {}));
+  // A correction keeps what others have entered.
+  const asked = new Map((request.asked_values ?? []).filter((each) => !each.entered_at || !request.may_correct).map((each) => [each.key_name, each]));
   return {
     type: request.type,
     ref: where.effective_ref,
     place: {provider: where.provider_type, cluster: where.cluster_name ?? '', mount: where.kv_mount ?? '',
       project: scope.project_id, environment: scope.environment},
     keys: request.target_keys.map((key) => ({key, random: generated.get(key)?.length, alphabet: generated.get(key)?.alphabet,
+      ask: asked.get(key),
       isRemoved: request.removed_keys?.includes(key),
-      isKept: request.may_correct && request.type === 'patch' && !generated.has(key) && !request.removed_keys?.includes(key)})),
+      isKept: request.may_correct && request.type === 'patch' && !asked.has(key) && !generated.has(key) && !request.removed_keys?.includes(key)})),
     justification: request.justification,
     accessSeconds: request.access_seconds,
     notBefore: request.may_correct ? request.not_before : waitsUntil(request),

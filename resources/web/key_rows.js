@@ -1,4 +1,4 @@
-// The keys of a new request, each with a value that is typed, pasted or left to an agent.
+// The keys of a new request, each with a value that is typed, pasted, or left to an agent or another person.
 import {button, h, say} from './dom.js';
 import {readEnv} from './env_text.js';
 import {Slip, ask, field, verbatim} from './forms.js';
@@ -7,12 +7,12 @@ import {alphabetText, visible} from './words.js';
 const mostKeys = 100;
 
 /** A password field would drop the line breaks of a certificate, and browsers would offer to save it. */
-function hiddenText(rows = 1) {
+export function hiddenText(rows = 1) {
   return h('textarea', {...verbatim, name: 'value', class: 'secret masked', rows, wrap: 'off', translate: 'no'});
 }
 
 /** @param {string} value What the dots do not show. */
-function hintFor(value) {
+export function hintFor(value) {
   const lines = value.split('\n').length;
   return [lines > 1 && `${lines} lines.`, value !== value.trim() && 'Starts or ends with a space or a line break.'].filter(Boolean).join(' ');
 }
@@ -38,6 +38,12 @@ function keyRow(first, remove) {
   const removedNote = h('p', {class: 'hint'}, 'An agent removes this key and its value from the secret.');
   const typedField = field('Value', value, hint);
   const randomField = field('Length', length, `An agent creates the value from ${alphabetText(first.alphabet)}. Nobody sees it.`);
+  const isAsked = h('input', {type: 'checkbox', name: 'ask', checked: first.ask !== undefined});
+  const email = h('input', {...verbatim, name: 'email', inputmode: 'email', value: first.ask?.email});
+  const note = h('input', {name: 'note', maxlength: 500, autocomplete: 'off', value: first.ask?.note});
+  const askFields = h('div', {},
+    field('Colleague', email, 'Their e-mail address. Leave empty for a link, which works without an account.'),
+    field('Note', note, 'Optional. What to enter. That person does not see the justification.'));
   const toggle = button('Show', () => show(value.classList.contains('masked')), {class: 'quiet for-values'});
 
   /** @param {boolean} isShown */
@@ -47,14 +53,16 @@ function keyRow(first, remove) {
   }
 
   function followKind() {
-    typedField.hidden = toggle.hidden = isRandom.checked || isRemoved.checked;
+    typedField.hidden = toggle.hidden = isRandom.checked || isAsked.checked || isRemoved.checked;
     removedNote.hidden = !isRemoved.checked;
+    askFields.hidden = !isAsked.checked;
     randomField.hidden = !isRandom.checked;
   }
   followKind();
-  for (const [box, other] of [[isRandom, isRemoved], [isRemoved, isRandom]]) {
-    box.addEventListener('change', () => {
-      other.checked = false;
+  const kinds = [isRandom, isAsked, isRemoved];
+  for (const kind of kinds) {
+    kind.addEventListener('change', () => {
+      for (const other of kinds) other.checked = other === kind && kind.checked;
       followKind();
     });
   }
@@ -68,8 +76,9 @@ function keyRow(first, remove) {
     key,
     hide: () => show(false),
     hasValue: () => text !== '',
-    element: h('li', {}, field('Key', key), h('div', {class: 'for-values'}, typedField, randomField, removedNote), h('div', {class: 'tools'},
-      h('label', {class: 'choice for-values'}, isRandom, 'Random'), h('label', {class: 'choice for-values'}, isRemoved, 'Remove from secret'),
+    element: h('li', {}, field('Key', key), h('div', {class: 'for-values'}, typedField, randomField, askFields, removedNote), h('div', {class: 'tools'},
+      h('label', {class: 'choice for-values'}, isRandom, 'Random'), h('label', {class: 'choice for-values'}, isAsked, 'Ask somebody'),
+      h('label', {class: 'choice for-values'}, isRemoved, 'Remove from secret'),
       toggle, button('Remove', remove, {class: 'quiet'}))),
     /**
      * @param {boolean} withValue
@@ -77,11 +86,12 @@ function keyRow(first, remove) {
      */
     read(withValue) {
       const name = key.value.trim();
-      if (!name && withValue && (text || isRandom.checked || isRemoved.checked)) throw new Slip(key, 'A value has no key. Enter its name.');
+      if (!name && withValue && (text || kinds.some((kind) => kind.checked))) throw new Slip(key, 'A value has no key. Enter its name.');
       if (!name || !withValue) return name ? {key: name} : undefined;
       if (isRemoved.checked) return {key: name, isRemoved: true};
       if (isRandom.checked && !(length.value && length.validity.valid)) throw new Slip(length, 'A random value has 8 to 1,024 characters.');
       if (isRandom.checked) return {key: name, random: length.valueAsNumber, alphabet: first.alphabet};
+      if (isAsked.checked) return {key: name, ask: {email: email.value.trim(), note: note.value.trim()}};
       if (!text && isKept()) return {key: first.key, isKept: true};
       if (!text) throw new Slip(value, `The key “${visible(name)}” has no value. Enter one, or remove the key.`);
       return {key: name, value: text};

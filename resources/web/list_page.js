@@ -2,10 +2,11 @@
 import {accessTag} from './access.js';
 import {alikeSets, decideAlike} from './alike_requests.js';
 import {get, isProblem} from './api.js';
+import {wantedValues} from './asked_values.js';
 import {markedKeys} from './change_text.js';
 import {button, h, heading, part, say, update} from './dom.js';
 import {faultLine, runner} from './forms.js';
-import {actionText, emergencyTag, isOpen, isOwn, isReadyToReveal, laterTag, productionTag, requesterName, secretText, statusTag} from './request_text.js';
+import {actionText, emergencyTag, isOpen, isOwn, isReadyToReveal, laterTag, missingSuppliers, productionTag, requesterName, secretText, statusTag} from './request_text.js';
 import {addressOf, reloadData, setTitle} from './router.js';
 import {me} from './session.js';
 import {ago, timeLeft} from './time.js';
@@ -70,6 +71,7 @@ async function loadRunning() {
 function timeText(request) {
   if (request.values_expire_at) return `${timeLeft(request.values_expire_at)} left`;
   if (request.status !== 'pending') return ago(request.created_at);
+  if (missingSuppliers(request)) return `waits for a value, expires in ${timeLeft(request.expires_at)}`;
   const votes = request.required_approvals > 1 ? `${request.approve_count} of ${request.required_approvals} approvals, ` : '';
   return `${votes}${openText(request)}expires in ${timeLeft(request.expires_at)}`;
 }
@@ -125,6 +127,7 @@ export function listPage() {
   const alike = alikeOffers();
   waiting.element.append(alike.element);
   const own = section('My requests');
+  const wanted = wantedValues();
   const running = section('Running access');
   const lists = h('div', {}, waiting.element, running.element, own.element);
   const rows = () => [...lists.querySelectorAll('a')];
@@ -163,7 +166,7 @@ export function listPage() {
 
   return {
     title: 'Requests',
-    content: [heading('Requests'), lists],
+    content: [heading('Requests'), wanted.element, lists],
     opened() {
       draw();
       part('scroller').scrollTop = kept.scrollTop;
@@ -172,7 +175,7 @@ export function listPage() {
       (rows().find((each) => each.dataset.key === id) ?? rows()[at])?.focus({preventScroll: true});
     },
     async refresh() {
-      await Promise.all([loadWaiting(), loadRunning(), loadOwn()]);
+      await Promise.all([loadWaiting(), loadRunning(), wanted.load(), loadOwn()]);
       draw();
     },
     close() {

@@ -1,4 +1,5 @@
 // Starts the pages: the sign-in, the frame around every page, and the live updates.
+import {showLinkPage} from './asked_values.js';
 import {button, fill, h, part, say} from './dom.js';
 import {watchRequests} from './events.js';
 import {ask, form, messageOf} from './forms.js';
@@ -62,6 +63,10 @@ async function load() {
 async function start() {
   if (!window.isSecureContext) {
     showGate('This address is not secure', h('p', {}, 'Others could read your password here. Open an address that starts with https.'));
+    return;
+  }
+  if (currentPath() === 'enter') {
+    await showLinkPage();
     return;
   }
   await startSession();

@@ -12,10 +12,15 @@ import {navigate} from './router.js';
 import {secretPicker} from './secret_picker.js';
 import {me} from './session.js';
 
+/** @param {{email?: string, note?: string}} ask */
+function askOf({email, note}) {
+  return {ask: email ? {email, note} : {link: true, note}};
+}
+
 /** @param {Draft} draft */
 function bodyOf({type, ref, place, keys, justification, accessSeconds, notBefore, corrects}) {
-  const values = keys.map(({key, value, random, alphabet, isKept, isRemoved}) =>
-    [key, isRemoved ? {remove: true} : random ? {generate: {length: random, alphabet}} : isKept ? {keep: true} : value]);
+  const values = keys.map(({key, value, random, alphabet, isKept, isRemoved, ask}) =>
+    [key, isRemoved ? {remove: true} : random ? {generate: {length: random, alphabet}} : isKept ? {keep: true} : ask ? askOf(ask) : value]);
   return {
     // The server refuses the request if another tab has signed in somebody else.
     requester_id: me().id,

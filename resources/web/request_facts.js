@@ -2,7 +2,7 @@
 import {accessText} from './access.js';
 import {undoEffect} from './change_text.js';
 import {h} from './dom.js';
-import {actionText} from './request_text.js';
+import {actionText, supplierText} from './request_text.js';
 import {ago, exact, planned, timeLeft} from './time.js';
 import {alphabetText, nameText, personText, visible} from './words.js';
 
@@ -14,10 +14,20 @@ function fact(name, ...content) {
   return content.some(Boolean) && h('div', {}, h('dt', {}, name), h('dd', {}, ...content));
 }
 
+/**
+ * @param {AccessRequest} request
+ * @param {string} key
+ */
+function askedHint(request, key) {
+  const asked = request.asked_values?.find((each) => each.key_name === key);
+  const missing = request.status === 'pending' ? 'waits for' : 'not entered by';
+  return asked && h('span', {class: 'hint'}, ` ${asked.entered_at ? 'entered by' : missing} ${supplierText(asked)}`);
+}
+
 /** @param {AccessRequest} request */
 export function keyList(request) {
   const generated = new Map(Object.entries(request.generated_values ?? {}));
-  return h('ul', {class: 'key-list'}, ...request.target_keys.map((key) => h('li', {}, h('code', {}, visible(key)),
+  return h('ul', {class: 'key-list'}, ...request.target_keys.map((key) => h('li', {}, h('code', {}, visible(key)), askedHint(request, key),
     request.removed_keys?.includes(key) && h('strong', {class: 'fault'}, ' remove'),
     generated.has(key) && h('span', {class: 'hint'}, ` random, ${generated.get(key)?.length} characters of ${alphabetText(generated.get(key)?.alphabet)}`))));
 }

@@ -1,6 +1,7 @@
 // One request: what, where, who and why, its votes, and what the person can do. Opening it changes nothing.
 import {accessLeft, accessTag} from './access.js';
 import {get, isProblem, poster} from './api.js';
+import {createLink} from './asked_values.js';
 import {copy} from './clipboard.js';
 import {addComment, approve, approveInEmergency, closeReview, endAccess, reject, withdraw} from './decisions.js';
 import {button, fill, h, heading, say, update} from './dom.js';
@@ -15,7 +16,7 @@ import {revealedValues} from './reveal.js';
 import {addressOf, navigate, reloadData, setTitle} from './router.js';
 import {me} from './session.js';
 import {undo, undoAgain} from './undo.js';
-import {counted, nameText} from './words.js';
+import {counted, nameText, visible} from './words.js';
 
 /** @param {AccessRequest} request */
 async function approverNames(request) {
@@ -27,8 +28,8 @@ async function approverNames(request) {
 
 /** @param {AccessRequest} request */
 function remarks(request) {
-  // The progress has this one already.
-  const warnings = request.warnings.filter((code) => request.status !== 'approved' || code !== 'no_live_agent');
+  // The progress has these already.
+  const warnings = request.warnings.filter((code) => code !== 'values_missing' && (request.status !== 'approved' || code !== 'no_live_agent'));
   const texts = (/** @type {Tone} */ tone, /** @type {(string | undefined)[]} */ all) =>
     all.map((text) => Boolean(text) && h('p', {class: `remark ${tone}`}, text));
   const link = (/** @type {string | undefined} */ id, /** @type {string} */ label) =>
@@ -40,6 +41,13 @@ function remarks(request) {
     link(request.undoes_id, 'Show the change that this undoes'),
     ...texts('accent', [historyText(request), request.note, commentNote]),
     ...texts('bad', [missedTimeText(request), request.what_to_check, ...warnings.map((code) => warningText(request, code))])];
+}
+
+/** @param {AccessRequest} request */
+function linkOffers(request) {
+  const open = isOwn(request) && request.status === 'pending' ? request.asked_values?.filter((each) => !each.email && !each.entered_at) : [];
+  return (open ?? []).map(({key_name: key}) => h('p', {class: 'remark accent'}, `Send a link to the person who has “${visible(key)}”. `,
+    button('Create link…', () => createLink(request.id, key), {'data-key': `link ${key}`})));
 }
 
 /** @param {() => AccessRequest} current */
@@ -153,7 +161,7 @@ export function requestPage(id) {
     body.hidden = false;
     setTitle(secretText(request));
     say(title, secretText(request));
-    update(notes, ...remarks(request));
+    update(notes, ...linkOffers(request), ...remarks(request));
     update(factList, ...facts(request, project));
     update(voteCard, ...votes(request, approvers));
     commentCard.hidden = said.length === 0 && !request.may_comment;

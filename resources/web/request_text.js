@@ -3,7 +3,7 @@ import {changeText} from './change_text.js';
 import {tag} from './dom.js';
 import {me} from './session.js';
 import {ago, planned, secondsUntil, timeLeft} from './time.js';
-import {counted, nameText, visible, warningTexts} from './words.js';
+import {counted, nameText, personText, visible, warningTexts} from './words.js';
 
 /** @param {AccessRequest} request */
 export const isOwn = (request) => request.requester_id === me().id;
@@ -106,6 +106,14 @@ export function approvalEffect(request) {
     `Nothing is ${request.type === 'patch' ? 'written' : 'read'} before the last one.`;
 }
 
+/** @param {AskedValue} value */
+export const supplierText = (value) => value.email ? personText(value.name, value.email) : 'somebody with a link';
+
+/** @param {AccessRequest} request Who has yet to enter a value, if anybody. */
+export function missingSuppliers(request) {
+  return [...new Set((request.asked_values ?? []).filter((each) => !each.entered_at).map(supplierText))].join(' and ');
+}
+
 /** @param {AccessRequest} request */
 function missingText(request) {
   const missing = Math.max(1, request.required_approvals - request.approve_count);
@@ -123,6 +131,9 @@ function executedText(request) {
 /** @param {AccessRequest} request What has happened, and what is next. */
 export function progressText(request) {
   const unclear = request.outcome === 'unknown' ? ' An agent may have written the values.' : '';
+  const missing = missingSuppliers(request);
+  if (missing && request.status === 'pending') return `The request waits for a value from ${missing}.`;
+  if (missing && request.status === 'expired') return `The request has expired. No value came from ${missing}.`;
   switch (request.status) {
     case 'pending': return missingText(request) + (request.may_decide ? ` Then an agent ${workText(request)}.` : '');
     case 'approved': return `Approved. ${executionText(request)}`;

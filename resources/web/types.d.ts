@@ -75,6 +75,27 @@ interface Emergency {
   reviewers?: string[];
 }
 
+interface AskedValue {
+  key_name: string;
+  note?: string;
+  /** Absent for a link. */
+  email?: string;
+  name?: string;
+  entered_at?: string;
+}
+
+interface WantedValue {
+  key_name: string;
+  note?: string;
+  requester_name: string;
+  requester_email: string;
+  /** These are absent for a link. */
+  request_id?: string;
+  provider_type?: string;
+  effective_ref?: string;
+  environment?: string;
+}
+
 interface AccessRequest {
   id: string;
   url?: string;
@@ -91,6 +112,7 @@ interface AccessRequest {
   version_before?: string;
   may_undo?: boolean;
   generated_values?: Record<string, {length: number; alphabet?: string}>;
+  asked_values?: AskedValue[];
   target_scope: {project_id: string; environment: string; environment_type?: string};
   location: {provider_type: string; cluster_name?: string; kv_mount?: string; effective_ref: string};
   history?: {is_first_for_project: boolean; last_change_at?: string; last_change_by?: string};
@@ -162,6 +184,8 @@ interface DraftKey {
   isKept?: boolean;
   /** The key is removed from the secret. */
   isRemoved?: boolean;
+  /** Who enters the value. Without an address, somebody with a link. */
+  ask?: {email?: string; note?: string};
   /** Why a pasted line gave no value. */
   fault?: string;
 }

@@ -23,6 +23,8 @@ export const warningTexts = {
   allows_repeated_reveals: 'The requester can reveal the values again and again, until the access ends.',
   access_not_allowed: 'The workflow does not allow access for this time.',
   unseen_secret: 'No agent has seen this secret. Check its name, unless it is new.',
+  values_missing: 'Nobody can vote before all values are entered.',
+  value_from_link: 'A value came through a link. Anybody who had the link could have entered it, also the requester.',
   rules_changed: 'The policies have changed since this request. A new one would get other rules.',
   quorum_unreachable: 'More approvals are missing than people can give.',
   no_workflow: 'No policy matches, so nobody can approve this request.',

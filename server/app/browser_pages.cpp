@@ -33,6 +33,7 @@ void addPages(http::RouteTable &table)
     };
     for (const char *path : contract::routes::pages)
         add(path, to(pages, &handlers::PageHandler::page));
+    add(contract::routes::enterPage, to(pages, &handlers::PageHandler::page));
     add(contract::routes::pageFile, to(pages, &handlers::PageHandler::file));
 }
 

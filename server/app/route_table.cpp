@@ -156,6 +156,35 @@ void addEmergencies(http::RouteTable &table, const Handlers &all)
     post(routes::requestReview, &handlers::EmergencyHandler::closeReview);
 }
 
+void addAskedValues(http::RouteTable &table, const Handlers &all)
+{
+    using Supply = handlers::ValueSupplyHandler;
+    // These need no permission: the request says who may enter a value.
+    table.push_back({.method = Method::Get,
+                     .path = routes::wantedValues,
+                     .handler = to(all.valueSupply, &Supply::listWanted)});
+    table.push_back({.method = Method::Post,
+                     .path = routes::requestValues,
+                     .handler = to(all.valueSupply, &Supply::enter),
+                     .idempotency = Idempotency::Replay});
+    table.push_back({.method = Method::Post,
+                     .path = routes::requestLinks,
+                     .permission = permissions::secretRequest,
+                     .handler = to(all.valueSupply, &Supply::createLink),
+                     .idempotency = Idempotency::Secret});
+    // The secret of the link is in the body, which no log has.
+    table.push_back({.method = Method::Post,
+                     .path = routes::linkOpen,
+                     .auth = AuthClass::Public,
+                     .handler = to(all.valueSupply, &Supply::openLink),
+                     .bodyLimit = 64 * 1024});
+    table.push_back({.method = Method::Post,
+                     .path = routes::linkEnter,
+                     .auth = AuthClass::Public,
+                     .handler = to(all.valueSupply, &Supply::enterByLink),
+                     .bodyLimit = 64 * 1024});
+}
+
 void addRequestWraps(http::RouteTable &table, const Handlers &all)
 {
     using Wraps = handlers::RequestWrapHandler;
@@ -478,6 +507,7 @@ http::RouteTable routeTable(const Handlers &handlers, MetricsPlace metrics, Gito
     addUndo(table, handlers);
     addEmergencies(table, handlers);
     addRequestWraps(table, handlers);
+    addAskedValues(table, handlers);
     addRules(table, handlers);
     addTenancy(table, handlers);
     addDryRun(table, handlers);

@@ -40,6 +40,7 @@
 #include "server/handlers/user_role_handler.h"
 #include "server/handlers/user_session_handler.h"
 #include "server/handlers/user_token_handler.h"
+#include "server/handlers/value_supply_handler.h"
 #include "server/handlers/workflow_handler.h"
 #include "server/http/route.h"
 
@@ -71,6 +72,7 @@ struct Handlers
     const handlers::RequestAccessHandler &requestAccess;
     const handlers::RequestUndoHandler &requestUndo;
     const handlers::RequestWrapHandler &requestWraps;
+    const handlers::ValueSupplyHandler &valueSupply;
     const handlers::OverviewHandler &overview;
     const handlers::WorkflowHandler &workflows;
     const handlers::PolicyHandler &policies;

@@ -65,6 +65,12 @@ domain::ChannelMeans channelMeansFrom(const config::NotificationSettings &settin
             .hasMailServer = !settings.mail.url.isEmpty()};
 }
 
+services::AskMeans askMeansFrom(const config::ServerConfig &config)
+{
+    return {.hasMailServer = channelMeansFrom(config.notifications).hasMailServer,
+            .pagesUrl = config.pagesUrl};
+}
+
 /// Event streams may use at most 3/4 of the connections. The rest stays free for other requests.
 services::Places listenerPlaces(const config::ServerConfig &config)
 {
@@ -120,12 +126,14 @@ ServiceSet::ServiceSet(const Foundation &base, services::FingerprintKey fingerpr
       tokenAdmin(base.unitOfWork, base.random), sessionAdmin(base.unitOfWork),
       sessionUses(base.unitOfWork), roleAdmin(base.unitOfWork), grantAdmin(base.unitOfWork),
       auditQuery(base.unitOfWork), eventFeed(base.unitOfWork), requestQuery(base.unitOfWork),
-      overviewQuery(base.unitOfWork, clock), submission(base.unitOfWork, base.kms, requestQuery),
+      overviewQuery(base.unitOfWork, clock),
+      submission(base.unitOfWork, base.kms, requestQuery, askMeansFrom(base.config)),
       undo(base.unitOfWork, submission), decision(base.unitOfWork, requestQuery),
       emergency(base.unitOfWork, requestQuery), explainer(base.unitOfWork, requestQuery),
       timeline(base.unitOfWork), comments(base.unitOfWork),
       requestAccess(base.unitOfWork, submission, requestQuery), expiry(base.unitOfWork),
       reveal(base.unitOfWork, base.kms),
+      valueSupply(base.unitOfWork, base.kms, base.random, askMeansFrom(base.config)),
       workflowAdmin(base.unitOfWork, channelMeansFrom(base.config.notifications)),
       policyAdmin(base.unitOfWork), policySimulation(base.unitOfWork, submission),
       projectAdmin(base.unitOfWork), environmentAdmin(base.unitOfWork), jobBoard(base.unitOfWork),
@@ -200,6 +208,7 @@ Handlers ServiceSet::handlers() const
             .requestAccess = requestAccessHandler,
             .requestUndo = requestUndoHandler,
             .requestWraps = requestWrapHandler,
+            .valueSupply = valueSupplyHandler,
             .overview = overviewHandler,
             .workflows = workflowHandler,
             .policies = policyHandler,

@@ -92,6 +92,7 @@ struct ServiceSet
     services::RequestAccess requestAccess;
     services::RequestExpiry expiry;
     services::WrapReveal reveal;
+    services::ValueSupply valueSupply;
     services::WorkflowAdmin workflowAdmin;
     services::PolicyAdmin policyAdmin;
     services::PolicySimulation policySimulation;
@@ -131,6 +132,7 @@ struct ServiceSet
     handlers::RequestAccessHandler requestAccessHandler;
     handlers::RequestUndoHandler requestUndoHandler;
     handlers::RequestWrapHandler requestWrapHandler;
+    handlers::ValueSupplyHandler valueSupplyHandler{valueSupply};
     handlers::OverviewHandler overviewHandler;
     handlers::WorkflowHandler workflowHandler;
     handlers::PolicyHandler policyHandler;

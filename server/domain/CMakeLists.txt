@@ -4,6 +4,7 @@ sb_add_library(sb_domain
         agent_targeting.cpp
         approval_rules.cpp
         argocd_endpoint_rules.cpp
+        asked_value_rules.cpp
         calendar_days.cpp
         change_event.cpp
         client_program.cpp

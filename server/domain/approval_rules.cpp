@@ -1,5 +1,6 @@
 #include "server/domain/approval_rules.h"
 
+#include "server/domain/asked_value_rules.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
 
@@ -45,7 +46,9 @@ core::Result<void> checkMayVote(const Identity &actor, const AccessRequest &requ
     if (request.status != RequestStatus::Pending)
         return core::failure(core::ErrorCode::NotPending,
                              u"This request is already %1."_s.arg(toWord(request.status)));
-    return checkIsVoter(actor, request);
+    if (auto voter = checkIsVoter(actor, request); !voter)
+        return voter;
+    return checkHasValues(request);
 }
 
 core::Result<void> checkIsVoter(const Identity &actor, const AccessRequest &request)
@@ -57,6 +60,9 @@ core::Result<void> checkIsVoter(const Identity &actor, const AccessRequest &requ
     if (isForbiddenSelf(actor.id, request))
         return core::failure(ErrorCode::SelfApproval,
                              u"You made this request, so another person must decide it."_s);
+    if (isSupplier(request, actor.id))
+        return core::failure(ErrorCode::NotEligible,
+                             u"You supply a value of this request, so others must decide it."_s);
     if (!holdsFor(actor, model::permissions::secretApprove, placeOf(request)))
         return core::failure(ErrorCode::NotEligible,
                              u"Your permission secret.approve does not cover this request."_s);

@@ -9,17 +9,19 @@ namespace sb::domain {
 
 namespace {
 
-constexpr WordTable<NotificationEvent, 11> eventWords{{{NotificationEvent::Submitted, u"submitted"},
-                                                       {NotificationEvent::Approved, u"approved"},
-                                                       {NotificationEvent::Rejected, u"rejected"},
-                                                       {NotificationEvent::Executed, u"executed"},
-                                                       {NotificationEvent::Failed, u"failed"},
-                                                       {NotificationEvent::Expired, u"expired"},
-                                                       {NotificationEvent::Cancelled, u"cancelled"},
-                                                       {NotificationEvent::Expiring, u"expiring"},
-                                                       {NotificationEvent::Commented, u"commented"},
-                                                       {NotificationEvent::Emergency, u"emergency"},
-                                                       {NotificationEvent::Waiting, u"waiting"}}};
+constexpr WordTable<NotificationEvent, 12> eventWords{
+    {{NotificationEvent::Submitted, u"submitted"},
+     {NotificationEvent::Approved, u"approved"},
+     {NotificationEvent::Rejected, u"rejected"},
+     {NotificationEvent::Executed, u"executed"},
+     {NotificationEvent::Failed, u"failed"},
+     {NotificationEvent::Expired, u"expired"},
+     {NotificationEvent::Cancelled, u"cancelled"},
+     {NotificationEvent::Expiring, u"expiring"},
+     {NotificationEvent::Commented, u"commented"},
+     {NotificationEvent::Emergency, u"emergency"},
+     {NotificationEvent::Waiting, u"waiting"},
+     {NotificationEvent::ValueAsked, u"value_asked"}}};
 
 constexpr double firstPause = 5;
 constexpr double longestPause = 3600;

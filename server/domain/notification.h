@@ -30,6 +30,8 @@ enum class NotificationEvent {
     Emergency,
     /// A reminder for one person, with everything that waits for them.
     Waiting,
+    /// To a colleague, who may see nothing else of the request.
+    ValueAsked,
 };
 
 /// Words used in the database.
@@ -98,6 +100,7 @@ struct Notification
     std::optional<QUuid> correctsId = {};
     std::optional<std::int64_t> accessSeconds = {};
     std::optional<QUuid> accessRequestId = {};
+    api::AskedValues askedValues = {};
     /// Name and address of whoever has caused the message, such as the author of a comment.
     QString actor = {};
     /// For a reminder, this is whom it is for.

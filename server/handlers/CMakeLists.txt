@@ -69,6 +69,7 @@ sb_add_library(sb_handlers
         user_role_handler.cpp
         user_session_handler.cpp
         user_token_handler.cpp
+        value_supply_handler.cpp
         workflow_handler.cpp
     PUBLIC sb_services sb_http sb_codec sb_contract
     PRIVATE sb_qr sb_web_files)

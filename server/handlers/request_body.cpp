@@ -59,6 +59,30 @@ bool isOnly(const JsonNode &node, const QString &flag)
     return isSet && reader.finish();
 }
 
+/// Reads `{"ask": {"email": "…", "note": "…"}}`, or the same with `"link": true` for the address.
+/// Returns nothing for another kind of object.
+std::optional<api::ValueAsk> askFrom(ObjectReader &outer, const JsonNode &node)
+{
+    ObjectReader reader(node);
+    const auto wanted = reader.object(u"ask");
+    if (!wanted)
+        return std::nullopt;
+    api::ValueAsk ask;
+    bool isLink = false;
+    ObjectReader members(*wanted);
+    api::readValue(members, u"email"_s, ask.email);
+    api::readValue(members, u"link"_s, isLink);
+    api::readValue(members, u"note"_s, ask.note);
+    // An address that a script has left empty must not become a link.
+    if (isLink != ask.email.isEmpty())
+        members.fault(node.pointer(), u"must ask with either “email” or “link”"_s);
+    for (const core::Result<void> &read : {reader.finish(), members.finish()}) {
+        if (!read)
+            api::passOn(outer, read);
+    }
+    return ask;
+}
+
 /// Values never pass through QString.
 void readValues(ObjectReader &reader, Submission &submission)
 {
@@ -77,6 +101,11 @@ void readValues(ObjectReader &reader, Submission &submission)
             if (node.isObject() && isOnly(node, u"keep"_s)) {
                 submission.values.push_back(
                     {.keyName = name, .isKept = true, .pointer = node.pointer()});
+                continue;
+            }
+            if (const auto ask = node.isObject() ? askFrom(reader, node) : std::nullopt) {
+                submission.values.push_back(
+                    {.keyName = name, .ask = ask, .pointer = node.pointer()});
                 continue;
             }
             if (node.isObject()) {

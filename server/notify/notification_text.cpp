@@ -45,6 +45,8 @@ QString happened(NotificationEvent event)
         return u"was withdrawn"_s;
     case NotificationEvent::Expiring:
         return u"has values that will be deleted soon"_s;
+    case NotificationEvent::ValueAsked:
+        return u"needs a value from you"_s;
     case NotificationEvent::Commented:
         return u"has a new comment"_s;
     case NotificationEvent::Emergency:
@@ -164,6 +166,9 @@ bool isProduction(const Notification &notification)
 
 QString linkOf(const Notification &notification, const OwnAddresses &own)
 {
+    // A colleague may not see the request. The start page has what is asked of them.
+    if (notification.event == NotificationEvent::ValueAsked)
+        return own.pages.isEmpty() ? QString() : own.pages + u'/';
     return api::requestUrl(own.pages, notification.requestId);
 }
 
@@ -213,9 +218,31 @@ std::vector<Line> groupFacts(const Notification &notification, bool isMail)
     return lines;
 }
 
+/// Returns the keys that the receiver of the mail is asked for.
+QStringList keysAskedOf(const Notification &notification)
+{
+    QStringList keys;
+    for (const api::AskedValue &value : notification.askedValues) {
+        if (notification.channel == u"email:"_s + value.email && !value.enteredAt)
+            keys.append(value.keyName);
+    }
+    return keys;
+}
+
+std::vector<Line> factsForSupplier(const Notification &notification, const OwnAddresses &own)
+{
+    return withValues({{u"Requested by"_s, requesterOf(notification)},
+                       {u"Keys"_s, keysText(keysAskedOf(notification))},
+                       {u"Environment"_s, notification.environment},
+                       {u"Request"_s, idOf(notification)},
+                       {u"Server"_s, own.server}});
+}
+
 /// Only mails name keys, as the note can, too, and approvers. A chat has more readers.
 std::vector<Line> factsOf(const Notification &notification, const OwnAddresses &own, bool isMail)
 {
+    if (notification.event == NotificationEvent::ValueAsked)
+        return factsForSupplier(notification, own);
     const QString stage = isProduction(notification) ? u" (production)"_s : QString();
     std::vector<Line> lines{
         {u"Comment by"_s, commenterOf(notification)},
@@ -228,6 +255,12 @@ std::vector<Line> factsOf(const Notification &notification, const OwnAddresses &
         {u"Environment"_s, notification.environment + stage},
         {u"Cluster"_s, notification.clusterName},
         {u"Workflow"_s, notification.workflowName}};
+    if (isMail && notification.event == NotificationEvent::Submitted) {
+        for (const QString &line : api::askedValueLines(notification.askedValues, true))
+            lines.push_back({u"Value"_s, line});
+    }
+    if (isMail && notification.event == NotificationEvent::Expired)
+        lines.push_back({u"No value came from"_s, api::missingSuppliers(notification.askedValues)});
     for (Line &line : groupFacts(notification, isMail))
         lines.push_back(std::move(line));
     lines.insert(lines.end(), {{u"Note"_s, isMail ? notification.note : QString()},
@@ -245,6 +278,8 @@ std::vector<Line> commandsOf(const Notification &notification, const OwnAddresse
     const auto command = [&](bool isOfUse, const QString &words) {
         return isOfUse ? u"sbctl %1 %2%3"_s.arg(words, idOf(notification), server) : QString();
     };
+    if (notification.event == NotificationEvent::ValueAsked)
+        return {{u"Enter"_s, command(true, u"value enter"_s)}};
     const bool isOpen = notification.event == NotificationEvent::Submitted;
     return withValues(
         {{u"Show"_s, command(true, u"request show"_s)},

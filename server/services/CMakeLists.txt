@@ -58,6 +58,7 @@ sb_add_library(sb_services
         provider_tokens.cpp
         readiness.cpp
         request_access.cpp
+        request_asks.cpp
         request_audit.cpp
         request_comments.cpp
         request_correction.cpp
@@ -71,6 +72,7 @@ sb_add_library(sb_services
         request_submission.cpp
         request_timeline.cpp
         request_undo.cpp
+        request_values.cpp
         request_visibility.cpp
         role_admin.cpp
         scim_groups.cpp
@@ -88,6 +90,7 @@ sb_add_library(sb_services
         user_admin.cpp
         user_details_admin.cpp
         user_service.cpp
+        value_supply.cpp
         workflow_admin.cpp
         wrap_exchange.cpp
         wrap_reveal.cpp

@@ -1,6 +1,7 @@
 #include "server/services/request_decision.h"
 
 #include "server/domain/approval_rules.h"
+#include "server/domain/asked_value_rules.h"
 #include "server/domain/fresh_login.h"
 #include "server/domain/permission_rules.h"
 #include "server/domain/request_state.h"
@@ -71,7 +72,7 @@ Result<void> RequestDecision::checkVote(const Locked &locked)
     if (!locked.isEligible)
         return failure(ErrorCode::NotEligible,
                        u"You can no longer decide this request: your permissions have changed."_s);
-    return {};
+    return domain::checkHasValues(locked.request);
 }
 
 bool RequestDecision::castVote(Transaction &tx, const domain::CallContext &call,

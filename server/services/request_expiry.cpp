@@ -32,12 +32,13 @@ Result<bool> RequestExpiry::expire(const domain::CallContext &system, const QUui
             return MaybeAudited<bool>{.value = false};
         const bool jobExpired = job && m_jobs.expireByRequest(tx, requestId);
         const int shredded = m_wraps.shredByRequest(tx, requestId);
-        return MaybeAudited<bool>{
-            .value = true,
-            .events = {requestEvent(u"request.expire"_s, requestId,
-                                    {{u"from"_s, domain::toWord(request->status)},
-                                     {u"job_expired"_s, jobExpired},
-                                     {u"shredded_wraps"_s, shredded}})}};
+        QJsonObject told{{u"from"_s, domain::toWord(request->status)},
+                         {u"job_expired"_s, jobExpired},
+                         {u"shredded_wraps"_s, shredded}};
+        if (request->lacksValues())
+            told.insert(u"waited_for"_s, api::missingSuppliers(request->askedValues));
+        return MaybeAudited<bool>{.value = true,
+                                  .events = {requestEvent(u"request.expire"_s, requestId, told)}};
     });
 }
 

@@ -174,7 +174,8 @@ void RequestQuery::addActions(const domain::Identity &caller, storage::OpenedReq
         domain::checkCanBeEnded(request, values).has_value();
     request.mayCancel = canBeEnded && domain::checkActsAsRequester(caller).has_value() &&
                         domain::checkMayCancel(request, caller).has_value();
-    request.mayReject = canBeEnded && !(request.isPending() && opened.isOverdue) &&
+    request.mayReject = canBeEnded && !request.lacksValues() &&
+                        !(request.isPending() && opened.isOverdue) &&
                         domain::checkIsVoter(caller, request).has_value();
     request.mayCorrect = *request.mayCancel && !request.accessRequestId &&
                          domain::checkMayCorrect(request, opened.isOverdue, caller).has_value();
@@ -203,6 +204,10 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened,
         if (holds)
             request.warnings.append(code);
     };
+    warn(request.lacksValues(), u"values_missing"_s);
+    warn(std::any_of(request.askedValues.begin(), request.askedValues.end(),
+                     [](const api::AskedValue &one) { return one.isByLink() && one.enteredAt; }),
+         u"value_from_link"_s);
     warn(!opened.hasLiveAgent, u"no_live_agent"_s);
     warn(opened.hasLiveAgent && !standing.hasGeneratingAgent && !request.generatedValues.isEmpty(),
          u"no_generating_agent"_s);

@@ -1,12 +1,13 @@
 #include "server/services/request_submission.h"
 
-#include "server/crypto/storage_envelope.h"
 #include "server/domain/approval_rules.h"
+#include "server/domain/asked_value_rules.h"
 #include "server/domain/cluster_fill.h"
 #include "server/domain/expiry.h"
 #include "server/domain/key_rules.h"
 #include "server/domain/request_talk.h"
 #include "server/services/request_audit.h"
+#include "server/services/request_values.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/clock.h"
 #include "shared/core/json_pointer.h"
@@ -33,12 +34,6 @@ namespace {
 
 /// Limit for the clusters that are searched for a secret in mayMeanTheirOwn().
 constexpr int mostClusters = 1000;
-
-/// Limit for the stored values of one requester. It does not apply to small requests, so that a
-/// script can rotate any number of usual secrets at once.
-constexpr qint64 mostBytesStored = 64LL * 1024 * 1024;
-constexpr qint64 smallRequestBytes = 64LL * 1024;
-constexpr int secondsUntilRoom = 60;
 
 QStringList keyNames(const Submission &submission)
 {
@@ -130,6 +125,10 @@ Result<void> checkValue(const Submission &submission, const SubmittedValue &valu
     if (value.generate) {
         if (const auto made = domain::checkGenerated(*value.generate, value.pointer); !made)
             return failure(made);
+    }
+    if (value.ask) {
+        if (auto asked = domain::checkAsk(*value.ask, value.pointer); !asked)
+            return asked;
     }
     if (auto sized = domain::checkValueSize(value.value.size(), value.pointer); !sized)
         return sized;
@@ -226,16 +225,6 @@ QString attemptText(const Submission &submission)
         submission.targetProviderType, submission.targetSecretRef);
 }
 
-AuditEvent wrapCreated(const SecretWrap &wrap, qint64 ttlSeconds)
-{
-    return {.action = u"wrap.create"_s,
-            .resource = wrapResource(wrap.id),
-            .metadata = {{u"key_name"_s, wrap.keyName},
-                         {u"kms_key_id"_s, wrap.kmsKeyId},
-                         {u"ttl_seconds"_s, ttlSeconds}},
-            .correlationId = wrap.requestId};
-}
-
 } // namespace
 
 AccessRequest requestAt(const domain::Place &place, const Submission &submission,
@@ -312,22 +301,12 @@ RequestSubmission::seal(const QUuid &requestId, const std::vector<SubmittedValue
 {
     std::vector<SecretWrap> wraps;
     for (const SubmittedValue &value : values) {
-        if (value.generate || value.isKept || value.isRemoved)
+        if (value.generate || value.isKept || value.isRemoved || value.ask)
             continue;
-        const QUuid wrapId = QUuid::createUuid();
-        auto envelope = crypto::sealForStorage(
-            m_kms, {.wrapId = wrapId, .requestId = requestId, .keyName = value.keyName},
-            value.value.span());
-        if (!envelope)
-            return failure(envelope);
-        wraps.push_back({.id = wrapId,
-                         .requestId = requestId,
-                         .keyName = value.keyName,
-                         .encryptedValue = envelope->ciphertext,
-                         .nonce = envelope->nonce,
-                         .dataKeyCiphertext = envelope->wrappedKey,
-                         .kmsKeyId = envelope->kmsKeyId,
-                         .byteLength = static_cast<int>(value.value.size())});
+        auto wrap = sealValue(m_kms, requestId, value.keyName, value.value);
+        if (!wrap)
+            return failure(wrap);
+        wraps.push_back(std::move(*wrap));
     }
     return wraps;
 }
@@ -479,6 +458,10 @@ Result<AccessRequest> RequestSubmission::judge(Transaction &tx, const domain::Ca
         request->justification, request->snapshot.requireJustification, u"/justification"_s);
     if (!justified)
         return failure(justified);
+    auto asked = m_asks.resolve(tx, *request, submission);
+    if (!asked)
+        return failure(asked);
+    request->askedValues = std::move(*asked);
     return request;
 }
 
@@ -488,8 +471,7 @@ Result<void> RequestSubmission::checkRoom(Transaction &tx, const domain::CallCon
     qint64 bytes = 0;
     for (const SecretWrap &wrap : wraps)
         bytes += wrap.byteLength;
-    if (bytes <= smallRequestBytes ||
-        bytes + m_wraps.bytesStoredFor(tx, call.actor.id) <= mostBytesStored)
+    if (hasRoomFor(tx, call.actor.id, bytes))
         return {};
     return failure(core::Error{
         .code = ErrorCode::RateLimited,
@@ -509,15 +491,14 @@ std::vector<AuditEvent> RequestSubmission::store(Transaction &tx, const AccessRe
     m_wraps.insert(tx, wraps, wrapTtl);
     for (const SecretWrap &wrap : wraps)
         events.push_back(wrapCreated(wrap, wrapTtl));
+    for (AuditEvent &event : m_asks.open(tx, request))
+        events.push_back(std::move(event));
     // Only an explicit minimum of 0 approvers means automatic approval. It uses the same guarded
     // UPDATE as a vote.
     if (!domain::approvesItself(request.snapshot))
         return events;
     if (const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request)) {
-        AuditEvent approved =
-            requestEvent(u"request.approve"_s, request.id,
-                         {{u"approves"_s, 0}, {u"required"_s, 0}, {u"became_approved"_s, true}});
-        approved.actor = u"system"_s;
+        AuditEvent approved = approvedWithoutVotes(request.id);
         if (request.accessRequestId) {
             approved.metadata.insert(u"access_request_id"_s,
                                      core::toText(*request.accessRequestId));

@@ -7,6 +7,7 @@
 #include "server/domain/location.h"
 #include "server/domain/policy_resolution.h"
 #include "server/services/further_looks.h"
+#include "server/services/request_asks.h"
 #include "server/services/request_correction.h"
 #include "server/services/request_dispatch.h"
 #include "server/services/request_query.h"
@@ -37,6 +38,8 @@ struct SubmittedValue
     bool isKept = false;
     /// Set if the key is removed from the secret. `value` is empty then.
     bool isRemoved = false;
+    /// Set if somebody else enters the value. `value` is empty then.
+    std::optional<api::ValueAsk> ask = {};
     /// JSON pointer to the value in the request body, for error messages.
     QString pointer = {};
 };
@@ -62,8 +65,9 @@ struct ResolvedSubmission
 class RequestSubmission
 {
 public:
-    RequestSubmission(const UnitOfWork &unitOfWork, crypto::Kms &kms, const RequestQuery &query)
-        : m_unitOfWork(unitOfWork), m_kms(kms), m_query(query)
+    RequestSubmission(const UnitOfWork &unitOfWork, crypto::Kms &kms, const RequestQuery &query,
+                      AskMeans means = {})
+        : m_unitOfWork(unitOfWork), m_kms(kms), m_query(query), m_asks(std::move(means))
     {}
 
     /// Returns the pending request. If the rules require no approval, the request is already
@@ -111,6 +115,7 @@ private:
     const UnitOfWork &m_unitOfWork;
     crypto::Kms &m_kms;
     const RequestQuery &m_query;
+    RequestAsks m_asks;
     RequestCorrection m_correction{m_unitOfWork, m_kms};
     FurtherLooks m_looks;
     RequestDispatch m_dispatch;

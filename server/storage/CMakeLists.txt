@@ -42,6 +42,7 @@ sb_add_library(sb_storage
         migrator.cpp
         notification_outbox_repository.cpp
         object_rows.cpp
+        open_ask_repository.cpp
         overdue_work_repository.cpp
         policy_rule_repository.cpp
         project_repository.cpp

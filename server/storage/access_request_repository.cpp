@@ -412,7 +412,7 @@ std::vector<QUuid> AccessRequestRepository::listAtQuorum(Transaction &tx, int li
     // votes.
     static const QString listComplete = uR"(
         SELECT r.id FROM access_requests r
-        WHERE r.status = 'pending' AND r.expires_at > now()
+        WHERE r.status = 'pending' AND r.expires_at > now() AND NOT sb_lacks_values(r)
           AND EXISTS (SELECT FROM users u WHERE u.id = r.requester_id AND u.enabled)
           AND CASE WHEN r.min_approvers <= (SELECT count(*) FROM approvals a
                                             WHERE a.request_id = r.id AND a.decision = 'approve')

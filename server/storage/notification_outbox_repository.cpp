@@ -1,6 +1,7 @@
 #include "server/storage/notification_outbox_repository.h"
 
 #include "server/storage/json_text.h"
+#include "server/storage/object_rows.h"
 #include "server/storage/quorum_column.h"
 #include "server/storage/secret_wrap_repository.h"
 #include "shared/core/person_text.h"
@@ -12,6 +13,17 @@
 namespace sb::storage {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+api::AskedValues askedValuesFrom(const Row &row)
+{
+    api::AskedValues values;
+    readColumn(row, "asked_values"_L1, values);
+    return values;
+}
+
+} // namespace
 
 void NotificationOutboxRepository::add(Transaction &tx, const QUuid &requestId,
                                        domain::NotificationEvent topic, const QStringList &channels,
@@ -65,7 +77,7 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
                coalesce(nullif(u.display_name, ''), u.email) AS requester_name, u.email AS requester_email, r.target_provider_type,
                r.removed_keys, r.undoes_id,
                r.effective_ref, r.target_keys, r.cluster_name, r.environment, r.environment_type, r.workflow_name,
-               r.access_seconds, r.access_request_id,
+               r.access_seconds, r.access_request_id, r.asked_values,
                r.not_before, r.corrects_id, actor.display_name AS actor_name, actor.email AS actor_email, c.actor_id,
                urgent.display_name AS emergency_name, urgent.email AS emergency_email,
                CASE WHEN c.event = 'executed' AND r.type = 'patch' THEN j.note END AS note,
@@ -119,6 +131,7 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
                                   ? std::nullopt
                                   : std::optional<std::int64_t>(row.integer("access_seconds"_L1)),
              .accessRequestId = row.optionalUuid("access_request_id"_L1),
+             .askedValues = askedValuesFrom(row),
              .actor = core::personText(row.text("actor_name"_L1), row.text("actor_email"_L1)),
              .actorId = row.optionalUuid("actor_id"_L1),
              .emergencyBy =

@@ -11,7 +11,7 @@ namespace sb::storage {
 /// SQL condition for a row `r` of access_requests. Parameters: whether the viewer can vote at all,
 /// then the viewer's id twice.
 inline const QString mayDecideCondition = QStringLiteral(uR"(
-    (?::boolean AND r.status = 'pending' AND r.expires_at > now() AND sb_may_vote(r, ?::uuid)
+    (?::boolean AND r.status = 'pending' AND r.expires_at > now() AND NOT sb_lacks_values(r) AND sb_may_vote(r, ?::uuid)
      AND NOT EXISTS (SELECT FROM approvals v WHERE v.request_id = r.id AND v.approver_id = ?::uuid)))");
 
 /// Returns the requests of the page, newest first, and one more if there is a next page.

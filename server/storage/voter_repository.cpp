@@ -46,6 +46,8 @@ QString rowText(const domain::AccessRequest &request)
         {u"approver_role_name"_s, request.snapshot.approverRoleName},
         {u"further_groups"_s,
          QJsonDocument::fromJson(jsonText(request.snapshot.furtherGroups).toUtf8()).array()},
+        {u"asked_values"_s,
+         QJsonDocument::fromJson(jsonText(request.askedValues).toUtf8()).array()},
         {u"is_owned"_s, request.isOwned},
         {u"allow_self_approval"_s, request.snapshot.allowSelfApproval}};
     const auto add = [&](const QString &column, const auto &value, auto &&textOf) {

@@ -2,6 +2,7 @@ sb_add_library(sb_api
     SOURCES
         access_text.cpp
         alike_requests.cpp
+        asked_value.cpp
         emergency.cpp
         gitops.cpp
         change_text.cpp

@@ -1,9 +1,12 @@
 // Access requests: what a requester asks for, the votes on it, its history and its values.
 #pragma once
 
+#include "shared/api/asked_value.h"
 #include "shared/api/emergency.h"
 #include "shared/api/location.h"
 #include "shared/api/quorum.h"
+
+#include <algorithm>
 
 namespace sb::api {
 
@@ -162,6 +165,7 @@ struct AccessRequest
     std::optional<QUuid> undoesId = {};
     /// Its `version_before`, `version_after` and `executed_at`.
     QJsonObject undone = {};
+    AskedValues askedValues = {};
     /// The prefix of the provider's configuration and `targetSecretRef`, joined by a slash.
     QString effectiveRef = {};
     std::optional<QString> kvMount = {};
@@ -249,6 +253,13 @@ struct AccessRequest
 
     [[nodiscard]] bool isToReview() const { return emergency && !emergency->reviewedAt; }
 
+    /// Nobody can vote on such a request, and nothing approves it.
+    [[nodiscard]] bool lacksValues() const
+    {
+        return std::any_of(askedValues.begin(), askedValues.end(),
+                           [](const AskedValue &value) { return !value.enteredAt; });
+    }
+
     [[nodiscard]] bool isProduction() const
     {
         return environmentType && *environmentType == EnvironmentType::Prod;
@@ -287,6 +298,7 @@ struct AccessRequest
             field("removed_keys", &R::removedKeys).readableIfSet(),
             field("undoes_id", &R::undoesId).readableIfSet(),
             field("undone", &R::undone).readableIfSet(),
+            field("asked_values", &R::askedValues).readableIfSet(),
             field("effective_ref", &R::effectiveRef),
             field("kv_mount", &R::kvMount),
             field("cluster_name", &R::clusterName).readableIfSet().creatable().ofLength(0, 253),

@@ -67,6 +67,8 @@ struct PatchValue
     bool isKept = false;
     /// The key is removed from the secret.
     bool isRemoved = false;
+    /// Set if somebody else enters the value.
+    std::optional<api::ValueAsk> ask = {};
 };
 
 /// An access request before it is submitted, without values. Only the fields that a requester

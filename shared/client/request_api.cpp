@@ -65,6 +65,54 @@ void writeGenerated(JsonWriter &json, const api::GeneratedValue &wanted)
         .endObject();
 }
 
+void writeAsk(JsonWriter &json, const api::ValueAsk &ask)
+{
+    json.beginObject().key(u"ask").beginObject();
+    if (ask.email.isEmpty())
+        json.field(u"link", true);
+    json.fieldIfPresent(u"email", ask.email).fieldIfPresent(u"note", ask.note);
+    json.endObject().endObject();
+}
+
+ApiCall entryCall(const QUuid &id, const QString &keyName, const core::SecretBytes &value,
+                  const KeyText &key)
+{
+    JsonWriter json;
+    json.beginObject().field(u"key_name", keyName).base64(u"value_b64", viewOf(value)).endObject();
+    return creation(contract::pathOf(routes::requestValues, id), key, json.take());
+}
+
+/// It needs no Idempotency-Key: a repeated call replaces the link that was lost.
+ApiCall linkCall(const QUuid &id, const QString &keyName)
+{
+    return {.method = "POST",
+            .path = contract::pathOf(routes::requestLinks, id),
+            .body = api::creationBody(api::ValueLink{.keyName = keyName})};
+}
+
+core::Result<NewLink> newLinkFrom(const codec::JsonNode &node)
+{
+    auto link = api::objectFrom<api::ValueLink>(node);
+    if (!link)
+        return core::failure(link);
+    codec::ObjectReader reader(node, codec::Strictness::Lenient);
+    auto url = reader.secret(u"url");
+    if (!url)
+        reader.fault(u"/url"_s, u"is required"_s);
+    if (const auto read = reader.finish(); !read)
+        return core::failure(read);
+    return NewLink{.link = std::move(*link), .url = std::move(url.value())};
+}
+
+bool isUnknownAsk(const ApiError &error)
+{
+    const auto &details = error.error.details;
+    return error.error.code == core::ErrorCode::InvalidField &&
+           std::any_of(details.begin(), details.end(), [](const core::ErrorDetail &detail) {
+               return detail.pointer.count(u'/') == 3 && detail.pointer.endsWith("/ask"_L1);
+           });
+}
+
 void writeValues(JsonWriter &json, const std::vector<PatchValue> &values)
 {
     bool hasBinary = false;
@@ -72,6 +120,8 @@ void writeValues(JsonWriter &json, const std::vector<PatchValue> &values)
     for (const PatchValue &value : values) {
         if (value.generate)
             writeGenerated(json.key(value.keyName), *value.generate);
+        else if (value.ask)
+            writeAsk(json.key(value.keyName), *value.ask);
         else if (value.isKept)
             json.key(value.keyName).beginObject().field(u"keep", true).endObject();
         else if (value.isRemoved)
@@ -86,7 +136,7 @@ void writeValues(JsonWriter &json, const std::vector<PatchValue> &values)
         return;
     json.key(u"key_values_b64").beginObject();
     for (const PatchValue &value : values) {
-        if (!value.generate && !isText(value.value))
+        if (!value.generate && !value.ask && !isText(value.value))
             json.base64(value.keyName, viewOf(value.value));
     }
     json.endObject();
@@ -166,6 +216,12 @@ ApiError namingOldServer(ApiError error)
         error.error.message = u"This server is too old to remove keys. Nothing was requested."_s;
         return error;
     }
+    if (isUnknownAsk(error)) {
+        error.error.details.clear();
+        error.error.message =
+            u"This server is too old to ask others for a value. Nothing was requested."_s;
+        return error;
+    }
     const bool isAboutTime = isUnknownMember(error, u"not_before");
     if (!isAboutTime && !isUnknownMember(error, u"corrects_id"))
         return error;
@@ -214,7 +270,9 @@ RequestApi::RequestApi(const PeopleApi &people)
               }),
       previewUndo(people, callAt(routes::requestUndo)), undo(people, undoCall),
       approveInEmergency(people, callWithText(routes::requestEmergency, u"reason")),
-      closeReview(people, callWithText(routes::requestReview, u"comment")), m_people(people)
+      closeReview(people, callWithText(routes::requestReview, u"comment")),
+      wantedValues(people, callAt(routes::wantedValues)), enterValue(people, entryCall),
+      createLink(people, linkCall, newLinkFrom), m_people(people)
 {}
 
 void RequestApi::timeline(const QUuid &id, QObject *context,

@@ -46,8 +46,14 @@ struct UndoDraft
 /// the server does not know the route.
 [[nodiscard]] ApiError namingServerWithoutUndo(ApiError error);
 
-/// Replaces the error of a server that does not know `not_before` or `corrects_id` with one that
-/// says so. Returns other errors as they are.
+struct NewLink
+{
+    api::ValueLink link = {};
+    core::SecretBytes url = {};
+};
+
+/// Replaces the error of a server that does not know `not_before`, `corrects_id` or `ask` with one
+/// that says so. Returns other errors as they are.
 [[nodiscard]] ApiError namingOldServer(ApiError error);
 
 class RequestApi
@@ -91,6 +97,12 @@ public:
     const Method<api::AccessRequest, QUuid, QString, KeyText> approveInEmergency;
     /// The text is the comment.
     const Method<api::AccessRequest, QUuid, QString, KeyText> closeReview;
+    /// What others ask of the caller, oldest first. Servers up to version 0.2.0 return 404.
+    const Method<Page<api::WantedValue>> wantedValues;
+    /// The text is the name of the key.
+    const Method<void, QUuid, QString, core::SecretBytes, KeyText> enterValue;
+    /// The text is the name of the key. An earlier link for it stops working.
+    const Method<NewLink, QUuid, QString> createLink;
 
 private:
     void goOnWithTimeline(const QUuid &id, Page<api::TimelineEvent> soFar, QObject *context,

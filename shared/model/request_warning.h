@@ -38,6 +38,9 @@ inline QString warningText(const QString &code, const QString &aboutGroups = {})
          u"The requester can reveal the values again and again, until the access ends."},
         {u"access_not_allowed", u"The workflow does not allow access for this time."},
         {u"unseen_secret", u"No agent has seen this secret. Check its name, unless it is new."},
+        {u"values_missing", u"Nobody can vote before all values are entered."},
+        {u"value_from_link", u"A value came through a link. Anybody who had the link could have "
+                             u"entered it, also the requester."},
         {u"rules_changed",
          u"The policies have changed since this request. A new one would get other rules."},
         {u"quorum_unreachable", u"More approvals are missing than people can give."},

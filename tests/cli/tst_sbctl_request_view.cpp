@@ -350,6 +350,36 @@ private Q_SLOTS:
         QVERIFY(shows(applied.out, "further_groups"));
         QCOMPARE(piped(admin, u"export"_s), file);
     }
+
+    void othersEnterValues()
+    {
+        QCOMPARE(tried(u"developer"_s, u"request patch file pay --ask K="_s).exitCode, 2);
+        const QString first =
+            submit(u"patch file pay --ask K=admin@secret-broker.dev --ask-link L"_s);
+        QCOMPARE(column(tried(u"admin"_s, u"value list -o json"_s), u"key_name"),
+                 QStringList{u"K"_s});
+        const SbctlRun entered = m_bench->run(
+            u"admin"_s, {u"value"_s, u"enter"_s, first.first(8), u"--value-stdin"_s}, "one\ntwo\n");
+        QVERIFY2(entered.exitCode == 0 && entered.error.contains("asks for “K” of file pay"),
+                 entered.error.constData());
+        // It keeps the value that is there, and asks again for the other.
+        const QString id = submit(u"correct "_s + first);
+        const QByteArray shown = seen(u"approver"_s, u"request show "_s + id);
+        QVERIFY2(shown.contains("K: entered by ") &&
+                     shown.contains("L: waits for somebody with a link"),
+                 shown.constData());
+        const QByteArray link = piped(u"developer"_s, u"value link "_s + id).trimmed();
+        QVERIFY(link.startsWith("https://broker.example.org/enter#"));
+        QCOMPARE(m_bench->programs
+                     .call("POST", u"/api/v1/links/enter"_s, {},
+                           R"({"value":"v","token":")" + link.last(43) + "\"}")
+                     .status,
+                 204);
+        carryOut(id);
+        QFile arrived(m_bench->programs.filePath(u"pay"_s));
+        QVERIFY(arrived.open(QIODevice::ReadOnly));
+        QCOMPARE(QJsonDocument::fromJson(arrived.readAll())[u"K"], u"one\ntwo\n"_s);
+    }
 };
 
 QTEST_GUILESS_MAIN(TestSbctlRequestView)

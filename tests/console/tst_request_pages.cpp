@@ -1,4 +1,5 @@
 // The pages Inbox and Requests show what matters, and their notices stay true.
+#include "console/dialogs/asked_value_dialogs.h"
 #include "console/dialogs/comment_dialog.h"
 #include "console/dialogs/edit_dialog.h"
 #include "console/dialogs/emergency_dialog.h"
@@ -431,6 +432,56 @@ private Q_SLOTS:
         send(u"again"_s);
         QVERIFY(shown().correctsId && shown().undoesId == change);
         QCOMPARE(shown().justification, u"xx"_s);
+    }
+
+    void aValueIsAskedOfALinkAndOfAColleague()
+    {
+        ConsoleBench bench(
+            [](config::ServerConfig &config) { config.pagesUrl = u"https://sb.example.org"_s; });
+        bench.signIn(u"developer"_s);
+        auto *page = bench.page<RequestsPage>(u"requests"_s);
+        const auto press = [&](const QString &name) {
+            auto *banner = ConsoleBench::child<Banner>(page->window(), name);
+            if (name == "valueLink"_L1)
+                banner = ConsoleBench::child<Banner>(page, name);
+            QVERIFY(ConsoleBench::waitFor([&] { return banner->isVisible(); }));
+            banner->findChild<QPushButton *>()->click();
+        };
+        auto *form = fillForm(bench, page);
+        ConsoleBench::child<QToolButton>(form, u"ask"_s)->click();
+        sendForm(form);
+        // The value that was typed before is not sent.
+        QCOMPARE(bench.broker.count("secret_wraps"), 0);
+        press(u"valueLink"_s);
+        auto *link = bench.dialog<ValueLinkDialog>();
+        clickOn(link, u"send"_s);
+        QVERIFY(ConsoleBench::waitFor([&] {
+            return link->secret().lines().value().view().starts_with(
+                "https://sb.example.org/enter#");
+        }));
+        ConsoleBench::child<QCheckBox>(link, u"stored"_s)->setChecked(true);
+        link->reject();
+
+        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isLive(); }));
+        QCOMPARE(
+            bench.broker
+                .post(
+                    u"/api/v1/requests"_s, u"admin"_s,
+                    R"({"target_provider_type":"file","target_secret_ref":"shop/pay","justification":"new",
+                           "key_values":{"CERT":{"ask":{"email":"developer@example.org"}}}})")
+                .status,
+            201);
+        press(u"wantedValues"_s);
+        auto *entry = bench.dialog<EnterValueDialog>();
+        QGuiApplication::clipboard()->setText(u"one\ntwo\n"_s);
+        ConsoleBench::child<QLineEdit>(entry, u"value"_s)->paste();
+        clickOn(entry, u"send"_s);
+        test::waitUntilClosed(entry);
+        QCOMPARE(bench.broker.value("SELECT key_name || byte_length FROM secret_wraps"),
+                 u"CERT8"_s);
+        QVERIFY(ConsoleBench::waitFor([&] {
+            return ConsoleBench::child<Banner>(page->window(), u"wantedValues"_s)->isHidden();
+        }));
     }
 
     void valuesThatWaitAreOnTop()

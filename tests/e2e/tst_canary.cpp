@@ -96,6 +96,7 @@ class TestCanary : public QObject
 private Q_SLOTS:
     void initTestCase();
     void flows();
+    void askedValues();
     void refusals();
     void answersAndMetrics();
     void tablesAndDump();
@@ -128,6 +129,7 @@ void TestCanary::initTestCase()
     m_bench = std::make_unique<ProgramBench>(
         ProgramBench::Environment{{u"SB_CLAIM_INTERVAL"_s, u"100ms"_s},
                                   {u"LOG_LEVEL"_s, u"debug"_s},
+                                  {u"SB_PUBLIC_URL"_s, u"https://broker.example.org"_s},
                                   {u"SB_DEV_SEED_PASSWORD"_s, u"canary-of-a-seed-password-71"_s}});
     m_bench->startServer();
     m_bench->startAgent();
@@ -232,6 +234,40 @@ void TestCanary::flows()
         R"({"email":"developer@secret-broker.dev","password":"canary-of-a-seed-password-71"})");
     QCOMPARE(login.status, 200);
     m_search.watch(u"login token"_s, login.object().value("token"_L1).toString().toLatin1());
+}
+
+void TestCanary::askedValues()
+{
+    const Reply made = m_bench->call(
+        "POST", requests, u"developer"_s,
+        target(
+            "c/asked",
+            R"(,"key_values":{"A":{"ask":{"link":true}},"B":{"ask":{"email":"admin@secret-broker.dev"}}})"));
+    const QString id = made.object().value("id"_L1).toString();
+    const QString path = requests + u'/' + id;
+    const client::HttpHeaders once{{"Idempotency-Key"_ba, "asked-1"_ba}};
+    const Reply link =
+        m_bench->call("POST", path + u"/links"_s, u"developer"_s, R"({"key_name":"A"})", once);
+    QCOMPARE(link.status, 201);
+    const QByteArray token = link.object().value("url"_L1).toString().section(u'#', 1).toLatin1();
+    m_search.watch(u"secret of a link"_s, token);
+    m_search.watch(u"value from a link"_s, canary("vendor"));
+    m_search.watch(u"value from a colleague"_s, canary("colleague"));
+    refuse("POST", path + u"/links"_s, u"developer"_s, R"({"key_name":"A"})", once);
+    const QByteArray byLink =
+        R"({"token":")" + token + R"(","value":)" + jsonText(canary("vendor")) + '}';
+    QCOMPARE(m_bench->call("POST", u"/api/v1/links/enter"_s, {}, byLink, once).status, 204);
+    refuse("POST", u"/api/v1/links/enter"_s, {}, byLink);
+    const QByteArray typed = R"({"key_name":"B","value":)" + jsonText(canary("colleague")) + '}';
+    QCOMPARE(m_bench->call("POST", path + u"/values"_s, u"admin"_s, typed, once).status, 204);
+    refuse("POST", path + u"/values"_s, u"admin"_s, typed);
+    QCOMPARE(m_bench->call("POST", path + u"/approve"_s, u"approver"_s, "{}").status, 200);
+    QCOMPARE(m_bench->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
+    QFile arrived(m_bench->filePath(u"c/asked"_s));
+    QVERIFY(arrived.open(QIODevice::ReadOnly));
+    const QJsonObject values = QJsonDocument::fromJson(arrived.readAll()).object();
+    QCOMPARE(values.value("A"_L1).toString().toUtf8(), canary("vendor"));
+    QCOMPARE(values.value("B"_L1).toString().toUtf8(), canary("colleague"));
 }
 
 void TestCanary::refuse(const QByteArray &method, const QString &path, const QString &role,

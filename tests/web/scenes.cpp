@@ -150,4 +150,63 @@ void useAndReviewEmergency(Visitor &person, BrokerBench &broker, const QString &
     person.see(u"Closed the review"_s);
 }
 
+static void askThroughALink(Visitor &person)
+{
+    person.press(u"Ask somebody"_s);
+    person.type(u"Note"_s, u"The <b>live</b> certificate"_s);
+    person.look(u"ask"_s);
+    person.press(u"Create request"_s);
+    person.see(u"waits for a value from somebody with a link"_s);
+    person.look(u"waits-for-value"_s);
+    person.press(u"Create link…"_s);
+    person.press(u"Create link"_s);
+    person.see(u"It is not shown again."_s);
+    person.look(u"link"_s);
+    const QString link =
+        person.browser.evaluate(u"document.querySelector('dialog textarea').value"_s).toString();
+    person.startAfresh();
+    person.open(link);
+    person.see(u"The <b>live</b> certificate"_s);
+    person.miss(u"shop/"_s);
+    person.type(u"Value"_s, u"-----BEGIN-----\nabc\n-----END-----\n"_s);
+    person.look(u"enter-by-link"_s);
+    person.press(u"Send value"_s);
+    person.see(u"The value was sent"_s);
+    person.expect(u"location.hash === ''"_s);
+    person.open(link);
+    person.see(u"This link does not work."_s);
+}
+
+void askOthers(Visitor &person, WebBench &bench, const Visit &visit)
+{
+    visit(u"developer"_s, u"/new?ref=shop/prod/pay&provider=file&key=CERT&justification=new"_s);
+    askThroughALink(person);
+    BrokerBench &broker = *bench.broker;
+    const QString id = broker.value("SELECT id FROM access_requests WHERE asked_values <> '[]'");
+    person.startAfresh();
+    visit(u"approver"_s, u"/requests/"_s + id);
+    person.see(u"Anybody who had the link could have entered it"_s);
+    person.look(u"value-from-link"_s);
+    broker.approve(id);
+    QTRY_COMPARE(bench.secret(u"shop/prod/pay"_s)[u"CERT"].toString(),
+                 u"-----BEGIN-----\nabc\n-----END-----\n"_s);
+
+    broker.addUser(u"carla"_s);
+    const QJsonObject ask{{u"ask"_s, QJsonObject{{u"email"_s, u"carla@example.org"_s}}}};
+    const QString second =
+        bench.submit(u"developer"_s, u"shop/prod/pay"_s, QJsonObject{{u"PIN"_s, ask}});
+    QTRY_COMPARE(bench.linkInMailTo("carla"), bench.publicUrl + u'/');
+    person.startAfresh();
+    visit(u"carla"_s, u"/"_s);
+    person.see(u"asks you for “PIN” of file shop/prod/pay in “prod”"_s);
+    person.look(u"wanted-values"_s);
+    person.press(u"Enter value…"_s);
+    person.type(u"Value"_s, u"4711"_s);
+    person.look(u"enter-value"_s);
+    person.press(u"Send value"_s);
+    person.see(u"You have entered “PIN”."_s);
+    broker.approve(second);
+    QTRY_COMPARE(bench.secret(u"shop/prod/pay"_s)[u"PIN"].toString(), u"4711"_s);
+}
+
 } // namespace sb::test

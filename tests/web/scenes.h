@@ -3,6 +3,7 @@
 
 #include "tests/support/broker_bench.h"
 #include "tests/web/visitor.h"
+#include "tests/web/web_bench.h"
 
 namespace sb::test {
 
@@ -21,5 +22,11 @@ void removeAndUndo(Visitor &person, BrokerBench &broker);
 /// it in an emergency. Then they review the emergency of the admin in the request `other`.
 void useAndReviewEmergency(Visitor &person, BrokerBench &broker, const QString &other,
                            const QString &listUrl);
+
+/// Signs a user in, and opens a path.
+using Visit = std::function<void(const QString &, const QString &)>;
+
+/// One value comes through a link, and one from a colleague who has a mail about it.
+void askOthers(Visitor &person, WebBench &bench, const Visit &visit);
 
 } // namespace sb::test

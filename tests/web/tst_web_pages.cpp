@@ -58,6 +58,7 @@ private Q_SLOTS:
     void accessLastsForSomeHours();
     void removalIsUndone();
     void emergencyIsUsedAndReviewed();
+    void othersEnterValues();
     void formOutlivesTheSession();
     void providerSignsInAndProvesInAnotherTab();
     void tabsShareSignInAndSignOut();
@@ -528,6 +529,12 @@ void TestWebPages::removalIsUndone()
     const QString id = m_bench->submit(u"developer"_s, u"shop/prod/legacy"_s, oneValue);
     visit(u"developer"_s, u"/requests/"_s + id);
     test::removeAndUndo(*m_person, broker());
+}
+
+void TestWebPages::othersEnterValues()
+{
+    test::askOthers(*m_person, *m_bench,
+                    [this](const QString &who, const QString &path) { visit(who, path); });
 }
 
 void TestWebPages::formOutlivesTheSession()

@@ -2,7 +2,7 @@ foreach(test tst_answer_headers tst_auth_routes tst_dry_run_routes tst_database_
     tst_submission_limits tst_token_matrix tst_token_routes tst_user_role_routes tst_user_routes tst_user_sessions tst_workflow_effects
     tst_workflow_routes tst_edit_racers tst_environment_routes tst_environment_types tst_job_routes tst_policy_routes tst_policy_simulation tst_project_routes
     tst_idle_agents tst_changed_rights tst_request_access tst_request_context tst_request_talk tst_request_timeline
-    tst_request_undo tst_round_trips)
+    tst_asked_values tst_request_undo tst_round_trips)
     sb_add_test(${test} LIBS sb_test_broker)
 endforeach()
 sb_add_test(tst_account_matrix SOURCES route_bodies.cpp LIBS sb_test_login)

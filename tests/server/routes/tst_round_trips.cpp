@@ -72,6 +72,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/requests/{id}/timeline", "request", 5},
         {"/api/v1/requests/{id}/comments", "request", 5},
         {"/api/v1/requests/{id}/undo", "executed", 5},
+        {"/api/v1/wanted-values", "", 2},
         {"/api/v1/requests/{id}/wraps", "request", 5},
         {"/api/v1/requests/{id}/gitops", "request", 5},
         {"/api/v1/users/{id}/sessions", "user", 4},

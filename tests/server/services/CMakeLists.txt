@@ -18,6 +18,7 @@ foreach(test tst_access_for_hours tst_agent_lifecycle tst_corrections tst_genera
              tst_request_stop tst_store_troubles tst_wrap_exchange)
     sb_add_test(${test} LIBS sb_test_support)
 endforeach()
+sb_add_test(tst_value_supply LIBS sb_notify sb_test_support)
 sb_add_test(tst_job_claim LIBS sb_test_support LABELS threads)
 sb_add_test(tst_fetch_racers LIBS sb_test_support LABELS slow TIMEOUT 900)
 sb_add_test(tst_stop_racers LIBS sb_test_support LABELS slow TIMEOUT 900)

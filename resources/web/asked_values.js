@@ -1,0 +1,107 @@
+// Values that a requester asks of others: the colleague's form, the requester's link, and the page that the link opens.
+import {call, get, isProblem, poster, root} from './api.js';
+import {copy} from './clipboard.js';
+import {button, h, say, update} from './dom.js';
+import {Slip, ask, field, form, messageOf} from './forms.js';
+import {showGate} from './gate.js';
+import {hiddenText, hintFor} from './key_rows.js';
+import {reloadData} from './router.js';
+import {exact} from './time.js';
+import {personText, visible} from './words.js';
+
+/** @param {WantedValue} wanted */
+function askText(wanted) {
+  const where = wanted.effective_ref && ` of ${wanted.provider_type} ${visible(wanted.effective_ref)}`;
+  const environment = wanted.environment && ` in “${visible(wanted.environment)}”`;
+  return `${personText(wanted.requester_name, wanted.requester_email)} asks you for “${visible(wanted.key_name)}”${where ?? ''}${environment ?? ''}.`;
+}
+
+/** @param {WantedValue} wanted */
+function entry(wanted) {
+  const value = hiddenText(4);
+  value.required = true;
+  const hint = h('span');
+  const toggle = button('Show', () => say(toggle, value.classList.toggle('masked') ? 'Show' : 'Hide'), {class: 'quiet'});
+  value.addEventListener('input', () => say(hint, hintFor(value.value)));
+  return {
+    fields: [h('p', {}, askText(wanted)), wanted.note && h('p', {class: 'note plain prose', dir: 'auto'}, wanted.note),
+      h('div', {}, field('Value', value, hint), toggle),
+      h('p', {class: 'hint'}, 'Neither the requester nor the approvers see it here. You cannot change it afterwards.')],
+    /** @param {(text: string) => Promise<unknown>} send */
+    async sendWith(send) {
+      if (!value.value) throw new Slip(value, 'Enter the value.');
+      await send(value.value).catch((error) => Promise.reject(isProblem(error, 'invalid_value') ? new Slip(value, error.message) : error));
+      value.value = '';
+    },
+  };
+}
+
+/** The part of the start page with what colleagues ask of the person. */
+export function wantedValues() {
+  const list = h('div');
+  const told = h('p', {role: 'status'});
+  const element = h('section', {class: 'together', hidden: true}, h('h2', {}, 'Values asked of you'), list, told);
+
+  /** @param {WantedValue} wanted */
+  async function enter(wanted) {
+    const {fields, sendWith} = entry(wanted);
+    const post = poster();
+    const action = () => sendWith((value) => post(`requests/${wanted.request_id}/values`, {key_name: wanted.key_name, value}));
+    if (await ask({title: 'Enter value', fields, submit: 'Send value', action})) say(told, `You have entered “${visible(wanted.key_name)}”.`);
+    reloadData();
+  }
+
+  return {
+    element,
+    async load() {
+      /** @type {WantedValue[]} During an upgrade, an older server may answer. */
+      const all = await get('wanted-values').catch((error) => isProblem(error, 'not_found') ? [] : Promise.reject(error));
+      element.hidden = all.length === 0 && !told.textContent;
+      update(list, ...all.map((wanted) => h('div', {class: 'card'}, h('p', {}, askText(wanted)), h('div', {class: 'buttons'},
+        button('Enter value…', () => enter(wanted), {'class': 'primary', 'data-key': `${wanted.request_id} ${wanted.key_name}`})))));
+    },
+  };
+}
+
+/**
+ * @param {string} id Of the request.
+ * @param {string} key
+ */
+export async function createLink(id, key) {
+  let made = {url: '', expires_at: ''};
+  const post = poster();
+  const effect = `Anybody who has the link can enter “${visible(key)}”, once, without an account. An earlier link for this key stops working.`;
+  const action = async () => {
+    const send = () => post(`requests/${id}/links`, {key_name: key});
+    // If the answer was lost, a new link replaces the one that nobody has seen.
+    made = await send().catch((error) => isProblem(error, 'already_done') ? poster()(`requests/${id}/links`, {key_name: key}) : Promise.reject(error));
+  };
+  if (!await ask({title: 'Create link', fields: [h('p', {}, effect)], submit: 'Create link', action})) return;
+  await ask({title: 'Send this link', submit: 'Copy link', cancel: 'Close', action: () => copy(made.url), fields: [
+    field('Link', h('textarea', {class: 'secret', rows: 3, readonly: true}, made.url), `It works once, until ${exact(made.expires_at)}.`),
+    h('p', {}, 'It is not shown again. Send it only to the person who has the value.')]});
+}
+
+/** The page of a link. It needs no account, and opening it uses up nothing. */
+export async function showLinkPage() {
+  window.addEventListener('hashchange', () => location.reload());
+  const token = location.hash.slice(1);
+  /** @type {WantedValue} */
+  let wanted;
+  try {
+    wanted = await call('links/open', {method: 'POST', body: {token}});
+  } catch (error) {
+    if (!isProblem(error, 'not_found')) throw error;
+    showGate('No value can be entered', h('p', {}, messageOf(error)));
+    return;
+  }
+  const {fields, sendWith} = entry(wanted);
+  const send = (/** @type {string} */ value) => new Blob([JSON.stringify({token, value})]).size > 64 * 1024
+    ? Promise.reject(new Error('A link takes a value of up to about 60 KiB. Tell the person who has sent it.'))
+    : call('links/enter', {method: 'POST', body: {token, value}});
+  showGate('Enter a value', form({fields, submit: 'Send value', async action() {
+    await sendWith(send);
+    history.replaceState(null, '', new URL('enter', root));
+    showGate('The value was sent', h('p', {}, 'Thank you. The link is used up, and you can close this page.'));
+  }}));
+}

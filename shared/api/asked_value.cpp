@@ -1,0 +1,48 @@
+#include "shared/api/asked_value.h"
+
+#include "shared/core/person_text.h"
+#include "shared/core/wording.h"
+
+namespace sb::api {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString supplierOf(const AskedValue &value)
+{
+    return value.isByLink() ? u"somebody with a link"_s : core::personText(value.name, value.email);
+}
+
+} // namespace
+
+QStringList askedValueLines(const AskedValues &values, bool isPending)
+{
+    QStringList lines;
+    for (const AskedValue &value : values) {
+        const QString missing = isPending ? u"waits for"_s : u"not entered by"_s;
+        lines.append(u"%1: %2 %3"_s.arg(value.keyName, value.enteredAt ? u"entered by"_s : missing,
+                                        supplierOf(value)));
+    }
+    return lines;
+}
+
+QString missingSuppliers(const AskedValues &values)
+{
+    QStringList suppliers;
+    for (const AskedValue &value : values) {
+        if (!value.enteredAt)
+            suppliers.append(supplierOf(value));
+    }
+    suppliers.removeDuplicates();
+    return suppliers.isEmpty() ? QString() : core::enumeration(suppliers);
+}
+
+QString destinationOf(const WantedValue &wanted)
+{
+    const QString secret = wanted.providerType + u' ' + wanted.effectiveRef;
+    return wanted.environment.isEmpty() ? secret
+                                        : secret + u" in "_s + core::quoted(wanted.environment);
+}
+
+} // namespace sb::api

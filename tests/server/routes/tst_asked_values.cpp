@@ -1,0 +1,234 @@
+// Values that a colleague or somebody with a link enters, over HTTP.
+#include "server/services/value_supply.h"
+#include "tests/support/notified_workflows.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::BrokerBench;
+using test::Reply;
+
+class TestAskedValues : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<BrokerBench> m_bench;
+    QString m_id;
+
+    static QByteArray of(const QByteArray &name)
+    {
+        return R"({"ask":{"email":")" + name + R"(@example.org","note":"The live one"}})";
+    }
+
+    static inline const QByteArray byLink = R"({"ask":{"link":true,"note":"The live one"}})";
+
+    [[nodiscard]] QString path(const QString &more = {}) const
+    {
+        return u"/api/v1/requests/"_s + m_id + more;
+    }
+
+    Reply submit(const QByteArray &values, const QByteArray &more = {},
+                 const QString &who = u"developer"_s)
+    {
+        Reply made = m_bench->post(
+            u"/api/v1/requests"_s, who,
+            R"({"target_provider_type":"file","target_secret_ref":"app/db","justification":"why","key_values":{)" +
+                values + '}' + more + '}');
+        if (made.status == 201)
+            m_id = made.object()[u"id"].toString();
+        return made;
+    }
+
+    Reply enter(const QString &who, const QByteArray &key = "K", const QByteArray &value = "v")
+    {
+        return m_bench->post(path(u"/values"_s), who,
+                             R"({"key_name":")" + key + R"(","value":")" + value + "\"}");
+    }
+
+    QByteArray newLink()
+    {
+        const Reply made = m_bench->post(path(u"/links"_s), u"developer"_s, R"({"key_name":"K"})");
+        return made.object()[u"url"].toString().section(u"/enter#"_s, 1).toUtf8();
+    }
+
+    /// Without a value, only opens the link.
+    Reply use(const QByteArray &token, const QByteArray &value = {})
+    {
+        return m_bench->post(
+            value.isNull() ? u"/api/v1/links/open"_s : u"/api/v1/links/enter"_s, {},
+            R"({"token":")" + token + (value.isNull() ? QByteArray() : R"(","value":")" + value) +
+                "\"}");
+    }
+
+    QJsonArray wantedOf(const QString &who)
+    {
+        return m_bench->get(u"/api/v1/wanted-values"_s, who).json().toArray();
+    }
+
+    QString toldOf(const QByteArray &what)
+    {
+        return m_bench->value(
+            "SELECT coalesce(string_agg(split_part(substr(channel, 7), '@', 1), ' ' "
+            "ORDER BY channel), '') FROM notification_outbox WHERE coalesce(topic, "
+            "event) = '" +
+            what + "'");
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_bench = std::make_unique<BrokerBench>([](config::ServerConfig &config) {
+            config.notifications.interval = std::chrono::hours(24);
+            config.pagesUrl = u"https://sb.example.org"_s;
+        });
+        m_bench->addUser(u"carla"_s);
+        m_bench->addUser(u"gone"_s);
+        m_bench->addServiceAccount(u"robot"_s);
+        m_bench->sql("UPDATE users SET enabled = false WHERE email = 'gone@example.org'");
+        test::setChannels(*m_bench, {u"email:approvers"_s, u"email:ops@example.org"_s});
+    }
+
+    void cleanupTestCase() { m_bench.reset(); }
+
+    void init() { m_bench->sql("DELETE FROM access_requests"); }
+
+    void aColleagueNeedsNoRoleAndSeesOnlyTheirKey()
+    {
+        QCOMPARE(submit(R"("OTHER":"v","K":)" + of("Carla")).status, 201);
+        const QJsonArray wanted = wantedOf(u"carla"_s);
+        QCOMPARE(wanted.size(), 1);
+        QCOMPARE(wanted[0].toObject().keys().join(u' '),
+                 u"effective_ref expires_at key_name note provider_type request_id requester_email "
+                 "requester_name"_s);
+        QCOMPARE(m_bench->get(path(), u"carla"_s).status, 404);
+        QVERIFY(wantedOf(u"admin"_s).isEmpty());
+        for (const QString &other : {u"developer"_s, u"admin"_s})
+            QCOMPARE(enter(other).status, 404);
+        QCOMPARE(enter(u"carla"_s, "OTHER").status, 404);
+        QCOMPARE(m_bench->post(path(u"/links"_s), u"developer"_s, R"({"key_name":"K"})").error(),
+                 u"wrong_state"_s);
+        for (const QByteArray &value : {""_ba, QByteArray(1024 * 1024 + 1, 'x')})
+            QCOMPARE(enter(u"carla"_s, "K", value).status, 422);
+        QCOMPARE(enter(u"carla"_s).status, 204);
+        QCOMPARE(enter(u"carla"_s).status, 404);
+        QVERIFY(wantedOf(u"carla"_s).isEmpty());
+        const QJsonObject request = m_bench->get(path(), u"approver"_s).object();
+        QCOMPARE(request[u"asked_values"][0][u"email"], u"carla@example.org"_s);
+        QVERIFY(request[u"may_decide"].toBool());
+    }
+
+    void approversAreAskedAfterTheLastValue()
+    {
+        QCOMPARE(submit(R"("K":)" + of("carla") + R"(,"L":)" + of("admin")).status, 201);
+        QCOMPARE(enter(u"carla"_s).status, 204);
+        const QString inbox = u"/api/v1/requests?may_decide=true"_s;
+        QVERIFY(m_bench->get(inbox, u"approver"_s).json().toArray().isEmpty());
+        const QJsonObject request = m_bench->get(path(), u"approver"_s).object();
+        QVERIFY(!request[u"may_decide"].toBool() && !request[u"may_reject"].toBool());
+        const Reply early = m_bench->post(path(u"/approve"_s), u"approver"_s);
+        QCOMPARE(early.error(), u"wrong_state"_s);
+        QVERIFY(early.body.contains("admin@example.org"));
+        QCOMPARE(m_bench->post(path(u"/reject"_s), u"approver"_s, R"({"reason":"no"})").error(),
+                 u"wrong_state"_s);
+        QCOMPARE(toldOf("submitted"), QString());
+
+        QCOMPARE(enter(u"admin"_s, "L").status, 204);
+        QCOMPARE(toldOf("submitted"), u"approver ops"_s);
+        QCOMPARE(m_bench->get(inbox, u"approver"_s).json().toArray().size(), 1);
+        m_bench->approve(m_id);
+        QCOMPARE(m_bench->value("SELECT jsonb_array_length(payload -> 'wraps') FROM sync_jobs"),
+                 u"2"_s);
+    }
+
+    void whoSuppliesDoesNotVoteEvenAfterACorrection()
+    {
+        QCOMPARE(submit(R"("K":)" + of("approver")).status, 201);
+        const auto correct = [&](const QByteArray &value) {
+            return submit(R"("K":)" + value, R"(,"corrects_id":")" + m_id.toUtf8() + '"').status;
+        };
+        QCOMPARE(correct(R"({"keep":true})"), 422);
+        QCOMPARE(enter(u"approver"_s).status, 204);
+        for (int round = 0; round < 3; ++round) {
+            QCOMPARE(m_bench->post(path(u"/approve"_s), u"approver"_s).error(), u"not_eligible"_s);
+            QCOMPARE(m_bench->count("access_requests r, users u WHERE r.status = 'pending' AND "
+                                    "u.email = 'approver@example.org' AND sb_may_vote(r, u.id)"),
+                     0);
+            QCOMPARE(correct(R"({"keep":true})"), 201);
+        }
+        QCOMPARE(correct(R"("mine")"), 201);
+        QCOMPARE(m_bench->post(path(u"/approve"_s), u"approver"_s).status, 200);
+    }
+
+    void badAsksAreRefused()
+    {
+        for (const QByteArray &name : {"nobody"_ba, "gone"_ba, "robot"_ba}) {
+            const Reply refused = submit(R"("K":)" + of(name));
+            QCOMPARE(refused.status, 422);
+            QVERIFY(refused.body.contains("“" + name + "@example.org” can sign in here"));
+        }
+        QCOMPARE(submit(R"("K":)" + of("developer")).status, 422);
+        QCOMPARE(submit(R"("K":)" + of("nobody"), {}, u"auditor"_s).status, 403);
+        for (const char *ask :
+             {R"({})", R"({"email":""})", R"({"link":false})", R"("carla")",
+              R"({"link":true,"email":"carla@example.org"})", R"({"link":true,"x":1})"})
+            QCOMPARE(submit(R"("K":{"ask":)"_ba + ask + '}').status, 400);
+        QCOMPARE(
+            submit(R"("K":{"ask":{"link":true,"note":")" + QByteArray(501, 'x') + "\"}}").status,
+            422);
+        QCOMPARE(m_bench->count("access_requests"), 0);
+    }
+
+    void aLinkWorksOnceAndTellsLittle()
+    {
+        QCOMPARE(submit(R"("K":)" + byLink).status, 201);
+        QCOMPARE(m_bench->post(path(u"/links"_s), u"admin"_s, R"({"key_name":"K"})").status, 403);
+        const QByteArray token = newLink();
+        QCOMPARE(token.size(), 43);
+        for (int look = 0; look < 2; ++look)
+            QCOMPARE(use(token).object().keys().join(u' '),
+                     u"expires_at key_name note requester_email requester_name"_s);
+        QCOMPARE(enter(u"developer"_s).status, 404);
+        QCOMPARE(use(token, ""_ba).status, 422);
+        QCOMPARE(use(token, QByteArray(64 * 1024, 'x')).status, 413);
+        QCOMPARE(use(token, "one\\ntwo\\n").status, 204);
+        QCOMPARE(m_bench->value("SELECT byte_length FROM secret_wraps"), u"8"_s);
+        QCOMPARE(use(token, "again").status, 404);
+        QVERIFY(m_bench->get(path(), u"approver"_s).body.contains("value_from_link"));
+    }
+
+    void deadLinksLookAlike()
+    {
+        QCOMPARE(submit(R"("K":)" + byLink).status, 201);
+        QByteArrayList dead{"unknown", newLink(), newLink()};
+        m_bench->sql("UPDATE open_asks SET link_expires_at = now()");
+        const QJsonValue detail = use(dead.back()).object()[u"detail"];
+        dead.append(newLink());
+        QCOMPARE(submit(R"("K":)" + byLink, R"(,"corrects_id":")" + m_id.toUtf8() + '"').status,
+                 201);
+        dead.append(newLink());
+        QCOMPARE(use(dead.back(), "v").status, 204);
+        for (const QByteArray &token : dead) {
+            for (const Reply &reply : {use(token), use(token, "v")}) {
+                QCOMPARE(reply.status, 404);
+                QCOMPARE(reply.object()[u"detail"], detail);
+            }
+        }
+    }
+
+    /// The last one, because it uses up the attempts of this address.
+    void attemptsAreLimited()
+    {
+        int attempts = 0;
+        while (use("guess").status == 404)
+            QVERIFY(++attempts < 2 * services::ValueSupply::linkCallsPerMinute);
+        QCOMPARE(use("guess", "v").status, 429);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestAskedValues)
+#include "tst_asked_values.moc"
