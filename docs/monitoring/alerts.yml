@@ -127,6 +127,15 @@ groups:
           summary: "The background task {{ $labels.task }} fails repeatedly"
           description: "Expired or overdue work is not handled. The log has the cause. If it is the database's rights, run “sb-server migrate” again."
 
+      - alert: SecretBrokerEmergencyToReview
+        expr: max(sb_emergency_reviews_open) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "An approval in an emergency waits for its review"
+          description: "Somebody has approved a request without votes. “sbctl request list --to-review” lists these requests. One of their approvers ends this alert with “sbctl request review”."
+
       - alert: SecretBrokerNotificationsWait
         expr: max(sb_notification_oldest_waiting_age_seconds) > 900
         for: 5m

@@ -385,6 +385,25 @@ tests:
               description: "The cause is an attack or a misconfigured client. sbctl audit shows the callers."
 
   - interval: 1m
+    name: an emergency until its review is closed
+    input_series:
+      - series: 'sb_emergency_reviews_open{instance="a"}'
+        values: '0x5 1x10 0x10'
+      - series: 'sb_emergency_reviews_open{instance="b"}'
+        values: '0x5 1x10 0x10'
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: SecretBrokerEmergencyToReview
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "An approval in an emergency waits for its review"
+              description: "Somebody has approved a request without votes. “sbctl request list --to-review” lists these requests. One of their approvers ends this alert with “sbctl request review”."
+      - eval_time: 20m
+        alertname: SecretBrokerEmergencyToReview
+        exp_alerts: []
+
+  - interval: 1m
     name: a notification that is not delivered, and one that is late
     input_series:
       - series: 'sb_notification_oldest_waiting_age_seconds{instance="a"}'
