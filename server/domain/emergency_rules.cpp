@@ -1,6 +1,7 @@
 #include "server/domain/emergency_rules.h"
 
 #include "server/domain/approval_rules.h"
+#include "server/domain/asked_value_rules.h"
 #include "server/domain/scope_match.h"
 #include "shared/core/wording.h"
 
@@ -38,7 +39,7 @@ core::Result<void> checkMayUseEmergency(const Identity &actor, const AccessReque
             ErrorCode::NotEligible,
             u"Only people who have the role %1 for this secret can approve in an emergency."_s.arg(
                 core::quoted(request.snapshot.emergencyRoleName)));
-    return {};
+    return checkHasValues(request);
 }
 
 std::int64_t emergencyLoginSeconds(const Snapshot &snapshot)

@@ -97,8 +97,12 @@ void OpenAskRepository::tellApprovers(Transaction &tx, const QUuid &requestId) c
             SELECT 'email:' || u.email FROM users u
             WHERE jsonb_exists(r.notification_channels, 'email:approvers') AND u.id IN (SELECT sb_some_approvers(r, 50))) AS told (channel)
         WHERE r.id = ? AND told.channel NOT IN ('email:requester', 'email:approvers'))"_s;
+    static const QString restartReminder = uR"(
+        UPDATE request_reminders m SET due_at = now() + r.remind_after_seconds * interval '1 second'
+        FROM access_requests r WHERE r.id = ? AND m.request_id = r.id)"_s;
 
     tx.execute(addMessages, {requestId});
+    tx.execute(restartReminder, {requestId});
 }
 
 } // namespace sb::storage

@@ -17,7 +17,7 @@ int ReminderRepository::queueDue(Transaction &tx, int limit) const
         WITH due AS (
             SELECT r.id, r.created_at, r.remind_after_seconds, r.status = 'pending' AS is_pending,
                    CASE WHEN r.status = 'pending'
-                        THEN ARRAY(SELECT voter FROM sb_all_voters(r) AS voter WHERE sb_waits_for(r, voter)) END AS people
+                        THEN ARRAY(SELECT voter FROM sb_all_voters(r) AS voter WHERE NOT sb_lacks_values(r) AND sb_waits_for(r, voter)) END AS people
             FROM (SELECT request_id FROM request_reminders WHERE due_at <= now() ORDER BY due_at LIMIT ?) AS taken
             JOIN access_requests r ON r.id = taken.request_id),
         postponed AS (
@@ -46,7 +46,7 @@ domain::Reminder ReminderRepository::waitingFor(Transaction &tx, const QUuid &us
     static const QString listWaiting = uR"(
         SELECT r.id, r.type, r.effective_ref, r.environment_type, r.expires_at, u.display_name, u.email, count(*) OVER () AS how_many
         FROM access_requests r JOIN users u ON u.id = r.requester_id
-        WHERE r.status = 'pending' AND sb_waits_for(r, ?::uuid)
+        WHERE r.status = 'pending' AND NOT sb_lacks_values(r) AND sb_waits_for(r, ?::uuid)
         ORDER BY r.expires_at, r.id
         LIMIT 50)"_s;
 

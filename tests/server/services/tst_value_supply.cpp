@@ -1,7 +1,9 @@
 // The database lets a request wait for its values, and gives each value one supplier.
 #include "server/domain/asked_value_rules.h"
+#include "server/domain/emergency_rules.h"
 #include "server/notify/notification_text.h"
 #include "server/services/value_supply.h"
+#include "server/storage/reminder_repository.h"
 #include "tests/server/services/race.h"
 #include "tests/support/job_bench.h"
 
@@ -92,6 +94,31 @@ private Q_SLOTS:
             tx.execute(
                 u"INSERT INTO approvals (request_id, approver_id, decision) VALUES (?, ?, 'approve')"_s,
                 {id, m_bench->abe}));
+    }
+
+    void noEmergencyAndNoReminderComeBeforeTheValues()
+    {
+        m_bench->setWorkflow("remind_after_seconds = 3600, emergency_role_id = (SELECT id FROM "
+                             "roles WHERE name = 'approver')");
+        const QUuid id = ask(m_email);
+        m_bench->setWorkflow("remind_after_seconds = 0, emergency_role_id = NULL");
+        const auto mayUse = [&] {
+            return codeOf(domain::checkMayUseEmergency(m_bench->as(m_bench->abe).actor,
+                                                       m_bench->stored(id).value()));
+        };
+        const auto remind = [&] {
+            m_bench->sql("UPDATE request_reminders SET due_at = now()");
+            storage::Transaction tx(m_bench->db.database.connection());
+            QCOMPARE(storage::ReminderRepository().queueDue(tx, 9), 1);
+            tx.commit();
+        };
+        QCOMPARE(mayUse(), u"wrong_state"_s);
+        remind();
+        QCOMPARE(m_bench->count("notification_outbox WHERE topic = 'waiting'"), 0);
+        QCOMPARE(enter(id), u"none"_s);
+        QCOMPARE(mayUse(), u"none"_s);
+        remind();
+        QCOMPARE(m_bench->count("notification_outbox WHERE topic = 'waiting'"), 1);
     }
 
     void withoutApproversTheLastValueApproves()
