@@ -6,7 +6,8 @@ import {wantedValues} from './asked_values.js';
 import {markedKeys} from './change_text.js';
 import {button, h, heading, part, say, update} from './dom.js';
 import {faultLine, runner} from './forms.js';
-import {actionText, emergencyTag, isOpen, isOwn, isReadyToReveal, laterTag, missingSuppliers, productionTag, requesterName, secretText, statusTag} from './request_text.js';
+import {actionText, emergencyTag, isOpen, isOwn, isReadyToReveal, laterTag, missingSuppliers, productionTag, requesterName, secretText,
+  statusTag} from './request_text.js';
 import {addressOf, reloadData, setTitle} from './router.js';
 import {me} from './session.js';
 import {ago, timeLeft} from './time.js';

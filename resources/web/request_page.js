@@ -11,7 +11,8 @@ import {loadWaiting} from './list_page.js';
 import {follow, seen} from './notices.js';
 import {projectName} from './project_names.js';
 import {comments, facts, votes} from './request_facts.js';
-import {emergencyTag, historyText, isOpen, isOwn, laterTag, missedTimeText, productionTag, progressText, secretText, statusTag, toneOf, warningText} from './request_text.js';
+import {emergencyTag, historyText, isOpen, isOwn, laterTag, missedTimeText, productionTag, progressText, secretText, statusTag, toneOf,
+  warningText} from './request_text.js';
 import {revealedValues} from './reveal.js';
 import {addressOf, navigate, reloadData, setTitle} from './router.js';
 import {me} from './session.js';

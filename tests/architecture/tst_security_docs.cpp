@@ -18,7 +18,7 @@ private Q_SLOTS:
     void everyInvariantHasTests()
     {
         const QString page = sourceText(u"SECURITY.md"_s);
-        for (int number = 1; number <= 15; ++number) {
+        for (int number = 1; number <= 16; ++number) {
             const QRegularExpression row(
                 u"^\\| S%1 \\|[^|]+\\|[^|]*`tst_[a-z_0-9]+`[^|]*\\|$"_s.arg(number),
                 QRegularExpression::MultilineOption);
