@@ -45,8 +45,13 @@ int listRequests(Session &session, const Invocation &given)
         if (given.has(option))
             filters.emplace_back(name, given.value(option));
     }
-    if (given.has(u"--running"_s))
+    if (given.has(u"--running"_s)) {
         filters.emplace_back(names::runningAccess, u"true"_s);
+        const auto one = session.tryGet(contract::pathOf(routes::requests),
+                                        {filters.back(), {names::limit, u"1"_s}});
+        if (!one && one.error().error.code == core::ErrorCode::InvalidQuery)
+            stop(u"This server is too old for access that lasts."_s, exit_codes::refused);
+    }
     const bool isInbox = given.has(u"--inbox"_s);
     const bool isToReview = given.has(u"--to-review"_s);
     if (isInbox)

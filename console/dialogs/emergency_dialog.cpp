@@ -1,9 +1,11 @@
 #include "console/dialogs/emergency_dialog.h"
 
+#include "console/look/moment_text.h"
 #include "console/look/text_style.h"
 #include "console/models/decision_text.h"
 #include "console/models/request_columns.h"
 #include "console/widgets/fact_list.h"
+#include "shared/api/access_text.h"
 
 namespace sb::console {
 
@@ -22,6 +24,7 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
     auto *facts = new FactList(this);
     facts->show(
         {{tr("Action"), actionText(request)},
+         {tr("Access"), api::accessText(request, currentTime())},
          {tr("Secret"), request.effectiveRef, true},
          {tr("Keys"), keysText(request), true},
          {tr("Environment"), request.environment.value_or(QString()) +
