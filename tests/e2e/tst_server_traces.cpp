@@ -32,6 +32,8 @@ private:
     Reply apart(const test::Call &call);
     Reply asAgent(const QByteArray &method, const QString &path, const QByteArray &body = {});
     QString claimedRequest(const QString &path, const QByteArray &body);
+    /// Returns the secret of the link.
+    QByteArray enterByLink(const QByteArray &value);
 
     std::unique_ptr<ProgramBench> m_bench;
     std::vector<std::unique_ptr<test::HttpCaller>> m_callers;
@@ -41,7 +43,8 @@ private:
 
 void TestServerTraces::initTestCase()
 {
-    m_bench = std::make_unique<ProgramBench>();
+    m_bench = std::make_unique<ProgramBench>(
+        ProgramBench::Environment{{u"SB_PUBLIC_URL"_s, u"https://broker.example.org"_s}});
     m_bench->startServer();
     m_agent = m_bench
                   ->call("POST", u"/api/v1/agents"_s, u"admin"_s,
@@ -151,6 +154,28 @@ QString TestServerTraces::claimedRequest(const QString &path, const QByteArray &
     return m_jobId.isEmpty() ? QString() : id;
 }
 
+QByteArray TestServerTraces::enterByLink(const QByteArray &value)
+{
+    const auto asDeveloper = [&](const QString &path, const QByteArray &body) {
+        return apart({.method = "POST",
+                      .path = u"/api/v1/requests"_s + path,
+                      .body = body,
+                      .headers = test::bearer(m_bench->bearerOf(u"developer"_s))})
+            .object();
+    };
+    const QJsonObject request = asDeveloper(
+        {},
+        R"({"target_provider_type":"file","target_secret_ref":"a","justification":"j","key_values":{"K":{"ask":{"link":true}}}})");
+    const QJsonObject link =
+        asDeveloper(u'/' + request[u"id"].toString() + u"/links"_s, R"({"key_name":"K"})");
+    QByteArray token = link[u"url"].toString().section(u'#', 1).toLatin1();
+    const Reply entered =
+        apart({.method = "POST",
+               .path = u"/api/v1/links/enter"_s,
+               .body = R"({"token":")" + token + R"(","value":")" + value + "\"}"});
+    return entered.status == 204 ? token : QByteArray();
+}
+
 void TestServerTraces::bodiesAreWiped()
 {
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
@@ -192,7 +217,13 @@ void TestServerTraces::bodiesAreWiped()
                                   .headers = test::bearer(m_bench->bearerOf(u"developer"_s))});
     QCOMPARE(revealed.object()[u"value"].toString().toLatin1(), read.toBase64());
 
-    for (const QByteArray &value : {written, written.toBase64(), read, read.toBase64()}) {
+    const QByteArray entered =
+        ("entered-" + QUuid::createUuid().toByteArray(QUuid::Id128)).leftJustified(3'000, 'e');
+    const QByteArray token = enterByLink(entered);
+    QVERIFY(!token.isEmpty());
+
+    for (const QByteArray &value :
+         {written, written.toBase64(), read, read.toBase64(), entered, token}) {
         QByteArray masked = value.first(32);
         for (char &each : masked)
             each = static_cast<char>(each ^ test::memoryMask);
