@@ -120,13 +120,13 @@ QJsonObject workflowFrom(Session &session, QJsonObject object, const Invocation 
     for (const MemberOption &set : workflowMemberOptions()) {
         if (!given.has(set.option) || !object.contains(set.member))
             continue;
+        if (set.member == emergencyMember || set.member == "remind_after_seconds"_L1)
+            checkKnowsAbsence(session, set.option);
         const QJsonValue value = object.value(set.member);
         if (set.member == groupsMember)
             object.insert(set.member, groupsFrom(session, value.toArray()));
         else if (set.member.endsWith("_role_id"_L1))
             object.insert(set.member, lookUpId(session, roleRoutes, value.toString()));
-        if (set.member == emergencyMember || set.member == "remind_after_seconds"_L1)
-            checkKnowsAbsence(session, set.option);
     }
     // Without the member, the server would keep the role.
     if (hadEmergencyRole && !object.contains(emergencyMember))

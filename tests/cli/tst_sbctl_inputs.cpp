@@ -110,6 +110,24 @@ private Q_SLOTS:
             QCOMPARE(asked.method, "GET"_ba);
     }
 
+    void anOlderServerGetsNoEmergencyRole()
+    {
+        const ScriptedHttpServer server(oldAnswer);
+        const QString file =
+            writeFile(m_dir.path(), u"night.yaml"_s,
+                      "roles: [{name: oncall}]\nworkflows: [{name: w, emergency_role: oncall}]\n");
+        for (const QString &words :
+             {QString(u"apply --yes -f "_s + file), u"workflow create w --emergency-role oncall"_s,
+              u"workflow create w --remind-after 4h"_s,
+              u"grant add ana@example.org approver --until 14d"_s}) {
+            const Run refused = run(server, words.split(u' '));
+            QVERIFY2(refused.exitCode == 1 && refused.error.contains("This server is too old"),
+                     refused.error.constData());
+        }
+        for (const ScriptedRequest &asked : server.requests())
+            QCOMPARE(asked.method, "GET"_ba);
+    }
+
     void anEndedLoginIsToldBeforeAnyQuestion_data()
     {
         QTest::addColumn<QStringList>("words");

@@ -77,7 +77,9 @@ private Q_SLOTS:
                             const QString &told) { QTest::newRow(what) << people << told; };
         const PossibleVoter tom = memberOf(u"Tom"_s, {team});
         const PossibleVoter all = memberOf(u"Al"_s, {team, security, legal});
-        row("one each", {tom, memberOf(u"Sam"_s, {security}), all}, {});
+        row("two each", {memberOf(u"Bo"_s, {team, security, legal}), tom, all}, {});
+        row("one for a group", {tom, memberOf(u"Sam"_s, {team, security}), all},
+            u"Only Al can approve for the role “legal”"_s);
         row("an empty group", {tom, memberOf(u"Lea"_s, {legal})},
             u"needs 1 from “security”, but nobody can approve for this group."_s);
         row("one for two groups", {tom, memberOf(u"Tia"_s, {team}), all},
@@ -110,7 +112,8 @@ private Q_SLOTS:
                                         .selector = {{u"cluster_name"_s, u"eu"_s}},
                                         .workflowId = strict.id}},
                           .workflows = {strict, fallback},
-                          .voters = {memberOf(u"Tom"_s, {team}), memberOf(u"Sam"_s, {security})}});
+                          .voters = {memberOf(u"Tom"_s, {team, security}),
+                                     memberOf(u"Sam"_s, {team, security})}});
         QCOMPARE(findings.size(), 1);
         QVERIFY(findings[0].code == api::LintCode::LaxWhenLeftOut);
     }

@@ -159,7 +159,15 @@ private Q_SLOTS:
         roles.voters.push_back(voter(4, {}, leadRole, {u"agent.list"_s}));
         row("who has the role may not approve", roles, {u"quorum_too_large:1"_s});
         roles.voters.push_back(voter(5, {}, leadRole));
-        row("somebody has both", roles, {});
+        row("only one person has both", roles, {u"quorum_too_large:1"_s});
+        roles.voters.push_back(voter(6, {}, leadRole));
+        row("two people have both", roles, {});
+        LintInput urgent = world({rule(1, app, strict)});
+        urgent.workflows[0].emergencyRoleId = leadRole;
+        urgent.voters.push_back(voter(4, {{u"secret_ref_prefix"_s, u"bank/"_s}}, leadRole, {}));
+        row("the emergency role is held elsewhere", urgent, {u"quorum_too_large:1"_s});
+        urgent.voters.push_back(voter(5, app, leadRole, {}));
+        row("the emergency role is held", urgent, {});
 
         row("open prefix", world({rule(1, {{u"secret_ref_prefix"_s, u"app"_s}}, strict)}),
             {u"prefix_without_slash:1"_s});

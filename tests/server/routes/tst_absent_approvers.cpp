@@ -271,6 +271,19 @@ private Q_SLOTS:
         QCOMPARE(review(id, m_admin).error(), u"wrong_state"_s);
     }
 
+    void missingValuesHoldUpEmergenciesAndReminders()
+    {
+        nameEmergencyRole();
+        m_bench->sql("UPDATE workflow_definitions SET remind_after_seconds = 3600");
+        m_bench->grant(m_bench->idOf(m_olli), u"oncall"_s, "{}");
+        const QString id = m_bench->submitPatch(R"({"K":{"ask":{"link":true}}})");
+        QVERIFY(!m_bench->get(requestAt(id), m_olli).object().contains(u"may_use_emergency"));
+        QCOMPARE(emergency(id, m_olli).status, 409);
+        remind();
+        QCOMPARE(toldOf("waiting"), QString());
+        QCOMPARE(m_bench->count("request_reminders"), 1);
+    }
+
     void anEmergencyStaysToReview()
     {
         nameEmergencyRole();

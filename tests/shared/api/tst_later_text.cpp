@@ -1,4 +1,5 @@
 // Times of later changes, as people type them.
+#include "shared/api/grant_end.h"
 #include "shared/api/later_text.h"
 #include "shared/core/timestamp_text.h"
 
@@ -13,6 +14,21 @@ class TestLaterText : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+
+    void aGrantIncludesItsLastDay()
+    {
+        const QDateTime now({2027, 3, 26}, {15, 0}, QTimeZone("Europe/Berlin"));
+        for (const auto &[typed, utc] : {std::pair("2027-03-26", "2027-03-26T23:00:00Z"),
+                                         std::pair(" 2027-03-28", "2027-03-28T22:00:00Z"),
+                                         std::pair("2027-04-01 18:00", "2027-04-01T16:00:00Z"),
+                                         std::pair("14d", "2027-04-09T14:00:00Z")})
+            QCOMPARE(core::toTextTs(api::grantEndFromText(QString::fromLatin1(typed), now).value()),
+                     utc);
+        for (const QString &typed : {u"2027-02-30"_s, u"10.01.2027"_s, u"14"_s, QString()})
+            QVERIFY(!api::grantEndFromText(typed, now));
+        const auto end = api::grantEndFromText(u"2027-01-10"_s, QDateTime::currentDateTime());
+        QVERIFY(api::grantEndText(end.value()).startsWith(u"the end of Sun 2027-01-10 "_s));
+    }
 
     /// It is Friday, 26 March 2027, 15:00 in Berlin. Summer time begins on Sunday at 2:00.
     void timesAreReadInTheClockOfThePerson_data()
