@@ -231,8 +231,10 @@ QStringList keysAskedOf(const Notification &notification)
 
 std::vector<Line> factsForSupplier(const Notification &notification, const OwnAddresses &own)
 {
+    // A mail can be slower than its receiver.
+    const QStringList keys = keysAskedOf(notification);
     return withValues({{u"Requested by"_s, requesterOf(notification)},
-                       {u"Keys"_s, keysText(keysAskedOf(notification))},
+                       {u"Keys"_s, keys.isEmpty() ? QString() : keysText(keys)},
                        {u"Environment"_s, notification.environment},
                        {u"Request"_s, idOf(notification)},
                        {u"Server"_s, own.server}});

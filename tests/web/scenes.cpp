@@ -209,4 +209,23 @@ void askOthers(Visitor &person, WebBench &bench, const Visit &visit)
     QTRY_COMPARE(bench.secret(u"shop/prod/pay"_s)[u"PIN"].toString(), u"4711"_s);
 }
 
+void readEnvFiles(Visitor &person)
+{
+    // `!` marks a key without a value, and `?` the number of a line without a key.
+    const std::vector<std::pair<QString, QString>> rows{
+        {u"\ufeff# note\n\nexport A = 1 # one\nexport=2"_s, u"A=1,export=2"_s},
+        {u"A='x\\ny'\nB=\"x\\ny\" # two"_s, u"A=x\\ny,B=x\ny"_s},
+        {u"A=\"x\nB=y\"\nnonsense\nC="_s, u"A=x\nB=y,C=,?3"_s},
+        {u"A=1\nA=2\nB=1\nB=x#y"_s, u"A=2,B!"_s},
+        {u"A=\"x\\\"y\"\nB='x' y\nC=`x`\nD=x\u00a0\nE=${A}\nF=\"open"_s, u"A!,B!,C!,D!,E!,F!"_s},
+        {u"A=\n'x'"_s, u"A!,?2"_s}};
+    for (const auto &[text, expected] : rows) {
+        const QJsonValue read = person.browser.evaluate(uR"(
+            return import('/web/env_text.js').then(({readEnv}) => readEnv(arguments[0])).then(({keys, unread}) =>
+                String([...keys.map(({key, value, fault}) => fault ? `${key}!` : `${key}=${value}`), ...unread.map((line) => `?${line}`)])))"_s,
+                                                        {text});
+        QCOMPARE(read.toString(), expected);
+    }
+}
+
 } // namespace sb::test
