@@ -17,11 +17,14 @@ namespace {
 
 constexpr int knownDays = 90;
 constexpr int listedAtOnce = 1000;
+const QString revealAction = u"wrap.retrieve"_s;
+/// A value that the user has entered for another's request.
+const QString entryAction = u"value.enter"_s;
 
 using KnownSecrets = client::Page<KnownSecret>;
 
-/// Reads the reveals from the audit trail, and their secrets and the writes from the requests.
-/// Deleting it ends the search.
+/// Reads reveals and entries from the audit trail, and their secrets and the writes from the
+/// requests. Deleting it ends the search.
 class KnownValueSearch final : public QObject
 {
 public:
@@ -29,23 +32,25 @@ public:
                      client::PeopleCallback<KnownSecrets> done)
         : QObject(parent), m_session(session), m_user(core::toText(userId)), m_done(std::move(done))
     {
-        fetchReveals({});
+        fetchEvents(revealAction, {});
     }
 
 private:
-    void fetchReveals(const QString &cursor)
+    void fetchEvents(const QString &action, const QString &cursor)
     {
         m_session.audit().list(
-            {.actor = u"user:"_s + m_user, .action = u"wrap.retrieve"_s, .since = m_since},
+            {.actor = u"user:"_s + m_user, .action = action, .since = m_since},
             {.limit = listedAtOnce, .cursor = cursor}, this,
-            [this](const client::Answer<client::Page<api::AuditEvent>> &answer) {
+            [this, action](const client::Answer<client::Page<api::AuditEvent>> &answer) {
                 if (!answer)
                     return m_done(client::noAnswer(answer));
                 for (const api::AuditEvent &event : answer->items) {
                     if (event.status == api::AuditStatus::Success)
-                        m_reveals[event.correlationId].push_back(event);
+                        m_events[event.correlationId].push_back(event);
                 }
-                answer->nextCursor.isEmpty() ? fetchRequests({}) : fetchReveals(answer->nextCursor);
+                if (!answer->nextCursor.isEmpty())
+                    return fetchEvents(action, answer->nextCursor);
+                action == revealAction ? fetchEvents(entryAction, {}) : fetchRequests({});
             });
     }
 
@@ -65,9 +70,9 @@ private:
     /// A request can be older than the time that is searched, and its reveal within it.
     void fetchOlder()
     {
-        if (m_reveals.empty())
+        if (m_events.empty())
             return finish();
-        m_session.requests().get(m_reveals.begin()->first, this,
+        m_session.requests().get(m_events.begin()->first, this,
                                  [this](const client::Answer<AccessRequest> &answer) {
                                      if (!answer)
                                          return m_done(client::noAnswer(answer));
@@ -78,17 +83,28 @@ private:
 
     void take(const AccessRequest &request)
     {
-        if (const auto reveals = m_reveals.extract(request.id)) {
-            for (const api::AuditEvent &event : reveals.mapped())
-                note(request, &KnownSecret::revealed, event.metadata["key_name"_L1].toString(),
-                     event.occurredAt);
-        }
         // After an unclear end, the values may be in the store.
         const bool isWritten =
             request.status == api::RequestStatus::Executed || !request.whatToCheck.isEmpty();
-        if (!request.isPatch() || !isWritten)
+        if (const auto events = m_events.extract(request.id)) {
+            for (const api::AuditEvent &event : events.mapped()) {
+                const QString key = event.metadata["key_name"_L1].toString();
+                if (event.action == revealAction)
+                    note(request, &KnownSecret::revealed, key, event.occurredAt);
+                // A correction may have kept the value.
+                else if (isWritten || request.correctedById)
+                    note(request, &KnownSecret::written, key, event.occurredAt);
+            }
+        }
+        if (!request.isPatch() || !isWritten || core::toText(request.requesterId) != m_user)
             return;
-        for (const QString &key : request.targetKeys) {
+        QStringList keys = request.targetKeys;
+        // With a link, the requester may have entered the value.
+        for (const api::AskedValue &asked : request.askedValues) {
+            if (!asked.isByLink())
+                keys.removeOne(asked.keyName);
+        }
+        for (const QString &key : keys) {
             // Nobody has seen a random value, or one that an undo has set back.
             if (!request.generatedValues.contains(key) && !request.removedKeys.contains(key) &&
                 !request.undoesId)
@@ -126,7 +142,7 @@ private:
     client::PeopleCallback<KnownSecrets> m_done;
     core::Timestamp m_since = currentTime().plusSeconds(-std::int64_t{knownDays} * 86'400);
     /// By request, until that is known.
-    std::map<QUuid, std::vector<api::AuditEvent>> m_reveals;
+    std::map<QUuid, std::vector<api::AuditEvent>> m_events;
     std::map<QStringList, KnownSecret> m_known;
 };
 

@@ -285,6 +285,31 @@ private Q_SLOTS:
         QVERIFY(ConsoleBench::waitFor([&] { return factIn(page, u"Roles"_s) == u"none"_s; }));
     }
 
+    void theSupplierKnowsAValueAndTheRequesterDoesNot()
+    {
+        ConsoleBench bench;
+        const QString id =
+            bench.broker.submitPatch(R"({"K":{"ask":{"email":"approver@example.org"}}})");
+        QCOMPARE(bench.broker
+                     .post(u"/api/v1/requests/%1/values"_s.arg(id), u"approver"_s,
+                           R"({"key_name":"K","value":"v"})")
+                     .status,
+                 204);
+        bench.broker.sql("UPDATE access_requests SET status = 'executed', finished_at = now()");
+        bench.signIn(u"admin"_s);
+        auto *page = bench.page<console::ObjectPage>(u"users"_s);
+        for (const auto &[who, known] : {std::pair(u"approver@"_s, u"has written 1 value."_s),
+                                         std::pair(u"developer@"_s, u"nor written a value."_s)}) {
+            test::chooseRow(page, who);
+            clickOn(page, u"disableUser"_s);
+            const QPointer<console::ConfirmDialog> confirm = bench.dialog<console::ConfirmDialog>();
+            const auto *note = ConsoleBench::child<console::Banner>(confirm, u"knownValues"_s);
+            QTRY_VERIFY2(note->text().endsWith(known), qPrintable(note->text()));
+            confirm->close();
+            waitUntilClosed(confirm.data());
+        }
+    }
+
     void whoLeavesHasAListOfValuesToReplace()
     {
         ConsoleBench bench;

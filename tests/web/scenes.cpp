@@ -209,8 +209,9 @@ void askOthers(Visitor &person, WebBench &bench, const Visit &visit)
     QTRY_COMPARE(bench.secret(u"shop/prod/pay"_s)[u"PIN"].toString(), u"4711"_s);
 }
 
-void readEnvFiles(Visitor &person)
+void readEnvFiles(Visitor &person, const QString &url)
 {
+    person.open(url);
     // `!` marks a key without a value, and `?` the number of a line without a key.
     const std::vector<std::pair<QString, QString>> rows{
         {u"\ufeff# note\n\nexport A = 1 # one\nexport=2"_s, u"A=1,export=2"_s},

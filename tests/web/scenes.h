@@ -29,7 +29,7 @@ using Visit = std::function<void(const QString &, const QString &)>;
 /// One value comes through a link, and one from a colleague who has a mail about it.
 void askOthers(Visitor &person, WebBench &bench, const Visit &visit);
 
-/// Lets the open page read texts of `.env` files.
-void readEnvFiles(Visitor &person);
+/// Lets the page at `url` read texts of `.env` files.
+void readEnvFiles(Visitor &person, const QString &url);
 
 } // namespace sb::test

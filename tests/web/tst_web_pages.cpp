@@ -533,8 +533,7 @@ void TestWebPages::removalIsUndone()
 
 void TestWebPages::othersEnterValues()
 {
-    test::askOthers(*m_person, *m_bench,
-                    [this](const QString &who, const QString &path) { visit(who, path); });
+    test::askOthers(*m_person, *m_bench, std::bind_front(&TestWebPages::visit, this));
 }
 
 void TestWebPages::formOutlivesTheSession()
@@ -628,8 +627,7 @@ void TestWebPages::tabsShareSignInAndSignOut()
 
 void TestWebPages::envFilesAreReadAsInTheConsole()
 {
-    m_person->open(m_bench->directUrl);
-    test::readEnvFiles(*m_person);
+    test::readEnvFiles(*m_person, m_bench->directUrl);
 }
 
 void TestWebPages::wordsAreThoseOfTheOtherPrograms()
