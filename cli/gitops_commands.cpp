@@ -23,14 +23,14 @@ namespace {
 const QString serverName = u"server"_s;
 const QString requestName = u"request"_s;
 const QString tokenStdin = u"--token-stdin"_s;
-const QString tokenFile = u"--token-file"_s;
+const QString tokenFileOption = u"--token-file"_s;
 
 SecretBytes tokenFrom(const Invocation &given)
 {
-    auto token =
-        tokenIn(orStop(given.has(tokenStdin)  ? readLineFromStdin()
-                       : given.has(tokenFile) ? readSecretFromFile(given.value(tokenFile))
-                                              : promptSecret(u"ArgoCD token"_s, tokenFile)));
+    auto token = tokenIn(orStop(given.has(tokenStdin) ? readLineFromStdin()
+                                : given.has(tokenFileOption)
+                                    ? readSecretFromFile(given.value(tokenFileOption))
+                                    : promptSecret(u"ArgoCD token"_s, tokenFileOption)));
     if (!token)
         stop(harmless(u"ArgoCD token: "_s + token.error().message));
     return std::move(*token);
@@ -157,7 +157,7 @@ std::vector<Command> endpointCommands()
                 columnsOf<api::ArgocdEndpoint>()),
         {.words = {u"argocd"_s, u"add"_s},
          .positionals = {u"name"_s, u"url"_s},
-         .options = {{tokenFile, u"FILE"_s, u"Read the token from this file"_s},
+         .options = {{tokenFileOption, u"FILE"_s, u"Read the token from this file"_s},
                      {tokenStdin, {}, u"Read the token from standard input"_s},
                      {u"--argocd-ca"_s, u"FILE"_s,
                       u"Trust only the certificates in this file (PEM)"_s},
