@@ -270,10 +270,6 @@ Answer<AccessRequest> correctPatch(Session &session, const Invocation &given,
         stop(forOption + u" is for reads, and this request changes values."_s);
     const QStringList staying = keysThatStay(given, draft);
     PatchValues values = valuesFrom(given);
-    for (const api::AskedValue &asked : draft.askedValues) {
-        if (!asked.enteredAt && staying.contains(asked.keyName) && !values.has(asked.keyName))
-            orStop(values.ask(asked.keyName, {.email = asked.email, .note = asked.note}));
-    }
     for (const QString &key : staying) {
         const QJsonValue random = draft.generatedValues.value(key);
         if (values.has(key))

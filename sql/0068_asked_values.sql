@@ -61,3 +61,15 @@ CREATE FUNCTION sb_ask_after_values() RETURNS trigger
     END $$;
 CREATE TRIGGER notification_outbox_after_values BEFORE INSERT ON notification_outbox
     FOR EACH ROW WHEN (NEW.event = 'submitted') EXECUTE FUNCTION sb_ask_after_values();
+
+-- A link that was made with a stolen login must not work again when the account is enabled. Runs at the commit, after the locks of the
+-- user's requests were taken.
+CREATE FUNCTION sb_end_links() RETURNS trigger
+    LANGUAGE plpgsql SET search_path FROM CURRENT
+    AS $$ BEGIN
+        UPDATE open_asks a SET link_hash = NULL
+        FROM access_requests r WHERE r.id = a.request_id AND r.requester_id = NEW.id AND a.link_hash IS NOT NULL;
+        RETURN NULL;
+    END $$;
+CREATE CONSTRAINT TRIGGER users_end_links AFTER UPDATE OF enabled ON users DEFERRABLE INITIALLY DEFERRED
+    FOR EACH ROW WHEN (OLD.enabled AND NOT NEW.enabled) EXECUTE FUNCTION sb_end_links();

@@ -175,6 +175,7 @@ bool DecideSeveralDialog::showRequest(Row &row)
         historyText(request),
         isApproval() && request.requiredApprovals > 1 ? approvalEffect(request) : QString()};
     facts.removeAll(QString());
+    facts += api::askedValueLines(request.askedValues, request.isPending());
     QStringList warnings;
     for (const QString &code : request.warnings)
         warnings.append(

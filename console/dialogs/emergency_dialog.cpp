@@ -27,6 +27,8 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
          {tr("Access"), api::accessText(request, currentTime())},
          {tr("Secret"), request.effectiveRef, true},
          {tr("Keys"), keysText(request), true},
+         {tr("Values from others"),
+          api::askedValueLines(request.askedValues, request.isPending()).join(u'\n')},
          {tr("Environment"), request.environment.value_or(QString()) +
                                  (request.isProduction() ? tr(" (production)") : QString())},
          {tr("Requester"), requesterText(request)},

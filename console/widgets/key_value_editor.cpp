@@ -227,6 +227,8 @@ void KeyValueEditor::keepValues()
 {
     for (const auto &row : m_rows) {
         row->keptKey = row->takesNoValue() ? QString() : row->key->text();
+        if (row->ask->isChecked())
+            row->keptAsk.emplace(row->key->text(), row->whom->ask());
         showState(*row);
     }
 }
@@ -480,13 +482,14 @@ core::Result<std::vector<client::PatchValue>> KeyValueEditor::values() const
         if (!names.insert(name).second)
             return core::failure(core::ErrorCode::InvalidValue,
                                  tr("The key %1 is listed twice.").arg(name));
-        all.push_back(
-            {.keyName = name,
-             .value = std::move(value),
-             .generate = isRandom ? std::optional(row->wanted->wanted()) : std::nullopt,
-             .isKept = row->usesKept(),
-             .isRemoved = row->removal->isChecked(),
-             .ask = row->ask->isChecked() ? std::optional(row->whom->ask()) : std::nullopt});
+        all.push_back({.keyName = name,
+                       .value = std::move(value),
+                       .generate = isRandom ? std::optional(row->wanted->wanted()) : std::nullopt,
+                       .isKept = row->usesKept() || row->keepsAsk(),
+                       .isRemoved = row->removal->isChecked(),
+                       .ask = row->ask->isChecked() && !row->keepsAsk()
+                                  ? std::optional(row->whom->ask())
+                                  : std::nullopt});
     }
     if (all.empty())
         return core::failure(core::ErrorCode::InvalidValue, tr("Add at least one key."));

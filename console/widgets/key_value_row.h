@@ -34,6 +34,14 @@ struct KeyValueEditor::Row
     QString problem = {};
     /// The key for which the server has a value from the corrected request.
     QString keptKey = {};
+    /// The key and whom the corrected request asks for it.
+    std::optional<std::pair<QString, api::ValueAsk>> keptAsk = {};
+
+    /// The server then keeps a value that has arrived while the form was open.
+    [[nodiscard]] bool keepsAsk() const
+    {
+        return ask->isChecked() && keptAsk == std::pair(key->text(), whom->ask());
+    }
 
     [[nodiscard]] bool takesNoValue() const
     {

@@ -22,7 +22,7 @@ export function draftOf(request) {
     keys: request.target_keys.map((key) => ({key, random: generated.get(key)?.length, alphabet: generated.get(key)?.alphabet,
       ask: asked.get(key),
       isRemoved: request.removed_keys?.includes(key),
-      isKept: request.may_correct && request.type === 'patch' && !asked.has(key) && !generated.has(key) && !request.removed_keys?.includes(key)})),
+      isKept: request.may_correct && request.type === 'patch' && !generated.has(key) && !request.removed_keys?.includes(key)})),
     justification: request.justification,
     accessSeconds: request.access_seconds,
     notBefore: request.may_correct ? request.not_before : waitsUntil(request),

@@ -27,7 +27,7 @@ function keyRow(first, remove) {
   value.value = first.value ?? '';
   // The field turns \r into \n. An untouched value keeps it.
   let text = first.value ?? '';
-  const isKept = () => Boolean(first.isKept) && key.value === first.key;
+  const isKept = () => Boolean(first.isKept) && !first.ask && key.value === first.key;
   const followKey = () => value.placeholder = isKept() ? 'Stays as it was' : '';
   followKey();
   key.addEventListener('input', followKey);
@@ -91,6 +91,9 @@ function keyRow(first, remove) {
       if (isRemoved.checked) return {key: name, isRemoved: true};
       if (isRandom.checked && !(length.value && length.validity.valid)) throw new Slip(length, 'A random value has 8 to 1,024 characters.');
       if (isRandom.checked) return {key: name, random: length.valueAsNumber, alphabet: first.alphabet};
+      // The server then keeps a value that has arrived while the form was open.
+      const isSameAsk = first.isKept && first.ask && [key, email, note].every((input) => input.value === input.defaultValue);
+      if (isAsked.checked && isSameAsk) return {key: first.key, isKept: true};
       if (isAsked.checked) return {key: name, ask: {email: email.value.trim(), note: note.value.trim()}};
       if (!text && isKept()) return {key: first.key, isKept: true};
       if (!text) throw new Slip(value, `The key “${visible(name)}” has no value. Enter one, or remove the key.`);

@@ -58,20 +58,30 @@ Result<api::AskedValue> RequestAsks::askedOf(Transaction &tx, const domain::Acce
 Result<api::AskedValues> RequestAsks::resolve(Transaction &tx, const domain::AccessRequest &request,
                                               const Submission &submission) const
 {
+    // With the lock, no value arrives between this look and the withdrawal.
     const auto corrected =
-        submission.correctsId ? m_requests.find(tx, *submission.correctsId) : std::nullopt;
+        submission.correctsId ? m_requests.findForUpdate(tx, *submission.correctsId) : std::nullopt;
     const api::AskedValues earlier = corrected ? corrected->askedValues : api::AskedValues();
     api::AskedValues all;
     for (const SubmittedValue &value : submission.values) {
-        if (value.ask) {
-            auto asked = askedOf(tx, request, value);
-            if (!asked)
-                return failure(asked);
-            all.push_back(std::move(*asked));
-        } else if (value.isKept) {
-            std::copy_if(earlier.begin(), earlier.end(), std::back_inserter(all),
-                         [&](const api::AskedValue &one) { return one.keyName == value.keyName; });
+        const auto kept =
+            std::find_if(earlier.begin(), earlier.end(), [&](const api::AskedValue &one) {
+                return value.isKept && one.keyName == value.keyName;
+            });
+        if (kept != earlier.end() && kept->enteredAt) {
+            all.push_back(*kept);
+            continue;
         }
+        const std::optional<api::ValueAsk> ask =
+            kept == earlier.end() ? value.ask
+                                  : api::ValueAsk{.email = kept->email, .note = kept->note};
+        if (!ask)
+            continue;
+        auto asked =
+            askedOf(tx, request, {.keyName = value.keyName, .ask = ask, .pointer = value.pointer});
+        if (!asked)
+            return failure(asked);
+        all.push_back(std::move(*asked));
     }
     return all;
 }

@@ -26,6 +26,14 @@ namespace {
 /// For the audit trail, a correction is a withdrawal and a submission.
 const QString withdrawalAction = u"request.cancel"_s;
 
+/// To keep such a key is to ask for it again.
+bool waitsForKey(const AccessRequest &request, const QString &key)
+{
+    return std::any_of(
+        request.askedValues.begin(), request.askedValues.end(),
+        [&](const api::AskedValue &one) { return one.keyName == key && !one.enteredAt; });
+}
+
 core::Failure refusedCorrection(const core::Error &why, const QUuid &id)
 {
     return auditedRefusal(why, withdrawalAction, requestResource(id), id);
@@ -58,7 +66,7 @@ Result<std::vector<SecretWrap>> RequestCorrection::findKept(Transaction &tx,
         corrected->isPatch() ? m_wraps.listByRequest(tx, corrected->id) : std::vector<SecretWrap>();
     std::vector<SecretWrap> kept;
     for (const SubmittedValue &value : submission.values) {
-        if (!value.isKept)
+        if (!value.isKept || waitsForKey(*corrected, value.keyName))
             continue;
         const auto same = std::find_if(stored.begin(), stored.end(), [&](const SecretWrap &wrap) {
             return wrap.keyName == value.keyName;
@@ -110,7 +118,7 @@ Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::Ca
         return failure(corrected);
     QJsonArray keptKeys;
     for (const SubmittedValue &value : submission.values) {
-        if (!value.isKept)
+        if (!value.isKept || waitsForKey(*corrected, value.keyName))
             continue;
         if (const auto may = domain::checkMayKeep(*corrected, correction, value.pointer); !may)
             return failure(may);

@@ -184,6 +184,20 @@ Result<void> checkShape(const Submission &submission)
     return checkTotalSize(submission);
 }
 
+/// A value for the corrected request can arrive after the kept ones were encrypted.
+Result<void> checkNoneArrived(const AccessRequest &correction, const std::vector<SecretWrap> &wraps)
+{
+    for (const api::AskedValue &asked : correction.askedValues) {
+        const auto isItsWrap = [&](const SecretWrap &wrap) {
+            return wrap.keyName == asked.keyName;
+        };
+        if (asked.enteredAt && std::none_of(wraps.begin(), wraps.end(), isItsWrap))
+            return failure(ErrorCode::Conflict,
+                           u"A value has just been entered. Send the correction again."_s);
+    }
+    return {};
+}
+
 QJsonObject submitMetadata(const AccessRequest &request, std::size_t keyCount)
 {
     QJsonObject told{{u"workflow_id"_s, request.snapshot.workflowId.toString(QUuid::WithoutBraces)},
@@ -263,6 +277,8 @@ Result<AccessRequest> RequestSubmission::submit(const domain::CallContext &call,
             auto withdrawn = m_correction.withdraw(tx, call, submission, *request);
             if (!withdrawn)
                 return failure(withdrawn);
+            if (const auto whole = checkNoneArrived(*request, *wraps); !whole)
+                return failure(whole);
             events.push_back(std::move(*withdrawn));
         }
         if (const auto room = checkRoom(tx, call, *wraps); !room)

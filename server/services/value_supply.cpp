@@ -3,6 +3,7 @@
 #include "server/domain/approval_rules.h"
 #include "server/domain/asked_value_rules.h"
 #include "server/domain/permission_rules.h"
+#include "server/domain/scope_match.h"
 #include "server/services/address_block.h"
 #include "server/services/request_audit.h"
 #include "server/services/request_values.h"
@@ -86,6 +87,8 @@ Result<CreatedLink> ValueSupply::createLink(const domain::CallContext &call, con
             return auditedRefusal({.code = ErrorCode::Forbidden,
                                    .message = u"Only the requester can create a link."_s},
                                   action, requestResource(requestId), requestId);
+        if (const auto may = domain::checkMayRequest(call.actor, domain::placeOf(*request)); !may)
+            return failure(may);
         if (const auto possible = checkHasLinks(m_means, u"/key_name"_s); !possible)
             return failure(possible);
         const auto end = m_asks.setLink(tx, requestId, keyName, hash, domain::linkSeconds);

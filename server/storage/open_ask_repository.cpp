@@ -8,9 +8,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// SQL condition: ask `a` belongs to request `r`, which still takes values.
-const QString takesValues =
-    u"r.id = a.request_id AND r.status = 'pending' AND r.expires_at > clock_timestamp()"_s;
+/// SQL condition: ask `a` belongs to request `r`, which still takes values. Its requester must
+/// still be allowed to make it, because without approvers, the last value has it written.
+const QString takesValues = uR"(
+    r.id = a.request_id AND r.status = 'pending' AND r.expires_at > clock_timestamp()
+    AND EXISTS (SELECT FROM users asker JOIN held_roles g ON g.user_id = asker.id JOIN roles o ON o.id = g.role_id
+                WHERE asker.id = r.requester_id AND asker.enabled AND jsonb_exists(o.permissions, 'secret.request')
+                  AND sb_scope_covers(g.scope, r)))"_s;
 
 const QString selectWanted = uR"(
     SELECT a.request_id, a.key_name, coalesce(nullif(u.display_name, ''), u.email) AS requester_name, u.email AS requester_email,

@@ -15,7 +15,9 @@ int ReminderRepository::queueDue(Transaction &tx, int limit) const
     // request.
     static const QString queue = uR"(
         WITH due AS (
-            SELECT r.id, r.created_at, r.remind_after_seconds, r.status = 'pending' AS is_pending,
+            SELECT r.id, r.remind_after_seconds, r.status = 'pending' AS is_pending,
+                   greatest(r.created_at, (SELECT max((asked ->> 'entered_at')::timestamptz)
+                                           FROM jsonb_array_elements(r.asked_values) AS asked)) AS waits_since,
                    CASE WHEN r.status = 'pending'
                         THEN ARRAY(SELECT voter FROM sb_all_voters(r) AS voter WHERE NOT sb_lacks_values(r) AND sb_waits_for(r, voter)) END AS people
             FROM (SELECT request_id FROM request_reminders WHERE due_at <= now() ORDER BY due_at LIMIT ?) AS taken
@@ -32,8 +34,8 @@ int ReminderRepository::queueDue(Transaction &tx, int limit) const
             WHERE NOT EXISTS (
                 SELECT FROM notification_outbox o
                 WHERE o.topic = 'waiting' AND o.actor_id = u.id
-                  AND CASE WHEN o.finished_at IS NULL THEN o.attempts = 0 OR o.created_at > due.created_at
-                           ELSE o.fault IS NULL AND o.created_at > due.created_at END))
+                  AND CASE WHEN o.finished_at IS NULL THEN o.attempts = 0 OR o.created_at > due.waits_since
+                           ELSE o.fault IS NULL AND o.created_at > due.waits_since END))
         SELECT count(*) AS how_many FROM due)"_s;
 
     if (!tx.queryRow(takeTurn).value().flag("has_turn"_L1))

@@ -151,7 +151,8 @@ private Q_SLOTS:
         const auto correct = [&](const QByteArray &value) {
             return submit(R"("K":)" + value, R"(,"corrects_id":")" + m_id.toUtf8() + '"').status;
         };
-        QCOMPARE(correct(R"({"keep":true})"), 422);
+        // While the value is missing, that asks again.
+        QCOMPARE(correct(R"({"keep":true})"), 201);
         QCOMPARE(enter(u"approver"_s).status, 204);
         for (int round = 0; round < 3; ++round) {
             QCOMPARE(m_bench->post(path(u"/approve"_s), u"approver"_s).error(), u"not_eligible"_s);

@@ -115,10 +115,15 @@ private Q_SLOTS:
         QCOMPARE(mayUse(), u"wrong_state"_s);
         remind();
         QCOMPARE(m_bench->count("notification_outbox WHERE topic = 'waiting'"), 0);
+        // A reminder of other requests does not stand for this one.
+        m_bench->sql("INSERT INTO notification_outbox (request_id, topic, actor_id, channel, "
+                     "finished_at) VALUES (" +
+                     quoted(id) + ", 'waiting', " + quoted(m_bench->abe) +
+                     ", 'email:abe@example.org', now())");
         QCOMPARE(enter(id), u"none"_s);
         QCOMPARE(mayUse(), u"none"_s);
         remind();
-        QCOMPARE(m_bench->count("notification_outbox WHERE topic = 'waiting'"), 1);
+        QCOMPARE(m_bench->count("notification_outbox WHERE topic = 'waiting'"), 2);
     }
 
     void withoutApproversTheLastValueApproves()
@@ -153,6 +158,51 @@ private Q_SLOTS:
         QCOMPARE(enter(ignored), u"not_found"_s);
         QCOMPARE(m_bench->expiry.expireOverdue(JobBench::asSystem(), 9), 1);
         QVERIFY(mail().contains(u"No value came from: "_s + m_email));
+    }
+
+    void noValueIsTakenForARequesterWithoutTheRight()
+    {
+        const QUuid id = ask(m_email);
+        const QUuid linked = ask({});
+        const auto made = m_supply->createLink(m_bench->as(m_bench->dora), linked, u"K"_s);
+        const auto token = bytes(QByteArrayView(made.value().url.view()).last(43).toByteArray());
+        m_bench->revokeGrants(m_bench->dora);
+        QCOMPARE(enter(id), u"not_found"_s);
+        QCOMPARE(codeOf(m_supply->enterByLink({}, token, bytes("v"))), u"not_found"_s);
+        m_bench->grant(m_bench->dora, u"developer"_s);
+        QVERIFY(m_supply->openLink({}, token));
+        const QByteArray ofDora = " WHERE id = " + quoted(m_bench->dora);
+        m_bench->sql("UPDATE users SET enabled = false" + ofDora);
+        QCOMPARE(enter(id), u"not_found"_s);
+        m_bench->sql("UPDATE users SET enabled = true" + ofDora);
+        QVERIFY(!m_supply->openLink({}, token));
+        QCOMPARE(enter(id), u"none"_s);
+    }
+
+    void aCorrectionLosesNoValueThatArrivesMeanwhile()
+    {
+        for (int round = 0; round < 10; ++round) {
+            m_bench->sql("DELETE FROM access_requests");
+            services::Submission correction = JobBench::aPatch({{u"NEW"_s, "v"}});
+            correction.correctsId = ask(m_email);
+            correction.values.push_back({.keyName = u"K"_s, .isKept = true});
+            QString entered;
+            std::jthread colleague([&] {
+                entered = enter(*correction.correctsId);
+                m_bench->db.database.closeThreadConnection();
+            });
+            const auto correct = [&] {
+                return m_bench->submission.submit(m_bench->as(m_bench->dora), correction);
+            };
+            auto made = correct();
+            colleague.join();
+            if (codeOf(made) == "conflict"_L1)
+                made = correct();
+            const bool isEntered = entered == "none"_L1;
+            QCOMPARE(made.value().lacksValues(), !isEntered);
+            QCOMPARE(m_bench->count("secret_wraps WHERE key_name = 'K' AND shredded_at IS NULL"),
+                     isEntered ? 1 : 0);
+        }
     }
 
     void aServerWithoutPagesMakesNoLinks()
