@@ -52,6 +52,7 @@ EnterValueDialog::EnterValueDialog(Session &session, std::vector<api::WantedValu
 {
     setObjectName(u"enterValueDialog"_s);
     m_choice->setObjectName(u"wanted"_s);
+    m_choice->setToolTip(tr("The values that are asked of you"));
     m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     for (const api::WantedValue &one : m_wanted)
         m_choice->addItem(oneLine(tr("%1 of %2").arg(one.keyName, one.effectiveRef)));

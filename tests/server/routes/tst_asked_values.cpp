@@ -167,13 +167,13 @@ private Q_SLOTS:
 
     void badAsksAreRefused()
     {
-        for (const QByteArray &name : {"nobody"_ba, "gone"_ba, "robot"_ba}) {
+        for (const QByteArray &name : {"stranger"_ba, "gone"_ba, "robot"_ba}) {
             const Reply refused = submit(R"("K":)" + of(name));
             QCOMPARE(refused.status, 422);
             QVERIFY(refused.body.contains("“" + name + "@example.org” can sign in here"));
         }
         QCOMPARE(submit(R"("K":)" + of("developer")).status, 422);
-        QCOMPARE(submit(R"("K":)" + of("nobody"), {}, u"auditor"_s).status, 403);
+        QCOMPARE(submit(R"("K":)" + of("stranger"), {}, u"auditor"_s).status, 403);
         for (const char *ask :
              {R"({})", R"({"email":""})", R"({"link":false})", R"("carla")",
               R"({"link":true,"email":"carla@example.org"})", R"({"link":true,"x":1})"})

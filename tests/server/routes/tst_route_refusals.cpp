@@ -341,6 +341,9 @@ void TestRouteRefusals::withABrokenDatabase()
             call.body = R"({"email":"admin@example.org","password":"x"})";
         if (route.path == enrollPath)
             call.body = enrollment;
+        if (route.path.startsWith("/api/v1/links/"))
+            call.body = route.path.endsWith("open") ? R"({"token":"t"})"_ba
+                                                    : R"({"token":"t","value":"v"})"_ba;
         const Reply reply = bench.http->send(call);
         QVERIFY2(reply.status == 500, toldBy(route, reply).constData());
         QCOMPARE(reply.error(), u"internal_error"_s);
