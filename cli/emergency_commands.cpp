@@ -18,6 +18,9 @@ int sendAboutEmergency(Session &session, const Invocation &given, const char *ro
     const QString text = given.value(u"--"_s + member);
     if (text.isEmpty())
         stop(u"Give the %1 with --%1. Everybody who may see the request reads it."_s.arg(member));
+    // An empty name, as from an unset variable, would mean the caller's newest request.
+    if (given.argument(u"request"_s).isEmpty())
+        stop(u"The argument <request> is empty. Give the ID of the request."_s);
     session.requireLogin();
     const QString id = lookUpRequest(session, given.argument(u"request"_s));
     // An older server would only say that a path is unknown. Comments came with the same version.
@@ -53,8 +56,9 @@ std::vector<Command> emergencyCommands()
          .help =
              u"Approve a request in an emergency, without votes\n\nYou need the emergency role of "
              u"its "
-             u"workflow and a login of the last five minutes. Everybody who may vote is told, and one of them must review it."_s,
-         .examples = {u"sbctl request emergency d68d11b5 --reason \"The shop is down\""_s},
+             u"workflow and a login of the last five minutes. Everybody who may vote is told, and one of them must review it. If the request is not in your lists, give its whole ID."_s,
+         .examples =
+             {u"sbctl request emergency d68d11b5-4f89-41d3-9a0c-0305e82c3301 --reason \"The shop is down\""_s},
          .run = approveInEmergency},
         {.words = {u"request"_s, u"review"_s},
          .positionals = {u"request"_s},

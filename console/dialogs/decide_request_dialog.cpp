@@ -1,18 +1,15 @@
 #include "console/dialogs/decide_request_dialog.h"
 
+#include "console/dialogs/facts_to_decide.h"
 #include "console/look/moment_text.h"
 #include "console/look/text_style.h"
 #include "console/look/tr.h"
 #include "console/models/decision_text.h"
-#include "console/models/generated_text.h"
 #include "console/models/request_columns.h"
 #include "console/models/timeline_text.h"
 #include "console/session/error_text.h"
-#include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
-#include "shared/core/uuid_text.h"
-#include "shared/model/request_warning.h"
 
 namespace sb::console {
 
@@ -99,30 +96,7 @@ DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequ
 
 void DecideRequestDialog::showFacts()
 {
-    const QUuid project = m_request.projectId.value_or(QUuid());
-    QStringList warnings;
-    for (const QString &code : m_request.warnings)
-        warnings.append(model::warningText(code, m_request.quorum.value_or(api::Quorum()).warning));
-    m_facts->facts().show({
-        {tr("Action"), actionText(m_request)},
-        {tr("Access"), api::accessText(m_request, currentTime())},
-        {tr("Not before"), api::notBeforeText(m_request, currentTime())},
-        {tr("Secret"), m_request.effectiveRef, true},
-        {tr("Keys"), keysText(m_request), true},
-        {tr("Undo"), api::undoText(m_request)},
-        {tr("Random values"), generatedText(m_request.generatedValues)},
-        {tr("Values from others"),
-         api::askedValueLines(m_request.askedValues, m_request.isPending()).join(u'\n')},
-        {tr("Project"), project.isNull() ? QString()
-                        : m_projectName  ? m_projectName(project)
-                                         : core::toText(project)},
-        {tr("Environment"), m_request.environment.value_or(QString())},
-        {tr("Provider"), storeText(m_request)},
-        {tr("Requester"), requesterText(m_request)},
-        {tr("History"), historyText(m_request)},
-        {.name = tr("Justification"), .value = m_request.justification, .hasLinks = true},
-        {tr("Warnings"), warnings.join(u'\n')},
-    });
+    m_facts->facts().show(factsToDecide(m_request, m_projectName));
     const bool isApproval = m_decision == Decision::Approve;
     const QString effect = isApproval ? approvalEffect(m_request) : rejectionEffect(m_request);
     if (m_request.isProduction())

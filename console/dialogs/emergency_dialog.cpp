@@ -1,18 +1,16 @@
 #include "console/dialogs/emergency_dialog.h"
 
-#include "console/look/moment_text.h"
+#include "console/dialogs/facts_to_decide.h"
 #include "console/look/text_style.h"
 #include "console/models/decision_text.h"
-#include "console/models/request_columns.h"
-#include "console/widgets/fact_list.h"
-#include "shared/api/access_text.h"
+#include "console/widgets/fact_area.h"
 
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
 EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &request,
-                                 QWidget *parent)
+                                 QWidget *parent, const NameOf &projectName)
     : FormDialog(request.emergency ? tr("Close the review of this emergency?")
                                    : tr("Approve in an emergency?"),
                  request.emergency ? tr("Close re&view") : tr("&Approve without votes"),
@@ -21,19 +19,12 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
       m_pointer(m_isReview ? u"/comment"_s : u"/reason"_s), m_text(new QPlainTextEdit(this))
 {
     setObjectName(u"emergencyDialog"_s);
-    auto *facts = new FactList(this);
-    facts->show(
-        {{tr("Action"), actionText(request)},
-         {tr("Access"), api::accessText(request, currentTime())},
-         {tr("Secret"), request.effectiveRef, true},
-         {tr("Keys"), keysText(request), true},
-         {tr("Values from others"),
-          api::askedValueLines(request.askedValues, request.isPending()).join(u'\n')},
-         {tr("Environment"), request.environment.value_or(QString()) +
-                                 (request.isProduction() ? tr(" (production)") : QString())},
-         {tr("Requester"), requesterText(request)},
-         {tr("Emergency"), m_isReview ? api::emergencyText(*request.emergency) : QString()}});
-    form().addRow(facts);
+    std::vector<Fact> facts = factsToDecide(request, projectName);
+    if (m_isReview)
+        facts.insert(facts.begin(), {tr("Emergency"), api::emergencyText(*request.emergency)});
+    auto *area = new FactArea(tr("Request"), this);
+    area->facts().show(facts);
+    column().insertWidget(1, area, 1);
     m_text->setObjectName(u"text"_s);
     m_text->setTabChangesFocus(true);
     m_text->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
@@ -41,14 +32,15 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
              tr("Everyone who can see the request reads it. Do not put a value here."));
     auto *effect = new Banner(this);
     effect->setObjectName(u"effect"_s);
-    addBelowForm(*effect);
+    column().insertWidget(2, effect);
     if (m_isReview)
         effect->show(Tone::Info, tr("The review ends for all approvers. Nothing is undone."));
     else
         effect->show(
             Tone::Warning,
             tr("%1 All approvers are told, and one of them must review what you have done.")
-                .arg(executionText(request)));
+                .arg((request.isProduction() ? tr("Production. ") : QString()) +
+                     executionText(request)));
     setMinimumWidth(560);
     m_text->setFocus();
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "console/dialogs/form_dialog.h"
+#include "console/models/request_columns.h"
 #include "console/session/session.h"
 
 #include <QPlainTextEdit>
@@ -14,7 +15,8 @@ class EmergencyDialog final : public FormDialog
 
 public:
     /// It is for the review if `request` has an emergency. `session` must outlive the dialog.
-    EmergencyDialog(Session &session, const api::AccessRequest &request, QWidget *parent = nullptr);
+    EmergencyDialog(Session &session, const api::AccessRequest &request, QWidget *parent = nullptr,
+                    const NameOf &projectName = {});
 
 protected:
     void send() override;

@@ -314,7 +314,7 @@ void RequestListPage::showSent(const api::AccessRequest &request)
 
 void RequestListPage::openEmergency(const api::AccessRequest &request)
 {
-    auto *dialog = new EmergencyDialog(session(), request, window());
+    auto *dialog = new EmergencyDialog(session(), request, window(), projectName());
     connect(dialog, &QDialog::accepted, this, [this, request] {
         if (!request.emergency)
             return m_watch.follow(request);

@@ -34,13 +34,17 @@ async function confirm(request, {fields = [], ...dialog}, decide) {
   return decided;
 }
 
+/** @param {AccessRequest} request Only for a removal or an undo. */
+function changedKeys(request) {
+  return changeText(request, 'order') && h('p', {}, h('code', {}, markedKeys(request).join(', ')));
+}
+
 /** @param {AccessRequest} request */
 export function approve(request) {
   let shown = request;
   const effect = h('p', {class: `note ${isProduction(request) ? 'production' : 'plain'}`}, approvalEffect(shown));
   const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000});
-  const keys = changeText(request, 'order') && h('p', {}, h('code', {}, markedKeys(request).join(', ')));
-  const fields = [keys, effect, field('Comment', comment, 'Optional. The requester sees it.')];
+  const fields = [changedKeys(request), effect, field('Comment', comment, 'Optional. The requester sees it.')];
   return confirm(request, {title: 'Approve this request?', submit: 'Approve', fields}, async (post) => {
     try {
       // With the count, nobody gives the last approval without knowing it.
@@ -96,7 +100,7 @@ const noValue = 'Everyone who can see the request reads it. Do not put a value h
 export function approveInEmergency(request) {
   const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000, required: true});
   const effect = h('p', {class: 'note bad'}, `${executionText(request)} All approvers are told, and one of them must review what you have done.`);
-  const fields = [effect, field('Reason', reason, noValue)];
+  const fields = [changedKeys(request), effect, field('Reason', reason, noValue)];
   return confirm(request, {title: 'Approve in an emergency?', submit: 'Approve without votes', isDangerous: true, fields}, (post) => {
     if (!reason.value.trim()) throw new Slip(reason, 'Enter why this cannot wait.');
     return post('emergency', {reason: reason.value.trim()});

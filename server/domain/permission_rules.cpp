@@ -182,7 +182,7 @@ core::Result<void> checkMayTakeOver(const Identity &taker, const AccountPower &a
 core::Result<void> checkMayWeaken(const Identity &taker, const QStringList &permissions)
 {
     if (checkMayTakeOverNow(taker, {.permissions = permissions}))
-        return {};
+        return checkMayTakeOver(taker, {.permissions = permissions});
     const QStringList missing = lackedBy(taker, permissions);
     return core::failure(
         core::ErrorCode::Escalation,

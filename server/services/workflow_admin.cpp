@@ -82,8 +82,9 @@ Workflow edited(const Workflow &current, const WorkflowEdit &edit)
 QStringList faultsOfMails(const Workflow &workflow, const domain::ChannelMeans &means)
 {
     QStringList faults;
-    if (workflow.remindAfterSeconds >= workflow.requestTtlSeconds)
-        faults.append(u"Requests expire before the reminder is due. Remind earlier."_s);
+    if (workflow.remindAfterSeconds >=
+        std::min(workflow.requestTtlSeconds, workflow.wrapTtlCreatedSeconds))
+        faults.append(u"Requests can expire before the reminder is due. Remind earlier."_s);
     if (workflow.remindAfterSeconds > 0 && !means.hasMailServer)
         faults.append(
             u"Approvers receive no reminders: the server needs the setting SB_SMTP_URL."_s);

@@ -16,11 +16,12 @@ int ReminderRepository::queueDue(Transaction &tx, int limit) const
     static const QString queue = uR"(
         WITH due AS (
             SELECT r.id, r.remind_after_seconds, r.status = 'pending' AS is_pending,
-                   greatest(r.created_at, (SELECT max((asked ->> 'entered_at')::timestamptz)
-                                           FROM jsonb_array_elements(r.asked_values) AS asked)) AS waits_since,
+                   greatest(r.created_at, taken.due_at - r.remind_after_seconds * interval '1 second',
+                            (SELECT max((asked ->> 'entered_at')::timestamptz)
+                             FROM jsonb_array_elements(r.asked_values) AS asked)) AS waits_since,
                    CASE WHEN r.status = 'pending'
                         THEN ARRAY(SELECT voter FROM sb_all_voters(r) AS voter WHERE NOT sb_lacks_values(r) AND sb_waits_for(r, voter)) END AS people
-            FROM (SELECT request_id FROM request_reminders WHERE due_at <= now() ORDER BY due_at LIMIT ?) AS taken
+            FROM (SELECT request_id, due_at FROM request_reminders WHERE due_at <= now() ORDER BY due_at LIMIT ?) AS taken
             JOIN access_requests r ON r.id = taken.request_id),
         postponed AS (
             UPDATE request_reminders m SET due_at = now() + due.remind_after_seconds * interval '1 second'

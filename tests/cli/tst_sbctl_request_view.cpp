@@ -287,6 +287,8 @@ private Q_SLOTS:
 
         QVERIFY(seen(admin, u"policy simulate file night/key"_s).contains("(role “oncall”)"));
         const QString id = submit(u"patch file night/key --generate KEY"_s);
+        QVERIFY(m_bench->run(developer, u"request emergency  --reason outage"_s.split(u' '))
+                    .error.contains("is empty"));
         QVERIFY(seen(developer, u"request emergency %1 --reason outage"_s.arg(id))
                     .contains("must review it"));
         piped(developer, u"request watch "_s + id);

@@ -214,9 +214,11 @@ private Q_SLOTS:
         QCOMPARE(grant(m_ana, u"robot"_s, "auditor").error(), escalation);
         QCOMPARE(grant(m_ana, m_ana, "oncall").error(), escalation);
         QCOMPARE(grant(m_ana, m_olli, "approver", inDays(3)).status, 201);
-        QCOMPARE(
-            m_bench->post(user(u"robot"_s) + u"/tokens"_s, m_ana, R"({"name":"kept"})").error(),
-            escalation);
+        QCOMPARE(m_bench
+                     ->post(user(u"robot"_s) + u"/tokens"_s, m_ana,
+                            R"({"name":"kept","expires_in_seconds":60})")
+                     .error(),
+                 escalation);
         QCOMPARE(
             m_bench
                 ->post(u"/api/v1/group-roles"_s, m_ana,
@@ -230,6 +232,11 @@ private Q_SLOTS:
                     R"({"permissions":["secret.request","secret.list","agent.list","audit.read"]})")
                 .error(),
             escalation);
+        QCOMPARE(m_bench
+                     ->call("PUT", u"/api/v1/roles/%1/permissions"_s.arg(roleId("developer")),
+                            m_ana, R"({"permissions":[]})")
+                     .error(),
+                 escalation);
     }
 
     void anEmergencyNeedsTheRoleAndAFreshLogin()
@@ -276,7 +283,7 @@ private Q_SLOTS:
         nameEmergencyRole();
         m_bench->sql("UPDATE workflow_definitions SET remind_after_seconds = 3600");
         m_bench->grant(m_bench->idOf(m_olli), u"oncall"_s, "{}");
-        const QString id = m_bench->submitPatch(R"({"K":{"ask":{"link":true}}})");
+        const QString id = m_bench->submitPatch(R"({"K":{"ask":{"email":"ana@example.org"}}})");
         QVERIFY(!m_bench->get(requestAt(id), m_olli).object().contains(u"may_use_emergency"));
         QCOMPARE(emergency(id, m_olli).status, 409);
         remind();
@@ -368,6 +375,10 @@ private Q_SLOTS:
             return m_bench->call("DELETE", u"/api/v1/roles/"_s + roleId("oncall"), m_admin).body;
         };
         QCOMPARE(put(QUuid::createUuid().toString(QUuid::WithoutBraces)), 422);
+        QVERIFY(m_bench
+                    ->post(u"/api/v1/workflows"_s, m_admin,
+                           R"({"name":"late","remind_after_seconds":604800})")
+                    .body.contains("expire before the reminder"));
         QCOMPARE(put(roleId("oncall")), 204);
         QCOMPARE(put(QJsonValue::Undefined), 204);
         QVERIFY(lint().contains("nobody has the role “oncall”"));

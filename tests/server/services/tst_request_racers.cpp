@@ -232,7 +232,8 @@ void TestRequestRacers::oneEmergencyOrVoteWinsAndOneReview()
         const auto done = racer % 2 == 0 ? emergency.approve(person, id, u"down"_s)
                                          : bench.decision.approve(person, id, {});
         decided += done && !done->isPending();
-        reviewed += emergency.closeReview(person, id, u"fine"_s).has_value();
+        if (racer % 4 == 0)
+            reviewed += emergency.closeReview(person, id, u"fine"_s).has_value();
     });
     QCOMPARE(decided.load(), used);
     QCOMPARE(bench.count("sync_jobs"), used);

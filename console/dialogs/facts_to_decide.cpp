@@ -1,0 +1,42 @@
+#include "console/dialogs/facts_to_decide.h"
+
+#include "console/look/moment_text.h"
+#include "console/look/tr.h"
+#include "console/models/generated_text.h"
+#include "shared/api/access_text.h"
+#include "shared/api/change_text.h"
+#include "shared/api/later_text.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/request_warning.h"
+
+namespace sb::console {
+
+std::vector<Fact> factsToDecide(const api::AccessRequest &request, const NameOf &projectName)
+{
+    const QUuid project = request.projectId.value_or(QUuid());
+    QStringList warnings;
+    for (const QString &code : request.warnings)
+        warnings.append(model::warningText(code, request.quorum.value_or(api::Quorum()).warning));
+    return {
+        {tr("Action"), actionText(request)},
+        {tr("Access"), api::accessText(request, currentTime())},
+        {tr("Not before"), api::notBeforeText(request, currentTime())},
+        {tr("Secret"), request.effectiveRef, true},
+        {tr("Keys"), keysText(request), true},
+        {tr("Undo"), api::undoText(request)},
+        {tr("Random values"), generatedText(request.generatedValues)},
+        {tr("Values from others"),
+         api::askedValueLines(request.askedValues, request.isPending()).join(u'\n')},
+        {tr("Project"), project.isNull() ? QString()
+                        : projectName    ? projectName(project)
+                                         : core::toText(project)},
+        {tr("Environment"), request.environment.value_or(QString())},
+        {tr("Provider"), storeText(request)},
+        {tr("Requester"), requesterText(request)},
+        {tr("History"), historyText(request)},
+        {.name = tr("Justification"), .value = request.justification, .hasLinks = true},
+        {tr("Warnings"), warnings.join(u'\n')},
+    };
+}
+
+} // namespace sb::console
