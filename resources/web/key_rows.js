@@ -41,7 +41,7 @@ function keyRow(first, remove) {
   const isAsked = h('input', {type: 'checkbox', name: 'ask', checked: first.ask !== undefined});
   const email = h('input', {...verbatim, name: 'email', inputmode: 'email', value: first.ask?.email});
   const note = h('input', {name: 'note', maxlength: 500, autocomplete: 'off', value: first.ask?.note});
-  const askFields = h('div', {},
+  const askFields = h('div', {class: 'fields'},
     field('Colleague', email, 'Their e-mail address. Leave empty for a link, which works without an account.'),
     field('Note', note, 'Optional. What to enter. That person does not see the justification.'));
   const toggle = button('Show', () => show(value.classList.contains('masked')), {class: 'quiet for-values'});

@@ -151,7 +151,7 @@ QString WebBench::linkInMailTo(const QByteArray &name) const
 {
     static const QRegularExpression textPart(u"text/plain.*?\r\n\r\n([^-]*)"_s,
                                              QRegularExpression::DotMatchesEverythingOption);
-    static const QRegularExpression link(u"http\\S+/requests/\\S+"_s);
+    static const QRegularExpression link(u"http\\S+/requests/\\S+|(?<=Open request: )\\S+"_s);
     QString found;
     for (const ReceivedMail &each : mail.mails()) {
         const QString encoded = textPart.match(QString::fromLatin1(each.content)).captured(1);
