@@ -19,7 +19,8 @@ QString lookAgain(Session &session, const QString &requestId, const QString &key
         return session.get(contract::pathOf(contract::routes::request, {id})).value;
     };
     // The server says why if the caller has lost the permission.
-    if (!fetch(requestId)[u"access_is_running"].toBool())
+    const QJsonValue named = fetch(requestId);
+    if (!named[u"access_is_running"].toBool() || named[u"status"] == "approved"_L1)
         return {};
     const QString once = client::makeIdempotencyKey();
     const auto look = session.orStop(

@@ -67,6 +67,8 @@ const std::vector<MemberOption> &simulatedMembers()
         {u"--environment"_s, u"ENVIRONMENT"_s, u"Environment of the project"_s, u"environment"_s},
         {u"--cluster"_s, u"CLUSTER"_s, u"Cluster of the secret"_s, u"cluster_name"_s},
         {u"--justification"_s, u"TEXT"_s, u"Justification of the request"_s, u"justification"_s},
+        {u"--for"_s, u"DURATION"_s, u"With --type read: time of the access, such as 4h"_s,
+         u"access_seconds"_s, MemberForm::Seconds},
     };
     return table;
 }

@@ -219,9 +219,10 @@ int reveal(Session &session, const Invocation &given)
         isNamed ? lookUpRequest(session, given.argument(requestArgument)) : proposeRequest(session);
     const QString key = given.value(u"--key"_s);
     std::vector<Wrap> wraps = wrapsOf(session, requestId, key);
-    const bool isAnySpent = std::ranges::any_of(
-        wraps, [](const Wrap &wrap) { return wrap.isConsumed || wrap.isOverdue; });
-    if (const QString look = isAnySpent ? lookAgain(session, requestId, key) : QString();
+    const bool isAnyMissing = wraps.empty() || std::ranges::any_of(wraps, [](const Wrap &wrap) {
+                                  return wrap.isConsumed || wrap.isOverdue;
+                              });
+    if (const QString look = isAnyMissing ? lookAgain(session, requestId, key) : QString();
         !look.isEmpty()) {
         requestId = look;
         wraps = wrapsOf(session, look, key);

@@ -6,6 +6,20 @@ ALTER TABLE access_requests
     -- Set for a further look: the request whose access it uses. It is history, not a foreign key.
     ADD COLUMN access_request_id uuid;
 
+-- Servers of the version before do not tell approvers the duration, so they take no approval of such a request. They answer this class of
+-- errors with 503, and clients try again.
+ALTER TABLE approvals ADD COLUMN knows_access boolean NOT NULL DEFAULT false;
+CREATE FUNCTION sb_refuse_approval_of_unseen_access() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+        IF EXISTS (SELECT FROM access_requests r WHERE r.id = NEW.request_id AND r.access_seconds IS NOT NULL) THEN
+            RAISE insufficient_resources USING MESSAGE = 'This server is too old for access that lasts. Upgrade it.';
+        END IF;
+        RETURN NEW;
+    END $$;
+CREATE TRIGGER approvals_of_access BEFORE INSERT ON approvals
+    FOR EACH ROW WHEN (NEW.decision = 'approve' AND NOT NEW.knows_access) EXECUTE FUNCTION sb_refuse_approval_of_unseen_access();
+
 -- Accesses that have started. They are no columns of the request, because a reveal holds the lock of a value, and must not wait for the
 -- lock of its request then. Everything else locks in this order: user, access, request, job, values.
 CREATE TABLE request_accesses (

@@ -42,8 +42,8 @@ bool accessCovers(const AccessRequest &first, const AccessRequest &wanted)
                           std::ranges::all_of(wanted.targetKeys, [&](const QString &key) {
                               return first.targetKeys.contains(key);
                           }));
-    const bool isNoLonger = !wanted.accessSeconds || wanted.accessSeconds <= first.accessSeconds;
-    return first.accessSeconds && isNoLonger && hasKeys && wanted.type == RequestType::Read &&
+    const bool isSameTime = !wanted.accessSeconds || wanted.accessSeconds == first.accessSeconds;
+    return first.accessSeconds && isSameTime && hasKeys && wanted.type == RequestType::Read &&
            wanted.requesterId == first.requesterId && placeOf(wanted) == placeOf(first) &&
            wanted.targetProviderConfig == first.targetProviderConfig;
 }

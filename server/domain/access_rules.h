@@ -11,8 +11,8 @@ namespace sb::domain {
 /// Checks the duration that a request asks for against the rules that apply to it.
 core::Result<void> checkAccessWish(const AccessRequest &request);
 
-/// Returns whether the access of `first` allows what `wanted` asks for. It does not if that is a
-/// longer time. Does not look at the clock.
+/// Returns whether the access of `first` allows what `wanted` asks for. Another duration asks for
+/// the next access. Does not look at the clock.
 bool accessCovers(const AccessRequest &first, const AccessRequest &wanted);
 
 /// Returns `wanted` as a further look. It has the rules of `first`, but needs no votes.

@@ -49,6 +49,8 @@ struct WaitingRequest
     QString requester = {};
     bool isProduction = false;
     core::Timestamp expiresAt = {};
+    /// 0: one reveal.
+    std::int64_t accessSeconds = 0;
 };
 
 /// What waits for a person's decision.

@@ -325,7 +325,10 @@ QString waitingTitle(const domain::WaitingRequest &request)
 {
     return u"%1%2 %3"_s.arg(request.isProduction ? u"[Production] "_s : QString(),
                             request.type == domain::RequestType::Patch ? u"Change"_s : u"Read"_s,
-                            request.secretRef);
+                            request.accessSeconds == 0
+                                ? request.secretRef
+                                : request.secretRef + u" for "_s +
+                                      api::accessLengthText(request.accessSeconds));
 }
 
 QString waitingDetails(const domain::WaitingRequest &request)

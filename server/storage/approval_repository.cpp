@@ -9,8 +9,8 @@ using namespace Qt::StringLiterals;
 bool ApprovalRepository::insert(Transaction &tx, const domain::Approval &vote) const
 {
     static const QString insertVote = uR"(
-        INSERT INTO approvals (id, request_id, approver_id, decision, comment)
-        VALUES (?, ?, ?, ?, ?)
+        INSERT INTO approvals (id, request_id, approver_id, decision, comment, knows_access)
+        VALUES (?, ?, ?, ?, ?, true)
         ON CONFLICT (request_id, approver_id) DO UPDATE
         SET id = EXCLUDED.id, decision = EXCLUDED.decision, comment = EXCLUDED.comment, created_at = EXCLUDED.created_at,
             counted = true

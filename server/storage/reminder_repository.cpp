@@ -47,7 +47,8 @@ int ReminderRepository::queueDue(Transaction &tx, int limit) const
 domain::Reminder ReminderRepository::waitingFor(Transaction &tx, const QUuid &userId) const
 {
     static const QString listWaiting = uR"(
-        SELECT r.id, r.type, r.effective_ref, r.environment_type, r.expires_at, u.display_name, u.email, count(*) OVER () AS how_many
+        SELECT r.id, r.type, r.effective_ref, r.environment_type, r.expires_at, u.display_name, u.email, count(*) OVER () AS how_many,
+               coalesce(r.access_seconds, 0) AS access_seconds
         FROM access_requests r JOIN users u ON u.id = r.requester_id
         WHERE r.status = 'pending' AND NOT sb_lacks_values(r) AND sb_waits_for(r, ?::uuid)
         ORDER BY r.expires_at, r.id
@@ -62,7 +63,8 @@ domain::Reminder ReminderRepository::waitingFor(Transaction &tx, const QUuid &us
              .secretRef = row.text("effective_ref"_L1),
              .requester = core::personText(row.text("display_name"_L1), row.text("email"_L1)),
              .isProduction = row.text("environment_type"_L1) == "prod"_L1,
-             .expiresAt = row.time("expires_at"_L1)});
+             .expiresAt = row.time("expires_at"_L1),
+             .accessSeconds = row.integer("access_seconds"_L1)});
     }
     return reminder;
 }

@@ -229,6 +229,7 @@ void TestSbctl::accessLastsForSomeHours()
     QCOMPARE(same.json()[u"access_request_id"], id);
     QCOMPARE(own(u"request watch "_s + idFrom(same)).exitCode, 0);
     QCOMPARE(run(u"approver"_s, u"request list --running -o json"_s).json()[0][u"id"], id);
+    QVERIFY(own(u"reveal --key B "_s + id).error.contains("The access is not for the key"));
     QCOMPARE(run(u"approver"_s, u"request end-access "_s + id).exitCode, 0);
     for (const QString &each : {id, idFrom(same)}) {
         const SbctlRun late = own(u"reveal "_s + each);

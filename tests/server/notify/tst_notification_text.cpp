@@ -121,6 +121,18 @@ private Q_SLOTS:
         QCOMPARE(QUuid(data[u"corrects_id"].toString()), told.id);
     }
 
+    void messagesNameTheTimeOfAnAccess()
+    {
+        const domain::Notification told{
+            .type = domain::RequestType::Read, .secretRef = u"app/db"_s, .accessSeconds = 7200};
+        QVERIFY(notify::subjectOf(told).endsWith(u"app/db for 2 hours needs approval"_s));
+        QVERIFY(
+            notify::mailTextOf(told, {}).contains(u"Access: any number of reveals for 2 hours"_s));
+        QVERIFY(notify::slackBodyOf(told, {}).contains("for 2 hours"));
+        QVERIFY(notify::teamsBodyOf(told, {}).contains("for 2 hours"));
+        QVERIFY(notify::webhookBodyOf(told, {}).contains(R"("access_seconds":7200)"));
+    }
+
     /// Computed with another program. Receivers are configured with these secrets, so they must not
     /// change.
     void eachReceiverHasASecretOfItsOwn()

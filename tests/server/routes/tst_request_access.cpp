@@ -61,8 +61,9 @@ private Q_SLOTS:
         };
         for (const int seconds : {-1, 59, 604'801})
             QCOMPARE(put(seconds).status, 422);
-        QCOMPARE(put(5400).status, 200);
-        QCOMPARE(put(QJsonValue::Undefined).object()[u"max_access_seconds"], 5400);
+        QCOMPARE(put(5400).status, 204);
+        QCOMPARE(put(QJsonValue::Undefined).status, 204);
+        QCOMPARE(m_bench->get(path, u"admin"_s).object()[u"max_access_seconds"], 5400);
         QVERIFY(ask(5401).body.contains("at most 1 hour 30 minutes"));
         QCOMPARE(ask(-1).status, 422);
         const QJsonObject simulated = ask(5401, u"policies/simulate"_s, u"admin"_s).object();

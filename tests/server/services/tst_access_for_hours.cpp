@@ -37,6 +37,9 @@ private:
         m_bench->postWrap(id, u"K"_s, "k");
         m_bench->postWrap(id, u"L"_s, "l");
         m_bench->complete(id);
+        m_bench->sql(
+            "UPDATE secret_wraps SET expires_at = now() + interval '1 day' WHERE request_id = " +
+            quoted(id));
         return id;
     }
 
@@ -109,6 +112,19 @@ private Q_SLOTS:
         QCOMPARE(m_bench->count("request_accesses"), 1);
     }
 
+    void anOlderServerTakesNoApproval()
+    {
+        const auto vote = [&](const QUuid &id) {
+            storage::Transaction tx(m_bench->db.database.connection());
+            tx.execute(
+                u"INSERT INTO approvals (request_id, approver_id, decision) VALUES (?, ?, 'approve')"_s,
+                {id, m_bench->abe});
+        };
+        vote(m_bench->submitted(m_bench->dora, readFor({})));
+        const QUuid lasting = m_bench->submitted(m_bench->dora, readFor(3600));
+        QVERIFY_THROWS_EXCEPTION(storage::StorageError, vote(lasting));
+    }
+
     void withoutARevealItNeverStarts()
     {
         const QUuid id = readyToReveal();
@@ -152,10 +168,10 @@ private Q_SLOTS:
         const QUuid dora = m_bench->dora;
         QCOMPARE(statusOf(dora, readFor({}, {u"L"_s})), u"approved"_s);
         for (const QString &status :
-             {statusOf(dora, readFor(3601)), statusOf(dora, readFor({}, {})),
-              statusOf(dora, readFor({}, {u"K"_s, u"M"_s})), statusOf(dora, elsewhere),
-              statusOf(dora, otherCluster), statusOf(dora, JobBench::aPatch()),
-              statusOf(m_bench->admin, readFor({}))})
+             {statusOf(dora, readFor(3601)), statusOf(dora, readFor(1800)),
+              statusOf(dora, readFor({}, {})), statusOf(dora, readFor({}, {u"K"_s, u"M"_s})),
+              statusOf(dora, elsewhere), statusOf(dora, otherCluster),
+              statusOf(dora, JobBench::aPatch()), statusOf(m_bench->admin, readFor({}))})
             QCOMPARE(status, u"pending"_s);
     }
 
