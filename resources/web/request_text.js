@@ -124,6 +124,7 @@ function missingText(request) {
 /** @param {AccessRequest} request */
 function executedText(request) {
   if (request.type === 'patch') return `An agent has ${changeText(request, 'perfect') || `written ${valuesText(request)}`}.`;
+  if (!request.values_expire_at && request.access_is_running) return 'While the access runs, the values can be revealed again without a new approval.';
   if (!request.values_expire_at) return 'No value is left to reveal.';
   return `${isOwn(request) ? 'You' : requesterName(request)} can reveal the values for ${timeLeft(request.values_expire_at)}.`;
 }

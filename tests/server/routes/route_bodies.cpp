@@ -314,6 +314,7 @@ const std::set<QByteArray> &bodiless()
         // Its body is a form.
         "POST /api/v1/auth/oidc/logout",
         "POST /api/v1/users/{id}/unlock",
+        "POST /api/v1/requests/{id}/end-access",
         "POST /api/v1/requests/{id}/wraps/{wrap_id}/consume",
         "POST /api/v1/agents/{id}/jobs/{job_id}/renew",
         "POST /api/v1/agents/{id}/dek",

@@ -38,15 +38,18 @@ const std::set<QByteArray> &excused()
         "POST /api/v1/dry-run",
         // Has nothing to do in this test.
         "POST /api/v1/kms/rewrap",
+        // Disabling ends the access, which is a change. See tst_access_for_hours.
+        "POST /api/v1/requests/{id}/reveal-again",
         // Needs an identity provider.
         "PUT /api/v1/users/{id}/identity",
     };
     return routes;
 }
 
-void gitopsOn(config::ServerConfig &config)
+void allFeaturesOn(config::ServerConfig &config)
 {
     config.gitops.enabled = true;
+    config.pagesUrl = u"https://sb.example.org"_s;
 }
 
 QByteArray jsonOf(const QJsonObject &object)
@@ -73,6 +76,7 @@ private:
     void addPlaces();
     void addAgents();
     void addRequests();
+    void addFollowUps();
     [[nodiscard]] QString made(const QString &path, const QJsonObject &body);
     void sendWhileDisabling(const std::vector<test::Call> &calls);
     [[nodiscard]] QString state() const;
@@ -240,6 +244,43 @@ void TestRevokedWhileWaiting::addRequests()
     add("POST", "/api/v1/requests/{id}/cancel", {made(u"/api/v1/requests/read"_s, read)});
 }
 
+/// Calls that need a request in a certain state.
+void TestRevokedWhileWaiting::addFollowUps()
+{
+    // `$id` in the statement is the request.
+    const auto prepared = [&](const QString &id, QByteArray statement) {
+        m_bench->sql(statement.replace("$id", "'" + id.toLatin1() + "'"));
+        return QStringList{id};
+    };
+    add("POST", "/api/v1/requests/{id}/comments", {m_bench->submitPatch()});
+    add("POST", "/api/v1/requests/{id}/end-access",
+        prepared(
+            m_bench->submitRead(),
+            "UPDATE access_requests SET status = 'executed', access_seconds = 3600 WHERE id = $id; "
+            "INSERT INTO request_accesses VALUES ($id, now(), now() + interval '1 hour')"));
+    add("POST", "/api/v1/requests/{id}/undo",
+        prepared(m_bench->submitPatch(),
+                 "UPDATE access_requests SET status = 'executed', finished_at = now(), "
+                 "target_provider_type = 'vault', "
+                 "version_before = '1', version_after = '2' WHERE id = $id"),
+        {{u"justification"_s, u"back"_s}});
+    add("POST", "/api/v1/requests/{id}/emergency",
+        prepared(m_bench->submitPatch(), "UPDATE access_requests SET emergency_role_id = (SELECT "
+                                         "id FROM roles WHERE name = 'admin') WHERE id = $id"));
+    add("POST", "/api/v1/requests/{id}/review",
+        prepared(
+            m_bench->submitPatch(),
+            "UPDATE access_requests SET status = 'executed', is_emergency = true WHERE id = $id; "
+            "INSERT INTO emergencies (request_id, user_id, reason) SELECT id, requester_id, 'down' "
+            "FROM access_requests WHERE id = $id"));
+    add("POST", "/api/v1/requests/{id}/values",
+        {m_bench->submitPatch(R"({"K":{"ask":{"email":"boss@example.org"}}})")});
+    QJsonObject byLink = test::bodies().at("POST /api/v1/requests").valid;
+    byLink.insert(u"key_values"_s,
+                  QJsonDocument::fromJson(R"({"K":{"ask":{"link":true}}})").object());
+    add("POST", "/api/v1/requests/{id}/links", {made(u"/api/v1/requests"_s, byLink)});
+}
+
 /// Returns a text that differs after any change by one of the calls.
 QString TestRevokedWhileWaiting::state() const
 {
@@ -288,9 +329,10 @@ void TestRevokedWhileWaiting::sendWhileDisabling(const std::vector<test::Call> &
         QTest::qWait(5);
     const auto replies = m_bench->http->sendAll(calls);
     blocker.join();
-    // A vote of somebody without an account is refused with 403.
+    // A vote of somebody without an account is refused with 403, and their request takes no link.
     for (std::size_t at = 0; at < calls.size(); ++at)
-        QVERIFY2(replies[at].status == 401 || replies[at].error() == u"not_eligible"_s,
+        QVERIFY2(replies[at].status == 401 || replies[at].error() == u"not_eligible"_s ||
+                     (calls[at].path.endsWith(u"/links"_s) && replies[at].status == 409),
                  qPrintable(QString::fromLatin1(calls[at].method) + u' ' + calls[at].path +
                             u": "_s + QString::number(replies[at].status) +
                             QString::fromUtf8(replies[at].body)));
@@ -298,13 +340,14 @@ void TestRevokedWhileWaiting::sendWhileDisabling(const std::vector<test::Call> &
 
 void TestRevokedWhileWaiting::nothingHappens()
 {
-    m_bench = std::make_unique<BrokerBench>(gitopsOn);
+    m_bench = std::make_unique<BrokerBench>(allFeaturesOn);
     m_bench->addUser(u"boss"_s, {u"admin"_s});
     addAccounts();
     addRules();
     addPlaces();
     addAgents();
     addRequests();
+    addFollowUps();
     for (const http::Route &route : m_bench->application->routes()) {
         const QByteArray title = http::nameOf(route.method) + " " + route.path;
         const bool isOfUsers =
