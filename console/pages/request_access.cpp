@@ -13,12 +13,18 @@ namespace sb::console {
 using namespace Qt::StringLiterals;
 
 RequestAccess::RequestAccess(Session &session, QWidget *parent)
-    : QWidget(parent), m_session(session), m_text(makeLabel(TextRole::Section, {}, this)),
+    : QWidget(parent), m_session(session), m_text(makeLabel(TextRole::Body, {}, this)),
       m_first(new QPushButton(tr("Show first request"), this)),
       m_end(new QPushButton(tr("End access…"), this))
 {
     m_text->setObjectName(u"access"_s);
-    m_text->setWordWrap(true);
+    QFont font = fontOf(TextRole::Body);
+    font.setWeight(QFont::DemiBold);
+    m_text->setFont(font);
+    // The line keeps its height in low details, and does not widen the window.
+    m_text->setWordWrap(false);
+    m_text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     m_first->setObjectName(u"firstRequest"_s);
     m_first->setToolTip(tr("Shows the request whose approval allows this one"));
     m_end->setObjectName(u"endAccess"_s);
