@@ -102,9 +102,11 @@ Result<std::vector<NewValue>> earlierValuesFor(const JobTools &tools, const QJso
     if (!undo["version_before"_L1].isString() || work.keys.isEmpty())
         return failure(ErrorCode::InvalidValue,
                        u"The job is not valid: an undo needs version_before and target_keys."_s);
-    const EarlierVersion version{.name = undo["version_before"_L1].toString(),
-                                 .replacedAt =
-                                     core::timestampFromText(undo["executed_at"_L1].toString())};
+    const EarlierVersion version{
+        .name = undo["version_before"_L1].toString(),
+        .next = undo["version_after"_L1].toString(),
+        .requestedAt = core::timestampFromText(undo["requested_at"_L1].toString()),
+        .executedAt = core::timestampFromText(undo["executed_at"_L1].toString())};
     const auto stored = retryProvider<StoredSecret>(
         tools.random, stop, [&] { return work.provider->readEarlier(work.target, version, stop); });
     const QString what = u"The previous values cannot be read."_s;

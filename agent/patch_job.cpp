@@ -289,6 +289,11 @@ Result<JobResult> patch(const JobTools &tools, const ClaimedJob &job, const std:
     if (!before)
         return failure(before);
     const auto values = newValuesFor(tools, job, *work, stop);
+    // The write of an undo can push its own earlier version out of the store.
+    if (!values && job.payload.contains("undo"_L1) && job.earlierWrite &&
+        job.earlierWrite->version != before->shownVersion)
+        return explained(u"An earlier attempt may have written the undo already."_s,
+                         values.error());
     if (!values)
         return failure(values);
     const PatchJob run{.tools = tools,

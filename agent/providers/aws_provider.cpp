@@ -254,13 +254,25 @@ Result<StoredSecret> AwsProvider::readEarlier(const Target &target, const Earlie
 {
     if (const auto fit = checkAwsTarget(target); !fit)
         return failure(fit);
+    // Without an earlier version, the next one shows that the patch has created this very secret.
+    const QString id = version.name.isEmpty() ? version.next : version.name;
+    const auto answer = call("GetSecretValue", bodyFor(target.secretRef, id), stop);
+    if (!answer && answer.error().code == ErrorCode::NotFound)
+        return failure(ErrorCode::InvalidValue, u"AWS no longer keeps the version %1."_s.arg(id));
+    if (!answer)
+        return failure(answer);
     if (version.name.isEmpty())
         return StoredSecret{};
-    const auto answer = call("GetSecretValue", bodyFor(target.secretRef, version.name), stop);
-    if (!answer && answer.error().code == ErrorCode::NotFound)
+    auto earlier = awsSecretFrom(answer->root());
+    const auto now = read(target, stop);
+    if (!now)
+        return failure(now);
+    // The key `value` would be added to the object, and not replace it.
+    if (earlier && now->exists && isPlainInAws(*earlier) != isPlainInAws(*now))
         return failure(ErrorCode::InvalidValue,
-                       u"AWS no longer keeps the version %1."_s.arg(version.name));
-    return answer ? awsSecretFrom(answer->root()) : failure(answer);
+                       u"The secret has changed between plain text and a JSON object, so its keys "
+                       "are others now. Restore the version %1 in AWS."_s.arg(id));
+    return earlier;
 }
 
 Result<QString> AwsProvider::checkFacts(const Target &target, const Facts &facts) const

@@ -91,6 +91,11 @@ QString awsVersionOf(const StoredSecret &secret)
     return secret.version.mid(1);
 }
 
+bool isPlainInAws(const StoredSecret &secret)
+{
+    return secret.version.startsWith(otherText) || secret.version.startsWith(otherBytes);
+}
+
 Result<AwsValue> awsValueOf(const StoredSecret &before, const SecretBytes &content)
 {
     const QChar form = before.exists ? before.version.front() : QChar(jsonText);

@@ -21,6 +21,9 @@ struct AwsValue
 /// Returns the version that AWS gave to the secret, or an empty text if it did not exist.
 [[nodiscard]] QString awsVersionOf(const StoredSecret &secret);
 
+/// True if the secret, which must exist, is not a JSON object.
+[[nodiscard]] bool isPlainInAws(const StoredSecret &secret);
+
 /// Returns the new content in the form that the secret had. Returns InvalidValue if that form has
 /// no other key than `value`, or if the content is too large for AWS.
 [[nodiscard]] core::Result<AwsValue> awsValueOf(const StoredSecret &before,

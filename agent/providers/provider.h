@@ -91,8 +91,11 @@ struct EarlierVersion
 {
     /// A `shownVersion`.
     QString name = {};
-    /// When that patch was reported as done. Unset if the job does not tell.
-    std::optional<core::Timestamp> replacedAt = {};
+    /// The version that the patch has made. Empty if the job does not tell.
+    QString next = {};
+    /// That one was made between these times. Unset if the job does not tell.
+    std::optional<core::Timestamp> requestedAt = {};
+    std::optional<core::Timestamp> executedAt = {};
 };
 
 /// Whether a secret has the new values of a job.
@@ -210,8 +213,9 @@ public:
     [[nodiscard]] virtual core::Result<StoredSecret> read(const Target &target,
                                                           const std::stop_token &stop) = 0;
     /// Reads an earlier version. Returns `exists` as false only if the version says that there was
-    /// no secret. Returns InvalidValue if the store no longer has it. This implementation is for
-    /// stores that keep only the latest content.
+    /// no secret. Returns InvalidValue if the store no longer has it, or if the secret is not the
+    /// one that the patch has changed. This implementation is for stores that keep only the latest
+    /// content.
     [[nodiscard]] virtual core::Result<StoredSecret>
     readEarlier(const Target &target, const EarlierVersion &version, const std::stop_token &stop);
     /// Replaces the whole content if the secret still has the version of `before`. Returns the new

@@ -62,21 +62,35 @@ Result<HttpResponse> found(Result<HttpResponse> response)
     return response;
 }
 
-/// Returns why an answer does not have the earlier version, whose number is `%1`. Empty if it has.
-QString lossOf(int status, const std::optional<SecretBytes> &metadata,
-               const EarlierVersion &version)
+QJsonObject metadataIn(const HttpResponse &response)
+{
+    const auto json = memberJson(memberJson(response.body, u"data"_s), u"metadata"_s);
+    return json ? QJsonDocument::fromJson(viewOf(*json).toByteArray()).object() : QJsonObject();
+}
+
+/// Numbers alone do not tell whether the patch has made this version. Vault counts from 1 again
+/// after all versions of a secret were deleted, and another Vault may have the same path.
+Result<void> checkIsOfPatch(const HttpResponse &next, const EarlierVersion &version)
 {
     // The clocks of Vault and of the server may differ.
     constexpr qint64 skewSeconds = 60;
-    const QJsonObject facts =
-        metadata ? QJsonDocument::fromJson(viewOf(*metadata).toByteArray()).object()
-                 : QJsonObject();
-    const auto created = core::timestampFromText(facts.value("created_time"_L1).toString());
-    // Vault counts from 1 again after all versions of a secret were deleted.
-    if (created && version.replacedAt && *created > version.replacedAt->plusSeconds(skewSeconds))
-        return u"The secret was deleted and created again, so its version %1 is another one now."_s;
-    if (status == 200)
-        return {};
+    const auto made = core::timestampFromText(metadataIn(next).value("created_time"_L1).toString());
+    if (!made)
+        return failure(
+            ErrorCode::InvalidValue,
+            u"Vault no longer keeps version %1, which the change has made."_s.arg(version.next));
+    if ((version.executedAt && *made > version.executedAt->plusSeconds(skewSeconds)) ||
+        (version.requestedAt && made->plusSeconds(skewSeconds) < *version.requestedAt))
+        return failure(
+            ErrorCode::InvalidValue,
+            u"Version %1 in Vault is not from the time of the change. The secret was "
+            "created again, this is another Vault, or its clock is wrong."_s.arg(version.next));
+    return {};
+}
+
+/// Returns why Vault does not give out a version, whose number is `%1`.
+QString lossOf(const QJsonObject &facts)
+{
     if (facts.value("destroyed"_L1).toBool())
         return u"Version %1 was destroyed in Vault."_s;
     if (!facts.value("deletion_time"_L1).toString().isEmpty())
@@ -296,25 +310,36 @@ Result<StoredSecret> VaultProvider::readEarlier(const Target &target, const Earl
     const auto entry = entryOf(target);
     if (!entry)
         return failure(entry);
-    // Vault would answer version 0 with the latest one.
-    if (version.name == "0"_L1 || version.name.isEmpty())
-        return StoredSecret{};
-    const qint64 number = version.name.toLongLong();
-    if (number < 1)
-        return failure(ErrorCode::InvalidValue, u"The recorded version is not one of Vault."_s);
     VaultChannel channel(m_settings);
-    const auto response = found(
-        call(channel, {.path = entry->path + u"?version="_s + QString::number(number)}, stop));
-    if (!response)
-        return failure(response);
-    const auto outer = memberJson(response->body, u"data"_s);
-    const QString loss = lossOf(response->status, memberJson(outer, u"metadata"_s), version);
-    if (!loss.isEmpty())
-        return failure(ErrorCode::InvalidValue, loss.arg(number));
-    auto content = memberJson(outer, u"data"_s);
-    if (!content)
-        return vaultNonsense();
-    return StoredSecret{.exists = true, .content = std::move(*content)};
+    const auto get = [&](const QString &name) -> Result<HttpResponse> {
+        // Vault would answer version 0 with the latest one.
+        const qint64 number = name.toLongLong();
+        if (number < 1)
+            return failure(ErrorCode::InvalidValue, u"The recorded version is not one of Vault."_s);
+        return found(
+            call(channel, {.path = entry->path + u"?version="_s + QString::number(number)}, stop));
+    };
+    StoredSecret earlier;
+    if (version.name != "0"_L1) {
+        const auto response = get(version.name);
+        if (!response)
+            return failure(response);
+        if (response->status != 200)
+            return failure(ErrorCode::InvalidValue,
+                           lossOf(metadataIn(*response)).arg(version.name));
+        auto content = memberJson(memberJson(response->body, u"data"_s), u"data"_s);
+        if (!content)
+            return vaultNonsense();
+        earlier = {.exists = true, .content = std::move(*content)};
+    }
+    if (version.next.isEmpty())
+        return earlier;
+    const auto next = get(version.next);
+    if (!next)
+        return failure(next);
+    if (const auto same = checkIsOfPatch(*next, version); !same)
+        return failure(same);
+    return earlier;
 }
 
 Result<Settled> VaultProvider::settle(const Target &target, const QString &version,

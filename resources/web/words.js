@@ -21,6 +21,8 @@ export const warningTexts = {
   other_request_waits: 'Another open request changes the same key.',
   asked_twice: 'The requester has another request to read the same keys.',
   allows_repeated_reveals: 'The requester can reveal the values again and again, until the access ends.',
+  removes_keys: 'This request removes keys from the secret.',
+  undoes_a_change: 'This request brings back earlier values of its keys.',
   access_not_allowed: 'The workflow does not allow access for this time.',
   unseen_secret: 'No agent has seen this secret. Check its name, unless it is new.',
   values_missing: 'Nobody can vote before all values are entered.',

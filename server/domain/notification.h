@@ -51,6 +51,8 @@ struct WaitingRequest
     core::Timestamp expiresAt = {};
     /// 0: one reveal.
     std::int64_t accessSeconds = 0;
+    bool removesKeys = false;
+    bool isUndo = false;
 };
 
 /// What waits for a person's decision.

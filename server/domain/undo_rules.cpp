@@ -22,7 +22,9 @@ QString whyNoUndo(const AccessRequest &request)
         return u"A store of the type “%1” keeps no earlier versions, so only changes in Vault and "
                "AWS can be undone. Request the previous values instead."_s.arg(
                    request.targetProviderType);
-    if (request.versionAfter.isEmpty())
+    // In AWS, no version says that there was no secret. Vault has the version 0 for that.
+    if (request.versionAfter.isEmpty() ||
+        (request.versionBefore.isEmpty() && request.targetProviderType == "vault"_L1))
         return u"The agent has recorded no version for this change, so it cannot be undone. "
                u"Request "
                "the previous values instead."_s;
@@ -48,6 +50,7 @@ QJsonObject undoneOf(const AccessRequest &request)
 {
     return {{u"version_before"_s, request.versionBefore},
             {u"version_after"_s, request.versionAfter},
+            {u"requested_at"_s, QString::fromLatin1(core::toTextTn(request.createdAt))},
             {u"executed_at"_s, QString::fromLatin1(core::toTextTn(request.finishedAt.value()))}};
 }
 

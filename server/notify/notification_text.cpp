@@ -323,12 +323,16 @@ QString reminderHeadline(const Notification &notification)
 
 QString waitingTitle(const domain::WaitingRequest &request)
 {
-    return u"%1%2 %3"_s.arg(request.isProduction ? u"[Production] "_s : QString(),
-                            request.type == domain::RequestType::Patch ? u"Change"_s : u"Read"_s,
-                            request.accessSeconds == 0
-                                ? request.secretRef
-                                : request.secretRef + u" for "_s +
-                                      api::accessLengthText(request.accessSeconds));
+    QString action = request.type == domain::RequestType::Patch ? u"Change"_s : u"Read"_s;
+    if (request.isUndo)
+        action = u"Undo a change of"_s;
+    QString title = u"%1%2 %3"_s.arg(request.isProduction ? u"[Production] "_s : QString(), action,
+                                     request.secretRef);
+    if (request.accessSeconds != 0)
+        title += u" for "_s + api::accessLengthText(request.accessSeconds);
+    if (request.removesKeys)
+        title += u" (removes keys)"_s;
+    return title;
 }
 
 QString waitingDetails(const domain::WaitingRequest &request)

@@ -224,6 +224,9 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened,
     warn(request.quorum && !request.quorum->warning.isEmpty(), u"quorum_unreachable"_s);
     // Older clients do not show the duration, but they show this.
     warn(request.accessSeconds && request.mayDecide, u"allows_repeated_reveals"_s);
+    // The same holds for these two.
+    warn(!request.removedKeys.isEmpty() && request.mayDecide, u"removes_keys"_s);
+    warn(request.undoesId && request.mayDecide, u"undoes_a_change"_s);
     warn(standing.isUnseen, u"unseen_secret"_s);
 }
 

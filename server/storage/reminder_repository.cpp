@@ -48,7 +48,8 @@ domain::Reminder ReminderRepository::waitingFor(Transaction &tx, const QUuid &us
 {
     static const QString listWaiting = uR"(
         SELECT r.id, r.type, r.effective_ref, r.environment_type, r.expires_at, u.display_name, u.email, count(*) OVER () AS how_many,
-               coalesce(r.access_seconds, 0) AS access_seconds
+               coalesce(r.access_seconds, 0) AS access_seconds,
+               r.removed_keys <> '[]' AS removes_keys, r.undoes_id IS NOT NULL AS is_undo
         FROM access_requests r JOIN users u ON u.id = r.requester_id
         WHERE r.status = 'pending' AND NOT sb_lacks_values(r) AND sb_waits_for(r, ?::uuid)
         ORDER BY r.expires_at, r.id
@@ -64,7 +65,9 @@ domain::Reminder ReminderRepository::waitingFor(Transaction &tx, const QUuid &us
              .requester = core::personText(row.text("display_name"_L1), row.text("email"_L1)),
              .isProduction = row.text("environment_type"_L1) == "prod"_L1,
              .expiresAt = row.time("expires_at"_L1),
-             .accessSeconds = row.integer("access_seconds"_L1)});
+             .accessSeconds = row.integer("access_seconds"_L1),
+             .removesKeys = row.flag("removes_keys"_L1),
+             .isUndo = row.flag("is_undo"_L1)});
     }
     return reminder;
 }

@@ -31,12 +31,13 @@ private:
     }
 
     JobEnd undo(const QString &provider, const QString &ref, const QString &before,
-                const QString &after, const QString &time = u"2026-06-01T00:00:00Z"_s)
+                const QString &after, const QString &time = u"2026-05-30T10:11:12Z"_s)
     {
         return run(provider, ref,
                    {{u"target_keys"_s, QJsonArray{u"N"_s, u"ADDED"_s, u"GONE"_s}},
                     {u"undo"_s, QJsonObject{{u"version_before"_s, before},
                                             {u"version_after"_s, after},
+                                            {u"requested_at"_s, time},
                                             {u"executed_at"_s, time}}}});
     }
 
@@ -101,7 +102,9 @@ private Q_SLOTS:
                                {u"generate"_s, QJsonObject{{u"R"_s, random}}}}),
                           "does not exist");
         }
-        expectRefusal(undo(u"vault"_s, u"none"_s, u"0"_s, u"1"_s), "does not exist");
+        m_vault.put("kv/data/deleted", "{}");
+        m_vault.remove("kv/data/deleted");
+        expectRefusal(undo(u"vault"_s, u"deleted"_s, u"0"_s, u"1"_s), "does not exist");
         QVERIFY(m_bench.secret(u"none"_s).isEmpty() && m_aws.content(u"none"_s).isEmpty());
         QCOMPARE(m_vault.version("kv/data/none"), 0);
     }
@@ -110,6 +113,9 @@ private Q_SLOTS:
     {
         m_aws.put(u"plain"_s, "text");
         expectRefusal(remove(u"aws-sm"_s, u"plain"_s, {u"value"_s}), "cannot be removed");
+        const QString text = m_aws.versionWith(u"plain"_s, u"AWSCURRENT"_s);
+        m_aws.put(u"plain"_s, R"({"a":"b"})");
+        expectRefusal(undo(u"aws-sm"_s, u"plain"_s, text, {}), "between plain text and a JSON");
     }
 
     void anUndoSetsBackItsKeysWithTheirTypes()
@@ -138,6 +144,7 @@ private Q_SLOTS:
         m_aws.put(name, R"({"N":"new","ADDED":"x"})");
         const QString after = m_aws.versionWith(name, u"AWSCURRENT"_s);
         expectRefusal(undo(u"aws-sm"_s, name, QString(32, u'0'), after), "no longer keeps");
+        expectRefusal(undo(u"aws-sm"_s, name, {}, QString(32, u'0')), "no longer keeps");
         const JobEnd end = undo(u"aws-sm"_s, name, before, after);
         QCOMPARE(end.status + end.error + end.note, u"succeeded"_s);
         QCOMPARE(m_aws.content(name), R"({"N":"old"})"_ba);
@@ -152,8 +159,9 @@ private Q_SLOTS:
         };
         expectRefusal(back(u"7"_s), "no longer keeps version 7");
         expectRefusal(back(u"1&x"_s), "not one of Vault");
-        expectRefusal(undo(u"vault"_s, u"lost"_s, u"1"_s, u"2"_s, u"2026-05-01T00:00:00Z"_s),
-                      "created again");
+        expectRefusal(back({}), "not one of Vault");
+        for (const QString &time : {u"2026-05-01T00:00:00Z"_s, u"2026-06-01T00:00:00Z"_s})
+            expectRefusal(undo(u"vault"_s, u"lost"_s, u"0"_s, u"1"_s, time), "created again");
         expectRefusal(run(u"vault"_s, u"lost"_s,
                           {{u"target_keys"_s, QJsonArray{u"N"_s}}, {u"undo"_s, QJsonObject()}}),
                       "not valid");

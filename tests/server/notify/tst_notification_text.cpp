@@ -101,6 +101,14 @@ private Q_SLOTS:
         told.undoesId = told.id;
         QVERIFY(notify::subjectOf(told).contains(u"Request to undo a change of"_s));
         QVERIFY(notify::webhookBodyOf(told, {}).contains("undoes_id"));
+        told.event = domain::NotificationEvent::Waiting;
+        told.reminder = {.requests = {{.secretRef = u"a"_s, .removesKeys = true},
+                                      {.secretRef = u"b"_s, .isUndo = true}},
+                         .count = 2};
+        const QString reminder = notify::mailTextOf(told, {});
+        QVERIFY2(reminder.contains(u"Change a (removes keys)"_s) &&
+                     reminder.contains(u"Undo a change of b"_s),
+                 qPrintable(reminder));
     }
 
     void timeCorrectionAndCommentAreNamed()

@@ -109,6 +109,7 @@ private Q_SLOTS:
     {
         const QString id = idOf(submit(R"({"A":"v","B":{"remove":true}})"));
         beat(m_old);
+        QVERIFY(warns(pathOf(id), u"removes_keys"_s));
         QVERIFY(warns(pathOf(id), u"no_removing_agent"_s));
         beat(m_removing);
         QVERIFY(!warns(pathOf(id), u"no_removing_agent"_s));
@@ -151,6 +152,7 @@ private Q_SLOTS:
         QCOMPARE(request[u"status"], u"pending"_s);
         QCOMPARE(request[u"undoes_id"], id);
         QCOMPARE(request[u"warnings"], QJsonValue(QJsonArray{u"no_undoing_agent"_s}));
+        QVERIFY(warns(pathOf(idOf(made)), u"undoes_a_change"_s));
         const Reply corrected =
             undo(id, u"developer"_s, R"(,"corrects_id":")" + idOf(made).toLatin1() + '"');
         QCOMPARE(corrected.object()[u"undoes_id"], id);
@@ -187,6 +189,7 @@ private Q_SLOTS:
         const std::pair<QString, const char *> cases[] = {
             {executed(u"1"_s, u"2"_s, "file"), "keeps no earlier versions"},
             {executed({}, {}), "recorded no version"},
+            {executed({}, u"2"_s), "recorded no version"},
             {executed(u"2"_s, u"2"_s), "changed nothing"},
             {m_bench->submitRead(), "reads values"},
             {idOf(submit(R"({"A":"v"})")), "Only an executed change"}};
