@@ -16,7 +16,7 @@ QString whyNoUndo(const AccessRequest &request)
 {
     if (!request.isPatch())
         return u"This request reads values, so there is nothing to undo."_s;
-    if (request.status != RequestStatus::Executed || !request.finishedAt)
+    if (request.status != RequestStatus::Executed)
         return u"Only an executed change can be undone."_s;
     if (!api::keepsVersions(request.targetProviderType))
         return u"A store of the type “%1” keeps no earlier versions, so only changes in Vault and "
@@ -51,7 +51,8 @@ QJsonObject undoneOf(const AccessRequest &request)
     return {{u"version_before"_s, request.versionBefore},
             {u"version_after"_s, request.versionAfter},
             {u"requested_at"_s, QString::fromLatin1(core::toTextTn(request.createdAt))},
-            {u"executed_at"_s, QString::fromLatin1(core::toTextTn(request.finishedAt.value()))}};
+            {u"executed_at"_s,
+             QString::fromLatin1(core::toTextTn(request.finishedAt.value_or(request.updatedAt)))}};
 }
 
 } // namespace sb::domain
