@@ -117,10 +117,10 @@ private Q_SLOTS:
         const QByteArray text = referenceAgent();
         QVERIFY(!text.isEmpty());
         QVERIFY(text.count('\n') <= 105);
-        passes(*m_reference, allChecks);
+        passes(*m_reference, referenceChecks);
     }
 
-    void ourOwnPasses() { passes(*m_own, allChecks); }
+    void ourOwnPasses() { passes(*m_own, ownChecks); }
 
     /// An agent of the first version of the protocol, which has none of the later abilities.
     void anOlderOnePasses()
@@ -173,7 +173,9 @@ private Q_SLOTS:
 
 private:
     static constexpr int olderChecks = 27;
-    static constexpr int allChecks = 34;
+    static constexpr int referenceChecks = 34;
+    /// With those of `remove` and `undo`, which the reference agent does not have.
+    static constexpr int ownChecks = 43;
 
     static void passes(Examination &examination, int checks)
     {
