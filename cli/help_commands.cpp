@@ -6,6 +6,7 @@
 #include "cli/exit_codes.h"
 #include "cli/help_text.h"
 #include "cli/output.h"
+#include "cli/stop.h"
 #include "shared/core/build_version.h"
 #include "shared/core/version.h"
 

@@ -52,8 +52,9 @@ QString durationText(std::chrono::seconds duration)
 {
     QStringList parts;
     std::int64_t rest = duration.count();
-    for (const auto &[unit, name] : {std::pair(day, u"days"_s), std::pair(hour, u"h"_s),
-                                     std::pair(minute, u"min"_s), std::pair(1L, u"s"_s)}) {
+    for (const auto &[unit, name] :
+         {std::pair(day, u"days"_s), std::pair(hour, u"h"_s), std::pair(minute, u"min"_s),
+          std::pair(std::int64_t{1}, u"s"_s)}) {
         const std::int64_t count = rest / unit;
         if (count > 0)
             parts.append(u"%1 %2"_s.arg(count).arg(count == 1 && unit == day ? u"day"_s : name));

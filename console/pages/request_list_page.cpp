@@ -362,7 +362,7 @@ void RequestListPage::tellProgress(const api::AccessRequest &before, const api::
     const QString subject = core::toText(now.id);
     // No dialog interrupts a user who has turned to something else.
     if (now.id == m_awaitedLook && now.isReadyToReveal()) {
-        m_awaitedLook = {};
+        m_awaitedLook = QUuid();
         if (m_detail->isVisible() && m_detail->shownId() == now.id &&
             !QApplication::activeModalWidget())
             reveal(now);

@@ -27,7 +27,7 @@ RequestRollout::RequestRollout(Session &session, QWidget *parent)
 void RequestRollout::clear()
 {
     m_call.cancel();
-    m_shown = {};
+    m_shown = QUuid();
     m_model->clear();
     m_text->show({});
     Q_EMIT offered(false);

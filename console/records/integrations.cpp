@@ -251,7 +251,7 @@ public:
 
     void clear() override
     {
-        m_shown = {};
+        m_shown = QUuid();
         m_known.clear();
         m_mappings->clear();
         if (m_applications)

@@ -1,5 +1,7 @@
 #include "console/session/credential_store.h"
 
+#include "shared/core/system.h"
+
 #include <qt6keychain/keychain.h>
 
 namespace sb::console {
@@ -37,7 +39,8 @@ void wipeAfter(QKeychain::Job &job, QByteArray bytes)
 void start(QKeychain::Job &job, const QString &key)
 {
     job.setAutoDelete(true);
-    job.setKey(key);
+    // The Credential Manager knows only the key, among those of all programs.
+    job.setKey(core::isWindows ? service + u'/' + key : key);
     job.start();
 }
 

@@ -72,7 +72,9 @@ QString certificateFault(const QSslCertificate &shown, const QList<QSslError> &e
     const bool isForAnother = has(QSslError::HostNameMismatch);
     QStringList faults;
     if (errors.size() > (isForAnother ? 1 : 0)) {
-        QString fault = shown.isSelfSigned()
+        // On Windows, Qt calls every certificate self-signed.
+        const bool isOwnIssuer = shown.issuerDisplayName() == shown.subjectDisplayName();
+        QString fault = shown.isSelfSigned() && isOwnIssuer
                             ? u"is self-signed and not trusted"_s
                             : u"was issued by %1, which is not trusted"_s.arg(
                                   core::quoted(shortened(shown.issuerDisplayName())));
