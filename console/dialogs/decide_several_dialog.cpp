@@ -169,6 +169,7 @@ bool DecideSeveralDialog::showRequest(Row &row)
                   .arg(counted(request.commentCount, tr("comment"), tr("comments")))
             : QString(),
         random.isEmpty() ? QString() : tr("Random values: %1").arg(oneLine(random)),
+        oneLine(api::askedValueLines(request.askedValues, request.isPending()).join(u"; "_s)),
         m_hasOneReason || request.justification.isEmpty()
             ? QString()
             : tr("Justification: %1").arg(oneLine(request.justification)),

@@ -7,6 +7,7 @@
 #include "console/widgets/text_block.h"
 #include "shared/api/alike_requests.h"
 #include "shared/client/call_series.h"
+#include "shared/client/request_api.h"
 
 #include <algorithm>
 
@@ -54,6 +55,7 @@ bool SecretList::add(const RequestDraft &secret, const QString &placeText)
     name->setIsName(true);
     name->show(u"%1  (%2)"_s.arg(secret.targetSecretRef, placeText));
     const Entry entry{.secret = secret,
+                      .placeText = placeText,
                       .row = row,
                       .result = makeLabel(TextRole::Body, {}, row),
                       .remove = new QToolButton(row)};
@@ -87,6 +89,49 @@ void SecretList::removeRow(QWidget *row)
     row->deleteLater();
     setVisible(!isEmpty());
     Q_EMIT changed();
+}
+
+void SecretList::clear()
+{
+    for (const Entry &entry : std::exchange(m_entries, {}))
+        delete entry.row;
+    hide();
+    Q_EMIT changed();
+}
+
+QJsonArray SecretList::saved() const
+{
+    QJsonArray all;
+    for (const Entry &entry : m_entries) {
+        const RequestDraft &secret = entry.secret;
+        if (!entry.isCreated)
+            all.append(QJsonObject{{u"secret"_s, secret.targetSecretRef},
+                                   {u"provider"_s, secret.targetProviderType},
+                                   {u"options"_s, secret.targetProviderConfig},
+                                   {u"cluster"_s, secret.clusterName.value_or(QString())},
+                                   {u"project"_s, secret.project},
+                                   {u"environment"_s, secret.environment.value_or(QString())},
+                                   {u"text"_s, entry.placeText}});
+    }
+    return all;
+}
+
+void SecretList::restore(const QJsonArray &saved)
+{
+    const auto ifSet = [](const QString &text) {
+        return text.isEmpty() ? std::nullopt : std::optional(text);
+    };
+    for (const QJsonValue one : saved) {
+        RequestDraft secret;
+        secret.targetSecretRef = one[u"secret"].toString();
+        secret.targetProviderType = one[u"provider"].toString();
+        secret.targetProviderConfig = one[u"options"].toObject();
+        secret.clusterName = ifSet(one[u"cluster"].toString());
+        secret.project = one[u"project"].toString();
+        secret.environment = ifSet(one[u"environment"].toString());
+        if (!add(secret, one[u"text"].toString()))
+            return;
+    }
 }
 
 QStringList SecretList::missing() const
@@ -142,7 +187,8 @@ void SecretList::takeAnswer(Entry &entry, const client::Answer<api::AccessReques
             client::mayHaveWorked(answer.error())
                 ? tr("It is unclear whether the request exists. You can send it again. %1")
                 : tr("No request was created. %1");
-        return entry.result->setText(text.arg(problemText(answer.error())));
+        return entry.result->setText(
+            text.arg(problemText(client::namingOldServer(answer.error()))));
     }
     entry.isCreated = true;
     entry.remove->hide();

@@ -7,6 +7,7 @@
 #include <functional>
 #include <vector>
 
+#include <QJsonArray>
 #include <QLabel>
 #include <QToolButton>
 #include <QWidget>
@@ -30,6 +31,12 @@ public:
 
     [[nodiscard]] bool isEmpty() const { return m_entries.empty(); }
 
+    void clear();
+
+    /// Returns the secrets that have no request yet, for a draft.
+    [[nodiscard]] QJsonArray saved() const;
+    void restore(const QJsonArray &saved);
+
     /// Returns the paths that have no request yet.
     [[nodiscard]] QStringList missing() const;
     /// Sends `form` for each of these, one after the other. Then emits `ended`.
@@ -44,6 +51,7 @@ private:
     struct Entry
     {
         client::RequestDraft secret = {};
+        QString placeText = {};
         QWidget *row = nullptr;
         QLabel *result = nullptr;
         QToolButton *remove = nullptr;

@@ -130,8 +130,8 @@ SubmitRequestDialog::~SubmitRequestDialog()
 {
     // The field loses the focus when it is deleted, and signals that.
     m_secret->disconnect(this);
-    const bool isUnused =
-        m_isGiven && m_justification->toPlainText().isEmpty() && m_values->keys().isEmpty();
+    const bool isUnused = m_isGiven && m_justification->toPlainText().isEmpty() &&
+                          m_values->keys().isEmpty() && m_several->isEmpty();
     if (!m_isSent && !isUnused && !m_corrected)
         keepDraft();
 }
@@ -450,6 +450,7 @@ void SubmitRequestDialog::clearFields()
     m_later->setTime({});
     m_access->setSeconds({});
     m_values->setKeys({});
+    m_several->clear();
 }
 
 RequestDraft SubmitRequestDialog::draft() const
@@ -593,7 +594,7 @@ void SubmitRequestDialog::keepDraft()
     QByteArray bytes;
     QDataStream out(&bytes, QIODevice::WriteOnly);
     out << m_patch->isChecked() << texts << m_values->keys() << qint32(place.size())
-        << m_values->generated() << m_values->removed() << m_values->asked();
+        << m_values->generated() << m_values->removed() << m_values->asked() << m_several->saved();
     m_store.setLayout(m_draftView, bytes);
 }
 
@@ -619,6 +620,9 @@ void SubmitRequestDialog::restoreDraft()
     QJsonObject asked;
     if (!in.atEnd())
         in >> asked;
+    QJsonArray further;
+    if (!in.atEnd())
+        in >> further;
     if (!isRead || textCount < 0 || texts.size() < textCount + 4)
         return;
     m_patch->setChecked(isPatch);
@@ -642,6 +646,7 @@ void SubmitRequestDialog::restoreDraft()
     m_values->setGenerated(generated);
     m_values->setRemoved(removed);
     m_values->setAsked(asked);
+    m_several->restore(further);
 }
 
 } // namespace sb::console

@@ -30,7 +30,8 @@ public:
     }
 
     /// `ref` begins with the environment.
-    QString submit(const QString &ref, const QString &who = u"developer"_s)
+    QString submit(const QString &ref, const QString &who = u"developer"_s,
+                   const QJsonValue &value = u"v"_s)
     {
         return make(u"requests"_s, who,
                     {{u"target_provider_type"_s, u"file"_s},
@@ -38,7 +39,7 @@ public:
                      {u"project_id"_s, m_id},
                      {u"environment"_s, ref.section(u'/', 0, 0)},
                      {u"justification"_s, u"rotation"_s},
-                     {u"key_values"_s, QJsonObject{{u"PASSWORD"_s, u"v"_s}}}});
+                     {u"key_values"_s, QJsonObject{{u"PASSWORD"_s, value}}}});
     }
 
 private:
@@ -90,8 +91,17 @@ private Q_SLOTS:
         Shop shop(bench.broker);
         bench.broker.addUser(u"li"_s, {u"developer"_s});
         QStringList ids;
-        for (int number = 0; number < 10; ++number)
-            ids.append(shop.submit(u"staging/service-%1"_s.arg(number % 9)));
+        for (int number = 0; number < 9; ++number)
+            ids.append(shop.submit(u"staging/service-%1"_s.arg(number)));
+        ids.append(
+            shop.submit(u"staging/service-0"_s, u"developer"_s,
+                        QJsonObject{{u"ask"_s, QJsonObject{{u"email"_s, u"li@example.org"_s}}}}));
+        QCOMPARE(bench.broker
+                         .post(u"/api/v1/requests/%1/values"_s.arg(ids[9]), u"li"_s,
+                               R"({"key_name":"PASSWORD","value_b64":"dg=="})")
+                         .status /
+                     100,
+                 2);
         shop.submit(u"staging/of-li"_s, u"li"_s);
         shop.submit(u"prod/a"_s);
         shop.submit(u"prod/b"_s);
@@ -114,6 +124,9 @@ private Q_SLOTS:
         QVERIFY(ConsoleBench::child<console::TextBlock>(dialog, u"facts-"_s + ids[0])
                     ->toPlainText()
                     .contains(u"Write PASSWORD"_s));
+        QVERIFY(ConsoleBench::child<console::TextBlock>(dialog, u"facts-"_s + ids[9])
+                    ->toPlainText()
+                    .contains(u"PASSWORD: entered by li"_s));
         const QString late = shop.submit(u"staging/late"_s);
         QTRY_COMPARE(inbox->panel().filter().rowCount(), 14);
         QTRY_COMPARE(dialog->focusWidget(), send);
@@ -228,6 +241,50 @@ private Q_SLOTS:
                                     "FROM access_requests WHERE justification = 'rotate'"),
                  u"shop/a shop/b shop/c"_s);
         QCOMPARE(bench.broker.count("secret_wraps"), 3);
+    }
+
+    void aDraftKeepsTheListForItself()
+    {
+        test::ProxiedBench bench;
+        bench.signIn(u"developer"_s);
+        const auto form = [&] {
+            auto dialog =
+                std::make_unique<console::SubmitRequestDialog>(bench.session(), bench.store());
+            dialog->show();
+            return dialog;
+        };
+        auto dialog = form();
+        ConsoleBench::child<QComboBox>(dialog.get(), u"provider"_s)->setCurrentText(u"file"_s);
+        ConsoleBench::child<QLineEdit>(dialog.get(), u"cluster"_s)->setText(u"eu"_s);
+        ConsoleBench::child<QLineEdit>(dialog.get(), u"secret"_s)->setText(u"shop/a"_s);
+        clickOn(dialog.get(), u"anotherSecret"_s);
+        ConsoleBench::child<QLineEdit>(dialog.get(), u"cluster"_s)->clear();
+        ConsoleBench::child<QLineEdit>(dialog.get(), u"secret"_s)->setText(u"shop/b"_s);
+        ConsoleBench::child<QPlainTextEdit>(dialog.get(), u"justification"_s)->setPlainText(u"j"_s);
+        test::typeInto(dialog.get(), u"key"_s, u"PASSWORD"_s);
+        test::typeInto(dialog.get(), u"notBefore"_s, u"in 2h"_s);
+        dialog.reset();
+
+        dialog = form();
+        dialog->startWith(api::DiscoveredSecret{});
+        QVERIFY(!dialog->findChild<QToolButton *>(u"remove-shop/a"_s));
+        awaitButton(dialog.get(), u"send"_s, u"&Create request"_s);
+        dialog.reset();
+
+        dialog = form();
+        test::typeInto(dialog.get(), u"value"_s, u"hidden"_s);
+        // As a server of version 0.2.0 answers.
+        bench.proxy.spoil("POST /api/v1/requests",
+                          {.status = 400, .body = R"({"error":"invalid_field","message":"unknown",
+                              "errors":[{"pointer":"/not_before","detail":"is not known"}]})"});
+        pressSend(dialog.get(), u"&Create 2 requests"_s);
+        QVERIFY(
+            comesToTell(dialog.get(), u"result-shop/b"_s, u"too old to write a change later"_s));
+        const QJsonDocument first =
+            QJsonDocument::fromJson(bench.proxy.requests("POST /api/v1/requests").front().body);
+        QCOMPARE(first[u"target_secret_ref"], u"shop/a"_s);
+        QCOMPARE(first[u"target_provider_type"], u"file"_s);
+        QCOMPARE(first[u"cluster_name"], u"eu"_s);
     }
 };
 
