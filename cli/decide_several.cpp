@@ -104,8 +104,10 @@ QStringList confirmationLines(Session &session, const RequestSet &requests)
         add(u"not before"_s, told[u"not_before_text"].toString());
         add(u"comments"_s,
             request.commentCount > 0 ? QString::number(request.commentCount) : QString());
-        add(u"random values"_s,
-            request.generatedValues.isEmpty() ? QString() : plainText(request.generatedValues));
+        add(u"effect"_s, told[u"undo_text"].toString());
+        add(u"random values"_s, told[u"generated_text"].toString());
+        for (const QString &line : api::askedValueLines(request.askedValues, request.isPending()))
+            add(u"value"_s, line);
         add(u"reason"_s, request.justification);
         add(u"history"_s, told[u"history_text"].toString());
         add(u"state"_s, stateText(request.source));

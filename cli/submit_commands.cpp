@@ -365,6 +365,11 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
     session.requireLogin();
     const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
     const AccessRequest earlier = session.call(RequestApi(session.api()).get, id);
+    // Otherwise people type values for nothing.
+    if (!earlier.mayCorrect)
+        stop(
+            u"This server is too old for corrections. Withdraw the request, and create a new one."_s,
+            exit_codes::refused);
     if (earlier.undoesId)
         checkCorrectsUndo(given, options);
     const RequestDraft draft = correctionOf(session, given, earlier);

@@ -3,6 +3,8 @@
 #include "tests/support/scripted_http_server.h"
 #include "tests/support/test_authority.h"
 
+#include <algorithm>
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -48,6 +50,18 @@ ScriptedAnswer oldAnswer(const ScriptedRequest &asked)
                 .body = asked.method == "GET" ? '[' + workflow + ']' : workflow};
     const QByteArrayList known{"roles", "policies", "projects", "environments", "permissions"};
     return known.contains(path) ? ScriptedAnswer{.body = "[]"} : ScriptedAnswer{.status = 404};
+}
+
+QByteArray oldRequest()
+{
+    return QByteArray(R"({"id":"ID","requester_id":"ID","requester_name":"A","type":"patch",
+        "justification":"j","status":"pending","workflow_id":"ID","policy_id":"ID",
+        "target_provider_type":"file","target_secret_ref":"a","target_keys":["K"],
+        "target_provider_config":{},"target_scope":{},"warnings":[],"may_decide":false,
+        "location":{"provider_type":"file","effective_ref":"a"},
+        "required_approvals":1,"approve_count":0,"expires_at":"2026-05-04T09:30:00Z",
+        "created_at":"2026-05-04T09:30:00Z","updated_at":"2026-05-04T09:30:00Z"})")
+        .replace("ID", workflowId);
 }
 
 } // namespace
@@ -126,6 +140,32 @@ private Q_SLOTS:
         }
         for (const ScriptedRequest &asked : server.requests())
             QCOMPARE(asked.method, "GET"_ba);
+    }
+
+    void anOlderServerHasNoCommentsCorrectionsOrTimes()
+    {
+        const ScriptedHttpServer server([](const ScriptedRequest &asked) {
+            if (asked.method == "POST")
+                return ScriptedAnswer{.status = 400,
+                                      .body = R"({"error":"invalid_field","message":"unknown",
+                    "errors":[{"pointer":"/not_before","detail":"is not known"}]})"};
+            return asked.target.endsWith("requests/" + workflowId)
+                       ? ScriptedAnswer{.body = oldRequest()}
+                       : oldAnswer(asked);
+        });
+        const QString id = QString::fromLatin1(workflowId);
+        for (const auto &[words, said] :
+             {std::pair(u"comment %1 --text Why?"_s.arg(id), "too old for comments"),
+              std::pair(u"comments %1"_s.arg(id), "too old for comments"),
+              std::pair(u"correct %1 --key K"_s.arg(id), "too old for corrections"),
+              std::pair(u"patch file a --generate K --not-before 2h"_s,
+                        "too old to write a change later")}) {
+            const Run refused = run(server, QStringList{u"request"_s} + words.split(u' '));
+            QVERIFY2(refused.exitCode != 0 && refused.error.contains(said),
+                     refused.error.constData());
+        }
+        // The change is not sent again without its time.
+        QCOMPARE(std::ranges::count(server.requests(), "POST"_ba, &ScriptedRequest::method), 1);
     }
 
     void anEndedLoginIsToldBeforeAnyQuestion_data()

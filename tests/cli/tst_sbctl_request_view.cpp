@@ -164,12 +164,17 @@ private Q_SLOTS:
             tried(u"developer"_s, u"request patch file test/a --also test/b --also test/c "
                                   "--also test/d --generate USER --justification test -o json"_s),
             u"id");
-        const QString twice = submit(u"patch file test/d --generate USER"_s);
+        const QString twice = submit(
+            u"patch file test/d --generate USER --length 8 --alphabet 0123456789 --ask TOKEN=admin@secret-broker.dev"_s);
+        QCOMPARE(m_bench->run(u"admin"_s, {u"value"_s, u"enter"_s, twice, u"--value-stdin"_s}, "v")
+                     .exitCode,
+                 0);
         Terminal terminal(programPath(u"sbctl"_s),
                           {u"request"_s, u"approve"_s, ids[2].first(8), u"--alike"_s},
                           m_bench->environmentOf(u"approver"_s), 120);
         for (const char *text :
-             {"for shop/test:", "change USER of test/a", "random values", "change USER of test/d",
+             {"for shop/test:", "change USER of test/a", "USER (32 letters and digits)",
+              "change USER of test/d", "USER (8 characters of 0123456789)", "TOKEN: entered by",
               "changes the same key", "Approve these 5 requests? [y/N]"})
             QVERIFY2(terminal.hasNext(text), terminal.shown());
         const QString late = submit(u"read file test/late"_s);
