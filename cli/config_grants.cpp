@@ -74,7 +74,7 @@ QJsonArray grantSection(const std::map<QString, QJsonObject> &grants)
             list.append(holder);
         QJsonObject entry{
             {u"role"_s, std::get<0>(key)}, {member + u's', list}, {u"scope"_s, element.first}};
-        if (!std::get<2>(key).isEmpty())
+        if (member == "user"_L1)
             entry.insert(u"until"_s, std::get<2>(key));
         section.append(entry);
     }

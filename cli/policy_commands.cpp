@@ -3,6 +3,7 @@
 #include "cli/object_columns.h"
 #include "cli/object_commands.h"
 #include "cli/request_view.h"
+#include "cli/terminal_text.h"
 #include "shared/api/policy.h"
 #include "shared/contract/routes.h"
 
@@ -89,6 +90,33 @@ QJsonObject policyFrom(Session &session, QJsonObject object, const Invocation &g
     return object;
 }
 
+/// Names the policies without a finding that only one person can approve. That is no mistake, so it
+/// does not change the exit code.
+void noteLonelyApprovers(Session &session, const QJsonArray &findings)
+{
+    QSet<QString> needApproval;
+    for (const QJsonValue &workflow : fetchAll(session, contract::pathOf(routes::workflows))) {
+        if (workflow[u"min_approvers"].toInt() > 0)
+            needApproval.insert(workflow[u"id"].toString());
+    }
+    QSet<QString> found;
+    for (const QJsonValue &finding : findings)
+        found.insert(finding[u"policy_id"].toString());
+    for (const QJsonValue &policy : fetchAll(session, contract::pathOf(routes::policies))) {
+        const QString id = policy[u"id"].toString();
+        if (!policy[u"enabled"].toBool() || found.contains(id) ||
+            !needApproval.contains(policy[u"workflow_id"].toString()))
+            continue;
+        // Older servers do not have this route.
+        const auto people = session.tryGet(contract::pathOf(routes::policyApprovers, {id}));
+        if (people && people->value.toArray().size() == 1)
+            printNote(harmless(
+                u"Only %1 can approve the requests of the policy “%2”, so they wait when this person is away. Make a second person an approver."_s
+                    .arg(people->value[0][u"display_name"].toString(),
+                         policy[u"name"].toString())));
+    }
+}
+
 int lint(Session &session, const Invocation &)
 {
     session.requireLogin();
@@ -96,6 +124,7 @@ int lint(Session &session, const Invocation &)
     const int shown = session.showList(
         findings.value,
         {{u"POLICY"_s, u"policy_name"_s}, {u"WHAT"_s, u"code"_s}, {u"WHY"_s, u"detail"_s}});
+    noteLonelyApprovers(session, findings.value.toArray());
     return findings.value.toArray().isEmpty() ? shown : exit_codes::refused;
 }
 

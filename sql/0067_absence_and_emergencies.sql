@@ -50,13 +50,14 @@ CREATE OR REPLACE FUNCTION sb_voter_groups(request access_requests, voter uuid) 
     END $$;
 
 CREATE OR REPLACE FUNCTION sb_role_holders(request access_requests, wanted uuid) RETURNS TABLE (user_id uuid)
-    LANGUAGE sql STABLE
-    AS $$
-    SELECT g.user_id FROM held_roles g JOIN roles r ON r.id = g.role_id
-    WHERE CASE WHEN wanted IS NULL THEN jsonb_exists(r.permissions, 'secret.approve') ELSE r.id = wanted END
-      AND sb_scope_covers(g.scope, request)
-    GROUP BY g.user_id
-    $$;
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+        RETURN QUERY
+        SELECT g.user_id FROM held_roles g JOIN roles r ON r.id = g.role_id
+        WHERE CASE WHEN wanted IS NULL THEN jsonb_exists(r.permissions, 'secret.approve') ELSE r.id = wanted END
+          AND sb_scope_covers(g.scope, request)
+        GROUP BY g.user_id;
+    END $$;
 
 ALTER TABLE workflow_definitions
     ADD COLUMN remind_after_seconds bigint NOT NULL DEFAULT 0,
@@ -124,12 +125,12 @@ CREATE INDEX emergencies_open ON emergencies (request_id) WHERE reviewed_at IS N
 
 -- An enabled person with a grant of the emergency role that covers the request. Without a role, that is nobody.
 CREATE FUNCTION sb_may_use_emergency(request access_requests, person uuid) RETURNS boolean
-    LANGUAGE sql STABLE
-    AS $$
-    SELECT EXISTS (SELECT FROM held_roles g JOIN users u ON u.id = g.user_id
-                   WHERE g.user_id = person AND g.role_id = request.emergency_role_id AND sb_scope_covers(g.scope, request)
-                     AND u.enabled AND u.kind = 'person')
-    $$;
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+        RETURN EXISTS (SELECT FROM held_roles g JOIN users u ON u.id = g.user_id
+                       WHERE g.user_id = person AND g.role_id = request.emergency_role_id AND sb_scope_covers(g.scope, request)
+                         AND u.enabled AND u.kind = 'person');
+    END $$;
 
 -- Whether the person can close an open review: a voter who has neither made the request nor approved it in the emergency.
 CREATE FUNCTION sb_may_review(request access_requests, person uuid) RETURNS boolean
@@ -165,20 +166,20 @@ CREATE OR REPLACE FUNCTION sb_is_complete(request access_requests) RETURNS boole
 
 -- Emergency roles of workflows and of the requests that could still use them.
 CREATE FUNCTION sb_is_emergency_role(wanted uuid) RETURNS boolean
-    LANGUAGE sql STABLE
-    AS $$
-    SELECT EXISTS (SELECT FROM workflow_definitions w WHERE w.emergency_role_id = wanted)
-        OR EXISTS (SELECT FROM access_requests r WHERE r.status = 'pending' AND r.emergency_role_id = wanted)
-    $$;
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+        RETURN EXISTS (SELECT FROM workflow_definitions w WHERE w.emergency_role_id = wanted)
+            OR EXISTS (SELECT FROM access_requests r WHERE r.status = 'pending' AND r.emergency_role_id = wanted);
+    END $$;
 
 -- Without the role of its approvers, nobody could close a review.
 CREATE FUNCTION sb_is_reviewer_role(wanted uuid) RETURNS boolean
-    LANGUAGE sql STABLE
-    AS $$
-    SELECT EXISTS (SELECT FROM emergencies e JOIN access_requests r ON r.id = e.request_id
-                   WHERE e.reviewed_at IS NULL
-                     AND (r.approver_role_id = wanted OR r.further_groups @> jsonb_build_array(jsonb_build_object('role_id', wanted))))
-    $$;
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+        RETURN EXISTS (SELECT FROM emergencies e JOIN access_requests r ON r.id = e.request_id
+                       WHERE e.reviewed_at IS NULL
+                         AND (r.approver_role_id = wanted OR r.further_groups @> jsonb_build_array(jsonb_build_object('role_id', wanted))));
+    END $$;
 
 -- Servers of the version before would delete such roles, and those that only grants with an end have. They answer this class of errors
 -- with 503.

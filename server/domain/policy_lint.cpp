@@ -217,9 +217,12 @@ private:
                    groups.size() > 1
                        ? shortage
                        : quorumText(rule.workflow->minApprovers, static_cast<int>(people.size())));
-        // Clients know a closed list of codes. This is the nearest one.
+        // A finding fails pipelines, so a workflow that version 0.2.0 could have gets none. For
+        // those, sbctl prints a note. Clients know a closed list of codes. This is the nearest one.
+        const bool isNew = groups.size() > 1 || rule.workflow->remindAfterSeconds > 0 ||
+                           rule.workflow->emergencyRoleId;
         for (const QString &text :
-             shortage.isEmpty() ? lonelyApprovers(groups, people) : QStringList())
+             isNew &&shortage.isEmpty() ? lonelyApprovers(groups, people) : QStringList())
             report(LintCode::QuorumTooLarge, rule, text);
         const QString unheld = faultOfEmergencyRole(rule.policy->selector, *rule.workflow,
                                                     m_input.voters, m_input.environments);

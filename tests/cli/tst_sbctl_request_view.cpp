@@ -303,7 +303,11 @@ private Q_SLOTS:
                     .contains("approved without votes: “outage”"));
         piped(u"approver"_s, u"request review %1 --comment needed"_s.arg(id));
         QVERIFY(!piped(admin, u"request list --to-review"_s).contains("night/key"));
-        piped(admin, u"workflow update night --emergency-role none"_s);
+        piped(
+            admin,
+            u"workflow update night --emergency-role none --remind-after 0 --approver-role admin"_s);
+        QVERIFY(m_bench->run(admin, {u"policy"_s, u"lint"_s})
+                    .error.contains("can approve the requests of the policy “night”"));
         piped(admin, u"role delete oncall"_s);
     }
 

@@ -159,6 +159,8 @@ private Q_SLOTS:
         roles.voters.push_back(voter(4, {}, leadRole, {u"agent.list"_s}));
         row("who has the role may not approve", roles, {u"quorum_too_large:1"_s});
         roles.voters.push_back(voter(5, {}, leadRole));
+        row("somebody has both", roles, {});
+        roles.workflows[4].remindAfterSeconds = 3600;
         row("only one person has both", roles, {u"quorum_too_large:1"_s});
         roles.voters.push_back(voter(6, {}, leadRole));
         row("two people have both", roles, {});
