@@ -21,7 +21,7 @@ namespace {
 
 const QString askedKeyOption = u"--key"_s;
 const QString enteredFileOption = u"--value-file"_s;
-const QString enteredStdinOption = u"--value-stdin"_s;
+const QString enteredStdinOption = u"--stdin"_s;
 
 /// The list has no other reason for a 404.
 template <typename T> T wantedOrStop(const Session &session, client::Answer<T> answer)

@@ -47,13 +47,13 @@ CREATE FUNCTION sb_access_runs(first_id uuid) RETURNS boolean
 
 -- The first request of an access and its further looks.
 CREATE FUNCTION sb_looks(first_id uuid) RETURNS SETOF uuid
-    LANGUAGE sql STABLE
-    AS $$
-    SELECT first_id
-    UNION ALL
-    SELECT look.id FROM access_requests f JOIN access_requests look ON look.requester_id = f.requester_id AND look.created_at >= f.created_at
-    WHERE f.id = first_id AND look.access_request_id = first_id
-    $$;
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+        RETURN NEXT first_id;
+        RETURN QUERY
+        SELECT look.id FROM access_requests f JOIN access_requests look ON look.requester_id = f.requester_id AND look.created_at >= f.created_at
+        WHERE f.id = first_id AND look.access_request_id = first_id;
+    END $$;
 
 -- A further look needs no votes, so this is the guard on its approval. It waits for an end of the access that is under way, and an end
 -- waits for it. No keys mean all keys.

@@ -166,9 +166,9 @@ private Q_SLOTS:
             u"id");
         const QString twice = submit(
             u"patch file test/d --generate USER --length 8 --alphabet 0123456789 --ask TOKEN=admin@secret-broker.dev"_s);
-        QCOMPARE(m_bench->run(u"admin"_s, {u"value"_s, u"enter"_s, twice, u"--value-stdin"_s}, "v")
-                     .exitCode,
-                 0);
+        QCOMPARE(
+            m_bench->run(u"admin"_s, {u"value"_s, u"enter"_s, twice, u"--stdin"_s}, "v").exitCode,
+            0);
         Terminal terminal(programPath(u"sbctl"_s),
                           {u"request"_s, u"approve"_s, ids[2].first(8), u"--alike"_s},
                           m_bench->environmentOf(u"approver"_s), 120);
@@ -370,7 +370,7 @@ private Q_SLOTS:
         QCOMPARE(column(tried(u"admin"_s, u"value list -o json"_s), u"key_name"),
                  QStringList{u"K"_s});
         const SbctlRun entered = m_bench->run(
-            u"admin"_s, {u"value"_s, u"enter"_s, first.first(8), u"--value-stdin"_s}, "one\ntwo\n");
+            u"admin"_s, {u"value"_s, u"enter"_s, first.first(8), u"--stdin"_s}, "one\ntwo\n");
         QVERIFY2(entered.exitCode == 0 && entered.error.contains("asks for “K” of file pay"),
                  entered.error.constData());
         // It keeps the value that is there, and asks again for the other.
