@@ -370,15 +370,15 @@ Result<QString> AwsProvider::write(const Target &target, const StoredSecret &bef
     const QString version = awsVersionOf(before);
     const Draft draft{.id = draftId(target.jobId, version), .value = std::move(*value)};
     const auto answered = [&](const Result<void> &done) {
-        return done ? Result<QString>(draft.id) : failure(done);
+        return done.map([&] { return draft.id; });
     };
-    if (isMissing)
-        return maySend(target) ? answered(create(target.secretRef, draft, stop)) : claimEnded();
-    if (facts->current != version)
+    if (!isMissing && facts->current != version)
         return overtaken();
     // AWS makes the first version of a secret current at once.
-    if (version.isEmpty() && !maySend(target))
+    if ((isMissing || version.isEmpty()) && !maySend(target))
         return claimEnded();
+    if (isMissing)
+        return answered(create(target.secretRef, draft, stop));
     if (const auto staged = stage(target, draft, stop); !staged)
         return failure(staged);
     const bool isStopped = stop.stop_requested();

@@ -167,6 +167,27 @@ EventText rolloutText(const QJsonObject &data)
             .detail = data.value("reason"_L1).toString()};
 }
 
+QString whyExpired(const api::AccessRequest &request)
+{
+    if (request.lacksValues())
+        return tr("Expired. No value came from %1.")
+            .arg(api::missingSuppliers(request.askedValues));
+    if (!request.jobId)
+        return tr("Expired. Nobody decided in time.");
+    if (isOutcomeUnknown(request))
+        return tr("Expired. An agent has taken the values, but reported no result.");
+    return tr("Expired. It was approved, but no agent executed it in time.");
+}
+
+QString whatWasDone(const api::AccessRequest &request)
+{
+    const QString done = api::changeText(request, api::Tense::Perfect);
+    if (!done.isEmpty())
+        return tr("An agent has %1.").arg(done);
+    return request.isPatch() ? tr("An agent has written the values.")
+                             : tr("An agent has read the values.");
+}
+
 } // namespace
 
 EventText eventText(const api::TimelineEvent &event, const api::AccessRequest &request)
@@ -206,27 +227,16 @@ QString outcomeText(const api::AccessRequest &request)
         text = (request.correctedById ? tr("%1 has replaced it with a corrected request.")
                                       : tr("Withdrawn by %1."))
                    .arg(requesterText(request));
-    else if (request.status == api::RequestStatus::Expired && request.lacksValues())
-        text =
-            tr("Expired. No value came from %1.").arg(api::missingSuppliers(request.askedValues));
-    else if (request.status == api::RequestStatus::Expired && !request.jobId)
-        text = tr("Expired. Nobody decided in time.");
-    else if (request.status == api::RequestStatus::Expired && isOutcomeUnknown(request))
-        text = tr("Expired. An agent has taken the values, but reported no result.");
     else if (request.status == api::RequestStatus::Expired)
-        text = tr("Expired. It was approved, but no agent executed it in time.");
+        text = whyExpired(request);
     else if (request.emergency)
         text = tr("Approved in an emergency by %1.").arg(oneLine(request.emergency->userName));
     else
         text = names.isEmpty() ? tr("Approved.") : tr("Approved by %1.").arg(names);
     if (request.status == api::RequestStatus::Approved)
         text += u' ' + executionText(request);
-    const QString done = api::changeText(request, api::Tense::Perfect);
-    if (request.status == api::RequestStatus::Executed && !done.isEmpty())
-        text += u' ' + tr("An agent has %1.").arg(done);
-    else if (request.status == api::RequestStatus::Executed)
-        text += u' ' + (request.isPatch() ? tr("An agent has written the values.")
-                                          : tr("An agent has read the values."));
+    if (request.status == api::RequestStatus::Executed)
+        text += u' ' + whatWasDone(request);
     if (request.status == api::RequestStatus::Failed)
         text += u' ' + (isOutcomeUnknown(request) ? tr("The agent could not confirm the change: %1")
                                                   : tr("No agent could execute it: %1"))

@@ -83,6 +83,25 @@ std::optional<api::ValueAsk> askFrom(ObjectReader &outer, const JsonNode &node)
     return ask;
 }
 
+/// Reads an object that stands in place of a value. `rule` is the fault of an unknown one.
+SubmittedValue wishFrom(ObjectReader &reader, const QString &name, const JsonNode &node,
+                        const QString &rule)
+{
+    if (node.member(u"remove")) {
+        if (!isOnly(node, u"remove"_s))
+            reader.fault(node.pointer(), uR"(must be exactly {"remove": true})"_s);
+        return {.keyName = name, .isRemoved = true, .pointer = node.pointer()};
+    }
+    if (isOnly(node, u"keep"_s))
+        return {.keyName = name, .isKept = true, .pointer = node.pointer()};
+    if (const auto ask = askFrom(reader, node))
+        return {.keyName = name, .ask = ask, .pointer = node.pointer()};
+    const auto generate = generatedFrom(reader, node);
+    if (!generate)
+        reader.fault(node.pointer(), rule);
+    return {.keyName = name, .generate = generate, .pointer = node.pointer()};
+}
+
 /// Values never pass through QString.
 void readValues(ObjectReader &reader, Submission &submission)
 {
@@ -91,30 +110,8 @@ void readValues(ObjectReader &reader, Submission &submission)
         if (!object)
             return;
         for (const auto &[name, node] : object->members()) {
-            if (node.isObject() && node.member(u"remove")) {
-                if (!isOnly(node, u"remove"_s))
-                    reader.fault(node.pointer(), uR"(must be exactly {"remove": true})"_s);
-                submission.values.push_back(
-                    {.keyName = name, .isRemoved = true, .pointer = node.pointer()});
-                continue;
-            }
-            if (node.isObject() && isOnly(node, u"keep"_s)) {
-                submission.values.push_back(
-                    {.keyName = name, .isKept = true, .pointer = node.pointer()});
-                continue;
-            }
-            if (const auto ask = node.isObject() ? askFrom(reader, node) : std::nullopt) {
-                submission.values.push_back(
-                    {.keyName = name, .ask = ask, .pointer = node.pointer()});
-                continue;
-            }
             if (node.isObject()) {
-                const auto generate = generatedFrom(reader, node);
-                if (!generate)
-                    reader.fault(node.pointer(), rule);
-                else
-                    submission.values.push_back(
-                        {.keyName = name, .generate = generate, .pointer = node.pointer()});
+                submission.values.push_back(wishFrom(reader, name, node, rule));
                 continue;
             }
             std::optional<core::SecretBytes> value = node.isString() ? valueOf(node) : std::nullopt;

@@ -41,6 +41,7 @@ template <api::HasFields Object> QJsonObject answerWithSecretSchema()
 
 } // namespace
 
+// NOLINTNEXTLINE(readability-function-size): a table with one line for each object
 QJsonObject objectSchemas()
 {
     return {

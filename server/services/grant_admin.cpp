@@ -28,6 +28,11 @@ bool seesAll(const domain::Identity &viewer)
            viewer.holdsGlobally(model::permissions::auditRead);
 }
 
+QString endText(const api::UserRole &grant)
+{
+    return grant.endsAt ? QString::fromLatin1(core::toTextTn(*grant.endsAt)) : u"never"_s;
+}
+
 } // namespace
 
 Result<std::optional<QUuid>> GrantAdmin::putEnding(Transaction &tx, api::UserRole grant,
@@ -127,9 +132,7 @@ Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
                            u"/ends_at"_s);
         AuditEvent event = grantEvent(*stored, role->name);
         if (before && before->endsAt != stored->endsAt)
-            event.metadata.insert(
-                u"former_end"_s,
-                before->endsAt ? QString::fromLatin1(core::toTextTn(*before->endsAt)) : u"never"_s);
+            event.metadata.insert(u"former_end"_s, endText(*before));
         return MaybeAudited<api::UserRole>{.value = *stored, .events = {event}};
     };
     auto made = m_unitOfWork.write(call, added);

@@ -23,6 +23,44 @@ api::AskedValues askedValuesFrom(const Row &row)
     return values;
 }
 
+domain::Notification notificationFrom(const Row &row)
+{
+    return {.id = row.uuid("id"_L1),
+            .event = domain::notificationEventFromWord(row.text("event"_L1)).value(),
+            .channel = row.text("channel"_L1),
+            .receiver = row.text("receiver"_L1),
+            .attempts = static_cast<int>(row.integer("attempts"_L1)),
+            .at = row.time("at"_L1),
+            .age = std::chrono::seconds(row.integer("age"_L1)),
+            .requestId = row.uuid("request_id"_L1),
+            .type = api::fromWord<domain::RequestType>(row.text("type"_L1)).value(),
+            .requesterName = row.text("requester_name"_L1),
+            .requesterEmail = row.text("requester_email"_L1),
+            .providerType = row.text("target_provider_type"_L1),
+            .secretRef = row.text("effective_ref"_L1),
+            .keys = row.textList("target_keys"_L1),
+            .removedKeys = row.textList("removed_keys"_L1),
+            .undoesId = row.optionalUuid("undoes_id"_L1),
+            .clusterName = row.text("cluster_name"_L1),
+            .environment = row.text("environment"_L1),
+            .environmentType = api::fromWord<api::EnvironmentType>(row.text("environment_type"_L1)),
+            .workflowName = row.text("workflow_name"_L1),
+            .quorum = quorumFrom(row, row.text("status"_L1) == "pending"_L1),
+            .note = row.text("note"_L1),
+            .valuesExpireAt = row.optionalTime("values_expire_at"_L1),
+            .notBefore = row.optionalTime("not_before"_L1),
+            .correctsId = row.optionalUuid("corrects_id"_L1),
+            .accessSeconds = row.isNull("access_seconds"_L1)
+                                 ? std::nullopt
+                                 : std::optional<std::int64_t>(row.integer("access_seconds"_L1)),
+            .accessRequestId = row.optionalUuid("access_request_id"_L1),
+            .askedValues = askedValuesFrom(row),
+            .actor = core::personText(row.text("actor_name"_L1), row.text("actor_email"_L1)),
+            .actorId = row.optionalUuid("actor_id"_L1),
+            .emergencyBy =
+                core::personText(row.text("emergency_name"_L1), row.text("emergency_email"_L1))};
+}
+
 } // namespace
 
 void NotificationOutboxRepository::add(Transaction &tx, const QUuid &requestId,
@@ -100,42 +138,7 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
          tx.query(claim, {jsonText(domain::notificationEventWords()), jsonText(room.busyChannels),
                           u'{' + room.lackingKinds.join(u',') + u'}', room.each, runningText,
                           room.overall, claimId, lease.mail.count(), lease.call.count()}))
-        notifications.push_back(
-            {.id = row.uuid("id"_L1),
-             .event = domain::notificationEventFromWord(row.text("event"_L1)).value(),
-             .channel = row.text("channel"_L1),
-             .receiver = row.text("receiver"_L1),
-             .attempts = static_cast<int>(row.integer("attempts"_L1)),
-             .at = row.time("at"_L1),
-             .age = std::chrono::seconds(row.integer("age"_L1)),
-             .requestId = row.uuid("request_id"_L1),
-             .type = api::fromWord<domain::RequestType>(row.text("type"_L1)).value(),
-             .requesterName = row.text("requester_name"_L1),
-             .requesterEmail = row.text("requester_email"_L1),
-             .providerType = row.text("target_provider_type"_L1),
-             .secretRef = row.text("effective_ref"_L1),
-             .keys = row.textList("target_keys"_L1),
-             .removedKeys = row.textList("removed_keys"_L1),
-             .undoesId = row.optionalUuid("undoes_id"_L1),
-             .clusterName = row.text("cluster_name"_L1),
-             .environment = row.text("environment"_L1),
-             .environmentType =
-                 api::fromWord<api::EnvironmentType>(row.text("environment_type"_L1)),
-             .workflowName = row.text("workflow_name"_L1),
-             .quorum = quorumFrom(row, row.text("status"_L1) == "pending"_L1),
-             .note = row.text("note"_L1),
-             .valuesExpireAt = row.optionalTime("values_expire_at"_L1),
-             .notBefore = row.optionalTime("not_before"_L1),
-             .correctsId = row.optionalUuid("corrects_id"_L1),
-             .accessSeconds = row.isNull("access_seconds"_L1)
-                                  ? std::nullopt
-                                  : std::optional<std::int64_t>(row.integer("access_seconds"_L1)),
-             .accessRequestId = row.optionalUuid("access_request_id"_L1),
-             .askedValues = askedValuesFrom(row),
-             .actor = core::personText(row.text("actor_name"_L1), row.text("actor_email"_L1)),
-             .actorId = row.optionalUuid("actor_id"_L1),
-             .emergencyBy =
-                 core::personText(row.text("emergency_name"_L1), row.text("emergency_email"_L1))});
+        notifications.push_back(notificationFrom(row));
     return notifications;
 }
 
