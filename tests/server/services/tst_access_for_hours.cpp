@@ -6,6 +6,8 @@
 #include "tests/support/job_bench.h"
 
 #include <atomic>
+#include <latch>
+#include <mutex>
 
 #include <QTest>
 
@@ -279,7 +281,17 @@ private Q_SLOTS:
         std::atomic<int> ends = 0;
         std::atomic<int> looks = 0;
         std::atomic<int> surprises = 0;
+        std::mutex connecting;
+        std::latch connected(test::racers);
         test::race(*m_bench, [&](int racer, int round) {
+            // On a busy machine, connections time out while other racers work already.
+            if (round == 0) {
+                {
+                    const std::scoped_lock turn(connecting);
+                    (void)m_bench->stored(firsts.front());
+                }
+                connected.arrive_and_wait();
+            }
             const QUuid &id = firsts[static_cast<std::size_t>(round)];
             const bool isEnder = racer % 16 == 15;
             const QString code = codeOf(isEnder ? m_access->end(racer < 32 ? dora : abe, id)
