@@ -37,7 +37,7 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
         effect->show(Tone::Info, tr("The review ends for all approvers. Nothing is undone."));
     else
         effect->show(
-            Tone::Warning,
+            request.isProduction() ? Tone::Production : Tone::Warning,
             tr("%1 All approvers are told, and one of them must review what you have done.")
                 .arg((request.isProduction() ? tr("Production. ") : QString()) +
                      executionText(request)));

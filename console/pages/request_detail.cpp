@@ -92,7 +92,7 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
                             u"cancel"_s, u"withdraw"_s, {}, this)),
       m_again(makeAction(tr("Re&quest again…"), tr("Opens a new request for the same secret"),
                          u"submit"_s, u"again"_s, {}, this)),
-      m_emergency(makeAction(tr("Emer&gency…"), {}, u"warning"_s, u"emergency"_s, {}, this)),
+      m_emergency(makeAction(tr("Emerge&ncy…"), {}, u"warning"_s, u"emergency"_s, {}, this)),
       m_reveal(makeAction(tr("&Reveal values…"),
                           tr("Lists the values. You can see each one once (Enter in the list)"),
                           u"reveal"_s, u"reveal"_s, u"primary"_s, this)),
@@ -465,7 +465,7 @@ void RequestDetail::renderEmergency()
                             (m_request.isPending() && m_request.mayUseEmergency.value_or(false)));
     m_emergency->setEnabled(m_session.isSignedIn() && !m_session.offlineSince() &&
                             !m_settling.isActive());
-    m_emergency->setText(mayReview ? tr("Re&view…") : tr("Emer&gency…"));
+    m_emergency->setText(mayReview ? tr("Rev&iew…") : tr("Emerge&ncy…"));
     m_emergency->setToolTip(
         mayReview ? tr("Closes the review of this emergency with your comment")
                   : tr("Approves the request without votes. An approver must review it later"));

@@ -4,6 +4,7 @@
 #include "console/models/columns.h"
 #include "console/records/known_values.h"
 #include "console/records/records.h"
+#include "shared/api/grant_end.h"
 
 #include <functional>
 #include <utility>
@@ -37,11 +38,14 @@ QStringList rolesOf(const User &user, const NameDirectory &names)
     if (!grants || names.entries(Kind::Roles).empty())
         return {};
     QStringList roles;
-    for (const api::UserRole &grant : *grants)
+    for (const api::UserRole &grant : *grants) {
         roles.append(grant.scope.empty()
                          ? names.nameOf(grant.roleId)
                          : u"%1 (%2)"_s.arg(names.nameOf(grant.roleId),
                                             scopeText(grant.scope, std::cref(names))));
+        if (grant.endsAt)
+            roles.last() += u' ' + tr("until %1").arg(api::grantEndText(*grant.endsAt));
+    }
     roles.sort();
     return roles.isEmpty() ? QStringList{tr("none")} : roles;
 }
