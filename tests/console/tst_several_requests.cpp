@@ -272,7 +272,8 @@ private Q_SLOTS:
         dialog.reset();
 
         dialog = form();
-        test::typeInto(dialog.get(), u"value"_s, u"hidden"_s);
+        // The empty row that the draft has replaced is not deleted yet.
+        dialog->findChildren<QLineEdit *>(u"value"_s).last()->setText(u"hidden"_s);
         // As a server of version 0.2.0 answers.
         bench.proxy.spoil("POST /api/v1/requests",
                           {.status = 400, .body = R"({"error":"invalid_field","message":"unknown",
