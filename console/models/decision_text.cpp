@@ -116,9 +116,10 @@ QString decisionNotice(const AccessRequest &request)
 
 QString submissionNotice(const AccessRequest &request)
 {
+    const QString done = request.correctsId ? tr("Request corrected") : tr("Request created");
     return request.isPending()
-               ? tr("Request created. %1").arg(missingText(request))
-               : tr("Request created and approved automatically. %1").arg(executionText(request));
+               ? u"%1. %2"_s.arg(done, missingText(request))
+               : tr("%1 and approved automatically. %2").arg(done, executionText(request));
 }
 
 ProgressText progressText(const AccessRequest &request, bool isOwn)

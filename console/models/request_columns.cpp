@@ -152,7 +152,8 @@ std::vector<Column<AccessRequest>> whatColumns(const NameOf &projectName)
                      return tr("read for %1").arg(api::accessLengthText(*row.accessSeconds));
                  return row.isPatch() ? tr("write") : tr("read");
              },
-         .width = 76,
+         // One text that is longer than this would get the column cut for all rows.
+         .width = 140,
          .exact = [](const AccessRequest &row) { return row.type.text(); },
          .icon = [](const AccessRequest &row) { return row.isPatch() ? u"patch"_s : u"read"_s; }},
         keysColumn(),

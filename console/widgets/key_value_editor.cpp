@@ -435,7 +435,8 @@ void KeyValueEditor::showState(Row &row)
         row.typed->setPlaceholderText(u"%1, %2"_s.arg(
             counted(static_cast<int>(row.held->size()), tr("byte"), tr("bytes")), row.origin));
     else
-        row.typed->setPlaceholderText(row.usesKept() ? tr("Stays as it was") : tr("New value"));
+        row.typed->setPlaceholderText(row.usesKept() ? tr("As in the first request")
+                                                     : tr("New value"));
     row.typed->setToolTip(
         row.held ? tr("Type to replace the value. It returns if you delete your text.")
                  : tr("New value of the key. Wiped from this computer when it is sent."));

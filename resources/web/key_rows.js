@@ -28,7 +28,7 @@ function keyRow(first, remove) {
   // The field turns \r into \n. An untouched value keeps it.
   let text = first.value ?? '';
   const isKept = () => Boolean(first.isKept) && !first.ask && key.value === first.key;
-  const followKey = () => value.placeholder = isKept() ? 'Stays as it was' : '';
+  const followKey = () => value.placeholder = isKept() ? 'As in the first request' : '';
   followKey();
   key.addEventListener('input', followKey);
   const hint = h('span', {class: first.fault && 'fault'}, first.fault ?? hintFor(text));

@@ -387,6 +387,15 @@ private Q_SLOTS:
         const QDateTime time(QDate::currentDate().addDays(1), {22, 0});
         QCOMPARE(page->detail().request().notBefore.value().seconds(), time.toSecsSinceEpoch());
         QVERIFY(ConsoleBench::child<QLabel>(page, u"later"_s)->text().contains(u" 22:00 "_s));
+        QCOMPARE(page->notice(), u"Request corrected. 1 approval is needed."_s);
+        // Otherwise a crowded list cuts the action of every request.
+        const console::TableView &view = page->panel().view();
+        const console::TableModel &table = view.table()->table();
+        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 2; }));
+        int action = 0;
+        while (table.columnId(action) != "type"_L1)
+            ++action;
+        QVERIFY(view.widthOfTexts(action) <= table.columnWidth(action));
         bench.broker.approve(core::toText(page->detail().shownId()));
         QVERIFY(
             ConsoleBench::waitFor([&] { return page->detail().outcome().contains(u" 22:00 "_s); }));
