@@ -43,6 +43,9 @@ QString writingText(const AccessRequest &request)
 
 QString missingText(const AccessRequest &request)
 {
+    if (request.lacksValues())
+        return tr("It waits for a value from %1.")
+            .arg(oneLine(api::missingSuppliers(request.askedValues)));
     const int missing = requiredOf(request) - request.approveCount;
     const QString number = QString::number(missing);
     const QString from = api::fromOpenGroups(request.quorum);

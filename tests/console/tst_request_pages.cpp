@@ -462,6 +462,7 @@ private Q_SLOTS:
         // The value that was typed before is not sent.
         QCOMPARE(bench.broker.count("secret_wraps"), 0);
         press(u"valueLink"_s);
+        QVERIFY2(page->notice().contains(u"waits for a value"_s), qPrintable(page->notice()));
         auto *link = bench.dialog<ValueLinkDialog>();
         clickOn(link, u"send"_s);
         QVERIFY(ConsoleBench::waitFor([&] {
