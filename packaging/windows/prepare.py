@@ -1,0 +1,198 @@
+#!/usr/bin/env python3
+"""prepare.py DIR: builds the libraries of the console and of sbctl for Windows, and installs them in DIR/prefix.
+
+The sources come from Debian's source packages. Each library gets a record in DIR/prefix/records, with its licence.
+It is built again only if its source package, its recipe or a library under it has changed.
+"""
+
+import hashlib
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+from dataclasses import dataclass
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+HOST = "x86_64-w64-mingw32"
+COMPILER = f"{HOST}-gcc-posix"
+
+Commands = tuple[tuple[str, ...], ...]
+
+
+@dataclass(frozen=True)
+class Archive:
+    version: str
+    url: str
+    sha256: str
+
+
+@dataclass(frozen=True)
+class Library:
+    source: str
+    licence: str
+    # They run in an empty directory beside "../source". {prefix}, {here} and {jobs} are filled in.
+    commands: Commands
+    needs: tuple[str, ...] = ()
+    # With a file outside of "debian", only the archive of the library's makers is fetched.
+    licence_file: str = "debian/copyright"
+    # Instead of the version of this release.
+    archive: Archive | None = None
+
+    @property
+    def is_patched(self) -> bool:
+        return self.licence_file.startswith("debian/")
+
+
+def with_cmake(*options: str) -> Commands:
+    return (("cmake", "../source", "-G", "Ninja", "--toolchain", "{here}/toolchain.cmake", "-DSB_WINDOWS={prefix}",
+             "-DCMAKE_INSTALL_PREFIX={prefix}", "-DCMAKE_BUILD_TYPE=Release", *options),
+            ("cmake", "--build", ".", "--parallel", "{jobs}"), ("cmake", "--install", "."))
+
+
+def without(features: str) -> list[str]:
+    return [f"-DFEATURE_{feature}=OFF" for feature in features.split()]
+
+
+# Qt takes most of the time of the first build, and much more of it with its own choice, -O3.
+QT = ("-DQT_BUILD_EXAMPLES=OFF", "-DQT_BUILD_TESTS=OFF", "-DQT_USE_DEFAULT_CMAKE_OPTIMIZATION_FLAGS=ON", "-DCMAKE_CXX_FLAGS_RELEASE=-O1 -DNDEBUG")
+# TLS is that of Windows, which knows the certificates of the system. Debian's package lacks the header for tablets. The
+# fonts need the feature direct2d; direct2d1_1 is only a second plugin for the screen.
+QT_BASE = ("-DINPUT_opengl=no", "-DINPUT_openssl=no", "-DFEATURE_schannel=ON",
+           *without("sql dbus opengl vulkan printsupport testlib concurrent xml tabletevent tuiotouch direct2d1_1 gif jpeg freetype pdf "
+                    "textodfwriter textmarkdownreader textmarkdownwriter mdiarea wizard fontdialog colordialog lcdnumber undoview "
+                    "columnview datawidgetmapper splashscreen dnslookup system_zlib system_pcre2 system_png system_harfbuzz"))
+# Only the algorithms of shared/crypto. It must read no settings and load no modules: on Windows, any user can create their directories.
+OPENSSL = tuple(f"no-{part}" for part in "shared tests autoload-config dso engine module legacy deprecated sock ui-console aria bf blake2 "
+                "camellia cast cmp cms comp ct des dh dsa ec2m idea md4 mdc2 ocsp rc2 rc4 rmd160 seed sm2 sm3 sm4 srp ts whirlpool".split())
+SHARED = "-DBUILD_SHARED_LIBS=ON"
+LIBRARIES = (
+    Library("qt6-base", "LGPL-3.0-only", with_cmake(*QT, *QT_BASE)),
+    Library("qtkeychain", "BSD-3-Clause",
+            # It passes an option that only Microsoft's compiler knows.
+            (("sed", "--in-place", "s| /utf-8||", "../source/qtkeychain/CMakeLists.txt"),
+             *with_cmake(SHARED, "-DBUILD_WITH_QT6=ON", "-DBUILD_TRANSLATIONS=OFF", "-DBUILD_TESTING=OFF")),
+            needs=("qt6-base",), licence_file="COPYING",
+            archive=Archive("0.15.0", "http://deb.debian.org/debian/pool/main/q/qtkeychain/qtkeychain_0.15.0.orig.tar.gz",
+                            "f4254dc8f0933b06d90672d683eab08ef770acd8336e44dfa030ce041dc2ca22")),
+    Library("qrencode", "LGPL-2.1-or-later", with_cmake(SHARED, "-DWITH_TOOLS=OFF", "-DWITHOUT_PNG=ON"), licence_file="COPYING"),
+    Library("yaml-cpp", "MIT", with_cmake("-DYAML_CPP_BUILD_TESTS=OFF", "-DYAML_CPP_BUILD_TOOLS=OFF", "-DYAML_CPP_BUILD_CONTRIB=OFF")),
+    Library("libsodium", "ISC", (("sh", "-c", "cd ../source && autoreconf --install"),
+                                 ("../source/configure", f"--host={HOST}", f"CC={COMPILER}", "--prefix={prefix}", "--disable-shared"),
+                                 ("make", "--jobs={jobs}", "install")), licence_file="LICENSE"),
+    Library("openssl", "Apache-2.0", (("../source/Configure", "mingw64", f"--cross-compile-prefix={HOST}-", "CC=gcc-posix", "-O1",
+                                       "--prefix=/openssl", "--libdir=lib", *OPENSSL),
+                                      ("make", "build_generated"), ("make", "--jobs={jobs}", "libcrypto.a"),
+                                      ("cp", "libcrypto.a", "{prefix}/lib"),
+                                      ("cp", "--recursive", "../source/include/openssl", "include/openssl", "{prefix}/include")),
+            licence_file="LICENSE.txt"),
+)
+# These have only headers. Those of this machine are used, so JSON is read exactly as in the Debian packages.
+HEADERS = (("libexpected-dev", "tl", "tl-expected", "CC0-1.0"), ("rapidjson-dev", "rapidjson", "RapidJSON", "MIT"),
+           ("libvalijson-dev", "valijson", "valijson", "BSD-2-Clause"))
+# Their DLLs or their code are in the installer.
+RUNTIMES = (("gcc-mingw-w64-base", "GPL-3.0-or-later WITH GCC-exception-3.1"), ("mingw-w64-common", "ZPL-2.1 AND MIT"), ("nsis-common", "Zlib"))
+
+
+def run(*command: str | Path, cwd: Path | None = None) -> None:
+    subprocess.run(command, check=True, cwd=cwd)
+
+
+def output_of(*command: str | Path) -> str:
+    return subprocess.run(command, check=True, capture_output=True, text=True).stdout
+
+
+class SourcePackages:
+    """Debian's source packages, from the mirrors of this machine. The lists are kept apart from those of the system, so root is not needed."""
+
+    def __init__(self, place: Path):
+        (place / "lists/partial").mkdir(parents=True, exist_ok=True)
+        mirrors = output_of("apt-get", "indextargets", "--format", "$(REPO_URI) $(RELEASE)",
+                            "Created-By: Packages", "Origin: Debian", "Component: main")
+        if not mirrors:
+            sys.exit("apt knows no mirror of Debian. Run apt-get update as root, on Debian.")
+        key = "[signed-by=/usr/share/keyrings/debian-archive-keyring.gpg]"
+        (place / "sources.list").write_text("".join(f"deb-src {key} {line} main\n" for line in sorted(set(mirrors.splitlines()))), encoding="utf-8")
+        settings = {"Etc::SourceList": place / "sources.list", "Etc::SourceParts": "-", "State::Lists": place / "lists", "Cache": place}
+        self.options = [f"-oDir::{name}={value}" for name, value in settings.items()]
+        run("apt-get", *self.options, "update", "--error-on=any")
+
+    def version(self, library: Library) -> str:
+        """The version that unpack() would fetch."""
+        if library.archive:
+            return library.archive.version
+        files = output_of("apt-get", *self.options, "source", "--only-source", "--print-uris", library.source)
+        return re.findall(r" \S+_(\S+)\.dsc " if library.is_patched else r" \S+_(\S+)\.orig\.tar\.\w+ ", files)[0]
+
+    def unpack(self, library: Library, work: Path) -> None:
+        fetch = ("apt-get", *self.options, "source", "--only-source", "--download-only", library.source)
+        if library.is_patched:
+            run(*fetch, cwd=work)
+            run("dpkg-source", "--extract", "--no-copy", next(work.glob("*.dsc")), "source", cwd=work)
+            return
+        if library.archive:
+            run("/usr/lib/apt/apt-helper", "download-file", library.archive.url, work / "pinned.orig.tar.gz", f"SHA256:{library.archive.sha256}")
+        else:
+            run(*fetch, "--tar-only", cwd=work)
+        (work / "source").mkdir()
+        archive = next(path for path in work.glob("*.orig.tar.*") if path.suffix != ".asc")
+        run("tar", "--extract", "--strip-components=1", "--no-same-owner", "--directory", work / "source", "--file", archive)
+
+
+def record_of(prefix: Path, name: str) -> dict | None:
+    path = prefix / "records" / f"{name}.json"
+    return json.loads(path.read_text(encoding="utf-8")) if path.exists() else None
+
+
+def provide(library: Library, sources: SourcePackages, place: Path) -> None:
+    prefix = place / "prefix"
+    record = {"name": library.source, "version": sources.version(library), "licence": library.licence,
+              "recipe": [" ".join(command) for command in library.commands], "needs": [record_of(prefix, name) for name in library.needs],
+              "toolchain": hashlib.sha256(b"".join((HERE / name).read_bytes() for name in ("toolchain.cmake", "wiping_heap.c"))).hexdigest()}
+    if record_of(prefix, library.source) == record:
+        return
+    # A build that was interrupted goes on where it stopped.
+    work = place / "work" / library.source
+    begun = work / "begun.json"
+    if not begun.exists() or json.loads(begun.read_text(encoding="utf-8")) != record:
+        if work.exists():
+            shutil.rmtree(work)
+        (work / "build").mkdir(parents=True)
+        sources.unpack(library, work)
+        begun.write_text(json.dumps(record), encoding="utf-8")
+    (prefix / "records" / f"{library.source}.json").unlink(missing_ok=True)
+    jobs = os.environ.get("CMAKE_BUILD_PARALLEL_LEVEL", os.cpu_count())
+    for command in library.commands:
+        run(*(word.format(prefix=prefix, here=HERE, jobs=jobs) for word in command), cwd=work / "build")
+    write_record(prefix, record, work / "source" / library.licence_file)
+
+
+def write_record(prefix: Path, record: dict, licence: Path) -> None:
+    (prefix / "records").mkdir(exist_ok=True)
+    shutil.copy(licence, prefix / "records" / f"{record['name']}.txt")
+    (prefix / "records" / f"{record['name']}.json").write_text(json.dumps(record), encoding="utf-8")
+
+
+def record_package(prefix: Path, package: str, licence: str) -> None:
+    version = output_of("dpkg-query", "--show", "--showformat=${Version}", package)
+    write_record(prefix, {"name": package, "version": version, "licence": licence}, Path(f"/usr/share/doc/{package}/copyright"))
+
+
+def main(place: Path) -> None:
+    sources = SourcePackages(place / "apt")
+    (place / "prefix/lib").mkdir(parents=True, exist_ok=True)
+    run(COMPILER, "-O2", "-Wall", "-Werror", "-c", HERE / "wiping_heap.c", "-o", place / "prefix/lib/wiping_heap.o")
+    for package, headers, settings, licence in HEADERS:
+        for part in (f"include/{headers}", f"share/cmake/{settings}"):
+            shutil.copytree(f"/usr/{part}", place / "prefix" / part, dirs_exist_ok=True)
+        record_package(place / "prefix", package, licence)
+    for package, licence in RUNTIMES:
+        record_package(place / "prefix", package, licence)
+    for library in LIBRARIES:
+        provide(library, sources, place)
+
+
+if __name__ == "__main__":
+    main(Path(sys.argv[1]).resolve())
