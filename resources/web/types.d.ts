@@ -92,7 +92,10 @@ interface WantedValue {
   /** These are absent for a link. */
   request_id?: string;
   provider_type?: string;
+  cluster_name?: string;
+  kv_mount?: string;
   effective_ref?: string;
+  project_name?: string;
   environment?: string;
 }
 

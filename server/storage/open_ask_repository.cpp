@@ -19,7 +19,8 @@ const QString takesValues = uR"(
 const QString selectWanted = uR"(
     SELECT a.request_id, a.key_name, coalesce(nullif(u.display_name, ''), u.email) AS requester_name, u.email AS requester_email,
            (SELECT asked ->> 'note' FROM jsonb_array_elements(r.asked_values) AS asked WHERE asked ->> 'key_name' = a.key_name) AS note,
-           r.target_provider_type AS provider_type, r.effective_ref, r.environment,
+           r.target_provider_type AS provider_type, r.cluster_name, r.kv_mount, r.effective_ref, r.environment,
+           (SELECT p.name FROM projects p WHERE p.id = r.project_id) AS project_name,
            least(r.expires_at, a.link_expires_at) AS expires_at
     FROM open_asks a, access_requests r JOIN users u ON u.id = r.requester_id
     WHERE )"_s + takesValues;

@@ -40,9 +40,16 @@ QString missingSuppliers(const AskedValues &values)
 
 QString destinationOf(const WantedValue &wanted)
 {
-    const QString secret = wanted.providerType + u' ' + wanted.effectiveRef;
-    return wanted.environment.isEmpty() ? secret
-                                        : secret + u" in "_s + core::quoted(wanted.environment);
+    QString text = wanted.providerType + u' ' + wanted.effectiveRef;
+    // The requester chooses all of these, and the same path elsewhere is another secret.
+    for (const auto &[title, name] :
+         {std::pair(u"cluster"_s, wanted.clusterName), std::pair(u"KV mount"_s, wanted.kvMount),
+          std::pair(u"project"_s, wanted.projectName),
+          std::pair(u"environment"_s, wanted.environment)}) {
+        if (!name.isEmpty())
+            text += u", %1 %2"_s.arg(title, core::quoted(name));
+    }
+    return text;
 }
 
 } // namespace sb::api

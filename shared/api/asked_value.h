@@ -62,7 +62,10 @@ struct WantedValue
     /// These are empty for somebody with a link. A colleague must know where the value goes.
     QUuid requestId = {};
     QString providerType = {};
+    QString clusterName = {};
+    QString kvMount = {};
     QString effectiveRef = {};
+    QString projectName = {};
     QString environment = {};
 
     bool operator==(const WantedValue &) const = default;
@@ -76,7 +79,10 @@ struct WantedValue
                          field("requester_name", &W::requesterName).readable(),
                          field("requester_email", &W::requesterEmail).readable(),
                          field("provider_type", &W::providerType).readableIfSet(),
+                         field("cluster_name", &W::clusterName).readableIfSet(),
+                         field("kv_mount", &W::kvMount).readableIfSet(),
                          field("effective_ref", &W::effectiveRef).readableIfSet(),
+                         field("project_name", &W::projectName).readableIfSet(),
                          field("environment", &W::environment).readableIfSet(),
                          field("expires_at", &W::expiresAt).readable()};
     }
@@ -111,7 +117,7 @@ struct ValueLink
 /// Returns who has yet to enter a value: `ana@example.org and somebody with a link`, or nothing.
 [[nodiscard]] QString missingSuppliers(const AskedValues &values);
 
-/// Returns where the value goes, such as `vault shop/db in “prod”`.
+/// Returns where the value goes, such as `vault shop/db, KV mount “kv”, environment “prod”`.
 [[nodiscard]] QString destinationOf(const WantedValue &wanted);
 
 } // namespace sb::api

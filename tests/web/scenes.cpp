@@ -199,7 +199,7 @@ void askOthers(Visitor &person, WebBench &bench, const Visit &visit)
     QTRY_COMPARE(bench.linkInMailTo("carla"), bench.publicUrl + u'/');
     person.startAfresh();
     visit(u"carla"_s, u"/"_s);
-    person.see(u"asks you for “PIN” of file shop/prod/pay"_s);
+    person.see(u"asks you for “PIN” of file shop/prod/pay, cluster “eu-1”, project “shop”"_s);
     person.look(u"wanted-values"_s);
     person.press(u"Enter value…"_s);
     person.type(u"Value"_s, u"4711"_s);

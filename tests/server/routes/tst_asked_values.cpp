@@ -122,6 +122,17 @@ private Q_SLOTS:
         QVERIFY(request[u"may_decide"].toBool());
     }
 
+    void aColleagueSeesTheWholePlace()
+    {
+        QCOMPARE(submit(R"("K":)" + of("carla"), R"(,"cluster_name":"sandbox")").status, 201);
+        QCOMPARE(wantedOf(u"carla"_s).at(0)[u"cluster_name"], u"sandbox"_s);
+        QCOMPARE(api::destinationOf({.providerType = u"vault"_s,
+                                     .kvMount = u"kv"_s,
+                                     .effectiveRef = u"pay"_s,
+                                     .projectName = u"toys"_s}),
+                 u"vault pay, KV mount “kv”, project “toys”"_s);
+    }
+
     void approversAreAskedAfterTheLastValue()
     {
         QCOMPARE(submit(R"("K":)" + of("carla") + R"(,"L":)" + of("admin")).status, 201);
