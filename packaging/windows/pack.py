@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""pack.py BUILD PREFIX VERSION INSTALLER: packs the programs of the directory BUILD, with their libraries from PREFIX (see prepare.py)."""
+"""pack.py BUILD PREFIX VERSION INSTALLER: packs the programs of the directory BUILD, with their libraries from PREFIX (see libraries.py)."""
 
 import json
 import re
@@ -7,7 +7,7 @@ import shutil
 import sys
 from pathlib import Path, PureWindowsPath
 
-from prepare import COMPILER, HERE, HOST, output_of, run
+from libraries import COMPILER, HERE, HOST, output_of, run
 
 SOURCE = HERE.parent.parent
 PROGRAMS = ("sb-console.exe", "sbctl.exe")

@@ -1,4 +1,4 @@
-# Builds for 64-bit Windows with Debian's MinGW-w64, and with the libraries that prepare.py has put into the directory SB_WINDOWS.
+# Builds for 64-bit Windows with Debian's MinGW-w64, and with the libraries that libraries.py has put into the directory SB_WINDOWS.
 list(APPEND CMAKE_TRY_COMPILE_PLATFORM_VARIABLES SB_WINDOWS)
 set(CMAKE_SYSTEM_NAME Windows)
 set(CMAKE_SYSTEM_PROCESSOR x86_64)

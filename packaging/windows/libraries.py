@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""prepare.py DIR: builds the libraries of the console and of sbctl for Windows, and installs them in DIR/prefix.
+"""libraries.py DIR: builds the libraries of the console and of sbctl for Windows, and installs them in DIR/prefix.
 
 The sources come from Debian's source packages. Each library gets a record in DIR/prefix/records, with its licence.
 It is built again only if its source package, its recipe or a library under it has changed.
