@@ -122,6 +122,31 @@ private Q_SLOTS:
         QVERIFY(request[u"may_decide"].toBool());
     }
 
+    void aLinkIsShownOnceAndOnlyToTheRequester()
+    {
+        QCOMPARE(submit(R"("K":)" + byLink).status, 201);
+        const auto create = [&](const QString &who) {
+            return m_bench->post(path(u"/links"_s), who, R"({"key_name":"K"})",
+                                 {{"Idempotency-Key"_ba, "once"_ba}});
+        };
+        m_bench->addUser(u"bystander"_s, {u"developer"_s});
+        QCOMPARE(create(u"bystander"_s).status, 404);
+        QCOMPARE(create(u"developer"_s).status, 201);
+        const Reply again = create(u"developer"_s);
+        QCOMPARE(again.error(), u"already_done"_s);
+        QVERIFY(!again.body.contains("/enter#"));
+    }
+
+    void aTokenForOtherThingsEntersNothing()
+    {
+        QCOMPARE(submit(R"("K":)" + of("admin")).status, 201);
+        const QByteArray token = m_bench->makeToken(u"admin"_s, R"(["agent.list"])");
+        const Reply refused = m_bench->post(path(u"/values"_s), {},
+                                            R"({"key_name":"K","value":"v"})", test::bearer(token));
+        QCOMPARE(refused.error(), u"missing_permission"_s);
+        QCOMPARE(m_bench->count("open_asks"), 1);
+    }
+
     void aColleagueSeesTheWholePlace()
     {
         QCOMPARE(submit(R"("K":)" + of("carla"), R"(,"cluster_name":"sandbox")").status, 201);

@@ -101,6 +101,58 @@ private Q_SLOTS:
         QCOMPARE(ended.object()[u"access_is_running"], false);
         QCOMPARE(runningFor(u"approver"_s), 0);
     }
+
+    /// Comes last, because it spoils the rules of the server.
+    void aFurtherLookIsRefusedLikeAnyRead()
+    {
+        m_bench->sql(
+            "DELETE FROM access_requests;"
+            "UPDATE workflow_definitions SET max_access_seconds = 3600, fresh_login_seconds = 900");
+        const QString id = ask(3600).object()[u"id"].toString();
+        m_bench->approve(id);
+        m_bench->sql("INSERT INTO request_accesses VALUES ('" + id.toUtf8() +
+                     "', now(), now() + interval '1 hour')");
+        // Each fault is found before those above it.
+        const auto refusalAfter = [&](const char *fault) {
+            m_bench->sql(fault);
+            return act(id, u"reveal-again"_s, u"developer"_s).error();
+        };
+        // As if the access ended while the server stores the look.
+        QCOMPARE(refusalAfter(
+                     "CREATE FUNCTION stop() RETURNS trigger LANGUAGE plpgsql AS "
+                     "'BEGIN UPDATE request_accesses SET is_stopped = true; RETURN NULL; END';"
+                     "CREATE TRIGGER stop AFTER INSERT ON access_requests EXECUTE FUNCTION stop()"),
+                 u"wrong_state"_s);
+        QCOMPARE(ask(0).error(), u"wrong_state"_s);
+        // As if the role were deleted while the server evaluates the request.
+        QCOMPARE(
+            refusalAfter("ALTER TABLE workflow_definitions DROP CONSTRAINT "
+                         "workflow_definitions_approver_role_id_fkey;"
+                         "UPDATE workflow_definitions SET approver_role_id = gen_random_uuid()"),
+            u"conflict"_s);
+        QCOMPARE(refusalAfter("UPDATE sessions SET proven_at = now() - interval '1 hour'"),
+                 u"fresh_login_required"_s);
+        QCOMPARE(ask(0).error(), u"fresh_login_required"_s);
+        QCOMPARE(refusalAfter(
+                     "UPDATE workflow_definitions SET approver_role_id = NULL, enabled = false"),
+                 u"no_workflow"_s);
+        QCOMPARE(refusalAfter(
+                     "INSERT INTO projects (name) VALUES ('shop');"
+                     "INSERT INTO environments (project_id, name) SELECT id, 'prod' FROM projects;"
+                     "INSERT INTO environment_targets (environment_id, provider_type, "
+                     "secret_ref_prefix) "
+                     "SELECT id, 'file', 'shop/' FROM environments;"
+                     "UPDATE access_requests SET project_id = (SELECT id FROM projects), "
+                     "environment = 'prod'"),
+                 u"environment_mismatch"_s);
+        QCOMPARE(refusalAfter("INSERT INTO secrets (cluster_name, provider_type, secret_ref) "
+                              "VALUES ('eu', 'file', 'app/db'), ('us', 'file', 'app/db')"),
+                 u"cluster_ambiguous"_s);
+        QCOMPARE(refusalAfter("DELETE FROM user_roles WHERE user_id IN (SELECT requester_id FROM "
+                              "access_requests)"),
+                 u"missing_permission"_s);
+        QCOMPARE(m_bench->count("access_requests"), 1);
+    }
 };
 
 QTEST_GUILESS_MAIN(TestRequestAccess)

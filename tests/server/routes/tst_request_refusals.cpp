@@ -62,6 +62,7 @@ private Q_SLOTS:
     void inSomebodyElsesName();
     void unfitPlaces();
     void rulesThatLeadNowhere();
+    void linksWithoutAnAddress();
     void votesThatComeTooLate();
     void votesOnWhatHasChanged();
     void stoppingThatComesTooLate();
@@ -122,6 +123,15 @@ void TestRequestRefusals::rulesThatLeadNowhere()
     bench.sql("UPDATE workflow_definitions SET approver_role_id = NULL, enabled = false");
     QCOMPARE(submitted(bench, {}), twice(u"422 no_workflow"_s));
     QCOMPARE(bench.count("access_requests"), 0);
+}
+
+void TestRequestRefusals::linksWithoutAnAddress()
+{
+    BrokerBench bench;
+    const Reply refused = bench.post(requests + u'/' + bench.submitPatch() + u"/links"_s,
+                                     u"developer"_s, R"({"key_name":"K"})");
+    QCOMPARE(told(refused), u"422 invalid_value"_s);
+    QVERIFY2(refused.body.contains("SB_PUBLIC_URL"), refused.body.constData());
 }
 
 void TestRequestRefusals::votesThatComeTooLate()

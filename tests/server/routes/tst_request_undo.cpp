@@ -197,6 +197,8 @@ private Q_SLOTS:
             const Reply refused = undo(id);
             QCOMPARE(refused.error(), u"wrong_state"_s);
             QVERIFY2(refused.body.contains(why), refused.body.constData());
+            QCOMPARE(m_bench->get(pathOf(id) + u"/undo"_s, u"developer"_s).error(),
+                     u"wrong_state"_s);
             QVERIFY(!m_bench->get(pathOf(id), u"developer"_s).object()[u"may_undo"].toBool());
         }
     }
@@ -222,6 +224,50 @@ private Q_SLOTS:
         expect(false);
         executed(u"4"_s, u"5"_s);
         expect(true);
+    }
+
+    /// Comes last, because it spoils the rules of the server.
+    void anUndoIsRefusedLikeAnyChange()
+    {
+        const QString id = executed(u"3"_s, u"4"_s);
+        const auto refusal = [&](const QByteArray &more = {}, const QString &who = u"developer"_s) {
+            return undo(id, who, more).error();
+        };
+        const QByteArray waiting = idOf(submit(R"({"A":"v"})")).toLatin1();
+        QCOMPARE(refusal(R"(,"requester_id":")" + waiting + '"'), u"identity_mismatch"_s);
+        QCOMPARE(refusal(R"(,"not_before":"2020-01-01T00:00:00Z")"), u"invalid_value"_s);
+        QCOMPARE(refusal(R"(,"corrects_id":")" + waiting + '"', u"admin"_s), u"forbidden"_s);
+        QCOMPARE(refusal(R"(,"corrects_id":")" + id.toLatin1() + '"'), u"not_pending"_s);
+
+        // Each fault is found before those above it.
+        const std::pair<const char *, QString> faults[] = {
+            // As if the role were deleted while the server evaluates the request.
+            {"ALTER TABLE workflow_definitions DROP CONSTRAINT "
+             "workflow_definitions_approver_role_id_fkey;"
+             "UPDATE workflow_definitions SET approver_role_id = gen_random_uuid()",
+             u"conflict"_s},
+            {"UPDATE workflow_definitions SET approver_role_id = NULL, enabled = false",
+             u"no_workflow"_s},
+            // As if the environment got its target between the server's first look and its write.
+            {"INSERT INTO projects (name) VALUES ('shop');"
+             "INSERT INTO environments (project_id, name) SELECT id, 'prod' FROM projects;"
+             "INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
+             "SELECT id, 'vault', 'shop/' FROM environments;"
+             "UPDATE access_requests SET project_id = (SELECT id FROM projects), environment = "
+             "'prod';"
+             "ALTER TABLE environment_targets ENABLE ROW LEVEL SECURITY;"
+             "CREATE POLICY late ON environment_targets USING "
+             "(current_setting('transaction_read_only') = 'off')",
+             u"environment_mismatch"_s},
+            {"INSERT INTO secrets (cluster_name, provider_type, secret_ref) "
+             "VALUES ('eu', 'vault', 'app/db'), ('us', 'vault', 'app/db')",
+             u"cluster_ambiguous"_s},
+            {"UPDATE access_requests SET target_secret_ref = '../app'", u"invalid_target"_s}};
+        for (const auto &[fault, code] : faults) {
+            m_bench->sql(fault);
+            QCOMPARE(refusal(), code);
+        }
+        QCOMPARE(m_bench->count("access_requests"), 2);
     }
 };
 

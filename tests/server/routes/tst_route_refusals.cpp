@@ -50,6 +50,11 @@ test::Call callOf(BrokerBench &bench, const http::Route &route,
     return call;
 }
 
+QByteArray linkBodyFor(const http::Route &route)
+{
+    return route.path.endsWith("open") ? R"({"token":"t"})"_ba : R"({"token":"t","value":"v"})"_ba;
+}
+
 /// Returns the headers that the route reads according to its description.
 QStringList headersOf(const http::Route &route)
 {
@@ -301,6 +306,10 @@ void TestRouteRefusals::withoutADatabase()
     for (const http::Route &route : bench.application->routes()) {
         if (route.auth != http::AuthClass::Public)
             calls.emplace_back(&route, callOf(bench, route, agent));
+        if (route.path.startsWith("/api/v1/links/")) {
+            calls.emplace_back(&route, callOf(bench, route, agent));
+            calls.back().second.body = linkBodyFor(route);
+        }
         if (route.path != enrollPath && route.path != "/api/v1/auth/browser-login")
             continue;
         calls.emplace_back(&route, callOf(bench, route, agent));
@@ -342,8 +351,7 @@ void TestRouteRefusals::withABrokenDatabase()
         if (route.path == enrollPath)
             call.body = enrollment;
         if (route.path.startsWith("/api/v1/links/"))
-            call.body = route.path.endsWith("open") ? R"({"token":"t"})"_ba
-                                                    : R"({"token":"t","value":"v"})"_ba;
+            call.body = linkBodyFor(route);
         const Reply reply = bench.http->send(call);
         QVERIFY2(reply.status == 500, toldBy(route, reply).constData());
         QCOMPARE(reply.error(), u"internal_error"_s);
