@@ -78,14 +78,9 @@ int GrantAdmin::removeEnded(const domain::CallContext &system, int limit) const
 {
     const auto removed =
         m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<int>> {
-            MaybeAudited<int> done;
-            for (const api::UserRole &grant : m_grants.removeEnded(tx, limit)) {
-                done.events.push_back(
-                    revokeEvent(grant, m_roles.find(tx, grant.roleId).value().name));
-                done.events.back().metadata.insert(u"cause"_s, u"the grant has ended"_s);
-                ++done.value;
-            }
-            return done;
+            auto events = removeEndedGrants(tx, limit);
+            return MaybeAudited<int>{.value = static_cast<int>(events.size()),
+                                     .events = std::move(events)};
         });
     return removed.value_or(0);
 }
@@ -118,13 +113,14 @@ Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
         const auto role = grantedRole(tx, *actor, grant.roleId, grant.scope, grant.endsAt);
         if (!role)
             return failure(role);
+        auto events = removeEndedGrants(tx);
         const Same same = m_grants.findSame(tx, grant);
         const auto id = grant.endsAt ? putEnding(tx, grant, same) : putLasting(tx, grant, same);
         if (!id)
             return failure(id);
         const auto &before = same.ending ? same.ending : same.lasting;
         if (!*id)
-            return MaybeAudited<api::UserRole>{.value = before.value()};
+            return MaybeAudited<api::UserRole>{.value = before.value(), .events = events};
         // The clock of the database decides whether a grant holds.
         const auto stored = m_grants.find(tx, **id);
         if (!stored)
@@ -133,7 +129,8 @@ Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
         AuditEvent event = grantEvent(*stored, role->name);
         if (before && before->endsAt != stored->endsAt)
             event.metadata.insert(u"former_end"_s, endText(*before));
-        return MaybeAudited<api::UserRole>{.value = *stored, .events = {event}};
+        events.push_back(event);
+        return MaybeAudited<api::UserRole>{.value = *stored, .events = events};
     };
     auto made = m_unitOfWork.write(call, added);
     if (!made)

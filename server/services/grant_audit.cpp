@@ -1,5 +1,7 @@
 #include "server/services/grant_audit.h"
 
+#include "server/storage/role_repository.h"
+#include "server/storage/user_role_repository.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
 
@@ -40,6 +42,18 @@ AuditEvent grantEvent(const api::UserRole &grant, const QString &roleName)
 AuditEvent revokeEvent(const api::UserRole &grant, const QString &roleName)
 {
     return eventOf(u"user_role.revoke"_s, grant, roleName);
+}
+
+std::vector<AuditEvent> removeEndedGrants(storage::Transaction &tx, int limit)
+{
+    std::vector<AuditEvent> events;
+    for (const api::UserRole &grant : storage::UserRoleRepository().removeEnded(tx, limit)) {
+        events.push_back(
+            revokeEvent(grant, storage::RoleRepository().find(tx, grant.roleId).value().name));
+        events.back().metadata.insert(u"cause"_s, u"the grant has ended"_s);
+        events.back().actor = u"system"_s;
+    }
+    return events;
 }
 
 } // namespace sb::services

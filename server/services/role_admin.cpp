@@ -208,8 +208,9 @@ Result<void> RoleAdmin::remove(const domain::CallContext &call, const QUuid &id,
             return failure(unused);
         if (const auto held = checkTaking(tx, *actor, id, role->permissions); !held)
             return failure(held);
-        std::vector<AuditEvent> events;
-        for (const api::UserRole &grant : m_grants.listOfRole(tx, id)) {
+        std::vector<AuditEvent> events = removeEndedGrants(tx);
+        const auto grants = m_grants.listOfRole(tx, id);
+        for (const api::UserRole &grant : grants) {
             events.push_back(revokeEvent(grant, role->name));
             // The database deletes no role that a grant with an end has.
             if (grant.endsAt)
@@ -226,7 +227,7 @@ Result<void> RoleAdmin::remove(const domain::CallContext &call, const QUuid &id,
              .resource = roleResource(id),
              .metadata = {{u"name"_s, role->name},
                           {u"permissions"_s, QJsonArray::fromStringList(role->permissions)},
-                          {u"assignments"_s, static_cast<qint64>(events.size())},
+                          {u"assignments"_s, static_cast<qint64>(grants.size())},
                           {u"group_roles"_s, groups}}});
         return Audited<bool>(true, std::move(events));
     });

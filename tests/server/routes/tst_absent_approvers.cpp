@@ -201,6 +201,30 @@ private Q_SLOTS:
         QCOMPARE(m_bench->count("ending_roles"), 0);
     }
 
+    /// Also if the sweeper has not seen the end yet.
+    void anEndedGrantLeavesWithItsEvent()
+    {
+        m_bench->addUser(u"brief"_s);
+        m_bench->sql("INSERT INTO roles (name) VALUES ('brief')");
+        const auto endedGrant = [&] {
+            QByteArray id = grant(m_admin, u"brief"_s, "brief", inDays(2))
+                                .object()[u"id"]
+                                .toString()
+                                .toLatin1();
+            m_bench->sql("UPDATE ending_roles SET ends_at = now() WHERE id = '" + id + "'");
+            return id;
+        };
+        const QByteArray replaced = endedGrant();
+        const QByteArray orphaned = endedGrant();
+        QCOMPARE(m_bench->call("DELETE", u"/api/v1/roles/"_s + roleId("brief"), m_admin).status,
+                 204);
+        for (const QByteArray &id : {replaced, orphaned})
+            QCOMPARE(m_bench->count(
+                         "audit_events WHERE action = 'user_role.revoke' AND resource LIKE '%" +
+                         id + "'"),
+                     1);
+    }
+
     void aStandInCannotMakeHerPowerLast()
     {
         const QString escalation = u"escalation"_s;
