@@ -111,8 +111,6 @@ QStringList confirmationLines(Session &session, const RequestSet &requests)
         add(u"reason"_s, request.justification);
         add(u"history"_s, told[u"history_text"].toString());
         add(u"state"_s, stateText(request.source));
-        for (const QString &line : api::askedValueLines(request.askedValues, request.isPending()))
-            add(u"value"_s, line);
         for (const QString &code : request.warnings)
             add(u"warning"_s,
                 model::warningText(code, request.quorum.value_or(api::Quorum()).warning));

@@ -18,9 +18,6 @@ int sendAboutEmergency(Session &session, const Invocation &given, const char *ro
     const QString text = given.value(u"--"_s + member);
     if (text.isEmpty())
         stop(u"Give the %1 with --%1. Everybody who may see the request reads it."_s.arg(member));
-    // An empty name, as from an unset variable, would mean the caller's newest request.
-    if (given.argument(u"request"_s).isEmpty())
-        stop(u"The argument <request> is empty. Give the ID of the request."_s);
     session.requireLogin();
     const QString id = lookUpRequest(session, given.argument(u"request"_s));
     // An older server would only say that a path is unknown. Comments came with the same version.

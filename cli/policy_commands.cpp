@@ -107,13 +107,15 @@ void noteLonelyApprovers(Session &session, const QJsonArray &findings)
         if (!policy[u"enabled"].toBool() || found.contains(id) ||
             !needApproval.contains(policy[u"workflow_id"].toString()))
             continue;
+        auto answer = session.tryGet(contract::pathOf(routes::policyApprovers, {id}));
         // Older servers do not have this route.
-        const auto people = session.tryGet(contract::pathOf(routes::policyApprovers, {id}));
-        if (people && people->value.toArray().size() == 1)
+        if (!answer && answer.error().status == 404)
+            continue;
+        const QJsonArray people = session.orStop(std::move(answer)).value.toArray();
+        if (people.size() == 1)
             printNote(harmless(
                 u"Only %1 can approve the requests of the policy “%2”, so they wait when this person is away. Make a second person an approver."_s
-                    .arg(people->value[0][u"display_name"].toString(),
-                         policy[u"name"].toString())));
+                    .arg(people[0][u"display_name"].toString(), policy[u"name"].toString())));
     }
 }
 
@@ -124,7 +126,12 @@ int lint(Session &session, const Invocation &)
     const int shown = session.showList(
         findings.value,
         {{u"POLICY"_s, u"policy_name"_s}, {u"WHAT"_s, u"code"_s}, {u"WHY"_s, u"detail"_s}});
-    noteLonelyApprovers(session, findings.value.toArray());
+    try {
+        noteLonelyApprovers(session, findings.value.toArray());
+    } catch (const Stop &) {
+        printNote(
+            u"The findings are complete, but policies with a single approver may not be named."_s);
+    }
     return findings.value.toArray().isEmpty() ? shown : exit_codes::refused;
 }
 

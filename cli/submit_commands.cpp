@@ -304,8 +304,15 @@ Answer<AccessRequest> correctRead(Session &session, const Invocation &given,
 }
 
 /// `draft` has the justification, the time and the corrected request.
-int submitUndo(Session &session, const QUuid &undone, const RequestDraft &draft)
+int submitUndo(Session &session, const Invocation &given, const QUuid &undone,
+               const RequestDraft &draft)
 {
+    // A workflow without approvers would write before anybody reads the warning.
+    const QStringList warnings =
+        session.call(RequestApi(session.api()).previewUndo, undone).warnings;
+    if (warnings.contains("changed_since"_L1) && !given.has(anywayOption))
+        stop(model::warningText(u"changed_since"_s) +
+             u" If that is intended, add %1."_s.arg(anywayOption));
     const client::UndoDraft undo{.justification = draft.justification,
                                  .notBefore = draft.notBefore,
                                  .correctsId = draft.correctsId};
@@ -321,15 +328,11 @@ int requestUndo(Session &session, const Invocation &given)
     session.requireLogin();
     const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
     if (!session.call(RequestApi(session.api()).get, id).mayUndo)
-        stop(u"This server is too old to undo a change. Nothing was requested."_s);
-    // A workflow without approvers would write before anybody reads the warning.
-    const QStringList warnings = session.call(RequestApi(session.api()).previewUndo, id).warnings;
-    if (warnings.contains("changed_since"_L1) && !given.has(anywayOption))
-        stop(model::warningText(u"changed_since"_s) +
-             u" If that is intended, add %1."_s.arg(anywayOption));
+        stop(u"This server is too old to undo a change. Nothing was requested."_s,
+             exit_codes::refused);
     RequestDraft draft;
     applyOptions(session, given, draft);
-    return submitUndo(session, id, draft);
+    return submitUndo(session, given, id, draft);
 }
 
 Command undoCommand(std::vector<Option> options)
@@ -354,7 +357,8 @@ void checkCorrectsUndo(const Invocation &given, const std::vector<Option> &optio
 {
     for (const Option &option : options) {
         if (given.has(option.name) &&
-            !QStringList{justification, notBeforeOption, atOnceOption}.contains(option.name))
+            !QStringList{justification, notBeforeOption, atOnceOption, anywayOption}.contains(
+                option.name))
             stop(u"%1 is not possible for an undo. You can correct its justification and its "
                  "time."_s.arg(option.name));
     }
@@ -370,11 +374,17 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
         stop(
             u"This server is too old for corrections. Withdraw the request, and create a new one."_s,
             exit_codes::refused);
+    if (earlier.mayCorrect == false)
+        stop(u"You cannot correct this request. Only its requester can, until it ends or an agent "
+             u"begins. “sbctl request show” has its state."_s,
+             exit_codes::refused);
     if (earlier.undoesId)
         checkCorrectsUndo(given, options);
+    else if (given.has(anywayOption))
+        stop(anywayOption + u" is only for an undo."_s);
     const RequestDraft draft = correctionOf(session, given, earlier);
     if (earlier.undoesId)
-        return submitUndo(session, *earlier.undoesId, draft);
+        return submitUndo(session, given, *earlier.undoesId, draft);
     const auto made = session.orStop(earlier.isPatch() ? correctPatch(session, given, draft)
                                                        : correctRead(session, given, draft));
     return showSubmitted(session, made.source);
@@ -391,6 +401,8 @@ Command correctCommand(std::vector<Option> options)
     options.push_back({atOnceOption, {}, u"Write right after the approval, not at a named time"_s});
     options.push_back(
         {forOption, u"DURATION"_s, u"In a read: time of the access, or 0 for one reveal"_s});
+    options.push_back(
+        {anywayOption, {}, u"In an undo: go on although the secret has changed since"_s});
     options.push_back({withoutOption, u"KEY"_s, u"Key to leave out"_s, true});
     options.push_back(
         {secretOption, u"PATH"_s, u"Another secret, for which you enter all values again"_s});

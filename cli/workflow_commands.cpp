@@ -102,14 +102,6 @@ QJsonArray groupsFrom(Session &session, const QJsonArray &texts)
     return groups;
 }
 
-/// Ends the command if the server knows neither reminders nor emergencies.
-void checkKnowsAbsence(Session &session, const QString &option)
-{
-    const QJsonArray some = session.get(contract::pathOf(workflowRoutes.all)).value.toArray();
-    if (!some.isEmpty() && !some.first().toObject().contains(u"remind_after_seconds"_s))
-        stop(u"This server is too old for %1. Upgrade it."_s.arg(option), exit_codes::refused);
-}
-
 /// Applies the options to the object. Replaces the names of roles by their ids.
 QJsonObject workflowFrom(Session &session, QJsonObject object, const Invocation &given)
 {
@@ -121,7 +113,7 @@ QJsonObject workflowFrom(Session &session, QJsonObject object, const Invocation 
         if (!given.has(set.option) || !object.contains(set.member))
             continue;
         if (set.member == emergencyMember || set.member == "remind_after_seconds"_L1)
-            checkKnowsAbsence(session, set.option);
+            requireMember(session, u"remind_after_seconds"_s, set.option);
         const QJsonValue value = object.value(set.member);
         if (set.member == groupsMember)
             object.insert(set.member, groupsFrom(session, value.toArray()));

@@ -158,14 +158,58 @@ private Q_SLOTS:
              {std::pair(u"comment %1 --text Why?"_s.arg(id), "too old for comments"),
               std::pair(u"comments %1"_s.arg(id), "too old for comments"),
               std::pair(u"correct %1 --key K"_s.arg(id), "too old for corrections"),
+              std::pair(u"undo %1"_s.arg(id), "too old to undo"),
               std::pair(u"patch file a --generate K --not-before 2h"_s,
                         "too old to write a change later")}) {
             const Run refused = run(server, QStringList{u"request"_s} + words.split(u' '));
-            QVERIFY2(refused.exitCode != 0 && refused.error.contains(said),
+            QVERIFY2(refused.exitCode == 1 && refused.error.contains(said),
                      refused.error.constData());
         }
         // The change is not sent again without its time.
         QCOMPARE(std::ranges::count(server.requests(), "POST"_ba, &ScriptedRequest::method), 1);
+    }
+
+    void aCorrectedUndoAsksAboutLaterChanges()
+    {
+        const ScriptedHttpServer server([](const ScriptedRequest &asked) {
+            if (asked.target.endsWith("/undo"))
+                return ScriptedAnswer{.body = asked.method == "POST"
+                                                  ? oldRequest()
+                                                  : R"({"warnings":["changed_since"]})"_ba};
+            if (!asked.target.endsWith("requests/" + workflowId))
+                return oldAnswer(asked);
+            return ScriptedAnswer{.body = R"({"may_correct":true,"undoes_id":")" + workflowId +
+                                          "\"," + oldRequest().trimmed().sliced(1)};
+        });
+        const QStringList words{u"request"_s, u"correct"_s, QString::fromLatin1(workflowId),
+                                u"--at-once"_s};
+        const auto sent = [&] {
+            return std::ranges::count(server.requests(), "POST"_ba, &ScriptedRequest::method);
+        };
+        const Run refused = run(server, words);
+        QVERIFY2(refused.error.contains("add --anyway"), refused.error.constData());
+        QCOMPARE(sent(), 0);
+        QCOMPARE(run(server, words + QStringList{u"--anyway"_s}).exitCode, 0);
+        QCOMPARE(sent(), 1);
+    }
+
+    void lintSaysWhatItCouldNotCheck()
+    {
+        const ScriptedHttpServer server([](const ScriptedRequest &asked) {
+            if (asked.target.contains("/approvers"))
+                return ScriptedAnswer{.status = 500,
+                                      .body = R"({"error":"internal_error","message":"boom"})"};
+            if (asked.target.contains("/lint"))
+                return ScriptedAnswer{.body = "[]"};
+            if (asked.target.contains("/workflows"))
+                return ScriptedAnswer{.body = R"([{"id":"w","min_approvers":1}])"};
+            return asked.target.contains("/policies")
+                       ? ScriptedAnswer{.body = R"([{"id":"p","enabled":true,"workflow_id":"w"}])"}
+                       : oldAnswer(asked);
+        });
+        const Run linted = run(server, {u"policy"_s, u"lint"_s});
+        QVERIFY2(linted.error.contains("may not be named"), linted.error.constData());
+        QCOMPARE(linted.exitCode, 0);
     }
 
     void anEndedLoginIsToldBeforeAnyQuestion_data()

@@ -177,6 +177,7 @@ private Q_SLOTS:
               "change USER of test/d", "USER (8 characters of 0123456789)", "TOKEN: entered by",
               "changes the same key", "Approve these 5 requests? [y/N]"})
             QVERIFY2(terminal.hasNext(text), terminal.shown());
+        QCOMPARE(QByteArray(terminal.shown()).count("TOKEN: entered by"), 1);
         const QString late = submit(u"read file test/late"_s);
         piped(u"developer"_s, u"request cancel "_s + ids[1]);
         terminal.type("y\n");
@@ -247,6 +248,30 @@ private Q_SLOTS:
                  (QStringList{u"NEW"_s, u"STAYS"_s}));
         const SbctlRun refused = m_bench->run(u"developer"_s, {u"request"_s, u"undo"_s, id});
         QVERIFY2(refused.exitCode != 0 && refused.error.contains("keeps no earlier versions"),
+                 refused.error.constData());
+    }
+
+    /// An unset variable must not stand for the caller's newest request.
+    void anEmptyIdMeansNoRequest()
+    {
+        const QString id = submit(u"patch file unset --generate KEY"_s);
+        for (const QString &words :
+             {u"request correct  --justification x"_s, u"request undo "_s, u"request end-access "_s,
+              u"request comment  --text x"_s, u"value link "_s, u"value enter  --stdin"_s}) {
+            const SbctlRun refused = m_bench->run(u"developer"_s, words.split(u' '), "v");
+            QVERIFY2(refused.exitCode == 2 && refused.error.contains("<request> is empty"),
+                     qPrintable(words));
+        }
+        QCOMPARE(statusOf(id), u"pending"_s);
+    }
+
+    void nobodyIsAskedForValuesOfAnEndedRequest()
+    {
+        const QString id = submit(u"patch file ended --generate KEY"_s);
+        piped(u"developer"_s, u"request cancel "_s + id);
+        const SbctlRun refused =
+            m_bench->run(u"developer"_s, u"request correct %1 --key OTHER"_s.arg(id).split(u' '));
+        QVERIFY2(refused.error.contains("You cannot correct this request"),
                  refused.error.constData());
     }
 
