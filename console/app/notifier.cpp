@@ -101,10 +101,13 @@ void Notifier::consider(const client::ChangeNotice &notice)
     const auto id = core::uuidFromText(notice.requestId());
     const bool isMine = notice.content.value("actor"_L1).toString() ==
                         u"user:"_s + core::toText(m_session.user().id);
-    if (id && !isMine && m_due.size() < mostDue && notice.type == "request.comment"_L1)
+    if (!id || isMine || m_due.size() >= mostDue)
+        return;
+    if (notice.type == "request.comment"_L1)
         m_commenters.insert(*id, notice.content);
-    if (!id || isMine || m_due.size() >= mostDue ||
-        std::find(m_due.begin(), m_due.end(), *id) != m_due.end())
+    else
+        m_changed.insert(*id);
+    if (std::find(m_due.begin(), m_due.end(), *id) != m_due.end())
         return;
     m_due.push_back(*id);
     fetchNext();
@@ -117,17 +120,19 @@ void Notifier::fetchNext()
     m_call = new QObject(this);
     const QUuid id = m_due.front();
     m_due.pop_front();
-    m_session.requests().get(id, m_call, [this](client::Answer<api::AccessRequest> answer) {
-        std::exchange(m_call, nullptr)->deleteLater();
-        // Errors are ignored: the user may no longer see the request, and pages report other
-        // errors.
-        if (answer)
-            judge(*answer);
-        fetchNext();
-    });
+    const bool hasChanged = m_changed.remove(id);
+    m_session.requests().get(id, m_call,
+                             [this, hasChanged](client::Answer<api::AccessRequest> answer) {
+                                 std::exchange(m_call, nullptr)->deleteLater();
+                                 // Errors are ignored: the user may no longer see the request, and
+                                 // pages report other errors.
+                                 if (answer)
+                                     judge(*answer, hasChanged);
+                                 fetchNext();
+                             });
 }
 
-void Notifier::judge(const api::AccessRequest &request)
+void Notifier::judge(const api::AccessRequest &request, bool hasChanged)
 {
     // A comment is for the other side.
     const QJsonObject comment = m_commenters.take(request.id);
@@ -140,10 +145,9 @@ void Notifier::judge(const api::AccessRequest &request)
                                       .arg(plain(comment.value("actor_display"_L1).toString())),
                          .text = placeOf(request),
                          .requestId = request.id});
-        // The state is no news, unless it has changed since the last notice.
-        if (!m_told.contains(request.id))
-            m_told.insert(request.id, request.status.text());
     }
+    if (!hasChanged)
+        return;
     const auto notice = noticeOf(request, m_session.user().id);
     // An emergency is told once, whatever becomes of its request.
     const QString state = request.mayReview.value_or(false) ? u"review"_s : request.status.text();
@@ -160,6 +164,7 @@ void Notifier::forget()
     m_due.clear();
     m_told.clear();
     m_commenters.clear();
+    m_changed.clear();
     delete std::exchange(m_call, nullptr);
     m_waiting = -1;
 }

@@ -8,6 +8,7 @@
 
 #include <QHash>
 #include <QObject>
+#include <QSet>
 
 namespace sb::console {
 
@@ -38,7 +39,7 @@ Q_SIGNALS:
 private:
     void consider(const client::ChangeNotice &notice);
     void fetchNext();
-    void judge(const api::AccessRequest &request);
+    void judge(const api::AccessRequest &request, bool hasChanged);
     void forget();
 
     Session &m_session;
@@ -49,6 +50,8 @@ private:
     QHash<QUuid, QString> m_told;
     /// By request: the event of a comment that is still to be told.
     QHash<QUuid, QJsonObject> m_commenters;
+    /// Those of `m_due` to which more has happened than a comment.
+    QSet<QUuid> m_changed;
     int m_waiting = -1;
 };
 

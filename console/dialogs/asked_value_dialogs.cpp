@@ -3,10 +3,10 @@
 #include "console/look/moment_text.h"
 #include "console/look/text_style.h"
 #include "console/look/tr.h"
+#include "console/widgets/value_file.h"
 #include "shared/codec/value_hints.h"
 #include "shared/core/person_text.h"
 
-#include <QFile>
 #include <QFileDialog>
 
 namespace sb::console {
@@ -125,14 +125,11 @@ void EnterValueDialog::chooseFile()
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
-        QFile file(path);
-        if (!file.open(QIODevice::ReadOnly))
-            return showFault(u"/value"_s, tr("Cannot read %1: %2").arg(path, file.errorString()));
-        if (file.size() > 1024LL * 1024)
-            return showFault(u"/value"_s, tr("%1 is larger than 1 MiB.").arg(path));
-        QByteArray bytes = file.readAll();
+        auto value = readValueFile(path);
+        if (!value)
+            return showFault(u"/value"_s, value.error().message);
         m_typed->forget();
-        m_loaded = core::SecretBytes::takeFrom(bytes);
+        m_loaded = std::move(*value);
         forgetFault(*m_typed);
         showHints();
     });

@@ -183,6 +183,9 @@ void SecretList::takeAnswer(Entry &entry, const client::Answer<api::AccessReques
     setTone(*entry.result, answer ? u"good"_s : u"bad"_s);
     if (!answer) {
         entry.key.follow(answer.error());
+        // Then an earlier attempt has created a request, which the error says.
+        if (answer.error().error.code == core::ErrorCode::IdempotencyMismatch)
+            return entry.result->setText(problemText(answer.error()));
         const QString text =
             client::mayHaveWorked(answer.error())
                 ? tr("It is unclear whether the request exists. You can send it again. %1")

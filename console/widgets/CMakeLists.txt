@@ -58,6 +58,7 @@ sb_add_console_library(sb_console_widgets
         task_card.cpp
         text_block.cpp
         tick_list.cpp
+        value_file.cpp
     LINUX day_chart.cpp figure_chart.cpp plain_chart.cpp
     WINDOWS charts_windows.cpp
     PUBLIC sb_console_models sb_qr

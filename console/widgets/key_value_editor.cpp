@@ -4,13 +4,13 @@
 #include "console/look/text_style.h"
 #include "console/look/tr.h"
 #include "console/widgets/key_value_row.h"
+#include "console/widgets/value_file.h"
 #include "shared/codec/value_hints.h"
 
 #include <algorithm>
 #include <set>
 
 #include <QClipboard>
-#include <QFile>
 #include <QFileDialog>
 #include <QGuiApplication>
 #include <QHBoxLayout>
@@ -21,9 +21,6 @@ namespace sb::console {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-/// The server accepts values up to 1 MiB.
-constexpr qint64 largestValue = 1024 * 1024;
 
 /// Returns the whole pasted text when the field has accepted only its beginning. Returns nothing
 /// when the clipboard does not start with `beginning`.
@@ -301,13 +298,10 @@ void KeyValueEditor::chooseFile(Row &row)
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, row.widget, [this, &row](const QString &path) {
-        QFile file(path);
-        if (!file.open(QIODevice::ReadOnly))
-            return Q_EMIT noticeRaised(tr("Cannot read %1: %2").arg(path, file.errorString()));
-        if (file.size() > largestValue)
-            return Q_EMIT noticeRaised(tr("%1 is larger than 1 MiB.").arg(path));
-        QByteArray bytes = file.readAll();
-        hold(row, core::SecretBytes::takeFrom(bytes), tr("from a file"));
+        auto value = readValueFile(path);
+        if (!value)
+            return Q_EMIT noticeRaised(value.error().message);
+        hold(row, std::move(*value), tr("from a file"));
     });
     dialog->open();
 }

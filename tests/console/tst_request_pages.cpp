@@ -8,6 +8,7 @@
 #include "console/pages/inbox_page.h"
 #include "console/pages/object_page.h"
 #include "console/pages/requests_page.h"
+#include "console/widgets/value_file.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/admin_clicks.h"
 #include "tests/console/proxied_bench.h"
@@ -342,6 +343,37 @@ private Q_SLOTS:
         QCOMPARE(bench.broker.value("SELECT extract(epoch FROM ends_at)::bigint FROM ending_roles")
                      .toLongLong(),
                  QDate(2097, 1, 11).startOfDay().toSecsSinceEpoch());
+    }
+
+    void aFileIsAValueOnlyIfAllOfItIsRead()
+    {
+        // This file opens, but its first byte cannot be read.
+        QVERIFY(!readValueFile(u"/proc/self/mem"_s));
+        QVERIFY(!readValueFile(u"/dev/zero"_s));
+        QVERIFY(readValueFile(u"/proc/version"_s).value().view().starts_with("Linux"));
+    }
+
+    void aCommentHidesNoLaterNotice()
+    {
+        ConsoleBench bench;
+        const QString path =
+            u"/api/v1/requests/"_s +
+            bench.broker.submitPatch(R"({"K":{"ask":{"email":"admin@example.org"}}})");
+        bench.signIn(u"approver"_s);
+        QStringList told;
+        connect(&bench.console().notifier(), &Notifier::told, this,
+                [&](const DesktopNotice &notice) { told.append(notice.title); });
+        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isLive(); }));
+        QCOMPARE(
+            bench.broker.post(path + u"/comments"_s, u"developer"_s, R"({"text":"Soon"})").status,
+            201);
+        QVERIFY(ConsoleBench::waitFor([&] { return told.size() == 1; }));
+        QCOMPARE(
+            bench.broker.post(path + u"/values"_s, u"admin"_s, R"({"key_name":"K","value":"v"})")
+                .status,
+            204);
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return told.join(u'\n').contains(u"requests a change"_s); }));
     }
 
     void aQuestionIsAnsweredAndTheRequestCorrected()
