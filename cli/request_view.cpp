@@ -5,6 +5,7 @@
 #include "cli/value_text.h"
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
+#include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
 #include "shared/api/object_json.h"
 #include "shared/api/request_text.h"
@@ -17,7 +18,6 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QRegularExpression>
 
 namespace sb::cli {
 
@@ -243,22 +243,6 @@ QString openText(const api::Quorum &quorum)
                             : u"%1 (%2)"_s.arg(quorum.waitsFor, people.join(u", "_s));
 }
 
-/// Returns `PIN (8 characters of 0123456789)`, so that an approver sees a weak value.
-QString randomValuesText(const QJsonObject &values)
-{
-    // The server refuses an alphabet with the same character twice.
-    static const QRegularExpression usual(uR"(\A[A-Za-z0-9]{62}\z)"_s);
-    QStringList parts;
-    for (const QString &key : values.keys()) {
-        const QString alphabet = values[key][u"alphabet"].toString();
-        parts.append(u"%1 (%2 %3)"_s.arg(key, QString::number(values[key][u"length"].toInt()),
-                                         usual.match(alphabet).hasMatch()
-                                             ? u"letters and digits"_s
-                                             : u"characters of "_s + alphabet));
-    }
-    return parts.join(u", "_s);
-}
-
 /// Uses the words that the other programs use, too.
 void addCommonTexts(QJsonObject &request)
 {
@@ -318,7 +302,8 @@ QJsonObject requestForPeople(QJsonObject request)
     request.insert(u"requester_text"_s, core::personText(request[u"requester_name"].toString(),
                                                          request[u"requester_email"].toString()));
     request.insert(u"actions_text"_s, actions.join(u", "_s));
-    request.insert(u"generated_text"_s, randomValuesText(request[u"generated_values"].toObject()));
+    request.insert(u"generated_text"_s,
+                   api::generatedText(request[u"generated_values"].toObject()));
     request.insert(u"approvals_text"_s, ofText(request, u"approve_count", u"required_approvals"));
     const QString status = request[u"status"].toString();
     if (status != "pending"_L1 && status != "approved"_L1)

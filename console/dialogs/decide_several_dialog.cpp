@@ -4,7 +4,6 @@
 #include "console/look/text_style.h"
 #include "console/look/tr.h"
 #include "console/models/decision_text.h"
-#include "console/models/generated_text.h"
 #include "console/models/request_columns.h"
 #include "console/models/several_text.h"
 #include "console/models/timeline_text.h"
@@ -12,6 +11,7 @@
 #include "shared/api/access_text.h"
 #include "shared/api/alike_requests.h"
 #include "shared/api/change_text.h"
+#include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
 #include "shared/client/call_series.h"
 #include "shared/core/uuid_text.h"
@@ -156,7 +156,7 @@ bool DecideSeveralDialog::showRequest(Row &row)
     const QString action = !change.isEmpty()   ? change + u": %1 (%2)"_s
                            : request.isPatch() ? tr("Write %1 (%2)")
                                                : tr("Read %1 (%2)");
-    const QString random = generatedText(request.generatedValues);
+    const QString random = api::generatedText(request.generatedValues);
     // The line breaks of users must not look like further facts.
     QStringList facts{
         action.arg(oneLine(keysText(request)), oneLine(storeText(request))),
@@ -176,7 +176,6 @@ bool DecideSeveralDialog::showRequest(Row &row)
         historyText(request),
         isApproval() && request.requiredApprovals > 1 ? approvalEffect(request) : QString()};
     facts.removeAll(QString());
-    facts += api::askedValueLines(request.askedValues, request.isPending());
     QStringList warnings;
     for (const QString &code : request.warnings)
         warnings.append(

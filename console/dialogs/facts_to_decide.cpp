@@ -2,9 +2,9 @@
 
 #include "console/look/moment_text.h"
 #include "console/look/tr.h"
-#include "console/models/generated_text.h"
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
+#include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/request_warning.h"
@@ -24,7 +24,7 @@ std::vector<Fact> factsToDecide(const api::AccessRequest &request, const NameOf 
         {tr("Secret"), request.effectiveRef, true},
         {tr("Keys"), keysText(request), true},
         {tr("Undo"), api::undoText(request)},
-        {tr("Random values"), generatedText(request.generatedValues)},
+        {tr("Random values"), api::generatedText(request.generatedValues)},
         {tr("Values from others"),
          api::askedValueLines(request.askedValues, request.isPending()).join(u'\n')},
         {tr("Project"), project.isNull() ? QString()

@@ -5,7 +5,6 @@
 #include "console/look/text_style.h"
 #include "console/look/tr.h"
 #include "console/models/explanation_text.h"
-#include "console/models/generated_text.h"
 #include "console/models/request_columns.h"
 #include "console/models/timeline_text.h"
 #include "console/session/error_text.h"
@@ -13,6 +12,7 @@
 #include "console/widgets/table_view.h"
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
+#include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
@@ -560,7 +560,7 @@ void RequestDetail::renderFacts()
         {tr("Secret"), m_request.effectiveRef, true},
         {tr("Keys"), keysText(m_request), true},
         {tr("Undo"), api::undoText(m_request)},
-        {tr("Random values"), generatedText(m_request.generatedValues)},
+        {tr("Random values"), api::generatedText(m_request.generatedValues)},
         {tr("Values from others"),
          api::askedValueLines(m_request.askedValues, m_request.isPending()).join(u'\n')},
         {tr("Version"), versionText(m_request)},

@@ -67,7 +67,8 @@ private:
     void addRandom(Row &row);
     void addRemoval(Row &row);
     void addAsk(Row &row);
-    void watchKind(Row &row, QToolButton &kind);
+    QToolButton *addKind(Row &row, const QString &name, const QString &iconName,
+                         const QString &label, const QString &tip);
     void addViewer(Row &row);
     /// Holds a pasted text that is too long for the field.
     void takeLongText(Row &row);

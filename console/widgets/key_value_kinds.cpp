@@ -8,51 +8,44 @@ using namespace Qt::StringLiterals;
 
 void KeyValueEditor::addRandom(Row &row)
 {
-    row.random = new QToolButton(row.widget);
-    row.random->setObjectName(u"random"_s);
-    row.random->setIcon(icon(u"random"_s));
-    row.random->setCheckable(true);
-    row.random->setAccessibleName(tr("Random value"));
-    row.random->setToolTip(tr("The agent makes the value and writes it. Nobody else sees it."));
+    row.random = addKind(row, u"random"_s, u"random"_s, tr("Random value"),
+                         tr("The agent makes the value and writes it. Nobody else sees it."));
     row.wanted = new RandomValueFields(row.widget);
     row.wanted->hide();
-    watchKind(row, *row.random);
     connect(row.wanted, &RandomValueFields::edited, this, &KeyValueEditor::edited);
 }
 
 void KeyValueEditor::addRemoval(Row &row)
 {
-    row.removal = new QToolButton(row.widget);
-    row.removal->setObjectName(u"removal"_s);
-    row.removal->setIcon(icon(u"erase"_s));
-    row.removal->setCheckable(true);
-    row.removal->setAccessibleName(tr("Remove from secret"));
-    row.removal->setToolTip(tr("The agent removes this key and its value from the secret"));
-    watchKind(row, *row.removal);
+    row.removal = addKind(row, u"removal"_s, u"erase"_s, tr("Remove from secret"),
+                          tr("The agent removes this key and its value from the secret"));
 }
 
 void KeyValueEditor::addAsk(Row &row)
 {
-    row.ask = new QToolButton(row.widget);
-    row.ask->setObjectName(u"ask"_s);
-    row.ask->setIcon(icon(u"user"_s));
-    row.ask->setCheckable(true);
-    row.ask->setAccessibleName(tr("Ask somebody else"));
-    row.ask->setToolTip(
-        tr("A colleague or somebody with a link enters the value. You do not see it."));
+    row.ask =
+        addKind(row, u"ask"_s, u"user"_s, tr("Ask somebody else"),
+                tr("A colleague or somebody with a link enters the value. You do not see it."));
     row.whom = new AskFields(row.widget);
     row.whom->hide();
-    watchKind(row, *row.ask);
     connect(row.whom, &AskFields::edited, this, &KeyValueEditor::edited);
 }
 
-void KeyValueEditor::watchKind(Row &row, QToolButton &kind)
+QToolButton *KeyValueEditor::addKind(Row &row, const QString &name, const QString &iconName,
+                                     const QString &label, const QString &tip)
 {
-    connect(&kind, &QToolButton::toggled, this, [this, &row, &kind](bool isChecked) {
+    auto *kind = new QToolButton(row.widget);
+    kind->setObjectName(name);
+    kind->setIcon(icon(iconName));
+    kind->setCheckable(true);
+    kind->setAccessibleName(label);
+    kind->setToolTip(tip);
+    connect(kind, &QToolButton::toggled, this, [this, &row, kind](bool isChecked) {
         if (isChecked)
-            row.uncheckKindsBut(&kind);
+            row.uncheckKindsBut(kind);
         followKind(row);
     });
+    return kind;
 }
 
 void KeyValueEditor::followKind(Row &row)

@@ -1,7 +1,7 @@
 #include "console/widgets/random_value_fields.h"
 
 #include "console/look/text_style.h"
-#include "console/models/generated_text.h"
+#include "shared/api/generated_text.h"
 
 #include <QHBoxLayout>
 
@@ -36,7 +36,7 @@ RandomValueFields::RandomValueFields(QWidget *parent)
 void RandomValueFields::setWanted(const api::GeneratedValue &value)
 {
     m_length->setValue(value.length);
-    m_alphabet->setText(isLettersAndDigits(value.alphabet) ? QString() : value.alphabet);
+    m_alphabet->setText(api::isLettersAndDigits(value.alphabet) ? QString() : value.alphabet);
 }
 
 api::GeneratedValue RandomValueFields::wanted() const

@@ -6,6 +6,7 @@ sb_add_library(sb_api
         emergency.cpp
         gitops.cpp
         change_text.cpp
+        generated_text.cpp
         grant_end.cpp
         later_text.cpp
         object_json.cpp

@@ -1,5 +1,6 @@
 #include "shared/client/request_api.h"
 
+#include "shared/client/secret_member.h"
 #include "shared/client/typed_method.h"
 
 #include <algorithm>
@@ -95,12 +96,9 @@ core::Result<NewLink> newLinkFrom(const codec::JsonNode &node)
     auto link = api::objectFrom<api::ValueLink>(node);
     if (!link)
         return core::failure(link);
-    codec::ObjectReader reader(node, codec::Strictness::Lenient);
-    auto url = reader.secret(u"url");
+    auto url = secretMember(node, u"url");
     if (!url)
-        reader.fault(u"/url"_s, u"is required"_s);
-    if (const auto read = reader.finish(); !read)
-        return core::failure(read);
+        return core::failure(url);
     return NewLink{.link = std::move(*link), .url = std::move(url.value())};
 }
 

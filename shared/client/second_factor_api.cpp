@@ -1,5 +1,6 @@
 #include "shared/client/second_factor_api.h"
 
+#include "shared/client/secret_member.h"
 #include "shared/client/typed_method.h"
 #include "shared/contract/security_key_routes.h"
 
@@ -45,12 +46,7 @@ core::Result<EnabledSecondFactor> enabledFrom(const codec::JsonNode &node)
 
 core::Result<core::SecretBytes> addressFrom(const codec::JsonNode &node)
 {
-    codec::ObjectReader reader(node, codec::Strictness::Lenient);
-    auto url = reader.secret(u"url");
-    reader.require(u"url");
-    if (const auto read = reader.finish(); !read)
-        return core::failure(read);
-    return std::move(*url);
+    return secretMember(node, u"url");
 }
 
 /// Sends one secret for each of the names.

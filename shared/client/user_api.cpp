@@ -1,5 +1,6 @@
 #include "shared/client/user_api.h"
 
+#include "shared/client/secret_member.h"
 #include "shared/client/typed_method.h"
 
 namespace sb::client {
@@ -32,12 +33,9 @@ core::Result<NewToken> newTokenFrom(const codec::JsonNode &node)
     auto token = api::objectFrom<api::ApiToken>(node);
     if (!token)
         return core::failure(token);
-    codec::ObjectReader reader(node, codec::Strictness::Lenient);
-    auto secret = reader.secret(u"token");
+    auto secret = secretMember(node, u"token");
     if (!secret)
-        reader.fault(u"/token"_s, u"is required"_s);
-    if (const auto read = reader.finish(); !read)
-        return core::failure(read);
+        return core::failure(secret);
     NewToken made{.token = std::move(*token)};
     made.secret = std::move(*secret);
     return made;

@@ -238,6 +238,13 @@ QStringList changesBetween(const QJsonObject &before, const QJsonObject &after)
     return changed;
 }
 
+void useStore(AgentBench &bench, FaultyStore &store, int jobsAtOnce)
+{
+    bench.variables.erase(u"SB_FILE_ROOT"_s);
+    bench.variables.merge(store.settings());
+    bench.variables[u"SB_CLAIM_CONCURRENCY"_s] = QString::number(jobsAtOnce);
+}
+
 std::unique_ptr<FaultyStore> storeOf(const QString &provider, unsigned seed,
                                      const QStringList &refs)
 {
@@ -301,9 +308,7 @@ private Q_SLOTS:
                                u"shop/e"_s, u"shop/f"_s, u"shop/g"_s, u"shop/h"_s};
         const std::unique_ptr<FaultyStore> store = storeOf(provider, seed, refs);
         AgentBench bench;
-        bench.variables.erase(u"SB_FILE_ROOT"_s);
-        bench.variables.merge(store->settings());
-        bench.variables[u"SB_CLAIM_CONCURRENCY"_s] = u"24"_s;
+        useStore(bench, *store, 24);
         std::map<QString, QUuid> jobOfKey;
         for (int job = 0; job < jobs; ++job) {
             const QString key = u"key%1"_s.arg(job);
@@ -345,9 +350,7 @@ private Q_SLOTS:
         const std::unique_ptr<FaultyStore> store = storeOf(provider, seed, refs);
         const QTemporaryDir keys;
         AgentBench bench;
-        bench.variables.erase(u"SB_FILE_ROOT"_s);
-        bench.variables.merge(store->settings());
-        bench.variables[u"SB_CLAIM_CONCURRENCY"_s] = u"16"_s;
+        useStore(bench, *store, 16);
         bench.variables[u"SB_AGENT_PRIVATE_KEY_FILE"_s] = keys.filePath(u"agent.key"_s);
         std::map<QString, QUuid> jobOfRef;
         for (const QString &ref : refs) {
@@ -412,9 +415,7 @@ private Q_SLOTS:
         const std::unique_ptr<FaultyStore> store = storeOf(provider, seed, refs);
         const QTemporaryDir keys;
         AgentBench bench;
-        bench.variables.erase(u"SB_FILE_ROOT"_s);
-        bench.variables.merge(store->settings());
-        bench.variables[u"SB_CLAIM_CONCURRENCY"_s] = u"8"_s;
+        useStore(bench, *store, 8);
         bench.variables[u"SB_AGENT_PRIVATE_KEY_FILE"_s] = keys.filePath(u"agent.key"_s);
         std::map<QString, QUuid> jobOfKey;
         for (int job = 0; job < jobs; ++job) {

@@ -124,9 +124,10 @@ private Q_SLOTS:
         QVERIFY(ConsoleBench::child<console::TextBlock>(dialog, u"facts-"_s + ids[0])
                     ->toPlainText()
                     .contains(u"Write PASSWORD"_s));
-        QVERIFY(ConsoleBench::child<console::TextBlock>(dialog, u"facts-"_s + ids[9])
-                    ->toPlainText()
-                    .contains(u"PASSWORD: entered by li"_s));
+        QCOMPARE(ConsoleBench::child<console::TextBlock>(dialog, u"facts-"_s + ids[9])
+                     ->toPlainText()
+                     .count(u"PASSWORD: entered by li"_s),
+                 1);
         const QString late = shop.submit(u"staging/late"_s);
         QTRY_COMPARE(inbox->panel().filter().rowCount(), 14);
         QTRY_COMPARE(dialog->focusWidget(), send);

@@ -1,11 +1,11 @@
 // Status texts of requests and agents.
 #include "console/look/moment_text.h"
 #include "console/models/decision_text.h"
-#include "console/models/generated_text.h"
 #include "console/models/link_text.h"
 #include "console/models/request_columns.h"
 #include "console/models/timeline_text.h"
 #include "console/records/records.h"
+#include "shared/api/generated_text.h"
 #include "shared/core/uuid_text.h"
 
 #include <QJsonArray>
@@ -91,12 +91,12 @@ private Q_SLOTS:
     void randomValuesAreDescribed()
     {
         const QString usual = u"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"_s;
-        QCOMPARE(generatedText({}), QString());
+        QCOMPARE(api::generatedText({}), QString());
         // Names and characters may look like places in a text.
-        QCOMPARE(
-            generatedText({{u"A%2"_s, QJsonObject{{u"length"_s, 32}, {u"alphabet"_s, usual}}},
-                           {u"PIN"_s, QJsonObject{{u"length"_s, 8}, {u"alphabet"_s, u"%123"_s}}}}),
-            u"A%2 (32 letters and digits), PIN (8 characters of %123)"_s);
+        QCOMPARE(api::generatedText(
+                     {{u"A%2"_s, QJsonObject{{u"length"_s, 32}, {u"alphabet"_s, usual}}},
+                      {u"PIN"_s, QJsonObject{{u"length"_s, 8}, {u"alphabet"_s, u"%123"_s}}}}),
+                 u"A%2 (32 letters and digits), PIN (8 characters of %123)"_s);
     }
 
     void anApprovalStatesWhatItCauses_data()

@@ -1,12 +1,10 @@
-#include "console/models/generated_text.h"
-
-#include "console/look/tr.h"
+#include "shared/api/generated_text.h"
 
 #include <algorithm>
 
 #include <QStringList>
 
-namespace sb::console {
+namespace sb::api {
 
 using namespace Qt::StringLiterals;
 
@@ -29,10 +27,10 @@ QString generatedText(const QJsonObject &values)
         const QString length = QString::number(value.value("length"_L1).toInt());
         const QString alphabet = value.value("alphabet"_L1).toString();
         parts.append(isLettersAndDigits(alphabet)
-                         ? tr("%1 (%2 letters and digits)").arg(member.key(), length)
-                         : tr("%1 (%2 characters of %3)").arg(member.key(), length, alphabet));
+                         ? u"%1 (%2 letters and digits)"_s.arg(member.key(), length)
+                         : u"%1 (%2 characters of %3)"_s.arg(member.key(), length, alphabet));
     }
     return parts.join(u", "_s);
 }
 
-} // namespace sb::console
+} // namespace sb::api

@@ -4,11 +4,11 @@
 #include <QJsonObject>
 #include <QString>
 
-namespace sb::console {
+namespace sb::api {
 
 /// True for the characters that a random value has when the request names none.
 [[nodiscard]] bool isLettersAndDigits(const QString &alphabet);
 /// Describes AccessRequest::generatedValues, e.g. `PASSWORD (32 letters and digits)`.
 [[nodiscard]] QString generatedText(const QJsonObject &values);
 
-} // namespace sb::console
+} // namespace sb::api
