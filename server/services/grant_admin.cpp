@@ -79,8 +79,8 @@ int GrantAdmin::removeEnded(const domain::CallContext &system, int limit) const
     const auto removed =
         m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<int>> {
             auto events = removeEndedGrants(tx, limit);
-            return MaybeAudited<int>{.value = static_cast<int>(events.size()),
-                                     .events = std::move(events)};
+            const int count = static_cast<int>(events.size());
+            return MaybeAudited<int>{.value = count, .events = std::move(events)};
         });
     return removed.value_or(0);
 }
