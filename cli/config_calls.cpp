@@ -1,5 +1,6 @@
 #include "cli/config_calls.h"
 
+#include "shared/api/no_role.h"
 #include "shared/contract/routes.h"
 
 namespace sb::cli {
@@ -83,10 +84,9 @@ StepCall changeOf(const ConfigState &state, const ConfigStep &step)
         return step.before.value("type"_L1) == step.after.value("type"_L1)
                    ? replacing(routes::environmentTargets, id, u"targets"_s, after)
                    : replacing(routes::environmentType, id, u"type"_s, after);
-    // Without the member, the server would keep the role.
     if (!step.before.value("emergency_role"_L1).toString().isEmpty() &&
         !after.contains("emergency_role_id"_L1))
-        after.insert(u"emergency_role_id"_s, QUuid().toString(QUuid::WithoutBraces));
+        after.insert(u"emergency_role_id"_s, api::noRoleId());
     return {.method = "PUT"_ba,
             .path = contract::pathOf(routesOf(step.object).one, {id}),
             .body = after};

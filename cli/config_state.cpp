@@ -62,6 +62,38 @@ QJsonArray targetsTo(const QJsonArray &wanted)
     return targets;
 }
 
+/// Returns the types of all environments by project and name.
+std::map<QStringList, QString> environmentTypesIn(const ConfigDocument &document)
+{
+    std::map<QStringList, QString> types;
+    for (const QJsonValue &project : document.projects.value_or(QJsonArray())) {
+        for (const QJsonValue &one : project["environments"_L1].toArray())
+            types[{project["name"_L1].toString(), one["name"_L1].toString()}] =
+                one["type"_L1].toString();
+    }
+    return types;
+}
+
+/// Names something outside of workflows that servers up to version 0.2.0 cannot do, or nothing.
+QString laterFeatureIn(const ConfigDocument &wanted, const ConfigDocument &present)
+{
+    for (const auto *list : {&wanted.grants, &wanted.groupRoles, &wanted.policies}) {
+        for (const QJsonValue &one : list->value_or(QJsonArray())) {
+            if (core::timestampFromText(one["until"_L1].toString()))
+                return u"“until” in grants"_s;
+            if (one[list == &wanted.policies ? "selector"_L1 : "scope"_L1]["environment_type"_L1]
+                    .isString())
+                return u"“environment_type”"_s;
+        }
+    }
+    const auto types = environmentTypesIn(present);
+    for (const auto &[names, type] : environmentTypesIn(wanted)) {
+        if (const auto now = types.find(names); now != types.end() && now->second != type)
+            return u"a change of the type of "_s + core::quoted(names.join(u'/'));
+    }
+    return {};
+}
+
 } // namespace
 
 QString ConfigState::idOf(StepObject object, const QString &name) const
@@ -148,11 +180,8 @@ void ConfigState::checkIsNewEnough(const ConfigDocument &wanted) const
     // These came with the same version, but answers do not always have them.
     if (unknown.contains("remind_after_seconds"_L1)) {
         unknown.append(u"emergency_role"_s);
-        for (const QJsonValue &grant : wanted.grants.value_or(QJsonArray())) {
-            if (core::timestampFromText(grant["until"_L1].toString()))
-                stop(u"This server is too old for “until” in grants. Upgrade it."_s,
-                     exit_codes::refused);
-        }
+        if (const QString feature = laterFeatureIn(wanted, m_document); !feature.isEmpty())
+            stop(u"This server is too old for %1. Upgrade it."_s.arg(feature), exit_codes::refused);
     }
     for (const QJsonValue &workflow : wanted.workflows.value_or(QJsonArray())) {
         const QJsonObject said = withoutDefaults(StepObject::Workflow, workflow.toObject());

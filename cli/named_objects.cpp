@@ -1,5 +1,6 @@
 #include "cli/named_objects.h"
 
+#include "cli/old_server.h"
 #include "cli/suggestion.h"
 #include "cli/terminal_text.h"
 #include "cli/value_text.h"
@@ -239,6 +240,8 @@ QJsonObject withProjectId(Session &session, QJsonObject rules)
     const QString nameMember = u"project"_s;
     if (rules.contains(idMember) && rules.contains(nameMember))
         stop(u"Use either project or project_id, not both."_s);
+    if (const QString type = u"environment_type"_s; rules.contains(type))
+        requireNewServer(session, type);
     if (rules.contains(nameMember))
         rules.insert(idMember, rules.take(nameMember));
     if (!rules.contains(idMember))

@@ -113,7 +113,8 @@ inline const ObjectRoutes jobRoutes{
 [[nodiscard]] QString lookUpRequest(Session &session, const QString &text);
 
 /// Returns the rules of a policy or a grant with the project's id in `project_id`. Users may also
-/// write the project's name there, or use the key `project`.
+/// write the project's name there, or use the key `project`. Ends the command if the server is too
+/// old for one of the rules.
 [[nodiscard]] QJsonObject withProjectId(Session &session, QJsonObject rules);
 
 /// Reads the object that `text` names, as in lookUpId.

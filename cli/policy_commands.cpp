@@ -2,6 +2,7 @@
 #include "cli/member_options.h"
 #include "cli/object_columns.h"
 #include "cli/object_commands.h"
+#include "cli/old_server.h"
 #include "cli/request_view.h"
 #include "cli/terminal_text.h"
 #include "shared/api/policy.h"
@@ -156,6 +157,8 @@ int simulate(Session &session, const Invocation &given)
     if (!config.isEmpty())
         body.insert(u"target_provider_config"_s, config);
     session.requireLogin();
+    if (given.has(u"--for"_s))
+        requireNewServer(session, u"--for"_s);
     const auto simulated = withProjectId(session, body);
     const auto told = session.post(contract::pathOf(routes::policiesSimulate),
                                    QJsonDocument(simulated).toJson(QJsonDocument::Compact));

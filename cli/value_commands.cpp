@@ -22,12 +22,13 @@ namespace {
 const QString askedKeyOption = u"--key"_s;
 const QString enteredFileOption = u"--value-file"_s;
 const QString enteredStdinOption = u"--stdin"_s;
+const QString tooOldToAsk = u"This server is too old to ask others for a value."_s;
 
 /// The list has no other reason for a 404.
 template <typename T> T wantedOrStop(const Session &session, client::Answer<T> answer)
 {
     if (!answer && answer.error().status == 404)
-        stop(u"This server is too old to ask others for a value."_s, exit_codes::refused);
+        stop(tooOldToAsk, exit_codes::refused);
     return session.orStop(std::move(answer));
 }
 
@@ -101,8 +102,12 @@ int createLink(Session &session, const Invocation &given)
     session.requireLogin();
     const RequestApi requests(session.api());
     const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
+    const api::AccessRequest request = session.call(requests.get, id);
+    // Comments came with the same version.
+    if (!request.source.contains("comment_count"_L1))
+        stop(tooOldToAsk, exit_codes::refused);
     QStringList keys;
-    for (const api::AskedValue &asked : session.call(requests.get, id).askedValues) {
+    for (const api::AskedValue &asked : request.askedValues) {
         if (asked.isByLink() && !asked.enteredAt)
             keys.append(asked.keyName);
     }

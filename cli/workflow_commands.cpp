@@ -2,6 +2,8 @@
 #include "cli/member_options.h"
 #include "cli/object_columns.h"
 #include "cli/object_commands.h"
+#include "cli/old_server.h"
+#include "shared/api/no_role.h"
 #include "shared/api/workflow.h"
 #include "shared/contract/routes.h"
 
@@ -78,19 +80,10 @@ const std::vector<MemberOption> &workflowMemberOptions()
     return table;
 }
 
-/// Ends the command if the workflows of the server lack the member.
-void requireMember(Session &session, const QString &member, const QString &option)
-{
-    const QJsonArray some = session.get(contract::pathOf(workflowRoutes.all)).value.toArray();
-    if (!some.isEmpty() && !some.first().toObject().contains(member))
-        stop(u"This server is too old for %1. Upgrade it."_s.arg(option), exit_codes::refused);
-}
-
-/// Turns each `ROLE[=N]` into a group. Ends the command if the server knows no groups.
+/// Turns each `ROLE[=N]` into a group.
 QJsonArray groupsFrom(Session &session, const QJsonArray &texts)
 {
     static const QRegularExpression numbered(u"^(.+)=\\s*(-?[0-9]{1,9})\\s*$"_s);
-    requireMember(session, groupsMember, u"--further-group"_s);
     QJsonArray groups;
     for (const QJsonValue &text : texts) {
         const auto match = numbered.match(text.toString());
@@ -105,24 +98,23 @@ QJsonArray groupsFrom(Session &session, const QJsonArray &texts)
 /// Applies the options to the object. Replaces the names of roles by their ids.
 QJsonObject workflowFrom(Session &session, QJsonObject object, const Invocation &given)
 {
+    static const QStringList laterMembers{groupsMember, emergencyMember, u"remind_after_seconds"_s,
+                                          u"max_access_seconds"_s};
     const bool hadEmergencyRole = object.contains(emergencyMember);
     orStop(setMembers(object, workflowMemberOptions(), given));
-    if (given.has(u"--max-access"_s))
-        requireMember(session, u"max_access_seconds"_s, u"--max-access"_s);
     for (const MemberOption &set : workflowMemberOptions()) {
         if (!given.has(set.option) || !object.contains(set.member))
             continue;
-        if (set.member == emergencyMember || set.member == "remind_after_seconds"_L1)
-            requireMember(session, u"remind_after_seconds"_s, set.option);
+        if (laterMembers.contains(set.member))
+            requireNewServer(session, set.option);
         const QJsonValue value = object.value(set.member);
         if (set.member == groupsMember)
             object.insert(set.member, groupsFrom(session, value.toArray()));
         else if (set.member.endsWith("_role_id"_L1))
             object.insert(set.member, lookUpId(session, roleRoutes, value.toString()));
     }
-    // Without the member, the server would keep the role.
     if (hadEmergencyRole && !object.contains(emergencyMember))
-        object.insert(emergencyMember, QUuid().toString(QUuid::WithoutBraces));
+        object.insert(emergencyMember, api::noRoleId());
     return object;
 }
 

@@ -1,5 +1,6 @@
 #include "shared/client/rule_api.h"
 
+#include "shared/api/no_role.h"
 #include "shared/client/typed_method.h"
 
 #include <QJsonArray>
@@ -36,7 +37,7 @@ QByteArray forAnyServer(const api::Workflow &workflow, const QByteArray &body)
     if (dropsGroups)
         members.insert(u"further_groups"_s, QJsonArray());
     if (dropsRole)
-        members.insert(u"emergency_role_id"_s, QUuid().toString(QUuid::WithoutBraces));
+        members.insert(u"emergency_role_id"_s, api::noRoleId());
     for (const QString &member : unknown)
         members.remove(member);
     return QJsonDocument(members).toJson(QJsonDocument::Compact);

@@ -124,7 +124,7 @@ private Q_SLOTS:
             QCOMPARE(asked.method, "GET"_ba);
     }
 
-    void anOlderServerGetsNoEmergencyRole()
+    void anOlderServerGetsNoLaterSetting()
     {
         const ScriptedHttpServer server(oldAnswer);
         const QString file =
@@ -132,7 +132,10 @@ private Q_SLOTS:
                       "roles: [{name: oncall}]\nworkflows: [{name: w, emergency_role: oncall}]\n");
         for (const QString &words :
              {QString(u"apply --yes -f "_s + file), u"workflow create w --emergency-role oncall"_s,
-              u"workflow create w --remind-after 4h"_s,
+              u"workflow create w --remind-after 4h"_s, u"workflow create w --max-access 4h"_s,
+              u"policy simulate file a --type read --for 4h"_s, u"value list"_s,
+              u"policy create p --workflow standard --match environment_type=prod"_s,
+              u"environment set-type shop/live --type prod"_s,
               u"grant add ana@example.org approver --until 14d"_s}) {
             const Run refused = run(server, words.split(u' '));
             QVERIFY2(refused.exitCode == 1 && refused.error.contains("This server is too old"),
@@ -167,6 +170,31 @@ private Q_SLOTS:
         }
         // The change is not sent again without its time.
         QCOMPARE(std::ranges::count(server.requests(), "POST"_ba, &ScriptedRequest::method), 1);
+    }
+
+    /// The answers are those of version 0.2.0.
+    void anOlderServerTakesNoAccessRemovalOrAsk()
+    {
+        const ScriptedHttpServer server([](const ScriptedRequest &asked) {
+            if (asked.method != "POST")
+                return oldAnswer(asked);
+            const QByteArray member = asked.body.contains("access_seconds") ? "access_seconds"
+                                      : asked.body.contains("remove")       ? "key_values/K/remove"
+                                                                            : "key_values/K/ask";
+            return ScriptedAnswer{
+                .status = 400,
+                .body =
+                    R"({"error":"invalid_field","message":"unknown","errors":[{"detail":"is not known","pointer":"/)" +
+                    member + "\"}]}"};
+        });
+        for (const auto &[words, said] :
+             {std::pair(u"read file a --for 4h"_s, "too old for access that lasts"),
+              std::pair(u"patch file a --remove K"_s, "too old to remove keys"),
+              std::pair(u"patch file a --ask K=ana@example.org"_s, "too old to ask others")}) {
+            const Run refused = run(server, QStringList{u"request"_s} + words.split(u' '));
+            QVERIFY2(refused.exitCode == 1 && refused.error.contains(said),
+                     refused.error.constData());
+        }
     }
 
     void aCorrectedUndoAsksAboutLaterChanges()
