@@ -336,6 +336,51 @@ private Q_SLOTS:
         piped(admin, u"role delete oncall"_s);
     }
 
+    void whoeverDecidesIsToldOfDurationRemovalAndLink()
+    {
+        const QString admin = u"admin"_s;
+        const QString approver = u"approver"_s;
+        const SbctlRun applied = m_bench->run(admin, u"apply --yes -f -"_s.split(u' '), R"(
+workflows: [{name: hours, max_access_seconds: 4h, remind_after_seconds: 2h, emergency_role: approver}]
+policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hours/}}])");
+        QVERIFY2(applied.exitCode == 0, applied.error.constData());
+        const QByteArray file = piped(admin, u"export"_s);
+        QVERIFY2(file.contains("max_access_seconds: 14400") &&
+                     file.contains("remind_after_seconds: 7200"),
+                 file.constData());
+        const QString simulate = u"policy simulate file test/hours/a --type read --for "_s;
+        const QByteArray tooLong = seen(admin, simulate + u"5h"_s);
+        QVERIFY2(tooLong.contains("does not allow access for this time") &&
+                     tooLong.contains("4 hours"),
+                 tooLong.constData());
+        QVERIFY(!piped(admin, simulate + u"4h"_s).contains("access_not_allowed"));
+
+        const auto read = [&] { return submit(u"read file test/hours/a --for 90m"_s); };
+        const QByteArray duration = "Access for 1 hour 30 minutes";
+        const QByteArray several =
+            tried(approver, u"request approve %1 %2"_s.arg(
+                                read(), submit(u"patch file test/hours/a --remove OLD"_s)))
+                .error;
+        QVERIFY2(several.contains(duration) && several.contains("OLD (remove)"),
+                 several.constData());
+        for (const QString &words :
+             {u"request approve "_s, u"request emergency --reason down "_s}) {
+            const QByteArray said = seen(approver, words + read());
+            QVERIFY2(said.contains(duration), said.constData());
+            const QString change = submit(u"patch file test/hours/a --remove OLD --ask-link NEW"_s);
+            const QByteArray link = piped(u"developer"_s, u"value link "_s + change).trimmed();
+            QCOMPARE(m_bench->programs
+                         .call("POST", u"/api/v1/links/enter"_s, {},
+                               R"({"value":"v","token":")" + link.last(43) + "\"}")
+                         .status,
+                     204);
+            const QByteArray warned = seen(approver, words + change);
+            QVERIFY2(warned.contains("OLD (remove)") &&
+                         warned.contains("A value came through a link"),
+                     warned.constData());
+        }
+    }
+
     void twoGroupsApproveAChange()
     {
         const auto shows = [](const QByteArray &out, const char *text) {
