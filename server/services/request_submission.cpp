@@ -97,16 +97,26 @@ Result<void> checkKeysToRead(const Submission &submission)
     return {};
 }
 
-/// Checks the size of all new values together.
-Result<void> checkTotalSize(const Submission &submission)
+/// Checks the size of all new values together with those that a correction keeps.
+Result<void> checkTotalSize(const Submission &submission,
+                            const std::vector<SubmittedValue> &kept = {})
 {
     const auto most = api::mostBytesOfSecret(submission.targetProviderType);
     std::size_t bytes = 0;
+    for (const SubmittedValue &value : kept)
+        bytes += value.value.size();
     for (const SubmittedValue &value : submission.values)
         bytes +=
             value.generate ? static_cast<std::size_t>(value.generate->length) : value.value.size();
     if (!most || bytes <= *most)
         return {};
+    // The sum would tell the size of a value that somebody else has entered.
+    if (!kept.empty())
+        return failure(
+            ErrorCode::InvalidValue,
+            u"Together with the values that stay, the new ones have more than the %L1 bytes that the store accepts for a secret."_s
+                .arg(*most),
+            u"/key_values"_s);
     return failure(ErrorCode::InvalidValue,
                    u"The new values have %L1 bytes. The store accepts %L2 for a secret with all "
                    "its keys."_s.arg(bytes)
@@ -337,6 +347,8 @@ Result<std::vector<SecretWrap>> RequestSubmission::sealAll(const domain::CallCon
     const auto kept = m_correction.openKept(call, submission);
     if (!kept)
         return failure(kept);
+    if (const auto fits = checkTotalSize(submission, *kept); !fits)
+        return failure(fits);
     auto again = seal(requestId, *kept);
     if (again)
         again->insert(again->end(), wraps->begin(), wraps->end());

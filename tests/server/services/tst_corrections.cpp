@@ -143,6 +143,25 @@ private Q_SLOTS:
     }
 
     /// Otherwise a requester could copy a value without revealing it.
+    void keptValuesCountForTheLimitOfTheStore()
+    {
+        constexpr qsizetype half = qsizetype{32} * 1024;
+        const auto inAws = [](const QString &key, qsizetype size) {
+            Submission submission = JobBench::aPatch({{key, QByteArray(size, 'x')}});
+            submission.targetProviderType = u"aws-sm"_s;
+            return submission;
+        };
+        const QUuid first = m_bench->submitted(m_bench->dora, inAws(u"K"_s, half));
+        const auto adding = [&](qsizetype size) {
+            Submission submission = inAws(u"L"_s, size);
+            submission.correctsId = first;
+            submission.values.push_back({.keyName = u"K"_s, .isKept = true});
+            return tried(submission);
+        };
+        QCOMPARE(adding(half + 1), u"invalid_value"_s);
+        QCOMPARE(adding(half), u"none"_s);
+    }
+
     void whatAnAgentHasReadCannotBeKept()
     {
         const QUuid read = m_bench->approvedRead();
