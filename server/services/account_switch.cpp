@@ -1,5 +1,7 @@
 #include "server/services/account_switch.h"
 
+#include "server/storage/open_ask_repository.h"
+
 namespace sb::services {
 
 using namespace Qt::StringLiterals;
@@ -23,6 +25,7 @@ Result<std::vector<AuditEvent>> AccountSwitch::turn(storage::Transaction &tx, co
         stopped = m_stop.endAllOfDisabled(tx, user.id);
         metadata.insert(u"requests_stopped"_s, static_cast<qint64>(stopped.events.size()));
         metadata.insert(u"requests_too_late"_s, stopped.tooLate);
+        metadata.insert(u"links_ended"_s, storage::OpenAskRepository().endLinksOf(tx, user.id));
         metadata.insert(u"sessions_ended"_s, m_sessions.revokeAllOf(tx, user.id));
         metadata.insert(u"tokens_revoked"_s, m_tokens.revokeAllOf(tx, user.id));
         if (const auto left = lastAdmin.check(); !left)

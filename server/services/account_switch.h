@@ -18,9 +18,9 @@ enum class SwitchedBy { Administrator, Scim };
 class AccountSwitch
 {
 public:
-    /// Disabling ends the user's sessions and tokens, and stops approved requests (RequestStop).
-    /// Enabling does not restore them. The caller holds the lock of the user's row and writes the
-    /// events in the same transaction. Returns LastAdmin, and the caller rolls back.
+    /// Disabling ends the user's sessions, tokens and links, and stops approved requests
+    /// (RequestStop). Enabling does not restore them. The caller holds the lock of the user's row
+    /// and writes the events in the same transaction. Returns LastAdmin, and the caller rolls back.
     [[nodiscard]] core::Result<std::vector<AuditEvent>>
     turn(storage::Transaction &tx, const api::User &user, bool enabled, const LastAdmin &lastAdmin,
          SwitchedBy by = SwitchedBy::Administrator) const;

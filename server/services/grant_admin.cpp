@@ -126,6 +126,11 @@ Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
         if (!stored)
             return failure(ErrorCode::InvalidValue, u"This time has passed. Name a later end."_s,
                            u"/ends_at"_s);
+        // Of a lasting grant and one with an end, only one may be left.
+        for (const auto &other : {same.lasting, same.ending}) {
+            if (other && other->id != stored->id && !m_grants.find(tx, other->id))
+                events.push_back(revokeEvent(*other, role->name));
+        }
         AuditEvent event = grantEvent(*stored, role->name);
         if (before && before->endsAt != stored->endsAt)
             event.metadata.insert(u"former_end"_s, endText(*before));

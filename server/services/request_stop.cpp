@@ -70,12 +70,15 @@ std::vector<AuditEvent> RequestStop::endAccess(Transaction &tx, const AccessRequ
 StoppedRequests RequestStop::endAllOfDisabled(Transaction &tx, const QUuid &userId) const
 {
     StoppedRequests stopped;
+    const auto endAccesses = [&] {
+        for (const QUuid &id : m_accesses.listRunning(tx, userId, std::nullopt)) {
+            for (AuditEvent &event :
+                 endAccess(tx, m_requests.find(tx, id).value(), AccessEnder::Disabling))
+                stopped.accessEvents.push_back(std::move(event));
+        }
+    };
     // First, because accesses are locked before requests.
-    for (const QUuid &id : m_accesses.listRunning(tx, userId, std::nullopt)) {
-        for (AuditEvent &event :
-             endAccess(tx, m_requests.find(tx, id).value(), AccessEnder::Disabling))
-            stopped.accessEvents.push_back(std::move(event));
-    }
+    endAccesses();
     for (const QUuid &id : m_requests.lockOpenOf(tx, userId)) {
         const auto request = m_requests.find(tx, id);
         // A pending request needs no action: it cannot be approved while its requester is disabled.
@@ -91,6 +94,9 @@ StoppedRequests RequestStop::endAllOfDisabled(Transaction &tx, const QUuid &user
         told->insert(u"cause"_s, u"requester disabled"_s);
         stopped.events.push_back(requestEvent(u"request.transition"_s, id, *told));
     }
+    // A reveal that the loop has waited for can have started an access. A trigger would end it at
+    // the commit, but without an audit event.
+    endAccesses();
     return stopped;
 }
 

@@ -82,6 +82,15 @@ bool OpenAskRepository::take(Transaction &tx, const QUuid &requestId, const QStr
     return tx.execute(deleteAsk, {requestId, keyName, userId, linkHash}) == 1;
 }
 
+int OpenAskRepository::endLinksOf(Transaction &tx, const QUuid &requesterId) const
+{
+    static const QString endLinks = uR"(
+        UPDATE open_asks a SET link_hash = NULL FROM access_requests r
+        WHERE r.id = a.request_id AND r.requester_id = ? AND r.status = 'pending' AND a.link_hash IS NOT NULL AND a.link_expires_at > now())"_s;
+
+    return static_cast<int>(tx.execute(endLinks, {requesterId}));
+}
+
 void OpenAskRepository::noteEntered(Transaction &tx, const api::AccessRequest &request) const
 {
     static const QString setAsked =

@@ -26,6 +26,9 @@ public:
     /// also to the second of two callers. The caller must lock the request.
     [[nodiscard]] bool take(Transaction &tx, const QUuid &requestId, const QString &keyName,
                             const QUuid &userId, const QByteArray &linkHash) const;
+    /// Ends the links of a user that still work, and returns their number. The caller must lock
+    /// the user's open requests.
+    [[nodiscard]] int endLinksOf(Transaction &tx, const QUuid &requesterId) const;
     /// Stores the request's `askedValues`.
     void noteEntered(Transaction &tx, const api::AccessRequest &request) const;
     /// Queues the messages that the request needs approval, which were left out at its submission.

@@ -201,6 +201,20 @@ private Q_SLOTS:
         QCOMPARE(m_bench->count("ending_roles"), 0);
     }
 
+    void aGrantThatJoinsThatOfAGroupLeavesWithItsEvent()
+    {
+        const QByteArray ending =
+            grant(m_admin, m_ana, "approver", inDays(2)).object()[u"id"].toString().toLatin1();
+        m_bench->sql("INSERT INTO user_roles (user_id, role_id, from_group) SELECT user_id, "
+                     "role_id, true FROM ending_roles");
+        QCOMPARE(grant(m_admin, m_ana, "approver", {{u"never_ends"_s, true}}).status, 201);
+        QCOMPARE(m_bench->count("ending_roles"), 0);
+        QCOMPARE(m_bench->count(
+                     "audit_events WHERE action = 'user_role.revoke' AND resource = 'user_role:" +
+                     ending + "'"),
+                 1);
+    }
+
     /// Also if the sweeper has not seen the end yet.
     void anEndedGrantLeavesWithItsEvent()
     {
@@ -425,6 +439,8 @@ private Q_SLOTS:
             (SELECT jsonb_build_array(jsonb_build_object('role_id', id, 'role_name', name, 'min_approvers', 1)) FROM roles WHERE name = 'security'))");
         const QString first = m_bench->submitPatch();
         const QString second = m_bench->submitRead();
+        m_bench->sql(R"(UPDATE access_requests SET access_seconds = 5400 WHERE type = 'read';
+                        UPDATE access_requests SET removed_keys = target_keys WHERE type = 'patch')");
         m_bench->approve(first);
         m_bench->approve(second);
         // Only the group without people is open.
@@ -441,7 +457,10 @@ private Q_SLOTS:
         QCOMPARE(mails.size(), 1);
         QCOMPARE(notify::subjectOf(mails[0]), u"2 requests wait for your decision"_s);
         for (const QString &text : {notify::mailTextOf(mails[0]), notify::mailHtmlOf(mails[0])})
-            QVERIFY2(text.contains(first) && text.contains(second), qPrintable(text));
+            QVERIFY2(text.contains(first) && text.contains(second) &&
+                         text.contains(u" for 1 hour 30 minutes"_s) &&
+                         text.contains(u" (removes keys)"_s),
+                     qPrintable(text));
         remind();
         QCOMPARE(m_bench->count("notification_outbox WHERE finished_at IS NULL"), 0);
 

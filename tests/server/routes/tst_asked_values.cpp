@@ -258,6 +258,23 @@ private Q_SLOTS:
     }
 
     /// The last one, because it uses up the attempts of this address.
+    void disablingCountsTheLinksThatItEnds()
+    {
+        m_bench->addUser(u"leaver"_s);
+        m_bench->grant(m_bench->idOf(u"leaver"_s), u"developer"_s, "{}");
+        QCOMPARE(submit(R"("K":)" + byLink + R"(,"L":)" + byLink, {}, u"leaver"_s).status, 201);
+        QCOMPARE(m_bench->post(path(u"/links"_s), u"leaver"_s, R"({"key_name":"K"})").status, 201);
+        const QString user = m_bench->idOf(u"leaver"_s).toString(QUuid::WithoutBraces);
+        QCOMPARE(m_bench
+                     ->call("PUT", u"/api/v1/users/%1/enabled"_s.arg(user), u"admin"_s,
+                            R"({"enabled":false})")
+                     .status,
+                 204);
+        QCOMPARE(m_bench->value("SELECT metadata ->> 'links_ended' FROM audit_events WHERE action "
+                                "= 'user.disable'"),
+                 u"1"_s);
+    }
+
     void attemptsAreLimited()
     {
         int attempts = 0;

@@ -50,6 +50,7 @@ private Q_SLOTS:
     void anApprovalOnItsWayIsSeenByDisabling();
     void aReadThatEndsMeanwhileIsTakenBack();
     void whatNeedsNoVoteWaitsForDisabling();
+    void anAccessThatStartsMeanwhileEndsWithItsEvent();
 
 private:
     static void disable(JobBench &bench, const QUuid &user, services::StoppedRequests &stopped);
@@ -356,6 +357,27 @@ void TestRequestStop::whatNeedsNoVoteWaitsForDisabling()
     }
     QCOMPARE(outcome, u"unauthenticated"_s);
     QCOMPARE(bench.count("access_requests"), 0);
+}
+
+void TestRequestStop::anAccessThatStartsMeanwhileEndsWithItsEvent()
+{
+    JobBench bench;
+    bench.setWorkflow("min_approvers = 0, max_access_seconds = 3600");
+    services::Submission read = JobBench::aRead({u"K"_s});
+    read.accessSeconds = 3600;
+    const QUuid request = bench.submitted(bench.dora, read);
+    (void)bench.postWrap(request, u"K"_s, "value");
+    bench.complete(request);
+    services::StoppedRequests stopped;
+    {
+        storage::Transaction reveal(bench.db.database.connection());
+        reveal.execute(
+            u"UPDATE secret_wraps SET consumed_at = now(), consumed_by_user = ?, encrypted_value = NULL, shredded_at = now()"_s,
+            {bench.dora});
+        disableBehind(bench, reveal, stopped);
+    }
+    QCOMPARE(stopped.accessEvents.size(), 1U);
+    QCOMPARE(stopped.accessEvents.front().action, u"request.end_access"_s);
 }
 
 QTEST_GUILESS_MAIN(TestRequestStop)
