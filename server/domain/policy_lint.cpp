@@ -234,6 +234,10 @@ private:
     /// project.
     [[nodiscard]] bool isEscapable(const Policy &lax, const Policy &strict) const
     {
+        // An environment that claims locations accepts no others. A project alone accepts any.
+        if ((lax.selector.contains(environmentKey) || lax.selector.contains(environmentTypeKey)) &&
+            claimsLocations(lax.selector, m_input.environments))
+            return false;
         Selector ownPart = lax.selector;
         Selector strictPart = strict.selector;
         for (const QString &key : {projectKey, environmentKey, environmentTypeKey}) {
@@ -415,8 +419,10 @@ private:
                (one.allowSelfApproval && !other.allowSelfApproval) ||
                (!one.approverRoleId && one.furtherGroups.empty() && other.approverRoleId) ||
                oldestLogin(one) > oldestLogin(other) ||
-               // Access for some time makes no difference where nobody has to approve.
-               (one.maxAccessSeconds > other.maxAccessSeconds && other.minApprovers > 0) ||
+               // These two make no difference where nobody has to approve.
+               (other.minApprovers > 0 &&
+                (one.maxAccessSeconds > other.maxAccessSeconds ||
+                 (one.emergencyRoleId && one.emergencyRoleId != other.emergencyRoleId))) ||
                (!one.requireJustification && other.requireJustification);
     }
 

@@ -217,6 +217,21 @@ private Q_SLOTS:
         row("any login", world({rule(1, dev, lax), rule(2, {}, fresh, 0)}), laxer);
         row("older logins", world({rule(1, dev, lessFresh), rule(2, {}, fresh, 0)}), laxer);
         row("later logins", world({rule(1, dev, fresh), rule(2, {}, lessFresh, 0)}), {});
+        LintInput alike = world({rule(1, dev, lax), rule(2, {}, strict, 0)});
+        Workflow &ofAll = alike.workflows[0];
+        Workflow &ofDev = alike.workflows[1];
+        ofAll.minApprovers = 1;
+        ofDev.maxAccessSeconds = 7200;
+        row("longer access", alike, laxer);
+        ofAll.maxAccessSeconds = 7200;
+        row("access as long", alike, {});
+        alike.voters.push_back(voter(4, {}, leadRole, {}));
+        ofDev.emergencyRoleId = leadRole;
+        row("an emergency role", alike, laxer);
+        ofAll.emergencyRoleId = leadRole;
+        row("the same emergency role", alike, {});
+        ofAll = {.id = strict, .minApprovers = 0};
+        row("nobody approves the others", alike, {});
     }
 
     /// Rules for a cluster or mount do not match a request that leaves the cluster or mount out.
@@ -285,6 +300,9 @@ private Q_SLOTS:
             QStringList{u"lax_when_left_out:1>9"_s} + bare);
         row("behind the default", typedWorld({rule(1, production, strict, -1), all}),
             QStringList{u"shadowed:1>9"_s} + bare);
+        LintInput longer = typedWorld({rule(1, production, strict), all});
+        longer.workflows[0].maxAccessSeconds = 3600;
+        row("only its own secrets get the access of production", longer, {});
         LintInput archived = typedWorld({all});
         archived.projects[0].status = ProjectStatus::Archived;
         row("archived", archived, {});
