@@ -31,16 +31,4 @@ qint64 revealTtlSeconds(const Snapshot &snapshot)
     return bounded(snapshot.revealTtlSeconds.value_or(snapshot.wrapTtlApprovedSeconds));
 }
 
-bool isOverdue(const AccessRequest &request, const std::optional<api::Job> &job,
-               core::Timestamp now)
-{
-    const bool mayExpire =
-        request.status == RequestStatus::Pending || request.status == RequestStatus::Approved;
-    if (!mayExpire || request.expiresAt > now)
-        return false;
-    const bool held = job && job->status == api::JobStatus::Claimed && job->claimExpiresAt &&
-                      *job->claimExpiresAt > now;
-    return !held;
-}
-
 } // namespace sb::domain

@@ -3,11 +3,7 @@
 #pragma once
 
 #include "server/domain/access_request.h"
-#include "shared/api/job.h"
 #include "shared/api/workflow.h"
-#include "shared/core/timestamp.h"
-
-#include <optional>
 
 namespace sb::domain {
 
@@ -23,10 +19,5 @@ qint64 approvedTtlSeconds(const Snapshot &snapshot);
 
 /// Time in which the requester can reveal a value after an agent has read it.
 qint64 revealTtlSeconds(const Snapshot &snapshot);
-
-/// Returns whether the request must become `expired` at `now`. A request does not expire while an
-/// agent holds its job.
-bool isOverdue(const AccessRequest &request, const std::optional<api::Job> &job,
-               core::Timestamp now);
 
 } // namespace sb::domain

@@ -181,7 +181,8 @@ private:
 
     void expire()
     {
-        if (isOverdue(m_request, std::nullopt, m_now))
+        const bool isOpen = m_request.isPending() || m_request.status == RequestStatus::Approved;
+        if (isOpen && m_request.expiresAt <= m_now)
             moveTo(RequestStatus::Expired);
     }
 
