@@ -257,7 +257,8 @@ std::vector<Line> factsOf(const Notification &notification, const OwnAddresses &
         {u"Environment"_s, notification.environment + stage},
         {u"Cluster"_s, notification.clusterName},
         {u"Workflow"_s, notification.workflowName}};
-    if (isMail && notification.event == NotificationEvent::Submitted) {
+    if (isMail && (notification.event == NotificationEvent::Submitted ||
+                   notification.event == NotificationEvent::Emergency)) {
         for (const QString &line : api::askedValueLines(notification.askedValues, true))
             lines.push_back({u"Value"_s, line});
     }

@@ -141,6 +141,13 @@ private Q_SLOTS:
         QVERIFY(notify::webhookBodyOf(told, {}).contains(R"("access_seconds":7200)"));
     }
 
+    void reviewersOfAnEmergencyReadWhoEnteredAValue()
+    {
+        domain::Notification told{.event = domain::NotificationEvent::Emergency};
+        told.askedValues = {{.keyName = u"K"_s, .enteredAt = core::Timestamp{1}}};
+        QVERIFY(notify::mailTextOf(told, {}).contains(u"K: entered by somebody with a link"_s));
+    }
+
     /// Computed with another program. Receivers are configured with these secrets, so they must not
     /// change.
     void eachReceiverHasASecretOfItsOwn()
