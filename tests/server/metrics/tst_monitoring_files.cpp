@@ -161,7 +161,7 @@ private Q_SLOTS:
         const auto dashboard = QJsonDocument::fromJson(textOf(u"dashboard.json"_s).toUtf8());
         QVERIFY(dashboard.isObject());
         const QSet<QString> shown = seriesIn(expressionsIn(dashboard.object()));
-        QVERIFY(shown.size() > 15);
+        QVERIFY(shown.size() > 15 && shown.contains(u"sb_emergency_reviews_open"_s));
         for (const QString &name : shown)
             QVERIFY2(m_served.contains(name), qPrintable(name));
         QSet<int> ids;
