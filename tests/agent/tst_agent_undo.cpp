@@ -150,6 +150,25 @@ private Q_SLOTS:
         QCOMPARE(m_aws.content(name), R"({"N":"old"})"_ba);
     }
 
+    /// The write of an earlier claim may be what has pushed the version out of Vault.
+    void aVersionThatIsLostAfterAnAttemptLeavesTheOutcomeOpen()
+    {
+        m_vault.put("kv/data/pushed", R"({"N":"new"})");
+        m_vault.put("kv/data/pushed", R"({"N":"old"})");
+        m_bench.agent.reset();
+        const QUuid job = m_bench.plane.addJob(
+            u"patch"_s, {{u"target_provider_type"_s, u"vault"_s},
+                         {u"target_secret_ref"_s, u"pushed"_s},
+                         {u"target_keys"_s, QJsonArray{u"N"_s}},
+                         {u"undo"_s, QJsonObject{{u"version_before"_s, u"7"_s}}}});
+        m_bench.plane.setRecord(job, {{u"version"_s, u"1"_s}});
+        m_bench.start();
+        const JobEnd end = m_bench.endOf(job);
+        QVERIFY2(end.error.contains(u"may have written the undo already"_s), qPrintable(end.error));
+        QVERIFY(!end.wroteNothing);
+        QCOMPARE(m_vault.version("kv/data/pushed"), 2);
+    }
+
     void aLostVersionChangesNothing()
     {
         m_vault.put("kv/data/lost", R"({"N":"old"})");
