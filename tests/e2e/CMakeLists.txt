@@ -66,9 +66,11 @@ if(preset MATCHES "^(quick|release)$")
         ENVIRONMENT "SB_DEMO_PRESET=${preset};SB_DEMO_DIR=${PROJECT_BINARY_DIR}/tests/demo;SB_DEMO_LISTEN=127.0.0.1:0")
 endif()
 
-# Builds the servers of an earlier version first.
+# These build the server of an earlier version first, in the same folder.
 if(NOT SB_SANITIZE)
-    add_test(NAME test_rolling_upgrade COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_rolling_upgrade.py)
-    set_tests_properties(test_rolling_upgrade PROPERTIES LABELS all-only TIMEOUT 3600 SKIP_RETURN_CODE 77
-        ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
+    foreach(test test_rolling_upgrade test_mixed_servers)
+        add_test(NAME ${test} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${test}.py)
+        set_tests_properties(${test} PROPERTIES LABELS all-only TIMEOUT 3600 SKIP_RETURN_CODE 77 RESOURCE_LOCK released_server
+            ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
+    endforeach()
 endif()
