@@ -16,7 +16,7 @@ import unittest
 
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
-from released_server import NEW, PASSWORD, ReleasedDatabaseTest, call, free_port, wait_for
+from released_server import NEW, PASSWORD, ReleasedDatabaseTest, call, free_port
 
 OLD_AGENT = ["versions", "generate"]
 NEW_AGENT = [*OLD_AGENT, "remove", "undo"]
