@@ -63,6 +63,10 @@ SingleInstance::Role SingleInstance::begin(const QString &message)
             return Role::Second;
         QThread::msleep(50);
     } while (!end.hasExpired());
+    // An instance that was killed before it wrote its process ID leaves a file that Qt never finds
+    // stale. The system refuses to remove the file of an instance that still runs.
+    if (!m_lock.getLockInfo(nullptr, nullptr, nullptr) && m_lock.removeStaleLockFile())
+        return begin(message);
     return Role::Unanswered;
 }
 

@@ -167,6 +167,15 @@ private Q_SLOTS:
         QCOMPARE(next.begin({}), SingleInstance::Role::First);
     }
 
+    void oneThatWasKilledWhileItLockedIsNotInTheWay()
+    {
+        const QTemporaryDir settings;
+        const QString path = settings.filePath(u"console.ini"_s);
+        QVERIFY(QFile(console::instanceLockOf(path)).open(QIODevice::WriteOnly));
+        SingleInstance next(path);
+        QCOMPARE(next.begin({}), SingleInstance::Role::First);
+    }
+
     void aLinkWaitsForTheLogin()
     {
         ConsoleBench bench;
