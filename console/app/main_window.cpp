@@ -35,6 +35,24 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// Lets the key of the action work in the window's dialogs too. Qt gives it only to the window.
+void shareWithDialogs(QAction &action, const QWidget &window)
+{
+    QObject::connect(qApp, &QApplication::focusChanged, &action,
+                     [&action, &window](const QWidget *, const QWidget *focused) {
+                         QWidget *dialog = focused ? focused->window() : nullptr;
+                         const QObject *owner = qobject_cast<QDialog *>(dialog);
+                         while (owner && owner != &window)
+                             owner = owner->parent();
+                         if (owner)
+                             dialog->addAction(&action);
+                     });
+}
+
+} // namespace
+
 MainWindow::MainWindow(Session &session, ProfileStore &store, CredentialStore &credentials,
                        Theme &theme, QWidget *parent)
     : QMainWindow(parent), m_session(session), m_store(store), m_theme(theme),
@@ -131,6 +149,7 @@ void MainWindow::makeMenus()
     m_signInAction = session->addAction(tr("Sign &in"), this, [this] { askForLogin(); });
     m_lockAction = session->addAction(icon(u"lock"_s), tr("&Lock"), QKeySequence(u"Ctrl+L"_s),
                                       &m_session, &Session::lock);
+    shareWithDialogs(*m_lockAction, *this);
     m_signOutAction =
         session->addAction(icon(u"logout"_s), tr("Sign &out"), this, [this] { m_login.signOut(); });
     session->addSeparator();
@@ -144,7 +163,7 @@ void MainWindow::makeMenus()
     session->addAction(icon(u"settings"_s), tr("Se&ttings…"), QKeySequence(u"Ctrl+,"_s), this,
                        &MainWindow::showSettings);
     session->addSeparator();
-    session->addAction(tr("&Quit"), QKeySequence::Quit, this, &MainWindow::quit);
+    session->addAction(tr("&Quit"), QKeySequence(u"Ctrl+Q"_s), this, &MainWindow::quit);
     QMenu *view = menuBar()->addMenu(tr("&View"));
     m_refreshAction =
         view->addAction(icon(u"refresh"_s), tr("&Refresh"), QKeySequence::Refresh, this, [this] {

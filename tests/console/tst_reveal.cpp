@@ -282,7 +282,8 @@ private Q_SLOTS:
         QPointer<RevealDialog> dialog = openDialog(bench, readableRequest(bench, {{u"A"_s, "a"}}));
         ConsoleBench::click(buttonOf(dialog, u"A"_s));
         QVERIFY(ConsoleBench::waitFor([&] { return !valueIn(dialog).isEmpty(); }));
-        bench.session().lock();
+        QVERIFY(QTest::qWaitForWindowActive(dialog));
+        QTest::keyClick(dialog->windowHandle(), Qt::Key_L, Qt::ControlModifier);
         QVERIFY(!dialog->isVisible());
         QVERIFY(valueIn(dialog).isEmpty());
         bench.signIn(u"developer"_s);
