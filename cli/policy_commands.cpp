@@ -153,6 +153,9 @@ int simulate(Session &session, const Invocation &given)
                      {u"target_secret_ref"_s, given.argument(u"secret"_s)}};
     QJsonObject config;
     orStop(setMembers(body, simulatedMembers(), given));
+    // The server would only warn that the workflow does not allow it.
+    if (given.has(u"--for"_s) && given.value(u"--type"_s) != "read"_L1)
+        stop(u"--for is for reads. Add --type read."_s);
     orStop(setMembers(config, providerMemberOptions(), given));
     if (!config.isEmpty())
         body.insert(u"target_provider_config"_s, config);

@@ -217,7 +217,7 @@ int submitPatch(Session &session, const Invocation &given)
     const PatchValues values = valuesFrom(given);
     if (values.all().empty())
         stop(u"Name the key to change with --key, --value-file, --value-stdin, "
-             "--generate or --remove."_s);
+             "--generate, --ask, --ask-link or --remove."_s);
     return submitEach(session, given, draft,
                       [&](const RequestDraft &each) { return sendPatch(session, each, values); });
 }

@@ -43,6 +43,11 @@ bool isForbiddenSelf(const QUuid &voterId, const AccessRequest &request)
 
 core::Result<void> checkMayVote(const Identity &actor, const AccessRequest &request)
 {
+    if (request.correctedById)
+        return core::failure(
+            core::ErrorCode::NotPending,
+            u"The requester has corrected this request. Look at the new one: %1."_s.arg(
+                request.correctedById->toString(QUuid::WithoutBraces)));
     if (request.status != RequestStatus::Pending)
         return core::failure(core::ErrorCode::NotPending,
                              u"This request is already %1."_s.arg(toWord(request.status)));

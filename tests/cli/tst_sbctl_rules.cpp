@@ -287,6 +287,7 @@ void TestSbctlRules::wrongWords()
          {QStringList{u"workflow"_s, u"create"_s, u"x"_s, u"--min-approvers"_s, u"two"_s},
           QStringList{u"workflow"_s, u"create"_s, u"x"_s, u"--enabled"_s, u"true"_s},
           QStringList{u"policy"_s, u"create"_s, u"x"_s},
+          QStringList{u"policy"_s, u"simulate"_s, u"file"_s, u"db"_s, u"--for"_s, u"1h"_s},
           QStringList{u"policy"_s, u"create"_s, u"x"_s, u"--workflow"_s, u"standard"_s,
                       u"--match"_s, u"environment"_s},
           QStringList{u"environment"_s, u"delete"_s, u"prod"_s},

@@ -111,6 +111,8 @@ private Q_SLOTS:
                              quoted(first)),
                  uR"(["K"])"_s);
         QCOMPARE(tried(keeping(first)), u"not_pending"_s);
+        const auto late = bench.decision.approve(bench.as(bench.admin), first, {});
+        QVERIFY(!late && late.error().message.contains(second.id.toString(QUuid::WithoutBraces)));
     }
 
     void aRefusedCorrectionLeavesTheRequestAsItWas()
