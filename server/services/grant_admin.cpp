@@ -33,6 +33,17 @@ QString endText(const api::UserRole &grant)
     return grant.endsAt ? QString::fromLatin1(core::toTextTn(*grant.endsAt)) : u"never"_s;
 }
 
+/// Of a lasting grant and an equal one with an end, a change can leave only `stored`.
+void addRevocations(Transaction &tx, const storage::UserRoleRepository::Same &same,
+                    const api::UserRole &stored, const QString &roleName,
+                    std::vector<AuditEvent> &events)
+{
+    for (const auto &other : {same.lasting, same.ending}) {
+        if (other && other->id != stored.id && !storage::UserRoleRepository().find(tx, other->id))
+            events.push_back(revokeEvent(*other, roleName));
+    }
+}
+
 } // namespace
 
 Result<std::optional<QUuid>> GrantAdmin::putEnding(Transaction &tx, api::UserRole grant,
@@ -126,11 +137,7 @@ Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
         if (!stored)
             return failure(ErrorCode::InvalidValue, u"This time has passed. Name a later end."_s,
                            u"/ends_at"_s);
-        // Of a lasting grant and one with an end, only one may be left.
-        for (const auto &other : {same.lasting, same.ending}) {
-            if (other && other->id != stored->id && !m_grants.find(tx, other->id))
-                events.push_back(revokeEvent(*other, role->name));
-        }
+        addRevocations(tx, same, *stored, role->name, events);
         AuditEvent event = grantEvent(*stored, role->name);
         if (before && before->endsAt != stored->endsAt)
             event.metadata.insert(u"former_end"_s, endText(*before));

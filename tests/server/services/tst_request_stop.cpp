@@ -12,7 +12,6 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using core::ErrorCode;
 using domain::RequestStatus;
 using test::codeOf;
 using test::JobBench;
