@@ -2,6 +2,7 @@
 
 #include "console/look/text_style.h"
 #include "console/models/request_columns.h"
+#include "console/session/error_text.h"
 #include "console/widgets/fact_area.h"
 #include "shared/api/change_text.h"
 #include "shared/model/request_warning.h"
@@ -58,7 +59,7 @@ void UndoDialog::fetchWarnings()
         m_undoneId, context,
         m_preview.ending<api::UndoPreview>([this](const client::Answer<api::UndoPreview> &answer) {
             if (!answer)
-                return fail(client::namingServerWithoutUndo(answer.error()));
+                return fail(withOwnMessage(client::namingServerWithoutUndo(answer.error())));
             m_hasWarnings = true;
             clearProblem();
             QStringList texts;

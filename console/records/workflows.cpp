@@ -120,10 +120,10 @@ Choices longestAccesses(const QVariant &chosen)
     return choices;
 }
 
-void addLongestAccess(RecordForm<Workflow> &form, const NameDirectory &names)
+void addLongestAccess(RecordForm<Workflow> &form)
 {
     form.choice(
-        u"max_access_seconds"_s, tr("Access"),
+        u"max_access_seconds"_s, tr("Longest access"),
         {[](const Workflow &each) { return QVariant(qint64{each.maxAccessSeconds}); },
          [](Workflow &each, const QVariant &seconds) {
              each.maxAccessSeconds = seconds.toLongLong();
@@ -131,12 +131,6 @@ void addLongestAccess(RecordForm<Workflow> &form, const NameDirectory &names)
         longestAccesses,
         {.tip = tr(
              "For how long one approval can let the requester of a read reveal the values again")});
-    // An older server has no such setting.
-    form.onlyIf([&names](const Workflow &) {
-        const auto known = names.entries(Kind::Workflows);
-        const auto some = known.empty() ? std::nullopt : names.workflow(known.front().first);
-        return !some || some->source.contains("max_access_seconds"_L1);
-    });
 }
 
 /// Returns a new role with what an approver needs, as far as the user can hand it on.
@@ -155,13 +149,6 @@ void addChannels(RecordForm<Workflow> &form)
               .read = [=](Workflow &each) { each.notificationChannels = editor->value(); },
               .tell = [](const Workflow &each) { return channelsText(each.notificationChannels); },
               .problem = [=] { return editor->problem(); }});
-}
-
-bool isServerTooOldForGroups(const NameDirectory &names)
-{
-    const auto known = names.entries(Kind::Workflows);
-    const auto workflow = known.empty() ? std::nullopt : names.workflow(known.front().first);
-    return workflow && !workflow->source.contains("further_groups"_L1);
 }
 
 /// Adds role and number of a further group. They appear once the group before it has a role.
@@ -203,12 +190,6 @@ void addGroup(RecordForm<Workflow> &form, NameDirectory &names, std::size_t at,
               .tell =
                   [=](const Workflow &each) {
                       return exists(each) ? QString::number(groupOf(each).minApprovers) : QString();
-                  },
-              .problem =
-                  [&names] {
-                      return isServerTooOldForGroups(names)
-                                 ? tr("This server is too old for several groups. Upgrade it.")
-                                 : QString();
                   }})
         ->setObjectName(u"groupNumber%1"_s.arg(at));
     form.onlyIf(exists);
@@ -228,10 +209,7 @@ Choices reminderTimes(const QVariant &chosen)
 /// Adds what helps when no approver is there.
 void addAbsence(RecordForm<Workflow> &form, NameDirectory &names)
 {
-    // An older server would refuse both. They came with the same version as groups.
-    const auto isOfUse = [&names](const Workflow &each) {
-        return each.minApprovers > 0 && !isServerTooOldForGroups(names);
-    };
+    const auto isOfUse = [](const Workflow &each) { return each.minApprovers > 0; };
     form.choice(u"remind_after_seconds"_s, tr("Remind &by mail"),
                 {[](const Workflow &each) { return QVariant(qint64{each.remindAfterSeconds}); },
                  [](Workflow &each, const QVariant &seconds) {
@@ -362,7 +340,6 @@ FormDialog *editWorkflow(Session &session, NameDirectory &names, const Workflow 
                             });
     addGroup(*form, names, 0, tr("&2nd group"), tr("Approvals &from it"));
     addGroup(*form, names, 1, tr("&3rd group"), tr("Approvals fro&m it"));
-    names.refresh(Kind::Workflows);
     form->check(u"allow_self_approval"_s, tr("&Own requests"),
                 tr("Approvers can approve their own requests"), &Workflow::allowSelfApproval,
                 {.name = tr("Approvers can approve their own requests")});
@@ -380,11 +357,11 @@ FormDialog *editWorkflow(Session &session, NameDirectory &names, const Workflow 
     addChannels(*form);
     form->check(u"enabled"_s, tr("Stat&us"), tr("Enabled"), &Workflow::enabled,
                 {.name = tr("Enabled")});
-    form->fold(
-        tr("Shows reminders, emergencies, time limits, and whether this is the default workflow"));
+    form->fold(tr("Shows reminders, emergencies, time limits, the longest access, and whether this "
+                  "is the default workflow"));
     addAbsence(*form, names);
     addTimeLimits(*form);
-    addLongestAccess(*form, names);
+    addLongestAccess(*form);
     form->check(u"is_default"_s, tr("&Default"), tr("Use for requests that no policy matches"),
                 &Workflow::isDefault);
     form->tellEffect(

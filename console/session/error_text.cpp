@@ -4,6 +4,7 @@
 #include "console/look/tr.h"
 #include "shared/api/provider_types.h"
 
+#include <QHash>
 #include <QRegularExpression>
 
 namespace sb::console {
@@ -127,6 +128,8 @@ QString silenceText(const ApiError &error)
 
 QString refusalText(const ApiError &error)
 {
+    if (QString tooOld = tooOldText(error); !tooOld.isEmpty())
+        return tooOld;
     QString text = meaningOf(error.error.code);
     if (error.error.code == ErrorCode::NotFound)
         text = tr("Not found. It does not exist, or you are not allowed to see it.");
@@ -145,6 +148,36 @@ QString refusalText(const ApiError &error)
 }
 
 } // namespace
+
+QString tooOldText(const ApiError &error)
+{
+    // Users type none of these names, so only an older server can lack one.
+    static const QRegularExpression unknown(
+        u"^Unknown (member|query parameter|key(?= “environment_type”)) "_s);
+    const QHash<QString, QString> features{
+        {u"ends_at"_s, tr("roles that end")},
+        {u"never_ends"_s, tr("roles that end")},
+        {u"environment_type"_s, tr("policies and roles for a stage")},
+        {u"further_groups"_s, tr("several groups")},
+        {u"remind_after_seconds"_s, tr("reminders")},
+        {u"emergency_role_id"_s, tr("emergencies")},
+        {u"max_access_seconds"_s, tr("access that lasts")},
+        {u"running_access"_s, tr("access that lasts")}};
+    for (const core::ErrorDetail &detail : error.error.details) {
+        if (unknown.match(detail.detail).hasMatch())
+            return tr("This server is too old for %1. Upgrade it.")
+                .arg(features.value(detail.pointer.section(u'/', -1),
+                                    u"“%1”"_s.arg(fieldName(detail.pointer))));
+    }
+    return {};
+}
+
+ApiError withOwnMessage(ApiError error)
+{
+    if (error.error.code == ErrorCode::NotFound)
+        error.error.code = ErrorCode::InvalidValue;
+    return error;
+}
 
 QString problemText(const ApiError &error)
 {
