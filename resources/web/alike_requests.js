@@ -5,8 +5,8 @@ import {h, say, update} from './dom.js';
 import {Cancelled, Slip, ask, field, messageOf} from './forms.js';
 import {follow} from './notices.js';
 import {projectName} from './project_names.js';
-import {keyList} from './request_facts.js';
-import {actionText, approvalEffect, historyText, isProduction, laterTag, missedTimeText, progressText, secretText, warningText} from './request_text.js';
+import {factsToDecide} from './request_facts.js';
+import {actionText, approvalEffect, historyText, isProduction, laterTag, progressText, secretText} from './request_text.js';
 import {me} from './session.js';
 import {counted, personText, visible} from './words.js';
 
@@ -64,15 +64,13 @@ class Entry {
     this.request = request;
     const {provider_type: provider, cluster_name: cluster, kv_mount: mount} = request.location;
     const history = historyText(request);
-    update(this.facts, h('p', {}, `${actionText(request)} (${[provider, cluster, mount].filter(Boolean).join(' · ')})`),
-      request.target_keys.length > 0 && keyList(request),
+    update(this.facts, ...factsToDecide(request, `${actionText(request)} (${[provider, cluster, mount].filter(Boolean).join(' · ')})`),
       Boolean(request.access_seconds) && h('p', {}, accessTag(request)),
-      request.not_before && h('p', {}, laterTag(request), missedTimeText(request)),
+      laterTag(request) && h('p', {}, laterTag(request)),
       Boolean(request.comment_count) && h('p', {class: 'hint'}, `Its page has ${counted(request.comment_count ?? 0, 'comment')}.`),
       request.justification && h('p', {class: 'prose', dir: 'auto'}, request.justification),
       history && h('p', {class: 'hint'}, history),
-      this.verb === 'approve' && h('p', {class: 'hint'}, approvalEffect(request)),
-      ...request.warnings.map((code) => h('p', {class: 'remark bad'}, warningText(request, code))));
+      this.verb === 'approve' && h('p', {class: 'hint'}, approvalEffect(request)));
     if (!likeness(request)) this.end(false, `Left out. ${request.status === 'pending' ? 'It does not wait for your vote.' : progressText(request)}`);
   }
 

@@ -27,7 +27,9 @@ function entry(wanted) {
   return {
     fields: [h('p', {}, askText(wanted)), wanted.note && h('p', {class: 'note plain prose', dir: 'auto'}, wanted.note),
       h('div', {}, field('Value', value, hint), toggle),
-      h('p', {class: 'hint'}, 'Neither the requester nor the approvers see it here. You cannot change it afterwards.')],
+      h('p', {class: 'hint'}, 'Neither the requester nor the approvers see it here. ',
+        // Only a colleague learns where the value goes.
+        `You cannot change it afterwards${wanted.effective_ref ? ', or vote on the request' : ''}.`)],
     /** @param {(text: string) => Promise<unknown>} send */
     async sendWith(send) {
       if (!value.value) throw new Slip(value, 'Enter the value.');

@@ -1,12 +1,14 @@
 // The dialogs that approve, reject and withdraw a request, or comment on it. Each states the effect first.
 import {accessTag} from './access.js';
 import {get, isProblem, poster} from './api.js';
-import {changeText, markedKeys} from './change_text.js';
+import {changeText} from './change_text.js';
 import {h, say} from './dom.js';
 import {Slip, ask, field} from './forms.js';
+import {factsToDecide} from './request_facts.js';
 import {actionText, approvalEffect, executionText, isOwn, isProduction, laterTag, productionTag, progressText,
   requesterName, secretText} from './request_text.js';
 import {me} from './session.js';
+import {personText} from './words.js';
 
 /** @param {AccessRequest} request */
 function subject(request) {
@@ -34,17 +36,12 @@ async function confirm(request, {fields = [], ...dialog}, decide) {
   return decided;
 }
 
-/** @param {AccessRequest} request Only for a removal or an undo. */
-function changedKeys(request) {
-  return changeText(request, 'order') && h('p', {}, h('code', {}, markedKeys(request).join(', ')));
-}
-
 /** @param {AccessRequest} request */
 export function approve(request) {
   let shown = request;
   const effect = h('p', {class: `note ${isProduction(request) ? 'production' : 'plain'}`}, approvalEffect(shown));
   const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000});
-  const fields = [changedKeys(request), effect, field('Comment', comment, 'Optional. The requester sees it.')];
+  const fields = [effect, ...factsToDecide(request), field('Comment', comment, 'Optional. The requester sees it.')];
   return confirm(request, {title: 'Approve this request?', submit: 'Approve', fields}, async (post) => {
     try {
       // With the count, nobody gives the last approval without knowing it.
@@ -100,7 +97,7 @@ const noValue = 'Everyone who can see the request reads it. Do not put a value h
 export function approveInEmergency(request) {
   const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000, required: true});
   const effect = h('p', {class: 'note bad'}, `${executionText(request)} All approvers are told, and one of them must review what you have done.`);
-  const fields = [changedKeys(request), effect, field('Reason', reason, noValue)];
+  const fields = [effect, ...factsToDecide(request), field('Reason', reason, noValue)];
   return confirm(request, {title: 'Approve in an emergency?', submit: 'Approve without votes', isDangerous: true, fields}, (post) => {
     if (!reason.value.trim()) throw new Slip(reason, 'Enter why this cannot wait.');
     return post('emergency', {reason: reason.value.trim()});
@@ -110,7 +107,9 @@ export function approveInEmergency(request) {
 /** @param {AccessRequest} request */
 export function closeReview(request) {
   const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000, required: true});
-  const fields = [h('p', {}, 'The review ends for all approvers. Nothing is undone.'), field('Comment', comment, noValue)];
+  const {user_name: name, user_email: email, reason} = request.emergency ?? {};
+  const fields = [h('p', {class: 'remark bad'}, `${personText(name, email)} approved without votes:`, h('span', {class: 'prose', dir: 'auto'}, reason)),
+    h('p', {}, 'The review ends for all approvers. Nothing is undone.'), field('Comment', comment, noValue)];
   return confirm(request, {title: 'Close the review of this emergency?', submit: 'Close review', fields}, (post) => {
     if (!comment.value.trim()) throw new Slip(comment, 'Enter what you have found.');
     return post('review', {comment: comment.value.trim()});

@@ -18,7 +18,7 @@ export function draftOf(request) {
     type: request.type,
     ref: where.effective_ref,
     place: {provider: where.provider_type, cluster: where.cluster_name ?? '', mount: where.kv_mount ?? '',
-      project: scope.project_id, environment: scope.environment},
+      tags: request.target_provider_config?.tagFilter, project: scope.project_id, environment: scope.environment},
     keys: request.target_keys.map((key) => ({key, random: generated.get(key)?.length, alphabet: generated.get(key)?.alphabet,
       ask: asked.get(key),
       isRemoved: request.removed_keys?.includes(key),

@@ -79,7 +79,7 @@ function keyRow(first, remove) {
     element: h('li', {}, field('Key', key), h('div', {class: 'for-values'}, typedField, randomField, askFields, removedNote), h('div', {class: 'tools'},
       h('label', {class: 'choice for-values'}, isRandom, 'Random'), h('label', {class: 'choice for-values'}, isAsked, 'Ask somebody'),
       h('label', {class: 'choice for-values'}, isRemoved, 'Remove from secret'),
-      toggle, button('Remove', remove, {class: 'quiet'}))),
+      toggle, button('Remove row', remove, {class: 'quiet'}))),
     /**
      * @param {boolean} withValue
      * @returns {DraftKey | undefined} Nothing for an empty row.

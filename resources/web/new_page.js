@@ -25,7 +25,7 @@ function bodyOf({type, ref, place, keys, justification, accessSeconds, notBefore
     // The server refuses the request if another tab has signed in somebody else.
     requester_id: me().id,
     target_provider_type: place.provider,
-    target_provider_config: place.mount ? {kvMount: place.mount} : {},
+    target_provider_config: {kvMount: place.mount || undefined, tagFilter: place.tags},
     target_secret_ref: ref,
     cluster_name: place.cluster || undefined,
     project_id: place.project || undefined,

@@ -1,8 +1,8 @@
 // Where a secret is. A known secret fills these fields, so most people never open them.
 import {get} from './api.js';
-import {h} from './dom.js';
+import {h, say} from './dom.js';
 import {Slip, field, verbatim} from './forms.js';
-import {providerTypes} from './words.js';
+import {providerTypes, visible} from './words.js';
 
 /** @type {Place} */
 export const nowhere = {provider: '', cluster: '', mount: '', project: '', environment: ''};
@@ -13,11 +13,18 @@ export function placeFields(first) {
   const project = h('select', {name: 'project'}, h('option', {value: ''}, 'Automatic'), first.project && h('option', {}, first.project));
   const [cluster, mount, environment] = ['cluster', 'mount', 'environment'].map((name) => h('input', {...verbatim, name, placeholder: 'Automatic'}));
   const mountField = field('KV mount', mount);
+  const tagNote = h('p', {class: 'hint'});
+  let {tags} = first;
   // Whoever wrote a link may have chosen the store, so the person must see it before typing a value.
   const open = Boolean(first.provider || first.cluster || first.mount);
   const element = h('details', {open}, h('summary', {}, 'Store, project and environment'), h('div', {class: 'pairs'},
-    field('Provider', provider), field('Cluster', cluster), mountField, field('Project', project), field('Environment', environment)));
-  const followProvider = () => mountField.hidden = provider.value !== 'vault';
+    field('Provider', provider), field('Cluster', cluster), mountField, field('Project', project), field('Environment', environment)), tagNote);
+  const tagsToSend = () => provider.value === 'aws-sm' ? tags : undefined;
+  function followProvider() {
+    mountField.hidden = provider.value !== 'vault';
+    const pairs = Object.entries(tagsToSend() ?? {}).map(([name, value]) => visible(`${name}=${value}`));
+    say(tagNote, pairs.length > 0 ? `The secret must have the ${pairs.length > 1 ? 'tags' : 'tag'} ${pairs.join(', ')}.` : '');
+  }
   provider.addEventListener('change', followProvider);
   let hasProjects = false;
 
@@ -26,6 +33,7 @@ export function placeFields(first) {
     provider.value = providerTypes.includes(place.provider) ? place.provider : '';
     cluster.value = place.cluster;
     mount.value = place.mount;
+    tags = place.tags;
     project.value = place.project;
     environment.value = place.environment;
     followProvider();
@@ -52,7 +60,7 @@ export function placeFields(first) {
         throw new Slip(provider, 'The store of this secret is not known. Choose its provider, or a secret from the search.');
       }
       return {provider: provider.value, cluster: cluster.value.trim(), mount: mountField.hidden ? '' : mount.value.trim(),
-        project: project.value, environment: environment.value.trim()};
+        tags: tagsToSend(), project: project.value, environment: environment.value.trim()};
     },
   };
 }

@@ -2,7 +2,7 @@
 import {accessText} from './access.js';
 import {undoEffect} from './change_text.js';
 import {h} from './dom.js';
-import {actionText, supplierText} from './request_text.js';
+import {actionText, missedTimeText, supplierText, warningText} from './request_text.js';
 import {ago, exact, planned, timeLeft} from './time.js';
 import {alphabetText, nameText, personText, visible} from './words.js';
 
@@ -30,6 +30,18 @@ export function keyList(request) {
   return h('ul', {class: 'key-list'}, ...request.target_keys.map((key) => h('li', {}, h('code', {}, visible(key)), askedHint(request, key),
     request.removed_keys?.includes(key) && h('strong', {class: 'fault'}, ' remove'),
     generated.has(key) && h('span', {class: 'hint'}, ` random, ${generated.get(key)?.length} characters of ${alphabetText(generated.get(key)?.alphabet)}`))));
+}
+
+/**
+ * What every dialog shows that approves a request, with a vote or without. Warnings come first, because many keys scroll.
+ * @param {AccessRequest} request
+ * @param {string} [aboveKeys]
+ */
+export function factsToDecide(request, aboveKeys = request.target_keys.length > 0 ? 'Keys' : '') {
+  const warnings = [missedTimeText(request), ...request.warnings.map((code) => warningText(request, code))];
+  return [...warnings.map((text) => Boolean(text) && h('p', {class: 'remark bad'}, text)),
+    Boolean(aboveKeys) && h('div', {}, h('p', {}, aboveKeys), request.target_keys.length > 0 && keyList(request)),
+    request.undone && h('p', {}, undoEffect(request.undone.version_before))];
 }
 
 /**

@@ -108,6 +108,7 @@ interface AccessRequest {
   requester_name?: string;
   requester_email?: string;
   justification: string;
+  target_provider_config?: {tagFilter?: Record<string, string>};
   target_keys: string[];
   removed_keys?: string[];
   undoes_id?: string;
@@ -172,6 +173,8 @@ interface Place {
   provider: string;
   cluster: string;
   mount: string;
+  /** Those that an earlier request has required of its secret in AWS. They have no field. */
+  tags?: Record<string, string>;
   project: string;
   environment: string;
 }

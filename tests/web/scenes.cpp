@@ -3,6 +3,8 @@
 #include "tests/support/executed_change.h"
 
 #include <QDateTime>
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QTest>
 
 namespace sb::test {
@@ -68,6 +70,10 @@ void askForHoursAndRevealAgain(Visitor &person, BrokerBench &broker)
     person.press(u"Copy PASSWORD"_s);
     person.see(u"Access ends in "_s);
     person.look(u"access-running"_s);
+    person.press(u"Requests"_s);
+    person.expect(u"/Running access\\s+shop.prod.db[^]*Access ends in /.test(front.innerText)"_s);
+    person.look(u"access-list"_s);
+    person.browser.evaluate(u"history.back()"_s);
     person.press(u"Reveal again"_s);
     person.see(u"Show the first request of this access"_s);
     person.see(u"You can reveal the values for "_s);
@@ -144,6 +150,7 @@ void useAndReviewEmergency(Visitor &person, BrokerBench &broker, const QString &
     person.see(u"<b>No</b> mail leaves."_s);
     person.look(u"emergency-request"_s);
     person.press(u"Review…"_s);
+    person.see(u"approved without votes:\n<b>No</b> mail leaves."_s);
     person.type(u"Comment"_s, u"It was needed."_s);
     person.look(u"emergency-review"_s);
     person.press(u"Close review"_s);
@@ -208,6 +215,78 @@ void askOthers(Visitor &person, WebBench &bench, const Visit &visit)
     person.see(u"You have entered “PIN”."_s);
     broker.approve(second);
     QTRY_COMPARE(bench.secret(u"shop/prod/pay"_s)[u"PIN"].toString(), u"4711"_s);
+}
+
+void readEveryConfirmation(Visitor &person, WebBench &bench, const Visit &visit)
+{
+    BrokerBench &broker = *bench.broker;
+    bench.submit(u"developer"_s, u"shop/staging/read"_s, QJsonArray{u"PASSWORD"_s});
+    const QString change = bench.submit(
+        u"developer"_s, u"shop/staging/change"_s,
+        QJsonDocument::fromJson(R"({"OLD":{"remove":true},"API_KEY":{"ask":{"link":true}}})")
+            .object());
+    const Reply link = broker.post(u"/api/v1/requests/%1/links"_s.arg(change), u"developer"_s,
+                                   R"({"key_name":"API_KEY"})");
+    const QString token = link.object()["url"_L1].toString().section(u'#', 1);
+    QVERIFY(broker
+                .post(u"/api/v1/links/enter"_s, {},
+                      R"({"value":"v","token":")" + token.toUtf8() + "\"}")
+                .status < 300);
+    broker.sql("UPDATE access_requests SET emergency_role_name = 'approver', emergency_role_id = "
+               "(SELECT id FROM roles WHERE name = 'approver'), max_access_seconds = 14400, "
+               "access_seconds = CASE type WHEN 'read' THEN 14400 END WHERE status = 'pending'");
+    const auto read = [&](const QString &button, const QStringList &texts, const QString &name) {
+        person.press(button);
+        person.see(u"Cancel"_s);
+        for (const QString &text : texts)
+            person.see(text);
+        person.look(name);
+        person.press(u"Cancel"_s);
+    };
+    const QStringList ofRead{u"Access for 4 hours"_s, u"again and again"_s};
+    const QStringList ofChange{u"OLD remove"_s, u"A value came through a link."_s};
+    visit(u"approver"_s, u"/"_s);
+    read(u"Approve 2 alike…"_s, ofRead + ofChange, u"alike-access"_s);
+    for (const auto &[name, texts] :
+         {std::pair(u"read"_s, ofRead), std::pair(u"change"_s, ofChange)}) {
+        person.press(u"shop/staging/"_s + name);
+        read(u"Approve…"_s, texts, u"approve-"_s + name);
+        read(u"Emergency…"_s, texts, u"emergency-"_s + name);
+        person.press(u"Requests"_s);
+    }
+}
+
+static void correctWithTags(Visitor &person, BrokerBench &broker, const QString &url)
+{
+    const Reply first = broker.post(
+        u"/api/v1/requests/read"_s, u"developer"_s,
+        R"({"target_provider_type":"aws-sm","target_secret_ref":"shop/db","justification":"j",
+            "target_provider_config":{"tagFilter":{"team":"pay"}}})");
+    person.open(url + u"/requests/"_s + first.object()["id"_L1].toString());
+    person.press(u"Correct…"_s);
+    person.see(u"must have the tag team=pay"_s);
+    person.look(u"correction-tags"_s);
+    person.press(u"Correct request"_s);
+    person.see(u"Show the request that this corrects"_s);
+    QCOMPARE(broker.count("access_requests WHERE corrects_id IS NOT NULL AND "
+                          "target_provider_config #>> '{tagFilter,team}' = 'pay'"),
+             1);
+}
+
+void correctWithAlphabetAndTags(Visitor &person, WebBench &bench, const Visit &visit)
+{
+    const QJsonObject digits{{u"length"_s, 8}, {u"alphabet"_s, u"0123456789"_s}};
+    const QString id = bench.submit(u"developer"_s, u"shop/staging/db"_s,
+                                    QJsonObject{{u"PIN"_s, QJsonObject{{u"generate"_s, digits}}}});
+    visit(u"developer"_s, u"/requests/"_s + id);
+    person.see(u"8 characters of “0123456789”"_s);
+    person.press(u"Correct…"_s);
+    person.see(u"creates the value from “0123456789”"_s);
+    person.press(u"Correct request"_s);
+    person.see(u"8 characters of “0123456789”"_s);
+    person.open(bench.directUrl + u"/new?ref=shop/prod/db&provider=vault&cluster=dev-1"_s);
+    person.expect(u"front.querySelector('[name=cluster]').checkVisibility()"_s);
+    correctWithTags(person, *bench.broker, bench.directUrl);
 }
 
 void readEnvFiles(Visitor &person, const QString &url)

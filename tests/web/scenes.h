@@ -29,6 +29,12 @@ using Visit = std::function<void(const QString &, const QString &)>;
 /// One value comes through a link, and one from a colleague who has a mail about it.
 void askOthers(Visitor &person, WebBench &bench, const Visit &visit);
 
+/// The dialogs of a vote, of an emergency and of several votes name access, removals and warnings.
+void readEveryConfirmation(Visitor &person, WebBench &bench, const Visit &visit);
+
+/// A correction shows and keeps the alphabet of a random value, and the tags of a secret in AWS.
+void correctWithAlphabetAndTags(Visitor &person, WebBench &bench, const Visit &visit);
+
 /// Lets the page at `url` read texts of `.env` files.
 void readEnvFiles(Visitor &person, const QString &url);
 

@@ -59,6 +59,7 @@ private Q_SLOTS:
     void removalIsUndone();
     void emergencyIsUsedAndReviewed();
     void othersEnterValues();
+    void everyConfirmationShowsWhatIsAsked();
     void formOutlivesTheSession();
     void providerSignsInAndProvesInAnotherTab();
     void tabsShareSignInAndSignOut();
@@ -487,19 +488,8 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
 
 void TestWebPages::alphabetAndStoreAreNeverOutOfSight()
 {
-    test::Visitor &person = *m_person;
-    const QJsonObject digits{{u"length"_s, 8}, {u"alphabet"_s, u"0123456789"_s}};
-    const QString id =
-        m_bench->submit(u"developer"_s, u"shop/staging/db"_s,
-                        QJsonObject{{u"PIN"_s, QJsonObject{{u"generate"_s, digits}}}});
-    visit(u"developer"_s, u"/requests/"_s + id);
-    person.see(u"8 characters of “0123456789”"_s);
-    person.press(u"Correct…"_s);
-    person.see(u"creates the value from “0123456789”"_s);
-    person.press(u"Correct request"_s);
-    person.see(u"8 characters of “0123456789”"_s);
-    person.open(m_bench->directUrl + u"/new?ref=shop/prod/db&provider=vault&cluster=dev-1"_s);
-    person.expect(u"front.querySelector('[name=cluster]').checkVisibility()"_s);
+    test::correctWithAlphabetAndTags(*m_person, *m_bench,
+                                     std::bind_front(&TestWebPages::visit, this));
 }
 
 void TestWebPages::accessLastsForSomeHours()
@@ -534,6 +524,11 @@ void TestWebPages::removalIsUndone()
 void TestWebPages::othersEnterValues()
 {
     test::askOthers(*m_person, *m_bench, std::bind_front(&TestWebPages::visit, this));
+}
+
+void TestWebPages::everyConfirmationShowsWhatIsAsked()
+{
+    test::readEveryConfirmation(*m_person, *m_bench, std::bind_front(&TestWebPages::visit, this));
 }
 
 void TestWebPages::formOutlivesTheSession()
