@@ -3,7 +3,6 @@
 #include "console/dialogs/facts_to_decide.h"
 #include "console/look/text_style.h"
 #include "console/models/decision_text.h"
-#include "console/widgets/fact_area.h"
 
 namespace sb::console {
 
@@ -16,33 +15,52 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
                  request.emergency ? tr("Close re&view") : tr("&Approve without votes"),
                  Enter::DoesNothing, parent),
       m_session(session), m_requestId(request.id), m_isReview(request.emergency.has_value()),
-      m_pointer(m_isReview ? u"/comment"_s : u"/reason"_s), m_text(new QPlainTextEdit(this))
+      m_pointer(m_isReview ? u"/comment"_s : u"/reason"_s), m_projectName(projectName),
+      m_facts(new FactArea(tr("Request"), this)), m_effect(new Banner(this)),
+      m_text(new QPlainTextEdit(this))
 {
     setObjectName(u"emergencyDialog"_s);
-    std::vector<Fact> facts = factsToDecide(request, projectName);
-    if (m_isReview)
-        facts.insert(facts.begin(), {tr("Emergency"), api::emergencyText(*request.emergency)});
-    auto *area = new FactArea(tr("Request"), this);
-    area->facts().show(facts);
-    column().insertWidget(1, area, 1);
+    m_effect->setObjectName(u"effect"_s);
+    column().insertWidget(1, m_facts, 1);
+    column().insertWidget(2, m_effect);
     m_text->setObjectName(u"text"_s);
     m_text->setTabChangesFocus(true);
     m_text->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
     addField(m_pointer, m_isReview ? tr("&Comment") : tr("&Reason"), m_text,
              tr("Everyone who can see the request reads it. Do not put a value here."));
-    auto *effect = new Banner(this);
-    effect->setObjectName(u"effect"_s);
-    column().insertWidget(2, effect);
-    if (m_isReview)
-        effect->show(Tone::Info, tr("The review ends for all approvers. Nothing is undone."));
-    else
-        effect->show(
-            request.isProduction() ? Tone::Production : Tone::Warning,
-            tr("%1 All approvers are told, and one of them must review what you have done.")
-                .arg((request.isProduction() ? tr("Production. ") : QString()) +
-                     executionText(request)));
+    showRequest(request);
     setMinimumWidth(560);
     m_text->setFocus();
+    connect(&m_session, &Session::refreshDue, this, &EmergencyDialog::look);
+    look();
+}
+
+void EmergencyDialog::showRequest(const api::AccessRequest &request)
+{
+    std::vector<Fact> facts = factsToDecide(request, m_projectName);
+    if (request.emergency)
+        facts.insert(facts.begin(), {tr("Emergency"), api::emergencyText(*request.emergency)});
+    m_facts->facts().show(facts);
+    if (m_isReview)
+        m_effect->show(Tone::Info, tr("The review ends for all approvers. Nothing is undone."));
+    else if (request.isProduction())
+        m_effect->show(Tone::Production,
+                       tr("Production. %1").arg(emergencyApprovalEffect(request)));
+    else
+        m_effect->show(Tone::Warning, emergencyApprovalEffect(request));
+    sendButton().setAccessibleDescription(m_effect->text());
+}
+
+void EmergencyDialog::look()
+{
+    QObject *context = m_look.start();
+    m_session.requests().get(
+        m_requestId, context,
+        m_look.ending<api::AccessRequest>([this](const client::Answer<api::AccessRequest> &answer) {
+            // Without an answer, the facts from the details stay.
+            if (answer)
+                showRequest(*answer);
+        }));
 }
 
 void EmergencyDialog::send()

@@ -4,6 +4,7 @@
 #include "console/dialogs/form_dialog.h"
 #include "console/models/request_columns.h"
 #include "console/session/session.h"
+#include "console/widgets/fact_area.h"
 
 #include <QPlainTextEdit>
 
@@ -22,11 +23,19 @@ protected:
     void send() override;
 
 private:
+    void showRequest(const api::AccessRequest &request);
+    /// Fetches the request, because lists lack its warnings and new ones can arise.
+    void look();
+
     Session &m_session;
     QUuid m_requestId;
     bool m_isReview;
     QString m_pointer;
+    NameOf m_projectName;
+    FactArea *m_facts;
+    Banner *m_effect;
     QPlainTextEdit *m_text;
+    CallSlot m_look{this};
 };
 
 } // namespace sb::console

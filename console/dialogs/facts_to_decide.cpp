@@ -11,13 +11,20 @@
 
 namespace sb::console {
 
-std::vector<Fact> factsToDecide(const api::AccessRequest &request, const NameOf &projectName)
+Fact warningsFact(const api::AccessRequest &request)
 {
-    const QUuid project = request.projectId.value_or(QUuid());
     QStringList warnings;
     for (const QString &code : request.warnings)
         warnings.append(model::warningText(code, request.quorum.value_or(api::Quorum()).warning));
+    return {.name = tr("Warnings"), .value = warnings.join(u'\n'), .isWarning = true};
+}
+
+std::vector<Fact> factsToDecide(const api::AccessRequest &request, const NameOf &projectName)
+{
+    const QUuid project = request.projectId.value_or(QUuid());
+    // Warnings come first, because a long list scrolls.
     return {
+        warningsFact(request),
         {tr("Action"), actionText(request)},
         {tr("Access"), api::accessText(request, currentTime())},
         {tr("Not before"), api::notBeforeText(request, currentTime())},
@@ -35,7 +42,6 @@ std::vector<Fact> factsToDecide(const api::AccessRequest &request, const NameOf 
         {tr("Requester"), requesterText(request)},
         {tr("History"), historyText(request)},
         {.name = tr("Justification"), .value = request.justification, .hasLinks = true},
-        {tr("Warnings"), warnings.join(u'\n')},
     };
 }
 

@@ -6,6 +6,8 @@
 
 namespace sb::console {
 
+[[nodiscard]] Fact warningsFact(const api::AccessRequest &request);
+
 /// Without `projectName`, a project is shown by its ID.
 [[nodiscard]] std::vector<Fact> factsToDecide(const api::AccessRequest &request,
                                               const NameOf &projectName);

@@ -8,6 +8,7 @@
 #include "console/widgets/first_size.h"
 #include "console/widgets/reading_area.h"
 #include "console/widgets/text_block.h"
+#include "shared/api/access_text.h"
 
 #include <algorithm>
 
@@ -40,6 +41,10 @@ RevealDialog::RevealDialog(Session &session, const api::AccessRequest &request, 
                              tr("You can reveal each value once. The server deletes it then. "
                                 "Closing this window wipes all values from this computer."),
                              this);
+    if (request.accessSeconds && !request.accessEndsAt)
+        hint->setText(hint->text() + u' ' +
+                      tr("The first reveal starts your access for %1.")
+                          .arg(api::accessLengthText(*request.accessSeconds)));
     hint->setWordWrap(true);
     column->addWidget(hint);
     auto *busy = new BusyBar(this);

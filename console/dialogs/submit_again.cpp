@@ -2,6 +2,7 @@
 #include "console/dialogs/submit_request_dialog.h"
 #include "console/look/moment_text.h"
 #include "console/look/text_style.h"
+#include "console/widgets/chosen_value.h"
 #include "shared/api/later_text.h"
 #include "shared/core/uuid_text.h"
 
@@ -43,6 +44,16 @@ void SubmitRequestDialog::startWith(const api::AccessRequest &earlier)
         m_later->setTime(api::waitsUntil(earlier, currentTime()));
     if (!earlier.isPatch() || !m_values->focusMissingValue())
         m_justification->setFocus();
+}
+
+QJsonObject SubmitRequestDialog::keptOptions() const
+{
+    QJsonObject kept;
+    for (const api::ProviderOption &option : api::providerOptions(chosenValue(*m_provider))) {
+        if (option.label.isEmpty() && m_keptOptions.contains(option.name))
+            kept.insert(option.name, m_keptOptions.value(option.name));
+    }
+    return kept;
 }
 
 void SubmitRequestDialog::makeCorrection(const api::AccessRequest &earlier)

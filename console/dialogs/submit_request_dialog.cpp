@@ -385,6 +385,7 @@ void SubmitRequestDialog::fillPlace(const Place &place)
         field->setText(type->name == place.provider
                            ? place.options.value(option->name.toString()).toString()
                            : QString());
+    m_keptOptions = place.options;
     m_cluster->setText(place.cluster);
     chooseProject(place.project);
     m_environment->setEditText(place.environment);
@@ -404,6 +405,9 @@ QStringList SubmitRequestDialog::placeParts() const
     QStringList parts{chosenValue(*m_provider), m_cluster->text().trimmed()};
     for (const OptionField &option : m_options)
         parts.append(option.field->isEnabled() ? option.field->text().trimmed() : QString());
+    const QJsonObject tags = keptOptions().value("tagFilter"_L1).toObject();
+    for (auto tag = tags.begin(); tag != tags.end(); ++tag)
+        parts.append(oneLine(tr("tag %1=%2").arg(tag.key(), tag.value().toString())));
     if (!m_project->currentData().toString().isEmpty())
         parts.append(m_project->currentText());
     parts.append(m_environment->currentText().trimmed());
@@ -466,6 +470,7 @@ RequestDraft SubmitRequestDialog::draft() const
     draft.environment = typed(m_environment->currentText());
     draft.project = m_project->currentData().toString();
     draft.correctsId = m_corrected;
+    draft.targetProviderConfig = keptOptions();
     if (!m_patch->isChecked())
         draft.accessSeconds = m_access->seconds();
     if (m_patch->isChecked() && m_later->time())
@@ -594,7 +599,8 @@ void SubmitRequestDialog::keepDraft()
     QByteArray bytes;
     QDataStream out(&bytes, QIODevice::WriteOnly);
     out << m_patch->isChecked() << texts << m_values->keys() << qint32(place.size())
-        << m_values->generated() << m_values->removed() << m_values->asked() << m_several->saved();
+        << m_values->generated() << m_values->removed() << m_values->asked() << m_several->saved()
+        << m_keptOptions << qint64(m_access->seconds().value_or(0));
     m_store.setLayout(m_draftView, bytes);
 }
 
@@ -623,6 +629,9 @@ void SubmitRequestDialog::restoreDraft()
     QJsonArray further;
     if (!in.atEnd())
         in >> further;
+    qint64 accessSeconds = 0;
+    if (!in.atEnd())
+        in >> m_keptOptions >> accessSeconds;
     if (!isRead || textCount < 0 || texts.size() < textCount + 4)
         return;
     m_patch->setChecked(isPatch);
@@ -647,6 +656,7 @@ void SubmitRequestDialog::restoreDraft()
     m_values->setRemoved(removed);
     m_values->setAsked(asked);
     m_several->restore(further);
+    m_access->setSeconds(accessSeconds);
 }
 
 } // namespace sb::console

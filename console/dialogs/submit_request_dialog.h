@@ -87,6 +87,8 @@ private:
     /// Explains which secret the request is for.
     void explainPlace();
     [[nodiscard]] QStringList placeParts() const;
+    /// Returns those of `m_keptOptions` that the chosen provider has.
+    [[nodiscard]] QJsonObject keptOptions() const;
     /// Limits the providers to those of online agents, if the user may see the agents.
     void offerServedProviders();
     [[nodiscard]] client::RequestDraft draft() const;
@@ -123,6 +125,8 @@ private:
     int m_firstAdvancedRow = 0;
     QComboBox *m_provider;
     std::vector<OptionField> m_options;
+    /// Options of an earlier request that have no field, such as the tags of a secret in AWS.
+    QJsonObject m_keptOptions;
     QLineEdit *m_cluster;
     QComboBox *m_project;
     QComboBox *m_environment;

@@ -66,6 +66,12 @@ QString executionText(const AccessRequest &request)
         return tr("Nothing happens until the account of the requester is enabled again.");
     if (const auto time = api::waitsUntil(request, currentTime()))
         return tr("An agent %1 on %2.").arg(writingText(request), api::laterText(*time));
+    for (const auto code :
+         {"no_generating_agent"_L1, "no_removing_agent"_L1, "no_undoing_agent"_L1}) {
+        if (request.warnings.contains(code))
+            return tr("No online agent can do this yet. The first able one %1.")
+                .arg(writingText(request));
+    }
     const bool hasAgent = !request.warnings.contains("no_live_agent"_L1);
     if (request.isPatch())
         return hasAgent ? tr("An agent %1 now.").arg(writingText(request))
@@ -96,14 +102,24 @@ QString effectOfVote(const AccessRequest &request)
     return effect.arg(request.approveCount + 1).arg(requiredOf(request));
 }
 
+QString withAccess(const QString &effect, const AccessRequest &request)
+{
+    if (!request.accessSeconds)
+        return effect;
+    return tr("%1 The access lasts %2.").arg(effect, api::accessLengthText(*request.accessSeconds));
+}
+
 } // namespace
 
 QString approvalEffect(const AccessRequest &request)
 {
-    if (!request.accessSeconds)
-        return effectOfVote(request);
-    return tr("%1 The access lasts %2.")
-        .arg(effectOfVote(request), api::accessLengthText(*request.accessSeconds));
+    return withAccess(effectOfVote(request), request);
+}
+
+QString emergencyApprovalEffect(const AccessRequest &request)
+{
+    return tr("%1 All approvers are told, and one of them must review what you have done.")
+        .arg(withAccess(executionText(request), request));
 }
 
 QString decisionNotice(const AccessRequest &request)

@@ -12,6 +12,8 @@ namespace sb::console {
 [[nodiscard]] QString executionText(const api::AccessRequest &request);
 /// States what one more approval of the pending request causes.
 [[nodiscard]] QString approvalEffect(const api::AccessRequest &request);
+/// The same for an approval without votes.
+[[nodiscard]] QString emergencyApprovalEffect(const api::AccessRequest &request);
 /// States what the user has decided, and what is next. `request` is the server's answer.
 [[nodiscard]] QString decisionNotice(const api::AccessRequest &request);
 /// States what happens with a request that the user has just sent.

@@ -131,6 +131,19 @@ Column<AccessRequest> environmentColumn()
                 }};
 }
 
+QString shortActionText(const AccessRequest &request)
+{
+    if (request.accessSeconds)
+        return tr("read for %1").arg(api::accessLengthText(*request.accessSeconds));
+    if (!request.isPatch())
+        return tr("read");
+    const qsizetype removed = request.removedKeys.size();
+    const QString verb = request.undoesId ? tr("undo") : removed == 0 ? tr("write") : tr("remove");
+    if (request.notBefore)
+        return tr("%1 later").arg(verb);
+    return removed > 0 && removed < request.targetKeys.size() ? tr("write, remove") : verb;
+}
+
 /// Columns that describe what is requested.
 std::vector<Column<AccessRequest>> whatColumns(const NameOf &projectName)
 {
@@ -144,14 +157,7 @@ std::vector<Column<AccessRequest>> whatColumns(const NameOf &projectName)
          .cut = Qt::ElideLeft},
         {.id = u"type"_s,
          .title = tr("Action"),
-         .text =
-             [](const AccessRequest &row) {
-                 if (row.notBefore)
-                     return tr("write later");
-                 if (row.accessSeconds)
-                     return tr("read for %1").arg(api::accessLengthText(*row.accessSeconds));
-                 return row.isPatch() ? tr("write") : tr("read");
-             },
+         .text = shortActionText,
          // One text that is longer than this would get the column cut for all rows.
          .width = 140,
          .exact = [](const AccessRequest &row) { return row.type.text(); },
@@ -256,10 +262,10 @@ std::vector<Column<AccessRequest>> requestColumns(RequestList use, const NameOf 
     // The details show these, so a narrow list leaves them out, the last one first.
     const QStringList dispensable{u"type"_s, u"created"_s, u"keys"_s, u"project"_s,
                                   u"justification"_s};
-    // Approvers tell requests apart by keys and requester. No column has room for a whole
-    // justification, which the details show.
+    // Approvers tell requests apart by keys and requester, and a justification says little in
+    // fewer than six words.
     const QHash<QString, int> inboxWidths{
-        {u"keys"_s, 168}, {u"requester"_s, 192}, {u"justification"_s, 200}};
+        {u"keys"_s, 136}, {u"requester"_s, 152}, {u"justification"_s, 320}};
     for (Column<AccessRequest> &column : columns) {
         if (use == RequestList::Inbox)
             column.width = inboxWidths.value(column.id, column.width);
@@ -339,6 +345,8 @@ ShownStatus statusOf(const AccessRequest &request)
         return {.text = tr("approved, %1").arg(relativeText(*time)),
                 .icon = u"clock"_s,
                 .tone = Tone::Info};
+    if (request.isPending() && request.lacksValues())
+        return {.text = tr("needs a value"), .icon = u"clock"_s, .tone = Tone::Neutral};
     return {.text = word,
             .icon = iconOfRequestStatus(request.status),
             .tone = toneOfRequestStatus(request.status)};

@@ -1,5 +1,6 @@
 #include "console/pages/request_detail.h"
 
+#include "console/dialogs/facts_to_decide.h"
 #include "console/look/icon.h"
 #include "console/look/moment_text.h"
 #include "console/look/text_style.h"
@@ -16,7 +17,6 @@
 #include "shared/api/later_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
-#include "shared/model/request_warning.h"
 
 #include <QAccessible>
 #include <QClipboard>
@@ -552,9 +552,6 @@ void RequestDetail::renderFacts()
         m_json->clear();
         return;
     }
-    QStringList warnings;
-    for (const QString &code : m_request.warnings)
-        warnings.append(model::warningText(code, m_request.quorum.value_or(api::Quorum()).warning));
     const QUuid project = m_request.projectId.value_or(QUuid());
     m_facts->show({
         {tr("Secret"), m_request.effectiveRef, true},
@@ -574,8 +571,7 @@ void RequestDetail::renderFacts()
          u"%1  (%2)"_s.arg(relativeText(m_request.createdAt), exactText(m_request.createdAt))},
     });
     // Warnings come first, because the last lines are below the edge of a small window.
-    std::vector<Fact> decision{{tr("Warnings"), warnings.join(u'\n')},
-                               {tr("Approvals"), votesText(m_request)}};
+    std::vector<Fact> decision{warningsFact(m_request), {tr("Approvals"), votesText(m_request)}};
     if (m_request.emergency)
         decision.insert(decision.begin(),
                         {{tr("Emergency"), api::emergencyText(*m_request.emergency)},

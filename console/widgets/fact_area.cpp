@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int mostLines = 18;
+constexpr int mostLines = 26;
 
 } // namespace
 

@@ -20,6 +20,7 @@ struct Fact
     bool isMono = false;
     /// Web addresses in the value can be opened.
     bool hasLinks = false;
+    bool isWarning = false;
 };
 
 class FactList : public QWidget

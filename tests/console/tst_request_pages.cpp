@@ -4,6 +4,7 @@
 #include "console/dialogs/edit_dialog.h"
 #include "console/dialogs/emergency_dialog.h"
 #include "console/look/moment_text.h"
+#include "console/models/decision_text.h"
 #include "console/models/request_columns.h"
 #include "console/pages/inbox_page.h"
 #include "console/pages/object_page.h"
@@ -190,6 +191,28 @@ private Q_SLOTS:
         QCOMPARE(linkTo(model.at(0)), u"sbroker://request/"_s + model.rowId(0));
     }
 
+    void theListTellsWhatARequestDoes()
+    {
+        const QStringList keys{u"A"_s, u"B"_s};
+        RowTableModel<api::AccessRequest> model(requestColumns());
+        QCOMPARE(model.columnId(2), u"type"_s);
+        for (const auto &[request, action] : std::vector<std::pair<api::AccessRequest, QString>>{
+                 {{.targetKeys = keys}, u"write"_s},
+                 {{.targetKeys = keys, .removedKeys = keys}, u"remove"_s},
+                 {{.targetKeys = keys, .removedKeys = {u"A"_s}}, u"write, remove"_s},
+                 {{.undoesId = QUuid::createUuid(), .notBefore = currentTime()}, u"undo later"_s},
+                 {{.type = api::RequestType::Read, .accessSeconds = 7200},
+                  u"read for 2 hours"_s}}) {
+            model.setRows({request});
+            QCOMPARE(model.index(0, 2).data(), action);
+        }
+        QCOMPARE(statusOf({.askedValues = {{.keyName = u"A"_s}}}).text, u"needs a value"_s);
+        QCOMPARE(
+            executionText(
+                {.targetKeys = keys, .removedKeys = keys, .warnings = {u"no_removing_agent"_s}}),
+            u"No online agent can do this yet. The first able one removes 2 keys."_s);
+    }
+
     void theReasonHasRoomAndTheButtonsStay()
     {
         ConsoleBench bench;
@@ -217,7 +240,7 @@ private Q_SLOTS:
         const TableView &view = inbox->panel().view();
         QVERIFY(!cellOf(inbox, 0, u"project"_s).isValid());
         QCOMPARE_GE(view.columnWidth(cellOf(inbox, 0, u"justification"_s).column()),
-                    view.fontMetrics().averageCharWidth() * 24);
+                    view.fontMetrics().averageCharWidth() * 40);
     }
 
     void theApproverLearnsWhatBecameOfARequest_data()
@@ -473,6 +496,37 @@ private Q_SLOTS:
         send(u"again"_s);
         QVERIFY(shown().correctsId && shown().undoesId == change);
         QCOMPARE(shown().justification, u"xx"_s);
+    }
+
+    void tagsAndAccessStayInACorrectionAndInADraft()
+    {
+        ConsoleBench bench;
+        bench.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
+        const test::Reply first = bench.broker.post(
+            u"/api/v1/requests/read"_s, u"developer"_s,
+            R"({"target_provider_type":"aws-sm","target_secret_ref":"shop/db","justification":"j",
+                "access_seconds":3600,"target_provider_config":{"tagFilter":{"team":"pay"}}})");
+        bench.signIn(u"developer"_s);
+        auto *page = bench.page<RequestsPage>(u"requests"_s);
+        const auto shown = [&] { return page->detail().request(); };
+        const auto expectTheSame = [&](SubmitRequestDialog *form) {
+            QCOMPARE(ConsoleBench::child<QLabel>(form, u"place"_s)->text(),
+                     u"aws-sm · tag team=pay"_s);
+            const QUuid before = shown().id;
+            sendForm(form);
+            QVERIFY(shown().id != before);
+            QCOMPARE(shown().targetProviderConfig,
+                     first.object()["target_provider_config"_L1].toObject());
+            QCOMPARE(shown().accessSeconds.value_or(0), 3600);
+        };
+        QTRY_VERIFY(shown().mayCorrect.value_or(false));
+        clickOn(page, u"again"_s);
+        expectTheSame(bench.dialog<SubmitRequestDialog>());
+        api::AccessRequest ended = shown();
+        ended.mayCorrect = false;
+        SubmitRequestDialog(bench.session(), bench.store()).startWith(ended);
+        page->submit();
+        expectTheSame(bench.dialog<SubmitRequestDialog>());
     }
 
     void aValueIsAskedOfALinkAndOfAColleague()

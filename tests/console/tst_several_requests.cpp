@@ -1,5 +1,6 @@
 // Several requests are decided with one confirmation, or created with one form.
 #include "console/dialogs/decide_several_dialog.h"
+#include "console/dialogs/emergency_dialog.h"
 #include "console/dialogs/fresh_login_dialog.h"
 #include "console/pages/inbox_page.h"
 #include "console/pages/requests_page.h"
@@ -33,13 +34,18 @@ public:
     QString submit(const QString &ref, const QString &who = u"developer"_s,
                    const QJsonValue &value = u"v"_s)
     {
-        return make(u"requests"_s, who,
-                    {{u"target_provider_type"_s, u"file"_s},
-                     {u"target_secret_ref"_s, ref},
-                     {u"project_id"_s, m_id},
-                     {u"environment"_s, ref.section(u'/', 0, 0)},
-                     {u"justification"_s, u"rotation"_s},
-                     {u"key_values"_s, QJsonObject{{u"PASSWORD"_s, value}}}});
+        return request(ref, {{u"key_values"_s, QJsonObject{{u"PASSWORD"_s, value}}}}, who);
+    }
+
+    /// It is a read unless `body` has values.
+    QString request(const QString &ref, QJsonObject body, const QString &who = u"developer"_s)
+    {
+        body.insert(u"target_provider_type"_s, u"file"_s);
+        body.insert(u"target_secret_ref"_s, ref);
+        body.insert(u"project_id"_s, m_id);
+        body.insert(u"environment"_s, ref.section(u'/', 0, 0));
+        body.insert(u"justification"_s, u"rotation"_s);
+        return make(body.contains(u"key_values") ? u"requests"_s : u"requests/read"_s, who, body);
     }
 
 private:
@@ -75,6 +81,32 @@ bool comesToTell(QWidget *dialog, const QString &name, const QString &text)
     const auto *label = ConsoleBench::child<QLabel>(dialog, name);
     return ConsoleBench::waitFor(
         [&] { return label->isVisible() && label->text().contains(text); });
+}
+
+/// Returns the texts that are in sight without scrolling.
+QString textsInSight(const QWidget *dialog)
+{
+    QStringList texts;
+    const auto isInSight = [](const QWidget *part) {
+        return part->isVisible() && part->visibleRegion().boundingRect().height() == part->height();
+    };
+    for (const auto *text : dialog->findChildren<console::TextBlock *>()) {
+        if (isInSight(text->viewport()))
+            texts.append(text->toPlainText());
+    }
+    for (const auto *label : dialog->findChildren<QLabel *>()) {
+        if (isInSight(label))
+            texts.append(label->text());
+    }
+    return texts.join(u'\n');
+}
+
+void expectInSight(QDialog *dialog, const QStringList &texts)
+{
+    for (const QString &text : texts)
+        QVERIFY2(ConsoleBench::waitFor([&] { return textsInSight(dialog).contains(text); }),
+                 qPrintable(u"%1 lacks “%2”:\n%3"_s.arg(dialog->objectName(), text,
+                                                        textsInSight(dialog))));
 }
 
 } // namespace
@@ -155,6 +187,53 @@ private Q_SLOTS:
         pressSend(rejection, u"&Reject 1 request"_s);
         test::waitUntilClosed(rejection.data());
         QCOMPARE(bench.broker.statusOf(late), u"rejected"_s);
+    }
+
+    void everyConfirmationShowsWhatIsAsked()
+    {
+        ConsoleBench bench(
+            [](config::ServerConfig &config) { config.pagesUrl = u"https://sb.example.org"_s; });
+        bench.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 28800, "
+                         "emergency_role_id = (SELECT id FROM roles WHERE name = 'approver')");
+        Shop shop(bench.broker);
+        shop.request(u"staging/read"_s, {{u"access_seconds"_s, 14'400}});
+        const QString change =
+            shop.request(u"staging/change"_s, QJsonDocument::fromJson(R"({"key_values":{"OLD":
+                {"remove":true},"API_KEY":{"ask":{"link":true}},"SALT":{"generate":{}}}})")
+                                                  .object());
+        const test::Reply link = bench.broker.post(u"/api/v1/requests/%1/links"_s.arg(change),
+                                                   u"developer"_s, R"({"key_name":"API_KEY"})");
+        const QString token = link.object()["url"_L1].toString().section(u'#', 1);
+        QVERIFY(bench.broker
+                    .post(u"/api/v1/links/enter"_s, {},
+                          R"({"value":"v","token":")" + token.toUtf8() + "\"}")
+                    .status < 300);
+        bench.signIn(u"approver"_s);
+        auto *inbox = bench.page<console::InboxPage>(u"inbox"_s);
+        const QStringList ofRead{u"Access for 4 hours, from the first reveal."_s};
+        const QStringList ofChange{u"OLD (remove)"_s, u"A value came through a link."_s,
+                                   u"rotation"_s};
+        const auto expect = [&](const QString &button, const QStringList &texts) {
+            const auto *offer = ConsoleBench::child<QPushButton>(inbox, button);
+            QTRY_VERIFY(offer->isVisible() && offer->isEnabled());
+            clickOn(inbox, button);
+            auto *dialog = bench.dialog<console::FormDialog>();
+            expectInSight(dialog, texts);
+            dialog->reject();
+        };
+        for (const QString &button : {u"approve"_s, u"emergency"_s}) {
+            test::chooseRow(inbox, u"staging/read"_s);
+            expect(button, ofRead + QStringList{u"The access lasts 4 hours."_s});
+            test::chooseRow(inbox, u"staging/change"_s);
+            expect(button, ofChange + QStringList{u"writes 2 values and removes 1 key"_s});
+        }
+        expect(u"approveAlike"_s, ofRead + ofChange);
+
+        // Like a vote, an emergency shows a warning that arises while the dialog is open.
+        clickOn(inbox, u"emergency"_s);
+        auto *dialog = bench.dialog<console::EmergencyDialog>();
+        shop.request(u"staging/change"_s, {{u"key_values"_s, QJsonObject{{u"OLD"_s, u"v"_s}}}});
+        expectInSight(dialog, {u"Another open request changes the same key."_s});
     }
 
     void aVoteThatFailsHidesNoOther()
@@ -242,6 +321,25 @@ private Q_SLOTS:
                                     "FROM access_requests WHERE justification = 'rotate'"),
                  u"shop/a shop/b shop/c"_s);
         QCOMPARE(bench.broker.count("secret_wraps"), 3);
+
+        // The first attempt has created a request, although the form has another text now.
+        clickOn(page, u"newRequest"_s);
+        auto *second = bench.dialog<console::SubmitRequestDialog>();
+        second->startWith(api::AccessRequest{.type = api::RequestType::Read,
+                                             .justification = u"look"_s,
+                                             .targetProviderType = u"file"_s,
+                                             .targetSecretRef = u"shop/d"_s});
+        clickOn(second, u"anotherSecret"_s);
+        bench.proxy.spoil("POST /api/v1/requests", {.status = 504});
+        pressSend(second, u"&Create request"_s);
+        QVERIFY(comesToTell(second, u"result-shop/d"_s, u"unclear"_s));
+        bench.proxy.spoilNothing();
+        ConsoleBench::child<QPlainTextEdit>(second, u"justification"_s)->setPlainText(u"other"_s);
+        pressSend(second, u"&Create request"_s);
+        QTRY_COMPARE(ConsoleBench::child<QLabel>(second, u"result-shop/d"_s)->text(),
+                     u"An earlier attempt has arrived with other content. Check its result before "
+                     "you send this too."_s);
+        QCOMPARE(bench.broker.count("access_requests WHERE effective_ref = 'shop/d'"), 1);
     }
 
     void aDraftKeepsTheListForItself()
