@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """Runs clang-tidy on sources in batches: lint.py [--no-analyzer] BUILD_DIR FILE…
 
-clang-tidy spends most of its time on headers. The files of a program, or of a folder of tests, are
-therefore checked as one text. Findings are reported with the name and line of the original file.
-Files that define the same name go to different batches. A batch that does not compile is divided.
+clang-tidy spends ten seconds and more on the headers of any file. Many files are therefore checked as
+one text. Findings are reported with the name and line of the original file. Files that define the
+same name in one namespace go to different batches. A batch that does not compile is divided.
 """
 import argparse
 import concurrent.futures
@@ -13,8 +13,9 @@ import re
 import shlex
 import subprocess
 import sys
+from pathlib import Path
 
-BATCH = 60
+BATCH = 100
 # Matches top-level functions, types and constants. Two files with the same name cannot share a
 # batch.
 DEFINITIONS = re.compile(
@@ -54,35 +55,46 @@ def config_for(directory):
     return subprocess.run(asked, stdout=subprocess.PIPE, text=True, check=True).stdout
 
 
-def own_names(text):
-    """Returns the names that the file defines at the top level."""
-    return {name for match in DEFINITIONS.finditer(text) for name in match.groups() if name}
+def is_test_program(file):
+    return os.path.basename(file).startswith("tst_")
 
 
-def family_of(path):
-    """Returns the folder of the files that can share a batch. Tests of different folders use different namespaces."""
-    return os.path.dirname(path) if path.startswith("tests/") else path.split("/")[0]
+def own_names(file):
+    """Returns the names that the file defines at the top level, each with its namespace."""
+    if is_test_program(file):
+        return set()
+    text = Path(file).read_text(encoding="utf-8")
+    namespace = re.search(r"^namespace ([\w:]+) \{", text, re.MULTILINE)
+    return {(namespace and namespace[1], name) for match in DEFINITIONS.finditer(text) for name in match.groups() if name}
 
 
-def batches(families):
-    """Yields (flags, config, files) for {folder: {file: flags}}.
+def batches(files):
+    """Yields the batches for files with one configuration. The files of a batch define no common name."""
+    waiting = [(file, own_names(file)) for file in sorted(files)]
+    while waiting:
+        batch, taken, rest = [], set(), []
+        for file, names in waiting:
+            if len(batch) < BATCH and not names & taken:
+                batch.append(file)
+                taken |= names
+            else:
+                rest.append((file, names))
+        yield batch
+        waiting = rest
 
-    A batch has the flags of all files of its family. Its files define no common name.
-    """
-    for folder, files in families.items():
-        flags = list(dict.fromkeys(flag for own in files.values() for flag in own))
-        config = config_for(folder)
-        waiting = [(file, own_names(open(file, encoding="utf-8").read())) for file in sorted(files)]
-        while waiting:
-            batch, taken, rest = [], set(), []
-            for file, names in waiting:
-                if len(batch) < BATCH and not names & taken:
-                    batch.append(file)
-                    taken |= names
-                else:
-                    rest.append((file, names))
-            yield flags, config, batch
-            waiting = rest
+
+def lines_of(file, number):
+    """Returns the file as a part of a batch: a list of (line of the file, text)."""
+    # Files that moc generates may be missing. Only the linker needs them.
+    lines = [(at, line) for at, line in enumerate(Path(file).read_text(encoding="utf-8").splitlines(), 1)
+             if not re.fullmatch(r'#include "(\w+\.moc|moc_\w+\.cpp)"', line)]
+    if is_test_program(file):
+        # As in the build (cmake/join_tests.py), each test gets a namespace.
+        includes = [one for one in lines if one[1].startswith("#include")]
+        body = [one for one in lines if not one[1].startswith(("#include", "Q_DECLARE_METATYPE"))]
+        lines = [*includes, (1, f"namespace test_{number} {{"), *body, (1, "}")]
+    # Several programs in one batch each define main.
+    return [(1, f"#define main main_{number}"), *lines, (1, "#undef main")]
 
 
 class Linter:
@@ -97,11 +109,9 @@ class Linter:
         """Checks the files together. Returns a list of findings, each with its notes."""
         origin, text = [None], []
         for number, file in enumerate(files):
-            # Files that moc generates may be missing. Only the linker needs them.
-            lines = [re.sub(r'^#include "(\w+\.moc|moc_\w+\.cpp)"$', "", line) for line in open(file, encoding="utf-8").read().splitlines()]
-            # Several programs in one batch each define main.
-            text += [f"#define main main_{number}", *lines, "#undef main"]
-            origin += [(file, 1), *((file, line) for line in range(1, len(lines) + 1)), (file, len(lines))]
+            for at, line in lines_of(file, number):
+                text.append(line)
+                origin.append((file, at))
         path = os.path.join(self.directory, os.path.relpath(files[0], self.root).replace("/", "_"))
         with open(path, "w", encoding="utf-8") as out:
             out.write("\n".join(text) + "\n")
@@ -153,19 +163,23 @@ def main():
     given = parser.parse_args()
     build, wanted = os.path.abspath(given.build), {os.path.abspath(file) for file in given.files}
     root = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-    families, known = {}, set()
+    flags_of = {}
     for entry in json.load(open(os.path.join(build, "compile_commands.json"), encoding="utf-8")):
-        if entry["file"] in wanted - known:
-            known.add(entry["file"])
-            folder = os.path.join(root, family_of(os.path.relpath(entry["file"], root)))
-            families.setdefault(folder, {})[entry["file"]] = compile_flags(entry)
-    if wanted - known:
-        sys.exit("not part of the build: " + ", ".join(sorted(wanted - known)))
+        if entry["file"] in wanted:
+            flags_of.setdefault(entry["file"], compile_flags(entry))
+    if missing := wanted - set(flags_of):
+        sys.exit("not part of the build: " + ", ".join(sorted(missing)))
+
+    tests = {file for file in wanted if file.startswith(f"{root}/tests/")}
+    work = [(list(dict.fromkeys(flag for file in batch for flag in flags_of[file])), config_for(folder), batch)
+            for folder, files in ((root, wanted - tests), (f"{root}/tests", tests)) for batch in batches(files)]
+    # The largest first, so that no core waits at the end.
+    work.sort(key=lambda one: -len(one[-1]))
 
     linter = Linter(build, root, ["--checks=-clang-analyzer-*"] if given.no_analyzer else [])
     seen, checked = set(), 0
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        runs = {pool.submit(linter.run, *batch): batch[-1] for batch in batches(families)}
+        runs = {pool.submit(linter.run, *batch): batch[-1] for batch in work}
         for run in concurrent.futures.as_completed(runs):
             for finding in run.result():
                 # Every batch that includes a header reports the header's findings.
@@ -173,7 +187,7 @@ def main():
                     seen.add(finding.splitlines()[0])
                     print(finding, flush=True)
             checked += len(runs[run])
-            print(f"{checked} of {len(known)} files checked, {len(seen)} findings", file=sys.stderr, flush=True)
+            print(f"{checked} of {len(wanted)} files checked, {len(seen)} findings", file=sys.stderr, flush=True)
     sys.exit(1 if seen else 0)
 
 
