@@ -74,7 +74,9 @@ private:
 
 void TestMemoryLimits::initTestCase()
 {
-    m_bench = std::make_unique<ProgramBench>();
+    // With this setting, logins take the memory that real ones take.
+    m_bench = std::make_unique<ProgramBench>(
+        ProgramBench::Environment{{u"SB_DEV_SEED_PASSWORD"_s, u"a password of the tests"_s}});
     m_bench->startServer();
     m_server = m_bench->url();
     qInfo("idle: %lld KiB", residentKib());

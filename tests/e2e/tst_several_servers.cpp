@@ -3,6 +3,7 @@
 // invariants hold.
 #include "tests/e2e/file_changes.h"
 #include "tests/e2e/server_group.h"
+#include "tests/support/long_run.h"
 #include "tests/support/postgres_fixture.h"
 
 #include <atomic>
@@ -222,12 +223,12 @@ void TestSeveralServers::nothingSticksToAServer()
              401);
 }
 
-/// Each server drains, stops and starts again, twice, under load.
+/// Each server drains, stops and starts again under load.
 void TestSeveralServers::rollingRestart()
 {
     Load load(*m_group, u"roll"_s);
     QTest::qWait(1'000);
-    for (int round = 0; round < 2; ++round) {
+    for (int round = 0; round < (test::isLongRun() ? 2 : 1); ++round) {
         for (std::size_t at = 0; at < ServerGroup::count; ++at) {
             m_group->server(at).terminate();
             QCOMPARE(m_group->server(at).exitCode(), 0);
@@ -249,7 +250,7 @@ void TestSeveralServers::killsUnderLoad()
     std::mt19937 random(seed);
     Load load(*m_group, u"kill"_s);
     QTest::qWait(1'000);
-    for (int kills = 0; kills < 12; ++kills) {
+    for (int kills = 0; kills < (test::isLongRun() ? 12 : 5); ++kills) {
         test::ServeProcess &victim = m_group->server(random() % ServerGroup::count);
         victim.kill();
         QTest::qWait(static_cast<int>(random() % 500));

@@ -11,6 +11,7 @@ NEXT_VERSION = "99.0.0"
 # Set by `scripts/test --all`. Otherwise the tests of what all packages have in common make only one.
 IS_LONG_RUN = "SB_TEST_ALL" in os.environ
 ONE_PACKAGE = () if IS_LONG_RUN else ("-D", "CPACK_COMPONENTS_ALL=cli")
+QUICKLY_PACKED = () if IS_LONG_RUN else ("-D", "CPACK_DEBIAN_COMPRESSION_TYPE=gzip")
 
 
 def run(*command, **more):

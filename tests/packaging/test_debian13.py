@@ -36,6 +36,8 @@ class Debian13(unittest.TestCase):
     def test_it_builds_passes_and_packs(self):
         # The build treats warnings as errors, so it has none.
         self.assertIn("== passed", self.run_there(f"{PLACE}/scripts/test --fast"))
+        # Qt's HTTP server differs much between the versions.
+        self.assertIn("== passed", self.run_there(f"{PLACE}/scripts/test -- -R tst_http_abuse"))
         self.run_there(f"{PLACE}/scripts/package /root/packages")
         self.run_there("apt-get install --yes --no-install-recommends /root/packages/*_debian13_*.deb")
         for program in ("sb-server", "sb-agent", "sbctl", "sb-console"):

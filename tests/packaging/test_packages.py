@@ -16,7 +16,7 @@ import tempfile
 import time
 import unittest
 
-from package_bench import BUILD, IS_LONG_RUN, ONE_PACKAGE, SOURCE, built_commit, cached, make_packages, run
+from package_bench import BUILD, IS_LONG_RUN, ONE_PACKAGE, QUICKLY_PACKED, SOURCE, built_commit, cached, make_packages, run
 
 sys.path.insert(0, f"{SOURCE}/packaging/generate")
 from settings_page import settings_of  # noqa: E402
@@ -34,7 +34,7 @@ class Packages(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.directory = tempfile.mkdtemp(prefix="sb-packages-")
-        cls.packages = make_packages("DEB", f"{cls.directory}/made")
+        cls.packages = make_packages("DEB", f"{cls.directory}/made", *QUICKLY_PACKED)
         cls.trees = {}
         for name, path in cls.packages.items():
             cls.trees[name] = f"{cls.directory}/{name}"
@@ -273,7 +273,7 @@ class Packages(unittest.TestCase):
         self.assertNotIn("internal error", said)
 
     def test_the_same_build_packs_to_the_same_bytes(self):
-        again = make_packages("DEB", f"{self.directory}/again", *ONE_PACKAGE)
+        again = make_packages("DEB", f"{self.directory}/again", *ONE_PACKAGE, *QUICKLY_PACKED)
         self.assertIn("cli", again)
         for name, path in again.items():
             self.assertEqual(run("sha256sum", path).split()[0], run("sha256sum", self.packages[name]).split()[0], name)

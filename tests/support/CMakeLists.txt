@@ -71,14 +71,14 @@ sb_add_library(sb_test_kubernetes TEST
 
 # Client of the API, and real programs as processes.
 sb_add_library(sb_test_programs TEST
-    SOURCES http_browser.cpp http_caller.cpp notify_inbox.cpp people.cpp program_bench.cpp serve_process.cpp
-    PUBLIC sb_client Qt6::Test)
+    SOURCES cheap_password_hash.cpp http_browser.cpp http_caller.cpp notify_inbox.cpp people.cpp program_bench.cpp serve_process.cpp
+    PUBLIC sb_client Qt6::Test
+    PRIVATE PkgConfig::sodium)
 
 # A complete server in the process of the test.
 sb_add_library(sb_test_broker TEST
     SOURCES answer_check.cpp broker_bench.cpp event_reader.cpp seen_answers.cpp
-    PUBLIC sb_app sb_openapi sb_test_support sb_test_programs
-    PRIVATE PkgConfig::sodium)
+    PUBLIC sb_app sb_openapi sb_test_support sb_test_programs)
 
 # A server with an identity provider.
 sb_add_library(sb_test_login TEST

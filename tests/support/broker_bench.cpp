@@ -3,9 +3,7 @@
 #include "shared/contract/routes.h"
 #include "shared/process/json_log.h"
 #include "tests/support/answer_check.h"
-
-#include <array>
-#include <sodium.h>
+#include "tests/support/cheap_password_hash.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
@@ -22,24 +20,6 @@ core::SecretBytes secretOf(char filler)
 {
     const std::string bytes(32, filler);
     return core::SecretBytes::copyOf(std::string_view(bytes));
-}
-
-/// Uses the lowest cost of Argon2id, because most tests only need a login. The hash contains its
-/// cost, so the server verifies it like any other.
-QByteArray passwordHash()
-{
-    static const QByteArray hash = [] {
-        std::array<char, crypto_pwhash_STRBYTES> text{};
-        if (sodium_init() < 0 ||
-            crypto_pwhash_str_alg(text.data(), BrokerBench::password.constData(),
-                                  static_cast<unsigned long long>(BrokerBench::password.size()),
-                                  crypto_pwhash_argon2id_OPSLIMIT_MIN,
-                                  crypto_pwhash_argon2id_MEMLIMIT_MIN,
-                                  crypto_pwhash_ALG_ARGON2ID13) != 0)
-            qFatal("no hash of a password");
-        return QByteArray(text.data());
-    }();
-    return hash;
 }
 
 QByteArray quoted(const QString &text)
@@ -116,7 +96,7 @@ QUuid BrokerBench::addUser(const QString &name, const QStringList &roles)
     const QUuid id = QUuid::createUuid();
     sql("INSERT INTO users (id, email, display_name, password_hash) VALUES ('" +
         id.toByteArray(QUuid::WithoutBraces) + "', " + quoted(name + u"@example.org"_s) + ", " +
-        quoted(name) + ", '" + passwordHash() + "')");
+        quoted(name) + ", '" + cheapPasswordHash(password) + "')");
     for (const QString &role : roles)
         grant(id, role, "{}");
     return id;

@@ -23,8 +23,12 @@ Chromium::Chromium() : m_port(freePort()), m_http(QUrl(u"http://127.0.0.1:%1"_s.
     const QJsonArray arguments{
         u"--headless=new"_s, u"--no-sandbox"_s, u"--disable-dev-shm-usage"_s,
         u"--disable-background-networking"_s, u"--disable-component-update"_s, u"--disable-sync"_s,
-        // Otherwise it looks for screens in the local network.
-        u"--disable-features=MediaRouter,DialMediaRouteProvider"_s, u"--no-proxy-server"_s,
+        // Without the first two, it looks for screens in the local network. The others prepare its
+        // own pages and spare processes, which would double the time of the tests.
+        u"--disable-features=MediaRouter,DialMediaRouteProvider,WebUIOmniboxPopup,"
+        "WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,InitialWebUI,PreloadTopChromeWebUI,"
+        "SpareRendererForSitePerProcess"_s,
+        u"--disable-site-isolation-trials"_s, u"--disable-extensions"_s, u"--no-proxy-server"_s,
         u"--no-first-run"_s, u"--disable-gpu"_s,
         u"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1"_s};
     const QJsonObject options{{u"goog:chromeOptions"_s, QJsonObject{{u"args"_s, arguments}}}};

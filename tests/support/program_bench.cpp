@@ -1,5 +1,6 @@
 #include "tests/support/program_bench.h"
 
+#include "tests/support/cheap_password_hash.h"
 #include "tests/support/serve_process.h"
 
 #include <csignal>
@@ -36,6 +37,19 @@ void waitForEnd(QProcess &process)
         qFatal("%s does not end", qPrintable(process.program()));
 }
 
+/// Gives the first users the same passwords with a cheap hash.
+void cheapenLogins(const QJsonObject &ready)
+{
+    QByteArray sql;
+    for (const QJsonValue &user : ready.value("users"_L1).toArray())
+        sql += "UPDATE users SET password_hash = '" +
+               cheapPasswordHash(user[u"password"].toString().toUtf8()) + "' WHERE email = '" +
+               user[u"email"].toString().toUtf8() + "';";
+    if (QProcess::execute(u"psql"_s, {u"-Xq"_s, u"-c"_s, QString::fromUtf8(sql),
+                                      ready.value("database_url"_L1).toString()}) != 0)
+        qFatal("the passwords cannot be stored");
+}
+
 /// Starts `sb-server dev` in an empty directory and stops it when it is ready.
 void startFirst(const QString &directory)
 {
@@ -53,6 +67,7 @@ void startFirst(const QString &directory)
             qFatal("sb-server is not ready: %s",
                    contentOf(directory + u"/server.log"_s).constData());
     }
+    cheapenLogins(QJsonDocument::fromJson(contentOf(ready)).object());
     server.terminate();
     waitForEnd(server);
 }
@@ -126,7 +141,7 @@ QProcessEnvironment ProgramBench::environment() const
 
 void ProgramBench::startServer()
 {
-    // Only a first start reads the password for the first users.
+    // Only a first start reads the password for the first users. They get real hashes then.
     if (!QFile::exists(m_dir.filePath(u"server"_s)) &&
         !m_environment.contains(u"SB_DEV_SEED_PASSWORD"_s))
         copyInstance(m_dir.path());

@@ -1,7 +1,8 @@
-// GET /events with 1,000 listeners: no thread per listener, bounded memory, heartbeats, and the end
+// GET /events with many listeners: no thread per listener, bounded memory, heartbeats, and the end
 // of revoked sessions.
 #include "tests/support/broker_bench.h"
 #include "tests/support/event_reader.h"
+#include "tests/support/long_run.h"
 #include "tests/support/own_cluster.h"
 #include "tests/support/process_memory.h"
 
@@ -15,12 +16,12 @@ using test::BrokerBench;
 using test::EventReader;
 
 namespace {
-constexpr int listeners = 1000;
+const int listeners = test::isLongRun() ? 1000 : 250;
 // Sanitizers keep freed memory and need shadow memory for all of it.
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
-constexpr qint64 mostGrownKib = 1024 * 1024;
+constexpr qint64 mostKibEach = 1024;
 #else
-constexpr qint64 mostGrownKib = 100 * 1024;
+constexpr qint64 mostKibEach = 100;
 #endif
 } // namespace
 
@@ -38,10 +39,10 @@ private Q_SLOTS:
         QCOMPARE(::getrlimit(RLIMIT_NOFILE, &files), 0);
         files.rlim_cur = std::max<rlim_t>(files.rlim_cur, std::min<rlim_t>(files.rlim_max, 4096));
         QCOMPARE(::setrlimit(RLIMIT_NOFILE, &files), 0);
-        QVERIFY(files.rlim_cur > 2 * listeners + 200);
+        QVERIFY(files.rlim_cur > static_cast<rlim_t>(2 * listeners + 200));
     }
 
-    void aThousandListenersHoldNoThread()
+    void manyListenersHoldNoThread()
     {
         // All listeners are the same user here, so only the limit per user must be raised.
         BrokerBench bench(
@@ -58,7 +59,7 @@ private Q_SLOTS:
         // The memory includes both ends of each connection, because they are in this process.
         const qint64 grown = test::residentKib() - memory;
         qInfo("%d listeners: %lld KiB, both ends", listeners, static_cast<long long>(grown));
-        QVERIFY2(grown < mostGrownKib, QByteArray::number(grown).constData());
+        QVERIFY2(grown < listeners * mostKibEach, QByteArray::number(grown).constData());
         // Other requests still work, and every listener receives the event.
         QElapsedTimer timer;
         timer.start();
