@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """libraries.py DIR: builds the libraries of the console and of sbctl for Windows, and installs them in DIR/prefix.
 
-The sources come from Debian's source packages. Each library gets a record in DIR/prefix/records, with its licence.
-It is built again only if its source package, its recipe or a library under it has changed.
+The sources come from Debian's source packages, with Debian's patches. A file NAME.patch beside this one is applied after them.
+Each library gets a record in DIR/prefix/records, with its licence. It is built again only if its source package, its patch,
+its recipe or a library under it has changed.
 """
 
 import hashlib
@@ -18,6 +19,8 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 HOST = "x86_64-w64-mingw32"
 COMPILER = f"{HOST}-gcc-posix"
+# scripts/package looks for these words.
+UNPATCHED = "without Debian's patches"
 
 Commands = tuple[tuple[str, ...], ...]
 
@@ -36,14 +39,15 @@ class Library:
     # They run in an empty directory beside "../source". {prefix}, {here} and {jobs} are filled in.
     commands: Commands
     needs: tuple[str, ...] = ()
-    # With a file outside of "debian", only the archive of the library's makers is fetched.
+    # With a file outside of "debian", the archive of the library's makers is enough if the mirror lacks Debian's part.
     licence_file: str = "debian/copyright"
-    # Instead of the version of this release.
+    # Instead of the source package of this release. It gets no patches.
     archive: Archive | None = None
 
     @property
-    def is_patched(self) -> bool:
-        return self.licence_file.startswith("debian/")
+    def patch(self) -> str:
+        path = HERE / f"{self.source}.patch"
+        return path.read_text(encoding="utf-8") if path.exists() else ""
 
 
 def with_cmake(*options: str) -> Commands:
@@ -56,14 +60,17 @@ def without(features: str) -> list[str]:
     return [f"-DFEATURE_{feature}=OFF" for feature in features.split()]
 
 
-# Qt takes most of the time of the first build, and much more of it with its own choice, -O3.
-QT = ("-DQT_BUILD_EXAMPLES=OFF", "-DQT_BUILD_TESTS=OFF", "-DQT_USE_DEFAULT_CMAKE_OPTIMIZATION_FLAGS=ON", "-DCMAKE_CXX_FLAGS_RELEASE=-O1 -DNDEBUG")
+# Qt takes most of the time of the first build, and much more of it with its own choice, -O3. The parameter lets the compiler use
+# 1 GB of memory before it searches for garbage.
+QT = ("-DQT_BUILD_EXAMPLES=OFF", "-DQT_BUILD_TESTS=OFF", "-DQT_USE_DEFAULT_CMAKE_OPTIMIZATION_FLAGS=ON",
+      "-DCMAKE_CXX_FLAGS_RELEASE=-O1 -DNDEBUG -w --param=ggc-min-heapsize=1000000")
 # TLS is that of Windows, which knows the certificates of the system. Debian's package lacks the header for tablets. The
 # fonts need the feature direct2d; direct2d1_1 is only a second plugin for the screen.
 QT_BASE = ("-DINPUT_opengl=no", "-DINPUT_openssl=no", "-DFEATURE_schannel=ON",
            *without("sql dbus opengl vulkan printsupport testlib concurrent xml tabletevent tuiotouch direct2d1_1 gif jpeg freetype pdf "
                     "textodfwriter textmarkdownreader textmarkdownwriter mdiarea wizard fontdialog colordialog lcdnumber undoview "
-                    "columnview datawidgetmapper splashscreen dnslookup system_zlib system_pcre2 system_png system_harfbuzz"))
+                    "columnview datawidgetmapper splashscreen graphicsview style_windowsvista ico dnslookup "
+                    "system_zlib system_pcre2 system_png system_harfbuzz"))
 # Only the algorithms of shared/crypto. It must read no settings and load no modules: on Windows, any user can create their directories.
 OPENSSL = tuple(f"no-{part}" for part in "shared tests autoload-config dso engine module legacy deprecated sock ui-console aria bf blake2 "
                 "camellia cast cmp cms comp ct des dh dsa ec2m idea md4 mdc2 ocsp rc2 rc4 rmd160 seed sm2 sm3 sm4 srp ts whirlpool".split())
@@ -108,7 +115,9 @@ class SourcePackages:
     """Debian's source packages, from the mirrors of this machine. The lists are kept apart from those of the system, so root is not needed."""
 
     def __init__(self, place: Path):
-        (place / "lists/partial").mkdir(parents=True, exist_ok=True)
+        self.patches = place / "patches"
+        for folder in (place / "lists/partial", self.patches):
+            folder.mkdir(parents=True, exist_ok=True)
         mirrors = output_of("apt-get", "indextargets", "--format", "$(REPO_URI) $(RELEASE)",
                             "Created-By: Packages", "Origin: Debian", "Component: main")
         if not mirrors:
@@ -119,26 +128,40 @@ class SourcePackages:
         self.options = [f"-oDir::{name}={value}" for name, value in settings.items()]
         run("apt-get", *self.options, "update", "--error-on=any")
 
-    def version(self, library: Library) -> str:
-        """The version that unpack() would fetch."""
-        if library.archive:
-            return library.archive.version
-        files = output_of("apt-get", *self.options, "source", "--only-source", "--print-uris", library.source)
-        return re.findall(r" \S+_(\S+)\.dsc " if library.is_patched else r" \S+_(\S+)\.orig\.tar\.\w+ ", files)[0]
+    def fetch(self, library: Library, part: str, folder: Path) -> Path | None:
+        """Fetches the part "tar" or "diff", unless the folder has it. Returns None if the mirror lists it, but does not have it."""
+        command = ("apt-get", *self.options, "source", "--only-source", "--download-only", f"--{part}-only", library.source)
+        name = re.findall(r"' (\S+\.tar\.\w+) ", output_of(*command, "--print-uris"))[0]
+        done = subprocess.run(command, check=False, cwd=folder, stderr=subprocess.PIPE, text=True)
+        if done.returncode == 0:
+            return folder / name
+        if part == "diff" and " 404 " in done.stderr and not library.licence_file.startswith("debian/"):
+            return None
+        sys.exit(done.stderr)
 
-    def unpack(self, library: Library, work: Path) -> None:
-        fetch = ("apt-get", *self.options, "source", "--only-source", "--download-only", library.source)
-        if library.is_patched:
-            run(*fetch, cwd=work)
-            run("dpkg-source", "--extract", "--no-copy", next(work.glob("*.dsc")), "source", cwd=work)
-            return
+    def newest(self, library: Library) -> tuple[str, Path | None]:
+        """Returns the version, and the archive with Debian's patches."""
         if library.archive:
-            run("/usr/lib/apt/apt-helper", "download-file", library.archive.url, work / "pinned.orig.tar.gz", f"SHA256:{library.archive.sha256}")
-        else:
-            run(*fetch, "--tar-only", cwd=work)
-        (work / "source").mkdir()
-        archive = next(path for path in work.glob("*.orig.tar.*") if path.suffix != ".asc")
-        run("tar", "--extract", "--strip-components=1", "--no-same-owner", "--directory", work / "source", "--file", archive)
+            return f"{library.archive.version} {UNPATCHED}", None
+        if patches := self.fetch(library, "diff", self.patches):
+            return re.findall(r"_(.+)\.debian\.tar", patches.name)[0], patches
+        files = output_of("apt-get", *self.options, "source", "--only-source", "--print-uris", library.source)
+        version = re.findall(r" \S+_(\S+)\.orig\.tar\.\w+ ", files)[0]
+        return f"{version} {UNPATCHED}", None
+
+    def unpack(self, library: Library, patches: Path | None, work: Path) -> None:
+        if library.archive:
+            run("/usr/lib/apt/apt-helper", "download-file", library.archive.url, work / "pinned.tar.gz", f"SHA256:{library.archive.sha256}")
+        archive = None if library.archive else self.fetch(library, "tar", work)
+        source = work / "source"
+        source.mkdir()
+        extract = ("tar", "--extract", "--no-same-owner", "--directory", source, "--file")
+        run(*extract, archive or work / "pinned.tar.gz", "--strip-components=1")
+        if patches:
+            run(*extract, patches)
+            run("dpkg-source", "--before-build", source)
+        if library.patch:
+            subprocess.run(("patch", "--strip=1", "--fuzz=0"), input=library.patch, text=True, check=True, cwd=source)
 
 
 def record_of(prefix: Path, name: str) -> dict | None:
@@ -148,7 +171,8 @@ def record_of(prefix: Path, name: str) -> dict | None:
 
 def provide(library: Library, sources: SourcePackages, place: Path) -> None:
     prefix = place / "prefix"
-    record = {"name": library.source, "version": sources.version(library), "licence": library.licence,
+    version, patches = sources.newest(library)
+    record = {"name": library.source, "version": version, "licence": library.licence, "patch": library.patch,
               "recipe": [" ".join(command) for command in library.commands], "needs": [record_of(prefix, name) for name in library.needs],
               "toolchain": hashlib.sha256(b"".join((HERE / name).read_bytes() for name in ("toolchain.cmake", "wiping_heap.c"))).hexdigest()}
     if record_of(prefix, library.source) == record:
@@ -160,7 +184,7 @@ def provide(library: Library, sources: SourcePackages, place: Path) -> None:
         if work.exists():
             shutil.rmtree(work)
         (work / "build").mkdir(parents=True)
-        sources.unpack(library, work)
+        sources.unpack(library, patches, work)
         begun.write_text(json.dumps(record), encoding="utf-8")
     (prefix / "records" / f"{library.source}.json").unlink(missing_ok=True)
     jobs = os.environ.get("CMAKE_BUILD_PARALLEL_LEVEL", os.cpu_count())

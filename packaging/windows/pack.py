@@ -38,6 +38,9 @@ def add_licences(folder: Path, prefix: Path) -> None:
         record = json.loads(path.read_text(encoding="utf-8"))
         lines.append(f"{record['name']} {record['version']}: {record['licence']}")
         shutil.copy(path.with_suffix(".txt"), folder)
+        if record.get("patch"):
+            lines.append(f"    changed by {record['name']}.patch")
+            (folder / f"{record['name']}.patch").write_text(record["patch"], encoding="utf-8")
     (folder / "README.txt").write_text("\n".join([*lines, ""]), encoding="utf-8", newline="\r\n")
     for name in COMMON_LICENCES:
         shutil.copy(f"/usr/share/common-licenses/{name}", folder / f"{name}.txt")
