@@ -12,6 +12,7 @@ sb_add_console_library(sb_console_widgets
         channels_editor.cpp
         chart_parts.cpp
         choice_field.cpp
+        clipboard_access.cpp
         code_field.cpp
         column_fitter.cpp
         countdown_label.cpp

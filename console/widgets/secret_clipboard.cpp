@@ -1,5 +1,7 @@
 #include "console/widgets/secret_clipboard.h"
 
+#include "console/widgets/clipboard_access.h"
+
 #include <algorithm>
 
 #include <QClipboard>
@@ -14,6 +16,8 @@ namespace sb::console {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+constexpr std::chrono::seconds clearAgainAfter(1);
 
 QByteArray fingerprintOf(QByteArrayView utf8)
 {
@@ -80,14 +84,21 @@ void SecretClipboard::clearNow()
     m_timer.stop();
     if (m_fingerprint.isEmpty())
         return;
-    QByteArray there = QGuiApplication::clipboard()->text().toUtf8();
+    if (!isClipboardAccessible())
+        return m_timer.start(clearAgainAfter);
+    QClipboard *clipboard = QGuiApplication::clipboard();
+    QByteArray there = clipboard->text().toUtf8();
     const bool isOurs = fingerprintOf(there) == m_fingerprint;
     core::wipe(there);
-    m_fingerprint.clear();
     if (isOurs) {
-        QGuiApplication::clipboard()->clear();
-        Q_EMIT cleared();
+        clipboard->clear();
+        // Another program was quicker to open it. Qt only warns.
+        if (clipboard->ownsClipboard())
+            return m_timer.start(clearAgainAfter);
     }
+    m_fingerprint.clear();
+    if (isOurs)
+        Q_EMIT cleared();
 }
 
 } // namespace sb::console

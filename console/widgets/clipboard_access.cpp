@@ -1,0 +1,10 @@
+#include "console/widgets/clipboard_access.h"
+
+namespace sb::console {
+
+bool isClipboardAccessible()
+{
+    return true;
+}
+
+} // namespace sb::console
