@@ -55,36 +55,58 @@ VIAddVersionKey LegalCopyright "See licenses\README.txt"
 !insertmacro MUI_UNPAGE_INSTFILES
 !insertmacro MUI_LANGUAGE English
 
+Var isUsed
 Var wasRunning
 
-; Sets the error flag while the console or sbctl runs. Windows lets nobody write a library that is in use.
-!macro checkUse
-    ClearErrors
-    ${If} ${FileExists} "$INSTDIR\Qt6Core.dll"
-        FileOpen $0 "$INSTDIR\Qt6Core.dll" a
+; Sets isUsed to 1 or 0. Windows lets nobody write a program or a library that is in use.
+!macro checkUse file
+    StrCpy $isUsed 0
+    ${If} ${FileExists} "$INSTDIR\${file}"
+        ClearErrors
+        FileOpen $0 "$INSTDIR\${file}" a
+        ${If} ${Errors}
+            StrCpy $isUsed 1
+        ${EndIf}
         FileClose $0
     ${EndIf}
 !macroend
 
+; The same, but waits up to 15 seconds for the use to end.
+!macro awaitFree file
+    ${For} $1 1 60
+        !insertmacro checkUse ${file}
+        ${If} $isUsed == 0
+            ${ExitFor}
+        ${EndIf}
+        Sleep 250
+    ${Next}
+!macroend
+
 ; Asks the console to quit, which clears the clipboard and can save a draft. Ends with the exit code 2 if a program goes on running.
 !macro freeFiles
-    !insertmacro checkUse
-    ${DoWhile} ${Errors}
-        StrCpy $wasRunning 1
-        DetailPrint "Waiting for the console to quit"
-        ExecWait '"${CONSOLE}" --quit' $0
-        ${For} $1 1 60
-            Sleep 250
-            !insertmacro checkUse
-            ${IfNot} ${Errors}
-                ${ExitDo}
+    ${Do}
+        ; Nobody can ask sbctl to quit, so the console stays while it runs.
+        !insertmacro awaitFree sbctl.exe
+        ${If} $isUsed == 0
+            !insertmacro checkUse sb-console.exe
+            ${If} $isUsed == 1
+                StrCpy $wasRunning 1
+                DetailPrint "Waiting for the console to quit"
+                ExecWait '"${CONSOLE}" --quit' $0
             ${EndIf}
-        ${Next}
+            !insertmacro awaitFree Qt6Core.dll
+        ${EndIf}
+        ${If} $isUsed == 0
+            ${ExitDo}
+        ${EndIf}
         ${IfNot} ${Cmd} `MessageBox MB_RETRYCANCEL|MB_ICONEXCLAMATION "The console or sbctl is still running. Quit it, then try again." /SD IDCANCEL IDRETRY`
+            ; It starts again, or comes to the front with its question.
+            ${If} $wasRunning == 1
+                Exec '"${CONSOLE}"'
+            ${EndIf}
             SetErrorLevel 2
             Quit
         ${EndIf}
-        SetErrors
     ${Loop}
 !macroend
 
