@@ -13,7 +13,7 @@ QString settingsPathOf(const StartOptions &options)
 {
     if (!options.settingsPath.isEmpty())
         return options.settingsPath;
-    return QDir(QStandardPaths::writableLocation(QStandardPaths::ConfigLocation))
+    return QDir(QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation))
         .filePath(u"secret-broker/console.ini"_s);
 }
 
