@@ -7,6 +7,7 @@ the build.
 
 import contextlib
 import glob
+import hashlib
 import json
 import os
 import platform
@@ -15,9 +16,11 @@ import re
 import select
 import socket
 import socketserver
+import ssl
 import subprocess
 import sys
 import threading
+import time
 import unittest
 
 from package_bench import BUILD, SOURCE, run
@@ -62,12 +65,12 @@ class Proxy(socketserver.ThreadingTCPServer):
                 other[ready].sendall(data)
 
 
-def console_processes(wine):
+def processes_of(wine, program="sb-console"):
     """Returns their directories in /proc."""
     found = []
     for process in glob.glob("/proc/[0-9]*"):
         with contextlib.suppress(OSError), open(f"{process}/maps", "rb") as maps:
-            if re.search(re.escape(wine.home.encode()) + rb".*/sb-console\.exe", maps.read()):
+            if re.search(rf"{re.escape(wine.home)}.*/{program}\.exe".encode(), maps.read()):
                 found.append(process)
     return found
 
@@ -84,11 +87,16 @@ def has_in_memory(process, text):
     return False
 
 
+def content_of(path):
+    with open(path, encoding="utf-8") as file:
+        return file.read()
+
+
 def picture(name):
-    """Takes a picture of the screen, and returns the brightness of the active window from 0 to 1."""
-    brightness = float(run("import", "-window", xdotool("getactivewindow") or "root", "-format", "%[fx:mean]", "info:"))
-    run("import", "-window", "root", f"{RESULTS}/{name}.png")
-    return brightness
+    """Takes a picture of the screen, and returns the brightness of its middle from 0 to 1."""
+    path = f"{RESULTS}/{name}.png"
+    run("import", "-window", "root", path)
+    return float(run("convert", path, "-gravity", "center", "-crop", "800x600+0+0", "-format", "%[fx:mean]", "info:"))
 
 
 class Windows(programs.ProgramTest):
@@ -100,11 +108,16 @@ class Windows(programs.ProgramTest):
         super().setUp()
         os.chmod(self.folder, 0o755)
         self.installer, = glob.glob(f"{RESULTS}/secret-broker-console-*-x64.exe")
-        self.issuer = f"{self.folder}/issuer.crt"
+        self.issuer, self.other_issuer = f"{self.folder}/issuer.crt", f"{self.folder}/other.crt"
         create = ("openssl", "req", "-x509", "-newkey", "rsa:2048", "-noenc", "-days", "2")
-        run(*create, "-subj", "/CN=Issuer", "-keyout", "issuer.key", "-out", "issuer.crt", cwd=self.folder)
+        for name in ("issuer", "other"):
+            run(*create, "-subj", f"/CN={name}", "-keyout", f"{name}.key", "-out", f"{name}.crt", cwd=self.folder)
         run(*create, "-subj", "/CN=Server", "-keyout", "server.key", "-out", "server.crt", "-CA", "issuer.crt", "-CAkey", "issuer.key",
             "-addext", "basicConstraints=CA:FALSE", "-addext", "subjectAltName=IP:127.0.0.1,DNS:broker.localhost", cwd=self.folder)
+        self.fingerprint = hashlib.sha256(ssl.PEM_cert_to_DER_cert(content_of(f"{self.folder}/server.crt"))).hexdigest()
+        # Qt hands the file of authorities to Windows as PKCS #12 without a key, which Wine cannot read. So the server sends the issuer too.
+        with open(f"{self.folder}/server.crt", "a", encoding="ascii") as chain:
+            chain.write(content_of(self.issuer))
         self.start_server()
         self.log_in("admin", "approver", "developer")
         self.write_secret(SECRET, {"PASSWORD": "rose"})
@@ -116,11 +129,13 @@ class Windows(programs.ProgramTest):
         self.shortcut = f"{self.wine.home}/AppData/Roaming/Microsoft/Windows/Start Menu/Programs/Secret Broker.lnk"
         self.wine.set(THEME, "AppsUseLightTheme", 1)
         self.admin = self.people["admin"]
+        self.sbctl("developer", "request", "patch", "file", SECRET, "--value-stdin", "PASSWORD", "--justification", "Grüße", typed=VALUE)
 
     def test_life(self):
         try:
-            for step in (self.install, self.trust_the_issuer, self.use_the_proxy, self.ask_at_the_terminal, self.use_sbctl, self.start_first,
-                         self.approve, self.follow_the_theme, self.upgrade, self.reveal, self.scale, self.lock, self.uninstall):
+            for step in (self.install, self.trust_a_file, self.trust_the_issuer, self.limit_trust, self.use_the_proxy, self.ask_at_the_terminal,
+                         self.use_sbctl, self.start_first, self.approve, self.follow_the_theme, self.refuse_an_upgrade, self.upgrade,
+                         self.reveal, self.clear_a_held_clipboard, self.scale, self.lock, self.uninstall):
                 print(step.__name__, flush=True)
                 step()
         except BaseException:
@@ -128,8 +143,8 @@ class Windows(programs.ProgramTest):
             self.show_logs("wine", "sb-agent")
             raise
 
-    def sbctl_exe(self, *words, given=b"", code=0, server=None):
-        done = self.wine.run(SBCTL, *words, given=given, SB_SERVER=server or self.url)
+    def sbctl_exe(self, *words, given=b"", code=0, **variables):
+        done = self.wine.run(SBCTL, *words, given=given, **{"SB_SERVER": self.url, **variables})
         self.assertEqual(done.returncode, code, done.stderr.decode())
         return done.stdout if code == 0 else done.stderr
 
@@ -157,11 +172,44 @@ class Windows(programs.ProgramTest):
         self.assertIn('"DisplayName"="Secret Broker"', self.wine.exported(UNINSTALL))
         for library in ("qt6-base", "qtkeychain", "openssl", "libsodium", "qrencode", "yaml-cpp", "gcc-mingw-w64-base"):
             self.assertGreater(os.path.getsize(f"{self.files}/licenses/{library}.txt"), 500)
+            self.assertRegex(content_of(f"{self.files}/licenses/README.txt"), rf"(?m)^{library} \S+(-\S+| without Debian's patches): ")
         for program in (CONSOLE, SBCTL):
             self.assertRegex(self.wine.run(program, "--version").stdout.decode(), r"^sb\S+ \d+\.\d+\.\d+")
 
+    def sign_in_with(self, setting, name=None):
+        """Signs in to a console of its own that has this setting for the server. With the name of a picture, the console must ask about
+        the certificate, and must then pin it."""
+        settings = f"{self.wine.home}/other.ini"
+        with open(settings, "w", encoding="utf-8") as file:
+            file.write(f"[profiles]\none\\server={self.url}\none\\{setting}\n")
+        console = self.wine.start(CONSOLE, "--settings", f"Z:{settings}", "--server", self.url, "--email", self.admin["email"])
+        self.wine.wait_at("Secret Broker")
+        xdotool("type", "--", self.admin["password"] + "\r")
+        if name:
+            xdotool("sleep", "8")
+            picture(name)
+            xdotool("key", "alt+c", "sleep", "2", "key", "alt+t", "sleep", "8")
+            xdotool("type", "--", self.admin["password"] + "\r")
+        self.wine.wait_at("(1) Secret Broker")
+        xdotool("key", "ctrl+q")
+        self.assertEqual(console.wait(60), 0)
+        self.assertEqual(f"pinned_certificate={self.fingerprint}" in content_of(settings), bool(name))
+
+    def trust_a_file(self):
+        """Windows does not know the issuer yet."""
+        self.log_in_exe(code=7, SB_CA_FILE=f"Z:{self.other_issuer}")
+        self.log_in_exe(SB_CA_FILE=f"Z:{self.issuer}")
+        self.sign_in_with(f"ca_file=Z:{self.issuer}")
+
+    def limit_trust(self):
+        """Windows trusts the issuer. A file or a pin must count for more."""
+        self.assertIn("not trusted", self.log_in_exe(code=7, SB_CA_FILE=f"Z:{self.other_issuer}").decode())
+        self.log_in_exe(SB_CA_FILE=f"Z:{self.issuer}")
+        self.sign_in_with(f"ca_file=Z:{self.other_issuer}", "certificate-unknown")
+        self.sign_in_with(f"pinned_certificate={'ab' * 32}", "certificate-changed")
+
     def trust_the_issuer(self):
-        self.assertIn("not trusted", self.log_in_exe(code=7).decode())
+        self.assertIn("was issued by", self.log_in_exe(code=7).decode())
         self.wine.trust(self.issuer)
         self.log_in_exe()
 
@@ -170,7 +218,7 @@ class Windows(programs.ProgramTest):
         with Proxy(port) as proxy:
             threading.Thread(target=proxy.serve_forever, daemon=True).start()
             self.wine.use_proxy(f"127.0.0.1:{proxy.server_address[1]}")
-            self.log_in_exe(server=f"https://broker.localhost:{port}")
+            self.log_in_exe(SB_SERVER=f"https://broker.localhost:{port}")
             proxy.shutdown()
         self.assertIn(f"CONNECT broker.localhost:{port} HTTP/1.1", proxy.asked)
 
@@ -211,8 +259,6 @@ class Windows(programs.ProgramTest):
         self.assertIn("can be read or changed by other users", refused.stderr.decode())
 
     def start_first(self):
-        self.change = self.sbctl_json("developer", "request", "patch", "file", SECRET, "--value-stdin", "PASSWORD", "--justification", "Grüße",
-                                      typed=VALUE)["id"]
         self.console = self.wine.start(CONSOLE)
         self.wine.wait_at("Secret Broker")
         picture("first-start")
@@ -224,6 +270,7 @@ class Windows(programs.ProgramTest):
         picture("sign-in")
         xdotool("key", "Return")
         self.wine.wait_at("(1) Secret Broker")
+        wait_for(lambda: os.path.exists(f"{self.wine.home}/AppData/Local/secret-broker/console.ini"), "the settings are where the manual says")
 
     def approve(self):
         self.assertGreater(picture("inbox"), 0.7)
@@ -242,11 +289,25 @@ class Windows(programs.ProgramTest):
         self.wine.set(THEME, "AppsUseLightTheme", 0)
         wait_for(lambda: picture("dashboard-dark") < 0.3, "the console is dark")
 
+    def refuse_an_upgrade(self):
+        """While sbctl runs, the installer changes nothing and leaves the console alone."""
+        with open(f"{self.files}/docs/console.md", "w", encoding="utf-8") as page:
+            page.write("of the old version")
+        waiting = self.sbctl_json("developer", "request", "read", "file", SECRET, "--justification", "It waits in the inbox")["id"]
+        with self.wine.talk_to(SBCTL, "--server", self.url, "request", "watch", waiting) as watching:
+            try:
+                wait_for(lambda: processes_of(self.wine, "sbctl"), "sbctl runs")
+                self.assertEqual(self.wine.start(self.installer, "/S").wait(300), 2)
+            finally:
+                watching.terminate()
+        self.assertIsNone(self.console.poll())
+        self.assertEqual(content_of(f"{self.files}/docs/console.md"), "of the old version")
+
     def upgrade(self):
         """The console quits, and returns with the login from the Credential Manager."""
-        self.sbctl("developer", "request", "read", "file", SECRET, "--justification", "It waits in the inbox")
         self.assertEqual(self.wine.start(self.installer, "/S").wait(300), 0)
         self.assertEqual(self.console.wait(30), 0)
+        self.assertEqual(content_of(f"{self.files}/docs/console.md"), content_of(f"{SOURCE}/docs/console.md"))
         self.wine.wait_at("(1) Secret Broker")
         self.assertIn(f'"{CONSOLE}"', self.wine.exported(AUTOSTART))
 
@@ -258,7 +319,7 @@ class Windows(programs.ProgramTest):
         self.assertEqual(self.wine.start("start", "/wait", f"sbroker://request/{read}").wait(60), 0)
         self.wine.wait_at("Secret Broker")
         picture("link")
-        console, = console_processes(self.wine)
+        console, = processes_of(self.wine)
         xdotool("key", "Return")
         self.wine.wait_at("Reveal values")
         xdotool("key", "Return")
@@ -279,6 +340,21 @@ class Windows(programs.ProgramTest):
 
         wait_for(lambda: clipboard() == VALUE, "the value is on the clipboard")
         wait_for(lambda: clipboard() not in (VALUE, None), "the clipboard is cleared")
+
+    def clear_a_held_clipboard(self):
+        """Wine has no locked session. A program that keeps the clipboard open has the same effect."""
+        holder = f"{self.folder}/hold_clipboard.exe"
+        run("x86_64-w64-mingw32-gcc-posix", f"{SOURCE}/tests/packaging/hold_clipboard.c", "-o", holder)
+
+        def pasted(seconds=0):
+            with self.wine.talk_to(holder) as holding:
+                text = holding.stdout.readline().decode().strip()
+                time.sleep(seconds if text else 0)
+            return text
+
+        xdotool("key", "ctrl+c")
+        wait_for(lambda: pasted(12) == VALUE, "the value is pasted")
+        wait_for(lambda: pasted() == "", "the clipboard is cleared")
         xdotool("key", "Escape", "Escape")
         self.wine.wait_at("Secret Broker")
 
@@ -287,8 +363,8 @@ class Windows(programs.ProgramTest):
         widths = []
         for percent in (125, 150):
             self.wine.set(r"HKCU\Control Panel\Desktop", "LogPixels", 96 * percent // 100)
-            self.wine.run(CONSOLE, "--quit")
-            wait_for(lambda: not console_processes(self.wine), "the console has quit")
+            self.assertEqual(self.wine.run(CONSOLE, "--quit").returncode, 0)
+            wait_for(lambda: not processes_of(self.wine), "the console has quit")
             self.wine.shut_down()
             self.wine.boot()
             self.console = self.wine.start(CONSOLE)

@@ -45,6 +45,10 @@ class Wine:
     def start(self, *command):
         return subprocess.Popen(["wine", *command], env=self.env, cwd=self.env["HOME"], stdin=subprocess.DEVNULL, stdout=self.log, stderr=self.log)
 
+    def talk_to(self, *command):
+        return subprocess.Popen(["wine", *command], env=self.env, cwd=self.home, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                                stderr=subprocess.STDOUT)
+
     def run(self, *command, given=b"", **variables):
         return subprocess.run(["wine", *command], env={**self.env, **variables}, cwd=self.home, input=given, capture_output=True, check=False,
                               timeout=120)
