@@ -278,7 +278,8 @@ void TestHttpStream::drainFinishesTheFinite()
 
 void TestHttpStream::manyWaitWithoutThreads()
 {
-    HttpBench bench;
+    // All requests may arrive before a worker takes one. A shorter queue would refuse the last.
+    HttpBench bench({}, {.normalQueue = 300});
     const int threads = threadCount();
     std::vector<std::unique_ptr<QTcpSocket>> sockets;
     for (int i = 0; i < 300; ++i) {
