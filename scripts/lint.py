@@ -40,7 +40,8 @@ def compile_flags(entry):
     start = next(i for i, word in enumerate(words) if word.startswith("-"))
     flags, skip = [], False
     for word in words[start:]:
-        if skip or word in NOT_FOR_CLANG:
+        # Qt Test defines two macros differently for each folder. No test uses them.
+        if skip or word in NOT_FOR_CLANG or word.startswith("-DQT_TESTCASE_"):
             skip = False
         elif word in ("-o", "-c", "--param"):
             skip = True
@@ -72,7 +73,9 @@ def batches(files):
     """Yields the batches for files with one configuration. The files of a batch define no common name."""
     waiting = [(file, own_names(file)) for file in sorted(files)]
     while waiting:
-        batch, taken, rest = [], set(), []
+        batch: list[str] = []
+        taken: set[tuple] = set()
+        rest = []
         for file, names in waiting:
             if len(batch) < BATCH and not names & taken:
                 batch.append(file)
@@ -107,7 +110,7 @@ class Linter:
 
     def run(self, flags, config, files):
         """Checks the files together. Returns a list of findings, each with its notes."""
-        origin, text = [None], []
+        origin, text = [("", 0)], []
         for number, file in enumerate(files):
             for at, line in lines_of(file, number):
                 text.append(line)
@@ -135,7 +138,8 @@ class Linter:
 
         Each finding includes its notes and names the original file.
         """
-        findings, misfits = [], set()
+        findings: list[str] = []
+        misfits = set()
         for line in output.splitlines():
             match = FINDING.match(line)
             if not match:
@@ -163,7 +167,7 @@ def main():
     given = parser.parse_args()
     build, wanted = os.path.abspath(given.build), {os.path.abspath(file) for file in given.files}
     root = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-    flags_of = {}
+    flags_of: dict[str, list[str]] = {}
     for entry in json.load(open(os.path.join(build, "compile_commands.json"), encoding="utf-8")):
         if entry["file"] in wanted:
             flags_of.setdefault(entry["file"], compile_flags(entry))
