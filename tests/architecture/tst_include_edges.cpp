@@ -135,6 +135,16 @@ private Q_SLOTS:
         QVERIFY2(faults.isEmpty(), qPrintable(u'\n' + faults.join(u'\n')));
     }
 
+    /// The server includes libpq's header only to read results.
+    void noStatementBypassesQtSql()
+    {
+        const QStringList paths = sourcePaths({u"server"_s}, {u"h"_s, u"cpp"_s});
+        QVERIFY(paths.size() > 50);
+        const QRegularExpression sending(uR"(\bPQ(exec|send|prepare)\w*\()"_s);
+        for (const QString &path : paths)
+            QVERIFY2(!sourceText(path).contains(sending), qPrintable(path));
+    }
+
     void aPlantedEdgeIsFound_data()
     {
         QTest::addColumn<QString>("path");
