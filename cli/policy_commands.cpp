@@ -130,8 +130,7 @@ int lint(Session &session, const Invocation &)
     try {
         noteLonelyApprovers(session, findings.value.toArray());
     } catch (const Stop &) {
-        printNote(
-            u"The findings are complete, but policies with a single approver may not be named."_s);
+        printNote(u"Could not check which policies have a single approver."_s);
     }
     return findings.value.toArray().isEmpty() ? shown : exit_codes::refused;
 }

@@ -236,7 +236,7 @@ private Q_SLOTS:
                        : oldAnswer(asked);
         });
         const Run linted = run(server, {u"policy"_s, u"lint"_s});
-        QVERIFY2(linted.error.contains("may not be named"), linted.error.constData());
+        QVERIFY2(linted.error.contains("Could not check which policies"), linted.error.constData());
         QCOMPARE(linted.exitCode, 0);
     }
 
