@@ -184,19 +184,6 @@ int createAgent(Session &session, const Invocation &given)
     return hasToken ? createWithToken(session, given) : createWithSecret(session, given);
 }
 
-int revoke(Session &session, const Invocation &given)
-{
-    session.requireLogin();
-    const auto id = lookUpId(session, agentRoutes, given.argument(agentName));
-    JsonWriter json;
-    json.beginObject().fieldIfPresent(u"reason", given.value(u"--reason"_s)).endObject();
-    session.post(contract::pathOf(routes::agentRevoke, {id}), json.take());
-    return reportChange(
-        session,
-        u"Revoked agent “%1”. Its jobs return to the queue."_s.arg(given.argument(agentName)), id,
-        u"revoked"_s);
-}
-
 int rotate(Session &session, const Invocation &given)
 {
     session.requireLogin();
@@ -329,13 +316,19 @@ std::vector<Command> adminCommands()
                  u"identity. The new secret is shown only once."_s,
          .examples = {u"sbctl agent rotate edge-1 --identity-file identity.json"_s},
          .run = rotate},
-        {.words = {u"agent"_s, u"revoke"_s},
-         .positionals = {agentName},
-         .options = {{u"--reason"_s, u"TEXT"_s, u"Reason for the audit trail"_s}},
-         .help = u"Revoke an agent for good\n\nIts jobs return to the queue, where other agents "
+        changing(
+            {.word = agentName, .routes = agentRoutes},
+            {.word = u"revoke"_s,
+             .help =
+                 u"Revoke an agent for good\n\nIts jobs return to the queue, where other agents "
                  u"can take them."_s,
-         .examples = {u"sbctl agent revoke edge-1 --reason \"the cluster is gone\""_s},
-         .run = revoke},
+             .method = "POST",
+             .route = routes::agentRevoke,
+             .result = u"revoked"_s,
+             .said = u"Revoked agent “%1”. Its jobs return to the queue."_s,
+             .options = {{u"--reason"_s, u"TEXT"_s, u"Reason for the audit trail"_s, u"reason"_s,
+                          MemberForm::TextIfAny}},
+             .examples = {u"edge-1 --reason \"the cluster is gone\""_s}}),
         jobList(),
         showing({.word = u"job"_s, .sample = u"7c9e6679"_s, .routes = jobRoutes}, u"Show a job"_s,
                 jobColumns()),

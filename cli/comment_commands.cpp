@@ -2,10 +2,10 @@
 
 #include "cli/command_groups.h"
 #include "cli/local_time.h"
-#include "cli/named_objects.h"
+#include "cli/object_commands.h"
+#include "cli/old_server.h"
 #include "cli/report.h"
 #include "cli/terminal_text.h"
-#include "shared/api/object_json.h"
 #include "shared/client/request_api.h"
 #include "shared/contract/routes.h"
 #include "shared/core/person_text.h"
@@ -19,6 +19,8 @@ namespace routes = contract::routes;
 
 namespace {
 
+const QString tooOldForComments = u"This server is too old for comments."_s;
+
 std::vector<Column> commentColumns()
 {
     return {{u"ID"_s, u"id"_s},
@@ -27,31 +29,18 @@ std::vector<Column> commentColumns()
             {u"TEXT"_s, u"text"_s}};
 }
 
-/// Ends the command if the server has no comments, where it would only say that a path is unknown.
-QString commentableRequest(Session &session, const Invocation &given)
+int showComment(Session &session, const QJsonValue &comment, const QString &said)
 {
-    session.requireLogin();
-    QString id = lookUpRequest(session, given.argument(u"request"_s));
-    if (session.get(contract::pathOf(routes::request, {id})).value[u"comment_count"].isUndefined())
-        stop(u"This server is too old for comments."_s, exit_codes::refused);
-    return id;
-}
-
-int addComment(Session &session, const Invocation &given)
-{
-    const QString text = given.value(u"--text"_s);
-    if (text.isEmpty())
-        stop(u"Give the comment with --text."_s);
-    const auto made = session.post(
-        contract::pathOf(routes::requestComments, {commentableRequest(session, given)}),
-        api::creationBody(api::Comment{.text = text}), client::makeIdempotencyKey());
-    return reportCreation(session, u"Commented. This is no vote."_s, made.value,
+    return reportCreation(session, said, comment,
                           {{u"id"_s, u"id"_s}, {u"created"_s, u"created_at"_s}});
 }
 
 int listComments(Session &session, const Invocation &given)
 {
-    const QString id = commentableRequest(session, given);
+    session.requireLogin();
+    const NamedObject request = lookUp(session, requestRoutes, given.argument(u"request"_s));
+    requireNewRequest(request.object, tooOldForComments);
+    const QString id = request.id();
     if (session.form() == OutputForm::Json || !terminalWidth())
         return session.showList(session.get(contract::pathOf(routes::requestComments, {id})).value,
                                 commentColumns());
@@ -78,18 +67,23 @@ bool sayComments(Session &session, const QString &requestId)
 
 std::vector<Command> commentCommands()
 {
-    return {{.words = {u"request"_s, u"comment"_s},
-             .positionals = {u"request"_s},
-             .options = {{u"--text"_s, u"TEXT"_s, u"Your question or answer (required)"_s}},
-             .help = u"Ask or answer about a request, without a vote\n\nEverybody who may see the "
-                     u"request can read the comment. Do not put a value into it."_s,
-             .examples = {u"sbctl request comment d68d11b5 --text \"Does the shop know?\""_s},
-             .run = addComment},
-            {.words = {u"request"_s, u"comments"_s},
-             .positionals = {u"request"_s},
-             .help = u"Show the comments on a request"_s,
-             .examples = {u"sbctl request comments d68d11b5"_s},
-             .run = listComments}};
+    return {
+        takingStep(
+            {.word = u"comment"_s,
+             .help =
+                 u"Ask or answer about a request, without a vote\n\nEverybody who may see the request can read the comment. Do not put a value into it."_s,
+             .example = u"d68d11b5 --text \"Does the shop know?\""_s,
+             .route = routes::requestComments,
+             .text = Option{u"--text"_s, u"TEXT"_s, u"Your question or answer (required)"_s},
+             .withoutText = u"Give the comment with --text."_s,
+             .tooOld = tooOldForComments,
+             .said = u"Commented. This is no vote."_s,
+             .show = showComment}),
+        {.words = {u"request"_s, u"comments"_s},
+         .positionals = {u"request"_s},
+         .help = u"Show the comments on a request"_s,
+         .examples = {u"sbctl request comments d68d11b5"_s},
+         .run = listComments}};
 }
 
 } // namespace sb::cli

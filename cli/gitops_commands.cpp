@@ -66,62 +66,38 @@ int addEndpoint(Session &session, const Invocation &given)
                           {{u"id"_s, u"id"_s}, {u"name"_s, u"name"_s}, {u"url"_s, u"base_url"_s}});
 }
 
-int listApps(Session &session, const Invocation &given)
+Form mappingForm()
 {
-    session.requireLogin();
-    const auto id = lookUpId(session, argocdRoutes, given.argument(serverName));
-    client::Query query;
-    if (given.has(u"--project"_s))
-        query.emplace_back(u"project"_s, given.value(u"--project"_s));
-    const auto apps = session.get(contract::pathOf(routes::argocdEndpointApps, {id}), query);
-    return session.showList(apps.value,
-                            listColumnsOf<api::ArgocdApplication>(
-                                {u"name", u"namespace", u"project", u"destination_cluster",
-                                 u"health_status", u"sync_status"}));
+    const auto text = MemberForm::TextIfAny;
+    Form form = formOf(
+        {{u"--provider"_s, u"PROVIDER"_s, u"Only for secrets in stores of this type"_s,
+          u"provider_type"_s, text},
+         {u"--prefix"_s, u"TEXT"_s, u"Only for secrets whose path begins with this text"_s,
+          u"secret_ref_prefix"_s, text},
+         {u"--cluster"_s, u"CLUSTER"_s, u"Only for secrets of this cluster"_s, u"cluster_name"_s,
+          text},
+         {u"--project"_s, u"PROJECT"_s, u"Only for requests of this project"_s, u"project_id"_s},
+         {u"--environment"_s, u"ENVIRONMENT"_s, u"Only for requests of this environment"_s,
+          u"environment"_s, text},
+         {u"--namespace"_s, u"NAME"_s, u"Namespace of the application in Kubernetes"_s,
+          u"application_namespace"_s, text},
+         {u"--argocd-project"_s, u"NAME"_s, u"ArgoCD project of the application"_s,
+          u"project_name"_s, text}});
+    form.fill = [fill = form.fill](Session &session, const QJsonObject &object,
+                                   const Invocation &given) {
+        return withProjectId(session, fill(session, object, given));
+    };
+    return form;
 }
 
-int addMapping(Session &session, const Invocation &given)
+std::vector<Column> rolloutColumns()
 {
-    session.requireLogin();
-    const auto endpoint = lookUpId(session, argocdRoutes, given.argument(serverName));
-    QString project;
-    if (given.has(u"--project"_s))
-        project = lookUpId(session, projectRoutes, given.value(u"--project"_s));
-    JsonWriter json;
-    json.beginObject()
-        .field(u"argocd_endpoint_id", endpoint)
-        .field(u"application_name", given.argument(u"application"_s))
-        .fieldIfPresent(u"application_namespace", given.value(u"--namespace"_s))
-        .fieldIfPresent(u"project_name", given.value(u"--argocd-project"_s))
-        .fieldIfPresent(u"provider_type", given.value(u"--provider"_s))
-        .fieldIfPresent(u"secret_ref_prefix", given.value(u"--prefix"_s))
-        .fieldIfPresent(u"cluster_name", given.value(u"--cluster"_s))
-        .fieldIfPresent(u"project_id", project)
-        .fieldIfPresent(u"environment", given.value(u"--environment"_s))
-        .endObject();
-    const auto made = session.post(contract::pathOf(routes::gitopsAppMappings), json.take(),
-                                   client::makeIdempotencyKey());
-    warn(made.value["warnings"_L1]);
-    return reportCreation(session,
-                          u"The server now watches “%1” after matching secrets have changed."_s.arg(
-                              given.argument(u"application"_s)),
-                          made.value,
-                          {{u"id"_s, u"id"_s},
-                           {u"application"_s, u"application_name"_s},
-                           {u"endpoint"_s, u"argocd_endpoint_id"_s}});
-}
-
-int showRollout(Session &session, const Invocation &given)
-{
-    session.requireLogin();
-    const auto id = lookUpRequest(session, given.argument(requestName));
-    const auto observations = session.get(contract::pathOf(routes::requestGitops, {id}));
     auto columns =
         listColumnsOf<api::GitopsObservation>({u"application_name", u"polling_state", u"evidence",
                                                u"polls_count", u"last_polled_at", u"last_error"});
     columns.insert(columns.begin() + 3, {{u"HEALTH"_s, u"observed_state/health_status"_s},
                                          {u"SYNC"_s, u"observed_state/sync_status"_s}});
-    return session.showList(observations.value, columns);
+    return columns;
 }
 
 using Run = decltype(Command::run);
@@ -145,10 +121,8 @@ Run withReason(Run run)
     };
 }
 
-std::vector<Command> endpointCommands()
+std::vector<Command> endpointCommands(const Subject &server)
 {
-    const Subject server{
-        .word = u"argocd"_s, .sample = u"main"_s, .routes = argocdRoutes, .argument = serverName};
     return {
         listing(server, u"List ArgoCD servers by name"_s,
                 listColumnsOf<api::ArgocdEndpoint>(
@@ -185,16 +159,22 @@ std::vector<Command> endpointCommands()
                           .method = "DELETE",
                           .route = routes::argocdEndpoint,
                           .result = u"deleted"_s}),
-        {.words = {u"argocd"_s, u"apps"_s},
-         .positionals = {serverName},
-         .options = {{u"--project"_s, u"NAME"_s, u"Only applications of this ArgoCD project"_s}},
-         .help = u"List the applications of an ArgoCD server"_s,
-         .examples = {u"sbctl argocd apps main"_s},
-         .run = listApps},
+        listingUnpaged(server, u"List the applications of an ArgoCD server"_s,
+                       listColumnsOf<api::ArgocdApplication>({u"name", u"namespace", u"project",
+                                                              u"destination_cluster",
+                                                              u"health_status", u"sync_status"}),
+                       {.word = u"apps"_s,
+                        .filters = {{.option = {serverName},
+                                     .route = routes::argocdEndpointApps,
+                                     .find = server.find},
+                                    {{u"--project"_s, u"NAME"_s,
+                                      u"Only applications of this ArgoCD project"_s},
+                                     u"project"_s}},
+                        .examples = {server.sample}}),
     };
 }
 
-std::vector<Command> mappingCommands()
+std::vector<Command> mappingCommands(const Subject &server)
 {
     const Subject mapping{.word = u"mapping"_s, .sample = u"shop"_s, .routes = mappingRoutes};
     return {
@@ -203,35 +183,36 @@ std::vector<Command> mappingCommands()
                     {u"id", u"application_name", u"application_namespace", u"argocd_endpoint_id",
                      u"provider_type", u"secret_ref_prefix", u"cluster_name", u"project_id",
                      u"environment"})),
-        {.words = {u"mapping"_s, u"add"_s},
-         .positionals = {serverName, u"application"_s},
-         .options = {{u"--provider"_s, u"PROVIDER"_s, u"Only for secrets in stores of this type"_s},
-                     {u"--prefix"_s, u"TEXT"_s,
-                      u"Only for secrets whose path begins with this text"_s},
-                     {u"--cluster"_s, u"CLUSTER"_s, u"Only for secrets of this cluster"_s},
-                     {u"--project"_s, u"PROJECT"_s, u"Only for requests of this project"_s},
-                     {u"--environment"_s, u"ENVIRONMENT"_s,
-                      u"Only for requests of this environment"_s},
-                     {u"--namespace"_s, u"NAME"_s, u"Namespace of the application in Kubernetes"_s},
-                     {u"--argocd-project"_s, u"NAME"_s, u"ArgoCD project of the application"_s}},
-         .help =
-             u"Watch an application after matching secrets have changed\n\nAt least one of the "
-             u"options --provider, --prefix, --cluster, --project and --environment is needed. A "
-             u"secret must match all of them."_s,
-         .examples = {u"sbctl mapping add main shop --prefix shop/"_s},
-         .run = addMapping},
+        creating(
+            mapping, mappingForm(),
+            u"Watch an application after matching secrets have changed\n\nAt least one of the "
+            u"options --provider, --prefix, --cluster, --project and --environment is needed. A "
+            u"secret must match all of them."_s,
+            u"main shop --prefix shop/"_s,
+            {.word = u"add"_s,
+             .argument = u"application"_s,
+             .said = u"The server now watches “%1” after matching secrets have changed."_s,
+             .owner = server,
+             .ownerMember = u"argocd_endpoint_id"_s,
+             .columns = {{u"id"_s, u"id"_s},
+                         {u"application"_s, u"application_name"_s},
+                         {u"endpoint"_s, u"argocd_endpoint_id"_s}}}),
         changing(mapping, {.word = u"delete"_s,
                            .help = u"Delete a mapping, so that its application is no longer "
                                    u"watched for it"_s,
                            .method = "DELETE",
                            .route = routes::gitopsAppMapping,
                            .result = u"deleted"_s}),
-        {.words = {u"request"_s, u"gitops"_s},
-         .optionalPositionals = {requestName},
-         .help = u"Show whether ArgoCD applications have received the new values\n\n"
-                 u"Without a request, it is your own newest one."_s,
-         .examples = {u"sbctl request gitops d68d11b5"_s},
-         .run = showRollout},
+        listingUnpaged({.word = requestName},
+                       u"Show whether ArgoCD applications have received the new values\n\n"
+                       u"Without a request, it is your own newest one."_s,
+                       rolloutColumns(),
+                       {.word = u"gitops"_s,
+                        .filters = {{.option = {requestName},
+                                     .route = routes::requestGitops,
+                                     .find = lookUpRequest,
+                                     .usual = QString()}},
+                        .examples = {u"d68d11b5"_s}}),
     };
 }
 
@@ -239,8 +220,10 @@ std::vector<Command> mappingCommands()
 
 std::vector<Command> gitopsCommands()
 {
-    std::vector<Command> all = endpointCommands();
-    for (Command &command : mappingCommands())
+    const Subject server{
+        .word = u"argocd"_s, .sample = u"main"_s, .routes = argocdRoutes, .argument = serverName};
+    std::vector<Command> all = endpointCommands(server);
+    for (Command &command : mappingCommands(server))
         all.push_back(std::move(command));
     for (Command &command : all)
         command.run = withReason(std::move(command.run));

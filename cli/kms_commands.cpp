@@ -1,5 +1,5 @@
 #include "cli/command_groups.h"
-#include "cli/session.h"
+#include "cli/object_commands.h"
 #include "shared/codec/json_writer.h"
 #include "shared/contract/routes.h"
 
@@ -16,31 +16,27 @@ namespace routes = contract::routes;
 
 namespace {
 
-int status(Session &session, const Invocation &)
+std::vector<Column> keyColumns()
 {
-    session.requireLogin();
-    const auto shown = session.get(contract::pathOf(routes::kms));
     using enum Shown;
-    return session.showObject(
-        shown.value,
-        {{u"Key"_s, u"kms_key_id"_s, InPipes},
-         {u"Values current"_s, u"wraps/current"_s, InPipes},
-         {u"Values outdated"_s, u"wraps/outdated"_s, InPipes},
-         {u"Tokens current"_s, u"endpoint_tokens/current"_s, InPipes},
-         {u"Tokens outdated"_s, u"endpoint_tokens/outdated"_s, InPipes},
-         {u"Fingerprint key outdated"_s, u"fingerprint_keys/outdated"_s, InPipes},
-         {u"With agents outdated"_s, u"issued_data_keys/outdated"_s, InPipes},
-         {u"Fingerprints"_s, u"fingerprint_kms_key_id"_s, InPipes},
-         {u"current key"_s, u"kms_key_id"_s, AtTerminal},
-         {u"key of fingerprints"_s, u"fingerprint_kms_key_id"_s, AtTerminal},
-         {u"values with the current key"_s, u"wraps/current"_s, AtTerminal},
-         {u"values with older keys"_s, u"wraps/outdated"_s, AtTerminal},
-         {u"second factors with the current key"_s, u"second_factors/current"_s, AtTerminal},
-         {u"second factors with older keys"_s, u"second_factors/outdated"_s, AtTerminal},
-         {u"ArgoCD tokens with the current key"_s, u"endpoint_tokens/current"_s, AtTerminal},
-         {u"ArgoCD tokens with older keys"_s, u"endpoint_tokens/outdated"_s, AtTerminal},
-         {u"fingerprint keys with older keys"_s, u"fingerprint_keys/outdated"_s, AtTerminal},
-         {u"data keys of agents with older keys"_s, u"issued_data_keys/outdated"_s, AtTerminal}});
+    return {{u"Key"_s, u"kms_key_id"_s, InPipes},
+            {u"Values current"_s, u"wraps/current"_s, InPipes},
+            {u"Values outdated"_s, u"wraps/outdated"_s, InPipes},
+            {u"Tokens current"_s, u"endpoint_tokens/current"_s, InPipes},
+            {u"Tokens outdated"_s, u"endpoint_tokens/outdated"_s, InPipes},
+            {u"Fingerprint key outdated"_s, u"fingerprint_keys/outdated"_s, InPipes},
+            {u"With agents outdated"_s, u"issued_data_keys/outdated"_s, InPipes},
+            {u"Fingerprints"_s, u"fingerprint_kms_key_id"_s, InPipes},
+            {u"current key"_s, u"kms_key_id"_s, AtTerminal},
+            {u"key of fingerprints"_s, u"fingerprint_kms_key_id"_s, AtTerminal},
+            {u"values with the current key"_s, u"wraps/current"_s, AtTerminal},
+            {u"values with older keys"_s, u"wraps/outdated"_s, AtTerminal},
+            {u"second factors with the current key"_s, u"second_factors/current"_s, AtTerminal},
+            {u"second factors with older keys"_s, u"second_factors/outdated"_s, AtTerminal},
+            {u"ArgoCD tokens with the current key"_s, u"endpoint_tokens/current"_s, AtTerminal},
+            {u"ArgoCD tokens with older keys"_s, u"endpoint_tokens/outdated"_s, AtTerminal},
+            {u"fingerprint keys with older keys"_s, u"fingerprint_keys/outdated"_s, AtTerminal},
+            {u"data keys of agents with older keys"_s, u"issued_data_keys/outdated"_s, AtTerminal}};
 }
 
 /// The server skips rows that are in use. A later pass finds them free.
@@ -147,10 +143,9 @@ int rewrap(Session &session, const Invocation &)
 std::vector<Command> kmsCommands()
 {
     return {
-        {.words = {u"kms"_s, u"status"_s},
-         .help = u"Show how many values are encrypted with the current key of the key service"_s,
-         .examples = {u"sbctl kms status"_s},
-         .run = status},
+        showing({u"kms"_s, u"status"_s}, routes::kms,
+                u"Show how many values are encrypted with the current key of the key service"_s,
+                keyColumns()),
         {.words = {u"kms"_s, u"rewrap"_s},
          .help = u"Encrypt all stored values with the current key of the key service\n\nYou can "
                  u"interrupt the command and run it again. The exit code is 0 only if no value is "

@@ -23,6 +23,7 @@ Result<QJsonValue> valueOf(const MemberOption &member, const QStringList &given)
     const qint64 number = text.toLongLong(&isNumber);
     switch (member.form) {
     case MemberForm::Text:
+    case MemberForm::TextIfAny:
         return QJsonValue(text);
     case MemberForm::Integer:
         if (!isNumber)
@@ -78,7 +79,8 @@ Result<void> setMembers(QJsonObject &object, const std::vector<MemberOption> &me
                         const Invocation &given)
 {
     for (const MemberOption &member : members) {
-        if (!given.has(member.option))
+        if (!given.has(member.option) ||
+            (member.form == MemberForm::TextIfAny && given.value(member.option).isEmpty()))
             continue;
         if (member.mayBeNone && given.value(member.option) == none) {
             object.remove(member.member);

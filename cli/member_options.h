@@ -12,6 +12,8 @@ namespace sb::cli {
 
 enum class MemberForm {
     Text,
+    /// An empty text, as from an unset variable, sets nothing.
+    TextIfAny,
     Integer,
     /// Accepts yes and no.
     Flag,

@@ -19,4 +19,10 @@ void requireNewServer(Session &session, const QString &feature)
         stop(u"This server is too old for %1. Upgrade it."_s.arg(feature), exit_codes::refused);
 }
 
+void requireNewRequest(const QJsonObject &request, const QString &refusal)
+{
+    if (!request.contains("comment_count"_L1))
+        stop(refusal, exit_codes::refused);
+}
+
 } // namespace sb::cli

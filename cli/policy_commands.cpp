@@ -135,17 +135,6 @@ int lint(Session &session, const Invocation &)
     return findings.value.toArray().isEmpty() ? shown : exit_codes::refused;
 }
 
-int listApprovers(Session &session, const Invocation &given)
-{
-    session.requireLogin();
-    const auto policy = lookUp(session, policyRoutes, given.argument(policyName));
-    const auto people = session.get(contract::pathOf(routes::policyApprovers, {policy.id()}));
-    return session.showList(people.value, {{u"MAY APPROVE"_s, u"display_name"_s},
-                                           {u"THROUGH"_s, u"via_role"_s},
-                                           {u"ALL REQUESTS"_s, u"approves_all"_s},
-                                           {u"GROUPS"_s, u"group_roles"_s, Shown::AtWideTerminal}});
-}
-
 int simulate(Session &session, const Invocation &given)
 {
     QJsonObject body{{u"target_provider_type"_s, given.argument(u"provider"_s)},
@@ -202,11 +191,16 @@ std::vector<Command> policyCommands()
                  u"Edit a policy\n\nOnly the settings with an option change."_s + aboutSelectors(),
                  u"production --match project=shop --match environment=prod"_s),
         deleting(policy, u"Delete a policy"_s),
-        {.words = {u"policy"_s, u"approvers"_s},
-         .positionals = {policyName},
-         .help = u"List the people who can approve requests of a policy"_s,
-         .examples = {u"sbctl policy approvers production"_s},
-         .run = listApprovers},
+        listingUnpaged(policy, u"List the people who can approve requests of a policy"_s,
+                       {{u"MAY APPROVE"_s, u"display_name"_s},
+                        {u"THROUGH"_s, u"via_role"_s},
+                        {u"ALL REQUESTS"_s, u"approves_all"_s},
+                        {u"GROUPS"_s, u"group_roles"_s, Shown::AtWideTerminal}},
+                       {.word = u"approvers"_s,
+                        .filters = {{.option = {policyName},
+                                     .route = routes::policyApprovers,
+                                     .find = policy.find}},
+                        .examples = {policy.sample}}),
         {.words = {u"policy"_s, u"simulate"_s},
          .positionals = {u"provider"_s, u"secret"_s},
          .options = std::move(simulated),

@@ -3,13 +3,12 @@
 #include "cli/decide_several.h"
 #include "cli/listing.h"
 #include "cli/local_time.h"
-#include "cli/named_objects.h"
+#include "cli/object_commands.h"
 #include "cli/request_view.h"
 #include "cli/terminal_text.h"
 #include "cli/value_text.h"
 #include "shared/api/request_text.h"
 #include "shared/client/backoff.h"
-#include "shared/codec/json_writer.h"
 #include "shared/contract/routes.h"
 #include "shared/core/timestamp_text.h"
 
@@ -19,7 +18,6 @@
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
-using codec::JsonWriter;
 namespace routes = contract::routes;
 namespace names = contract::query_names;
 
@@ -106,54 +104,15 @@ int showOneRequest(Session &session, const Invocation &given)
                              {u"COMMENT"_s, u"comment"_s}});
 }
 
-/// Sends a decision with an optional text. `done` says it in the past tense.
-int decide(Session &session, const Invocation &given, const char *route, QStringView member,
-           const QString &text, const QString &done)
+Command voting(api::Decision decision, const RequestStep &step)
 {
-    const auto path = requestPath(session, given, route);
-    JsonWriter json;
-    json.beginObject();
-    if (!text.isEmpty())
-        json.field(member, text);
-    json.endObject();
-    const auto decided = session.post(path, json.take(), client::makeIdempotencyKey());
-    return showDecided(session, decided.value, done);
-}
-
-int approve(Session &session, const Invocation &given)
-{
-    if (namesSeveralRequests(given))
-        return decideSeveral(session, given, api::Decision::Approve, given.value(u"--comment"_s));
-    return decide(session, given, routes::requestApprove, u"comment", given.value(u"--comment"_s),
-                  u"Approved."_s);
-}
-
-int reject(Session &session, const Invocation &given)
-{
-    if (given.value(u"--reason"_s).isEmpty())
-        stop(u"Give the reason with --reason. The requester reads it."_s);
-    if (namesSeveralRequests(given))
-        return decideSeveral(session, given, api::Decision::Reject, given.value(u"--reason"_s));
-    return decide(session, given, routes::requestReject, u"reason", given.value(u"--reason"_s),
-                  u"Rejected. The requester sees the reason."_s);
-}
-
-int cancel(Session &session, const Invocation &given)
-{
-    return decide(session, given, routes::requestCancel, u"", {}, u"Withdrawn."_s);
-}
-
-int endAccess(Session &session, const Invocation &given)
-{
-    session.requireLogin();
-    const auto id = lookUpRequest(session, given.argument(requestWord));
-    // An older server would only say that a path is unknown.
-    const QJsonValue request = session.get(contract::pathOf(routes::request, {id})).value;
-    if (request[u"comment_count"].isUndefined())
-        stop(u"This server is too old for access that lasts."_s, exit_codes::refused);
-    const auto ended = session.post(contract::pathOf(routes::requestEndAccess, {id}), {},
-                                    client::makeIdempotencyKey());
-    return showDecided(session, ended.value, u"Values that were not revealed are deleted."_s);
+    Command command = forSeveralRequests(takingStep(step));
+    command.run = [=, voteOnOne = command.run](Session &session, const Invocation &given) {
+        return namesSeveralRequests(given)
+                   ? decideSeveral(session, given, decision, step.textIn(given))
+                   : voteOnOne(session, given);
+    };
+    return command;
 }
 
 int explain(Session &session, const Invocation &given)
@@ -284,24 +243,13 @@ int watch(Session &session, const Invocation &given)
 
 std::vector<Command> requestCommands()
 {
-    const auto onRequest = [](const QString &word, int (*run)(Session &, const Invocation &),
-                              const QString &help, const QString &example,
-                              std::vector<Option> options = {}) {
+    const auto onAnyRequest = [](const QString &word, int (*run)(Session &, const Invocation &),
+                                 const QString &help) {
         return Command{.words = {requestWord, word},
-                       .positionals = {requestWord},
-                       .options = std::move(options),
-                       .help = help,
-                       .examples = {example},
+                       .optionalPositionals = {requestWord},
+                       .help = help + u"\n\nWithout a request, it is your own newest one."_s,
+                       .examples = {u"sbctl request %1 d68d11b5"_s.arg(word)},
                        .run = run};
-    };
-    // Without a request, these commands are about the caller's own newest one.
-    const auto onAnyRequest = [&](const QString &word, int (*run)(Session &, const Invocation &),
-                                  const QString &help) {
-        Command command =
-            onRequest(word, run, help + u"\n\nWithout a request, it is your own newest one."_s,
-                      u"sbctl request %1 d68d11b5"_s.arg(word));
-        command.optionalPositionals.swap(command.positionals);
-        return command;
     };
     return {
         {.words = {requestWord, u"list"_s},
@@ -318,23 +266,41 @@ std::vector<Command> requestCommands()
          .examples = {u"sbctl request list --inbox"_s, u"sbctl request list --status pending"_s},
          .run = listRequests},
         onAnyRequest(u"show"_s, showOneRequest, u"Show a request and its votes"_s),
-        forSeveralRequests(onRequest(
-            u"approve"_s, approve, u"Approve a request"_s, u"sbctl request approve d68d11b5"_s,
-            {{u"--comment"_s, u"TEXT"_s, u"Comment that is kept with your vote"_s}})),
-        forSeveralRequests(onRequest(
-            u"reject"_s, reject,
-            u"Reject a request\n\nYou can also reject an approved request, until an agent has "
-            u"fetched a new value or the requester has revealed one."_s,
-            u"sbctl request reject d68d11b5 --reason \"use the staging database\""_s,
-            {{u"--reason"_s, u"TEXT"_s, u"Reason, which the requester reads (required)"_s}})),
-        onRequest(u"cancel"_s, cancel,
-                  u"Withdraw your own request\n\nYou can also withdraw an approved request, until "
-                  u"an agent has fetched a new value or you have revealed one."_s,
-                  u"sbctl request cancel d68d11b5"_s),
-        onRequest(u"end-access"_s, endAccess,
-                  u"End a running access\n\nThe requester and approvers can end it. Values that "
-                  u"are not revealed yet are deleted."_s,
-                  u"sbctl request end-access d68d11b5"_s),
+        voting(api::Decision::Approve,
+               {.word = u"approve"_s,
+                .help = u"Approve a request"_s,
+                .example = u"d68d11b5"_s,
+                .route = routes::requestApprove,
+                .text = Option{u"--comment"_s, u"TEXT"_s, u"Comment that is kept with your vote"_s},
+                .said = u"Approved."_s}),
+        voting(
+            api::Decision::Reject,
+            {.word = u"reject"_s,
+             .help =
+                 u"Reject a request\n\nYou can also reject an approved request, until an agent has "
+                 u"fetched a new value or the requester has revealed one."_s,
+             .example = u"d68d11b5 --reason \"use the staging database\""_s,
+             .route = routes::requestReject,
+             .text = Option{u"--reason"_s, u"TEXT"_s,
+                            u"Reason, which the requester reads (required)"_s},
+             .withoutText = u"Give the reason with --reason. The requester reads it."_s,
+             .said = u"Rejected. The requester sees the reason."_s}),
+        takingStep(
+            {.word = u"cancel"_s,
+             .help =
+                 u"Withdraw your own request\n\nYou can also withdraw an approved request, until "
+                 u"an agent has fetched a new value or you have revealed one."_s,
+             .example = u"d68d11b5"_s,
+             .route = routes::requestCancel,
+             .said = u"Withdrawn."_s}),
+        takingStep(
+            {.word = u"end-access"_s,
+             .help = u"End a running access\n\nThe requester and approvers can end it. Values that "
+                     u"are not revealed yet are deleted."_s,
+             .example = u"d68d11b5"_s,
+             .route = routes::requestEndAccess,
+             .tooOld = u"This server is too old for access that lasts."_s,
+             .said = u"Values that were not revealed are deleted."_s}),
         onAnyRequest(u"explain"_s, explain,
                      u"Show which policy applies to a request and who can approve it"_s),
         onAnyRequest(u"timeline"_s, timeline, u"Show what has happened to a request"_s),

@@ -1,7 +1,7 @@
 #include "cli/second_factor_commands.h"
 
 #include "cli/command_groups.h"
-#include "cli/named_objects.h"
+#include "cli/object_commands.h"
 #include "cli/report.h"
 #include "cli/secret_input.h"
 #include "cli/terminal_text.h"
@@ -173,26 +173,6 @@ int addSecurityKey(Session &session, const Invocation &)
     return exit_codes::done;
 }
 
-int showSecondFactor(Session &session, const Invocation &)
-{
-    session.requireLogin();
-    const auto factor = session.get(contract::pathOf(contract::routes::secondFactor));
-    return session.showObject(factor.value, {{u"enabled"_s, u"enabled"_s},
-                                             {u"recovery codes left"_s, u"recovery_codes"_s},
-                                             {u"security keys"_s, u"security_keys"_s},
-                                             {u"required by the server"_s, u"required"_s}});
-}
-
-int resetSecondFactor(Session &session, const Invocation &given)
-{
-    session.requireLogin();
-    const QString name = given.argument(u"user"_s);
-    const auto user = lookUpUser(session, name);
-    session.call(SecondFactorApi(session.api()).reset, QUuid(user));
-    return reportChange(session, u"Removed the second factor of “%1”."_s.arg(name), user,
-                        u"reset"_s);
-}
-
 } // namespace
 
 core::Result<SecretBytes> promptCode(const QString &otherWay, const core::Error &asked)
@@ -206,10 +186,12 @@ core::Result<SecretBytes> promptCode(const QString &otherWay, const core::Error 
 std::vector<Command> secondFactorCommands()
 {
     return {
-        {.words = {u"second-factor"_s, u"status"_s},
-         .help = u"Show whether your login needs a second factor"_s,
-         .examples = {u"sbctl second-factor status"_s},
-         .run = showSecondFactor},
+        showing({u"second-factor"_s, u"status"_s}, contract::routes::secondFactor,
+                u"Show whether your login needs a second factor"_s,
+                {{u"enabled"_s, u"enabled"_s},
+                 {u"recovery codes left"_s, u"recovery_codes"_s},
+                 {u"security keys"_s, u"security_keys"_s},
+                 {u"required by the server"_s, u"required"_s}}),
         {.words = {u"second-factor"_s, u"enable"_s},
          .help =
              u"Enable a second factor\n\nEach login with your password then needs a code of an "
@@ -229,13 +211,15 @@ std::vector<Command> secondFactorCommands()
                  u"disable your second factor and enable it again."_s,
          .examples = {u"sbctl second-factor add-key"_s},
          .run = addSecurityKey},
-        {.words = {u"user"_s, u"reset-second-factor"_s},
-         .positionals = {u"user"_s},
-         .help =
-             u"Remove the second factor of another user, who has lost the phone\n\nThis ends all "
-             u"logins of the user. The next login needs only the password."_s,
-         .examples = {u"sbctl user reset-second-factor ada@example.org"_s},
-         .run = resetSecondFactor},
+        changing({.word = u"user"_s, .sample = u"ada@example.org"_s, .find = lookUpUser},
+                 {.word = u"reset-second-factor"_s,
+                  .help = u"Remove the second factor of another user, who has lost the "
+                          u"phone\n\nThis ends all "
+                          u"logins of the user. The next login needs only the password."_s,
+                  .method = "DELETE",
+                  .route = contract::routes::userSecondFactor,
+                  .result = u"reset"_s,
+                  .said = u"Removed the second factor of “%1”."_s}),
     };
 }
 

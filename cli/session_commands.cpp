@@ -1,6 +1,7 @@
 #include "cli/browser_login_command.h"
 #include "cli/command_groups.h"
 #include "cli/local_time.h"
+#include "cli/object_commands.h"
 #include "cli/report.h"
 #include "cli/second_factor_commands.h"
 #include "cli/secret_input.h"
@@ -135,21 +136,6 @@ int logout(Session &session, const Invocation &)
     return reportChange(session, u"Logged out."_s, {}, u"logged out"_s);
 }
 
-int whoami(Session &session, const Invocation &)
-{
-    session.requireLogin();
-    const auto me = session.get(contract::pathOf(routes::me));
-    return session.showObject(me.value,
-                              {{u"id"_s, u"id"_s},
-                               {u"e-mail"_s, u"email"_s},
-                               {u"name"_s, u"display_name"_s},
-                               {u"kind"_s, u"kind"_s},
-                               {u"permissions"_s, u"permissions"_s},
-                               {u"must change"_s, u"must_change_password"_s, Shown::InPipes},
-                               {u"until"_s, u"session_expires_at"_s, Shown::InPipes},
-                               {u"login ends"_s, u"session_expires_at"_s, Shown::AtTerminal}});
-}
-
 struct PasswordChange
 {
     SecretBytes current = {};
@@ -208,10 +194,15 @@ std::vector<Command> sessionCommands()
          .help = u"Log out"_s,
          .examples = {u"sbctl logout"_s},
          .run = logout},
-        {.words = {u"whoami"_s},
-         .help = u"Show your account and its permissions"_s,
-         .examples = {u"sbctl whoami"_s},
-         .run = whoami},
+        showing({u"whoami"_s}, routes::me, u"Show your account and its permissions"_s,
+                {{u"id"_s, u"id"_s},
+                 {u"e-mail"_s, u"email"_s},
+                 {u"name"_s, u"display_name"_s},
+                 {u"kind"_s, u"kind"_s},
+                 {u"permissions"_s, u"permissions"_s},
+                 {u"must change"_s, u"must_change_password"_s, Shown::InPipes},
+                 {u"until"_s, u"session_expires_at"_s, Shown::InPipes},
+                 {u"login ends"_s, u"session_expires_at"_s, Shown::AtTerminal}}),
         {.words = {u"passwd"_s},
          .options = {{passwordFromStdin,
                       {},

@@ -2,6 +2,7 @@
 #include "cli/command_groups.h"
 #include "cli/local_time.h"
 #include "cli/named_objects.h"
+#include "cli/old_server.h"
 #include "cli/report.h"
 #include "cli/secret_input.h"
 #include "cli/terminal_text.h"
@@ -103,9 +104,7 @@ int createLink(Session &session, const Invocation &given)
     const RequestApi requests(session.api());
     const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
     const api::AccessRequest request = session.call(requests.get, id);
-    // Comments came with the same version.
-    if (!request.source.contains("comment_count"_L1))
-        stop(tooOldToAsk, exit_codes::refused);
+    requireNewRequest(request.source, tooOldToAsk);
     QStringList keys;
     for (const api::AskedValue &asked : request.askedValues) {
         if (asked.isByLink() && !asked.enteredAt)

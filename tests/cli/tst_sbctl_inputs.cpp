@@ -160,6 +160,9 @@ private Q_SLOTS:
         for (const auto &[words, said] :
              {std::pair(u"comment %1 --text Why?"_s.arg(id), "too old for comments"),
               std::pair(u"comments %1"_s.arg(id), "too old for comments"),
+              std::pair(u"emergency %1 --reason Down"_s.arg(id), "too old for emergencies"),
+              std::pair(u"review %1 --comment Fine"_s.arg(id), "too old for emergencies"),
+              std::pair(u"end-access %1"_s.arg(id), "too old for access that lasts"),
               std::pair(u"correct %1 --key K"_s.arg(id), "too old for corrections"),
               std::pair(u"undo %1"_s.arg(id), "too old to undo"),
               std::pair(u"patch file a --generate K --not-before 2h"_s,
@@ -219,6 +222,18 @@ private Q_SLOTS:
         QCOMPARE(sent(), 0);
         QCOMPARE(run(server, words + QStringList{u"--anyway"_s}).exitCode, 0);
         QCOMPARE(sent(), 1);
+    }
+
+    void anEmptyReasonIsNotSent()
+    {
+        const ScriptedHttpServer server(
+            [](const ScriptedRequest &) { return ScriptedAnswer{.status = 204}; });
+        for (const auto &[reason, body] : {std::pair(u"gone"_s, R"({"reason":"gone"})"_ba),
+                                           std::pair(QString(), QByteArray())}) {
+            const QString id = QString::fromLatin1(workflowId);
+            QCOMPARE(run(server, {u"agent"_s, u"revoke"_s, id, u"--reason"_s, reason}).exitCode, 0);
+            QCOMPARE(server.requests().back().body, body);
+        }
     }
 
     void lintSaysWhatItCouldNotCheck()
