@@ -48,7 +48,7 @@ int listRequests(Session &session, const Invocation &given)
         const auto one = session.tryGet(contract::pathOf(routes::requests),
                                         {filters.back(), {names::limit, u"1"_s}});
         if (!one && one.error().error.code == core::ErrorCode::InvalidQuery)
-            stop(u"This server is too old for access that lasts."_s, exit_codes::refused);
+            stop(u"This server is too old for access for some hours."_s, exit_codes::refused);
     }
     const bool isInbox = given.has(u"--inbox"_s);
     const bool isToReview = given.has(u"--to-review"_s);
@@ -299,7 +299,7 @@ std::vector<Command> requestCommands()
                      u"are not revealed yet are deleted."_s,
              .example = u"d68d11b5"_s,
              .route = routes::requestEndAccess,
-             .tooOld = u"This server is too old for access that lasts."_s,
+             .tooOld = u"This server is too old for access for some hours."_s,
              .said = u"Values that were not revealed are deleted."_s}),
         onAnyRequest(u"explain"_s, explain,
                      u"Show which policy applies to a request and who can approve it"_s),

@@ -162,7 +162,7 @@ private Q_SLOTS:
               std::pair(u"comments %1"_s.arg(id), "too old for comments"),
               std::pair(u"emergency %1 --reason Down"_s.arg(id), "too old for emergencies"),
               std::pair(u"review %1 --comment Fine"_s.arg(id), "too old for emergencies"),
-              std::pair(u"end-access %1"_s.arg(id), "too old for access that lasts"),
+              std::pair(u"end-access %1"_s.arg(id), "too old for access for some hours"),
               std::pair(u"correct %1 --key K"_s.arg(id), "too old for corrections"),
               std::pair(u"undo %1"_s.arg(id), "too old to undo"),
               std::pair(u"patch file a --generate K --not-before 2h"_s,
