@@ -205,7 +205,7 @@ private Q_SLOTS:
                                 {{"X-Forwarded-For", "192.0.2.1"}})
                          .status,
                      200);
-        QCOMPARE(m_programs->logs().count("SB_TRUSTED_PROXIES is not set"), 1);
+        QTRY_COMPARE(m_programs->logs().count("SB_TRUSTED_PROXIES is not set"), 1);
     }
 
     void logTellsWhyGroupsAreMissing()
