@@ -220,7 +220,7 @@ def main():
         print(f"{os.cpu_count()} cores, {platform.platform()}; {options.requests:,} requests, {options.audit:,} audit rows, "
               f"{options.secrets:,} secrets, seeded in {time.monotonic() - began:.0f} s; milliseconds, aim: p99 < {AIM_MS}\n", flush=True)
         client = Client(server)
-        rows = []
+        rows: list[tuple[str, str, list[float]]] = []
         for name, role, path in pages(server):
             print(f"{len(rows) + 1:4} {role:10} {name}", file=sys.stderr)
             try:

@@ -70,6 +70,8 @@ def copy_request(server, template, count, status):
 class Load:
     """One kind of call. `run(seconds)` returns (calls per second, calls)."""
 
+    name: str
+
     def __init__(self, server, options):
         self.server = server
         self.options = options
@@ -203,7 +205,7 @@ def median(values):
 def compare(kind, old, new, options):
     """Runs both versions in turn. Prints one line of the table."""
     loads = [kind(server, options) for server in (old, new)]
-    runs = [[], []]
+    runs: list[list[tuple[float, ...]]] = [[], []]
     for number in range(options.rounds + 1):
         for side, load in enumerate(loads):
             runs[side].append(measured(load, options.seconds if number else 1))
@@ -227,6 +229,7 @@ def against(name, baseline, aim, pairs):
 def health_against_qt(server, options):
     qt = subprocess.Popen([os.path.join(options.programs, "sb-bench-static")], stdout=subprocess.PIPE, text=True)
     try:
+        assert qt.stdout
         address = f"http://127.0.0.1:{int(qt.stdout.readline())}/healthz"
         pairs = [(wrk(server.url + "/healthz", options.seconds, CONNECTIONS)[0], wrk(address, options.seconds, CONNECTIONS)[0])
                  for _ in range(options.rounds)]
@@ -348,7 +351,7 @@ def main():
         idle = [resident_mib(server.pid) for server in servers]
         print("| call | 0.1.0, calls/s | now, calls/s | ratio | aim | 0.1.0, CPU in µs | now, CPU in µs | ratio |\n"
               "|---|---|---|---|---|---|---|---|", flush=True)
-        loads = {kind: compare(kind, *servers, options)
+        loads = {kind: compare(kind, servers[0], servers[1], options)
                  for kind in (Health, ReadOne, ReadApproved, ReadList, Submit, ClaimAndComplete, Approve) if is_wanted(kind.name)}
         if is_wanted("baseline"):
             print("\n| call | baseline | server, calls/s | baseline, calls/s | ratio | aim |\n|---|---|---|---|---|---|", flush=True)

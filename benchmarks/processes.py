@@ -33,9 +33,17 @@ def cpu_seconds(pid, with_children=False):
     return ticks / TICKS
 
 
+def groups_in(text, pattern):
+    """Returns the groups of a pattern that the text must contain."""
+    found = re.search(pattern, text)
+    if not found:
+        raise SystemExit(f"nothing matches {pattern} in:\n{text}")
+    return found.groups()
+
+
 def resident_mib(pid):
     with open(f"/proc/{pid}/status") as file:
-        return int(re.search(r"VmRSS:\s+(\d+)", file.read())[1]) / 1024
+        return int(groups_in(file.read(), r"VmRSS:\s+(\d+)")[0]) / 1024
 
 
 def wait_until(is_ready, process, log):
@@ -128,8 +136,8 @@ def wrk(url, seconds, connections, headers=(), script=None, arguments=(), thread
         raise SystemExit(f"{failed[1]} answers were no success:\n{said}")
     if "Socket errors" in said:
         raise SystemExit(f"connections failed:\n{said}")
-    requests, took = re.search(r"(\d+) requests in ([\d.]+)s", said).groups()
-    late, unit = re.search(r"99%\s+([\d.]+)(us|ms|s)", said).groups()
+    requests, took = groups_in(said, r"(\d+) requests in ([\d.]+)s")
+    late, unit = groups_in(said, r"99%\s+([\d.]+)(us|ms|s)")
     return int(requests) / float(took), int(requests), float(late) * {"us": 0.001, "ms": 1, "s": 1000}[unit]
 
 

@@ -27,7 +27,7 @@ def entries(log):
 
 def statements(log, needle):
     """Returns the statements of all connections that mention `needle`, in order, with their parameters inserted."""
-    by_connection = {}
+    by_connection: dict[str, list[str]] = {}
     for pid, kind, text in entries(log):
         mine = by_connection.setdefault(pid, [])
         statement = STATEMENT.match(text)
@@ -36,7 +36,10 @@ def statements(log, needle):
             mine.append(statement["sql"])
         elif kind == "DETAIL" and prepared:
             # The text of the statement follows its execution.
-            values = VALUE.findall(EXECUTED.match(mine[-1])["values"] or "")
+            executed = EXECUTED.match(mine[-1])
+            if not executed:
+                raise SystemExit(f"PostgreSQL's log has a prepared statement without EXECUTE: {prepared['sql']}")
+            values = VALUE.findall(executed["values"] or "")
             mine[-1] = re.sub(r"\$(\d+)", lambda one: values[int(one[1]) - 1], prepared["sql"])
     found = []
     for mine in by_connection.values():

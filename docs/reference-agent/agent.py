@@ -23,9 +23,9 @@ def call(method, path, body=None, **headers):
 def insist(action, pause=0.5):  # retries until the lease ends; this agent does not renew leases
     try: return action()
     except OSError as trouble:  # includes HTTPError and lost connections; 4xx is final
-        if getattr(trouble, "code", 503) < 500 and trouble.code != 429: raise
+        if (code := getattr(trouble, "code", 503)) < 500 and code != 429: raise
         if time.monotonic() + pause + 30 > lease_end: raise TimeoutError("the server does not respond")  # the next call may take 30 s
-    return time.sleep(pause) or insist(action, min(2 * pause, 15))
+    time.sleep(pause); return insist(action, min(2 * pause, 15))
 def bundle_path(job):
     parts = job["target_secret_ref"].split("/")
     if job["target_provider_type"] != "file": raise ValueError("this agent supports only the provider file")
@@ -77,8 +77,10 @@ def discover(job, *_):
          "items": [{"secret_ref": r} for r in sorted(refs) if r.startswith(job.get("scope") or "")]}))
 def run(claimed):
     global lease_end; lease_end = time.monotonic() + 110  # the lease is 120 s
-    claim, path, outcome = claimed.get("claim_id", ""), f"/jobs/{claimed['id']}", {"status": "succeeded"}
-    try: outcome |= {"patch": patch, "read": read, "discover": discover}[claimed["job_type"]](claimed["payload"], claim, claimed) or {}
+    claim, path = claimed.get("claim_id", ""), f"/jobs/{claimed['id']}"
+    outcome: dict = {"status": "succeeded"}
+    work: dict = {"patch": patch, "read": read, "discover": discover}
+    try: outcome |= work[claimed["job_type"]](claimed["payload"], claim, claimed) or {}
     except TimeoutError: return call("POST", path + "/release", {"wrote_nothing": "earlier_write" not in claimed}, X_Claim_Id=claim)  # `failed` is final
     except Exception as fault:  # report only the type, because the text may contain a value
         if getattr(fault, "code", 0) == 409: return  # the claim is lost, so another agent reports the result

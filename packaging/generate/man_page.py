@@ -44,7 +44,7 @@ def blocks(lines):
     A line with an indentation of two begins a term. Its body is the text after two or more blanks on that line,
     and all lines with a deeper indentation. Options on the next line still belong to the term.
     """
-    found = []
+    found: list[tuple[str | None, str]] = []
     for line in lines:
         if not line.strip():
             found.append((None, ""))
