@@ -17,7 +17,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qint64 longestMessage = 1024;
-constexpr std::chrono::seconds patience(2);
+/// On Windows, a message is lost if its sender leaves before a busy instance has read it.
+constexpr std::chrono::seconds patience(10);
+constexpr std::chrono::seconds timeToFillLock(1);
 constexpr int attemptMilliseconds = 300;
 constexpr char received = '+';
 
@@ -53,6 +55,7 @@ SingleInstance::~SingleInstance() = default;
 SingleInstance::Role SingleInstance::begin(const QString &message)
 {
     const QDeadlineTimer end(patience);
+    const QDeadlineTimer filled(timeToFillLock);
     do {
         if (m_lock.tryLock(0) || m_lock.error() != QLockFile::LockFailedError) {
             listen();
@@ -61,12 +64,12 @@ SingleInstance::Role SingleInstance::begin(const QString &message)
         // The other instance may still be starting, or about to end.
         if (handOver(message))
             return Role::Second;
+        // An instance that was killed before it wrote its process ID leaves a file that Qt never
+        // finds stale. The system refuses to remove the file of an instance that still runs.
+        if (filled.hasExpired() && !m_lock.getLockInfo(nullptr, nullptr, nullptr))
+            m_lock.removeStaleLockFile();
         QThread::msleep(50);
     } while (!end.hasExpired());
-    // An instance that was killed before it wrote its process ID leaves a file that Qt never finds
-    // stale. The system refuses to remove the file of an instance that still runs.
-    if (!m_lock.getLockInfo(nullptr, nullptr, nullptr) && m_lock.removeStaleLockFile())
-        return begin(message);
     return Role::Unanswered;
 }
 

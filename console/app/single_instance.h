@@ -33,8 +33,8 @@ public:
     ~SingleInstance() override;
 
     /// Sends `message` to the first instance if another one runs. The message is a link, or empty
-    /// to raise the window. Waits up to 2 s for the other instance. Returns First where no lock can
-    /// be created, e.g. in a read-only home.
+    /// to raise the window. Waits up to 10 s for the other instance. Returns First where no lock
+    /// can be created, e.g. in a read-only home.
     [[nodiscard]] Role begin(const QString &message);
 
 Q_SIGNALS:

@@ -14,6 +14,7 @@ import platform
 import pty
 import re
 import select
+import signal
 import socket
 import socketserver
 import ssl
@@ -358,13 +359,21 @@ class Windows(programs.ProgramTest):
         xdotool("key", "Escape", "Escape")
         self.wine.wait_at("Secret Broker")
 
+    def quit_a_busy_console(self):
+        console, = (int(os.path.basename(process)) for process in processes_of(self.wine))
+        os.kill(console, signal.SIGSTOP)
+        asking = self.wine.start(CONSOLE, "--quit")
+        time.sleep(5)
+        os.kill(console, signal.SIGCONT)
+        self.assertEqual(asking.wait(60), 0)
+        wait_for(lambda: not processes_of(self.wine), "the console has quit")
+
     def scale(self):
         self.wine.set(THEME, "AppsUseLightTheme", 1)
         widths = []
         for percent in (125, 150):
             self.wine.set(r"HKCU\Control Panel\Desktop", "LogPixels", 96 * percent // 100)
-            self.assertEqual(self.wine.run(CONSOLE, "--quit").returncode, 0)
-            wait_for(lambda: not processes_of(self.wine), "the console has quit")
+            self.quit_a_busy_console()
             self.wine.shut_down()
             self.wine.boot()
             self.console = self.wine.start(CONSOLE)
