@@ -112,11 +112,12 @@ Result<AwsValue> awsValueOf(const StoredSecret &before, const SecretBytes &conte
     if (value.bytes.isEmpty())
         return failure(ErrorCode::InvalidValue, u"AWS does not accept an empty value."_s);
     const std::size_t most = api::mostBytesOfSecret(u"aws-sm").value();
+    // The size would tell the requester the length of values that they may not see.
     if (value.bytes.size() > most)
-        return failure(ErrorCode::InvalidValue,
-                       u"The secret would have %L1 bytes with all its keys. AWS accepts %L2."_s
-                           .arg(value.bytes.size())
-                           .arg(most));
+        return failure(
+            ErrorCode::InvalidValue,
+            u"The secret would be larger than AWS accepts: %L1 bytes with all its keys."_s.arg(
+                most));
     return value;
 }
 

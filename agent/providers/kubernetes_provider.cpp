@@ -185,10 +185,11 @@ Result<void> checkSize(const SecretBytes &content)
     const std::size_t most = api::mostBytesOfSecret(u"kubernetes").value();
     if (bytes <= most)
         return {};
+    // The size would tell the requester the length of values that they may not see.
     return failure(
         ErrorCode::InvalidValue,
-        u"The Secret would have %L1 bytes with all its keys. Kubernetes accepts %L2."_s.arg(bytes)
-            .arg(most));
+        u"The Secret would be larger than Kubernetes accepts: %L1 bytes with all its keys."_s.arg(
+            most));
 }
 
 QByteArray dataPatch(const QJsonObject &notes, const QString &version, const SecretBytes &changes)

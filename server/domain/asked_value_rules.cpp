@@ -42,6 +42,23 @@ core::Result<void> checkHasValues(const api::AccessRequest &request)
                        api::missingSuppliers(request.askedValues)));
 }
 
+qint64 countedBytes(const api::AccessRequest &request, const QString &keyName, qint64 bytes)
+{
+    constexpr qint64 kiB = 1024;
+    const bool isAsked =
+        std::ranges::any_of(request.askedValues,
+                            [&](const api::AskedValue &value) { return value.keyName == keyName; });
+    return isAsked ? bytes - bytes % kiB : bytes;
+}
+
+bool fitsStore(const api::AccessRequest &request, qint64 bytes)
+{
+    for (const auto &random : request.generatedValues)
+        bytes += random.toObject().value("length"_L1).toInt();
+    const auto most = api::mostBytesOfSecret(request.targetProviderType);
+    return !most || bytes <= static_cast<qint64>(*most);
+}
+
 core::Result<void> checkEntered(const api::AccessRequest &request, const QString &keyName,
                                 const core::SecretBytes &value, qint64 bytesStored)
 {
@@ -54,12 +71,9 @@ core::Result<void> checkEntered(const api::AccessRequest &request, const QString
     const QString &store = request.targetProviderType;
     if (const QString fault = api::faultOfStoreValue(store, keyName, value); !fault.isEmpty())
         return failure(ErrorCode::InvalidValue, fault, pointer);
-    qint64 bytes = bytesStored + static_cast<qint64>(value.size());
-    for (const auto &random : request.generatedValues)
-        bytes += random.toObject().value("length"_L1).toInt();
-    const auto most = api::mostBytesOfSecret(store);
     // Numbers would tell the size of the other values.
-    if (most && bytes > static_cast<qint64>(*most))
+    if (!fitsStore(request,
+                   bytesStored + countedBytes(request, keyName, static_cast<qint64>(value.size()))))
         return failure(ErrorCode::InvalidValue,
                        u"The value is too large for the secret. Tell the requester."_s, pointer);
     return {};

@@ -19,8 +19,16 @@ inline constexpr qint64 linkSeconds = 3LL * 24 * 3600;
 /// Fails with WrongState while a value is missing.
 [[nodiscard]] core::Result<void> checkHasValues(const api::AccessRequest &request);
 
-/// Checks an entered value by the rules for the requester's own. `bytesStored` is the size of the
-/// request's other values. Fails with InvalidValue at `/value`.
+/// Returns what a value of this size counts for in every limit. A value that somebody else enters
+/// counts in whole KiB, rounded down. Otherwise a requester could find its length with padding.
+[[nodiscard]] qint64 countedBytes(const api::AccessRequest &request, const QString &keyName,
+                                  qint64 bytes);
+
+/// Returns whether the store accepts `bytes` together with the request's random values.
+[[nodiscard]] bool fitsStore(const api::AccessRequest &request, qint64 bytes);
+
+/// Checks an entered value by the rules for the requester's own. `bytesStored` is what the
+/// request's other values count for. Fails with InvalidValue at `/value`.
 [[nodiscard]] core::Result<void> checkEntered(const api::AccessRequest &request,
                                               const QString &keyName,
                                               const core::SecretBytes &value, qint64 bytesStored);

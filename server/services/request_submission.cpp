@@ -97,26 +97,16 @@ Result<void> checkKeysToRead(const Submission &submission)
     return {};
 }
 
-/// Checks the size of all new values together with those that a correction keeps.
-Result<void> checkTotalSize(const Submission &submission,
-                            const std::vector<SubmittedValue> &kept = {})
+/// Checks the size of all new values together.
+Result<void> checkTotalSize(const Submission &submission)
 {
     const auto most = api::mostBytesOfSecret(submission.targetProviderType);
     std::size_t bytes = 0;
-    for (const SubmittedValue &value : kept)
-        bytes += value.value.size();
     for (const SubmittedValue &value : submission.values)
         bytes +=
             value.generate ? static_cast<std::size_t>(value.generate->length) : value.value.size();
     if (!most || bytes <= *most)
         return {};
-    // The sum would tell the size of a value that somebody else has entered.
-    if (!kept.empty())
-        return failure(
-            ErrorCode::InvalidValue,
-            u"Together with the values that stay, the new ones have more than the %L1 bytes that the store accepts for a secret."_s
-                .arg(*most),
-            u"/key_values"_s);
     return failure(ErrorCode::InvalidValue,
                    u"The new values have %L1 bytes. The store accepts %L2 for a secret with all "
                    "its keys."_s.arg(bytes)
@@ -291,7 +281,7 @@ Result<AccessRequest> RequestSubmission::submit(const domain::CallContext &call,
                 return failure(whole);
             events.push_back(std::move(*withdrawn));
         }
-        if (const auto room = checkRoom(tx, call, *wraps); !room)
+        if (const auto room = checkRoom(tx, *request, *wraps); !room)
             return failure(room);
         for (AuditEvent &event : store(tx, *request, *wraps))
             events.push_back(std::move(event));
@@ -347,8 +337,6 @@ Result<std::vector<SecretWrap>> RequestSubmission::sealAll(const domain::CallCon
     const auto kept = m_correction.openKept(call, submission);
     if (!kept)
         return failure(kept);
-    if (const auto fits = checkTotalSize(submission, *kept); !fits)
-        return failure(fits);
     auto again = seal(requestId, *kept);
     if (again)
         again->insert(again->end(), wraps->begin(), wraps->end());
@@ -493,13 +481,19 @@ Result<AccessRequest> RequestSubmission::judge(Transaction &tx, const domain::Ca
     return request;
 }
 
-Result<void> RequestSubmission::checkRoom(Transaction &tx, const domain::CallContext &call,
+Result<void> RequestSubmission::checkRoom(Transaction &tx, const AccessRequest &request,
                                           const std::vector<SecretWrap> &wraps) const
 {
     qint64 bytes = 0;
     for (const SecretWrap &wrap : wraps)
-        bytes += wrap.byteLength;
-    if (hasRoomFor(tx, call.actor.id, bytes))
+        bytes += domain::countedBytes(request, wrap.keyName, wrap.byteLength);
+    // Without kept values, checkTotalSize() has refused this already.
+    if (!domain::fitsStore(request, bytes))
+        return failure(
+            ErrorCode::InvalidValue,
+            u"Together with the values that stay, the new ones are too large for the secret."_s,
+            u"/key_values"_s);
+    if (hasRoomFor(tx, request.requesterId, bytes))
         return {};
     return failure(core::Error{
         .code = ErrorCode::RateLimited,

@@ -104,9 +104,9 @@ private:
     /// it is.
     [[nodiscard]] core::Result<void> checkCluster(storage::Transaction &tx,
                                                   const domain::AccessRequest &request) const;
-    /// Limits what one requester stores, so that nobody can fill the database for all.
+    /// Checks that the values fit into the secret, and into what one requester may store.
     [[nodiscard]] core::Result<void> checkRoom(storage::Transaction &tx,
-                                               const domain::CallContext &call,
+                                               const domain::AccessRequest &request,
                                                const std::vector<domain::SecretWrap> &wraps) const;
     [[nodiscard]] std::vector<AuditEvent> store(storage::Transaction &tx,
                                                 const domain::AccessRequest &request,

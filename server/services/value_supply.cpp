@@ -171,11 +171,13 @@ Result<AccessRequest> ValueSupply::claim(Transaction &tx, const domain::CallCont
         return offer.linkHash.isEmpty() ? notAsked() : deadLink();
     qint64 bytesStored = 0;
     for (const domain::SecretWrap &other : m_wraps.listByRequest(tx, offer.requestId))
-        bytesStored += other.byteLength;
+        bytesStored += domain::countedBytes(*request, other.keyName, other.byteLength);
     if (const auto valid = domain::checkEntered(*request, offer.keyName, value, bytesStored);
         !valid)
         return failure(valid);
-    if (!hasRoomFor(tx, request->requesterId, static_cast<qint64>(value.size())))
+    const qint64 bytes =
+        domain::countedBytes(*request, offer.keyName, static_cast<qint64>(value.size()));
+    if (!hasRoomFor(tx, request->requesterId, bytes))
         return failure(core::Error{
             .code = ErrorCode::RateLimited,
             .message = u"The requester's open requests hold too many values. Try again later."_s,

@@ -78,8 +78,10 @@ void SecretWrapRepository::insert(Transaction &tx, std::span<const domain::Secre
 
 qint64 SecretWrapRepository::bytesStoredFor(Transaction &tx, const QUuid &requesterId) const
 {
+    // Each value counts as in domain::countedBytes().
     static const QString sum = uR"(
-        SELECT coalesce(sum(w.byte_length), 0)::bigint AS bytes
+        SELECT coalesce(sum(CASE WHEN r.asked_values @> jsonb_build_array(jsonb_build_object('key_name', w.key_name))
+                                 THEN w.byte_length / 1024 * 1024 ELSE w.byte_length END), 0)::bigint AS bytes
         FROM secret_wraps w JOIN access_requests r ON r.id = w.request_id
         WHERE w.shredded_at IS NULL AND r.requester_id = ?)"_s;
     return tx.queryRow(sum, {requesterId})->integer("bytes"_L1);

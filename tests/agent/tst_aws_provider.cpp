@@ -324,7 +324,9 @@ private Q_SLOTS:
             return QByteArray(frame).insert(frame.size() - 2,
                                             QByteArray(bytes - frame.size(), 'x'));
         };
-        QCOMPARE(write(m_app, before, withBytes(65'537)), ErrorCode::InvalidValue);
+        const auto refused = m_provider->write(m_app, before, bytesOf(withBytes(65'537)), {});
+        QVERIFY(!refused && refused.error().code == ErrorCode::InvalidValue);
+        QVERIFY2(!refused.error().message.contains(u"537"_s), "the requester reads this");
         QCOMPARE(write(m_app, before, withBytes(65'536)), std::nullopt);
         m_aws->setOwner(m_app.secretRef, u"rds"_s);
         QCOMPARE(write(m_app, stored(m_app), "{}"), ErrorCode::InvalidValue);

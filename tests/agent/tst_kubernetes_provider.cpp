@@ -331,7 +331,10 @@ private Q_SLOTS:
         const QByteArray tooMuch = "{\"K\":\"" + most + "\",\"L\":\"eA==\"}";
         m_cluster->put(m_app.secretRef, {{u"K"_s, ""}});
         const StoredSecret before = stored(m_app);
-        QCOMPARE(write(m_app, before, tooMuch), ErrorCode::InvalidValue);
+        const auto refused =
+            m_provider->write(m_app, before, SecretBytes::copyOf(tooMuch.toStdString()), {});
+        QVERIFY(!refused && refused.error().code == ErrorCode::InvalidValue);
+        QVERIFY2(!refused.error().message.contains(u"577"_s), "the requester reads this");
         QCOMPARE(write(m_app, before, R"({"K":"","a b":"eA=="})"), ErrorCode::InvalidValue);
         QCOMPARE(write(m_app, before, whole), std::nullopt);
         for (const char *ref : {"db", "shop/db/x", "Shop/db", "shop/../db", "shop/d b", "/db"})

@@ -32,12 +32,13 @@ private:
     }
 
     Reply submit(const QByteArray &values, const QByteArray &more = {},
-                 const QString &who = u"developer"_s)
+                 const QString &who = u"developer"_s, const QByteArray &store = "file")
     {
         Reply made = m_bench->post(
             u"/api/v1/requests"_s, who,
-            R"({"target_provider_type":"file","target_secret_ref":"app/db","justification":"why","key_values":{)" +
-                values + '}' + more + '}');
+            R"({"target_provider_type":")" + store +
+                R"(","target_secret_ref":"app/db","justification":"why","key_values":{)" + values +
+                '}' + more + '}');
         if (made.status == 201)
             m_id = made.object()[u"id"].toString();
         return made;
@@ -257,7 +258,61 @@ private Q_SLOTS:
         }
     }
 
-    /// The last one, because it uses up the attempts of this address.
+    void noLimitTellsTheLengthOfAnEnteredValue_data()
+    {
+        QTest::addColumn<int>("length");
+        QTest::addColumn<int>("counted");
+        QTest::newRow("password") << 12 << 0;
+        QTest::newRow("just below") << 2047 << 1024;
+        QTest::newRow("whole") << 2048 << 2048;
+    }
+
+    /// Each limit is met exactly, and then missed by the least that counts.
+    void noLimitTellsTheLengthOfAnEnteredValue()
+    {
+        QFETCH(const int, length);
+        QFETCH(const int, counted);
+        const int room = 64 * 1024 - counted;
+        const auto padding = [](int size) { return R"("PAD":")" + QByteArray(size, 'x') + '"'; };
+        const auto correct = [&](const QByteArray &values, const QByteArray &store = "aws-sm") {
+            return submit(R"("L":{"keep":true},)" + values,
+                          R"(,"corrects_id":")" + m_id.toUtf8() + '"', u"developer"_s, store);
+        };
+        QCOMPARE(submit(R"("L":)" + of("carla") + R"(,"K":)" + byLink + ',' + padding(room - 8192),
+                        {}, u"developer"_s, "aws-sm")
+                     .status,
+                 201);
+        QCOMPARE(enter(u"carla"_s, "L", QByteArray(length, 'v')).status, 204);
+
+        const QByteArray token = newLink();
+        QCOMPARE(use(token, QByteArray(9216, 'x')).status, 422);
+        QCOMPARE(use(token, QByteArray(9215, 'x')).status, 204);
+
+        QCOMPARE(correct(padding(room)).status, 201);
+        QCOMPARE(correct(padding(room + 1)).status, 422);
+
+        // The quota counts stored values, and those that a correction keeps.
+        const int large = 100'000;
+        QCOMPARE(submit(R"("L":)" + of("carla")).status, 201);
+        QCOMPARE(enter(u"carla"_s, "L", QByteArray(length, 'v')).status, 204);
+        m_bench->sql("UPDATE secret_wraps SET byte_length = " +
+                     QByteArray::number(64 * 1024 * 1024 - 2 * counted - large) +
+                     " WHERE key_name = 'PAD' AND shredded_at IS NULL");
+        QCOMPARE(correct(padding(large + 1), "file").status, 429);
+        QCOMPARE(correct(padding(large), "file").status, 201);
+        QCOMPARE(m_bench->count("audit_events WHERE metadata::text ~ 'length|bytes'"), 0);
+    }
+
+    void aValueThatCannotMoveMeetsNoLimitOfAnotherStore()
+    {
+        QCOMPARE(submit(R"("K":)" + of("carla")).status, 201);
+        QCOMPARE(enter(u"carla"_s, "K", QByteArray(2048, 'v')).status, 204);
+        const Reply refused =
+            submit(R"("K":{"keep":true},"PAD":")" + QByteArray(64 * 1024, 'x') + '"',
+                   R"(,"corrects_id":")" + m_id.toUtf8() + '"', u"developer"_s, "aws-sm");
+        QVERIFY2(refused.body.contains("cannot move"), refused.body.constData());
+    }
+
     void disablingCountsTheLinksThatItEnds()
     {
         m_bench->addUser(u"leaver"_s);
@@ -275,6 +330,7 @@ private Q_SLOTS:
                  u"1"_s);
     }
 
+    /// The last one, because it uses up the attempts of this address.
     void attemptsAreLimited()
     {
         int attempts = 0;
