@@ -44,10 +44,11 @@ void UserRoleRepository::putEnding(Transaction &tx, const api::UserRole &grant) 
 
 std::vector<api::UserRole> UserRoleRepository::removeEnded(Transaction &tx, int limit) const
 {
+    // The clock of held_roles. now() is from before the wait for a lock.
     static const QString deleteEnded = uR"(
         WITH ended AS (
             DELETE FROM ending_roles
-            WHERE id = ANY (ARRAY(SELECT id FROM ending_roles WHERE ends_at <= now() LIMIT ? FOR UPDATE SKIP LOCKED))
+            WHERE id = ANY (ARRAY(SELECT id FROM ending_roles WHERE ends_at <= statement_timestamp() LIMIT ? FOR UPDATE SKIP LOCKED))
             RETURNING *, false AS from_group)
         SELECT )"_s + columnsOf<api::UserRole>() +
                                        u" FROM ended"_s;

@@ -4,6 +4,7 @@
 #include "server/services/notification_outbox.h"
 #include "server/storage/archive_repository.h"
 #include "server/storage/metrics_repository.h"
+#include "server/storage/user_role_repository.h"
 #include "tests/support/notified_workflows.h"
 
 #include <thread>
@@ -237,6 +238,15 @@ private Q_SLOTS:
                          "audit_events WHERE action = 'user_role.revoke' AND resource LIKE '%" +
                          id + "'"),
                      1);
+    }
+
+    /// A call can wait for its lock long after its transaction has begun.
+    void aGrantThatEndsDuringATransactionIsFound()
+    {
+        QCOMPARE(grant(m_admin, m_ana, "approver", inDays(2)).status, 201);
+        storage::Transaction tx(m_bench->db.database.connection());
+        QCOMPARE(tx.execute(u"UPDATE ending_roles SET ends_at = clock_timestamp()"_s, {}), 1);
+        QCOMPARE(storage::UserRoleRepository().removeEnded(tx, 10).size(), 1U);
     }
 
     void aStandInCannotMakeHerPowerLast()
