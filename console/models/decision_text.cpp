@@ -69,7 +69,7 @@ QString executionText(const AccessRequest &request)
     for (const auto code :
          {"no_generating_agent"_L1, "no_removing_agent"_L1, "no_undoing_agent"_L1}) {
         if (request.warnings.contains(code))
-            return tr("No online agent can do this yet. The first able one %1.")
+            return tr("No online agent can do this yet. The first agent that can do it %1.")
                 .arg(writingText(request));
     }
     const bool hasAgent = !request.warnings.contains("no_live_agent"_L1);

@@ -152,8 +152,11 @@ QString refusalText(const ApiError &error)
 QString tooOldText(const ApiError &error)
 {
     // Users type none of these names, so only an older server can lack one.
+    // The words after the first two are those of version 0.1.0.
     static const QRegularExpression unknown(
-        u"^Unknown (member|query parameter|key(?= “environment_type”)) "_s);
+        u"^(Unknown member |Unknown query parameter |is not known here$|this route does not know the parameter$)"_s);
+    // Users can mistype the other keys of a scope.
+    static const QRegularExpression unknownKey(u"^(Unknown key |is not a known key$)"_s);
     const QHash<QString, QString> features{
         {u"ends_at"_s, tr("roles that end")},
         {u"never_ends"_s, tr("roles that end")},
@@ -161,13 +164,14 @@ QString tooOldText(const ApiError &error)
         {u"further_groups"_s, tr("several groups")},
         {u"remind_after_seconds"_s, tr("reminders")},
         {u"emergency_role_id"_s, tr("emergencies")},
-        {u"max_access_seconds"_s, tr("access that lasts")},
-        {u"running_access"_s, tr("access that lasts")}};
+        {u"max_access_seconds"_s, tr("access for some hours")},
+        {u"running_access"_s, tr("access for some hours")}};
     for (const core::ErrorDetail &detail : error.error.details) {
-        if (unknown.match(detail.detail).hasMatch())
+        const QString name = detail.pointer.section(u'/', -1);
+        if ((name == "environment_type"_L1 && unknownKey.match(detail.detail).hasMatch()) ||
+            unknown.match(detail.detail).hasMatch())
             return tr("This server is too old for %1. Upgrade it.")
-                .arg(features.value(detail.pointer.section(u'/', -1),
-                                    u"“%1”"_s.arg(fieldName(detail.pointer))));
+                .arg(features.value(name, u"“%1”"_s.arg(fieldName(detail.pointer))));
     }
     return {};
 }

@@ -109,7 +109,7 @@ export function closeReview(request) {
   const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000, required: true});
   const {user_name: name, user_email: email, reason} = request.emergency ?? {};
   const fields = [h('p', {class: 'remark bad'}, `${personText(name, email)} approved without votes:`, h('span', {class: 'prose', dir: 'auto'}, reason)),
-    h('p', {}, 'The review ends for all approvers. Nothing is undone.'), field('Comment', comment, noValue)];
+    ...factsToDecide(request), h('p', {}, 'The review ends for all approvers. Nothing is undone.'), field('Comment', comment, noValue)];
   return confirm(request, {title: 'Close the review of this emergency?', submit: 'Close review', fields}, (post) => {
     if (!comment.value.trim()) throw new Slip(comment, 'Enter what you have found.');
     return post('review', {comment: comment.value.trim()});

@@ -92,7 +92,7 @@ export function executionText(request) {
   const time = waitsUntil(request);
   if (time) return `An agent ${work} on ${planned(time)}.`;
   if (['no_generating_agent', 'no_removing_agent', 'no_undoing_agent'].some((code) => request.warnings.includes(code))) {
-    return `No online agent can do this yet. The first able one ${work}.`;
+    return `No online agent can do this yet. The first agent that can do it ${work}.`;
   }
   return request.warnings.includes('no_live_agent') ? `No agent is online. The first one that connects ${work}.` : `An agent ${work} now.`;
 }

@@ -206,7 +206,7 @@ ApiError namingOldServer(ApiError error)
     if (isUnknownMember(error, u"access_seconds")) {
         error.error.details.clear();
         error.error.message =
-            u"This server is too old for access that lasts. Ask for one reveal."_s;
+            u"This server is too old for access for some hours. Ask for one reveal."_s;
         return error;
     }
     if (isUnknownRemoval(error)) {

@@ -191,7 +191,7 @@ private Q_SLOTS:
                     member + "\"}]}"};
         });
         for (const auto &[words, said] :
-             {std::pair(u"read file a --for 4h"_s, "too old for access that lasts"),
+             {std::pair(u"read file a --for 4h"_s, "too old for access for some hours"),
               std::pair(u"patch file a --remove K"_s, "too old to remove keys"),
               std::pair(u"patch file a --ask K=ana@example.org"_s, "too old to ask others")}) {
             const Run refused = run(server, QStringList{u"request"_s} + words.split(u' '));

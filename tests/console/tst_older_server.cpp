@@ -1,5 +1,5 @@
-// With a server of version 0.2.0, the console says which setting is too new. The refusals are that
-// version's, which refuses every member, key and parameter that it does not know.
+// With an older server, the console says which setting is too new. The refusals are those of
+// versions 0.1.0 and 0.2.0, which refuse every member, key and parameter that they do not know.
 #include "console/dialogs/edit_dialog.h"
 #include "console/pages/object_page.h"
 #include "console/pages/requests_page.h"
@@ -18,15 +18,21 @@ using test::ConsoleBench;
 
 namespace {
 
-test::ScriptedAnswer unknown(const QString &what, const QString &pointer,
-                             const QString &code = u"invalid_field"_s)
+test::ScriptedAnswer refusal(const QString &text, const QString &pointer, const QString &code)
 {
-    const QString text = u"Unknown %1 “%2”. Use id."_s.arg(what, pointer.section(u'/', -1));
     const QJsonObject detail{{u"pointer"_s, pointer}, {u"detail"_s, text}};
     const QJsonObject problem{
         {u"error"_s, code}, {u"message"_s, text}, {u"errors"_s, QJsonArray{detail}}};
     return {.status = code == "invalid_value"_L1 ? 422 : 400,
             .body = QJsonDocument(problem).toJson()};
+}
+
+/// In the words of version 0.2.0.
+test::ScriptedAnswer unknown(const QString &what, const QString &pointer,
+                             const QString &code = u"invalid_field"_s)
+{
+    return refusal(u"Unknown %1 “%2”. Use id."_s.arg(what, pointer.section(u'/', -1)), pointer,
+                   code);
 }
 
 } // namespace
@@ -70,6 +76,22 @@ private Q_SLOTS:
                  u"This server is too old for policies and roles for a stage. Upgrade it."_s);
     }
 
+    void theFirstVersionHasOtherWords()
+    {
+        EditDialogBase *form = open(u"workflows"_s, u"standard"_s, u"editWorkflow"_s);
+        const auto isTooOld = [&](const QString &text, const QString &pointer,
+                                  const QString &code) {
+            return problemAfter(form, "PUT /api/v1/workflows", refusal(text, pointer, code))
+                .startsWith(u"This server is too old for "_s);
+        };
+        QVERIFY(isTooOld(u"is not known here"_s, u"/further_groups"_s, u"invalid_field"_s));
+        QVERIFY(isTooOld(u"this route does not know the parameter"_s, u"running_access"_s,
+                         u"invalid_query"_s));
+        QVERIFY(
+            isTooOld(u"is not a known key"_s, u"/scope/environment_type"_s, u"invalid_value"_s));
+        QVERIFY(!isTooOld(u"is not a known key"_s, u"/scope/typo"_s, u"invalid_value"_s));
+    }
+
     void aStageStays()
     {
         auto *page = m_bench->page<console::ObjectPage>(u"projects"_s);
@@ -90,7 +112,7 @@ private Q_SLOTS:
              {std::pair(u"/further_groups"_s, u"several groups"_s),
               std::pair(u"/remind_after_seconds"_s, u"reminders"_s),
               std::pair(u"/emergency_role_id"_s, u"emergencies"_s),
-              std::pair(u"/max_access_seconds"_s, u"access that lasts"_s),
+              std::pair(u"/max_access_seconds"_s, u"access for some hours"_s),
               std::pair(u"/later_setting"_s, u"“Later setting”"_s)})
             QCOMPARE(problemAfter(form, "PUT /api/v1/workflows", unknown(u"member"_s, member)),
                      u"This server is too old for %1. Upgrade it."_s.arg(words));
@@ -127,7 +149,7 @@ private Q_SLOTS:
                                           .targetSecretRef = u"shop/db"_s});
         form.show();
         for (const auto &[member, words] :
-             {std::pair(u"/access_seconds"_s, u"for access that lasts"_s),
+             {std::pair(u"/access_seconds"_s, u"for access for some hours"_s),
               std::pair(u"/not_before"_s, u"to write a change later"_s),
               std::pair(u"/corrects_id"_s, u"for corrections"_s),
               std::pair(u"/key_values/K/remove"_s, u"to remove keys"_s),
@@ -156,7 +178,8 @@ private Q_SLOTS:
         auto *page = m_bench->page<console::RequestsPage>(u"requests"_s);
         page->open(u"status=running"_s);
         QTRY_VERIFY(std::ranges::any_of(page->findChildren<QLabel *>(), [](const QLabel *label) {
-            return label->isVisible() && label->text().contains(u"too old for access that lasts"_s);
+            return label->isVisible() &&
+                   label->text().contains(u"too old for access for some hours"_s);
         }));
     }
 

@@ -210,7 +210,7 @@ private Q_SLOTS:
         QCOMPARE(
             executionText(
                 {.targetKeys = keys, .removedKeys = keys, .warnings = {u"no_removing_agent"_s}}),
-            u"No online agent can do this yet. The first able one removes 2 keys."_s);
+            u"No online agent can do this yet. The first agent that can do it removes 2 keys."_s);
     }
 
     void theReasonHasRoomAndTheButtonsStay()

@@ -151,6 +151,7 @@ void useAndReviewEmergency(Visitor &person, BrokerBench &broker, const QString &
     person.look(u"emergency-request"_s);
     person.press(u"Review…"_s);
     person.see(u"approved without votes:\n<b>No</b> mail leaves."_s);
+    person.see(u"Keys\n\nPASSWORD"_s);
     person.type(u"Comment"_s, u"It was needed."_s);
     person.look(u"emergency-review"_s);
     person.press(u"Close review"_s);
