@@ -16,7 +16,7 @@ import unittest
 
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
-from released_server import NEW, PASSWORD, ReleasedDatabaseTest, call, free_port
+from released_server import NEW, PASSWORD, ReleasedDatabaseTest, call, free_port, wait_for
 
 OLD_AGENT = ["versions", "generate"]
 NEW_AGENT = [*OLD_AGENT, "remove", "undo"]
@@ -56,7 +56,7 @@ class MixedServers(ReleasedDatabaseTest):
                    SB_WORKER_JOBS_RECOVERY_INTERVAL=often, SB_WORKER_NOTIFICATIONS_INTERVAL=often)
         self.run_server(NEW, "migrate")
         self.run_server(NEW, "user", "add", "--email", "ana@example.org", "--role", "developer", "--password-stdin", typed=PASSWORD + "\n")
-        self.start(NEW, self.new, SB_PUBLIC_URL="https://broker.example.org")
+        self.start(NEW, self.new, SB_PUBLIC_URL="https://broker.example.org", SB_WORKER_REQUESTS_EXPIRED_INTERVAL=often)
         self.description = json.loads(call(self.old, "GET", "/api/v1/openapi.json")[1])
         self.headers = {}
         for name in ("admin", "approver", "developer", "ana"):
@@ -173,7 +173,8 @@ class MixedServers(ReleasedDatabaseTest):
         voted, waiting = self.submit(), self.submit()
         self.approve(self.new, voted, "ana")
         self.sql("UPDATE ending_roles SET ends_at = now()")
-        self.approve(self.old, waiting, "ana", 404)
+        for port in (self.old, self.new):
+            self.approve(port, waiting, "ana", 404)
         self.approve(self.old, voted)
         self.assert_waits(voted)
 
@@ -194,6 +195,7 @@ class MixedServers(ReleasedDatabaseTest):
                        "workflow update standard --emergency-role oncall --remind-after 1h --notify email:approvers")
         request, waiting = self.submit(), self.submit()
         self.sql("UPDATE request_reminders SET due_at = now()")
+        wait_for(lambda: self.sql("SELECT count(*) FROM notification_outbox WHERE topic = 'waiting'") != "0", "a reminder is queued", 20)
         self.ask(200, self.new, "developer", f"POST /requests/{request}/emergency", {"reason": "down"})
         self.assert_waits(waiting)
         self.assertNotEqual(self.sbctl(self.old, "role delete oncall").returncode, 0)

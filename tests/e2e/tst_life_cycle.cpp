@@ -28,6 +28,7 @@ private Q_SLOTS:
     void readOfMissingKeysFails();
     void rejectedGoesNowhere();
     void cancelledGoesNowhere();
+    void productionNeedsItsOwnWorkflow();
     void restartsAreSurvived();
     void cleanupTestCase();
 
@@ -207,6 +208,37 @@ void TestLifeCycle::cancelledGoesNowhere()
              409);
     QTest::qWait(400);
     QVERIFY(bundle(u"team/cancelled"_s).isEmpty());
+}
+
+/// The policy names no environment, and is older than the one that it covers.
+void TestLifeCycle::productionNeedsItsOwnWorkflow()
+{
+    const auto create = [&](const QString &kind, const QByteArray &body) {
+        const Reply made = m_bench->call("POST", u"/api/v1/"_s + kind, u"admin"_s, body);
+        if (made.status != 201)
+            qFatal("%d %s", made.status, made.body.constData());
+        return made.object().value("id"_L1).toString().toLatin1();
+    };
+    const QByteArray workflow = create(u"workflows"_s, R"({"name":"two","min_approvers":2})");
+    create(u"policies"_s, R"({"name":"production","selector":{"environment_type":"prod"},)"
+                          R"("workflow_id":")" +
+                              workflow + "\"}");
+    const QByteArray project = create(u"projects"_s, R"({"name":"shop"})");
+    const QByteArray live = create(
+        u"environments"_s, R"({"name":"live","type":"prod","project_id":")" + project + "\"}");
+    QVERIFY(m_bench
+                ->call("PUT", u"/api/v1/environments/%1/targets"_s.arg(QLatin1StringView(live)),
+                       u"admin"_s,
+                       R"({"targets":[{"provider_type":"file","secret_ref_prefix":"shop/"}]})")
+                .status < 300);
+
+    const QString id = submit(u"shop/db"_s, R"(,"key_values":{"A":"x"})");
+    const QString approval = u"/api/v1/requests/"_s + id + u"/approve"_s;
+    QCOMPARE(m_bench->call("POST", approval, u"approver"_s, "{}").object().value("status"_L1),
+             u"pending"_s);
+    QCOMPARE(m_bench->call("POST", approval, u"admin"_s, "{}").status, 200);
+    QCOMPARE(m_bench->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
+    QCOMPARE(bundle(u"shop/db"_s), R"({"A":"x"})"_ba);
 }
 
 /// Server and agent are stopped normally while a request waits. The request is executed after their

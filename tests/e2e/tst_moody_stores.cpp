@@ -128,6 +128,40 @@ private Q_SLOTS:
               qPrintable(value("SELECT sum(store_troubles) FROM sync_jobs")));
     }
 
+    void aChangeIsUndone()
+    {
+        const QByteArray place = "kv/data/undone";
+        const auto stored = [&] { return QJsonDocument::fromJson(m_vault.content(place)); };
+        const auto carryOut = [&](const QString &path, const QByteArray &body) {
+            const Reply made = m_bench.call("POST", path, u"developer"_s, body);
+            if (made.status != 201)
+                qFatal("%d %s", made.status, made.body.constData());
+            QString id = made.object().value("id"_L1).toString();
+            approve({.id = id});
+            m_bench.waitForStatus(id, {u"executed"_s, u"failed"_s}, patience);
+            return id;
+        };
+        m_vault.put(place, R"({"K":"old","GONE":5432,"OTHER":"x"})");
+        const QJsonDocument before = stored();
+        const QString change = carryOut(
+            u"/api/v1/requests"_s,
+            R"({"target_provider_type":"vault","target_secret_ref":"undone","justification":"j",)"
+            R"("key_values":{"K":"new","ADDED":"y","GONE":{"remove":true}}})");
+        QCOMPARE(stored(), QJsonDocument::fromJson(R"({"K":"new","ADDED":"y","OTHER":"x"})"));
+        // The agent checks that the version is from the time of the change. This Vault's clock
+        // stands still.
+        QCOMPARE(
+            value("UPDATE access_requests SET created_at = '2026-05-30T10:11:12Z' WHERE id = '" +
+                  change.toLatin1() + "' RETURNING id"),
+            change);
+        const QString undo =
+            carryOut(u"/api/v1/requests/%1/undo"_s.arg(change), R"({"justification":"back"})");
+        QVERIFY2(m_bench.waitForStatus(undo, {u"executed"_s, u"failed"_s}) == "executed"_L1,
+                 qPrintable(storyOf({.id = undo})));
+        QCOMPARE(stored(), before);
+        QCOMPARE(m_vault.version(place), 3);
+    }
+
     /// The store stays down, so the request must expire and not count as executed.
     void aRequestEndsByItsOwnTime()
     {

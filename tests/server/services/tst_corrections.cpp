@@ -73,6 +73,21 @@ private:
             quoted(id));
     }
 
+    /// Makes the workflow need one approver and one from security. Two of the five are in security.
+    std::vector<domain::CallContext> votersOfTwoGroups()
+    {
+        const QUuid security = m_bench->addRole(u"security"_s, {u"secret.approve"_s});
+        m_bench->setWorkflow(R"(further_groups = '[{"role_id":")" +
+                             security.toByteArray(QUuid::WithoutBraces) +
+                             R"(","role_name":"security","min_approvers":1}]')");
+        std::vector<domain::CallContext> voters;
+        for (const QString &name : {u"Guard1"_s, u"Guard2"_s})
+            voters.push_back(m_bench->as(m_bench->addUser(name, {u"security"_s})));
+        for (const QString &name : {u"Mate1"_s, u"Mate2"_s, u"Mate3"_s})
+            voters.push_back(m_bench->as(m_bench->addUser(name, {u"approver"_s})));
+        return voters;
+    }
+
 private Q_SLOTS:
 
     void initTestCase() { m_bench = std::make_unique<JobBench>(); }
@@ -82,7 +97,7 @@ private Q_SLOTS:
     void init()
     {
         m_bench->sql("DELETE FROM access_requests");
-        m_bench->setWorkflow("min_approvers = 1");
+        m_bench->setWorkflow("min_approvers = 1, further_groups = '[]'");
         m_bench->kms.available = true;
     }
 
@@ -144,7 +159,6 @@ private Q_SLOTS:
         QCOMPARE(storedValue(first, "K"), "v"_ba);
     }
 
-    /// Otherwise a requester could copy a value without revealing it.
     void keptValuesCountForTheLimitOfTheStore()
     {
         constexpr qsizetype half = qsizetype{32} * 1024;
@@ -164,6 +178,7 @@ private Q_SLOTS:
         QCOMPARE(adding(half), u"none"_s);
     }
 
+    /// Otherwise a requester could copy a value without revealing it.
     void whatAnAgentHasReadCannotBeKept()
     {
         const QUuid read = m_bench->approvedRead();
@@ -189,11 +204,15 @@ private Q_SLOTS:
     void votesCorrectionsAndExpiryHaveOneWinner()
     {
         JobBench &bench = *m_bench;
-        std::vector<QUuid> requests;
-        for (int round = 0; round < test::rounds; ++round)
-            requests.push_back(bench.submitted(bench.dora, JobBench::aPatch()));
+        const auto voters = votersOfTwoGroups();
         const auto dora = bench.as(bench.dora);
         const auto abe = bench.as(bench.abe);
+        std::vector<QUuid> requests;
+        for (int round = 0; round < test::rounds; ++round) {
+            requests.push_back(bench.submitted(bench.dora, JobBench::aPatch()));
+            // In every second round, one vote from security is enough.
+            QVERIFY(round % 2 == 0 || bench.decision.approve(voters.back(), requests.back(), {}));
+        }
         std::vector<std::atomic<int>> winners(requests.size());
         std::atomic<int> corrections = 0;
         std::atomic<int> strange = 0;
@@ -206,7 +225,8 @@ private Q_SLOTS:
                 code = codeOf(bench.submission.submit(dora, keeping(id)));
                 corrections += code == u"none"_s ? 1 : 0;
             } else if (part == 1) {
-                (void)bench.decision.approve(abe, id, {});
+                const auto &voter = voters[static_cast<std::size_t>(racer) % voters.size()];
+                (void)bench.decision.approve(voter, id, {});
                 return;
             } else if (part == 2) {
                 code = codeOf(bench.decision.reject(abe, id, u"no"_s));
@@ -236,6 +256,12 @@ private Q_SLOTS:
                  corrections.load());
         QCOMPARE(bench.count("secret_wraps WHERE shredded_at IS NULL"), corrections.load());
         QCOMPARE(bench.count("sync_jobs WHERE status = 'queued'"), 0);
+        // Exactly the requests whose groups were complete in time have had a job, and only one.
+        QCOMPARE(bench.count(R"(access_requests r
+            WHERE (SELECT count(*) FROM sync_jobs j WHERE j.request_id = r.id) <> (
+                SELECT (count(*) >= 2 AND count(*) FILTER (WHERE u.display_name LIKE 'Guard%') >= 1)::int
+                FROM approvals a JOIN users u ON u.id = a.approver_id WHERE a.request_id = r.id AND a.decision = 'approve'))"),
+                 0);
     }
 
     void aTimeLiesWithinThirtyDays()
