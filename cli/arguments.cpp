@@ -144,9 +144,10 @@ Result<void> addPositionals(Invocation &invocation, const Command &command,
             return wrong(unknownCommand({command.words.first(), words.first()}));
         return wrong(u"There are too many arguments."_s + usage);
     }
-    // An empty name, as from an unset variable, would mean the caller's newest request.
-    if (const qsizetype at = names.indexOf(u"request"_s);
-        at >= 0 && at < words.size() && words[at].isEmpty())
+    // An empty name, as from an unset variable, would mean the caller's newest request. Scripts
+    // may rely on that where the argument is optional.
+    if (const qsizetype at = command.positionals.indexOf(u"request"_s);
+        at >= 0 && words[at].isEmpty())
         return wrong(u"The argument <request> is empty. Give the ID of the request."_s);
     for (qsizetype at = 0; at < std::min(words.size(), names.size()); ++at)
         invocation.positionals.insert(names[at], words[at]);

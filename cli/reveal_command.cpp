@@ -213,6 +213,9 @@ void tellIfOverdue(QObject *context)
 int reveal(Session &session, const Invocation &given)
 {
     const bool isNamed = given.positionals.contains(requestArgument);
+    // An unset variable must not use up the values of the newest request.
+    if (isNamed && given.argument(requestArgument).isEmpty())
+        stop(u"The argument <request> is empty. Give the ID of the request."_s);
     if (isNamed)
         session.requireLogin();
     QString requestId =

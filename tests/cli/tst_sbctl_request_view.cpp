@@ -258,12 +258,15 @@ private Q_SLOTS:
         for (const QString &words :
              {u"request correct  --justification x"_s, u"request undo "_s, u"request end-access "_s,
               u"request comment  --text x"_s, u"value link "_s, u"value enter  --stdin"_s,
-              u"reveal "_s, u"request show "_s, u"request gitops "_s}) {
+              u"reveal "_s}) {
             const SbctlRun refused = m_bench->run(u"developer"_s, words.split(u' '), "v");
             QVERIFY2(refused.exitCode == 2 && refused.error.contains("<request> is empty"),
                      qPrintable(words));
         }
         QCOMPARE(statusOf(id), u"pending"_s);
+        // Commands that only show keep the meaning that version 0.2.0 gave it.
+        const SbctlRun shown = m_bench->run(u"developer"_s, {u"request"_s, u"show"_s, QString()});
+        QCOMPARE(shown.exitCode, 0);
     }
 
     void nobodyIsAskedForValuesOfAnEndedRequest()
