@@ -6,4 +6,7 @@ namespace sb::console {
 /// session is locked, or while another program has opened the clipboard.
 [[nodiscard]] bool isClipboardAccessible();
 
+/// Returns false if the clipboard is not accessible.
+[[nodiscard]] bool clearClipboard();
+
 } // namespace sb::console

@@ -86,16 +86,11 @@ void SecretClipboard::clearNow()
         return;
     if (!isClipboardAccessible())
         return m_timer.start(clearAgainAfter);
-    QClipboard *clipboard = QGuiApplication::clipboard();
-    QByteArray there = clipboard->text().toUtf8();
+    QByteArray there = QGuiApplication::clipboard()->text().toUtf8();
     const bool isOurs = fingerprintOf(there) == m_fingerprint;
     core::wipe(there);
-    if (isOurs) {
-        clipboard->clear();
-        // Another program was quicker to open it. Qt only warns.
-        if (clipboard->ownsClipboard())
-            return m_timer.start(clearAgainAfter);
-    }
+    if (isOurs && !clearClipboard())
+        return m_timer.start(clearAgainAfter);
     m_fingerprint.clear();
     if (isOurs)
         Q_EMIT cleared();

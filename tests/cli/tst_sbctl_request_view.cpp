@@ -255,10 +255,9 @@ private Q_SLOTS:
     void anEmptyIdMeansNoRequest()
     {
         const QString id = submit(u"patch file unset --generate KEY"_s);
-        for (const QString &words :
-             {u"request correct  --justification x"_s, u"request undo "_s, u"request end-access "_s,
-              u"request comment  --text x"_s, u"value link "_s, u"value enter  --stdin"_s,
-              u"reveal "_s}) {
+        for (const QString &words : {u"request correct  --justification x"_s, u"request undo "_s,
+                                     u"request end-access "_s, u"request comment  --text x"_s,
+                                     u"value link "_s, u"value enter  --stdin"_s, u"reveal "_s}) {
             const SbctlRun refused = m_bench->run(u"developer"_s, words.split(u' '), "v");
             QVERIFY2(refused.exitCode == 2 && refused.error.contains("<request> is empty"),
                      qPrintable(words));
