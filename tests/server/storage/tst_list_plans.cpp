@@ -211,6 +211,23 @@ private Q_SLOTS:
         QCOMPARE(indexUseSoFar(), useBefore);
     }
 
+    /// The search for an inbox calls these functions for each pending request. PostgreSQL lists a
+    /// plan only if it keeps it.
+    void rulesForVotersKeepTheirPlans()
+    {
+        const QByteArray voter = approver.toByteArray(QUuid::WithoutBraces);
+        QCOMPARE(test::sqlValue(
+                     m_owner,
+                     "SET LOCAL plan_cache_mode = force_custom_plan;"
+                     "SELECT sb_may_vote(r, '" +
+                         voter + "'), sb_may_review(r, '" + voter +
+                         "') "
+                         "FROM access_requests r WHERE status = 'pending' LIMIT 1;"
+                         "SELECT count(*) FROM pg_backend_memory_contexts "
+                         "WHERE name = 'CachedPlan' AND ident ~ 'FROM (held_roles|emergencies)'"),
+                 u"2"_s);
+    }
+
     void requestLists()
     {
         const storage::AccessRequestRepository repository;
