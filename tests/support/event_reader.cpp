@@ -1,6 +1,7 @@
 #include "tests/support/event_reader.h"
 
 #include "shared/contract/routes.h"
+#include "tests/support/await_events.h"
 #include "tests/support/seen_answers.h"
 
 #include <QCoreApplication>
@@ -26,13 +27,14 @@ template <typename Condition> bool EventReader::waitFor(Condition condition, int
 {
     QElapsedTimer timer;
     timer.start();
+    QCoreApplication::processEvents();
     for (;;) {
-        QCoreApplication::processEvents(QEventLoop::AllEvents, 10);
         read();
         if (condition())
             return true;
         if (timer.elapsed() > milliseconds)
             return false;
+        awaitEvents();
     }
 }
 
