@@ -122,6 +122,11 @@ qint64 chunkedSize(qint64 size)
     return size + size / 4 + 1024;
 }
 
+bool isTooSlow(qint64 received, Milliseconds age, const Limits &limits)
+{
+    return age > limits.bodyGrace && received < age.count() * limits.bodyBytesPerSecond / 1000;
+}
+
 } // namespace
 
 Door::Door(Server &server, QTcpSocket &socket)
@@ -445,17 +450,25 @@ void Door::checkDeadlines(Clock::time_point now)
                 .message = u"The server is receiving too many large bodies. Try again."_s,
                 .retryAfterSeconds = 1});
     } else if (m_state == State::Body) {
-        const qint64 due = age.count() * limits.bodyBytesPerSecond / 1000;
-        isLate = age > limits.bodyGrace && m_call.bodyReceived < due;
+        isLate = isTooSlow(m_call.bodyReceived, age, limits);
     } else if (m_state == State::Writing) {
         isLate = age > limits.writeStall;
     } else if (m_state == State::Streaming) {
         isLate = unsent() > 0 && age > limits.writeStall;
     } else if (m_state == State::Lingering) {
-        isLate = age > limits.linger;
+        isLate = age > limits.linger && !isStillSending(now);
     }
     if (isLate)
         giveUp();
+}
+
+/// Returns whether the client is sending the rest of a refused request, within the limits for that.
+bool Door::isStillSending(Clock::time_point now) const
+{
+    const Limits &limits = m_server.m_options.limits;
+    const auto age = std::chrono::duration_cast<Milliseconds>(now - m_since);
+    return m_skipped > 0 && m_skipped <= limits.lingerBytes && age <= limits.longestLinger &&
+           now - m_skippedAt <= limits.bodyGrace && !isTooSlow(m_skipped, age, limits);
 }
 
 void Door::giveUp()

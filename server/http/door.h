@@ -112,6 +112,7 @@ private:
     void written();
     void nextRequest();
     void keepQtOut();
+    [[nodiscard]] bool isStillSending(Clock::time_point now) const;
     void leave();
     void end();
     void enter(State state);
@@ -130,6 +131,9 @@ private:
     bool m_keepAlive = true;
     /// The client may still be sending something that nobody will read.
     bool m_isUnread = false;
+    /// Bytes that have arrived since Qt's server is kept out, and the time of the last ones.
+    qint64 m_skipped = 0;
+    Clock::time_point m_skippedAt;
     bool m_hasBegun = false;
     std::shared_ptr<std::atomic<bool>> m_isGone = std::make_shared<std::atomic<bool>>(false);
 };

@@ -218,11 +218,13 @@ void Door::nextRequest()
 void Door::keepQtOut()
 {
     disconnect(&m_socket, &QIODevice::readyRead, nullptr, nullptr);
-    const auto skip = [this] { m_socket.skip(m_socket.bytesAvailable()); };
-    connect(&m_socket, &QIODevice::readyRead, this, skip);
+    connect(&m_socket, &QIODevice::readyRead, this, [this] {
+        m_skipped += m_socket.skip(m_socket.bytesAvailable());
+        m_skippedAt = Clock::now();
+    });
     if (m_socket.isTransactionStarted())
         m_socket.commitTransaction();
-    skip();
+    m_socket.skip(m_socket.bytesAvailable());
     m_socket.setReadBufferSize(m_server.m_options.limits.headBytes);
 }
 

@@ -40,6 +40,11 @@ struct Limits
     /// A refused connection is still read for this long, so that a TCP reset does not destroy the
     /// response.
     Milliseconds linger{2'000};
+    /// Many clients send their whole body before they read. While a client keeps the pace of a body
+    /// and pauses for at most `bodyGrace`, it is read up to these limits. The time is that of the
+    /// largest body at `bodyBytesPerSecond`.
+    Milliseconds longestLinger{512'000};
+    qint64 lingerBytes = 64LL * 1024 * 1024;
     /// Interval between deadline checks.
     Milliseconds sweep{500};
 };

@@ -4,6 +4,7 @@
 #include "server/config/tls_configuration.h"
 #include "server/http/error_mapping.h"
 #include "server/http/server.h"
+#include "tests/support/await_events.h"
 #include "tests/support/test_authority.h"
 
 #include <algorithm>
@@ -26,6 +27,9 @@ using http::Lane;
 using http::Method;
 using http::Milliseconds;
 using http::Response;
+
+/// For a time limit that must not be the reason for what a test sees.
+constexpr Milliseconds never = std::chrono::hours(1);
 
 /// Counters of the running streams. `ticks` controls the streams that wait.
 struct StreamCounts
@@ -152,13 +156,14 @@ struct HttpBench
         });
         add(Method::Get, "/throw", Lane::Normal,
             [](const http::Request &) -> Response { throw std::runtime_error("inside text"); });
-        add(Method::Get, "/wait", Lane::Normal, [this](const http::Request &) {
-            if (workArrived)
-                return Response::json("\"work\"");
-            Response idle = Response::noContent();
-            idle.wait.patience = Milliseconds(1000);
-            return idle;
-        });
+        add(Method::Get, "/wait/{milliseconds}", Lane::Normal,
+            [this](const http::Request &request) {
+                if (workArrived)
+                    return Response::json("\"work\"");
+                Response idle = Response::noContent();
+                idle.wait.patience = Milliseconds(request.pathText(u"milliseconds").toInt());
+                return idle;
+            });
         add(Method::Get, "/stream/{pieces}", Lane::Normal, [this](const http::Request &request) {
             const int pieces = request.pathText(u"pieces").toInt();
             Response response{.contentType = "text/plain"};
@@ -246,7 +251,7 @@ inline std::unique_ptr<QSslSocket> handshaken(quint16 port, const QSslConfigurat
     QElapsedTimer timer;
     timer.start();
     while (!socket->isEncrypted() && timer.elapsed() < milliseconds) {
-        QCoreApplication::processEvents(QEventLoop::AllEvents, 10);
+        awaitEvents();
         if (socket->error() != QAbstractSocket::UnknownSocketError)
             break;
     }
@@ -285,7 +290,7 @@ inline QByteArray receive(QTcpSocket &socket, const QByteArray &until, int milli
     qsizetype searched = 0;
     while (received.indexOf(until, searched) < 0 && timer.elapsed() < milliseconds) {
         searched = std::max<qsizetype>(0, received.size() - until.size());
-        QCoreApplication::processEvents(QEventLoop::AllEvents, 10);
+        awaitEvents();
         received += socket.readAll();
         if (socket.state() != QAbstractSocket::ConnectedState && socket.bytesAvailable() == 0)
             break;

@@ -17,6 +17,16 @@ std::optional<QSslConfiguration> tlsWhen(bool isTls)
     return isTls ? std::optional(tls) : std::nullopt;
 }
 
+/// Begins a request that is too large. Like many clients, the socket does not read while it sends.
+std::unique_ptr<QTcpSocket> sendingTooMuch(const HttpBench &bench)
+{
+    auto socket = connected(bench);
+    socket->setReadBufferSize(1);
+    socket->write("POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\nContent-Length: 9000000\r\n\r\n" +
+                  QByteArray(100'000, 'x'));
+    return socket;
+}
+
 } // namespace
 
 class TestHttpAbuse : public QObject
@@ -34,6 +44,9 @@ private Q_SLOTS:
     void emptyLinesGainNoTime();
     void aRefusalDuringTheCheckIsTheOnlyAnswer();
     void slowBodyIsDropped();
+    void aSlowSenderGetsItsRefusal();
+    void aRefusedSenderIsDropped_data();
+    void aRefusedSenderIsDropped();
     void idleConnectionIsClosed();
     void connectionCap();
     void manyLargeBodies();
@@ -118,7 +131,7 @@ void TestHttpAbuse::abuse()
     QFETCH(QByteArray, status);
     QFETCH_GLOBAL(bool, isTls);
     http::Limits limits;
-    limits.linger = Milliseconds(100);
+    limits.linger = limits.longestLinger = Milliseconds(100);
     limits.sweep = Milliseconds(50);
     const HttpBench bench(limits, {}, tlsWhen(isTls));
     const QByteArray answer = ask(bench, bytes, "never");
@@ -187,14 +200,12 @@ void TestHttpAbuse::cutAnywhere()
 void TestHttpAbuse::muteConnections()
 {
     QFETCH_GLOBAL(bool, isTls);
-    const HttpBench bench({}, {}, tlsWhen(isTls));
+    const HttpBench bench({.handshake = never, .head = never}, {}, tlsWhen(isTls));
     std::vector<std::unique_ptr<QTcpSocket>> mute;
     for (int i = 0; i < 200; ++i)
         mute.push_back(mutelyConnected(bench));
-    QElapsedTimer timer;
-    timer.start();
     QVERIFY(ask(bench, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
-    QVERIFY2(timer.elapsed() < 5000, QByteArray::number(timer.elapsed()).constData());
+    QVERIFY(bench.server->figures().connections >= 200);
 }
 
 void TestHttpAbuse::halfHeadIsDropped()
@@ -275,6 +286,57 @@ void TestHttpAbuse::slowBodyIsDropped()
     QCOMPARE(quick->state(), QAbstractSocket::ConnectedState);
 }
 
+void TestHttpAbuse::aSlowSenderGetsItsRefusal()
+{
+    QFETCH_GLOBAL(bool, isTls);
+    http::Limits limits;
+    limits.linger = Milliseconds(50);
+    limits.sweep = Milliseconds(10);
+    const HttpBench bench(limits, {}, tlsWhen(isTls));
+    const auto socket = sendingTooMuch(bench);
+    for (int piece = 0; piece < 10; ++piece) {
+        QTest::qWait(20);
+        QCOMPARE(socket->state(), QAbstractSocket::ConnectedState);
+        socket->write(QByteArray(890'000, 'x'));
+    }
+    QTRY_COMPARE(socket->bytesToWrite(), 0);
+    QCOMPARE(bench.server->figures().connections, 1);
+    socket->setReadBufferSize(0);
+    QVERIFY(receive(*socket, "}").startsWith("HTTP/1.1 413"));
+}
+
+/// In each row, only one limit can end the connection.
+void TestHttpAbuse::aRefusedSenderIsDropped_data()
+{
+    QTest::addColumn<http::Limits>("limits");
+    QTest::addColumn<int>("pieceSize");
+    const Milliseconds soon(100);
+    QTest::newRow("too long") << http::Limits{.bodyGrace = never, .longestLinger = soon} << 100;
+    QTest::newRow("too much") << http::Limits{.bodyGrace = never, .lingerBytes = 200'000} << 20'000;
+    QTest::newRow("too slow") << http::Limits{.bodyGrace = soon, .bodyBytesPerSecond = 1'000'000}
+                              << 100;
+    QTest::newRow("silent") << http::Limits{.bodyGrace = soon, .bodyBytesPerSecond = 1} << 0;
+}
+
+void TestHttpAbuse::aRefusedSenderIsDropped()
+{
+    QFETCH_GLOBAL(bool, isTls);
+    QFETCH(http::Limits, limits);
+    QFETCH(int, pieceSize);
+    limits.linger = Milliseconds(50);
+    limits.sweep = Milliseconds(10);
+    const HttpBench bench(limits, {}, tlsWhen(isTls));
+    const auto socket = sendingTooMuch(bench);
+    QVERIFY(QTest::qWaitFor(
+        [&] {
+            if (socket->state() == QAbstractSocket::ConnectedState)
+                socket->write(QByteArray(pieceSize, 'x'));
+            return !bench.log.empty() && bench.server->figures().connections == 0;
+        },
+        20'000));
+    QCOMPARE(bench.log.front().status, 413);
+}
+
 void TestHttpAbuse::idleConnectionIsClosed()
 {
     QFETCH_GLOBAL(bool, isTls);
@@ -331,7 +393,7 @@ void TestHttpAbuse::manyLargeBodies()
     QElapsedTimer timer;
     timer.start();
     while (busy < 196 && timer.elapsed() < 20'000) {
-        QCoreApplication::processEvents(QEventLoop::AllEvents, 10);
+        awaitEvents();
         busy = 0;
         for (const auto &socket : sockets)
             busy += socket->peek(12) == "HTTP/1.1 503" ? 1 : 0;

@@ -255,19 +255,19 @@ void TestHttpServer::exceptionTellsNothing()
 
 void TestHttpServer::waitsAndWakes()
 {
-    HttpBench bench;
+    const HttpBench polling({}, {.parkedRetry = Milliseconds(50)});
     QElapsedTimer timer;
     timer.start();
-    QVERIFY(ask(bench, "GET /wait HTTP/1.1\r\nHost: a\r\n\r\n", "\r\n\r\n").contains(" 204 "));
-    QVERIFY(timer.elapsed() >= 900);
+    QVERIFY(
+        ask(polling, "GET /wait/300 HTTP/1.1\r\nHost: a\r\n\r\n", "\r\n\r\n").contains(" 204 "));
+    QVERIFY(timer.elapsed() >= 300);
+    HttpBench bench({}, {.parkedRetry = never});
     const auto socket = connected(bench);
-    socket->write("GET /wait HTTP/1.1\r\nHost: a\r\n\r\n");
+    socket->write("GET /wait/600000 HTTP/1.1\r\nHost: a\r\n\r\n");
     QVERIFY(QTest::qWaitFor([&] { return bench.server->figures().parked == 1; }));
-    timer.restart();
     bench.workArrived = true;
     bench.server->wake();
     QVERIFY(receive(*socket, "work").contains("\"work\""));
-    QVERIFY(timer.elapsed() < 700);
 }
 
 void TestHttpServer::fullQueueAnswers503()
@@ -297,20 +297,23 @@ void TestHttpServer::fullQueueAnswers503()
 
 void TestHttpServer::reservedLaneIsServedFirst()
 {
-    http::WorkerSettings workers;
-    workers.workers = 1;
-    HttpBench bench({}, workers);
+    HttpBench bench({}, {.workers = 1, .longestWait = never});
     std::vector<std::unique_ptr<QTcpSocket>> sockets;
-    for (int i = 0; i < 10; ++i) {
+    const auto get = [&](const QByteArray &path) {
         sockets.push_back(connected(bench));
-        sockets.back()->write("GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
-    }
-    QTRY_VERIFY(bench.server->figures().queuedNormal >= 9);
-    QElapsedTimer timer;
-    timer.start();
-    QVERIFY(
-        ask(bench, "GET /reserved HTTP/1.1\r\nHost: a\r\n\r\n", "reserved").contains("reserved"));
-    QVERIFY(timer.elapsed() < 1000);
+        sockets.back()->write("GET " + path + " HTTP/1.1\r\nHost: a\r\n\r\n");
+    };
+    get("/hang/0");
+    QTRY_COMPARE(bench.hanging.load(), 1);
+    for (int i = 0; i < 10; ++i)
+        get("/none");
+    QTRY_COMPARE(bench.server->figures().queuedNormal, 10);
+    get("/reserved");
+    QTRY_COMPARE(bench.server->figures().queuedReserved, 1);
+    bench.released = true;
+    QTRY_COMPARE(bench.log.size(), 12U);
+    QCOMPARE(bench.log[1].route, "/reserved"_ba);
+    QCOMPARE(bench.log[1].status, 200);
 }
 
 void TestHttpServer::drains()

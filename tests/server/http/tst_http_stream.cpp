@@ -148,20 +148,18 @@ void TestHttpStream::aFaultCutsTheAnswer()
 
 void TestHttpStream::aWaitingStreamIsWoken()
 {
-    HttpBench bench;
-    const auto socket = connected(bench);
-    socket->write(requestFor(-2));
-    QVERIFY(receive(*socket, "open\n").contains("open\n"));
-    QVERIFY(QTest::qWaitFor([&] { return bench.server->figures().parked == 1; }));
-    bench.streams.ticks = 1;
-    QElapsedTimer timer;
-    timer.start();
-    bench.server->wake();
-    QVERIFY(receive(*socket, "tick 1\n").contains("tick 1\n"));
-    QVERIFY(timer.elapsed() < 1000);
     // The server also polls without a wake-up.
-    bench.streams.ticks = 2;
-    QVERIFY(receive(*socket, "tick 2\n").contains("tick 2\n"));
+    for (const bool isWoken : {true, false}) {
+        HttpBench bench({}, {.parkedRetry = isWoken ? never : Milliseconds(50)});
+        const auto socket = connected(bench);
+        socket->write(requestFor(-2));
+        QVERIFY(receive(*socket, "open\n").contains("open\n"));
+        QVERIFY(QTest::qWaitFor([&] { return bench.server->figures().parked == 1; }));
+        bench.streams.ticks = 1;
+        if (isWoken)
+            bench.server->wake();
+        QVERIFY(receive(*socket, "tick 1\n").contains("tick 1\n"));
+    }
 }
 
 void TestHttpStream::aSlowReaderHoldsLittle()
@@ -251,13 +249,10 @@ void TestHttpStream::drainEndsTheEndless()
         sockets.back()->write(requestFor(-2));
         QVERIFY(receive(*sockets.back(), "open\n").contains("open\n"));
     }
-    QElapsedTimer timer;
-    timer.start();
-    bench.server->beginDrain(Milliseconds(20'000));
+    bench.server->beginDrain(never);
     for (const auto &socket : sockets)
         QVERIFY(receive(*socket, "0\r\n\r\n").endsWith("0\r\n\r\n"));
     QTRY_COMPARE_WITH_TIMEOUT(drained.count(), 1, 10'000);
-    QVERIFY(timer.elapsed() < 10'000);
 }
 
 void TestHttpStream::drainFinishesTheFinite()

@@ -31,7 +31,7 @@ QByteArray openssl(const HttpBench &bench, const QStringList &arguments)
     QElapsedTimer timer;
     timer.start();
     while (process.state() != QProcess::NotRunning && timer.elapsed() < 20'000)
-        QCoreApplication::processEvents(QEventLoop::AllEvents, 10);
+        awaitEvents();
     return process.readAll();
 }
 
@@ -155,7 +155,7 @@ void TestTlsServer::streams()
 void TestTlsServer::refusalOfAnUnreadBodyArrives()
 {
     http::Limits limits;
-    limits.linger = Milliseconds(500);
+    limits.linger = limits.longestLinger = Milliseconds(500);
     limits.sweep = Milliseconds(50);
     const HttpBench bench(limits, {}, serverTls());
     const QByteArray answer =
@@ -170,13 +170,11 @@ void TestTlsServer::refusalOfAnUnreadBodyArrives()
 
 void TestTlsServer::endsWithAFarewell()
 {
-    const HttpBench bench({}, {}, serverTls());
+    const HttpBench bench({.linger = never}, {}, serverTls());
     const auto socket = connected(bench);
-    QElapsedTimer timer;
-    timer.start();
     socket->write("GET /static HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n");
     QVERIFY(receive(*socket, "never").endsWith("{\"static\":1}"));
-    QVERIFY(timer.elapsed() < 1500);
+    QTRY_COMPARE(socket->state(), QAbstractSocket::UnconnectedState);
     // OpenSSL 3 reports an error when a connection ends without close_notify.
     QProcess process;
     process.setProcessChannelMode(QProcess::MergedChannels);
@@ -221,14 +219,12 @@ void TestTlsServer::floodGivesUpTheOldest()
     http::Limits limits;
     limits.handshakes = 20;
     limits.connections = 30;
+    limits.handshake = never;
     const HttpBench bench(limits, {}, serverTls());
     std::vector<std::unique_ptr<QTcpSocket>> mute;
     for (int i = 0; i < 200; ++i)
         mute.push_back(mutelyConnected(bench));
-    QElapsedTimer timer;
-    timer.start();
     QVERIFY(ask(bench, getStatic).contains("\"static\""));
-    QVERIFY2(timer.elapsed() < 5000, QByteArray::number(timer.elapsed()).constData());
     QVERIFY(bench.server->figures().handshakes <= 20);
     // A connection with a finished handshake is not dropped in favour of unfinished ones.
     const auto through = connected(bench);
