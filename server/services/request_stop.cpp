@@ -2,6 +2,7 @@
 
 #include "server/domain/request_state.h"
 #include "server/services/request_audit.h"
+#include "server/storage/user_repository.h"
 
 namespace sb::services {
 
@@ -41,6 +42,8 @@ Result<QJsonObject> RequestStop::end(Transaction &tx, const AccessRequest &reque
 std::vector<AuditEvent> RequestStop::endAccess(Transaction &tx, const AccessRequest &first,
                                                AccessEnder by) const
 {
+    // Takes turns with disabling the requester, which can lock an access after its requests.
+    storage::UserRepository().holdUnchanged(tx, first.requesterId);
     if (!m_accesses.stop(tx, first.id))
         return {};
     const auto to =
@@ -95,7 +98,8 @@ StoppedRequests RequestStop::endAllOfDisabled(Transaction &tx, const QUuid &user
         stopped.events.push_back(requestEvent(u"request.transition"_s, id, *told));
     }
     // A reveal that the loop has waited for can have started an access. A trigger would end it at
-    // the commit, but without an audit event.
+    // the commit, but without an audit event. The order of locks is reversed here, but cannot
+    // deadlock: whoever locks a running access has locked its requester first.
     endAccesses();
     return stopped;
 }

@@ -6,6 +6,7 @@
 #include <array>
 #include <atomic>
 #include <functional>
+#include <future>
 #include <thread>
 
 #include <QTest>
@@ -19,14 +20,32 @@ using test::quoted;
 
 namespace {
 
-bool isAnyoneWaiting(storage::Transaction &tx)
+std::size_t countWaiting(storage::Transaction &tx)
 {
     // Within a transaction, PostgreSQL keeps its first list of connections.
     tx.execute(u"SELECT pg_stat_clear_snapshot()"_s);
     return tx
-        .queryRow(u"SELECT FROM pg_locks JOIN pg_stat_activity USING (pid) "
-                  "WHERE NOT granted AND datname = current_database()"_s)
-        .has_value();
+        .query(u"SELECT pid FROM pg_locks JOIN pg_stat_activity USING (pid) "
+               "WHERE NOT granted AND datname = current_database()"_s)
+        .size();
+}
+
+/// Runs `work` in a thread and a transaction of its own, without the retry after a deadlock. The
+/// result is the database's error, or empty.
+std::future<QString> runOnce(JobBench &bench, std::function<void(storage::Transaction &)> work)
+{
+    return std::async(std::launch::async, [&bench, work = std::move(work)] {
+        QString fault;
+        try {
+            storage::Transaction tx(bench.db.database.connection());
+            work(tx);
+            tx.commit();
+        } catch (const storage::StorageError &error) {
+            fault = QString::fromUtf8(error.what());
+        }
+        bench.db.database.closeThreadConnection();
+        return fault;
+    });
 }
 
 } // namespace
@@ -50,6 +69,7 @@ private Q_SLOTS:
     void aReadThatEndsMeanwhileIsTakenBack();
     void whatNeedsNoVoteWaitsForDisabling();
     void anAccessThatStartsMeanwhileEndsWithItsEvent();
+    void endingSuchAnAccessCausesNoDeadlock();
 
 private:
     static void disable(JobBench &bench, const QUuid &user, services::StoppedRequests &stopped);
@@ -282,7 +302,7 @@ void TestRequestStop::disableBehind(JobBench &bench, storage::Transaction &first
         });
     };
     std::thread disabling = aside([&] { disable(bench, bench.dora, stopped); });
-    const bool hasWaited = QTest::qWaitFor([&] { return isAnyoneWaiting(first); });
+    const bool hasWaited = QTest::qWaitFor([&] { return countWaiting(first) > 0; });
     aside(meanwhile).join();
     first.commit();
     disabling.join();
@@ -349,7 +369,7 @@ void TestRequestStop::whatNeedsNoVoteWaitsForDisabling()
             bench.db.database.closeThreadConnection();
         });
         const bool isSettled =
-            QTest::qWaitFor([&] { return isSubmitted || isAnyoneWaiting(disabling); });
+            QTest::qWaitFor([&] { return isSubmitted || countWaiting(disabling) > 0; });
         disabling.commit();
         submitting.join();
         QVERIFY(isSettled);
@@ -377,6 +397,50 @@ void TestRequestStop::anAccessThatStartsMeanwhileEndsWithItsEvent()
     }
     QCOMPARE(stopped.accessEvents.size(), 1U);
     QCOMPARE(stopped.accessEvents.front().action, u"request.end_access"_s);
+}
+
+/// The disabling has locked the request when its access starts, and an approver ends that access.
+void TestRequestStop::endingSuchAnAccessCausesNoDeadlock()
+{
+    JobBench bench;
+    bench.setWorkflow("min_approvers = 0, max_access_seconds = 3600");
+    services::Submission read = JobBench::aRead({u"K"_s, u"L"_s});
+    read.accessSeconds = 3600;
+    const QUuid request = bench.submitted(bench.dora, read);
+    (void)bench.postWrap(request, u"K"_s, "value");
+    (void)bench.postWrap(request, u"L"_s, "value");
+    bench.complete(request);
+    const domain::AccessRequest first = bench.stored(request).value();
+    const QUuid patch = bench.submitted(bench.dora, JobBench::aPatch());
+    const services::RequestStop stop;
+    services::StoppedRequests stopped;
+    std::vector<services::AuditEvent> ended;
+    const auto disableDora = [&](storage::Transaction &tx) {
+        tx.execute(u"UPDATE users SET enabled = false WHERE id = ?"_s, {bench.dora});
+        stopped = stop.endAllOfDisabled(tx, bench.dora);
+    };
+    const auto endAccess = [&](storage::Transaction &tx) {
+        ended = stop.endAccess(tx, first, services::AccessEnder::Approver);
+    };
+    std::future<QString> disabling;
+    std::future<QString> ending;
+    {
+        // Holds the disabling up after it has locked both requests.
+        storage::Transaction agent(bench.db.database.connection());
+        QVERIFY(storage::SyncJobRepository().findLiveByRequestForUpdate(agent, patch));
+        disabling = runOnce(bench, disableDora);
+        QVERIFY(QTest::qWaitFor([&] { return countWaiting(agent) == 1; }, 20'000));
+        bench.sql("UPDATE secret_wraps SET consumed_at = now(), consumed_by_user = " +
+                  quoted(bench.dora) + ", encrypted_value = NULL, shredded_at = now() WHERE id = " +
+                  quoted(bench.wrapOf(request)));
+        ending = runOnce(bench, endAccess);
+        QVERIFY(QTest::qWaitFor([&] { return countWaiting(agent) == 2; }, 20'000));
+    }
+    QCOMPARE(disabling.get(), QString());
+    QCOMPARE(ending.get(), QString());
+    QCOMPARE(stopped.accessEvents.size(), 1U);
+    QVERIFY(ended.empty());
+    QCOMPARE(bench.count("secret_wraps WHERE shredded_at IS NULL"), 0);
 }
 
 QTEST_GUILESS_MAIN(TestRequestStop)
