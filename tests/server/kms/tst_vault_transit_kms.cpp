@@ -172,19 +172,17 @@ void TestVaultTransitKms::aHiccupIsOutlasted()
 void TestVaultTransitKms::aDeadVaultIsLeftAlone()
 {
     FakeVault vault;
-    kms::VaultTransitKms kms(
-        settingsFor(vault),
-        {.oneTry = 100ms, .deadline = 200ms, .firstPause = 10ms, .rest = 500ms});
     vault.mood = Mood::Mute;
+    kms::VaultTransitKms resting(
+        settingsFor(vault), {.oneTry = 100ms, .deadline = 200ms, .firstPause = 10ms, .rest = 1h});
+    kms::VaultTransitKms rested(
+        settingsFor(vault),
+        {.oneTry = 100ms, .deadline = 200ms, .firstPause = 10ms, .rest = 100ms});
     for (int i = 0; i < 3; ++i)
-        QVERIFY(!kms.generateDataKey());
-    QElapsedTimer timer;
-    timer.start();
-    QVERIFY(!kms.generateDataKey());
-    QVERIFY2(timer.elapsed() < 80, QByteArray::number(timer.elapsed()).constData());
+        QVERIFY(!resting.generateDataKey() && !rested.generateDataKey());
     vault.mood = Mood::Well;
-    QTest::qWait(600);
-    QVERIFY(kms.generateDataKey());
+    QVERIFY(QTest::qWaitFor([&] { return rested.generateDataKey().has_value(); }, 20'000));
+    QVERIFY(!resting.generateDataKey());
 }
 
 void TestVaultTransitKms::tokenIsRenewed()

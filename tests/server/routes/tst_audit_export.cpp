@@ -1,12 +1,10 @@
 // Export of the audit trail as NDJSON: every row once, oldest first. An incomplete export is
 // recognizable.
+#include "tests/support/audit_reads.h"
+#include "tests/support/await_events.h"
 #include "tests/support/broker_bench.h"
 #include "tests/support/own_cluster.h"
 
-#include <algorithm>
-#include <limits>
-
-#include <QElapsedTimer>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QTcpSocket>
@@ -21,13 +19,13 @@ namespace {
 
 const QString path = u"/api/v1/audit-events"_s;
 
-void addRows(const BrokerBench &bench, int count)
+void addRows(const BrokerBench &bench, int count, const QByteArray &time = "clock_timestamp()")
 {
     bench.sql(
-        "INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata) "
-        "SELECT 'system', 'test.row', 'test:' || n, 'success', gen_random_uuid(), "
-        "jsonb_build_object('n', n) FROM generate_series(1, " +
-        QByteArray::number(count) + ") n");
+        "INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata, "
+        "occurred_at) SELECT 'system', 'test.row', 'test:' || n, 'success', "
+        "gen_random_uuid(), jsonb_build_object('n', n), " +
+        time + " FROM generate_series(1, " + QByteArray::number(count) + ") n");
 }
 
 /// Adds rows with times in 2025.
@@ -153,7 +151,7 @@ private Q_SLOTS:
         BrokerBench bench;
         // More rows than one search step examines (5,000), so that the export looks up the position
         // of the time range.
-        addOldRows(bench, 12'000);
+        addOldRows(bench, 6'000);
         const std::vector<int> minutes{30, 10, 59, 0, 20, 60, 15, 40, 61, 5, 29};
         for (std::size_t at = 0; at < minutes.size(); ++at)
             bench.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id, "
@@ -162,7 +160,7 @@ private Q_SLOTS:
                       QByteArray::number(minutes[at]) +
                       "}', timestamptz '2026-01-01T12:00:00Z' + interval '1 minute' * " +
                       QByteArray::number(minutes[at]) + ")");
-        addOldRows(bench, 12'000);
+        addOldRows(bench, 6'000);
         const auto between = [&](const QString &since, const QString &until) {
             return numbersOf(linesOf(exported(
                 bench, u"?since=2026-01-01T%1Z&until=2026-01-01T%2Z"_s.arg(since, until))));
@@ -181,22 +179,18 @@ private Q_SLOTS:
     void aShortTimeCostsLittle()
     {
         BrokerBench bench;
-        addOldRows(bench, 150'000);
-        addRows(bench, 10);
-        QElapsedTimer timer;
-        timer.start();
-        QVERIFY(linesOf(exported(bench, u"?action=test.none"_s)).empty());
-        const qint64 all = timer.elapsed();
-        // Takes the shortest of several runs, because other load slows some of them.
-        qint64 some = std::numeric_limits<qint64>::max();
-        for (int time = 0; time < 5; ++time) {
-            timer.restart();
-            const auto lines =
-                linesOf(exported(bench, u"?since=2026-01-02T00:00:00Z&action=test.row"_s));
-            some = std::min(some, timer.elapsed());
-            QCOMPARE(lines.size(), std::size_t(10));
-        }
-        QVERIFY2(some * 2 < all, qPrintable(u"%1 of %2 ms"_s.arg(some).arg(all)));
+        // Without its bounds, the export would read the rows before the range, or those after it.
+        addOldRows(bench, 15'000);
+        addRows(bench, 10, "'2026-01-01T12:00:00Z'");
+        addOldRows(bench, 10'000);
+        bench.sql("ANALYZE audit_events");
+        const Reply reply =
+            exported(bench, u"?since=2026-01-01T00:00:00Z&until=2026-01-02T00:00:00Z"_s);
+        QCOMPARE(numbersOf(linesOf(reply)), upTo(1, 10));
+        bench.application.reset();
+        // One search step examines 5,000 rows, and may read them again for the filter.
+        const qint64 read = test::auditRowsReadSoFar(bench.db);
+        QVERIFY2(read >= 5'000 && read < 11'000, qPrintable(QString::number(read)));
     }
 
     void badParametersAreNamed()
@@ -233,29 +227,33 @@ private Q_SLOTS:
 
     void aLostPermissionCutsTheExport()
     {
+        constexpr int rows = 4'000;
         BrokerBench bench;
-        addRows(bench, 100'000);
+        addRows(bench, rows);
         const QUrl url(bench.application->url());
         QTcpSocket socket;
-        // Reads slowly, so that the export is still running when the user loses the permission.
-        socket.setReadBufferSize(4096);
         socket.connectToHost(url.host(), static_cast<quint16>(url.port()));
         socket.write("GET /api/v1/audit-events HTTP/1.1\r\nHost: a\r\nAccept: "
                      "application/x-ndjson\r\nAuthorization: Bearer " +
                      bench.tokenOf(u"auditor"_s) + "\r\n\r\n");
-        QTRY_VERIFY(socket.bytesAvailable() > 0);
-        QTest::qWait(500);
+        // The server asks for each page of 200 rows from this thread's event loop. So the export
+        // stands still after its first pages, while the user loses the permission.
+        QByteArray received;
+        const QDeadlineTimer deadline(20'000);
+        while (!received.contains("test.row") && !deadline.hasExpired()) {
+            test::awaitEvents();
+            received += socket.readAll();
+        }
+        QVERIFY(received.contains("test.row"));
         bench.sql("DELETE FROM user_roles WHERE user_id = (SELECT id FROM users WHERE email LIKE "
                   "'auditor@%')");
-        socket.setReadBufferSize(0);
-        QByteArray received;
         QTRY_VERIFY_WITH_TIMEOUT(
             (received += socket.readAll(), socket.state() == QAbstractSocket::UnconnectedState),
             20'000);
         received += socket.readAll();
         QVERIFY(received.startsWith("HTTP/1.1 200 OK"));
         QVERIFY(!received.endsWith("0\r\n\r\n"));
-        QVERIFY(received.count("test.row") < 100'000);
+        QVERIFY(received.count("test.row") < rows);
     }
 };
 

@@ -1,9 +1,9 @@
 // The event buffer that all listeners of a server share.
 #include "server/services/event_feed.h"
+#include "tests/support/audit_reads.h"
 #include "tests/support/own_cluster.h"
 #include "tests/support/postgres_fixture.h"
 
-#include <QElapsedTimer>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -53,33 +53,20 @@ private Q_SLOTS:
     /// All new listeners wait for this read, so it must not load events that no listener needs.
     void whatNobodyHeardIsNotReadForTheFirstWhoComes()
     {
-        constexpr int rows = 60'000;
+        constexpr int rows = 12'000;
         const test::TestDatabase db;
         const services::AuditLog auditLog;
         const services::UnitOfWork unitOfWork(db.database, auditLog);
         EventFeed feed(unitOfWork);
         const EventPosition start = feed.newest();
         addRows(db, rows);
+        test::runSql(test::PostgresFixture::ownerUrl(db.url), "ANALYZE audit_events");
 
-        // For comparison: the time to read all rows.
-        QElapsedTimer timer;
-        timer.start();
-        const storage::AuditStreamRepository stream;
-        int read = 0;
-        for (EventPosition position = start; read < rows;) {
-            storage::Transaction tx(db.database.connection(), storage::Access::ReadOnly);
-            const auto page = stream.listChanges(tx, position, 1000);
-            QVERIFY(!page.empty());
-            position = page.back().position;
-            read += static_cast<int>(page.size());
-        }
-        const qint64 all = timer.nsecsElapsed();
-        timer.restart();
         const EventPosition now = feed.newest();
-        const qint64 first = timer.nsecsElapsed();
-        qInfo("all of %d rows: %lld ms, the first who comes: %lld ms", rows, all / 1'000'000,
-              first / 1'000'000);
-        QVERIFY2(first * 3 < all, qPrintable(u"%1 of %2 ns"_s.arg(first).arg(all)));
+        db.database.closeThreadConnection();
+        // The feed keeps 4,000 events in memory.
+        const qint64 read = test::auditRowsReadSoFar(db);
+        QVERIFY2(read > 0 && read < 5'000, qPrintable(QString::number(read)));
 
         // Listeners lose no event, whether they started before or start now.
         QCOMPARE(countBehind(feed, start), rows);
