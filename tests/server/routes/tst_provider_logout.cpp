@@ -131,6 +131,9 @@ private Q_SLOTS:
             config.providerLogin.sessionCheck = std::chrono::seconds(1);
         };
         m_bench->restart();
+        // The bench's first server has the usual setting. If it took a turn, it would put the next
+        // check off for five minutes.
+        broker().application.reset();
         const auto logIn = [&](const test::ProviderManners &manners) {
             m_bench->provider.behave(manners);
             return m_bench->exchange(valueIn(m_bench->logIn(), u"code"_s));
