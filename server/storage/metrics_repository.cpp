@@ -41,7 +41,12 @@ DatabaseMetrics MetricsRepository::read(Transaction &tx) const
         SELECT greatest(0, reltuples)::bigint AS rows FROM pg_class WHERE oid = 'audit_events'::regclass)"_s;
     static const QString countReviews =
         u"SELECT count(*) AS how_many FROM emergencies WHERE reviewed_at IS NULL"_s;
+    // PostgreSQL would count a long history with three processes. On a small machine, calls would
+    // take four times as long meanwhile.
+    static const QString useOneCore =
+        u"SELECT set_config('max_parallel_workers_per_gather', '0', true)"_s;
 
+    tx.query(useOneCore);
     const Row waiting = tx.queryRow(countWaiting).value();
     return {.requests = countsOf(tx, countRequests),
             .jobs = countsOf(tx, countJobs),

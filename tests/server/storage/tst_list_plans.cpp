@@ -5,6 +5,7 @@
 #include "server/storage/access_request_repository.h"
 #include "server/storage/agent_repository.h"
 #include "server/storage/audit_event_repository.h"
+#include "server/storage/metrics_repository.h"
 #include "server/storage/request_search.h"
 #include "server/storage/secret_repository.h"
 #include "server/storage/sync_job_repository.h"
@@ -391,6 +392,20 @@ private Q_SLOTS:
         }
         checkFew("grants of one", 1,
                  [&](Transaction &tx) { return grants.list(tx, approver, {}).items.size(); });
+    }
+
+    /// PostgreSQL counts one scan for each process that takes part.
+    void metricsCountWithOneProcess()
+    {
+        const QByteArray scans = "SELECT seq_scan + idx_scan FROM pg_stat_user_tables "
+                                 "WHERE relname = 'access_requests'";
+        const int before = test::sqlValue(m_owner, scans).toInt();
+        rowsRead([](Transaction &tx) {
+            // It plans as for a much larger table.
+            tx.query(u"SELECT set_config('parallel_setup_cost', '0', true)"_s);
+            QVERIFY(!storage::MetricsRepository().read(tx).requests.empty());
+        });
+        QCOMPARE(test::sqlValue(m_owner, scans).toInt(), before + 1);
     }
 
     /// PostgreSQL plans the queries in a function of the language SQL again for every statement.
