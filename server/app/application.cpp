@@ -259,9 +259,10 @@ Result<void> Application::listen()
     m_routes = routeTable(m_services->handlers(), place,
                           m_config.gitops.enabled ? Gitops::On : Gitops::Off);
     openapi::holdBodiesToSchemas(m_routes);
-    m_services->openApiHandler.publish(
-        QJsonDocument(openapi::openApiDocument(m_routes, openapi::embeddedDescription()))
-            .toJson(QJsonDocument::Compact));
+    m_services->openApiHandler.publish([this] {
+        return QJsonDocument(openapi::openApiDocument(m_routes, openapi::embeddedDescription()))
+            .toJson(QJsonDocument::Compact);
+    });
     m_services->dryRunHandler.open(m_routes, &middleware::Pipeline::refuseInner,
                                    [&pipeline = m_services->pipeline](http::Request &request) {
                                        return pipeline.handleInner(request);

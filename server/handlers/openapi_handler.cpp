@@ -4,18 +4,20 @@
 
 namespace sb::handlers {
 
-void OpenApiHandler::publish(QByteArray document)
+void OpenApiHandler::publish(std::function<QByteArray()> write)
 {
-    m_document = std::move(document);
-    // All servers of one version return the same tag.
-    m_entityTag = '"' + crypto::sha256(m_document).toHex().first(32) + '"';
+    m_answer = std::async(std::launch::deferred, [write = std::move(write)] {
+        http::Response response = http::Response::json(write());
+        // All servers of one version return the same tag.
+        response.headers.emplace_back("ETag",
+                                      '"' + crypto::sha256(response.body).toHex().first(32) + '"');
+        return response;
+    });
 }
 
 http::Response OpenApiHandler::get(const http::Request &) const
 {
-    http::Response response = http::Response::json(m_document);
-    response.headers.emplace_back("ETag", m_entityTag);
-    return response;
+    return m_answer.get();
 }
 
 } // namespace sb::handlers

@@ -3,19 +3,22 @@
 #include "server/http/request.h"
 #include "server/http/response.h"
 
+#include <functional>
+#include <future>
+
 namespace sb::handlers {
 
 class OpenApiHandler
 {
 public:
-    /// Sets the document. Call this only before the first request.
-    void publish(QByteArray document);
+    /// Call this only before the first request. `write` runs once, when somebody first asks for the
+    /// document, so that the start of the server does not wait for it.
+    void publish(std::function<QByteArray()> write);
 
     [[nodiscard]] http::Response get(const http::Request &request) const;
 
 private:
-    QByteArray m_document;
-    QByteArray m_entityTag;
+    std::shared_future<http::Response> m_answer;
 };
 
 } // namespace sb::handlers
