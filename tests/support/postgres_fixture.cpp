@@ -265,7 +265,9 @@ PostgresFixture &PostgresFixture::instance()
     return fixture;
 }
 
-PostgresFixture::PostgresFixture() : m_dir(u"/tmp/sbt-XXXXXX"_s)
+// The directory of the shared cluster is in memory where there is plenty, and ends with the run.
+PostgresFixture::PostgresFixture()
+    : m_dir(qEnvironmentVariable("SB_TEST_POSTGRES", u"/tmp"_s) + u"/sbt-XXXXXX"_s)
 {
     if (!m_dir.isValid())
         giveUp(m_dir.errorString());
@@ -307,7 +309,10 @@ void PostgresFixture::initialise()
 
 PostgresFixture::~PostgresFixture()
 {
-    m_server.kill();
+    // An immediate shutdown. After SIGKILL, its shared memory would stay until the machine
+    // restarts.
+    if (m_server.state() != QProcess::NotRunning)
+        ::kill(static_cast<pid_t>(m_server.processId()), SIGQUIT);
     m_server.waitForFinished(5000);
 }
 
