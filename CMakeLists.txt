@@ -10,7 +10,7 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 # The presets quick and release compile this many files of a library at once. Names in anonymous namespaces are therefore unique per library.
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 32)
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 100)
 
 set(all_programs server agent cli console)
 set(SB_PROGRAMS "${all_programs}" CACHE STRING "The programs to build. Only their libraries are needed")

@@ -16,7 +16,7 @@ namespace {
 
 const QString runOption = u"--run"_s;
 const QString providerOption = u"--provider"_s;
-const QString secretOption = u"--secret"_s;
+const QString testSecretOption = u"--secret"_s;
 const QString noDiscovery = u"--no-discovery"_s;
 const QString patienceOption = u"--patience"_s;
 
@@ -30,8 +30,8 @@ std::optional<conformance::ExaminationSettings> settingsFrom(const Invocation &g
     }
     if (given.has(providerOption))
         settings.provider = given.value(providerOption);
-    if (given.has(secretOption))
-        settings.secretRef = given.value(secretOption);
+    if (given.has(testSecretOption))
+        settings.secretRef = given.value(testSecretOption);
     if (given.has(patienceOption)) {
         const auto patience = core::durationFromText(given.value(patienceOption));
         if (!patience || *patience <= std::chrono::milliseconds(0)) {
@@ -84,7 +84,7 @@ std::vector<Command> conformanceCommands()
          .options = {{runOption, u"COMMAND"_s, u"Shell command that starts the agent"_s},
                      {providerOption, u"PROVIDER"_s,
                       u"Type of secret store that the agent serves (default: file)"_s},
-                     {secretOption, u"REF"_s,
+                     {testSecretOption, u"REF"_s,
                       u"Secret that the test may overwrite (default: conformance/one)"_s},
                      {noDiscovery, {}, u"Skip the discovery of secrets"_s},
                      {patienceOption, u"DURATION"_s, u"Longest time for a job (default: 30s)"_s}},

@@ -17,7 +17,7 @@ namespace routes = contract::routes;
 
 namespace {
 
-const QString workflowMember = QStringLiteral("workflow_id");
+const QString workflowIdMember = QStringLiteral("workflow_id");
 const QString matchOption = QStringLiteral("--match");
 const QString policyName = QStringLiteral("policy");
 
@@ -33,7 +33,7 @@ const std::vector<MemberOption> &policyMemberOptions()
 {
     static const std::vector<MemberOption> table{
         {u"--name"_s, u"TEXT"_s, u"New name"_s, u"name"_s},
-        {u"--workflow"_s, u"WORKFLOW"_s, u"Workflow for the matching requests"_s, workflowMember},
+        {u"--workflow"_s, u"WORKFLOW"_s, u"Workflow for the matching requests"_s, workflowIdMember},
         {u"--priority"_s, u"N"_s,
          u"Policies with a higher priority are tried first (default: 100)"_s, u"priority"_s,
          MemberForm::Integer},
@@ -86,7 +86,7 @@ QJsonObject policyFrom(Session &session, QJsonObject object, const Invocation &g
     }
     if (given.has(u"--workflow"_s)) {
         const auto workflow = lookUpId(session, workflowRoutes, given.value(u"--workflow"_s));
-        object.insert(workflowMember, workflow);
+        object.insert(workflowIdMember, workflow);
     }
     return object;
 }

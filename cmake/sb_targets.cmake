@@ -54,8 +54,8 @@ endif()
 
 # Without this, CMake searches a library for QObjects only after the libraries below it are built.
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
-# The moc of Qt 6.4 cannot parse libstdc++'s <concepts>, which most containers include. This include guard hides the header from moc.
-set(CMAKE_AUTOMOC_MOC_OPTIONS -D_GLIBCXX_CONCEPTS=1)
+# CMake gives these folders to moc. It needs no header of libstdc++, spends most of its time on them, and in Qt 6.4 cannot parse <concepts>.
+list(FILTER CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES EXCLUDE REGEX "/c\\+\\+")
 
 # Common settings of libraries, programs and tests. Uses the arguments that the calling function has parsed:
 #   MOC          the target has QObjects
@@ -132,7 +132,7 @@ endfunction()
 # its target and its file name. ALONE keeps a test out of that program, for example because it replaces the heap.
 option(SB_JOIN_TESTS "Build one program for all tests of a folder" OFF)
 set(SB_TESTS_DIR ${CMAKE_BINARY_DIR}/tests)
-set(SB_TESTS_PER_FILE 24)
+set(SB_TESTS_PER_FILE 48)
 add_custom_target(sb_thread_tests)
 function(sb_add_test name)
     cmake_parse_arguments(ARG "ALONE" "TIMEOUT;PRECOMPILED" "LIBS;SOURCES;LABELS" ${ARGN})
@@ -189,7 +189,7 @@ function(_sb_moc moc source)
     set(includes ${PROJECT_SOURCE_DIR} $<TARGET_PROPERTY:Qt6::Core,INTERFACE_INCLUDE_DIRECTORIES>
         $<TARGET_PROPERTY:Qt6::Test,INTERFACE_INCLUDE_DIRECTORIES>)
     add_custom_command(OUTPUT ${moc} DEPENDS ${source} COMMAND_EXPAND_LISTS VERBATIM
-        COMMAND Qt6::moc ${CMAKE_AUTOMOC_MOC_OPTIONS} "-I$<JOIN:${includes},;-I>" -o ${moc} ${source})
+        COMMAND Qt6::moc "-I$<JOIN:${includes},;-I>" -o ${moc} ${source})
 endfunction()
 
 # Adds the program that holds all tests of a folder, and a hard link to it for each test.

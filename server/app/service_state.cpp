@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString unit = QStringLiteral("sb-server.service");
+const QString serverUnit = QStringLiteral("sb-server.service");
 constexpr int patienceMilliseconds = 5'000;
 
 /// Returns the standard output of the program, or nothing when it is missing or runs longer than 5
@@ -80,11 +80,11 @@ std::optional<ServiceState> serviceState()
         return std::nullopt;
     const QByteArray shown =
         told(u"systemctl"_s,
-             {u"show"_s, unit,
+             {u"show"_s, serverUnit,
               u"--property=LoadState,ActiveState,SubState,UnitFileState,Result,ExecMainStatus,"
               "MainPID,NRestarts,StateChangeTimestamp,AmbientCapabilities"_s});
     const QByteArray lastWords =
-        told(u"journalctl"_s, {u"_SYSTEMD_UNIT="_s + unit, u"--lines=1"_s, u"--output=cat"_s,
+        told(u"journalctl"_s, {u"_SYSTEMD_UNIT="_s + serverUnit, u"--lines=1"_s, u"--output=cat"_s,
                                u"--no-pager"_s, u"--quiet"_s});
     return serviceStateFrom(shown, QString::fromUtf8(lastWords).simplified());
 }
