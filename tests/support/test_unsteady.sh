@@ -1,5 +1,6 @@
 #!/bin/bash
 # A test that needs a second try: scripts/test names it, and `scripts/test --all` fails because of it after all parts have run.
+# In CI, a finding of the linters ends the run before the tests.
 # Runs the real ctest on sample tests instead of a build.
 set -euo pipefail
 
@@ -14,6 +15,7 @@ fail() {
 }
 
 install() { :; }
+lint() { :; }
 build() { :; }
 run_ctest() { # --preset PRESET CTEST-ARGUMENTS…
     rm -f tried
@@ -52,6 +54,11 @@ grep -qx '== these tests are unsteady: release:sometimes asan:sometimes tsan:som
 sample "true"
 check --all 0 3
 ! grep -q 'second try' <<<"$output" || fail "a skipped test counts as unsteady"
+
+lint() { false; }
+CI=1 check "" 1 0
+CI="" check "" 0 1
+lint() { :; }
 
 sample "false"
 check "" 1 0
