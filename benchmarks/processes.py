@@ -77,9 +77,11 @@ class Server:
         # Both processes need the same keys.
         environment = dict(os.environ, LOG_LEVEL="info", SB_LOGIN_RATE="100000", SB_RATE_LIMIT="0", SB_ENV="dev",
                            SB_JWT_SECRET="0123456789abcdef" * 2, SB_WRAP_MASTER_KEY="AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=", **settings)
+        # It is a server too. Only the measured one shall count the rows for its metrics.
+        idle = dict(environment, SB_METRICS_REFRESH="1h")
         self.provider = subprocess.Popen(
             [program, "dev", "--data-dir", os.path.join(directory, "data"), "--listen", "127.0.0.1:0", "--ready-file", ready],
-            env=environment, stdout=subprocess.DEVNULL, stderr=open(os.path.join(directory, "dev.log"), "w"),
+            env=idle, stdout=subprocess.DEVNULL, stderr=open(os.path.join(directory, "dev.log"), "w"),
         )
         wait_until(lambda: os.path.exists(ready), self.provider, os.path.join(directory, "dev.log"))
         with open(ready) as file:
