@@ -91,13 +91,6 @@ void AuditNames::fetchRequests()
                               }));
 }
 
-void AuditNames::clear()
-{
-    m_call.cancel();
-    m_told.clear();
-    m_searched.clear();
-}
-
 QString AuditNames::nameOf(const QUuid &id) const
 {
     const QString current = m_directory.nameOf(id);

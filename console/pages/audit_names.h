@@ -18,8 +18,6 @@ public:
     /// Takes the names that the events have, and fetches others. `events` is sorted, newest first.
     void learn(const std::vector<api::AuditEvent> &events);
     void learn(const std::vector<api::AuditActor> &actors);
-    /// Called when another user has signed in.
-    void clear();
 
     /// Returns the ID itself while its name is unknown.
     [[nodiscard]] QString nameOf(const QUuid &id) const;

@@ -164,20 +164,6 @@ void AuditPage::offerSearches(QMenu *menu, int row)
     offer(tr("Show related &events"), Field::Correlation, core::toText(event.correlationId));
 }
 
-void AuditPage::clear()
-{
-    delete m_running;
-    forgetPaging();
-    m_model.clear();
-    m_detail->clear();
-    m_shownId.clear();
-    m_actorCall.cancel();
-    m_directory.clear();
-    m_names.clear();
-    m_filter->clearActors();
-    m_areActorsKnown = false;
-}
-
 void AuditPage::open(const QString &correlationId)
 {
     search({.correlationId = correlationId});

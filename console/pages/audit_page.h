@@ -22,7 +22,6 @@ public:
 
     explicit AuditPage(const PageContext &context, QWidget *parent = nullptr);
 
-    void clear() override;
     /// Shows all events with that correlation id.
     void open(const QString &correlationId) override;
     void search(const client::AuditFilter &filter);

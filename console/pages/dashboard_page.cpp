@@ -122,20 +122,6 @@ void DashboardPage::refresh()
         fetchOverview();
 }
 
-void DashboardPage::clear()
-{
-    m_call.cancel();
-    m_pause.stop();
-    m_isOldServer = false;
-    m_lists = {};
-    qDeleteAll(m_tasks);
-    m_tasks.clear();
-    qDeleteAll(m_figures);
-    m_figures.clear();
-    m_note->hide();
-    m_stack->setCurrentIndex(0);
-}
-
 void DashboardPage::fetchOverview()
 {
     QObject *context = m_call.start();

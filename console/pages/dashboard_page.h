@@ -28,7 +28,6 @@ public:
     ~DashboardPage() override;
 
     void refresh() override;
-    void clear() override;
 
     /// Both return nullptr until the overview has arrived.
     [[nodiscard]] TaskCard *task(const QString &id) const;

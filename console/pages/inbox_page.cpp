@@ -100,13 +100,6 @@ void InboxPage::decideAlike(api::Decision decision)
     openDecision(dialog);
 }
 
-void InboxPage::clear()
-{
-    RequestListPage::clear();
-    m_asksForReviews = true;
-    Q_EMIT countChanged(0);
-}
-
 client::RequestFilter InboxPage::filter() const
 {
     return {.mayDecide = true, .withReviews = m_asksForReviews};

@@ -14,8 +14,6 @@ public:
 
     explicit InboxPage(const PageContext &context, QWidget *parent = nullptr);
 
-    void clear() override;
-
     [[nodiscard]] bool refreshesInBackground() const override { return true; }
 
 protected:

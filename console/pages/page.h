@@ -36,6 +36,7 @@ struct PageInfo
     QString group = {};
 };
 
+/// Belongs to one user. The window deletes its pages when that user signs out or another signs in.
 class Page : public QWidget
 {
     Q_OBJECT
@@ -64,9 +65,6 @@ public:
 
     /// Refresh requested by the user. Also fetches data that `refresh` skips.
     virtual void refreshAll() { refresh(); }
-
-    /// Drops all fetched data, because another user has signed in.
-    virtual void clear() = 0;
 
     /// True for pages that refresh and count while hidden, such as the inbox.
     [[nodiscard]] virtual bool refreshesInBackground() const { return false; }

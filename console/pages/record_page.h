@@ -127,14 +127,6 @@ public:
                                              texts.queryItemValue(m_model->columnId(column)));
     }
 
-    void clear() override
-    {
-        forgetPaging();
-        m_names.clear();
-        m_model->clear();
-        detail().clear();
-    }
-
 protected:
     [[nodiscard]] RowTableModel<T> &model() { return *m_model; }
 

@@ -127,17 +127,6 @@ void RequestListPage::addKeys()
     connect(&panel().view(), &TableView::rowActivated, m_detail, &RequestDetail::reveal);
 }
 
-void RequestListPage::clear()
-{
-    forgetPaging();
-    m_watch.clear();
-    m_lookCall.cancel();
-    m_names.clear();
-    m_model.clear();
-    m_detail->clear();
-    m_detail->hide();
-}
-
 void RequestListPage::open(const QString &requestId)
 {
     const auto id = core::uuidFromText(requestId);

@@ -20,7 +20,6 @@ class RequestListPage : public TablePage
     Q_OBJECT
 
 public:
-    void clear() override;
     /// Shows the request with that id, even if the list does not contain it.
     void open(const QString &requestId) override;
     void refresh() override;

@@ -51,12 +51,6 @@ void RequestWatch::follow(const api::AccessRequest &request)
     fetchNext();
 }
 
-void RequestWatch::clear()
-{
-    m_call.cancel();
-    m_followed.clear();
-}
-
 void RequestWatch::look(const QUuid &id)
 {
     for (Followed &each : m_followed)

@@ -18,7 +18,6 @@ public:
 
     /// `request` is the state that the user knows.
     void follow(const api::AccessRequest &request);
-    void clear();
 
     /// True while the request waits for approvers, for an agent, or for the user to reveal it.
     [[nodiscard]] bool isGoingOn(const api::AccessRequest &request) const;

@@ -171,16 +171,6 @@ void TablePage::fetchMore(int rows)
     fetch({.limit = rows, .cursor = m_nextCursor});
 }
 
-void TablePage::forgetPaging()
-{
-    m_call.cancel();
-    m_rest.stop();
-    m_isAskedAgain = false;
-    m_comingRows.reset();
-    m_nextCursor.clear();
-    forgetProblem();
-}
-
 void TablePage::forgetProblem()
 {
     m_lastProblem.clear();

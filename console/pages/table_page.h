@@ -110,7 +110,6 @@ protected:
     void reload();
     /// Fetches the list from the first page, after a filter has changed.
     void startOver();
-    void forgetPaging();
 
     /// Layout to the right of the heading, for the main actions.
     [[nodiscard]] QHBoxLayout &headingBar() { return heading().actions(); }

@@ -249,16 +249,6 @@ public:
         delete m_applications;
     }
 
-    void clear() override
-    {
-        m_shown = QUuid();
-        m_known.clear();
-        m_mappings->clear();
-        if (m_applications)
-            m_applications->clear();
-        RecordPage::clear();
-    }
-
     [[nodiscard]] bool isOffered() const override { return m_support == Support::Yes; }
 
     /// True until the server's reply shows whether GitOps is enabled.

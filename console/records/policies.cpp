@@ -120,17 +120,6 @@ public:
                 [this] { offerPlaces(m_simulator->place(), names()); });
     }
 
-    void clear() override
-    {
-        m_lint.cancel();
-        m_simulation.cancel();
-        m_approversCall.cancel();
-        m_findings.clear();
-        m_approvers.reset();
-        m_simulator->clear();
-        RecordPage::clear();
-    }
-
 protected:
     void fetchRelated() override
     {

@@ -147,13 +147,6 @@ public:
         detail().tabs().setCurrentIndex(0);
     }
 
-    void clear() override
-    {
-        m_shown = {};
-        m_environments->clear();
-        RecordPage::clear();
-    }
-
 protected:
     void showRow(int row) override
     {

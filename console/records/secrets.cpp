@@ -112,12 +112,6 @@ public:
         RecordPage::open(secret.section(u' ', 0, 0));
     }
 
-    void clear() override
-    {
-        m_typing.stop();
-        RecordPage::clear();
-    }
-
 protected:
     void received() override
     {

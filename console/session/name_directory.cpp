@@ -191,20 +191,6 @@ bool NameDirectory::isProduction(const QUuid &projectId, const QString &environm
     return m_isProduction.value({projectId, environment});
 }
 
-void NameDirectory::clear()
-{
-    for (CallSlot *slot : std::as_const(m_calls))
-        slot->cancel();
-    m_entries.clear();
-    m_names.clear();
-    m_learned.clear();
-    m_workflows.clear();
-    m_roles.clear();
-    m_isProduction.clear();
-    m_grants.reset();
-    m_workflowOfPolicy.clear();
-}
-
 QString NameDirectory::nameOf(const QUuid &id) const
 {
     if (id.isNull())

@@ -34,8 +34,6 @@ public:
     void reload(Kind kind);
     /// Fetches the names if `ids` has one that was not there before.
     void learn(Kind kind, const QSet<QUuid> &ids);
-    /// Called when another user has signed in.
-    void clear();
 
     /// Returns the id itself while its name is unknown.
     [[nodiscard]] QString nameOf(const QUuid &id) const;

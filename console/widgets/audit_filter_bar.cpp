@@ -148,12 +148,6 @@ void AuditFilterBar::addActors(const std::vector<api::AuditActor> &actors)
     m_actor->addChoices(choices);
 }
 
-void AuditFilterBar::clearActors()
-{
-    m_actor->setValue({});
-    m_actor->setChoices({});
-}
-
 void AuditFilterBar::announce()
 {
     m_typing.stop();

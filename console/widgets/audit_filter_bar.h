@@ -20,8 +20,6 @@ public:
 
     /// Adds people and agents to the choice.
     void addActors(const std::vector<api::AuditActor> &actors);
-    /// Forgets the choice of people, because another user has signed in.
-    void clearActors();
 
     [[nodiscard]] client::AuditFilter filter() const;
     void setFilter(const client::AuditFilter &filter);

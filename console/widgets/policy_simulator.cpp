@@ -95,7 +95,8 @@ PolicySimulator::PolicySimulator(QWidget *parent)
     connect(m_place, &BoundsEditor::edited, this, &PolicySimulator::forgetResult);
     for (const QComboBox *list : {m_action, m_provider})
         connect(list, &QComboBox::currentIndexChanged, this, &PolicySimulator::forgetResult);
-    clear();
+    m_place->setValue({});
+    forgetResult();
 }
 
 void PolicySimulator::setNarrow(bool isNarrow)
@@ -210,14 +211,6 @@ void PolicySimulator::forgetResult()
                        "request is created."));
     m_facts->show({});
     Q_EMIT cleared();
-}
-
-void PolicySimulator::clear()
-{
-    const QSignalBlocker quiet(m_secret);
-    m_secret->clear();
-    m_place->setValue({});
-    forgetResult();
 }
 
 } // namespace sb::console

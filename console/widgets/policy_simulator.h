@@ -31,7 +31,6 @@ public:
     void show(const api::Explanation &explanation);
     /// `text` describes the error. The fields that it is about are marked.
     void showRefusal(const client::ApiError &error, const QString &text);
-    void clear();
 
     /// Places everything in one column, with a heading.
     void setNarrow(bool isNarrow);
