@@ -106,10 +106,7 @@ public:
                           [this] { run(m_record.creation, {}); });
         for (const RecordAction<T> &action : m_record.actions)
             m_buttons.push_back(addButton(action));
-        connect(&m_names, &NameDirectory::changed, this, [this] {
-            m_model->refreshTexts();
-            showCurrentRow();
-        });
+        connect(&m_names, &NameDirectory::changed, this, &RecordPage::refreshTexts);
     }
 
     [[nodiscard]] NameDirectory &names() { return m_names; }
@@ -129,6 +126,16 @@ public:
 
 protected:
     [[nodiscard]] RowTableModel<T> &model() { return *m_model; }
+
+    /// Updates the list and the details after names have arrived.
+    void refreshTexts()
+    {
+        m_model->refreshTexts();
+        showCurrentRow();
+    }
+
+    /// Returns the last line of the details. Empty leaves it out.
+    [[nodiscard]] virtual QString shownId(int row) const { return m_model->rowId(row); }
 
     /// Adds a RecordPanel as the tab at that index of the details.
     template <typename Panel> void addPanel(int at, Panel &panel, const QString &title)
@@ -156,7 +163,7 @@ protected:
     {
         const T &object = m_model->at(row);
         std::vector<Fact> facts = m_record.facts(object);
-        facts.push_back({tr("ID"), m_model->rowId(row), true});
+        facts.push_back({tr("ID"), shownId(row), true});
         detail().show(m_record.title(object), facts, currentJson());
         for (std::size_t at = 0; at < m_buttons.size(); ++at) {
             const RecordAction<T> &action = m_record.actions[at];

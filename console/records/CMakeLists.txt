@@ -1,6 +1,9 @@
 sb_add_console_library(sb_console_records
     SOURCES
         agents.cpp
+        audit.cpp
+        audit_export.cpp
+        audit_names.cpp
         discovery_watch.cpp
         integrations.cpp
         jobs.cpp

@@ -1,8 +1,13 @@
 #include "console/widgets/table_export.h"
 
+#include "console/look/tr.h"
+
 #include <QDeadlineTimer>
+#include <QFileDialog>
 
 namespace sb::console {
+
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -55,6 +60,22 @@ void TableExport::finish(const QString &problem)
     m_slices.stop();
     m_model.disconnect(this);
     Q_EMIT finished(m_next, problem);
+}
+
+void chooseExportFile(QWidget &parent, const QString &title, const QString &name,
+                      const std::function<void(const QString &path)> &chosen)
+{
+    auto *dialog = new QFileDialog(&parent, title);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->setNameFilters({tr("Comma-separated values (*.csv)"), tr("JSON lines (*.ndjson)")});
+    dialog->setDefaultSuffix(u"csv"_s);
+    dialog->selectFile(name + u".csv"_s);
+    QObject::connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString &filter) {
+        dialog->setDefaultSuffix(filter.contains("ndjson"_L1) ? u"ndjson"_s : u"csv"_s);
+    });
+    QObject::connect(dialog, &QFileDialog::fileSelected, &parent, chosen);
+    dialog->open();
 }
 
 } // namespace sb::console

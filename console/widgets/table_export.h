@@ -39,4 +39,8 @@ private:
     int m_next = 0;
 };
 
+/// Asks where an export goes, and in which format. `name` is the proposed one, without its ending.
+void chooseExportFile(QWidget &parent, const QString &title, const QString &name,
+                      const std::function<void(const QString &path)> &chosen);
+
 } // namespace sb::console

@@ -97,7 +97,6 @@ private:
     void searchOn();
     void searchFurther();
     void emptyActionPressed();
-    void chooseExportFile();
 
     TableModel &m_model;
     QString m_name;

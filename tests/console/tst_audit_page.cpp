@@ -1,6 +1,6 @@
 // Audit page: filters, saved searches, correlated events and export of all matching events.
-#include "console/pages/audit_page.h"
 #include "console/pages/requests_page.h"
+#include "console/records/audit.h"
 #include "tests/console/admin_clicks.h"
 
 #include <QFile>

@@ -1,7 +1,7 @@
 // Rules for sending data to a server, and behaviour with unreliable servers.
 #include "console/look/moment_text.h"
-#include "console/pages/audit_export.h"
 #include "console/pages/inbox_page.h"
+#include "console/records/audit_export.h"
 #include "tests/console/admin_clicks.h"
 #include "tests/console/scripted_broker.h"
 #include "tests/support/tls_identity.h"

@@ -1,4 +1,4 @@
-#include "console/pages/audit_names.h"
+#include "console/records/audit_names.h"
 
 #include "console/models/audit_event_columns.h"
 #include "console/models/audit_event_text.h"
@@ -26,9 +26,7 @@ const std::pair<QString, Kind> listedKinds[] = {{u"user"_s, Kind::Users},
 
 AuditNames::AuditNames(Session &session, NameDirectory &directory, QObject *parent)
     : QObject(parent), m_session(session), m_directory(directory)
-{
-    connect(&m_directory, &NameDirectory::changed, this, &AuditNames::changed);
-}
+{}
 
 void AuditNames::learn(const std::vector<api::AuditActor> &actors)
 {

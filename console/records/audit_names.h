@@ -23,7 +23,7 @@ public:
     [[nodiscard]] QString nameOf(const QUuid &id) const;
 
 Q_SIGNALS:
-    /// Names have arrived.
+    /// Names have arrived that `directory` does not announce.
     void changed();
 
 private:

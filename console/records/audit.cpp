@@ -1,74 +1,83 @@
-#include "console/pages/audit_page.h"
+#include "console/records/audit.h"
 
 #include "console/look/icon.h"
 #include "console/look/moment_text.h"
 #include "console/look/text_style.h"
 #include "console/models/audit_action_text.h"
 #include "console/models/audit_event_text.h"
-#include "console/models/table_text.h"
-#include "console/session/session.h"
-#include "shared/core/uuid_text.h"
+#include "console/records/records.h"
 #include "shared/model/permission.h"
 
-#include <QFileDialog>
 #include <QInputDialog>
 #include <QMenu>
 
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
+using api::AuditEvent;
 
-PageInfo AuditPage::pageInfo()
+namespace {
+
+std::vector<Fact> eventFacts(const AuditEvent &event, const NameOf &nameOf)
 {
-    return {.id = u"audit"_s,
-            .title = tr("Audit"),
-            .icon = u"audit"_s,
-            .permission = model::permissions::auditRead,
-            .group = tr("Oversight")};
+    std::vector<Fact> facts{{tr("When"), exactText(event.occurredAt)},
+                            {tr("Outcome"), auditStatusText(event)},
+                            {tr("Who"), actorText(event.actor, event.actorDisplay)},
+                            {tr("What"), auditObjectText(event, nameOf)}};
+    for (const auto &[label, text] : auditFacts(event, nameOf))
+        facts.push_back({label, text});
+    if (!event.correlationId.isNull())
+        facts.push_back({accessRequestOf(event).isEmpty() ? tr("Correlation ID") : tr("Request ID"),
+                         core::toText(event.correlationId), true});
+    return facts;
 }
 
-AuditPage::AuditPage(const PageContext &context, QWidget *parent)
-    : TablePage(pageInfo(), context, parent), m_directory(context.session),
-      m_names(context.session, m_directory, this),
-      m_model(*new RowTableModel<api::AuditEvent>(
-          auditEventColumns([this](const QUuid &id) { return m_names.nameOf(id); }), this)),
-      m_searches(context.store), m_filter(new AuditFilterBar(this)), m_saved(new QComboBox(this)),
-      m_detail(new ObjectDetail(this)),
-      m_correlated(new QPushButton(tr("Show r&elated events"), m_detail)),
-      m_request(new QPushButton(tr("Show &request"), m_detail))
+} // namespace
+
+AuditPage::AuditPage(const PageInfo &info, const PageContext &context, QWidget *parent)
+    : RecordPage(info, context, parent), m_searches(context.store),
+      m_filter(new AuditFilterBar(this)), m_saved(new QComboBox(this))
 {
-    showTable(m_model);
-    setDetail(m_detail);
-    m_detail->clear();
-    panel().setRowName(tr("event"), tr("events"));
+    start(record());
     makeBars();
     showEmptyText();
-    for (QPushButton *button : {m_correlated, m_request}) {
-        button->setAutoDefault(false);
-        m_detail->bar().addWidget(button);
-    }
-    m_correlated->setObjectName(u"correlated"_s);
-    m_correlated->setToolTip(tr("Everything that happened for the same request"));
-    m_request->setObjectName(u"openRequest"_s);
-    m_request->setToolTip(tr("Shows it in the list of requests, with its timeline"));
-    connect(&panel().view(), &TableView::currentSourceRowChanged, this, &AuditPage::showRow);
     connect(&panel().view(), &TableView::contextMenuWanted, this, &AuditPage::offerSearches);
-    connect(m_correlated, &QPushButton::clicked, this, [this] {
-        const int row = panel().view().currentSourceRow();
-        if (row >= 0)
-            open(core::toText(m_model.at(row).correlationId));
-    });
-    connect(m_request, &QPushButton::clicked, this, [this] {
-        const int row = panel().view().currentSourceRow();
-        if (row >= 0)
-            Q_EMIT pageWanted(u"requests"_s, accessRequestOf(m_model.at(row)));
-    });
     connect(&panel(), &TablePanel::emptyActionTriggered, this, [this] { search({}); });
-    connect(&m_directory, &NameDirectory::changed, this, &AuditPage::offerKnownNames);
-    connect(&m_names, &AuditNames::changed, this, [this] {
-        m_model.refreshTexts();
-        showRow();
-    });
+    connect(&names(), &NameDirectory::changed, this, &AuditPage::offerKnownNames);
+    connect(&m_objects, &AuditNames::changed, this, &AuditPage::refreshTexts);
+}
+
+Record<AuditEvent> AuditPage::record()
+{
+    const NameOf nameOf = [this](const QUuid &id) { return m_objects.nameOf(id); };
+    return {
+        .one = tr("event"),
+        .many = tr("events"),
+        .columns = auditEventColumns(nameOf),
+        .title = [](const AuditEvent &event) { return auditActionText(event.action, event.actor); },
+        .facts = [=](const AuditEvent &event) { return eventFacts(event, nameOf); },
+        .list =
+            [this](const client::PageRequest &page, QObject *caller,
+                   client::PeopleCallback<client::Page<AuditEvent>> done) {
+                if (page.cursor.isEmpty() && m_applied.lastSeconds > 0)
+                    m_applied.since = currentTime().plusSeconds(-m_applied.lastSeconds);
+                session().audit().list(m_applied, page, caller, std::move(done));
+            },
+        .actions =
+            {{.name = u"correlated"_s,
+              .text = tr("Show r&elated events"),
+              .what = tr("Everything that happened for the same request"),
+              .run = [this](const AuditEvent &event) { open(core::toText(event.correlationId)); },
+              .isShown = [](const AuditEvent &event) { return !event.correlationId.isNull(); }},
+             {.name = u"openRequest"_s,
+              .text = tr("Show &request"),
+              .what = tr("Shows it in the list of requests, with its timeline"),
+              .run =
+                  [this](const AuditEvent &event) {
+                      Q_EMIT pageWanted(u"requests"_s, accessRequestOf(event));
+                  },
+              .isShown =
+                  [](const AuditEvent &event) { return !accessRequestOf(event).isEmpty(); }}}};
 }
 
 void AuditPage::makeBars()
@@ -94,8 +103,10 @@ void AuditPage::offerOptions(QMenu *menu)
     if (m_running)
         menu->addAction(icon(u"cancel"_s), tr("Ca&ncel export"), this, &AuditPage::cancelExport);
     else
-        menu->addAction(icon(u"export"_s), tr("Export &all events…"), this,
-                        &AuditPage::chooseExportFile);
+        menu->addAction(icon(u"export"_s), tr("Export &all events…"), this, [this] {
+            chooseExportFile(*this, tr("Export events"), u"audit"_s,
+                             [this](const QString &path) { exportTo(path); });
+        });
     menu->addAction(icon(u"save"_s), tr("&Save search…"), this, &AuditPage::saveSearch);
     if (m_saved->currentIndex() > 0) {
         const QString name = m_saved->currentText();
@@ -151,7 +162,7 @@ void AuditPage::saveSearch()
 
 void AuditPage::offerSearches(QMenu *menu, int row)
 {
-    const api::AuditEvent event = m_model.at(row);
+    const AuditEvent event = model().at(row);
     using Field = AuditFilterBar::Field;
     const auto offer = [&](const QString &text, Field field, const QString &value) {
         if (!value.isEmpty())
@@ -208,11 +219,11 @@ void AuditPage::fetchActors(const QString &cursor)
                 // The next refresh tries again, except at a server without this list.
                 m_areActorsKnown = answer.error().status == 404;
                 for (const auto kind : {NameDirectory::Kind::Users, NameDirectory::Kind::Agents})
-                    m_directory.refresh(kind);
+                    names().refresh(kind);
                 return;
             }
             m_filter->addActors(answer->items);
-            m_names.learn(answer->items);
+            m_objects.learn(answer->items);
             if (!answer->nextCursor.isEmpty())
                 fetchActors(answer->nextCursor);
         }));
@@ -223,74 +234,27 @@ void AuditPage::offerKnownNames()
     std::vector<api::AuditActor> actors;
     for (const auto &[kind, type] : {std::pair{NameDirectory::Kind::Users, u"user:"_s},
                                      std::pair{NameDirectory::Kind::Agents, u"agent:"_s}}) {
-        for (const auto &[id, name] : m_directory.entries(kind))
+        for (const auto &[id, name] : names().entries(kind))
             actors.push_back({.actor = type + core::toText(id), .actorDisplay = name});
     }
     m_filter->addActors(actors);
 }
 
-void AuditPage::fetch(const client::PageRequest &page)
+void AuditPage::fetchRelated()
 {
     if (!m_areActorsKnown)
         fetchActors();
-    QObject *context = callContext();
-    if (page.cursor.isEmpty() && m_applied.lastSeconds > 0)
-        m_applied.since = currentTime().plusSeconds(-m_applied.lastSeconds);
-    session().audit().list(m_applied, page, context, receiving(m_model));
 }
 
 void AuditPage::received()
 {
     // Includes people whose first event is newer than the list of actors.
     std::vector<api::AuditActor> actors;
-    for (const api::AuditEvent &event : m_model.rows())
+    for (const AuditEvent &event : model().rows())
         actors.push_back({.actor = event.actor, .actorDisplay = event.actorDisplay});
     m_filter->addActors(actors);
-    m_names.learn(m_model.rows());
-    // Selects the same event again, at its new position.
-    if (panel().view().currentSourceRow() < 0 && !m_shownId.isEmpty())
-        panel().view().selectSourceRow(m_model.rowOf(m_shownId));
-    showRow();
-}
-
-void AuditPage::showRow()
-{
-    const int row = panel().view().currentSourceRow();
-    if (row < 0)
-        return m_detail->clear();
-    const api::AuditEvent &event = m_model.at(row);
-    m_shownId = core::toText(event.id);
-    const NameOf nameOf = [this](const QUuid &id) { return m_names.nameOf(id); };
-    std::vector<Fact> facts{
-        {tr("When"), exactText(event.occurredAt)},
-        {tr("Outcome"), auditStatusText(event)},
-        {tr("Who"), actorText(event.actor, event.actorDisplay)},
-        {tr("What"), auditObjectText(event, nameOf)},
-    };
-    for (const auto &[label, text] : auditFacts(event, nameOf))
-        facts.push_back({label, text});
-    if (!event.correlationId.isNull())
-        facts.push_back({accessRequestOf(event).isEmpty() ? tr("Correlation ID") : tr("Request ID"),
-                         core::toText(event.correlationId), true});
-    m_detail->show(auditActionText(event.action, event.actor), facts,
-                   rowAsJson(panel().filter(), panel().view().currentIndex().row()));
-    m_request->setVisible(!accessRequestOf(event).isEmpty());
-    m_correlated->setVisible(!event.correlationId.isNull());
-}
-
-void AuditPage::chooseExportFile()
-{
-    auto *dialog = new QFileDialog(this, tr("Export events"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setNameFilters({tr("Comma-separated values (*.csv)"), tr("JSON lines (*.ndjson)")});
-    dialog->setDefaultSuffix(u"csv"_s);
-    dialog->selectFile(u"audit.csv"_s);
-    connect(dialog, &QFileDialog::filterSelected, dialog, [dialog](const QString &filter) {
-        dialog->setDefaultSuffix(filter.contains("ndjson"_L1) ? u"ndjson"_s : u"csv"_s);
-    });
-    connect(dialog, &QFileDialog::fileSelected, this, &AuditPage::exportTo);
-    dialog->open();
+    m_objects.learn(model().rows());
+    RecordPage::received();
 }
 
 void AuditPage::cancelExport()
@@ -324,6 +288,15 @@ void AuditPage::exportTo(const QString &path)
     m_running->start();
 }
 
+PageEntry auditPage()
+{
+    return pageOf<AuditPage>({.id = u"audit"_s,
+                              .title = tr("Audit"),
+                              .icon = u"audit"_s,
+                              .permission = model::permissions::auditRead,
+                              .group = tr("Oversight")});
+}
+
 } // namespace sb::console
 
-#include "moc_audit_page.cpp"
+#include "moc_audit.cpp"

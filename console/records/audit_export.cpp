@@ -1,4 +1,4 @@
-#include "console/pages/audit_export.h"
+#include "console/records/audit_export.h"
 
 #include "console/session/error_text.h"
 
