@@ -122,7 +122,11 @@ int filter(int rows)
         act();
         // The measured time includes the painting of the result.
         panel.repaint();
-        return static_cast<double>(clock.nsecsElapsed()) / 1e6;
+        const double millis = static_cast<double>(clock.nsecsElapsed()) / 1e6;
+        // The event loop runs between two actions of a user. The heartbeat also sees the work
+        // that the action has left for it.
+        waitFor([&] { return static_cast<double>(clock.elapsed()) > millis + 200; });
+        return millis;
     };
     const double first = timed([&] { panel.quickFilter().setText(u"a"_s); });
     const double further = timed([&] { panel.quickFilter().setText(u"approve person42"_s); });
