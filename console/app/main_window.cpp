@@ -105,7 +105,11 @@ MainWindow::~MainWindow()
     m_session.disconnect(this);
     m_navigation->disconnect(this);
     qDeleteAll(findChildren<QDialog *>(Qt::FindDirectChildrenOnly));
-    delete takeCentralWidget();
+    // Not `takeCentralWidget`: Qt would style all widgets again for their new parent.
+    centralWidget()->hide();
+    if (QWidget *focused = focusWidget())
+        focused->clearFocus();
+    delete centralWidget();
     SecretClipboard::ofProgram().clearNow();
 }
 
@@ -331,6 +335,7 @@ void MainWindow::buildPages()
     Q_EMIT waitingChanged(0);
     m_navigation->clear();
     m_goMenu->clear();
+    m_places.clear();
     while (m_pages->count() > 0)
         delete m_pages->widget(0);
     m_store.setLayoutProfile(m_session.profile().id);
@@ -351,14 +356,24 @@ void MainWindow::buildPages()
 
 void MainWindow::addPage(const PageEntry &entry)
 {
-    Page *made = entry.make({m_session, m_store}, m_pages);
-    m_pages->addWidget(made);
-    const int number = m_pages->count();
+    const std::size_t number = m_places.size() + 1;
     const QString shortcut = number <= 9 ? u"Ctrl+%1"_s.arg(number) : QString();
     const QString id = entry.info.id;
     m_navigation->addPage(id, entry.info.title, entry.info.icon, shortcut);
     QAction *go = m_goMenu->addAction(icon(entry.info.icon), entry.info.title,
                                       QKeySequence(shortcut), this, [this, id] { showPage(id); });
+    m_places[id] = {.entry = &entry, .go = go};
+    if (entry.info.isMadeAtOnce)
+        makePage(m_places[id]);
+}
+
+void MainWindow::makePage(PagePlace &place)
+{
+    Page *made = place.entry->make({m_session, m_store}, m_pages);
+    place.made = made;
+    m_pages->addWidget(made);
+    const QString id = made->info().id;
+    QAction *go = place.go;
     const auto offer = [this, made, id, go] {
         m_navigation->setOffered(id, made->isOffered());
         go->setVisible(made->isOffered());
@@ -376,14 +391,20 @@ void MainWindow::showNotice(const QString &text)
         shown->tell({.text = text, .tone = Tone::Info});
 }
 
-Page *MainWindow::page(const QString &id) const
+const PageInfo *MainWindow::pageInfo(const QString &id) const
 {
-    for (int at = 0; at < m_pages->count(); ++at) {
-        auto *each = static_cast<Page *>(m_pages->widget(at));
-        if (each->info().id == id)
-            return each;
-    }
-    return nullptr;
+    const auto found = m_places.find(id);
+    return found == m_places.end() ? nullptr : &found->second.entry->info;
+}
+
+Page *MainWindow::page(const QString &id)
+{
+    const auto found = m_places.find(id);
+    if (found == m_places.end())
+        return nullptr;
+    if (!found->second.made)
+        makePage(found->second);
+    return found->second.made;
 }
 
 Page *MainWindow::currentPage() const

@@ -12,6 +12,8 @@
 #include "console/widgets/navigation_list.h"
 #include "console/widgets/offline_banner.h"
 
+#include <map>
+
 #include <QMainWindow>
 #include <QPointer>
 #include <QStackedWidget>
@@ -31,7 +33,9 @@ public:
     /// First call after start. Resumes a remembered login or shows the sign-in form.
     void begin();
     /// Returns nullptr when the user has no such page.
-    [[nodiscard]] Page *page(const QString &id) const;
+    [[nodiscard]] const PageInfo *pageInfo(const QString &id) const;
+    /// The same for the page itself. Makes it on first use.
+    [[nodiscard]] Page *page(const QString &id);
     [[nodiscard]] Page *currentPage() const;
     void showPage(const QString &id, const QString &argument = {});
     void askForLogin(const QString &why = {});
@@ -62,6 +66,15 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    /// A page that the user may open.
+    struct PagePlace
+    {
+        const PageEntry *entry = nullptr;
+        /// Its item in the menu.
+        QAction *go = nullptr;
+        Page *made = nullptr;
+    };
+
     void makeMenus();
     [[nodiscard]] QWidget *makeWorkArea();
     void makeCentral();
@@ -76,6 +89,7 @@ private:
     /// Rebuilds the pages after a permission change.
     void renewPages();
     void addPage(const PageEntry &entry);
+    void makePage(PagePlace &place);
     void updateStrip();
     void refreshPages();
     /// Offers a new request on every page. Ctrl+N belongs to the page's own action, if it has one.
@@ -98,6 +112,8 @@ private:
     OfflineBanner *m_offline;
     Banner *m_expired;
     NavigationList *m_navigation;
+    /// By id.
+    std::map<QString, PagePlace> m_places;
     QStackedWidget *m_pages;
     Cover *m_cover;
     LoginFlow m_login;

@@ -62,7 +62,7 @@ void ObjectSearch::follow()
 {
     if (!std::exchange(m_hasLists, true))
         fetchLists();
-    if (m_window.page(u"secrets"_s))
+    if (m_window.pageInfo(u"secrets"_s))
         m_typing.start();
     offer();
 }
@@ -70,7 +70,7 @@ void ObjectSearch::follow()
 void ObjectSearch::fetchLists()
 {
     for (const NamedKind &each : namedKinds()) {
-        if (m_window.page(each.pageId))
+        if (m_window.pageInfo(each.pageId))
             m_names.refresh(each.kind);
     }
     using Requests = client::Page<api::AccessRequest>;
@@ -105,7 +105,7 @@ template <typename Objects, typename Title, typename Argument>
 void ObjectSearch::collect(const QString &pageId, const Objects &objects, Title titleOf,
                            Argument argumentOf, std::vector<PaletteCommand> &found) const
 {
-    const Page *page = m_window.page(pageId);
+    const PageInfo *page = m_window.pageInfo(pageId);
     const QString words = m_palette.words();
     if (!page || words.isEmpty())
         return;
@@ -115,7 +115,7 @@ void ObjectSearch::collect(const QString &pageId, const Objects &objects, Title 
         if (!hasAllWords(title, words))
             continue;
         found.push_back({.title = title,
-                         .icon = icon(page->info().icon),
+                         .icon = icon(page->icon),
                          .run = [&window = m_window, pageId, argument = argumentOf(object)] {
                              window.showPage(pageId, argument);
                          }});

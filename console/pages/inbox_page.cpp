@@ -17,7 +17,8 @@ PageInfo InboxPage::pageInfo()
             .title = tr("Inbox"),
             .icon = u"inbox"_s,
             .permission = model::permissions::secretApprove,
-            .group = tr("Requests")};
+            .group = tr("Requests"),
+            .isMadeAtOnce = true};
 }
 
 InboxPage::InboxPage(const PageContext &context, QWidget *parent)

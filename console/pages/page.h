@@ -34,6 +34,9 @@ struct PageInfo
     QString permission = {};
     /// Heading in the navigation. Pages of one group must be adjacent.
     QString group = {};
+    /// Made at the sign-in, because it works while hidden. Other pages are made when they are
+    /// opened.
+    bool isMadeAtOnce = false;
 };
 
 /// Belongs to one user. The window deletes its pages when that user signs out or another signs in.
@@ -66,10 +69,11 @@ public:
     /// Refresh requested by the user. Also fetches data that `refresh` skips.
     virtual void refreshAll() { refresh(); }
 
-    /// True for pages that refresh and count while hidden, such as the inbox.
+    /// True for pages that refresh and count while hidden, such as the inbox. Needs `isMadeAtOnce`.
     [[nodiscard]] virtual bool refreshesInBackground() const { return false; }
 
-    /// False until the server is known to support the page. Changes emit `offerChanged`.
+    /// False until the server is known to support the page. Changes emit `offerChanged`. Needs
+    /// `isMadeAtOnce`.
     [[nodiscard]] virtual bool isOffered() const { return true; }
 
     /// Shows one object, e.g. the request with that id.

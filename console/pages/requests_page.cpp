@@ -33,7 +33,8 @@ PageInfo RequestsPage::pageInfo()
     return {.id = u"requests"_s,
             .title = tr("Requests"),
             .icon = u"requests"_s,
-            .group = tr("Requests")};
+            .group = tr("Requests"),
+            .isMadeAtOnce = true};
 }
 
 RequestsPage::RequestsPage(const PageContext &context, QWidget *parent)

@@ -501,7 +501,8 @@ PageEntry integrationsPage()
     return pageOf<IntegrationsPage>({.id = u"integrations"_s,
                                      .title = tr("Integrations"),
                                      .icon = u"integration"_s,
-                                     .group = tr("Rules")});
+                                     .group = tr("Rules"),
+                                     .isMadeAtOnce = true});
 }
 
 Record<ArgocdEndpoint> endpoints(Session &session)

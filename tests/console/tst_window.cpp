@@ -71,6 +71,20 @@ private Q_SLOTS:
         QCOMPARE(colourAt(*requests->panel().view().viewport(), {1, 8}), accent());
     }
 
+    void aPageIsMadeWhenItIsOpened()
+    {
+        ConsoleBench bench;
+        bench.signIn(u"admin"_s);
+        const auto rolePages = [&] {
+            return bench.window().findChildren<console::Page *>(u"roles"_s);
+        };
+        QVERIFY(bench.window().pageInfo(u"roles"_s));
+        QVERIFY(rolePages().isEmpty());
+        for (const QString &id : {u"roles"_s, u"users"_s, u"roles"_s})
+            bench.window().showPage(id);
+        QCOMPARE(rolePages(), QList{bench.window().currentPage()});
+    }
+
     void theAccountIsBehindTheName()
     {
         ConsoleBench bench;
