@@ -19,11 +19,22 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void paint(QPainter &painter, const QString &name, const QColor &colour, const QRectF &place)
+/// Renders each icon once for a colour and a size in the pixels of the screen.
+QPixmap rendered(const QString &name, const QColor &colour, const QSize &size)
 {
     static const bool areLoaded = (loadResources(), true);
     Q_UNUSED(areLoaded)
-    drawIcon(painter, name, colour, place);
+    const QString key = u"sb-icon/%1/%2/%3"_s.arg(name, colour.name()).arg(size.width());
+    QPixmap pixmap;
+    if (QPixmapCache::find(key, &pixmap) && pixmap.size() == size)
+        return pixmap;
+    pixmap = QPixmap(size);
+    pixmap.fill(Qt::transparent);
+    QPainter painter(&pixmap);
+    drawIcon(painter, name, colour, QRectF(QPointF(), QSizeF(size)));
+    painter.end();
+    QPixmapCache::insert(key, pixmap);
+    return pixmap;
 }
 
 class TextColouredIcon final : public QIconEngine
@@ -34,23 +45,15 @@ public:
 
     void paint(QPainter *painter, const QRect &rect, QIcon::Mode mode, QIcon::State) override
     {
-        console::paint(*painter, m_name, colourFor(mode), rect);
+        if (rect.isEmpty())
+            return;
+        const qreal ratio = painter->device()->devicePixelRatioF();
+        painter->drawPixmap(rect, rendered(m_name, colourFor(mode), rect.size() * ratio));
     }
 
     QPixmap pixmap(const QSize &size, QIcon::Mode mode, QIcon::State) override
     {
-        const QColor colour = colourFor(mode);
-        const QString cached = u"sb-icon/%1/%2/%3"_s.arg(m_name, colour.name()).arg(size.width());
-        QPixmap pixmap;
-        if (QPixmapCache::find(cached, &pixmap) && pixmap.size() == size)
-            return pixmap;
-        pixmap = QPixmap(size);
-        pixmap.fill(Qt::transparent);
-        QPainter painter(&pixmap);
-        console::paint(painter, m_name, colour, QRectF(QPointF(), QSizeF(size)));
-        painter.end();
-        QPixmapCache::insert(cached, pixmap);
-        return pixmap;
+        return rendered(m_name, colourFor(mode), size);
     }
 
     QPixmap scaledPixmap(const QSize &size, QIcon::Mode mode, QIcon::State state, qreal) override
@@ -84,11 +87,8 @@ QIcon icon(const QString &name, std::optional<Tone> tone)
 
 QPixmap iconPixmap(const QString &name, const QColor &colour, int size, qreal ratio)
 {
-    QPixmap pixmap(QSize(size, size) * ratio);
-    pixmap.fill(Qt::transparent);
+    QPixmap pixmap = rendered(name, colour, QSize(size, size) * ratio);
     pixmap.setDevicePixelRatio(ratio);
-    QPainter painter(&pixmap);
-    paint(painter, name, colour, QRectF(0, 0, size, size));
     return pixmap;
 }
 

@@ -196,6 +196,9 @@ QLabel *makeLabel(TextRole role, const QString &text, QWidget *parent)
 
 void restyle(QWidget &widget)
 {
+    // Qt styles a widget before it is first shown.
+    if (!widget.testAttribute(Qt::WA_WState_Polished))
+        return;
     widget.style()->unpolish(&widget);
     widget.style()->polish(&widget);
     widget.update();
@@ -203,6 +206,8 @@ void restyle(QWidget &widget)
 
 void setTone(QWidget &widget, const QString &tone)
 {
+    if (widget.property("tone").toString() == tone)
+        return;
     widget.setProperty("tone", tone);
     restyle(widget);
 }

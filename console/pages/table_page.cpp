@@ -38,7 +38,8 @@ TablePage::TablePage(const PageInfo &info, const PageContext &context, QWidget *
 void TablePage::showTable(TableModel &model)
 {
     m_model = &model;
-    m_panel = new TablePanel(model, info().title, this);
+    // With its final parent, since Qt styles all widgets in it again when that changes.
+    m_panel = new TablePanel(model, info().title, m_splitter);
     m_splitter->setList(*m_panel);
     heading().setTools(m_panel->takeTools());
     connect(m_panel, &TablePanel::countChanged, &heading(), &PageHeading::setCount);

@@ -34,10 +34,7 @@ void Banner::show(Tone tone, const QString &text, const QString &action)
     m_action->setText(action);
     m_action->setAccessibleDescription(text);
     m_action->setVisible(!action.isEmpty());
-    if (property("tone").toString() != toneName(tone)) {
-        setProperty("tone", toneName(tone));
-        restyle(*this);
-    }
+    setTone(*this, toneName(tone));
     setVisible(true);
 }
 

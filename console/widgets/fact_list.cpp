@@ -54,9 +54,7 @@ void FactList::show(const std::vector<Fact> &facts)
         line.name->setText(fact.name);
         line.name->show();
         line.value->setAccessibleName(fact.name);
-        if (const QString tone = fact.isWarning ? u"bad"_s : QString();
-            line.value->property("tone").toString() != tone)
-            setTone(*line.value, tone);
+        setTone(*line.value, fact.isWarning ? u"bad"_s : QString());
         changeFont(*line.value, fontOf(fact.isMono ? TextRole::Mono : TextRole::Body));
         line.value->setVisible(true);
         line.value->show(fact.value, fact.hasLinks);

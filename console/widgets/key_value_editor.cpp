@@ -445,10 +445,8 @@ void KeyValueEditor::showState(Row &row)
     row.hints->setVisible(!row.hints->text().isEmpty());
     row.typed->setAccessibleDescription(row.hints->text());
     const QString tone = isMarked ? u"bad"_s : QString();
-    if (row.typed->property("tone").toString() != tone) {
-        setTone(*row.typed, tone);
-        setTone(*row.hints, tone);
-    }
+    setTone(*row.typed, tone);
+    setTone(*row.hints, tone);
 }
 
 QStringList KeyValueEditor::keys() const
