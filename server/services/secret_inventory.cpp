@@ -125,11 +125,10 @@ Result<api::DiscoveredSecret> SecretInventory::get(const domain::CallContext &ca
 void SecretInventory::addBelongings(Transaction &tx,
                                     std::vector<api::DiscoveredSecret> &secrets) const
 {
-    std::vector<QUuid> ids;
-    ids.reserve(secrets.size());
+    QStringList refs;
     for (const api::DiscoveredSecret &secret : secrets)
-        ids.push_back(secret.id);
-    const auto claims = m_environments.listClaimsOn(tx, ids);
+        refs.append(secret.secretRef);
+    const auto claims = m_environments.listClaimsOn(tx, refs);
     for (api::DiscoveredSecret &secret : secrets) {
         const domain::Place place = domain::placeOf(secret, claims);
         secret.projectId = place.projectId;

@@ -101,22 +101,18 @@ EnvironmentRepository::listClaims(Transaction &tx, const QString &providerType,
 }
 
 std::vector<domain::EnvironmentClaim>
-EnvironmentRepository::listClaimsOn(Transaction &tx, const std::vector<QUuid> &secretIds) const
+EnvironmentRepository::listClaimsOn(Transaction &tx, const QStringList &secretRefs) const
 {
-    // Looks up every prefix of the references, because comparing each reference with each target
+    // Looks up the prefixes of the references, because comparing each reference with each target
     // takes long.
     static const QString listTargets = selectClaim + uR"(
-        WHERE (t.provider_type, t.secret_ref_prefix) IN (
-            SELECT s.provider_type, left(s.secret_ref, part.size)
-            FROM secrets s
-            CROSS JOIN LATERAL generate_series(0, length(s.secret_ref)) AS part (size)
-            WHERE s.id = ANY (?::uuid[]))
+        WHERE t.secret_ref_prefix IN (
+            SELECT left(secret.ref, used.size)
+            FROM jsonb_array_elements_text(?::jsonb) AS secret (ref),
+                 (SELECT DISTINCT length(secret_ref_prefix) FROM environment_targets) AS used (size))
         ORDER BY t.id)"_s;
 
-    QStringList ids;
-    for (const QUuid &id : secretIds)
-        ids.append(core::toText(id));
-    return claimsFrom(tx.query(listTargets, {u'{' + ids.join(u',') + u'}'}));
+    return claimsFrom(tx.query(listTargets, {jsonText(secretRefs)}));
 }
 
 std::vector<domain::EnvironmentClaim> EnvironmentRepository::listAllClaims(Transaction &tx) const

@@ -33,10 +33,9 @@ public:
     /// domain/environment_match checks the other conditions.
     [[nodiscard]] std::vector<domain::EnvironmentClaim>
     listClaims(Transaction &tx, const QString &providerType, const QString &effectiveRef) const;
-    /// Lists the targets that match the provider and reference of a discovered secret, for all of
-    /// `secretIds` together.
+    /// Lists the targets that match any of the references, for all providers.
     [[nodiscard]] std::vector<domain::EnvironmentClaim>
-    listClaimsOn(Transaction &tx, const std::vector<QUuid> &secretIds) const;
+    listClaimsOn(Transaction &tx, const QStringList &secretRefs) const;
     [[nodiscard]] std::vector<domain::EnvironmentClaim> listAllClaims(Transaction &tx) const;
 
     // The functions below return environments with the locations that they claim.
