@@ -24,14 +24,22 @@ struct AuditFilter
     std::optional<core::Timestamp> until = {};
 };
 
+/// Returns SQL for the id in `e.actor`, which is NULL for another kind of actor. LIKE checks the
+/// lengths, because a regular expression that counts takes three times as long.
+inline QString idOfActor(const QString &kind)
+{
+    return QStringLiteral(uR"(
+        CASE WHEN e.actor LIKE '%1:________-____-____-____-____________'
+              AND e.actor ~ '^%1:[0-9a-f]+(-[0-9a-f]+){4}$' THEN right(e.actor, 36)::uuid END)")
+        .arg(kind);
+}
+
 /// Joins the users (u), agents (a) and SCIM tokens (s) that `e.actor` names.
-inline const QString joinActors = QStringLiteral(uR"(
-        LEFT JOIN users u ON u.id = CASE WHEN e.actor ~ '^user:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
-                                         THEN substr(e.actor, 6)::uuid END
-        LEFT JOIN agents a ON a.id = CASE WHEN e.actor ~ '^agent:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
-                                          THEN substr(e.actor, 7)::uuid END
-        LEFT JOIN scim_tokens s ON s.id = CASE WHEN e.actor ~ '^scim_token:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
-                                               THEN substr(e.actor, 12)::uuid END)");
+inline const QString joinActors =
+    QStringLiteral(" LEFT JOIN users u ON u.id = %1 LEFT JOIN agents a ON a.id = %2"
+                   " LEFT JOIN scim_tokens s ON s.id = %3")
+        .arg(idOfActor(QStringLiteral("user")), idOfActor(QStringLiteral("agent")),
+             idOfActor(QStringLiteral("scim_token")));
 
 /// Reads `columnsOf<api::AuditEvent>` and the actor's name as `actor_display`.
 [[nodiscard]] api::AuditEvent auditEventFrom(const Row &row);

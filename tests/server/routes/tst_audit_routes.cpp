@@ -229,9 +229,13 @@ void TestAuditRoutes::everyActorIsListedOnce()
     BrokerBench bench;
     seed(bench);
     const QByteArray gone = "user:00000000-0000-4000-8000-00000000000a";
-    bench.sql(
-        "INSERT INTO audit_events (actor, action, resource, status, correlation_id) VALUES ('" +
-        gone + "', 's.gone', 'x:1', 'success', gen_random_uuid())");
+    // The others only look like an id. PostgreSQL would refuse to read them as one.
+    for (const QByteArray &actor :
+         {gone, "user:00000000-0000-4000-8000-00000000000z"_ba, "agent:0-0-0-0-0"_ba,
+          "user:-0000000-0000-4000-8000-00000000000a"_ba})
+        bench.sql(
+            "INSERT INTO audit_events (actor, action, resource, status, correlation_id) VALUES ('" +
+            actor + "', 's.gone', 'x:1', 'success', gen_random_uuid())");
     // Causes an event of this user.
     bench.addUser(u"ada"_s);
     bench.mintAgent();
