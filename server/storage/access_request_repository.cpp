@@ -335,6 +335,7 @@ AccessRequestRepository::list(Transaction &tx, const RequestViewer &viewer,
     QStringList ids;
     for (const domain::PageCursor &one : found)
         ids.append(one.id.toString(QUuid::WithoutBraces));
+    requests.items.reserve(found.size());
     for (const Row &row :
          tx.query(listRequests, {filter.mayDecide, viewer.canVote, viewer.userId, viewer.userId,
                                  viewer.userId, u'{' + ids.join(u',') + u'}'})) {
