@@ -466,6 +466,10 @@ void Door::checkDeadlines(Clock::time_point now)
 bool Door::isStillSending(Clock::time_point now) const
 {
     const Limits &limits = m_server.m_options.limits;
+    // What Qt's server has read of a body stays in memory until the connection ends.
+    if (m_call.isComplete || m_call.bodyReceived > limits.uncheckedBodyBytes ||
+        m_server.m_isDraining)
+        return false;
     const auto age = std::chrono::duration_cast<Milliseconds>(now - m_since);
     return m_skipped > 0 && m_skipped <= limits.lingerBytes && age <= limits.longestLinger &&
            now - m_skippedAt <= limits.bodyGrace && !isTooSlow(m_skipped, age, limits);

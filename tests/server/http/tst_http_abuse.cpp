@@ -27,6 +27,18 @@ std::unique_ptr<QTcpSocket> sendingTooMuch(const HttpBench &bench)
     return socket;
 }
 
+/// Sends on until the server has answered and closed the connection.
+bool isDroppedWhileSending(const HttpBench &bench, QTcpSocket &socket, int pieceSize)
+{
+    return QTest::qWaitFor(
+        [&] {
+            if (socket.state() == QAbstractSocket::ConnectedState)
+                socket.write(QByteArray(pieceSize, 'x'));
+            return !bench.log.empty() && bench.server->figures().connections == 0;
+        },
+        20'000);
+}
+
 } // namespace
 
 class TestHttpAbuse : public QObject
@@ -47,6 +59,8 @@ private Q_SLOTS:
     void aSlowSenderGetsItsRefusal();
     void aRefusedSenderIsDropped_data();
     void aRefusedSenderIsDropped();
+    void nobodyElseIsWaitedFor_data();
+    void nobodyElseIsWaitedFor();
     void idleConnectionIsClosed();
     void connectionCap();
     void manyLargeBodies();
@@ -327,14 +341,43 @@ void TestHttpAbuse::aRefusedSenderIsDropped()
     limits.sweep = Milliseconds(10);
     const HttpBench bench(limits, {}, tlsWhen(isTls));
     const auto socket = sendingTooMuch(bench);
-    QVERIFY(QTest::qWaitFor(
-        [&] {
-            if (socket->state() == QAbstractSocket::ConnectedState)
-                socket->write(QByteArray(pieceSize, 'x'));
-            return !bench.log.empty() && bench.server->figures().connections == 0;
-        },
-        20'000));
+    QVERIFY(isDroppedWhileSending(bench, *socket, pieceSize));
     QCOMPARE(bench.log.front().status, 413);
+}
+
+/// These connections hold a body in memory, or would delay the end of the server.
+void TestHttpAbuse::nobodyElseIsWaitedFor_data()
+{
+    QTest::addColumn<QByteArray>("request");
+    QTest::addColumn<int>("status");
+    QTest::addColumn<bool>("isDraining");
+    const QByteArray head = "POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\nAuthorization: good\r\n";
+    QTest::newRow("refused within a large body")
+        << QByteArray(head + "Transfer-Encoding: chunked\r\n\r\n800000\r\n" +
+                      QByteArray(6'000'000, 'x'))
+        << 413 << false;
+    QTest::newRow("answered") << QByteArray(head + "Content-Length: 1\r\n\r\n") << 200 << false;
+    QTest::newRow("refused before a shutdown")
+        << QByteArray(head + "Content-Length: 9000000\r\n\r\n") << 413 << true;
+}
+
+void TestHttpAbuse::nobodyElseIsWaitedFor()
+{
+    QFETCH_GLOBAL(bool, isTls);
+    QFETCH(QByteArray, request);
+    QFETCH(int, status);
+    QFETCH(bool, isDraining);
+    const HttpBench bench(
+        {.bodyGrace = never, .linger = Milliseconds(200), .sweep = Milliseconds(10)}, {},
+        tlsWhen(isTls));
+    const auto socket = connected(bench);
+    socket->setReadBufferSize(1);
+    socket->write(request + QByteArray(100'000, 'x'));
+    QTRY_VERIFY(!bench.log.empty());
+    if (isDraining)
+        bench.server->beginDrain(never);
+    QVERIFY(isDroppedWhileSending(bench, *socket, 100));
+    QCOMPARE(bench.log.front().status, status);
 }
 
 void TestHttpAbuse::idleConnectionIsClosed()
