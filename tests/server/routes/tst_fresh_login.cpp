@@ -225,15 +225,18 @@ void TestFreshLogin::oneProofAtATime()
                            .path = u"/api/v1/auth/proof"_s,
                            .body = R"({"password":")" + BrokerBench::password + "\"}",
                            .headers = test::bearer(bench.tokenOf(u"developer"_s))};
-    int served = 0;
-    for (const Reply &reply : bench.http->sendAll(std::vector<test::Call>(6, proof))) {
-        served += reply.status == 204 ? 1 : 0;
-        if (reply.status == 204)
-            continue;
-        QCOMPARE(reply.status, 503);
-        QCOMPARE(reply.header("retry-after"), "1"_ba);
+    // The passwords of tests are checked so fast that six calls do not always meet.
+    int refused = 0;
+    for (int round = 0; round < 50 && refused == 0; ++round) {
+        for (const Reply &reply : bench.http->sendAll(std::vector<test::Call>(6, proof))) {
+            if (reply.status == 204)
+                continue;
+            ++refused;
+            QCOMPARE(reply.status, 503);
+            QCOMPARE(reply.header("retry-after"), "1"_ba);
+        }
     }
-    QVERIFY(served >= 1 && served < 6);
+    QVERIFY(refused >= 1 && refused < 6);
     QCOMPARE(bench.http->send(proof).status, 204);
 }
 
