@@ -2,8 +2,8 @@
 """Runs clang-tidy on sources in batches: lint.py [--no-analyzer] BUILD_DIR FILE…
 
 clang-tidy spends ten seconds and more on the headers of any file. Many files are therefore checked as
-one text. Findings are reported with the name and line of the original file. Files that define the
-same name in one namespace go to different batches. A batch that does not compile is divided.
+one text. Findings are reported with the name and line of the original file. Files of different
+libraries that define the same name in one namespace go to different batches. A batch that does not compile is divided.
 """
 import argparse
 import concurrent.futures
@@ -15,9 +15,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-BATCH = 100
-# Matches top-level functions, types and constants. Two files with the same name cannot share a
-# batch.
+BATCH = 200
+# Matches top-level functions, types and constants.
 DEFINITIONS = re.compile(
     r"^(?:template\s*<.*>\s*)?(?:"
     r"(?:struct|class|union|enum class|enum|using) (?P<type>\w+)(?: final)?(?: =|\s*$| [:{])"
@@ -66,20 +65,25 @@ def own_names(file):
         return set()
     text = Path(file).read_text(encoding="utf-8")
     namespace = re.search(r"^namespace ([\w:]+) \{", text, re.MULTILINE)
-    return {(namespace and namespace[1], name) for match in DEFINITIONS.finditer(text) for name in match.groups() if name}
+    return {(namespace and namespace[1], name) for match in DEFINITIONS.finditer(text) for name in match.groups() if name not in (None, "main")}
+
+
+def unit_of(file):
+    """Returns the same text for files that are known to compile together, because the build joins them too."""
+    return file if "/tests/" in file or file.endswith("main.cpp") else os.path.dirname(file)
 
 
 def batches(files):
-    """Yields the batches for files with one configuration. The files of a batch define no common name."""
+    """Yields the batches for files with one configuration. Two units of a batch define no common name."""
     waiting = [(file, own_names(file)) for file in sorted(files)]
     while waiting:
         batch: list[str] = []
-        taken: set[tuple] = set()
+        taken: dict[tuple, str] = {}
         rest = []
         for file, names in waiting:
-            if len(batch) < BATCH and not names & taken:
+            if len(batch) < BATCH and all(taken.get(name) in (None, unit_of(file)) for name in names):
                 batch.append(file)
-                taken |= names
+                taken.update(dict.fromkeys(names, unit_of(file)))
             else:
                 rest.append((file, names))
         yield batch
