@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include <QPixmapCache>
+#include <QImage>
 
 namespace sb::console {
 
@@ -15,24 +15,18 @@ void drawIcon(QPainter &painter, const QString &name, const QColor &colour, cons
     const int pixels = qRound(side * painter.device()->devicePixelRatioF());
     if (pixels <= 0)
         return;
-    const QString cached = u"sb-drawing/%1/%2/%3"_s.arg(name, colour.name()).arg(pixels);
-    QPixmap pixmap;
-    if (!QPixmapCache::find(cached, &pixmap)) {
-        const QImage large(u":/icons/"_s + name + u"@8x.svg"_s, "png");
-        if (large.isNull())
-            qFatal("there is no icon %s", qPrintable(name));
-        QImage image = large.convertToFormat(QImage::Format_ARGB32_Premultiplied)
-                           .scaled(pixels, pixels, Qt::KeepAspectRatio, Qt::SmoothTransformation);
-        QPainter tint(&image);
-        tint.setCompositionMode(QPainter::CompositionMode_SourceIn);
-        tint.fillRect(image.rect(), QColor(colour.rgb()));
-        tint.end();
-        pixmap = QPixmap::fromImage(image);
-        QPixmapCache::insert(cached, pixmap);
-    }
+    const QImage large(u":/icons/"_s + name + u"@8x.svg"_s, "png");
+    if (large.isNull())
+        qFatal("there is no icon %s", qPrintable(name));
+    QImage image = large.convertToFormat(QImage::Format_ARGB32_Premultiplied)
+                       .scaled(pixels, pixels, Qt::KeepAspectRatio, Qt::SmoothTransformation);
+    QPainter tint(&image);
+    tint.setCompositionMode(QPainter::CompositionMode_SourceIn);
+    tint.fillRect(image.rect(), QColor(colour.rgb()));
+    tint.end();
     QRectF square(0, 0, side, side);
     square.moveCenter(place.center());
-    painter.drawPixmap(square, pixmap, pixmap.rect());
+    painter.drawImage(square, image);
 }
 
 } // namespace sb::console

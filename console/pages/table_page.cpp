@@ -31,7 +31,7 @@ TablePage::TablePage(const PageInfo &info, const PageContext &context, QWidget *
         if (m_session.isSignedIn())
             refreshIfAsked();
     });
-    // No pause after a login: the next user sees current data at once.
+    // No pause after a login: the user sees current data at once.
     connect(&m_session, &Session::stateChanged, &m_rest, &QTimer::stop);
 }
 

@@ -51,7 +51,7 @@ public:
     /// become shorter, because the table would move with every refresh.
     void fitSoon();
 
-    /// Drops the measured widths, e.g. because the rows belong to another user.
+    /// Drops the measured widths, e.g. because another filter has brought other rows.
     void forgetTexts() { m_whole.clear(); }
 
     /// Columns that are hidden only because there is no room for them.
