@@ -3,7 +3,8 @@
 
 clang-tidy spends ten seconds and more on the headers of any file. Many files are therefore checked as
 one text. Findings are reported with the name and line of the original file. Files of different
-libraries that define the same name in one namespace go to different batches. A batch that does not compile is divided.
+libraries that define the same name in one namespace go to different batches. A batch that does
+not compile is divided.
 """
 import argparse
 import concurrent.futures
@@ -134,6 +135,8 @@ class Linter:
         if len(apart) in (0, len(files)):
             apart = files[:len(files) // 2]
         rest = [file for file in files if file not in apart]
+        clash = next(finding for finding in findings if "[clang-diagnostic-error" in finding).splitlines()[0]
+        print(f"{len(files)} files are checked again in two parts. A unique name would save that time: {clash}", file=sys.stderr)
         return self.run(flags, config, apart) + self.run(flags, config, rest)
 
     @staticmethod

@@ -42,14 +42,14 @@ std::optional<core::Timestamp> endOf(const AccessRequest &request)
     return isOpen ? std::optional(request.expiresAt) : request.valuesExpireAt;
 }
 
-Column<AccessRequest> textColumn(const QString &id, const QString &title, int width,
-                                 std::function<QString(const AccessRequest &)> text)
+Column<AccessRequest> requestText(const QString &id, const QString &title, int width,
+                                  std::function<QString(const AccessRequest &)> text)
 {
     return {.id = id, .title = title, .text = std::move(text), .width = width};
 }
 
-Column<AccessRequest> timeColumn(const QString &id, const QString &title,
-                                 core::Timestamp AccessRequest::*time)
+Column<AccessRequest> requestTime(const QString &id, const QString &title,
+                                  core::Timestamp AccessRequest::*time)
 {
     return {.id = id,
             .title = title,
@@ -163,33 +163,33 @@ std::vector<Column<AccessRequest>> whatColumns(const NameOf &projectName)
          .exact = [](const AccessRequest &row) { return row.type.text(); },
          .icon = [](const AccessRequest &row) { return row.isPatch() ? u"patch"_s : u"read"_s; }},
         keysColumn(),
-        textColumn(u"project"_s, tr("Project"), 88,
-                   [projectName](const AccessRequest &row) {
-                       const QUuid id = row.projectId.value_or(QUuid());
-                       return id.isNull()   ? QString()
-                              : projectName ? projectName(id)
-                                            : core::toText(id);
-                   }),
+        requestText(u"project"_s, tr("Project"), 88,
+                    [projectName](const AccessRequest &row) {
+                        const QUuid id = row.projectId.value_or(QUuid());
+                        return id.isNull()   ? QString()
+                               : projectName ? projectName(id)
+                                             : core::toText(id);
+                    }),
         environmentColumn(),
-        textColumn(u"cluster"_s, tr("Cluster"), 72,
-                   [](const AccessRequest &row) { return row.clusterName.value_or(QString()); }),
-        textColumn(u"requester"_s, tr("Requester"), 112,
-                   [](const AccessRequest &row) {
-                       // A narrow column cuts the end, and some people can choose their name.
-                       return row.requesterEmail.isEmpty() ||
-                                      row.requesterEmail == row.requesterName
-                                  ? requesterText(row)
-                                  : u"%1 (%2)"_s.arg(row.requesterEmail, row.requesterName);
-                   }),
-        textColumn(u"justification"_s, tr("Justification"), 300,
-                   [](const AccessRequest &row) { return row.justification; }),
+        requestText(u"cluster"_s, tr("Cluster"), 72,
+                    [](const AccessRequest &row) { return row.clusterName.value_or(QString()); }),
+        requestText(u"requester"_s, tr("Requester"), 112,
+                    [](const AccessRequest &row) {
+                        // A narrow column cuts the end, and some people can choose their name.
+                        return row.requesterEmail.isEmpty() ||
+                                       row.requesterEmail == row.requesterName
+                                   ? requesterText(row)
+                                   : u"%1 (%2)"_s.arg(row.requesterEmail, row.requesterName);
+                    }),
+        requestText(u"justification"_s, tr("Justification"), 300,
+                    [](const AccessRequest &row) { return row.justification; }),
     };
 }
 
 std::vector<Column<AccessRequest>> howColumns()
 {
     Column<AccessRequest> expiry =
-        timeColumn(u"expires"_s, tr("Expires"), &AccessRequest::expiresAt);
+        requestTime(u"expires"_s, tr("Expires"), &AccessRequest::expiresAt);
     expiry.width = 96;
     expiry.text = [](const AccessRequest &row) {
         const auto end = endOf(row);
@@ -219,16 +219,16 @@ std::vector<Column<AccessRequest>> howColumns()
          .tone =
              [](const AccessRequest &row) { return row.isToReview() ? Tone::Bad : Tone::Neutral; }},
         expiry,
-        textColumn(u"not_before"_s, tr("Not before"), 160,
-                   [](const AccessRequest &row) {
-                       return row.notBefore ? exactText(*row.notBefore) : QString();
-                   }),
-        timeColumn(u"created"_s, tr("Requested"), &AccessRequest::createdAt),
-        textColumn(u"provider"_s, tr("Provider"), 88,
-                   [](const AccessRequest &row) { return row.targetProviderType; }),
-        textColumn(u"mount"_s, tr("KV mount"), 88,
-                   [](const AccessRequest &row) { return row.kvMount.value_or(QString()); }),
-        timeColumn(u"updated"_s, tr("Last changed"), &AccessRequest::updatedAt),
+        requestText(u"not_before"_s, tr("Not before"), 160,
+                    [](const AccessRequest &row) {
+                        return row.notBefore ? exactText(*row.notBefore) : QString();
+                    }),
+        requestTime(u"created"_s, tr("Requested"), &AccessRequest::createdAt),
+        requestText(u"provider"_s, tr("Provider"), 88,
+                    [](const AccessRequest &row) { return row.targetProviderType; }),
+        requestText(u"mount"_s, tr("KV mount"), 88,
+                    [](const AccessRequest &row) { return row.kvMount.value_or(QString()); }),
+        requestTime(u"updated"_s, tr("Last changed"), &AccessRequest::updatedAt),
         {.id = u"id"_s,
          .title = tr("ID"),
          .text = [](const AccessRequest &row) { return core::toText(row.id); },

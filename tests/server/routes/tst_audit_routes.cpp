@@ -16,7 +16,7 @@ const QString events = u"/api/v1/audit-events"_s;
 const QByteArray correlation = "0a000000-0000-4000-8000-00000000000b";
 
 /// Adds five rows with times in 2020, which no other row of the database has.
-void seed(BrokerBench &bench)
+void seedEvents(BrokerBench &bench)
 {
     bench.sql(R"(
         INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata, request_id, occurred_at)
@@ -61,7 +61,7 @@ private Q_SLOTS:
     void initTestCase()
     {
         m_bench = std::make_unique<BrokerBench>();
-        seed(*m_bench);
+        seedEvents(*m_bench);
     }
 
     void cleanupTestCase() { m_bench.reset(); }
@@ -170,7 +170,7 @@ void TestAuditRoutes::badQueries()
 void TestAuditRoutes::pagesMeetEachOther()
 {
     BrokerBench bench;
-    seed(bench);
+    seedEvents(bench);
     // Rows with the same time are ordered by id.
     bench.sql(
         "INSERT INTO audit_events (actor, action, resource, status, correlation_id, occurred_at) "
@@ -227,7 +227,7 @@ void TestAuditRoutes::namesOfActors()
 void TestAuditRoutes::everyActorIsListedOnce()
 {
     BrokerBench bench;
-    seed(bench);
+    seedEvents(bench);
     const QByteArray gone = "user:00000000-0000-4000-8000-00000000000a";
     // The others only look like an id. PostgreSQL would refuse to read them as one.
     for (const QByteArray &actor :
