@@ -225,6 +225,8 @@ void Door::keepQtOut()
     if (m_socket.isTransactionStarted())
         m_socket.commitTransaction();
     m_socket.skip(m_socket.bytesAvailable());
+    // A socket whose buffer was full reads on only when its size changes.
+    m_socket.setReadBufferSize(0);
     m_socket.setReadBufferSize(m_server.m_options.limits.headBytes);
 }
 

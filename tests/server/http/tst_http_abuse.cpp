@@ -57,6 +57,7 @@ private Q_SLOTS:
     void aRefusalDuringTheCheckIsTheOnlyAnswer();
     void slowBodyIsDropped();
     void aSlowSenderGetsItsRefusal();
+    void aSenderThatHadToWaitIsReadOn();
     void aRefusedSenderIsDropped_data();
     void aRefusedSenderIsDropped();
     void nobodyElseIsWaitedFor_data();
@@ -317,6 +318,24 @@ void TestHttpAbuse::aSlowSenderGetsItsRefusal()
     QCOMPARE(bench.server->figures().connections, 1);
     socket->setReadBufferSize(0);
     QVERIFY(receive(*socket, "}").startsWith("HTTP/1.1 413"));
+}
+
+/// The body fills the socket's buffer while the credential is checked. The server sees the end of
+/// the connection only if it reads all that came before.
+void TestHttpAbuse::aSenderThatHadToWaitIsReadOn()
+{
+    QFETCH_GLOBAL(bool, isTls);
+    HttpBench bench({.linger = never}, {}, tlsWhen(isTls));
+    const auto socket = connected(bench);
+    socket->write("POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\nAuthorization: bad hang\r\n"
+                  "Content-Length: 4000000\r\n\r\n" +
+                  QByteArray(4'000'000, 'x'));
+    QTRY_COMPARE(bench.hanging.load(), 1);
+    QTest::qWait(100);
+    bench.released = true;
+    QVERIFY(receive(*socket, "}").startsWith("HTTP/1.1 401"));
+    socket->disconnectFromHost();
+    QTRY_COMPARE(bench.server->figures().connections, 0);
 }
 
 /// In each row, only one limit can end the connection.
