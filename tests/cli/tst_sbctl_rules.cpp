@@ -179,7 +179,7 @@ void TestSbctlRules::shellsCompleteNames()
     QFETCH(QStringList, options);
     QFETCH(QByteArray, start);
     const QString program = QStandardPaths::findExecutable(shell);
-    QVERIFY2(!program.isEmpty(), "the package is needed (scripts/packages.txt)");
+    QVERIFY2(!program.isEmpty(), "the package is needed (scripts/test-packages.txt)");
     test::Terminal terminal(program, options, shellEnvironment());
     terminal.type(start + "; echo re''ady\n");
     QVERIFY2(terminal.has("ready"), terminal.shown());
@@ -204,7 +204,7 @@ void TestSbctlRules::fishCompletesNames()
     fish.start(u"fish"_s,
                {u"--no-config"_s, u"--command"_s,
                 u"sbctl completion fish | source; complete -C 'sbctl workflow show st'"_s});
-    QVERIFY2(fish.waitForFinished(), "the package fish is needed (scripts/packages.txt)");
+    QVERIFY2(fish.waitForFinished(), "the package fish is needed (scripts/test-packages.txt)");
     const QByteArray names = fish.readAllStandardOutput();
     QVERIFY2(names.startsWith("standard"), names.constData());
 }

@@ -1,6 +1,6 @@
 #!/bin/bash
 # A test that needs a second try: scripts/test names it, and `scripts/test --all` fails because of it after all parts have run.
-# In CI, a finding of the linters ends the run before the tests.
+# A package that cannot be installed ends the run before the tests. In CI, so does a finding of the linters.
 # Runs the real ctest on sample tests instead of a build.
 set -euo pipefail
 
@@ -59,6 +59,10 @@ lint() { false; }
 CI=1 check "" 1 0
 CI="" check "" 0 1
 lint() { :; }
+
+install() { [[ $* != *chromium* ]]; }
+check "" 1 0
+install() { :; }
 
 sample "false"
 check "" 1 0

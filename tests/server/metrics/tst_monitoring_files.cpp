@@ -83,7 +83,7 @@ private Q_SLOTS:
     void initTestCase()
     {
         QVERIFY2(!QStandardPaths::findExecutable(u"promtool"_s).isEmpty(),
-                 "the package prometheus is needed (scripts/packages.txt)");
+                 "the package prometheus is needed (scripts/test-packages.txt)");
         const QTemporaryDir files;
         const test::TestAuthority authority;
         const test::Issued issued = authority.issueLocal();

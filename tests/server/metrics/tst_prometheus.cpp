@@ -89,7 +89,7 @@ private Q_SLOTS:
     void scrapesAndAnswers()
     {
         QVERIFY2(!QStandardPaths::findExecutable(u"prometheus"_s).isEmpty(),
-                 "the package prometheus is needed (scripts/packages.txt)");
+                 "the package prometheus is needed (scripts/test-packages.txt)");
         BrokerBench bench([](config::ServerConfig &config) { config.metricsRefresh = 100ms; });
         (void)bench.mintAgent();
         bench.approve(bench.submitPatch());

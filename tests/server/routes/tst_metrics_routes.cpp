@@ -237,7 +237,7 @@ void TestMetricsRoutes::withoutTheDatabase()
 void TestMetricsRoutes::promtoolIsContent()
 {
     const QString promtool = QStandardPaths::findExecutable(u"promtool"_s);
-    QVERIFY2(!promtool.isEmpty(), "the package prometheus is needed (scripts/packages.txt)");
+    QVERIFY2(!promtool.isEmpty(), "the package prometheus is needed (scripts/test-packages.txt)");
     BrokerBench bench(quickFigures);
     bench.approve(bench.submitPatch());
     QVERIFY(QTest::qWaitFor(

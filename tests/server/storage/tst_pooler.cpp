@@ -59,7 +59,7 @@ private Q_SLOTS:
         QFETCH(QString, chosen);
         const QString program = QStandardPaths::findExecutable(
             u"pgbouncer"_s, {u"/usr/sbin"_s, u"/usr/local/sbin"_s, u"/usr/bin"_s});
-        QVERIFY2(!program.isEmpty(), "the package pgbouncer is needed (scripts/packages.txt)");
+        QVERIFY2(!program.isEmpty(), "the package pgbouncer is needed (scripts/test-packages.txt)");
         const QUrl direct(test::PostgresFixture::instance().freshDatabase());
         const QTemporaryDir dir(u"/tmp/sbt-XXXXXX"_s);
         const QString users = dir.filePath(u"users"_s);
