@@ -79,6 +79,7 @@ QMap<QString, QString> StoreWatch::troubles() const
 std::vector<client::ServedStore> StoreWatch::served() const
 {
     std::vector<client::ServedStore> served;
+    served.reserve(m_stores.size());
     for (const auto &[name, store] : m_stores)
         served.push_back({.type = store->store.type,
                           .cluster = store->store.cluster,

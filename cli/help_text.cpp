@@ -129,6 +129,7 @@ QString programHelp()
                    u"[options]\n"_s;
     for (const CommandSection &section : commandSections()) {
         std::vector<Entry> entries;
+        entries.reserve(section.groups.size());
         for (const CommandGroup &group : section.groups)
             entries.push_back({group.word, group.help.isEmpty()
                                                ? summaryOf(*findCommand({group.word}))

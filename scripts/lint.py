@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Runs clang-tidy on sources in batches: lint.py [--no-analyzer] BUILD_DIR FILE…
 
-clang-tidy spends ten seconds and more on the headers of any file. Many files are therefore checked as
+clang-tidy spends several seconds on the headers of any file. Many files are therefore checked as
 one text. Findings are reported with the name and line of the original file. Files of different
 libraries that define the same name in one namespace go to different batches. A batch that does
 not compile is divided.
@@ -16,6 +16,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+# Older versions also search the headers of Qt and of the standard library, and take twice as long.
+CLANG_TIDY = "clang-tidy-22"
 BATCH = 200
 # Matches top-level functions, types and constants.
 DEFINITIONS = re.compile(
@@ -52,7 +54,7 @@ def compile_flags(entry):
 
 def config_for(directory):
     """Returns the combined .clang-tidy configuration for a directory."""
-    asked = ["clang-tidy", "--dump-config", os.path.join(directory, "any.cpp"), "--"]
+    asked = [CLANG_TIDY, "--dump-config", os.path.join(directory, "any.cpp"), "--"]
     return subprocess.run(asked, stdout=subprocess.PIPE, text=True, check=True).stdout
 
 
@@ -123,7 +125,7 @@ class Linter:
         path = os.path.join(self.directory, os.path.relpath(files[0], self.root).replace("/", "_"))
         with open(path, "w", encoding="utf-8") as out:
             out.write("\n".join(text) + "\n")
-        done = subprocess.run(["clang-tidy", "--quiet", f"--config={config}", f"--header-filter={self.header_filter}", *self.options,
+        done = subprocess.run([CLANG_TIDY, "--quiet", f"--config={config}", f"--header-filter={self.header_filter}", *self.options,
                                path, "--", *flags, *SHALLOW], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, check=False)
         findings, misfits = self.sort_out(done.stdout, path, origin)
         if done.returncode != 0 and not findings and not misfits:

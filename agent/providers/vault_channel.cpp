@@ -82,6 +82,7 @@ std::vector<Result<HttpResponse>> VaultChannel::sendAll(const std::vector<VaultC
                                                         const std::stop_token &stop)
 {
     std::vector<Result<HttpResponse>> answers;
+    answers.reserve(calls.size());
     for (std::size_t at = 0; at < calls.size(); ++at)
         answers.emplace_back(failure(ErrorCode::Unavailable, u"Vault did not respond."_s));
     std::size_t open = calls.size();

@@ -277,7 +277,7 @@ public:
     /// then chosen. The form keeps its input meanwhile.
     void offerCreation(const QString &text, const QString &tip, NameDirectory &names,
                        NameDirectory::Kind kind,
-                       std::function<FormDialog *(const T &typed, QWidget *parent)> dialogFor)
+                       const std::function<FormDialog *(const T &, QWidget *parent)> &dialogFor)
     {
         auto *list = static_cast<QComboBox *>(m_fields.back().widget);
         auto *button = new QPushButton(icon(QStringLiteral("add")), text, this);
@@ -348,7 +348,7 @@ public:
     /// Says below the form what it causes, while the user edits it. `remedy` returns the dialog for
     /// the button of an effect that has one.
     void tellEffect(std::function<RuleEffect(const T &)> effect,
-                    std::function<QDialog *(const T &, QWidget *parent)> remedy = {})
+                    const std::function<QDialog *(const T &, QWidget *parent)> &remedy = {})
     {
         m_effect = std::move(effect);
         m_banner = new Banner(this);

@@ -10,7 +10,7 @@ using api::ConsideredPolicy;
 
 namespace {
 
-QString outcomeText(const ConsideredPolicy &policy)
+QString policyOutcomeText(const ConsideredPolicy &policy)
 {
     if (policy.outcome == api::PolicyOutcome::Matched)
         return tr("applies");
@@ -45,7 +45,7 @@ std::vector<Column<ConsideredPolicy>> consideredPolicyColumns(const NameOf &proj
     return {
         {.id = u"outcome"_s,
          .title = tr("Outcome"),
-         .text = outcomeText,
+         .text = policyOutcomeText,
          .width = 144,
          .tone = outcomeTone,
          .icon =

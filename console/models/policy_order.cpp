@@ -17,7 +17,7 @@ constexpr int room = 10;
 /// range.
 template <typename Iterator>
 std::optional<std::vector<PriorityChange>> pushed(const QUuid &moved, int priority,
-                                                  Iterator nearest, Iterator end, int step)
+                                                  Iterator nearest, const Iterator &end, int step)
 {
     std::vector<PriorityChange> changes{{moved, priority}};
     for (; nearest != end && (nearest->priority - priority) * step <= 0; ++nearest) {

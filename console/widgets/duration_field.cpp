@@ -63,12 +63,15 @@ void DurationField::offerUnits(bool withSeconds)
 void DurationField::nameUnits()
 {
     const bool isOne = m_number->value() == 1;
+    const auto fitting = [isOne](const QString &one, const QString &many) {
+        return isOne ? one : many;
+    };
     for (int at = 0; at < m_unit->count(); ++at) {
         const std::chrono::seconds each(m_unit->itemData(at).toLongLong());
-        m_unit->setItemText(at, each == day      ? (isOne ? tr("day") : tr("days"))
-                                : each == hour   ? (isOne ? tr("hour") : tr("hours"))
-                                : each == minute ? (isOne ? tr("minute") : tr("minutes"))
-                                                 : (isOne ? tr("second") : tr("seconds")));
+        m_unit->setItemText(at, each == day      ? fitting(tr("day"), tr("days"))
+                                : each == hour   ? fitting(tr("hour"), tr("hours"))
+                                : each == minute ? fitting(tr("minute"), tr("minutes"))
+                                                 : fitting(tr("second"), tr("seconds")));
     }
 }
 

@@ -198,7 +198,7 @@ QString TargetsEditor::describe(const QString &pointer, const QString &fault) co
     std::size_t at = 0;
     while (at + 1 < m_lines.size() && (m_lines[at]->isBlank() || before-- > 0))
         ++at;
-    const QString member = parts.back();
+    const QString &member = parts.back();
     const QString name = member == "provider_type"_L1       ? tr("Provider")
                          : member == "secret_ref_prefix"_L1 ? tr("Path")
                          : member == "cluster_name"_L1      ? tr("Cluster")

@@ -78,7 +78,7 @@ QString DevInstance::startDatabase()
     m_cluster = std::make_unique<cluster::PrivateCluster>(m_directory + u"/postgres"_s);
     m_cluster->start();
     m_cluster->keepRunning();
-    const QString owner = cluster::PrivateCluster::owner();
+    const QString &owner = cluster::PrivateCluster::owner();
     {
         const storage::Database maintenance({.url = m_cluster->url(owner, u"postgres"_s)});
         storage::provision(maintenance, databaseName, devAppRole);

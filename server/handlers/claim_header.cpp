@@ -21,7 +21,7 @@ core::Result<std::optional<QUuid>> claimIdOf(const http::Request &request)
     const auto id = core::uuidFromText(QString::fromLatin1(*text));
     if (!id)
         return core::failure(core::ErrorCode::InvalidHeader, u"must be a UUID"_s, u"X-Claim-Id"_s);
-    return std::optional(*id);
+    return id;
 }
 
 core::Result<QUuid> requiredClaimIdOf(const http::Request &request)

@@ -41,6 +41,7 @@ void FailedAttempts::record(const domain::CallContext &call, const QString &subj
 std::vector<AuditEvent> untoldEvents(const storage::FinishedAttempts &finished)
 {
     std::vector<AuditEvent> events;
+    events.reserve(finished.untold.size());
     for (const auto &[like, count] : finished.untold)
         events.push_back({.action = like.action,
                           .resource = like.resource,

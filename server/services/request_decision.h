@@ -7,7 +7,6 @@
 #include "server/services/request_stop.h"
 #include "server/services/unit_of_work.h"
 #include "server/storage/approval_repository.h"
-#include "server/storage/secret_wrap_repository.h"
 
 namespace sb::services {
 
@@ -58,7 +57,6 @@ private:
     RequestStop m_stop;
     storage::AccessRequestRepository m_requests;
     storage::ApprovalRepository m_approvals;
-    storage::SecretWrapRepository m_wraps;
 };
 
 } // namespace sb::services

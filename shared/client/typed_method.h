@@ -99,8 +99,8 @@ PeopleCallback<DocumentAnswer> converted(PeopleCallback<T> callback, ReadObject<
 template <typename Answered, typename... Given>
 template <typename CallOf, typename... Read>
 Method<Answered, Given...>::Method(const PeopleApi &people, CallOf callOf, Read... read)
-    : m_send([&people, callOf, read...](const Given &...given, QObject *context,
-                                        PeopleCallback<Answered> callback) {
+    : m_send([&people, callOf = std::move(callOf), read...](const Given &...given, QObject *context,
+                                                            PeopleCallback<Answered> callback) {
           people.exchange(callOf(given...), context,
                           converted<Answered>(std::move(callback), read...));
       })

@@ -4,15 +4,14 @@
 
 #include "tests/support/chromium.h"
 
-#include <experimental/source_location>
+#include <source_location>
 
 namespace sb::test {
 
 class Visitor
 {
 public:
-    /// clang-tidy 14 does not know std::source_location.
-    using Where = std::experimental::source_location;
+    using Where = std::source_location;
 
     Visitor();
 
