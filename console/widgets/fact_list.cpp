@@ -4,28 +4,11 @@
 
 #include <algorithm>
 
-#include <QStyle>
 #include <QVBoxLayout>
 
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-/// The style sheet remembers the font that a widget had when it was polished, and restores it when
-/// the theme changes.
-void changeFont(QWidget &widget, const QFont &font)
-{
-    const bool isOther = widget.font().family() != font.family();
-    if (isOther)
-        widget.style()->unpolish(&widget);
-    widget.setFont(font);
-    if (isOther)
-        widget.style()->polish(&widget);
-}
-
-} // namespace
 
 FactList::FactList(QWidget *parent) : QWidget(parent), m_grid(new QGridLayout)
 {
@@ -44,18 +27,18 @@ void FactList::show(const std::vector<Fact> &facts)
         if (fact.value.isEmpty())
             continue;
         if (used == m_lines.size()) {
-            Line line{makeLabel(TextRole::Muted, {}, this), new TextBlock(fact.name, this)};
-            line.value->setIsName(true);
+            Line line{makeLabel(TextRole::Muted, {}, this)};
             // The value has the same margin above its first line.
             line.name->setContentsMargins(0, 1, 0, 0);
             m_lines.push_back(line);
         }
-        const Line &line = m_lines[used++];
+        Line &line = m_lines[used++];
+        if (!line.value || line.isMono != fact.isMono)
+            makeValue(line, fact.isMono);
         line.name->setText(fact.name);
         line.name->show();
         line.value->setAccessibleName(fact.name);
         setTone(*line.value, fact.isWarning ? u"bad"_s : QString());
-        changeFont(*line.value, fontOf(fact.isMono ? TextRole::Mono : TextRole::Body));
         line.value->setVisible(true);
         line.value->show(fact.value, fact.hasLinks);
     }
@@ -65,6 +48,18 @@ void FactList::show(const std::vector<Fact> &facts)
     }
     m_used = used;
     place();
+}
+
+/// Another font needs another widget: the style sheet remembers the first font of each, and
+/// restores it when the theme changes.
+void FactList::makeValue(Line &line, bool isMono)
+{
+    delete line.value;
+    line.value = new TextBlock({}, this);
+    line.value->setIsName(true);
+    line.value->setFont(fontOf(isMono ? TextRole::Mono : TextRole::Body));
+    line.isMono = isMono;
+    m_places.clear();
 }
 
 bool FactList::fitsBeside(const Line &line, int room) const

@@ -41,6 +41,7 @@ private:
     {
         QLabel *name = nullptr;
         TextBlock *value = nullptr;
+        bool isMono = false;
     };
 
     struct Place
@@ -53,6 +54,7 @@ private:
         bool operator==(const Place &) const = default;
     };
 
+    void makeValue(Line &line, bool isMono);
     void place();
     [[nodiscard]] bool fitsBeside(const Line &line, int room) const;
 

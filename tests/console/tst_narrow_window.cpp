@@ -1,5 +1,6 @@
 // Lists and details in a small window, such as that of a laptop at 150 %: what matters stays in
 // sight.
+#include "console/look/text_style.h"
 #include "console/models/considered_policy_columns.h"
 #include "console/models/request_columns.h"
 #include "console/pages/inbox_page.h"
@@ -228,6 +229,19 @@ private Q_SLOTS:
         const auto values = facts.findChildren<TextBlock *>();
         QTRY_VERIFY(values.at(1)->x() > values.at(0)->geometry().right());
         QCOMPARE(values.at(1)->y(), values.at(0)->y());
+    }
+
+    void aFactHasNotTheFontOfTheOneBefore()
+    {
+        const ConsoleBench themed;
+        FactList facts;
+        facts.setVisible(true);
+        for (const bool isMono : {true, false, true, false}) {
+            facts.show({{.name = u"Name"_s, .value = u"value"_s, .isMono = isMono}});
+            QCoreApplication::processEvents();
+            QCOMPARE(facts.findChild<TextBlock *>()->document()->defaultFont().family(),
+                     fontOf(isMono ? TextRole::Mono : TextRole::Body).family());
+        }
     }
 
     void theSelectedPageStaysInTheNavigation()
