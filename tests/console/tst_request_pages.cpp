@@ -473,6 +473,7 @@ private Q_SLOTS:
         sendForm(form);
         QCOMPARE(keysText(shown()), u"OLD (remove), PASSWORD"_s);
         QCOMPARE(actionText(shown()), u"Write 1 value and remove 1 key"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return shown().mayCorrect.value_or(false); }));
         clickOn(page, u"again"_s);
         sendForm(bench.dialog<SubmitRequestDialog>());
         QVERIFY(shown().correctsId && shown().removedKeys == QStringList{u"OLD"_s});
@@ -493,6 +494,7 @@ private Q_SLOTS:
         };
         send(u"undo"_s);
         QCOMPARE(actionText(shown()), u"Undo a change of 2 keys"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return shown().mayCorrect.value_or(false); }));
         send(u"again"_s);
         QVERIFY(shown().correctsId && shown().undoesId == change);
         QCOMPARE(shown().justification, u"xx"_s);
