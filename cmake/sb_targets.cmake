@@ -176,8 +176,6 @@ function(_sb_add_test_program name)
     cmake_parse_arguments(ARG "" "PRECOMPILED" "SOURCES;LIBS" ${ARGN})
     set(ARG_TEST ON)
     add_executable(${name} ${ARG_SOURCES})
-    # Its files are joined already.
-    set_target_properties(${name} PROPERTIES UNITY_BUILD OFF)
     target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
     target_link_libraries(${name} PRIVATE sb_options ${ARG_LIBS})
     _sb_finish_target(${name})
@@ -219,6 +217,8 @@ function(_sb_join_tests)
     endforeach()
 
     set_source_files_properties(${PROJECT_SOURCE_DIR}/tests/main.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
+    # These files are joined already.
+    set_source_files_properties(${PROJECT_SOURCE_DIR}/tests/main.cpp ${files} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     _sb_add_test_program(${program} SOURCES ${PROJECT_SOURCE_DIR}/tests/main.cpp ${files} ${JOINED_SOURCES} LIBS ${JOINED_LIBS}
         PRECOMPILED ${JOINED_PRECOMPILED})
     list(TRANSFORM JOINED PREPEND ${SB_TESTS_DIR}/ OUTPUT_VARIABLE links)

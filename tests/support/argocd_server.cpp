@@ -54,7 +54,7 @@ QJsonObject treeJson(const ArgocdApp &app)
     return {{u"nodes"_s, nodes}};
 }
 
-ScriptedAnswer jsonAnswer(const QJsonObject &object)
+ScriptedAnswer argoAnswer(const QJsonObject &object)
 {
     return {.headers = {{"Content-Type", "application/json"}},
             .body = QJsonDocument(object).toJson(QJsonDocument::Compact)};
@@ -141,7 +141,7 @@ ScriptedAnswer ArgocdServer::answerWell(const ScriptedRequest &request) const
                 items.append(appJson(name, app));
         }
         // ArgoCD returns null for an empty list.
-        return jsonAnswer({{u"items"_s, items.isEmpty() ? QJsonValue() : QJsonValue(items)}});
+        return argoAnswer({{u"items"_s, items.isEmpty() ? QJsonValue() : QJsonValue(items)}});
     }
     const QStringList rest = url.path().mid(prefix.size() + 1).split(u'/');
     const auto app = m_apps.find(rest.value(0));
@@ -153,8 +153,8 @@ ScriptedAnswer ArgocdServer::answerWell(const ScriptedRequest &request) const
     if (app->second.isBroken)
         return {.status = 500, .body = R"({"error":"cannot build the tree"})"};
     if (rest.value(1) == u"resource-tree")
-        return jsonAnswer(treeJson(app->second));
-    return jsonAnswer(appJson(app->first, app->second));
+        return argoAnswer(treeJson(app->second));
+    return argoAnswer(appJson(app->first, app->second));
 }
 
 } // namespace sb::test

@@ -17,7 +17,7 @@ QByteArray randomBase64(int words)
     return QByteArray(reinterpret_cast<const char *>(bytes.constData()), words * 4).toBase64();
 }
 
-ScriptedAnswer json(const QByteArray &body, int status = 200)
+ScriptedAnswer amzJson(const QByteArray &body, int status = 200)
 {
     return {.status = status,
             .headers = {{"Content-Type", "application/x-amz-json-1.1"}},
@@ -26,7 +26,7 @@ ScriptedAnswer json(const QByteArray &body, int status = 200)
 
 ScriptedAnswer fault(const QByteArray &type, int status = 400)
 {
-    return json(R"({"__type":")" + type + "\"}", status);
+    return amzJson(R"({"__type":")" + type + "\"}", status);
 }
 
 } // namespace
@@ -43,7 +43,7 @@ ScriptedAnswer FakeAwsKms::answer(const ScriptedRequest &request)
     case Mood::Mute:
         return {.silent = true};
     case Mood::Garbage:
-        return json(R"({"Plaintext":"AAAA","CiphertextBlob":[]})");
+        return amzJson(R"({"Plaintext":"AAAA","CiphertextBlob":[]})");
     case Mood::Sealed:
         return fault("KMSInternalException", 500);
     default:
@@ -54,13 +54,13 @@ ScriptedAnswer FakeAwsKms::answer(const ScriptedRequest &request)
         const QByteArray plaintext = randomBase64(8);
         const QByteArray wrapped = randomBase64(30);
         m_keys[wrapped] = plaintext;
-        return json(R"({"CiphertextBlob":")" + wrapped + R"(","Plaintext":")" + plaintext + key);
+        return amzJson(R"({"CiphertextBlob":")" + wrapped + R"(","Plaintext":")" + plaintext + key);
     }
     const QJsonObject asked = QJsonDocument::fromJson(request.body).object();
     const auto known = m_keys.find(asked["CiphertextBlob"_L1].toString().toLatin1());
     if (known == m_keys.end() || mood == Mood::Amnesia)
         return fault("InvalidCiphertextException");
-    return json(R"({"Plaintext":")" + known->second + key);
+    return amzJson(R"({"Plaintext":")" + known->second + key);
 }
 
 } // namespace sb::test

@@ -17,7 +17,7 @@ namespace {
 /// The default limit `max_request_json_strings` of OpenBao.
 constexpr qsizetype mostTexts = 1000;
 
-ScriptedAnswer refusal(int status, const QByteArray &why)
+ScriptedAnswer vaultRefusal(int status, const QByteArray &why)
 {
     return {.status = status, .body = "{\"errors\":[\"" + why + "\"]}"};
 }
@@ -34,7 +34,7 @@ QByteArray memberJson(const QByteArray &object, const QString &name)
 }
 
 /// Merges as in RFC 7396, but without nested objects.
-QByteArray merged(const QByteArray &object, const QByteArray &patch)
+QByteArray mergedText(const QByteArray &object, const QByteArray &patch)
 {
     auto members = codec::membersOf(object);
     auto changes = codec::membersOf(patch);
@@ -182,7 +182,7 @@ ScriptedAnswer Kv2Server::answer(const ScriptedRequest &request)
         return logIn(request);
     const QByteArray shown = request.header("x-vault-token");
     if (shown.isEmpty() || (shown != token() && shown != m_loginToken))
-        return refusal(403, "permission denied");
+        return vaultRefusal(403, "permission denied");
     if (request.target.startsWith("/v1/auth/token/"))
         return lifeOfToken(request);
     const QByteArray path = QByteArray::fromPercentEncoding(request.target.mid(4));
@@ -202,13 +202,13 @@ ScriptedAnswer Kv2Server::answer(const ScriptedRequest &request)
         return request.method == "LIST" ? list(data) : metadata(data);
     }
     if (!request.target.startsWith("/v1/") || !path.contains("/data/"))
-        return refusal(404, "no handler for route");
+        return vaultRefusal(404, "no handler for route");
     if (request.method == "GET" && path.contains("?version="))
         return readVersion(path.left(path.indexOf('?')), path.mid(path.indexOf('=') + 1).toInt());
     if (request.method == "GET")
         return read(path);
     const bool isWrite = QByteArrayList{"POST", "PUT", "PATCH"}.contains(request.method);
-    const ScriptedAnswer done = isWrite ? write(path, request) : refusal(405, "unsupported");
+    const ScriptedAnswer done = isWrite ? write(path, request) : vaultRefusal(405, "unsupported");
     return m_isLost && m_isLost() ? ScriptedAnswer{.cut = true} : done;
 }
 
@@ -219,7 +219,7 @@ ScriptedAnswer Kv2Server::logIn(const ScriptedRequest &request)
         return body.value(who).toString() == m_role && body.value(proof).toString() == m_jwt;
     };
     if (!shows(u"role"_s, u"jwt"_s) && !shows(u"role_id"_s, u"secret_id"_s))
-        return refusal(400, "invalid role or secret ID");
+        return vaultRefusal(400, "invalid role or secret ID");
     m_loginToken = "hvs.login-" + QByteArray::number(++m_logins);
     return {.body = "{\"auth\":{\"client_token\":\"" + m_loginToken + "\",\"lease_duration\":" +
                     QByteArray::number(m_tokenSeconds) + ",\"renewable\":true}}"};
@@ -233,7 +233,7 @@ ScriptedAnswer Kv2Server::lifeOfToken(const ScriptedRequest &request) const
         return {.body = R"({"data":{"ttl":)" + life};
     if (request.method == "POST" && request.target.endsWith("/renew-self"))
         return {.body = R"({"auth":{"lease_duration":)" + life};
-    return refusal(404, "unsupported path");
+    return vaultRefusal(404, "unsupported path");
 }
 
 bool Kv2Server::isVersion1(const QByteArray &path) const
@@ -310,21 +310,22 @@ ScriptedAnswer Kv2Server::write(const QByteArray &path, const ScriptedRequest &r
     const QJsonValue cas = wanted.value(u"options"_s).toObject().value(u"cas"_s);
     const bool isPatch = request.method == "PATCH";
     if (isPatch && request.header("content-type") != "application/merge-patch+json")
-        return refusal(415, "PATCH requires Content-Type of application/merge-patch+json");
+        return vaultRefusal(415, "PATCH requires Content-Type of application/merge-patch+json");
     if (body.count('"') / 2 > mostTexts)
-        return refusal(400, "refused JSON input due to high complexity: exceeded maximum number of "
+        return vaultRefusal(400,
+                            "refused JSON input due to high complexity: exceeded maximum number of "
                             "strings");
     if (isPatch && content(path).isEmpty())
         return {.status = 404};
     Entry &entry = m_entries[path];
     // Like a mount with cas_required, it rejects writes without a version.
     if (!cas.isDouble())
-        return refusal(400, "check-and-set parameter required for this call");
+        return vaultRefusal(400, "check-and-set parameter required for this call");
     if (cas.toInt() != entry.version)
-        return refusal(400, "check-and-set parameter did not match the current version");
+        return vaultRefusal(400, "check-and-set parameter did not match the current version");
     ++entry.version;
     const QByteArray data = memberJson(body, u"data"_s);
-    entry.json = isPatch ? merged(entry.json, data) : data;
+    entry.json = isPatch ? mergedText(entry.json, data) : data;
     entry.history.push_back(entry.json);
     return {.body = "{\"data\":" + metadataOf(entry.version, false).mid(11) + "}"};
 }

@@ -38,7 +38,7 @@ QByteArray decoded(const QJsonObject &object, const QString &member)
     return QByteArray::fromBase64(object.value(member).toString().toLatin1());
 }
 
-QJsonObject wireFormOf(const crypto::SealedEnvelope &sealed)
+QJsonObject envelopeJson(const crypto::SealedEnvelope &sealed)
 {
     return {{u"algorithm"_s, crypto::sealedAlgorithm},
             {u"ciphertext"_s, textOf(sealed.ciphertext)},
@@ -323,7 +323,7 @@ ScriptedAnswer ScriptedControlPlane::wrap(const ScriptedRequest &request, const 
         const auto fresh = crypto::sealEnvelope(m_agentKey, secretFrom(wrap.value));
         if (!fresh)
             return refusal(500, u"internal_error"_s);
-        body.insert(u"sealed"_s, wireFormOf(wrap.sealed.value_or(*fresh)));
+        body.insert(u"sealed"_s, envelopeJson(wrap.sealed.value_or(*fresh)));
     }
     return jsonAnswer(200, body);
 }

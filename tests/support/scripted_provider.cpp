@@ -14,7 +14,7 @@ const QByteArray ScriptedProvider::clientSecret = "s3cret with a + and a %"_ba;
 
 namespace {
 
-ScriptedAnswer jsonAnswer(const QJsonObject &object, int status = 200)
+ScriptedAnswer providerAnswer(const QJsonObject &object, int status = 200)
 {
     return {.status = status,
             .headers = {{"Content-Type", "application/json"}},
@@ -94,7 +94,7 @@ ScriptedAnswer ScriptedProvider::answer(const ScriptedRequest &request)
     const QUrl target = QUrl::fromEncoded(request.target);
     ScriptedAnswer answer{.status = 404};
     if (target.path() == "/.well-known/openid-configuration"_L1)
-        answer = jsonAnswer(metadata());
+        answer = providerAnswer(metadata());
     else if (target.path() == "/keys"_L1)
         answer = {.headers = {{"Content-Type", "application/json"}}, .body = m_signer->keySet()};
     else if (target.path() == "/authorize"_L1)
@@ -102,7 +102,7 @@ ScriptedAnswer ScriptedProvider::answer(const ScriptedRequest &request)
     else if (target.path() == "/token"_L1)
         answer = exchange(request);
     else if (target.path() == "/userinfo"_L1 && request.header("authorization") == "Bearer access")
-        answer = jsonAnswer(m_manners.userInfo, m_manners.breaksUserInfo ? 500 : 200);
+        answer = providerAnswer(m_manners.userInfo, m_manners.breaksUserInfo ? 500 : 200);
     answer.delay = m_manners.delay;
     return answer;
 }
@@ -135,7 +135,7 @@ ScriptedAnswer ScriptedProvider::authorize(const QUrlQuery &query)
 ScriptedAnswer ScriptedProvider::exchange(const ScriptedRequest &request)
 {
     if (request.header("authorization") != basicLogin())
-        return jsonAnswer({{u"error"_s, u"invalid_client"_s}}, 401);
+        return providerAnswer({{u"error"_s, u"invalid_client"_s}}, 401);
     const QUrlQuery form(QString::fromLatin1(request.body));
     if (valueIn(form, u"grant_type"_s) == "refresh_token"_L1)
         return refresh(valueIn(form, u"refresh_token"_s));
@@ -147,7 +147,7 @@ ScriptedAnswer ScriptedProvider::exchange(const ScriptedRequest &request)
     if (m_manners.refusesCodes || known == m_codes.constEnd() ||
         known->redirectUrl != valueIn(form, u"redirect_uri"_s) ||
         known->challenge.toLatin1() != challenge)
-        return jsonAnswer({{u"error"_s, u"invalid_grant"_s}}, 400);
+        return providerAnswer({{u"error"_s, u"invalid_grant"_s}}, 400);
     const qint64 now = QDateTime::currentSecsSinceEpoch();
     QJsonObject claims{{u"iss"_s, issuer()},
                        {u"aud"_s, clientId},
@@ -164,16 +164,17 @@ ScriptedAnswer ScriptedProvider::exchange(const ScriptedRequest &request)
                        {u"id_token"_s, QString::fromLatin1(token)}};
     if (m_manners.givesRefreshTokens)
         tokens.insert(u"refresh_token"_s, newRefreshToken());
-    return jsonAnswer(tokens);
+    return providerAnswer(tokens);
 }
 
 ScriptedAnswer ScriptedProvider::refresh(const QString &token)
 {
     if (!m_manners.refreshError.isEmpty())
-        return jsonAnswer({{u"error"_s, m_manners.refreshError}}, 400);
+        return providerAnswer({{u"error"_s, m_manners.refreshError}}, 400);
     if (!m_refreshTokens.remove(token))
-        return jsonAnswer({{u"error"_s, u"invalid_grant"_s}}, 400);
-    return jsonAnswer({{u"access_token"_s, u"access"_s}, {u"refresh_token"_s, newRefreshToken()}});
+        return providerAnswer({{u"error"_s, u"invalid_grant"_s}}, 400);
+    return providerAnswer(
+        {{u"access_token"_s, u"access"_s}, {u"refresh_token"_s, newRefreshToken()}});
 }
 
 QString ScriptedProvider::newRefreshToken()

@@ -14,9 +14,7 @@ namespace sb::test {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-struct Free
+struct OpenSslFree
 {
     void operator()(X509 *certificate) const { X509_free(certificate); }
 
@@ -25,7 +23,9 @@ struct Free
     void operator()(BIO *bio) const { BIO_free(bio); }
 };
 
-template <typename T> using Owned = std::unique_ptr<T, Free>;
+namespace {
+
+template <typename T> using Owned = std::unique_ptr<T, OpenSslFree>;
 
 void check(bool isGood, const char *what)
 {

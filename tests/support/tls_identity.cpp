@@ -12,7 +12,7 @@ namespace sb::test {
 
 namespace {
 
-QByteArray contentOf(const QString &path)
+QByteArray opensslFile(const QString &path)
 {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
@@ -49,9 +49,9 @@ TlsIdentity makeTlsIdentity(const QString &host)
     if (!openssl.waitForFinished() || openssl.exitCode() != 0)
         qFatal("openssl made no certificate");
     TlsIdentity made{.configuration = QSslConfiguration::defaultConfiguration(),
-                     .certificatePem = contentOf(certificate)};
+                     .certificatePem = opensslFile(certificate)};
     made.configuration.setLocalCertificate(QSslCertificate(made.certificatePem));
-    made.configuration.setPrivateKey(QSslKey(contentOf(key), QSsl::Ec));
+    made.configuration.setPrivateKey(QSslKey(opensslFile(key), QSsl::Ec));
     return made;
 }
 

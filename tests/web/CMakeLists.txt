@@ -1,6 +1,6 @@
 # The pages of resources/web in Chromium, with a real server and agent.
 sb_add_test(tst_web_pages SOURCES scenes.cpp visitor.cpp web_bench.cpp ../architecture/source_tree.cpp
-    LIBS sb_test_notified sb_test_browser sb_test_provider sb_test_agent_bench sb_test_authenticator LABELS slow)
+    LIBS sb_test_broker LABELS slow)
 add_dependencies(tst_web_pages sb-agent)
 
 # A build with sanitizers would test nothing more.

@@ -8,7 +8,7 @@ set(tests
     tst_totp
 )
 foreach(test IN LISTS tests)
-    sb_add_test(${test} LIBS sb_server_crypto sb_test_crypto)
+    sb_add_test(${test} LIBS sb_server_crypto sb_test_peers)
 endforeach()
-sb_add_test(tst_password_hash LIBS sb_server_crypto sb_test_crypto PkgConfig::sodium)
-sb_add_test(tst_signed_text LIBS sb_server_crypto sb_test_provider)
+sb_add_test(tst_password_hash LIBS sb_server_crypto sb_test_peers PkgConfig::sodium)
+sb_add_test(tst_signed_text LIBS sb_server_crypto sb_test_peers)

@@ -8,5 +8,5 @@ set(tests
     tst_x25519
 )
 foreach(test IN LISTS tests)
-    sb_add_test(${test} LIBS sb_crypto sb_test_crypto OpenSSL::Crypto)
+    sb_add_test(${test} LIBS sb_crypto sb_test_peers OpenSSL::Crypto)
 endforeach()
