@@ -158,11 +158,13 @@ Result<void> Application::start()
     if (const auto listening = listen(); !listening)
         return listening;
     m_changes.start(m_services->eventFeed, *m_server);
-    m_figures.start([this] { return m_services->readiness.check(); });
-    startSweepers();
+    if (m_config.hasPeriodicWork) {
+        m_figures.start([this] { return m_services->readiness.check(); });
+        startSweepers();
+        startDeliveries();
+    }
     startGitopsSweepers();
     startSessionChecks();
-    startDeliveries();
     return {};
 }
 

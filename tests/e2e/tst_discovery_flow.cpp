@@ -207,6 +207,7 @@ void TestDiscoveryFlow::whatIsClaimedForAnEnvironmentBelongsToIt()
 void TestDiscoveryFlow::scheduledDiscoveries()
 {
     BrokerBench bench([](config::ServerConfig &config) {
+        config.hasPeriodicWork = true;
         config.sweeps.discover = 300ms;
         config.discoverTargets = {
             {.name = u"eu"_s, .cluster = u"prod-eu"_s, .providerType = u"file"_s}};
@@ -235,6 +236,7 @@ void TestDiscoveryFlow::aKilledAgentsDiscoveryIsDoneByTheNext()
     });
     BrokerBench bench([](config::ServerConfig &config) {
         config.jobLease = 3s;
+        config.hasPeriodicWork = true;
         config.sweeps.jobsRecovery = 500ms;
     });
     Site site(bench, u"prod-eu"_s, &vault);

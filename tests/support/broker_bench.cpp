@@ -38,6 +38,7 @@ config::ServerConfig BrokerBench::configuration() const
     config.jwtSecret = secretOf('j');
     config.wrapMasterKey = secretOf('m');
     config.loginsPerMinute = 100'000;
+    config.hasPeriodicWork = false;
     config.drainDelay = std::chrono::milliseconds(0);
     if (m_adjust)
         m_adjust(config);

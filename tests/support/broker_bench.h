@@ -11,6 +11,13 @@
 
 namespace sb::test {
 
+/// A bench has no periodic work by default. It takes three more connections, and changes rows
+/// behind the back of a test.
+inline void withPeriodicWork(config::ServerConfig &config)
+{
+    config.hasPeriodicWork = true;
+}
+
 class BrokerBench
 {
 public:

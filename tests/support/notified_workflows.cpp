@@ -18,6 +18,7 @@ void allowReceivers(config::ServerConfig &config)
     config.outboundAllow = {QHostAddress::parseSubnet(u"127.0.0.0/8"_s)};
     config.notifications.webhookSecret = core::SecretBytes::copyOf(webhookSecret);
     config.notifications.caPem = receiverIdentity().certificatePem;
+    config.hasPeriodicWork = true;
     config.notifications.interval = std::chrono::milliseconds(100);
 }
 

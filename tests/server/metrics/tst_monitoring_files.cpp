@@ -66,7 +66,7 @@ QByteArray promtool(const QStringList &arguments)
     process.setWorkingDirectory(directory());
     process.setProcessChannelMode(QProcess::MergedChannels);
     process.start(QStandardPaths::findExecutable(u"promtool"_s), arguments);
-    if (!process.waitForFinished() || process.exitCode() != 0)
+    if (!process.waitForFinished(-1) || process.exitCode() != 0)
         return "failed: " + process.readAll();
     return process.readAll();
 }
@@ -89,6 +89,7 @@ private Q_SLOTS:
         const test::Issued issued = authority.issueLocal();
         BrokerBench bench(
             [&](config::ServerConfig &config) {
+                config.hasPeriodicWork = true;
                 config.metricsRefresh = 100ms;
                 config.tls = config::TlsSettings{
                     .certificateFile = test::writeFile(files.path(), u"cert"_s, issued.certificate),

@@ -90,7 +90,10 @@ private Q_SLOTS:
     {
         QVERIFY2(!QStandardPaths::findExecutable(u"prometheus"_s).isEmpty(),
                  "the package prometheus is needed (scripts/test-packages.txt)");
-        BrokerBench bench([](config::ServerConfig &config) { config.metricsRefresh = 100ms; });
+        BrokerBench bench([](config::ServerConfig &config) {
+            config.hasPeriodicWork = true;
+            config.metricsRefresh = 100ms;
+        });
         (void)bench.mintAgent();
         bench.approve(bench.submitPatch());
         Prometheus prometheus(QUrl(bench.application->url()));

@@ -117,10 +117,7 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<BrokerBench>([](config::ServerConfig &config) {
-            config.notifications.interval = std::chrono::hours(24);
-            config.sweeps.requestsExpired = std::chrono::hours(24);
-        });
+        m_bench = std::make_unique<BrokerBench>();
         m_bench->sql(
             R"(INSERT INTO roles (name, permissions) VALUES ('oncall', '[]'), ('security', '["secret.approve"]'),
                         ('people', '["user.edit", "user_role.edit"]'))");

@@ -83,10 +83,8 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<BrokerBench>([](config::ServerConfig &config) {
-            config.notifications.interval = std::chrono::hours(24);
-            config.pagesUrl = u"https://sb.example.org"_s;
-        });
+        m_bench = std::make_unique<BrokerBench>(
+            [](config::ServerConfig &config) { config.pagesUrl = u"https://sb.example.org"_s; });
         m_bench->addUser(u"carla"_s);
         m_bench->addUser(u"gone"_s);
         m_bench->addServiceAccount(u"robot"_s);

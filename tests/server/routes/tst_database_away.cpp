@@ -38,7 +38,7 @@ void TestDatabaseAway::waitUntilReady(BrokerBench &bench)
 
 void TestDatabaseAway::stoppedAndStarted()
 {
-    BrokerBench bench;
+    BrokerBench bench(test::withPeriodicWork);
     const auto agent = bench.mintAgent();
     const QString request = bench.submitPatch();
     bench.tokenOf(u"approver"_s);
@@ -88,7 +88,7 @@ void TestDatabaseAway::stoppedAndStarted()
 
 void TestDatabaseAway::crashed()
 {
-    BrokerBench bench;
+    BrokerBench bench(test::withPeriodicWork);
     const QString request = bench.submitPatch();
     PostgresFixture::instance().crash();
     waitUntilReady(bench);
@@ -100,7 +100,7 @@ void TestDatabaseAway::crashed()
 /// A failover or an administrator ends connections like this. Few calls fail.
 void TestDatabaseAway::connectionsCutOff()
 {
-    BrokerBench bench;
+    BrokerBench bench(test::withPeriodicWork);
     const QString request = bench.submitPatch();
     QCOMPARE(bench.statusOf(request), u"pending"_s);
     bench.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = "

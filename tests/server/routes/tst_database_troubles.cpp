@@ -50,7 +50,7 @@ private Q_SLOTS:
 /// Happens after a failover to a standby, or when an administrator sets it.
 void TestDatabaseTroubles::readOnly()
 {
-    BrokerBench bench;
+    BrokerBench bench(test::withPeriodicWork);
     bench.tokenOf(u"developer"_s);
     const auto setReadOnly = [&](const char *value) {
         bench.sql(QByteArray("BEGIN READ WRITE; DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET "
@@ -85,7 +85,7 @@ void TestDatabaseTroubles::readOnly()
 
 void TestDatabaseTroubles::withoutRoom()
 {
-    BrokerBench bench;
+    BrokerBench bench(test::withPeriodicWork);
     bench.tokenOf(u"developer"_s);
     bench.sql("CREATE FUNCTION no_room() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE "
               "EXCEPTION 'could not extend file' USING ERRCODE = 'disk_full'; END $$;"
@@ -111,7 +111,7 @@ void TestDatabaseTroubles::withoutRoom()
 /// work.
 void TestDatabaseTroubles::hanging()
 {
-    BrokerBench bench;
+    BrokerBench bench(test::withPeriodicWork);
     bench.tokenOf(u"developer"_s);
     QVERIFY(becomesReady(bench));
     QTest::qWait(1'100);
@@ -141,7 +141,7 @@ void TestDatabaseTroubles::hanging()
 
 void TestDatabaseTroubles::changedByANewerRelease()
 {
-    BrokerBench bench;
+    BrokerBench bench(test::withPeriodicWork);
     QVERIFY(becomesReady(bench));
     bench.sql("INSERT INTO schema_migrations (number, name, sha256) VALUES (9999, "
               "'9999_of_tomorrow.sql', 'ab')");

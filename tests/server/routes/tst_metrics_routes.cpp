@@ -21,6 +21,7 @@ namespace {
 
 void quickFigures(config::ServerConfig &config)
 {
+    config.hasPeriodicWork = true;
     config.metricsRefresh = 100ms;
 }
 
@@ -57,7 +58,7 @@ private Q_SLOTS:
 
 void TestMetricsRoutes::workIsCounted()
 {
-    BrokerBench bench;
+    BrokerBench bench(test::withPeriodicWork);
     const auto agent = bench.mintAgent();
     const QString id = bench.submitPatch();
     bench.approve(id);
@@ -162,7 +163,7 @@ void TestMetricsRoutes::figuresOfTheDatabase()
 
 void TestMetricsRoutes::rolledBackIsNotCounted()
 {
-    BrokerBench bench;
+    BrokerBench bench(test::withPeriodicWork);
     bench.sql("CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS "
               "$$ BEGIN RAISE EXCEPTION 'no'; END $$;"
               "CREATE CONSTRAINT TRIGGER refuse AFTER INSERT ON access_requests DEFERRABLE "

@@ -50,9 +50,7 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<BrokerBench>([](config::ServerConfig &config) {
-            config.notifications.interval = std::chrono::hours(24);
-        });
+        m_bench = std::make_unique<BrokerBench>();
         m_bench->addUser(u"neighbour"_s, {u"developer"_s});
         test::setChannels(*m_bench,
                           {u"email:requester"_s, u"email:approvers"_s, u"email:ops@example.org"_s,

@@ -28,17 +28,13 @@ void withoutBackgroundWork(config::ServerConfig &config)
 {
     config.gitops.enabled = true;
     config.gitops.pollInterval = config.gitops.timeoutInterval = 24h;
-    config.metricsRefresh = 24h;
-    config.notifications.interval = 24h;
-    config.sweeps.wrapsExpired = config.sweeps.requestsExpired = config.sweeps.agentsStale =
-        config.sweeps.jobsRecovery = config.sweeps.secretsStale = 24h;
     // Sharing the count of calls between servers is a write of its own, about once a second.
     config.requestsPerMinute = 0;
 }
 
-/// Other threads of the server may wait at the same time: each sweeper runs once soon after the
-/// start. The lowest of several counts is the call's own. While it is too high, it is counted
-/// again.
+/// Other threads of the server may wait at the same time: each sweeper of GitOps runs once soon
+/// after the start. The lowest of several counts is the call's own. While it is too high, it is
+/// counted again.
 constexpr int rounds = 3;
 constexpr std::chrono::seconds patience{30};
 

@@ -62,11 +62,7 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        // The seeded secrets have old times. The long limit keeps the server from marking them as
-        // missing.
-        m_bench = std::make_unique<BrokerBench>([](config::ServerConfig &config) {
-            config.sweeps.secretsStaleAfter = std::chrono::hours(24 * 365 * 50);
-        });
+        m_bench = std::make_unique<BrokerBench>();
         seed(*m_bench);
     }
 
