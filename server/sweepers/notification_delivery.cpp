@@ -45,22 +45,27 @@ Swept NotificationDelivery::sweep()
 {
     if (!m_stop.stop_requested())
         startDue();
-    const bool isBusy = m_attempts.count() > 0;
+    if (m_attempts.count() == 0)
+        return {};
     int delivered = 0;
     bool isRecorded = true;
-    while (m_attempts.count() > 0) {
-        for (DeliveryAttempt &attempt : m_attempts.takeEnded(m_interval)) {
-            const auto outcome = attempt.outcome.get();
-            delivered += outcome ? 1 : 0;
-            isRecorded = record(attempt, outcome) && isRecorded;
-        }
-        // During shutdown there is no later run, so wait for all attempts.
-        if (!m_stop.stop_requested())
-            break;
+    for (DeliveryAttempt &attempt : m_attempts.takeEnded(m_interval)) {
+        const auto outcome = attempt.outcome.get();
+        delivered += outcome ? 1 : 0;
+        isRecorded = record(attempt, outcome) && isRecorded;
     }
     if (!isRecorded)
         throw storage::StorageError({}, QStringLiteral("results of notifications were not stored"));
-    return {.changed = delivered, .more = isBusy};
+    return {.changed = delivered, .more = true};
+}
+
+void NotificationDelivery::finish()
+{
+    while (m_attempts.count() > 0) {
+        // A result that cannot be stored is logged there.
+        for (DeliveryAttempt &attempt : m_attempts.takeEnded(m_interval))
+            (void)record(attempt, attempt.outcome.get());
+    }
 }
 
 QStringList NotificationDelivery::busyChannels()

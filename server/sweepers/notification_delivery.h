@@ -28,6 +28,8 @@ public:
     [[nodiscard]] bool isShared() const override { return true; }
 
     [[nodiscard]] Swept sweep() override;
+    /// Records the running attempts. Those that `stop` has aborted are free for other servers then.
+    void finish() override;
 
 private:
     using Clock = std::chrono::steady_clock;

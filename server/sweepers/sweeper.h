@@ -35,6 +35,9 @@ public:
     /// Processes one bounded batch on the runner's thread. Throws on errors that an operator must
     /// fix. Must also be correct when two servers run it at the same time.
     [[nodiscard]] virtual Swept sweep() = 0;
+
+    /// Ends work that outlasts a run. Called on the runner's thread after the last one. May throw.
+    virtual void finish() {}
 };
 
 /// Returns a call context for the system actor with a new correlation ID.

@@ -17,6 +17,15 @@ Q_LOGGING_CATEGORY(sweepersLog, "sb.sweepers")
 
 constexpr std::chrono::milliseconds longestFirstWait{5000};
 
+void finish(Sweeper &sweeper)
+{
+    try {
+        sweeper.finish();
+    } catch (const std::exception &error) {
+        qCWarning(sweepersLog, "sweeper %s: %s", qUtf8Printable(sweeper.name()), error.what());
+    }
+}
+
 } // namespace
 
 SweeperRunner::SweeperRunner(const storage::Database &database,
@@ -70,6 +79,9 @@ void SweeperRunner::run()
         next.due =
             Clock::now() + (more ? Clock::duration::zero() : withJitter(next.sweeper->interval()));
     }
+    lock.unlock();
+    for (const Entry &entry : m_entries)
+        finish(*entry.sweeper);
     m_database.closeThreadConnection();
 }
 

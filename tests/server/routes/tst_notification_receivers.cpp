@@ -1,9 +1,12 @@
 // Notification receivers that are slow, unreachable or return errors. They do not delay others, and
 // the log has each attempt.
+#include "server/sweepers/notification_delivery.h"
+#include "server/sweepers/sweeper_runner.h"
 #include "tests/support/notified_workflows.h"
 #include "tests/support/smtp_server.h"
 
 #include <mutex>
+#include <thread>
 
 #include <QElapsedTimer>
 #include <QTest>
@@ -65,6 +68,7 @@ private Q_SLOTS:
     void aLostOutcomeConcernsItsMessageAlone();
     void theQuickAreKeptBeforeTheSlowHaveEnded();
     void aServerThatEndsLeavesItsMailToTheNext();
+    void anEndBetweenTwoRunsReleasesTheClaims();
 };
 
 void TestNotificationReceivers::manyForOneWhoIsAwayHoldUpNobody()
@@ -186,6 +190,38 @@ void TestNotificationReceivers::aServerThatEndsLeavesItsMailToTheNext()
     QTRY_COMPARE_WITH_TIMEOUT(bench.count("notification_outbox WHERE finished_at IS NOT NULL"), 1,
                               60'000);
     QCOMPARE(mail.mails().size(), std::size_t(2));
+}
+
+void TestNotificationReceivers::anEndBetweenTwoRunsReleasesTheClaims()
+{
+    ScriptedHttpServer silent(neverAnswers(), receiverIdentity().configuration);
+    BrokerBench bench;
+    setChannels(bench, hookAt(silent));
+    (void)bench.submitPatch();
+
+    config::ServerConfig config;
+    allowReceivers(config);
+    const notify::Notifier notifier({.networks = {.allowed = config.outboundAllow},
+                                     .webhookSecret = config.notifications.webhookSecret.clone(),
+                                     .caPem = config.notifications.caPem});
+    const services::AuditLog auditLog;
+    const services::UnitOfWork unitOfWork(bench.db.database, auditLog);
+    const services::NotificationOutbox outbox(unitOfWork, 1h);
+    std::stop_source end;
+    std::vector<std::unique_ptr<sweepers::Sweeper>> all;
+    all.push_back(
+        std::make_unique<sweepers::NotificationDelivery>(outbox, notifier, 10ms, end.get_token()));
+    sweepers::SweeperRunner runner(bench.db.database, std::move(all), [&](const auto &) {
+        if (silent.requests().empty())
+            return;
+        end.request_stop();
+        // Lets the test stop the runner before the next run.
+        std::this_thread::sleep_for(500ms);
+    });
+    runner.start();
+    QTRY_VERIFY_WITH_TIMEOUT(end.stop_requested(), 60'000);
+    runner.stop();
+    QCOMPARE(bench.count("notification_outbox WHERE next_attempt_at <= now()"), 1);
 }
 
 QTEST_GUILESS_MAIN(TestNotificationReceivers)
