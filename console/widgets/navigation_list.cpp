@@ -80,6 +80,8 @@ NavigationList::NavigationList(QWidget *parent) : QListWidget(parent)
     // A click leads to the page, not to the list.
     setFocusPolicy(Qt::TabFocus);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    // Scrolling by entries miscounts the hidden ones, and leaves the selected entry cut off.
+    setVerticalScrollMode(ScrollPerPixel);
     setItemDelegate(new CountDelegate(this));
     setUniformItemSizes(false);
     connect(this, &QListWidget::currentItemChanged, this, [this](QListWidgetItem *current) {

@@ -246,6 +246,7 @@ private Q_SLOTS:
 
     void theSelectedPageStaysInTheNavigation()
     {
+        const ConsoleBench themed;
         NavigationList pages;
         for (int number = 0; number < 20; ++number)
             pages.addPage(QString::number(number), u"Page"_s, u"policy"_s, {});
