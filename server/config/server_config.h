@@ -137,8 +137,8 @@ struct ServerConfig
     std::optional<TlsSettings> tls = {};
     /// Interval at which metrics are read from the database.
     std::chrono::milliseconds metricsRefresh{15'000};
-    /// Whether the server reads these metrics, runs the sweepers and delivers notifications. Only
-    /// tests turn this off.
+    /// Whether the server reads these metrics, runs the sweepers of `sweeps` and delivers
+    /// notifications. Only tests turn this off.
     bool hasPeriodicWork = true;
     bool tlsTerminated = false;
     /// The API's URL as users see it, without a trailing slash. Empty if not configured.

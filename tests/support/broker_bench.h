@@ -11,8 +11,8 @@
 
 namespace sb::test {
 
-/// A bench has no periodic work by default. It takes three more connections, and changes rows
-/// behind the back of a test.
+/// Periodic work is off by default, because it takes three more connections and changes rows that a
+/// test has written.
 inline void withPeriodicWork(config::ServerConfig &config)
 {
     config.hasPeriodicWork = true;
