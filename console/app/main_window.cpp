@@ -46,7 +46,7 @@ void shareWithDialogs(QAction &action, const QWidget &window)
                          const QObject *owner = qobject_cast<QDialog *>(dialog);
                          while (owner && owner != &window)
                              owner = owner->parent();
-                         if (owner)
+                         if (dialog && owner)
                              dialog->addAction(&action);
                      });
 }

@@ -35,7 +35,7 @@ AdvisoryLock::~AdvisoryLock()
         Transaction tx(m_database.connection());
         (void)tx.query(releaseLock, {m_name});
         tx.commit();
-    } catch (const StorageError &error) {
+    } catch (const std::exception &error) {
         // The session has ended, and the lock with it.
         qCWarning(lockLog, "advisory lock: %s", error.what());
     }

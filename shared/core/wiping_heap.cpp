@@ -37,7 +37,7 @@ Free nextFree()
     isLookingUp = false;
     if (!symbol)
         std::abort();
-    std::memcpy(&found, &symbol, sizeof found);
+    found = reinterpret_cast<Free>(symbol);
     next.store(found, std::memory_order_relaxed);
     return found;
 }

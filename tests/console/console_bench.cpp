@@ -14,7 +14,7 @@ namespace {
 using Adjustment = std::function<void(config::ServerConfig &)>;
 
 /// The console follows events, which wait for open transactions of the whole cluster.
-const Adjustment &inOwnCluster(const Adjustment &adjust)
+Adjustment inOwnCluster(const Adjustment &adjust)
 {
     useOwnCluster();
     return adjust;

@@ -12,8 +12,8 @@ namespace sb::test {
 
 using namespace Qt::StringLiterals;
 
-Photographer::Photographer(ConsoleBench &bench, QDir directory)
-    : m_bench(bench), m_directory(std::move(directory))
+Photographer::Photographer(ConsoleBench &bench, const QDir &directory)
+    : m_bench(bench), m_directory(directory)
 {}
 
 void Photographer::settle()

@@ -12,7 +12,7 @@ class Photographer
 {
 public:
     /// Writes the pictures to `directory`. `bench` must outlive this.
-    Photographer(ConsoleBench &bench, QDir directory);
+    Photographer(ConsoleBench &bench, const QDir &directory);
 
     /// Saves `NAME-light.png` and `NAME-dark.png`.
     void shoot(QWidget &widget, const QString &name);

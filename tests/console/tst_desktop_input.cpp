@@ -108,6 +108,8 @@ private:
     std::thread m_thread;
 };
 
+} // namespace
+
 class FakeMutter : public QObject
 {
     Q_OBJECT
@@ -129,8 +131,6 @@ std::optional<std::chrono::milliseconds> askedFrom(DesktopInput &input)
     QObject::disconnect(connection);
     return told;
 }
-
-} // namespace
 
 class TestDesktopInput : public QObject
 {

@@ -187,14 +187,8 @@ ScriptedAnswer Kv2Server::answer(const ScriptedRequest &request)
         return lifeOfToken(request);
     const QByteArray path = QByteArray::fromPercentEncoding(request.target.mid(4));
     const QByteArray mounts = "sys/internal/ui/mounts/";
-    if (path.startsWith(mounts)) {
-        const QByteArray mount = path.mid(mounts.size()) + '/';
-        const bool isOld = isVersion1(mount);
-        // The answer names the mount that contains the path.
-        const QByteArray holder = mount.startsWith("kv/") ? "kv/"_ba : mount;
-        return {.body = R"({"data":{"path":")" + holder + R"(","type":"kv","options":)" +
-                        QByteArray(isOld ? "null" : R"({"version":"2"})") + "}}"};
-    }
+    if (path.startsWith(mounts))
+        return describeMount(path.mid(mounts.size()) + '/');
     if (isVersion1(path))
         return answerAsVersion1(request, path);
     if (request.target.startsWith("/v1/") && path.contains("/metadata/")) {
@@ -210,6 +204,14 @@ ScriptedAnswer Kv2Server::answer(const ScriptedRequest &request)
     const bool isWrite = QByteArrayList{"POST", "PUT", "PATCH"}.contains(request.method);
     const ScriptedAnswer done = isWrite ? write(path, request) : vaultRefusal(405, "unsupported");
     return m_isLost && m_isLost() ? ScriptedAnswer{.cut = true} : done;
+}
+
+ScriptedAnswer Kv2Server::describeMount(const QByteArray &mount) const
+{
+    // The answer names the mount that contains the path.
+    const QByteArray holder = mount.startsWith("kv/") ? "kv/"_ba : mount;
+    return {.body = R"({"data":{"path":")" + holder + R"(","type":"kv","options":)" +
+                    QByteArray(isVersion1(mount) ? "null" : R"({"version":"2"})") + "}}"};
 }
 
 ScriptedAnswer Kv2Server::logIn(const ScriptedRequest &request)

@@ -76,6 +76,7 @@ private:
     ScriptedAnswer answer(const ScriptedRequest &request);
     ScriptedAnswer logIn(const ScriptedRequest &request);
     [[nodiscard]] ScriptedAnswer lifeOfToken(const ScriptedRequest &request) const;
+    [[nodiscard]] ScriptedAnswer describeMount(const QByteArray &mount) const;
     [[nodiscard]] bool isVersion1(const QByteArray &path) const;
     ScriptedAnswer answerAsVersion1(const ScriptedRequest &request, const QByteArray &path);
     [[nodiscard]] ScriptedAnswer read(const QByteArray &path) const;

@@ -144,6 +144,7 @@ void TestTransaction::errorsQuoteNoValues()
 
 void TestTransaction::anErrorPreventsTheCommit()
 {
+    // NOLINTNEXTLINE(clang-analyzer-deadcode.DeadStores): the analyzer does not follow exceptions
     const int before = projects();
     {
         Transaction tx(connection());

@@ -6,6 +6,7 @@
 #include <thread>
 
 #include <QElapsedTimer>
+#include <QJsonArray>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
