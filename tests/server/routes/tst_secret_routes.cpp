@@ -30,7 +30,7 @@ QString nextOf(const Reply &reply)
 }
 
 /// Adds seven secrets in two clusters.
-void seed(BrokerBench &bench)
+void seedSecrets(BrokerBench &bench)
 {
     bench.sql(R"(
         INSERT INTO secrets (cluster_name, provider_type, secret_ref, provider_config, labels, version, checksum,
@@ -63,7 +63,7 @@ private Q_SLOTS:
     void initTestCase()
     {
         m_bench = std::make_unique<BrokerBench>();
-        seed(*m_bench);
+        seedSecrets(*m_bench);
     }
 
     void cleanupTestCase() { m_bench.reset(); }
@@ -191,7 +191,7 @@ void TestSecretRoutes::badQueries()
 void TestSecretRoutes::pagesMeetEachOther()
 {
     BrokerBench bench;
-    seed(bench);
+    seedSecrets(bench);
     const QStringList all = refsOf(bench.get(secrets, u"developer"_s));
     for (const int limit : {1, 2, 3, 6, 7}) {
         QStringList seen;
@@ -225,7 +225,7 @@ void TestSecretRoutes::pagesMeetEachOther()
 void TestSecretRoutes::offsetsStillWork()
 {
     BrokerBench bench;
-    seed(bench);
+    seedSecrets(bench);
     const QStringList all = refsOf(bench.get(secrets, u"developer"_s));
     const Reply reply = bench.get(secrets + u"?limit=2&offset=4"_s, u"developer"_s);
     QCOMPARE(refsOf(reply), all.mid(4, 2));
@@ -283,7 +283,7 @@ void TestSecretRoutes::scopedGrantsSeeTheirs()
 void TestSecretRoutes::environmentsDecideWhoseASecretIs()
 {
     BrokerBench bench;
-    seed(bench);
+    seedSecrets(bench);
     const QString project = u"0a000000-0000-4000-8000-00000000000b"_s;
     bench.sql("INSERT INTO projects (id, name) VALUES ('" + project.toLatin1() + R"(', 'pay');
         INSERT INTO environments (id, project_id, name)
