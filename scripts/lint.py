@@ -16,7 +16,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-# Older versions also search the headers of Qt and of the standard library, and take twice as long.
+# Older versions also search the headers of Qt and of the standard library, and take two thirds longer.
 CLANG_TIDY = "clang-tidy-22"
 BATCH = 200
 # Matches top-level functions, types and constants.
