@@ -25,7 +25,8 @@ public:
     services::ArgocdEndpointAdmin endpoints{unitOfWork, kms};
     services::GitopsMappingAdmin mappings{unitOfWork};
     outbound::HttpsClient https{{.allowed = {QHostAddress::parseSubnet(u"127.0.0.0/8"_s)}}};
-    gitops::ReadOnlyTransport transport{https, 5s};
+    /// Clearly longer than the shortest round of 5 s, so that one silent call uses it up.
+    gitops::ReadOnlyTransport transport{https, 5200ms};
     ArgocdServer argocd;
 
     [[nodiscard]] services::GitopsPolling polling(int batch = 20,
