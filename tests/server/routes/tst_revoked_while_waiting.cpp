@@ -20,6 +20,8 @@ namespace {
 
 /// Calls that wait at the same time. The client has as many connections.
 constexpr std::size_t together = 6;
+/// Calls that hash a password have two workers. A third one would wait for them, not for a lock.
+constexpr std::size_t togetherWithPassword = 2;
 
 /// Tables that a call writes before its own work, or for its refusal.
 const QByteArray freeTables = "'sessions', 'call_rates', 'audit_events', 'idempotency_keys'";
@@ -82,7 +84,7 @@ private:
     [[nodiscard]] QString state() const;
 
     std::unique_ptr<BrokerBench> m_bench;
-    std::vector<test::Call> m_calls;
+    std::map<http::Lane, std::vector<test::Call>> m_calls;
     std::set<QByteArray> m_routes;
 };
 
@@ -101,10 +103,15 @@ void TestRevokedWhileWaiting::add(const QByteArray &method, const QByteArray &ro
     QJsonObject body = known == test::bodies().end() ? QJsonObject() : known->second.valid;
     for (auto at = members.begin(); at != members.end(); ++at)
         body.insert(at.key(), at.value());
-    m_calls.push_back({.method = method,
-                       .path = segments.join(u'/'),
-                       .body = method == "DELETE" ? QByteArray() : jsonOf(body),
-                       .headers = test::bearer(m_bench->tokenOf(u"boss"_s))});
+    const http::RouteTable &routes = m_bench->application->routes();
+    const auto served = std::ranges::find_if(routes, [&](const http::Route &each) {
+        return http::nameOf(each.method) + " " + each.path == title;
+    });
+    QVERIFY2(served != routes.end(), title.constData());
+    m_calls[served->lane].push_back({.method = method,
+                                     .path = segments.join(u'/'),
+                                     .body = method == "DELETE" ? QByteArray() : jsonOf(body),
+                                     .headers = test::bearer(m_bench->tokenOf(u"boss"_s))});
 }
 
 QString TestRevokedWhileWaiting::made(const QString &path, const QJsonObject &body)
@@ -356,14 +363,17 @@ void TestRevokedWhileWaiting::nothingHappens()
             QVERIFY2(m_routes.contains(title), title.constData());
     }
     const QString before = state();
-    for (std::size_t at = 0; at < m_calls.size(); at += together) {
-        const auto end = std::min(at + together, m_calls.size());
-        sendWhileDisabling({m_calls.begin() + static_cast<std::ptrdiff_t>(at),
-                            m_calls.begin() + static_cast<std::ptrdiff_t>(end)});
-        if (QTest::currentTestFailed())
-            return;
-        m_bench->sql("UPDATE users SET enabled = true");
-        QCOMPARE(state(), before);
+    for (const auto &[lane, calls] : m_calls) {
+        const std::size_t step = lane == http::Lane::Password ? togetherWithPassword : together;
+        for (std::size_t at = 0; at < calls.size(); at += step) {
+            const auto end = std::min(at + step, calls.size());
+            sendWhileDisabling({calls.begin() + static_cast<std::ptrdiff_t>(at),
+                                calls.begin() + static_cast<std::ptrdiff_t>(end)});
+            if (QTest::currentTestFailed())
+                return;
+            m_bench->sql("UPDATE users SET enabled = true");
+            QCOMPARE(state(), before);
+        }
     }
 }
 
