@@ -25,9 +25,10 @@ Conninfo parse(const QString &url)
     return parsed;
 }
 
-/// Detects an unresponsive server within about 10 s. Linux alone would wait about 15 minutes. No
-/// effect on a Unix socket.
-const std::vector<std::pair<QByteArrayView, QString>> patience{
+const std::vector<std::pair<QByteArrayView, QString>> defaultTimeouts{
+    {"connect_timeout", u"2"_s},
+    // These detect an unresponsive server within about 10 s. Linux alone would wait about 15
+    // minutes. No effect on a Unix socket.
     {"keepalives_idle", u"5"_s},
     {"keepalives_interval", u"3"_s},
     {"keepalives_count", u"3"_s},
@@ -123,7 +124,7 @@ void applyConninfo(const DatabaseOptions &options, QSqlDatabase &database)
     for (const PQconninfoOption *option = parsed.get(); option->keyword; ++option) {
         const QByteArrayView keyword(option->keyword);
         if (!option->val) {
-            for (const auto &[name, value] : patience) {
+            for (const auto &[name, value] : defaultTimeouts) {
                 if (name == keyword)
                     rest.append(QString::fromLatin1(name) + u'=' + value);
             }
@@ -136,11 +137,9 @@ void applyConninfo(const DatabaseOptions &options, QSqlDatabase &database)
             database.setUserName(value);
         else if (keyword == "password")
             database.setPassword(value);
-        else if (keyword != "connect_timeout" && keyword != "application_name")
+        else if (keyword != "application_name")
             rest.append(QString::fromLatin1(keyword) + u'=' + quoted(value));
     }
-    rest.append(u"connect_timeout="_s +
-                QString::number(static_cast<qlonglong>(options.connectTimeout.count())));
     rest.append(u"application_name="_s + quoted(options.applicationName));
     database.setConnectOptions(rest.join(u';'));
 }

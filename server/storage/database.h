@@ -18,7 +18,6 @@ struct DatabaseOptions
 {
     QString url = {};
     std::chrono::milliseconds statementTimeout{8000};
-    std::chrono::seconds connectTimeout{2};
     /// An older connection is reopened between transactions (DATABASE_CONN_LIFETIME).
     std::chrono::seconds connectionLifetime{1800};
     QString applicationName = QStringLiteral("sb-server");

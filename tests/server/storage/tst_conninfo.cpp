@@ -35,6 +35,31 @@ private Q_SLOTS:
         QVERIFY(rest.contains("statement_timeout = '8000'") && !rest.contains("timezone"));
     }
 
+    void timeoutsOfTheUrlWin_data()
+    {
+        QTest::addColumn<QString>("query");
+        QTest::addColumn<QString>("option");
+        QTest::newRow("connecting, default") << QString() << u"connect_timeout=2"_s;
+        QTest::newRow("connecting") << u"?connect_timeout=30"_s << u"connect_timeout='30'"_s;
+        QTest::newRow("silence, default") << QString() << u"keepalives_idle=5"_s;
+        QTest::newRow("silence") << u"?keepalives_idle=30"_s << u"keepalives_idle='30'"_s;
+    }
+
+    void timeoutsOfTheUrlWin()
+    {
+        QFETCH(const QString, query);
+        QFETCH(const QString, option);
+        const QString name = u"form"_s;
+        QStringList options;
+        {
+            QSqlDatabase database = QSqlDatabase::addDatabase(u"QPSQL"_s, name);
+            storage::applyConninfo({.url = u"postgresql://db.example/app"_s + query}, database);
+            options = database.connectOptions().split(u';');
+        }
+        QSqlDatabase::removeDatabase(name);
+        QCOMPARE(options.filter(option.section(u'=', 0, 0)), QStringList{option});
+    }
+
     void noPartOfAPasswordIsTold_data()
     {
         QTest::addColumn<QString>("url");
