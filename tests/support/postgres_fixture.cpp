@@ -149,7 +149,8 @@ const QByteArray &templateName()
 
 QString urlIn(const QString &directory, const QString &role, const QString &database)
 {
-    return u"postgresql://%1@/%2?host=%3"_s.arg(role, database, directory);
+    // Beside other tests, PostgreSQL can take seconds to start a process for each of 64 racers.
+    return u"postgresql://%1@/%2?connect_timeout=60&host=%3"_s.arg(role, database, directory);
 }
 
 void runToEnd(QProcess &process, const QString &program, const QStringList &arguments)

@@ -49,7 +49,11 @@ private:
 struct TestDatabase
 {
     QString url = PostgresFixture::instance().freshDatabase();
-    storage::Database database{{.url = url, .applicationName = QStringLiteral("test")}};
+    /// The last of 64 racers waits for all others. Beside other tests, that takes longer than the
+    /// server would allow.
+    storage::Database database{{.url = url,
+                                .statementTimeout = std::chrono::minutes(2),
+                                .applicationName = QStringLiteral("test")}};
 };
 
 /// Runs SQL as the owner of the tables. Several statements are allowed.
