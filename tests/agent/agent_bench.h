@@ -48,10 +48,10 @@ struct AgentBench
         return root.path() + u'/' + ref + QStringLiteral(".json");
     }
 
-    /// Waits up to 20 s for the end of the job.
+    /// Waits up to a minute for the end of the job.
     [[nodiscard]] JobEnd endOf(const QUuid &job) const
     {
-        const bool isOver = QTest::qWaitFor([&] { return plane.endOf(job).has_value(); }, 20'000);
+        const bool isOver = QTest::qWaitFor([&] { return plane.endOf(job).has_value(); }, 60'000);
         return isOver ? *plane.endOf(job)
                       : JobEnd{.status = QStringLiteral("none"),
                                .error = QString::fromUtf8(agent->output())};

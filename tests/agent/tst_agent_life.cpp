@@ -47,6 +47,13 @@ private:
         });
     }
 
+    /// A claim on the server does not prove that the agent has received it.
+    [[nodiscard]] bool runsJobs(int count) const
+    {
+        return m_bench->agent->probe(u"/metrics"_s)
+            .second.contains("sb_agent_running_jobs " + QByteArray::number(count));
+    }
+
 private Q_SLOTS:
 
     void init() { m_bench = std::make_unique<AgentBench>(); }
@@ -262,9 +269,7 @@ private Q_SLOTS:
         const QUuid second = addPatch();
         m_bench->start();
         QTRY_VERIFY_WITH_TIMEOUT(m_bench->plane.isClaimed(first), 20'000);
-        QTRY_VERIFY_WITH_TIMEOUT(
-            m_bench->agent->probe(u"/metrics"_s).second.contains("sb_agent_running_jobs 1"),
-            20'000);
+        QTRY_VERIFY_WITH_TIMEOUT(runsJobs(1), 20'000);
         const int beats = m_bench->plane.count("/heartbeat");
         QTRY_VERIFY_WITH_TIMEOUT(m_bench->plane.count("/heartbeat") > beats + 3, 20'000);
         QVERIFY(!m_bench->plane.isClaimed(second));
@@ -281,6 +286,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(m_bench->plane.isClaimed(job), 20'000);
         const QUuid next = addPatch();
         QTRY_VERIFY_WITH_TIMEOUT(m_bench->plane.isClaimed(next), 20'000);
+        QTRY_VERIFY_WITH_TIMEOUT(runsJobs(2), 20'000);
         const QUuid left = [&] {
             m_bench->agent->terminate();
             const bool isKnown = QTest::qWaitFor(
@@ -321,6 +327,7 @@ private Q_SLOTS:
         const QUuid job = addPatch();
         m_bench->start();
         QTRY_VERIFY_WITH_TIMEOUT(m_bench->plane.isClaimed(job), 20'000);
+        QTRY_VERIFY_WITH_TIMEOUT(runsJobs(1), 20'000);
         m_bench->agent->terminate();
         QTRY_COMPARE_WITH_TIMEOUT(m_bench->agent->probe(u"/readyz"_s).first, 503, 20'000);
         m_bench->agent->terminate();
