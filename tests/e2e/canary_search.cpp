@@ -1,5 +1,7 @@
 #include "tests/e2e/canary_search.h"
 
+#include <cstring>
+
 #include <QDirIterator>
 #include <QFile>
 #include <QJsonArray>
@@ -58,7 +60,9 @@ QStringList CanarySearch::in(const QString &place, const QByteArray &text) const
 {
     QStringList found;
     for (const Needle &needle : m_needles) {
-        if (text.contains(needle.bytes))
+        // Several times faster than QByteArray::contains, and the texts are whole databases.
+        if (::memmem(text.constData(), static_cast<std::size_t>(text.size()),
+                     needle.bytes.constData(), static_cast<std::size_t>(needle.bytes.size())))
             found.append(place + u": "_s + needle.name);
     }
     return found;

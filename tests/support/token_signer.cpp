@@ -24,6 +24,19 @@ Key keyOf(EVP_PKEY *made)
     return {made, EVP_PKEY_free};
 }
 
+/// Three primes are found much faster than two, and the public key looks the same.
+Key rsaKey()
+{
+    const std::unique_ptr<EVP_PKEY_CTX, decltype(&EVP_PKEY_CTX_free)> context(
+        EVP_PKEY_CTX_new_from_name(nullptr, "RSA", nullptr), EVP_PKEY_CTX_free);
+    EVP_PKEY *made = nullptr;
+    if (context && EVP_PKEY_keygen_init(context.get()) == 1 &&
+        EVP_PKEY_CTX_set_rsa_keygen_bits(context.get(), 2048) == 1 &&
+        EVP_PKEY_CTX_set_rsa_keygen_primes(context.get(), 3) == 1)
+        EVP_PKEY_keygen(context.get(), &made);
+    return keyOf(made);
+}
+
 QByteArray encoded(const QByteArray &bytes)
 {
     return bytes.toBase64(QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals);
@@ -87,7 +100,7 @@ QByteArray withoutDer(const QByteArray &der)
 
 struct TokenSigner::Keys
 {
-    Key rsa = keyOf(EVP_RSA_gen(2048));
+    Key rsa = rsaKey();
     Key ec = keyOf(EVP_EC_gen("P-256"));
     Key ed = keyOf(EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519"));
 };
