@@ -19,8 +19,8 @@ using outbound::HttpsAnswer;
 namespace {
 
 constexpr int tooLarge = 413;
-constexpr int tooManyCalls = 429;
-constexpr int firstServerFault = 500;
+constexpr int awsTooManyCalls = 429;
+constexpr int awsFirstServerFault = 500;
 /// AWS accepts signatures within five minutes of its own time.
 constexpr qint64 mostSkewSeconds = 270;
 
@@ -124,9 +124,9 @@ core::Failure awsDeletion()
 core::Failure awsRefusal(const HttpsAnswer &answer, const AwsCall &call)
 {
     const QString fault = aws::faultOf(answer);
-    if (answer.status == tooManyCalls)
+    if (answer.status == awsTooManyCalls)
         return failure(ErrorCode::Unavailable, u"AWS limits the rate of calls (%1)."_s.arg(fault));
-    if (answer.status >= firstServerFault)
+    if (answer.status >= awsFirstServerFault)
         return failure(ErrorCode::Unavailable,
                        u"AWS Secrets Manager has a fault (%1)."_s.arg(fault));
     // AWS names a fault in each refusal. A proxy may reject a single large call.

@@ -34,8 +34,8 @@ void DayChart::show(const DashboardFigure &figure)
 {
     m_tone = figure.tone;
     QList<QPointF> points;
-    for (const auto &day : figure.counts)
-        points.append(QPointF(static_cast<double>(points.size()), day.second));
+    for (const auto &count : figure.counts)
+        points.append(QPointF(static_cast<double>(points.size()), count.second));
     m_top->replace(points);
     m_line->replace(points);
     m_height->setRange(0, scaleHeight(figure));
@@ -50,8 +50,8 @@ void DayChart::nameDays(const DashboardFigure &figure)
         m_days->remove(label);
     const int last = static_cast<int>(figure.counts.size()) - 1;
     m_days->setRange(0, std::max(1, last));
-    for (const int day : namedDays(figure))
-        m_days->append(figure.counts[static_cast<std::size_t>(day)].first, day);
+    for (const int at : namedDays(figure))
+        m_days->append(figure.counts[static_cast<std::size_t>(at)].first, at);
 }
 
 void DayChart::paintAsAround()

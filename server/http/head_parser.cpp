@@ -22,7 +22,7 @@ core::Failure malformed(const QString &why)
 }
 
 /// RFC 9110, section 5.6.2.
-const QString token = u"[!#$%&'*+.^_`|~0-9A-Za-z-]+"_s;
+const QString tokenPattern = u"[!#$%&'*+.^_`|~0-9A-Za-z-]+"_s;
 
 Method methodOf(QByteArrayView name)
 {
@@ -35,7 +35,8 @@ Method methodOf(QByteArrayView name)
 Result<void> parseRequestLine(const QString &line, const Limits &limits, Head &head)
 {
     static const QRegularExpression grammar(
-        uR"(\A(%1) (?|(/[!"$-~]*)|https?://[^/ ]+(/[!"$-~]*)?) HTTP/1\.([01])\z)"_s.arg(token));
+        uR"(\A(%1) (?|(/[!"$-~]*)|https?://[^/ ]+(/[!"$-~]*)?) HTTP/1\.([01])\z)"_s.arg(
+            tokenPattern));
     const auto parts = grammar.match(line);
     if (!parts.hasMatch())
         return malformed(u"The request line is not valid."_s);
@@ -52,7 +53,7 @@ Result<void> parseRequestLine(const QString &line, const Limits &limits, Head &h
 Result<void> parseField(const QString &line, Head &head)
 {
     // A line that starts with white space is obsolete line folding and fails here.
-    static const QRegularExpression grammar(uR"(\A(%1):([\t -~\x80-\xff]*)\z)"_s.arg(token));
+    static const QRegularExpression grammar(uR"(\A(%1):([\t -~\x80-\xff]*)\z)"_s.arg(tokenPattern));
     const auto parts = grammar.match(line);
     if (!parts.hasMatch())
         return malformed(u"A header is not valid."_s);

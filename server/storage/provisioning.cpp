@@ -8,7 +8,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString findRole =
+const QString findDatabaseRole =
     u"SELECT EXISTS (SELECT FROM pg_roles WHERE rolname = ?) AS there, quote_ident(?) AS quoted"_s;
 const QString findDatabase =
     u"SELECT EXISTS (SELECT FROM pg_database WHERE datname = ?) AS there, quote_ident(?) AS quoted"_s;
@@ -55,7 +55,7 @@ void makeUnlessThere(Connection &connection, const QString &look, const QString 
 void provision(const Database &maintenance, const QString &databaseName, const QString &roleName)
 {
     Connection &connection = maintenance.connection();
-    makeUnlessThere(connection, findRole, roleName, u"CREATE ROLE %1 LOGIN"_s);
+    makeUnlessThere(connection, findDatabaseRole, roleName, u"CREATE ROLE %1 LOGIN"_s);
     makeUnlessThere(connection, findDatabase, databaseName, createDatabase);
 }
 
@@ -84,7 +84,7 @@ QString faultOfVersion(const Database &database)
 
 bool hasRole(const Database &maintenance, const QString &name)
 {
-    return find(maintenance.connection(), findRole, name).isThere;
+    return find(maintenance.connection(), findDatabaseRole, name).isThere;
 }
 
 bool hasDatabase(const Database &maintenance, const QString &name)
@@ -96,11 +96,11 @@ void provision(const Database &maintenance, const ProvisionNames &names,
                const core::SecretBytes &appPassword)
 {
     Connection &connection = maintenance.connection();
-    makeUnlessThere(connection, findRole, names.owner, u"CREATE ROLE %1 NOLOGIN"_s);
-    makeUnlessThere(connection, findRole, names.app, u"CREATE ROLE %1 LOGIN"_s);
+    makeUnlessThere(connection, findDatabaseRole, names.owner, u"CREATE ROLE %1 NOLOGIN"_s);
+    makeUnlessThere(connection, findDatabaseRole, names.app, u"CREATE ROLE %1 LOGIN"_s);
     makeUnlessThere(connection, findDatabase, names.database, createDatabase);
-    const QString owner = find(connection, findRole, names.owner).quoted;
-    const QString app = find(connection, findRole, names.app).quoted;
+    const QString owner = find(connection, findDatabaseRole, names.owner).quoted;
+    const QString app = find(connection, findDatabaseRole, names.app).quoted;
     const QString database = find(connection, findDatabase, names.database).quoted;
     // A role that is no superuser must belong to the owner role to transfer the database to it.
     if (!isSuperuser(connection))

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QByteArray password = "a password of the tests";
+const QByteArray commonPassword = "a password of the tests";
 
 QString emailOf(const QString &role)
 {
@@ -38,7 +38,7 @@ void addPeople(const QString &ownerUrl)
         process.start(programPath(u"sb-server"_s),
                       {u"user"_s, u"add"_s, u"--email"_s, emailOf(role), u"--role"_s, role,
                        u"--password-stdin"_s});
-        process.write(password + '\n');
+        process.write(commonPassword + '\n');
         process.closeWriteChannel();
         if (!process.waitForFinished() || process.exitCode() != 0)
             qFatal("%s cannot be added: %s", qPrintable(role),
@@ -55,7 +55,7 @@ QByteArray People::tokenOf(const QString &role)
     if (known == m_tokens.end()) {
         const QByteArray body =
             QJsonDocument(QJsonObject{{u"email"_s, emailOf(role)},
-                                      {u"password"_s, QString::fromLatin1(password)}})
+                                      {u"password"_s, QString::fromLatin1(commonPassword)}})
                 .toJson(QJsonDocument::Compact);
         const Reply reply =
             m_http.send({.method = "POST", .path = u"/api/v1/auth/login"_s, .body = body});

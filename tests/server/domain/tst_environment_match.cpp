@@ -142,7 +142,7 @@ private Q_SLOTS:
 
     void wantsNamedWhatDecides_data()
     {
-        QTest::addColumn<std::vector<EnvironmentClaim>>("claims");
+        QTest::addColumn<std::vector<EnvironmentClaim>>("given");
         QTest::addColumn<Location>("where");
         QTest::addColumn<QStringList>("pointers");
         const auto row = [](const char *what, const std::vector<EnvironmentClaim> &all,
@@ -172,13 +172,13 @@ private Q_SLOTS:
 
     void wantsNamedWhatDecides()
     {
-        QFETCH(const std::vector<EnvironmentClaim>, claims);
+        QFETCH(const std::vector<EnvironmentClaim>, given);
         QFETCH(const Location, where);
         QFETCH(const QStringList, pointers);
         // A given project and environment do not help, because policies may match the cluster.
         for (const Belonging &sent :
              {Belonging{}, Belonging{shop, u"dev"_s}, Belonging{shop, u"prod"_s}}) {
-            const auto completed = completeBelonging(sent, where, claims);
+            const auto completed = completeBelonging(sent, where, given);
             if (pointers.isEmpty()) {
                 QVERIFY(completed ||
                         completed.error().code == sb::core::ErrorCode::EnvironmentMismatch);
