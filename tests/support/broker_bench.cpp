@@ -16,13 +16,13 @@ const QByteArray BrokerBench::password = "a good long password"_ba;
 
 namespace {
 
-core::SecretBytes secretOf(char filler)
+core::SecretBytes keyFilledWith(char filler)
 {
     const std::string bytes(32, filler);
     return core::SecretBytes::copyOf(std::string_view(bytes));
 }
 
-QByteArray quoted(const QString &text)
+QByteArray sqlText(const QString &text)
 {
     return "'" + text.toUtf8().replace("'", "''") + "'";
 }
@@ -35,8 +35,8 @@ config::ServerConfig BrokerBench::configuration() const
     config.environment = config::Environment::Development;
     config.listen = {.host = QHostAddress(QHostAddress::LocalHost), .port = 0};
     config.databaseUrl = db.url;
-    config.jwtSecret = secretOf('j');
-    config.wrapMasterKey = secretOf('m');
+    config.jwtSecret = keyFilledWith('j');
+    config.wrapMasterKey = keyFilledWith('m');
     config.loginsPerMinute = 100'000;
     config.hasPeriodicWork = false;
     config.drainDelay = std::chrono::milliseconds(0);
@@ -96,8 +96,8 @@ QUuid BrokerBench::addUser(const QString &name, const QStringList &roles)
 {
     const QUuid id = QUuid::createUuid();
     sql("INSERT INTO users (id, email, display_name, password_hash) VALUES ('" +
-        id.toByteArray(QUuid::WithoutBraces) + "', " + quoted(name + u"@example.org"_s) + ", " +
-        quoted(name) + ", '" + cheapPasswordHash(password) + "')");
+        id.toByteArray(QUuid::WithoutBraces) + "', " + sqlText(name + u"@example.org"_s) + ", " +
+        sqlText(name) + ", '" + cheapPasswordHash(password) + "')");
     for (const QString &role : roles)
         grant(id, role, "{}");
     return id;
@@ -128,13 +128,13 @@ void BrokerBench::grant(const QUuid &user, const QString &role, const QByteArray
 {
     sql("INSERT INTO user_roles (user_id, role_id, scope) SELECT '" +
         user.toByteArray(QUuid::WithoutBraces) + "', id, '" + scope +
-        "' FROM roles WHERE name = " + quoted(role));
+        "' FROM roles WHERE name = " + sqlText(role));
 }
 
 QUuid BrokerBench::idOf(const QString &name) const
 {
     return QUuid::fromString(
-        value("SELECT id FROM users WHERE email = " + quoted(name + u"@example.org"_s)));
+        value("SELECT id FROM users WHERE email = " + sqlText(name + u"@example.org"_s)));
 }
 
 QByteArray BrokerBench::login(const QString &name)

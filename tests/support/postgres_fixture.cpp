@@ -177,7 +177,7 @@ void copyCluster(const QString &from, const QString &to)
     runToEnd(copy, u"cp"_s, {u"-a"_s, u"--reflink=auto"_s, from, to});
 }
 
-QByteArray contentOf(const QString &path)
+QByteArray logAt(const QString &path)
 {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
@@ -335,7 +335,7 @@ void PostgresFixture::start()
             return;
         if (since.hasExpired(startDeadlineMs))
             giveUp(QString::fromUtf8(PQerrorMessage(connection.get())) +
-                   QString::fromUtf8(contentOf(m_dir.filePath(u"log"_s))));
+                   QString::fromUtf8(logAt(m_dir.filePath(u"log"_s))));
         // After a crash, PostgreSQL refuses to start until the other processes of the old server
         // have ended.
         if (m_server.waitForFinished(20) || m_server.state() == QProcess::NotRunning)

@@ -27,7 +27,7 @@ void replaceMembers(QJsonObject &object, const QJsonObject &others)
         object.insert(each.key(), each.value());
 }
 
-QString valueIn(const QUrlQuery &query, const QString &name)
+QString itemIn(const QUrlQuery &query, const QString &name)
 {
     return query.queryItemValue(name, QUrl::FullyDecoded);
 }
@@ -110,19 +110,19 @@ ScriptedAnswer ScriptedProvider::answer(const ScriptedRequest &request)
 /// Logs the person in without a question, as after an earlier login.
 ScriptedAnswer ScriptedProvider::authorize(const QUrlQuery &query)
 {
-    const bool isComplete = valueIn(query, u"response_type"_s) == "code"_L1 &&
-                            valueIn(query, u"client_id"_s) == clientId &&
-                            valueIn(query, u"code_challenge_method"_s) == "S256"_L1 &&
-                            valueIn(query, u"tenant"_s) == "1"_L1 &&
-                            valueIn(query, u"scope"_s).split(u' ').contains(u"openid"_s);
+    const bool isComplete = itemIn(query, u"response_type"_s) == "code"_L1 &&
+                            itemIn(query, u"client_id"_s) == clientId &&
+                            itemIn(query, u"code_challenge_method"_s) == "S256"_L1 &&
+                            itemIn(query, u"tenant"_s) == "1"_L1 &&
+                            itemIn(query, u"scope"_s).split(u' ').contains(u"openid"_s);
     if (!isComplete)
         return {.status = 400, .body = "the request is incomplete"};
-    const QString redirectUrl = valueIn(query, u"redirect_uri"_s);
-    QUrlQuery back{{u"state"_s, valueIn(query, u"state"_s)}, {u"session_state"_s, u"a.b"_s}};
+    const QString redirectUrl = itemIn(query, u"redirect_uri"_s);
+    QUrlQuery back{{u"state"_s, itemIn(query, u"state"_s)}, {u"session_state"_s, u"a.b"_s}};
     if (m_manners.error.isEmpty()) {
         const QString code = u"code-%1"_s.arg(++m_number);
-        m_codes.insert(code, {.nonce = valueIn(query, u"nonce"_s),
-                              .challenge = valueIn(query, u"code_challenge"_s),
+        m_codes.insert(code, {.nonce = itemIn(query, u"nonce"_s),
+                              .challenge = itemIn(query, u"code_challenge"_s),
                               .redirectUrl = redirectUrl});
         back.addQueryItem(u"code"_s, code);
     } else {
@@ -137,15 +137,15 @@ ScriptedAnswer ScriptedProvider::exchange(const ScriptedRequest &request)
     if (request.header("authorization") != basicLogin())
         return providerAnswer({{u"error"_s, u"invalid_client"_s}}, 401);
     const QUrlQuery form(QString::fromLatin1(request.body));
-    if (valueIn(form, u"grant_type"_s) == "refresh_token"_L1)
-        return refresh(valueIn(form, u"refresh_token"_s));
-    const auto known = m_codes.constFind(valueIn(form, u"code"_s));
-    const QByteArray verifier = valueIn(form, u"code_verifier"_s).toLatin1();
+    if (itemIn(form, u"grant_type"_s) == "refresh_token"_L1)
+        return refresh(itemIn(form, u"refresh_token"_s));
+    const auto known = m_codes.constFind(itemIn(form, u"code"_s));
+    const QByteArray verifier = itemIn(form, u"code_verifier"_s).toLatin1();
     const QByteArray challenge =
         QCryptographicHash::hash(verifier, QCryptographicHash::Sha256)
             .toBase64(QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals);
     if (m_manners.refusesCodes || known == m_codes.constEnd() ||
-        known->redirectUrl != valueIn(form, u"redirect_uri"_s) ||
+        known->redirectUrl != itemIn(form, u"redirect_uri"_s) ||
         known->challenge.toLatin1() != challenge)
         return providerAnswer({{u"error"_s, u"invalid_grant"_s}}, 400);
     const qint64 now = QDateTime::currentSecsSinceEpoch();

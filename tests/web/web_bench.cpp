@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void writeWhole(const QString &path, const QByteArray &content)
+void writeWithFolder(const QString &path, const QByteArray &content)
 {
     QDir().mkpath(QFileInfo(path).path());
     QFile file(path);
@@ -87,7 +87,7 @@ void WebBench::startProxy(quint16 port)
                                   .split(u'\n')
                                   .filter(QRegularExpression(u"^ +http-request .*/broker"_s));
     const QString file = m_folder.filePath(u"haproxy.cfg"_s);
-    writeWhole(
+    writeWithFolder(
         file,
         u"global\n maxconn 100\nlisten pages\n mode http\n timeout connect 1m\n timeout client 1m\n"
         " timeout server 1m\n bind 127.0.0.1:%1\n server one 127.0.0.1:%2\n%3\n"_s.arg(port)
@@ -164,7 +164,7 @@ QString WebBench::linkInMailTo(const QByteArray &name) const
 
 void WebBench::writeSecret(const QString &ref, const QByteArray &content) const
 {
-    writeWhole(m_folder.filePath(u"secrets/%1.json"_s.arg(ref)), content);
+    writeWithFolder(m_folder.filePath(u"secrets/%1.json"_s.arg(ref)), content);
 }
 
 QJsonObject WebBench::secret(const QString &ref) const
