@@ -4,14 +4,13 @@
 
 #include "cmake/precompiled.h"
 
-#include <QDateTime>
-#include <QDir>
-#include <QElapsedTimer>
-#include <QFile>
+#include <random>
+
 #include <QNetworkAccessManager>
 #include <QProcess>
-#include <QRegularExpression>
+#include <QRandomGenerator>
 #include <QSignalSpy>
+#include <QTcpServer>
+#include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QTest>
-#include <QTimer>
