@@ -5,6 +5,8 @@ clang-tidy spends several seconds on the headers of any file. Many files are the
 one text. Findings are reported with the name and line of the original file. Files of different
 libraries that define the same name in one namespace go to different batches. A batch that does
 not compile is divided.
+
+g++ also reads the files of the product. It compiles the packages, while CI builds with Clang.
 """
 import argparse
 import concurrent.futures
@@ -27,10 +29,12 @@ DEFINITIONS = re.compile(
     r"|(?:static |inline |constexpr |const |constinit |thread_local )+[^=({]*?\b(?P<constant>\w+)(?:\[[^\]]*\])?\s*[={(;])",
     re.MULTILINE)
 FINDING = re.compile(r"^(?P<file>/[^:\n]+):(?P<line>\d+):(?P<rest>\d+: (?P<kind>error|warning|note): .*)$")
-# g++ checks for shadowed names. In a batch, names of other files would cause false findings.
+# Only g++ checks for shadowed names here. In a batch, Clang would report the constants of other files.
 NOT_FOR_CLANG = {"-Werror", "-fpch-preprocess", "-Wshadow"}
 # The full depth of the analyzer takes three times as long as everything else.
 SHALLOW = ["-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
+# g++ may use 2 GB before it searches for garbage.
+MUCH_MEMORY = ["--param", "ggc-min-heapsize=2000000"]
 
 
 def compile_flags(entry):
@@ -130,6 +134,8 @@ class Linter:
         findings, misfits = self.sort_out(done.stdout, path, origin)
         if done.returncode != 0 and not findings and not misfits:
             findings.append(f"clang-tidy ended with {done.returncode}: {done.stderr.strip()}")
+        if not misfits and not files[0].startswith(f"{self.root}/tests/"):
+            findings += self.ask_compiler(flags, path, origin)
         if not misfits or len(files) == 1:
             return findings
         # Findings in a text that does not compile may be false. An error in a header does not tell which file causes it.
@@ -140,6 +146,14 @@ class Linter:
         clash = next(finding for finding in findings if "[clang-diagnostic-error" in finding).splitlines()[0]
         print(f"{len(files)} files are checked again in two parts. A unique name would save that time: {clash}", file=sys.stderr)
         return self.run(flags, config, apart) + self.run(flags, config, rest)
+
+    def ask_compiler(self, flags, path, origin):
+        """Returns the errors and warnings of g++ for a batch."""
+        done = subprocess.run(["g++", "-fsyntax-only", "-Werror", "-Wshadow", *flags, *MUCH_MEMORY, path], stderr=subprocess.PIPE, text=True,
+                              check=False, env={**os.environ, "LC_ALL": "C"})
+        if done.returncode == 0:
+            return []
+        return self.sort_out(done.stderr, path, origin)[0] or [f"g++ ended with {done.returncode}: {done.stderr.strip()}"]
 
     @staticmethod
     def sort_out(output, path, origin):
