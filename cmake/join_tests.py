@@ -28,8 +28,8 @@ pathlib.Path(f'{name}.cpp').write_text(
     ''.join(f'#include {header}\n' for header in headers)
     # Qt 6 needs no declaration, and it may not stand in a namespace.
     + '#undef Q_DECLARE_METATYPE\n#define Q_DECLARE_METATYPE(...)\n'
-    # Warns of anonymous namespaces in headers. The lines above make the tests look like headers.
-    + '#pragma GCC diagnostic ignored "-Wsubobject-linkage"\n'
+    # g++ warns of anonymous namespaces in headers. The lines above make the tests look like headers.
+    + '#ifndef __clang__\n#pragma GCC diagnostic ignored "-Wsubobject-linkage"\n#endif\n'
     + ''.join(bodies)
     + f'#include "{pathlib.Path(name).name}.moc"\n',
     encoding='utf-8')

@@ -8,7 +8,10 @@ target_compile_options(sb_options INTERFACE
     -Woverloaded-virtual -Wcast-align -Wformat=2 -Wimplicit-fallthrough -Werror
     # With optimisation, g++ 12 reports false uninitialised reads of std::optional. It also reports false null dereferences in QHash, so
     # -Wnull-dereference is not used. The sanitizers and clang-tidy find real errors of both kinds.
-    $<$<CONFIG:Release,RelWithDebInfo>:${SB_OPTIMIZATION} -D_FORTIFY_SOURCE=2 -fstack-protector-strong -Wno-maybe-uninitialized>
+    $<$<AND:$<CXX_COMPILER_ID:GNU>,$<CONFIG:Release,RelWithDebInfo>>:-Wno-maybe-uninitialized>
+    # libstdc++ 12 calls a function that it has deprecated itself. g++ reports our own uses of such functions (scripts/lint.py).
+    $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>
+    $<$<CONFIG:Release,RelWithDebInfo>:${SB_OPTIMIZATION} -D_FORTIFY_SOURCE=2 -fstack-protector-strong>
     # Builds in different directories produce identical files.
     $<$<CONFIG:Release,RelWithDebInfo>:-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.>)
 if(WIN32)
@@ -28,7 +31,7 @@ endif()
 target_include_directories(sb_options INTERFACE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/generated)
 if(SB_SANITIZE)
     target_compile_options(sb_options INTERFACE -fsanitize=${SB_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer
-        -Wno-maybe-uninitialized)
+        $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
     target_link_options(sb_options INTERFACE -fsanitize=${SB_SANITIZE})
 endif()
 find_program(SB_MOLD mold)

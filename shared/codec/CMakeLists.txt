@@ -14,6 +14,11 @@ sb_add_library(sb_codec
     PUBLIC sb_core
     PRIVATE PkgConfig::sodium)
 
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    # RapidJSON 1.1 and valijson have errors in templates that nobody uses, so a template is only read where it is used.
+    target_compile_options(sb_codec PRIVATE -fdelayed-template-parsing -Wno-delayed-template-parsing-in-cxx20)
+endif()
+
 # Optimised in every build, because this third-party code processes every body.
 # Tests of large bodies then measure the code of the project.
 set_source_files_properties(json_schema.cpp PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON)
