@@ -123,7 +123,11 @@ void applyConninfo(const DatabaseOptions &options, QSqlDatabase &database)
     QStringList rest;
     for (const PQconninfoOption *option = parsed.get(); option->keyword; ++option) {
         const QByteArrayView keyword(option->keyword);
-        if (!option->val) {
+        // Earlier versions ignored connect_timeout, so a value that libpq refuses must still work.
+        // With 0, a shutdown could wait forever.
+        const bool isUnusable =
+            option->val && keyword == "connect_timeout" && QByteArrayView(option->val).toInt() <= 0;
+        if (!option->val || isUnusable) {
             for (const auto &[name, value] : defaultTimeouts) {
                 if (name == keyword)
                     rest.append(QString::fromLatin1(name) + u'=' + value);

@@ -41,6 +41,9 @@ private Q_SLOTS:
         QTest::addColumn<QString>("option");
         QTest::newRow("connecting, default") << QString() << u"connect_timeout=2"_s;
         QTest::newRow("connecting") << u"?connect_timeout=30"_s << u"connect_timeout='30'"_s;
+        for (const char *value : {"", "0", "-1", "10s"})
+            QTest::addRow("connecting, unusable %s", value)
+                << u"?connect_timeout="_s + QString::fromLatin1(value) << u"connect_timeout=2"_s;
         QTest::newRow("silence, default") << QString() << u"keepalives_idle=5"_s;
         QTest::newRow("silence") << u"?keepalives_idle=30"_s << u"keepalives_idle='30'"_s;
     }
