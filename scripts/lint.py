@@ -111,6 +111,38 @@ def lines_of(file, number):
     return [(1, f"#define main main_{number}"), *lines, (1, "#undef main")]
 
 
+def write_batch(path, files):
+    """Writes the files as one text. Returns a list that has the original file and line at each line number."""
+    origin, text = [("", 0)], []
+    for number, file in enumerate(files):
+        for at, line in lines_of(file, number):
+            text.append(line)
+            origin.append((file, at))
+    Path(path).write_text("\n".join(text) + "\n", encoding="utf-8")
+    return origin
+
+
+def compiler_fault(flags, file):
+    """Returns what g++ says about a file that it refuses, otherwise an empty text."""
+    done = subprocess.run(["g++", "-fsyntax-only", "-Werror", "-Wshadow", *flags, *MUCH_MEMORY, file], stderr=subprocess.PIPE, text=True,
+                          check=False)
+    return f"{file}: g++ ended with {done.returncode}\n{done.stderr.rstrip()}" if done.returncode else ""
+
+
+def faults_of_batch(flags, path, origin):
+    """Returns the faults that g++ finds in the files of a batch.
+
+    Each file with a fault is read again alone, because the fault may come from another file of the batch.
+    """
+    fault = compiler_fault(flags, path)
+    if not fault:
+        return []
+    files = {origin[int(line)][0] for line in re.findall(re.escape(path) + r":(\d+)", fault)}
+    if not files:
+        return [fault]
+    return [alone for file in sorted(files) if (alone := compiler_fault(flags, file))]
+
+
 class Linter:
     def __init__(self, build, root, options):
         self.options = options
@@ -121,21 +153,15 @@ class Linter:
 
     def run(self, flags, config, files):
         """Checks the files together. Returns a list of findings, each with its notes."""
-        origin, text = [("", 0)], []
-        for number, file in enumerate(files):
-            for at, line in lines_of(file, number):
-                text.append(line)
-                origin.append((file, at))
         path = os.path.join(self.directory, os.path.relpath(files[0], self.root).replace("/", "_"))
-        with open(path, "w", encoding="utf-8") as out:
-            out.write("\n".join(text) + "\n")
+        origin = write_batch(path, files)
         done = subprocess.run([CLANG_TIDY, "--quiet", f"--config={config}", f"--header-filter={self.header_filter}", *self.options,
                                path, "--", *flags, *SHALLOW], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, check=False)
         findings, misfits = self.sort_out(done.stdout, path, origin)
         if done.returncode != 0 and not findings and not misfits:
             findings.append(f"clang-tidy ended with {done.returncode}: {done.stderr.strip()}")
         if not misfits and not files[0].startswith(f"{self.root}/tests/"):
-            findings += self.ask_compiler(flags, path, origin)
+            findings += faults_of_batch(flags, path, origin)
         if not misfits or len(files) == 1:
             return findings
         # Findings in a text that does not compile may be false. An error in a header does not tell which file causes it.
@@ -146,14 +172,6 @@ class Linter:
         clash = next(finding for finding in findings if "[clang-diagnostic-error" in finding).splitlines()[0]
         print(f"{len(files)} files are checked again in two parts. A unique name would save that time: {clash}", file=sys.stderr)
         return self.run(flags, config, apart) + self.run(flags, config, rest)
-
-    def ask_compiler(self, flags, path, origin):
-        """Returns the errors and warnings of g++ for a batch."""
-        done = subprocess.run(["g++", "-fsyntax-only", "-Werror", "-Wshadow", *flags, *MUCH_MEMORY, path], stderr=subprocess.PIPE, text=True,
-                              check=False, env={**os.environ, "LC_ALL": "C"})
-        if done.returncode == 0:
-            return []
-        return self.sort_out(done.stderr, path, origin)[0] or [f"g++ ended with {done.returncode}: {done.stderr.strip()}"]
 
     @staticmethod
     def sort_out(output, path, origin):

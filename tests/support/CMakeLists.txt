@@ -58,3 +58,4 @@ sb_add_library(sb_test_broker TEST
     PUBLIC sb_app sb_openapi sb_test_peers sb_test_support)
 
 add_test(NAME test_unsteady COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_unsteady.sh)
+add_test(NAME test_lint COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_lint.py)

@@ -1,0 +1,38 @@
+#!/usr/bin/env python3
+"""scripts/lint.py reports what g++ refuses in a batch, with the name and line of the original file."""
+
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "scripts"))
+from lint import faults_of_batch, write_batch  # noqa: E402
+
+
+def faults_of(**texts):
+    """Returns the faults of a batch, without the folder of its files. The arguments are the names and texts of the files."""
+    with tempfile.TemporaryDirectory() as folder:
+        files = [f"{folder}/{name}.cpp" for name in texts]
+        for file, text in zip(files, texts.values()):
+            Path(file).write_text(text, encoding="utf-8")
+        batch = f"{folder}/batch.cpp"
+        return [fault.replace(f"{folder}/", "") for fault in faults_of_batch([], batch, write_batch(batch, files))]
+
+
+class Compiler(unittest.TestCase):
+    def test_a_warning_is_a_fault(self):
+        [fault] = faults_of(good="int one() { return 1; }", bad="struct Box {\nint size;\nBox(int size) : size(size) {} };")
+        self.assertIn("bad.cpp:3:", fault)
+        self.assertIn("shadow", fault)
+
+    def test_a_fault_in_a_template_names_its_user(self):
+        [fault] = faults_of(good="int one() { return 1; }", bad="#include <utility>\nstd::pair<int, void> both;")
+        self.assertIn("bad.cpp:2:", fault)
+
+    def test_a_name_of_another_file_is_no_fault(self):
+        self.assertEqual(faults_of(first="int size = 1;", second="int twice(int size) { return 2 * size; }"), [])
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
