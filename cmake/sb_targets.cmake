@@ -9,7 +9,7 @@ target_compile_options(sb_options INTERFACE
     # With optimisation, g++ 12 reports false uninitialised reads of std::optional. It also reports false null dereferences in QHash, so
     # -Wnull-dereference is not used. The sanitizers and clang-tidy find real errors of both kinds.
     $<$<AND:$<CXX_COMPILER_ID:GNU>,$<CONFIG:Release,RelWithDebInfo>>:-Wno-maybe-uninitialized>
-    # libstdc++ 12 calls a function that it has deprecated itself. g++ reports our own uses of such functions (scripts/lint.py).
+    # libstdc++ 12 calls a function that it has deprecated itself. g++ reports our own uses of such functions.
     $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>
     $<$<CONFIG:Release,RelWithDebInfo>:${SB_OPTIMIZATION} -D_FORTIFY_SOURCE=2 -fstack-protector-strong>
     # Builds in different directories produce identical files.

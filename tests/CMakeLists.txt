@@ -1,7 +1,7 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test Widgets Svg)
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
 
-# Code of tests runs once, so its optimisation would take longer than it saves. The product that they test is optimised.
+# Code of tests runs once, so its optimisation would take longer than it saves.
 # Qt6::Test defines macros with the directory of each test. They are removed, so that folders can share a precompiled header.
 add_library(sb_test_options INTERFACE)
 target_link_libraries(sb_test_options INTERFACE Qt6::Test)

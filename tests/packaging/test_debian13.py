@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The sources work on Debian 13 with its own compiler, Qt and PostgreSQL.
+"""The sources work on Debian 13 with its own compilers, Qt and PostgreSQL.
 
 In a clean tree they build without warnings and pass the fast tests. The resulting packages can be
 installed there, and lead to a first request on a clean machine.
