@@ -45,7 +45,7 @@ QString read(BrokerBench &broker, const QString &who, const QString &provider, c
     return requestFrom(broker, who, u"/read"_s, body);
 }
 
-void decide(BrokerBench &broker, const QString &id, const QString &how, const QByteArray &body)
+void voteAsAbe(BrokerBench &broker, const QString &id, const QString &how, const QByteArray &body)
 {
     const Reply reply = broker.post(u"/api/v1/requests/%1/%2"_s.arg(id, how), u"abe"_s, body);
     if (reply.status != 200)
@@ -102,16 +102,16 @@ SeededData seed(BrokerBench &broker)
     data.readableRequest =
         read(broker, u"dora"_s, u"file"_s, u"shop/payment"_s, {u"API_KEY"_s, u"WEBHOOK_SECRET"_s},
              u"The payment sandbox refuses our key; I need to compare."_s);
-    decide(broker, data.readableRequest, u"approve"_s, R"({"comment":"see ticket 4711"})");
+    voteAsAbe(broker, data.readableRequest, u"approve"_s, R"({"comment":"see ticket 4711"})");
     answerRead(broker, agent, data.readableRequest,
                {{u"API_KEY"_s, "sk_test_51HbZ2xQ9Lk3"}, {u"WEBHOOK_SECRET"_s, "whsec_9fK2mPq7"}});
     const QString rejected =
         patch(broker, u"li"_s, u"vault"_s, u"billing/smtp"_s, {u"PASSWORD"_s}, u"rotate"_s);
-    decide(broker, rejected, u"reject"_s,
-           R"({"reason":"The justification does not say what this is for."})");
+    voteAsAbe(broker, rejected, u"reject"_s,
+              R"({"reason":"The justification does not say what this is for."})");
     const QString approved = patch(broker, u"li"_s, u"kubernetes"_s, u"web/session"_s,
                                    {u"SESSION_KEY"_s}, u"Monthly rotation of the session key."_s);
-    decide(broker, approved, u"approve"_s, "{}");
+    voteAsAbe(broker, approved, u"approve"_s, "{}");
     patch(broker, u"li"_s, u"vault"_s, u"shop/search"_s, {u"TOKEN"_s, u"URL"_s},
           u"New search cluster, see change 231."_s);
     read(broker, u"dora"_s, u"vault"_s, u"shop/legacy"_s, {},
