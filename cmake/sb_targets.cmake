@@ -49,10 +49,10 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # ccache needs the first option to store results of compilations with a precompiled header. The other one lets the compiler use up to
     # 1 GB of memory before it searches for garbage, which takes a tenth of its time.
     target_compile_options(sb_options INTERFACE -fpch-preprocess "SHELL:--param ggc-min-heapsize=1000000")
-    if(CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
-        # Programs use the precompiled header of the libraries. Newer versions accept it only with the same -fPIC.
-        target_compile_options(sb_options INTERFACE -fPIC)
-    endif()
+endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" OR CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+    # Programs use the precompiled header of the libraries. Clang and g++ 13 or later accept it only with the same -fPIC.
+    target_compile_options(sb_options INTERFACE -fPIC)
 endif()
 
 # Without this, CMake searches a library for QObjects only after the libraries below it are built.
