@@ -30,7 +30,7 @@ constexpr auto noWait = 1s;
 
 void logJob(LogLevel level, QStringView message, const ClaimedJob &job, const QString &error = {})
 {
-    logLine(level, u"sb.agent.job", message, [&](process::LogLine &line) {
+    logLine(level, u"sb.agent.job", message, [&](codec::JsonWriter &line) {
         line.field(u"job_id", job.claim.jobId)
             .field(u"job_type", job.jobType)
             .field(u"correlation_id", job.correlationId)
@@ -368,7 +368,7 @@ void Agent::abandonAll()
 
 void Agent::noteAnswer(const QString &call, const QString &message, const ApiError &error)
 {
-    logLine(LogLevel::Warning, u"sb.agent", message, [&](process::LogLine &line) {
+    logLine(LogLevel::Warning, u"sb.agent", message, [&](codec::JsonWriter &line) {
         line.field(u"call", call)
             .field(u"error", error.toText())
             .field(u"correlation_id", error.correlationId);

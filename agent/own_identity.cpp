@@ -38,7 +38,7 @@ void noteWaiting(const client::Answer<QUuid> &answer)
         process::logLine(
             process::LogLevel::Warning, u"sb.agent",
             u"The server has not enrolled this agent yet. The agent tries again.",
-            [&](process::LogLine &line) { line.field(u"error", answer.error().toText()); });
+            [&](codec::JsonWriter &line) { line.field(u"error", answer.error().toText()); });
 }
 
 } // namespace

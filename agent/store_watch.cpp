@@ -161,7 +161,7 @@ void StoreWatch::noteLook(const QString &name, Watched &store,
     if (!std::exchange(store.trouble, std::nullopt))
         return;
     logLine(LogLevel::Info, u"sb.agent.store", u"The secret store works.",
-            [&](process::LogLine &line) { line.field(u"store", name); });
+            [&](codec::JsonWriter &line) { line.field(u"store", name); });
     Q_EMIT changed(name, true);
 }
 
@@ -190,7 +190,7 @@ void StoreWatch::pauseStore(const QString &name, Watched &store, const core::Err
             isOfWriting
                 ? u"The secret store cannot be written. Changes wait, but reading continues."
                 : u"The secret store does not work. Its jobs wait until it works again.",
-            [&](process::LogLine &line) {
+            [&](codec::JsonWriter &line) {
                 line.field(u"store", name).field(u"error", trouble.message);
             });
     Q_EMIT changed(name, false);

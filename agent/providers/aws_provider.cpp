@@ -473,7 +473,7 @@ void AwsProvider::abandon(const QString &name, const QString &draft)
     if (!removed)
         process::logLine(process::LogLevel::Info, u"sb.agent.aws",
                          u"An abandoned version of a secret keeps its label.",
-                         [&](process::LogLine &line) {
+                         [&](codec::JsonWriter &line) {
                              line.field(u"version", draft).field(u"error", removed.error().message);
                          });
 }

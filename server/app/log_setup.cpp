@@ -8,12 +8,12 @@
 
 namespace sb::app {
 
+using codec::JsonWriter;
 using process::LogLevel;
-using process::LogLine;
 
 namespace {
 
-void writeCall(LogLine &line, const domain::CallContext &call)
+void writeCall(JsonWriter &line, const domain::CallContext &call)
 {
     line.field(u"request_id", call.requestId)
         .field(u"correlation_id", call.correlationId)
@@ -46,9 +46,9 @@ void logRequest(const http::AccessRecord &record)
     const auto level = record.status >= 500 ? LogLevel::Error
                        : isRoutine(record)  ? LogLevel::Debug
                                             : LogLevel::Info;
-    process::logLine(level, u"sb.access", u"request", [&](LogLine &line) {
-        line.field(u"method", QLatin1StringView(record.method))
-            .field(u"route", QLatin1StringView(record.route))
+    process::logLine(level, u"sb.access", u"request", [&](JsonWriter &line) {
+        line.field(u"method", QString::fromLatin1(record.method))
+            .field(u"route", QString::fromLatin1(record.route))
             .field(u"status", record.status)
             .field(u"microseconds", std::int64_t(record.microseconds))
             .field(u"bytes_in", std::int64_t(record.bytesIn))
@@ -60,7 +60,7 @@ void logRequest(const http::AccessRecord &record)
 void logFault(const domain::CallContext &call, const char *text)
 {
     process::logLine(LogLevel::Error, u"sb.fault", QString::fromUtf8(text),
-                     [&](LogLine &line) { writeCall(line, call); });
+                     [&](JsonWriter &line) { writeCall(line, call); });
 }
 
 } // namespace sb::app

@@ -1,5 +1,6 @@
 #include "shared/process/json_log.h"
 
+#include "shared/core/clock.h"
 #include "shared/process/log_stream.h"
 
 #include <atomic>
@@ -39,13 +40,14 @@ QStringView wordOf(LogLevel level)
 }
 
 QByteArray lineOf(LogLevel level, QStringView category, QStringView message,
-                  const std::function<void(LogLine &)> &more)
+                  const std::function<void(codec::JsonWriter &)> &more)
 {
-    LogLine line;
+    codec::JsonWriter line;
+    line.beginObject().field(u"time", core::SystemClock().now(), codec::TimeFormat::Tn);
     line.field(u"level", wordOf(level)).field(u"category", category).field(u"message", message);
     if (more)
         more(line);
-    return line.take();
+    return line.endObject().take() + '\n';
 }
 
 QByteArray gapLine(std::uint64_t missing)
@@ -88,7 +90,7 @@ void installJsonLog(LogLevel least)
 }
 
 void logLine(LogLevel level, QStringView category, QStringView message,
-             const std::function<void(LogLine &)> &more)
+             const std::function<void(codec::JsonWriter &)> &more)
 {
     if (level < leastLevel)
         return;

@@ -1,7 +1,7 @@
 // JSON logs on standard error, one object per line: `{"time","level","category","message",…}`.
 #pragma once
 
-#include "shared/process/log_line.h"
+#include "shared/codec/json_writer.h"
 
 #include <cstdint>
 #include <functional>
@@ -20,7 +20,7 @@ void installJsonLog(LogLevel least);
 /// if standard error is not read, up to 1 MiB of lines is buffered. Further lines are dropped and
 /// counted.
 void logLine(LogLevel level, QStringView category, QStringView message,
-             const std::function<void(LogLine &)> &more = {});
+             const std::function<void(codec::JsonWriter &)> &more = {});
 
 /// Number of lines that were lost since the start.
 [[nodiscard]] std::uint64_t droppedLogLines();
