@@ -141,14 +141,11 @@ Result<void> checkValue(const Submission &submission, const SubmittedValue &valu
     return {};
 }
 
-/// Checks everything that needs no database.
-Result<void> checkShape(const Submission &submission)
+/// Checks everything else that needs no database.
+Result<void> checkShape(const Submission &submission, const domain::Location &location)
 {
-    const auto location = domain::locationOf(targetOf(submission));
-    if (!location)
-        return failure(location);
     const QString &store = submission.targetProviderType;
-    const QString misnamed = api::faultOfStoreName(store, location->effectiveRef);
+    const QString misnamed = api::faultOfStoreName(store, location.effectiveRef);
     if (!misnamed.isEmpty())
         return failure(ErrorCode::InvalidTarget, misnamed, u"/target_secret_ref"_s);
     const auto text =
@@ -259,7 +256,10 @@ AccessRequest requestAt(const domain::Place &place, const Submission &submission
 Result<AccessRequest> RequestSubmission::submit(const domain::CallContext &call,
                                                 const Submission &submission) const
 {
-    const auto shape = checkShape(submission);
+    const auto sent = domain::locationOf(targetOf(submission));
+    if (!sent)
+        return failure(sent);
+    const auto shape = checkShape(submission, *sent);
     if (!shape)
         return failure(shape);
     // Encrypt before the transaction starts, so that a slow KMS does not hold locks.
@@ -269,7 +269,7 @@ Result<AccessRequest> RequestSubmission::submit(const domain::CallContext &call,
         return failure(wraps);
 
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<AccessRequest>> {
-        const auto request = judge(tx, call, requestId, submission);
+        const auto request = judge(tx, call, requestId, submission, *sent);
         if (!request)
             return failure(request);
         std::vector<AuditEvent> events;
@@ -349,19 +349,25 @@ Result<ResolvedSubmission> RequestSubmission::resolve(Transaction &tx,
     auto location = domain::locationOf(targetOf(submission));
     if (!location)
         return failure(location);
+    return resolveAt(tx, submission, std::move(*location));
+}
+
+Result<ResolvedSubmission> RequestSubmission::resolveAt(Transaction &tx,
+                                                        const Submission &submission,
+                                                        domain::Location location) const
+{
     // Two results are enough to detect an ambiguous cluster.
     const auto clusters =
-        m_secrets.clustersHolding(tx, location->providerType, location->effectiveRef, 2);
-    if (!location->clusterName) {
+        m_secrets.clustersHolding(tx, location.providerType, location.effectiveRef, 2);
+    if (!location.clusterName) {
         const auto filled = domain::fillCluster({}, clusters);
         if (!filled)
             return failure(filled);
-        location->clusterName = *filled;
+        location.clusterName = *filled;
     }
-    const auto claims =
-        m_environments.listClaims(tx, location->providerType, location->effectiveRef);
-    const bool isOwned = domain::winningClaim(claims, *location) != nullptr;
-    auto belonging = domain::completeBelonging(belongingOf(submission), *location, claims);
+    const auto claims = m_environments.listClaims(tx, location.providerType, location.effectiveRef);
+    const bool isOwned = domain::winningClaim(claims, location) != nullptr;
+    auto belonging = domain::completeBelonging(belongingOf(submission), location, claims);
     if (!belonging)
         return failure(belonging);
     if (belonging->projectId || belonging->environment) {
@@ -387,7 +393,7 @@ Result<ResolvedSubmission> RequestSubmission::resolve(Transaction &tx,
     }
     ResolvedSubmission resolved{.place = {.projectId = belonging->projectId,
                                           .environment = belonging->environment,
-                                          .location = std::move(*location),
+                                          .location = std::move(location),
                                           .isOwned = isOwned,
                                           .environmentType = belonging->environmentType}};
     resolved.resolution = domain::resolvePolicy(m_policies.listInOrder(tx), m_workflows.list(tx),
@@ -399,23 +405,21 @@ Result<ResolvedSubmission> RequestSubmission::resolve(Transaction &tx,
 /// of resolve() reveal which secrets exist and who owns them. Other callers therefore only get
 /// MissingPermission.
 bool RequestSubmission::mayMeanTheirOwn(Transaction &tx, const domain::CallContext &call,
-                                        const Submission &submission) const
+                                        const Submission &submission,
+                                        const domain::Location &sent) const
 {
-    const auto sent = domain::locationOf(targetOf(submission));
-    if (!sent)
-        return true;
-    std::vector<domain::Location> locations{*sent};
-    if (!sent->clusterName) {
+    std::vector<domain::Location> locations{sent};
+    if (!sent.clusterName) {
         const QStringList clusters =
-            m_secrets.clustersHolding(tx, sent->providerType, sent->effectiveRef, mostClusters);
+            m_secrets.clustersHolding(tx, sent.providerType, sent.effectiveRef, mostClusters);
         if (!clusters.isEmpty())
             locations.clear();
         for (const QString &cluster : clusters) {
-            locations.push_back(*sent);
+            locations.push_back(sent);
             locations.back().clusterName = cluster;
         }
     }
-    const auto claims = m_environments.listClaims(tx, sent->providerType, sent->effectiveRef);
+    const auto claims = m_environments.listClaims(tx, sent.providerType, sent.effectiveRef);
     domain::Belonging named = belongingOf(submission);
     if (named.projectId && named.environment) {
         const auto types = m_environments.typesByName(tx, *named.projectId);
@@ -431,13 +435,13 @@ bool RequestSubmission::mayMeanTheirOwn(Transaction &tx, const domain::CallConte
 }
 
 Result<AccessRequest> RequestSubmission::judge(Transaction &tx, const domain::CallContext &call,
-                                               const QUuid &requestId,
-                                               const Submission &submission) const
+                                               const QUuid &requestId, const Submission &submission,
+                                               const domain::Location &sent) const
 {
-    const auto resolved = resolve(tx, submission);
+    const auto resolved = resolveAt(tx, submission, sent);
     const bool isAllowed =
         resolved ? domain::holdsFor(call.actor, model::permissions::secretRequest, resolved->place)
-                 : mayMeanTheirOwn(tx, call, submission);
+                 : mayMeanTheirOwn(tx, call, submission, sent);
     if (!isAllowed)
         return auditedRefusal(
             {.code = ErrorCode::MissingPermission,

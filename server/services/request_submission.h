@@ -94,12 +94,15 @@ private:
     [[nodiscard]] core::Result<std::vector<domain::SecretWrap>>
     sealAll(const domain::CallContext &call, const QUuid &requestId,
             const Submission &submission) const;
+    [[nodiscard]] core::Result<ResolvedSubmission> resolveAt(storage::Transaction &tx,
+                                                             const Submission &submission,
+                                                             domain::Location location) const;
     [[nodiscard]] bool mayMeanTheirOwn(storage::Transaction &tx, const domain::CallContext &call,
-                                       const Submission &submission) const;
-    [[nodiscard]] core::Result<domain::AccessRequest> judge(storage::Transaction &tx,
-                                                            const domain::CallContext &call,
-                                                            const QUuid &requestId,
-                                                            const Submission &submission) const;
+                                       const Submission &submission,
+                                       const domain::Location &sent) const;
+    [[nodiscard]] core::Result<domain::AccessRequest>
+    judge(storage::Transaction &tx, const domain::CallContext &call, const QUuid &requestId,
+          const Submission &submission, const domain::Location &sent) const;
     /// Refuses a request that no agent can run because it does not say for which of several stores
     /// it is.
     [[nodiscard]] core::Result<void> checkCluster(storage::Transaction &tx,
