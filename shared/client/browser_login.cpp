@@ -115,8 +115,10 @@ void BrowserLogin::read(QTcpSocket *socket)
 /// right state counts.
 BrowserLogin::Arrival BrowserLogin::arrivalIn(const QByteArray &head) const
 {
-    const QUrlQuery query(QUrl::fromEncoded(head.first(head.indexOf("\r\n")).split(' ').value(1)));
-    if (!head.startsWith("GET /?") || valueIn(query, u"state"_s) != m_state)
+    // Empty if the first line has not ended within the limit.
+    const QByteArray line = head.left(head.indexOf("\r\n"));
+    const QUrlQuery query(QUrl::fromEncoded(line.split(' ').value(1)));
+    if (!line.startsWith("GET /?") || valueIn(query, u"state"_s) != m_state)
         return {};
     Arrival arrival{.isOurs = true,
                     .code = valueIn(query, u"code"_s),

@@ -1,10 +1,14 @@
-// Where a browser begins a login with the identity provider.
+// Where a browser begins a login with the identity provider, and what it may bring back.
 #include "shared/client/browser_login.h"
 
 #include <QJsonObject>
+#include <QSignalSpy>
+#include <QTcpSocket>
 #include <QTest>
+#include <QUrlQuery>
 
 using namespace Qt::StringLiterals;
+using sb::client::BrowserLogin;
 using sb::client::browserServer;
 
 class TestBrowserLogin : public QObject
@@ -27,7 +31,29 @@ private Q_SLOTS:
                                      u"broker.example"_s, QString()})
             QCOMPARE(told(other), server);
     }
+
+    void aLineWithoutEndBringsNoCode()
+    {
+        BrowserLogin login(QUrl(u"https://broker.example"_s), u"sbctl"_s);
+        QVERIFY(login.listen());
+        const QSignalSpy arrived(&login, &BrowserLogin::arrived);
+        const QUrlQuery query(login.address());
+        const QByteArray start =
+            "GET /?state=" + query.queryItemValue(u"state"_s).toLatin1() + "&code=";
+        const auto answerTo = [&](const QByteArray &sent) {
+            QTcpSocket browser;
+            QSignalSpy closed(&browser, &QTcpSocket::disconnected);
+            browser.connectToHost(QHostAddress::LocalHost,
+                                  query.queryItemValue(u"port"_s).toUShort());
+            browser.write(sent);
+            return closed.wait(30'000) ? browser.readLine() : QByteArray();
+        };
+        QCOMPARE(answerTo(start.leftJustified(16 * 1024, 'x')), "HTTP/1.1 404 Not Found\r\n");
+        QCOMPARE(answerTo(start + "right HTTP/1.1\r\n\r\n"), "HTTP/1.1 303 See Other\r\n");
+        QTRY_COMPARE(arrived.size(), 1);
+        QCOMPARE(arrived.first().first().toString(), u"right"_s);
+    }
 };
 
-QTEST_APPLESS_MAIN(TestBrowserLogin)
+QTEST_GUILESS_MAIN(TestBrowserLogin)
 #include "tst_browser_login.moc"
