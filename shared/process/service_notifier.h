@@ -1,5 +1,6 @@
 // Reports the state of a service to systemd or a compatible manager: ready, alive, stopping
-// (sd_notify(3)). Each report is one datagram. Without NOTIFY_SOCKET nothing is sent.
+// (sd_notify(3)). Each report is one datagram. Without NOTIFY_SOCKET nothing is sent. libsystemd is
+// not used: its call blocks while the manager does not read, and needs the variable to stay set.
 #pragma once
 
 #include <chrono>
