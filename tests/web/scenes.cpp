@@ -67,8 +67,10 @@ void askForHoursAndRevealAgain(Visitor &person, BrokerBench &broker)
     person.see(u"Access for 2 hours, from the first reveal."_s);
     broker.approve(broker.value("SELECT id FROM access_requests WHERE status = 'pending'"));
     person.press(u"Reveal PASSWORD"_s);
-    person.press(u"Copy PASSWORD"_s);
+    // This line moves the buttons when it appears.
     person.see(u"Access ends in "_s);
+    person.press(u"Copy PASSWORD"_s);
+    person.see(u"Copied."_s);
     person.look(u"access-running"_s);
     person.press(u"Requests"_s);
     person.expect(u"/Running access\\s+shop.prod.db[^]*Access ends in /.test(front.innerText)"_s);
