@@ -73,10 +73,10 @@ public:
         return found;
     }
 
-    /// Waits up to 10 s while the event loop runs.
+    /// Waits up to 30 s while the event loop runs. Long lists need that with sanitizers.
     static bool waitFor(const std::function<bool()> &condition)
     {
-        return QTest::qWaitFor(condition, 10'000);
+        return QTest::qWaitFor(condition, 30'000);
     }
 
     static void click(QAbstractButton *button);

@@ -46,8 +46,8 @@ public:
                                                            static_cast<int>(version), id);
                 wl_resource_set_implementation(notifier, &notifierCalls, self, nullptr);
             });
-        wl_event_loop_add_fd(wl_display_get_event_loop(m_display), m_orders[0], WL_EVENT_READABLE,
-                             &FakeCompositor::obey, this);
+        m_source = wl_event_loop_add_fd(wl_display_get_event_loop(m_display), m_orders[0],
+                                        WL_EVENT_READABLE, &FakeCompositor::obey, this);
         m_thread = std::thread([this] { wl_display_run(m_display); });
     }
 
@@ -55,6 +55,7 @@ public:
     {
         ::close(m_orders[1]);
         m_thread.join();
+        wl_event_source_remove(m_source);
         wl_display_destroy_clients(m_display);
         wl_display_destroy(m_display);
         ::close(m_orders[0]);
@@ -102,6 +103,7 @@ private:
     }
 
     wl_display *m_display;
+    wl_event_source *m_source = nullptr;
     wl_resource *m_notification = nullptr;
     QByteArray m_socket;
     int m_orders[2] = {};
