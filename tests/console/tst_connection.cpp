@@ -326,7 +326,7 @@ private Q_SLOTS:
             const int before = broker.count(lists + '?');
             broker.answer(lists + '?', {.status = status, .body = body});
             inbox->refresh();
-            ConsoleBench::waitFor([&] { return broker.count(lists + '?') > before; });
+            QVERIFY(ConsoleBench::waitFor([&] { return broker.count(lists + '?') > before; }));
             QTest::qWait(100);
         };
         refreshWith(500, "{}");
