@@ -22,6 +22,9 @@ QByteArray logged(const QString &message, const std::function<void(codec::JsonWr
     if (!file.open() || before < 0 || ::dup2(file.handle(), STDERR_FILENO) < 0)
         qFatal("Standard error cannot be redirected.");
     process::logLine(process::LogLevel::Warning, u"sb.test", message, more);
+    // One call waits for a second only, and the thread that writes can be slower on a busy machine.
+    for (int round = 0; round < 30 && file.size() == 0; ++round)
+        process::flushLog();
     process::flushLog();
     ::dup2(before, STDERR_FILENO);
     ::close(before);
