@@ -1,6 +1,7 @@
 // Reports the state of a service to systemd or a compatible manager: ready, alive, stopping
 // (sd_notify(3)). Each report is one datagram. Without NOTIFY_SOCKET nothing is sent. libsystemd is
-// not used: its call blocks while the manager does not read, and needs the variable to stay set.
+// not used: it blocks for every report while the manager does not read, and needs the variable to
+// stay set.
 #pragma once
 
 #include <chrono>
