@@ -203,6 +203,9 @@ const QString generatedClients = uR"(
 
 openapi-generator (Go, Java, Python, TypeScript) and oapi-codegen (Go) can generate clients from this description. Such clients keep
 working when responses get more members.
+
+In Java, give the token to its scheme: `((HttpBearerAuth) client.getAuthentication("session")).setBearerToken(token)`, or
+`"apiToken"` for an API token. `client.setBearerToken` gives it to the scheme for SCIM, and other calls then get a 401.
 )"_s;
 
 } // namespace

@@ -44,9 +44,13 @@ QJsonObject judgedSchema(const QJsonObject &schema)
         if (schema.value(inner).isObject())
             judged.insert(inner, judgedSchema(schema.value(inner).toObject()));
     }
-    if (schema.value("properties"_L1).isObject())
-        judged.insert(u"properties"_s, judgedMembers(schema.value("properties"_L1).toObject(),
-                                                     schema.value("required"_L1).toArray()));
+    // These are not published as properties, because generated code cannot have their names.
+    QJsonObject members = schema.value("properties"_L1).toObject();
+    for (const QJsonValue name : judged.take("x-ignored"_L1).toArray())
+        members.insert(name.toString(), QJsonObject());
+    if (!members.isEmpty())
+        judged.insert(u"properties"_s,
+                      judgedMembers(members, schema.value("required"_L1).toArray()));
     if (schema.contains("components"_L1)) {
         QJsonObject named = schema.value("components"_L1)["schemas"_L1].toObject();
         for (const QString &name : named.keys())

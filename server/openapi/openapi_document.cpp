@@ -256,8 +256,8 @@ QJsonObject infoObject()
   form of accents. The path of a secret is compared byte by byte and must not have invisible characters.
 - **Times** are in UTC (RFC 3339).
 - **Errors** are problem documents (RFC 9457) with a stable code in `error`.
-- **Extensions of OpenAPI:** `x-auth` is the kind of credential that a route needs, `x-permission` the permission, and
-  `x-edge-errors` lists errors that are possible at any path.)"_s}};
+- **Extensions of OpenAPI:** `x-auth` is the kind of credential that a route needs, and `x-permission` the permission.
+  `x-edge-errors` lists errors that are possible at any path, and `x-ignored` further members that a body can have.)"_s}};
 }
 
 } // namespace

@@ -5,6 +5,7 @@ import org.openapitools.client.ApiClient;
 import org.openapitools.client.ApiException;
 import org.openapitools.client.api.RequestsApi;
 import org.openapitools.client.api.SessionsApi;
+import org.openapitools.client.auth.HttpBearerAuth;
 import org.openapitools.client.model.AccessRequest;
 import org.openapitools.client.model.ApproveBody;
 import org.openapitools.client.model.Login;
@@ -19,7 +20,8 @@ public class Main {
     private static ApiClient logIn(String who) throws ApiException {
         Login login = new Login().email(System.getenv(who + "_EMAIL")).password(System.getenv(who + "_PASSWORD"));
         ApiClient client = client();
-        client.setBearerToken(new SessionsApi(client()).postAuthLogin(login).getToken());
+        HttpBearerAuth session = (HttpBearerAuth) client.getAuthentication("session");
+        session.setBearerToken(new SessionsApi(client()).postAuthLogin(login).getToken());
         return client;
     }
 

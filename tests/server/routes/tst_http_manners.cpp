@@ -278,6 +278,12 @@ void TestHttpManners::whatWasReadMayBeSentBack()
     QJsonObject twin = m_bench->get(u"/api/v1/agents/"_s + agent.id, u"admin"_s).object();
     twin.insert(u"name"_s, u"twin"_s);
     QVERIFY(created(u"/api/v1/agents"_s, textOf(twin)).object().value("id"_L1) != agent.id);
+    QJsonObject namesake =
+        m_bench->get(QString::fromLatin1(user.header("location")), u"admin"_s).object();
+    namesake.insert(u"email"_s, u"again@example.org"_s);
+    namesake.remove(u"enabled"_s);
+    QVERIFY(namesake.contains(u"has_second_factor"_s));
+    QCOMPARE(m_bench->post(u"/api/v1/users"_s, u"admin"_s, textOf(namesake)).status, 201);
     // The same works on another server, where the name is free.
     QJsonObject copy = project.object();
     copy.insert(u"name"_s, u"back again"_s);

@@ -71,6 +71,7 @@ private Q_SLOTS:
     void everyFileIsBuiltIn();
     void everySchemaHasFittingExamples();
     void namesSuitGenerators();
+    void noMemberIsNamedLikeAMethod();
     void answersMayGainMembers();
     void schemasAgreeWithReaders();
     void bodiesAreJudgedWithoutRegularExpressions();
@@ -218,6 +219,24 @@ void TestOpenApi::namesSuitGenerators()
             for (const QString &word : member.split(u'_'))
                 joined += word.left(1).toUpper() + word.mid(1);
             QVERIFY2(!schemas.contains(joined), qPrintable(joined));
+        }
+    }
+}
+
+/// Go generators give each member the methods `GetName`, `GetNameOk` and `SetName`, and an optional
+/// one `HasName`. A member with such a name keeps the client from compiling.
+void TestOpenApi::noMemberIsNamedLikeAMethod()
+{
+    const QJsonObject schemas = embeddedDescription().schemas;
+    for (const QString &name : schemas.keys()) {
+        const QJsonObject schema = schemas.value(name).toObject();
+        const QStringList members = schema.value("properties"_L1).toObject().keys();
+        for (const QString &member : members) {
+            QStringList methods{u"get_"_s + member, u"get_%1_ok"_s.arg(member), u"set_"_s + member};
+            if (!schema.value("required"_L1).toArray().contains(member))
+                methods.append(u"has_"_s + member);
+            for (const QString &method : methods)
+                QVERIFY2(!members.contains(method), qPrintable(name + u'.' + method));
         }
     }
 }
