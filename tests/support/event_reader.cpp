@@ -50,7 +50,7 @@ void EventReader::read()
         if (m_head.startsWith("HTTP/1.1 200 "))
             noteAnswer(answerName("GET", contract::routes::events, 200));
     }
-    if (!m_head.contains("Transfer-Encoding: chunked"))
+    if (!head().contains("transfer-encoding: chunked"))
         return;
     for (;;) {
         const qsizetype lineEnd = m_received.indexOf("\r\n");

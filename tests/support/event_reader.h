@@ -34,7 +34,8 @@ public:
     /// Waits for the last chunk of the stream.
     [[nodiscard]] bool hasEnded(int milliseconds);
 
-    [[nodiscard]] const QByteArray &head() const { return m_head; }
+    /// In lower case, because the case of header names differs between versions of Qt.
+    [[nodiscard]] QByteArray head() const { return m_head.toLower(); }
 
     /// Returns the last received `id`, including those of lines without an event.
     [[nodiscard]] const QByteArray &lastId() const { return m_lastId; }

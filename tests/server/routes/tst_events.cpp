@@ -72,8 +72,8 @@ void TestEvents::aRequestIsToldToItsRequester()
     BrokerBench bench;
     EventReader reader = listen(bench, u"developer"_s);
     QVERIFY(reader.isOpen());
-    QVERIFY(reader.head().contains("Content-Type: text/event-stream\r\n"));
-    QVERIFY(reader.head().contains("Cache-Control: no-store\r\n"));
+    QVERIFY(reader.head().contains("content-type: text/event-stream\r\n"));
+    QVERIFY(reader.head().contains("cache-control: no-store\r\n"));
     const QString id = bench.submitPatch(R"({"PASSWORD":"not-for-events"})");
     bench.approve(id);
     QByteArray all;
@@ -357,7 +357,7 @@ void TestEvents::nobodyHoldsAllPlaces()
     QVERIFY(second.isOpen());
     EventReader third = listen(bench, u"developer"_s);
     QCOMPARE(third.status(), 429);
-    QVERIFY2(third.head().contains("Retry-After: "), third.head().constData());
+    QVERIFY2(third.head().contains("retry-after: "), third.head().constData());
     QVERIFY(opens(bench.tokenOf(u"approver"_s)));
 
     // A stream no longer counts after either the client or the server has ended it.
