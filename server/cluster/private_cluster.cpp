@@ -143,6 +143,14 @@ void PrivateCluster::launch()
 {
     if (m_server.state() != QProcess::NotRunning)
         return;
+    // PostgreSQL replaces the lock files of a dead process, but not those that it had no time to
+    // fill.
+    for (const char *name : {"data/postmaster.pid", "socket/.s.PGSQL.5432.lock"}) {
+        struct stat status = {};
+        if (::fstatat(m_descriptor, name, &status, AT_SYMLINK_NOFOLLOW) == 0 &&
+            status.st_size == 0 && ::unlinkat(m_descriptor, name, 0) != 0)
+            qCWarning(clusterLog, "cannot remove the empty %s: %s", name, std::strerror(errno));
+    }
     confine(m_server);
     m_server.setStandardOutputFile(QProcess::nullDevice());
     m_server.setStandardErrorFile(m_directory + u"/log"_s);

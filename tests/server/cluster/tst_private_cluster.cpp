@@ -68,6 +68,7 @@ private Q_SLOTS:
     void comesBackWhenItHasEnded();
     void fewOpenFilesAreSaidAtOnce();
     void stalePidFileIsNoHindrance();
+    void emptyLockFilesAreNoHindrance();
     void killedInitdbIsNoCluster();
     void longPathsGetAShortSocket();
     void missingParentIsSaid();
@@ -233,6 +234,16 @@ void TestPrivateCluster::stalePidFileIsNoHindrance()
     PrivateCluster cluster(m_directory);
     cluster.start();
     QCOMPARE(valueIn(cluster, "SELECT word FROM kept"), u"committed"_s);
+}
+
+/// They remain if PostgreSQL is killed between creating and writing them.
+void TestPrivateCluster::emptyLockFilesAreNoHindrance()
+{
+    for (const QString &name : {u"/data/postmaster.pid"_s, u"/socket/.s.PGSQL.5432.lock"_s})
+        QVERIFY(QFile(m_directory + name).open(QIODevice::WriteOnly));
+    PrivateCluster cluster(m_directory);
+    cluster.start();
+    QCOMPARE(valueIn(cluster, "SELECT 1"), u"1"_s);
 }
 
 void TestPrivateCluster::killedInitdbIsNoCluster()
