@@ -141,7 +141,6 @@ Result<void> checkValue(const Submission &submission, const SubmittedValue &valu
     return {};
 }
 
-/// Checks everything else that needs no database.
 Result<void> checkShape(const Submission &submission, const domain::Location &location)
 {
     const QString &store = submission.targetProviderType;
@@ -179,6 +178,17 @@ Result<void> checkShape(const Submission &submission, const domain::Location &lo
             return valid;
     }
     return checkTotalSize(submission);
+}
+
+/// Checks everything that needs no database. Returns the location as it was sent.
+Result<domain::Location> checkedLocation(const Submission &submission)
+{
+    auto location = domain::locationOf(targetOf(submission));
+    if (!location)
+        return location;
+    if (const auto shape = checkShape(submission, *location); !shape)
+        return failure(shape);
+    return location;
 }
 
 /// A value for the corrected request can arrive after the kept ones were encrypted.
@@ -256,12 +266,9 @@ AccessRequest requestAt(const domain::Place &place, const Submission &submission
 Result<AccessRequest> RequestSubmission::submit(const domain::CallContext &call,
                                                 const Submission &submission) const
 {
-    const auto sent = domain::locationOf(targetOf(submission));
+    const auto sent = checkedLocation(submission);
     if (!sent)
         return failure(sent);
-    const auto shape = checkShape(submission, *sent);
-    if (!shape)
-        return failure(shape);
     // Encrypt before the transaction starts, so that a slow KMS does not hold locks.
     const QUuid requestId = QUuid::createUuid();
     const auto wraps = sealAll(call, requestId, submission);
