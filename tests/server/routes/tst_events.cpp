@@ -5,6 +5,7 @@
 #include "tests/support/own_cluster.h"
 
 #include <QDeadlineTimer>
+#include <QJsonDocument>
 #include <QSignalSpy>
 #include <QTest>
 
