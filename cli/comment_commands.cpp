@@ -5,6 +5,7 @@
 #include "cli/object_commands.h"
 #include "cli/old_server.h"
 #include "cli/report.h"
+#include "cli/request_steps.h"
 #include "cli/terminal_text.h"
 #include "shared/client/request_api.h"
 #include "shared/codec/json_writer.h"

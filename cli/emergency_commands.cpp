@@ -1,6 +1,7 @@
 #include "cli/command_groups.h"
 #include "cli/decide_several.h"
 #include "cli/object_commands.h"
+#include "cli/request_steps.h"
 #include "shared/contract/routes.h"
 
 namespace sb::cli {

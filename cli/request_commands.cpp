@@ -4,6 +4,7 @@
 #include "cli/listing.h"
 #include "cli/local_time.h"
 #include "cli/object_commands.h"
+#include "cli/request_steps.h"
 #include "cli/request_view.h"
 #include "cli/terminal_text.h"
 #include "cli/value_text.h"

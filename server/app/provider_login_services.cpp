@@ -1,6 +1,7 @@
 #include "server/app/provider_login_services.h"
 
 #include "server/app/browser_pages.h"
+#include "server/services/request_stop.h"
 #include "shared/contract/routes.h"
 
 namespace sb::app {
@@ -14,7 +15,8 @@ services::AccountRules accountRulesFrom(const config::ServerConfig &config)
 {
     return {.createsUsers = config.providerLogin.createsUsers,
             .linksVerifiedEmail = config.providerLogin.linksVerifiedEmail,
-            .emergencyUsers = config.passwordLoginOnlyFor.value_or(QStringList())};
+            .emergencyUsers = config.passwordLoginOnlyFor.value_or(QStringList()),
+            .endRequests = services::endRequestsOfDisabled};
 }
 
 namespace {

@@ -266,7 +266,7 @@ void addRules(http::RouteTable &table, const Handlers &all)
     table.push_back({.method = Method::Post,
                      .path = routes::policiesSimulate,
                      .permission = permissions::policyEdit,
-                     .handler = to(all.policies, &Policies::simulate)});
+                     .handler = to(all.simulation, &handlers::SimulationHandler::simulate)});
 }
 
 void addTenancy(http::RouteTable &table, const Handlers &all)

@@ -35,6 +35,7 @@
 #include "server/handlers/second_factor_handler.h"
 #include "server/handlers/secret_handler.h"
 #include "server/handlers/security_key_handler.h"
+#include "server/handlers/simulation_handler.h"
 #include "server/handlers/user_handler.h"
 #include "server/handlers/user_identity_handler.h"
 #include "server/handlers/user_role_handler.h"
@@ -76,6 +77,7 @@ struct Handlers
     const handlers::OverviewHandler &overview;
     const handlers::WorkflowHandler &workflows;
     const handlers::PolicyHandler &policies;
+    const handlers::SimulationHandler &simulation;
     const handlers::ProjectHandler &projects;
     const handlers::EnvironmentHandler &environments;
     const handlers::JobHandler &jobs;

@@ -2,6 +2,7 @@
 
 #include "server/app/browser_pages.h"
 #include "server/app/fault_answer.h"
+#include "server/services/request_stop.h"
 #include "shared/contract/security_key_routes.h"
 
 namespace sb::app {
@@ -120,7 +121,7 @@ ServiceSet::ServiceSet(const Foundation &base, services::FingerprintKey fingerpr
                      .random = base.random,
                      .clock = clock}),
       scim(base.config, base.unitOfWork, base.random, failedAttempts),
-      userAdmin(base.unitOfWork, base.random, fingerprints),
+      userAdmin(base.unitOfWork, base.random, fingerprints, services::endRequestsOfDisabled),
       userDetailsAdmin(base.unitOfWork, base.config.providerLogin.client.issuer,
                        accountRulesFrom(base.config)),
       tokenAdmin(base.unitOfWork, base.random), sessionAdmin(base.unitOfWork),
@@ -175,12 +176,11 @@ ServiceSet::ServiceSet(const Foundation &base, services::FingerprintKey fingerpr
                                                                         base.config.pagesUrl),
       requestAccessHandler(requestAccess, base.config.pagesUrl),
       requestUndoHandler(undo, base.config.pagesUrl), requestWrapHandler(reveal),
-      overviewHandler(overviewQuery), workflowHandler(workflowAdmin),
-      policyHandler(policyAdmin, policySimulation), projectHandler(projectAdmin),
-      environmentHandler(environmentAdmin), jobHandler(jobBoard), agentHandler(enrollment, agents),
-      kmsHandler(kmsRewrap), agentJobHandler(jobQueue), agentWrapHandler(wrapExchange),
-      agentSecretHandler(secretInventory), secretHandler(secretInventory),
-      dryRunHandler(dryRun, policyAdmin)
+      overviewHandler(overviewQuery), workflowHandler(workflowAdmin), policyHandler(policyAdmin),
+      projectHandler(projectAdmin), environmentHandler(environmentAdmin), jobHandler(jobBoard),
+      agentHandler(enrollment, agents), kmsHandler(kmsRewrap), agentJobHandler(jobQueue),
+      agentWrapHandler(wrapExchange), agentSecretHandler(secretInventory),
+      secretHandler(secretInventory), dryRunHandler(dryRun, policyAdmin)
 {}
 
 Handlers ServiceSet::handlers() const
@@ -212,6 +212,7 @@ Handlers ServiceSet::handlers() const
             .overview = overviewHandler,
             .workflows = workflowHandler,
             .policies = policyHandler,
+            .simulation = simulationHandler,
             .projects = projectHandler,
             .environments = environmentHandler,
             .jobs = jobHandler,

@@ -136,6 +136,7 @@ struct ServiceSet
     handlers::OverviewHandler overviewHandler;
     handlers::WorkflowHandler workflowHandler;
     handlers::PolicyHandler policyHandler;
+    handlers::SimulationHandler simulationHandler{policySimulation};
     handlers::ProjectHandler projectHandler;
     handlers::EnvironmentHandler environmentHandler;
     handlers::JobHandler jobHandler;

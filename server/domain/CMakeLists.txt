@@ -1,5 +1,7 @@
 sb_add_library(sb_domain
     SOURCES
+        notification_event.cpp
+        request_permissions.cpp
         access_rules.cpp
         agent_targeting.cpp
         approval_rules.cpp

@@ -1,6 +1,7 @@
 // An access request with what only the server keeps of it (table access_requests).
 #pragma once
 
+#include "server/domain/snapshot.h"
 #include "server/domain/word_table.h"
 #include "shared/api/access_request.h"
 
@@ -10,64 +11,6 @@ using api::Approval;
 using api::Decision;
 using api::RequestStatus;
 using api::RequestType;
-
-/// The policy and workflow at the time of submit. Later edits do not change it. The ids may refer
-/// to deleted rows.
-struct Snapshot
-{
-    std::optional<QUuid> policyId = {};
-    QString policyName = {};
-    QUuid workflowId = {};
-    QString workflowName = {};
-    /// 0 approves the request at submit, without votes.
-    int minApprovers = 1;
-    std::optional<QUuid> approverRoleId = {};
-    QString approverRoleName = {};
-    api::ApproverGroups furtherGroups = {};
-    qint64 remindAfterSeconds = 0;
-    std::optional<QUuid> emergencyRoleId = {};
-    QString emergencyRoleName = {};
-    bool allowSelfApproval = false;
-    bool requireJustification = true;
-    qint64 freshLoginSeconds = 0;
-    qint64 maxAccessSeconds = 0;
-    qint64 wrapTtlCreatedSeconds = 604800;
-    qint64 wrapTtlApprovedSeconds = 3600;
-    qint64 wrapTtlClaimedSeconds = 300;
-    /// nullopt: a server of version 0.2.0 or older has stored the request.
-    std::optional<qint64> revealTtlSeconds = {};
-    qint64 requestTtlSeconds = 1209600;
-    QStringList notificationChannels = {};
-
-    bool operator==(const Snapshot &) const = default;
-
-    static constexpr auto fields()
-    {
-        using api::field;
-        using S = Snapshot;
-        return api::FieldList{field("policy_id", &S::policyId),
-                              field("policy_name", &S::policyName),
-                              field("workflow_id", &S::workflowId),
-                              field("workflow_name", &S::workflowName),
-                              field("min_approvers", &S::minApprovers),
-                              field("approver_role_id", &S::approverRoleId),
-                              field("approver_role_name", &S::approverRoleName),
-                              field("further_groups", &S::furtherGroups),
-                              field("remind_after_seconds", &S::remindAfterSeconds),
-                              field("emergency_role_id", &S::emergencyRoleId),
-                              field("emergency_role_name", &S::emergencyRoleName),
-                              field("allow_self_approval", &S::allowSelfApproval),
-                              field("require_justification", &S::requireJustification),
-                              field("fresh_login_seconds", &S::freshLoginSeconds),
-                              field("max_access_seconds", &S::maxAccessSeconds),
-                              field("wrap_ttl_created_seconds", &S::wrapTtlCreatedSeconds),
-                              field("wrap_ttl_approved_seconds", &S::wrapTtlApprovedSeconds),
-                              field("wrap_ttl_claimed_seconds", &S::wrapTtlClaimedSeconds),
-                              field("reveal_ttl_seconds", &S::revealTtlSeconds),
-                              field("request_ttl_seconds", &S::requestTtlSeconds),
-                              field("notification_channels", &S::notificationChannels)};
-    }
-};
 
 struct AccessRequest : api::AccessRequest
 {

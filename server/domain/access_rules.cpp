@@ -1,7 +1,7 @@
 #include "server/domain/access_rules.h"
 
 #include "server/domain/approval_rules.h"
-#include "server/domain/permission_rules.h"
+#include "server/domain/request_permissions.h"
 #include "server/domain/request_state.h"
 #include "server/domain/scope_match.h"
 #include "shared/api/access_text.h"

@@ -2,7 +2,7 @@
 
 #include "server/domain/email_rules.h"
 #include "server/domain/key_rules.h"
-#include "server/domain/permission_rules.h"
+#include "server/domain/request_permissions.h"
 #include "shared/api/store_rules.h"
 
 #include <algorithm>

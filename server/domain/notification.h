@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/domain/access_request.h"
+#include "server/domain/notification_event.h"
 
 #include <chrono>
 #include <optional>
@@ -11,37 +12,6 @@
 #include <QUuid>
 
 namespace sb::domain {
-
-enum class NotificationEvent {
-    Submitted,
-    Approved,
-    Rejected,
-    Executed,
-    Failed,
-    Expired,
-    /// The requester has withdrawn the request. Webhooks do not get this and later ones.
-    Cancelled,
-    /// Values that the requester has not revealed are about to be deleted.
-    Expiring,
-    /// Servers up to version 0.2.0 never get this and later ones
-    /// (NotificationOutboxRepository::add).
-    Commented,
-    /// Somebody has approved the request without votes.
-    Emergency,
-    /// A reminder for one person, with everything that waits for them.
-    Waiting,
-    /// To a colleague, who may see nothing else of the request.
-    ValueAsked,
-    /// To such a colleague, when the request has ended without their value.
-    ValueUnneeded,
-    /// To such a colleague who has commented, when the requester comments.
-    Answered,
-};
-
-/// Words used in the database.
-QString toWord(NotificationEvent event);
-std::optional<NotificationEvent> notificationEventFromWord(QStringView word);
-QStringList notificationEventWords();
 
 /// A line of a reminder.
 struct WaitingRequest

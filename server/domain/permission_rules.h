@@ -1,7 +1,6 @@
-// Permission checks for viewing, requesting and granting (invariant S9).
+// Permission checks for routes, for granting, and for power over accounts (invariant S9).
 #pragma once
 
-#include "server/domain/access_request.h"
 #include "server/domain/identity.h"
 #include "server/domain/scope_match.h"
 #include "shared/core/result.h"
@@ -18,25 +17,6 @@ bool opensGate(const Identity &user, const QString &permission);
 /// Returns 403 missing_permission for a caller who lacks the permission, or holds it only within a
 /// scope.
 core::Failure lacksGlobally(const QString &permission);
-
-/// False for an API token whose permissions have nothing to do with requests.
-bool seesOwnRequests(const Identity &user);
-
-/// Returns whether the user may see the request. The requester may. So may a holder of
-/// request.read_all, or of a secret.approve that covers the request. A holder of its emergency role
-/// may while it is pending, or after using it. Routes return 404 for all others.
-bool maySee(const Identity &user, const AccessRequest &request);
-
-/// Fails with 403 missing_permission unless a secret.request grant of the user covers the place.
-core::Result<void> checkMayRequest(const Identity &user, const Place &place);
-
-/// Checks that an API token includes secret.request. Without it, the token may not use the
-/// requester's rights on existing requests. Fails with 403 missing_permission.
-core::Result<void> checkActsAsRequester(const Identity &user);
-
-/// Returns whether the user may see the rollout of a patch. Only the requester may. Every route
-/// that returns rollouts uses this rule.
-bool maySeeRollout(const Identity &user, const QUuid &requesterId);
 
 /// Fails with 422 invalid_value and one detail per unknown or repeated permission. `pointer` refers
 /// to the list.

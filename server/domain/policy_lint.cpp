@@ -1,11 +1,11 @@
 #include "server/domain/policy_lint.h"
 
-#include "server/domain/access_request.h"
 #include "server/domain/policy_resolution.h"
 #include "server/domain/prefix_lint.h"
 #include "server/domain/scope_match.h"
 #include "server/domain/selector_keys.h"
 #include "server/domain/selector_reach.h"
+#include "server/domain/word_table.h"
 #include "shared/api/provider_types.h"
 #include "shared/core/wording.h"
 
@@ -247,7 +247,7 @@ private:
             }
             return parts;
         };
-        const QStringList types{toWord(RequestType::Patch), toWord(RequestType::Read)};
+        const QStringList types{toWord(api::RequestType::Patch), toWord(api::RequestType::Read)};
         return split(split({selector}, typeKey, types), providerKey, api::providerTypeNames());
     }
 

@@ -20,7 +20,7 @@ using api::Workflow;
 namespace {
 
 std::vector<SelectorMismatch> mismatchesOf(const Selector &selector, const Place &place,
-                                           RequestType type)
+                                           api::RequestType type)
 {
     std::vector<SelectorMismatch> mismatches;
     for (const auto &[key, rule] : selector) {
@@ -54,8 +54,8 @@ const Workflow *defaultWorkflow(const std::vector<Workflow> &workflows)
 /// Returns the error in one rule of a selector. Empty: no error.
 QString faultOfRule(const QString &key, const QString &rule)
 {
-    if (key == typeKey && !fromWord<RequestType>(rule))
-        return api::unknownWord<RequestType>(u"type", rule);
+    if (key == typeKey && !fromWord<api::RequestType>(rule))
+        return api::unknownWord<api::RequestType>(u"type", rule);
     if (key == u"provider_type"_s && !api::providerTypeNames().contains(rule))
         return core::unknownWord(u"provider type", rule, api::providerTypeNames());
     return {};
@@ -98,7 +98,7 @@ bool ranksBefore(const Policy &left, const Policy &right)
 }
 
 Resolution resolvePolicy(std::vector<Policy> policies, const std::vector<Workflow> &workflows,
-                         const Place &place, RequestType type)
+                         const Place &place, api::RequestType type)
 {
     std::sort(policies.begin(), policies.end(), ranksBefore);
     Resolution resolution;

@@ -2,8 +2,8 @@
 // explanation.
 #pragma once
 
-#include "server/domain/access_request.h"
 #include "server/domain/scope_match.h"
+#include "server/domain/snapshot.h"
 #include "shared/api/explanation.h"
 #include "shared/api/workflow.h"
 #include "shared/core/result.h"
@@ -44,7 +44,7 @@ bool ranksBefore(const api::Policy &left, const api::Policy &right);
 /// `policies` may be in any order.
 Resolution resolvePolicy(std::vector<api::Policy> policies,
                          const std::vector<api::Workflow> &workflows, const Place &place,
-                         RequestType type);
+                         api::RequestType type);
 
 /// Returns the part of the resolution that the request stores. Fails with 422 no_workflow if there
 /// is no workflow.

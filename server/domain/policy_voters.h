@@ -13,6 +13,9 @@
 
 namespace sb::domain {
 
+/// Largest number of eligible approvers in a response.
+inline constexpr int maxApproversNamed = 200;
+
 /// An enabled user of kind person, with all grants.
 struct PossibleVoter
 {

@@ -2,7 +2,7 @@
 
 #include "server/domain/approval_rules.h"
 #include "server/domain/asked_value_rules.h"
-#include "server/domain/permission_rules.h"
+#include "server/domain/request_permissions.h"
 #include "server/domain/request_state.h"
 #include "server/domain/scope_match.h"
 

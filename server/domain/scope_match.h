@@ -2,9 +2,9 @@
 // rule in filters. A test compares the two.
 #pragma once
 
-#include "server/domain/access_request.h"
 #include "server/domain/identity.h"
 #include "server/domain/location.h"
+#include "shared/api/access_request.h"
 #include "shared/core/result.h"
 
 #include <optional>

@@ -1,6 +1,5 @@
 #include "server/domain/workflow_rules.h"
 
-#include "server/domain/expiry.h"
 #include "server/domain/name_rules.h"
 #include "server/domain/notification_channel.h"
 
@@ -86,8 +85,8 @@ core::Result<Workflow> checkWorkflow(const Workflow &workflow, const QString &ke
           std::pair(u"/wrap_ttl_claimed_seconds"_s, workflow.wrapTtlClaimedSeconds),
           std::pair(u"/reveal_ttl_seconds"_s, workflow.revealTtlSeconds.value_or(1)),
           std::pair(u"/request_ttl_seconds"_s, workflow.requestTtlSeconds)})
-        judge(pointer, seconds >= 1 && seconds <= maxTtlSeconds,
-              u"must be from 1 to %1 seconds (100 years)"_s.arg(maxTtlSeconds));
+        judge(pointer, seconds >= 1 && seconds <= api::maxTtlSeconds,
+              u"must be from 1 to %1 seconds (100 years)"_s.arg(api::maxTtlSeconds));
     judge(u"/fresh_login_seconds"_s, isFreshLoginTime(workflow.freshLoginSeconds),
           u"must be 0, or from %1 to %2 seconds (31 days)"_s.arg(leastFreshLoginSeconds)
               .arg(api::maxFreshLoginSeconds));
@@ -98,9 +97,9 @@ core::Result<Workflow> checkWorkflow(const Workflow &workflow, const QString &ke
               .arg(api::mostAccessSeconds));
     judge(u"/remind_after_seconds"_s,
           workflow.remindAfterSeconds == 0 || (workflow.remindAfterSeconds >= leastRemindSeconds &&
-                                               workflow.remindAfterSeconds <= maxTtlSeconds),
+                                               workflow.remindAfterSeconds <= api::maxTtlSeconds),
           u"must be 0, or from %1 to %2 seconds (100 years)"_s.arg(leastRemindSeconds)
-              .arg(maxTtlSeconds));
+              .arg(api::maxTtlSeconds));
     if (workflow.emergencyRoleId == QUuid())
         checked.emergencyRoleId.reset();
     take(notificationChannelsFrom(workflow.notificationChannels, u"/notification_channels"_s),

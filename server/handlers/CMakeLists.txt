@@ -13,6 +13,7 @@ sb_add_library(sb_web_files SOURCES ${SB_WEB_FILES} PUBLIC Qt6::Core)
 
 sb_add_library(sb_handlers
     SOURCES
+        simulation_handler.cpp
         agent_handler.cpp
         agent_job_handler.cpp
         agent_report.cpp

@@ -1,7 +1,6 @@
 #include "server/handlers/policy_handler.h"
 
 #include "server/handlers/object_answer.h"
-#include "server/handlers/request_body.h"
 
 namespace sb::handlers {
 
@@ -55,11 +54,6 @@ Response PolicyHandler::lint(const Request &) const
 Response PolicyHandler::approvers(const Request &request) const
 {
     return answerWith(orRefuse(m_policies.approvers(idOf(request))));
-}
-
-Response PolicyHandler::simulate(const Request &request) const
-{
-    return answerWith(orRefuse(m_simulation.simulate(request.call, simulationFrom(request))));
 }
 
 } // namespace sb::handlers

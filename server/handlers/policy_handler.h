@@ -3,17 +3,13 @@
 #include "server/http/request.h"
 #include "server/http/response.h"
 #include "server/services/policy_admin.h"
-#include "server/services/policy_simulation.h"
 
 namespace sb::handlers {
 
 class PolicyHandler
 {
 public:
-    PolicyHandler(const services::PolicyAdmin &policies,
-                  const services::PolicySimulation &simulation)
-        : m_policies(policies), m_simulation(simulation)
-    {}
+    explicit PolicyHandler(const services::PolicyAdmin &policies) : m_policies(policies) {}
 
     [[nodiscard]] http::Response create(const http::Request &request) const;
     [[nodiscard]] http::Response list(const http::Request &request) const;
@@ -24,11 +20,9 @@ public:
     [[nodiscard]] http::Response remove(const http::Request &request) const;
     [[nodiscard]] http::Response lint(const http::Request &request) const;
     [[nodiscard]] http::Response approvers(const http::Request &request) const;
-    [[nodiscard]] http::Response simulate(const http::Request &request) const;
 
 private:
     const services::PolicyAdmin &m_policies;
-    const services::PolicySimulation &m_simulation;
 };
 
 } // namespace sb::handlers

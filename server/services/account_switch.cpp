@@ -1,7 +1,5 @@
 #include "server/services/account_switch.h"
 
-#include "server/storage/open_ask_repository.h"
-
 namespace sb::services {
 
 using namespace Qt::StringLiterals;
@@ -20,12 +18,12 @@ Result<std::vector<AuditEvent>> AccountSwitch::turn(storage::Transaction &tx, co
                          {u"after"_s, QJsonObject{{u"enabled"_s, enabled}}}};
     if (isByScim)
         metadata.insert(u"cause"_s, u"SCIM"_s);
-    StoppedRequests stopped;
+    EndedRequests ended;
     if (!enabled) {
-        stopped = m_stop.endAllOfDisabled(tx, user.id);
-        metadata.insert(u"requests_stopped"_s, static_cast<qint64>(stopped.events.size()));
-        metadata.insert(u"requests_too_late"_s, stopped.tooLate);
-        metadata.insert(u"links_ended"_s, storage::OpenAskRepository().endLinksOf(tx, user.id));
+        ended = m_endRequests(tx, user.id);
+        metadata.insert(u"requests_stopped"_s, ended.stopped);
+        metadata.insert(u"requests_too_late"_s, ended.tooLate);
+        metadata.insert(u"links_ended"_s, ended.links);
         metadata.insert(u"sessions_ended"_s, m_sessions.revokeAllOf(tx, user.id));
         metadata.insert(u"tokens_revoked"_s, m_tokens.revokeAllOf(tx, user.id));
         if (const auto left = lastAdmin.check(); !left)
@@ -34,8 +32,7 @@ Result<std::vector<AuditEvent>> AccountSwitch::turn(storage::Transaction &tx, co
     std::vector<AuditEvent> events{{.action = enabled ? u"user.enable"_s : u"user.disable"_s,
                                     .resource = userResource(user.id),
                                     .metadata = std::move(metadata)}};
-    events.insert(events.end(), stopped.events.begin(), stopped.events.end());
-    events.insert(events.end(), stopped.accessEvents.begin(), stopped.accessEvents.end());
+    events.insert(events.end(), ended.events.begin(), ended.events.end());
     return events;
 }
 

@@ -2,7 +2,6 @@
 
 #include "server/crypto/agent_secret.h"
 #include "server/services/not_found.h"
-#include "server/services/request_audit.h"
 #include "shared/crypto/sha256.h"
 #include "shared/crypto/x25519.h"
 

@@ -1,7 +1,7 @@
 #include "server/services/audit_export.h"
 
 #include "server/domain/permission_rules.h"
-#include "server/storage/archive_repository.h"
+#include "server/storage/migrator.h"
 #include "shared/contract/routes.h"
 #include "shared/model/permission.h"
 
@@ -29,16 +29,16 @@ constexpr int rowsPerSlice = 50'000;
 Result<void> AuditExport::check() const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<void> {
-        if (m_rows.isAheadOfCluster(tx))
+        if (storage::isAuditTrailAheadOfCluster(tx))
             return failure(ErrorCode::Unavailable,
                            u"The database was moved, so the export would miss events. An "
                            "administrator must run sb-server migrate."_s);
         // A position with `seq` 0 lies between rows, as at the beginning of an event stream.
-        const bool isKnown = m_position.seq == 0
-                                 ? m_position <= m_rows.horizon(tx)
-                                 : m_rows.hasRowAt(tx, m_position) ||
-                                       storage::ArchiveRepository::hasGapAfter(
-                                           tx, {.xid = m_position.xid, .seq = m_position.seq - 1});
+        const bool isKnown =
+            m_position.seq == 0
+                ? m_position <= m_rows.horizon(tx)
+                : m_rows.hasRowAt(tx, m_position) ||
+                      m_rows.hasGapAfter(tx, {.xid = m_position.xid, .seq = m_position.seq - 1});
         if (!isKnown)
             return failure(ErrorCode::InvalidQuery,
                            u"names no event of this database, which may have been restored or "

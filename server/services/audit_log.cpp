@@ -47,6 +47,11 @@ thread_local std::vector<WrittenRow> appended;
 
 } // namespace
 
+QString jobResource(const QUuid &jobId)
+{
+    return u"job:"_s + jobId.toString(QUuid::WithoutBraces);
+}
+
 QString userResource(const QUuid &userId)
 {
     return u"user:"_s + core::toText(userId);

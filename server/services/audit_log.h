@@ -39,6 +39,7 @@ struct AuditEvent
 
 /// Returns `user:<id>`.
 [[nodiscard]] QString userResource(const QUuid &userId);
+[[nodiscard]] QString jobResource(const QUuid &jobId);
 
 /// The part of an audit row that metrics use.
 struct WrittenRow

@@ -2,6 +2,7 @@
 
 #include "server/domain/name_rules.h"
 #include "server/domain/prefix_lint.h"
+#include "server/domain/request_permissions.h"
 #include "server/domain/tenancy_rules.h"
 #include "server/domain/visible_text.h"
 #include "server/services/change_record.h"

@@ -27,6 +27,7 @@ struct AccountRules
     bool linksVerifiedEmail = false;
     /// Normalised addresses of accounts for emergencies. The provider has no power over them.
     QStringList emergencyUsers = {};
+    RequestEnder endRequests = {};
 };
 
 struct FoundAccount
@@ -48,7 +49,9 @@ enum class LinkReason { OwnersPassword, VerifiedEmail, Scim, Administrator };
 class ExternalAccounts
 {
 public:
-    explicit ExternalAccounts(AccountRules rules) : m_rules(std::move(rules)) {}
+    explicit ExternalAccounts(AccountRules rules)
+        : m_rules(std::move(rules)), m_switch(m_rules.endRequests)
+    {}
 
     /// Returns whether `find` needs a LastAdmin.
     [[nodiscard]] bool followScim(storage::Transaction &tx) const { return m_scimUsers.isUsed(tx); }

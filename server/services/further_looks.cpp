@@ -2,7 +2,7 @@
 
 #include "server/domain/access_rules.h"
 #include "server/domain/fresh_login.h"
-#include "server/domain/permission_rules.h"
+#include "server/domain/request_permissions.h"
 #include "server/services/request_audit.h"
 #include "server/storage/agent_repository.h"
 #include "shared/core/uuid_text.h"

@@ -1,6 +1,6 @@
 #include "server/services/gitops_status.h"
 
-#include "server/domain/permission_rules.h"
+#include "server/domain/request_permissions.h"
 #include "server/services/not_found.h"
 #include "server/services/request_audit.h"
 #include "server/services/request_visibility.h"

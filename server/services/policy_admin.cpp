@@ -2,10 +2,10 @@
 
 #include "server/domain/name_rules.h"
 #include "server/domain/policy_resolution.h"
+#include "server/domain/policy_voters.h"
 #include "server/domain/tenancy_rules.h"
 #include "server/services/change_record.h"
 #include "server/services/not_found.h"
-#include "server/services/request_explanation.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -182,11 +182,11 @@ Result<std::vector<api::PolicyApprover>> PolicyAdmin::approvers(const QUuid &id)
         const auto workflow = m_workflows.find(tx, policy->workflowId);
         if (!workflow || workflow->minApprovers == 0)
             return Approvers();
-        const auto voters = m_voters.possible(tx);
+        const auto voters = m_policies.possibleVoters(tx);
         const auto environments = m_environments.listAll(tx);
         Approvers approvers =
             domain::approversOf(policy->selector, *workflow, voters, environments);
-        approvers.resize(std::min(approvers.size(), std::size_t{maxApproversNamed}));
+        approvers.resize(std::min(approvers.size(), std::size_t{domain::maxApproversNamed}));
         return approvers;
     });
 }

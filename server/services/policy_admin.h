@@ -44,7 +44,6 @@ private:
     const UnitOfWork &m_unitOfWork;
     storage::PolicyRuleRepository m_policies;
     storage::WorkflowRepository m_workflows;
-    storage::VoterRepository m_voters;
     storage::EnvironmentRepository m_environments;
     PolicyFindings m_findings;
 };

@@ -28,7 +28,7 @@ domain::LintInput PolicyFindings::input(Transaction &tx) const
             .workflows = m_workflows.list(tx),
             .projects = m_projects.listAll(tx),
             .environments = m_environments.listAll(tx),
-            .voters = m_voters.possible(tx)};
+            .voters = m_policies.possibleVoters(tx)};
 }
 
 std::vector<LintFinding> PolicyFindings::all(Transaction &tx) const

@@ -6,7 +6,6 @@
 #include "server/storage/environment_repository.h"
 #include "server/storage/policy_rule_repository.h"
 #include "server/storage/project_repository.h"
-#include "server/storage/voter_repository.h"
 #include "server/storage/workflow_repository.h"
 
 #include <vector>
@@ -31,7 +30,6 @@ private:
     storage::WorkflowRepository m_workflows;
     storage::ProjectRepository m_projects;
     storage::EnvironmentRepository m_environments;
-    storage::VoterRepository m_voters;
 };
 
 } // namespace sb::services

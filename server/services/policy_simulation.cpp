@@ -3,6 +3,7 @@
 #include "server/domain/access_rules.h"
 #include "server/domain/approval_rules.h"
 #include "server/domain/key_rules.h"
+#include "server/domain/policy_voters.h"
 
 namespace sb::services {
 
@@ -46,9 +47,10 @@ Result<api::Explanation> PolicySimulation::simulate(const domain::CallContext &c
             explanation.warnings.append(u"no_workflow"_s);
             return explanation;
         }
-        explanation.eligibleApprovers = m_voters.eligibleFor(tx, request, maxApproversNamed);
+        explanation.eligibleApprovers =
+            m_voters.eligibleFor(tx, request, domain::maxApproversNamed);
         explanation.emergencyApprovers =
-            m_voters.emergencyApprovers(tx, request, maxApproversNamed);
+            m_voters.emergencyApprovers(tx, request, domain::maxApproversNamed);
         explanation.quorum = m_voters.quorumFor(tx, request);
         if (explanation.quorum)
             domain::markGroupsOf(call.actor, resolved->place, *explanation.quorum);

@@ -4,8 +4,8 @@
 #include "server/domain/access_request.h"
 #include "server/services/unit_of_work.h"
 #include "server/storage/access_request_repository.h"
-#include "server/storage/notification_outbox_repository.h"
 #include "server/storage/open_ask_repository.h"
+#include "server/storage/outbox.h"
 #include "server/storage/user_repository.h"
 
 namespace sb::services {
@@ -45,7 +45,7 @@ private:
 
     AskMeans m_means;
     storage::AccessRequestRepository m_requests;
-    storage::NotificationOutboxRepository m_outbox;
+    storage::OutboxRepository m_outbox;
     storage::OpenAskRepository m_asks;
     storage::UserRepository m_users;
 };

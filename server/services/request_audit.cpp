@@ -14,11 +14,6 @@ QString wrapResource(const QUuid &wrapId)
     return u"wrap:"_s + wrapId.toString(QUuid::WithoutBraces);
 }
 
-QString jobResource(const QUuid &jobId)
-{
-    return u"job:"_s + jobId.toString(QUuid::WithoutBraces);
-}
-
 AuditEvent requestEvent(const QString &action, const QUuid &requestId, const QJsonObject &metadata)
 {
     return {.action = action,

@@ -9,7 +9,6 @@ namespace sb::services {
 
 QString requestResource(const QUuid &requestId);
 QString wrapResource(const QUuid &wrapId);
-QString jobResource(const QUuid &jobId);
 
 AuditEvent requestEvent(const QString &action, const QUuid &requestId, const QJsonObject &metadata);
 

@@ -2,7 +2,7 @@
 
 #include "server/domain/asked_value_rules.h"
 #include "server/domain/key_rules.h"
-#include "server/domain/permission_rules.h"
+#include "server/domain/request_permissions.h"
 #include "server/domain/request_talk.h"
 #include "server/services/not_found.h"
 #include "server/services/request_audit.h"

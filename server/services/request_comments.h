@@ -4,7 +4,7 @@
 #include "server/services/unit_of_work.h"
 #include "server/storage/access_request_repository.h"
 #include "server/storage/comment_repository.h"
-#include "server/storage/notification_outbox_repository.h"
+#include "server/storage/outbox.h"
 
 namespace sb::services {
 
@@ -34,7 +34,7 @@ private:
     bool m_hasMailServer;
     storage::AccessRequestRepository m_requests;
     storage::CommentRepository m_comments;
-    storage::NotificationOutboxRepository m_outbox;
+    storage::OutboxRepository m_outbox;
 };
 
 } // namespace sb::services

@@ -1,7 +1,7 @@
 #include "server/services/request_correction.h"
 
 #include "server/crypto/storage_envelope.h"
-#include "server/domain/permission_rules.h"
+#include "server/domain/request_permissions.h"
 #include "server/domain/request_talk.h"
 #include "server/services/not_found.h"
 #include "server/services/request_audit.h"

@@ -3,7 +3,7 @@
 #include "server/domain/approval_rules.h"
 #include "server/domain/asked_value_rules.h"
 #include "server/domain/fresh_login.h"
-#include "server/domain/permission_rules.h"
+#include "server/domain/request_permissions.h"
 #include "server/domain/request_state.h"
 #include "server/services/not_found.h"
 #include "server/services/request_audit.h"

@@ -3,7 +3,7 @@
 #include "server/domain/emergency_rules.h"
 #include "server/domain/fresh_login.h"
 #include "server/domain/key_rules.h"
-#include "server/domain/permission_rules.h"
+#include "server/domain/request_permissions.h"
 #include "server/services/not_found.h"
 #include "server/services/request_audit.h"
 

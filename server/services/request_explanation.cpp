@@ -1,6 +1,7 @@
 #include "server/services/request_explanation.h"
 
 #include "server/domain/expiry.h"
+#include "server/domain/policy_voters.h"
 
 #include <algorithm>
 #include <utility>
@@ -34,7 +35,7 @@ bool haveChanged(const domain::Snapshot &rules, const domain::Resolution &today)
 QStringList quorumWarnings(int votesMissing, const std::vector<api::EligibleApprover> &eligible)
 {
     const bool isTooFew =
-        std::cmp_less(eligible.size(), votesMissing) && eligible.size() < maxApproversNamed;
+        std::cmp_less(eligible.size(), votesMissing) && eligible.size() < domain::maxApproversNamed;
     return isTooFew ? QStringList{u"quorum_unreachable"_s} : QStringList{};
 }
 
@@ -83,9 +84,9 @@ Result<api::Explanation> RequestExplainer::explain(const domain::CallContext &ca
         const auto workflows = m_workflows.list(tx);
         explanation.votes.approve = request->approveCount;
         explanation.votes.reject = countRejects(*request->approvals);
-        explanation.eligibleApprovers = m_voters.eligible(tx, id, maxApproversNamed);
+        explanation.eligibleApprovers = m_voters.eligible(tx, id, domain::maxApproversNamed);
         explanation.emergencyApprovers =
-            m_voters.emergencyApprovers(tx, *request, maxApproversNamed);
+            m_voters.emergencyApprovers(tx, *request, domain::maxApproversNamed);
         domain::Resolution today =
             domain::resolvePolicy(policies, workflows, domain::placeOf(*request), request->type);
         explanation.warnings = request->warnings;

@@ -13,9 +13,6 @@
 
 namespace sb::services {
 
-/// Largest number of eligible approvers in a response.
-inline constexpr int maxApproversNamed = 200;
-
 /// Returns `quorum_unreachable` when fewer users can still vote than votes are missing.
 [[nodiscard]] QStringList quorumWarnings(int votesMissing,
                                          const std::vector<api::EligibleApprover> &eligible);

@@ -5,7 +5,7 @@
 #include "server/domain/asked_value_rules.h"
 #include "server/domain/emergency_rules.h"
 #include "server/domain/patch_outcome.h"
-#include "server/domain/permission_rules.h"
+#include "server/domain/request_permissions.h"
 #include "server/domain/request_state.h"
 #include "server/domain/request_talk.h"
 #include "server/domain/undo_rules.h"

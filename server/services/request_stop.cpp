@@ -2,6 +2,7 @@
 
 #include "server/domain/request_state.h"
 #include "server/services/request_audit.h"
+#include "server/storage/open_ask_repository.h"
 #include "server/storage/user_repository.h"
 
 namespace sb::services {
@@ -70,38 +71,43 @@ std::vector<AuditEvent> RequestStop::endAccess(Transaction &tx, const AccessRequ
     return events;
 }
 
-StoppedRequests RequestStop::endAllOfDisabled(Transaction &tx, const QUuid &userId) const
+EndedRequests endRequestsOfDisabled(Transaction &tx, const QUuid &userId)
 {
-    StoppedRequests stopped;
+    EndedRequests ended;
+    std::vector<AuditEvent> accessEvents;
     const auto endAccesses = [&] {
-        for (const QUuid &id : m_accesses.listRunning(tx, userId, std::nullopt)) {
-            for (AuditEvent &event :
-                 endAccess(tx, m_requests.find(tx, id).value(), AccessEnder::Disabling))
-                stopped.accessEvents.push_back(std::move(event));
+        for (const QUuid &id : storage::AccessRepository().listRunning(tx, userId, std::nullopt)) {
+            for (AuditEvent &event : RequestStop().endAccess(
+                     tx, storage::AccessRequestRepository().find(tx, id).value(),
+                     AccessEnder::Disabling))
+                accessEvents.push_back(std::move(event));
         }
     };
     // First, because accesses are locked before requests.
     endAccesses();
-    for (const QUuid &id : m_requests.lockOpenOf(tx, userId)) {
-        const auto request = m_requests.find(tx, id);
+    for (const QUuid &id : storage::AccessRequestRepository().lockOpenOf(tx, userId)) {
+        const auto request = storage::AccessRequestRepository().find(tx, id);
         // A pending request needs no action: it cannot be approved while its requester is disabled.
         if (!request || request->status == RequestStatus::Pending)
             continue;
-        auto told = end(tx, *request, RequestStatus::Rejected,
-                        u"The account of the requester was disabled."_s);
+        auto told = RequestStop().end(tx, *request, RequestStatus::Rejected,
+                                      u"The account of the requester was disabled."_s);
         if (!told) {
-            ++stopped.tooLate;
+            ++ended.tooLate;
             continue;
         }
         told->insert(u"target"_s, domain::toWord(RequestStatus::Rejected));
         told->insert(u"cause"_s, u"requester disabled"_s);
-        stopped.events.push_back(requestEvent(u"request.transition"_s, id, *told));
+        ended.events.push_back(requestEvent(u"request.transition"_s, id, *told));
     }
     // A reveal that the loop has waited for can have started an access. A trigger would end it at
     // the commit, but without an audit event. The order of locks is reversed here, but cannot
     // deadlock: whoever locks a running access has locked its requester first.
     endAccesses();
-    return stopped;
+    ended.stopped = static_cast<int>(ended.events.size());
+    ended.events.insert(ended.events.end(), accessEvents.begin(), accessEvents.end());
+    ended.links = storage::OpenAskRepository().endLinksOf(tx, userId);
+    return ended;
 }
 
 } // namespace sb::services

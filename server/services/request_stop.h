@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/domain/access_request.h"
+#include "server/services/account_switch.h"
 #include "server/services/audit_log.h"
 #include "server/storage/access_repository.h"
 #include "server/storage/access_request_repository.h"
@@ -16,16 +17,6 @@
 #include <QUuid>
 
 namespace sb::services {
-
-/// Result of stopping the approved requests of a user.
-struct StoppedRequests
-{
-    /// One audit event for each stopped request, to be committed with the change.
-    std::vector<AuditEvent> events = {};
-    /// Number of requests that could no longer be stopped.
-    int tooLate = 0;
-    std::vector<AuditEvent> accessEvents = {};
-};
 
 enum class AccessEnder { Requester, Approver, Disabling };
 
@@ -53,18 +44,17 @@ public:
     [[nodiscard]] std::vector<AuditEvent>
     endAccess(storage::Transaction &tx, const domain::AccessRequest &first, AccessEnder by) const;
 
-    /// Rejects all approved requests of a user or service account, and executed reads without a
-    /// revealed value. Call it after disabling the account, in the same transaction. It then finds
-    /// approvals that commit at the same time. Later approvals fail because the account is
-    /// disabled. Also ends its accesses.
-    [[nodiscard]] StoppedRequests endAllOfDisabled(storage::Transaction &tx,
-                                                   const QUuid &userId) const;
-
 private:
     storage::AccessRepository m_accesses;
     storage::AccessRequestRepository m_requests;
     storage::SyncJobRepository m_jobs;
     storage::SecretWrapRepository m_wraps;
 };
+
+/// Rejects all approved requests of a user or service account, and executed reads without a
+/// revealed value. Call it after disabling the account, in the same transaction. It then finds
+/// approvals that commit at the same time. Later approvals fail because the account is
+/// disabled. Also ends its accesses and links.
+[[nodiscard]] EndedRequests endRequestsOfDisabled(storage::Transaction &tx, const QUuid &userId);
 
 } // namespace sb::services

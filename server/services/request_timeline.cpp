@@ -1,7 +1,7 @@
 #include "server/services/request_timeline.h"
 
 #include "server/domain/change_event.h"
-#include "server/domain/permission_rules.h"
+#include "server/domain/request_permissions.h"
 #include "server/services/not_found.h"
 #include "server/services/request_visibility.h"
 

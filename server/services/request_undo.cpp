@@ -1,6 +1,6 @@
 #include "server/services/request_undo.h"
 
-#include "server/domain/permission_rules.h"
+#include "server/domain/request_permissions.h"
 #include "server/domain/undo_rules.h"
 #include "server/services/not_found.h"
 #include "server/services/request_audit.h"

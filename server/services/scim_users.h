@@ -28,7 +28,8 @@ class ScimUsers
 public:
     /// `unitOfWork` must outlive this object.
     ScimUsers(const UnitOfWork &unitOfWork, ScimUserRules rules)
-        : m_unitOfWork(unitOfWork), m_rules(std::move(rules)), m_accounts(m_rules.accounts)
+        : m_unitOfWork(unitOfWork), m_rules(std::move(rules)), m_accounts(m_rules.accounts),
+          m_switch(m_rules.accounts.endRequests)
     {}
 
     // All changes return InvalidField for a wrong value, Conflict if another user has the userName,

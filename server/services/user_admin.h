@@ -25,9 +25,9 @@ class UserAdmin
 public:
     /// All arguments must outlive this object.
     UserAdmin(const UnitOfWork &unitOfWork, crypto::RandomSource &random,
-              const FingerprintKey &fingerprints)
+              const FingerprintKey &fingerprints, RequestEnder endRequests)
         : m_unitOfWork(unitOfWork), m_random(random), m_fingerprints(fingerprints),
-          m_making(unitOfWork)
+          m_making(unitOfWork), m_switch(std::move(endRequests))
     {}
 
     /// Adds a user without any role. `password` is only for persons, not for service accounts. A

@@ -146,7 +146,7 @@ WrittenWorkflow WorkflowAdmin::written(Transaction &tx, const QUuid &id) const
         written.warnings.push_back({.code = api::LintCode::ChannelNotServed, .detail = fault});
     for (const QString &fault : faultsOfMails(written, m_means))
         written.warnings.push_back({.code = api::LintCode::ChannelNotServed, .detail = fault});
-    for (const QString &channel : m_outbox.takeBack(tx, written.notificationChannels))
+    for (const QString &channel : m_workflows.resumeChannels(tx, written.notificationChannels))
         written.warnings.push_back(
             {.code = api::LintCode::ChannelNotServed,
              .detail =

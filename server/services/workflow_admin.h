@@ -6,7 +6,6 @@
 #include "server/domain/revision_match.h"
 #include "server/services/policy_findings.h"
 #include "server/services/unit_of_work.h"
-#include "server/storage/notification_outbox_repository.h"
 #include "server/storage/policy_rule_repository.h"
 #include "server/storage/role_repository.h"
 #include "server/storage/workflow_repository.h"
@@ -60,7 +59,6 @@ private:
     const UnitOfWork &m_unitOfWork;
     domain::ChannelMeans m_means;
     storage::WorkflowRepository m_workflows;
-    storage::NotificationOutboxRepository m_outbox;
     storage::PolicyRuleRepository m_policies;
     storage::RoleRepository m_roles;
     PolicyFindings m_findings;

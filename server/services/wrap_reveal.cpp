@@ -2,7 +2,7 @@
 
 #include "server/crypto/storage_envelope.h"
 #include "server/domain/fresh_login.h"
-#include "server/domain/permission_rules.h"
+#include "server/domain/request_permissions.h"
 #include "server/domain/wrap_state.h"
 #include "server/services/not_found.h"
 #include "server/services/request_audit.h"

@@ -9,6 +9,7 @@ file(CONFIGURE OUTPUT migrations.qrc @ONLY
 qt_add_resources(SB_MIGRATIONS ${CMAKE_CURRENT_BINARY_DIR}/migrations.qrc)
 sb_add_library(sb_storage
     SOURCES
+        outbox.cpp
         access_repository.cpp
         access_request_repository.cpp
         advisory_lock.cpp

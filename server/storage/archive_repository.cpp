@@ -1,7 +1,5 @@
 #include "server/storage/archive_repository.h"
 
-#include "server/storage/audit_event_repository.h"
-
 #include <algorithm>
 
 namespace sb::storage {
@@ -211,19 +209,6 @@ domain::EventPosition ArchiveRepository::lastPosition(Transaction &tx) const
     return row ? domain::EventPosition{.xid = row->text("xid"_L1).toULongLong(),
                                        .seq = row->integer("seq"_L1)}
                : domain::EventPosition();
-}
-
-bool ArchiveRepository::hasGapAfter(Transaction &tx, domain::EventPosition position)
-{
-    // Only later archives count, because a restore gives all rows new positions.
-    static const QString listLater = uR"(
-        SELECT metadata ->> 'last_position' AS last FROM audit_events WHERE action = '%1' AND (xid, seq) > (?::xid8, ?::bigint))"_s
-                                         .arg(archiveAction);
-
-    const auto rows = tx.query(listLater, {QString::number(position.xid), position.seq});
-    return std::any_of(rows.begin(), rows.end(), [&](const Row &row) {
-        return domain::eventPositionFromText(row.text("last"_L1)) > position;
-    });
 }
 
 } // namespace sb::storage

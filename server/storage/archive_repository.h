@@ -4,6 +4,7 @@
 #include "server/domain/archive.h"
 #include "server/domain/event_position.h"
 #include "server/domain/page.h"
+#include "server/storage/audit_event_repository.h"
 #include "server/storage/transaction.h"
 
 #include <optional>
@@ -13,9 +14,6 @@
 #include <QDate>
 
 namespace sb::storage {
-
-/// Action of the audit event that names an archive. These events are never archived.
-inline const QString archiveAction = QStringLiteral("archive.create");
 
 struct OldRecord
 {
@@ -51,8 +49,6 @@ public:
     /// Returns the position of the last audit event before the date, for the member `last_position`
     /// of the archive's event.
     [[nodiscard]] domain::EventPosition lastPosition(Transaction &tx) const;
-    /// Returns whether audit events after `position` may have gone into an archive.
-    [[nodiscard]] static bool hasGapAfter(Transaction &tx, domain::EventPosition position);
 
 private:
     void nameDate(Transaction &tx) const;

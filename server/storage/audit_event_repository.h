@@ -11,6 +11,9 @@
 
 namespace sb::storage {
 
+/// Action of the audit event that names an archive. These events are never archived.
+inline const QString archiveAction = QStringLiteral("archive.create");
+
 /// Exact matches. Absent members match everything.
 struct AuditFilter
 {

@@ -2,6 +2,8 @@
 
 #include "server/storage/object_rows.h"
 
+#include <algorithm>
+
 namespace sb::storage {
 
 using namespace Qt::StringLiterals;
@@ -41,15 +43,6 @@ domain::EventPosition AuditStreamRepository::origin(Transaction &tx) const
     static const QString readOrigin = u"SELECT sb_position('0')::text AS xid, 0 AS seq"_s;
 
     return positionFrom(tx.queryRow(readOrigin).value());
-}
-
-bool AuditStreamRepository::isAheadOfCluster(Transaction &tx) const
-{
-    static const QString compareLast = uR"(
-        SELECT coalesce(max(xid) >= sb_position(pg_snapshot_xmax(pg_current_snapshot())), false) AS ahead
-        FROM audit_events)"_s;
-
-    return tx.queryRow(compareLast).value().flag("ahead"_L1);
 }
 
 bool AuditStreamRepository::hasRowAt(Transaction &tx, domain::EventPosition position) const
@@ -179,6 +172,19 @@ std::vector<domain::ChangeEvent> AuditStreamRepository::listMatching(Transaction
     for (const Row &row : rows)
         events.push_back(eventFrom(row));
     return events;
+}
+
+bool AuditStreamRepository::hasGapAfter(Transaction &tx, domain::EventPosition position) const
+{
+    // Only later archives count, because a restore gives all rows new positions.
+    static const QString listLater = uR"(
+        SELECT metadata ->> 'last_position' AS last FROM audit_events WHERE action = '%1' AND (xid, seq) > (?::xid8, ?::bigint))"_s
+                                         .arg(archiveAction);
+
+    const auto rows = tx.query(listLater, {QString::number(position.xid), position.seq});
+    return std::any_of(rows.begin(), rows.end(), [&](const Row &row) {
+        return domain::eventPositionFromText(row.text("last"_L1)) > position;
+    });
 }
 
 } // namespace sb::storage

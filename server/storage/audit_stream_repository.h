@@ -29,9 +29,6 @@ public:
     [[nodiscard]] domain::EventPosition horizon(Transaction &tx) const;
     /// Returns the position at which the trail has continued after the database's last move.
     [[nodiscard]] domain::EventPosition origin(Transaction &tx) const;
-    /// Returns whether rows come from a cluster with higher transaction IDs. Readers would miss
-    /// them, and new rows would get positions before them.
-    [[nodiscard]] bool isAheadOfCluster(Transaction &tx) const;
     [[nodiscard]] bool hasRowAt(Transaction &tx, domain::EventPosition position) const;
     /// Lists changes after `after`. Leaves out refused attempts.
     [[nodiscard]] std::vector<domain::ChangeEvent>
@@ -53,6 +50,8 @@ public:
     [[nodiscard]] std::vector<domain::ChangeEvent>
     listMatching(Transaction &tx, const AuditFilter &filter, domain::EventPosition after,
                  domain::EventPosition last, int limit) const;
+    /// Returns whether audit events after `position` may have gone into an archive.
+    [[nodiscard]] bool hasGapAfter(Transaction &tx, domain::EventPosition position) const;
 };
 
 } // namespace sb::storage

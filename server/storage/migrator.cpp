@@ -1,6 +1,5 @@
 #include "server/storage/migrator.h"
 
-#include "server/storage/audit_stream_repository.h"
 #include "server/storage/connection.h"
 #include "server/storage/provisioning.h"
 #include "server/storage/transaction.h"
@@ -90,8 +89,7 @@ bool isMoved(Transaction &tx)
     static const QString mayLook = uR"(
         SELECT to_regproc('sb_position') IS NOT NULL AND has_table_privilege(to_regclass('audit_events'), 'SELECT') AS may)"_s;
 
-    return tx.queryRow(mayLook).value().flag("may"_L1) &&
-           AuditStreamRepository().isAheadOfCluster(tx);
+    return tx.queryRow(mayLook).value().flag("may"_L1) && isAuditTrailAheadOfCluster(tx);
 }
 
 /// Lets new audit rows follow those from the cluster before. The clock in microseconds runs faster
@@ -317,6 +315,15 @@ void Migrator::grant(const QString &role, const QByteArray &grants) const
     statements.replace(":app_role", row->text("quoted"_L1).toUtf8());
     m_database.connection().run(QString::fromUtf8(statements));
     tx.commit();
+}
+
+bool isAuditTrailAheadOfCluster(Transaction &tx)
+{
+    static const QString compareLast = uR"(
+        SELECT coalesce(max(xid) >= sb_position(pg_snapshot_xmax(pg_current_snapshot())), false) AS ahead
+        FROM audit_events)"_s;
+
+    return tx.queryRow(compareLast).value().flag("ahead"_L1);
 }
 
 } // namespace sb::storage

@@ -83,4 +83,8 @@ private:
     std::vector<Migration> m_migrations;
 };
 
+/// Returns whether audit rows come from a cluster with higher transaction IDs. Readers would miss
+/// them, and new rows would get positions before them.
+[[nodiscard]] bool isAuditTrailAheadOfCluster(Transaction &tx);
+
 } // namespace sb::storage

@@ -69,18 +69,6 @@ domain::Notification notificationFrom(const Row &row)
 
 } // namespace
 
-void NotificationOutboxRepository::add(Transaction &tx, const QUuid &requestId,
-                                       domain::NotificationEvent topic, const QStringList &channels,
-                                       const std::optional<QUuid> &actorId) const
-{
-    static const QString addMessages = uR"(
-        INSERT INTO notification_outbox (request_id, topic, actor_id, channel)
-        SELECT ?::uuid, ?::text, ?::uuid, jsonb_array_elements_text(?::jsonb))"_s;
-
-    if (!channels.isEmpty())
-        tx.execute(addMessages, {requestId, domain::toWord(topic), actorId, jsonText(channels)});
-}
-
 std::vector<domain::Notification>
 NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
                                        const DeliveryRoom &room, const DeliveryLease &lease) const
@@ -192,18 +180,6 @@ void NotificationOutboxRepository::leaveOut(Transaction &tx, const QString &chan
 
     tx.execute(remember, {channel});
     tx.execute(finishAll, {channel});
-}
-
-QStringList NotificationOutboxRepository::takeBack(Transaction &tx,
-                                                   const QStringList &channels) const
-{
-    static const QString forget =
-        u"DELETE FROM gone_channels WHERE jsonb_exists(?::jsonb, channel) RETURNING channel"_s;
-
-    QStringList taken;
-    for (const Row &row : tx.query(forget, {jsonText(channels)}))
-        taken.append(row.text("channel"_L1));
-    return taken;
 }
 
 } // namespace sb::storage

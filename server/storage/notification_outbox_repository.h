@@ -37,10 +37,6 @@ struct DeliveryLease
 class NotificationOutboxRepository
 {
 public:
-    /// Adds a message that is no change of the request's status, for each channel. It may repeat an
-    /// earlier one. Only servers that know the topic deliver it.
-    void add(Transaction &tx, const QUuid &requestId, domain::NotificationEvent topic,
-             const QStringList &channels, const std::optional<QUuid> &actorId = {}) const;
     /// Claims due messages within `room` for the duration of `lease`, and counts the attempt. Other
     /// servers skip them. Messages with the fewest attempts come first, then the longest overdue.
     /// Claims one message per channel.
@@ -55,8 +51,6 @@ public:
 
     /// The receiver accepts no more messages. Gives up the waiting ones and prevents new ones.
     void leaveOut(Transaction &tx, const QString &channel) const;
-    /// Resumes messages to these channels. Returns the channels that had been left out.
-    QStringList takeBack(Transaction &tx, const QStringList &channels) const;
 };
 
 } // namespace sb::storage

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/domain/key_page.h"
+#include "server/domain/policy_voters.h"
 #include "server/storage/transaction.h"
 #include "shared/api/policy.h"
 
@@ -37,6 +38,9 @@ public:
     /// Writes every column except is_system and increases the revision.
     void update(Transaction &tx, const api::Policy &policy) const;
     void remove(Transaction &tx, const QUuid &id) const;
+    /// Lists every enabled person who may approve in some scope, also in an emergency, with all
+    /// their permissions.
+    [[nodiscard]] std::vector<domain::PossibleVoter> possibleVoters(Transaction &tx) const;
 };
 
 } // namespace sb::storage

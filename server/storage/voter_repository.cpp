@@ -1,6 +1,5 @@
 #include "server/storage/voter_repository.h"
 
-#include "server/domain/scope_match.h"
 #include "server/storage/object_rows.h"
 #include "server/storage/quorum_column.h"
 
@@ -118,32 +117,6 @@ QStringList VoterRepository::emergencyApprovers(Transaction &tx,
     for (const Row &row : tx.query(listHolders, {rowText(request), limit}))
         names.append(row.text("name"_L1));
     return names;
-}
-
-std::vector<domain::PossibleVoter> VoterRepository::possible(Transaction &tx) const
-{
-    static const QString listGrants = uR"(
-        SELECT u.id AS user_id, coalesce(nullif(u.display_name, ''), u.email) AS display_name,
-               g.role_id, r.name AS role_name, r.permissions, g.scope
-        FROM users u JOIN held_roles g ON g.user_id = u.id JOIN roles r ON r.id = g.role_id
-        WHERE u.enabled AND u.kind = 'person'
-          AND u.id IN (SELECT held.user_id FROM held_roles held JOIN roles ON roles.id = held.role_id
-                       WHERE jsonb_exists(roles.permissions, 'secret.approve')
-                          OR roles.id IN (SELECT emergency_role_id FROM workflow_definitions))
-        ORDER BY u.id)"_s;
-
-    std::vector<domain::PossibleVoter> people;
-    for (const Row &row : tx.query(listGrants)) {
-        const QUuid user = row.uuid("user_id"_L1);
-        if (people.empty() || people.back().userId != user)
-            people.push_back({.userId = user, .name = row.text("display_name"_L1)});
-        people.back().grants.push_back(
-            {.roleId = row.uuid("role_id"_L1),
-             .roleName = row.text("role_name"_L1),
-             .permissions = row.textList("permissions"_L1),
-             .scope = domain::scopeFromStored(row.jsonObject("scope"_L1))});
-    }
-    return people;
 }
 
 } // namespace sb::storage

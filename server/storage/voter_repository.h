@@ -2,7 +2,6 @@
 #pragma once
 
 #include "server/domain/access_request.h"
-#include "server/domain/policy_voters.h"
 #include "server/storage/transaction.h"
 #include "shared/api/explanation.h"
 
@@ -32,9 +31,6 @@ public:
     /// need not be stored.
     [[nodiscard]] QStringList
     emergencyApprovers(Transaction &tx, const domain::AccessRequest &request, int limit) const;
-    /// Lists every enabled person who may approve in some scope, also in an emergency, with all
-    /// their permissions.
-    [[nodiscard]] std::vector<domain::PossibleVoter> possible(Transaction &tx) const;
 };
 
 } // namespace sb::storage

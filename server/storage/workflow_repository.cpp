@@ -1,5 +1,6 @@
 #include "server/storage/workflow_repository.h"
 
+#include "server/storage/json_text.h"
 #include "server/storage/object_rows.h"
 #include "shared/core/uuid_text.h"
 
@@ -123,6 +124,17 @@ std::optional<QUuid> WorkflowRepository::holdDefault(Transaction &tx) const
     (void)tx.query(lockDefault);
     const auto row = tx.queryRow(findDefault);
     return row ? std::optional(row->uuid("id"_L1)) : std::nullopt;
+}
+
+QStringList WorkflowRepository::resumeChannels(Transaction &tx, const QStringList &channels) const
+{
+    static const QString forget =
+        u"DELETE FROM gone_channels WHERE jsonb_exists(?::jsonb, channel) RETURNING channel"_s;
+
+    QStringList taken;
+    for (const Row &row : tx.query(forget, {jsonText(channels)}))
+        taken.append(row.text("channel"_L1));
+    return taken;
 }
 
 } // namespace sb::storage

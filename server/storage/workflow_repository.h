@@ -36,6 +36,8 @@ public:
 
     /// Returns the default workflow. No other transaction can set a default until this one ends.
     [[nodiscard]] std::optional<QUuid> holdDefault(Transaction &tx) const;
+    /// Resumes messages to these channels. Returns the channels that had been left out.
+    QStringList resumeChannels(Transaction &tx, const QStringList &channels) const;
 };
 
 } // namespace sb::storage

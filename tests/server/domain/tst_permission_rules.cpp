@@ -212,4 +212,5 @@ private Q_SLOTS:
 };
 
 QTEST_APPLESS_MAIN(TestPermissionRules)
+#include "server/domain/request_permissions.h"
 #include "tst_permission_rules.moc"

@@ -261,8 +261,8 @@ private Q_SLOTS:
         const QUuid first = running();
         {
             storage::Transaction tx(m_bench->db.database.connection());
-            const auto stopped = services::RequestStop().endAllOfDisabled(tx, m_bench->dora);
-            QCOMPARE(stopped.accessEvents.at(0).action, u"request.end_access"_s);
+            const auto stopped = services::endRequestsOfDisabled(tx, m_bench->dora);
+            QCOMPARE(stopped.events.at(0).action, u"request.end_access"_s);
         }
         // That was rolled back. Version 0.2.0 changes only the user.
         QVERIFY(m_bench->stored(first)->accessIsRunning == true);

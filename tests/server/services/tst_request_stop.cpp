@@ -72,21 +72,20 @@ private Q_SLOTS:
     void endingSuchAnAccessCausesNoDeadlock();
 
 private:
-    static void disable(JobBench &bench, const QUuid &user, services::StoppedRequests &stopped);
+    static void disable(JobBench &bench, const QUuid &user, services::EndedRequests &stopped);
     static void disableBehind(
-        JobBench &bench, storage::Transaction &first, services::StoppedRequests &stopped,
+        JobBench &bench, storage::Transaction &first, services::EndedRequests &stopped,
         const std::function<void()> &meanwhile = [] {});
 };
 
 /// Disables a user and ends their requests in one transaction, like the server.
-void TestRequestStop::disable(JobBench &bench, const QUuid &user,
-                              services::StoppedRequests &stopped)
+void TestRequestStop::disable(JobBench &bench, const QUuid &user, services::EndedRequests &stopped)
 {
     const auto done = bench.unitOfWork.write(
         bench.as(bench.admin),
         [&](storage::Transaction &tx) -> core::Result<services::MaybeAudited<bool>> {
             tx.execute(u"UPDATE users SET enabled = false WHERE id = ?"_s, {user});
-            stopped = services::RequestStop().endAllOfDisabled(tx, user);
+            stopped = services::endRequestsOfDisabled(tx, user);
             return services::MaybeAudited<bool>{.value = true, .events = stopped.events};
         });
     QVERIFY(done);
@@ -241,9 +240,9 @@ void TestRequestStop::disablingStopsWhatWasApproved()
     const QUuid ofOthers = bench.submitted(bot, elsewhere);
     QVERIFY(bench.decision.approve(bench.as(bench.abe), ofOthers, {}));
 
-    services::StoppedRequests stopped;
+    services::EndedRequests stopped;
     disable(bench, bench.dora, stopped);
-    QCOMPARE(stopped.events.size(), 1U);
+    QCOMPARE(stopped.stopped, 1);
     QCOMPARE(stopped.tooLate, 1);
     QCOMPARE(bench.statusOf(running), u"approved"_s);
     QCOMPARE(bench.statusOf(queued), u"rejected"_s);
@@ -271,7 +270,7 @@ void TestRequestStop::disablingTakesBackWhatWasRead()
     const QUuid wrap = bench.postWrap(seen, u"K"_s, "value");
     bench.complete(seen);
     QVERIFY(bench.reveal.reveal(bench.as(bench.dora), seen, wrap));
-    services::StoppedRequests stopped;
+    services::EndedRequests stopped;
     disable(bench, bench.dora, stopped);
     QCOMPARE(bench.statusOf(unseen), u"rejected"_s);
     QCOMPARE(bench.statusOf(seen), u"executed"_s);
@@ -292,7 +291,7 @@ void TestRequestStop::nothingIsHandedOutForWhoIsDisabled()
 /// Disables Dora in a thread that has to wait for the transaction `first`. Runs `meanwhile` during
 /// that wait, then commits `first`.
 void TestRequestStop::disableBehind(JobBench &bench, storage::Transaction &first,
-                                    services::StoppedRequests &stopped,
+                                    services::EndedRequests &stopped,
                                     const std::function<void()> &meanwhile)
 {
     const auto aside = [&](const std::function<void()> &work) {
@@ -314,7 +313,7 @@ void TestRequestStop::anApprovalOnItsWayIsSeenByDisabling()
 {
     JobBench bench;
     const QUuid request = bench.submitted(bench.dora, JobBench::aPatch());
-    services::StoppedRequests stopped;
+    services::EndedRequests stopped;
     {
         storage::Transaction vote(bench.db.database.connection());
         const auto locked = storage::AccessRequestRepository().findForUpdate(vote, request);
@@ -324,7 +323,7 @@ void TestRequestStop::anApprovalOnItsWayIsSeenByDisabling()
         QVERIFY(services::RequestDispatch().dispatchAtQuorum(vote, locked.value()));
         disableBehind(bench, vote, stopped);
     }
-    QCOMPARE(stopped.events.size(), 1U);
+    QCOMPARE(stopped.stopped, 1);
     QCOMPARE(bench.statusOf(request), u"rejected"_s);
 }
 
@@ -337,7 +336,7 @@ void TestRequestStop::aReadThatEndsMeanwhileIsTakenBack()
     std::sort(requests.begin(), requests.end(), [](const QUuid &left, const QUuid &right) {
         return left.toString() < right.toString();
     });
-    services::StoppedRequests stopped;
+    services::EndedRequests stopped;
     {
         storage::Transaction first(bench.db.database.connection());
         QVERIFY(storage::AccessRequestRepository().lock(first, requests[0]));
@@ -346,7 +345,7 @@ void TestRequestStop::aReadThatEndsMeanwhileIsTakenBack()
             bench.complete(requests[1]);
         });
     }
-    QCOMPARE(stopped.events.size(), 2U);
+    QCOMPARE(stopped.stopped, 2);
     QCOMPARE(bench.statusOf(requests[1]), u"rejected"_s);
     QCOMPARE(bench.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
 }
@@ -362,7 +361,7 @@ void TestRequestStop::whatNeedsNoVoteWaitsForDisabling()
     {
         storage::Transaction disabling(bench.db.database.connection());
         disabling.execute(u"UPDATE users SET enabled = false WHERE id = ?"_s, {bench.dora});
-        (void)services::RequestStop().endAllOfDisabled(disabling, bench.dora);
+        (void)services::endRequestsOfDisabled(disabling, bench.dora);
         std::thread submitting([&] {
             outcome = codeOf(bench.submission.submit(dora, JobBench::aPatch()));
             isSubmitted = true;
@@ -387,7 +386,7 @@ void TestRequestStop::anAccessThatStartsMeanwhileEndsWithItsEvent()
     const QUuid request = bench.submitted(bench.dora, read);
     (void)bench.postWrap(request, u"K"_s, "value");
     bench.complete(request);
-    services::StoppedRequests stopped;
+    services::EndedRequests stopped;
     {
         storage::Transaction reveal(bench.db.database.connection());
         reveal.execute(
@@ -395,8 +394,8 @@ void TestRequestStop::anAccessThatStartsMeanwhileEndsWithItsEvent()
             {bench.dora});
         disableBehind(bench, reveal, stopped);
     }
-    QCOMPARE(stopped.accessEvents.size(), 1U);
-    QCOMPARE(stopped.accessEvents.front().action, u"request.end_access"_s);
+    QCOMPARE(std::ssize(stopped.events), stopped.stopped + 1);
+    QCOMPARE(stopped.events.back().action, u"request.end_access"_s);
 }
 
 /// The disabling has locked the request when its access starts, and an approver ends that access.
@@ -412,12 +411,11 @@ void TestRequestStop::endingSuchAnAccessCausesNoDeadlock()
     bench.complete(request);
     const domain::AccessRequest first = bench.stored(request).value();
     const QUuid patch = bench.submitted(bench.dora, JobBench::aPatch());
-    const services::RequestStop stop;
-    services::StoppedRequests stopped;
+    services::EndedRequests stopped;
     std::vector<services::AuditEvent> ended;
     const auto disableDora = [&](storage::Transaction &tx) {
         tx.execute(u"UPDATE users SET enabled = false WHERE id = ?"_s, {bench.dora});
-        stopped = stop.endAllOfDisabled(tx, bench.dora);
+        stopped = services::endRequestsOfDisabled(tx, bench.dora);
     };
     const auto endAccess = [&](storage::Transaction &tx) {
         ended = stop.endAccess(tx, first, services::AccessEnder::Approver);
@@ -438,7 +436,7 @@ void TestRequestStop::endingSuchAnAccessCausesNoDeadlock()
     }
     QCOMPARE(disabling.get(), QString());
     QCOMPARE(ending.get(), QString());
-    QCOMPARE(stopped.accessEvents.size(), 1U);
+    QCOMPARE(std::ssize(stopped.events), stopped.stopped + 1);
     QVERIFY(ended.empty());
     QCOMPARE(bench.count("secret_wraps WHERE shredded_at IS NULL"), 0);
 }

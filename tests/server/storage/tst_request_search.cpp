@@ -220,4 +220,5 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestRequestSearch)
+#include "server/domain/request_permissions.h"
 #include "tst_request_search.moc"

@@ -1,0 +1,39 @@
+// The kinds of messages about a request.
+#pragma once
+
+#include <optional>
+
+#include <QStringList>
+
+namespace sb::domain {
+
+enum class NotificationEvent {
+    Submitted,
+    Approved,
+    Rejected,
+    Executed,
+    Failed,
+    Expired,
+    /// The requester has withdrawn the request. Webhooks do not get this and later ones.
+    Cancelled,
+    /// Values that the requester has not revealed are about to be deleted.
+    Expiring,
+    Commented,
+    /// Somebody has approved the request without votes.
+    Emergency,
+    /// A reminder for one person, with everything that waits for them.
+    Waiting,
+    /// To a colleague, who may see nothing else of the request.
+    ValueAsked,
+    /// To such a colleague, when the request has ended without their value.
+    ValueUnneeded,
+    /// To such a colleague who has commented, when the requester comments.
+    Answered,
+};
+
+/// Words used in the database.
+QString toWord(NotificationEvent event);
+std::optional<NotificationEvent> notificationEventFromWord(QStringView word);
+QStringList notificationEventWords();
+
+} // namespace sb::domain
