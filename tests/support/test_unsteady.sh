@@ -1,68 +1,146 @@
 #!/bin/bash
-# A test that needs a second try: scripts/test names it, and `scripts/test --all` fails because of it after all parts have run.
-# A package that cannot be installed ends the run before the tests. In CI, so does a finding of the linters.
-# Runs the real ctest on sample tests instead of a build.
+# Tests scripts/test: which tests each mode runs, second tries, and the stages of --all.
+# The real ctest runs sample tests. Nothing is installed or built.
 set -euo pipefail
 
 source "$(dirname "${BASH_SOURCE[0]}")/../../scripts/test"
 directory=$(mktemp -d)
 trap 'rm -rf "$directory"' EXIT
 cd "$directory"
-
-fail() {
-    printf '%s\n' "$1" "--- output:" "$output"
-    exit 1
-}
+export CI='' GIT_CONFIG_GLOBAL=/dev/null
 
 install() { :; }
 lint() { :; }
 build() { :; }
-run_ctest() { # --preset PRESET CTEST-ARGUMENTS…
-    rm -f tried
-    shift 2
-    ctest --test-dir "$directory" "$@"
+run_ctest() { ctest "$@"; }
+ctest() { # --preset PRESET CTEST-ARGUMENTS…
+    command ctest --test-dir "build/$2" --no-tests=error "${@:3}"
 }
 
-sample() { # SECOND-TRY STATUS-OF-SKIPPED
-    cat >CTestTestfile.cmake <<CMAKE
-add_test(steady true)
-add_test(sometimes sh -c "$1")
-add_test(absent sh -c "exit 77")
-set_tests_properties(absent PROPERTIES SKIP_RETURN_CODE 77)
-foreach(name steady sometimes absent)
-    set_tests_properties(\${name} PROPERTIES LABELS threads)
-endforeach()
+# A sample test adds PRESET:NAME to build/ran. The files build/NAME.* say how it ends.
+cat >sample <<'SAMPLE'
+#!/bin/sh
+echo "${PWD##*/}:$1" >>../ran
+[ ! -e "../$1.skips" ] || exit 77
+[ ! -e "../$1.fails" ] || exit 1
+[ ! -e "../$1.fails-once" ] || { rm "../$1.fails-once" && exit 1; }
+SAMPLE
+chmod +x sample
+
+add_sample() { # NAME LABELS
+    local preset
+    for preset in quick release asan tsan; do
+        mkdir -p "build/$preset"
+        cat >>"build/$preset/CTestTestfile.cmake" <<CMAKE
+add_test($1 $directory/sample $1)
+set_tests_properties($1 PROPERTIES LABELS "$2" SKIP_RETURN_CODE 77)
 CMAKE
+    done
 }
 
-check() { # OPTIONS, EXPECTED STATUS, EXPECTED PARTS
-    local status=0
-    # A subshell, because main() exits. No options must be no argument.
+add_sample plain threads
+add_sample guard invariant
+add_sample slowish slow
+add_sample lengthy long
+all_only=(tst_racers_1000 test_rolling_upgrade test_image test_trial test_released_packages test_bundle test_equal_bytes test_debian13
+    test_windows test_windows_new)
+for name in "${all_only[@]}"; do
+    add_sample "$name" all-only
+done
+
+commit() {
+    git add --all
+    git -c user.name=Test -c user.email=test@example.org commit --quiet --allow-empty --message sample
+}
+
+fail() {
+    printf '%s\n' "line ${BASH_LINENO[-2]}: $1" "--- output:" "$output"
+    exit 1
+}
+
+# Runs the script. It must end with STATUS after running exactly the given tests, in any order.
+check() { # OPTIONS STATUS PRESET:TEST…
+    local status ran
+    : >build/ran
+    # A subshell, because main() exits. Behind "||", set -e would not work in it. No options must be no argument.
+    set +e
     # shellcheck disable=SC2086
-    output=$(main $1 2>&1) || status=$?
+    output=$(set -e && main $1 2>&1)
+    status=$?
+    set -e
     [ "$status" = "$2" ] || fail "scripts/test $1 exits with $status, not $2"
-    [ "$(grep -c '^== tested ' <<<"$output")" = "$3" ] || fail "scripts/test $1 does not run $3 parts"
+    ran=$(sort build/ran)
+    [ "$ran" = "$(printf '%s\n' "${@:3}" | sort)" ] || fail "scripts/test $1 runs: ${ran//$'\n'/ }"
+    rm -f build/*.fails* build/*.skips
 }
 
-sample "test -e $directory/tried || { touch $directory/tried; exit 1; }"
-check "" 0 1
-grep -qx '== passed at the second try only: sometimes' <<<"$output" || fail "the test is not named"
-check --all 1 3
-grep -qx '== these tests are unsteady: release:sometimes asan:sometimes tsan:sometimes' <<<"$output" ||
-    fail "the tests are not named at the end"
+says() { # REGULAR-EXPRESSION
+    grep -qxE "$1" <<<"$output" || fail "no line matches: $1"
+}
 
-sample "true"
-check --all 0 3
-! grep -q 'second try' <<<"$output" || fail "a skipped test counts as unsteady"
+echo "each mode runs its tests"
+check "" 0 quick:{plain,guard,slowish}
+check --long 0 quick:lengthy
+check --with-long 0 quick:{plain,guard,slowish,lengthy}
+check --fast 0 quick:{plain,guard}
+check --asan 0 asan:{plain,guard,slowish,lengthy}
+check --tsan 0 tsan:plain
+check "-- -R lengthy" 0 quick:lengthy
+check "-- -R nothing" 1
+check "--all nothing" 2
+check bundle 2
 
+echo "a failed test gets a second try, unless it guards an invariant"
+touch build/plain.fails-once
+check "" 0 quick:{plain,plain,guard,slowish}
+says '== passed at the second try only: plain'
+touch build/plain.fails
+check "" 1 quick:{plain,plain,guard,slowish}
+touch build/guard.fails-once
+check "" 1 quick:{plain,guard,slowish}
+says '== no second try, because an invariant may have broken: guard'
+touch build/plain.fails-once
+check "-- -R plain --stop-on-failure" 1 quick:plain
+
+echo "no test runs after a failed installation or build, or in CI after a finding of the linters"
 lint() { false; }
-CI=1 check "" 1 0
-CI="" check "" 0 1
+CI=1 check "" 1
+CI=1 check --with-long 1
+check "" 0 quick:{plain,guard,slowish}
 lint() { :; }
-
 install() { [[ $* != *chromium* ]]; }
-check "" 1 0
+check "" 1
+check --all 1
 install() { :; }
+build() { false; }
+check "" 1
+check --all 1
+build() { :; }
 
-sample "false"
-check "" 1 0
+echo "--all runs every test once, goes on after a failure, and resumes"
+git init --quiet
+echo build/ >.gitignore
+commit
+touch build/test_bundle.fails build/test_image.fails-once build/test_trial.skips
+check --all 1 {release,asan}:{plain,guard,slowish,lengthy} "${all_only[@]/#/release:}" release:{test_bundle,test_image} tsan:plain
+says 'bundle +[0-9]+ min  FAILED, see build/stages/bundle.log'
+says 'containers +[0-9]+ min  FAILED, unsteady: test_image'
+says 'packages +[0-9]+ min  passed, but skipped: test_trial'
+says "tsan +$(git rev-parse --short=12 HEAD) +[0-9]+ min  passed"
+check --all 0 release:{test_bundle,test_image,test_trial}
+check --all 0
+says 'tsan .* passed earlier'
+
+echo "a note counts only for its commit, a clean tree and all tests of the stage"
+commit
+check "--all bundle tsan" 0 release:test_bundle tsan:plain
+says 'windows .* not run'
+touch change
+check "--all bundle windows" 0 release:{test_bundle,test_windows}
+rm change
+check "--all bundle windows" 0 release:test_windows
+check "--all -- -R plain" 0 {release,asan,tsan}:plain
+check "--all release" 0 release:{plain,guard,slowish}
+lint() { touch change; }
+check "--all lint" 0
+says 'lint .* passed, not noted'
