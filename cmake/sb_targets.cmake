@@ -84,22 +84,35 @@ function(_sb_finish_target name)
     endif()
 endfunction()
 
-# sb_add_library(NAME SOURCES … [LINUX …] [WINDOWS …] [PUBLIC …] [PRIVATE …] [MOC] [TEST] [PRECOMPILED …]): adds a static library for a folder.
+# sb_add_library(NAME [FOLDERS …] [SOURCES …] [LINUX …] [PUBLIC …] [PRIVATE …] [MOC] [TEST] [PRECOMPILED …]): adds a static library.
 #
-# LINUX and WINDOWS list the files that only this system has. On Windows, a file X_windows.cpp also replaces the X.cpp of SOURCES.
+# It has the SOURCES, and each .cpp file in and below the FOLDERS except main.cpp and tests. Only Linux compiles the files after LINUX.
+# Only Windows compiles a file X_windows.cpp, and then leaves out X.cpp.
 function(sb_add_library name)
-    cmake_parse_arguments(ARG "MOC;TEST" "PRECOMPILED" "SOURCES;LINUX;WINDOWS;PUBLIC;PRIVATE" ${ARGN})
+    cmake_parse_arguments(ARG "MOC;TEST" "PRECOMPILED" "FOLDERS;SOURCES;LINUX;PUBLIC;PRIVATE" ${ARGN})
+    foreach(folder IN LISTS ARG_FOLDERS)
+        file(GLOB_RECURSE found CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${folder}/*.cpp)
+        list(FILTER found EXCLUDE REGEX "(^|/)(main|tst_[^/]+)\\.cpp$")
+        list(APPEND ARG_SOURCES ${found})
+    endforeach()
     if(WIN32)
-        file(GLOB replacements CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_windows.cpp)
-        foreach(replacement IN LISTS replacements)
-            string(REPLACE _windows.cpp .cpp replaced ${replacement})
-            list(TRANSFORM ARG_SOURCES REPLACE "^${replaced}$" ${replacement})
-            # The macros of windows.h must not reach other files.
-            set_source_files_properties(${replacement} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-        endforeach()
-        list(APPEND ARG_SOURCES ${ARG_WINDOWS})
+        if(NOT ARG_FOLDERS)
+            file(GLOB found CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_windows.cpp)
+            foreach(replacement IN LISTS found)
+                string(REPLACE _windows.cpp .cpp replaced ${replacement})
+                list(TRANSFORM ARG_SOURCES REPLACE "^${replaced}$" ${replacement})
+            endforeach()
+        endif()
+        set(replacements ${ARG_SOURCES})
+        list(FILTER replacements INCLUDE REGEX "_windows\\.cpp$")
+        list(TRANSFORM replacements REPLACE "_windows\\.cpp$" .cpp OUTPUT_VARIABLE replaced)
+        list(REMOVE_ITEM ARG_SOURCES ${replaced} ${ARG_LINUX})
+        # The macros of windows.h must not reach other files.
+        set_source_files_properties(${replacements} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     else()
+        list(FILTER ARG_SOURCES EXCLUDE REGEX "_windows\\.cpp$")
         list(APPEND ARG_SOURCES ${ARG_LINUX})
+        list(REMOVE_DUPLICATES ARG_SOURCES)
     endif()
     add_library(${name} STATIC ${ARG_SOURCES})
     target_link_libraries(${name} PUBLIC sb_options ${ARG_PUBLIC} PRIVATE ${ARG_PRIVATE})
@@ -122,7 +135,7 @@ function(sb_add_program name)
     _sb_finish_target(${name})
 endfunction()
 
-# sb_add_test(NAME LIBS … [SOURCES …] [LABELS …] [TIMEOUT s] [PRECOMPILED …] [ALONE]): adds the Qt Test program NAME.cpp.
+# sb_add_test([FOLDER/]NAME LIBS … [SOURCES …] [LABELS …] [TIMEOUT s] [PRECOMPILED …] [ALONE]): adds the Qt Test program NAME.cpp.
 #
 # Labels:
 #   slow      not part of the fast pass
@@ -131,20 +144,24 @@ endfunction()
 #
 # Run a test with `ctest --preset quick -R NAME`, or one function of it with `build/quick/tests/NAME FUNCTION`.
 #
-# With SB_JOIN_TESTS, as in the presets quick and release, all tests of a folder are one program. It compiles and links much faster. Each test keeps
+# With SB_JOIN_TESTS, as in the presets quick and release, all tests of a CMakeLists.txt are one program. It compiles and links much faster. Each test keeps
 # its target and its file name. ALONE keeps a test out of that program, for example because it replaces the heap.
 option(SB_JOIN_TESTS "Build one program for all tests of a folder" OFF)
 set(SB_TESTS_DIR ${CMAKE_BINARY_DIR}/tests)
 set(SB_TESTS_PER_FILE 48)
 add_custom_target(sb_thread_tests)
-function(sb_add_test name)
+function(sb_add_test path)
     cmake_parse_arguments(ARG "ALONE" "TIMEOUT;PRECOMPILED" "LIBS;SOURCES;LABELS" ${ARGN})
+    cmake_path(GET path FILENAME name)
+    set(source ${CMAKE_CURRENT_SOURCE_DIR}/${path}.cpp)
+    set_property(DIRECTORY APPEND PROPERTY SB_TEST_PATHS ${path})
     if(SB_JOIN_TESTS AND NOT ARG_ALONE)
         get_property(others DIRECTORY PROPERTY SB_JOINED)
         if(NOT others)
             cmake_language(DEFER CALL _sb_join_tests)
         endif()
         set_property(DIRECTORY APPEND PROPERTY SB_JOINED ${name})
+        set_property(DIRECTORY APPEND PROPERTY SB_JOINED_FILES ${source})
         set_property(DIRECTORY APPEND PROPERTY SB_JOINED_SOURCES ${ARG_SOURCES})
         set_property(DIRECTORY APPEND PROPERTY SB_JOINED_LIBS ${ARG_LIBS})
         set_property(DIRECTORY PROPERTY SB_JOINED_PRECOMPILED ${ARG_PRECOMPILED})
@@ -153,10 +170,10 @@ function(sb_add_test name)
         set(moc ${CMAKE_CURRENT_BINARY_DIR}/${name}.moc)
         set(classes ${CMAKE_CURRENT_BINARY_DIR}/${name}_classes.cpp)
         set(script ${PROJECT_SOURCE_DIR}/cmake/test_classes.py)
-        add_custom_command(OUTPUT ${classes} DEPENDS ${name}.cpp ${script} VERBATIM
-            COMMAND ${Python3_EXECUTABLE} ${script} ${CMAKE_CURRENT_SOURCE_DIR}/${name}.cpp ${classes})
+        add_custom_command(OUTPUT ${classes} DEPENDS ${source} ${script} VERBATIM
+            COMMAND ${Python3_EXECUTABLE} ${script} ${source} ${classes})
         _sb_moc(${moc} ${classes})
-        _sb_add_test_program(${name} SOURCES ${name}.cpp ${moc} ${ARG_SOURCES} LIBS ${ARG_LIBS} PRECOMPILED ${ARG_PRECOMPILED})
+        _sb_add_test_program(${name} SOURCES ${source} ${moc} ${ARG_SOURCES} LIBS ${ARG_LIBS} PRECOMPILED ${ARG_PRECOMPILED})
     endif()
     add_test(NAME ${name} COMMAND ${SB_TESTS_DIR}/${name})
     if(NOT ARG_TIMEOUT)
@@ -176,6 +193,27 @@ function(sb_add_test name)
     if("serial" IN_LIST ARG_LABELS)
         set_tests_properties(${name} PROPERTIES RUN_SERIAL ON)
     endif()
+endfunction()
+
+# sb_add_other_tests(ARGUMENTS…): calls sb_add_test with these arguments for each test in and below this folder that is not added yet.
+function(sb_add_other_tests)
+    file(GLOB_RECURSE paths CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} tst_*.cpp)
+    foreach(path IN LISTS paths)
+        cmake_path(REMOVE_EXTENSION path)
+        get_property(added DIRECTORY PROPERTY SB_TEST_PATHS)
+        if(NOT path IN_LIST added)
+            sb_add_test(${path} ${ARGN})
+        endif()
+    endforeach()
+endfunction()
+
+# sb_tests_start(PROGRAM…): building a test of this CMakeLists.txt also builds these programs.
+function(sb_tests_start)
+    get_property(paths DIRECTORY PROPERTY SB_TEST_PATHS)
+    foreach(path IN LISTS paths)
+        cmake_path(GET path FILENAME name)
+        add_dependencies(${name} ${ARGN})
+    endforeach()
 endfunction()
 
 # _sb_add_test_program(NAME SOURCES … LIBS … [PRECOMPILED …])
@@ -199,7 +237,7 @@ endfunction()
 
 # Adds the program that holds all tests of a folder, and a hard link to it for each test.
 function(_sb_join_tests)
-    foreach(list JOINED JOINED_SOURCES JOINED_LIBS JOINED_PRECOMPILED)
+    foreach(list JOINED JOINED_FILES JOINED_SOURCES JOINED_LIBS JOINED_PRECOMPILED)
         get_property(${list} DIRECTORY PROPERTY SB_${list})
         list(REMOVE_DUPLICATES ${list})
     endforeach()
@@ -214,8 +252,7 @@ function(_sb_join_tests)
     math(EXPR last "(${count} - 1) / ${SB_TESTS_PER_FILE}")
     foreach(number RANGE ${last})
         math(EXPR first "${number} * ${SB_TESTS_PER_FILE}")
-        list(SUBLIST JOINED ${first} ${SB_TESTS_PER_FILE} batch)
-        list(TRANSFORM batch REPLACE "(.+)" "${CMAKE_CURRENT_SOURCE_DIR}/\\1.cpp")
+        list(SUBLIST JOINED_FILES ${first} ${SB_TESTS_PER_FILE} batch)
         set(file ${CMAKE_CURRENT_BINARY_DIR}/tests_${number})
         add_custom_command(OUTPUT ${file}.cpp ${file}_classes.cpp DEPENDS ${batch} ${PROJECT_SOURCE_DIR}/cmake/join_tests.py
             ${PROJECT_SOURCE_DIR}/cmake/test_classes.py VERBATIM

@@ -1,8 +1,8 @@
 #include "console/app/account_menu.h"
 
-#include "console/dialogs/second_factor_dialog.h"
-#include "console/look/icon.h"
-#include "console/records/records.h"
+#include "console/login/second_factor_dialog.h"
+#include "console/pages/records.h"
+#include "console/style/icon.h"
 
 namespace sb::console {
 

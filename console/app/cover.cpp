@@ -1,6 +1,6 @@
 #include "console/app/cover.h"
 
-#include "console/look/text_style.h"
+#include "console/style/text_style.h"
 
 #include <QHBoxLayout>
 

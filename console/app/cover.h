@@ -1,7 +1,7 @@
 // Content of the main window: the pages, a message, or a form in the middle.
 #pragma once
 
-#include "console/dialogs/form_dialog.h"
+#include "console/forms/form_dialog.h"
 #include "console/widgets/empty_state.h"
 
 #include <QStackedWidget>

@@ -1,7 +1,7 @@
 #include "console/app/desktop_messages.h"
 
-#include "console/look/text_style.h"
-#include "console/look/tr.h"
+#include "console/style/text_style.h"
+#include "console/style/tr.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "console/app/environment_text.h"
 
-#include "console/look/tr.h"
+#include "console/style/tr.h"
 
 namespace sb::console {
 

@@ -1,8 +1,8 @@
 // Texts and colours of the environment strip at the top of the window.
 #pragma once
 
-#include "console/look/colours.h"
 #include "console/session/connection_profile.h"
+#include "console/style/colours.h"
 
 namespace sb::console {
 

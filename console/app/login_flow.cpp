@@ -1,6 +1,6 @@
 #include "console/app/login_flow.h"
 
-#include "console/dialogs/fresh_login_dialog.h"
+#include "console/login/reauthentication_dialog.h"
 #include "console/session/error_text.h"
 #include "shared/client/http_client.h"
 

@@ -3,10 +3,10 @@
 #pragma once
 
 #include "console/app/cover.h"
-#include "console/dialogs/change_password_dialog.h"
-#include "console/dialogs/login_dialog.h"
-#include "console/dialogs/second_factor_dialog.h"
-#include "console/dialogs/trust_certificate_dialog.h"
+#include "console/login/change_password_dialog.h"
+#include "console/login/login_dialog.h"
+#include "console/login/second_factor_dialog.h"
+#include "console/login/trust_certificate_dialog.h"
 
 #include <functional>
 

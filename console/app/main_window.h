@@ -3,13 +3,13 @@
 #pragma once
 
 #include "console/app/desktop_input.h"
+#include "console/app/environment_strip.h"
 #include "console/app/login_flow.h"
+#include "console/app/navigation_list.h"
 #include "console/app/open_dialogs.h"
 #include "console/app/page_registry.h"
 #include "console/app/theme.h"
 #include "console/session/idle_lock.h"
-#include "console/widgets/environment_strip.h"
-#include "console/widgets/navigation_list.h"
 #include "console/widgets/offline_banner.h"
 
 #include <map>

@@ -1,9 +1,9 @@
 #include "console/app/notifier.h"
 
-#include "console/look/moment_text.h"
-#include "console/look/text_style.h"
-#include "console/look/tr.h"
-#include "console/models/request_columns.h"
+#include "console/requests/request_columns.h"
+#include "console/style/text_style.h"
+#include "console/style/time_text.h"
+#include "console/style/tr.h"
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>

@@ -1,12 +1,12 @@
 #include "console/app/object_search.h"
 
 #include "console/app/main_window.h"
-#include "console/look/icon.h"
-#include "console/look/text_style.h"
-#include "console/look/tr.h"
-#include "console/models/request_columns.h"
-#include "console/models/secret_text.h"
+#include "console/requests/request_columns.h"
 #include "console/session/error_text.h"
+#include "console/style/icon.h"
+#include "console/style/text_style.h"
+#include "console/style/tr.h"
+#include "console/texts/secret_text.h"
 #include "shared/core/uuid_text.h"
 
 namespace sb::console {

@@ -1,7 +1,7 @@
 // Finds secrets, requests, users and other objects for the command palette.
 #pragma once
 
-#include "console/dialogs/command_palette.h"
+#include "console/app/command_palette.h"
 #include "console/session/name_directory.h"
 
 namespace sb::console {

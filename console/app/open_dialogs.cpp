@@ -1,8 +1,8 @@
 #include "console/app/open_dialogs.h"
 
-#include "console/dialogs/change_password_dialog.h"
-#include "console/dialogs/login_dialog.h"
-#include "console/dialogs/second_factor_dialog.h"
+#include "console/login/change_password_dialog.h"
+#include "console/login/login_dialog.h"
+#include "console/login/second_factor_dialog.h"
 
 #include <algorithm>
 

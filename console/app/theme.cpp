@@ -1,8 +1,8 @@
 #include "console/app/theme.h"
 
 #include "console/app/desktop.h"
-#include "console/look/colours.h"
-#include "console/look/icon.h"
+#include "console/style/colours.h"
+#include "console/style/icon.h"
 
 #include <QApplication>
 #include <QFile>

@@ -1,8 +1,8 @@
 #include "console/app/tray.h"
 
-#include "console/look/colours.h"
-#include "console/look/icon.h"
-#include "console/look/text_style.h"
+#include "console/style/colours.h"
+#include "console/style/icon.h"
+#include "console/style/text_style.h"
 
 #include <QApplication>
 #include <QPainter>

@@ -1,8 +1,8 @@
 #include "console/pages/object_page.h"
 
-#include "console/look/icon.h"
-#include "console/look/text_style.h"
-#include "console/models/table_text.h"
+#include "console/style/icon.h"
+#include "console/style/text_style.h"
+#include "console/tables/table_text.h"
 #include "console/widgets/main_button.h"
 #include "shared/core/uuid_text.h"
 

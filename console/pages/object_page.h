@@ -2,10 +2,10 @@
 // actions.
 #pragma once
 
-#include "console/dialogs/confirm_dialog.h"
+#include "console/forms/confirm_dialog.h"
 #include "console/pages/table_page.h"
 #include "console/session/session.h"
-#include "console/widgets/object_detail.h"
+#include "console/tables/object_detail.h"
 
 #include <functional>
 

@@ -28,7 +28,7 @@ struct PageInfo
     /// Stable: layouts, links and tests refer to it.
     QString id = {};
     QString title = {};
-    /// Icon name for console/look/icon.h.
+    /// Icon name for console/style/icon.h.
     QString icon = {};
     /// Permission that the page requires. Empty: the page is available to all users.
     QString permission = {};

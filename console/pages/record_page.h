@@ -1,9 +1,9 @@
 // One kind of object as data: its list, its details and its actions. RecordPage shows them.
 #pragma once
 
-#include "console/look/tr.h"
 #include "console/pages/object_page.h"
 #include "console/session/name_directory.h"
+#include "console/style/tr.h"
 
 #include <QUrlQuery>
 

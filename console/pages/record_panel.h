@@ -1,9 +1,9 @@
 // List of objects as a part of a page or of a dialog, such as the environments of a project.
 #pragma once
 
-#include "console/look/icon.h"
 #include "console/pages/record_page.h"
 #include "console/session/error_text.h"
+#include "console/style/icon.h"
 
 namespace sb::console {
 

@@ -1,8 +1,8 @@
 #include "console/pages/table_page.h"
 
-#include "console/look/text_style.h"
 #include "console/session/profile_store.h"
 #include "console/session/session.h"
+#include "console/style/text_style.h"
 
 #include <algorithm>
 

@@ -2,12 +2,12 @@
 // fetch the rows and provide actions.
 #pragma once
 
-#include "console/models/row_table_model.h"
 #include "console/pages/page.h"
 #include "console/session/call_slot.h"
 #include "console/session/error_text.h"
-#include "console/widgets/detail_splitter.h"
-#include "console/widgets/table_panel.h"
+#include "console/tables/detail_splitter.h"
+#include "console/tables/row_table_model.h"
+#include "console/tables/table_panel.h"
 #include "shared/client/typed_answer.h"
 
 #include <any>

@@ -1,6 +1,6 @@
 #include "console/session/connection_profile.h"
 
-#include "console/look/tr.h"
+#include "console/style/tr.h"
 
 #include <array>
 

@@ -1,7 +1,7 @@
 #include "console/session/error_text.h"
 
-#include "console/look/permission_text.h"
-#include "console/look/tr.h"
+#include "console/style/permission_text.h"
+#include "console/style/tr.h"
 #include "shared/api/provider_types.h"
 
 #include <QHash>

@@ -1,8 +1,8 @@
 #include "console/session/server_search.h"
 
-#include "console/look/tr.h"
 #include "console/session/broker_apis.h"
 #include "console/session/transport.h"
+#include "console/style/tr.h"
 #include "shared/client/proxy_lookup.h"
 
 namespace sb::console {

@@ -1,7 +1,7 @@
 // The bar that marks what is selected. The colour of the selection alone has little contrast.
 #pragma once
 
-#include "console/look/colours.h"
+#include "console/style/colours.h"
 
 #include <QPainter>
 

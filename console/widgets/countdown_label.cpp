@@ -1,7 +1,7 @@
 #include "console/widgets/countdown_label.h"
 
-#include "console/look/colours.h"
-#include "console/look/moment_text.h"
+#include "console/style/colours.h"
+#include "console/style/time_text.h"
 
 namespace sb::console {
 

@@ -1,6 +1,6 @@
 #include "console/widgets/empty_state.h"
 
-#include "console/look/text_style.h"
+#include "console/style/text_style.h"
 
 #include <QHBoxLayout>
 #include <QVBoxLayout>

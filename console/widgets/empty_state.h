@@ -10,7 +10,7 @@ namespace sb::console {
 
 struct EmptyStateText
 {
-    /// Icon name for console/look/icon.h.
+    /// Icon name for console/style/icon.h.
     QString icon = {};
     QString title = {};
     QString detail = {};

@@ -1,6 +1,6 @@
 #include "console/widgets/fact_list.h"
 
-#include "console/look/text_style.h"
+#include "console/style/text_style.h"
 
 #include <algorithm>
 

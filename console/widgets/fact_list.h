@@ -1,7 +1,7 @@
 // List of names and values for detail views. It has two columns when both have enough width.
 #pragma once
 
-#include "console/look/colours.h"
+#include "console/style/colours.h"
 #include "console/widgets/text_block.h"
 
 #include <optional>

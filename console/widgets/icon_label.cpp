@@ -1,6 +1,6 @@
 #include "console/widgets/icon_label.h"
 
-#include "console/look/icon.h"
+#include "console/style/icon.h"
 
 #include <QEvent>
 

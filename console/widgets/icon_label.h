@@ -1,7 +1,7 @@
 // Icon in the colour of a tone, also after a change of the theme.
 #pragma once
 
-#include "console/look/colours.h"
+#include "console/style/colours.h"
 
 #include <QLabel>
 
@@ -15,7 +15,7 @@ public:
     /// `size` is in logical pixels.
     explicit IconLabel(int size, QWidget *parent = nullptr);
 
-    /// `name` is an icon name for console/look/icon.h. Empty shows nothing.
+    /// `name` is an icon name for console/style/icon.h. Empty shows nothing.
     void showIcon(const QString &name, Tone tone);
 
 protected:

@@ -1,6 +1,6 @@
 #include "console/widgets/line_label.h"
 
-#include "console/look/text_style.h"
+#include "console/style/text_style.h"
 
 #include <QPainter>
 #include <QStyle>

@@ -1,6 +1,6 @@
 #include "console/widgets/main_button.h"
 
-#include "console/look/text_style.h"
+#include "console/style/text_style.h"
 
 #include <QEvent>
 

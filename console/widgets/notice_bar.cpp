@@ -1,7 +1,7 @@
 #include "console/widgets/notice_bar.h"
 
-#include "console/look/icon.h"
-#include "console/look/text_style.h"
+#include "console/style/icon.h"
+#include "console/style/text_style.h"
 
 #include <QAccessible>
 #include <QHBoxLayout>

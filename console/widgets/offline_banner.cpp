@@ -1,6 +1,6 @@
 #include "console/widgets/offline_banner.h"
 
-#include "console/look/moment_text.h"
+#include "console/style/time_text.h"
 #include "shared/core/clock.h"
 
 namespace sb::console {

@@ -1,6 +1,6 @@
 #include "console/widgets/page_heading.h"
 
-#include "console/look/text_style.h"
+#include "console/style/text_style.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 #include "console/widgets/secret_reveal.h"
 
-#include "console/look/icon.h"
-#include "console/look/moment_text.h"
-#include "console/look/text_style.h"
+#include "console/style/icon.h"
+#include "console/style/text_style.h"
+#include "console/style/time_text.h"
 #include "console/widgets/secret_clipboard.h"
 #include "shared/codec/value_hints.h"
 #include "shared/core/private_file.h"

@@ -1,8 +1,8 @@
 #include "console/widgets/text_block.h"
 
-#include "console/look/colours.h"
-#include "console/look/text_style.h"
-#include "console/models/link_text.h"
+#include "console/style/colours.h"
+#include "console/style/text_style.h"
+#include "console/texts/link_text.h"
 
 #include <memory>
 

@@ -1,4 +1,4 @@
-// Texts of users, with their web addresses as links. The rule is that of the console (console/models/link_text.h).
+// Texts of users, with their web addresses as links. The rule is that of the console (console/texts/link_text.h).
 import {h} from './dom.js';
 
 const candidates = /(?<![\p{L}\p{N}_:/])https?:\/\/[^\p{White_Space}<>"“”]+/giu;

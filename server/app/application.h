@@ -3,13 +3,13 @@
 
 #include "server/app/audit_metrics.h"
 #include "server/app/change_signal.h"
-#include "server/app/figures_collector.h"
+#include "server/app/metrics_collector.h"
 #include "server/app/service_set.h"
-#include "server/app/tls_keeper.h"
-#include "server/metrics/metrics.h"
-#include "server/notify/notifier.h"
-#include "server/services/notification_outbox.h"
-#include "server/sweepers/sweeper_runner.h"
+#include "server/app/tls_reloader.h"
+#include "server/notifications/notification_outbox.h"
+#include "server/notifications/notifier.h"
+#include "server/platform/metrics/metrics.h"
+#include "server/platform/sweepers/sweeper_runner.h"
 
 #include <memory>
 #include <stop_token>

@@ -2,8 +2,8 @@
 // have their own series.
 #pragma once
 
-#include "server/metrics/metrics.h"
-#include "server/services/audit_log.h"
+#include "server/platform/metrics/metrics.h"
+#include "server/platform/transactions/audit_log.h"
 
 namespace sb::app {
 

@@ -1,9 +1,9 @@
 #include "server/app/browser_pages.h"
 
+#include "server/app/page_handler.h"
 #include "server/app/route_binding.h"
-#include "server/domain/security_key_rules.h"
-#include "server/handlers/login_page.h"
-#include "server/handlers/page_handler.h"
+#include "server/identity/login/login_page.h"
+#include "server/identity/second_factor/security_key_rules.h"
 #include "shared/contract/browser_routes.h"
 
 #include <QUrl>

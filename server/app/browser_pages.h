@@ -2,8 +2,8 @@
 #pragma once
 
 #include "server/config/server_config.h"
-#include "server/http/route.h"
-#include "server/http/session_cookie.h"
+#include "server/platform/http/route.h"
+#include "server/platform/http/session_cookie.h"
 
 namespace sb::app {
 

@@ -1,10 +1,10 @@
 // Wakes waiting calls after a commit on this server or another one.
 #pragma once
 
-#include "server/http/server.h"
-#include "server/services/event_feed.h"
-#include "server/services/unit_of_work.h"
-#include "server/storage/change_channel.h"
+#include "server/events/event_feed.h"
+#include "server/platform/database/change_channel.h"
+#include "server/platform/http/server.h"
+#include "server/platform/transactions/unit_of_work.h"
 
 #include <atomic>
 

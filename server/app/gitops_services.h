@@ -2,11 +2,11 @@
 #pragma once
 
 #include "server/config/server_config.h"
-#include "server/handlers/argocd_endpoint_handler.h"
-#include "server/handlers/gitops_app_mapping_handler.h"
-#include "server/handlers/request_gitops_handler.h"
-#include "server/services/gitops_fan_out.h"
-#include "server/services/gitops_polling.h"
+#include "server/gitops/argocd_endpoint_handler.h"
+#include "server/gitops/gitops_app_mapping_handler.h"
+#include "server/gitops/gitops_fan_out.h"
+#include "server/gitops/gitops_polling.h"
+#include "server/gitops/request_gitops_handler.h"
 
 namespace sb::app {
 

@@ -1,7 +1,7 @@
 #include "server/app/identity_routes.h"
 
 #include "server/app/route_binding.h"
-#include "server/handlers/login_page.h"
+#include "server/identity/login/login_page.h"
 #include "shared/contract/browser_routes.h"
 #include "shared/contract/fresh_login_routes.h"
 #include "shared/contract/routes.h"

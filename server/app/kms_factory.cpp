@@ -1,9 +1,9 @@
 #include "server/app/kms_factory.h"
 
-#include "server/crypto/local_kms.h"
 #include "server/kms/aws_kms.h"
 #include "server/kms/pkcs11_kms.h"
 #include "server/kms/vault_transit_kms.h"
+#include "server/platform/crypto/local_kms.h"
 
 namespace sb::app {
 

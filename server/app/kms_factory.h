@@ -2,7 +2,7 @@
 #pragma once
 
 #include "server/config/server_config.h"
-#include "server/crypto/kms.h"
+#include "server/platform/crypto/kms.h"
 #include "shared/crypto/random_source.h"
 
 #include <memory>

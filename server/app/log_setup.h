@@ -2,7 +2,7 @@
 #pragma once
 
 #include "server/config/server_config.h"
-#include "server/http/server.h"
+#include "server/platform/http/server.h"
 
 namespace sb::app {
 

@@ -1,8 +1,8 @@
 // Counts and times the calls to a KMS.
 #pragma once
 
-#include "server/crypto/kms.h"
-#include "server/metrics/metrics.h"
+#include "server/platform/crypto/kms.h"
+#include "server/platform/metrics/metrics.h"
 
 #include <limits>
 #include <memory>

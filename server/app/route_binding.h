@@ -1,6 +1,6 @@
 #pragma once
 
-#include "server/http/route.h"
+#include "server/platform/http/route.h"
 
 namespace sb::app {
 

@@ -1,7 +1,7 @@
 #include "server/app/scim_routes.h"
 
 #include "server/app/route_binding.h"
-#include "server/handlers/scim_answer.h"
+#include "server/identity/scim/scim_response.h"
 #include "shared/contract/routes.h"
 #include "shared/model/permission.h"
 

@@ -1,6 +1,6 @@
 #include "server/app/scim_services.h"
 
-#include "server/app/provider_login_services.h"
+#include "server/app/oidc_services.h"
 
 namespace sb::app {
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "server/config/server_config.h"
-#include "server/handlers/scim_handler.h"
-#include "server/handlers/scim_token_handler.h"
+#include "server/identity/scim/scim_handler.h"
+#include "server/identity/scim/scim_token_handler.h"
 
 namespace sb::app {
 

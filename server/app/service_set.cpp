@@ -1,8 +1,8 @@
 #include "server/app/service_set.h"
 
 #include "server/app/browser_pages.h"
-#include "server/app/fault_answer.h"
-#include "server/services/request_stop.h"
+#include "server/app/exception_response.h"
+#include "server/requests/request_stop.h"
 #include "shared/contract/security_key_routes.h"
 
 namespace sb::app {

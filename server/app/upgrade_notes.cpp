@@ -1,6 +1,6 @@
 #include "server/app/upgrade_notes.h"
 
-#include "server/storage/reach_gain.h"
+#include "server/identity/roles/widened_grants.h"
 #include "shared/core/wording.h"
 
 namespace sb::app {

@@ -1,7 +1,7 @@
 // What an upgrade changes in existing data, for the person who runs it.
 #pragma once
 
-#include "server/storage/database.h"
+#include "server/platform/database/database.h"
 
 #include <QStringList>
 

@@ -3,7 +3,7 @@
 #include "server/config/kms_reader.h"
 #include "server/config/provider_login_reader.h"
 #include "server/config/setting_slips.h"
-#include "server/domain/email_rules.h"
+#include "server/platform/common/email_rules.h"
 #include "shared/codec/json_reader.h"
 #include "shared/core/base64_text.h"
 #include "shared/core/wording.h"

@@ -1,6 +1,6 @@
 #include "server/config/provider_login_reader.h"
 
-#include "server/domain/email_rules.h"
+#include "server/platform/common/email_rules.h"
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;

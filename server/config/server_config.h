@@ -2,7 +2,7 @@
 #pragma once
 
 #include "server/config/kms_settings.h"
-#include "server/domain/discovery.h"
+#include "server/inventory/discovery.h"
 #include "shared/core/secret_bytes.h"
 #include "shared/outbound/oidc/settings.h"
 #include "shared/process/listen_address.h"

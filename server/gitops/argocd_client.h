@@ -1,8 +1,8 @@
 // Client for the three ArgoCD calls that the server uses.
 #pragma once
 
-#include "server/domain/gitops_app_mapping.h"
 #include "server/gitops/argocd_codec.h"
+#include "server/gitops/gitops_app_mapping.h"
 #include "server/gitops/read_only_transport.h"
 
 #include <vector>

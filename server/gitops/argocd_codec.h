@@ -1,7 +1,7 @@
 // Parses the ArgoCD responses that the server needs. Unused members are ignored.
 #pragma once
 
-#include "server/domain/rollout_verdict.h"
+#include "server/gitops/rollout_verdict.h"
 #include "shared/api/argocd.h"
 #include "shared/core/result.h"
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "server/config/kms_settings.h"
-#include "server/crypto/kms.h"
 #include "server/kms/kms_channel.h"
+#include "server/platform/crypto/kms.h"
 #include "shared/outbound/aws/json_client.h"
 
 namespace sb::kms {

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "server/config/kms_settings.h"
-#include "server/crypto/kms.h"
 #include "server/kms/bounded_calls.h"
+#include "server/platform/crypto/kms.h"
 #include "shared/crypto/random_source.h"
 
 #include <chrono>

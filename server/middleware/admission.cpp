@@ -1,9 +1,9 @@
 #include "server/middleware/admission.h"
 
-#include "server/domain/fresh_login.h"
-#include "server/domain/permission_rules.h"
-#include "server/http/bearer_token.h"
-#include "server/http/route.h"
+#include "server/platform/common/permission_rules.h"
+#include "server/platform/common/reauthentication_rules.h"
+#include "server/platform/http/bearer_token.h"
+#include "server/platform/http/route.h"
 #include "shared/contract/routes.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"

@@ -1,11 +1,11 @@
 // Checks before a handler receives a request: credential, permission and query parameters.
 #pragma once
 
-#include "server/http/request.h"
-#include "server/http/session_cookie.h"
+#include "server/identity/login/authentication.h"
+#include "server/identity/scim/scim_tokens.h"
 #include "server/middleware/client_address.h"
-#include "server/services/authentication.h"
-#include "server/services/scim_tokens.h"
+#include "server/platform/http/request.h"
+#include "server/platform/http/session_cookie.h"
 
 #include <atomic>
 

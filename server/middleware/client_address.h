@@ -1,7 +1,7 @@
 // Client address of a request that came through proxies.
 #pragma once
 
-#include "server/http/request.h"
+#include "server/platform/http/request.h"
 
 #include <utility>
 #include <vector>

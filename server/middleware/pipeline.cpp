@@ -1,9 +1,9 @@
 #include "server/middleware/pipeline.h"
 
-#include "server/http/error_mapping.h"
-#include "server/http/not_modified.h"
-#include "server/http/refusal.h"
-#include "server/http/router.h"
+#include "server/platform/http/error_mapping.h"
+#include "server/platform/http/not_modified.h"
+#include "server/platform/http/refusal.h"
+#include "server/platform/http/router.h"
 
 #include <algorithm>
 

@@ -1,11 +1,11 @@
 // Steps between the HTTP server and a handler: admission, rate limit, idempotency and entity tags.
 #pragma once
 
-#include "server/http/route.h"
+#include "server/identity/login/session_uses.h"
 #include "server/middleware/admission.h"
 #include "server/middleware/rate_limit.h"
-#include "server/services/idempotent_calls.h"
-#include "server/services/session_uses.h"
+#include "server/platform/http/route.h"
+#include "server/platform/transactions/idempotent_calls.h"
 
 #include <exception>
 #include <functional>

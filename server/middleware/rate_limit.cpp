@@ -1,6 +1,6 @@
 #include "server/middleware/rate_limit.h"
 
-#include "server/http/route.h"
+#include "server/platform/http/route.h"
 
 namespace sb::middleware {
 

@@ -2,9 +2,9 @@
 // wrong credentials use up no identity's quota.
 #pragma once
 
-#include "server/http/request.h"
-#include "server/http/response.h"
-#include "server/services/call_rates.h"
+#include "server/middleware/call_rates.h"
+#include "server/platform/http/request.h"
+#include "server/platform/http/response.h"
 
 #include <optional>
 

@@ -1,8 +1,8 @@
 #include "server/openapi/body_schemas.h"
 
-#include "server/http/router.h"
 #include "server/openapi/api_description.h"
 #include "server/openapi/judged_schema.h"
+#include "server/platform/http/router.h"
 
 #include <stdexcept>
 

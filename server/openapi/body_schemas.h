@@ -1,7 +1,7 @@
 // Validation of request bodies against the published schemas.
 #pragma once
 
-#include "server/http/route.h"
+#include "server/platform/http/route.h"
 
 namespace sb::openapi {
 

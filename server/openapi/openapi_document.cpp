@@ -1,8 +1,8 @@
 #include "server/openapi/openapi_document.h"
 
-#include "server/http/router.h"
 #include "server/openapi/open_schemas.h"
 #include "server/openapi/operation_errors.h"
+#include "server/platform/http/router.h"
 #include "shared/core/build_version.h"
 #include "shared/core/version.h"
 

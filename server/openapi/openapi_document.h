@@ -1,8 +1,8 @@
 // OpenAPI 3.1 document of a server, made from its route table and the description of its routes.
 #pragma once
 
-#include "server/http/route.h"
 #include "server/openapi/api_description.h"
+#include "server/platform/http/route.h"
 
 namespace sb::openapi {
 

@@ -1,6 +1,6 @@
 #include "server/openapi/operation_errors.h"
 
-#include "server/http/error_mapping.h"
+#include "server/platform/http/error_mapping.h"
 
 #include <set>
 #include <stdexcept>

@@ -1,8 +1,8 @@
 // Errors that a route may return: its own, and those that follow from its row in the route table.
 #pragma once
 
-#include "server/http/route.h"
 #include "server/openapi/api_description.h"
+#include "server/platform/http/route.h"
 
 #include <map>
 

@@ -12,8 +12,9 @@
 
 namespace sb::core {
 
-/// Every error that a caller can receive, independent of any protocol. server/http/error_mapping
-/// maps each to an HTTP status. Each line has the enumerator and the stable name on the wire.
+/// Every error that a caller can receive, independent of any protocol.
+/// server/platform/http/error_mapping maps each to an HTTP status. Each line has the enumerator and
+/// the stable name on the wire.
 #define SB_ERROR_CODES(X)                                                                          \
     X(InvalidJson, "invalid_json")                                                                 \
     X(InvalidField, "invalid_field")                                                               \

@@ -1,6 +1,6 @@
 // sb-agent and the forms of a secret in AWS: a JSON object, plain text, or bytes.
-#include "tests/agent/agent_bench.h"
-#include "tests/support/aws_secrets_server.h"
+#include "tests/agent/agent_fixture.h"
+#include "tests/support/fakes/aws_secrets_server.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

@@ -1,6 +1,6 @@
 // sb-agent as a process: discovery in a directory and in a KV version 2 store.
-#include "tests/agent/agent_bench.h"
-#include "tests/support/kv2_server.h"
+#include "tests/agent/agent_fixture.h"
+#include "tests/support/fakes/kv2_server.h"
 
 #include <atomic>
 

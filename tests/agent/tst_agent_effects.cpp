@@ -1,10 +1,10 @@
 // sb-agent as a process with stores that fail in the middle of its calls, and with other writers.
 // Each patch takes effect once, and no other key changes. If the agent cannot know whether it has
 // written, it says so and does not write again.
-#include "tests/agent/agent_bench.h"
-#include "tests/support/aws_secrets_server.h"
-#include "tests/support/kubernetes_server.h"
-#include "tests/support/kv2_server.h"
+#include "tests/agent/agent_fixture.h"
+#include "tests/support/fakes/aws_secrets_server.h"
+#include "tests/support/fakes/kubernetes_server.h"
+#include "tests/support/fakes/kv2_server.h"
 #include "tests/support/long_run.h"
 
 #include <csignal>

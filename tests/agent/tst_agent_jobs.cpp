@@ -1,7 +1,7 @@
 // sb-agent as a process: patch and read jobs.
 #include "shared/core/uuid_text.h"
-#include "tests/agent/agent_bench.h"
-#include "tests/support/crypto_vectors.h"
+#include "tests/agent/agent_fixture.h"
+#include "tests/support/programs/crypto_vectors.h"
 
 #include <QTest>
 

@@ -1,7 +1,7 @@
 // sb-agent as a process in a Kubernetes cluster: what users read with a job, and values of any
 // kind.
-#include "tests/agent/agent_bench.h"
-#include "tests/support/kubernetes_server.h"
+#include "tests/agent/agent_fixture.h"
+#include "tests/support/fakes/kubernetes_server.h"
 
 #include <utility>
 

@@ -1,6 +1,6 @@
 // sb-agent as a process: leases, lost replies, unreachable servers and shutdown.
 #include "shared/core/uuid_text.h"
-#include "tests/agent/agent_bench.h"
+#include "tests/agent/agent_fixture.h"
 
 #include <algorithm>
 #include <atomic>

@@ -1,5 +1,5 @@
 // Command line of sb-agent, startup errors and the key file.
-#include "tests/agent/agent_bench.h"
+#include "tests/agent/agent_fixture.h"
 
 #include <QTcpServer>
 #include <QTcpSocket>

@@ -1,6 +1,6 @@
 // sb-agent as a process with failing stores. Approved work waits for them.
-#include "tests/agent/agent_bench.h"
-#include "tests/support/kv2_server.h"
+#include "tests/agent/agent_fixture.h"
+#include "tests/support/fakes/kv2_server.h"
 
 #include <atomic>
 

@@ -1,7 +1,7 @@
 // sb-agent removes keys and undoes changes.
-#include "tests/agent/agent_bench.h"
-#include "tests/support/aws_secrets_server.h"
-#include "tests/support/kv2_server.h"
+#include "tests/agent/agent_fixture.h"
+#include "tests/support/fakes/aws_secrets_server.h"
+#include "tests/support/fakes/kv2_server.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

@@ -1,6 +1,6 @@
 // The provider `aws-sm` with a fake AWS Secrets Manager.
 #include "shared/core/base64_text.h"
-#include "tests/agent/aws_bench.h"
+#include "tests/agent/aws_fixture.h"
 
 #include <QTest>
 

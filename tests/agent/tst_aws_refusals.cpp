@@ -1,5 +1,5 @@
 // What each refusal by AWS means for a job, and the cause that its message names.
-#include "tests/agent/aws_bench.h"
+#include "tests/agent/aws_fixture.h"
 
 #include <QLocale>
 #include <QTest>

@@ -1,7 +1,7 @@
 // Credentials for a Kubernetes API server: the account of a pod, and all kinds of a kubeconfig.
 #include "agent/providers/kubernetes_provider.h"
-#include "tests/support/kubernetes_server.h"
-#include "tests/support/tls_identity.h"
+#include "tests/support/fakes/kubernetes_server.h"
+#include "tests/support/fakes/tls_identity.h"
 
 #include <unistd.h>
 

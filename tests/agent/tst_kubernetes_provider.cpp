@@ -1,7 +1,7 @@
 // The provider `kubernetes` with a fake API server.
 #include "agent/providers/kubernetes_provider.h"
 #include "shared/core/uuid_text.h"
-#include "tests/support/kubernetes_server.h"
+#include "tests/support/fakes/kubernetes_server.h"
 
 #include <QJsonArray>
 #include <QTemporaryDir>

@@ -5,9 +5,9 @@
 #include "agent/providers/vault_provider.h"
 #include "shared/client/await.h"
 #include "shared/crypto/x25519.h"
-#include "tests/agent/vault_bench.h"
-#include "tests/support/kubernetes_server.h"
-#include "tests/support/scripted_control_plane.h"
+#include "tests/agent/vault_fixture.h"
+#include "tests/support/fakes/kubernetes_server.h"
+#include "tests/support/fakes/scripted_control_plane.h"
 
 #include <algorithm>
 #include <atomic>

@@ -1,6 +1,6 @@
 // Listing of a KV version 2 mount with a slow, interrupted or unsuitable Vault.
 #include "agent/providers/vault_provider.h"
-#include "tests/agent/vault_bench.h"
+#include "tests/agent/vault_fixture.h"
 
 #include <algorithm>
 #include <atomic>

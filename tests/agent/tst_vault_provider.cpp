@@ -1,6 +1,6 @@
 // KV version 2 provider of sb-agent: check-and-set, logins and errors of Vault.
 #include "agent/providers/vault_provider.h"
-#include "tests/agent/vault_bench.h"
+#include "tests/agent/vault_fixture.h"
 
 #include <thread>
 

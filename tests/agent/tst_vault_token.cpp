@@ -1,7 +1,7 @@
 // Vault token of sb-agent: renewal before its end, and reloading from its file.
 #include "agent/providers/vault_provider.h"
 #include "shared/core/clock.h"
-#include "tests/agent/vault_bench.h"
+#include "tests/agent/vault_fixture.h"
 
 #include <QTemporaryFile>
 #include <QTest>

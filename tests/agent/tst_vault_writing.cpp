@@ -2,7 +2,7 @@
 #include "agent/providers/merge_patch.h"
 #include "agent/providers/vault_provider.h"
 #include "agent/providers/vault_writing.h"
-#include "tests/agent/vault_bench.h"
+#include "tests/agent/vault_fixture.h"
 
 #include <QTest>
 

@@ -1,5 +1,5 @@
 // docs/errors.md lists every error code once, with its status and a meaning.
-#include "server/http/error_mapping.h"
+#include "server/platform/http/error_mapping.h"
 #include "tests/architecture/source_tree.h"
 
 #include <QMap>

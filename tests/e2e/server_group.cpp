@@ -1,7 +1,7 @@
 #include "tests/e2e/server_group.h"
 
-#include "tests/support/own_cluster.h"
-#include "tests/support/postgres_fixture.h"
+#include "tests/support/services/own_cluster.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <QFile>
 #include <QJsonObject>

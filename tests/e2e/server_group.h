@@ -1,9 +1,9 @@
 // Three servers with one database behind haproxy, and an agent that connects through haproxy.
 #pragma once
 
-#include "tests/support/agent_process.h"
-#include "tests/support/people.h"
-#include "tests/support/serve_process.h"
+#include "tests/support/programs/agent_process.h"
+#include "tests/support/programs/people.h"
+#include "tests/support/programs/serve_process.h"
 
 #include <array>
 

@@ -1,9 +1,9 @@
 // sb-agent makes its own identity with an enrolment token, and renews it. A kill between two steps
 // costs neither the token nor the agent.
 #include "shared/core/private_file.h"
-#include "tests/support/agent_process.h"
-#include "tests/support/broker_bench.h"
-#include "tests/support/scripted_http_server.h"
+#include "tests/support/broker/broker_fixture.h"
+#include "tests/support/fakes/scripted_http_server.h"
+#include "tests/support/programs/agent_process.h"
 
 #include <QDateTime>
 #include <QDir>

@@ -1,9 +1,9 @@
 // One sb-agent with several Vaults. Requests choose one by its cluster, and a Vault that is away
 // holds up only its own requests.
 #include "shared/core/private_file.h"
-#include "tests/support/agent_process.h"
-#include "tests/support/broker_bench.h"
-#include "tests/support/kv2_server.h"
+#include "tests/support/broker/broker_fixture.h"
+#include "tests/support/fakes/kv2_server.h"
+#include "tests/support/programs/agent_process.h"
 
 #include <QTemporaryDir>
 #include <QTest>

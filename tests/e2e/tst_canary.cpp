@@ -2,8 +2,8 @@
 // test then searches tables, write-ahead log, dumps, logs, metrics, audit rows and error answers
 // for them. Planted values prove that the search works.
 #include "tests/e2e/canary_search.h"
-#include "tests/support/postgres_fixture.h"
-#include "tests/support/program_bench.h"
+#include "tests/support/programs/program_fixture.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <csignal>
 #include <sys/resource.h>

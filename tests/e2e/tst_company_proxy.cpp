@@ -1,14 +1,14 @@
 // The real server and agent reach their services through a real proxy (SB_OUTBOUND_PROXY).
-#include "tests/agent/agent_bench.h"
-#include "tests/e2e/server_command.h"
-#include "tests/support/aws_secrets_server.h"
-#include "tests/support/fake_vault.h"
-#include "tests/support/forward_proxy.h"
-#include "tests/support/kubernetes_server.h"
-#include "tests/support/kv2_server.h"
-#include "tests/support/postgres_fixture.h"
-#include "tests/support/scripted_provider.h"
-#include "tests/support/tls_identity.h"
+#include "tests/agent/agent_fixture.h"
+#include "tests/support/fakes/aws_secrets_server.h"
+#include "tests/support/fakes/fake_vault.h"
+#include "tests/support/fakes/forward_proxy.h"
+#include "tests/support/fakes/kubernetes_server.h"
+#include "tests/support/fakes/kv2_server.h"
+#include "tests/support/fakes/scripted_provider.h"
+#include "tests/support/fakes/tls_identity.h"
+#include "tests/support/programs/server_command.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <QTest>
 

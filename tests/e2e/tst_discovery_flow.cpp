@@ -1,8 +1,8 @@
 // From discovery to a request: sb-agent lists the secrets of a provider and the inventory shows
 // them. A request without a cluster uses the cluster where discovery found the secret.
-#include "tests/support/agent_process.h"
-#include "tests/support/broker_bench.h"
-#include "tests/support/kv2_server.h"
+#include "tests/support/broker/broker_fixture.h"
+#include "tests/support/fakes/kv2_server.h"
+#include "tests/support/programs/agent_process.h"
 
 #include <atomic>
 

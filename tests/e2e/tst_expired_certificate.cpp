@@ -1,8 +1,8 @@
 // With an expired server certificate, the agent and sbctl send no request and report the reason.
-#include "tests/support/agent_process.h"
-#include "tests/support/program_bench.h"
-#include "tests/support/scripted_http_server.h"
-#include "tests/support/test_authority.h"
+#include "tests/support/fakes/scripted_http_server.h"
+#include "tests/support/fakes/test_authority.h"
+#include "tests/support/programs/agent_process.h"
+#include "tests/support/programs/program_fixture.h"
 
 #include <QSslKey>
 #include <QTest>

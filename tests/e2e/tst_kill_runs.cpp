@@ -3,8 +3,8 @@
 // user.
 #include "tests/e2e/file_changes.h"
 #include "tests/support/long_run.h"
-#include "tests/support/postgres_fixture.h"
-#include "tests/support/program_bench.h"
+#include "tests/support/programs/program_fixture.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <random>
 

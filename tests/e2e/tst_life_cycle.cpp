@@ -1,8 +1,8 @@
 // A patch and a read from start to end with the real programs: three users, sb-server with its
 // private PostgreSQL, and sb-agent with a directory of files.
 #include "tests/e2e/file_changes.h"
-#include "tests/support/postgres_fixture.h"
-#include "tests/support/program_bench.h"
+#include "tests/support/programs/program_fixture.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <QDir>
 #include <QJsonArray>

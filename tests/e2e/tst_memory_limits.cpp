@@ -1,6 +1,6 @@
 // Invariant S11 with the real program: under any load the server uses at most 256 MiB and still
 // answers other clients.
-#include "tests/support/program_bench.h"
+#include "tests/support/programs/program_fixture.h"
 
 #include <memory>
 

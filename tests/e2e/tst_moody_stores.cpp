@@ -1,11 +1,11 @@
 // Secret stores that are sealed, slow, full, down or reject logins at random times. Every approved
 // request is executed once or expires. One agent serves files and a Vault, another only the Vault.
 #include "tests/e2e/file_changes.h"
-#include "tests/support/agent_process.h"
-#include "tests/support/kv2_server.h"
+#include "tests/support/fakes/kv2_server.h"
 #include "tests/support/long_run.h"
-#include "tests/support/postgres_fixture.h"
-#include "tests/support/program_bench.h"
+#include "tests/support/programs/agent_process.h"
+#include "tests/support/programs/program_fixture.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <atomic>
 #include <random>

@@ -1,10 +1,10 @@
 // A pooler in session mode between the server and PostgreSQL. It rejects or drops settings of the
 // connection, but the statement timeout must still apply. The server refuses its other modes.
-#include "server/storage/database.h"
-#include "tests/e2e/server_command.h"
-#include "tests/support/people.h"
-#include "tests/support/postgres_fixture.h"
-#include "tests/support/serve_process.h"
+#include "server/platform/database/database.h"
+#include "tests/support/programs/people.h"
+#include "tests/support/programs/serve_process.h"
+#include "tests/support/programs/server_command.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <unistd.h>
 

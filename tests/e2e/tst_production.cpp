@@ -1,10 +1,10 @@
 // `sb-server serve` as in production: TLS files, keys in Vault and a restricted database role. The
 // agent trusts a private authority and has a client certificate.
-#include "tests/support/fake_vault.h"
-#include "tests/support/own_cluster.h"
-#include "tests/support/postgres_fixture.h"
-#include "tests/support/program_bench.h"
-#include "tests/support/test_authority.h"
+#include "tests/support/fakes/fake_vault.h"
+#include "tests/support/fakes/test_authority.h"
+#include "tests/support/programs/program_fixture.h"
+#include "tests/support/services/own_cluster.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <csignal>
 

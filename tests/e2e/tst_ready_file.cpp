@@ -1,6 +1,6 @@
 // The ready file of `sb-server dev`, which gives scripts the server's address and users.
-#include "tests/support/postgres_fixture.h"
-#include "tests/support/program_bench.h"
+#include "tests/support/programs/program_fixture.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <sys/stat.h>
 

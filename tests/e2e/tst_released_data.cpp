@@ -1,10 +1,10 @@
 // A database written by the programs of commit 1402255, the first release, opens in this version.
 // People, tokens, agents, open requests and sealed values go on as before.
-#include "tests/e2e/server_command.h"
-#include "tests/support/agent_process.h"
-#include "tests/support/http_caller.h"
-#include "tests/support/postgres_fixture.h"
-#include "tests/support/serve_process.h"
+#include "tests/support/programs/agent_process.h"
+#include "tests/support/programs/http_caller.h"
+#include "tests/support/programs/serve_process.h"
+#include "tests/support/programs/server_command.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,7 +1,7 @@
 // sb-server from an operator's view: development mode, refused production settings, commands and
 // shutdown.
-#include "tests/support/postgres_fixture.h"
-#include "tests/support/program_bench.h"
+#include "tests/support/programs/program_fixture.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <csignal>
 

@@ -1,8 +1,8 @@
 // A call leaves one line in the server's access log and no copy of its values in the server's
 // memory.
-#include "tests/support/postgres_fixture.h"
-#include "tests/support/process_memory.h"
-#include "tests/support/program_bench.h"
+#include "tests/support/programs/process_memory.h"
+#include "tests/support/programs/program_fixture.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <QJsonDocument>
 #include <QTest>

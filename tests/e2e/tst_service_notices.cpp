@@ -1,9 +1,9 @@
 // Messages of sb-server and sb-agent to systemd: ready when they listen, alive while the event loop
 // runs, and stopping.
-#include "tests/support/notify_inbox.h"
-#include "tests/support/postgres_fixture.h"
-#include "tests/support/program_bench.h"
-#include "tests/support/serve_process.h"
+#include "tests/support/fakes/notify_inbox.h"
+#include "tests/support/programs/program_fixture.h"
+#include "tests/support/programs/serve_process.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <algorithm>
 #include <csignal>

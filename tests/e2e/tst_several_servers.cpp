@@ -4,7 +4,7 @@
 #include "tests/e2e/file_changes.h"
 #include "tests/e2e/server_group.h"
 #include "tests/support/long_run.h"
-#include "tests/support/postgres_fixture.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <atomic>
 #include <mutex>

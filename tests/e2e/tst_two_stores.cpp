@@ -2,8 +2,8 @@
 // reads of few keys are approved in bursts.
 #include "shared/core/clock.h"
 #include "shared/core/timestamp_text.h"
-#include "tests/support/agent_process.h"
-#include "tests/support/program_bench.h"
+#include "tests/support/programs/agent_process.h"
+#include "tests/support/programs/program_fixture.h"
 
 #include <random>
 

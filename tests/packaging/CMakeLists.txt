@@ -12,7 +12,7 @@ math(EXPR number "10001 + ${known}")
 string(SUBSTRING ${number} 1 4 number)
 configure_file(next_version.qrc.in next_version.qrc @ONLY)
 qt_add_resources(next_version ${CMAKE_CURRENT_BINARY_DIR}/next_version.qrc)
-sb_add_program(sb-server-next SOURCES ${PROJECT_SOURCE_DIR}/server/app/main.cpp ${next_version} LIBS sb_app)
+sb_add_program(sb-server-next SOURCES ${PROJECT_SOURCE_DIR}/server/commands/main.cpp ${next_version} LIBS sb_server_commands)
 set_target_properties(sb-server-next PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 
 foreach(test test_packages test_apt_repository test_package_life test_bundle test_equal_bytes test_debian13 test_chart test_compose test_image

@@ -1,15 +1,53 @@
-add_subdirectory(cluster)
-add_subdirectory(config)
-add_subdirectory(crypto)
-add_subdirectory(domain)
-add_subdirectory(services)
-add_subdirectory(sweepers)
-add_subdirectory(gitops)
-add_subdirectory(handlers)
-add_subdirectory(http)
-add_subdirectory(kms)
-add_subdirectory(notify)
-add_subdirectory(metrics)
-add_subdirectory(middleware)
-add_subdirectory(routes)
-add_subdirectory(storage)
+sb_add_library(sb_test_server TEST FOLDERS . SOURCES ../architecture/source_tree.cpp PUBLIC sb_test_broker sb_agent PkgConfig::libpq PkgConfig::sodium)
+set(server LIBS sb_test_server)
+
+foreach(test audit/tst_audit_export_size commands/tst_restore events/tst_event_listeners kms/tst_kms_faults platform/database/tst_list_plans
+        requests/tst_request_schedules)
+    sb_add_test(${test} ${server} LABELS slow)
+endforeach()
+foreach(test execution/tst_fetch_racers requests/tst_request_racers requests/tst_stop_racers)
+    sb_add_test(${test} ${server} LABELS slow TIMEOUT 900)
+endforeach()
+foreach(test execution/tst_job_claim kms/tst_pkcs11_kms maintenance/tst_sweepers platform/http/tst_http_load platform/http/tst_http_server
+        platform/http/tst_http_stream)
+    sb_add_test(${test} ${server} LABELS threads)
+endforeach()
+sb_add_test(platform/http/tst_http_abuse ${server} LABELS slow threads)
+sb_add_test(identity/login/tst_login_timing ${server} LABELS serial)
+sb_add_other_tests(${server})
+foreach(test tst_agent_certificates tst_archive tst_dependency_checks tst_documented_responses tst_init tst_kms_routes tst_provider_commands
+        tst_refused_settings tst_restore tst_server_commands tst_stock_postgres tst_trial tst_upgrade)
+    add_dependencies(${test} sb-server sb-agent sbctl)
+endforeach()
+
+# tst_documented_responses checks that the other tests receive every documented response. Slow tests do not count, because the fast pass
+# runs this check too.
+get_property(paths DIRECTORY PROPERTY SB_TEST_PATHS)
+list(REMOVE_ITEM paths openapi/tst_documented_responses)
+set(seen ${PROJECT_BINARY_DIR}/seen_answers)
+file(MAKE_DIRECTORY ${seen})
+foreach(path IN LISTS paths)
+    cmake_path(GET path FILENAME test)
+    file(STRINGS ${path}.cpp uses_broker REGEX "tests/support/broker/")
+    get_test_property(${test} LABELS labels)
+    if(uses_broker AND NOT labels MATCHES "slow")
+        list(APPEND answering ${test})
+        set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT SB_SEEN_ANSWERS=${seen}/${test})
+    endif()
+endforeach()
+set_tests_properties(tst_documented_responses PROPERTIES DEPENDS "${answering}")
+list(JOIN answering "," answering)
+set_property(TEST tst_documented_responses APPEND PROPERTY ENVIRONMENT SB_SEEN_ANSWERS_OF_ALL=${seen} SB_ANSWERING_TESTS=${answering})
+
+# The long forms for `scripts/test --all`.
+add_test(NAME tst_audit_export_million COMMAND ${SB_TESTS_DIR}/tst_audit_export_size)
+get_test_property(tst_audit_export_size ENVIRONMENT environment)
+set_tests_properties(tst_audit_export_million PROPERTIES LABELS all-only TIMEOUT 3600
+    ENVIRONMENT "${environment};SB_TEST_EXPORT_ROWS=1000000")
+# 64 threads, 1,000 rounds.
+foreach(test tst_request_racers tst_fetch_racers)
+    add_test(NAME ${test}_1000 COMMAND ${SB_TESTS_DIR}/${test})
+    get_test_property(${test} ENVIRONMENT environment)
+    set_tests_properties(${test}_1000 PROPERTIES LABELS all-only TIMEOUT 1800
+        ENVIRONMENT "${environment};QTEST_FUNCTION_TIMEOUT=1800000;SB_RACER_ROUNDS=1000")
+endforeach()

@@ -1,7 +1,7 @@
 // A test server must leave no thread behind that still runs when the program exits.
 #include "shared/client/await.h"
 #include "shared/client/http_client.h"
-#include "tests/support/scripted_http_server.h"
+#include "tests/support/fakes/scripted_http_server.h"
 
 #include <atomic>
 #include <thread>

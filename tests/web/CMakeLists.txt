@@ -1,5 +1,5 @@
 # The pages of resources/web in Chromium, with a real server and agent.
-sb_add_test(tst_web_pages SOURCES scenes.cpp value_scenes.cpp visitor.cpp web_bench.cpp ../architecture/source_tree.cpp
+sb_add_test(tst_web_pages SOURCES scenes.cpp value_scenes.cpp visitor.cpp web_fixture.cpp ../architecture/source_tree.cpp
     LIBS sb_test_broker LABELS slow)
 add_dependencies(tst_web_pages sb-agent)
 

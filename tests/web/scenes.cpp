@@ -1,6 +1,6 @@
 #include "tests/web/scenes.h"
 
-#include "tests/support/executed_change.h"
+#include "tests/support/broker/executed_change.h"
 
 #include <QDateTime>
 #include <QJsonArray>

@@ -1,9 +1,9 @@
 // Longer steps of tst_web_pages. They share its server and browser, whose start takes seconds.
 #pragma once
 
-#include "tests/support/broker_bench.h"
+#include "tests/support/broker/broker_fixture.h"
 #include "tests/web/visitor.h"
-#include "tests/web/web_bench.h"
+#include "tests/web/web_fixture.h"
 
 namespace sb::test {
 

@@ -2,11 +2,11 @@
 #include "shared/api/provider_types.h"
 #include "shared/model/request_warning.h"
 #include "tests/architecture/source_tree.h"
-#include "tests/support/authenticator_app.h"
-#include "tests/support/notified_workflows.h"
+#include "tests/support/broker/notified_workflows.h"
+#include "tests/support/fakes/authenticator_app.h"
 #include "tests/web/scenes.h"
 #include "tests/web/visitor.h"
-#include "tests/web/web_bench.h"
+#include "tests/web/web_fixture.h"
 
 #include <QDateTime>
 #include <QRegularExpression>

@@ -2,7 +2,7 @@
 // waits until it is possible. If it never is, the test fails, and its further steps do nothing.
 #pragma once
 
-#include "tests/support/chromium.h"
+#include "tests/support/programs/chromium.h"
 
 #include <source_location>
 

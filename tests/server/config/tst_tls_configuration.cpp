@@ -1,6 +1,6 @@
 // Accepted certificate and key files, and the error messages for others.
 #include "server/config/tls_configuration.h"
-#include "tests/support/test_authority.h"
+#include "tests/support/fakes/test_authority.h"
 
 #include <QSslKey>
 #include <QTemporaryDir>

@@ -1,6 +1,6 @@
 // Calls to ArgoCD and the handling of its answers, including invalid ones.
 #include "server/gitops/rollout_observer.h"
-#include "tests/support/argocd_server.h"
+#include "tests/support/fakes/argocd_server.h"
 
 #include <QElapsedTimer>
 #include <QJsonArray>

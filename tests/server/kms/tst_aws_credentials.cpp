@@ -1,5 +1,5 @@
 // All sources of AWS credentials, and their refresh before they expire.
-#include "tests/server/kms/aws_bench.h"
+#include "tests/server/kms/aws_fixture.h"
 
 #include <atomic>
 #include <thread>

@@ -1,5 +1,5 @@
 // AWS KMS as key service, against a server that checks every byte and the signature of each call.
-#include "tests/server/kms/aws_bench.h"
+#include "tests/server/kms/aws_fixture.h"
 
 #include <QTest>
 

@@ -1,6 +1,6 @@
 // An HSM with a PKCS#11 module as key service. SoftHSM2 replaces the HSM.
 #include "server/kms/pkcs11_kms.h"
-#include "tests/support/soft_hsm.h"
+#include "tests/support/fakes/soft_hsm.h"
 
 #include <atomic>
 #include <dlfcn.h>

@@ -1,7 +1,7 @@
 // Vault's transit engine as key service, against a server that checks every byte of each call.
 #include "server/kms/vault_transit_kms.h"
-#include "tests/support/fake_vault.h"
-#include "tests/support/test_authority.h"
+#include "tests/support/fakes/fake_vault.h"
+#include "tests/support/fakes/test_authority.h"
 
 #include <QElapsedTimer>
 #include <QSslKey>

@@ -2,7 +2,7 @@
 #include "shared/client/agent_api.h"
 #include "shared/client/await.h"
 #include "shared/core/timestamp_text.h"
-#include "tests/support/scripted_http_server.h"
+#include "tests/support/fakes/scripted_http_server.h"
 
 #include <QJsonDocument>
 #include <QTest>

@@ -1,6 +1,6 @@
 // Event stream with a server that disconnects, rejects the client or stops sending.
 #include "shared/client/event_stream.h"
-#include "tests/support/scripted_http_server.h"
+#include "tests/support/fakes/scripted_http_server.h"
 
 #include <QSignalSpy>
 #include <QTest>

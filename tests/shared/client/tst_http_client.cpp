@@ -2,7 +2,7 @@
 #include "shared/client/await.h"
 #include "shared/client/http_client.h"
 #include "shared/client/proxy_lookup.h"
-#include "tests/support/scripted_http_server.h"
+#include "tests/support/fakes/scripted_http_server.h"
 
 #include <thread>
 

@@ -2,7 +2,7 @@
 #include "shared/client/await.h"
 #include "shared/client/request_api.h"
 #include "shared/core/uuid_text.h"
-#include "tests/support/scripted_http_server.h"
+#include "tests/support/fakes/scripted_http_server.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -1,7 +1,7 @@
 // Typed API of workflows and policies, with servers of other versions.
 #include "shared/client/await.h"
 #include "shared/client/rule_api.h"
-#include "tests/support/scripted_http_server.h"
+#include "tests/support/fakes/scripted_http_server.h"
 
 #include <QTest>
 

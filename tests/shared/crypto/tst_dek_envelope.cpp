@@ -1,6 +1,6 @@
 #include "shared/crypto/aes_gcm.h"
 #include "shared/crypto/dek_envelope.h"
-#include "tests/support/crypto_vectors.h"
+#include "tests/support/programs/crypto_vectors.h"
 
 #include <QTest>
 

@@ -1,5 +1,5 @@
 #include "shared/crypto/hkdf.h"
-#include "tests/support/crypto_vectors.h"
+#include "tests/support/programs/crypto_vectors.h"
 
 #include <QTest>
 

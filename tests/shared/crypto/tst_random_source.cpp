@@ -1,5 +1,5 @@
 #include "shared/crypto/random_source.h"
-#include "tests/support/crypto_vectors.h"
+#include "tests/support/programs/crypto_vectors.h"
 
 #include <QSet>
 #include <QTest>

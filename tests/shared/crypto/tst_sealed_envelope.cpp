@@ -3,7 +3,7 @@
 #include "shared/crypto/sealed_envelope.h"
 #include "shared/crypto/sha256.h"
 #include "shared/crypto/x25519.h"
-#include "tests/support/crypto_vectors.h"
+#include "tests/support/programs/crypto_vectors.h"
 
 #include <QTest>
 

@@ -1,6 +1,6 @@
 #include "shared/crypto/constant_time.h"
 #include "shared/crypto/sha256.h"
-#include "tests/support/crypto_vectors.h"
+#include "tests/support/programs/crypto_vectors.h"
 
 #include <QTest>
 

@@ -1,5 +1,5 @@
 #include "shared/crypto/x25519.h"
-#include "tests/support/crypto_vectors.h"
+#include "tests/support/programs/crypto_vectors.h"
 
 #include <openssl/err.h>
 

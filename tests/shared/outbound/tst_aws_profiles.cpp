@@ -1,8 +1,8 @@
 // Credentials from the profiles of AWS's tools: keys, programs, and roles of other accounts.
 #include "shared/outbound/aws/credential_source.h"
 #include "shared/process/setting_source.h"
+#include "tests/support/fakes/scripted_http_server.h"
 #include "tests/support/saved_forms.h"
-#include "tests/support/scripted_http_server.h"
 
 #include <QTemporaryDir>
 #include <QTest>

@@ -1,8 +1,8 @@
 // Calls to configurable hosts, against servers with invalid certificates, redirects or oversized
 // answers.
 #include "shared/outbound/https_client.h"
-#include "tests/support/scripted_http_server.h"
-#include "tests/support/tls_identity.h"
+#include "tests/support/fakes/scripted_http_server.h"
+#include "tests/support/fakes/tls_identity.h"
 
 #include <thread>
 

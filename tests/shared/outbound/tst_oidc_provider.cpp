@@ -1,6 +1,6 @@
 // Metadata, keys and codes of an identity provider, also while it is away, slow or wrong.
 #include "shared/outbound/oidc/provider.h"
-#include "tests/support/scripted_provider.h"
+#include "tests/support/fakes/scripted_provider.h"
 
 #include <atomic>
 #include <thread>

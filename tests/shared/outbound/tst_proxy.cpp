@@ -3,9 +3,9 @@
 #include "shared/outbound/https_client.h"
 #include "shared/outbound/proxy.h"
 #include "shared/process/setting_source.h"
-#include "tests/support/forward_proxy.h"
-#include "tests/support/scripted_http_server.h"
-#include "tests/support/tls_identity.h"
+#include "tests/support/fakes/forward_proxy.h"
+#include "tests/support/fakes/scripted_http_server.h"
+#include "tests/support/fakes/tls_identity.h"
 
 #include <QTest>
 

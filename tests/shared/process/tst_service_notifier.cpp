@@ -1,5 +1,5 @@
 #include "shared/process/service_notifier.h"
-#include "tests/support/notify_inbox.h"
+#include "tests/support/fakes/notify_inbox.h"
 
 #include <unistd.h>
 

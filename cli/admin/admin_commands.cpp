@@ -1,0 +1,345 @@
+#include "cli/admin/audit_filters.h"
+#include "cli/core/command_groups.h"
+#include "cli/core/listing.h"
+#include "cli/core/object_commands.h"
+#include "cli/core/report.h"
+#include "cli/terminal/suggestion.h"
+#include "cli/terminal/terminal_text.h"
+#include "cli/terminal/time_input.h"
+#include "shared/api/job.h"
+#include "shared/api/provider_types.h"
+#include "shared/client/agent_registry_api.h"
+#include "shared/codec/json_reader.h"
+#include "shared/codec/json_writer.h"
+#include "shared/contract/routes.h"
+#include "shared/core/private_file.h"
+#include "shared/core/uuid_text.h"
+
+#include <QJsonObject>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using client::AgentRegistryApi;
+using client::MintedAgent;
+using client::PeopleCallback;
+using codec::JsonWriter;
+namespace routes = contract::routes;
+
+namespace {
+
+const QString agentName = u"agent"_s;
+const QString toIdentityFile = u"--identity-file"_s;
+const QString asToken = u"--token"_s;
+const QString enrollmentFile = u"--token-file"_s;
+const QString enrollmentValid = u"--valid"_s;
+const QString graceOption = u"--grace"_s;
+
+QByteArray scopeFrom(const Invocation &given)
+{
+    const QStringList providers = given.options.value(u"--provider"_s);
+    const QStringList clusters = given.options.value(u"--cluster"_s);
+    JsonWriter json;
+    json.beginObject();
+    if (!providers.isEmpty())
+        json.field(u"providers", providers);
+    if (!clusters.isEmpty())
+        json.field(u"clusters", clusters);
+    json.endObject();
+    return json.take();
+}
+
+/// Returns the content of the file that sb-agent reads through SB_IDENTITY_FILE.
+QByteArray identityJson(const MintedAgent &agent)
+{
+    JsonWriter json;
+    json.beginObject()
+        .field(u"agent_id", agent.id)
+        .fieldIfPresent(u"name", agent.name)
+        .key(u"agent_secret")
+        .utf8(QByteArrayView(agent.secret.data(), static_cast<qsizetype>(agent.secret.size())))
+        .endObject();
+    return json.take() + '\n';
+}
+
+/// The server shows a secret only once. Check first that the option's file can be written.
+core::Result<void> probeFile(const Invocation &given, const QString &option)
+{
+    return given.has(option) ? core::probePrivateFile(given.value(option)) : core::Result<void>();
+}
+
+std::int64_t secondsFrom(const Invocation &given, const QString &option)
+{
+    const auto duration = durationOfOption(option, given.value(option));
+    if (!duration)
+        stop(option + u" needs a duration such as 90m, 2h or 7d."_s);
+    return duration->count();
+}
+
+/// Says why an agent was not created.
+[[noreturn]] void explainFailure(const Session &session, const client::ApiError &error,
+                                 const Invocation &given)
+{
+    const int code = session.complain(error);
+    if (error.error.code == core::ErrorCode::Conflict)
+        printError(
+            harmless(u"If this agent has lost its identity, give it a new secret: sbctl "
+                     u"agent rotate %1 --identity-file FILE"_s.arg(given.argument(u"name"_s))));
+    throw Stop{code};
+}
+
+/// Only warns, because a newer server may know more types.
+void warnOfUnknownProviders(const Invocation &given)
+{
+    const QStringList &known = api::providerTypeNames();
+    for (const QString &provider : given.options.value(u"--provider"_s)) {
+        if (!known.contains(provider))
+            printError(harmless(
+                u"Warning: The agent gets no jobs for “%1”, because there is no such type of "
+                u"secret store.%2 Types: %3."_s.arg(provider, didYouMean(provider, known),
+                                                    known.join(u", "_s))));
+    }
+}
+
+/// Writes the secret in `member` of the answer to the option's file, or shows it.
+int showIssued(Session &session, const Invocation &given, const QString &option,
+               const QByteArray &content, QJsonObject answer, const QString &member,
+               const std::vector<Column> &columns, const QString &advice)
+{
+    if (given.has(option)) {
+        orStop(core::writePrivateFile(given.value(option), content), exit_codes::refused);
+        answer.remove(member);
+        return session.showObject(answer, columns);
+    }
+    printOnceOnly();
+    const int shown = session.showObject(answer, columns);
+    printError(advice);
+    return shown;
+}
+
+int createWithSecret(Session &session, const Invocation &given)
+{
+    orStop(probeFile(given, toIdentityFile), exit_codes::refused);
+    const QString key = client::makeIdempotencyKey();
+    const auto minted = session.waitWithRetry<MintedAgent>(
+        [&](QObject *context, PeopleCallback<MintedAgent> callback) {
+            AgentRegistryApi(session.api())
+                .mint(given.argument(u"name"_s), given.options.value(u"--provider"_s),
+                      given.options.value(u"--cluster"_s), key, context, std::move(callback));
+        });
+    if (!minted)
+        explainFailure(session, minted.error(), given);
+    if (given.has(toIdentityFile)) {
+        orStop(core::writePrivateFile(given.value(toIdentityFile), identityJson(*minted)),
+               exit_codes::refused);
+        if (session.form() == OutputForm::Json)
+            print(QString::fromUtf8(
+                JsonWriter().beginObject().field(u"id", minted->id).endObject().take()));
+        else
+            print(core::toText(minted->id));
+        return exit_codes::done;
+    }
+    printOnceOnly();
+    if (session.form() == OutputForm::Json) {
+        print(QString::fromUtf8(identityJson(*minted)).trimmed());
+        return exit_codes::done;
+    }
+    print(u"id      "_s + core::toText(minted->id));
+    print(u"secret  "_s + QString::fromLatin1(minted->secret.view().data(),
+                                              static_cast<qsizetype>(minted->secret.size())));
+    printError(u"The secret is shown only once. Store it now."_s);
+    return exit_codes::done;
+}
+
+/// The agent makes its own secret with the token.
+int createWithToken(Session &session, const Invocation &given)
+{
+    JsonWriter json;
+    json.beginObject().field(u"name", given.argument(u"name"_s));
+    json.key(u"scope").raw(scopeFrom(given));
+    if (given.has(enrollmentValid))
+        json.field(u"valid_seconds", secondsFrom(given, enrollmentValid));
+    json.endObject();
+    orStop(probeFile(given, enrollmentFile), exit_codes::refused);
+    const auto invited = session.tryPost(contract::pathOf(routes::agentEnrollments), json.take(),
+                                         client::makeIdempotencyKey());
+    if (!invited)
+        explainFailure(session, invited.error(), given);
+    return showIssued(
+        session, given, enrollmentFile, invited->value[u"token"].toString().toUtf8() + '\n',
+        invited->value.toObject(), u"token"_s,
+        {{u"Id"_s, u"id"_s}, {u"Token"_s, u"token"_s}, {u"Valid until"_s, u"expires_at"_s}},
+        u"The token is shown only once. Set it as SB_ENROLLMENT_TOKEN of the agent."_s);
+}
+
+int createAgent(Session &session, const Invocation &given)
+{
+    const bool hasToken =
+        given.has(asToken) || given.has(enrollmentFile) || given.has(enrollmentValid);
+    if (hasToken && given.has(toIdentityFile))
+        stop(u"An identity file has a secret. Use it without %1, %2 and %3."_s.arg(
+            asToken, enrollmentFile, enrollmentValid));
+    session.requireLogin();
+    warnOfUnknownProviders(given);
+    return hasToken ? createWithToken(session, given) : createWithSecret(session, given);
+}
+
+int rotate(Session &session, const Invocation &given)
+{
+    session.requireLogin();
+    const auto id = lookUpId(session, agentRoutes, given.argument(agentName));
+    JsonWriter json;
+    json.beginObject();
+    if (given.has(graceOption))
+        json.field(u"grace_seconds", secondsFrom(given, graceOption));
+    json.endObject();
+    orStop(probeFile(given, toIdentityFile), exit_codes::refused);
+    const auto rotated = session.post(contract::pathOf(routes::agentRotate, {id}), json.take(),
+                                      client::makeIdempotencyKey());
+    QByteArray secret = rotated.value[u"agent_secret"].toString().toUtf8();
+    return showIssued(
+        session, given, toIdentityFile,
+        identityJson({.id = QUuid(id), .secret = core::SecretBytes::takeFrom(secret)}),
+        rotated.value.toObject(), u"agent_secret"_s,
+        {{u"Id"_s, u"id"_s},
+         {u"Secret"_s, u"agent_secret"_s},
+         {u"Old valid until"_s, u"previous_valid_until"_s}},
+        u"The secret is shown only once. Store it now."_s);
+}
+
+Command jobList()
+{
+    namespace names = contract::query_names;
+    return listing(
+        {.word = u"job"_s, .routes = jobRoutes}, u"List the jobs of agents, newest first"_s,
+        {{u"ID"_s, u"id"_s},
+         {u"TYPE"_s, u"job_type"_s},
+         {u"STATUS"_s, u"status"_s},
+         {u"ATTEMPTS"_s, u"attempts"_s},
+         {u"AGENT"_s, u"claimed_by"_s},
+         {u"SECRET"_s, u"secret_ref"_s, Shown::AtTerminal},
+         {u"REQUEST"_s, u"request_id"_s},
+         {u"CREATED"_s, u"created_at"_s},
+         {u"ERROR"_s, u"error"_s}},
+        {.filters = {{{.name = u"--status"_s,
+                       .valueName = u"STATUS"_s,
+                       .help = u"Only jobs with this status"_s,
+                       .words = api::allWords<api::JobStatus>()},
+                      names::status},
+                     {{u"--job-type"_s, u"patch|read|discover"_s, u"Only jobs of this type"_s},
+                      names::jobType},
+                     {.option = {u"--agent-id"_s, u"AGENT"_s,
+                                 u"Only jobs that this agent has claimed"_s},
+                      .parameter = names::agentId,
+                      .find = finderOf(agentRoutes)},
+                     {.option = {u"--request-id"_s, u"REQUEST"_s, u"Only jobs of this request"_s},
+                      .parameter = names::requestId,
+                      .find = finderOf(requestRoutes)}},
+         .examples = {u"--status failed"_s, u"--agent-id edge-1 --limit 10"_s}});
+}
+
+std::vector<Column> jobColumns()
+{
+    return {{u"id"_s, u"id"_s},
+            {u"type"_s, u"job_type"_s},
+            {u"status"_s, u"status"_s},
+            {u"scope"_s, u"agent_scope"_s},
+            {u"agent"_s, u"claimed_by"_s},
+            {u"lease until"_s, u"claim_expires_at"_s},
+            {u"attempts"_s, u"attempts"_s},
+            {u"request"_s, u"request_id"_s},
+            {u"error"_s, u"error"_s},
+            {u"note"_s, u"note"_s},
+            {u"created"_s, u"created_at"_s},
+            {u"updated"_s, u"updated_at"_s}};
+}
+
+int audit(Session &session, const Invocation &given)
+{
+    session.requireLogin();
+    const auto filters = auditFiltersFrom(session, given);
+    return showPage(session, given, contract::pathOf(routes::auditEvents), filters,
+                    {{u"AT"_s, u"occurred_at"_s},
+                     {u"ACTION"_s, u"action"_s},
+                     {u"STATUS"_s, u"status"_s},
+                     {u"WHO"_s, u"actor_display"_s, Shown::InPipes},
+                     {u"ACTOR"_s, u"actor"_s, Shown::InPipes},
+                     {u"WHO"_s, u"actor_display|actor"_s, Shown::AtTerminal},
+                     {u"RESOURCE"_s, u"resource"_s},
+                     {u"MORE"_s, u"metadata"_s}});
+}
+
+} // namespace
+
+std::vector<Command> adminCommands()
+{
+    const Option identityFile{toIdentityFile, u"FILE"_s,
+                              u"Write the ID and the secret to this file (mode 0600), for the "
+                              u"agent's SB_IDENTITY_FILE"_s};
+    return {
+        listing({.word = agentName, .routes = agentRoutes}, u"List agents, oldest first"_s,
+                {{u"ID"_s, u"id"_s},
+                 {u"NAME"_s, u"name"_s},
+                 {u"STATUS"_s, u"status"_s},
+                 {u"VERSION"_s, u"agent_version"_s},
+                 {u"JOBS"_s, u"claimed_jobs"_s},
+                 {u"LAST SEEN"_s, u"last_seen_at"_s},
+                 {u"SCOPE"_s, u"scope"_s},
+                 {u"STORES"_s, u"stores"_s, Shown::AtWideTerminal}}),
+        {.words = {u"agent"_s, u"create"_s},
+         .positionals = {u"name"_s},
+         .options = {{u"--provider"_s, u"PROVIDER"_s,
+                      u"Type of secret store that the agent serves (default: any)"_s, true},
+                     {u"--cluster"_s, u"CLUSTER"_s,
+                      u"Cluster that the agent serves (default: any)"_s, true},
+                     {asToken, {}, u"Print a token, with which the agent makes its secret"_s},
+                     {enrollmentFile, u"FILE"_s,
+                      u"Write such a token to this file (mode 0600), for the agent's "
+                      u"SB_ENROLLMENT_TOKEN_FILE"_s},
+                     {enrollmentValid, u"DURATION"_s,
+                      u"Time for which the token can be used, up to 7d (default: 1h)"_s},
+                     identityFile},
+         .help = u"Create an agent\n\nWith a token, the agent makes its own secret at its first "
+                 u"start, and renews it every month. Without a token, the agent gets an ID and a "
+                 u"secret, which you replace yourself. Tokens and secrets are shown only once."_s,
+         .examples =
+             {u"sbctl agent create edge-1 --provider vault --cluster eu --token-file token"_s,
+              u"sbctl agent create edge-1 --cluster eu --identity-file identity.json"_s},
+         .run = createAgent},
+        {.words = {u"agent"_s, u"rotate"_s},
+         .positionals = {agentName},
+         .options = {{.name = graceOption,
+                      .valueName = u"DURATION"_s,
+                      .help = u"Time for which the old secret stays valid (default: 1h)"_s,
+                      .formerName = u"--grace-seconds"_s},
+                     identityFile},
+         .help = u"Replace the secret of an agent\n\nAlso for an agent that has lost its "
+                 u"identity. The new secret is shown only once."_s,
+         .examples = {u"sbctl agent rotate edge-1 --identity-file identity.json"_s},
+         .run = rotate},
+        changing(
+            {.word = agentName, .routes = agentRoutes},
+            {.word = u"revoke"_s,
+             .help =
+                 u"Revoke an agent for good\n\nIts jobs return to the queue, where other agents "
+                 u"can take them."_s,
+             .method = "POST",
+             .route = routes::agentRevoke,
+             .result = u"revoked"_s,
+             .said = u"Revoked agent “%1”. Its jobs return to the queue."_s,
+             .options = {{u"--reason"_s, u"TEXT"_s, u"Reason for the audit trail"_s, u"reason"_s,
+                          MemberForm::TextIfAny}},
+             .examples = {u"edge-1 --reason \"the cluster is gone\""_s}}),
+        jobList(),
+        showing({.word = u"job"_s, .sample = u"7c9e6679"_s, .routes = jobRoutes}, u"Show a job"_s,
+                jobColumns()),
+        {.words = {u"audit"_s},
+         .options = withPaging(auditFilterOptions()),
+         .help = u"Show the audit trail, newest first"_s,
+         .examples = {u"sbctl audit --actor ada@example.org --since 7d"_s,
+                      u"sbctl audit --resource request:d68d11b5"_s},
+         .run = audit},
+    };
+}
+
+} // namespace sb::cli

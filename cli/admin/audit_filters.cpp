@@ -1,0 +1,174 @@
+#include "cli/admin/audit_filters.h"
+
+#include "cli/terminal/suggestion.h"
+#include "cli/terminal/terminal_text.h"
+#include "cli/terminal/time_input.h"
+#include "shared/core/clock.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/core/uuid_text.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+namespace names = contract::query_names;
+
+namespace {
+
+const QString actorOption = u"--actor"_s;
+const QString resourceOption = u"--resource"_s;
+const QString correlationOption = u"--correlation-id"_s;
+
+/// Returns how users name the objects of `type`. Returns nullptr if they have no names.
+const ObjectRoutes *kindOf(const QString &type)
+{
+    static const QMap<QString, const ObjectRoutes *> kinds{{u"user"_s, &userRoutes},
+                                                           {u"agent"_s, &agentRoutes},
+                                                           {u"role"_s, &roleRoutes},
+                                                           {u"workflow"_s, &workflowRoutes},
+                                                           {u"policy"_s, &policyRoutes},
+                                                           {u"project"_s, &projectRoutes},
+                                                           {u"environment"_s, &environmentRoutes},
+                                                           {u"argocd_endpoint"_s, &argocdRoutes},
+                                                           {u"request"_s, &requestRoutes},
+                                                           {u"job"_s, &jobRoutes}};
+    return kinds.value(type);
+}
+
+/// Returns whether `text` is written as in the trail: `system`, `anonymous` or `user:ID`.
+bool isActor(const QString &text)
+{
+    return text == "system"_L1 || text == "anonymous"_L1 || text.isEmpty() ||
+           core::uuidFromText(text.section(u':', 1));
+}
+
+/// Returns the actors that `text` names: by their name, or by at least four characters of their id.
+/// Both may follow the type, as in `agent:edge-1`.
+std::vector<QJsonValue> actorsNamed(const QJsonArray &all, const QString &text)
+{
+    constexpr qsizetype shortestIdPart = 4;
+    const bool isIdPart = text.section(u':', -1).size() >= shortestIdPart;
+    std::vector<QJsonValue> named;
+    std::vector<QJsonValue> begun;
+    for (const QJsonValue &each : all) {
+        const QString actor = each[u"actor"].toString();
+        const QString name = each[u"actor_display"].toString();
+        const QString type = actor.section(u':', 0, 0) + u':';
+        for (const QString &before : {QString(), type}) {
+            if (!name.isEmpty() && text.compare(before + name, Qt::CaseInsensitive) == 0)
+                named.push_back(each);
+            else if (isIdPart &&
+                     (before + actor.section(u':', 1)).startsWith(text, Qt::CaseInsensitive))
+                begun.push_back(each);
+        }
+    }
+    return named.empty() ? begun : named;
+}
+
+/// Returns everybody who has caused an event. An auditor may read this list, but not that of the
+/// users. Empty if the server is of version 0.1.0, which has no such list.
+QJsonArray fetchActors(Session &session)
+{
+    const QString path = contract::pathOf(contract::routes::auditActors);
+    const auto probe = session.tryGet(path, {{names::limit, u"1"_s}});
+    return !probe && probe.error().status == 404 ? QJsonArray() : fetchAll(session, path);
+}
+
+/// Converts `type:name` to `type:id`. An e-mail address alone is a user. Other texts, such as
+/// `system`, stay as they are.
+QString withId(Session &session, const QString &text)
+{
+    const qsizetype colon = text.indexOf(u':');
+    if (colon < 0 && !text.contains(u'@'))
+        return text;
+    const QString type = colon < 0 ? u"user"_s : text.first(colon);
+    const QString name = text.sliced(colon + 1);
+    const ObjectRoutes *kind = kindOf(type);
+    if (!kind)
+        return text;
+    const auto id = type == "user"_L1          ? lookUpUser(session, name)
+                    : type == "environment"_L1 ? lookUpEnvironment(session, name)
+                                               : lookUpId(session, *kind, name);
+    return QString(type + u':' + id);
+}
+
+QString actorFrom(Session &session, const QString &text)
+{
+    if (isActor(text))
+        return text;
+    if (text == "me"_L1)
+        return withId(session, u"user:me"_s);
+    const auto all = fetchActors(session);
+    if (all.isEmpty())
+        return withId(session, text);
+    const std::vector<QJsonValue> found = actorsNamed(all, text);
+    if (found.size() == 1)
+        return found.front()[u"actor"].toString();
+    QStringList known;
+    for (const QJsonValue &each : all)
+        known.append(each[u"actor_display"].toString());
+    if (found.empty())
+        stop(u"“%1” has caused no events.%2"_s.arg(harmless(text), didYouMean(text, known)),
+             exit_codes::notFound);
+    printError(u"Several users or agents match “%1”. Use one of these:"_s.arg(harmless(text)));
+    for (const QJsonValue &each : found)
+        printError(harmless(
+            u"  %1  %2"_s.arg(each[u"actor"].toString(), each[u"actor_display"].toString())));
+    throw Stop{exit_codes::usage};
+}
+
+/// A user may have caused no event yet.
+QString resourceFrom(Session &session, const QString &text)
+{
+    if (!text.startsWith("user:"_L1) || isActor(text) || text == "user:me"_L1)
+        return withId(session, text);
+    const auto all = fetchActors(session);
+    const std::vector<QJsonValue> found = actorsNamed(all, text);
+    return found.size() == 1 ? found.front()[u"actor"].toString() : withId(session, text);
+}
+
+} // namespace
+
+std::vector<Option> auditFilterOptions()
+{
+    return {{actorOption, u"USER"_s,
+             u"Only actions of this user, or of an agent such as agent:edge-1"_s},
+            {u"--action"_s, u"ACTION"_s, u"Only this action, such as request.approve"_s},
+            {resourceOption, u"TYPE:NAME"_s,
+             u"Only actions on this object, such as request:d68d11b5 or role:admin"_s},
+            {correlationOption, u"REQUEST"_s, u"Only actions that belong to this request"_s},
+            {u"--since"_s, u"TIME"_s,
+             u"Only actions since this time, such as 2h, 7d or \"2026-03-31 08:00\""_s},
+            {u"--until"_s, u"TIME"_s, u"Only actions before this time"_s}};
+}
+
+client::Query auditFiltersFrom(Session &session, const Invocation &given)
+{
+    client::Query query;
+    for (const auto &[option, name, read] :
+         {std::tuple(actorOption, names::actor, &actorFrom),
+          std::tuple(resourceOption, names::resource, &resourceFrom)}) {
+        if (!given.has(option))
+            continue;
+        const auto value = read(session, given.value(option));
+        query.emplace_back(name, value);
+    }
+    if (given.has(correlationOption)) {
+        const auto request = lookUpId(session, requestRoutes, given.value(correlationOption));
+        query.emplace_back(names::correlationId, request);
+    }
+    if (given.has(u"--action"_s))
+        query.emplace_back(names::action, given.value(u"--action"_s));
+    for (const auto &[option, name] :
+         {std::pair(u"--since"_s, names::since), std::pair(u"--until"_s, names::until)}) {
+        if (!given.has(option))
+            continue;
+        const auto time = timeFromInput(given.value(option), core::SystemClock().now());
+        if (!time)
+            stop(u"“%1” is not a time. Use 2h, 7d, 2026-03-31 or \"2026-03-31 08:00\"."_s.arg(
+                harmless(given.value(option))));
+        query.emplace_back(name, QString::fromLatin1(core::toTextTn(*time)));
+    }
+    return query;
+}
+
+} // namespace sb::cli

@@ -1,0 +1,273 @@
+#include "cli/core/command_groups.h"
+#include "cli/core/own_permissions.h"
+#include "cli/core/parsed_object.h"
+#include "cli/core/session.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/store_names.h"
+#include "shared/client/await.h"
+#include "shared/codec/json_reader.h"
+#include "shared/contract/routes.h"
+#include "shared/core/build_version.h"
+
+#include <map>
+
+#include <QDateTime>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QLocale>
+#include <QRegularExpression>
+#include <QSet>
+#include <QSslSocket>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using client::Answer;
+using client::HttpResponse;
+namespace routes = contract::routes;
+
+namespace {
+
+constexpr qint64 soonDays = 14;
+constexpr qint64 toleratedSkewSeconds = 5;
+constexpr int handshakeMilliseconds = 10'000;
+
+/// Prints each finding and records whether any is a fault.
+class Report
+{
+public:
+    explicit Report(const Session &session) : m_session(session) {}
+
+    void good(const QString &what, const QString &detail) { add(u"ok"_s, what, detail); }
+
+    /// For a check that cannot be made from this machine.
+    void pass(const QString &what, const QString &detail) { add(u"-"_s, what, detail); }
+
+    void warn(const QString &what, const QString &detail) { add(u"warn"_s, what, detail); }
+
+    void bad(const QString &what, const QString &detail)
+    {
+        m_isGood = false;
+        add(u"FAIL"_s, what, detail);
+    }
+
+    /// Returns `exitCode` after a fault.
+    [[nodiscard]] int finish(int exitCode = exit_codes::refused) const
+    {
+        if (m_session.form() == OutputForm::Json)
+            (void)writeOutput(QJsonDocument(m_findings).toJson());
+        return m_isGood ? exit_codes::done : exitCode;
+    }
+
+private:
+    void add(const QString &word, const QString &what, const QString &detail)
+    {
+        m_findings.append(QJsonObject{{u"check"_s, what},
+                                      {u"result"_s, word == "-"_L1 ? u"skipped"_s : word.toLower()},
+                                      {u"detail"_s, detail}});
+        if (m_session.form() == OutputForm::Table)
+            print(u"%1 %2 %3"_s.arg(word, -5).arg(what + u':', -14).arg(harmless(detail)));
+    }
+
+    const Session &m_session;
+    QJsonArray m_findings;
+    bool m_isGood = true;
+};
+
+Answer<HttpResponse> ask(const Session &session, client::HttpClient &http, const char *route)
+{
+    QUrl url = session.server();
+    url.setPath(url.path() + QString::fromLatin1(route));
+    return client::await<HttpResponse>([&](QObject *context, client::HttpCallback done) {
+        http.send({.method = "GET", .url = url}, context, std::move(done));
+    });
+}
+
+void checkClock(Report &report, const HttpResponse &answer)
+{
+    const QByteArray date = answer.header("date").value_or(QByteArray());
+    QDateTime theirs =
+        QLocale::c().toDateTime(QString::fromLatin1(date), u"ddd, dd MMM yyyy hh:mm:ss 'GMT'"_s);
+    theirs.setTimeSpec(Qt::UTC);
+    if (!theirs.isValid())
+        return;
+    const qint64 skew = qAbs(theirs.secsTo(QDateTime::currentDateTimeUtc()));
+    const QString text = u"%1 s difference to the server's clock"_s.arg(skew);
+    if (skew > toleratedSkewSeconds)
+        report.bad(u"clock"_s, text);
+    else
+        report.good(u"clock"_s, text);
+}
+
+void checkCertificate(Report &report, const Session &session)
+{
+    if (session.server().scheme() != "https"_L1)
+        return;
+    QSslSocket socket;
+    QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
+    if (!session.transport().caCertificates.isEmpty())
+        tls.setCaCertificates(session.transport().caCertificates);
+    socket.setSslConfiguration(tls);
+    socket.connectToHostEncrypted(session.server().host(),
+                                  static_cast<quint16>(session.server().port(443)));
+    if (!socket.waitForEncrypted(handshakeMilliseconds)) {
+        report.bad(u"certificate"_s, socket.errorString());
+        return;
+    }
+    const QDateTime end = socket.peerCertificate().expiryDate().toUTC();
+    const QString until = u"Valid until "_s + end.toString(Qt::ISODate);
+    if (QDateTime::currentDateTimeUtc().daysTo(end) < soonDays)
+        report.warn(u"certificate"_s, until);
+    else
+        report.good(u"certificate"_s, until);
+}
+
+/// Prints one line for each readiness check that failed on the server.
+void checkReadiness(Report &report, const Answer<HttpResponse> &answer)
+{
+    if (answer && answer->status == 200) {
+        report.good(u"readiness"_s, u"Database, schema, audit trail and key service work"_s);
+        return;
+    }
+    if (!answer) {
+        report.bad(u"readiness"_s, answer.error().toText());
+        return;
+    }
+    const auto body = codec::JsonDocument::parseObject(answer->text());
+    const auto failures = body ? body->root().member(u"failures") : std::nullopt;
+    if (!failures || !failures->isObject() || failures->members().empty()) {
+        report.bad(u"readiness"_s, u"The server is not ready"_s);
+        return;
+    }
+    for (const auto &[check, reason] : failures->members())
+        report.bad(u"readiness"_s, check + u": "_s + reason.toText());
+}
+
+/// Returns the values of one metric, by label text.
+std::map<QByteArray, double> figuresOf(QByteArrayView metrics, const QByteArray &name)
+{
+    std::map<QByteArray, double> figures;
+    for (const QByteArray &line : metrics.toByteArray().split('\n')) {
+        const qsizetype end = line.lastIndexOf(' ');
+        const bool isNamed = line.startsWith(name + '{') || line.startsWith(name + ' ');
+        if (isNamed && end > 0)
+            figures[line.sliced(name.size(), end - name.size())] = line.sliced(end + 1).toDouble();
+    }
+    return figures;
+}
+
+/// Checks the server's background tasks by their run counters since its start.
+void checkSweepers(Report &report, const std::map<QByteArray, double> &runs)
+{
+    static const QRegularExpression task(u"task=\"([^\"]*)\""_s);
+    QSet<QString> working;
+    QSet<QString> failing;
+    for (const auto &[labels, count] : runs) {
+        if (count > 0)
+            (labels.contains("outcome=\"failure\"") ? failing : working)
+                .insert(task.match(QString::fromUtf8(labels)).captured(1));
+    }
+    failing.subtract(working);
+    QStringList names(failing.begin(), failing.end());
+    names.sort();
+    if (!names.isEmpty())
+        report.bad(u"sweepers"_s,
+                   u"Tasks that never succeeded: %1. The server's log has the reason."_s.arg(
+                       names.join(u", "_s)));
+    else if (working.isEmpty())
+        report.warn(u"sweepers"_s, u"No periodic task has run yet"_s);
+    else
+        report.good(u"sweepers"_s, u"%1 periodic tasks work"_s.arg(working.size()));
+}
+
+void checkMetrics(Report &report, const Answer<HttpResponse> &answer)
+{
+    if (!answer || answer->status != 200) {
+        report.pass(
+            u"sweepers"_s,
+            u"The server does not publish /metrics here. Run “sb-server doctor” on its host."_s);
+        return;
+    }
+    checkSweepers(report, figuresOf(answer->text(), "sb_sweeper_runs_total"));
+    const auto reloads = figuresOf(answer->text(), "sb_tls_reload_failing");
+    if (!reloads.empty() && reloads.begin()->second != 0)
+        report.bad(
+            u"certificate"_s,
+            u"The server cannot load the new certificate files. It uses the old certificate until that expires."_s);
+}
+
+void checkAgents(Report &report, Session &session)
+{
+    const auto me = session.tryGet(contract::pathOf(routes::me));
+    if (!me) {
+        report.warn(u"agents"_s, me.error().toText());
+        return;
+    }
+    if (!mayList(routes::agents, [&] { return me->value; })) {
+        report.pass(u"agents"_s, u"Not checked, because you may not list agents"_s);
+        return;
+    }
+    std::vector<api::Agent> agents;
+    client::Query query{{u"limit"_s, u"1000"_s}};
+    for (;;) {
+        const auto page = session.tryGet(contract::pathOf(routes::agents), query);
+        if (!page) {
+            report.warn(u"agents"_s, page.error().toText());
+            return;
+        }
+        for (const QJsonValue &agent : page->value.toArray())
+            agents.push_back(parsed<api::Agent>(agent.toObject()));
+        if (page->nextCursor.isEmpty())
+            break;
+        query = {{u"limit"_s, u"1000"_s}, {u"cursor"_s, page->nextCursor}};
+    }
+    int active = 0;
+    for (const api::Agent &agent : agents) {
+        if (agent.status == api::AgentStatus::Stale)
+            report.warn(u"agents"_s, agent.name + u" is offline"_s);
+        active += agent.status == api::AgentStatus::Active ? 1 : 0;
+    }
+    for (const QString &warning : api::storeNameWarnings(agents))
+        report.warn(u"stores"_s, warning);
+    if (active == 0)
+        report.warn(u"agents"_s, u"No agent is online"_s);
+    else
+        report.good(u"agents"_s, u"%1 online"_s.arg(active));
+}
+
+int doctor(Session &session, const Invocation &)
+{
+    Report report(session);
+    report.good(u"sbctl"_s, core::versionText());
+    client::HttpClient http(session.transport());
+    const auto alive = ask(session, http, routes::healthz);
+    if (!alive || alive->status != 200) {
+        report.bad(u"server"_s, alive ? u"Status %1"_s.arg(alive->status) : alive.error().toText());
+        return report.finish(exit_codes::unavailable);
+    }
+    report.good(u"server"_s, session.server().toDisplayString());
+    checkClock(report, *alive);
+    checkCertificate(report, session);
+    checkReadiness(report, ask(session, http, routes::readyz));
+    checkMetrics(report, ask(session, http, routes::metrics));
+    if (session.hasLogin())
+        checkAgents(report, session);
+    else
+        report.warn(u"agents"_s, u"Not checked without a login"_s);
+    report.pass(u"more"_s, u"“sb-server doctor” on the server's host checks settings and disks"_s);
+    return report.finish();
+}
+
+} // namespace
+
+std::vector<Command> doctorCommands()
+{
+    return {{.words = {u"doctor"_s},
+             .help = u"Check the connection, the server and its agents\n\nThe exit code is 1 if a "
+                     u"check fails, and 7 if the server does not respond."_s,
+             .examples = {u"sbctl doctor"_s},
+             .run = doctor}};
+}
+
+} // namespace sb::cli

@@ -1,0 +1,219 @@
+#include "cli/core/command_groups.h"
+#include "cli/core/member_options.h"
+#include "cli/core/object_columns.h"
+#include "cli/core/object_commands.h"
+#include "cli/core/old_server.h"
+#include "cli/requests/request_view.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/policy.h"
+#include "shared/contract/routes.h"
+
+#include <QJsonDocument>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+namespace routes = contract::routes;
+
+namespace {
+
+const QString workflowIdMember = QStringLiteral("workflow_id");
+const QString matchOption = QStringLiteral("--match");
+const QString policyName = QStringLiteral("policy");
+
+const QStringList &selectorKeys()
+{
+    static const QStringList keys{
+        u"project"_s,           u"environment"_s,  u"environment_type"_s, u"provider_type"_s,
+        u"secret_ref_prefix"_s, u"cluster_name"_s, u"kv_mount"_s,         u"type"_s};
+    return keys;
+}
+
+const std::vector<MemberOption> &policyMemberOptions()
+{
+    static const std::vector<MemberOption> table{
+        {u"--name"_s, u"TEXT"_s, u"New name"_s, u"name"_s},
+        {u"--workflow"_s, u"WORKFLOW"_s, u"Workflow for the matching requests"_s, workflowIdMember},
+        {u"--priority"_s, u"N"_s,
+         u"Policies with a higher priority are tried first (default: 100)"_s, u"priority"_s,
+         MemberForm::Integer},
+        {u"--enabled"_s, u"yes|no"_s, u"Whether the policy is in use"_s, u"enabled"_s,
+         MemberForm::Flag},
+    };
+    return table;
+}
+
+std::vector<Option> policyOptions()
+{
+    std::vector<Option> options = optionsOf(policyMemberOptions());
+    options.push_back({.name = matchOption,
+                       .valueName = u"KEY=VALUE"_s,
+                       .help = u"Match only requests with this value, or none for all requests"_s,
+                       .isRepeatable = true,
+                       .keys = selectorKeys()});
+    return options;
+}
+
+QString aboutSelectors()
+{
+    return u"\n\nKeys of --match: %1. A request must match all that are given."_s.arg(
+        selectorKeys().join(u", "_s));
+}
+
+/// Options of `policy simulate` and the members that they set.
+const std::vector<MemberOption> &simulatedMembers()
+{
+    static const std::vector<MemberOption> table{
+        {u"--type"_s, u"patch|read"_s, u"Type of the request (default: patch)"_s, u"type"_s},
+        {u"--project"_s, u"PROJECT"_s, u"Project of the secret"_s, u"project_id"_s},
+        {u"--environment"_s, u"ENVIRONMENT"_s, u"Environment of the project"_s, u"environment"_s},
+        {u"--cluster"_s, u"CLUSTER"_s, u"Cluster of the secret"_s, u"cluster_name"_s},
+        {u"--justification"_s, u"TEXT"_s, u"Justification of the request"_s, u"justification"_s},
+        {u"--for"_s, u"DURATION"_s, u"With --type read: time of the access, such as 4h"_s,
+         u"access_seconds"_s, MemberForm::Seconds},
+    };
+    return table;
+}
+
+/// Applies the options to the object. Replaces a workflow's name by its id.
+QJsonObject policyFrom(Session &session, QJsonObject object, const Invocation &given)
+{
+    orStop(setMembers(object, policyMemberOptions(), given));
+    if (given.has(matchOption)) {
+        const auto selector = orStop(pairsFrom(given.options.value(matchOption)));
+        const auto rules = withProjectId(session, selector);
+        object.insert(u"selector"_s, rules);
+    }
+    if (given.has(u"--workflow"_s)) {
+        const auto workflow = lookUpId(session, workflowRoutes, given.value(u"--workflow"_s));
+        object.insert(workflowIdMember, workflow);
+    }
+    return object;
+}
+
+/// Names the policies without a finding that only one person can approve. That is no mistake, so it
+/// does not change the exit code.
+void noteLonelyApprovers(Session &session, const QJsonArray &findings)
+{
+    QSet<QString> needApproval;
+    for (const QJsonValue &workflow : fetchAll(session, contract::pathOf(routes::workflows))) {
+        if (workflow[u"min_approvers"].toInt() > 0)
+            needApproval.insert(workflow[u"id"].toString());
+    }
+    QSet<QString> found;
+    for (const QJsonValue &finding : findings)
+        found.insert(finding[u"policy_id"].toString());
+    for (const QJsonValue &policy : fetchAll(session, contract::pathOf(routes::policies))) {
+        const QString id = policy[u"id"].toString();
+        if (!policy[u"enabled"].toBool() || found.contains(id) ||
+            !needApproval.contains(policy[u"workflow_id"].toString()))
+            continue;
+        auto answer = session.tryGet(contract::pathOf(routes::policyApprovers, {id}));
+        // Older servers do not have this route.
+        if (!answer && answer.error().status == 404)
+            continue;
+        const QJsonArray people = session.orStop(std::move(answer)).value.toArray();
+        if (people.size() == 1)
+            printNote(harmless(
+                u"Only %1 can approve the requests of the policy “%2”, so they wait when this person is away. Make a second person an approver."_s
+                    .arg(people[0][u"display_name"].toString(), policy[u"name"].toString())));
+    }
+}
+
+int lint(Session &session, const Invocation &)
+{
+    session.requireLogin();
+    const auto findings = session.get(contract::pathOf(routes::policiesLint));
+    const int shown = session.showList(
+        findings.value,
+        {{u"POLICY"_s, u"policy_name"_s}, {u"WHAT"_s, u"code"_s}, {u"WHY"_s, u"detail"_s}});
+    try {
+        noteLonelyApprovers(session, findings.value.toArray());
+    } catch (const Stop &) {
+        printNote(u"Could not check which policies have a single approver."_s);
+    }
+    return findings.value.toArray().isEmpty() ? shown : exit_codes::refused;
+}
+
+int simulate(Session &session, const Invocation &given)
+{
+    QJsonObject body{{u"target_provider_type"_s, given.argument(u"provider"_s)},
+                     {u"target_secret_ref"_s, given.argument(u"secret"_s)}};
+    QJsonObject config;
+    orStop(setMembers(body, simulatedMembers(), given));
+    // The server would only warn that the workflow does not allow it.
+    if (given.has(u"--for"_s) && given.value(u"--type"_s) != "read"_L1)
+        stop(u"--for is for reads. Add --type read."_s);
+    orStop(setMembers(config, providerMemberOptions(), given));
+    if (!config.isEmpty())
+        body.insert(u"target_provider_config"_s, config);
+    session.requireLogin();
+    if (given.has(u"--for"_s))
+        requireNewServer(session, u"--for"_s);
+    const auto simulated = withProjectId(session, body);
+    const auto told = session.post(contract::pathOf(routes::policiesSimulate),
+                                   QJsonDocument(simulated).toJson(QJsonDocument::Compact));
+    return showExplanation(session, told.value);
+}
+
+} // namespace
+
+std::vector<Command> policyCommands()
+{
+    std::vector<Option> simulated = optionsOf(simulatedMembers());
+    for (Option &option : optionsOf(providerMemberOptions()))
+        simulated.push_back(std::move(option));
+    const Subject policy{.word = policyName, .sample = u"production"_s, .routes = policyRoutes};
+    const Form form{.options = policyOptions(), .fill = policyFrom};
+    Command create = creating(
+        policy, form,
+        u"Create a policy, which assigns a workflow to matching requests"_s + aboutSelectors(),
+        u"production --workflow two-approvers --match environment_type=prod --priority 200"_s);
+    create.run = [run = create.run](Session &session, const Invocation &given) {
+        if (!given.has(u"--workflow"_s))
+            stop(u"A policy needs a workflow: --workflow WORKFLOW"_s);
+        return run(session, given);
+    };
+    return {
+        listingAll(policy, u"List policies in the order in which they are tried"_s,
+                   listColumnsOf<api::Policy>(
+                       {u"id", u"priority", u"name", u"enabled", u"workflow_id", u"selector"})),
+        showing(policy, u"Show a policy"_s,
+                {{u"id"_s, u"id"_s},
+                 {u"name"_s, u"name"_s},
+                 {u"priority"_s, u"priority"_s},
+                 {u"enabled"_s, u"enabled"_s},
+                 {u"workflow"_s, u"workflow_id"_s},
+                 {u"selector"_s, u"selector"_s},
+                 {u"updated"_s, u"updated_at"_s}}),
+        std::move(create),
+        updating(policy, form,
+                 u"Edit a policy\n\nOnly the settings with an option change."_s + aboutSelectors(),
+                 u"production --match project=shop --match environment=prod"_s),
+        deleting(policy, u"Delete a policy"_s),
+        listingUnpaged(policy, u"List the people who can approve requests of a policy"_s,
+                       {{u"MAY APPROVE"_s, u"display_name"_s},
+                        {u"THROUGH"_s, u"via_role"_s},
+                        {u"ALL REQUESTS"_s, u"approves_all"_s},
+                        {u"GROUPS"_s, u"group_roles"_s, Shown::AtWideTerminal}},
+                       {.word = u"approvers"_s,
+                        .filters = {{.option = {policyName},
+                                     .route = routes::policyApprovers,
+                                     .find = policy.find}},
+                        .examples = {policy.sample}}),
+        {.words = {u"policy"_s, u"simulate"_s},
+         .positionals = {u"provider"_s, u"secret"_s},
+         .options = std::move(simulated),
+         .help =
+             u"Show which policy a request would match and who could approve it\n\nThis creates "
+             u"no request."_s,
+         .examples = {u"sbctl policy simulate vault shop/db --project shop --environment prod"_s},
+         .run = simulate},
+        {.words = {u"policy"_s, u"lint"_s},
+         .help = u"Find likely mistakes in policies\n\nThe exit code is 1 if there are any."_s,
+         .examples = {u"sbctl policy lint"_s},
+         .run = lint},
+    };
+}
+
+} // namespace sb::cli

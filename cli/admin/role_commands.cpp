@@ -1,0 +1,235 @@
+#include "cli/core/command_groups.h"
+#include "cli/core/member_options.h"
+#include "cli/core/object_columns.h"
+#include "cli/core/object_commands.h"
+#include "cli/core/old_server.h"
+#include "cli/core/report.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/grant_end.h"
+#include "shared/api/role.h"
+#include "shared/codec/json_writer.h"
+#include "shared/contract/routes.h"
+#include "shared/core/timestamp_text.h"
+
+#include <algorithm>
+
+#include <QJsonArray>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using codec::JsonWriter;
+namespace routes = contract::routes;
+
+namespace {
+
+const QString noPermission = u"--none"_s;
+const QString holderName = u"user"_s;
+const QString roleName = u"role"_s;
+
+const QStringList &scopeKeys()
+{
+    static const QStringList keys{u"project"_s,       u"environment"_s,       u"environment_type"_s,
+                                  u"provider_type"_s, u"secret_ref_prefix"_s, u"cluster_name"_s,
+                                  u"kv_mount"_s};
+    return keys;
+}
+
+const ObjectRoutes grantRoutes{.all = routes::userRoles,
+                               .one = routes::userRole,
+                               .noun = u"grant"_s,
+                               .nameMember = {},
+                               .description = {u"scope"_s}};
+
+QString findRole(Session &session, const Invocation &given)
+{
+    return lookUpId(session, roleRoutes, given.argument(roleName));
+}
+
+int setPermissions(Session &session, const Invocation &given)
+{
+    const QStringList permissions = given.options.value(u"--permission"_s);
+    // So that a forgotten option does not take everything away.
+    if (permissions.isEmpty() != given.has(noPermission))
+        stop(u"Name every permission that the role keeps with --permission, or use --none."_s);
+    session.requireLogin();
+    const auto role = findRole(session, given);
+    JsonWriter json;
+    json.beginObject().field(u"permissions", permissions).endObject();
+    session.send("PUT"_ba, contract::pathOf(routes::rolePermissions, {role}), json.take());
+    return reportChange(session,
+                        u"Set the permissions of role “%1”."_s.arg(given.argument(roleName)), role,
+                        u"set"_s);
+}
+
+/// Writes what --until says. Ends the command if the server knows no ends.
+void writeGrantEnd(JsonWriter &json, Session &session, const QString &until)
+{
+    const bool isNever = until == "never"_L1;
+    const auto end = isNever ? core::Timestamp()
+                             : orStop(api::grantEndFromText(until, QDateTime::currentDateTime()));
+    const bool isOld = isOldServer(session);
+    if (isOld && !isNever)
+        stop(u"This server is too old for --until. Nothing was granted."_s, exit_codes::refused);
+    if (!isNever)
+        json.field(u"ends_at", end, codec::TimeFormat::Tn);
+    else if (!isOld)
+        json.field(u"never_ends", true);
+}
+
+int addGrant(Session &session, const Invocation &given)
+{
+    const auto pairs = orStop(pairsFrom(given.options.value(u"--scope"_s)));
+    session.requireLogin();
+    JsonWriter json;
+    json.beginObject();
+    if (given.has(u"--until"_s))
+        writeGrantEnd(json, session, given.value(u"--until"_s));
+    const auto scope = withProjectId(session, pairs);
+    const auto user = lookUpUser(session, given.argument(holderName));
+    const auto role = findRole(session, given);
+    json.field(u"user_id", user).field(u"role_id", role);
+    json.key(u"scope").json(scope).endObject();
+    const QJsonArray before = given.has(u"--until"_s)
+                                  ? fetchAll(session, contract::pathOf(routes::userRolesOf, {user}))
+                                  : QJsonArray();
+    const auto made = session.post(contract::pathOf(routes::userRoles), json.take(),
+                                   client::makeIdempotencyKey());
+    warn(made.value["warnings"_L1]);
+    const auto end = core::timestampFromText(made.value["ends_at"_L1].toString());
+    if (end && !given.has(u"--until"_s))
+        printNote(u"The grant keeps its end. To remove it, add --until never."_s);
+    const auto wasEndless = [&](const QJsonValue &grant) {
+        return grant[u"role_id"] == made.value[u"role_id"] &&
+               grant[u"scope"] == made.value[u"scope"] && grant[u"ends_at"].isUndefined() &&
+               !grant[u"from_group"].toBool();
+    };
+    if (end && std::any_of(before.begin(), before.end(), wasEndless))
+        printError(
+            u"Warning: This grant had no end before. To restore that, give it again with --until never."_s);
+    return reportCreation(session,
+                          u"“%1” now holds the role “%2”%3%4."_s.arg(
+                              given.argument(holderName), given.argument(roleName),
+                              pairs.isEmpty() ? QString() : u" in this scope"_s,
+                              end ? u" until "_s + api::grantEndText(*end) : QString()),
+                          made.value,
+                          {{u"id"_s, u"id"_s},
+                           {u"user"_s, u"user_id"_s},
+                           {u"role"_s, u"role_id"_s},
+                           {u"scope"_s, u"scope"_s},
+                           {u"until"_s, u"ends_at"_s}});
+}
+
+/// Finds the grant by its id, or by its user and role.
+QString findGrant(Session &session, const Invocation &given)
+{
+    const QString first = given.argument(holderName);
+    if (!given.positionals.contains(roleName)) {
+        if (!first.contains(u'@') && first != "me"_L1)
+            return lookUpId(session, grantRoutes, first);
+        stop(u"Name the role, too: sbctl grant remove %1 <role>"_s.arg(harmless(first)));
+    }
+    const auto user = lookUpUser(session, first);
+    const auto role = findRole(session, given);
+    const auto grants = fetchAll(session, contract::pathOf(routes::userRolesOf, {user}));
+    QStringList found;
+    for (const QJsonValue &grant : grants) {
+        if (grant[u"role_id"].toString() == role)
+            found.append(grant[u"id"].toString());
+    }
+    if (found.size() == 1)
+        return found.first();
+    const QString roleText = harmless(given.argument(roleName));
+    if (found.isEmpty())
+        stop(u"“%1” does not hold the role “%2”."_s.arg(harmless(first), roleText),
+             exit_codes::notFound);
+    stop(u"“%1” holds the role “%2” with %3 scopes. Use one of these IDs: %4"_s.arg(
+        harmless(first), roleText, QString::number(found.size()), found.join(u", "_s)));
+}
+
+int removeGrant(Session &session, const Invocation &given)
+{
+    session.requireLogin();
+    const auto grant = findGrant(session, given);
+    session.send("DELETE"_ba, contract::pathOf(routes::userRole, {grant}));
+    const QString role = given.argument(roleName);
+    return reportChange(session,
+                        role.isEmpty() ? u"Removed the grant."_s
+                                       : u"“%1” no longer holds the role “%2”."_s.arg(
+                                             given.argument(holderName), role),
+                        grant, u"removed"_s);
+}
+
+} // namespace
+
+std::vector<Command> roleCommands()
+{
+    const Option permission{u"--permission"_s, u"PERMISSION"_s,
+                            u"Permission of the role, such as secret.request"_s, true};
+    const Subject role{.word = roleName, .sample = u"approver"_s, .routes = roleRoutes};
+    const Subject ownRole{.word = roleName, .sample = u"shop-approver"_s, .routes = roleRoutes};
+    std::vector<Column> grantColumns = listColumnsOf<api::UserRole>(
+        {u"id", u"user_id", u"role_id", u"granted_at", u"granted_by", u"scope"});
+    grantColumns.push_back({u"UNTIL"_s, u"ends_at"_s, Shown::AtTerminal});
+    return {
+        listing(role, u"List roles, oldest first"_s,
+                listColumnsOf<api::Role>({u"id", u"name", u"is_system", u"permissions"})),
+        showing(role, u"Show a role"_s, columnsOf<api::Role>()),
+        creating(
+            role,
+            formOf({{u"--description"_s, u"TEXT"_s, u"Purpose of the role"_s, u"description"_s},
+                    {permission.name, permission.valueName, permission.help, u"permissions"_s,
+                     MemberForm::Texts}}),
+            u"Create a role\n\nIt can only have permissions that you hold yourself."_s,
+            u"shop-approver --permission secret.approve"_s, {.columns = columnsOf<api::Role>()}),
+        {.words = {u"role"_s, u"set-permissions"_s},
+         .positionals = {roleName},
+         .options = {permission, {noPermission, {}, u"Remove all permissions"_s}},
+         .help = u"Replace the permissions of a role"_s,
+         .examples = {u"sbctl role set-permissions shop-approver --permission secret.approve "
+                      u"--permission secret.list"_s},
+         .run = setPermissions},
+        changing(ownRole, {.word = u"delete"_s,
+                           .help = u"Delete a role\n\nUsers who hold the role lose its "
+                                   u"permissions."_s,
+                           .method = "DELETE",
+                           .route = routes::role,
+                           .result = u"deleted"_s}),
+        listing({.word = u"grant"_s, .routes = grantRoutes},
+                u"List who holds which role, oldest first"_s, grantColumns,
+                {.filters = {{.option = {u"--user"_s, u"USER"_s, u"Only the roles of this user"_s},
+                              .route = routes::userRolesOf,
+                              .find = lookUpUser}},
+                 .examples = {QString(), u"--user ada@example.org"_s}}),
+        {.words = {u"grant"_s, u"add"_s},
+         .positionals = {holderName, roleName},
+         .options =
+             {{.name = u"--scope"_s,
+               .valueName = u"KEY=VALUE"_s,
+               .help = u"Limit the role to requests with this value (default: everywhere)"_s,
+               .isRepeatable = true,
+               .keys = scopeKeys()},
+              {u"--until"_s, u"TIME"_s,
+               u"Last day by your clock, such as 2027-01-10, or a time, a duration such as 14d, or never"_s}},
+         .help =
+             u"Give a role to a user\n\nKeys of --scope: %1. Without kv_mount, a scope covers "
+             "secrets in a KV mount only if it names the project or environment whose targets "
+             "they are in.\n\nTo move the end of a grant, give it again with another --until. Without --until, a new grant has no end, and an existing one keeps its end."_s
+                 .arg(scopeKeys().join(u", "_s)),
+         .examples = {u"sbctl grant add ada@example.org approver"_s,
+                      u"sbctl grant add ada@example.org approver --until 14d"_s,
+                      u"sbctl grant add ada@example.org approver --scope project=shop --scope "
+                      u"environment=prod"_s},
+         .run = addGrant},
+        {.words = {u"grant"_s, u"remove"_s},
+         .positionals = {holderName},
+         .optionalPositionals = {roleName},
+         .help = u"Take a role away from a user\n\nIf the user holds the role with several scopes, "
+                 u"give the ID from “sbctl grant list” instead of the user and the role."_s,
+         .examples = {u"sbctl grant remove ada@example.org approver"_s,
+                      u"sbctl grant remove 9b2f6a31"_s},
+         .run = removeGrant},
+    };
+}
+
+} // namespace sb::cli

@@ -1,0 +1,180 @@
+#include "cli/core/command_groups.h"
+#include "cli/core/listing.h"
+#include "cli/core/object_columns.h"
+#include "cli/core/object_commands.h"
+#include "cli/core/report.h"
+#include "cli/terminal/secret_input.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/user.h"
+#include "shared/codec/json_writer.h"
+#include "shared/contract/routes.h"
+#include "shared/core/uuid_text.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using codec::JsonWriter;
+namespace routes = contract::routes;
+
+namespace {
+
+const QString service = u"--service"_s;
+const QString userName = u"user"_s;
+const QString nameOption = u"--name"_s;
+
+/// Prints the new user. A password that the server generated is shown only this once.
+int showAdded(const Session &session, const codec::JsonNode &user)
+{
+    const auto password = user.member(u"password");
+    if (password)
+        printOnceOnly();
+    if (session.form() == OutputForm::Json) {
+        JsonWriter json;
+        json.beginObject();
+        for (const auto &[name, value] : user.members()) {
+            json.key(name);
+            if (name == "password"_L1)
+                json.utf8(viewOf(value.toSecret()));
+            else
+                json.json(value.toQJson());
+        }
+        print(QString::fromUtf8(json.endObject().take()));
+        return exit_codes::done;
+    }
+    const auto id = user.member(u"id");
+    print(u"id        "_s + harmless(id ? id->toText() : QString()));
+    if (password) {
+        print(u"password  "_s + harmless(password->toText()));
+        printError(
+            u"The password is shown only once. The user must change it after the first login."_s);
+    }
+    return exit_codes::done;
+}
+
+int addUser(Session &session, const Invocation &given)
+{
+    session.requireLogin();
+    JsonWriter json;
+    json.beginObject()
+        .field(u"email", given.argument(u"email"_s))
+        .fieldIfPresent(u"display_name", given.value(nameOption));
+    if (given.has(service))
+        json.field(u"kind", u"service"_s);
+    if (given.has(passwordFromStdin)) {
+        const auto password = orStop(readLineFromStdin());
+        json.key(u"password").utf8(viewOf(password));
+    }
+    json.endObject();
+    const auto added = session.send("POST"_ba, contract::pathOf(routes::users), json.take(),
+                                    client::makeIdempotencyKey());
+    return showAdded(session, added.document.value().root());
+}
+
+int setPassword(Session &session, const Invocation &given)
+{
+    session.confirmLogin();
+    const auto user = lookUpUser(session, given.argument(userName));
+    const auto password =
+        orStop(given.has(passwordFromStdin) ? readLineFromStdin()
+                                            : promptTwice(u"New password"_s, passwordFromStdin));
+    JsonWriter json;
+    json.beginObject().key(u"password").utf8(viewOf(password)).endObject();
+    session.send("PUT"_ba, contract::pathOf(routes::userPassword, {user}), json.take());
+    return reportChange(session,
+                        u"Set the password of “%1”. It must be changed after the next login."_s.arg(
+                            given.argument(userName)),
+                        user, u"set"_s, u"set; it must be changed at the next login"_s);
+}
+
+} // namespace
+
+// NOLINTNEXTLINE(readability-function-size): a table with one row for each command
+std::vector<Command> userCommands()
+{
+    const Option passwordOption{passwordFromStdin, {}, u"Read the password from standard input"_s};
+    const Subject user{
+        .word = userName, .sample = u"ada@example.org"_s, .routes = userRoutes, .find = lookUpUser};
+    return {
+        listing(user, u"List users and service accounts, oldest first"_s,
+                listColumnsOf<api::User>({u"id", u"email", u"display_name", u"kind", u"enabled",
+                                          u"locked_until", u"last_login_at"})),
+        {.words = {u"user"_s, u"add"_s},
+         .positionals = {u"email"_s},
+         .options = {{nameOption, u"TEXT"_s, u"Name that other users see"_s},
+                     {service,
+                      {},
+                      u"Create a service account, which has API tokens instead of a password"_s},
+                     passwordOption},
+         .help =
+             u"Create a user\n\nWithout --password-stdin, the server generates a password. It is "
+             u"shown only once, and the user must change it after the first login."_s,
+         .examples = {u"sbctl user add ada@example.org --name \"Ada Lovelace\""_s,
+                      u"sbctl user add ci@example.org --service"_s},
+         .run = addUser},
+        changing(
+            user,
+            {.word = u"update"_s,
+             .help =
+                 u"Change the name or the e-mail address of a user\n\nIf a new colleague has the "
+                 u"address of somebody who has left, first give the old account another address. "
+                 u"The name and the address of people who log in with your identity provider "
+                 u"change there."_s,
+             .route = routes::user,
+             .result = u"updated"_s,
+             .options = {{u"--email"_s, u"ADDRESS"_s, u"Address with which the user logs in"_s,
+                          u"email"_s},
+                         {nameOption, u"TEXT"_s,
+                          u"Name that other users see. With an empty text, they see the address"_s,
+                          u"display_name"_s}},
+             .withoutOptions = u"Use --email, --name or both."_s,
+             .examples = {u"ada@example.org --email ada.king@example.org --name \"Ada King\""_s,
+                          u"ben@example.org --email ben.until-2026@example.org"_s}}),
+        changing(user, {.word = u"disable"_s,
+                        .help = u"Disable a user\n\nThis ends all logins of the user and revokes "
+                                u"their API tokens for good."_s,
+                        .route = routes::userEnabled,
+                        .body = {{u"enabled"_s, false}},
+                        .result = u"disabled"_s}),
+        changing(user, {.word = u"enable"_s,
+                        .help = u"Enable a disabled user\n\nThe user has the same roles and the "
+                                u"same password as before. If the account belonged to somebody "
+                                u"else, do not enable it. Give it another address: sbctl user "
+                                u"update"_s,
+                        .route = routes::userEnabled,
+                        .body = {{u"enabled"_s, true}},
+                        .result = u"enabled"_s}),
+        {.words = {u"user"_s, u"set-password"_s},
+         .positionals = {userName},
+         .options = {passwordOption},
+         .help = u"Set a new password for another user\n\nThis ends all logins of the user and "
+                 u"revokes their API tokens. The user must change the password after the next "
+                 u"login."_s,
+         .examples = {u"sbctl user set-password ada@example.org"_s},
+         .run = setPassword},
+        changing(user, {.word = u"unlock"_s,
+                        .help = u"Unlock a user who has typed too many wrong passwords"_s,
+                        .method = "POST",
+                        .route = routes::userUnlock,
+                        .result = u"unlocked"_s}),
+        changing(user,
+                 {.word = u"link"_s,
+                  .help = u"Link a user to a person of your identity provider\n\nThe person can "
+                          u"then log in as this user. The subject is the provider's ID of the "
+                          u"person. After a login that failed because of a missing link, the "
+                          u"server's log has it."_s,
+                  .route = routes::userIdentity,
+                  .result = u"linked"_s,
+                  .said = u"Linked “%1” to the identity “%2”."_s,
+                  .member = u"subject"_s,
+                  .sample = u"248289761001"_s}),
+        changing(user, {.word = u"unlink"_s,
+                        .help = u"Remove the link to the identity provider\n\nThis ends all logins "
+                                u"of the user."_s,
+                        .method = "DELETE",
+                        .route = routes::userIdentity,
+                        .result = u"unlinked"_s,
+                        .said = u"Unlinked “%1” from the identity provider."_s}),
+    };
+}
+
+} // namespace sb::cli

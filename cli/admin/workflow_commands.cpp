@@ -1,0 +1,151 @@
+#include "cli/core/command_groups.h"
+#include "cli/core/member_options.h"
+#include "cli/core/object_columns.h"
+#include "cli/core/object_commands.h"
+#include "cli/core/old_server.h"
+#include "shared/api/no_role.h"
+#include "shared/api/workflow.h"
+#include "shared/contract/routes.h"
+
+#include <QJsonArray>
+#include <QRegularExpression>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString groupsMember = u"further_groups"_s;
+const QString emergencyMember = u"emergency_role_id"_s;
+
+const std::vector<MemberOption> &workflowMemberOptions()
+{
+    static const std::vector<MemberOption> table{
+        {u"--description"_s, u"TEXT"_s, u"Purpose of the workflow, or none to remove it"_s,
+         u"description"_s, MemberForm::Text, true},
+        {u"--min-approvers"_s, u"N"_s,
+         u"Number of approvals that a request needs; 0 approves every request at once"_s,
+         u"min_approvers"_s, MemberForm::Integer},
+        {u"--approver-role"_s, u"ROLE"_s,
+         u"Role that approvers must hold, or none for everyone who can approve requests"_s,
+         u"approver_role_id"_s, MemberForm::Text, true},
+        {u"--further-group"_s, u"ROLE[=N]"_s,
+         u"Another role from which N people must approve, by default 1; at most two groups, or none"_s,
+         groupsMember, MemberForm::List},
+        {u"--remind-after"_s, u"DURATION"_s,
+         u"Time after which those who can still decide a request get a mail, such as 4h; 0 sends none"_s,
+         u"remind_after_seconds"_s, MemberForm::Seconds},
+        {u"--emergency-role"_s, u"ROLE"_s,
+         u"Role whose holders can approve in an emergency, without votes, or none for nobody"_s,
+         emergencyMember, MemberForm::Text, true},
+        {u"--request-ttl"_s, u"DURATION"_s,
+         u"Time that a request waits for approval, such as 14d or 2h"_s, u"request_ttl_seconds"_s,
+         MemberForm::Seconds},
+        {u"--wrap-ttl-created"_s, u"DURATION"_s,
+         u"Time for which new values are kept before the approval"_s, u"wrap_ttl_created_seconds"_s,
+         MemberForm::Seconds},
+        {u"--wrap-ttl-approved"_s, u"DURATION"_s,
+         u"Time for which an approved request waits for an agent"_s, u"wrap_ttl_approved_seconds"_s,
+         MemberForm::Seconds},
+        {u"--wrap-ttl-claimed"_s, u"DURATION"_s,
+         u"Shortest time for which values are kept once an agent has started"_s,
+         u"wrap_ttl_claimed_seconds"_s, MemberForm::Seconds},
+        {u"--reveal-ttl"_s, u"DURATION"_s,
+         u"Time in which a requester can reveal the values of a read, such as 1d"_s,
+         u"reveal_ttl_seconds"_s, MemberForm::Seconds},
+        {u"--require-justification"_s, u"yes|no"_s, u"Whether requests need a justification"_s,
+         u"require_justification"_s, MemberForm::Flag},
+        {u"--allow-self-approval"_s, u"yes|no"_s,
+         u"Whether requesters can approve their own requests"_s, u"allow_self_approval"_s,
+         MemberForm::Flag},
+        {u"--fresh-login"_s, u"DURATION"_s,
+         u"Longest time since the login of those who vote or reveal values, such as 15m; 0 allows "
+         u"every login"_s,
+         u"fresh_login_seconds"_s, MemberForm::Seconds},
+        {u"--max-access"_s, u"DURATION"_s,
+         u"Longest access that a read can ask for, such as 8h; 0 allows one reveal"_s,
+         u"max_access_seconds"_s, MemberForm::Seconds},
+        {u"--notify"_s, u"CHANNEL"_s,
+         u"Where notifications go: webhook:URL, slack:URL, teams:URL, email:ADDRESS, "
+         u"email:requester, "
+         u"email:approvers, or none"_s,
+         u"notification_channels"_s, MemberForm::List},
+        {u"--default"_s, u"yes|no"_s,
+         u"Whether the workflow applies to requests that no policy matches"_s, u"is_default"_s,
+         MemberForm::Flag},
+        {u"--enabled"_s, u"yes|no"_s, u"Whether the workflow is in use"_s, u"enabled"_s,
+         MemberForm::Flag},
+    };
+    return table;
+}
+
+/// Turns each `ROLE[=N]` into a group.
+QJsonArray groupsFrom(Session &session, const QJsonArray &texts)
+{
+    static const QRegularExpression numbered(u"^(.+)=\\s*(-?[0-9]{1,9})\\s*$"_s);
+    QJsonArray groups;
+    for (const QJsonValue &text : texts) {
+        const auto match = numbered.match(text.toString());
+        const QString role = match.hasMatch() ? match.captured(1) : text.toString();
+        groups.append(
+            QJsonObject{{u"role_id"_s, lookUpId(session, roleRoutes, role)},
+                        {u"min_approvers"_s, match.hasMatch() ? match.captured(2).toInt() : 1}});
+    }
+    return groups;
+}
+
+/// Applies the options to the object. Replaces the names of roles by their ids.
+QJsonObject workflowFrom(Session &session, QJsonObject object, const Invocation &given)
+{
+    static const QStringList laterMembers{groupsMember, emergencyMember, u"remind_after_seconds"_s,
+                                          u"max_access_seconds"_s};
+    const bool hadEmergencyRole = object.contains(emergencyMember);
+    orStop(setMembers(object, workflowMemberOptions(), given));
+    for (const MemberOption &set : workflowMemberOptions()) {
+        if (!given.has(set.option) || !object.contains(set.member))
+            continue;
+        if (laterMembers.contains(set.member))
+            requireNewServer(session, set.option);
+        const QJsonValue value = object.value(set.member);
+        if (set.member == groupsMember)
+            object.insert(set.member, groupsFrom(session, value.toArray()));
+        else if (set.member.endsWith("_role_id"_L1))
+            object.insert(set.member, lookUpId(session, roleRoutes, value.toString()));
+    }
+    if (hadEmergencyRole && !object.contains(emergencyMember))
+        object.insert(emergencyMember, api::noRoleId());
+    return object;
+}
+
+} // namespace
+
+std::vector<Command> workflowCommands()
+{
+    std::vector<Column> columns{{u"id"_s, u"id"_s}, {u"name"_s, u"name"_s}};
+    for (const MemberOption &member : workflowMemberOptions())
+        columns.push_back({member.option.mid(2), member.member});
+    const Subject workflow{
+        .word = u"workflow"_s, .sample = u"standard"_s, .routes = workflowRoutes};
+    Subject ownWorkflow = workflow;
+    ownWorkflow.sample = u"two-approvers"_s;
+    std::vector<Column> listed = listColumnsOf<api::Workflow>(
+        {u"id", u"name", u"min_approvers", u"is_default", u"enabled", u"description"});
+    listed.insert(listed.begin() + 3, {u"FURTHER GROUPS"_s, groupsMember, Shown::AtWideTerminal});
+    const Form form{.options = optionsOf(workflowMemberOptions()), .fill = workflowFrom};
+    return {
+        listingAll(workflow, u"List workflows by name"_s, listed),
+        showing(workflow, u"Show a workflow"_s, columns),
+        creating(workflow, form,
+                 u"Create a workflow\n\nSettings without an option get their defaults, which the "
+                 u"output of “sbctl workflow show” lists."_s,
+                 u"two-approvers --min-approvers 2 --approver-role shop-approver"_s),
+        updating(workflow, form,
+                 u"Edit a workflow\n\nOnly the settings with an option change. Requests that exist "
+                 u"already keep the rules under which they were made."_s,
+                 u"two-approvers --request-ttl 14d"_s),
+        deleting(ownWorkflow, u"Delete a workflow that no policy uses"_s),
+    };
+}
+
+} // namespace sb::cli

@@ -1,0 +1,197 @@
+#include "cli/app/completion.h"
+
+#include "cli/core/arguments.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/provider_types.h"
+
+#include <algorithm>
+#include <iterator>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+std::vector<Candidate> candidatesFrom(const QStringList &words)
+{
+    std::vector<Candidate> candidates;
+    for (const QString &word : words)
+        candidates.push_back({.value = word});
+    return candidates;
+}
+
+/// Keeps the values that begin with `begun`, and adds `before` to each.
+Completion beginningWith(const QString &begun, const QString &before,
+                         const std::vector<Candidate> &known)
+{
+    Completion completion;
+    for (const Candidate &candidate : known) {
+        if (candidate.value.startsWith(begun, Qt::CaseInsensitive))
+            completion.candidates.push_back({before + candidate.value, candidate.about});
+    }
+    return completion;
+}
+
+/// Returns the next word of the commands that begin with `words`.
+std::vector<Candidate> nextWords(const QStringList &words)
+{
+    std::vector<Candidate> found;
+    if (words.isEmpty()) {
+        for (const CommandSection &section : commandSections()) {
+            for (const CommandGroup &group : section.groups) {
+                const Command *command = findCommand({group.word});
+                found.push_back({group.word, group.help.isEmpty() && command ? summaryOf(*command)
+                                                                             : group.help});
+            }
+        }
+        return found;
+    }
+    for (const Command &command : commandTable()) {
+        if (words.size() < command.words.size() && command.words.mid(0, words.size()) == words)
+            found.push_back({command.words[words.size()], summaryOf(command)});
+    }
+    return found;
+}
+
+class Completer
+{
+public:
+    Completer(const QStringList &words, const NameSource &names)
+        : m_last(words.value(words.size() - 1)), m_before(words.mid(0, words.size() - 1)),
+          m_parts(splitWords(m_before)), m_command(findCommand(m_parts.plain)), m_names(names)
+    {
+        const QStringList given =
+            m_command ? m_parts.plain.mid(m_command->words.size()) : QStringList();
+        const QStringList all =
+            m_command ? m_command->positionals + m_command->optionalPositionals : QStringList();
+        for (qsizetype at = 0; at < std::min(given.size(), all.size()); ++at)
+            m_positionals.insert(all[at], given[at]);
+        m_next =
+            all.value(given.size(), m_command && m_command->repeatsLast ? all.last() : QString());
+    }
+
+    [[nodiscard]] Completion complete() const
+    {
+        const bool optionsAreOver = m_before.contains(u"--"_s);
+        // The last option before the word still needs its value.
+        if (!optionsAreOver && !m_parts.options.isEmpty() && !m_parts.options.last().second &&
+            m_parts.options.last().first == m_before.value(m_before.size() - 1)) {
+            const Option *option = findOption(m_command, m_parts.options.last().first);
+            if (option && !option->valueName.isEmpty())
+                return valuesOf(*option, m_last, {});
+        }
+        if (!optionsAreOver && m_last.startsWith("--"_L1) && m_last.contains(u'=')) {
+            const QString name = m_last.section(u'=', 0, 0);
+            const Option *option = findOption(m_command, name);
+            return option ? valuesOf(*option, m_last.section(u'=', 1), name + u'=') : Completion();
+        }
+        if (!optionsAreOver && m_last.startsWith(u'-'))
+            return beginningWith(m_last, {}, options());
+        if (m_positionals.isEmpty()) {
+            const Completion next = beginningWith(m_last, {}, nextWords(m_parts.plain));
+            if (!next.candidates.empty())
+                return next;
+        }
+        return m_next.isEmpty() ? Completion() : named(m_next, m_last, {});
+    }
+
+private:
+    /// Returns the options that can still be given.
+    [[nodiscard]] std::vector<Candidate> options() const
+    {
+        std::vector<Candidate> found;
+        const auto add = [&](const std::vector<Option> &known) {
+            for (const Option &option : known) {
+                const bool isGiven =
+                    std::any_of(m_parts.options.begin(), m_parts.options.end(),
+                                [&](const auto &given) { return given.first == option.name; });
+                // A command may have its own form of an option of every command.
+                const bool isListed =
+                    std::any_of(found.begin(), found.end(), [&](const Candidate &listed) {
+                        return listed.value == option.name;
+                    });
+                if ((!isGiven || option.isRepeatable) && !isListed)
+                    found.push_back({option.name, option.help});
+            }
+        };
+        if (m_command)
+            add(m_command->options);
+        add(globalOptions());
+        return found;
+    }
+
+    [[nodiscard]] Completion valuesOf(const Option &option, const QString &begun,
+                                      const QString &before) const
+    {
+        const QStringList words = wordsOf(option);
+        if (!words.isEmpty())
+            return beginningWith(begun, before, candidatesFrom(words));
+        // KEY=VALUE. The keys have the names of what they stand for.
+        if (!option.keys.isEmpty()) {
+            const qsizetype equals = begun.indexOf(u'=');
+            if (equals > 0)
+                return named(begun.first(equals), begun.sliced(equals + 1),
+                             before + begun.first(equals + 1));
+            QStringList keys = option.keys;
+            for (QString &key : keys)
+                key += u'=';
+            return beginningWith(begun, before, candidatesFrom(keys));
+        }
+        return named(option.valueName, begun, before);
+    }
+
+    /// Completes a name of the given kind.
+    [[nodiscard]] Completion named(const QString &name, const QString &begun,
+                                   const QString &before) const
+    {
+        const QString kind = name.toLower();
+        if (kind == "file"_L1 || (kind == "key=path"_L1 && begun.contains(u'=')))
+            return {.wantsFiles = true};
+        if (kind == "provider"_L1 || kind == "provider_type"_L1)
+            return beginningWith(begun, before, candidatesFrom(api::providerTypeNames()));
+        return beginningWith(begun, before,
+                             m_names({.kind = kind,
+                                      .begun = begun,
+                                      .command = m_command ? m_command->words : QStringList(),
+                                      .positionals = m_positionals}));
+    }
+
+    QString m_last;
+    QStringList m_before;
+    SplitWords m_parts;
+    const Command *m_command;
+    const NameSource &m_names;
+    QMap<QString, QString> m_positionals;
+    /// Name of the argument that the last word is. Empty if the command takes no more.
+    QString m_next;
+};
+
+} // namespace
+
+Completion completionOf(const QStringList &words, const NameSource &names)
+{
+    return Completer(words, names).complete();
+}
+
+QString completionText(const Completion &completion)
+{
+    if (completion.wantsFiles)
+        return u":files\n"_s;
+    constexpr qsizetype longestDescription = 60;
+    QString text;
+    for (const auto &[value, about] : completion.candidates) {
+        // A shell would insert the escaped text, which is not the name.
+        if (harmless(value) != value)
+            continue;
+        text += value;
+        if (!about.isEmpty())
+            text += u'\t' + (about.size() > longestDescription
+                                 ? harmless(about.first(longestDescription - 1)) + u'…'
+                                 : harmless(about));
+        text += u'\n';
+    }
+    return text;
+}
+
+} // namespace sb::cli

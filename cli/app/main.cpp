@@ -1,0 +1,31 @@
+// sbctl, the command line client.
+#include "cli/app/program.h"
+#include "cli/terminal/exit_codes.h"
+#include "cli/terminal/host.h"
+#include "cli/terminal/output.h"
+#include "shared/core/system.h"
+
+#include <cstdio>
+#include <exception>
+
+#include <QCoreApplication>
+
+int main(int argc, char *argv[])
+{
+    sb::core::forbidMemoryDumps();
+    sb::cli::prepareProcess();
+    const QCoreApplication application(argc, argv);
+    QCoreApplication::setApplicationName(QStringLiteral("sbctl"));
+    try {
+        const int code = sb::cli::runProgram(sb::cli::wordsOf(argc, argv),
+                                             QProcessEnvironment::systemEnvironment());
+        // The lost output may be a secret that is shown only once, or half a file.
+        if (code != sb::cli::exit_codes::done || sb::cli::isOutputTaken())
+            return code;
+        std::fputs("sbctl: Cannot write to standard output. The output is lost.\n", stderr);
+        return sb::cli::exit_codes::refused;
+    } catch (const std::exception &fault) {
+        std::fprintf(stderr, "sbctl: %s\n", fault.what());
+        return sb::cli::exit_codes::refused;
+    }
+}

@@ -1,0 +1,171 @@
+#include "cli/app/program.h"
+
+#include "cli/app/help_commands.h"
+#include "cli/app/server_names.h"
+#include "cli/core/arguments.h"
+#include "cli/requests/request_prompt.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/core/build_version.h"
+#include "shared/core/setting_quotes.h"
+
+#include <algorithm>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+
+namespace {
+
+const QString defaultServer = u"http://127.0.0.1:8080"_s;
+
+/// Returns a setting without white space around it. Fails if it has quotes.
+Result<QString> settingOf(const QString &name, const QProcessEnvironment &environment,
+                          const QString &fallback = {})
+{
+    const QString value = environment.value(name, fallback).trimmed();
+    const QString quotes = core::faultOfQuotes(name, value);
+    return quotes.isEmpty() ? Result<QString>(value) : failure(ErrorCode::InvalidValue, quotes);
+}
+
+Result<QUrl> serverFrom(const Invocation &given, const QProcessEnvironment &environment)
+{
+    QString text = given.value(u"--server"_s);
+    if (text.isEmpty()) {
+        const auto setting = settingOf(u"SB_SERVER"_s, environment, defaultServer);
+        if (!setting)
+            return failure(setting);
+        text = *setting;
+    }
+    const QUrl url(text.trimmed(), QUrl::StrictMode);
+    const bool isHttp = url.scheme() == "http"_L1 || url.scheme() == "https"_L1;
+    if (!url.isValid() || !isHttp || url.host().isEmpty() || !url.userInfo().isEmpty() ||
+        url.hasQuery() || url.hasFragment())
+        return failure(
+            ErrorCode::InvalidValue,
+            u"“%1” is not the address of a server. Use a URL such as https://broker.example.org."_s
+                .arg(text));
+    if (url.scheme() == "http"_L1 && !client::isThisMachine(url.host()) &&
+        !given.has(u"--insecure-transport"_s))
+        return failure(ErrorCode::InvalidValue,
+                       u"Plain HTTP would send passwords unencrypted to %1. Use https, or add "
+                       u"--insecure-transport."_s.arg(url.host()));
+    return url;
+}
+
+Result<SessionSettings> settingsFrom(const Invocation &given,
+                                     const QProcessEnvironment &environment)
+{
+    SessionSettings settings;
+    const auto server = serverFrom(given, environment);
+    if (!server)
+        return failure(server);
+    settings.server = *server;
+    QString caFile = given.value(u"--ca-file"_s);
+    if (caFile.isEmpty()) {
+        const auto setting = settingOf(u"SB_CA_FILE"_s, environment);
+        if (!setting)
+            return failure(setting);
+        caFile = *setting;
+    }
+    if (!caFile.isEmpty()) {
+        const auto certificates = client::caCertificatesFrom(caFile);
+        if (!certificates) {
+            // A rule for the file continues its name.
+            const QString &fault = certificates.error().message;
+            return failure(
+                ErrorCode::InvalidValue,
+                (fault.front().isLower() ? u"%1 %2."_s : u"%1: %2."_s).arg(caFile, fault));
+        }
+        settings.transport.caCertificates = *certificates;
+    }
+    settings.transport.settingNames.authorities = u"--ca-file or SB_CA_FILE"_s;
+    settings.transport.userAgent = client::userAgentOf("sbctl");
+    settings.form = given.value(u"-o"_s) == "json"_L1 ? OutputForm::Json : OutputForm::Table;
+    settings.runtimeDirectory = environment.value(u"XDG_RUNTIME_DIR"_s);
+    const auto tokenFile = settingOf(u"SB_TOKEN_FILE"_s, environment);
+    if (!tokenFile)
+        return failure(tokenFile);
+    settings.tokenFile = *tokenFile;
+    return settings;
+}
+
+/// Returns the options without checking them.
+Invocation optionsIn(const QStringList &words)
+{
+    Invocation given;
+    for (const auto &[name, value] : splitWords(words).options)
+        given.options[name].append(value.value_or(QString()));
+    return given;
+}
+
+/// Returns the command that asks for everything: `sbctl request` alone at a terminal, with options
+/// that every command has. Returns nullptr for other words.
+const Command *questionsFor(const QStringList &words)
+{
+    static const Command request{
+        .run = [](Session &session, const Invocation &) { return askForRequest(session); }};
+    const SplitWords parts = splitWords(words);
+    const bool hasOnlyGlobalOptions =
+        std::all_of(parts.options.begin(), parts.options.end(),
+                    [](const auto &option) { return findOption(nullptr, option.first); });
+    return parts.plain == QStringList{u"request"_s} && hasOnlyGlobalOptions && canAsk() ? &request
+                                                                                        : nullptr;
+}
+
+/// Prints the possible values of the last word. Prints nothing if it cannot.
+int complete(const QStringList &words, const QProcessEnvironment &environment)
+{
+    const Invocation given = optionsIn(words);
+    const NameSource names = [&](const NameQuery &query) {
+        const auto settings = settingsFrom(given, environment);
+        if (!settings)
+            return std::vector<Candidate>();
+        Session session(*settings);
+        return serverNames(session, query);
+    };
+    (void)writeOutput(completionText(completionOf(words, names)).toUtf8());
+    return exit_codes::done;
+}
+
+int run(const QStringList &words, const QProcessEnvironment &environment)
+{
+    if (words.value(0) == "__complete"_L1)
+        return complete(words.mid(1), environment);
+    const auto parsed = parseArguments(words);
+    if (!parsed)
+        stop(parsed.error().message);
+    Invocation given = parsed->invocation;
+    if (given.has(u"--version"_s)) {
+        print(u"sbctl "_s + core::versionText());
+        return exit_codes::done;
+    }
+    const Command *command = parsed->command;
+    if (!command && !given.has(u"--help"_s)) {
+        command = questionsFor(words);
+        given = optionsIn(words);
+    }
+    if (!command) {
+        const int code = showHelp(splitWords(words).plain);
+        return given.has(u"--help"_s) ? code : exit_codes::usage;
+    }
+    if (command->runAlone)
+        return command->runAlone(given);
+    Session session(orStop(settingsFrom(given, environment)));
+    return command->run(session, given);
+}
+
+} // namespace
+
+int runProgram(const QStringList &words, const QProcessEnvironment &environment)
+{
+    try {
+        return run(words, environment);
+    } catch (const Stop &stop) {
+        return stop.exitCode;
+    }
+}
+
+} // namespace sb::cli

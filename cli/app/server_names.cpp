@@ -1,0 +1,246 @@
+#include "cli/app/server_names.h"
+
+#include "cli/core/named_objects.h"
+#include "cli/core/own_permissions.h"
+#include "cli/core/value_text.h"
+#include "shared/model/permission.h"
+
+#include <map>
+
+#include <QSet>
+#include <QTimer>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using client::JsonAnswer;
+using client::PeopleCallback;
+using client::Query;
+namespace routes = contract::routes;
+namespace names = contract::query_names;
+
+namespace {
+
+/// A user who presses Tab does not wait longer.
+constexpr std::chrono::milliseconds longestWait{1500};
+/// Enough to tell the objects of a list apart. A complete id would fill the line.
+constexpr qsizetype shortId = 8;
+
+/// Lists whose names need no further calls.
+struct NamedList
+{
+    const char *route = nullptr;
+    QString member = {};
+    QStringList about = {};
+};
+
+const QMap<QString, NamedList> &namedLists()
+{
+    static const QMap<QString, NamedList> lists{
+        {u"role"_s, {routes::roles, u"name"_s, {u"description"_s}}},
+        {u"workflow"_s, {routes::workflows, u"name"_s, {u"description"_s}}},
+        {u"policy"_s, {routes::policies, u"name"_s}},
+        {u"project"_s, {routes::projects, u"name"_s, {u"status"_s}}},
+        {u"environment"_s, {routes::environments, u"name"_s, {u"type"_s}}},
+        {u"agent"_s, {routes::agents, u"name"_s, {u"status"_s}}},
+        {u"server"_s, {routes::argocdEndpoints, u"name"_s, {u"base_url"_s}}},
+        {u"user"_s, {routes::users, u"email"_s, {u"display_name"_s}}}};
+    return lists;
+}
+
+/// Returns the filters for the requests that the command can be about.
+Query requestsFor(const QStringList &command)
+{
+    const QString last = command.value(command.size() - 1);
+    if (last == "approve"_L1 || last == "reject"_L1)
+        return {{names::mayDecide, u"true"_s}};
+    if (last == "reveal"_L1)
+        return {{names::type, u"read"_s}, {names::status, u"executed"_s}};
+    return {};
+}
+
+std::vector<Candidate> permissionKeys()
+{
+    std::vector<Candidate> found;
+    for (const model::Permission &permission : model::permissionCatalogue())
+        found.push_back({permission.key, permission.description});
+    return found;
+}
+
+/// Returns the values of `member`, each described by the members `about`.
+std::vector<Candidate> candidatesOf(const QJsonArray &list, const QString &member,
+                                    const QStringList &about)
+{
+    std::vector<Candidate> found;
+    QSet<QString> known;
+    for (const QJsonValue &object : list) {
+        const QString name = plainText(memberOf(object, member));
+        if (name.isEmpty() || known.contains(name))
+            continue;
+        known.insert(name);
+        QStringList facts;
+        for (const QString &fact : about)
+            facts.append(plainText(memberOf(object, fact)));
+        facts.removeAll(QString());
+        found.push_back({name, facts.join(u' ')});
+    }
+    return found;
+}
+
+/// Returns the beginnings of ids, or complete ids if the user has typed more than a beginning.
+std::vector<Candidate> idsOf(const QJsonArray &list, const QString &begun, const QStringList &about)
+{
+    std::vector<Candidate> found = candidatesOf(list, u"id"_s, about);
+    if (begun.size() <= shortId) {
+        for (Candidate &candidate : found)
+            candidate.value.truncate(shortId);
+    }
+    return found;
+}
+
+class ServerNames
+{
+public:
+    explicit ServerNames(Session &session) : m_session(session) {}
+
+    [[nodiscard]] std::vector<Candidate> find(const NameQuery &asked)
+    {
+        const QString &kind = asked.kind;
+        // An auditor may not list users.
+        if (kind == "user"_L1 && asked.command.value(0) == "audit"_L1)
+            return candidatesOf(pageOf(routes::auditActors), u"actor_display"_s, {});
+        if (const auto list = namedLists().find(kind); list != namedLists().end()) {
+            auto found = candidatesOf(pageOf(list->route), list->member, list->about);
+            if (kind == "user"_L1)
+                found.push_back({u"me"_s, u"Your own account"_s});
+            return found;
+        }
+        if (kind == "request"_L1)
+            return idsOf(pageOf(routes::requests, requestsFor(asked.command)), asked.begun,
+                         requestRoutes.description);
+        if (kind == "job"_L1)
+            return idsOf(pageOf(routes::jobs), asked.begun, jobRoutes.description);
+        if (kind == "mapping"_L1)
+            return idsOf(pageOf(routes::gitopsAppMappings), asked.begun, mappingRoutes.description);
+        if (kind == "secret"_L1)
+            return secrets(asked);
+        if (kind == "project/environment"_L1)
+            return environmentsOfProjects();
+        if (kind == "cluster"_L1 || kind == "cluster_name"_L1)
+            return clusters();
+        if (kind == "token"_L1)
+            return tokensOf(asked.positionals.value(u"user"_s));
+        if (kind == "application"_L1)
+            return applicationsOf(asked.positionals.value(u"server"_s));
+        return {};
+    }
+
+private:
+    /// Returns null if the call fails or takes too long.
+    [[nodiscard]] QJsonValue get(const QString &path, const Query &query = {})
+    {
+        std::stop_source giveUp;
+        QTimer timer;
+        timer.setSingleShot(true);
+        QObject::connect(&timer, &QTimer::timeout, [&giveUp] { giveUp.request_stop(); });
+        timer.start(longestWait);
+        const auto answer = client::await<JsonAnswer>(
+            [&](QObject *context, PeopleCallback<JsonAnswer> callback) {
+                m_session.api().get(path, query, context, std::move(callback));
+            },
+            giveUp.get_token());
+        return answer ? answer->value : QJsonValue();
+    }
+
+    /// Returns the first page of a list.
+    [[nodiscard]] QJsonArray listAt(const QString &path, Query query = {})
+    {
+        query.emplace_back(names::limit, u"1000"_s);
+        const QJsonValue page = get(path, query);
+        return page.isObject() ? page[u"items"].toArray() : page.toArray();
+    }
+
+    [[nodiscard]] QJsonArray pageOf(const char *route, const Query &query = {})
+    {
+        if (!mayList(route, [&] { return get(contract::pathOf(routes::me)); }))
+            return {};
+        return listAt(contract::pathOf(route), query);
+    }
+
+    [[nodiscard]] std::vector<Candidate> environmentsOfProjects()
+    {
+        std::map<QString, QString> projects;
+        for (const QJsonValue &project : pageOf(routes::projects))
+            projects[project[u"id"].toString()] = project[u"name"].toString();
+        std::vector<Candidate> found;
+        for (const QJsonValue &environment : pageOf(routes::environments))
+            found.push_back({projects[environment[u"project_id"].toString()] + u'/' +
+                                 environment[u"name"].toString(),
+                             environment[u"type"].toString()});
+        return found;
+    }
+
+    /// Returns the clusters to which agents are limited.
+    [[nodiscard]] std::vector<Candidate> clusters()
+    {
+        QStringList found;
+        for (const QJsonValue &agent : pageOf(routes::agents)) {
+            for (const QJsonValue &cluster : agent[u"scope"][u"clusters"].toArray())
+                found.append(cluster.toString());
+        }
+        found.removeDuplicates();
+        std::vector<Candidate> candidates;
+        for (const QString &cluster : found)
+            candidates.push_back({.value = cluster});
+        return candidates;
+    }
+
+    /// The server searches, because there can be many secrets.
+    [[nodiscard]] std::vector<Candidate> secrets(const NameQuery &asked)
+    {
+        Query query{{names::refPrefix, asked.begun}};
+        if (asked.positionals.contains(u"provider"_s))
+            query.emplace_back(names::provider, asked.positionals.value(u"provider"_s));
+        return candidatesOf(pageOf(routes::secrets, query), u"secret_ref"_s,
+                            {u"provider_type"_s, u"cluster_name"_s});
+    }
+
+    [[nodiscard]] std::vector<Candidate> tokensOf(const QString &user)
+    {
+        const QJsonValue found = user == "me"_L1
+                                     ? get(contract::pathOf(routes::me))
+                                     : pageOf(routes::users, {{names::email, user}}).first();
+        return candidatesOf(listAt(contract::pathOf(routes::userTokens, {found[u"id"].toString()})),
+                            u"name"_s, {u"expires_at"_s});
+    }
+
+    /// Returns the applications that the ArgoCD server has.
+    [[nodiscard]] std::vector<Candidate> applicationsOf(const QString &server)
+    {
+        for (const QJsonValue &endpoint : pageOf(routes::argocdEndpoints)) {
+            if (endpoint[u"name"].toString() == server)
+                return candidatesOf(
+                    get(contract::pathOf(routes::argocdEndpointApps, {endpoint[u"id"].toString()}))
+                        .toArray(),
+                    u"name"_s, {u"namespace"_s, u"project"_s});
+        }
+        return {};
+    }
+
+    Session &m_session;
+};
+
+} // namespace
+
+std::vector<Candidate> serverNames(Session &session, const NameQuery &asked)
+{
+    if (asked.kind == "permission"_L1)
+        return permissionKeys();
+    auto token = session.token();
+    if (!token || token->isEmpty())
+        return {};
+    session.api().setToken(std::move(*token));
+    return ServerNames(session).find(asked);
+}
+
+} // namespace sb::cli

@@ -1,0 +1,95 @@
+#include "cli/config/config_calls.h"
+
+#include "shared/api/no_role.h"
+#include "shared/contract/routes.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+namespace routes = contract::routes;
+
+namespace {
+
+/// Returns a PUT of one member, for objects whose other members cannot change.
+StepCall replacing(const char *route, const QString &id, const QString &member,
+                   const QJsonObject &object)
+{
+    return {.method = "PUT"_ba,
+            .path = contract::pathOf(route, {id}),
+            .body = {{member, object.value(member)}}};
+}
+
+} // namespace
+
+ObjectRoutes routesOf(StepObject object)
+{
+    switch (object) {
+    case StepObject::Role:
+        return {routes::roles, routes::role, nounOf(object)};
+    case StepObject::Workflow:
+        return {routes::workflows, routes::workflow, nounOf(object)};
+    case StepObject::Policy:
+        return {routes::policies, routes::policy, nounOf(object)};
+    case StepObject::Project:
+        return {routes::projects, routes::project, nounOf(object)};
+    case StepObject::Mapping:
+        return {routes::gitopsAppMappings, routes::gitopsAppMapping, nounOf(object)};
+    case StepObject::Grant:
+        return {routes::userRoles, routes::userRole, nounOf(object)};
+    case StepObject::GroupRole:
+        return {routes::groupRoles, routes::groupRole, nounOf(object)};
+    case StepObject::Environment:
+        break;
+    }
+    return {routes::environments, routes::environment, nounOf(object)};
+}
+
+StepCall creationOf(const ConfigState &state, const ConfigStep &step)
+{
+    QJsonObject body = state.toServer(step.object, step.after);
+    if (step.object == StepObject::Environment) {
+        body.remove(u"targets"_s);
+        body.insert(u"project_id"_s, state.idOf(StepObject::Project, firstOf(step.name)));
+    }
+    return {.method = "POST"_ba,
+            .path = contract::pathOf(routesOf(step.object).all),
+            .body = std::move(body)};
+}
+
+std::optional<StepCall> completionOf(const ConfigState &state, const ConfigStep &step)
+{
+    if (step.object != StepObject::Environment ||
+        step.after.value("targets"_L1).toArray().isEmpty())
+        return std::nullopt;
+    return replacing(routes::environmentTargets, state.idOf(step.object, step.name), u"targets"_s,
+                     state.toServer(step.object, step.after));
+}
+
+StepCall changeOf(const ConfigState &state, const ConfigStep &step)
+{
+    const QString id = state.idOf(step.object, step.name);
+    const bool isDeleted = step.kind == StepKind::Delete;
+    // Projects are archived instead.
+    if (step.object == StepObject::Project)
+        return replacing(routes::projectStatus, id, u"status"_s,
+                         isDeleted ? QJsonObject{{u"status"_s, u"archived"_s}} : step.after);
+    if (isDeleted)
+        return {.method = "DELETE"_ba, .path = contract::pathOf(routesOf(step.object).one, {id})};
+    QJsonObject after = state.toServer(step.object, step.after);
+    if (step.object == StepObject::Grant)
+        return creationOf(state, step);
+    if (step.object == StepObject::Role)
+        return replacing(routes::rolePermissions, id, u"permissions"_s, after);
+    if (step.object == StepObject::Environment)
+        return step.before.value("type"_L1) == step.after.value("type"_L1)
+                   ? replacing(routes::environmentTargets, id, u"targets"_s, after)
+                   : replacing(routes::environmentType, id, u"type"_s, after);
+    if (!step.before.value("emergency_role"_L1).toString().isEmpty() &&
+        !after.contains("emergency_role_id"_L1))
+        after.insert(u"emergency_role_id"_s, api::noRoleId());
+    return {.method = "PUT"_ba,
+            .path = contract::pathOf(routesOf(step.object).one, {id}),
+            .body = after};
+}
+
+} // namespace sb::cli

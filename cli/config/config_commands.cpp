@@ -1,0 +1,309 @@
+#include "cli/config/config_apply.h"
+#include "cli/config/config_review.h"
+#include "cli/core/command_groups.h"
+#include "cli/core/yaml_text.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/process/terminal.h"
+
+#include <cstdio>
+#include <set>
+
+#include <QFile>
+#include <QJsonDocument>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString fileOption = QStringLiteral("-f");
+const QString pruneOption = QStringLiteral("--prune");
+const QString dryRunOption = QStringLiteral("--dry-run");
+const QString grantsOption = QStringLiteral("--grants");
+const QString yesOption = QStringLiteral("--yes");
+
+void printLine(const QString &text)
+{
+    printError(harmless(text));
+}
+
+/// A faulty file has the exit code for wrong usage, because 1 means that there are differences.
+ConfigSource readFiles(const Invocation &given)
+{
+    const QStringList paths = given.options.value(fileOption);
+    if (paths.isEmpty())
+        stop(u"Name a file or a folder with -f, or use -f - for standard input."_s);
+    auto source = ConfigSource::from(orStop(readConfigFiles(paths)));
+    if (!source) {
+        for (const ConfigFinding &error : source.error())
+            printLine(error.line());
+        throw Stop{exit_codes::usage};
+    }
+    return std::move(*source);
+}
+
+/// The changes that applying the files would make.
+struct Proposal
+{
+    ConfigSource source;
+    ConfigState state;
+    std::vector<ConfigStep> steps = {};
+    Review review = {};
+    /// The files have grants, but the caller may not read those of the server.
+    bool lacksGrants = false;
+
+    [[nodiscard]] bool isDenied(std::size_t step) const { return review.denied.contains(step); }
+
+    /// Returns whether there are steps that the caller may carry out.
+    [[nodiscard]] bool hasWork() const { return steps.size() > review.denied.size(); }
+
+    /// Returns the exit code of an application that meets no further errors.
+    [[nodiscard]] int exitCode() const
+    {
+        if (!review.errors.empty())
+            return exit_codes::usage;
+        return lacksGrants || !review.denied.empty() ? exit_codes::forbidden : exit_codes::done;
+    }
+};
+
+Proposal propose(Session &session, const Invocation &given)
+{
+    auto source = readFiles(given);
+    session.requireLogin();
+    const bool hasGrants =
+        source.document().grants.has_value() || source.document().groupRoles.has_value();
+    auto state = ConfigState::fetch(session, hasGrants ? Grants::Read : Grants::Skip);
+    state.checkIsNewEnough(source.document());
+    source.rename(state.named(source.document()));
+    ConfigPlan plan = planOf(
+        state.document(), source.document(),
+        {.prunes = given.has(pruneOption), .kept = state.kept(), .caller = state.caller().email});
+    const bool lacksGrants = hasGrants && !state.document().grants;
+    auto review = reviewOf(session, state, source, plan);
+    return Proposal{.source = std::move(source),
+                    .state = std::move(state),
+                    .steps = std::move(plan.steps),
+                    .review = std::move(review),
+                    .lacksGrants = lacksGrants};
+}
+
+/// Prints one line for each reason, with the first few steps that it concerns.
+void showDenied(const Proposal &proposal)
+{
+    constexpr qsizetype mostNamed = 5;
+    std::map<QString, QStringList> titles;
+    for (const auto &[at, denial] : proposal.review.denied)
+        titles[denial.reason].append(titleOf(proposal.steps[at].object, proposal.steps[at].name));
+    for (const auto &[reason, denied] : titles) {
+        QString named = denied.mid(0, mostNamed).join(u", "_s);
+        if (denied.size() > mostNamed)
+            named += u" and %1 more"_s.arg(denied.size() - mostNamed);
+        printLine(u"Not allowed: %1. %2"_s.arg(named, reason));
+    }
+    if (proposal.lacksGrants)
+        printLine(u"Not allowed: The sections “grants” and “group_roles” are ignored. To read "
+                  "them, you need the permission user.edit."_s);
+}
+
+/// Prints everything but the steps, on standard error.
+void showReview(const Proposal &proposal)
+{
+    const Review &review = proposal.review;
+    for (const ConfigFinding &error : review.errors)
+        printLine(error.line());
+    for (const ConfigFinding &warning : review.warnings)
+        printLine(u"Warning: "_s + warning.line());
+    showDenied(proposal);
+    if (review.errors.empty() && review.checkedSteps < proposal.steps.size())
+        printLine(u"The server has checked %1 of %2 changes. It checks the others when they are "
+                  "applied."_s.arg(review.checkedSteps)
+                      .arg(proposal.steps.size()));
+}
+
+void showSteps(const std::vector<ConfigStep> &steps)
+{
+    // A pipe gets the text of version 0.1.0.
+    if (steps.empty())
+        print(terminalWidth() ? u"No changes."_s : u"nothing to do"_s);
+    for (const ConfigStep &step : steps) {
+        for (const QString &line : linesOf(step))
+            print(harmless(line));
+    }
+}
+
+QJsonArray findingsAsJson(const std::vector<ConfigFinding> &findings)
+{
+    QJsonArray list;
+    for (const ConfigFinding &finding : findings)
+        list.append(finding.json());
+    return list;
+}
+
+/// `applied` is null if nothing was to be applied.
+void showJson(const Proposal &proposal, const std::set<std::size_t> *applied)
+{
+    QJsonArray changes;
+    for (std::size_t at = 0; at < proposal.steps.size(); ++at) {
+        const ConfigStep &step = proposal.steps[at];
+        QJsonObject change = jsonOf(step);
+        const FilePlace place = proposal.source.placeOf(step.object, step.name);
+        if (place.line > 0) {
+            change.insert(u"file"_s, place.file);
+            change.insert(u"line"_s, place.line);
+        }
+        if (proposal.isDenied(at))
+            change.insert(u"denied"_s, proposal.review.denied.at(at).reason);
+        if (applied)
+            change.insert(u"applied"_s, applied->contains(at));
+        changes.append(change);
+    }
+    const QJsonObject all{{u"changes"_s, changes},
+                          {u"errors"_s, findingsAsJson(proposal.review.errors)},
+                          {u"warnings"_s, findingsAsJson(proposal.review.warnings)}};
+    (void)writeOutput(QJsonDocument(all).toJson(QJsonDocument::Indented));
+}
+
+/// Shows the plan. Errors take its place.
+void show(const Session &session, const Proposal &proposal)
+{
+    if (session.form() == OutputForm::Json)
+        showJson(proposal, nullptr);
+    else if (proposal.review.errors.empty())
+        showSteps(proposal.steps);
+    showReview(proposal);
+}
+
+int exportConfig(Session &session, const Invocation &given)
+{
+    session.requireLogin();
+    // Another server may not know the users. Then it rejects a file with their grants.
+    const bool wantsGrants = given.has(grantsOption);
+    const auto state = ConfigState::fetch(session, wantsGrants ? Grants::Read : Grants::Skip);
+    if (wantsGrants && !state.document().grants)
+        stop(u"To export grants, you need the permission user.edit."_s, exit_codes::forbidden);
+    const QJsonObject file = fileFrom(state.document());
+    (void)writeOutput(session.form() == OutputForm::Json
+                          ? QJsonDocument(file).toJson(QJsonDocument::Indented)
+                          : yamlFrom(file));
+    return exit_codes::done;
+}
+
+int diff(Session &session, const Invocation &given)
+{
+    const auto proposal = propose(session, given);
+    show(session, proposal);
+    if (!proposal.review.errors.empty())
+        return exit_codes::usage;
+    return proposal.steps.empty() ? proposal.exitCode() : exit_codes::refused;
+}
+
+/// Returns false without a terminal, and for every answer but yes.
+bool isConfirmed()
+{
+    if (!process::isTerminal(process::standardInput)) {
+        printLine(u"There is no terminal for a question. To apply the changes, pass --yes."_s);
+        return false;
+    }
+    std::fputs("Apply these changes? [y/N] ", stderr);
+    std::fflush(stderr);
+    QFile terminal;
+    if (!terminal.open(stdin, QIODevice::ReadOnly))
+        return false;
+    const QByteArray line = terminal.readLine(100);
+    // Ctrl+D leaves the cursor behind the question.
+    if (!line.endsWith('\n'))
+        std::fputs("\n", stderr);
+    const QByteArray answer = line.trimmed().toLower();
+    const bool isYes = answer == "y" || answer == "yes";
+    if (!isYes)
+        printLine(u"Nothing was changed."_s);
+    return isYes;
+}
+
+int carryOut(Session &session, Proposal &proposal)
+{
+    const bool isJson = session.form() == OutputForm::Json;
+    std::set<std::size_t> applied;
+    const int code =
+        applySteps(session, proposal.state, proposal.steps,
+                   {.skips = [&](std::size_t at) { return proposal.isDenied(at); },
+                    .finished =
+                        [&](std::size_t at) {
+                            applied.insert(at);
+                            if (!isJson)
+                                print(harmless(linesOf(proposal.steps[at]).first()));
+                        },
+                    .showsWarnings = proposal.review.checkedSteps < proposal.steps.size()});
+    if (isJson)
+        showJson(proposal, &applied);
+    if (code != exit_codes::done || proposal.exitCode() == exit_codes::done)
+        return code;
+    printLine(u"All other changes are applied. For the rest, somebody who is allowed to make them "
+              "must run sbctl apply."_s);
+    return proposal.exitCode();
+}
+
+int apply(Session &session, const Invocation &given)
+{
+    const bool isDryRun = given.has(dryRunOption);
+    const bool isJson = session.form() == OutputForm::Json;
+    if (isJson && !isDryRun && !given.has(yesOption))
+        stop(u"With -o json, sbctl asks no question. Pass --yes or --dry-run."_s);
+    auto proposal = propose(session, given);
+    const bool isPossible =
+        proposal.review.errors.empty() && !proposal.review.isForbidden() && proposal.hasWork();
+    if (isDryRun || !isPossible) {
+        show(session, proposal);
+        if (!isDryRun && !proposal.steps.empty())
+            printLine(u"Nothing was changed."_s);
+        return proposal.exitCode();
+    }
+    if (isJson)
+        showReview(proposal);
+    else
+        show(session, proposal);
+    if (!given.has(yesOption) && !isConfirmed())
+        return exit_codes::refused;
+    if (!isJson)
+        print({});
+    return carryOut(session, proposal);
+}
+
+std::vector<Option> planOptions()
+{
+    return {{fileOption, u"FILE"_s,
+             u"YAML or JSON file, or folder with such files; - for standard input"_s, true},
+            {pruneOption, {}, u"Also delete objects that are not in the files"_s}};
+}
+
+} // namespace
+
+std::vector<Command> configCommands()
+{
+    std::vector<Option> applyOptions = planOptions();
+    applyOptions.push_back({dryRunOption, {}, u"Check and show the changes without making them"_s});
+    applyOptions.push_back({yesOption, {}, u"Make the changes without a question"_s});
+    return {
+        {.words = {u"export"_s},
+         .options = {{grantsOption, {}, u"Also export which users and groups hold which role"_s}},
+         .help = u"Print the server's configuration as a file"_s,
+         .examples = {u"sbctl export --grants > broker.yaml"_s},
+         .run = exportConfig},
+        {.words = {u"diff"_s},
+         .options = planOptions(),
+         .help =
+             u"Check configuration files and show what they would change\n\nThe exit code is 1 if "
+             "there are changes, and 2 if the files have errors."_s,
+         .examples = {u"sbctl diff -f broker.yaml"_s},
+         .run = diff},
+        {.words = {u"apply"_s},
+         .options = std::move(applyOptions),
+         .help = u"Apply configuration files to the server\n\nsbctl checks the files first, "
+                 "shows the changes and asks before it makes them."_s,
+         .examples = {u"sbctl apply -f broker.yaml"_s, u"sbctl apply --yes -f configuration/"_s},
+         .run = apply},
+    };
+}
+
+} // namespace sb::cli

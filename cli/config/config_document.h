@@ -1,0 +1,59 @@
+// Content of a configuration file (docs/configuration-as-code.md): roles, workflows, policies,
+// projects with their environments, GitOps mappings, and which users and groups hold which role.
+#pragma once
+
+#include "cli/config/config_step.h"
+#include "shared/core/result.h"
+
+#include <optional>
+#include <vector>
+
+#include <QJsonArray>
+#include <QJsonObject>
+#include <QJsonValue>
+#include <QString>
+
+namespace sb::cli {
+
+/// A section that the file does not have is nullopt and is not changed on the server. Objects have
+/// every member. References are names.
+struct ConfigDocument
+{
+    std::optional<QJsonArray> roles = {};
+    std::optional<QJsonArray> workflows = {};
+    std::optional<QJsonArray> policies = {};
+    std::optional<QJsonArray> projects = {};
+    /// Identified by their content, because they have no name and no route can change them.
+    std::optional<QJsonArray> mappings = {};
+    /// Each element lists the users who hold a role in one scope.
+    std::optional<QJsonArray> grants = {};
+    /// The same for groups of the identity provider.
+    std::optional<QJsonArray> groupRoles = {};
+
+    bool operator==(const ConfigDocument &) const = default;
+};
+
+/// One section of a file.
+struct ConfigSection
+{
+    QString name = {};
+    StepObject object = StepObject::Role;
+    std::optional<QJsonArray> ConfigDocument::*list = nullptr;
+};
+
+[[nodiscard]] const std::vector<ConfigSection> &configSections();
+
+/// Reads a parsed file. Returns InvalidValue with one detail per fault: an unknown section or
+/// key, a value of the wrong type, a missing name.
+[[nodiscard]] core::Result<ConfigDocument> configFrom(const QJsonValue &file);
+/// Returns the object without keys that have their default value, also in its lists.
+[[nodiscard]] QJsonObject withoutDefaults(StepObject kind, const QJsonObject &object);
+/// Returns the keys that the object can have in a file.
+[[nodiscard]] QStringList memberNames(StepObject kind);
+/// Returns the members that `answer` lacks, because its server is older than they are, with their
+/// defaults. Such a server refuses them.
+[[nodiscard]] QJsonObject laterMembers(StepObject kind, const QJsonObject &answer);
+/// Returns content that `configFrom` reads back. Members with their default value are omitted.
+[[nodiscard]] QJsonObject fileFrom(const ConfigDocument &document);
+
+} // namespace sb::cli

@@ -1,0 +1,30 @@
+// Sends the steps of a plan to the server, which makes them in a dry run.
+#pragma once
+
+#include "cli/config/config_state.h"
+#include "shared/api/dry_run.h"
+
+namespace sb::cli {
+
+struct StepAnswer
+{
+    /// Index of the step.
+    std::size_t step = 0;
+    api::DryRunAnswer answer = {};
+};
+
+struct Trial
+{
+    /// In the order of the steps. A step can have several answers.
+    std::vector<StepAnswer> answers = {};
+    /// Number of steps that were tried. The server does not complete very long plans.
+    std::size_t steps = 0;
+    /// What the policy lint would report afterwards. Absent if the caller may not run it.
+    std::optional<std::vector<api::LintFinding>> findings = {};
+};
+
+/// Nothing is changed. A server that is older than dry runs tries no steps.
+[[nodiscard]] Trial trySteps(Session &session, const ConfigState &state,
+                             const std::vector<ConfigStep> &steps);
+
+} // namespace sb::cli

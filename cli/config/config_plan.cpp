@@ -1,0 +1,612 @@
+#include "cli/config/config_plan.h"
+
+#include "cli/admin/workflow_roles.h"
+#include "cli/config/config_grants.h"
+#include "shared/core/clock.h"
+#include "shared/core/timestamp_text.h"
+
+#include <algorithm>
+#include <map>
+
+#include <QSet>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using ByName = std::map<QString, QJsonObject>;
+
+ByName byName(const std::optional<QJsonArray> &list)
+{
+    ByName objects;
+    for (const QJsonValue &value : list.value_or(QJsonArray()))
+        objects.emplace(value.toObject().value("name"_L1).toString(), value.toObject());
+    return objects;
+}
+
+/// Sorts a list whose order has no meaning, so that two lists can be compared.
+QJsonArray sorted(const QJsonArray &list)
+{
+    std::vector<QJsonValue> values(list.begin(), list.end());
+    std::sort(values.begin(), values.end(), [](const QJsonValue &left, const QJsonValue &right) {
+        return compact(left) < compact(right);
+    });
+    QJsonArray ordered;
+    for (const QJsonValue &value : values)
+        ordered.append(value);
+    return ordered;
+}
+
+/// Returns the names that exist before or after the plan.
+QSet<QString> allNames(const std::optional<QJsonArray> &current,
+                       const std::optional<QJsonArray> &wanted)
+{
+    QSet<QString> names;
+    for (const auto &list : {current, wanted}) {
+        for (const QJsonValue &object : list.value_or(QJsonArray()))
+            names.insert(object["name"_L1].toString());
+    }
+    return names;
+}
+
+void sortMember(QJsonObject &object, const QString &name)
+{
+    object.insert(name, sorted(object.value(name).toArray()));
+}
+
+ByName workflowsOf(const std::optional<QJsonArray> &list)
+{
+    ByName workflows = byName(list);
+    for (auto &[name, workflow] : workflows)
+        sortMember(workflow, u"notification_channels"_s);
+    return workflows;
+}
+
+/// Returns whether the server has hidden a webhook's URL. No stored URL ends like that.
+bool hasHiddenAddress(const QJsonObject &workflow)
+{
+    const QJsonArray channels = workflow.value("notification_channels"_L1).toArray();
+    return std::any_of(channels.begin(), channels.end(), [](const QJsonValue &channel) {
+        return channel.toString().endsWith(u"/…"_s);
+    });
+}
+
+ByName mappingsOf(const std::optional<QJsonArray> &list)
+{
+    ByName mappings;
+    for (const QJsonValue &value : list.value_or(QJsonArray()))
+        mappings.emplace(mappingName(value.toObject()), value.toObject());
+    return mappings;
+}
+
+/// Returns all environments by their `joined` names. Their targets are sorted.
+ByName environmentsOf(const ByName &projects)
+{
+    ByName environments;
+    for (const auto &[project, object] : projects) {
+        for (const QJsonValue &value : object.value("environments"_L1).toArray()) {
+            QJsonObject environment = value.toObject();
+            sortMember(environment, u"targets"_s);
+            environments.emplace(joined(project, environment.value("name"_L1).toString()),
+                                 environment);
+        }
+    }
+    return environments;
+}
+
+bool contains(const QJsonObject &environment, const QJsonValue &target)
+{
+    return environment.value("targets"_L1).toArray().contains(target);
+}
+
+/// Returns the objects of one kind as they are after all steps.
+ByName objectsAfter(StepObject object, const std::optional<QJsonArray> &list,
+                    const std::vector<ConfigStep> &steps)
+{
+    ByName objects = byName(list);
+    for (const ConfigStep &step : steps) {
+        if (step.object != object)
+            continue;
+        if (step.kind == StepKind::Delete)
+            objects.erase(step.name);
+        else
+            objects[step.name] = step.after;
+    }
+    return objects;
+}
+
+/// Returns the titles of the objects whose `member` is `used`.
+QStringList usersOf(const ByName &objects, StepObject object, QLatin1StringView member,
+                    const QString &used, bool ofEnabledAlone)
+{
+    QStringList users;
+    for (const auto &[name, one] : objects) {
+        const bool counts = !ofEnabledAlone || one.value("enabled"_L1).toBool();
+        if (counts && one.value(member).toString() == used)
+            users.append(titleOf(object, name));
+    }
+    return users;
+}
+
+/// Returns the titles of the workflows that name the role.
+QStringList workflowsWith(const ByName &workflows, const QString &role)
+{
+    QStringList users;
+    for (const auto &[name, workflow] : workflows) {
+        if (std::ranges::count(rolesOf(workflow), role, &RoleReference::role) > 0)
+            users.append(titleOf(StepObject::Workflow, name));
+    }
+    return users;
+}
+
+/// Returns one fault for each step that the server would reject in the middle of a plan: a workflow
+/// is deleted or disabled while policies use it, or a role is deleted while a workflow or a grant
+/// of the file uses it.
+std::vector<PlanFault> brokenReferences(const ConfigDocument &current, const ConfigDocument &wanted,
+                                        const std::vector<ConfigStep> &steps)
+{
+    const ByName policies = objectsAfter(StepObject::Policy, current.policies, steps);
+    const ByName workflows = objectsAfter(StepObject::Workflow, current.workflows, steps);
+    const ByName grants = grantsByName(wanted.grants.value_or(QJsonArray()));
+    const ByName groupRoles = grantsByName(wanted.groupRoles.value_or(QJsonArray()));
+    std::vector<PlanFault> faults;
+    for (const ConfigStep &step : steps) {
+        const bool isDeleted = step.kind == StepKind::Delete;
+        const bool isDisabled = step.kind == StepKind::Update &&
+                                step.before.value("enabled"_L1).toBool() &&
+                                !step.after.value("enabled"_L1).toBool();
+        QStringList users;
+        if (step.object == StepObject::Workflow && (isDeleted || isDisabled))
+            users = usersOf(policies, StepObject::Policy, "workflow"_L1, step.name, isDisabled);
+        else if (step.object == StepObject::Role && isDeleted)
+            users = workflowsWith(workflows, step.name) +
+                    usersOf(grants, StepObject::Grant, "role"_L1, step.name, false) +
+                    usersOf(groupRoles, StepObject::GroupRole, "role"_L1, step.name, false);
+        if (!users.isEmpty())
+            faults.push_back({.object = step.object,
+                              .name = step.name,
+                              .text = u"This cannot be %1, because it is in use: %2."_s.arg(
+                                  isDeleted ? u"deleted"_s : u"disabled"_s, users.join(u", "_s))});
+    }
+    return faults;
+}
+
+class Planner
+{
+public:
+    Planner(const ConfigDocument &current, const ConfigDocument &wanted, const PlanRules &rules)
+        : m_current(current), m_wanted(wanted), m_rules(rules),
+          m_roles(allNames(current.roles, wanted.roles)),
+          m_projects(allNames(current.projects, wanted.projects))
+    {}
+
+    ConfigPlan run()
+    {
+        planRoles();
+        planWorkflows();
+        planProjects();
+        planEnvironments();
+        planPolicies();
+        planMappings();
+        planGrants(StepObject::Grant, m_current.grants, m_wanted.grants);
+        planGrants(StepObject::GroupRole, m_current.groupRoles, m_wanted.groupRoles);
+        if (m_wanted.groupRoles && !m_current.groupRoles && m_current.grants)
+            fault(StepObject::GroupRole, {}, {},
+                  u"This server is too old for the section “group_roles”. Remove the section."_s);
+        // Changes that are only possible once the policies no longer refer to an object.
+        m_steps.insert(m_steps.end(), m_late.begin(), m_late.end());
+        planDeletions();
+        for (PlanFault &broken : brokenReferences(m_current, m_wanted, m_steps))
+            m_faults.push_back(std::move(broken));
+        return {.steps = std::move(m_steps), .faults = std::move(m_faults)};
+    }
+
+private:
+    void fault(StepObject object, const QString &name, const QString &member, const QString &text)
+    {
+        m_faults.push_back({.object = object, .name = name, .member = member, .text = text});
+    }
+
+    /// Reports a change of a member that no route can change.
+    void checkFixed(StepObject object, const QString &name, const QJsonObject &before,
+                    const QJsonObject &after, const QString &member)
+    {
+        if (before.value(member) != after.value(member))
+            fault(object, name, u'/' + member,
+                  u"“%1” cannot be changed. On the server, it is %2."_s.arg(
+                      member, compact(before.value(member))));
+    }
+
+    /// Adds the creations and updates of one section. `check` decides how to update an object.
+    template <typename Check>
+    void compare(StepObject object, const ByName &before, const ByName &after, Check &&check)
+    {
+        for (const auto &[name, wanted] : after) {
+            const auto there = before.find(name);
+            if (there == before.end()) {
+                m_steps.push_back({.object = object, .name = name, .after = wanted});
+                continue;
+            }
+            if (there->second == wanted)
+                continue;
+            check(name, there->second, wanted);
+        }
+    }
+
+    void update(StepObject object, const QString &name, const QJsonObject &before,
+                const QJsonObject &after)
+    {
+        m_steps.push_back({.kind = StepKind::Update,
+                           .object = object,
+                           .name = name,
+                           .before = before,
+                           .after = after});
+    }
+
+    void planRoles()
+    {
+        const auto normal = [](const std::optional<QJsonArray> &list) {
+            ByName roles = byName(list);
+            for (auto &[name, role] : roles)
+                sortMember(role, u"permissions"_s);
+            return roles;
+        };
+        compare(StepObject::Role, normal(m_current.roles), normal(m_wanted.roles),
+                [&](const QString &name, const QJsonObject &before, const QJsonObject &after) {
+                    checkFixed(StepObject::Role, name, before, after, u"description"_s);
+                    update(StepObject::Role, name, before, after);
+                });
+    }
+
+    static bool isDefault(const QJsonObject &workflow)
+    {
+        return workflow.value("is_default"_L1).toBool();
+    }
+
+    void checkDefaults(const ByName &before, const ByName &after)
+    {
+        for (const auto &[name, workflow] : after) {
+            for (const auto &[other, there] : before) {
+                if (isDefault(workflow) && isDefault(there) && !after.contains(other))
+                    fault(
+                        StepObject::Workflow, name, u"/is_default"_s,
+                        u"“%1” is the default already. Add it to the file without this key."_s.arg(
+                            other));
+            }
+            const auto second =
+                std::find_if(after.begin(), after.end(), [&, own = name](const auto &one) {
+                    return one.first < own && isDefault(one.second);
+                });
+            if (isDefault(workflow) && second != after.end())
+                fault(StepObject::Workflow, name, u"/is_default"_s,
+                      u"“%1” is a default, too. There can be only one."_s.arg(second->first));
+        }
+    }
+
+    void planWorkflows()
+    {
+        const ByName before = workflowsOf(m_current.workflows);
+        ByName after = workflowsOf(m_wanted.workflows);
+        for (auto &[name, workflow] : after) {
+            const auto there = before.find(name);
+            if (there == before.end() || !hasHiddenAddress(there->second))
+                continue;
+            // Only the hidden forms can be compared.
+            workflow = withHiddenAddresses(workflow);
+            sortMember(workflow, u"notification_channels"_s);
+        }
+        for (const auto &[name, workflow] : after) {
+            for (const auto &[pointer, role] : rolesOf(workflow)) {
+                if (!m_roles.contains(role))
+                    fault(StepObject::Workflow, name, pointer,
+                          noSuch(u"role"_s, role, m_roles.values()));
+            }
+        }
+        checkDefaults(before, after);
+        // Only one workflow can be the default, so the current one must lose the flag first.
+        for (const auto &[name, wanted] : after) {
+            const auto there = before.find(name);
+            if (there != before.end() && isDefault(there->second) && !isDefault(wanted))
+                planWorkflow(name, there->second, wanted);
+        }
+        compare(StepObject::Workflow, before, after,
+                [&](const QString &name, const QJsonObject &was, const QJsonObject &wanted) {
+                    if (!isDefault(was) || isDefault(wanted))
+                        planWorkflow(name, was, wanted);
+                });
+    }
+
+    /// The server disables a workflow only when no enabled policy uses it, so that step comes late.
+    void planWorkflow(const QString &name, const QJsonObject &before, const QJsonObject &after)
+    {
+        const bool isSwitchedOff =
+            before.value("enabled"_L1).toBool() && !after.value("enabled"_L1).toBool();
+        QJsonObject first = after;
+        if (isSwitchedOff)
+            first.insert(u"enabled"_s, true);
+        if (first != before)
+            update(StepObject::Workflow, name, before, first);
+        if (isSwitchedOff)
+            m_late.push_back({.kind = StepKind::Update,
+                              .object = StepObject::Workflow,
+                              .name = name,
+                              .before = first,
+                              .after = after});
+    }
+
+    void planProjects()
+    {
+        const auto normal = [](const std::optional<QJsonArray> &list) {
+            ByName projects = byName(list);
+            for (auto &[name, project] : projects)
+                project.remove(u"environments"_s);
+            return projects;
+        };
+        compare(StepObject::Project, normal(m_current.projects), normal(m_wanted.projects),
+                [&](const QString &name, const QJsonObject &before, const QJsonObject &after) {
+                    checkFixed(StepObject::Project, name, before, after, u"owner_team_id"_s);
+                    update(StepObject::Project, name, before, after);
+                });
+    }
+
+    void planEnvironments()
+    {
+        m_environments = environmentsOf(byName(m_current.projects));
+        const ByName after = environmentsOf(byName(m_wanted.projects));
+        for (const auto &[name, wanted] : after)
+            checkClaims(name, wanted, after);
+        for (const auto &[name, wanted] : after) {
+            // Only one environment can claim a location, so the current owner must release it
+            // first.
+            for (auto &[other, was] : m_environments) {
+                if (other != name)
+                    planGivingBack(other, was, wanted, after);
+            }
+            const auto there = m_environments.find(name);
+            if (there == m_environments.end()) {
+                m_steps.push_back(
+                    {.object = StepObject::Environment, .name = name, .after = wanted});
+            } else if (there->second != wanted) {
+                planEnvironment(name, there->second, wanted);
+                there->second = wanted;
+            }
+        }
+    }
+
+    /// Type and targets have a route each. In this order, the targets that production gains or
+    /// loses never have the other type.
+    void planEnvironment(const QString &name, const QJsonObject &before, const QJsonObject &after)
+    {
+        // `other` is also what a file without a type has.
+        if (before.value("type"_L1) == "prod"_L1 && after.value("type"_L1) == "other"_L1) {
+            fault(StepObject::Environment, name, u"/type"_s,
+                  u"On the server, this environment is production. Add “type: prod”, or change "
+                  "it with “sbctl environment set-type”."_s);
+            return;
+        }
+        const QString first = after.value("type"_L1) == "prod"_L1 ? u"type"_s : u"targets"_s;
+        QJsonObject between = before;
+        between.insert(first, after.value(first));
+        if (between != before)
+            update(StepObject::Environment, name, before, between);
+        if (between != after)
+            update(StepObject::Environment, name, between, after);
+    }
+
+    void checkClaims(const QString &name, const QJsonObject &environment, const ByName &all)
+    {
+        for (const QJsonValue &target : environment.value("targets"_L1).toArray()) {
+            const auto other = std::find_if(all.begin(), all.end(), [&](const auto &one) {
+                return one.first < name && contains(one.second, target);
+            });
+            if (other != all.end())
+                fault(StepObject::Environment, name, u"/targets"_s,
+                      u"“%1” has the same location: %2."_s.arg(
+                          shownName(StepObject::Environment, other->first), compact(target)));
+        }
+    }
+
+    /// Removes from environment `name` the locations that `wanted` claims, and updates `was`.
+    void planGivingBack(const QString &name, QJsonObject &was, const QJsonObject &wanted,
+                        const ByName &after)
+    {
+        QJsonArray kept;
+        for (const QJsonValue &target : was.value("targets"_L1).toArray()) {
+            if (!contains(wanted, target))
+                kept.append(target);
+        }
+        if (kept == was.value("targets"_L1).toArray())
+            return;
+        if (!after.contains(name) && !m_rules.prunes) {
+            fault(
+                StepObject::Environment, name, {},
+                u"The file gives its location to another environment. Add “%1” to the file, too."_s
+                    .arg(shownName(StepObject::Environment, name)));
+            return;
+        }
+        QJsonObject left = was;
+        left.insert(u"targets"_s, kept);
+        update(StepObject::Environment, name, was, left);
+        was = left;
+    }
+
+    void planPolicies()
+    {
+        const ByName after = byName(m_wanted.policies);
+        const QSet<QString> workflows = allNames(m_current.workflows, m_wanted.workflows);
+        for (const auto &[name, policy] : after) {
+            const QString workflow = policy.value("workflow"_L1).toString();
+            if (!workflows.contains(workflow))
+                fault(StepObject::Policy, name, u"/workflow"_s,
+                      noSuch(u"workflow"_s, workflow, workflows.values()));
+            checkProject(StepObject::Policy, name, policy, u"selector"_s);
+        }
+        compare(StepObject::Policy, byName(m_current.policies), after,
+                [&](const QString &name, const QJsonObject &before, const QJsonObject &wanted) {
+                    update(StepObject::Policy, name, before, wanted);
+                });
+    }
+
+    void planMappings()
+    {
+        if (m_wanted.mappings && !m_current.mappings) {
+            fault(StepObject::Mapping, {}, {},
+                  u"GitOps is disabled on this server. Remove the section “gitops_mappings”."_s);
+            return;
+        }
+        const ByName after = mappingsOf(m_wanted.mappings);
+        for (const auto &[name, mapping] : after)
+            checkProject(StepObject::Mapping, name, mapping, u"selector"_s);
+        compareNames(StepObject::Mapping, mappingsOf(m_current.mappings), after);
+    }
+
+    void planGrants(StepObject object, const std::optional<QJsonArray> &current,
+                    const std::optional<QJsonArray> &wanted)
+    {
+        if (!wanted || !current)
+            return;
+        const ByName after = grantsByName(*wanted);
+        for (const auto &[name, grant] : after) {
+            const QString role = grant.value("role"_L1).toString();
+            if (!m_roles.contains(role))
+                fault(object, name, {}, noSuch(u"role"_s, role, m_roles.values()));
+            checkProject(object, name, grant, u"scope"_s);
+        }
+        const ByName before = grantsByName(*current);
+        for (const auto &[name, grant] : after) {
+            const auto there = before.find(name);
+            planGrant(object, name, there == before.end() ? QJsonObject() : there->second, grant);
+        }
+    }
+
+    /// `before` is empty if the server has no such grant.
+    void planGrant(StepObject object, const QString &name, const QJsonObject &before,
+                   QJsonObject after)
+    {
+        const QString until = after.value("until"_L1).toString();
+        const QString current = before.value("until"_L1).toString();
+        const auto end = core::timestampFromText(until);
+        if (end && *end <= core::SystemClock().now()) {
+            if (!before.isEmpty())
+                m_steps.push_back(
+                    {.kind = StepKind::Delete, .object = object, .name = name, .before = before});
+        } else if (before.isEmpty()) {
+            if (!end)
+                after.remove(u"until"_s);
+            m_steps.push_back({.object = object, .name = name, .after = after});
+        } else if (until.isEmpty() && !current.isEmpty()) {
+            // After its end, this file would grant the role again, and for ever.
+            fault(
+                object, name, {},
+                u"This grant has an end on the server. Add “until: %1” to keep it, or “until: never”."_s
+                    .arg(current));
+        } else if (current != (end ? until : QString())) {
+            update(object, name, before, after);
+        }
+    }
+
+    /// For objects that are identified by their content. A changed one is a new one.
+    void compareNames(StepObject object, const ByName &before, const ByName &after)
+    {
+        compare(object, before, after,
+                [](const QString &, const QJsonObject &, const QJsonObject &) {});
+    }
+
+    /// `place` is the member that may name a project.
+    void checkProject(StepObject object, const QString &name, const QJsonObject &given,
+                      const QString &place)
+    {
+        const QJsonValue project = given.value(place).toObject().value("project"_L1);
+        if (project.isString() && !m_projects.contains(project.toString()))
+            fault(object, name, u"/%1/project"_s.arg(place),
+                  noSuch(u"project"_s, project.toString(), m_projects.values()));
+    }
+
+    void planDeletionsOf(StepObject object, const ByName &before, const ByName &after)
+    {
+        for (const auto &[name, was] : before) {
+            const bool isArchived =
+                object == StepObject::Project && was.value("status"_L1).toString() == u"archived";
+            if (after.contains(name) || isArchived ||
+                m_rules.kept.contains(nounOf(object) + u':' + name))
+                continue;
+            m_steps.push_back(
+                {.kind = StepKind::Delete, .object = object, .name = name, .before = was});
+        }
+    }
+
+    /// Objects that refer to others are deleted before them.
+    void planDeletions()
+    {
+        if (!m_rules.prunes)
+            return;
+        if (m_wanted.mappings)
+            planDeletionsOf(StepObject::Mapping, mappingsOf(m_current.mappings),
+                            mappingsOf(m_wanted.mappings));
+        if (m_wanted.policies)
+            planDeletionsOf(StepObject::Policy, byName(m_current.policies),
+                            byName(m_wanted.policies));
+        if (m_wanted.projects) {
+            const ByName before = byName(m_current.projects);
+            const ByName after = byName(m_wanted.projects);
+            planDeletionsOf(StepObject::Environment, m_environments, environmentsOf(after));
+            planDeletionsOf(StepObject::Project, before, after);
+        }
+        if (m_wanted.workflows)
+            planDeletionsOf(StepObject::Workflow, byName(m_current.workflows),
+                            byName(m_wanted.workflows));
+        if (m_wanted.roles)
+            planDeletionsOf(StepObject::Role, byName(m_current.roles), byName(m_wanted.roles));
+        const ByName roles = objectsAfter(StepObject::Role, m_current.roles, m_steps);
+        if (m_wanted.groupRoles && m_current.groupRoles)
+            planDeletionsOf(StepObject::GroupRole, withRoleIn(roles, *m_current.groupRoles),
+                            grantsByName(*m_wanted.groupRoles));
+        if (m_wanted.grants && m_current.grants)
+            planGrantDeletions(roles);
+    }
+
+    /// The grants of a deleted role end with it.
+    static ByName withRoleIn(const ByName &roles, const QJsonArray &section)
+    {
+        ByName grants = grantsByName(section);
+        std::erase_if(grants, [&](const auto &one) {
+            return !roles.contains(one.second.value("role"_L1).toString());
+        });
+        return grants;
+    }
+
+    void planGrantDeletions(const ByName &roles)
+    {
+        ByName others;
+        ByName own;
+        for (const auto &[name, grant] : withRoleIn(roles, *m_current.grants))
+            (grant.value("user"_L1).toString() == m_rules.caller ? own : others)
+                .emplace(name, grant);
+        const ByName after = grantsByName(m_wanted.grants.value_or(QJsonArray()));
+        planDeletionsOf(StepObject::Grant, others, after);
+        planDeletionsOf(StepObject::Grant, own, after);
+    }
+
+    const ConfigDocument &m_current;
+    const ConfigDocument &m_wanted;
+    const PlanRules &m_rules;
+    QSet<QString> m_roles;
+    QSet<QString> m_projects;
+    std::vector<ConfigStep> m_steps;
+    std::vector<ConfigStep> m_late;
+    /// State of the environments after the planned steps.
+    ByName m_environments;
+    std::vector<PlanFault> m_faults;
+};
+
+} // namespace
+
+ConfigPlan planOf(const ConfigDocument &current, const ConfigDocument &wanted,
+                  const PlanRules &rules)
+{
+    return Planner(current, wanted, rules).run();
+}
+
+} // namespace sb::cli

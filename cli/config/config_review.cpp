@@ -1,0 +1,260 @@
+#include "cli/config/config_review.h"
+
+#include "cli/admin/workflow_roles.h"
+#include "cli/config/config_dry_run.h"
+#include "cli/terminal/suggestion.h"
+#include "shared/contract/routes.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+#include <set>
+
+#include <QSet>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using api::LintFinding;
+
+namespace {
+
+/// Returns a server's pointer as one into the file, which has names instead of ids.
+QString pointerInFile(QString pointer)
+{
+    static const QString id = u"_id"_s;
+    if (pointer.endsWith(id))
+        pointer.chop(id.size());
+    return pointer;
+}
+
+/// Returns the last key of a pointer, without indexes.
+QString keyIn(const QString &pointer)
+{
+    const QStringList parts = pointer.split(u'/');
+    const auto key = std::find_if(parts.rbegin(), parts.rend(), [](const QString &part) {
+        return !part.isEmpty() && !part.front().isDigit();
+    });
+    return key == parts.rend() ? QString() : *key;
+}
+
+class Reviewer
+{
+public:
+    Reviewer(Session &session, const ConfigState &state, const ConfigSource &source,
+             const ConfigPlan &plan)
+        : m_session(session), m_state(state), m_source(source), m_plan(plan)
+    {}
+
+    Review run()
+    {
+        for (const PlanFault &fault : m_plan.faults)
+            addError(fault.object, fault.name, fault.member, fault.text);
+        checkNames();
+        if (!m_plan.steps.empty()) {
+            const auto trial = trySteps(m_session, m_state, m_plan.steps);
+            m_review.checkedSteps = trial.steps;
+            for (const StepAnswer &each : trial.answers)
+                addAnswer(each);
+            addFindings(trial.findings);
+        }
+        std::stable_sort(
+            m_review.errors.begin(), m_review.errors.end(),
+            [](const auto &one, const auto &other) { return one.place < other.place; });
+        return std::move(m_review);
+    }
+
+private:
+    void addError(StepObject object, const QString &name, const QString &member,
+                  const QString &text)
+    {
+        m_faulty.insert({object, name});
+        m_review.errors.push_back(findingOf(object, name, member, text));
+    }
+
+    [[nodiscard]] ConfigFinding findingOf(StepObject object, const QString &name,
+                                          const QString &member, const QString &text) const
+    {
+        return {.place = m_source.placeOf(object, name, member),
+                .subject = name.isEmpty() ? QString() : subjectOf(object, name),
+                .text = text};
+    }
+
+    /// Checks names that only the server can define. The server would reject them too, but with
+    /// less clear messages, and only for a caller who may make the change.
+    void checkNames()
+    {
+        QStringList permissions;
+        for (const ConfigStep &step : m_plan.steps) {
+            if (step.kind == StepKind::Delete)
+                continue;
+            const QString endpoint = step.after.value("endpoint"_L1).toString();
+            if (step.object == StepObject::Mapping && !m_state.endpoints().contains(endpoint))
+                addError(step.object, step.name, u"/endpoint"_s,
+                         noSuch(u"ArgoCD server"_s, endpoint, m_state.endpoints().keys()));
+            const QString user = step.after.value("user"_L1).toString();
+            if (step.object == StepObject::Grant && !m_state.users().contains(user))
+                addError(step.object, step.name, {}, noSuchUser(user));
+            if (step.object != StepObject::Role)
+                continue;
+            if (permissions.isEmpty()) {
+                const auto known = fetchPermissions();
+                permissions = known;
+            }
+            for (const QJsonValue &wanted : step.after.value("permissions"_L1).toArray()) {
+                if (!permissions.contains(wanted.toString()))
+                    addError(step.object, step.name, u"/permissions"_s,
+                             noSuch(u"permission"_s, wanted.toString(), permissions));
+            }
+        }
+    }
+
+    /// Suggests only users of the same domain, because most addresses of a company end alike.
+    [[nodiscard]] QString noSuchUser(const QString &email) const
+    {
+        const qsizetype at = email.lastIndexOf(u'@');
+        const QString domain = at < 0 ? QString() : email.sliced(at);
+        QStringList names;
+        for (const QString &user : m_state.users().keys()) {
+            if (!domain.isEmpty() && user.endsWith(domain))
+                names.append(user.chopped(domain.size()));
+        }
+        const QString nearest = nearestWord(email.left(at), names);
+        const QString text = u"There is no user %1."_s.arg(core::quoted(email));
+        return nearest.isEmpty() ? text : text + u" Did you mean “%1”?"_s.arg(nearest + domain);
+    }
+
+    [[nodiscard]] QStringList fetchPermissions() const
+    {
+        const auto catalogue = m_session.get(contract::pathOf(contract::routes::permissions));
+        QStringList permissions;
+        for (const QJsonValue &each : catalogue.value.toArray())
+            permissions.append(each["key"_L1].toString());
+        return permissions;
+    }
+
+    void addAnswer(const StepAnswer &given)
+    {
+        const ConfigStep &step = m_plan.steps[given.step];
+        const QJsonObject &body = given.answer.body;
+        const int status = given.answer.status;
+        if (status < 400) {
+            // Findings about policies come from the lint, which sees the state after all steps.
+            for (const QJsonValue &warning : body.value("warnings"_L1).toArray()) {
+                if (!warning.toObject().contains("policy_name"_L1))
+                    m_review.warnings.push_back(
+                        findingOf(step.object, step.name, {}, warning["detail"_L1].toString()));
+            }
+            return;
+        }
+        // The cause is reported already.
+        if (!m_faulty.insert({step.object, step.name}).second)
+            return;
+        const QString message = body.value("detail"_L1).toString();
+        if (status == 403) {
+            const bool isForPeople = body.value("error"_L1).toString() == "forbidden"_L1;
+            m_review.denied[given.step] = {
+                .reason = isForPeople ? u"API tokens cannot grant permissions."_s : message,
+                .isSeparable = isForPeople || step.object == StepObject::Grant ||
+                               step.object == StepObject::GroupRole};
+            return;
+        }
+        const QJsonArray details = body.value("errors"_L1).toArray();
+        for (const QJsonValue &detail : details) {
+            const QString pointer = pointerInFile(detail["pointer"_L1].toString());
+            if (!isConsequence(step, pointer))
+                addError(step.object, step.name, pointer,
+                         core::sentencesOf({{pointer, detail["detail"_L1].toString()}}));
+        }
+        if (details.isEmpty())
+            addError(step.object, step.name, {}, message);
+    }
+
+    /// Returns whether the member names an object that does not exist because of an error of its
+    /// own.
+    [[nodiscard]] bool isConsequence(const ConfigStep &step, const QString &pointer) const
+    {
+        if (step.object == StepObject::Workflow)
+            return std::ranges::any_of(rolesOf(step.after), [&](const RoleReference &named) {
+                return named.pointer == pointer &&
+                       m_faulty.contains({StepObject::Role, named.role});
+            });
+        const QString key = keyIn(pointer);
+        static const std::map<QString, StepObject> references{{u"role"_s, StepObject::Role},
+                                                              {u"workflow"_s, StepObject::Workflow},
+                                                              {u"project"_s, StepObject::Project}};
+        const auto reference = references.find(key);
+        if (reference == references.end())
+            return false;
+        QString name = step.after.value(key).toString();
+        if (step.object == StepObject::Environment)
+            name = firstOf(step.name);
+        for (const QString &place : {u"selector"_s, u"scope"_s}) {
+            if (name.isEmpty())
+                name = step.after.value(place)[key].toString();
+        }
+        return m_faulty.contains({reference->second, name});
+    }
+
+    /// Adds what the lint says about the policies of the plan, and what is new because of the plan.
+    /// After an error, the lint has not seen the whole plan.
+    void addFindings(const std::optional<std::vector<LintFinding>> &findings)
+    {
+        if (!findings || findings->empty() || !m_review.errors.empty())
+            return;
+        const auto present = m_session.get(contract::pathOf(contract::routes::policiesLint));
+        const QJsonArray known = present.value.toArray();
+        const QSet<QString> touched = touchedPolicies();
+        for (const LintFinding &finding : *findings) {
+            const bool isOld = std::any_of(known.begin(), known.end(), [&](const QJsonValue &old) {
+                return old["policy_name"_L1].toString() == finding.policyName &&
+                       old["code"_L1].toString() == finding.code.text() &&
+                       old["detail"_L1].toString() == finding.detail;
+            });
+            if (!isOld || touched.contains(finding.policyName))
+                m_review.warnings.push_back(
+                    findingOf(StepObject::Policy, finding.policyName, {}, finding.detail));
+        }
+    }
+
+    /// Returns the policies that the plan sets, and those of the workflows that it sets.
+    [[nodiscard]] QSet<QString> touchedPolicies() const
+    {
+        QSet<QString> workflows;
+        QSet<QString> policies;
+        for (const ConfigStep &step : m_plan.steps) {
+            if (step.object == StepObject::Workflow)
+                workflows.insert(step.name);
+            if (step.object == StepObject::Policy)
+                policies.insert(step.name);
+        }
+        for (const QJsonValue &policy : m_state.document().policies.value_or(QJsonArray())) {
+            if (workflows.contains(policy["workflow"_L1].toString()))
+                policies.insert(policy["name"_L1].toString());
+        }
+        return policies;
+    }
+
+    Session &m_session;
+    const ConfigState &m_state;
+    const ConfigSource &m_source;
+    const ConfigPlan &m_plan;
+    /// Objects with an error, or with a change that is not allowed.
+    std::set<std::pair<StepObject, QString>> m_faulty;
+    Review m_review;
+};
+
+} // namespace
+
+bool Review::isForbidden() const
+{
+    return std::any_of(denied.begin(), denied.end(),
+                       [](const auto &each) { return !each.second.isSeparable; });
+}
+
+Review reviewOf(Session &session, const ConfigState &state, const ConfigSource &source,
+                const ConfigPlan &plan)
+{
+    return Reviewer(session, state, source, plan).run();
+}
+
+} // namespace sb::cli

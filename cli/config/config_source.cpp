@@ -1,0 +1,206 @@
+#include "cli/config/config_source.h"
+
+#include "cli/config/config_grants.h"
+#include "cli/core/yaml_text.h"
+#include "shared/core/json_pointer.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+
+#include <QRegularExpression>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using core::jsonPointer;
+
+namespace {
+
+/// Separates the position from an error message of the parser.
+ConfigFinding findingOf(const QString &file, const QString &message)
+{
+    static const QRegularExpression position(
+        u"^line (?<line>\\d+)(, column (?<column>\\d+))?: (?<text>.*)$"_s,
+        QRegularExpression::DotMatchesEverythingOption);
+    const auto match = position.match(message);
+    if (!match.hasMatch())
+        return {.place = {.file = file}, .text = message};
+    return {.place = {.file = file,
+                      .line = match.captured(u"line"_s).toInt(),
+                      .column = match.captured(u"column"_s).toInt()},
+            .text = match.captured(u"text"_s)};
+}
+
+/// Returns the line of a value. If it is unknown, returns that of the nearest value around it.
+int lineOf(const Lines &lines, QString pointer)
+{
+    while (!lines.contains(pointer) && !pointer.isEmpty())
+        pointer.truncate(pointer.lastIndexOf(u'/'));
+    return lines.value(pointer);
+}
+
+/// An object within an element of a section.
+struct NamedPart
+{
+    StepObject object = StepObject::Role;
+    QString name = {};
+    /// From the element on.
+    QString pointer = {};
+};
+
+std::vector<NamedPart> partsOf(StepObject object, const QJsonObject &element)
+{
+    const QString name = element.value("name"_L1).toString();
+    if (object == StepObject::Mapping)
+        return {{object, mappingName(element)}};
+    std::vector<NamedPart> parts;
+    if (object == StepObject::Grant || object == StepObject::GroupRole) {
+        const QString holders = object == StepObject::Grant ? u"/users"_s : u"/groups"_s;
+        for (const QJsonObject &grant : grantsIn(element))
+            parts.push_back(
+                {object, grantName(grant), jsonPointer(holders, QString::number(parts.size()))});
+        return parts;
+    }
+    for (const QJsonValue &environment : element.value("environments"_L1).toArray())
+        parts.push_back({StepObject::Environment, joined(name, environment["name"_L1].toString()),
+                         jsonPointer(u"/environments"_s, QString::number(parts.size()))});
+    parts.push_back({object, name});
+    return parts;
+}
+
+} // namespace
+
+QString FilePlace::text() const
+{
+    QString place = file;
+    for (const int number : {line, column}) {
+        if (number > 0)
+            place += u':' + QString::number(number);
+    }
+    return place;
+}
+
+QString ConfigFinding::line() const
+{
+    QStringList parts;
+    for (const QString &part : {place.text(), subject, text}) {
+        if (!part.isEmpty())
+            parts.append(part);
+    }
+    return parts.join(u": "_s);
+}
+
+QJsonObject ConfigFinding::json() const
+{
+    QJsonObject json{{u"message"_s, text}};
+    if (!place.file.isEmpty())
+        json.insert(u"file"_s, place.file);
+    if (place.line > 0)
+        json.insert(u"line"_s, place.line);
+    if (!subject.isEmpty())
+        json.insert(u"subject"_s, subject);
+    return json;
+}
+
+QString subjectOf(StepObject object, const QString &name)
+{
+    return nounOf(object) + u' ' + core::quoted(shownName(object, name));
+}
+
+tl::expected<ConfigSource, std::vector<ConfigFinding>>
+ConfigSource::from(const std::vector<ConfigFile> &files)
+{
+    ConfigSource source;
+    std::vector<ConfigFinding> errors;
+    for (const ConfigFile &file : files) {
+        auto content = contentFrom(file.content);
+        if (!content) {
+            errors.push_back(findingOf(file.name, content.error().message));
+            continue;
+        }
+        source.m_files.push_back({.name = file.name, .lines = std::move(content->lines)});
+        const auto document = configFrom(content->value);
+        if (document) {
+            source.add(source.m_files.size() - 1, *document);
+            continue;
+        }
+        for (const core::ErrorDetail &detail : document.error().details)
+            errors.push_back({.place = source.placeOf(
+                                  {.file = source.m_files.size() - 1, .pointer = detail.pointer}),
+                              .text = detail.detail});
+        if (document.error().details.empty())
+            errors.push_back({.place = {.file = file.name}, .text = document.error().message});
+    }
+    for (ConfigFinding &repeated : source.findObjects())
+        errors.push_back(std::move(repeated));
+    if (!errors.empty())
+        return tl::unexpected(std::move(errors));
+    return source;
+}
+
+void ConfigSource::add(std::size_t file, const ConfigDocument &document)
+{
+    for (const ConfigSection &section : configSections()) {
+        const auto &added = document.*section.list;
+        if (!added)
+            continue;
+        auto &all = m_document.*section.list;
+        if (!all)
+            all.emplace();
+        for (qsizetype at = 0; at < added->size(); ++at) {
+            all->append((*added)[at]);
+            m_elements[section.name].push_back(
+                {.file = file, .pointer = jsonPointer(u'/' + section.name, QString::number(at))});
+        }
+    }
+}
+
+void ConfigSource::rename(const ConfigDocument &renamed)
+{
+    m_document = renamed;
+    // Reports nothing new, except for a project that is written by name and by id.
+    (void)findObjects();
+}
+
+std::vector<ConfigFinding> ConfigSource::findObjects()
+{
+    std::vector<ConfigFinding> repeated;
+    m_objects.clear();
+    for (const ConfigSection &section : configSections()) {
+        const QJsonArray elements = (m_document.*section.list).value_or(QJsonArray());
+        for (qsizetype at = 0; at < elements.size(); ++at) {
+            const Origin &element = m_elements.at(section.name)[static_cast<std::size_t>(at)];
+            for (const NamedPart &part : partsOf(section.object, elements[at].toObject())) {
+                const Origin origin{.file = element.file,
+                                    .pointer = element.pointer + part.pointer};
+                const auto [first, isNew] =
+                    m_objects.emplace(std::pair(part.object, part.name), origin);
+                // A mapping that is repeated in its own file has always been accepted.
+                if (isNew ||
+                    (part.object == StepObject::Mapping && first->second.file == origin.file))
+                    continue;
+                repeated.push_back(
+                    {.place = placeOf(origin),
+                     .subject = subjectOf(part.object, part.name),
+                     .text = u"This is already in %1."_s.arg(placeOf(first->second).text())});
+            }
+        }
+    }
+    return repeated;
+}
+
+FilePlace ConfigSource::placeOf(const Origin &origin) const
+{
+    const SourceFile &file = m_files[origin.file];
+    return {.file = file.name, .line = lineOf(file.lines, origin.pointer)};
+}
+
+FilePlace ConfigSource::placeOf(StepObject object, const QString &name, const QString &member) const
+{
+    const auto found = m_objects.find({object, name});
+    if (found == m_objects.end())
+        return {};
+    return placeOf(Origin{.file = found->second.file, .pointer = found->second.pointer + member});
+}
+
+} // namespace sb::cli

@@ -1,0 +1,96 @@
+// Configuration files as one document that knows where each object is written.
+#pragma once
+
+#include "cli/config/config_document.h"
+#include "cli/config/config_files.h"
+#include "cli/config/config_step.h"
+#include "cli/core/json_lines.h"
+
+#include <map>
+#include <tl/expected.hpp>
+#include <tuple>
+#include <vector>
+
+#include <QString>
+
+namespace sb::cli {
+
+struct FilePlace
+{
+    QString file = {};
+    /// From 1 on. 0 if it is unknown.
+    int line = 0;
+    int column = 0;
+
+    /// Returns a text such as `broker.yaml:12`.
+    [[nodiscard]] QString text() const;
+
+    /// Orders places by file and line.
+    bool operator<(const FilePlace &other) const
+    {
+        return std::tie(file, line, column) < std::tie(other.file, other.line, other.column);
+    }
+};
+
+/// An error or a warning about a configuration.
+struct ConfigFinding
+{
+    FilePlace place = {};
+    /// Object that it is about, such as `role “admin”`. May be empty.
+    QString subject = {};
+    /// One sentence.
+    QString text = {};
+
+    /// Returns place, subject and text on one line.
+    [[nodiscard]] QString line() const;
+    [[nodiscard]] QJsonObject json() const;
+};
+
+/// Returns a text such as `role “admin”`.
+[[nodiscard]] QString subjectOf(StepObject object, const QString &name);
+
+class ConfigSource
+{
+public:
+    /// Merges the files. Returns all errors if one of them is no configuration, or if an object is
+    /// written twice.
+    [[nodiscard]] static tl::expected<ConfigSource, std::vector<ConfigFinding>>
+    from(const std::vector<ConfigFile> &files);
+
+    [[nodiscard]] const ConfigDocument &document() const { return m_document; }
+
+    /// Replaces the document by one with the same objects in the same order, under other names.
+    void rename(const ConfigDocument &renamed);
+
+    /// `member` is a JSON pointer into the object. If it is not in the file, this is the place of
+    /// the value around it. Returns an empty place for an object that no file contains.
+    [[nodiscard]] FilePlace placeOf(StepObject object, const QString &name,
+                                    const QString &member = {}) const;
+
+private:
+    /// A value in a file.
+    struct Origin
+    {
+        std::size_t file = 0;
+        QString pointer = {};
+    };
+
+    struct SourceFile
+    {
+        QString name = {};
+        Lines lines = {};
+    };
+
+    void add(std::size_t file, const ConfigDocument &document);
+    /// Fills m_objects. Returns the objects that are written twice.
+    [[nodiscard]] std::vector<ConfigFinding> findObjects();
+    [[nodiscard]] FilePlace placeOf(const Origin &origin) const;
+
+    ConfigDocument m_document;
+    std::vector<SourceFile> m_files;
+    /// Origins of the elements of each section, in the same order.
+    std::map<QString, std::vector<Origin>> m_elements;
+    std::map<std::pair<StepObject, QString>, Origin> m_objects;
+};
+
+} // namespace sb::cli

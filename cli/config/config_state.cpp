@@ -1,0 +1,411 @@
+#include "cli/config/config_state.h"
+
+#include "cli/admin/workflow_roles.h"
+#include "cli/config/config_grants.h"
+#include "cli/config/spelling.h"
+#include "cli/core/own_permissions.h"
+#include "cli/terminal/stop.h"
+#include "shared/api/object_json.h"
+#include "shared/contract/routes.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/core/wording.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+namespace routes = contract::routes;
+
+namespace {
+
+QString keyOf(StepObject object, const QString &text)
+{
+    return nounOf(object) + u':' + text;
+}
+
+/// Copies the named members. An absent one becomes an empty string.
+QJsonObject picked(const QJsonObject &given, const QStringList &names)
+{
+    QJsonObject object;
+    for (const QString &name : names)
+        object.insert(name, given.contains(name) ? given.value(name) : QJsonValue(QString()));
+    return object;
+}
+
+/// Removes members that are empty strings. In the API an absent member means "none".
+QJsonObject withoutEmpty(QJsonObject object)
+{
+    for (const QString &name : object.keys()) {
+        if (object.value(name).isString() && object.value(name).toString().isEmpty())
+            object.remove(name);
+    }
+    return object;
+}
+
+QJsonArray targetsFrom(const QJsonArray &given)
+{
+    QJsonArray targets;
+    for (const QJsonValue &target : given)
+        targets.append(picked(target.toObject(), {"provider_type"_L1, "cluster_name"_L1,
+                                                  "kv_mount"_L1, "secret_ref_prefix"_L1}));
+    return targets;
+}
+
+QJsonArray targetsTo(const QJsonArray &wanted)
+{
+    QJsonArray targets;
+    for (const QJsonValue &value : wanted) {
+        QJsonObject target = withoutEmpty(value.toObject());
+        // For this member an empty string has a meaning: every secret.
+        target.insert(u"secret_ref_prefix"_s, value.toObject().value("secret_ref_prefix"_L1));
+        targets.append(target);
+    }
+    return targets;
+}
+
+/// Returns the types of all environments by project and name.
+std::map<QStringList, QString> environmentTypesIn(const ConfigDocument &document)
+{
+    std::map<QStringList, QString> types;
+    for (const QJsonValue &project : document.projects.value_or(QJsonArray())) {
+        for (const QJsonValue &one : project["environments"_L1].toArray())
+            types[{project["name"_L1].toString(), one["name"_L1].toString()}] =
+                one["type"_L1].toString();
+    }
+    return types;
+}
+
+/// Names something outside of workflows that servers up to version 0.2.0 cannot do, or nothing.
+QString laterFeatureIn(const ConfigDocument &wanted, const ConfigDocument &present)
+{
+    for (const auto *list : {&wanted.grants, &wanted.groupRoles, &wanted.policies}) {
+        for (const QJsonValue &one : list->value_or(QJsonArray())) {
+            if (core::timestampFromText(one["until"_L1].toString()))
+                return u"“until” in grants"_s;
+            if (one[list == &wanted.policies ? "selector"_L1 : "scope"_L1]["environment_type"_L1]
+                    .isString())
+                return u"“environment_type”"_s;
+        }
+    }
+    const auto types = environmentTypesIn(present);
+    for (const auto &[names, type] : environmentTypesIn(wanted)) {
+        if (const auto now = types.find(names); now != types.end() && now->second != type)
+            return u"a change of the type of "_s + core::quoted(names.join(u'/'));
+    }
+    return {};
+}
+
+} // namespace
+
+QString ConfigState::idOf(StepObject object, const QString &name) const
+{
+    return m_ids.value(keyOf(object, name));
+}
+
+QString ConfigState::nameOf(StepObject object, const QString &id) const
+{
+    return m_names.value(keyOf(object, id));
+}
+
+void ConfigState::remember(StepObject object, const QString &name, const QString &id)
+{
+    m_ids.insert(keyOf(object, name), id);
+    m_names.insert(keyOf(object, id), name);
+}
+
+void ConfigState::rememberAll(StepObject object, const QJsonArray &list)
+{
+    if (!list.isEmpty())
+        m_later[object] = laterMembers(object, list.first().toObject()).keys();
+    for (const QJsonValue &value : list) {
+        const QJsonObject one = value.toObject();
+        const QString name = one.value("name"_L1).toString();
+        remember(object, name, one.value("id"_L1).toString());
+        if (one.value("is_system"_L1).toBool())
+            m_kept.append(keyOf(object, name));
+    }
+}
+
+QJsonObject ConfigState::named(QJsonObject selector) const
+{
+    const QString project = nameOf(StepObject::Project, selector.value("project_id"_L1).toString());
+    // A deleted project has no name, so its id is kept.
+    if (!project.isEmpty()) {
+        selector.remove(u"project_id"_s);
+        selector.insert(u"project"_s, project);
+    }
+    return selector;
+}
+
+QJsonObject ConfigState::withIds(QJsonObject selector) const
+{
+    if (selector.contains("project"_L1))
+        selector.insert(u"project_id"_s,
+                        idOf(StepObject::Project, selector.take(u"project"_s).toString()));
+    return selector;
+}
+
+QJsonObject ConfigState::mappingFrom(const QJsonObject &given) const
+{
+    QJsonObject mapping =
+        picked(given, {"application_name"_L1, "application_namespace"_L1, "project_name"_L1});
+    mapping.insert(u"endpoint"_s, m_endpoints.key(given.value("argocd_endpoint_id"_L1).toString()));
+    QJsonObject selector = picked(given, {"provider_type"_L1, "secret_ref_prefix"_L1,
+                                          "cluster_name"_L1, "project_id"_L1, "environment"_L1});
+    mapping.insert(u"selector"_s, named(withoutEmpty(selector)));
+    return mapping;
+}
+
+ConfigDocument ConfigState::named(ConfigDocument wanted) const
+{
+    for (const auto &[list, member] :
+         {std::pair(&wanted.policies, u"selector"_s), std::pair(&wanted.mappings, u"selector"_s),
+          std::pair(&wanted.grants, u"scope"_s), std::pair(&wanted.groupRoles, u"scope"_s)}) {
+        if (!*list)
+            continue;
+        for (QJsonValueRef value : **list) {
+            QJsonObject object = value.toObject();
+            object.insert(member, named(object.value(member).toObject()));
+            value = object;
+        }
+    }
+    return spelledAsIn(m_document, std::move(wanted));
+}
+
+void ConfigState::checkIsNewEnough(const ConfigDocument &wanted) const
+{
+    const auto later = m_later.find(StepObject::Workflow);
+    if (later == m_later.end())
+        return;
+    QStringList unknown = later->second;
+    // These came with the same version, but answers do not always have them.
+    if (unknown.contains("remind_after_seconds"_L1)) {
+        unknown.append(u"emergency_role"_s);
+        if (const QString feature = laterFeatureIn(wanted, m_document); !feature.isEmpty())
+            stop(u"This server is too old for %1. Upgrade it."_s.arg(feature), exit_codes::refused);
+    }
+    for (const QJsonValue &workflow : wanted.workflows.value_or(QJsonArray())) {
+        const QJsonObject said = withoutDefaults(StepObject::Workflow, workflow.toObject());
+        for (const QString &name : unknown) {
+            if (said.contains(name))
+                stop(
+                    u"This server is too old for %1 in the workflow %2. Upgrade it, or remove this key."_s
+                        .arg(core::quoted(name), core::quoted(workflow["name"_L1].toString())),
+                    exit_codes::refused);
+        }
+    }
+}
+
+QJsonObject ConfigState::fromServer(StepObject object, QJsonObject given) const
+{
+    const QJsonObject later = laterMembers(object, given);
+    for (auto member = later.begin(); member != later.end(); ++member)
+        given.insert(member.key(), member.value());
+    switch (object) {
+    case StepObject::Role:
+        return picked(given, memberNames(object));
+    case StepObject::Workflow:
+        return picked(
+            withRoleNames(given,
+                          [this](const QString &id) { return nameOf(StepObject::Role, id); }),
+            memberNames(object));
+    case StepObject::Policy: {
+        QJsonObject read = picked(given, memberNames(object));
+        read.insert(u"workflow"_s,
+                    nameOf(StepObject::Workflow, given.value("workflow_id"_L1).toString()));
+        read.insert(u"selector"_s, named(given.value("selector"_L1).toObject()));
+        return read;
+    }
+    case StepObject::Project:
+        return picked(given, {"name"_L1, "owner_team_id"_L1, "status"_L1});
+    case StepObject::Mapping:
+        return mappingFrom(given);
+    case StepObject::Grant: {
+        QJsonObject grant{
+            {u"role"_s, nameOf(StepObject::Role, given.value("role_id"_L1).toString())},
+            {u"user"_s, m_emails.value(given.value("user_id"_L1).toString())},
+            {u"scope"_s, named(given.value("scope"_L1).toObject())}};
+        if (const auto end = core::timestampFromText(given.value("ends_at"_L1).toString()))
+            grant.insert(u"until"_s, QString::fromLatin1(core::toTextTs(*end)));
+        return grant;
+    }
+    case StepObject::GroupRole:
+        return {{u"role"_s, nameOf(StepObject::Role, given.value("role_id"_L1).toString())},
+                {u"group"_s, given.value("group_name"_L1)},
+                {u"scope"_s, named(given.value("scope"_L1).toObject())}};
+    case StepObject::Environment:
+        break;
+    }
+    QJsonObject read = picked(given, memberNames(object));
+    read.insert(u"targets"_s, targetsFrom(given.value("targets"_L1).toArray()));
+    return read;
+}
+
+QJsonObject ConfigState::toServer(StepObject object, const QJsonObject &wanted) const
+{
+    QJsonObject sent = withoutEmpty(wanted);
+    const auto later = m_later.find(object);
+    for (const QString &name : later == m_later.end() ? QStringList() : later->second) {
+        QJsonObject others = sent;
+        others.remove(name);
+        if (sent.value(name) == laterMembers(object, others).value(name))
+            sent.remove(name);
+    }
+    switch (object) {
+    case StepObject::Workflow:
+        return withRoleIds(sent,
+                           [this](const QString &name) { return idOf(StepObject::Role, name); });
+    case StepObject::Policy: {
+        sent.insert(u"workflow_id"_s,
+                    idOf(StepObject::Workflow, sent.take(u"workflow"_s).toString()));
+        sent.insert(u"selector"_s, withIds(wanted.value("selector"_L1).toObject()));
+        break;
+    }
+    case StepObject::Environment:
+        sent.insert(u"targets"_s, targetsTo(wanted.value("targets"_L1).toArray()));
+        break;
+    case StepObject::Mapping:
+        sent = withoutEmpty(withIds(wanted.value("selector"_L1).toObject()));
+        for (const QLatin1StringView member :
+             {"application_name"_L1, "application_namespace"_L1, "project_name"_L1}) {
+            if (!wanted.value(member).toString().isEmpty())
+                sent.insert(member, wanted.value(member));
+        }
+        sent.insert(u"argocd_endpoint_id"_s,
+                    m_endpoints.value(wanted.value("endpoint"_L1).toString()));
+        break;
+    case StepObject::Grant:
+        sent = {{u"user_id"_s, m_users.value(wanted.value("user"_L1).toString())},
+                {u"role_id"_s, idOf(StepObject::Role, wanted.value("role"_L1).toString())},
+                {u"scope"_s, withIds(wanted.value("scope"_L1).toObject())}};
+        if (const QString until = wanted.value("until"_L1).toString(); until == "never"_L1)
+            sent.insert(u"never_ends"_s, true);
+        else if (!until.isEmpty())
+            sent.insert(u"ends_at"_s, until);
+        break;
+    case StepObject::GroupRole:
+        return {{u"group_name"_s, wanted.value("group"_L1)},
+                {u"role_id"_s, idOf(StepObject::Role, wanted.value("role"_L1).toString())},
+                {u"scope"_s, withIds(wanted.value("scope"_L1).toObject())}};
+    case StepObject::Role:
+    case StepObject::Project:
+        sent.remove(u"environments"_s);
+        break;
+    }
+    return sent;
+}
+
+ConfigState ConfigState::fetch(Session &session, Grants grants)
+{
+    ConfigState state;
+    state.fetchCaller(session);
+    const auto list = [&](StepObject object, const char *route, std::optional<QJsonArray> &into) {
+        const QJsonArray all = fetchAll(session, contract::pathOf(route));
+        state.rememberAll(object, all);
+        QJsonArray objects;
+        for (const QJsonValue &one : all)
+            objects.append(state.fromServer(object, one.toObject()));
+        into = objects;
+    };
+    ConfigDocument &document = state.m_document;
+    list(StepObject::Role, routes::roles, document.roles);
+    list(StepObject::Workflow, routes::workflows, document.workflows);
+    list(StepObject::Project, routes::projects, document.projects);
+    list(StepObject::Policy, routes::policies, document.policies);
+    const auto environments = fetchAll(session, contract::pathOf(routes::environments));
+
+    QHash<QString, QJsonArray> ofProject;
+    for (const QJsonValue &value : environments) {
+        const QJsonObject one = value.toObject();
+        const QString project =
+            state.nameOf(StepObject::Project, one.value("project_id"_L1).toString());
+        state.remember(StepObject::Environment, joined(project, one.value("name"_L1).toString()),
+                       one.value("id"_L1).toString());
+        ofProject[project].append(state.fromServer(StepObject::Environment, one));
+    }
+    QJsonArray withEnvironments;
+    for (const QJsonValue &value : *document.projects) {
+        QJsonObject project = value.toObject();
+        project.insert(u"environments"_s, ofProject.value(project.value("name"_L1).toString()));
+        withEnvironments.append(project);
+    }
+    document.projects = withEnvironments;
+    state.fetchMappings(session);
+    if (grants == Grants::Read)
+        state.fetchGrants(session);
+    return state;
+}
+
+void ConfigState::fetchCaller(Session &session)
+{
+    const auto answer = session.exchange({.path = contract::pathOf(routes::me)});
+    if (!answer.document)
+        stop(u"The answer is empty."_s, exit_codes::refused);
+    m_caller =
+        orStop(api::objectFrom<api::SignedInUser>(answer.document->root()), exit_codes::refused);
+    m_mayListUsers = mayList(routes::users, [&] { return answer.document->root().toQJson(); });
+}
+
+/// A caller who may list users also gets the grants of all users.
+void ConfigState::fetchGrants(Session &session)
+{
+    if (!m_mayListUsers)
+        return;
+    const auto users = fetchAll(session, contract::pathOf(routes::users));
+    const auto grants = fetchAll(session, contract::pathOf(routes::userRoles));
+    for (const QJsonValue &user : users) {
+        m_users.insert(user["email"_L1].toString(), user["id"_L1].toString());
+        m_emails.insert(user["id"_L1].toString(), user["email"_L1].toString());
+    }
+    std::map<QString, QJsonObject> all;
+    for (const QJsonValue &one : grants) {
+        const QJsonObject grant = fromServer(StepObject::Grant, one.toObject());
+        // The user or the role was added in the meantime, or a group gives the role.
+        if (grant.value("user"_L1).toString().isEmpty() ||
+            grant.value("role"_L1).toString().isEmpty() || one["from_group"_L1].toBool())
+            continue;
+        remember(StepObject::Grant, grantName(grant), one["id"_L1].toString());
+        all.emplace(grantName(grant), grant);
+    }
+    m_document.grants = grantSection(all);
+    fetchGroupRoles(session);
+}
+
+void ConfigState::fetchGroupRoles(Session &session)
+{
+    // Older servers do not have this route.
+    const auto probe = session.tryGet(contract::pathOf(routes::groupRoles), {{u"limit"_s, u"1"_s}});
+    if (!probe && probe.error().status == 404)
+        return;
+    const auto roles = fetchAll(session, contract::pathOf(routes::groupRoles));
+    std::map<QString, QJsonObject> all;
+    for (const QJsonValue &one : roles) {
+        const QJsonObject role = fromServer(StepObject::GroupRole, one.toObject());
+        remember(StepObject::GroupRole, grantName(role), one["id"_L1].toString());
+        all.emplace(grantName(role), role);
+    }
+    m_document.groupRoles = grantSection(all);
+}
+
+void ConfigState::fetchMappings(Session &session)
+{
+    // If GitOps is switched off, the server answers its routes with 404.
+    const auto probe =
+        session.tryGet(contract::pathOf(routes::argocdEndpoints), {{u"limit"_s, u"1"_s}});
+    if (!probe && probe.error().status == 404)
+        return;
+    const auto endpoints = fetchAll(session, contract::pathOf(routes::argocdEndpoints));
+    const auto mappings = fetchAll(session, contract::pathOf(routes::gitopsAppMappings));
+    for (const QJsonValue &value : endpoints)
+        m_endpoints.insert(value.toObject().value("name"_L1).toString(),
+                           value.toObject().value("id"_L1).toString());
+    QJsonArray objects;
+    for (const QJsonValue &value : mappings) {
+        const QJsonObject mapping = fromServer(StepObject::Mapping, value.toObject());
+        remember(StepObject::Mapping, mappingName(mapping),
+                 value.toObject().value("id"_L1).toString());
+        objects.append(mapping);
+    }
+    m_document.mappings = objects;
+}
+
+} // namespace sb::cli

@@ -1,0 +1,81 @@
+// Converts the server's objects to the form of a configuration file and back.
+#pragma once
+
+#include "cli/config/config_plan.h"
+#include "cli/core/named_objects.h"
+#include "shared/api/signed_in_user.h"
+
+#include <map>
+
+#include <QHash>
+
+namespace sb::cli {
+
+/// Whether to read who holds which role. There may be many users.
+enum class Grants { Skip, Read };
+
+class ConfigState
+{
+public:
+    /// Reads everything that a configuration file can contain from the server. The document has no
+    /// grants if the caller may not read them all.
+    [[nodiscard]] static ConfigState fetch(Session &session, Grants grants);
+
+    [[nodiscard]] const ConfigDocument &document() const { return m_document; }
+
+    [[nodiscard]] const api::SignedInUser &caller() const { return m_caller; }
+
+    /// System rows, in the form that `planOf` expects.
+    [[nodiscard]] const QStringList &kept() const { return m_kept; }
+
+    /// Ids of ArgoCD endpoints by name.
+    [[nodiscard]] const QHash<QString, QString> &endpoints() const { return m_endpoints; }
+
+    /// Ids of users by e-mail address. Empty without Grants::Read.
+    [[nodiscard]] const QHash<QString, QString> &users() const { return m_users; }
+
+    /// Returns the file's document with names as the server has them: projects by name instead of
+    /// id, and accents in the server's form.
+    [[nodiscard]] ConfigDocument named(ConfigDocument wanted) const;
+
+    /// Ends the command if a workflow has a setting that the server does not know.
+    void checkIsNewEnough(const ConfigDocument &wanted) const;
+
+    /// Returns an empty text for an unknown object.
+    [[nodiscard]] QString idOf(StepObject object, const QString &name) const;
+    void remember(StepObject object, const QString &name, const QString &id);
+
+    /// Converts an object from the server to the form in the file, which steps use.
+    [[nodiscard]] QJsonObject fromServer(StepObject object, QJsonObject given) const;
+    /// Converts a step's object for a request body. Names become ids.
+    [[nodiscard]] QJsonObject toServer(StepObject object, const QJsonObject &wanted) const;
+
+private:
+    [[nodiscard]] QString nameOf(StepObject object, const QString &id) const;
+    /// Replaces the project's id by its name, if it has one.
+    [[nodiscard]] QJsonObject named(QJsonObject selector) const;
+    /// Replaces the project's name by its id.
+    [[nodiscard]] QJsonObject withIds(QJsonObject selector) const;
+    [[nodiscard]] QJsonObject mappingFrom(const QJsonObject &given) const;
+    void fetchCaller(Session &session);
+    void fetchMappings(Session &session);
+    void fetchGrants(Session &session);
+    void fetchGroupRoles(Session &session);
+    void rememberAll(StepObject object, const QJsonArray &list);
+
+    api::SignedInUser m_caller;
+    bool m_mayListUsers = false;
+    ConfigDocument m_document;
+    QStringList m_kept;
+    /// Keys are `noun:name` in m_ids and `noun:id` in m_names.
+    QHash<QString, QString> m_ids;
+    QHash<QString, QString> m_names;
+    QHash<QString, QString> m_endpoints;
+    QHash<QString, QString> m_users;
+    /// E-mail addresses of users by id.
+    QHash<QString, QString> m_emails;
+    /// Names of members that this server is too old for.
+    std::map<StepObject, QStringList> m_later;
+};
+
+} // namespace sb::cli

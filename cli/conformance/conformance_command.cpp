@@ -1,0 +1,97 @@
+#include "cli/conformance/examination.h"
+#include "cli/core/command_groups.h"
+#include "cli/core/session.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/core/duration_text.h"
+#include "shared/core/system.h"
+
+#include <QJsonArray>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using conformance::Check;
+
+namespace {
+
+const QString runOption = u"--run"_s;
+const QString providerOption = u"--provider"_s;
+const QString testSecretOption = u"--secret"_s;
+const QString noDiscovery = u"--no-discovery"_s;
+const QString patienceOption = u"--patience"_s;
+
+std::optional<conformance::ExaminationSettings> settingsFrom(const Invocation &given)
+{
+    conformance::ExaminationSettings settings{.command = given.value(runOption),
+                                              .withDiscovery = !given.has(noDiscovery)};
+    if (settings.command.isEmpty()) {
+        printError(u"Name the command that starts the agent: --run COMMAND"_s);
+        return std::nullopt;
+    }
+    if (given.has(providerOption))
+        settings.provider = given.value(providerOption);
+    if (given.has(testSecretOption))
+        settings.secretRef = given.value(testSecretOption);
+    if (given.has(patienceOption)) {
+        const auto patience = core::durationFromText(given.value(patienceOption));
+        if (!patience || *patience <= std::chrono::milliseconds(0)) {
+            printError(u"“%1” is not a duration. Use a value such as 30s."_s.arg(
+                harmless(given.value(patienceOption))));
+            return std::nullopt;
+        }
+        settings.patience = std::chrono::duration_cast<std::chrono::milliseconds>(*patience);
+    }
+    return settings;
+}
+
+int examine(Session &session, const Invocation &given)
+{
+    if (core::isWindows) {
+        printError(u"This command needs a shell and signals. Run it on Linux."_s);
+        return exit_codes::usage;
+    }
+    const auto settings = settingsFrom(given);
+    if (!settings)
+        return exit_codes::usage;
+    QJsonArray checks;
+    const bool isJson = session.form() == OutputForm::Json;
+    conformance::Examination examination(*settings, [&](const Check &check) {
+        checks.append(QJsonObject{
+            {u"check"_s, check.name}, {u"passed"_s, check.isPassed}, {u"detail"_s, check.detail}});
+        if (!isJson)
+            print((check.isPassed ? u"ok    "_s : u"FAIL  "_s) + check.name +
+                  (check.detail.isEmpty() ? QString() : u" ("_s + harmless(check.detail) + u')'));
+        if (!check.output.isEmpty())
+            printError(u"Output of the agent before that:"_s);
+        for (const QString &line : check.output)
+            printError(u"  "_s + harmless(line));
+    });
+    const bool isPassed = examination.run();
+    if (isJson)
+        (void)session.showList(checks, {});
+    else
+        print(isPassed ? u"The agent conforms to the protocol."_s
+                       : u"The agent does not conform to the protocol."_s);
+    return isPassed ? exit_codes::done : exit_codes::refused;
+}
+
+} // namespace
+
+std::vector<Command> conformanceCommands()
+{
+    return {
+        {.words = {u"agent"_s, u"conformance"_s},
+         .options = {{runOption, u"COMMAND"_s, u"Shell command that starts the agent"_s},
+                     {providerOption, u"PROVIDER"_s,
+                      u"Type of secret store that the agent serves (default: file)"_s},
+                     {testSecretOption, u"REF"_s,
+                      u"Secret that the test may overwrite (default: conformance/one)"_s},
+                     {noDiscovery, {}, u"Skip the discovery of secrets"_s},
+                     {patienceOption, u"DURATION"_s, u"Longest time for a job (default: 30s)"_s}},
+         .help = u"Test whether an agent conforms to the agent protocol\n\nThe command starts the "
+                 u"agent with a simulated server and needs no login."_s,
+         .examples = {u"sbctl agent conformance --run ./my-agent"_s},
+         .run = examine}};
+}
+
+} // namespace sb::cli

@@ -1,0 +1,259 @@
+#include "cli/core/arguments.h"
+
+#include "cli/core/help_text.h"
+#include "cli/terminal/suggestion.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/core/wording.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+
+namespace {
+
+bool takesValue(const QString &name)
+{
+    for (const Command &command : commandTable()) {
+        const Option *option = findOption(&command, name);
+        if (option && !option->valueName.isEmpty())
+            return true;
+    }
+    return false;
+}
+
+tl::unexpected<core::Error> wrong(const QString &message)
+{
+    return failure(ErrorCode::InvalidValue, message);
+}
+
+/// Words that people type for other words of commands.
+QString synonymOf(const QString &word, const QStringList &known)
+{
+    static const std::vector<QStringList> alike{
+        {u"create"_s, u"add"_s, u"mint"_s, u"new"_s},
+        {u"delete"_s, u"remove"_s, u"revoke"_s, u"archive"_s, u"rm"_s},
+        {u"update"_s, u"set-permissions"_s, u"set-targets"_s, u"set-type"_s, u"edit"_s, u"set"_s},
+        {u"show"_s, u"get"_s, u"view"_s, u"describe"_s},
+        {u"list"_s, u"ls"_s},
+        {u"cancel"_s, u"withdraw"_s},
+        {u"reject"_s, u"deny"_s, u"decline"_s},
+        {u"patch"_s, u"write"_s},
+        {u"login"_s, u"signin"_s, u"sign-in"_s},
+        {u"logout"_s, u"signout"_s, u"sign-out"_s},
+        {u"whoami"_s, u"me"_s},
+        {u"passwd"_s, u"password"_s},
+        {u"policy"_s, u"policies"_s},
+        {u"environment"_s, u"env"_s}};
+    for (const QStringList &words : alike) {
+        if (!words.contains(word))
+            continue;
+        for (const QString &other : words) {
+            if (known.contains(other))
+                return other;
+        }
+    }
+    return {};
+}
+
+/// Returns the word of `known` that the user most likely meant, or an empty text.
+QString meantWord(const QString &typed, const QStringList &known)
+{
+    if (known.contains(typed))
+        return typed;
+    const QString synonym = synonymOf(typed.toLower(), known);
+    return synonym.isEmpty() ? nearestWord(typed, known) : synonym;
+}
+
+/// Returns the second words of the group's commands.
+QStringList secondWords(const QString &group)
+{
+    QStringList words;
+    for (const Command *command : commandsOf(group)) {
+        if (command->words.size() > 1)
+            words.append(command->words[1]);
+    }
+    return words;
+}
+
+/// Returns the error message for an unknown option of a command, or of sbctl without one.
+QString unknownOption(const Command *command, const QString &name)
+{
+    QStringList known;
+    for (const Option &option : globalOptions())
+        known.append(option.name);
+    for (const Option &option : command ? command->options : std::vector<Option>())
+        known.append(option.name);
+    const QString place = command ? u"sbctl "_s + command->words.join(u' ') : u"sbctl"_s;
+    const QString suggestion = didYouMean(name, known);
+    return u"“%1” has no option “%2”.%3"_s.arg(
+        place, harmless(name),
+        suggestion.isEmpty() ? u" “%1 --help” lists its options."_s.arg(place) : suggestion);
+}
+
+Result<void> checkValue(const Option &option, const QString &value)
+{
+    const QStringList words = wordsOf(option);
+    // An empty variable of a script.
+    if (words.isEmpty() || words.contains(value) || value.isEmpty())
+        return {};
+    return wrong(u"Unknown value “%1” for %2.%3 Use %4."_s.arg(
+        harmless(value), option.name, didYouMean(value, words), core::alternatives(words)));
+}
+
+Result<void> addOption(Invocation &invocation, const Command &command, const QString &name,
+                       const std::optional<QString> &value)
+{
+    const Option *option = findOption(&command, name);
+    if (!option)
+        return wrong(unknownOption(&command, name));
+    if (option->valueName.isEmpty() && value)
+        return wrong(u"%1 takes no value."_s.arg(name));
+    if (!option->valueName.isEmpty() && !value)
+        return wrong(u"%1 needs a value: %1 %2"_s.arg(name, option->valueName));
+    QStringList &values = invocation.options[option->name];
+    if (!values.isEmpty() && !option->isRepeatable)
+        return wrong(u"%1 can be given only once."_s.arg(name));
+    if (value) {
+        if (const auto checked = checkValue(*option, *value); !checked)
+            return checked;
+        bool isNumber = false;
+        (void)value->toLongLong(&isNumber);
+        values.append(isNumber && name == option->formerName ? *value + option->formerUnit
+                                                             : *value);
+    }
+    return {};
+}
+
+/// Assigns the words after the command to its arguments.
+Result<void> addPositionals(Invocation &invocation, const Command &command,
+                            const QStringList &words)
+{
+    const QStringList names = command.positionals + command.optionalPositionals;
+    const QString usage = u"\nUsage: "_s + usageOf(command);
+    if (words.size() < command.positionals.size())
+        return wrong(u"The argument <%1> is missing."_s.arg(names[words.size()]) + usage);
+    if (words.size() > names.size() && !command.repeatsLast) {
+        // `sbctl audit exprt` fits `sbctl audit`, and `sbctl audit export` is meant.
+        const QStringList seconds = secondWords(command.words.first());
+        const QString meant =
+            command.words.size() == 1 ? meantWord(words.first(), seconds) : QString();
+        if (!meant.isEmpty())
+            return wrong(unknownCommand({command.words.first(), words.first()}));
+        return wrong(u"There are too many arguments."_s + usage);
+    }
+    // An empty name, as from an unset variable, would mean the caller's newest request. Scripts
+    // may rely on that where the argument is optional.
+    if (const qsizetype at = command.positionals.indexOf(u"request"_s);
+        at >= 0 && words[at].isEmpty())
+        return wrong(u"The argument <request> is empty. Give the ID of the request."_s);
+    for (qsizetype at = 0; at < std::min(words.size(), names.size()); ++at)
+        invocation.positionals.insert(names[at], words[at]);
+    invocation.further = words.mid(names.size());
+    return {};
+}
+
+} // namespace
+
+QString unknownCommand(const QStringList &plain)
+{
+    QStringList groups;
+    for (const Command &command : commandTable())
+        groups.append(command.words.first());
+    groups.removeDuplicates();
+    const QString group = meantWord(plain.first(), groups);
+    const QStringList seconds = secondWords(group);
+    const bool isGroupKnown = group == plain.first();
+    const QString typed = harmless(plain.mid(0, isGroupKnown ? 2 : 1).join(u' '));
+    if (group.isEmpty())
+        return u"Unknown command “%1”. “sbctl --help” lists all commands."_s.arg(typed);
+    QString meant = group;
+    if (plain.size() > 1 && !seconds.isEmpty()) {
+        const QString second = meantWord(plain[1], seconds);
+        if (second.isEmpty() && isGroupKnown)
+            return u"Unknown command “%1”. Use %2 %3."_s.arg(typed, group,
+                                                             core::alternatives(seconds));
+        meant += second.isEmpty() ? QString() : u' ' + second;
+    }
+    return u"Unknown command “%1”. Did you mean “sbctl %2”?"_s.arg(typed, meant);
+}
+
+SplitWords withCurrentCommand(SplitWords parts)
+{
+    for (const FormerCommand &former : formerCommands()) {
+        if (parts.plain.mid(0, former.words.size()) != former.words)
+            continue;
+        QStringList plain;
+        for (const QString &word : former.now) {
+            if (word.startsWith(u'-'))
+                parts.options.prepend({word, std::nullopt});
+            else
+                plain.append(word);
+        }
+        parts.plain = plain + parts.plain.mid(former.words.size());
+        break;
+    }
+    return parts;
+}
+
+SplitWords splitWords(const QStringList &words)
+{
+    SplitWords parts;
+    bool optionsAreOver = false;
+    for (qsizetype at = 0; at < words.size(); ++at) {
+        const QString &word = words[at];
+        if (optionsAreOver || !word.startsWith(u'-') || word == "-"_L1) {
+            parts.plain.append(word);
+        } else if (word == "--"_L1) {
+            optionsAreOver = true;
+        } else if (word.startsWith("--"_L1) && word.contains(u'=')) {
+            parts.options.append({word.section(u'=', 0, 0), word.section(u'=', 1)});
+        } else if (!word.startsWith("--"_L1) && word.size() > 2 && takesValue(word.first(2))) {
+            // `-ojson` and `-o=json`.
+            parts.options.append({word.first(2), word.sliced(word[2] == u'=' ? 3 : 2)});
+        } else if (takesValue(word) && at + 1 < words.size()) {
+            parts.options.append({word, words[++at]});
+        } else {
+            parts.options.append({word, std::nullopt});
+        }
+    }
+    return withCurrentCommand(std::move(parts));
+}
+
+Result<Parsed> parseArguments(const QStringList &words)
+{
+    const SplitWords parts = splitWords(words);
+    Parsed parsed;
+    for (const auto &[name, value] : parts.options) {
+        if (name == "--help"_L1 || name == "-h"_L1 || name == "--version"_L1) {
+            parsed.invocation.options.insert(name == "-h"_L1 ? u"--help"_s : name, {});
+            return parsed;
+        }
+    }
+    const Command *command = findCommand(parts.plain);
+    if (!command) {
+        for (const auto &[name, value] : parts.options) {
+            if (parts.plain.isEmpty() && !findOption(nullptr, name))
+                return wrong(unknownOption(nullptr, name));
+        }
+        const bool isGroup = parts.plain.isEmpty() ||
+                             (parts.plain.size() == 1 && !commandsOf(parts.plain.first()).empty());
+        if (isGroup)
+            return parsed;
+        return wrong(unknownCommand(parts.plain));
+    }
+    for (const auto &[name, value] : parts.options) {
+        if (const auto added = addOption(parsed.invocation, *command, name, value); !added)
+            return failure(added);
+    }
+    const auto added =
+        addPositionals(parsed.invocation, *command, parts.plain.mid(command->words.size()));
+    if (!added)
+        return failure(added);
+    parsed.command = command;
+    return parsed;
+}
+
+} // namespace sb::cli

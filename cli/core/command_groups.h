@@ -1,0 +1,47 @@
+// The groups of commands. Each function returns its rows of the command table.
+#pragma once
+
+#include "cli/core/command_table.h"
+
+namespace sb::cli {
+
+/// `request patch`, `request read`, `request correct` and `request undo`.
+[[nodiscard]] std::vector<Command> submitCommands();
+[[nodiscard]] std::vector<Command> requestCommands();
+/// `request comment` and `request comments`.
+[[nodiscard]] std::vector<Command> commentCommands();
+/// `request emergency` and `request review`.
+[[nodiscard]] std::vector<Command> emergencyCommands();
+/// `value`.
+[[nodiscard]] std::vector<Command> valueCommands();
+[[nodiscard]] std::vector<Command> revealCommands();
+/// `secret` and `job discover`.
+[[nodiscard]] std::vector<Command> secretCommands();
+/// `login`, `logout`, `whoami` and `passwd`.
+[[nodiscard]] std::vector<Command> sessionCommands();
+[[nodiscard]] std::vector<Command> userCommands();
+[[nodiscard]] std::vector<Command> roleCommands();
+[[nodiscard]] std::vector<Command> tokenCommands();
+[[nodiscard]] std::vector<Command> policyCommands();
+[[nodiscard]] std::vector<Command> workflowCommands();
+/// `project` and `environment`.
+[[nodiscard]] std::vector<Command> tenancyCommands();
+/// `export`, `diff` and `apply`.
+[[nodiscard]] std::vector<Command> configCommands();
+/// `agent`, `job` and `audit`.
+[[nodiscard]] std::vector<Command> adminCommands();
+[[nodiscard]] std::vector<Command> conformanceCommands();
+/// `argocd`, `mapping` and `request gitops`.
+[[nodiscard]] std::vector<Command> gitopsCommands();
+[[nodiscard]] std::vector<Command> doctorCommands();
+[[nodiscard]] std::vector<Command> auditExportCommands();
+[[nodiscard]] std::vector<Command> eventCommands();
+[[nodiscard]] std::vector<Command> kmsCommands();
+[[nodiscard]] std::vector<Command> helpCommands();
+[[nodiscard]] std::vector<Command> overviewCommands();
+/// `session`.
+[[nodiscard]] std::vector<Command> userSessionCommands();
+[[nodiscard]] std::vector<Command> secondFactorCommands();
+[[nodiscard]] std::vector<Command> scimTokenCommands();
+
+} // namespace sb::cli

@@ -1,0 +1,167 @@
+#include "cli/core/command_table.h"
+
+#include "cli/core/command_groups.h"
+
+#include <algorithm>
+#include <iterator>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns the position of the command's group in commandSections().
+std::size_t placeOf(const Command &command)
+{
+    std::size_t place = 0;
+    for (const CommandSection &section : commandSections()) {
+        for (const CommandGroup &group : section.groups) {
+            if (group.word == command.words.first())
+                return place;
+            ++place;
+        }
+    }
+    return place;
+}
+
+} // namespace
+
+QStringList wordsOf(const Option &option)
+{
+    return option.words.isEmpty() && option.valueName.contains(u'|') ? option.valueName.split(u'|')
+                                                                     : option.words;
+}
+
+const std::vector<Command> &commandTable()
+{
+    static const std::vector<Command> table = [] {
+        std::vector<Command> all;
+        for (auto commands : {submitCommands(),       requestCommands(),   commentCommands(),
+                              emergencyCommands(),    revealCommands(),    secretCommands(),
+                              sessionCommands(),      userCommands(),      roleCommands(),
+                              tokenCommands(),        policyCommands(),    workflowCommands(),
+                              tenancyCommands(),      configCommands(),    adminCommands(),
+                              conformanceCommands(),  gitopsCommands(),    doctorCommands(),
+                              auditExportCommands(),  eventCommands(),     kmsCommands(),
+                              helpCommands(),         overviewCommands(),  userSessionCommands(),
+                              secondFactorCommands(), scimTokenCommands(), valueCommands()})
+            std::move(commands.begin(), commands.end(), std::back_inserter(all));
+        std::stable_sort(all.begin(), all.end(), [](const Command &left, const Command &right) {
+            return placeOf(left) < placeOf(right);
+        });
+        return all;
+    }();
+    return table;
+}
+
+const std::vector<FormerCommand> &formerCommands()
+{
+    static const std::vector<FormerCommand> former{
+        {{u"agent"_s, u"mint"_s}, {u"agent"_s, u"create"_s}},
+        {{u"agent"_s, u"enroll"_s}, {u"agent"_s, u"create"_s, u"--token"_s}},
+        {{u"sessions"_s}, {u"session"_s, u"list"_s}}};
+    return former;
+}
+
+const std::vector<CommandSection> &commandSections()
+{
+    static const std::vector<CommandSection> sections{
+        {u"Requests"_s,
+         {{u"request"_s, u"Request access, decide on requests and follow them"_s,
+           u"“sbctl request” alone asks at the terminal for everything that a request needs."_s},
+          {u"reveal"_s},
+          {u"value"_s, u"Enter values that others ask of you, and create links for them"_s},
+          {u"secret"_s, u"Find secrets that agents have discovered"_s}}},
+        {u"Your login"_s,
+         {{u"login"_s},
+          {u"logout"_s},
+          {u"whoami"_s},
+          {u"passwd"_s},
+          {u"session"_s, u"List and end sessions, yours or those of another user"_s},
+          {u"second-factor"_s, u"Protect your login with an authenticator app"_s}}},
+        {u"Users and permissions"_s,
+         {{u"user"_s, u"Manage users and service accounts"_s},
+          {u"role"_s, u"Manage roles, which are sets of permissions"_s},
+          {u"grant"_s, u"Give roles to users"_s},
+          {u"token"_s, u"Manage API tokens"_s},
+          {u"scim-token"_s, u"Manage the tokens of identity providers that manage users"_s}}},
+        {u"Approval rules"_s,
+         {{u"policy"_s, u"Choose the workflow for each kind of request"_s},
+          {u"workflow"_s, u"Define who approves requests, and how long they are valid"_s},
+          {u"project"_s, u"Manage projects"_s},
+          {u"environment"_s, u"Manage the environments of projects and their secrets"_s}}},
+        {u"Configuration as code"_s, {{u"export"_s}, {u"diff"_s}, {u"apply"_s}}},
+        {u"Agents"_s,
+         {{u"agent"_s, u"Manage agents, which read and write secrets"_s},
+          {u"job"_s, u"Follow the work of agents, and discover secrets"_s}}},
+        {u"ArgoCD"_s,
+         {{u"argocd"_s, u"Manage ArgoCD servers"_s},
+          {u"mapping"_s, u"Choose the applications to watch after a secret has changed"_s}}},
+        {u"Server"_s,
+         {{u"overview"_s},
+          {u"doctor"_s},
+          {u"audit"_s, u"Read and export the audit trail"_s},
+          {u"events"_s},
+          {u"kms"_s, u"Change the key that encrypts stored values"_s}}},
+        {u"sbctl"_s,
+         {{u"help"_s},
+          {u"completion"_s, u"Print the completion script for bash, zsh or fish"_s},
+          {u"version"_s}}}};
+    return sections;
+}
+
+const std::vector<Option> &globalOptions()
+{
+    static const std::vector<Option> options{
+        {u"--server"_s, u"URL"_s,
+         u"Address of the server (default: SB_SERVER, or http://127.0.0.1:8080)"_s},
+        {u"--ca-file"_s, u"FILE"_s,
+         u"Trust only the certificates in this file (default: SB_CA_FILE)"_s},
+        {u"--insecure-transport"_s, {}, u"Allow plain HTTP to other machines"_s},
+        {u"-o"_s, u"table|json"_s, u"Output for people or for programs (default: table)"_s},
+        {u"--help"_s, {}, u"Show the help of a command"_s},
+        {u"--version"_s, {}, u"Show the version of sbctl"_s},
+    };
+    return options;
+}
+
+const Command *findCommand(const QStringList &words)
+{
+    const Command *best = nullptr;
+    for (const Command &command : commandTable()) {
+        const bool fits = words.mid(0, command.words.size()) == command.words;
+        if (fits && (!best || command.words.size() > best->words.size()))
+            best = &command;
+    }
+    return best;
+}
+
+std::vector<const Command *> commandsOf(const QString &group)
+{
+    std::vector<const Command *> found;
+    for (const Command &command : commandTable()) {
+        if (command.words.first() == group)
+            found.push_back(&command);
+    }
+    return found;
+}
+
+const Option *findOption(const Command *command, const QString &name)
+{
+    const auto findIn = [&](const std::vector<Option> &options) {
+        const auto found = std::find_if(options.begin(), options.end(), [&](const Option &option) {
+            return option.name == name || option.formerName == name;
+        });
+        return found == options.end() ? nullptr : &*found;
+    };
+    const Option *own = command ? findIn(command->options) : nullptr;
+    return own ? own : findIn(globalOptions());
+}
+
+QString summaryOf(const Command &command)
+{
+    return command.help.section(u'\n', 0, 0);
+}
+
+} // namespace sb::cli

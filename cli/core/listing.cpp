@@ -1,0 +1,52 @@
+#include "cli/core/listing.h"
+
+#include <QJsonArray>
+#include <QJsonObject>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+std::vector<Option> withPaging(std::vector<Option> options)
+{
+    options.push_back({u"--limit"_s, u"N"_s, u"Number of rows, 1 to 1000 (default: 100)"_s});
+    options.push_back({u"--cursor"_s, u"CURSOR"_s,
+                       u"Continue after an earlier page, which printed this value"_s});
+    return options;
+}
+
+void printHowToContinue(const client::JsonAnswer &page)
+{
+    if (!page.nextCursor.isEmpty())
+        printNote(u"There are more rows. Continue with --cursor "_s + page.nextCursor);
+}
+
+int showPage(Session &session, const Invocation &given, const QString &path,
+             const client::Query &filters, const std::vector<Column> &columns,
+             const std::function<QJsonObject(QJsonObject)> &forPeople)
+{
+    client::Query query = filters;
+    for (const QString &name : {u"limit"_s, u"cursor"_s}) {
+        if (given.has(u"--"_s + name))
+            query.emplace_back(name, given.value(u"--"_s + name));
+    }
+    const auto page = session.get(path, query);
+    // The list of secrets is an object with `items` and `total`.
+    const bool hasTotal = page.value.isObject();
+    const bool isJson = session.form() == OutputForm::Json;
+    QJsonValue list = hasTotal ? page.value[u"items"] : page.value;
+    if (forPeople && !isJson && terminalWidth()) {
+        QJsonArray rows;
+        for (const QJsonValue &row : list.toArray())
+            rows.append(forPeople(row.toObject()));
+        list = rows;
+    }
+    const int shown =
+        hasTotal && isJson ? session.showObject(page.value, {}) : session.showList(list, columns);
+    if (hasTotal && !isJson)
+        printNote(u"Total: %1"_s.arg(page.value[u"total"].toInteger()));
+    printHowToContinue(page);
+    return shown;
+}
+
+} // namespace sb::cli

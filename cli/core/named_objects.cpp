@@ -1,0 +1,319 @@
+#include "cli/core/named_objects.h"
+
+#include "cli/core/old_server.h"
+#include "cli/core/value_text.h"
+#include "cli/terminal/suggestion.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/core/uuid_text.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include <QJsonDocument>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QByteArray textOf(const QJsonObject &object)
+{
+    return QJsonDocument(object).toJson(QJsonDocument::Compact);
+}
+
+QJsonObject objectOf(const client::DocumentAnswer &answer)
+{
+    return answer.document ? answer.document->root().toQJson().toObject() : QJsonObject();
+}
+
+QString onePath(const ObjectRoutes &routes, const QString &id)
+{
+    return contract::pathOf(routes.one, {id});
+}
+
+void addMatch(client::ApiCall &call, const QByteArray &entityTag)
+{
+    if (!entityTag.isEmpty())
+        call.headers.emplace_back("If-Match", entityTag);
+}
+
+/// Shorter beginnings are more likely a mistyped name.
+constexpr qsizetype shortestIdPart = 4;
+/// Number of objects that an error lists.
+constexpr qsizetype mostListed = 5;
+
+/// The server also treats names with the same composed form (Unicode NFC) as equal.
+QString composed(const QString &name)
+{
+    return name.normalized(QString::NormalizationForm_C);
+}
+
+/// The list of secrets is an object with `items`.
+QJsonArray itemsOf(const QJsonValue &page)
+{
+    return page.isObject() ? page[u"items"].toArray() : page.toArray();
+}
+
+QString idOf(const QJsonValue &object)
+{
+    return object[u"id"].toString();
+}
+
+using Objects = std::vector<QJsonValue>;
+
+/// Returns the objects with exactly this name, else those whose names look the same.
+Objects namedSo(Session &session, const QString &path, const ObjectRoutes &routes,
+                const QString &text)
+{
+    // No name has control characters, and the server rejects them in an address.
+    if (std::any_of(text.begin(), text.end(),
+                    [](QChar letter) { return letter.category() == QChar::Other_Control; }))
+        return Objects();
+    client::Query filters;
+    if (!routes.nameFilter.isEmpty())
+        filters.emplace_back(routes.nameFilter, text);
+    const auto list = fetchAll(session, path, filters);
+    // The server stores e-mail addresses in lower case.
+    const QString name = routes.nameMember == "email"_L1 ? text.toLower() : text;
+    Objects equal;
+    Objects alike;
+    for (const QJsonValue &object : list) {
+        const QString own = object[routes.nameMember].toString();
+        if (own == name)
+            equal.push_back(object);
+        else if (composed(own) == composed(name))
+            alike.push_back(object);
+    }
+    return equal.empty() ? alike : equal;
+}
+
+/// Returns the objects whose ids begin with `text`.
+Objects begunSo(Session &session, const QString &path, const ObjectRoutes &routes,
+                const QString &text)
+{
+    client::Query filters;
+    if (routes.hasIdFilter)
+        filters.emplace_back(contract::query_names::idPrefix, text);
+    const auto list = fetchAll(session, path, filters);
+    Objects found;
+    std::copy_if(list.begin(), list.end(), std::back_inserter(found),
+                 [&](const QJsonValue &object) {
+                     return idOf(object).startsWith(text, Qt::CaseInsensitive);
+                 });
+    return found;
+}
+
+/// Returns the id of the only object. Prints the objects if there are several.
+QString theOnlyOne(const Objects &found, const ObjectRoutes &routes, const QString &problem)
+{
+    if (found.size() == 1)
+        return idOf(found.front());
+    printError(problem);
+    for (std::size_t at = 0; at < std::min<std::size_t>(found.size(), mostListed); ++at) {
+        QStringList facts{idOf(found[at])};
+        for (const QString &member : routes.description)
+            facts.append(plainText(memberOf(found[at], member)));
+        facts.removeAll(QString());
+        printError(u"  "_s + harmless(facts.join(u"  "_s)));
+    }
+    throw Stop{exit_codes::usage};
+}
+
+QString pluralOf(const QString &noun)
+{
+    return noun.endsWith(u'y') ? noun.chopped(1) + u"ies"_s : noun + u's';
+}
+
+/// Suggests another name, from the first page of the list.
+QString suggestionFor(Session &session, const QString &path, const QString &member,
+                      const QString &text)
+{
+    const auto page = session.tryGet(path, {{u"limit"_s, u"1000"_s}});
+    QStringList names;
+    if (!page)
+        return {};
+    for (const QJsonValue &object : itemsOf(page->value))
+        names.append(object[member].toString());
+    return didYouMean(text, names);
+}
+
+} // namespace
+
+QJsonArray fetchAll(Session &session, const QString &path, const client::Query &filters)
+{
+    QJsonArray all;
+    client::Query query = filters;
+    query.emplace_back(u"limit"_s, u"1000"_s);
+    for (;;) {
+        const auto page = session.get(path, query);
+        for (const QJsonValue &element : itemsOf(page.value))
+            all.append(element);
+        if (page.nextCursor.isEmpty())
+            return all;
+        query = filters;
+        query.emplace_back(u"limit"_s, u"1000"_s);
+        query.emplace_back(u"cursor"_s, page.nextCursor);
+    }
+}
+
+QString lookUpIdIn(Session &session, const QString &path, const ObjectRoutes &routes,
+                   const QString &given)
+{
+    // Copied names often have a tab or a space at the end. The server's names have none.
+    const QString text = given.trimmed();
+    if (core::uuidFromText(text))
+        return text;
+    const bool isIdPart = text.size() >= shortestIdPart && core::uuidsBeginningWith(text);
+    const bool hasNames = !routes.nameMember.isEmpty();
+    if (!hasNames && !isIdPart)
+        stop(u"“%1” is not the ID of a %2. Type at least its first %3 characters."_s.arg(
+            harmless(text), routes.noun, QString::number(shortestIdPart)));
+    const QString nouns = pluralOf(routes.noun);
+    if (hasNames) {
+        const auto found = namedSo(session, path, routes, text);
+        if (!found.empty())
+            return theOnlyOne(found, routes,
+                              u"%1 %2 have the name “%3”. Use the ID:"_s.arg(
+                                  QString::number(found.size()), nouns, harmless(text)));
+    }
+    if (isIdPart) {
+        const auto found = begunSo(session, path, routes, text);
+        if (!found.empty())
+            return theOnlyOne(found, routes,
+                              u"The IDs of %1 %2 begin with “%3”. Type more characters:"_s.arg(
+                                  QString::number(found.size()), nouns, harmless(text)));
+    }
+    stop(u"There is no %1 “%2”.%3"_s.arg(
+             routes.noun, harmless(text),
+             hasNames ? suggestionFor(session, path, routes.nameMember, text) : QString()),
+         exit_codes::notFound);
+}
+
+QString lookUpId(Session &session, const ObjectRoutes &routes, const QString &text)
+{
+    return lookUpIdIn(session, contract::pathOf(routes.all), routes, text);
+}
+
+QString lookUpUser(Session &session, const QString &text)
+{
+    if (text != "me"_L1)
+        return lookUpId(session, userRoutes, text);
+    const auto me = session.get(contract::pathOf(contract::routes::me));
+    return idOf(me.value);
+}
+
+QString lookUpEnvironment(Session &session, const QString &text)
+{
+    const qsizetype slash = text.indexOf(u'/');
+    // Without a project, the text can only be an id.
+    if (slash <= 0) {
+        ObjectRoutes nameless = environmentRoutes;
+        nameless.nameMember.clear();
+        if (text.size() < shortestIdPart || !core::uuidsBeginningWith(text))
+            stop(u"“%1” is not an environment. Write it as project/environment."_s.arg(
+                harmless(text)));
+        return lookUpId(session, nameless, text);
+    }
+    const auto project = lookUpId(session, projectRoutes, text.first(slash));
+    return lookUpIdIn(session, contract::pathOf(contract::routes::projectEnvironments, {project}),
+                      environmentRoutes, text.sliced(slash + 1));
+}
+
+QString lookUpRequest(Session &session, const QString &text)
+{
+    if (!text.isEmpty())
+        return lookUpId(session, requestRoutes, text);
+    const auto me = lookUpUser(session, u"me"_s);
+    const auto newest =
+        session.get(contract::pathOf(contract::routes::requests),
+                    {{contract::query_names::requesterId, me}, {u"limit"_s, u"1"_s}});
+    const QString id = idOf(newest.value[0]);
+    if (id.isEmpty())
+        stop(u"You have no requests."_s, exit_codes::notFound);
+    return id;
+}
+
+QString lookUpAskingRequest(Session &session, const QString &text)
+{
+    // A shorter one could also be the beginning of another request.
+    constexpr qsizetype listedIdPart = 8;
+    if (text.size() >= listedIdPart && !core::uuidFromText(text)) {
+        // Older servers do not have this list.
+        const auto wanted = session.tryGet(contract::pathOf(contract::routes::wantedValues));
+        for (const QJsonValue &value : wanted ? wanted->value.toArray() : QJsonArray()) {
+            if (QString id = value[u"request_id"].toString(); id.startsWith(text.toLower()))
+                return id;
+        }
+    }
+    return lookUpId(session, requestRoutes, text);
+}
+
+std::optional<QJsonObject> requestIfVisible(Session &session, const QString &id)
+{
+    auto answer = session.tryGet(onePath(requestRoutes, id));
+    if (!answer && answer.error().status == 404)
+        return std::nullopt;
+    return session.orStop(std::move(answer)).value.toObject();
+}
+
+QJsonObject withProjectId(Session &session, QJsonObject rules)
+{
+    const QString idMember = u"project_id"_s;
+    const QString nameMember = u"project"_s;
+    if (rules.contains(idMember) && rules.contains(nameMember))
+        stop(u"Use either project or project_id, not both."_s);
+    if (const QString type = u"environment_type"_s; rules.contains(type))
+        requireNewServer(session, type);
+    if (rules.contains(nameMember))
+        rules.insert(idMember, rules.take(nameMember));
+    if (!rules.contains(idMember))
+        return rules;
+    const auto id = lookUpId(session, projectRoutes, rules.value(idMember).toString());
+    rules.insert(idMember, id);
+    return rules;
+}
+
+NamedObject lookUp(Session &session, const ObjectRoutes &routes, const QString &text)
+{
+    const auto id = lookUpId(session, routes, text);
+    const auto answer = session.exchange({.path = onePath(routes, id)});
+    return NamedObject{.object = objectOf(answer), .entityTag = answer.entityTag};
+}
+
+QJsonObject createObject(Session &session, const ObjectRoutes &routes, const QJsonObject &object)
+{
+    client::ApiCall call{
+        .method = "POST", .path = contract::pathOf(routes.all), .body = textOf(object)};
+    call.headers.emplace_back("Idempotency-Key", client::makeIdempotencyKey().toLatin1());
+    const auto answer = session.exchange(std::move(call));
+    return objectOf(answer);
+}
+
+QJsonObject replaceObject(Session &session, const QString &path, const QJsonObject &object,
+                          const QByteArray &entityTag)
+{
+    client::ApiCall call{.method = "PUT", .path = path, .body = textOf(object)};
+    addMatch(call, entityTag);
+    call.headers.emplace_back("Prefer", "return=representation");
+    const auto answer = session.exchange(std::move(call));
+    return objectOf(answer);
+}
+
+void deleteObject(Session &session, const ObjectRoutes &routes, const NamedObject &object)
+{
+    client::ApiCall call{.method = "DELETE", .path = onePath(routes, object.id())};
+    addMatch(call, object.entityTag);
+    session.exchange(std::move(call));
+}
+
+void warn(const QJsonValue &findings)
+{
+    for (const QJsonValue &finding : findings.toArray()) {
+        const QString policy = finding["policy_name"_L1].toString();
+        const QString about = policy.isEmpty() ? QString() : u"policy “%1”: "_s.arg(policy);
+        printError(harmless(u"Warning: "_s + about + finding["detail"_L1].toString()));
+    }
+}
+
+} // namespace sb::cli

@@ -1,0 +1,191 @@
+#include "cli/core/object_output.h"
+
+#include "cli/core/value_text.h"
+#include "cli/terminal/table.h"
+#include "cli/terminal/terminal_text.h"
+#include "cli/terminal/text_width.h"
+
+#include <algorithm>
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QSet>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int usualTitleWidth = 18;
+
+QByteArray prettyJson(const QJsonValue &value)
+{
+    const QJsonDocument document =
+        value.isArray() ? QJsonDocument(value.toArray()) : QJsonDocument(value.toObject());
+    return document.toJson(QJsonDocument::Indented);
+}
+
+std::vector<Column> shownColumns(std::vector<Column> columns, bool isTerminal)
+{
+    std::erase_if(columns, [&](const Column &column) {
+        return isTerminal ? column.shown == Shown::InPipes
+                          : column.shown != Shown::Everywhere && column.shown != Shown::InPipes;
+    });
+    return columns;
+}
+
+/// Pipes keep the headings of version 0.1.0. Returns the word that people read instead.
+QString readableTitle(const QString &title)
+{
+    static const QMap<QString, QString> words{
+        {u"last"_s, u"last check"_s}, {u"more"_s, u"details"_s},  {u"ref"_s, u"secret"_s},
+        {u"seen"_s, u"last check"_s}, {u"trouble"_s, u"error"_s}, {u"votes"_s, u"approvals"_s},
+        {u"why"_s, u"problem"_s}};
+    const auto word = words.find(title.toLower());
+    if (word == words.end())
+        return title;
+    return title.isUpper() ? word->toUpper() : *word;
+}
+
+Cut cutOf(const QString &member)
+{
+    // The verb of an action is at its end, as in `gitops_app_mapping.create`.
+    static const QSet<QString> paths{u"action"_s, u"base_url"_s, u"effective_ref"_s,
+                                     u"secret_ref"_s, u"secret_ref_prefix"_s};
+    static const QSet<QString> details{
+        u"comment"_s,       u"description"_s, u"detail"_s,     u"error"_s,    u"health_error"_s,
+        u"justification"_s, u"labels"_s,      u"last_error"_s, u"metadata"_s, u"permissions"_s,
+        u"scope"_s,         u"selector"_s,    u"targets"_s};
+    const QString name = member.section(u'/', -1);
+    if (name == "id"_L1 || name == "at"_L1 || name.endsWith("_at"_L1))
+        return Cut::Never;
+    if (paths.contains(name))
+        return Cut::Path;
+    return details.contains(name) ? Cut::Detail : Cut::Name;
+}
+
+/// Returns whether a narrow terminal can do without this member, because other columns tell more.
+bool isSecondary(const QString &member)
+{
+    static const QSet<QString> names{u"agent_version"_s, u"attempts"_s, u"granted_at"_s,
+                                     u"granted_by"_s,    u"labels"_s,   u"metadata"_s,
+                                     u"polls_count"_s,   u"version"_s};
+    return names.contains(member);
+}
+
+/// Returns true if each object has a name that no other one has. Commands accept such names in
+/// place of ids.
+bool haveOwnNames(const QJsonArray &list)
+{
+    QSet<QString> names;
+    for (const QJsonValue &object : list) {
+        const QString name = plainText(memberOf(object, u"email|name"_s));
+        if (!name.isEmpty())
+            names.insert(object[u"project_id"].toString() + u'/' + name);
+    }
+    return names.size() == list.size();
+}
+
+void printForPeople(Session &session, const QJsonArray &list, std::vector<Column> columns,
+                    int width)
+{
+    if (list.isEmpty())
+        return print(u"No entries."_s);
+    if (haveOwnNames(list))
+        std::erase_if(columns, [](const Column &column) { return column.member == "id"_L1; });
+    std::erase_if(columns, [&](const Column &column) {
+        return column.shown == Shown::AtTerminal &&
+               std::all_of(list.begin(), list.end(), [&](const QJsonValue &object) {
+                   return plainText(memberOf(object, column.member)).isEmpty();
+               });
+    });
+    ReadableText texts(session, ReadableText::Place::Table);
+    QStringList ids;
+    for (const QJsonValue &object : list)
+        ids.append(object[u"id"].toString());
+    texts.tellApart(ids);
+    std::vector<TableColumn> head;
+    head.reserve(columns.size());
+    for (const Column &column : columns)
+        head.push_back(
+            {.title = readableTitle(column.title),
+             .cut = cutOf(column.member),
+             .isOptional = column.shown == Shown::AtWideTerminal || isSecondary(column.member),
+             // A finding of the lint cannot be shown alone.
+             .isWrapped = column.member == "detail"_L1});
+    std::vector<QStringList> rows;
+    for (const QJsonValue &object : list) {
+        QStringList &row = rows.emplace_back();
+        for (const Column &column : columns) {
+            const QString text = texts.of(column.member, memberOf(object, column.member));
+            row.append(cutOf(column.member) == Cut::Detail ? text.simplified() : text);
+        }
+    }
+    (void)writeOutput(fittedTable(std::move(head), rows, width).toUtf8());
+}
+
+/// Aligns all lines of a longer text, so that none can pass for another field.
+QString indented(const QString &text, int column, int width)
+{
+    constexpr int leastRoom = 20;
+    QStringList lines;
+    for (const QString &line : text.split(u'\n'))
+        lines += wrapped(harmless(line), std::max(width - column, leastRoom));
+    return lines.join(u'\n' + QString(column, u' '));
+}
+
+} // namespace
+
+void printList(Session &session, const QJsonValue &list, const std::vector<Column> &columns)
+{
+    if (session.form() == OutputForm::Json) {
+        (void)writeOutput(prettyJson(list));
+        return;
+    }
+    const auto width = terminalWidth();
+    const std::vector<Column> shown = shownColumns(columns, width.has_value());
+    if (width)
+        return printForPeople(session, list.toArray(), shown, *width);
+    QStringList head;
+    for (const Column &column : shown)
+        head.append(column.title);
+    std::vector<QStringList> rows;
+    for (const QJsonValue &object : list.toArray()) {
+        QStringList &row = rows.emplace_back();
+        for (const Column &column : shown)
+            row.append(plainText(memberOf(object, column.member)));
+    }
+    (void)writeOutput(tableText(head, rows).toUtf8());
+}
+
+void printObject(Session &session, const QJsonValue &object, const std::vector<Column> &columns)
+{
+    if (session.form() == OutputForm::Json) {
+        (void)writeOutput(prettyJson(object));
+        return;
+    }
+    const auto width = terminalWidth();
+    const bool isTerminal = width.has_value();
+    const std::vector<Column> shown = shownColumns(columns, isTerminal);
+    int titleWidth = usualTitleWidth;
+    for (const Column &column : shown) {
+        if (isTerminal)
+            titleWidth = std::max(titleWidth, static_cast<int>(column.title.size()) + 1);
+    }
+    ReadableText texts(session, ReadableText::Place::Fields);
+    for (const Column &column : shown) {
+        const QJsonValue value = memberOf(object, column.member);
+        const QString text = isTerminal
+                                 ? indented(texts.of(column.member, value), titleWidth + 1, *width)
+                                 : harmless(plainText(value));
+        if (!text.isEmpty())
+            print(u"%1 %2"_s
+                      .arg((isTerminal ? readableTitle(column.title) : column.title) + u':',
+                           -titleWidth)
+                      .arg(text));
+    }
+}
+
+} // namespace sb::cli

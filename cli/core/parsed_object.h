@@ -1,0 +1,21 @@
+// Reads a part of a response into an object of the API.
+#pragma once
+
+#include "cli/terminal/stop.h"
+#include "shared/api/object_json.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+
+namespace sb::cli {
+
+/// Ends the command if the JSON is not such an object.
+template <api::HasFields Object> Object parsed(const QJsonObject &answer)
+{
+    const QByteArray json = QJsonDocument(answer).toJson(QJsonDocument::Compact);
+    const auto document =
+        orStop(codec::JsonDocument::parse(json, json.size()), exit_codes::refused);
+    return orStop(api::objectFrom<Object>(document.root()), exit_codes::refused);
+}
+
+} // namespace sb::cli

@@ -1,0 +1,196 @@
+#include "cli/core/session.h"
+
+#include "cli/core/object_output.h"
+#include "cli/terminal/secret_input.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/contract/routes.h"
+#include "shared/core/private_file.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+
+#include <QJsonObject>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+using client::Answer;
+using client::JsonAnswer;
+
+namespace {
+
+/// One call is sent at most this often.
+constexpr int mostAttempts = 4;
+/// If the server requests a longer pause, sbctl fails and the user retries.
+constexpr int longestRetryAfterSeconds = 10;
+
+/// Returns the text of the error. A message about a query parameter begins with the name of the
+/// parameter, which users know as an option.
+QString textFor(const core::Error &error)
+{
+    const QString text = core::textOf(error);
+    static const QStringList options{u"cursor"_s, u"days"_s, u"limit"_s};
+    const bool isAboutOption = options.contains(text.section(u' ', 0, 0));
+    return isAboutOption ? u"--"_s + text : text;
+}
+
+} // namespace
+
+RetryPolicy::RetryPolicy() : m_backoff(m_random, {.first = 500ms, .most = 4s})
+{}
+
+bool RetryPolicy::allowsRetryAfter(const client::ApiError &error)
+{
+    // InProgress: the first attempt lost its answer and may still be running.
+    const bool isPassing = error.isTransient() || error.error.code == core::ErrorCode::InProgress;
+    const int retryAfter = error.error.retryAfterSeconds;
+    if (!isPassing || !error.refusedCertificate.isEmpty() ||
+        retryAfter > longestRetryAfterSeconds || m_attempts == mostAttempts)
+        return false;
+    ++m_attempts;
+    return client::pauseFor(m_backoff.next(retryAfter), {});
+}
+
+Session::Session(const SessionSettings &settings)
+    : m_settings(settings), m_http(settings.transport), m_api(m_http, settings.server),
+      m_tokens(settings.runtimeDirectory, settings.server)
+{}
+
+core::Result<core::SecretBytes> Session::token()
+{
+    if (!hasTokenFile())
+        return m_tokens.load();
+    if (!m_fileToken.isEmpty())
+        return m_fileToken.clone();
+    const auto content = core::readPrivateFile(m_settings.tokenFile);
+    if (!content)
+        return core::failure(content.error().code, u"SB_TOKEN_FILE: "_s + content.error().message);
+    auto token = tokenIn(*content);
+    if (!token)
+        return core::failure(token.error().code, u"SB_TOKEN_FILE: %1: %2"_s.arg(
+                                                     m_settings.tokenFile, token.error().message));
+    m_fileToken = std::move(*token);
+    return m_fileToken.clone();
+}
+
+bool Session::hasLogin()
+{
+    auto held = token();
+    if (!held) {
+        printError(harmless(held.error().message));
+        return false;
+    }
+    if (held->isEmpty()) {
+        printError(u"You are not logged in to %1. Log in: %2"_s.arg(
+            m_settings.server.toDisplayString(), loginCommand()));
+        return false;
+    }
+    m_api.setToken(std::move(*held));
+    return true;
+}
+
+void Session::requireLogin()
+{
+    if (!hasLogin())
+        throw Stop{exit_codes::notLoggedIn};
+}
+
+void Session::confirmLogin()
+{
+    requireLogin();
+    (void)get(contract::pathOf(contract::routes::me));
+}
+
+Answer<JsonAnswer> Session::tryGet(const QString &path, const client::Query &query)
+{
+    return waitWithRetry<JsonAnswer>(
+        [&](QObject *context, client::PeopleCallback<JsonAnswer> callback) {
+            m_api.get(path, query, context, std::move(callback));
+        });
+}
+
+Answer<JsonAnswer> Session::tryPost(const QString &path, const QByteArray &body,
+                                    const QString &idempotencyKey)
+{
+    const auto start = [&](QObject *context, client::PeopleCallback<JsonAnswer> callback) {
+        m_api.post(path, body, idempotencyKey, context, std::move(callback));
+    };
+    return idempotencyKey.isEmpty() ? wait<JsonAnswer>(start) : waitWithRetry<JsonAnswer>(start);
+}
+
+client::DocumentAnswer Session::send(const QByteArray &method, const QString &path,
+                                     const QByteArray &body, const QString &idempotencyKey)
+{
+    client::ApiCall call{.method = method, .path = path, .body = body};
+    if (!idempotencyKey.isEmpty())
+        call.headers.emplace_back("Idempotency-Key"_ba, idempotencyKey.toLatin1());
+    return exchange(std::move(call));
+}
+
+client::DocumentAnswer Session::exchange(client::ApiCall call)
+{
+    using client::DocumentAnswer;
+    const auto start = [&](QObject *context, client::PeopleCallback<DocumentAnswer> callback) {
+        m_api.exchange(call, context, std::move(callback));
+    };
+    const bool hasKey = std::any_of(call.headers.begin(), call.headers.end(), [](const auto &each) {
+        return each.first == "Idempotency-Key";
+    });
+    auto answer = hasKey || call.method == "GET" ? waitWithRetry<DocumentAnswer>(start)
+                                                 : wait<DocumentAnswer>(start);
+    // The body may contain a secret.
+    core::wipe(call.body);
+    return orStop(std::move(answer));
+}
+
+QString Session::loginCommand() const
+{
+    using client::DocumentAnswer;
+    const auto methods = client::await<DocumentAnswer>(
+        [&](QObject *context, client::PeopleCallback<DocumentAnswer> callback) {
+            m_api.exchange({.path = contract::pathOf(contract::routes::authMethods), .timeout = 3s},
+                           context, std::move(callback));
+        });
+    // Without an answer, the password is the usual way.
+    const QJsonObject told = methods && methods->document
+                                 ? methods->document->root().toQJson().toObject()
+                                 : QJsonObject();
+    const QString withPassword = u"sbctl login <email>"_s;
+    if (!told.contains("identity_provider"_L1))
+        return withPassword;
+    return told.value("password"_L1).toBool() ? withPassword + u", or sbctl login --sso"_s
+                                              : u"sbctl login --sso"_s;
+}
+
+int Session::complain(const client::ApiError &error) const
+{
+    // The code is for scripts and for docs/errors.md.
+    const QString code = error.codeName.isEmpty() ? QString() : u" (%1)"_s.arg(error.codeName);
+    printError(harmless(textFor(error.error) + code));
+    if (error.status >= 500)
+        printError(harmless(u"Correlation ID for the server's log: "_s + error.correlationId));
+    if (error.error.code == core::ErrorCode::PasswordChangeRequired)
+        printError(u"Change your password: sbctl passwd"_s);
+    else if (error.error.code == core::ErrorCode::SecondFactorSetupRequired)
+        printError(u"Set up a second factor: sbctl second-factor enable"_s);
+    else if (error.error.code == core::ErrorCode::Unauthenticated)
+        printError(hasTokenFile()
+                       ? harmless(u"The token is from SB_TOKEN_FILE: "_s + m_settings.tokenFile)
+                       : u"Your login has ended. Log in again: "_s + loginCommand());
+    return exit_codes::of(error);
+}
+
+int Session::showList(const QJsonValue &list, const std::vector<Column> &columns)
+{
+    printList(*this, list, columns);
+    return exit_codes::done;
+}
+
+int Session::showObject(const QJsonValue &object, const std::vector<Column> &columns)
+{
+    printObject(*this, object, columns);
+    return exit_codes::done;
+}
+
+} // namespace sb::cli

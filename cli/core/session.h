@@ -1,0 +1,188 @@
+// Shared state of one sbctl run: the server, the login and the output format.
+#pragma once
+
+#include "cli/core/token_store.h"
+#include "cli/terminal/output.h"
+#include "cli/terminal/stop.h"
+#include "shared/client/await.h"
+#include "shared/client/backoff.h"
+#include "shared/client/typed_answer.h"
+
+#include <type_traits>
+
+#include <QStringList>
+
+namespace sb::cli {
+
+enum class OutputForm { Table, Json };
+
+struct SessionSettings
+{
+    QUrl server = {};
+    client::TransportSettings transport = {};
+    OutputForm form = OutputForm::Table;
+    QString runtimeDirectory = {};
+    /// File with an API token (SB_TOKEN_FILE), which replaces the login. Empty if it is not set.
+    QString tokenFile = {};
+};
+
+/// Where a column is shown. Scripts read the output that goes to a file or a pipe, so it keeps the
+/// columns of version 0.1.0.
+enum class Shown {
+    Everywhere,
+    InPipes,
+    AtTerminal,
+    /// At a terminal that is wide enough for the whole table.
+    AtWideTerminal,
+};
+
+/// A column of a table, or a line of an object. `member` may be a path such as `location/kv_mount`,
+/// or several separated by `|`: the first one with a value counts.
+struct Column
+{
+    QString title = {};
+    QString member = {};
+    Shown shown = Shown::Everywhere;
+};
+
+/// Allows a few retries of an idempotent call within seconds, so that a command survives a server
+/// restart or a short overload. One object serves one call.
+class RetryPolicy
+{
+public:
+    RetryPolicy();
+
+    /// Waits and returns true if a retry may help. Otherwise returns false at once.
+    [[nodiscard]] bool allowsRetryAfter(const client::ApiError &error);
+
+private:
+    crypto::SystemRandom m_random;
+    client::Backoff m_backoff;
+    int m_attempts = 1;
+};
+
+class Session
+{
+public:
+    explicit Session(const SessionSettings &settings);
+
+    [[nodiscard]] client::PeopleApi &api() { return m_api; }
+
+    [[nodiscard]] const client::PeopleApi &api() const { return m_api; }
+
+    /// For answers that are read as they arrive.
+    [[nodiscard]] client::HttpClient &http() { return m_http; }
+
+    [[nodiscard]] const TokenStore &tokens() const { return m_tokens; }
+
+    [[nodiscard]] OutputForm form() const { return m_settings.form; }
+
+    [[nodiscard]] const QUrl &server() const { return m_settings.server; }
+
+    [[nodiscard]] const client::TransportSettings &transport() const
+    {
+        return m_settings.transport;
+    }
+
+    /// True if calls use an API token. Login and logout have no effect then.
+    [[nodiscard]] bool hasTokenFile() const { return !m_settings.tokenFile.isEmpty(); }
+
+    /// Returns the token of SB_TOKEN_FILE, else that of the login. Empty without a login.
+    [[nodiscard]] core::Result<core::SecretBytes> token();
+    /// Sets the token for all later calls. Returns false after printing an error if there is none.
+    [[nodiscard]] bool hasLogin();
+    /// The same, but ends the command without a login.
+    void requireLogin();
+    /// Also asks the server whether it accepts the token. Otherwise people type a secret before
+    /// they learn that their login has ended.
+    void confirmLogin();
+
+    /// Runs `start(context, callback)` and waits for the result. `start` may run twice.
+    template <typename T, typename Start> [[nodiscard]] client::Answer<T> wait(Start &&start) const
+    {
+        client::Answer<T> answer = client::await<T>(start);
+        // The server has changed nothing yet, so the same call can follow.
+        if (!answer && provesAgain(answer.error()))
+            return client::await<T>(start);
+        return answer;
+    }
+
+    /// If the error is that a recent login is needed, asks for one and returns true if it is there.
+    [[nodiscard]] bool provesAgain(const client::ApiError &error) const;
+
+    /// The same with a few retries while the server is unavailable or busy. Only for idempotent
+    /// calls, such as those with an Idempotency-Key.
+    template <typename T, typename Start>
+    [[nodiscard]] client::Answer<T> waitWithRetry(const Start &start) const
+    {
+        for (RetryPolicy policy;;) {
+            client::Answer<T> answer = wait<T>(start);
+            if (answer || !policy.allowsRetryAfter(answer.error()))
+                return answer;
+        }
+    }
+
+    /// Returns the answer. Without one, prints why and ends the command.
+    template <typename T> T orStop(client::Answer<T> answer) const
+    {
+        if (!answer)
+            throw Stop{complain(answer.error())};
+        if constexpr (!std::is_void_v<T>)
+            return std::move(*answer);
+    }
+
+    /// Calls a method of a typed client, or ends the command if it fails.
+    template <typename Answered, typename... Given>
+    Answered call(const client::Method<Answered, Given...> &method,
+                  const std::type_identity_t<Given> &...given) const
+    {
+        return orStop(
+            wait<Answered>([&](QObject *context, client::PeopleCallback<Answered> callback) {
+                method(given..., context, std::move(callback));
+            }));
+    }
+
+    /// Send a call, or end the command if it fails. A GET, and a call with an Idempotency-Key, is
+    /// retried.
+    [[nodiscard]] client::JsonAnswer get(const QString &path, const client::Query &query = {})
+    {
+        return orStop(tryGet(path, query));
+    }
+
+    client::JsonAnswer post(const QString &path, const QByteArray &body = {},
+                            const QString &idempotencyKey = {})
+    {
+        return orStop(tryPost(path, body, idempotencyKey));
+    }
+
+    /// For answers that may contain a secret.
+    client::DocumentAnswer send(const QByteArray &method, const QString &path,
+                                const QByteArray &body = {}, const QString &idempotencyKey = {});
+    client::DocumentAnswer exchange(client::ApiCall call);
+
+    /// The same for commands that can go on without the answer.
+    [[nodiscard]] client::Answer<client::JsonAnswer> tryGet(const QString &path,
+                                                            const client::Query &query = {});
+    [[nodiscard]] client::Answer<client::JsonAnswer>
+    tryPost(const QString &path, const QByteArray &body = {}, const QString &idempotencyKey = {});
+
+    /// Returns the command that logs in to this server.
+    [[nodiscard]] QString loginCommand() const;
+
+    /// Prints why a call failed and returns the exit code for it.
+    [[nodiscard]] int complain(const client::ApiError &error) const;
+
+    /// Print a list or an object in the requested format. Return `done`.
+    [[nodiscard]] int showList(const QJsonValue &list, const std::vector<Column> &columns);
+    [[nodiscard]] int showObject(const QJsonValue &object, const std::vector<Column> &columns);
+
+private:
+    SessionSettings m_settings;
+    client::HttpClient m_http;
+    client::PeopleApi m_api;
+    TokenStore m_tokens;
+    /// The token of SB_TOKEN_FILE. It may be a pipe, which can be read once.
+    core::SecretBytes m_fileToken;
+};
+
+} // namespace sb::cli

@@ -1,0 +1,150 @@
+#include "cli/core/value_text.h"
+
+#include "cli/terminal/local_time.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/core/uuid_text.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QSet>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// True for members whose value is a time. A reason may look like one, too.
+bool isTime(const QString &name)
+{
+    return name == "at"_L1 || name.endsWith("_at"_L1) || name.endsWith("_until"_L1) ||
+           name.endsWith("_at_source"_L1);
+}
+
+/// True for members whose value is an id, if it looks like one.
+bool isReference(const QString &name)
+{
+    return name == "id"_L1 || name.endsWith("_id"_L1) || name.endsWith("_by"_L1);
+}
+
+/// True for times that are compared with each other, as in an audit trail.
+bool isExact(const QString &name)
+{
+    return name == "at"_L1 || name == "occurred_at"_L1;
+}
+
+} // namespace
+
+QJsonValue memberOf(const QJsonValue &object, const QString &member)
+{
+    QJsonValue value;
+    for (const QString &path : member.split(u'|')) {
+        value = object;
+        for (const QString &name : path.split(u'/'))
+            value = value.toObject().value(name);
+        if (!plainText(value).isEmpty())
+            break;
+    }
+    return value;
+}
+
+QString plainText(const QJsonValue &value)
+{
+    if (value.isString())
+        return value.toString();
+    if (value.isBool())
+        return value.toBool() ? u"yes"_s : u"no"_s;
+    if (value.isDouble())
+        return QString::number(value.toInteger());
+    if (value.isArray()) {
+        QStringList texts;
+        for (const QJsonValue &element : value.toArray())
+            texts.append(plainText(element));
+        return texts.join(u", "_s);
+    }
+    if (value.isObject() && !value.toObject().isEmpty())
+        return QString::fromUtf8(QJsonDocument(value.toObject()).toJson(QJsonDocument::Compact));
+    return {};
+}
+
+void ReadableText::tellApart(const QStringList &ids)
+{
+    const auto differ = [&] {
+        QSet<QStringView> starts;
+        for (const QString &id : ids)
+            starts.insert(QStringView(id).first(std::min(m_idLength, id.size())));
+        return starts.size() == QSet<QString>(ids.begin(), ids.end()).size();
+    };
+    while (!differ())
+        ++m_idLength;
+}
+
+QString ReadableText::of(const QString &member, const QJsonValue &value)
+{
+    const QString name = member.section(u'|', -1).section(u'/', -1);
+    if (value.isString())
+        return ofText(name, value.toString());
+    QStringList texts;
+    if (value.isArray()) {
+        for (const QJsonValue &element : value.toArray())
+            texts.append(of(name, element));
+        const bool hasObjects = !texts.isEmpty() && value.toArray().first().isObject();
+        return texts.join(hasObjects ? u"; "_s : u", "_s);
+    }
+    if (value.isDouble() && name.endsWith("_seconds"_L1))
+        return durationText(std::chrono::seconds(value.toInteger()));
+    if (!value.isObject())
+        return plainText(value);
+    const QJsonObject object = value.toObject();
+    // As the option --further-group takes it.
+    if (name == "further_groups"_L1)
+        return object["role_name"_L1].toString() + u'=' + plainText(object["min_approvers"_L1]);
+    for (auto part = object.begin(); part != object.end(); ++part) {
+        // Commands accept such rules with this key and the name of the project.
+        const QString key = part.key() == "project_id"_L1 ? u"project"_s : part.key();
+        texts.append(key + u'=' + of(part.key(), part.value()));
+    }
+    return texts.join(u", "_s);
+}
+
+QString ReadableText::ofText(const QString &name, const QString &text)
+{
+    if (isTime(name)) {
+        const auto time = core::timestampFromText(text);
+        return time ? ofTime(name, *time) : text;
+    }
+    const bool isOneOfSeveralKinds = name == "actor"_L1 || name == "resource"_L1;
+    if (!isReference(name) && !isOneOfSeveralKinds)
+        return text;
+    if (core::uuidFromText(text))
+        return ofId(name, text);
+    // Such as `user:ID`.
+    const QString kind = text.section(u':', 0, 0);
+    const QString id = text.section(u':', 1);
+    if (!core::uuidFromText(id))
+        return text;
+    return name == "resource"_L1 ? kind + u':' + ofId(kind, id) : ofId(kind, id);
+}
+
+QString ReadableText::ofId(const QString &name, const QString &id)
+{
+    if (name == "id"_L1 && m_place == Place::Fields)
+        return id;
+    const QString known = m_names.nameOf(name, id);
+    return known.isEmpty() ? id.first(std::min(m_idLength, id.size())) : known;
+}
+
+QString ReadableText::ofTime(const QString &name, core::Timestamp time) const
+{
+    const QString exact = localTime(time);
+    // A grant that ends at midnight has the day before as its last one.
+    const QString relative =
+        relativeTime(name == "ends_at"_L1 ? time.plusSeconds(-1) : time, m_now);
+    if (m_place == Place::Table)
+        return isExact(name) ? exact : relative;
+    // The relative time is only the date if it is long ago.
+    return exact.startsWith(relative) ? exact : u"%1 (%2)"_s.arg(exact, relative);
+}
+
+} // namespace sb::cli

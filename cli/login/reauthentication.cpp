@@ -1,0 +1,69 @@
+// Some calls need a recent login. sbctl then asks for one and goes on with the call.
+#include "cli/core/session.h"
+#include "cli/login/browser_login_command.h"
+#include "cli/login/second_factor_commands.h"
+#include "cli/terminal/secret_input.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/contract/routes.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using client::JsonAnswer;
+using client::PeopleCallback;
+using core::SecretBytes;
+
+namespace {
+
+const QString newLogin = QStringLiteral("“sbctl login” first");
+
+client::Answer<void> proveWith(const client::PeopleApi &api, const SecretBytes &password,
+                               const SecretBytes &code)
+{
+    return client::await<void>([&](QObject *context, PeopleCallback<void> callback) {
+        api.prove(password, code, context, std::move(callback));
+    });
+}
+
+bool proveWithPassword(const Session &session, const QString &email)
+{
+    const auto password = promptSecret(u"Password of %1"_s.arg(harmless(email)), newLogin);
+    if (!password) {
+        printError(harmless(password.error().message));
+        return false;
+    }
+    auto proven = proveWith(session.api(), *password, {});
+    constexpr int mostCodes = 3;
+    for (int codes = 0; codes < mostCodes && !proven && client::needsCode(proven.error());
+         ++codes) {
+        if (codes > 0)
+            printError(harmless(proven.error().error.message));
+        const auto code = promptCode(newLogin, proven.error().error);
+        if (!code)
+            break;
+        proven = proveWith(session.api(), *password, *code);
+    }
+    if (!proven)
+        (void)session.complain(proven.error());
+    return proven.has_value();
+}
+
+} // namespace
+
+bool Session::provesAgain(const client::ApiError &error) const
+{
+    if (error.error.code != core::ErrorCode::FreshLoginRequired || hasTokenFile())
+        return false;
+    const auto me =
+        client::await<JsonAnswer>([&](QObject *context, PeopleCallback<JsonAnswer> callback) {
+            m_api.get(contract::pathOf(contract::routes::me), {}, context, std::move(callback));
+        });
+    if (!me)
+        return false;
+    printError(u"This needs a recent login."_s);
+    return me->value[u"password_login"].toBool()
+               ? proveWithPassword(*this, me->value[u"email"].toString())
+               : proveWithBrowser(*this, error.error.maxAgeSeconds);
+}
+
+} // namespace sb::cli

@@ -1,0 +1,226 @@
+#include "cli/login/second_factor_commands.h"
+
+#include "cli/core/command_groups.h"
+#include "cli/core/object_commands.h"
+#include "cli/core/report.h"
+#include "cli/terminal/secret_input.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/object_json.h"
+#include "shared/client/second_factor_api.h"
+#include "shared/codec/json_writer.h"
+#include "shared/contract/routes.h"
+#include "shared/qr/qr_code.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using client::EnabledSecondFactor;
+using client::NewSecondFactor;
+using client::PeopleCallback;
+using client::SecondFactorApi;
+using core::SecretBytes;
+
+namespace {
+
+/// For a terminal that cannot ask.
+const QString overTheApi = u"the API"_s;
+
+/// Draws two rows of the code in each line, black on white whatever the colours of the terminal
+/// are.
+QString drawingOf(const qr::QrCode &code)
+{
+    QString drawing;
+    const int end = code.size + qr::quietZone;
+    for (int row = -qr::quietZone; row < end; row += 2) {
+        drawing += u"\x1b[38;5;16;48;5;231m"_s;
+        for (int column = -qr::quietZone; column < end; ++column) {
+            const bool isDarkAbove = code.isDark(row, column);
+            const bool isDarkBelow = code.isDark(row + 1, column);
+            drawing += isDarkAbove ? (isDarkBelow ? u'█' : u'▀') : (isDarkBelow ? u'▄' : u' ');
+        }
+        drawing += u"\x1b[0m\n"_s;
+    }
+    return drawing;
+}
+
+/// Returns the key in groups, which are easier to type.
+QString groupedKey(const SecretBytes &secret)
+{
+    constexpr qsizetype groupSize = 4;
+    QString key = core::toText(secret);
+    QString grouped;
+    for (qsizetype at = 0; at < key.size(); at += groupSize)
+        grouped += (at > 0 ? u" "_s : QString()) + key.mid(at, groupSize);
+    core::wipe(key);
+    return grouped;
+}
+
+void showKey(const NewSecondFactor &made)
+{
+    const auto width = terminalWidth();
+    const auto code = width ? qr::qrCodeOf(core::viewOf(made.url).toByteArray()) : std::nullopt;
+    if (code && code->size + 2 * qr::quietZone <= *width) {
+        print(u"Scan this code with an authenticator app on your phone:\n"_s);
+        print(drawingOf(*code));
+        print(u"Or type this key into the app: %1\n"_s.arg(harmless(groupedKey(made.secret))));
+        return;
+    }
+    print(u"Type this key into an authenticator app on your phone: %1\n"_s.arg(
+        harmless(groupedKey(made.secret))));
+}
+
+/// Somebody who knew only the password may have created one of them.
+void tellTokens(const std::vector<api::ApiToken> &tokens)
+{
+    if (tokens.empty())
+        return;
+    QStringList names;
+    for (const api::ApiToken &token : tokens)
+        names.append(u"“%1”"_s.arg(token.name));
+    printError(harmless(
+        u"\nYour API tokens still work without a code: %1. If you do not know all of them, run: "
+        "sbctl token revoke me --all"_s.arg(names.join(u", "_s))));
+}
+
+int showEnabled(const Session &session, const EnabledSecondFactor &enabled)
+{
+    // The server cannot show them again.
+    printOnceOnly();
+    if (session.form() == OutputForm::Json) {
+        codec::JsonWriter json;
+        json.beginObject().key(u"recovery_codes").beginArray();
+        for (const SecretBytes &code : enabled.recoveryCodes)
+            json.utf8(core::viewOf(code));
+        json.endArray().key(u"api_tokens");
+        api::writeValue(json, enabled.tokens, {});
+        print(QString::fromUtf8(json.endObject().take()));
+        return exit_codes::done;
+    }
+    print(
+        u"Your second factor is enabled. If you lose your phone, log in with one of these recovery "
+        u"codes. Each works once. Keep them in a safe place, because they are shown only now:\n"_s);
+    for (const SecretBytes &code : enabled.recoveryCodes)
+        print(u"  "_s + harmless(core::toText(code)));
+    tellTokens(enabled.tokens);
+    return exit_codes::done;
+}
+
+/// Asks for the first code until it is right.
+int confirmKey(Session &session)
+{
+    constexpr int mostTries = 5;
+    for (int tries = 1;; ++tries) {
+        const auto code =
+            orStop(promptSecret(u"Code that the app shows"_s, overTheApi), exit_codes::refused);
+        const auto enabled = session.wait<EnabledSecondFactor>(
+            [&](QObject *context, PeopleCallback<EnabledSecondFactor> callback) {
+                SecondFactorApi(session.api()).confirm(code, context, std::move(callback));
+            });
+        if (enabled)
+            return showEnabled(session, *enabled);
+        const int exitCode = session.complain(enabled.error());
+        if (enabled.error().error.code != core::ErrorCode::InvalidValue || tries == mostTries)
+            return exitCode;
+    }
+}
+
+int enableSecondFactor(Session &session, const Invocation &)
+{
+    session.confirmLogin();
+    const auto password = orStop(promptSecret(u"Your password"_s, overTheApi));
+    const auto made = session.call(SecondFactorApi(session.api()).begin, password);
+    showKey(made);
+    return confirmKey(session);
+}
+
+struct Proof
+{
+    SecretBytes password = {};
+    SecretBytes code = {};
+};
+
+/// Asks for what a change of an enabled second factor needs.
+Proof promptProof()
+{
+    return {.password = orStop(promptSecret(u"Your password"_s, overTheApi)),
+            .code = orStop(promptCode(overTheApi))};
+}
+
+int disableSecondFactor(Session &session, const Invocation &)
+{
+    session.confirmLogin();
+    const auto proof = promptProof();
+    session.call(SecondFactorApi(session.api()).disable, proof.password, proof.code);
+    return reportChange(session, u"Disabled your second factor."_s, {}, u"disabled"_s);
+}
+
+int addSecurityKey(Session &session, const Invocation &)
+{
+    session.confirmLogin();
+    const auto proof = promptProof();
+    const auto address =
+        session.call(SecondFactorApi(session.api()).addKey, proof.password, proof.code);
+    printOnceOnly();
+    if (session.form() == OutputForm::Json) {
+        codec::JsonWriter json;
+        json.beginObject().key(u"url").utf8(core::viewOf(address)).endObject();
+        print(QString::fromUtf8(json.take()));
+        return exit_codes::done;
+    }
+    print(
+        u"Open this address in your browser within 10 minutes, and use the security key there:\n\n  %1"_s
+            .arg(harmless(core::toText(address))));
+    return exit_codes::done;
+}
+
+} // namespace
+
+core::Result<SecretBytes> promptCode(const QString &otherWay, const core::Error &asked)
+{
+    // The first one repeats the message of the error.
+    for (std::size_t at = 1; at < asked.details.size(); ++at)
+        printError(harmless(asked.details.at(at).detail));
+    return promptSecret(u"Code of your authenticator app, or a recovery code"_s, otherWay);
+}
+
+std::vector<Command> secondFactorCommands()
+{
+    return {
+        showing({u"second-factor"_s, u"status"_s}, contract::routes::secondFactor,
+                u"Show whether your login needs a second factor"_s,
+                {{u"enabled"_s, u"enabled"_s},
+                 {u"recovery codes left"_s, u"recovery_codes"_s},
+                 {u"security keys"_s, u"security_keys"_s},
+                 {u"required by the server"_s, u"required"_s}}),
+        {.words = {u"second-factor"_s, u"enable"_s},
+         .help =
+             u"Enable a second factor\n\nEach login with your password then needs a code of an "
+             u"authenticator app on your phone. sbctl shows a QR code for the app, and recovery "
+             u"codes for the case that you lose the phone. This ends your other logins. API tokens "
+             u"stay valid, and sbctl names them."_s,
+         .examples = {u"sbctl second-factor enable"_s},
+         .run = enableSecondFactor},
+        {.words = {u"second-factor"_s, u"disable"_s},
+         .help = u"Disable your second factor\n\nTo use another phone, disable it and enable it "
+                 u"again."_s,
+         .examples = {u"sbctl second-factor disable"_s},
+         .run = disableSecondFactor},
+        {.words = {u"second-factor"_s, u"add-key"_s},
+         .help = u"Add a security key\n\nThe key then works in place of the authenticator app. "
+                 u"sbctl shows the address of the page on which you use it. To remove a lost key, "
+                 u"disable your second factor and enable it again."_s,
+         .examples = {u"sbctl second-factor add-key"_s},
+         .run = addSecurityKey},
+        changing({.word = u"user"_s, .sample = u"ada@example.org"_s, .find = lookUpUser},
+                 {.word = u"reset-second-factor"_s,
+                  .help = u"Remove the second factor of another user, who has lost the "
+                          u"phone\n\nThis ends all "
+                          u"logins of the user. The next login needs only the password."_s,
+                  .method = "DELETE",
+                  .route = contract::routes::userSecondFactor,
+                  .result = u"reset"_s,
+                  .said = u"Removed the second factor of “%1”."_s}),
+    };
+}
+
+} // namespace sb::cli

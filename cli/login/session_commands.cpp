@@ -1,0 +1,216 @@
+#include "cli/core/command_groups.h"
+#include "cli/core/object_commands.h"
+#include "cli/core/report.h"
+#include "cli/login/browser_login_command.h"
+#include "cli/login/second_factor_commands.h"
+#include "cli/terminal/local_time.h"
+#include "cli/terminal/secret_input.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/contract/routes.h"
+#include "shared/core/timestamp_text.h"
+
+#include <QJsonObject>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using client::LoginSession;
+using client::PeopleCallback;
+using core::SecretBytes;
+namespace routes = contract::routes;
+
+namespace {
+
+/// The token of SB_TOKEN_FILE did not come from a login, and no login is used while it is set.
+void refuseTokenFile(const Session &session)
+{
+    if (session.hasTokenFile())
+        stop(u"SB_TOKEN_FILE is set, so sbctl uses its API token. Unset it to log in, to log out "
+             u"or to change your password."_s);
+}
+
+/// Otherwise it would stay open although nobody can use it any more.
+void endEarlierLogin(Session &session, SecretBytes token)
+{
+    session.api().setToken(std::move(token));
+    // It may have ended long ago.
+    (void)client::await<void>([&](QObject *context, PeopleCallback<void> callback) {
+        session.api().logout(context, std::move(callback));
+    });
+}
+
+int keepLogin(Session &session, const Invocation &given, const LoginSession &opened)
+{
+    auto earlier = session.tokens().load();
+    orStop(session.tokens().save(opened.token), exit_codes::refused);
+    // Scripts that run at the same time must not log each other out.
+    if (earlier && !earlier->isEmpty() && !given.has(passwordFromStdin))
+        endEarlierLogin(session, std::move(*earlier));
+    const QString end = QString::fromLatin1(core::toTextTs(opened.expiresAt));
+    if (session.form() == OutputForm::Json)
+        return session.showObject(
+            QJsonObject{{u"email"_s, opened.email}, {u"session_expires_at"_s, end}}, {});
+    const bool isTerminal = terminalWidth().has_value();
+    // A pipe gets the text of version 0.1.0.
+    print(isTerminal ? u"Logged in as %1 until %2."_s.arg(harmless(opened.email),
+                                                          localTime(opened.expiresAt))
+                     : u"logged in as %1 until %2"_s.arg(harmless(opened.email), end));
+    // Until then, the server rejects most commands.
+    session.requireLogin();
+    const auto me = session.tryGet(contract::pathOf(routes::me));
+    if (me && me->value[u"must_change_password"].toBool())
+        printError(u"Your password is temporary. Change it now: sbctl passwd"_s);
+    else if (me && me->value[u"must_set_up_second_factor"].toBool())
+        printError(u"This server requires a second factor. Set it up now: sbctl second-factor "
+                   u"enable"_s);
+    return exit_codes::done;
+}
+
+struct TypedLogin
+{
+    SecretBytes password = {};
+    /// Empty until the server asks for it.
+    SecretBytes code = {};
+};
+
+TypedLogin askLogin(const Invocation &given, const QString &email)
+{
+    if (!given.has(passwordFromStdin))
+        return {.password = orStop(
+                    promptSecret(u"Password of %1"_s.arg(harmless(email)), passwordFromStdin))};
+    auto lines = orStop(readOneOrTwoLinesFromStdin());
+    TypedLogin typed{.password = std::move(lines.front())};
+    if (lines.size() > 1)
+        typed.code = std::move(lines.back());
+    return typed;
+}
+
+client::Answer<LoginSession> logInWith(Session &session, const QString &email,
+                                       const TypedLogin &typed)
+{
+    return session.wait<LoginSession>([&](QObject *context, PeopleCallback<LoginSession> callback) {
+        session.api().login(email, typed.password, typed.code, context, std::move(callback));
+    });
+}
+
+int login(Session &session, const Invocation &given)
+{
+    refuseTokenFile(session);
+    // Otherwise the user types the password, and the server opens a login, for nothing.
+    orStop(session.tokens().prepareDirectory(), exit_codes::refused);
+    if (given.has(u"--sso"_s) || given.has(u"--no-browser"_s))
+        return keepLogin(session, given, logInWithBrowser(session, given));
+    const QString email = given.argument(u"email"_s);
+    if (email.isEmpty())
+        stop(u"Give your e-mail address, or log in with your company's identity provider: "
+             u"sbctl login --sso"_s);
+    auto typed = askLogin(given, email);
+    const bool hasCode = !typed.code.isEmpty();
+    auto opened = logInWith(session, email, typed);
+    // A code can expire while it is typed.
+    constexpr int mostCodes = 3;
+    for (int codes = 0; codes < mostCodes && !opened && !hasCode; ++codes) {
+        if (!client::needsCode(opened.error()))
+            break;
+        if (codes > 0)
+            printError(harmless(opened.error().error.message));
+        typed.code = orStop(promptCode(u"a second line of standard input"_s, opened.error().error),
+                            exit_codes::notLoggedIn);
+        opened = logInWith(session, email, typed);
+    }
+    return keepLogin(session, given, session.orStop(std::move(opened)));
+}
+
+int logout(Session &session, const Invocation &)
+{
+    refuseTokenFile(session);
+    session.requireLogin();
+    const auto ended = session.wait<void>([&](QObject *context, PeopleCallback<void> callback) {
+        session.api().logout(context, std::move(callback));
+    });
+    // The local login ends whatever the server answers. A login that had already expired is no
+    // error.
+    orStop(session.tokens().forget(), exit_codes::refused);
+    if (!ended && ended.error().status != 401)
+        return session.complain(ended.error());
+    return reportChange(session, u"Logged out."_s, {}, u"logged out"_s);
+}
+
+struct PasswordChange
+{
+    SecretBytes current = {};
+    SecretBytes wanted = {};
+};
+
+/// Reads both passwords at the terminal, or from two lines of standard input.
+PasswordChange askPasswords(const Invocation &given)
+{
+    if (given.has(passwordFromStdin)) {
+        // The first line is the current password, the second the new one.
+        auto lines = orStop(readLinesFromStdin(2));
+        return {.current = std::move(lines.front()), .wanted = std::move(lines.back())};
+    }
+    return {.current = orStop(promptSecret(u"Current password"_s, passwordFromStdin)),
+            .wanted = orStop(promptTwice(u"New password"_s, passwordFromStdin))};
+}
+
+int changePassword(Session &session, const Invocation &given)
+{
+    refuseTokenFile(session);
+    session.confirmLogin();
+    const auto change = askPasswords(given);
+    session.orStop(session.wait<void>([&](QObject *context, PeopleCallback<void> callback) {
+        session.api().changePassword(change.current, change.wanted, context, std::move(callback));
+    }));
+    orStop(session.tokens().forget(), exit_codes::refused);
+    return reportChange(session, u"Changed your password. Log in again: sbctl login <email>"_s, {},
+                        u"changed"_s, u"the password is changed; log in again"_s);
+}
+
+std::vector<Option> loginOptions()
+{
+    std::vector<Option> options = browserLoginOptions();
+    options.push_back({passwordFromStdin,
+                       {},
+                       u"Read the password from standard input, and the code of a second factor "
+                       "from its second line"_s});
+    return options;
+}
+
+} // namespace
+
+std::vector<Command> sessionCommands()
+{
+    return {
+        {.words = {u"login"_s},
+         .optionalPositionals = {u"email"_s},
+         .options = loginOptions(),
+         .help = u"Log in with your e-mail address and password, or with a browser"_s,
+         .examples = {u"sbctl login ada@example.org"_s,
+                      u"sbctl login ada@example.org --password-stdin < password-file"_s,
+                      u"sbctl login --sso"_s, u"sbctl login --sso --no-browser"_s},
+         .run = login},
+        {.words = {u"logout"_s},
+         .help = u"Log out"_s,
+         .examples = {u"sbctl logout"_s},
+         .run = logout},
+        showing({u"whoami"_s}, routes::me, u"Show your account and its permissions"_s,
+                {{u"id"_s, u"id"_s},
+                 {u"e-mail"_s, u"email"_s},
+                 {u"name"_s, u"display_name"_s},
+                 {u"kind"_s, u"kind"_s},
+                 {u"permissions"_s, u"permissions"_s},
+                 {u"must change"_s, u"must_change_password"_s, Shown::InPipes},
+                 {u"until"_s, u"session_expires_at"_s, Shown::InPipes},
+                 {u"login ends"_s, u"session_expires_at"_s, Shown::AtTerminal}}),
+        {.words = {u"passwd"_s},
+         .options = {{passwordFromStdin,
+                      {},
+                      u"Read the current and the new password from two lines of standard input"_s}},
+         .help = u"Change your password\n\nThis ends all your logins, also on other machines."_s,
+         .examples = {u"sbctl passwd"_s},
+         .run = changePassword},
+    };
+}
+
+} // namespace sb::cli

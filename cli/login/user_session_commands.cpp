@@ -1,0 +1,82 @@
+#include "cli/core/command_groups.h"
+#include "cli/core/object_columns.h"
+#include "cli/core/object_commands.h"
+#include "cli/core/report.h"
+#include "shared/api/user_session.h"
+#include "shared/contract/routes.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+namespace routes = contract::routes;
+
+namespace {
+
+const QString allOthers = u"--others"_s;
+const QString ofUser = u"--user"_s;
+const QString sessionName = u"session"_s;
+const ObjectRoutes sessionRoutes{.all = routes::userSessions,
+                                 .one = routes::userSession,
+                                 .noun = sessionName,
+                                 .nameMember = {},
+                                 .description = {u"program"_s, u"host"_s}};
+
+/// Without a name, returns the caller.
+QString userNamed(Session &session, const QString &name)
+{
+    return lookUpUser(session, name.isEmpty() ? u"me"_s : name);
+}
+
+int endOtherSessions(Session &session, const QString &user)
+{
+    const auto ended = session.send("DELETE"_ba, contract::pathOf(routes::userSessions, {user}));
+    const auto count = ended.document->root().member(u"ended");
+    const std::int64_t sessions = count ? count->toInteger() : 0;
+    return reportChange(
+        session, sessions == 1 ? u"Ended 1 session."_s : u"Ended %1 sessions."_s.arg(sessions), {},
+        u"ended"_s);
+}
+
+int endSessions(Session &session, const Invocation &given)
+{
+    const QString wanted = given.argument(sessionName);
+    if (wanted.isEmpty() != given.has(allOthers))
+        stop(u"Name one session, or use --others. To list your sessions: sbctl session list"_s);
+    session.requireLogin();
+    const auto user = userNamed(session, given.value(ofUser));
+    if (wanted.isEmpty())
+        return endOtherSessions(session, user);
+    const auto id =
+        lookUpIdIn(session, contract::pathOf(routes::userSessions, {user}), sessionRoutes, wanted);
+    session.send("DELETE"_ba, contract::pathOf(routes::userSession, {user, id}));
+    return reportChange(session, u"Ended session “%1”."_s.arg(wanted), id, u"ended"_s);
+}
+
+} // namespace
+
+std::vector<Command> userSessionCommands()
+{
+    return {
+        listing({.word = sessionName},
+                u"List the sessions in which you are logged in\n\nWith the permission user.edit, "
+                u"you can also list those of another user."_s,
+                listColumnsOf<api::UserSession>({u"id", u"program", u"host", u"address", u"method",
+                                                 u"created_at", u"last_used_at", u"is_current"}),
+                {.filters = {{.option = {u"user"_s},
+                              .route = routes::userSessions,
+                              .find = lookUpUser,
+                              .usual = u"me"_s}},
+                 .examples = {QString(), u"ada@example.org"_s}}),
+        {.words = {sessionName, u"end"_s},
+         .optionalPositionals = {sessionName},
+         .options = {{allOthers, {}, u"End all sessions except the one that sbctl uses"_s},
+                     {ofUser, u"USER"_s, u"User whose sessions end (default: yourself)"_s}},
+         .help = u"End a session at once\n\nThe program that uses the session must log in again. "
+                 u"API tokens stay valid."_s,
+         .examples = {u"sbctl session end 9b2d3c1e"_s, u"sbctl session end --others"_s,
+                      u"sbctl session end --others --user ada@example.org"_s},
+         .run = endSessions},
+    };
+}
+
+} // namespace sb::cli

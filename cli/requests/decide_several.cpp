@@ -1,0 +1,223 @@
+#include "cli/requests/decide_several.h"
+
+#include "cli/core/named_objects.h"
+#include "cli/core/object_names.h"
+#include "cli/core/value_text.h"
+#include "cli/requests/request_series.h"
+#include "cli/requests/request_view.h"
+#include "cli/terminal/questions.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/alike_requests.h"
+#include "shared/client/request_api.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/request_warning.h"
+
+#include <algorithm>
+
+#include <QJsonArray>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+
+namespace {
+
+using RequestSet = std::vector<AccessRequest>;
+
+const QString alikeOption = u"--alike"_s;
+const QString withoutQuestion = u"--yes"_s;
+
+/// Only the answer with a single request has its warnings.
+AccessRequest readWhole(Session &session, const QUuid &id)
+{
+    return session.orStop(session.waitWithRetry<AccessRequest>([&](QObject *context, auto done) {
+        client::RequestApi(session.api()).get(id, context, done);
+    }));
+}
+
+RequestSet namedRequests(Session &session, const Invocation &given)
+{
+    const QStringList names = QStringList{given.argument(u"request"_s)} + given.further;
+    if (names.size() > api::mostAtOnce)
+        stop(u"You can decide at most %1 requests at once."_s.arg(api::mostAtOnce));
+    RequestSet named;
+    for (const QString &name : names) {
+        const QUuid id(lookUpId(session, requestRoutes, name));
+        if (std::none_of(named.begin(), named.end(), [&](auto &each) { return each.id == id; }))
+            named.push_back(readWhole(session, id));
+    }
+    return named;
+}
+
+RequestSet requestsLike(Session &session, const AccessRequest &chosen)
+{
+    const client::RequestApi requests(session.api());
+    const auto waiting = session.call(
+        requests.list, {.requesterId = core::toText(chosen.requesterId), .mayDecide = true},
+        {.limit = 1000});
+    RequestSet alike = api::alikeRequests(chosen, waiting.items);
+    for (AccessRequest &request : alike)
+        request = readWhole(session, request.id);
+    // The caller says why it has no others.
+    return alike.empty() ? RequestSet{chosen} : alike;
+}
+
+/// Returns the requests that wait for the user, oldest first. Ends the command unless they are
+/// alike.
+RequestSet votable(const RequestSet &named, RequestSeries &series)
+{
+    RequestSet waiting;
+    for (const AccessRequest &request : named) {
+        if (request.isPending() && request.mayDecide)
+            waiting.push_back(request);
+        else
+            series.leaveOut(core::toText(request.id), request.effectiveRef,
+                            request.isPending() ? api::whyNotTogether(request, request)
+                                                : stateText(request.source));
+    }
+    for (const AccessRequest &request : waiting) {
+        if (const QString why = api::whyNotTogether(waiting.front(), request); !why.isEmpty())
+            stop(u"Request %1\n%2 Nothing was decided."_s.arg(requestTitle(request.source), why));
+    }
+    return waiting.empty() ? waiting : api::alikeRequests(waiting.front(), waiting);
+}
+
+QStringList confirmationLines(Session &session, const RequestSet &requests)
+{
+    const AccessRequest &first = requests.front();
+    const QString project =
+        ObjectNames(session).nameOf(u"project"_s, core::toText(first.projectId.value_or(QUuid())));
+    QStringList lines{harmless(u"Requests of %1 for %2/%3:"_s.arg(
+        requestForPeople(first.source)[u"requester_text"].toString(), project,
+        first.environment.value_or(QString())))};
+    for (const AccessRequest &request : requests) {
+        const QJsonObject told = requestForPeople(request.source);
+        const auto add = [&](const QString &title, const QString &text) {
+            if (!text.isEmpty())
+                lines.append(u"  %1 %2"_s.arg(title + u':', -14).arg(harmless(text)));
+        };
+        lines << QString() << requestTitle(request.source);
+        QStringList store{request.targetProviderType, request.clusterName.value_or(QString()),
+                          request.kvMount.value_or(QString())};
+        store.removeAll(QString());
+        add(u"store"_s, store.join(u", "_s));
+        add(u"access"_s, told[u"access_text"].toString());
+        add(u"not before"_s, told[u"not_before_text"].toString());
+        add(u"comments"_s,
+            request.commentCount > 0 ? QString::number(request.commentCount) : QString());
+        add(u"effect"_s, told[u"undo_text"].toString());
+        add(u"random values"_s, told[u"generated_text"].toString());
+        for (const QString &line : api::askedValueLines(request.askedValues, request.isPending()))
+            add(u"value"_s, line);
+        add(u"reason"_s, request.justification);
+        add(u"history"_s, told[u"history_text"].toString());
+        add(u"state"_s, stateText(request.source));
+        for (const QString &code : request.warnings)
+            add(u"warning"_s,
+                model::warningText(code, request.quorum.value_or(api::Quorum()).warning));
+    }
+    return lines << QString() << api::totalText(requests);
+}
+
+void confirmVotes(Session &session, const Invocation &given, const RequestSet &requests,
+                  bool isApproval)
+{
+    const bool asks = !given.has(withoutQuestion) && canAsk();
+    for (const QString &line : confirmationLines(session, requests))
+        (asks ? print : printError)(line);
+    if (given.has(withoutQuestion))
+        return;
+    if (!asks)
+        stop(u"Nothing was decided. Without a terminal, confirm this list with --yes."_s);
+    const QString which =
+        requests.size() == 1 ? u"this request"_s : u"these %1 requests"_s.arg(requests.size());
+    const QString question =
+        isApproval
+            ? u"An agent carries out each request that then has all approvals.\nApprove %1?"_s
+            : u"One rejection ends a request.\nReject %1?"_s;
+    if (!askYesNo(question.arg(which), Usual::No))
+        stop(u"Nothing was decided."_s, exit_codes::refused);
+}
+
+client::Answer<AccessRequest> sendVote(Session &session, const AccessRequest &request,
+                                       bool isApproval, const QString &text)
+{
+    const client::RequestApi requests(session.api());
+    const QString key = client::makeIdempotencyKey();
+    return session.waitWithRetry<AccessRequest>([&](QObject *context, auto done) {
+        // With the count, nobody gives the last approval without knowing it.
+        if (isApproval)
+            requests.approve(request.id, {.comment = text, .seenApprovals = request.approveCount},
+                             key, context, done);
+        else
+            requests.reject(request.id, text, key, context, done);
+    });
+}
+
+} // namespace
+
+Option withoutQuestionOption()
+{
+    return {withoutQuestion, {}, u"Do not ask for a confirmation"_s};
+}
+
+void confirmOverwrite(const Invocation &given, const QJsonValue &request)
+{
+    QStringList texts;
+    for (const QString &code : {u"changed_since"_s, u"newer_change"_s}) {
+        if (request[u"warnings"].toArray().contains(code))
+            texts.append(u"Warning: "_s + model::warningText(code));
+    }
+    // If the caller cannot approve, the server says why.
+    if (texts.isEmpty() ||
+        !(request[u"may_decide"].toBool() || request[u"may_use_emergency"].toBool()))
+        return;
+    const bool asks = !given.has(withoutQuestion) && canAsk();
+    (asks ? print : printError)(u"Request %1\n%2"_s.arg(requestTitle(request), texts.join(u'\n')));
+    if (asks && !askYesNo(u"Approve it anyway?"_s, Usual::No))
+        stop(u"Nothing was decided."_s, exit_codes::refused);
+}
+
+Command forSeveralRequests(Command command)
+{
+    command.repeatsLast = true;
+    command.options.push_back(
+        {alikeOption, {}, u"Also the requester's other requests for the same environment"_s});
+    command.options.push_back(withoutQuestionOption());
+    command.help += u"\n\nSeveral requests must be of one requester and for one environment that "
+                    u"is not production. sbctl lists them and asks once. Each gets a vote of its "
+                    u"own."_s;
+    command.examples.append(command.examples.first() + u' ' + alikeOption);
+    return command;
+}
+
+bool namesSeveralRequests(const Invocation &given)
+{
+    return !given.further.isEmpty() || given.has(alikeOption);
+}
+
+int decideSeveral(Session &session, const Invocation &given, api::Decision decision,
+                  const QString &text)
+{
+    const bool isAlike = given.has(alikeOption);
+    if (isAlike && !given.further.isEmpty())
+        stop(u"Name one request with --alike, or several without it."_s);
+    // Otherwise a request that has just arrived would get a vote that nobody has meant.
+    if (isAlike && (given.has(withoutQuestion) || !canAsk()))
+        stop(u"--alike always asks, and needs a terminal. In a script, name each request."_s);
+    session.requireLogin();
+    const bool isApproval = decision == api::Decision::Approve;
+    const RequestSet named = namedRequests(session, given);
+    RequestSeries series(session, isApproval ? u"approved"_s : u"rejected"_s);
+    const RequestSet listed =
+        votable(isAlike ? requestsLike(session, named.front()) : named, series);
+    if (!listed.empty())
+        confirmVotes(session, given, listed, isApproval);
+    for (const AccessRequest &request : listed)
+        series.send(core::toText(request.id), request.effectiveRef,
+                    [&] { return sendVote(session, request, isApproval, text); });
+    return series.end();
+}
+
+} // namespace sb::cli

@@ -1,0 +1,44 @@
+#include "cli/core/command_groups.h"
+#include "cli/core/object_commands.h"
+#include "cli/requests/decide_several.h"
+#include "cli/requests/request_steps.h"
+#include "shared/contract/routes.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+std::vector<Command> emergencyCommands()
+{
+    const QString missing = u"Give the %1 with --%1. Everybody who may see the request reads it."_s;
+    const QString tooOld = u"This server is too old for emergencies. Upgrade it."_s;
+    Command emergency = takingStep(
+        {.word = u"emergency"_s,
+         .help = u"Approve a request in an emergency, without votes\n\nYou need the emergency role "
+                 u"of its workflow and a login of the last five minutes. Everybody who may vote is "
+                 u"told, and one of them must review it. If the request is not in your lists, give "
+                 u"its whole ID."_s,
+         .example = u"d68d11b5-4f89-41d3-9a0c-0305e82c3301 --reason \"The shop is down\""_s,
+         .route = contract::routes::requestEmergency,
+         .text = Option{u"--reason"_s, u"TEXT"_s, u"Why the request cannot wait (required)"_s},
+         .withoutText = missing.arg(u"reason"_s),
+         .tooOld = tooOld,
+         .said = u"Approved in an emergency. One of the approvers must review it."_s,
+         .before = confirmOverwrite});
+    emergency.options.push_back(withoutQuestionOption());
+    return {
+        std::move(emergency),
+        takingStep(
+            {.word = u"review"_s,
+             .help =
+                 u"Close the review of an emergency\n\nIt is for approvers of the request, except "
+                 u"the requester and whoever has used the emergency."_s,
+             .example = u"d68d11b5 --comment \"It was needed\""_s,
+             .route = contract::routes::requestReview,
+             .text = Option{u"--comment"_s, u"TEXT"_s, u"What you have found (required)"_s},
+             .withoutText = missing.arg(u"comment"_s),
+             .tooOld = tooOld,
+             .said = u"Closed the review."_s})};
+}
+
+} // namespace sb::cli

@@ -1,0 +1,96 @@
+#include "cli/core/command_groups.h"
+#include "cli/core/value_text.h"
+#include "cli/terminal/host.h"
+#include "cli/terminal/local_time.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/client/event_stream.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/core/uuid_text.h"
+
+#include <QEventLoop>
+#include <QJsonDocument>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using client::ApiError;
+using client::ChangeNotice;
+using client::EventStream;
+
+namespace {
+
+const QString lastIdOption = u"--last-id"_s;
+const QString countOption = u"--count"_s;
+
+void show(const ChangeNotice &notice, OutputForm form)
+{
+    const QJsonObject &event = notice.content;
+    if (form == OutputForm::Json) {
+        print(QString::fromUtf8(QJsonDocument(event).toJson(QJsonDocument::Compact)));
+        return;
+    }
+    const QString display = event.value("actor_display"_L1).toString();
+    const QString actor = display.isEmpty() ? event.value("actor"_L1).toString() : display;
+    QString at = event.value("at"_L1).toString();
+    QString resource = event.value("resource"_L1).toString();
+    if (terminalWidth()) {
+        const auto time = core::timestampFromText(at);
+        at = time ? localTime(*time) : at;
+        const QString id = resource.section(u':', 1);
+        if (core::uuidFromText(id))
+            resource = resource.section(u':', 0, 0) + u':' + shortenedId(id);
+    }
+    print(harmless(u"%1  %2  %3  %4"_s.arg(at, notice.type, resource, actor)));
+}
+
+int follow(Session &session, const Invocation &given)
+{
+    session.requireLogin();
+    auto token = orStop(session.token(), exit_codes::notLoggedIn);
+    bool isNumber = !given.has(countOption);
+    const int most = isNumber ? 0 : given.value(countOption).toInt(&isNumber);
+    if (!isNumber || most < 0)
+        stop(u"--count needs a number."_s);
+    crypto::SystemRandom random;
+    EventStream events(session.http(), session.server(), random);
+    events.setToken(std::move(token));
+    QEventLoop loop;
+    int told = 0;
+    const auto end = [&] {
+        events.stop();
+        loop.exit(exit_codes::done);
+    };
+    QObject::connect(&events, &EventStream::changed, &loop, [&](const ChangeNotice &notice) {
+        show(notice, session.form());
+        if (++told == most || !writeOutput({}))
+            end();
+    });
+    // Ends the stream as soon as the output's reader closes. Otherwise it would occupy one of the
+    // user's limited event streams until the next event.
+    const auto reader = watchReader(end);
+    QObject::connect(&events, &EventStream::resetRequired, &loop, [] {
+        printError(u"The server no longer has the events after that ID. New events follow."_s);
+    });
+    QObject::connect(&events, &EventStream::disconnected, &loop, [](const ApiError &error) {
+        printError(harmless(error.toText()) + u" Retrying."_s);
+    });
+    QObject::connect(&events, &EventStream::refused, &loop,
+                     [&](const ApiError &error) { loop.exit(session.complain(error)); });
+    events.start(given.value(lastIdOption));
+    return loop.exec();
+}
+
+} // namespace
+
+std::vector<Command> eventCommands()
+{
+    return {{.words = {u"events"_s},
+             .options = {{lastIdOption, u"ID"_s, u"Continue after the event with this ID"_s},
+                         {countOption, u"N"_s, u"Stop after this number of events"_s}},
+             .help = u"Show events as they happen\n\nThe command reconnects after an interruption "
+                     u"and continues without a gap. With -o json, every event is a line of JSON."_s,
+             .examples = {u"sbctl events"_s, u"sbctl events -o json --count 10"_s},
+             .run = follow}};
+}
+
+} // namespace sb::cli

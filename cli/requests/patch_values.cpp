@@ -1,0 +1,76 @@
+#include "cli/requests/patch_values.h"
+
+#include "cli/terminal/output.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/codec/value_hints.h"
+
+#include <algorithm>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+
+bool PatchValues::has(const QString &key) const
+{
+    return std::any_of(m_all.begin(), m_all.end(),
+                       [&](const client::PatchValue &value) { return value.keyName == key; });
+}
+
+QStringList PatchValues::keys() const
+{
+    QStringList names;
+    for (const client::PatchValue &value : m_all)
+        names.append(value.keyName);
+    return names;
+}
+
+Result<void> PatchValues::checkKey(const QString &key) const
+{
+    if (key.isEmpty())
+        return failure(ErrorCode::InvalidValue, u"A key needs a name."_s);
+    if (has(key))
+        return failure(ErrorCode::InvalidValue, u"The key “%1” is given twice."_s.arg(key));
+    return {};
+}
+
+Result<void> PatchValues::add(const QString &key, const api::GeneratedValue &value)
+{
+    if (const auto named = checkKey(key); !named)
+        return named;
+    m_all.push_back({.keyName = key, .generate = value});
+    return {};
+}
+
+Result<void> PatchValues::remove(const QString &key)
+{
+    if (const auto named = checkKey(key); !named)
+        return named;
+    m_all.push_back({.keyName = key, .isRemoved = true});
+    return {};
+}
+
+Result<void> PatchValues::ask(const QString &key, const api::ValueAsk &whom)
+{
+    if (const auto named = checkKey(key); !named)
+        return named;
+    m_all.push_back({.keyName = key, .ask = whom});
+    return {};
+}
+
+Result<void> PatchValues::add(const QString &key, Result<core::SecretBytes> value)
+{
+    if (const auto named = checkKey(key); !named)
+        return named;
+    if (!value)
+        return failure(value);
+    const QStringList hints = codec::valueHints(*value);
+    if (!hints.isEmpty() && !value->isEmpty())
+        printError(harmless(u"Check the value of %1: %2"_s.arg(key, hints.join(u", "_s))));
+    m_all.push_back({.keyName = key, .value = std::move(*value)});
+    return {};
+}
+
+} // namespace sb::cli

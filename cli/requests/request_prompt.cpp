@@ -1,0 +1,212 @@
+#include "cli/requests/request_prompt.h"
+
+#include "cli/core/object_names.h"
+#include "cli/requests/request_view.h"
+#include "cli/requests/secret_choice.h"
+#include "cli/requests/submit_commands.h"
+#include "cli/terminal/choice_list.h"
+#include "cli/terminal/questions.h"
+#include "cli/terminal/secret_input.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/contract/routes.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+
+#include <QJsonArray>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using client::RequestDraft;
+using core::ErrorCode;
+using core::Result;
+using core::SecretBytes;
+
+namespace {
+
+class RequestForm
+{
+public:
+    explicit RequestForm(Session &session) : m_session(session) {}
+
+    void checkPermission()
+    {
+        const auto me = m_session.get(contract::pathOf(contract::routes::me));
+        m_userId = me.value[u"id"].toString();
+        if (!me.value[u"permissions"].toArray().contains(model::permissions::secretRequest))
+            stop(u"None of your roles has the permission %1. An administrator can give you such "
+                 u"a role."_s.arg(model::permissions::secretRequest),
+                 exit_codes::forbidden);
+    }
+
+    /// Returns false if the user has ended the input with Ctrl+D.
+    bool ask() { return askKind() && askForSecret(m_session, m_draft) && askKeys() && askReason(); }
+
+    int send()
+    {
+        for (;;) {
+            showSummary();
+            if (!askYesNo(u"Send the request?"_s, Usual::Yes))
+                return cancelled();
+            const auto made = m_isPatch ? sendPatch(m_session, m_draft, m_values)
+                                        : sendRead(m_session, m_draft, m_keys);
+            if (made)
+                return showSubmitted(m_session, made->source);
+            const int exitCode = m_session.complain(made.error());
+            // Otherwise all values would have to be typed again.
+            if (!isAboutReason(made.error()))
+                return exitCode;
+            if (!askReason())
+                return cancelled();
+        }
+    }
+
+    static int cancelled()
+    {
+        print(u"No request was sent."_s);
+        return exit_codes::refused;
+    }
+
+private:
+    bool askKind()
+    {
+        const auto kind = choose({.question = u"What do you need?"_s,
+                                  .columns = {{}},
+                                  .rows = {{u"Read values"_s}, {u"Change values"_s}}});
+        m_isPatch = kind && kind->row == 1U;
+        return kind.has_value();
+    }
+
+    /// Returns the keys of the user's latest requests for this secret. Agents do not report keys.
+    [[nodiscard]] QStringList knownKeys()
+    {
+        QStringList keys;
+        const auto requests = m_session.tryGet(
+            contract::pathOf(contract::routes::requests),
+            {{contract::query_names::requesterId, m_userId}, {u"limit"_s, u"100"_s}});
+        if (!requests)
+            return keys;
+        for (const QJsonValue &request : requests->value.toArray()) {
+            const QJsonValue location = request[u"location"];
+            if (location[u"effective_ref"].toString() == m_draft.targetSecretRef &&
+                location[u"provider_type"].toString() == m_draft.targetProviderType) {
+                for (const QJsonValue &key : request[u"target_keys"].toArray())
+                    keys.append(key.toString());
+            }
+        }
+        keys.removeDuplicates();
+        return keys;
+    }
+
+    bool askKeys()
+    {
+        if (const QStringList keys = knownKeys(); !keys.isEmpty())
+            print(harmless(u"Keys of your earlier requests: "_s + keys.join(u", "_s)));
+        for (;;) {
+            const bool isFirst = m_keys.isEmpty();
+            const auto key = askLine(!isFirst    ? u"Another key (Enter to go on):"_s
+                                     : m_isPatch ? u"Key:"_s
+                                                 : u"Key (Enter for all keys):"_s);
+            if (!key)
+                return false;
+            if (key->isEmpty() && (!isFirst || !m_isPatch))
+                return true;
+            if (key->isEmpty() || m_keys.contains(*key)) {
+                print(key->isEmpty() ? u"Type the name of the key to change."_s
+                                     : u"This key is in the request already."_s);
+                continue;
+            }
+            if (m_isPatch && !askValue(*key))
+                return false;
+            m_keys.append(*key);
+        }
+    }
+
+    /// Asks again until there is a value. Returns false after Ctrl+D.
+    bool askValue(const QString &key)
+    {
+        for (;;) {
+            Result<SecretBytes> value = promptTwice(u"Value of "_s + harmless(key), u"a file"_s);
+            // A terminal does not pass such a value on.
+            if (!value && value.error().code == ErrorCode::PayloadTooLarge) {
+                printError(value.error().message);
+                const auto path = askLine(u"File with the value (Enter to type it again):"_s);
+                if (!path)
+                    return false;
+                if (path->isEmpty())
+                    continue;
+                value = readSecretFromFile(*path);
+            }
+            if (!value && value.error().code == ErrorCode::NotFound)
+                return false;
+            const bool isWanted = !value || !value->isEmpty() ||
+                                  askYesNo(u"The value is empty. Write it empty?"_s, Usual::No);
+            if (!isWanted)
+                continue;
+            const auto added = m_values.add(key, std::move(value));
+            if (added)
+                return true;
+            printError(harmless(added.error().message));
+        }
+    }
+
+    bool askReason()
+    {
+        const auto reason = askLine(u"Reason, for the approvers:"_s);
+        m_draft.justification = reason.value_or(QString());
+        return reason.has_value();
+    }
+
+    static bool isAboutReason(const client::ApiError &error)
+    {
+        return std::any_of(
+            error.error.details.begin(), error.error.details.end(),
+            [](const core::ErrorDetail &detail) { return detail.pointer == "/justification"_L1; });
+    }
+
+    void showSummary()
+    {
+        QStringList place{m_draft.targetProviderType};
+        if (const QString mount = m_draft.targetProviderConfig.value("kvMount"_L1).toString();
+            !mount.isEmpty())
+            place.append(u"mount "_s + mount);
+        if (const auto &cluster = m_draft.clusterName; cluster && !cluster->isEmpty())
+            place.append(u"cluster "_s + *cluster);
+        const auto line = [](const QString &title, const QString &text) {
+            if (!text.isEmpty())
+                print(u"  %1 %2"_s.arg(title + u':', -12).arg(harmless(text)));
+        };
+        print({});
+        line(m_isPatch ? u"Change"_s : u"Read"_s,
+             m_keys.isEmpty() ? u"all keys"_s : m_keys.join(u", "_s));
+        line(u"Secret"_s, m_draft.targetSecretRef);
+        line(u"Store"_s, place.join(u", "_s));
+        if (!m_draft.project.isEmpty())
+            line(u"Environment"_s, ObjectNames(m_session).nameOf(u"project"_s, m_draft.project) +
+                                       u'/' + m_draft.environment.value_or(QString()));
+        line(u"Reason"_s, m_draft.justification);
+        print({});
+        print(m_isPatch ? u"An agent writes the new values after the approval."_s
+                        : u"After the approval, only you can reveal the values."_s);
+    }
+
+    Session &m_session;
+    QString m_userId;
+    bool m_isPatch = false;
+    RequestDraft m_draft;
+    QStringList m_keys;
+    PatchValues m_values;
+};
+
+} // namespace
+
+int askForRequest(Session &session)
+{
+    session.requireLogin();
+    RequestForm form(session);
+    form.checkPermission();
+    return form.ask() ? form.send() : RequestForm::cancelled();
+}
+
+} // namespace sb::cli

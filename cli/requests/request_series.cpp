@@ -1,0 +1,107 @@
+#include "cli/requests/request_series.h"
+
+#include "cli/core/value_text.h"
+#include "cli/requests/request_view.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/client/call_series.h"
+#include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
+#include "shared/model/request_warning.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool isReadByPerson(const Session &session)
+{
+    return session.form() == OutputForm::Table && terminalWidth();
+}
+
+QJsonObject seriesRow(const QString &id, const QString &secret, const QString &result)
+{
+    QJsonObject row{{u"secret"_s, secret}, {u"result"_s, result}};
+    if (!id.isEmpty())
+        row.insert(u"id"_s, id);
+    return row;
+}
+
+/// Returns `1f0c9a77 for shop/db`, or the secret of a request that does not exist yet.
+QString nameOfRow(const QJsonObject &row)
+{
+    const QString secret = harmless(row[u"secret"].toString());
+    const QString id = row[u"id"].toString();
+    return id.isEmpty() ? secret : u"%1 for %2"_s.arg(shortenedId(id), secret);
+}
+
+} // namespace
+
+void RequestSeries::send(const QString &id, const QString &secret, const Call &call)
+{
+    if (m_isOver) {
+        const QJsonObject row = seriesRow(id, secret, u"not_sent"_s);
+        printError(u"Not sent: "_s + nameOfRow(row));
+        return m_rows.append(row);
+    }
+    const auto answer = call();
+    if (!answer)
+        return fail(seriesRow(id, secret, u"failed"_s), answer.error());
+    ++m_successes;
+    QJsonObject row = seriesRow(core::toText(answer->id), secret, m_done);
+    row.insert(u"request"_s, answer->source);
+    m_rows.append(row);
+    if (!isReadByPerson(m_session))
+        return;
+    print(u"Request "_s + requestTitle(answer->source));
+    print(u"  "_s + stateText(answer->source));
+    // A voter has read them before.
+    if (id.isEmpty()) {
+        for (const QString &code : answer->warnings)
+            print(u"  warning: "_s + harmless(model::warningText(
+                                         code, answer->quorum.value_or(api::Quorum()).warning)));
+    }
+}
+
+void RequestSeries::fail(QJsonObject row, const client::ApiError &error)
+{
+    if (client::mayHaveWorked(error)) {
+        row.insert(u"result"_s, u"unknown"_s);
+        const QString id = row.value(u"id").toString();
+        printError(u"Perhaps %1: %2. Check it: sbctl request %3"_s.arg(
+            m_done, nameOfRow(row), id.isEmpty() ? u"list"_s : u"show "_s + shortenedId(id)));
+    } else {
+        printError(u"Not %1: %2"_s.arg(m_done, nameOfRow(row)));
+    }
+    const int exitCode = m_session.complain(error);
+    if (m_exitCode == exit_codes::done)
+        m_exitCode = exitCode;
+    m_isOver = client::endsSeries(error);
+    if (!error.codeName.isEmpty())
+        row.insert(u"error"_s, error.codeName);
+    row.insert(u"detail"_s, core::textOf(error.error));
+    m_rows.append(row);
+}
+
+void RequestSeries::leaveOut(const QString &id, const QString &secret, const QString &why)
+{
+    QJsonObject row = seriesRow(id, secret, u"not_sent"_s);
+    row.insert(u"detail"_s, why);
+    printError(u"Left out: %1. %2"_s.arg(nameOfRow(row), why));
+    m_rows.append(row);
+    m_exitCode = exit_codes::conflict;
+}
+
+int RequestSeries::end()
+{
+    if (isReadByPerson(m_session))
+        print(u"You have %1 %2 of %3."_s.arg(m_done).arg(m_successes).arg(m_rows.size()));
+    else
+        (void)m_session.showList(m_rows, {{u"ID"_s, u"id"_s},
+                                          {u"RESULT"_s, u"result"_s},
+                                          {u"STATUS"_s, u"request/status"_s},
+                                          {u"SECRET"_s, u"secret"_s}});
+    return m_exitCode;
+}
+
+} // namespace sb::cli

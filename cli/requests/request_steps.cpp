@@ -1,0 +1,45 @@
+#include "cli/requests/request_steps.h"
+
+#include "cli/core/old_server.h"
+
+#include <QJsonDocument>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+QString RequestStep::textIn(const Invocation &given) const
+{
+    QString typed = text ? given.value(text->name) : QString();
+    if (typed.isEmpty() && !withoutText.isEmpty())
+        stop(withoutText);
+    return typed;
+}
+
+Command takingStep(const RequestStep &step)
+{
+    return {.words = {u"request"_s, step.word},
+            .positionals = {u"request"_s},
+            .options = step.text ? std::vector{*step.text} : std::vector<Option>(),
+            .help = step.help,
+            .examples = {u"sbctl request %1 %2"_s.arg(step.word, step.example).trimmed()},
+            .run = [=](Session &session, const Invocation &given) {
+                QJsonObject body;
+                if (const QString text = step.textIn(given); step.text && !text.isEmpty())
+                    body.insert(step.text->name.sliced(2), text);
+                session.requireLogin();
+                const QString id = step.find(session, given.argument(u"request"_s));
+                const bool looksFirst = step.before || !step.tooOld.isEmpty();
+                const auto seen = looksFirst ? requestIfVisible(session, id) : std::nullopt;
+                if (seen && !step.tooOld.isEmpty())
+                    requireNewRequest(*seen, step.tooOld);
+                if (seen && step.before)
+                    step.before(given, *seen);
+                const auto answer = session.post(contract::pathOf(step.route, {id}),
+                                                 QJsonDocument(body).toJson(QJsonDocument::Compact),
+                                                 client::makeIdempotencyKey());
+                return step.show(session, answer.value, step.said);
+            }};
+}
+
+} // namespace sb::cli

@@ -1,0 +1,34 @@
+// Commands that take one step with a request.
+#pragma once
+
+#include "cli/core/object_commands.h"
+#include "cli/requests/request_view.h"
+
+namespace sb::cli {
+
+/// A call that adds something to a request, such as a vote. It is safe to repeat.
+struct RequestStep
+{
+    QString word = {};
+    QString help = {};
+    /// What follows `sbctl request WORD`.
+    QString example = {};
+    const char *route = nullptr;
+    /// Sets the member of the body that has its name. `withoutText` is the error if it is needed.
+    std::optional<Option> text = {};
+    QString withoutText = {};
+    /// The error if servers up to version 0.2.0 do not have the route.
+    QString tooOld = {};
+    /// Tells people the result.
+    QString said = {};
+    int (*show)(Session &, const QJsonValue &answer, const QString &said) = showDecided;
+    /// Gets the request before the step is sent, and may end the command.
+    void (*before)(const Invocation &, const QJsonValue &request) = nullptr;
+    Finder find = finderOf(requestRoutes);
+
+    [[nodiscard]] QString textIn(const Invocation &given) const;
+};
+
+[[nodiscard]] Command takingStep(const RequestStep &step);
+
+} // namespace sb::cli

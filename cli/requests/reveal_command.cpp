@@ -1,0 +1,337 @@
+#include "cli/core/command_groups.h"
+#include "cli/core/named_objects.h"
+#include "cli/core/value_text.h"
+#include "cli/requests/repeat_reveal.h"
+#include "cli/requests/request_view.h"
+#include "cli/terminal/host.h"
+#include "cli/terminal/questions.h"
+#include "cli/terminal/terminal_text.h"
+#include "cli/terminal/value_lines.h"
+#include "shared/client/env_text.h"
+#include "shared/codec/json_writer.h"
+#include "shared/codec/value_hints.h"
+#include "shared/contract/routes.h"
+#include "shared/core/base64_text.h"
+#include "shared/core/clock.h"
+#include "shared/core/private_file.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/core/uuid_text.h"
+#include "shared/process/terminal.h"
+
+#include <algorithm>
+
+#include <QJsonArray>
+#include <QJsonObject>
+#include <QTime>
+#include <QTimer>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using client::PeopleCallback;
+using client::RevealedValue;
+using codec::JsonWriter;
+namespace routes = contract::routes;
+namespace names = contract::query_names;
+
+namespace {
+
+const QString requestArgument = u"request"_s;
+const QString outputOption = u"-o"_s;
+const QString forShell = u"env"_s;
+
+struct Wrap
+{
+    QUuid id = {};
+    QString keyName = {};
+    bool isConsumed = false;
+    /// By this machine's clock, so the server has the last word.
+    bool isOverdue = false;
+};
+
+std::vector<Wrap> wrapsFrom(const QJsonValue &list)
+{
+    std::vector<Wrap> wraps;
+    for (const QJsonValue &entry : list.toArray()) {
+        const QJsonObject object = entry.toObject();
+        wraps.push_back(
+            {.id = core::uuidFromText(object.value("id"_L1).toString()).value_or(QUuid()),
+             .keyName = object.value("key_name"_L1).toString(),
+             .isConsumed = object.value("consumed"_L1).toBool(),
+             .isOverdue = core::timestampFromText(object.value("expires_at"_L1).toString()) <=
+                          core::SystemClock().now()});
+    }
+    return wraps;
+}
+
+/// With a `key`, returns only its wrap.
+std::vector<Wrap> wrapsOf(Session &session, const QString &requestId, const QString &key)
+{
+    std::vector<Wrap> wraps =
+        wrapsFrom(session.get(contract::pathOf(routes::requestWraps, {requestId})).value);
+    if (!key.isEmpty())
+        std::erase_if(wraps, [&](const Wrap &wrap) { return wrap.keyName != key; });
+    return wraps;
+}
+
+/// No quoting suits both a shell and all readers of .env files.
+void warnIfMisread(const RevealedValue &value, const QByteArray &line)
+{
+    const auto read =
+        client::envTextFrom({line.constData(), static_cast<std::size_t>(line.size())});
+    if (read.values.size() != 1 || !read.values.front().value.equals(value.value))
+        printError(
+            harmless(u"A shell reads the value of %1 correctly, but libraries for .env files "
+                     "may read another one. Load these lines with a shell."_s.arg(value.keyName)));
+}
+
+/// Returns lines that a shell can read.
+QByteArray shellText(const std::vector<RevealedValue> &values)
+{
+    QByteArray lines;
+    for (const RevealedValue &value : values) {
+        if (codec::isPlainText(value.value.view())) {
+            QByteArray line = shellLine(value.keyName, viewOf(value.value));
+            warnIfMisread(value, line);
+            lines += line;
+            core::wipe(line);
+            continue;
+        }
+        printError(harmless(u"The value of %1 is binary, which a variable cannot hold. It is "
+                            u"written as base64:…"_s.arg(value.keyName)));
+        lines += shellLine(value.keyName, "base64:" + core::toBase64(viewOf(value.value)));
+    }
+    return lines;
+}
+
+/// Returns the lines in a form that cannot move the cursor of a terminal.
+QByteArray harmlessLines(const QByteArray &text)
+{
+    QByteArrayList lines;
+    for (const QByteArray &line : text.split('\n'))
+        lines.append(harmless(QString::fromUtf8(line)).toUtf8());
+    QByteArray shown = lines.join('\n');
+    if (shown != text)
+        printError(u"Invisible characters are shown as \\u…, which is not part of the value."_s);
+    return shown;
+}
+
+/// Returns lines from which a person can copy the values.
+QByteArray terminalText(const std::vector<RevealedValue> &values)
+{
+    QByteArray lines;
+    for (const RevealedValue &value : values) {
+        const auto exact = exactLine(value.keyName, viewOf(value.value));
+        lines += exact ? *exact : valueLine(value.keyName, viewOf(value.value));
+        if (!exact)
+            printError(harmless(
+                (viewOf(value.value).isValidUtf8()
+                     ? u"The value of %1 has line breaks or invisible characters, so it is shown as a JSON string. Decode it before you use it."_s
+                     : u"The value of %1 is binary, so it is shown in base64. Decode it before you use it."_s)
+                    .arg(value.keyName)));
+    }
+    return lines;
+}
+
+/// Returns the raw value if one key was requested. Otherwise returns all values: a JSON object with
+/// base64, or lines for users.
+QByteArray textOf(const std::vector<RevealedValue> &values, bool isOne, OutputForm form)
+{
+    if (isOne)
+        return viewOf(values.front().value).toByteArray();
+    if (form == OutputForm::Table) {
+        QByteArray lines;
+        for (const RevealedValue &value : values)
+            lines += valueLine(value.keyName, viewOf(value.value));
+        return lines;
+    }
+    JsonWriter json;
+    json.beginObject();
+    for (const RevealedValue &value : values)
+        json.base64(value.keyName, viewOf(value.value));
+    json.endObject();
+    return json.take() + '\n';
+}
+
+/// Estimates the space for the values. The server returns their real size only with the values.
+qint64 roomFor(std::size_t values)
+{
+    constexpr qint64 usualValue = 64 * 1024;
+    return static_cast<qint64>(values) * usualValue;
+}
+
+int hand(Session &session, const Invocation &given, const std::vector<RevealedValue> &values)
+{
+    const bool isForShell = given.value(outputOption) == forShell;
+    const bool isOne = given.has(u"--key"_s) && !isForShell;
+    const bool isForPerson = !isOne && session.form() == OutputForm::Table &&
+                             !given.has(u"--out"_s) && process::isTerminal(process::standardOutput);
+    QByteArray text = isForShell    ? shellText(values)
+                      : isForPerson ? terminalText(values)
+                                    : textOf(values, isOne, session.form());
+    if (given.has(u"--out"_s)) {
+        const auto written = core::writePrivateFile(given.value(u"--out"_s), text);
+        core::wipe(text);
+        if (!written)
+            printError(harmless(written.error().message));
+        return written ? exit_codes::done : exit_codes::refused;
+    }
+    if (isForShell && process::isTerminal(process::standardOutput))
+        text = harmlessLines(text);
+    // A line break keeps the next prompt off the value's line. A pipe gets the exact bytes.
+    if (isOne && process::isTerminal(process::standardOutput))
+        text += '\n';
+    const bool isWritten = writeUnbuffered(text);
+    core::wipe(text);
+    if (isWritten)
+        return exit_codes::done;
+    printError(u"Cannot write to standard output. The revealed values are lost."_s);
+    return exit_codes::refused;
+}
+
+/// Says why there is nothing to reveal: not yet, no longer, or never.
+[[noreturn]] void explainNothing(Session &session, const QString &requestId, bool wasRevealed)
+{
+    if (wasRevealed)
+        stop(u"These values were revealed already. Request them again to see them."_s,
+             exit_codes::conflict);
+    const auto request = session.get(contract::pathOf(routes::request, {requestId}));
+    const QString status = request.value[u"status"].toString();
+    if (status == "pending"_L1 || status == "approved"_L1)
+        stop(u"The values are not there yet. "_s + stateText(request.value), exit_codes::conflict);
+    stop(u"The request has no values to reveal. Its status is “%1”."_s.arg(harmless(status)),
+         exit_codes::notFound);
+}
+
+/// Proposes the caller's newest read request that has values to reveal. Returns its id.
+QString proposeRequest(Session &session)
+{
+    if (!canAsk())
+        stop(u"Name the request: sbctl reveal <request>"_s);
+    session.requireLogin();
+    const auto me = lookUpUser(session, u"me"_s);
+    // Older values have expired in almost all cases.
+    const auto finished =
+        session.get(contract::pathOf(routes::requests), {{names::requesterId, me},
+                                                         {names::type, u"read"_s},
+                                                         {names::status, u"executed"_s},
+                                                         {names::limit, u"20"_s}});
+    for (const QJsonValue &request : finished.value.toArray()) {
+        const QString id = request[u"id"].toString();
+        const auto list = session.get(contract::pathOf(routes::requestWraps, {id}));
+        QStringList keys;
+        for (const Wrap &wrap : wrapsFrom(list.value)) {
+            if (!wrap.isConsumed)
+                keys.append(wrap.keyName);
+        }
+        if (keys.isEmpty() && request[u"access_is_running"].toBool())
+            keys.append(u"access to the values"_s);
+        if (keys.isEmpty())
+            continue;
+        print(harmless(u"Your newest request with values: %1 of %2, made %3"_s.arg(
+            keys.join(u", "_s), request[u"location"][u"effective_ref"].toString(),
+            ReadableText(session, ReadableText::Place::Table)
+                .of(u"created_at"_s, request[u"created_at"]))));
+        if (askYesNo(u"Reveal the values now? Each can be revealed only once."_s, Usual::No))
+            return id;
+        throw Stop{exit_codes::refused};
+    }
+    stop(u"None of your requests has values to reveal."_s, exit_codes::notFound);
+}
+
+/// Tells people why the call takes long, unless it ends before and takes `context` with it.
+void tellIfOverdue(QObject *context)
+{
+    const QString end =
+        QTime::currentTime().addSecs(int(client::revealPatience.count())).toString(u"HH:mm:ss"_s);
+    QTimer::singleShot(std::chrono::seconds(2), context, [end] {
+        printError(u"The server does not answer. sbctl tries again until %1."_s.arg(end));
+    });
+}
+
+int reveal(Session &session, const Invocation &given)
+{
+    const bool isNamed = given.positionals.contains(requestArgument);
+    // An unset variable must not use up the values of the newest request.
+    if (isNamed && given.argument(requestArgument).isEmpty())
+        stop(u"The argument <request> is empty. Give the ID of the request."_s);
+    if (isNamed)
+        session.requireLogin();
+    QString requestId =
+        isNamed ? lookUpRequest(session, given.argument(requestArgument)) : proposeRequest(session);
+    const QString key = given.value(u"--key"_s);
+    std::vector<Wrap> wraps = wrapsOf(session, requestId, key);
+    const bool isAnyMissing = wraps.empty() || std::ranges::any_of(wraps, [](const Wrap &wrap) {
+                                  return wrap.isConsumed || wrap.isOverdue;
+                              });
+    if (const QString look = isAnyMissing ? lookAgain(session, requestId, key) : QString();
+        !look.isEmpty()) {
+        requestId = look;
+        wraps = wrapsOf(session, look, key);
+    }
+    const bool wasAny = !wraps.empty();
+    std::erase_if(wraps, [](const Wrap &wrap) { return wrap.isConsumed; });
+    if (wraps.empty())
+        explainNothing(session, requestId, wasAny);
+    if (given.value(outputOption) == forShell) {
+        const auto other = std::find_if(wraps.begin(), wraps.end(), [](const Wrap &wrap) {
+            return !isVariableName(wrap.keyName);
+        });
+        if (other != wraps.end())
+            stop(harmless(u"“%1” cannot be the name of a variable. Reveal this key with "
+                          u"--key, or all keys with -o json."_s.arg(other->keyName)));
+    }
+    // A value can be revealed only once. Check first that it can be written.
+    if (given.has(u"--out"_s))
+        orStop(core::probePrivateFile(given.value(u"--out"_s), roomFor(wraps.size())),
+               exit_codes::refused);
+    std::vector<RevealedValue> values;
+    for (const Wrap &wrap : wraps) {
+        auto value = session.wait<RevealedValue>(
+            [&](QObject *context, PeopleCallback<RevealedValue> callback) {
+                tellIfOverdue(context);
+                session.api().reveal(QUuid(requestId), wrap.id, context, std::move(callback));
+            });
+        if (!value) {
+            // The server has already deleted the values before this one, so they must be output.
+            const int code = session.complain(value.error());
+            if (!values.empty())
+                (void)hand(session, given, values);
+            return code;
+        }
+        values.push_back(std::move(*value));
+    }
+    return hand(session, given, values);
+}
+
+} // namespace
+
+std::vector<Command> revealCommands()
+{
+    return {
+        {.words = {u"reveal"_s},
+         .optionalPositionals = {requestArgument},
+         .options = {{u"--key"_s, u"KEY"_s, u"Only this key, with its exact value"_s},
+                     {u"--out"_s, u"FILE"_s, u"Write to this file (mode 0600)"_s},
+                     {outputOption, u"table|json|env"_s,
+                      u"Output for people, for programs or for a shell (default: table)"_s}},
+         .help =
+             u"Reveal the values of your read request\n\n"
+             u"Each value can be revealed only once. Without a request, sbctl proposes your newest "
+             u"one that has values, and asks first. While the access of a request runs, an agent "
+             u"reads "
+             u"the values again, and sbctl waits for that.\n\n"
+             u"Without --key, each value is a line KEY=VALUE. A terminal shows each printable "
+             u"value as it is. In a file or a pipe, a value with other characters than "
+             u"letters, digits and _-.,:/@%+ is a JSON string, and binary data is base64:… With "
+             u"-o json, the output is an object with the values in Base64.\n\n"
+             u"With -o env, the lines are quoted for a shell. sbctl names the keys that libraries "
+             u"for .env files may misread. Each key becomes "
+             u"a variable, so request only keys that you know."_s,
+         .examples = {u"sbctl reveal d68d11b5"_s,
+                      u"sbctl reveal d68d11b5 --key TLS_KEY --out key.pem"_s,
+                      u"sbctl reveal d68d11b5 -o env --out .env"_s},
+         .run = reveal}};
+}
+
+} // namespace sb::cli

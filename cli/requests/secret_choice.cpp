@@ -1,0 +1,173 @@
+#include "cli/requests/secret_choice.h"
+
+#include "cli/core/object_names.h"
+#include "cli/core/own_permissions.h"
+#include "cli/terminal/choice_list.h"
+#include "cli/terminal/questions.h"
+#include "shared/api/provider_types.h"
+#include "shared/client/inventory_api.h"
+#include "shared/contract/routes.h"
+#include "shared/core/uuid_text.h"
+
+#include <QJsonArray>
+#include <QJsonObject>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using client::RequestDraft;
+namespace routes = contract::routes;
+
+namespace {
+
+/// Secrets that agents have discovered.
+class KnownSecrets
+{
+public:
+    explicit KnownSecrets(Session &session)
+        : m_session(session), m_projects(session), m_mayList(mayList(routes::secrets, [&] {
+              const auto me = session.tryGet(contract::pathOf(routes::me));
+              return me ? me->value : QJsonValue();
+          }))
+    {}
+
+    /// Returns no rows if the user may not list secrets.
+    FoundRows find(const QString &words)
+    {
+        if (!m_mayList)
+            return {};
+        const client::InventoryApi inventory(m_session.api());
+        auto page = m_session.wait<SecretPage>(
+            [&](QObject *context, client::PeopleCallback<SecretPage> callback) {
+                inventory.secrets({.search = words, .status = u"present"_s}, {.limit = mostRows},
+                                  context, std::move(callback));
+            });
+        m_found = page ? std::move(page->items) : std::vector<api::DiscoveredSecret>();
+        FoundRows found{.hasMore = page && !page->nextCursor.isEmpty()};
+        for (const api::DiscoveredSecret &secret : m_found)
+            found.rows.push_back({secret.secretRef, environmentOf(secret), secret.clusterName,
+                                  secret.providerType, mountOf(secret)});
+        return found;
+    }
+
+    void fill(RequestDraft &draft, std::size_t row) const
+    {
+        const api::DiscoveredSecret &secret = m_found[row];
+        draft.targetProviderType = secret.providerType;
+        // It includes the prefix of the store's path.
+        draft.targetSecretRef = secret.secretRef;
+        draft.clusterName = secret.clusterName;
+        if (const QString mount = mountOf(secret); !mount.isEmpty())
+            draft.targetProviderConfig.insert(mountOption, mount);
+        // The server rejects the request if the secret belongs to another environment by then.
+        if (secret.projectId)
+            draft.project = core::toText(*secret.projectId);
+        draft.environment = secret.environment;
+    }
+
+private:
+    using SecretPage = client::Page<api::DiscoveredSecret>;
+    /// A user narrows a longer list by typing.
+    static constexpr int mostRows = 100;
+    inline static const QString mountOption = u"kvMount"_s;
+
+    static QString mountOf(const api::DiscoveredSecret &secret)
+    {
+        return secret.providerConfig.value(mountOption).toString();
+    }
+
+    QString environmentOf(const api::DiscoveredSecret &secret)
+    {
+        if (!secret.projectId)
+            return {};
+        return m_projects.nameOf(u"project"_s, core::toText(*secret.projectId)) + u'/' +
+               secret.environment.value_or(QString());
+    }
+
+    Session &m_session;
+    ObjectNames m_projects;
+    bool m_mayList;
+    std::vector<api::DiscoveredSecret> m_found;
+};
+
+/// Asks for what the path of an unknown secret does not say.
+bool askForPlace(RequestDraft &draft)
+{
+    ChoiceList providers{.question = u"Type of the secret store:"_s, .columns = {{}}};
+    for (const api::ProviderType &type : api::providerTypes)
+        providers.rows.push_back({type.name.toString()});
+    const auto provider = choose(providers);
+    if (!provider)
+        return false;
+    draft.targetProviderType = provider->text;
+    for (const api::ProviderOption &option : api::providerOptions(provider->text)) {
+        if (option.form != api::OptionForm::Mount)
+            continue;
+        const auto mount =
+            askLine(option.label.toString().remove(u'&') + u" (Enter for the agent's default):"_s);
+        if (!mount)
+            return false;
+        if (!mount->isEmpty())
+            draft.targetProviderConfig.insert(option.name.toString(), *mount);
+    }
+    const auto cluster = askLine(u"Cluster (Enter for the only one that has the secret):"_s);
+    draft.clusterName = cluster.value_or(QString());
+    return cluster.has_value();
+}
+
+/// Environments without locations accept any secret. Offers them for a secret that no environment
+/// claims.
+bool askForEnvironment(Session &session, RequestDraft &draft)
+{
+    const auto environments =
+        session.tryGet(contract::pathOf(routes::environments), {{u"limit"_s, u"1000"_s}});
+    if (!environments)
+        return true;
+    ObjectNames projects(session);
+    ChoiceList list{.question = u"Environment:"_s, .columns = {{}}, .rows = {{u"none"_s}}};
+    std::vector<QJsonValue> offered(1);
+    for (const QJsonValue &environment : environments->value.toArray()) {
+        if (!environment[u"targets"].toArray().isEmpty())
+            continue;
+        offered.push_back(environment);
+        list.rows.push_back({projects.nameOf(u"project"_s, environment[u"project_id"].toString()) +
+                             u'/' + environment[u"name"].toString()});
+    }
+    if (offered.size() == 1)
+        return true;
+    const auto chosen = choose(list);
+    if (!chosen)
+        return false;
+    const QJsonValue &environment = offered[chosen->row.value_or(0)];
+    draft.project = environment[u"project_id"].toString();
+    draft.environment = environment[u"name"].toString();
+    return true;
+}
+
+} // namespace
+
+bool askForSecret(Session &session, RequestDraft &draft)
+{
+    KnownSecrets secrets(session);
+    const auto chosen = choose({.question = u"Secret:"_s,
+                                .columns = {{u"SECRET"_s, Cut::Path},
+                                            {u"ENVIRONMENT"_s, Cut::Name, true},
+                                            {u"CLUSTER"_s, Cut::Name},
+                                            {u"PROVIDER"_s, Cut::Name, true},
+                                            {u"MOUNT"_s, Cut::Name, true}},
+                                .find = [&](const QString &words) { return secrets.find(words); },
+                                .otherAnswer = u"Another secret: %1"_s,
+                                .emptyText = u"No secrets are known. Type the path of one."_s});
+    if (!chosen)
+        return false;
+    if (chosen->row) {
+        secrets.fill(draft, *chosen->row);
+    } else {
+        draft.targetSecretRef = chosen->text;
+        if (!askForPlace(draft))
+            return false;
+    }
+    return !draft.project.isEmpty() || askForEnvironment(session, draft);
+}
+
+} // namespace sb::cli

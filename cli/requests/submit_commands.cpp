@@ -1,0 +1,551 @@
+#include "cli/requests/submit_commands.h"
+
+#include "cli/core/command_groups.h"
+#include "cli/core/member_options.h"
+#include "cli/core/named_objects.h"
+#include "cli/requests/request_series.h"
+#include "cli/requests/request_view.h"
+#include "cli/terminal/secret_input.h"
+#include "cli/terminal/terminal_text.h"
+#include "cli/terminal/time_input.h"
+#include "shared/api/alike_requests.h"
+#include "shared/api/later_text.h"
+#include "shared/api/store_rules.h"
+#include "shared/client/env_text.h"
+#include "shared/core/clock.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/request_warning.h"
+
+#include <QFileInfo>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+using client::Answer;
+using client::RequestApi;
+using client::RequestDraft;
+
+namespace {
+
+const QString justification = u"--justification"_s;
+const QString keyOption = u"--key"_s;
+const QString valueFile = u"--value-file"_s;
+const QString valueStdin = u"--value-stdin"_s;
+const QString envFile = u"--env-file"_s;
+const QString wholeValueFlag = u"--whole-value"_s;
+const QString allowEmpty = u"--allow-empty"_s;
+const QString generateOption = u"--generate"_s;
+const QString removeKeyOption = u"--remove"_s;
+const QString anywayOption = u"--anyway"_s;
+const QString lengthOption = u"--length"_s;
+const QString alphabetOption = u"--alphabet"_s;
+const QString askOption = u"--ask"_s;
+const QString askLinkOption = u"--ask-link"_s;
+const QString askNoteOption = u"--ask-note"_s;
+const QString projectOption = u"--project"_s;
+/// An option, because a further argument may be a key or a value that was typed by mistake.
+const QString alsoOption = u"--also"_s;
+const QString notBeforeOption = u"--not-before"_s;
+const QString atOnceOption = u"--at-once"_s;
+const QString withoutOption = u"--without"_s;
+const QString secretOption = u"--secret"_s;
+const QString forOption = u"--for"_s;
+
+std::vector<Option> targetOptions()
+{
+    std::vector<Option> options{
+        {justification, u"TEXT"_s, u"Reason, which the approvers read"_s},
+        {alsoOption, u"SECRET"_s, u"Further secret, which gets the same request of its own"_s,
+         true},
+        {projectOption, u"PROJECT"_s, u"Project of the secret (default: the one that claims it)"_s},
+        {u"--environment"_s, u"ENVIRONMENT"_s,
+         u"Environment of the project (default: the one that claims the secret)"_s},
+        {u"--cluster"_s, u"CLUSTER"_s,
+         u"Cluster of the secret (default: the only one that has it)"_s}};
+    for (Option &option : optionsOf(providerMemberOptions()))
+        options.push_back(std::move(option));
+    return options;
+}
+
+/// Changes what the options name. Finds the project by its name.
+void applyOptions(Session &session, const Invocation &given, RequestDraft &draft)
+{
+    if (given.has(justification))
+        draft.justification = given.value(justification);
+    if (given.has(u"--cluster"_s))
+        draft.clusterName = given.value(u"--cluster"_s);
+    if (given.has(u"--environment"_s))
+        draft.environment = given.value(u"--environment"_s);
+    if (const QString project = given.value(projectOption); !project.isEmpty())
+        draft.project = lookUpId(session, projectRoutes, project);
+    for (const MemberOption &option : providerMemberOptions()) {
+        if (given.has(option.option))
+            draft.targetProviderConfig.insert(option.member, given.value(option.option));
+    }
+    if (given.has(wholeValueFlag))
+        draft.targetProviderConfig.insert(api::wholeValueOption, true);
+    if (given.has(forOption)) {
+        const auto length = durationFromInput(given.value(forOption));
+        if (!length)
+            stop(forOption + u" needs a duration such as 4h or 30m."_s);
+        draft.accessSeconds =
+            length->count() > 0 ? std::optional<std::int64_t>(length->count()) : std::nullopt;
+    }
+    if (!given.has(notBeforeOption))
+        return;
+    const auto time =
+        api::laterFromText(given.value(notBeforeOption), QDateTime::currentDateTime());
+    if (!time)
+        stop(u"%1: %2"_s.arg(notBeforeOption, time.error().message));
+    draft.notBefore = *time;
+}
+
+/// Logs in.
+RequestDraft draftFrom(Session &session, const Invocation &given)
+{
+    if (given.options.value(alsoOption).size() >= api::mostAtOnce)
+        stop(u"You can request at most %1 secrets at once."_s.arg(api::mostAtOnce));
+    session.requireLogin();
+    RequestDraft draft{{.targetProviderType = given.argument(u"provider"_s),
+                        .targetSecretRef = given.argument(u"secret"_s)},
+                       {}};
+    applyOptions(session, given, draft);
+    return draft;
+}
+
+/// Splits `KEY=PATH`. Both parts may contain `=`. The split is at the first `=` after which an
+/// existing file follows.
+std::pair<QString, QString> keyAndPath(const QString &pair)
+{
+    const qsizetype first = pair.indexOf(u'=');
+    if (first <= 0)
+        stop(valueFile + u" needs KEY=PATH."_s);
+    for (qsizetype at = first; at > 0; at = pair.indexOf(u'=', at + 1)) {
+        if (QFileInfo::exists(pair.sliced(at + 1)))
+            return std::pair(pair.first(at), pair.sliced(at + 1));
+    }
+    return std::pair(pair.first(first), pair.sliced(first + 1));
+}
+
+/// An empty value usually comes from a program that failed.
+void addValue(PatchValues &values, const Invocation &given, const QString &key,
+              core::Result<core::SecretBytes> value)
+{
+    if (value && value->isEmpty() && !given.has(allowEmpty))
+        stop(harmless(
+            u"The value of %1 is empty. If that is intended, add %2."_s.arg(key, allowEmpty)));
+    orStop(values.add(key, std::move(value)));
+}
+
+/// Adds the keys of a .env file. A key that another option names gets its value from that, so that
+/// people can type one that the file cannot express.
+void addEnvFile(PatchValues &values, const Invocation &given)
+{
+    QStringList named =
+        values.keys() + given.options.value(keyOption) + given.options.value(valueStdin);
+    for (const QString &pair : given.options.value(valueFile))
+        named.append(keyAndPath(pair).first);
+    const QString path = given.value(envFile);
+    client::EnvText read = client::envTextFrom(orStop(readSecretFromFile(path)).view());
+    for (const client::RefusedKey &each : read.refused) {
+        if (named.contains(each.key))
+            read.problems.removeOne(each.problem);
+    }
+    for (const QString &problem : read.problems)
+        printError(harmless(u"%1: %2"_s.arg(path, problem)));
+    if (!read.problems.isEmpty())
+        stop(u"Nothing was requested. Correct the file, or add %1 KEY to type a value."_s.arg(
+            keyOption));
+    if (read.values.empty() && read.refused.empty())
+        stop(harmless(u"%1 has no KEY=value lines."_s.arg(path)));
+    for (client::PatchValue &each : read.values) {
+        if (!named.contains(each.keyName))
+            addValue(values, given, each.keyName, std::move(each.value));
+    }
+}
+
+/// Adds the keys whose values the agent makes.
+void addGenerated(PatchValues &values, const Invocation &given)
+{
+    const QStringList keys = given.options.value(generateOption);
+    api::GeneratedValue wanted{.alphabet = given.value(alphabetOption)};
+    if (keys.isEmpty() && (given.has(lengthOption) || given.has(alphabetOption)))
+        stop(u"%1 and %2 need %3 KEY."_s.arg(lengthOption, alphabetOption, generateOption));
+    if (given.has(lengthOption)) {
+        bool isNumber = false;
+        wanted.length = given.value(lengthOption).toInt(&isNumber);
+        if (!isNumber)
+            stop(lengthOption + u" needs a number."_s);
+    }
+    for (const QString &key : keys)
+        orStop(values.add(key, wanted));
+}
+
+/// Adds the keys whose values others enter.
+void addAsked(PatchValues &values, const Invocation &given)
+{
+    const QString note = given.value(askNoteOption);
+    if (given.has(askNoteOption) && !given.has(askOption) && !given.has(askLinkOption))
+        stop(u"%1 needs %2 or %3."_s.arg(askNoteOption, askOption, askLinkOption));
+    for (const QString &pair : given.options.value(askOption)) {
+        const qsizetype at = pair.lastIndexOf(u'=');
+        if (at <= 0 || !pair.sliced(at).contains(u'@'))
+            stop(askOption + u" needs KEY=EMAIL, such as API_KEY=ana@example.org."_s);
+        orStop(values.ask(pair.first(at), {.email = pair.sliced(at + 1), .note = note}));
+    }
+    for (const QString &key : given.options.value(askLinkOption))
+        orStop(values.ask(key, {.note = note}));
+}
+
+std::vector<Option> askOptions()
+{
+    return {
+        {askOption, u"KEY=EMAIL"_s, u"Key to change, whose value this colleague enters"_s, true},
+        {askLinkOption, u"KEY"_s,
+         u"Key to change, whose value somebody without an account enters through a link"_s, true},
+        {askNoteOption, u"TEXT"_s, u"What to enter, for those who are asked"_s}};
+}
+
+/// Reads a .env file first, then the prompted values, those from files, and the one from standard
+/// input.
+PatchValues valuesFrom(const Invocation &given)
+{
+    PatchValues values;
+    addGenerated(values, given);
+    for (const QString &key : given.options.value(removeKeyOption))
+        orStop(values.remove(key));
+    addAsked(values, given);
+    if (given.has(envFile))
+        addEnvFile(values, given);
+    for (const QString &key : given.options.value(keyOption))
+        addValue(values, given, key, promptTwice(u"Value of "_s + key, valueFile));
+    for (const QString &pair : given.options.value(valueFile)) {
+        const auto [key, path] = keyAndPath(pair);
+        addValue(values, given, key, readSecretFromFile(path));
+    }
+    if (given.has(valueStdin))
+        addValue(values, given, given.value(valueStdin), readValueFromStdin());
+    return values;
+}
+
+/// Makes one request for each secret that the command names.
+int submitEach(Session &session, const Invocation &given, RequestDraft draft,
+               const std::function<Answer<AccessRequest>(const RequestDraft &)> &send)
+{
+    if (!given.has(alsoOption))
+        return showSubmitted(session, session.orStop(send(draft)).source);
+    QStringList secrets = QStringList{draft.targetSecretRef} + given.options.value(alsoOption);
+    secrets.removeDuplicates();
+    RequestSeries series(session, u"requested"_s);
+    for (const QString &secret : secrets) {
+        draft.targetSecretRef = secret;
+        series.send({}, secret, [&] { return send(draft); });
+    }
+    return series.end();
+}
+
+int submitPatch(Session &session, const Invocation &given)
+{
+    const auto draft = draftFrom(session, given);
+    if (given.has(keyOption))
+        session.confirmLogin();
+    const PatchValues values = valuesFrom(given);
+    if (values.all().empty())
+        stop(u"Name the key to change with --key, --value-file, --value-stdin, --env-file, "
+             "--generate, --ask, --ask-link or --remove."_s);
+    return submitEach(session, given, draft,
+                      [&](const RequestDraft &each) { return sendPatch(session, each, values); });
+}
+
+int submitRead(Session &session, const Invocation &given)
+{
+    return submitEach(session, given, draftFrom(session, given), [&](const RequestDraft &each) {
+        return sendRead(session, each, given.options.value(keyOption));
+    });
+}
+
+/// Returns what `earlier` asks for, changed by the options.
+RequestDraft correctionOf(Session &session, const Invocation &given, const AccessRequest &earlier)
+{
+    RequestDraft draft{earlier, earlier.projectId ? core::toText(*earlier.projectId) : QString()};
+    draft.correctsId = earlier.id;
+    if (given.has(atOnceOption) && given.has(notBeforeOption))
+        stop(u"Use either %1 or %2."_s.arg(atOnceOption, notBeforeOption));
+    if (given.has(atOnceOption))
+        draft.notBefore.reset();
+    if (draft.notBefore && !given.has(notBeforeOption) &&
+        !api::waitsUntil(draft, core::SystemClock().now()))
+        stop(u"The time of this request has passed. Add %1 TIME or %2."_s.arg(notBeforeOption,
+                                                                              atOnceOption));
+    if (given.has(secretOption)) {
+        // These were found for the other secret.
+        draft.clusterName.reset();
+        draft.environment.reset();
+        draft.project.clear();
+        draft.targetSecretRef = given.value(secretOption);
+    }
+    applyOptions(session, given, draft);
+    return draft;
+}
+
+QStringList keysThatStay(const Invocation &given, const AccessRequest &earlier)
+{
+    QStringList keys = earlier.targetKeys;
+    for (const QString &key : given.options.value(withoutOption)) {
+        if (keys.removeAll(key) == 0)
+            stop(harmless(u"The request has no key “%1”."_s.arg(key)));
+    }
+    return keys;
+}
+
+Answer<AccessRequest> correctPatch(Session &session, const Invocation &given,
+                                   const RequestDraft &draft)
+{
+    if (given.has(forOption))
+        stop(forOption + u" is for reads, and this request changes values."_s);
+    const QStringList staying = keysThatStay(given, draft);
+    PatchValues values = valuesFrom(given);
+    for (const QString &key : staying) {
+        const QJsonValue random = draft.generatedValues.value(key);
+        if (values.has(key))
+            continue;
+        if (draft.removedKeys.contains(key))
+            orStop(values.remove(key));
+        else if (random.isObject())
+            orStop(
+                values.add(key, api::GeneratedValue{.length = random[u"length"].toInt(),
+                                                    .alphabet = random[u"alphabet"].toString()}));
+        else
+            values.keep(key);
+    }
+    return sendPatch(session, draft, values);
+}
+
+Answer<AccessRequest> correctRead(Session &session, const Invocation &given,
+                                  const RequestDraft &draft)
+{
+    for (const QString &option :
+         {valueFile, valueStdin, envFile, wholeValueFlag, generateOption, removeKeyOption,
+          askOption, askLinkOption, askNoteOption, lengthOption, alphabetOption, notBeforeOption}) {
+        if (given.has(option))
+            stop(option + u" is for changes, and this request reads values."_s);
+    }
+    QStringList keys = keysThatStay(given, draft) + given.options.value(keyOption);
+    keys.removeDuplicates();
+    // Without keys, it would ask for all.
+    if (keys.isEmpty() && !draft.targetKeys.isEmpty())
+        stop(u"No key is left. Add one with %1, or withdraw the request."_s.arg(keyOption));
+    return sendRead(session, draft, keys);
+}
+
+/// `draft` has the justification, the time and the corrected request.
+int submitUndo(Session &session, const Invocation &given, const QUuid &undone,
+               const RequestDraft &draft)
+{
+    // A workflow without approvers would write before anybody reads the warning.
+    const QStringList warnings =
+        session.call(RequestApi(session.api()).previewUndo, undone).warnings;
+    if (warnings.contains("changed_since"_L1) && !given.has(anywayOption))
+        stop(model::warningText(u"changed_since"_s) +
+             u" If that is intended, add %1."_s.arg(anywayOption));
+    const client::UndoDraft undo{.justification = draft.justification,
+                                 .notBefore = draft.notBefore,
+                                 .correctsId = draft.correctsId};
+    const QString key = client::makeIdempotencyKey();
+    const auto made = session.waitWithRetry<AccessRequest>([&](QObject *context, auto callback) {
+        RequestApi(session.api()).undo(undone, undo, key, context, callback);
+    });
+    return showSubmitted(session, session.orStop(made).source);
+}
+
+int requestUndo(Session &session, const Invocation &given)
+{
+    session.requireLogin();
+    const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
+    if (!session.call(RequestApi(session.api()).get, id).mayUndo)
+        stop(u"This server is too old to undo a change. Nothing was requested."_s,
+             exit_codes::refused);
+    RequestDraft draft;
+    applyOptions(session, given, draft);
+    return submitUndo(session, given, id, draft);
+}
+
+Command undoCommand(std::vector<Option> options)
+{
+    std::erase_if(options, [](const Option &option) {
+        return option.name != justification && option.name != notBeforeOption;
+    });
+    options.push_back({anywayOption, {}, u"Go on although the secret has changed since"_s});
+    return {
+        .words = {u"request"_s, u"undo"_s},
+        .positionals = {u"request"_s},
+        .options = std::move(options),
+        .help = u"Request the keys of an executed change as they were before\n\nAfter the "
+                u"approval, an agent writes the previous values and removes added keys. Nobody "
+                u"sees the values. This works in Vault and AWS."_s,
+        .examples = {u"sbctl request undo d68d11b5 --justification \"the shop cannot log in\""_s},
+        .run = requestUndo};
+}
+
+/// An undo has the secret and the keys of the change that it undoes.
+void checkCorrectsUndo(const Invocation &given, const std::vector<Option> &options)
+{
+    for (const Option &option : options) {
+        if (given.has(option.name) &&
+            !QStringList{justification, notBeforeOption, atOnceOption, anywayOption}.contains(
+                option.name))
+            stop(u"%1 is not possible for an undo. You can correct its justification and its "
+                 "time."_s.arg(option.name));
+    }
+}
+
+int correct(Session &session, const Invocation &given, const std::vector<Option> &options)
+{
+    session.requireLogin();
+    const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
+    const AccessRequest earlier = session.call(RequestApi(session.api()).get, id);
+    // Otherwise people type values for nothing.
+    if (!earlier.mayCorrect)
+        stop(
+            u"This server is too old for corrections. Withdraw the request, and create a new one."_s,
+            exit_codes::refused);
+    if (earlier.mayCorrect == false)
+        stop(u"You cannot correct this request. Only its requester can, until it ends or an agent "
+             u"begins. “sbctl request show” has its state."_s,
+             exit_codes::refused);
+    if (earlier.undoesId)
+        checkCorrectsUndo(given, options);
+    else if (given.has(anywayOption))
+        stop(anywayOption + u" is only for an undo."_s);
+    const RequestDraft draft = correctionOf(session, given, earlier);
+    if (earlier.undoesId)
+        return submitUndo(session, given, *earlier.undoesId, draft);
+    const auto made = session.orStop(earlier.isPatch() ? correctPatch(session, given, draft)
+                                                       : correctRead(session, given, draft));
+    return showSubmitted(session, made.source);
+}
+
+Command correctCommand(std::vector<Option> options)
+{
+    std::erase_if(options, [](const Option &option) { return option.name == alsoOption; });
+    for (Option &option : options) {
+        if (option.name == keyOption)
+            option.help =
+                u"Key to add or change, whose value sbctl asks for. In a read: key to add"_s;
+        if (option.name == wholeValueFlag)
+            option.help += u". To turn it off, withdraw the request and create a new one"_s;
+    }
+    options.push_back({atOnceOption, {}, u"Write right after the approval, not at a named time"_s});
+    options.push_back(
+        {forOption, u"DURATION"_s, u"In a read: time of the access, or 0 for one reveal"_s});
+    options.push_back(
+        {anywayOption, {}, u"In an undo: go on although the secret has changed since"_s});
+    options.push_back({withoutOption, u"KEY"_s, u"Key to leave out"_s, true});
+    options.push_back(
+        {secretOption, u"PATH"_s, u"Another secret, for which you enter all values again"_s});
+    return {
+        .words = {u"request"_s, u"correct"_s},
+        .positionals = {u"request"_s},
+        .options = options,
+        .help =
+            u"Replace your request with a corrected one\n\nWhat you do not name stays, also the "
+            u"values. The first request is withdrawn, and its approvals do not count for the "
+            u"new one."_s,
+        .examples = {u"sbctl request correct d68d11b5 --key PASSWORD"_s,
+                     u"sbctl request correct d68d11b5 --not-before \"sat 22:00\""_s},
+        .run = [options](Session &session, const Invocation &given) {
+            return correct(session, given, options);
+        }};
+}
+
+template <typename Start> Answer<AccessRequest> sendRequest(Session &session, const Start &start)
+{
+    auto answer = session.waitWithRetry<AccessRequest>(start);
+    if (!answer)
+        return client::noAnswer(client::namingOldServer(answer.error()));
+    return answer;
+}
+
+} // namespace
+
+Answer<AccessRequest> sendPatch(Session &session, const RequestDraft &draft,
+                                const PatchValues &values)
+{
+    const QString key = client::makeIdempotencyKey();
+    return sendRequest(session, [&](QObject *context, auto callback) {
+        RequestApi(session.api()).submitPatch(draft, values.all(), key, context, callback);
+    });
+}
+
+Answer<AccessRequest> sendRead(Session &session, const RequestDraft &draft, const QStringList &keys)
+{
+    const QString key = client::makeIdempotencyKey();
+    return sendRequest(session, [&](QObject *context, auto callback) {
+        RequestApi(session.api()).submitRead(draft, keys, key, context, callback);
+    });
+}
+
+std::vector<Command> submitCommands()
+{
+    std::vector<Option> patchOptions = targetOptions();
+    patchOptions.push_back(
+        {keyOption, u"KEY"_s, u"Key to change, whose value sbctl asks for"_s, true});
+    patchOptions.push_back({valueFile, u"KEY=PATH"_s,
+                            u"Key to change, with the exact content of a file as its value"_s,
+                            true});
+    patchOptions.push_back(
+        {valueStdin, u"KEY"_s, u"Key to change, with standard input as its value"_s});
+    patchOptions.push_back(
+        {envFile, u"PATH"_s, u"File with lines KEY=value, whose keys to change"_s});
+    patchOptions.push_back(
+        {wholeValueFlag,
+         {},
+         u"Replace the whole secret with the value of the key “value”, such as a key file. Removes all other keys (aws-sm)"_s});
+    patchOptions.push_back({allowEmpty, {}, u"Accept empty values"_s});
+    patchOptions.push_back({generateOption, u"KEY"_s,
+                            u"Key to change, with a random value that the agent creates and nobody "
+                            u"sees"_s,
+                            true});
+    patchOptions.push_back({removeKeyOption, u"KEY"_s, u"Key to remove from the secret"_s, true});
+    patchOptions.push_back({lengthOption, u"NUMBER"_s,
+                            u"Length of the random values, from 8 to 1,024 (default: 32)"_s});
+    patchOptions.push_back({alphabetOption, u"CHARACTERS"_s,
+                            u"Characters of the random values (default: letters and digits)"_s});
+    for (Option &option : askOptions())
+        patchOptions.push_back(std::move(option));
+    patchOptions.push_back(
+        {notBeforeOption, u"TIME"_s,
+         u"Write nothing before this local time, such as 22:00, \"sat 6am\" or \"in 2h\""_s});
+    std::vector<Option> readOptions = targetOptions();
+    readOptions.push_back({keyOption, u"KEY"_s, u"Key to read (default: all)"_s, true});
+    readOptions.push_back({forOption, u"DURATION"_s,
+                           u"Ask for access for this time after the first reveal, such as 4h"_s});
+    return {
+        {.words = {u"request"_s, u"patch"_s},
+         .positionals = {u"provider"_s, u"secret"_s},
+         .options = patchOptions,
+         .help = u"Request new values for a secret\n\nAn agent writes them after the approval. "
+                 u"Values are never arguments, because other users of the machine can read "
+                 u"those."_s,
+         .examples =
+             {u"sbctl request patch vault shop/db --key PASSWORD --justification \"rotation\""_s,
+              u"sbctl request patch vault shop/db --generate PASSWORD --length 40"_s,
+              u"sbctl request patch vault shop/db --remove OLD_PASSWORD"_s,
+              u"sbctl request patch vault shop/pay --ask API_KEY=ana@example.org"_s},
+         .run = submitPatch},
+        {.words = {u"request"_s, u"read"_s},
+         .positionals = {u"provider"_s, u"secret"_s},
+         .options = std::move(readOptions),
+         .help = u"Request to see values of a secret\n\nAfter the approval, “sbctl reveal” "
+                 u"shows them. While you have access to them, the request needs no new approval."_s,
+         .examples = {u"sbctl request read vault shop/db --key PASSWORD --justification "
+                      u"\"incident 4711\""_s,
+                      u"sbctl request read vault shop/db --for 4h --justification \"migration\""_s,
+                      u"sbctl request read vault shop/db --also shop/mail --also shop/search"_s},
+         .run = submitRead},
+        correctCommand(patchOptions),
+        undoCommand(patchOptions)};
+}
+
+} // namespace sb::cli

@@ -1,0 +1,17 @@
+// Submits access requests.
+#pragma once
+
+#include "cli/core/command_table.h"
+#include "cli/core/session.h"
+#include "cli/requests/patch_values.h"
+
+namespace sb::cli {
+
+/// Send the request. Several attempts of one call create one request.
+[[nodiscard]] client::Answer<api::AccessRequest>
+sendPatch(Session &session, const client::RequestDraft &draft, const PatchValues &values);
+/// Without keys, the request covers the whole secret.
+[[nodiscard]] client::Answer<api::AccessRequest>
+sendRead(Session &session, const client::RequestDraft &draft, const QStringList &keys);
+
+} // namespace sb::cli

@@ -1,0 +1,194 @@
+// Values that a requester asks of others.
+#include "cli/core/command_groups.h"
+#include "cli/core/named_objects.h"
+#include "cli/core/old_server.h"
+#include "cli/core/report.h"
+#include "cli/terminal/local_time.h"
+#include "cli/terminal/secret_input.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/client/request_api.h"
+#include "shared/codec/value_hints.h"
+#include "shared/contract/routes.h"
+#include "shared/core/person_text.h"
+#include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
+#include "shared/model/request_warning.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using client::RequestApi;
+
+namespace {
+
+const QString askedKeyOption = u"--key"_s;
+const QString enteredFileOption = u"--value-file"_s;
+const QString enteredStdinOption = u"--stdin"_s;
+const QString tooOldToAsk = u"This server is too old to ask others for a value."_s;
+
+/// The list has no other reason for a 404.
+template <typename T> T wantedOrStop(const Session &session, client::Answer<T> answer)
+{
+    if (!answer && answer.error().status == 404)
+        stop(tooOldToAsk, exit_codes::refused);
+    return session.orStop(std::move(answer));
+}
+
+int listWanted(Session &session, const Invocation &)
+{
+    session.requireLogin();
+    const auto wanted =
+        wantedOrStop(session, session.tryGet(contract::pathOf(contract::routes::wantedValues)));
+    return session.showList(wanted.value, {{u"REQUEST"_s, u"request_id"_s},
+                                           {u"KEY"_s, u"key_name"_s},
+                                           {u"SECRET"_s, u"effective_ref"_s},
+                                           {u"CLUSTER"_s, u"cluster_name"_s, Shown::AtWideTerminal},
+                                           {u"MOUNT"_s, u"kv_mount"_s, Shown::AtWideTerminal},
+                                           {u"PROJECT"_s, u"project_name"_s},
+                                           {u"ENVIRONMENT"_s, u"environment"_s},
+                                           {u"REQUESTER"_s, u"requester_email"_s},
+                                           {u"NOTE"_s, u"note"_s},
+                                           {u"EXPIRES"_s, u"expires_at"_s}});
+}
+
+/// A colleague may not see the request, so its ID is looked up among what is asked of them.
+api::WantedValue chosenWanted(Session &session, const Invocation &given)
+{
+    using Wanted = client::Page<api::WantedValue>;
+    Wanted wanted = wantedOrStop(session, session.wait<Wanted>([&](QObject *context, auto done) {
+        RequestApi(session.api()).wantedValues(context, done);
+    }));
+    std::erase_if(wanted.items, [&](const api::WantedValue &one) {
+        return !core::toText(one.requestId).startsWith(given.argument(u"request"_s).toLower()) ||
+               (given.has(askedKeyOption) && one.keyName != given.value(askedKeyOption));
+    });
+    if (wanted.items.empty())
+        stop(u"No such value is asked of you. “sbctl value list” shows those that are."_s,
+             exit_codes::notFound);
+    if (wanted.items.size() > 1)
+        stop(u"Several values match. Name the request in full, and the key with --key. “sbctl "
+             "value list” shows them."_s);
+    return wanted.items.front();
+}
+
+int enterValue(Session &session, const Invocation &given)
+{
+    if (given.has(enteredFileOption) && given.has(enteredStdinOption))
+        stop(u"Use either %1 or %2."_s.arg(enteredFileOption, enteredStdinOption));
+    session.requireLogin();
+    const api::WantedValue wanted = chosenWanted(session, given);
+    printError(harmless(u"%1 asks for %2 of %3."_s.arg(
+        core::personText(wanted.requesterName, wanted.requesterEmail), core::quoted(wanted.keyName),
+        api::destinationOf(wanted))));
+    if (!wanted.note.isEmpty())
+        printError(harmless(u"Note: "_s + wanted.note));
+    if (wanted.requesterHasAccess.value_or(false))
+        printError(u"Warning: "_s + model::warningText(u"requester_has_access"_s));
+    const core::SecretBytes value =
+        orStop(given.has(enteredFileOption) ? readSecretFromFile(given.value(enteredFileOption))
+               : given.has(enteredStdinOption)
+                   ? readValueFromStdin()
+                   : promptTwice(harmless(u"Value of "_s + wanted.keyName), enteredFileOption));
+    if (const QStringList hints = codec::valueHints(value); !hints.isEmpty() && !value.isEmpty())
+        printError(u"Check the value: "_s + hints.join(u", "_s));
+    const QString key = client::makeIdempotencyKey();
+    session.orStop(session.waitWithRetry<void>([&](QObject *context, auto done) {
+        RequestApi(session.api())
+            .enterValue(wanted.requestId, wanted.keyName, value, key, context, done);
+    }));
+    const QString id = core::toText(wanted.requestId);
+    return reportChange(
+        session,
+        u"Entered. The request does not show the value. If it was the wrong one: sbctl value decline %1 --reason TEXT"_s
+            .arg(id),
+        id, u"entered"_s);
+}
+
+int declineValue(Session &session, const Invocation &given)
+{
+    const QString reason = given.value(u"--reason"_s);
+    if (reason.isEmpty())
+        stop(u"Give the reason with --reason. The requester reads it."_s);
+    session.requireLogin();
+    const QString id = lookUpAskingRequest(session, given.argument(u"request"_s));
+    codec::JsonWriter json;
+    json.beginObject().field(u"reason", reason).endObject();
+    session.send("POST"_ba, contract::pathOf(contract::routes::requestDecline, {id}), json.take(),
+                 client::makeIdempotencyKey());
+    return reportChange(session,
+                        u"Declined. The request is rejected, and the requester sees your reason."_s,
+                        id, u"declined"_s);
+}
+
+int createLink(Session &session, const Invocation &given)
+{
+    session.requireLogin();
+    const RequestApi requests(session.api());
+    const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
+    const api::AccessRequest request = session.call(requests.get, id);
+    requireNewRequest(request.source, tooOldToAsk);
+    QStringList keys;
+    for (const api::AskedValue &asked : request.askedValues) {
+        if (asked.isByLink() && !asked.enteredAt)
+            keys.append(asked.keyName);
+    }
+    if (keys.isEmpty())
+        stop(u"This request waits for no value from a link."_s, exit_codes::refused);
+    if (keys.size() > 1 && !given.has(askedKeyOption))
+        stop(harmless(u"Name the key with --key: %1."_s.arg(core::alternatives(keys))));
+    const client::NewLink made = session.call(
+        requests.createLink, id, given.has(askedKeyOption) ? given.value(askedKeyOption) : keys[0]);
+    printOnceOnly();
+    if (session.form() == OutputForm::Json) {
+        codec::JsonWriter json;
+        json.beginObject().field(u"key_name", made.link.keyName);
+        json.field(u"expires_at", made.link.expiresAt, codec::TimeFormat::Tn);
+        json.key(u"url").utf8(made.url.view()).endObject();
+        writeOutput(json.take());
+    } else {
+        writeOutput(made.url.view());
+    }
+    print({});
+    printNote(
+        u"Send this link only to the person who has the value. It is not shown again. It "
+        "works once, until %1, and replaces an earlier one."_s.arg(localTime(made.link.expiresAt)));
+    return exit_codes::done;
+}
+
+} // namespace
+
+std::vector<Command> valueCommands()
+{
+    const Option key{askedKeyOption, u"KEY"_s, u"Key of the value (default: the only one)"_s};
+    return {
+        {.words = {u"value"_s, u"list"_s},
+         .help = u"List the values that colleagues ask of you"_s,
+         .examples = {u"sbctl value list"_s},
+         .run = listWanted},
+        {.words = {u"value"_s, u"enter"_s},
+         .positionals = {u"request"_s},
+         .options = {key,
+                     {enteredFileOption, u"PATH"_s, u"Use the exact content of a file"_s},
+                     {enteredStdinOption, {}, u"Read the value from standard input"_s}},
+         .help = u"Enter a value that a colleague asks of you\n\nYou cannot change it "
+                 u"afterwards, or vote on the request."_s,
+         .examples = {u"sbctl value enter d68d11b5"_s,
+                      u"sbctl value enter d68d11b5 --key CERT --value-file shop.pem"_s},
+         .run = enterValue},
+        {.words = {u"value"_s, u"decline"_s},
+         .positionals = {u"request"_s},
+         .options = {{u"--reason"_s, u"TEXT"_s, u"Reason, which the requester reads (required)"_s}},
+         .help =
+             u"Reject a request that asks you for a value\n\nYou can also do that after you have entered it, until an agent has fetched a value. To ask back instead, use “sbctl request comment”."_s,
+         .examples = {u"sbctl value decline d68d11b5 --reason \"Bo has this key\""_s},
+         .run = declineValue},
+        {.words = {u"value"_s, u"link"_s},
+         .positionals = {u"request"_s},
+         .options = {key},
+         .help = u"Create the link for a value of your request\n\nThe request names the key "
+                 u"with --ask-link. The link works once, for 3 days, without an account."_s,
+         .examples = {u"sbctl value link d68d11b5"_s},
+         .run = createLink}};
+}
+
+} // namespace sb::cli

@@ -1,0 +1,43 @@
+#include "cli/terminal/questions.h"
+
+#include "cli/terminal/output.h"
+#include "shared/process/terminal.h"
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+std::optional<QString> askLine(const QString &question)
+{
+    process::discardInput(process::standardInput);
+    (void)writeOutput((question + u' ').toUtf8());
+    QByteArray line;
+    for (char byte = 0; byte != '\n';) {
+        if (!process::readByte(process::standardInput, byte)) {
+            print({});
+            return std::nullopt;
+        }
+        line += byte;
+    }
+    return QString::fromUtf8(line).trimmed();
+}
+
+bool askYesNo(const QString &question, Usual usual)
+{
+    for (;;) {
+        const auto answer = askLine(question + (usual == Usual::Yes ? u" [Y/n]"_s : u" [y/N]"_s));
+        if (!answer)
+            return false;
+        if (answer->isEmpty())
+            return usual == Usual::Yes;
+        for (const bool isYes : {true, false}) {
+            const QString word = isYes ? u"yes"_s : u"no"_s;
+            if (answer->compare(word, Qt::CaseInsensitive) == 0 ||
+                answer->compare(word.first(1), Qt::CaseInsensitive) == 0)
+                return isYes;
+        }
+        print(u"Type y or n."_s);
+    }
+}
+
+} // namespace sb::cli

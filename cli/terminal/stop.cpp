@@ -1,0 +1,19 @@
+#include "cli/terminal/stop.h"
+
+#include "cli/terminal/output.h"
+#include "cli/terminal/terminal_text.h"
+
+namespace sb::cli {
+
+void stop(const QString &sentence, int exitCode)
+{
+    printError(sentence);
+    throw Stop{exitCode};
+}
+
+void stop(const core::Error &error, int exitCode)
+{
+    stop(harmless(error.message), exitCode);
+}
+
+} // namespace sb::cli

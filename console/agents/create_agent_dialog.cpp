@@ -1,0 +1,252 @@
+#include "console/agents/create_agent_dialog.h"
+
+#include "console/style/icon.h"
+#include "console/style/text_style.h"
+#include "console/style/time_text.h"
+#include "shared/api/provider_types.h"
+#include "shared/client/base_url.h"
+#include "shared/core/private_file.h"
+
+#include <QClipboard>
+#include <QFileDialog>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using client::Answer;
+
+namespace {
+
+constexpr std::chrono::hours longestTokenTime(24 * 7);
+
+/// Enough to open a connection to the agent's machine and an editor. The token works only once.
+constexpr std::chrono::minutes configurationOnClipboard(5);
+
+/// The field for the `agentSetting` of a provider.
+struct StoreField
+{
+    QString label = {};
+    QString tip = {};
+    /// Every valid value begins with it.
+    QString beginning = {};
+};
+
+StoreField storeFieldOf(const api::ProviderType &type)
+{
+    if (type.name == u"vault")
+        return {tr("Vault &address"), tr("As the agent reaches Vault or OpenBao"), u"https://"_s};
+    if (type.name == u"aws-sm")
+        return {tr("AWS &region"), tr("The agent finds its credentials as the AWS tools do")};
+    if (type.name == u"kubernetes")
+        return {tr("&Kubeconfig"),
+                tr("Its path, or in-cluster for the account of the agent's pod")};
+    if (type.name == u"file")
+        return {tr("&Directory"), tr("Has the JSON files, on the agent's machine"), u"/"_s};
+    return {type.agentSetting.toString().section(u'=', 0, 0), tr("Setting of the agent")};
+}
+
+} // namespace
+
+MintAgentDialog::MintAgentDialog(Session &session, QWidget *parent)
+    : FormFields(session, tr("Create agent"), tr("&Create agent"), parent),
+      m_snippet(new QPlainTextEdit(this)),
+      m_saveIdentity(new QPushButton(icon(u"save"_s), tr("Save &identity file…"), this))
+{
+    setObjectName(u"mintAgentDialog"_s);
+    line(u"name"_s, tr("&Name"), &NewAgent::name,
+         {.tip = tr("Shown in lists and in the audit trail"), .whenEmpty = tr("Enter a name.")});
+    words(u"scope/clusters"_s, tr("C&luster"), &NewAgent::clusters,
+          {.hint = tr("Name of its store, such as prod-eu. The agents of one store share it."),
+           .placeholder = tr("Same as the name")});
+    addStores();
+    fold(tr("Shows how the agent signs in"));
+    const Choices logins{{tr("Token that works once (recommended)"), true}, {tr("Secret"), false}};
+    choice(u"login"_s, tr("&Signs in with"),
+           {[](const NewAgent &agent) { return QVariant(agent.hasToken); },
+            [](NewAgent &agent, const QVariant &hasToken) { agent.hasToken = hasToken.toBool(); }},
+           always(logins),
+           {.hint = tr("With a token, the agent creates its own secret, which nobody else sees.")});
+    DurationField *valid =
+        duration(u"valid_seconds"_s, tr("Token &valid for"), &NewAgent::validSeconds,
+                 {.tip = tr("The agent must start for the first time within this time")});
+    valid->setRange(std::chrono::minutes(1), longestTokenTime);
+    onlyIf(&NewAgent::hasToken);
+    tellEffect([this](const NewAgent &agent) { return RuleEffect{preparations(agent)}; });
+    fillFields({});
+    makeTools();
+    setMinimumWidth(640);
+}
+
+void MintAgentDialog::addStores()
+{
+    std::vector<TickList::Choice> providers;
+    providers.reserve(api::providerTypes.size());
+    for (const api::ProviderType &type : api::providerTypes)
+        providers.emplace_back(type.label.toString(), type.name.toString());
+    ticks(u"scope/providers"_s, tr("&Providers"), &NewAgent::providers, providers,
+          {.tip = tr("The agent gets only jobs for the providers with a tick")});
+    for (const api::ProviderType &type : api::providerTypes) {
+        const QString provider = type.name.toString();
+        const QString example = type.agentSetting.toString().section(u'=', 1);
+        const StoreField store = storeFieldOf(type);
+        const auto isChosen = [=](const NewAgent &agent) {
+            return agent.providers.contains(provider);
+        };
+        auto *field = new QLineEdit(this);
+        field->setPlaceholderText(tr("For example %1").arg(example));
+        const auto problem = [=] {
+            const QString value = field->text().trimmed();
+            return !value.isEmpty() && value.startsWith(store.beginning)
+                       ? QString()
+                       : tr("Enter a value such as %1.").arg(example);
+        };
+        add(u"store-"_s + provider, store.label, field, &QLineEdit::textChanged, {.tip = store.tip},
+            {.read = [=](NewAgent &agent) { agent.stores[provider] = field->text().trimmed(); },
+             .problem = problem});
+        onlyIf(isChosen);
+        if (provider != "vault"_L1)
+            continue;
+        line(u"vault_token_file"_s, tr("Vault t&oken file"), &NewAgent::vaultTokenFile,
+             {.tip = tr("Has the token with which the agent signs in at Vault"),
+              .whenEmpty = tr("Enter the path of a file on the agent's machine.")});
+        onlyIf(isChosen);
+    }
+}
+
+QString MintAgentDialog::preparations(const NewAgent &agent)
+{
+    return preparationsFor(agent, !session().profile().caFile.isEmpty());
+}
+
+void MintAgentDialog::makeTools()
+{
+    m_snippet->setObjectName(u"snippet"_s);
+    m_snippet->setReadOnly(true);
+    m_snippet->setFont(fontOf(TextRole::Mono));
+    m_snippet->setAccessibleName(tr("Configuration of the agent"));
+    m_snippet->setTabChangesFocus(true);
+    m_snippet->setLineWrapMode(QPlainTextEdit::NoWrap);
+    m_saveIdentity->setObjectName(u"saveIdentity"_s);
+    m_saveIdentity->setAutoDefault(false);
+    m_saveIdentity->setToolTip(tr("File with ID and secret for the agent. Only you can read it"));
+    connect(m_saveIdentity, &QPushButton::clicked, this, &MintAgentDialog::saveIdentity);
+    auto *copy = new QPushButton(icon(u"copy"_s), tr("Copy con&figuration"), this);
+    copy->setObjectName(u"copyConfiguration"_s);
+    copy->setAutoDefault(false);
+    copy->setToolTip(tr("Ready to paste into the file that its first line names"));
+    connect(copy, &QPushButton::clicked, this, &MintAgentDialog::copyConfiguration);
+    // In the line of the title, so that the whole dialog fits on a laptop at 150 %.
+    auto *head = new QWidget(this);
+    auto *row = new QHBoxLayout(head);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(spacing::one);
+    row->addWidget(makeLabel(TextRole::Heading, tr("Configuration"), head), 1);
+    row->addWidget(m_saveIdentity);
+    row->addWidget(copy);
+    addTool(head);
+    addTool(m_snippet);
+}
+
+void MintAgentDialog::send()
+{
+    if (!isValid())
+        return;
+    const NewAgent agent = typed();
+    const ConnectionProfile &profile = session().profile();
+    m_snippet->setPlainText(
+        configurationOf(agent, client::baseOf(profile.server), !profile.caFile.isEmpty()));
+    QObject *context = call().start();
+    if (!agent.hasToken)
+        return session().agents().mint(
+            agent.name, agent.providers, clustersOf(agent), key().text(), context,
+            call().ending<client::MintedAgent>([this](Answer<client::MintedAgent> answer) {
+                if (!answer)
+                    return fail(answer.error());
+                showIdentity(std::move(*answer));
+            }));
+    session().agents().invite(
+        agent.name, agent.providers, clustersOf(agent), std::chrono::seconds(agent.validSeconds),
+        key().text(), context,
+        call().ending<client::InvitedAgent>([this](Answer<client::InvitedAgent> answer) {
+            if (!answer && (answer.error().status == 404 || answer.error().status == 405))
+                return showFault(u"/login"_s,
+                                 tr("This server is too old for tokens. Choose a secret."));
+            if (!answer)
+                return fail(answer.error());
+            showToken(std::move(*answer));
+        }));
+}
+
+void MintAgentDialog::showToken(client::InvitedAgent agent)
+{
+    Q_EMIT made(agent.id);
+    showConfiguration(true);
+    setWarning(tr("This token is shown only once. Store it before you close this window."),
+               tr("I have s&tored the token"));
+    showSecret(tr("Token of “%1”").arg(oneLine(agent.name)),
+               tr("Add the configuration on the agent's machine, and start the agent. The token "
+                  "works once, until %1. %2")
+                   .arg(exactText(agent.expiresAt), preparations(typed())),
+               std::move(agent.token));
+}
+
+void MintAgentDialog::showIdentity(client::MintedAgent agent)
+{
+    Q_EMIT made(agent.id);
+    m_id = agent.id;
+    m_mintedName = agent.name;
+    showConfiguration(false);
+    showSecret(tr("Secret of “%1”").arg(oneLine(agent.name)),
+               tr("On the agent's machine, install the identity file and add the configuration. %1")
+                   .arg(preparations(typed())),
+               std::move(agent.secret));
+}
+
+void MintAgentDialog::showConfiguration(bool hasToken)
+{
+    setHeading(tr("Agent created"));
+    m_saveIdentity->setVisible(!hasToken);
+    // With room for the frame and a scroll bar.
+    m_snippet->setFixedHeight(
+        QFontMetrics(m_snippet->font()).lineSpacing() * m_snippet->blockCount() + spacing::four);
+}
+
+void MintAgentDialog::copyConfiguration()
+{
+    QByteArray text = m_snippet->toPlainText().toUtf8() + '\n';
+    const qsizetype line = text.indexOf(enrollmentSetting);
+    if (line < 0)
+        return QGuiApplication::clipboard()->setText(QString::fromUtf8(text));
+    text.replace(line + enrollmentSetting.size(), enrollmentPlace.size(),
+                 core::viewOf(secret().lines().value()));
+    secret().copyText(core::SecretBytes::takeFrom(text), configurationOnClipboard);
+}
+
+void MintAgentDialog::saveIdentity()
+{
+    // The secret view owns the file dialog, which closes when the secret is cleared.
+    auto *dialog = new QFileDialog(&secret(), tr("Save identity file"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->selectFile(u"identity.json"_s);
+    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
+        if (secret().lines().value().isEmpty())
+            return;
+        const core::SecretBytes json =
+            client::agentIdentity(m_id, m_mintedName, secret().lines().value());
+        const std::string_view bytes = json.view();
+        const auto written = core::writePrivateFile(
+            path, QByteArrayView(bytes.data(), static_cast<qsizetype>(bytes.size())));
+        if (!written)
+            return showProblem(tr("The file was not saved: %1").arg(written.error().message));
+        clearProblem();
+        setStored();
+    });
+    dialog->open();
+}
+
+} // namespace sb::console
+
+#include "moc_create_agent_dialog.cpp"

@@ -1,0 +1,40 @@
+// Creates an agent. Shows once what the agent signs in with: a token for its first start, or a
+// secret that the user can save as the agent's identity file.
+#pragma once
+
+#include "console/agents/agent_configuration.h"
+#include "console/forms/form_fields.h"
+#include "console/forms/once_dialog.h"
+
+#include <QPlainTextEdit>
+
+namespace sb::console {
+
+class MintAgentDialog final : public FormFields<NewAgent, OnceDialog>
+{
+    Q_OBJECT
+
+public:
+    /// `session` outlives this.
+    explicit MintAgentDialog(Session &session, QWidget *parent = nullptr);
+
+protected:
+    void send() override;
+
+private:
+    void addStores();
+    void makeTools();
+    [[nodiscard]] QString preparations(const NewAgent &agent);
+    void showToken(client::InvitedAgent agent);
+    void showIdentity(client::MintedAgent agent);
+    void showConfiguration(bool hasToken);
+    void copyConfiguration();
+    void saveIdentity();
+
+    QPlainTextEdit *m_snippet;
+    QPushButton *m_saveIdentity;
+    QUuid m_id;
+    QString m_mintedName;
+};
+
+} // namespace sb::console

@@ -1,0 +1,76 @@
+#include "console/agents/discover_dialog.h"
+
+#include "shared/api/provider_types.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+DiscoverDialog::DiscoverDialog(Session &session, QWidget *parent)
+    : FormDialog(tr("Discover secrets"), tr("&Start discovery"), Enter::Sends, parent),
+      m_session(session), m_provider(new QComboBox(this)), m_cluster(new QLineEdit(this))
+{
+    setObjectName(u"discoverDialog"_s);
+    m_provider->setObjectName(u"provider"_s);
+    m_cluster->setObjectName(u"cluster"_s);
+    for (const api::ProviderType &type : api::providerTypes)
+        m_provider->addItem(type.label.toString(), type.name.toString());
+    m_cluster->setPlaceholderText(tr("Any cluster"));
+    addField(u"/payload/target_provider_type"_s, tr("&Provider"), m_provider,
+             tr("An agent that serves this provider lists its secrets."));
+    addField(u"/agent_scope/cluster_name"_s, tr("&Cluster"), m_cluster,
+             tr("Optional. Only an agent in this cluster searches, for example eu-1."));
+    setMinimumWidth(520);
+    m_provider->setFocus();
+    connect(m_provider, &QComboBox::activated, &m_agents, &CallSlot::cancel);
+    if (m_session.may(model::permissions::agentList))
+        chooseServedProvider();
+}
+
+void DiscoverDialog::chooseServedProvider()
+{
+    constexpr int mostAgents = 1000;
+    QObject *context = m_agents.start();
+    m_session.agents().list(
+        {.limit = mostAgents}, context,
+        m_agents.ending<client::Page<api::Agent>>(
+            [this](const client::Answer<client::Page<api::Agent>> &agents) {
+                // Without an answer, the user chooses.
+                if (!agents)
+                    return;
+                const auto isServed = [&](const api::ProviderType &type) {
+                    return std::any_of(
+                        agents->items.begin(), agents->items.end(), [&](const api::Agent &agent) {
+                            return agent.status == api::AgentStatus::Active &&
+                                   std::any_of(agent.stores.begin(), agent.stores.end(),
+                                               [&](const api::AgentStore &store) {
+                                                   return store.providerType == type.name;
+                                               });
+                        });
+                };
+                const auto served =
+                    std::find_if(api::providerTypes.begin(), api::providerTypes.end(), isServed);
+                if (served != api::providerTypes.end())
+                    m_provider->setCurrentIndex(m_provider->findData(served->name.toString()));
+            }));
+}
+
+void DiscoverDialog::send()
+{
+    QObject *context = call().start();
+    m_session.apis().inventory.discover(m_provider->currentData().toString(),
+                                        m_cluster->text().trimmed(), key().text(), context,
+                                        call().ending<QUuid>([this](client::Answer<QUuid> job) {
+                                            if (!job)
+                                                return fail(job.error());
+                                            Q_EMIT queued(*job);
+                                            accept();
+                                        }));
+}
+
+} // namespace sb::console
+
+#include "moc_discover_dialog.cpp"

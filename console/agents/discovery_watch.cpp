@@ -1,0 +1,91 @@
+#include "console/agents/discovery_watch.h"
+
+#include "console/agents/discover_dialog.h"
+#include "console/pages/records.h"
+#include "console/session/error_text.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+
+namespace sb::console {
+
+using api::JobStatus;
+
+namespace {
+
+constexpr std::chrono::milliseconds firstPause(500);
+constexpr std::chrono::milliseconds longestPause(10'000);
+/// An agent that is online starts a job within seconds.
+constexpr std::chrono::seconds startTime(15);
+
+} // namespace
+
+DiscoveryWatch::DiscoveryWatch(Session &session, Page &page)
+    : QObject(&page), m_session(session), m_page(page)
+{
+    m_pause.setSingleShot(true);
+    connect(&m_pause, &QTimer::timeout, this, &DiscoveryWatch::look);
+}
+
+void DiscoveryWatch::start()
+{
+    auto *dialog = new DiscoverDialog(m_session, m_page.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &DiscoverDialog::queued, this, &DiscoveryWatch::follow);
+    dialog->open();
+}
+
+void DiscoveryWatch::follow(const QUuid &job)
+{
+    m_page.refresh();
+    // Without this permission, the server shows no jobs.
+    if (!m_session.may(model::permissions::agentList))
+        return m_page.tell({.text = tr("Discovery queued. An agent starts it.")});
+    m_page.tell({.text = tr("Searching…"), .tone = Tone::Info});
+    m_job = job;
+    m_patience = QDeadlineTimer(startTime);
+    m_pause.setInterval(firstPause);
+    m_pause.start();
+}
+
+void DiscoveryWatch::look()
+{
+    if (!m_session.isSignedIn())
+        return;
+    QObject *context = m_call.start();
+    m_session.apis().inventory.job(
+        m_job, context, m_call.ending<api::Job>([this](const client::Answer<api::Job> &answer) {
+            if (answer)
+                return judge(*answer);
+            // The server may come back.
+            if (answer.error().isServerAway())
+                return m_pause.start(longestPause);
+            m_page.tell({.text = problemText(answer.error()), .tone = Tone::Bad});
+        }));
+}
+
+void DiscoveryWatch::judge(const api::Job &job)
+{
+    const QString message = jobMessage(job);
+    if (job.status == JobStatus::Queued || job.status == JobStatus::Claimed) {
+        if (job.status == JobStatus::Queued && m_patience.hasExpired()) {
+            m_patience = QDeadlineTimer(QDeadlineTimer::Forever);
+            m_page.tell({.text = message.isEmpty()
+                                     ? tr("No agent has started the discovery yet. It waits for "
+                                          "one that is online and serves this provider.")
+                                     : tr("The discovery waits: %1").arg(message),
+                         .tone = Tone::Warning});
+        }
+        return m_pause.start(std::min(m_pause.intervalAsDuration() * 2, longestPause));
+    }
+    m_page.refresh();
+    if (job.status == JobStatus::Succeeded)
+        return m_page.tell({.text = message.isEmpty() ? tr("Discovery finished.") : message});
+    m_page.tell({.text = message.isEmpty() ? tr("The discovery failed.")
+                                           : tr("The discovery failed: %1").arg(message),
+                 .tone = Tone::Bad});
+}
+
+} // namespace sb::console
+
+#include "moc_discovery_watch.cpp"

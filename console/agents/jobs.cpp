@@ -1,0 +1,221 @@
+// Queued, running and finished jobs of agents.
+#include "console/agents/discovery_watch.h"
+#include "console/pages/records.h"
+#include "console/tables/columns.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+
+#include <QComboBox>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::Job;
+using api::JobStatus;
+using api::JobType;
+
+namespace {
+
+Tone jobTone(const Job &job)
+{
+    if (job.status == JobStatus::Succeeded)
+        return Tone::Good;
+    if (job.status == JobStatus::Failed)
+        return Tone::Bad;
+    return job.status == JobStatus::Expired ? Tone::Muted : Tone::Info;
+}
+
+QString jobIcon(const Job &job)
+{
+    if (job.status == JobStatus::Succeeded)
+        return u"done"_s;
+    if (job.status == JobStatus::Failed)
+        return u"error"_s;
+    return job.status == JobStatus::Expired ? u"cancel"_s : u"clock"_s;
+}
+
+QString wordOfJobType(const api::Word<JobType> &type)
+{
+    if (type == JobType::Patch)
+        return tr("write");
+    if (type == JobType::Read)
+        return tr("read");
+    return type == JobType::Discover ? tr("discover secrets") : type.text();
+}
+
+QString wordOfJobStatus(const api::Word<JobStatus> &status)
+{
+    if (status == JobStatus::Queued)
+        return tr("queued");
+    if (status == JobStatus::Claimed)
+        return tr("running");
+    if (status == JobStatus::Succeeded)
+        return tr("succeeded");
+    if (status == JobStatus::Failed)
+        return tr("failed");
+    return status == JobStatus::Expired ? tr("expired") : status.text();
+}
+
+/// Returns which agents may claim the job, e.g. `vault, cluster eu-1`, or `any agent`.
+QString jobScopeText(const Job &job)
+{
+    const std::pair<QLatin1StringView, QString> names[] = {{"provider"_L1, u"%1"_s},
+                                                           {"cluster_name"_L1, tr("cluster %1")},
+                                                           {"agent_id"_L1, tr("agent %1")}};
+    QStringList parts;
+    for (const auto &[member, text] : names) {
+        const QString value = job.agentScope.value(member).toString();
+        if (!value.isEmpty())
+            parts.append(text.arg(value));
+    }
+    return parts.isEmpty() ? tr("any agent") : parts.join(u", "_s);
+}
+
+/// Returns the secret of the job, or its scope if the user may not see the secret.
+QString jobSubjectText(const Job &job)
+{
+    return job.secretRef.isEmpty() ? jobScopeText(job) : job.secretRef;
+}
+
+/// Returns how often an agent has started the job. The server counts only attempts that used a
+/// value.
+int attemptsOf(const Job &job)
+{
+    const bool hasRun = job.claimedBy && job.status != JobStatus::Queued;
+    return std::max(job.attempts, hasRun ? 1 : 0);
+}
+
+std::vector<Fact> jobFacts(const Job &job, const NameOf &nameOf)
+{
+    // A small window shows only the first ones without scrolling.
+    return {{tr("Status"), wordOfJobStatus(job.status)},
+            {tr("Message"), jobMessage(job)},
+            {tr("Attempts"), QString::number(attemptsOf(job))},
+            {tr("Created"), exactText(job.createdAt)},
+            {tr("Last changed"), exactText(job.updatedAt)},
+            {tr("Action"), wordOfJobType(job.type)},
+            {tr("Secret"), job.secretRef, true},
+            {tr("Requester"), job.requesterName},
+            {tr("Can run on"), jobScopeText(job)},
+            {tr("Agent"), nameOf(job.claimedBy.value_or(QUuid()))},
+            {tr("Working until"), job.claimExpiresAt ? exactText(*job.claimExpiresAt) : QString()},
+            {tr("Request ID"), job.requestId ? core::toText(*job.requestId) : QString(), true},
+            // The events of a request have its ID.
+            {tr("Correlation ID"),
+             job.requestId == job.correlationId ? QString() : core::toText(job.correlationId),
+             true}};
+}
+
+class JobsPage final : public RecordPage<Job>
+{
+public:
+    JobsPage(const PageInfo &info, const PageContext &context, QWidget *parent)
+        : RecordPage(info, context, parent), m_type(new QComboBox(this)),
+          m_status(new QComboBox(this))
+    {
+        const NameOf nameOf = std::cref(names());
+        Record<Job> record{
+            .one = tr("job"),
+            .many = tr("jobs"),
+            .empty = {.title = tr("No jobs"),
+                      .detail = tr("Approved requests become jobs for agents.")},
+            .columns = jobColumns(nameOf),
+            .title =
+                [](const Job &job) {
+                    return tr("%1: %2").arg(jobSubjectText(job), wordOfJobStatus(job.status));
+                },
+            .facts = [=](const Job &job) { return jobFacts(job, nameOf); },
+            .names = {NameDirectory::Kind::Agents},
+            .list =
+                [this](const client::PageRequest &page, QObject *caller,
+                       client::PeopleCallback<client::Page<Job>> done) {
+                    session().apis().inventory.jobs({.status = m_status->currentData().toString(),
+                                                     .jobType = m_type->currentData().toString()},
+                                                    page, caller, std::move(done));
+                },
+            .creation = discovery<Job>(session(), *this),
+            .actions = {{.name = u"showRequest"_s,
+                         .text = tr("Show re&quest"),
+                         .what = tr("Opens the request that this job executes"),
+                         .icon = u"requests"_s,
+                         .run =
+                             [this](const Job &job) {
+                                 Q_EMIT pageWanted(u"requests"_s, core::toText(*job.requestId));
+                             },
+                         .isShown = [](const Job &job) { return job.requestId.has_value(); }}}};
+        start(std::move(record));
+        m_type->addItem(tr("Any action"));
+        for (const auto &[type, word] : wordsOf(JobType()))
+            m_type->addItem(wordOfJobType(type), word.toString());
+        m_status->addItem(tr("Any status"));
+        for (const auto &[status, word] : wordsOf(JobStatus()))
+            m_status->addItem(wordOfJobStatus(status), word.toString());
+        addFilter(0, *m_type, u"type"_s, tr("Action"), tr("Shows only jobs with this action"));
+        addFilter(1, *m_status, u"status"_s, tr("Status"), tr("Shows only jobs with this status"));
+    }
+
+private:
+    QComboBox *m_type;
+    QComboBox *m_status;
+};
+
+} // namespace
+
+QString jobMessage(const Job &job)
+{
+    return job.error.isEmpty() ? job.note : job.error;
+}
+
+std::vector<Column<Job>> jobColumns(const NameOf &nameOf)
+{
+    const auto text = [](const QString &id, const QString &title, int width, int rank,
+                         std::function<QString(const Job &)> of) -> Column<Job> {
+        return {.id = id, .title = title, .text = std::move(of), .width = width, .rank = rank};
+    };
+    Column<Job> created = timeColumn(u"created"_s, tr("Created"), 128, &Job::createdAt);
+    created.rank = 1;
+    return {{.id = u"status"_s,
+             .title = tr("Status"),
+             .text = [](const Job &row) { return wordOfJobStatus(row.status); },
+             .width = 112,
+             .exact = [](const Job &row) { return row.status.text(); },
+             .tone = jobTone,
+             .icon = jobIcon},
+            {.id = u"subject"_s,
+             .title = tr("Secret"),
+             .text = jobSubjectText,
+             .width = 240,
+             .isName = true,
+             .cut = Qt::ElideLeft},
+            {.id = u"type"_s,
+             .title = tr("Action"),
+             .text = [](const Job &row) { return wordOfJobType(row.type); },
+             .width = 128,
+             .exact = [](const Job &row) { return row.type.text(); }},
+            // A narrow list tells what has happened and why. The details name the others.
+            text(u"requester"_s, tr("Requester"), 136, 3, &Job::requesterName),
+            text(u"agent"_s, tr("Agent"), 136, 2,
+                 [=](const Job &row) { return nameOf(row.claimedBy.value_or(QUuid())); }),
+            {.id = u"attempts"_s,
+             .title = tr("Attempts"),
+             .text = [](const Job &row) { return QString::number(attemptsOf(row)); },
+             .width = 80,
+             .rank = 4,
+             .alignment = Qt::AlignRight | Qt::AlignVCenter,
+             .less = [](const Job &left,
+                        const Job &right) { return attemptsOf(left) < attemptsOf(right); }},
+            created,
+            text(u"error"_s, tr("Message"), 240, 0, jobMessage)};
+}
+
+PageEntry jobsPage()
+{
+    return pageOf<JobsPage>({.id = u"jobs"_s,
+                             .title = tr("Jobs"),
+                             .icon = u"job"_s,
+                             .permission = model::permissions::agentList,
+                             .group = tr("Operation")});
+}
+
+} // namespace sb::console

@@ -1,0 +1,44 @@
+#include "console/agents/revoke_agent_dialog.h"
+
+#include "console/style/text_style.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+RevokeAgentDialog::RevokeAgentDialog(Session &session, const api::Agent &agent, QWidget *parent)
+    : FormDialog(tr("Revoke agent “%1”?").arg(oneLine(agent.name)), tr("&Revoke agent"),
+                 Enter::DoesNothing, parent),
+      m_session(session), m_agent(agent), m_name(new QLineEdit(this)), m_reason(new QLineEdit(this))
+{
+    setObjectName(u"revokeAgentDialog"_s);
+    QLabel *what =
+        makeLabel(TextRole::Body,
+                  agent.claimedJobs == 0
+                      ? tr("The agent can never connect again.")
+                      : tr("The agent can never connect again. %1 to the queue.")
+                            .arg(counted(agent.claimedJobs, tr("job returns"), tr("jobs return"))),
+                  this);
+    what->setWordWrap(true);
+    column().insertWidget(1, what);
+    m_name->setObjectName(u"name"_s);
+    m_reason->setObjectName(u"reason"_s);
+    addRow(tr("&Name"), m_name, tr("Enter the name of the agent to confirm."));
+    addRow(tr("Re&ason"), m_reason, tr("Optional. Recorded in the audit trail."));
+    setTone(sendButton(), u"danger"_s);
+    sendButton().setEnabled(false);
+    connect(m_name, &QLineEdit::textChanged, this,
+            [this](const QString &typed) { sendButton().setEnabled(typed == m_agent.name); });
+    setMinimumWidth(520);
+    m_name->setFocus();
+}
+
+void RevokeAgentDialog::send()
+{
+    QObject *context = call().start();
+    m_session.agents().revoke(m_agent.id, m_reason->text().trimmed(), context, closing<void>());
+}
+
+} // namespace sb::console
+
+#include "moc_revoke_agent_dialog.cpp"

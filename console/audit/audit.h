@@ -1,0 +1,68 @@
+// Audit trail with all filters of the API, saved searches, correlated events and file export.
+#pragma once
+
+#include "console/audit/audit_export.h"
+#include "console/audit/audit_filter_bar.h"
+#include "console/audit/audit_names.h"
+#include "console/pages/record_page.h"
+#include "console/session/saved_searches.h"
+
+#include <QPointer>
+
+namespace sb::console {
+
+class AuditPage final : public RecordPage<api::AuditEvent>
+{
+    Q_OBJECT
+
+public:
+    AuditPage(const PageInfo &info, const PageContext &context, QWidget *parent);
+
+    /// Shows all events with that correlation id.
+    void open(const QString &correlationId) override;
+    void search(const client::AuditFilter &filter);
+    /// Exports all events that match the filter.
+    void exportTo(const QString &path);
+
+Q_SIGNALS:
+    void exported(int events, const QString &problem);
+
+protected:
+    void fetchRelated() override;
+    void received() override;
+
+    /// People look for the correlation ID, and would mistake the event's own ID for it.
+    [[nodiscard]] QString shownId(int) const override { return {}; }
+
+private:
+    Record<api::AuditEvent> record();
+    void makeBars();
+    /// Adds the export and the saved searches to the options of the list.
+    void offerOptions(QMenu *menu);
+    /// Filters the list by the fields, if they have changed.
+    void applyFilter();
+    void showEmptyText();
+    /// Fetches the actors that the filter offers.
+    void fetchActors(const QString &cursor = {});
+    /// Offers the users and agents that this user may list, for servers without a list of actors.
+    void offerKnownNames();
+    void fillSearches();
+    /// Selects the saved search that has the current filters, if there is one.
+    void showSearch();
+    void saveSearch();
+    /// Adds searches for similar events to the row's context menu.
+    void offerSearches(QMenu *menu, int row);
+    void cancelExport();
+
+    AuditNames m_objects{session(), names(), this};
+    SavedSearches m_searches;
+    AuditFilterBar *m_filter;
+    /// Filter of the shown list. The input fields may already differ.
+    client::AuditFilter m_applied;
+    QComboBox *m_saved;
+    QPointer<AuditExport> m_running;
+    CallSlot m_actorCall{this};
+    bool m_areActorsKnown = false;
+};
+
+} // namespace sb::console

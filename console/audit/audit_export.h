@@ -1,0 +1,50 @@
+// Exports all events that match a filter, page by page, without blocking the window. An incomplete
+// file is never left behind.
+#pragma once
+
+#include "console/audit/audit_event_columns.h"
+#include "console/session/session.h"
+#include "console/tables/table_text.h"
+#include "shared/client/backoff.h"
+
+#include <QObject>
+#include <QSaveFile>
+
+namespace sb::console {
+
+class AuditExport : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// Writes CSV, or JSON lines when `path` ends in .ndjson or .jsonl. `session` must outlive the
+    /// export.
+    AuditExport(Session &session, client::AuditFilter filter, const QString &path,
+                QObject *parent = nullptr);
+
+    /// `finished` is emitted later. Destroying the object cancels the export.
+    void start();
+
+Q_SIGNALS:
+    void progressed(int events);
+    /// `problem` is empty on success.
+    void finished(int events, const QString &problem);
+
+private:
+    void fetch(const QString &cursor);
+    /// Retries the page after a pause, unless the error is permanent.
+    void tryAgain(const QString &cursor, const client::ApiError &error);
+    void write(std::vector<api::AuditEvent> events);
+    void finish(const QString &problem);
+
+    Session &m_session;
+    client::AuditFilter m_filter;
+    QSaveFile m_file;
+    TableWriter::Format m_format;
+    int m_written = 0;
+    int m_tries = 0;
+    crypto::SystemRandom m_random;
+    client::Backoff m_backoff;
+};
+
+} // namespace sb::console

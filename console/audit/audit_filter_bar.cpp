@@ -1,0 +1,258 @@
+#include "console/audit/audit_filter_bar.h"
+
+#include "console/audit/audit_event_columns.h"
+#include "console/style/text_style.h"
+#include "console/style/time_text.h"
+#include "console/texts/audit_action_text.h"
+#include "shared/core/uuid_text.h"
+
+#include <algorithm>
+
+#include <QGridLayout>
+#include <QRegularExpression>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Values of the period list: seconds before now, or one of these constants.
+constexpr int anyTime = 0;
+constexpr int between = -1;
+constexpr std::chrono::milliseconds filterPause(350);
+
+core::Timestamp timestampOf(const QDateTimeEdit &field)
+{
+    return {field.dateTime().toMSecsSinceEpoch() * 1000};
+}
+
+/// Resources have the form `type:id`.
+bool isResource(const QString &text)
+{
+    static const QRegularExpression form(u"^[a-z_]+:\\S+$"_s);
+    return form.match(text).hasMatch();
+}
+
+bool isId(const QString &text)
+{
+    return core::uuidFromText(text) || core::uuidFromHexText(text);
+}
+
+/// Returns the first word of the text for which `isValid` is true.
+QString wordIn(const QLineEdit &field, bool (*isValid)(const QString &))
+{
+    for (const QString &word : field.text().split(u' ', Qt::SkipEmptyParts)) {
+        if (isValid(word))
+            return word;
+    }
+    return {};
+}
+
+QString objectText(const client::AuditFilter &filter)
+{
+    return u"%1 %2"_s.arg(filter.correlationId, filter.resource).trimmed();
+}
+
+} // namespace
+
+AuditFilterBar::AuditFilterBar(QWidget *parent)
+    : QWidget(parent), m_actor(new ChoiceField(tr("Anyone"), this)),
+      m_action(new ChoiceField(tr("Any action"), this)), m_object(new QLineEdit(this)),
+      m_period(new QComboBox(this)), m_since(new QDateTimeEdit(this)),
+      m_until(new QDateTimeEdit(this)), m_problem(makeLabel(TextRole::Body, {}, this))
+{
+    auto *grid = new QGridLayout(this);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setHorizontalSpacing(spacing::one);
+    grid->setVerticalSpacing(spacing::half);
+    place(m_actor, 5, u"actor"_s, tr("Who"), tr("Type a part of a name or choose from the list"));
+    place(m_action, 5, u"action"_s, tr("Action"),
+          tr("Type a part of its name or choose from the list"));
+    place(m_object, 3, u"object"_s, tr("Request or object"),
+          tr("The ID of a request, or the type and the ID of any object, such as role:1f0c…"));
+    m_action->setChoices(auditActions());
+    m_object->setPlaceholderText(tr("Request ID"));
+    m_object->setClearButtonEnabled(true);
+    m_problem->setObjectName(u"filterProblem"_s);
+    m_problem->setProperty("tone", u"bad"_s);
+    m_problem->setWordWrap(true);
+    m_problem->hide();
+    makePeriod();
+    grid->addWidget(m_problem, 2, 0, 1, grid->columnCount());
+    m_typing.setSingleShot(true);
+    m_typing.setInterval(filterPause);
+    connect(&m_typing, &QTimer::timeout, this, &AuditFilterBar::announce);
+    for (const ChoiceField *field : {m_actor, m_action})
+        connect(field, &ChoiceField::valueChanged, this, &AuditFilterBar::announce);
+    connect(m_object, &QLineEdit::textEdited, &m_typing, qOverload<>(&QTimer::start));
+}
+
+void AuditFilterBar::place(QWidget *field, int width, const QString &objectName,
+                           const QString &name, const QString &what)
+{
+    auto *grid = static_cast<QGridLayout *>(layout());
+    const int column = grid->count();
+    field->setObjectName(objectName);
+    field->setAccessibleName(name);
+    field->setToolTip(what);
+    grid->addWidget(field, 0, column);
+    grid->setColumnStretch(column, width);
+}
+
+void AuditFilterBar::makePeriod()
+{
+    place(m_period, 3, u"period"_s, tr("When"), tr("Age of the events in the list"));
+    m_period->addItem(tr("Any time"), anyTime);
+    m_period->addItem(tr("Last hour"), 3600);
+    m_period->addItem(tr("Last 24 hours"), 24 * 3600);
+    m_period->addItem(tr("Last 7 days"), 7 * 24 * 3600);
+    m_period->addItem(tr("Last 30 days"), 30 * 24 * 3600);
+    m_period->addItem(tr("Between…"), between);
+    const QDateTime now = QDateTime::currentDateTime();
+    m_since->setDateTime(now.addDays(-1));
+    m_until->setDateTime(now);
+    m_since->setAccessibleName(tr("From"));
+    m_until->setAccessibleName(tr("Until"));
+    m_since->setToolTip(tr("Hides events before this time"));
+    m_until->setToolTip(tr("Hides events after this time"));
+    auto *grid = static_cast<QGridLayout *>(layout());
+    int column = 0;
+    for (QDateTimeEdit *field : {m_since, m_until}) {
+        field->setDisplayFormat(u"yyyy-MM-dd HH:mm:ss"_s);
+        field->setCalendarPopup(true);
+        grid->addWidget(field, 1, column, 1, 2);
+        column += 2;
+        connect(field, &QDateTimeEdit::editingFinished, this, &AuditFilterBar::announce);
+    }
+    connect(m_period, &QComboBox::activated, this, [this] {
+        followPeriod();
+        announce();
+    });
+    followPeriod();
+}
+
+void AuditFilterBar::followPeriod()
+{
+    const bool isBetween = m_period->currentData().toInt() == between;
+    m_since->setVisible(isBetween);
+    m_until->setVisible(isBetween);
+}
+
+void AuditFilterBar::addActors(const std::vector<api::AuditActor> &actors)
+{
+    std::vector<ChoiceField::Choice> choices;
+    choices.reserve(actors.size());
+    for (const api::AuditActor &actor : actors)
+        choices.emplace_back(actor.actor, actorText(actor.actor, actor.actorDisplay));
+    m_actor->addChoices(choices);
+}
+
+void AuditFilterBar::announce()
+{
+    m_typing.stop();
+    showProblem();
+    Q_EMIT changed();
+}
+
+void AuditFilterBar::showProblem()
+{
+    QStringList problems;
+    for (const auto &[field, name] :
+         {std::pair{m_actor, tr("Who")}, std::pair{m_action, tr("Action")}}) {
+        if (!field->problem().isEmpty())
+            problems.append(u"%1: %2"_s.arg(name, field->problem()));
+    }
+    const QStringList words = m_object->text().split(u' ', Qt::SkipEmptyParts);
+    const bool isBad = std::any_of(words.begin(), words.end(), [](const QString &word) {
+        return !isId(word) && !isResource(word);
+    });
+    setTone(*m_object, isBad ? u"bad"_s : QString());
+    if (isBad)
+        problems.append(tr("Enter the whole ID of a request, or the type and the ID of an object, "
+                           "such as role:1f0c…. To search for a name, press Ctrl+F."));
+    if (!problems.isEmpty())
+        problems.append(tr("Marked filters are not used."));
+    m_problem->setText(problems.join(u' '));
+    m_problem->setVisible(!problems.isEmpty());
+}
+
+client::AuditFilter AuditFilterBar::filter() const
+{
+    client::AuditFilter filter{.actor = m_actor->value(),
+                               .action = m_action->value(),
+                               .resource = wordIn(*m_object, isResource),
+                               .correlationId = wordIn(*m_object, isId)};
+    const int period = m_period->currentData().toInt();
+    if (period == between) {
+        filter.since = timestampOf(*m_since);
+        filter.until = timestampOf(*m_until);
+    } else if (period != anyTime) {
+        filter.since = currentTime().plusSeconds(-period);
+        filter.lastSeconds = period;
+    }
+    return filter;
+}
+
+QString AuditFilterBar::summary() const
+{
+    const client::AuditFilter filter = this->filter();
+    QStringList parts;
+    const auto add = [&parts](const QString &name, const QString &value, const QString &text) {
+        if (!value.isEmpty())
+            parts.append(u"%1: %2"_s.arg(name, oneLine(text)));
+    };
+    add(tr("Who"), filter.actor, m_actor->itemText(m_actor->findData(filter.actor)));
+    add(tr("Action"), filter.action, auditActionText(filter.action));
+    add(tr("Object"), filter.resource, filter.resource);
+    add(tr("Request"), filter.correlationId, filter.correlationId);
+    if (m_period->currentData().toInt() == between)
+        parts.append(tr("From %1 until %2").arg(m_since->text(), m_until->text()));
+    else if (filter.lastSeconds > 0)
+        parts.append(m_period->currentText());
+    return parts.join(u", "_s);
+}
+
+void AuditFilterBar::narrow(Field field, const QString &value)
+{
+    client::AuditFilter filter = this->filter();
+    switch (field) {
+    case Field::Actor:
+        m_actor->setValue(value);
+        break;
+    case Field::Action:
+        m_action->setValue(value);
+        break;
+    case Field::Resource:
+        filter.resource = value;
+        m_object->setText(objectText(filter));
+        break;
+    case Field::Correlation:
+        filter.correlationId = value;
+        m_object->setText(objectText(filter));
+        break;
+    }
+    announce();
+}
+
+void AuditFilterBar::setFilter(const client::AuditFilter &filter)
+{
+    m_actor->setValue(filter.actor);
+    m_action->setValue(filter.action);
+    m_object->setText(objectText(filter));
+    const bool isBetween = filter.since || filter.until;
+    const int last = m_period->findData(static_cast<int>(filter.lastSeconds));
+    m_period->setCurrentIndex(filter.lastSeconds > 0 && last >= 0
+                                  ? last
+                                  : m_period->findData(isBetween ? between : anyTime));
+    if (filter.since)
+        m_since->setDateTime(QDateTime::fromMSecsSinceEpoch(filter.since->micros / 1000));
+    if (filter.until)
+        m_until->setDateTime(QDateTime::fromMSecsSinceEpoch(filter.until->micros / 1000));
+    followPeriod();
+    showProblem();
+}
+
+} // namespace sb::console
+
+#include "moc_audit_filter_bar.cpp"

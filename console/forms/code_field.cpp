@@ -1,0 +1,19 @@
+#include "console/forms/code_field.h"
+
+#include <QAction>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+CodeField::CodeField(QWidget *parent) : PasswordField(parent)
+{
+    setObjectName(u"code"_s);
+    // The action that shows the text.
+    for (QAction *look : actions())
+        look->setChecked(true);
+}
+
+} // namespace sb::console
+
+#include "moc_code_field.cpp"

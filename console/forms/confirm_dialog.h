@@ -1,0 +1,46 @@
+// Confirmation of an action that cannot be undone. Enter does not confirm. For severe actions the
+// user must type a name.
+#pragma once
+
+#include "console/forms/form_dialog.h"
+
+#include <functional>
+
+#include <QLineEdit>
+
+namespace sb::console {
+
+struct Confirmation
+{
+    QString title = {};
+    /// Consequence of the action, in a sentence.
+    QString what = {};
+    /// Text of the button, with its mnemonic.
+    QString action = {};
+    /// Name that the user must type. Empty: no typing required.
+    QString name = {};
+    /// Draws the button as destructive.
+    bool isDanger = true;
+};
+
+class ConfirmDialog final : public FormDialog
+{
+    Q_OBJECT
+
+public:
+    using Action = std::function<void(QObject *context, client::PeopleCallback<void>)>;
+
+    /// `action` starts the call.
+    ConfirmDialog(const Confirmation &confirmation, Action action, QWidget *parent = nullptr);
+
+    /// Adds something that the user should know, above the buttons.
+    void addNote(QWidget &note) { addBelowForm(note); }
+
+protected:
+    void send() override;
+
+private:
+    Action m_action;
+};
+
+} // namespace sb::console

@@ -1,0 +1,12 @@
+// Suggestions for the fields that limit a role or a rule to a place.
+#pragma once
+
+#include "console/forms/scope_editor.h"
+#include "console/session/name_directory.h"
+
+namespace sb::console {
+
+/// Suggests the known projects and environments. Call it again after NameDirectory::changed.
+void offerPlaces(BoundsEditor &editor, const NameDirectory &names);
+
+} // namespace sb::console

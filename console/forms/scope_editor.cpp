@@ -1,0 +1,238 @@
+#include "console/forms/scope_editor.h"
+
+#include "console/forms/chosen_value.h"
+#include "console/forms/only_match.h"
+#include "console/style/text_style.h"
+#include "console/style/tr.h"
+#include "shared/api/provider_types.h"
+#include "shared/core/uuid_text.h"
+
+#include <QCompleter>
+#include <QLineEdit>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns what an empty field means.
+QString withoutBound(const QString &key)
+{
+    if (key == "secret_ref_prefix"_L1)
+        return tr("Any secret");
+    if (key == "project_id"_L1)
+        return tr("Any project");
+    if (key == "kv_mount"_L1)
+        return tr("Any KV mount");
+    if (key == "cluster_name"_L1)
+        return tr("Any cluster");
+    if (key == "environment"_L1)
+        return tr("Any environment");
+    if (key == "environment_type"_L1)
+        return tr("Any stage");
+    if (key == "provider_type"_L1)
+        return tr("Any provider");
+    return key == "type"_L1 ? tr("Write and read") : tr("Any");
+}
+
+QString exampleOf(const QString &key)
+{
+    return key == "secret_ref_prefix"_L1 ? tr("or a path such as shop/") : QString();
+}
+
+/// True for keys whose values come from a list. Other keys accept any text.
+bool isFromList(const QString &key)
+{
+    return key == "environment_type"_L1 || key == "project_id"_L1 || key == "provider_type"_L1 ||
+           key == "type"_L1;
+}
+
+/// Returns the value in the field. Entries of a list are found in any letter case.
+QString valueIn(const QComboBox &field, const QString &key)
+{
+    const QString typed = chosenValue(field);
+    if (!isFromList(key) || field.findData(typed) >= 0)
+        return typed;
+    const int at = field.findText(typed, Qt::MatchFixedString);
+    return at < 0 ? typed : field.itemData(at).toString();
+}
+
+/// Shows the arrow of the list only if it would open something.
+void showArrow(QComboBox &field)
+{
+    const bool isPlain = field.count() == 0;
+    if (field.property("plain").toBool() == isPlain)
+        return;
+    field.setProperty("plain", isPlain);
+    restyle(field);
+}
+
+} // namespace
+
+QStringList BoundsEditor::scopeKeys()
+{
+    return {u"environment_type"_s,  u"project_id"_s,   u"environment"_s, u"provider_type"_s,
+            u"secret_ref_prefix"_s, u"cluster_name"_s, u"kv_mount"_s};
+}
+
+QStringList BoundsEditor::selectorKeys()
+{
+    return scopeKeys() << u"type"_s;
+}
+
+BoundsEditor::BoundsEditor(const QStringList &keys, QWidget *parent)
+    : QWidget(parent), m_form(new QFormLayout(this))
+{
+    m_form->setContentsMargins(0, 0, 0, 0);
+    m_form->setVerticalSpacing(spacing::half);
+    m_form->setHorizontalSpacing(spacing::two);
+    m_form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    m_form->setLabelAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    for (const QString &key : keys)
+        addLine(key);
+    std::vector<std::pair<QString, QString>> providers;
+    providers.reserve(std::size(api::providerTypes));
+    for (const api::ProviderType &type : api::providerTypes)
+        providers.emplace_back(type.label.toString(), type.name.toString());
+    setChoices(u"provider_type"_s, providers);
+    setChoices(u"environment_type"_s, stages());
+    setChoices(u"type"_s, {{tr("Write"), u"patch"_s}, {tr("Read"), u"read"_s}});
+    m_isOfGrant = keys == scopeKeys();
+    connect(this, &BoundsEditor::edited, this, &BoundsEditor::explainMount);
+    if (!m_lines.empty())
+        setFocusProxy(m_lines.front().field);
+}
+
+void BoundsEditor::addLine(const QString &key)
+{
+    auto *field = new QComboBox(this);
+    field->setObjectName(key);
+    field->setEditable(true);
+    field->setInsertPolicy(QComboBox::NoInsert);
+    field->setAccessibleName(wordOfBound(key));
+    field->lineEdit()->setAccessibleName(wordOfBound(key));
+    field->completer()->setCompletionMode(QCompleter::PopupCompletion);
+    field->completer()->setFilterMode(Qt::MatchContains);
+    field->setCurrentIndex(-1);
+    if (isFromList(key))
+        takeOnlyMatch(*field);
+    const QString example = exampleOf(key);
+    explain(*field,
+            example.isEmpty() ? withoutBound(key) : u"%1, %2"_s.arg(withoutBound(key), example));
+    connect(field, &QComboBox::editTextChanged, this, &BoundsEditor::edited);
+    showArrow(*field);
+    insertField(m_form->rowCount(), wordOfBound(key), field);
+    m_lines.push_back({.key = key, .field = field});
+}
+
+void BoundsEditor::insertField(int row, const QString &label, QWidget *field)
+{
+    auto *name = new QLabel(label, this);
+    name->setBuddy(field);
+    field->ensurePolished();
+    name->setMinimumHeight(field->sizeHint().height());
+    // The fields of two editors above each other begin at the same place.
+    name->setMinimumWidth(name->fontMetrics().horizontalAdvance(wordOfBound(u"environment"_s)));
+    m_form->insertRow(row, name, field);
+}
+
+void BoundsEditor::explain(QComboBox &field, const QString &whenEmpty)
+{
+    field.setAccessibleDescription(tr("Optional. If empty: %1").arg(whenEmpty));
+    field.lineEdit()->setPlaceholderText(whenEmpty);
+}
+
+void BoundsEditor::setWhenEmpty(const QString &key, const QString &text)
+{
+    if (QComboBox *known = field(key))
+        explain(*known, text);
+}
+
+void BoundsEditor::explainMount()
+{
+    QComboBox *mount = field(u"kv_mount"_s);
+    if (!m_isOfGrant || !mount)
+        return;
+    // Of requests that name a mount, a grant with any other bound covers only those whose secret
+    // belongs to its project or environment.
+    const api::Scope bounds = value();
+    explain(*mount, bounds.empty()                      ? withoutBound(u"kv_mount"_s)
+                    : bounds.contains(u"environment"_s) ? tr("KV mounts of this environment")
+                    : bounds.contains(u"project_id"_s)  ? tr("KV mounts of this project")
+                    : bounds.contains(u"environment_type"_s)
+                        ? tr("KV mounts of this stage")
+                        : tr("Only requests that name no KV mount"));
+}
+
+void BoundsEditor::setChoices(const QString &key,
+                              const std::vector<std::pair<QString, QString>> &choices)
+{
+    QComboBox *combo = field(key);
+    if (!combo)
+        return;
+    const api::Scope kept = value();
+    combo->clear();
+    for (const auto &[text, stands] : choices)
+        combo->addItem(text, stands);
+    const auto own = kept.find(key);
+    const int at = own == kept.end() ? -1 : combo->findData(own->second);
+    combo->setCurrentIndex(at);
+    if (at < 0)
+        combo->setEditText(own == kept.end() ? QString() : own->second);
+    showArrow(*combo);
+}
+
+void BoundsEditor::setValue(const api::Scope &bounds)
+{
+    // Keys that this version does not support get a field too, so that they stay visible and are
+    // kept.
+    for (const auto &[key, value] : bounds) {
+        if (!field(key))
+            addLine(key);
+    }
+    for (const Line &line : m_lines) {
+        const auto found = bounds.find(line.key);
+        const QString text = found == bounds.end() ? QString() : found->second;
+        const int at = text.isEmpty() ? -1 : line.field->findData(text);
+        line.field->setCurrentIndex(at);
+        if (at < 0)
+            line.field->setEditText(text);
+    }
+}
+
+api::Scope BoundsEditor::value() const
+{
+    api::Scope bounds;
+    for (const Line &line : m_lines) {
+        if (const QString value = valueIn(*line.field, line.key); !value.isEmpty())
+            bounds[line.key] = value;
+    }
+    return bounds;
+}
+
+QString BoundsEditor::problem() const
+{
+    for (const Line &line : m_lines) {
+        const QString value = valueIn(*line.field, line.key);
+        // The id of a project that has not been loaded is checked by the server.
+        if (isFromList(line.key) && !value.isEmpty() && line.field->findData(value) < 0 &&
+            !core::uuidFromText(value))
+            return tr("%1 “%2” does not exist. Choose one from the list.")
+                .arg(wordOfBound(line.key), oneLine(value));
+    }
+    return {};
+}
+
+QComboBox *BoundsEditor::field(const QString &key) const
+{
+    for (const Line &line : m_lines) {
+        if (line.key == key)
+            return line.field;
+    }
+    return nullptr;
+}
+
+} // namespace sb::console
+
+#include "moc_scope_editor.cpp"

@@ -1,0 +1,64 @@
+// Editor for the scope of a grant or the selector of a policy, with one field per key. An empty
+// field sets no limit.
+#pragma once
+
+#include "console/texts/scope_text.h"
+
+#include <utility>
+#include <vector>
+
+#include <QComboBox>
+#include <QFormLayout>
+#include <QWidget>
+
+namespace sb::console {
+
+class BoundsEditor : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit BoundsEditor(const QStringList &keys, QWidget *parent = nullptr);
+
+    /// Keys of a grant's scope: all selector keys except the request type.
+    [[nodiscard]] static QStringList scopeKeys();
+    /// Keys of a policy's selector.
+    [[nodiscard]] static QStringList selectorKeys();
+
+    /// Sets the suggestions for a key as pairs of displayed text and value.
+    void setChoices(const QString &key, const std::vector<std::pair<QString, QString>> &choices);
+    /// Replaces the text that says what happens if the field stays empty.
+    void setWhenEmpty(const QString &key, const QString &text);
+    void setValue(const api::Scope &bounds);
+    [[nodiscard]] api::Scope value() const;
+    /// Returns an error text for the first value that is not in its list, such as a misspelled
+    /// project. Empty if there is none.
+    [[nodiscard]] QString problem() const;
+
+    /// Adds a field that is no bound as the row at that index.
+    void insertField(int row, const QString &label, QWidget *field);
+
+    /// Returns nullptr when there is no field for the key.
+    [[nodiscard]] QComboBox *field(const QString &key) const;
+
+Q_SIGNALS:
+    void edited();
+
+private:
+    struct Line
+    {
+        QString key = {};
+        QComboBox *field = nullptr;
+    };
+
+    void addLine(const QString &key);
+    /// Shows in the field what happens if it stays empty.
+    static void explain(QComboBox &field, const QString &whenEmpty);
+    void explainMount();
+
+    QFormLayout *m_form;
+    std::vector<Line> m_lines;
+    bool m_isOfGrant = false;
+};
+
+} // namespace sb::console

@@ -1,0 +1,51 @@
+#include "console/forms/tick_list.h"
+
+#include "console/style/text_style.h"
+
+#include <QHBoxLayout>
+#include <QLineEdit>
+
+namespace sb::console {
+
+TickList::TickList(const std::vector<Choice> &choices, const QString &tip, QWidget *parent)
+    : QWidget(parent)
+{
+    auto *row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(spacing::two);
+    for (const auto &[text, word] : choices) {
+        auto *box = new QCheckBox(text, this);
+        box->setObjectName(word);
+        box->setAccessibleName(text);
+        box->setToolTip(tip);
+        connect(box, &QCheckBox::toggled, this, &TickList::edited);
+        row->addWidget(box);
+        m_boxes.push_back(box);
+    }
+    row->addStretch(1);
+    setFocusProxy(m_boxes.front());
+    // The label of the row stands in the middle of a line of text.
+    QLineEdit line(this);
+    line.ensurePolished();
+    setMinimumHeight(line.sizeHint().height());
+}
+
+void TickList::setValue(const QStringList &words)
+{
+    for (QCheckBox *box : m_boxes)
+        box->setChecked(words.contains(box->objectName()));
+}
+
+QStringList TickList::value() const
+{
+    QStringList words;
+    for (const QCheckBox *box : m_boxes) {
+        if (box->isChecked())
+            words.append(box->objectName());
+    }
+    return words;
+}
+
+} // namespace sb::console
+
+#include "moc_tick_list.cpp"

@@ -1,0 +1,150 @@
+#include "console/forms/list_dialog.h"
+#include "console/pages/record_panel.h"
+#include "console/pages/records.h"
+#include "console/tables/columns.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::UserSession;
+using client::PeopleCallback;
+
+namespace {
+
+/// Returns the program and its machine: `sbctl on laptop-7`.
+QString programText(const UserSession &session)
+{
+    if (session.program.isEmpty())
+        return tr("unknown program");
+    return session.host.isEmpty() ? session.program
+                                  : tr("%1 on %2").arg(session.program, session.host);
+}
+
+QString methodText(const UserSession &session)
+{
+    if (!session.method)
+        return {};
+    if (*session.method == api::LoginMethod::Password)
+        return tr("password");
+    return *session.method == api::LoginMethod::IdentityProvider ? tr("identity provider")
+                                                                 : session.method->text();
+}
+
+std::vector<Column<UserSession>> sessionColumns()
+{
+    return {
+        {.id = u"program"_s,
+         .title = tr("Program"),
+         .text =
+             [](const UserSession &row) {
+                 const QString program = programText(row);
+                 return row.isCurrent ? tr("%1 (this session)").arg(program) : program;
+             },
+         .width = 264,
+         .isName = true,
+         .tone = [](const UserSession &row) { return row.isCurrent ? Tone::Good : Tone::Neutral; },
+         .icon = [](const UserSession &row) { return row.isCurrent ? u"done"_s : QString(); }},
+        textColumn(u"address"_s, tr("Address"), 128, &UserSession::address),
+        timeColumn(u"used"_s, tr("Last used"), 128, &UserSession::lastUsedAt, tr("never")),
+        timeColumn(u"began"_s, tr("Began"), 128, &UserSession::createdAt),
+        textColumn(u"method"_s, tr("Signed in with"), 136, methodText)};
+}
+
+/// This session comes first, and then those that were used last.
+void putInOrder(std::vector<UserSession> &sessions)
+{
+    const auto rank = [](const UserSession &each) {
+        return std::pair(each.isCurrent, each.lastUsedAt.value_or(each.createdAt));
+    };
+    std::stable_sort(sessions.begin(), sessions.end(),
+                     [&rank](const UserSession &left, const UserSession &right) {
+                         return rank(left) > rank(right);
+                     });
+}
+
+Confirmation endOfOthers(bool isOwn, const QString &email)
+{
+    return {.title =
+                isOwn ? tr("End all other sessions?") : tr("End all sessions of %1?").arg(email),
+            .what = isOwn ? tr("All other programs must sign in again. Only this console stays "
+                               "signed in. API tokens stay valid.")
+                          : tr("The user must sign in again in every program. API tokens stay "
+                               "valid."),
+            .action = tr("&End sessions")};
+}
+
+} // namespace
+
+Record<UserSession> sessions(Session &session, const QUuid &userId, const QString &email)
+{
+    const bool isOwn = userId == session.user().id;
+    const auto list = [&session, userId](const client::PageRequest &page, QObject *context,
+                                         PeopleCallback<client::Page<UserSession>> done) {
+        session.apis().userSessions.list(
+            userId, page, context,
+            [done = std::move(done)](client::Answer<client::Page<UserSession>> answer) {
+                if (answer)
+                    putInOrder(answer->items);
+                done(std::move(answer));
+            });
+    };
+    return {.one = tr("session"),
+            .many = tr("sessions"),
+            .empty = {.icon = u"user"_s,
+                      .title = tr("No sessions"),
+                      .detail = tr("The user is not signed in anywhere.")},
+            .columns = sessionColumns(),
+            .list = list,
+            .actions = {{.name = u"endSession"_s,
+                         .text = tr("&End session…"),
+                         .what = tr("The program must sign in again (Delete)"),
+                         .question = [](const UserSession &chosen) -> Confirmation {
+                             return {.title = tr("End this session?"),
+                                     .what = tr("%1 must sign in again. API tokens stay valid.")
+                                                 .arg(programText(chosen)),
+                                     .action = tr("&End session")};
+                         },
+                         .call =
+                             [&session, userId](const UserSession &chosen, QObject *context,
+                                                PeopleCallback<void> done) {
+                                 session.apis().userSessions.end(userId, chosen.id, context,
+                                                                 std::move(done));
+                             },
+                         // To end its own session, the user signs out.
+                         .isPossible = [](const UserSession &row) { return !row.isCurrent; },
+                         .isDangerous = true},
+                        {.name = u"endOtherSessions"_s,
+                         .text = isOwn ? tr("End &all others…") : tr("End &all…"),
+                         .what = isOwn ? tr("Only this console stays signed in")
+                                       : tr("The user must sign in again everywhere"),
+                         .question = [=](const UserSession &) { return endOfOthers(isOwn, email); },
+                         .call =
+                             [&session, userId](const UserSession &, QObject *context,
+                                                PeopleCallback<void> done) {
+                                 session.apis().userSessions.endOthers(userId, context,
+                                                                       std::move(done));
+                             },
+                         .isPossible = [](const UserSession &row) { return !row.isCurrent; },
+                         .isDangerous = true,
+                         .isForAll = true}}};
+}
+
+QDialog *showSessions(Session &session, const QUuid &userId, const QString &email, QWidget *parent)
+{
+    auto *dialog = new PlainDialog(parent);
+    dialog->setObjectName(u"sessionsDialog"_s);
+    auto *panel = new RecordPanel<UserSession>(u"sessions"_s, tr("Sessions"),
+                                               sessions(session, userId, oneLine(email)), dialog);
+    fillListDialog(*dialog, *panel, panel->buttons(), panel->buttons().front(),
+                   {.title = userId == session.user().id ? tr("My sessions")
+                                                         : tr("Sessions of %1").arg(oneLine(email)),
+                    .close = tr("Returns to the page (Esc)")},
+                   {880, 420});
+    panel->reload();
+    return dialog;
+}
+
+} // namespace sb::console

@@ -1,0 +1,57 @@
+#include "console/identity/set_password_dialog.h"
+
+#include "console/forms/password_limit.h"
+#include "console/style/text_style.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+SetPasswordDialog::SetPasswordDialog(Session &session, const api::User &user, QWidget *parent)
+    : FormDialog(tr("Set password for %1").arg(oneLine(user.email)), tr("&Set password"),
+                 Enter::DoesNothing, parent),
+      m_session(session), m_userId(user.id), m_password(new PasswordField(this)),
+      m_again(new PasswordField(this))
+{
+    setObjectName(u"setPasswordDialog"_s);
+    QLabel *what = makeLabel(TextRole::Body,
+                             tr("This ends all sessions and API tokens of the user. The user must "
+                                "choose another password at the next sign-in."),
+                             this);
+    what->setWordWrap(true);
+    column().insertWidget(1, what);
+    m_password->setObjectName(u"password"_s);
+    m_again->setObjectName(u"again"_s);
+    addField(
+        u"/password"_s, tr("&Password"), m_password,
+        tr("At least %1 characters. Not the user's e-mail address.").arg(leastPasswordCharacters));
+    addField(u"/again"_s, tr("&Repeat password"), m_again);
+    m_again->setToolTip(tr("Detects typing errors"));
+    setTone(sendButton(), u"danger"_s);
+    setMinimumWidth(520);
+    m_password->setFocus();
+}
+
+void SetPasswordDialog::send()
+{
+    // A password that is too short stays in the field, so that the user can complete it.
+    if (m_password->text().size() < leastPasswordCharacters)
+        return showFault(u"/password"_s,
+                         tr("Enter at least %1 characters.").arg(leastPasswordCharacters));
+    const core::SecretBytes password = m_password->take();
+    const core::SecretBytes again = m_again->take();
+    if (password.view() != again.view())
+        return showFault(u"/again"_s, tr("The passwords differ. Enter both again."));
+    QObject *context = call().start();
+    m_session.apis().users.setPassword(m_userId, password, context, closing<void>());
+}
+
+void SetPasswordDialog::reject()
+{
+    if (!asksToWait())
+        FormDialog::reject();
+}
+
+} // namespace sb::console
+
+#include "moc_set_password_dialog.cpp"

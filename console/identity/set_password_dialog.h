@@ -1,0 +1,31 @@
+// Sets another user's password, which that user must change at the next login.
+#pragma once
+
+#include "console/forms/form_dialog.h"
+#include "console/forms/password_field.h"
+#include "console/session/session.h"
+
+namespace sb::console {
+
+class SetPasswordDialog final : public FormDialog
+{
+    Q_OBJECT
+
+public:
+    /// `session` outlives this.
+    SetPasswordDialog(Session &session, const api::User &user, QWidget *parent = nullptr);
+
+    /// Does nothing while the server changes the password.
+    void reject() override;
+
+protected:
+    void send() override;
+
+private:
+    Session &m_session;
+    QUuid m_userId;
+    PasswordField *m_password;
+    PasswordField *m_again;
+};
+
+} // namespace sb::console

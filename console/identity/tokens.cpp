@@ -1,0 +1,175 @@
+#include "console/forms/form_fields.h"
+#include "console/forms/list_dialog.h"
+#include "console/forms/once_dialog.h"
+#include "console/pages/record_panel.h"
+#include "console/pages/records.h"
+#include "console/tables/columns.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::ApiToken;
+
+namespace {
+
+bool isOver(const ApiToken &token)
+{
+    return token.expiresAt <= currentTime();
+}
+
+QString tokenPermissionsText(const ApiToken &token)
+{
+    return token.hasAllPermissions ? tr("all permissions of the user")
+                                   : token.permissions.join(u", "_s);
+}
+
+std::vector<Column<ApiToken>> tokenColumns()
+{
+    Column<ApiToken> expiry = timeColumn(u"expires"_s, tr("Expires"), 136, &ApiToken::expiresAt);
+    expiry.tone = [](const ApiToken &row) { return isOver(row) ? Tone::Muted : Tone::Good; };
+    expiry.icon = [](const ApiToken &row) { return isOver(row) ? u"cancel"_s : u"done"_s; };
+    return {nameColumn(u"name"_s, tr("Name"), 160, &ApiToken::name), expiry,
+            textColumn(u"permissions"_s, tr("Permissions"), 240, tokenPermissionsText),
+            timeColumn(u"used"_s, tr("Last used"), 128, &ApiToken::lastUsedAt, tr("never"))};
+}
+
+/// The token is shown once.
+class NewTokenDialog final : public FormFields<api::NewApiToken, OnceDialog>
+{
+public:
+    NewTokenDialog(Session &session, const api::User &user, QWidget *parent)
+        : FormFields(session, tr("Create API token for %1").arg(oneLine(user.email)),
+                     tr("&Create token"), parent),
+          m_userId(user.id), m_all(new QCheckBox(tr("&All that the user has now"), this))
+    {
+        using api::NewApiToken;
+        setObjectName(u"newTokenDialog"_s);
+        m_all->setObjectName(u"all"_s);
+        m_all->setChecked(true);
+        QLineEdit *name =
+            line(u"name"_s, tr("&Name"), &NewApiToken::name,
+                 {.hint = tr("Name the program that uses the token, for example ci-deploy."),
+                  .whenEmpty = tr("Enter a name.")});
+        duration(u"expires_in_seconds"_s, tr("E&xpires after"), &NewApiToken::lifetimeSeconds,
+                 {.tip = tr("Programs cannot use the token after that")});
+        addRow(tr("Permissions"), m_all,
+               tr("The token keeps the permissions of today. If the user gets another role later, "
+                  "create a new token."));
+        PermissionPicker *only =
+            permissions(u"permissions"_s, tr("&Only these"), &NewApiToken::permissions,
+                        session.user().permissions,
+                        // With the frame of the window.
+                        340, {.hint = tr("The token never has more permissions than its user.")});
+        setFieldVisible(*only, false);
+        connect(m_all, &QCheckBox::toggled, this, [this, only](bool isAll) {
+            setFieldVisible(*only, !isAll);
+            fit();
+        });
+        constexpr std::int64_t month = 30 * 86'400;
+        fillFields({.lifetimeSeconds = month});
+        // The descriptions of the permissions need this width.
+        setMinimumWidth(780);
+        name->setFocus();
+    }
+
+protected:
+    void send() override
+    {
+        if (!isValid())
+            return;
+        api::NewApiToken wanted = typed();
+        if (m_all->isChecked())
+            wanted.permissions.reset();
+        else if (!wanted.permissions)
+            return showFault(u"/permissions"_s, tr("Select at least one permission."));
+        QObject *context = call().start();
+        session().apis().users.makeToken(
+            m_userId, wanted, key().text(), context,
+            call().ending<client::NewToken>([this](client::Answer<client::NewToken> answer) {
+                if (!answer)
+                    return fail(answer.error());
+                Q_EMIT made(answer->token.id);
+                setHeading(tr("API token created"));
+                setWarning(
+                    tr("This token is shown only once. Store it before you close this window."),
+                    tr("I have s&tored the token"));
+                showSecret(
+                    tr("Token “%1”").arg(oneLine(answer->token.name)),
+                    tr("Programs send it in the HTTP header “Authorization: Bearer <token>”."),
+                    std::move(answer->secret));
+            }));
+    }
+
+private:
+    QUuid m_userId;
+    QCheckBox *m_all;
+};
+
+} // namespace
+
+QDialog *newToken(Session &session, const api::User &user, QWidget *parent)
+{
+    return new NewTokenDialog(session, user, parent);
+}
+
+Record<ApiToken> tokens(Session &session, const api::User &user)
+{
+    // Only the user can create a personal token.
+    const bool mayMake = user.isService() || user.id == session.user().id;
+    Record<ApiToken> record{
+        .one = tr("token"),
+        .many = tr("tokens"),
+        .empty = {.icon = u"secret"_s,
+                  .title = tr("No tokens"),
+                  .detail = mayMake ? tr("Programs use tokens to call the API.")
+                                    : tr("Only the user can create a personal token.")},
+        .columns = tokenColumns(),
+        .list = callOf(session, &BrokerApis::users, &client::UserApi::tokens, user.id),
+        .actions = {{.name = u"revokeToken"_s,
+                     .text = tr("&Revoke token…"),
+                     .what = tr("Programs can no longer use it (Delete)"),
+                     .question = [](const ApiToken &token) -> Confirmation {
+                         return {.title = tr("Revoke token “%1”?").arg(oneLine(token.name)),
+                                 .what = tr("Programs that use this token can no longer call the "
+                                            "API."),
+                                 .action = tr("&Revoke token")};
+                     },
+                     .call =
+                         [&session, owner = user.id](const ApiToken &token, QObject *context,
+                                                     client::PeopleCallback<void> done) {
+                             session.apis().users.revokeToken(owner, token.id, context,
+                                                              std::move(done));
+                         },
+                     .isDangerous = true}}};
+    if (mayMake)
+        record.creation = {.name = u"newToken"_s,
+                           .text = tr("&Create token…"),
+                           .what = tr("The token is shown only once"),
+                           .icon = u"add"_s,
+                           .dialog = [&session, user](const ApiToken &, QWidget *parent) {
+                               return newToken(session, user, parent);
+                           }};
+    return record;
+}
+
+QDialog *showTokens(Session &session, const api::User &user, QWidget *parent)
+{
+    auto *dialog = new PlainDialog(parent);
+    dialog->setObjectName(u"tokensDialog"_s);
+    auto *panel =
+        new RecordPanel<ApiToken>(u"tokens"_s, tr("API tokens"), tokens(session, user), dialog);
+    fillListDialog(*dialog, *panel, panel->buttons(), panel->buttons().back(),
+                   {.title = tr("API tokens of %1").arg(oneLine(user.email)),
+                    .close = tr("Returns to the list of users (Esc)")},
+                   {760, 420});
+    // An empty list has nothing to filter.
+    if (panel->buttons().size() > 1)
+        QObject::connect(&panel->rows(), &TableModel::stateChanged, dialog, [panel] {
+            if (panel->rows().state() == TableModel::State::Empty)
+                panel->buttons().front()->setFocus();
+        });
+    panel->reload();
+    return dialog;
+}
+
+} // namespace sb::console

@@ -1,0 +1,478 @@
+#include "console/forms/form_fields.h"
+#include "console/forms/once_dialog.h"
+#include "console/identity/known_values.h"
+#include "console/identity/set_password_dialog.h"
+#include "console/pages/records.h"
+#include "console/tables/columns.h"
+#include "shared/api/grant_end.h"
+
+#include <functional>
+#include <utility>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::User;
+using Kind = NameDirectory::Kind;
+
+namespace {
+
+QString userKindText(const User &user)
+{
+    return user.isService() ? tr("service account") : tr("person");
+}
+
+/// Returns `active`, `disabled` or e.g. `locked, unlocks in 5 min`.
+QString userStateText(const User &user)
+{
+    if (!user.enabled)
+        return tr("disabled");
+    return user.lockedUntil ? tr("locked, unlocks %1").arg(relativeText(*user.lockedUntil))
+                            : tr("active");
+}
+
+/// Returns e.g. `developer (Project: shop)` for each role. Empty while they are not known.
+QStringList rolesOf(const User &user, const NameDirectory &names)
+{
+    const auto grants = names.grantsOf(user.id);
+    if (!grants || names.entries(Kind::Roles).empty())
+        return {};
+    QStringList roles;
+    for (const api::UserRole &grant : *grants) {
+        roles.append(grant.scope.empty()
+                         ? names.nameOf(grant.roleId)
+                         : u"%1 (%2)"_s.arg(names.nameOf(grant.roleId),
+                                            scopeText(grant.scope, std::cref(names))));
+        if (grant.endsAt)
+            roles.last() += u' ' + tr("until %1").arg(api::grantEndText(*grant.endsAt));
+    }
+    roles.sort();
+    return roles.isEmpty() ? QStringList{tr("none")} : roles;
+}
+
+std::vector<Fact> userFacts(const User &user, const NameDirectory &names)
+{
+    return {{tr("E-mail"), user.email},
+            {tr("Roles"), rolesOf(user, names).join(u'\n')},
+            {tr("Type"), userKindText(user)},
+            {tr("Status"), userStateText(user)},
+            {tr("Second factor"), user.hasSecondFactor ? tr("enabled") : QString()},
+            {tr("Last sign-in"), user.lastLoginAt ? exactText(*user.lastLoginAt) : tr("never")},
+            {tr("Created"), exactText(user.createdAt)}};
+}
+
+std::vector<Column<User>> userColumns(const NameDirectory &names, bool seesRoles)
+{
+    Column<User> created = timeColumn(u"created"_s, tr("Created"), 136, &User::createdAt);
+    created.rank = 2;
+    Column<User> kind = textColumn(u"kind"_s, tr("Type"), 128, userKindText);
+    kind.exact = [](const User &row) { return row.kind.text(); };
+    kind.rank = 1;
+    Column<User> state = textColumn(u"state"_s, tr("Status"), 168, userStateText);
+    state.tone = [](const User &row) {
+        return !row.enabled ? Tone::Muted : row.lockedUntil ? Tone::Warning : Tone::Good;
+    };
+    state.icon = [](const User &row) {
+        return !row.enabled ? u"cancel"_s : row.lockedUntil ? u"lock"_s : u"done"_s;
+    };
+    return {nameColumn(u"email"_s, tr("E-mail"), 240, &User::email),
+            textColumn(u"name"_s, tr("Name"), 176, &User::displayName),
+            {.id = u"roles"_s,
+             .title = tr("Roles"),
+             .text = [&names](const User &row) { return rolesOf(row, names).join(u", "_s); },
+             .width = 240,
+             .isHidden = !seesRoles},
+            kind,
+            state,
+            timeColumn(u"last_login"_s, tr("Last sign-in"), 136, &User::lastLoginAt, tr("never")),
+            created,
+            idColumn<User>()};
+}
+
+/// A new user with the first role.
+struct NewAccount : User
+{
+    QUuid roleId = {};
+    api::Scope scope = {};
+};
+
+/// The server generates the password of a person, which is shown once.
+class NewUserDialog final : public FormFields<NewAccount, OnceDialog>
+{
+public:
+    NewUserDialog(Session &session, NameDirectory &names, std::function<void(const Notice &)> told,
+                  QWidget *parent)
+        : FormFields(session, tr("Create user"), tr("&Create user"), parent), m_names(names),
+          m_told(std::move(told))
+    {
+        setObjectName(u"newUserDialog"_s);
+        const Choices kinds{{tr("Person"), u"person"_s}, {tr("Service account"), u"service"_s}};
+        api::Word<api::UserKind> NewAccount::*kind = &User::kind;
+        choice(u"kind"_s, tr("&Type"), kind, always(kinds),
+               {.hint = tr("A service account signs in with API tokens and cannot approve "
+                           "requests.")});
+        QLineEdit *email =
+            line(u"email"_s, tr("&E-mail"), &User::email,
+                 {.hint = tr("Identifies the user. A person signs in with this address."),
+                  .whenEmpty = tr("Enter an e-mail address.")});
+        line(u"display_name"_s, tr("&Name"), &User::displayName,
+             {.hint = tr("Optional. Leave empty to show the e-mail address.")});
+        if (mayGrant())
+            addRole();
+        fillFields({});
+        email->setFocus();
+    }
+
+protected:
+    void send() override
+    {
+        if (!isValid())
+            return;
+        const NewAccount wanted = typed();
+        QObject *context = call().start();
+        session().apis().users.create(
+            wanted, key().text(), context,
+            call().ending<client::NewUser>([this, wanted](client::Answer<client::NewUser> answer) {
+                if (!answer)
+                    return fail(answer.error());
+                m_user = answer->user;
+                Q_EMIT made(m_user.id);
+                showPassword(std::move(answer->password));
+                if (!wanted.roleId.isNull())
+                    return grant(wanted);
+                finish(mayGrant() ? tr("Grant a role next.")
+                                  : tr("Ask an administrator to grant a role next."));
+            }));
+    }
+
+private:
+    bool mayGrant() { return session().may(model::permissions::userRoleEdit); }
+
+    void addRole()
+    {
+        reference(u"role_id"_s, tr("&Role"), &NewAccount::roleId, m_names, Kind::Roles,
+                  {.tip = tr("The text below the form says what it allows")}, tr("No role"));
+        bounds(u"scope"_s, tr("Sc&ope"), &NewAccount::scope, {u"project_id"_s, u"environment"_s},
+               m_names);
+        onlyIf([](const NewAccount &account) { return !account.roleId.isNull(); });
+        tellEffect([this](const NewAccount &account) -> RuleEffect {
+            if (isShowing())
+                return {};
+            if (account.roleId.isNull())
+                return {tr("Without a role, the user can sign in, but do nothing else.")};
+            return grantEffect(account.name().isEmpty() ? tr("The user") : oneLine(account.name()),
+                               m_names.role(account.roleId), account.scope, std::cref(m_names));
+        });
+    }
+
+    /// It is shown before the role is granted, so that no error there can lose it.
+    void showPassword(core::SecretBytes password)
+    {
+        if (password.isEmpty())
+            return;
+        setHeading(tr("User created"));
+        showSecret(tr("Password of %1").arg(oneLine(m_user.email)),
+                   tr("Give this password to the user over a safe channel. The user must change it "
+                      "at the first sign-in."),
+                   std::move(password));
+    }
+
+    void grant(const NewAccount &wanted)
+    {
+        const QString role = oneLine(m_names.nameOf(wanted.roleId));
+        QObject *context = call().start();
+        session().apis().roles.grant(
+            {.userId = m_user.id, .roleId = wanted.roleId, .scope = wanted.scope},
+            client::IdempotencyKey().text(), context,
+            call().ending<api::UserRole>([this, role](const client::Answer<api::UserRole> &answer) {
+                m_names.reload(Kind::Grants);
+                if (answer)
+                    return finish(tr("The role “%1” was granted.").arg(role));
+                const QString problem = tr("Granting the role “%1” has failed. %2")
+                                            .arg(role, problemText(answer.error()));
+                showProblem(problem);
+                finish(problem, Tone::Bad);
+            }));
+    }
+
+    void finish(const QString &aboutRole, Tone tone = Tone::Good)
+    {
+        QString text = tr("%1 was created. %2").arg(oneLine(m_user.email), aboutRole);
+        if (m_user.isService() && tone == Tone::Good)
+            text += u' ' + tr("Programs need an API token.");
+        m_told({.text = text, .tone = tone});
+        if (!isShowing())
+            accept();
+    }
+
+    NameDirectory &m_names;
+    std::function<void(const Notice &)> m_told;
+    User m_user;
+};
+
+class EditUserDialog final : public FormFields<User, FormDialog>
+{
+public:
+    EditUserDialog(Session &session, const User &user, QWidget *parent)
+        : FormFields(tr("Edit user %1").arg(oneLine(user.email)), tr("&Save"), Enter::Sends,
+                     parent),
+          m_session(session), m_user(user)
+    {
+        setObjectName(u"editUserDialog"_s);
+        line(u"email"_s, tr("&E-mail"), &User::email,
+             {.hint = user.isService() ? tr("Identifies the service account.")
+                                       : tr("The user signs in with this address from then on."),
+              .whenEmpty = tr("Enter an e-mail address.")});
+        line(u"display_name"_s, tr("&Name"), &User::displayName,
+             {.hint = tr("Optional. Leave empty to show the e-mail address.")});
+        setMinimumWidth(520);
+        fillFields(user);
+    }
+
+    /// Does nothing while the server makes the change.
+    void reject() override
+    {
+        if (!asksToWait())
+            FormDialog::reject();
+    }
+
+protected:
+    void send() override
+    {
+        // Another user may have changed the other field.
+        const User wanted = typed();
+        api::UserEdit edit;
+        if (wanted.email != m_user.email)
+            edit.email = wanted.email;
+        if (wanted.displayName != m_user.displayName)
+            edit.displayName = wanted.displayName;
+        if (!edit.email && !edit.displayName)
+            return accept();
+        if (!isValid())
+            return;
+        QObject *context = call().start();
+        m_session.apis().users.edit(m_user.id, edit, context, closing<void>());
+    }
+
+private:
+    Session &m_session;
+    User m_user;
+};
+
+class UsersPage final : public RecordPage<User>
+{
+public:
+    UsersPage(const PageInfo &info, const PageContext &context, QWidget *parent)
+        : RecordPage(info, context, parent)
+    {
+        Record<User> record = users(context, names());
+        record.creation.run = [this](const User &) { create(); };
+        start(std::move(record));
+    }
+
+private:
+    void create()
+    {
+        auto notice = std::make_shared<Notice>();
+        QDialog *dialog = newUser(
+            session(), names(), [notice](const Notice &told) { *notice = told; }, window());
+        // The dialog shows the password first.
+        connect(dialog, &QDialog::finished, this, [this, notice] {
+            if (!notice->text.isEmpty())
+                tell(*notice);
+        });
+        openDialog(dialog);
+    }
+};
+
+Confirmation userUnlocking(const User &user)
+{
+    return {.title = tr("Unlock user %1?").arg(oneLine(user.email)),
+            .what = tr("The user can try to sign in again at once."),
+            .action = tr("&Unlock user"),
+            .isDanger = false};
+}
+
+Confirmation factorRemoval(const User &user)
+{
+    return {.title = tr("Remove the second factor of %1?").arg(oneLine(user.email)),
+            .what =
+                tr("The user is signed out everywhere. The next sign-in needs only the password."),
+            .action = tr("&Remove second factor")};
+}
+
+Confirmation userEnabling(const User &user)
+{
+    return {.title = tr("Enable user %1?").arg(oneLine(user.email)),
+            .what =
+                tr("The user can sign in again, with the same roles and password as before. If a "
+                   "new colleague has got this address, do not enable the account. Change its "
+                   "address instead."),
+            .action = tr("&Enable user"),
+            .isDanger = false};
+}
+
+QDialog *userDisabling(const PageContext &context, const User &user, QWidget *parent)
+{
+    const Confirmation question{
+        .title = tr("Disable user %1?").arg(oneLine(user.email)),
+        .what = tr("The user is signed out and cannot sign in. The user's approvals of pending "
+                   "requests no longer count. API tokens are revoked, and approved requests that "
+                   "have had no effect yet are rejected. Enabling the user again does not restore "
+                   "these."),
+        .action = tr("&Disable user")};
+    const auto disable =
+        callById(context.session, &BrokerApis::users, &client::UserApi::setEnabled, false);
+    auto *dialog = new ConfirmDialog(question, std::bind_front(disable, user), parent);
+    dialog->addNote(*knownValuesNote(context, user, dialog));
+    return dialog;
+}
+
+QString userChange(const User &user)
+{
+    return tr("%1 was changed.").arg(oneLine(user.name()));
+}
+
+/// Puts the address into the text.
+std::function<QString(const User &)> about(const QString &text)
+{
+    return [text](const User &user) { return text.arg(oneLine(user.email)); };
+}
+
+/// Returns the actions for the ways in which a user signs in.
+std::vector<RecordAction<User>> signInActions(Session &session)
+{
+    using client::UserApi;
+    const auto isSelf = [&](const User &user) { return user.id == session.user().id; };
+    return {
+        {.name = u"unlockUser"_s,
+         .text = tr("Un&lock…"),
+         .what = tr("Allows the user to sign in again after wrong passwords"),
+         .icon = u"lock"_s,
+         .question = userUnlocking,
+         .call = callById(session, &BrokerApis::users, &UserApi::unlock),
+         .notice = about(tr("%1 was unlocked.")),
+         .isShown = [](const User &user) { return user.lockedUntil.has_value(); }},
+        {.name = u"tokens"_s,
+         .text = tr("API &tokens…"),
+         .what = tr("Programs use them to call the API as this user"),
+         .icon = u"secret"_s,
+         .dialog = std::bind_front(showTokens, std::ref(session)),
+         .isShown = [=](const User &user) { return user.isService() || isSelf(user); }},
+        {.name = u"setPassword"_s,
+         .text = tr("Set &password…"),
+         .what = tr("For a user who has forgotten the password"),
+         .icon = u"settings"_s,
+         .dialog = [&](const User &user,
+                       QWidget *parent) { return new SetPasswordDialog(session, user, parent); },
+         .notice = about(tr("The password of %1 was set.")),
+         .isShown = [=](const User &user) { return !user.isService() && !isSelf(user); }},
+        {.name = u"sessions"_s,
+         .text = tr("Sess&ions…"),
+         .what = tr("Shows where the user is signed in"),
+         .icon = u"user"_s,
+         .dialog =
+             [&](const User &user, QWidget *parent) {
+                 return showSessions(session, user.id, user.email, parent);
+             },
+         .isShown = [](const User &user) { return !user.isService(); }},
+        {.name = u"resetSecondFactor"_s,
+         .text = tr("Remove second &factor…"),
+         .what = tr("For a user who has lost the phone and the recovery codes"),
+         .icon = u"secret"_s,
+         .question = factorRemoval,
+         .call = callById(session, &BrokerApis::secondFactor, &client::SecondFactorApi::reset),
+         .notice = about(tr("The second factor of %1 was removed.")),
+         .isShown = [=](const User &user) { return user.hasSecondFactor && !isSelf(user); }}};
+}
+
+} // namespace
+
+QDialog *newUser(Session &session, NameDirectory &names, std::function<void(const Notice &)> told,
+                 QWidget *parent)
+{
+    return new NewUserDialog(session, names, std::move(told), parent);
+}
+
+QDialog *editUser(Session &session, const User &user, QWidget *parent)
+{
+    return new EditUserDialog(session, user, parent);
+}
+
+PageEntry usersPage()
+{
+    return pageOf<UsersPage>({.id = u"users"_s,
+                              .title = tr("Users"),
+                              .icon = u"user"_s,
+                              .permission = model::permissions::userEdit,
+                              .group = tr("People")});
+}
+
+Record<User> users(const PageContext &context, NameDirectory &names)
+{
+    using client::UserApi;
+    Session &session = context.session;
+    const bool mayGrant = session.may(model::permissions::userRoleEdit);
+    Record<User> record{
+        .one = tr("user"),
+        .many = tr("users"),
+        .empty = {.title = tr("No users"),
+                  .detail = tr("Everyone who requests or approves needs a user account.")},
+        .columns = userColumns(names, mayGrant),
+        .title = &User::name,
+        .facts = [&names](const User &user) { return userFacts(user, names); },
+        .names = {Kind::Roles, Kind::Projects, Kind::Grants},
+        .list = callOf(session, &BrokerApis::users, &UserApi::list),
+        .creation = {.name = u"newUser"_s,
+                     .text = tr("Create &user…"),
+                     .what = tr("For a person or a program")},
+        .actions = {{.name = u"grantRole"_s,
+                     .text = tr("Gr&ant role…"),
+                     .what = tr("Everywhere, or within a scope"),
+                     .icon = u"assignment"_s,
+                     .dialog =
+                         [&session, &names](const User &user, QWidget *parent) {
+                             return grantRole(session, names, {user.id, user.email}, {}, parent);
+                         },
+                     .notice = about(tr("The role was granted to %1.")),
+                     .isShown = [=](const User &user) { return mayGrant && user.enabled; }},
+                    {.name = u"knownValues"_s,
+                     .text = tr("&Known values…"),
+                     .what = tr("Lists the values that the user has revealed or written"),
+                     .icon = u"reveal"_s,
+                     .dialog = std::bind_front(showKnownValues, context),
+                     .isShown =
+                         [&session](const User &user) {
+                             return !user.enabled && seesKnownValues(session);
+                         }},
+                    {.name = u"editUser"_s,
+                     .text = tr("&Edit…"),
+                     .what = tr("Changes the name or the e-mail address"),
+                     .icon = u"settings"_s,
+                     .dialog = std::bind_front(editUser, std::ref(session)),
+                     .notice = userChange},
+                    {.name = u"enableUser"_s,
+                     .text = tr("E&nable…"),
+                     .what = tr("Allows the user to sign in again"),
+                     .icon = u"done"_s,
+                     .question = userEnabling,
+                     .call = callById(session, &BrokerApis::users, &UserApi::setEnabled, true),
+                     .notice = about(tr("%1 was enabled.")),
+                     .isShown = [](const User &user) { return !user.enabled; }},
+                    {.name = u"disableUser"_s,
+                     .text = tr("&Disable…"),
+                     .what = tr("Signs the user out and revokes all API tokens"),
+                     .dialog = std::bind_front(userDisabling, context),
+                     .notice = about(tr("%1 was disabled.")),
+                     .isShown =
+                         [&session](const User &user) {
+                             return user.enabled && user.id != session.user().id;
+                         },
+                     .isDangerous = true}}};
+    // Enabling and disabling stay the last ones.
+    const auto more = signInActions(session);
+    record.actions.insert(record.actions.end() - 2, more.begin(), more.end());
+    return record;
+}
+
+} // namespace sb::console

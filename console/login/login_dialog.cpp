@@ -1,0 +1,564 @@
+#include "console/login/login_dialog.h"
+
+#include "console/forms/confirm_dialog.h"
+#include "console/session/error_text.h"
+#include "console/session/server_search.h"
+#include "console/style/icon.h"
+#include "console/style/text_style.h"
+
+#include <algorithm>
+
+#include <QKeyEvent>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Longer than the pause between two keystrokes.
+constexpr std::chrono::milliseconds typingPause(500);
+
+} // namespace
+
+LoginDialog::LoginDialog(Session &session, ProfileStore &store, CredentialStore &credentials,
+                         const QString &why, QWidget *parent)
+    : FormDialog(tr("Sign in"), tr("Sign &in"), Enter::Sends, parent), m_session(session),
+      m_store(store), m_credentials(credentials), m_intro(makeLabel(TextRole::Muted, {}, this)),
+      m_servers(new QComboBox(this)), m_email(new QLineEdit(this)),
+      m_password(new PasswordField(this)), m_code(new CodeField(this)),
+      m_securityKey(new SecurityKeyOffer(this)),
+      m_remember(new QCheckBox(tr("&Keep me signed in on this computer"), this)),
+      m_notKept(
+          makeLabel(TextRole::Muted, tr("The keychain of this computer is not available."), this)),
+      m_connection(this), m_remove(new QPushButton(tr("Re&move this server…"), this)),
+      m_advanced(new QPushButton(tr("A&dvanced"), this)), m_withProvider(new QPushButton(this)),
+      m_question(new CertificateQuestion(this))
+{
+    setObjectName(u"loginDialog"_s);
+    m_typing.setSingleShot(true);
+    if (!why.isEmpty()) {
+        auto *reason = new Banner(this);
+        reason->setObjectName(u"reason"_s);
+        reason->show(Tone::Info, why);
+        column().insertWidget(1, reason);
+        m_typing.start(typingPause);
+    }
+    m_intro->setWordWrap(true);
+    column().insertWidget(column().count() - 1, m_intro);
+    makeRows();
+    makeButtons();
+    column().addWidget(m_question);
+    setMinimumWidth(520);
+    connect(&m_session, &Session::stateChanged, this, &LoginDialog::follow);
+    connect(&m_session, &Session::signInFailed, this, &LoginDialog::refused);
+    connect(&m_provider, &ProviderSignIn::providerChanged, this, [this] {
+        if (m_step == Step::SignIn)
+            showButtons();
+        showRows();
+        if (hidesPassword())
+            focusSignIn();
+    });
+    // Shows progress until the session has arrived.
+    connect(&m_provider, &ProviderSignIn::browserReturned, this,
+            [this] { Q_UNUSED(call().start()) });
+    connect(&m_typing, &QTimer::timeout, this, &LoginDialog::focusSignIn);
+    const QString current = m_session.profile().id;
+    fillServers(current.isEmpty() ? m_store.lastUsedId() : current);
+    askKeychain();
+}
+
+void LoginDialog::makeRows()
+{
+    m_servers->setObjectName(u"servers"_s);
+    m_servers->setToolTip(tr("Choose a server or add another one"));
+    m_email->setObjectName(u"email"_s);
+    m_email->setToolTip(tr("The address of your Secret Broker account"));
+    m_password->setObjectName(u"password"_s);
+    m_password->setToolTip(tr("The console never stores your password"));
+    m_remember->setObjectName(u"remember"_s);
+    m_remember->setToolTip(tr("Stores the session, not the password, in the system's keychain"));
+    addRow(tr("Se&rver"), m_servers);
+    addField(u"/email"_s, tr("&E-mail"), m_email);
+    addField(u"/password"_s, tr("&Password"), m_password);
+    m_code->setToolTip(tr("Each code works once"));
+    addField(u"/code"_s, tr("C&ode"), m_code);
+    form().addRow(QString(), m_securityKey);
+    connect(m_securityKey, &SecurityKeyOffer::opened, m_code, qOverload<>(&QWidget::setFocus));
+    form().addRow(QString(), m_remember);
+    m_notKept->setObjectName(u"notKept"_s);
+    m_notKept->setWordWrap(true);
+    form().addRow(QString(), m_notKept);
+    m_withProvider->setObjectName(u"withProvider"_s);
+    m_withProvider->setToolTip(tr("Opens your browser. You need no password of Secret Broker."));
+    m_withProvider->setAutoDefault(false);
+    form().addRow(QString(), m_withProvider);
+    connect(m_withProvider, &QPushButton::clicked, this, &LoginDialog::signInWithProvider);
+    addField(u"/server"_s, tr("Server &address"), m_connection.address);
+    addField(u"/plain_http"_s, {}, m_connection.plainHttp);
+    m_connection.plainHttp->setAccessibleName(tr("Allow unencrypted HTTP"));
+    m_connection.plainHttp->setAccessibleDescription(m_connection.plainHttp->toolTip());
+    addField(u"/name"_s, tr("Server &name"), m_connection.name);
+    addField(u"/environment"_s, tr("Envir&onment"), m_connection.environment,
+             tr("Sets the colour at the top of the window."));
+    addField(u"/ca_file"_s, tr("CA &file"), m_connection.caFile,
+             tr("Optional. Without it, the system's authorities apply."));
+    addField(u"/pin"_s, tr("&Trusted certificate"), m_connection.pin,
+             tr("Optional. If set, no other certificate is accepted."));
+    m_remove->setObjectName(u"removeServer"_s);
+    m_remove->setToolTip(tr("Deletes its settings and stored session on this computer"));
+    m_remove->setAutoDefault(false);
+    setTone(*m_remove, u"link"_s);
+    form().addRow(QString(), m_remove);
+    connect(m_servers, &QComboBox::activated, this, &LoginDialog::serverChosen);
+    // Whoever enters an address does not want to link the account that the browser has told.
+    connect(m_email, &QLineEdit::textEdited, this, [this] {
+        if (m_provider.wantsPassword())
+            m_provider.cancel();
+    });
+    connect(m_remove, &QPushButton::clicked, this, &LoginDialog::removeServer);
+    connect(m_connection.address, &QLineEdit::textChanged, this, &LoginDialog::showRows);
+}
+
+void LoginDialog::makeButtons()
+{
+    m_advanced->setObjectName(u"advanced"_s);
+    m_advanced->setToolTip(tr("Name, environment and certificate of the server"));
+    m_advanced->setCheckable(true);
+    m_advanced->setAutoDefault(false);
+    setTone(*m_advanced, u"link"_s);
+    buttons().addButton(m_advanced, QDialogButtonBox::ResetRole);
+    connect(m_advanced, &QPushButton::toggled, this, [this] {
+        showButtons();
+        showRows();
+    });
+    connect(m_question, &CertificateQuestion::confirmedChanged, &sendButton(),
+            &QPushButton::setEnabled);
+}
+
+void LoginDialog::go(Step step)
+{
+    m_step = step;
+    switch (step) {
+    case Step::Server:
+        setHeading(tr("Connect to your server"));
+        m_intro->setText(tr("Enter the address of your Secret Broker server. Your administrator "
+                            "knows it."));
+        break;
+    case Step::Certificate:
+        setHeading(CertificateQuestion::titleFor(m_candidate));
+        break;
+    case Step::SignIn:
+        setHeading(tr("Sign in"));
+        break;
+    case Step::Code:
+        setHeading(tr("Enter a code"));
+        m_intro->setText(tr("Open your authenticator app and enter its code for %1. If you have "
+                            "lost your phone, "
+                            "enter one of your recovery codes. If you have none, an administrator "
+                            "can remove your "
+                            "second factor.")
+                             .arg(oneLine(m_candidate.email)));
+        break;
+    case Step::Browser:
+        setHeading(tr("Continue in your browser"));
+        m_intro->setText(tr("Sign in with %1 on the page that has opened in your browser. The "
+                            "console then continues by itself.")
+                             .arg(oneLine(m_provider.provider())));
+        break;
+    }
+    showButtons();
+    showRows();
+    if (step == Step::Server)
+        m_connection.address->setFocus();
+    else if (step == Step::SignIn)
+        focusSignIn();
+    else
+        focusFirstField();
+}
+
+void LoginDialog::showButtons()
+{
+    const bool isQuestion = m_step == Step::Certificate;
+    const bool isWaiting = m_step == Step::Browser;
+    QPushButton &send = sendButton();
+    send.setText(isQuestion               ? tr("&Trust certificate")
+                 : isWaiting              ? tr("&Open the browser again")
+                 : m_step == Step::Server ? tr("&Continue")
+                 : m_step == Step::SignIn && hidesPassword()
+                     ? tr("Sign in &with %1").arg(oneLine(m_provider.provider()))
+                     : tr("Sign &in"));
+    send.setEnabled(!isQuestion);
+    // Enter may still be pressed from the button that has opened the browser.
+    send.setAutoDefault(!isWaiting);
+    send.setDefault(!isWaiting);
+    const bool hasBack = isQuestion || m_step == Step::Code ||
+                         (m_step == Step::Server && !m_store.profiles().empty());
+    QPushButton &cancel = *buttons().button(QDialogButtonBox::Cancel);
+    cancel.setText(hasBack ? tr("Back") : tr("Cancel"));
+    cancel.setToolTip(hasBack || isWaiting ? tr("Returns without any change (Esc)")
+                                           : tr("Closes this window (Esc)"));
+    // In place of the pages there is nothing to return to.
+    cancel.setVisible(hasBack || isWaiting || isWindow());
+}
+
+void LoginDialog::focusSignIn()
+{
+    if (m_step != Step::SignIn)
+        return;
+    if (m_typing.isActive())
+        setFocus();
+    else if (hidesPassword())
+        sendButton().setFocus();
+    else
+        (m_email->text().isEmpty() ? m_email : static_cast<QWidget *>(m_password))->setFocus();
+}
+
+bool LoginDialog::hidesPassword() const
+{
+    return !m_provider.provider().isEmpty() && !m_provider.hasPasswords() &&
+           !m_provider.wantsPassword() && !m_advanced->isChecked();
+}
+
+void LoginDialog::showRows()
+{
+    const bool isSignIn = m_step == Step::SignIn;
+    const bool isServer = m_step == Step::Server;
+    const bool hasForm = isSignIn || isServer;
+    const bool hasMore = m_advanced->isChecked() && hasForm;
+    const bool isForProvider = isSignIn && hidesPassword();
+    const bool hasPassword = isSignIn && !isForProvider;
+    if (isForProvider)
+        m_password->forget();
+    for (QWidget *field : std::initializer_list<QWidget *>{m_servers, m_remember})
+        setFieldVisible(*field, isSignIn);
+    for (QWidget *field : std::initializer_list<QWidget *>{m_email, m_password})
+        setFieldVisible(*field, hasPassword);
+    setFieldVisible(*m_code, m_step == Step::Code);
+    setFieldVisible(*m_securityKey, m_step == Step::Code && m_securityKey->hasPage());
+    setFieldVisible(*m_notKept, isSignIn && !m_remember->isEnabled());
+    setFieldVisible(*m_connection.address, isServer || hasMore);
+    setFieldVisible(*m_connection.plainHttp, (isServer || hasMore) && m_connection.isInTheClear());
+    for (QWidget *field : std::initializer_list<QWidget *>{
+             m_connection.name, m_connection.environment, m_connection.caFile, m_connection.pin})
+        setFieldVisible(*field, hasMore);
+    setFieldVisible(*m_remove, hasMore && isSignIn);
+    m_withProvider->setText(tr("Sign in &with %1").arg(oneLine(m_provider.provider())));
+    setFieldVisible(*m_withProvider, hasPassword && !m_provider.provider().isEmpty());
+    if (isForProvider)
+        m_intro->setText(tr("This opens your browser. The password of an emergency account belongs "
+                            "under “Advanced”."));
+    m_intro->setVisible(isServer || m_step == Step::Code || m_step == Step::Browser ||
+                        isForProvider);
+    m_advanced->setVisible(hasForm);
+    m_advanced->setIcon(
+        icon(m_advanced->isChecked() ? u"chevron_down"_s : u"chevron"_s, Tone::Info));
+    m_question->setVisible(m_step == Step::Certificate);
+    fit();
+}
+
+void LoginDialog::fillServers(const QString &selected)
+{
+    m_servers->clear();
+    for (const ConnectionProfile &profile : m_store.profiles()) {
+        const QString server = profile.server.toDisplayString();
+        m_servers->addItem(profile.name.isEmpty() ? server
+                                                  : u"%1 — %2"_s.arg(oneLine(profile.name), server),
+                           profile.id);
+    }
+    m_servers->addItem(tr("Add a server…"));
+    m_servers->setCurrentIndex(std::max(0, m_servers->findData(selected)));
+    serverChosen();
+}
+
+ConnectionProfile LoginDialog::chosenProfile() const
+{
+    return m_store.find(m_servers->currentData().toString()).value_or(ConnectionProfile());
+}
+
+void LoginDialog::serverChosen()
+{
+    clearProblem();
+    // A login that has begun belongs to the server that was selected before.
+    call().cancel();
+    m_provider.cancel();
+    const ConnectionProfile profile = chosenProfile();
+    m_connection.fill(profile);
+    m_email->setText(profile.email);
+    m_remember->setChecked(profile.isLoginRemembered && m_remember->isEnabled());
+    m_provider.ask(profile);
+    go(profile.id.isEmpty() ? Step::Server : Step::SignIn);
+}
+
+void LoginDialog::removeServer()
+{
+    const ConnectionProfile profile = chosenProfile();
+    auto *question = new ConfirmDialog(
+        {.title = tr("Remove “%1” from this computer?").arg(oneLine(profile.title())),
+         .what = tr("The console forgets its address and certificate, your session, your saved "
+                    "searches, the layout of its lists, and a request that you have not submitted "
+                    "yet. Nothing changes on the server."),
+         .action = tr("&Remove server")},
+        [this, profile](QObject *, const client::PeopleCallback<void> &done) {
+            m_credentials.erase(keychainKeyOf(profile), this, [](const KeychainAnswer &) {});
+            m_store.remove(profile.id);
+            done({});
+        },
+        this);
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    connect(question, &QDialog::accepted, this, [this] {
+        m_advanced->setChecked(false);
+        fillServers({});
+    });
+    question->open();
+}
+
+void LoginDialog::askKeychain()
+{
+    m_credentials.read(u"probe"_s, this, [this](const KeychainAnswer &answer) {
+        if (answer.state == KeychainState::Available)
+            return;
+        m_remember->setChecked(false);
+        m_remember->setEnabled(false);
+        m_remember->setToolTip(
+            tr("The system's keychain is not available: %1").arg(answer.problem.toHtmlEscaped()));
+        showRows();
+    });
+}
+
+void LoginDialog::send()
+{
+    switch (m_step) {
+    case Step::Server:
+        return readServer();
+    case Step::Certificate:
+        m_candidate.pinnedCertificate = QString::fromLatin1(client::fingerprintOf(m_refused));
+        return searchServer(true);
+    case Step::SignIn:
+        return hidesPassword() ? signInWithProvider() : signIn();
+    case Step::Code:
+        return signInWithCode();
+    case Step::Browser:
+        return openBrowserAgain();
+    }
+}
+
+void LoginDialog::showFieldFault(const FieldFault &fault)
+{
+    const bool isInSight = m_step == Step::Server &&
+                           (fault.pointer == "/server"_L1 || fault.pointer == "/plain_http"_L1);
+    if (!isInSight)
+        m_advanced->setChecked(true);
+    showFault(fault.pointer, fault.text);
+}
+
+void LoginDialog::readServer()
+{
+    const auto read = m_connection.read({});
+    if (!read)
+        return showFieldFault(read.error());
+    m_candidate = *read;
+    searchServer(m_connection.hasScheme());
+}
+
+void LoginDialog::searchServer(bool hasScheme)
+{
+    QObject *context = call().start();
+    findServer(m_candidate, hasScheme, context,
+               call().ending<QUrl>([this](const client::Answer<QUrl> &answer) {
+                   if (answer)
+                       return serverFound(*answer);
+                   if (!answer.error().refusedCertificate.isEmpty())
+                       return askAboutCertificate(answer.error().refusedCertificate);
+                   if (m_step == Step::Certificate)
+                       go(Step::Server);
+                   const client::ApiError &error = answer.error();
+                   showFault(u"/server"_s, error.kind == client::ApiError::Kind::Unreachable
+                                               ? problemText(error)
+                                               : error.error.message);
+               }));
+}
+
+void LoginDialog::serverFound(const QUrl &server)
+{
+    m_candidate.server = server;
+    for (const ConnectionProfile &known : m_store.profiles()) {
+        if (m_candidate.id.isEmpty() && known.server == server)
+            m_candidate.id = known.id;
+    }
+    m_advanced->setChecked(false);
+    fillServers(m_store.save(m_candidate).id);
+}
+
+void LoginDialog::askAboutCertificate(const QByteArray &certificate)
+{
+    m_refused = QSslCertificate(certificate, QSsl::Der);
+    m_question->ask(m_candidate, m_refused);
+    go(Step::Certificate);
+}
+
+void LoginDialog::signIn()
+{
+    const ConnectionProfile before = chosenProfile();
+    const auto read = m_connection.read(before);
+    if (!read)
+        return showFieldFault(read.error());
+    const QString email = m_email->text().trimmed();
+    // The browser has told who signs in.
+    if (email.isEmpty() && !m_provider.wantsPassword())
+        return showFault(u"/email"_s, tr("Enter your e-mail address."));
+    if (m_password->text().isEmpty())
+        return showFault(u"/password"_s, tr("Enter your password."));
+    m_candidate = *read;
+    m_candidate.email = email;
+    m_candidate.isLoginRemembered = m_remember->isChecked();
+    // A token is valid only for the server that issued it.
+    if (m_candidate.server != before.server)
+        m_credentials.erase(keychainKeyOf(before), this, [](const KeychainAnswer &) {});
+    // Shows progress only. The session makes the call.
+    Q_UNUSED(call().start())
+    if (m_provider.wantsPassword())
+        return m_provider.link(
+            m_password->take(),
+            [this](client::Answer<client::LoginSession> answer) { providerAnswered(answer); });
+    m_session.signIn(m_candidate, email, m_password->take());
+}
+
+void LoginDialog::askForCode(const client::ApiError &error)
+{
+    // Another dialog may have sent the password.
+    m_candidate = m_session.profile();
+    m_typed = m_session.takePassword();
+    m_securityKey->learn(error);
+    if (m_step == Step::Code)
+        showRefusal(error);
+    else
+        go(Step::Code);
+}
+
+void LoginDialog::signInWithCode()
+{
+    if (m_code->text().trimmed().isEmpty())
+        return showFault(u"/code"_s, tr("Enter a code."));
+    // Shows progress only. The session makes the call.
+    Q_UNUSED(call().start())
+    m_session.signIn(m_candidate, m_candidate.email, m_typed.clone(), m_code->take());
+}
+
+void LoginDialog::signInWithProvider()
+{
+    clearProblem();
+    const auto read = m_connection.read(chosenProfile());
+    if (!read)
+        return showFieldFault(read.error());
+    m_candidate = *read;
+    m_candidate.isLoginRemembered = m_remember->isChecked();
+    go(Step::Browser);
+    m_provider.start(m_candidate, [this](client::Answer<client::LoginSession> answer) {
+        providerAnswered(answer);
+    });
+}
+
+void LoginDialog::openBrowserAgain()
+{
+    if (!m_provider.openBrowser())
+        showProblem(tr("No browser could be opened on this computer."));
+}
+
+void LoginDialog::providerAnswered(const client::Answer<client::LoginSession> &answer)
+{
+    if (!answer) {
+        refused(answer.error());
+        // No password was wrong.
+        if (answer.error().error.code == core::ErrorCode::InvalidCredentials &&
+            !m_provider.wantsPassword())
+            showProblem(answer.error().error.message);
+        return;
+    }
+    m_candidate.email = answer->email;
+    m_session.resume(m_candidate, answer->token.clone());
+}
+
+void LoginDialog::refused(const client::ApiError &error)
+{
+    call().cancel();
+    if (client::needsCode(error))
+        return askForCode(error);
+    if (!error.refusedCertificate.isEmpty())
+        return askAboutCertificate(error.refusedCertificate);
+    if (m_step == Step::Code && error.error.code != core::ErrorCode::InvalidCredentials) {
+        m_code->setFocus();
+        return showProblem(proofProblemText(error));
+    }
+    if (m_step == Step::Code)
+        go(Step::SignIn);
+    const bool wasInBrowser = m_step == Step::Browser;
+    if (wasInBrowser)
+        go(Step::SignIn);
+    // The server does not tell which accounts may use a password.
+    const bool mayNeedProvider = error.error.code == core::ErrorCode::InvalidCredentials &&
+                                 !m_provider.provider().isEmpty() && !m_provider.wantsPassword();
+    showProblem(mayNeedProvider
+                    ? tr("E-mail or password is wrong, or you can sign in only with %1.")
+                          .arg(oneLine(m_provider.provider()))
+                    : problemText(error));
+    if (wasInBrowser && !m_provider.wantsPassword())
+        (hidesPassword() ? &sendButton() : m_withProvider)->setFocus();
+    else
+        m_password->setFocus();
+}
+
+void LoginDialog::follow(Session::State state)
+{
+    using State = Session::State;
+    if (state != State::SignedIn && state != State::PasswordDue && state != State::SecondFactorDue)
+        return;
+    call().cancel();
+    m_store.save(m_session.profile());
+    m_store.setLastUsedId(m_session.profile().id);
+    accept();
+}
+
+void LoginDialog::reject()
+{
+    call().cancel();
+    m_provider.cancel();
+    m_session.cancelSignIn();
+    m_typed.clear();
+    m_code->forget();
+    if (m_step == Step::Browser || m_step == Step::Code)
+        return go(Step::SignIn);
+    // The typed address stays.
+    if (m_step == Step::Certificate && m_candidate.id.isEmpty())
+        return go(Step::Server);
+    if (m_step != Step::SignIn && !m_store.profiles().empty())
+        return fillServers(m_step == Step::Certificate ? m_candidate.id : m_store.lastUsedId());
+    if (isWindow())
+        FormDialog::reject();
+}
+
+void LoginDialog::keyPressEvent(QKeyEvent *event)
+{
+    // These letters were meant for the dialog that this one has replaced.
+    if (m_typing.isActive() && focusWidget() == this && !event->text().isEmpty() &&
+        event->key() != Qt::Key_Escape)
+        return m_typing.start(typingPause);
+    FormDialog::keyPressEvent(event);
+}
+
+void LoginDialog::showEvent(QShowEvent *event)
+{
+    FormDialog::showEvent(event);
+    // Whether there is something to return to is known only now.
+    if (!event->spontaneous())
+        go(m_step);
+}
+
+QString keychainKeyOf(const ConnectionProfile &profile)
+{
+    return u"token/"_s + profile.id;
+}
+
+} // namespace sb::console
+
+#include "moc_login_dialog.cpp"

@@ -1,0 +1,112 @@
+// Sign-in form. At the first start it asks for the server's address only, then for e-mail and
+// password. The main window shows it in place, or as a dialog over the pages of an ended session.
+#pragma once
+
+#include "console/forms/code_field.h"
+#include "console/forms/form_dialog.h"
+#include "console/login/certificate_question.h"
+#include "console/login/connection_fields.h"
+#include "console/login/security_key_offer.h"
+#include "console/session/credential_store.h"
+#include "console/session/profile_store.h"
+#include "console/session/provider_sign_in.h"
+#include "console/session/session.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+
+namespace sb::console {
+
+class LoginDialog final : public FormDialog
+{
+    Q_OBJECT
+
+public:
+    /// `why` is shown above the form; empty for an ordinary login. `session`, `store` and
+    /// `credentials` must outlive the dialog.
+    LoginDialog(Session &session, ProfileStore &store, CredentialStore &credentials,
+                const QString &why, QWidget *parent = nullptr);
+
+    void reject() override;
+
+protected:
+    void send() override;
+    void keyPressEvent(QKeyEvent *event) override;
+    void showEvent(QShowEvent *event) override;
+
+private:
+    enum class Step {
+        /// Asks for the address of a new server.
+        Server,
+        /// Asks whether the server's certificate may be used.
+        Certificate,
+        SignIn,
+        /// Asks for the second factor, after the right password.
+        Code,
+        /// Waits until the user has signed in with the browser.
+        Browser,
+    };
+
+    void makeRows();
+    void makeButtons();
+    void go(Step step);
+    void showButtons();
+    void showRows();
+    /// True if the server takes passwords only from emergency accounts. Their fields are under
+    /// “Advanced”, so that nobody types the password of the company's account here.
+    [[nodiscard]] bool hidesPassword() const;
+    void fillServers(const QString &selected);
+    void serverChosen();
+    void removeServer();
+    [[nodiscard]] ConnectionProfile chosenProfile() const;
+
+    void readServer();
+    void searchServer(bool hasScheme);
+    void serverFound(const QUrl &server);
+    void signIn();
+    void askForCode(const client::ApiError &error);
+    void signInWithCode();
+    void signInWithProvider();
+    void openBrowserAgain();
+    /// Continues with a session from the identity provider, or shows why there is none.
+    void providerAnswered(const client::Answer<client::LoginSession> &answer);
+    void refused(const client::ApiError &error);
+    void askAboutCertificate(const QByteArray &certificate);
+    void showFieldFault(const FieldFault &fault);
+    void focusSignIn();
+    void askKeychain();
+    void follow(Session::State state);
+
+    Session &m_session;
+    ProfileStore &m_store;
+    CredentialStore &m_credentials;
+    Step m_step = Step::SignIn;
+    QLabel *m_intro;
+    QComboBox *m_servers;
+    QLineEdit *m_email;
+    PasswordField *m_password;
+    CodeField *m_code;
+    SecurityKeyOffer *m_securityKey;
+    /// The password while the dialog asks for the code.
+    core::SecretBytes m_typed;
+    QCheckBox *m_remember;
+    /// Why the session cannot be kept.
+    QLabel *m_notKept;
+    ConnectionFields m_connection;
+    QPushButton *m_remove;
+    QPushButton *m_advanced;
+    /// Visible if the server has an identity provider.
+    QPushButton *m_withProvider;
+    ProviderSignIn m_provider{this};
+    CertificateQuestion *m_question;
+    /// Server of the running search, or of the question about its certificate.
+    ConnectionProfile m_candidate;
+    QSslCertificate m_refused;
+    /// Runs while the user may still be typing into a dialog that this one has replaced.
+    QTimer m_typing;
+};
+
+/// Returns the keychain entry of the profile's token.
+[[nodiscard]] QString keychainKeyOf(const ConnectionProfile &profile);
+
+} // namespace sb::console

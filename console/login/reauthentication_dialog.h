@@ -1,0 +1,44 @@
+// Asks the signed-in user for a proof of identity, because an action needs a recent sign-in. The
+// action then continues by itself. After Cancel, the user stays signed in.
+#pragma once
+
+#include "console/forms/code_field.h"
+#include "console/forms/form_dialog.h"
+#include "console/login/security_key_offer.h"
+#include "console/session/provider_proof.h"
+
+namespace sb::console {
+
+class FreshLoginDialog final : public FormDialog
+{
+    Q_OBJECT
+
+public:
+    /// `session` must outlive the dialog.
+    explicit FreshLoginDialog(Session &session, QWidget *parent = nullptr);
+    ~FreshLoginDialog() override;
+
+protected:
+    void send() override;
+    void done(int result) override;
+
+private:
+    void makePasswordRows();
+    void proveWithPassword();
+    void proveWithBrowser();
+    void answered(const client::Answer<void> &answer);
+    /// Shows the field for the code, or that for the password.
+    void askForCode(bool asksForCode);
+
+    Session &m_session;
+    PasswordField *m_password;
+    CodeField *m_code;
+    SecurityKeyOffer *m_securityKey;
+    /// The password while the dialog asks for the code.
+    core::SecretBytes m_typed;
+    bool m_asksForCode = false;
+    bool m_isDone = false;
+    ProviderProof m_provider;
+};
+
+} // namespace sb::console

@@ -1,0 +1,338 @@
+#include "console/login/second_factor_dialog.h"
+
+#include "console/session/error_text.h"
+#include "console/style/text_style.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using client::Answer;
+
+namespace {
+
+/// One code in each line, as password managers and printers take them.
+core::SecretBytes linesOf(const client::RecoveryCodes &codes)
+{
+    std::size_t size = 0;
+    for (const core::SecretBytes &code : codes)
+        size += code.size() + 1;
+    QByteArray text;
+    text.reserve(static_cast<qsizetype>(size));
+    for (const core::SecretBytes &code : codes) {
+        if (!text.isEmpty())
+            text += '\n';
+        text += core::viewOf(code);
+    }
+    return core::SecretBytes::takeFrom(text);
+}
+
+} // namespace
+
+SecondFactorDialog::SecondFactorDialog(Session &session, QWidget *parent)
+    : OnceDialog(session, tr("Second factor"), tr("&Continue"), parent),
+      m_text(makeLabel(TextRole::Body, {}, this)), m_key(new AppKeyView(this)),
+      m_password(new PasswordField(this)), m_code(new CodeField(this)),
+      m_securityKey(new SecurityKeyOffer(this)), m_tokens(makeLabel(TextRole::Body, {}, this)),
+      m_revokeTokens(new QPushButton(tr("&Revoke API tokens"), this)),
+      m_isRequired(session.state() == Session::State::SecondFactorDue)
+{
+    setObjectName(u"secondFactorDialog"_s);
+    m_text->setObjectName(u"text"_s);
+    m_text->setWordWrap(true);
+    column().insertWidget(1, m_text);
+    column().insertWidget(2, m_key);
+    makeRows();
+    connect(&session, &Session::stateChanged, this, &SecondFactorDialog::follow);
+    connect(m_key, &AppKeyView::forgotten, this,
+            [this] { offerSetUp(tr("The console was locked and has deleted the key.")); });
+    connect(&secret(), &SecretReveal::forgotten, this, [this] {
+        showProblem(tr("The console was locked and has deleted the recovery codes. If you have not "
+                       "stored them, disable the second factor and enable it again."));
+    });
+    const core::SecretBytes typed = m_isRequired ? session.takePassword() : core::SecretBytes();
+    if (m_isRequired)
+        offerSetUp(tr("This server requires a second factor."));
+    if (!typed.isEmpty())
+        begin(typed);
+    else if (!m_isRequired)
+        fetch();
+}
+
+void SecondFactorDialog::makeRows()
+{
+    m_password->setObjectName(u"password"_s);
+    m_password->setToolTip(tr("The password that you sign in with"));
+    m_code->setToolTip(tr("Each code works once"));
+    addField(u"/password"_s, tr("&Password"), m_password);
+    addField(u"/code"_s, tr("C&ode"), m_code);
+    form().addRow(QString(), m_securityKey);
+    connect(m_securityKey, &SecurityKeyOffer::opened, m_code, qOverload<>(&QWidget::setFocus));
+    m_tokens->setObjectName(u"tokens"_s);
+    m_tokens->setWordWrap(true);
+    m_revokeTokens->setObjectName(u"revokeTokens"_s);
+    m_revokeTokens->setToolTip(tr("Programs can no longer use them"));
+    setTone(*m_revokeTokens, u"danger"_s);
+    for (QWidget *tool :
+         {static_cast<QWidget *>(m_tokens), static_cast<QWidget *>(m_revokeTokens)}) {
+        addTool(tool);
+        tool->hide();
+    }
+    connect(m_revokeTokens, &QPushButton::clicked, this, &SecondFactorDialog::revokeTokens);
+}
+
+void SecondFactorDialog::go(Step step, const QString &text)
+{
+    m_step = step;
+    m_text->setText(text);
+    if (step != Step::Key)
+        m_key->wipe();
+    m_key->setVisible(step == Step::Key);
+    setFieldVisible(*m_password, step == Step::Password || step == Step::Disable);
+    setFieldVisible(*m_code, step == Step::Key || step == Step::Disable);
+    setFieldVisible(*m_securityKey, step == Step::Disable && m_securityKey->hasPage());
+    const bool isDisabling = step == Step::Disable;
+    sendButton().setText(isDisabling         ? tr("&Disable second factor")
+                         : step == Step::Key ? tr("&Enable second factor")
+                                             : tr("&Continue"));
+    setTone(sendButton(), isDisabling ? u"danger"_s : u"primary"_s);
+    sendButton().setVisible(step != Step::Status);
+    (step == Step::Key ? static_cast<PasswordField *>(m_code) : m_password)->setFocus();
+    fit();
+}
+
+void SecondFactorDialog::fetch()
+{
+    setHeading(tr("Second factor"));
+    go(Step::Status, tr("Loading…"));
+    QObject *context = call().start();
+    session().apis().secondFactor.get(
+        context, call().ending<api::SecondFactor>([this](const Answer<api::SecondFactor> &answer) {
+            if (answer)
+                return showStatus(*answer);
+            m_text->clear();
+            showProblem(problemText(answer.error()));
+        }));
+}
+
+void SecondFactorDialog::showStatus(const api::SecondFactor &factor)
+{
+    m_isRequired = factor.isRequired;
+    if (!factor.enabled)
+        return offerSetUp({});
+    // Another program has enabled it.
+    if (session().state() == Session::State::SecondFactorDue) {
+        m_isSetUp = true;
+        return done(Accepted);
+    }
+    m_hasSecurityKeys = factor.securityKeys > 0;
+    setHeading(tr("Second factor"));
+    const QString left =
+        counted(static_cast<int>(factor.recoveryCodes), tr("recovery code"), tr("recovery codes"));
+    QStringList sentences{tr("Your second factor is enabled, with %1 left. To use another phone or "
+                             "to get new recovery codes, disable it and enable it again.")
+                              .arg(left)};
+    if (m_hasSecurityKeys)
+        sentences.append(tr("Disabling it also removes %1.")
+                             .arg(counted(static_cast<int>(factor.securityKeys), tr("security key"),
+                                          tr("security keys"))));
+    if (factor.recoveryCodes > 0)
+        sentences.append(tr("If you have lost your phone, enter a recovery code."));
+    if (m_hasSecurityKeys)
+        sentences.append(tr("To use a security key, leave the code empty at first."));
+    go(Step::Disable, sentences.join(u' '));
+}
+
+void SecondFactorDialog::offerSetUp(const QString &before)
+{
+    setHeading(tr("Enable a second factor"));
+    const QString what = tr(
+        "Each sign-in with your password then also needs a code of an authenticator app on your "
+        "phone, such as Aegis, Google Authenticator or 1Password. This ends your other sessions.");
+    go(Step::Password, before.isEmpty() ? what : before + u' ' + what);
+}
+
+void SecondFactorDialog::send()
+{
+    const bool needsPassword = m_step != Step::Key;
+    if (needsPassword && m_password->text().isEmpty())
+        return showFault(u"/password"_s, tr("Enter your password."));
+    // Without a code, the server names the page on which a security key gives one.
+    const bool wantsPage =
+        m_step == Step::Disable && m_hasSecurityKeys && !m_securityKey->hasPage();
+    if (m_step != Step::Password && !wantsPage && m_code->text().trimmed().isEmpty())
+        return showFault(u"/code"_s, tr("Enter a code."));
+    if (m_step == Step::Password)
+        begin(m_password->take());
+    else if (m_step == Step::Key)
+        confirm();
+    else
+        disable();
+}
+
+void SecondFactorDialog::begin(const core::SecretBytes &password)
+{
+    QObject *context = call().start();
+    session().apis().secondFactor.begin(
+        password, context,
+        call().ending<client::NewSecondFactor>([this](Answer<client::NewSecondFactor> answer) {
+            if (!answer)
+                return refused(answer.error());
+            // The window was locked since the call.
+            if (session().state() == Session::State::Locked)
+                return;
+            setHeading(tr("Scan the QR code"));
+            m_key->setKey(std::move(answer->secret), answer->url);
+            go(Step::Key,
+               tr("Scan this code with your authenticator app. Then enter the six digits "
+                  "that the app shows."));
+        }));
+}
+
+void SecondFactorDialog::confirm()
+{
+    QObject *context = call().start();
+    session().apis().secondFactor.confirm(m_code->take(), context,
+                                          call().ending<client::EnabledSecondFactor>(
+                                              [this](Answer<client::EnabledSecondFactor> answer) {
+                                                  if (!answer)
+                                                      return refused(answer.error());
+                                                  m_isSetUp = true;
+                                                  offerRevocation(answer->tokens);
+                                                  showCodes(answer->recoveryCodes);
+                                              }));
+}
+
+void SecondFactorDialog::showCodes(const client::RecoveryCodes &codes)
+{
+    m_key->wipe();
+    m_key->hide();
+    m_text->hide();
+    setHeading(tr("Your second factor is enabled"));
+    setWarning(tr("These codes are shown only once. Store them before you close this window."),
+               tr("I have s&tored the codes"));
+    showSecret(tr("Recovery codes"),
+               tr("If you lose your phone, sign in with one of these codes. Each works once."),
+               linesOf(codes));
+    secret().uncover();
+    if (session().state() == Session::State::SecondFactorDue)
+        buttons().button(QDialogButtonBox::Cancel)->setText(tr("Continue"));
+}
+
+void SecondFactorDialog::offerRevocation(const std::vector<api::ApiToken> &tokens)
+{
+    if (tokens.empty())
+        return;
+    QStringList names;
+    for (const api::ApiToken &token : tokens)
+        names.append(tr("“%1”").arg(oneLine(token.name)));
+    m_tokens->setText(tr("Your API tokens still work without a code: %1. If you do not know all of "
+                         "them, revoke them. Programs then need new ones.")
+                          .arg(names.join(u", "_s)));
+    m_tokens->show();
+    m_revokeTokens->show();
+}
+
+void SecondFactorDialog::revokeTokens()
+{
+    // The session knows its user only after the sign-in, which may have to wait for this dialog.
+    QObject *context = call().start();
+    session().apis().users.me(
+        context, call().ending<api::SignedInUser>([this](const Answer<api::SignedInUser> &answer) {
+            if (!answer)
+                return showProblem(problemText(answer.error()));
+            revokeTokensOf(answer->id);
+        }));
+}
+
+void SecondFactorDialog::revokeTokensOf(const QUuid &userId)
+{
+    QObject *context = call().start();
+    session().apis().users.revokeTokens(
+        userId, context,
+        call().ending<api::RevokedTokens>([this](const Answer<api::RevokedTokens> &answer) {
+            if (!answer)
+                return showProblem(problemText(answer.error()));
+            clearProblem();
+            m_revokeTokens->hide();
+            m_tokens->setText(tr("Your API tokens were revoked."));
+        }));
+}
+
+void SecondFactorDialog::disable()
+{
+    const auto typed = std::make_shared<core::SecretBytes>(m_password->take());
+    QObject *context = call().start();
+    session().apis().secondFactor.disable(
+        *typed, m_code->take(), context, call().ending<void>([this, typed](Answer<void> answer) {
+            if (!answer && answer.error().error.code == core::ErrorCode::SecondFactorRequired)
+                return askForCode(answer.error(), *typed);
+            if (!answer)
+                return refused(answer.error());
+            clearProblem();
+            // The server now accepts nothing but the set-up of another one.
+            if (m_isRequired)
+                return session().demandSecondFactor(std::move(*typed));
+            offerSetUp(tr("Your second factor is disabled. You can now enable it for another "
+                          "phone."));
+        }));
+}
+
+void SecondFactorDialog::askForCode(const client::ApiError &error,
+                                    const core::SecretBytes &password)
+{
+    // The user may have been asked to wait for this answer.
+    clearProblem();
+    // The password is right. It is sent again with the code.
+    m_password->setText(core::toText(password));
+    m_securityKey->learn(error);
+    if (!m_securityKey->hasPage())
+        return showFault(u"/code"_s, tr("Enter a code."));
+    setFieldVisible(*m_securityKey, true);
+    m_code->setFocus();
+    fit();
+}
+
+void SecondFactorDialog::refused(const client::ApiError &error)
+{
+    const core::ErrorCode code = error.error.code;
+    // The answer to an earlier attempt was lost, or another program was faster.
+    if (code == core::ErrorCode::WrongState)
+        fetch();
+    else if (code == core::ErrorCode::LockedOut && m_step == Step::Key)
+        offerSetUp({});
+    if (error.error.details.empty())
+        showProblem(proofProblemText(error));
+    else
+        showRefusal(error);
+}
+
+void SecondFactorDialog::follow(Session::State state)
+{
+    // The form in the main window belongs to this state, and the dialog over it to all others.
+    if ((state == Session::State::SecondFactorDue) == isWindow())
+        done(Rejected);
+}
+
+void SecondFactorDialog::reject()
+{
+    if (m_step == Step::Disable && asksToWait())
+        return;
+    // Only the answer to the first code has a secret that would be lost.
+    if (m_step != Step::Key)
+        call().cancel();
+    OnceDialog::reject();
+}
+
+void SecondFactorDialog::done(int result)
+{
+    session().disconnect(this);
+    call().cancel();
+    for (PasswordField *field : {m_password, static_cast<PasswordField *>(m_code)})
+        field->forget();
+    m_key->wipe();
+    OnceDialog::done(result);
+}
+
+} // namespace sb::console
+
+#include "moc_second_factor_dialog.cpp"

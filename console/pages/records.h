@@ -1,0 +1,140 @@
+// The objects that the console lists with their details, one file for each kind. Here are their
+// pages, and the forms and texts that are also used elsewhere.
+#pragma once
+
+#include "console/pages/record_page.h"
+#include "console/texts/rule_effect.h"
+#include "console/texts/scope_text.h"
+#include "shared/api/agent.h"
+#include "shared/api/argocd.h"
+#include "shared/api/discovered_secret.h"
+#include "shared/api/explanation.h"
+#include "shared/api/gitops.h"
+#include "shared/api/group_role.h"
+#include "shared/api/job.h"
+#include "shared/api/policy.h"
+#include "shared/api/project.h"
+#include "shared/api/role.h"
+#include "shared/api/user_session.h"
+#include "shared/api/workflow.h"
+
+namespace sb::console {
+
+[[nodiscard]] PageEntry agentsPage();
+[[nodiscard]] PageEntry assignmentsPage();
+[[nodiscard]] PageEntry auditPage();
+[[nodiscard]] PageEntry groupRolesPage();
+[[nodiscard]] PageEntry integrationsPage();
+[[nodiscard]] PageEntry jobsPage();
+[[nodiscard]] PageEntry policiesPage();
+[[nodiscard]] PageEntry projectsPage();
+[[nodiscard]] PageEntry rolesPage();
+[[nodiscard]] PageEntry secretsPage();
+[[nodiscard]] PageEntry usersPage();
+[[nodiscard]] PageEntry workflowsPage();
+
+/// Policy with its lint findings.
+struct PolicyRow : api::Policy
+{
+    std::vector<api::LintFinding> findings = {};
+    /// What the simulator says about this policy. Absent without a test request.
+    std::optional<api::ConsideredPolicy> tested = {};
+
+    bool operator==(const PolicyRow &) const = default;
+};
+
+/// An application has no ID.
+template <> inline QString rowIdOf(const api::ArgocdApplication &application)
+{
+    return application.applicationNamespace + QLatin1Char('/') + application.name;
+}
+
+// `session`, `names` and `project` must outlive the results.
+
+[[nodiscard]] Record<api::Agent> agents(Session &session, NameDirectory &names);
+[[nodiscard]] Record<api::ApiToken> tokens(Session &session, const api::User &user);
+[[nodiscard]] Record<api::ArgocdEndpoint> endpoints(Session &session);
+[[nodiscard]] Record<api::Environment> environments(Session &session, const api::Project &project);
+[[nodiscard]] Record<api::GroupRole> groupRoles(Session &session, NameDirectory &names);
+[[nodiscard]] Record<api::Project> projects(Session &session);
+[[nodiscard]] Record<api::Role> roles(Session &session, NameDirectory &names);
+[[nodiscard]] Record<api::User> users(const PageContext &context, NameDirectory &names);
+[[nodiscard]] Record<api::UserRole> userRoles(Session &session, NameDirectory &names);
+[[nodiscard]] Record<api::UserSession> sessions(Session &session, const QUuid &userId,
+                                                const QString &email);
+[[nodiscard]] Record<api::Workflow> workflows(Session &session, NameDirectory &names);
+
+/// `secretsOf` returns the secrets that an application uses according to its mappings.
+[[nodiscard]] std::vector<Column<api::ArgocdApplication>>
+applicationColumns(const std::function<QString(const api::ArgocdApplication &)> &secretsOf);
+[[nodiscard]] std::vector<Column<api::DiscoveredSecret>> secretColumns(
+    const NameOf &projectName,
+    const std::function<bool(const api::DiscoveredSecret &)> &isProduction = always(false));
+[[nodiscard]] std::vector<Column<api::GitopsAppMapping>> mappingColumns(const NameOf &nameOf);
+[[nodiscard]] std::vector<Column<api::Job>> jobColumns(const NameOf &nameOf);
+[[nodiscard]] std::vector<Column<PolicyRow>> policyColumns(const NameOf &nameOf);
+
+// Dialogs. Where an object can be new, it has no ID then.
+
+[[nodiscard]] QDialog *editPolicy(Session &session, NameDirectory &names, const api::Policy &policy,
+                                  QWidget *parent = nullptr);
+[[nodiscard]] FormDialog *editRole(Session &session, const api::Role &role,
+                                   QWidget *parent = nullptr);
+[[nodiscard]] QDialog *editStage(Session &session, const api::Project &project,
+                                 const api::Environment &environment, QWidget *parent = nullptr);
+[[nodiscard]] QDialog *editTargets(Session &session, const api::Project &project,
+                                   const api::Environment &environment, QWidget *parent = nullptr);
+[[nodiscard]] QDialog *editUser(Session &session, const api::User &user, QWidget *parent = nullptr);
+[[nodiscard]] FormDialog *editWorkflow(Session &session, NameDirectory &names,
+                                       const api::Workflow &workflow, QWidget *parent = nullptr);
+[[nodiscard]] QDialog *grantGroupRole(Session &session, NameDirectory &names,
+                                      QWidget *parent = nullptr);
+/// `user` and `role` are chosen at first, and need not be in `names` yet.
+[[nodiscard]] QDialog *grantRole(Session &session, NameDirectory &names,
+                                 const NameDirectory::Entry &user = {},
+                                 const NameDirectory::Entry &role = {}, QWidget *parent = nullptr);
+/// Grants the approver role of the workflow.
+[[nodiscard]] QDialog *grantApproverRole(Session &session, NameDirectory &names,
+                                         const api::Workflow &workflow, QWidget *parent);
+/// Returns the first role of the workflow that fewer users are known to have than must approve, or
+/// null.
+[[nodiscard]] QUuid roleWithTooFew(const api::Workflow &workflow, const NameDirectory &names);
+[[nodiscard]] QDialog *newEndpoint(Session &session, QWidget *parent = nullptr);
+[[nodiscard]] QDialog *newEnvironment(Session &session, const api::Project &project,
+                                      QWidget *parent = nullptr);
+/// `mapping` names the endpoint and, if known, the application.
+[[nodiscard]] QDialog *newMapping(Session &session, NameDirectory &names,
+                                  const api::GitopsAppMapping &mapping, QWidget *parent = nullptr);
+[[nodiscard]] QDialog *newProject(Session &session, QWidget *parent = nullptr);
+[[nodiscard]] QDialog *newToken(Session &session, const api::User &user, QWidget *parent = nullptr);
+/// `told` gets the result, while the dialog may still show the password.
+[[nodiscard]] QDialog *newUser(Session &session, NameDirectory &names,
+                               std::function<void(const Notice &)> told, QWidget *parent = nullptr);
+/// Lists and ends the sessions of the user with that e-mail address.
+[[nodiscard]] QDialog *showSessions(Session &session, const QUuid &userId, const QString &email,
+                                    QWidget *parent = nullptr);
+[[nodiscard]] QDialog *showTokens(Session &session, const api::User &user,
+                                  QWidget *parent = nullptr);
+
+/// Adds a warning to `effect` if too few users have the approver role of the workflow.
+[[nodiscard]] RuleEffect withHolders(const RuleEffect &effect, const api::Workflow &workflow,
+                                     const NameDirectory &names);
+
+/// Returns e.g. `vault, file in eu-1`, or `all providers` without a scope.
+[[nodiscard]] QString agentScopeText(const api::Agent &agent);
+/// Returns a line for each store that the agent serves, with its trouble, e.g.
+/// `vault · eu-1 is in trouble: Vault is sealed.`
+[[nodiscard]] QString storesText(const api::Agent &agent);
+/// Returns `online`, `never connected`, `revoked` or e.g. `offline for 3 h`. Tells whether stores
+/// of an online agent are in trouble.
+[[nodiscard]] QString agentStatusText(const api::Agent &agent);
+/// True when the mapping means this application of its server. `all` are those of the server.
+[[nodiscard]] bool isMapped(const api::ArgocdApplication &application,
+                            const api::GitopsAppMapping &mapping,
+                            const std::vector<api::ArgocdApplication> &all);
+/// Returns the error of a failed job, or the agent's note about another one.
+[[nodiscard]] QString jobMessage(const api::Job &job);
+/// Returns e.g. `Environment prod, Provider vault`, or `everywhere` without a scope.
+[[nodiscard]] QString scopeText(const api::Scope &scope, const NameOf &nameOf);
+
+} // namespace sb::console

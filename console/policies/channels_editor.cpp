@@ -1,0 +1,143 @@
+#include "console/policies/channels_editor.h"
+
+#include "console/style/icon.h"
+#include "console/style/text_style.h"
+#include "console/texts/workflow_text.h"
+
+#include <algorithm>
+
+#include <QToolButton>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+ChannelsEditor::ChannelsEditor(QWidget *parent)
+    : QWidget(parent), m_people(new TickList({{tr("Requester by e-mail"), u"email:requester"_s},
+                                              {tr("Approvers by e-mail"), u"email:approvers"_s}},
+                                             tr("They hear what happens to their requests"), this)),
+      m_add(new QPushButton(icon(u"add"_s), tr("Add address"), this)),
+      m_column(new QVBoxLayout(this))
+{
+    m_add->setObjectName(u"addChannel"_s);
+    m_add->setToolTip(tr("Notifies an e-mail address, Slack, Teams or a webhook"));
+    m_add->setAutoDefault(false);
+    auto *first = new QHBoxLayout;
+    first->addWidget(m_people, 1);
+    first->addWidget(m_add);
+    m_column->setContentsMargins(0, 0, 0, 0);
+    m_column->setSpacing(spacing::half);
+    m_column->addLayout(first);
+    setFocusProxy(m_people->focusProxy());
+    connect(m_people, &TickList::edited, this, &ChannelsEditor::edited);
+    connect(m_add, &QPushButton::clicked, this, [this] {
+        addLine(u"email:"_s);
+        m_lines.back().kind->setFocus();
+    });
+}
+
+void ChannelsEditor::addLine(const QString &channel)
+{
+    auto *widget = new QWidget(this);
+    auto *kind = new QComboBox(widget);
+    kind->setObjectName(u"channelKind"_s);
+    kind->setAccessibleName(tr("Channel"));
+    kind->setToolTip(tr("Decides the format of the notifications"));
+    // A newer server may have further kinds.
+    QStringList kinds{u"email"_s, u"slack"_s, u"teams"_s, u"webhook"_s,
+                      channel.section(u':', 0, 0)};
+    kinds.removeDuplicates();
+    for (const QString &each : std::as_const(kinds))
+        kind->addItem(wordOfChannelKind(each), each);
+    kind->setCurrentIndex(kind->findData(channel.section(u':', 0, 0)));
+    auto *address = new QLineEdit(channel.section(u':', 1), widget);
+    address->setObjectName(u"channelAddress"_s);
+    address->setAccessibleName(tr("Address"));
+    address->setToolTip(tr("An e-mail address, or the URL of an incoming webhook"));
+    address->setCursorPosition(0);
+    const auto explain = [kind, address] {
+        address->setPlaceholderText(kind->currentData() == u"email"_s
+                                        ? u"security@example.org"_s
+                                        : tr("URL of the webhook, https://…"));
+    };
+    explain();
+    auto *remove = new QToolButton(widget);
+    remove->setObjectName(u"removeChannel"_s);
+    remove->setIcon(icon(u"delete"_s));
+    remove->setAccessibleName(tr("Remove address"));
+    remove->setToolTip(tr("It gets no more notifications"));
+    auto *row = new QHBoxLayout(widget);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(spacing::one);
+    row->addWidget(kind);
+    row->addWidget(address, 1);
+    row->addWidget(remove);
+    m_column->addWidget(widget);
+    widget->show();
+    m_lines.push_back({.widget = widget, .kind = kind, .address = address});
+    connect(kind, &QComboBox::currentIndexChanged, address, explain);
+    connect(kind, &QComboBox::currentIndexChanged, this, &ChannelsEditor::edited);
+    connect(address, &QLineEdit::textChanged, this, &ChannelsEditor::edited);
+    connect(remove, &QToolButton::clicked, this, [this, widget] {
+        m_add->setFocus();
+        removeLine(widget);
+        Q_EMIT edited();
+    });
+}
+
+void ChannelsEditor::removeLine(QWidget *widget)
+{
+    std::erase_if(m_lines, [widget](const Line &line) { return line.widget == widget; });
+    widget->hide();
+    widget->deleteLater();
+}
+
+void ChannelsEditor::setValue(const QStringList &channels)
+{
+    m_given = channels;
+    while (!m_lines.empty())
+        removeLine(m_lines.back().widget);
+    m_people->setValue(channels);
+    const QStringList ticked = m_people->value();
+    for (const QString &channel : channels) {
+        if (!ticked.contains(channel))
+            addLine(channel);
+    }
+}
+
+QStringList ChannelsEditor::value() const
+{
+    QStringList channels = m_people->value();
+    for (const Line &line : m_lines) {
+        if (const QString address = line.address->text().trimmed(); !address.isEmpty())
+            channels.append(line.kind->currentData().toString() + u':' + address);
+    }
+    channels.removeDuplicates();
+    // Another order would look like a change in the audit trail.
+    return std::is_permutation(channels.begin(), channels.end(), m_given.begin(), m_given.end())
+               ? m_given
+               : channels;
+}
+
+QString ChannelsEditor::problem() const
+{
+    for (const Line &line : m_lines) {
+        const QString address = line.address->text().trimmed();
+        if (address.isEmpty())
+            continue;
+        const bool isMail = line.kind->currentData() == u"email"_s;
+        const bool isUrl = address.startsWith("https://"_L1, Qt::CaseInsensitive);
+        if (isMail && isUrl)
+            return tr("A URL is no e-mail address. Choose Slack, Teams or Webhook for it.");
+        if (isMail && (!address.contains(u'@') || address.contains(u' ')))
+            return tr("“%1” is no e-mail address. Enter one address in each line.")
+                .arg(oneLine(address));
+        if (!isMail && !isUrl)
+            return tr("The address for %1 must begin with https://.").arg(line.kind->currentText());
+    }
+    return {};
+}
+
+} // namespace sb::console
+
+#include "moc_channels_editor.cpp"

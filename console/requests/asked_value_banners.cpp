@@ -1,0 +1,89 @@
+#include "console/requests/asked_value_banners.h"
+
+#include "console/requests/submit/asked_value_dialogs.h"
+#include "console/style/text_style.h"
+#include "shared/core/wording.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+ValueLinkBanner::ValueLinkBanner(Session &session, QWidget *parent)
+    : Banner(parent), m_session(session)
+{
+    setObjectName(u"valueLink"_s);
+    hide();
+    connect(this, &Banner::actionTriggered, this, [this] {
+        auto *dialog = new ValueLinkDialog(m_session, m_requestId, m_keys, window());
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        dialog->open();
+    });
+}
+
+void ValueLinkBanner::follow(const api::AccessRequest &request)
+{
+    m_requestId = request.id;
+    m_keys.clear();
+    for (const api::AskedValue &value : request.askedValues) {
+        if (value.isByLink() && !value.enteredAt)
+            m_keys.append(value.keyName);
+    }
+    if (m_keys.isEmpty() || !request.isPending() || request.requesterId != m_session.user().id)
+        return hide();
+    show(Tone::Info, tr("The request waits for a value. Send a link to the person who has it."),
+         tr("Create link…"));
+}
+
+WantedValuesBanner::WantedValuesBanner(Session &session, QWidget *parent)
+    : Banner(parent), m_session(session)
+{
+    setObjectName(u"wantedValues"_s);
+    hide();
+    connect(&m_session, &Session::refreshDue, this, &WantedValuesBanner::reload);
+    connect(&m_session, &Session::stateChanged, this, [this] {
+        m_call.cancel();
+        m_wanted.clear();
+        m_isServerTooOld = false;
+        render();
+        reload();
+    });
+    connect(this, &Banner::actionTriggered, this, [this] {
+        auto *dialog = new EnterValueDialog(m_session, m_wanted, window());
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        connect(dialog, &QDialog::finished, this, &WantedValuesBanner::reload);
+        dialog->open();
+    });
+    reload();
+}
+
+void WantedValuesBanner::reload()
+{
+    if (!m_session.isSignedIn() || m_isServerTooOld)
+        return;
+    using Wanted = client::Page<api::WantedValue>;
+    QObject *context = m_call.start();
+    m_session.requests().wantedValues(
+        context, m_call.ending<Wanted>([this](client::Answer<Wanted> answer) {
+            // After other errors, the next refresh asks again.
+            m_isServerTooOld = !answer && answer.error().status == 404;
+            if (answer)
+                m_wanted = std::move(answer->items);
+            render();
+        }));
+}
+
+void WantedValuesBanner::render()
+{
+    if (m_wanted.empty())
+        return hide();
+    const api::WantedValue &first = m_wanted.front();
+    show(Tone::Info,
+         m_wanted.size() == 1 ? tr("%1 asks you for the value of %2.")
+                                    .arg(oneLine(first.requesterName), core::quoted(first.keyName))
+                              : tr("Requests wait for %1 values from you.").arg(m_wanted.size()),
+         tr("Enter value…"));
+}
+
+} // namespace sb::console
+
+#include "moc_asked_value_banners.cpp"

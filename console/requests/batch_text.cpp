@@ -1,0 +1,101 @@
+#include "console/requests/batch_text.h"
+
+#include "console/requests/decision_text.h"
+#include "console/style/text_style.h"
+#include "console/style/tr.h"
+
+#include <algorithm>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+
+namespace {
+
+template <typename IsSo> int howMany(const std::vector<AccessRequest> &requests, IsSo isSo)
+{
+    return static_cast<int>(std::count_if(requests.begin(), requests.end(), isSo));
+}
+
+QString requestCountText(std::size_t count)
+{
+    return counted(static_cast<int>(count), tr("request"), tr("requests"));
+}
+
+/// Says how far the requests have come.
+QString nextStepsText(const std::vector<AccessRequest> &requests)
+{
+    const auto withStatus = [&](api::RequestStatus status) {
+        return howMany(requests, [status](const auto &each) { return each.status == status; });
+    };
+    const int executed = withStatus(api::RequestStatus::Executed);
+    const int approved = withStatus(api::RequestStatus::Approved);
+    const int waiting = withStatus(api::RequestStatus::Pending);
+    QStringList sentences;
+    const auto add = [&](int count, const QString &one, const QString &many) {
+        if (count > 0)
+            sentences.append(counted(count, one, many));
+    };
+    add(executed, tr("is executed."), tr("are executed."));
+    add(howMany(requests, [](const auto &each) { return !each.note.isEmpty(); }),
+        tr("has a note of the agent."), tr("have a note of the agent."));
+    add(approved, tr("is ready for an agent."), tr("are ready for an agent."));
+    add(waiting, tr("waits for approvers."), tr("wait for approvers."));
+    add(static_cast<int>(requests.size()) - executed - approved - waiting,
+        tr("has ended without success."), tr("have ended without success."));
+    return sentences.join(u' ');
+}
+
+} // namespace
+
+QString effectOfVotes(const std::vector<AccessRequest> &requests, api::Decision decision)
+{
+    if (decision == api::Decision::Reject)
+        return tr("This ends %1. Nothing is written or read.")
+            .arg(requestCountText(requests.size()));
+    const int last = howMany(requests, isLastApproval);
+    const int others = static_cast<int>(requests.size()) - last;
+    const int warned = howMany(requests, [](const auto &each) { return !each.warnings.isEmpty(); });
+    QStringList sentences;
+    if (last > 0)
+        sentences.append(tr("This is the last approval for %1, which an agent then carries out.")
+                             .arg(counted(last, tr("request"), tr("requests"))));
+    if (others > 0)
+        sentences.append(tr("%1 more approvals after yours.")
+                             .arg(counted(others, tr("request needs"), tr("requests need"))));
+    if (warned > 0)
+        sentences.append(
+            tr("%1 a warning.").arg(counted(warned, tr("request has"), tr("requests have"))));
+    return sentences.join(u' ');
+}
+
+QString noticeOfVotes(const std::vector<AccessRequest> &requests)
+{
+    const QString count = requestCountText(requests.size());
+    const auto isRejected = [](const AccessRequest &each) {
+        return each.status == api::RequestStatus::Rejected;
+    };
+    return std::all_of(requests.begin(), requests.end(), isRejected)
+               ? tr("Rejected %1. The requester sees your reason.").arg(count)
+               : tr("Approved %1. %2").arg(count, nextStepsText(requests));
+}
+
+QString noticeOfSubmissions(const std::vector<AccessRequest> &requests)
+{
+    return tr("Created %1. %2").arg(requestCountText(requests.size()), nextStepsText(requests));
+}
+
+QString someSecretsText(const QStringList &paths)
+{
+    constexpr qsizetype mostNamed = 3;
+    QStringList named = paths.mid(0, mostNamed);
+    for (QString &path : named)
+        path = oneLine(path.right(60));
+    return paths.size() > mostNamed
+               ? tr("%1 and %2 more")
+                     .arg(named.join(u", "_s), QString::number(paths.size() - mostNamed))
+               : named.join(u", "_s);
+}
+
+} // namespace sb::console

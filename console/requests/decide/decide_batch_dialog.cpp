@@ -1,0 +1,400 @@
+#include "console/requests/decide/decide_batch_dialog.h"
+
+#include "console/requests/batch_text.h"
+#include "console/requests/decision_text.h"
+#include "console/requests/request_columns.h"
+#include "console/requests/timeline_text.h"
+#include "console/session/error_text.h"
+#include "console/style/text_style.h"
+#include "console/style/time_text.h"
+#include "console/style/tr.h"
+#include "shared/api/access_text.h"
+#include "shared/api/alike_requests.h"
+#include "shared/api/change_text.h"
+#include "shared/api/generated_text.h"
+#include "shared/api/later_text.h"
+#include "shared/client/call_series.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/request_warning.h"
+
+#include <algorithm>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+using client::Answer;
+
+namespace {
+
+bool haveOneReason(const std::vector<AccessRequest> &requests)
+{
+    return std::all_of(requests.begin(), requests.end(), [&](const AccessRequest &each) {
+        return each.justification == requests.front().justification;
+    });
+}
+
+bool hasVoteOf(const AccessRequest &request, const QUuid &user, api::Decision decision)
+{
+    return request.approvals && std::any_of(request.approvals->begin(), request.approvals->end(),
+                                            [&](const api::Approval &vote) {
+                                                return vote.approverId == user &&
+                                                       vote.decision == decision;
+                                            });
+}
+
+QString failedVoteText(const client::ApiError &error)
+{
+    if (client::mayHaveWorked(error))
+        return tr("It is unclear whether your vote counts. You can send it again. %1")
+            .arg(problemText(error));
+    return error.error.code == core::ErrorCode::PreconditionFailed
+               ? tr("Your approval was not sent, because somebody else has voted. Check what it "
+                    "causes now.")
+               : problemText(error);
+}
+
+void showRemark(QLabel &label, const QString &text, const QString &tone)
+{
+    label.setText(text);
+    setTone(label, tone);
+    label.setVisible(!text.isEmpty());
+}
+
+} // namespace
+
+DecideSeveralDialog::DecideSeveralDialog(Session &session,
+                                         const std::vector<AccessRequest> &requests,
+                                         api::Decision decision, const NameOf &projectName,
+                                         QWidget *parent)
+    : FormDialog(decision == api::Decision::Approve ? tr("Approve these requests?")
+                                                    : tr("Reject these requests?"),
+                 {}, Enter::DoesNothing, parent),
+      m_session(session), m_decision(decision), m_projectName(projectName),
+      m_hasOneReason(haveOneReason(requests)), m_common(new FactList(this)),
+      m_text(new QPlainTextEdit(this)), m_effect(new Banner(this))
+{
+    setObjectName(u"decideSeveralDialog"_s);
+    column().insertWidget(1, m_common);
+    // Above the list, so that its focus does not scroll past the requests.
+    m_text->setObjectName(isApproval() ? u"comment"_s : u"reason"_s);
+    m_text->setTabChangesFocus(true);
+    m_text->setFixedHeight(fontMetrics().height() * 2 + spacing::two);
+    addField(u"/reason"_s, isApproval() ? tr("&Comment") : tr("Reaso&n"), m_text,
+             isApproval() ? tr("Optional. It is kept with each vote.")
+                          : tr("The requester sees it at each request."));
+    auto *grid = new QGridLayout;
+    grid->setHorizontalSpacing(spacing::one);
+    grid->setVerticalSpacing(spacing::one);
+    grid->setColumnStretch(1, 1);
+    column().addLayout(grid);
+    column().addStretch(1);
+    for (const AccessRequest &request : requests)
+        addRequest(request, *grid);
+    m_effect->setObjectName(u"effect"_s);
+    addBelowForm(*m_effect);
+    setMinimumWidth(720);
+    if (isApproval())
+        setFocus();
+    else
+        setTone(sendButton(), u"danger"_s);
+    m_settling.setSingleShot(true);
+    connect(&m_settling, &QTimer::timeout, this, &DecideSeveralDialog::offerButton);
+    connect(&call(), &CallSlot::runningChanged, this, &DecideSeveralDialog::offerButton);
+    connect(&m_session, &Session::happened, this, [this](const client::ChangeNotice &notice) {
+        for (Row &row : m_rows)
+            row.isDue = row.isDue || core::toText(row.request.id) == notice.requestId();
+        lookNext();
+    });
+    showCommon();
+    showEffect();
+    settle();
+    lookNext();
+}
+
+void DecideSeveralDialog::addRequest(const AccessRequest &request, QGridLayout &grid)
+{
+    const QString id = core::toText(request.id);
+    Row row{.request = request,
+            .tick = new QCheckBox(this),
+            .facts = new TextBlock(tr("Request for %1").arg(oneLine(request.effectiveRef)), this),
+            .warnings = makeLabel(TextRole::Body, {}, this),
+            .result = makeLabel(TextRole::Body, {}, this)};
+    row.tick->setObjectName(u"tick-"_s + id);
+    row.tick->setAccessibleName(oneLine(request.effectiveRef));
+    row.tick->setToolTip(tr("Without the tick, this request gets no vote"));
+    row.tick->setChecked(true);
+    connect(row.tick, &QCheckBox::clicked, this, &DecideSeveralDialog::showEffect);
+    auto *secret = new TextBlock(tr("Secret"), this);
+    secret->setFont(fontOf(TextRole::Mono));
+    secret->setIsName(true);
+    secret->show(request.effectiveRef);
+    row.facts->setObjectName(u"facts-"_s + id);
+    row.facts->setIsName(true);
+    row.warnings->setObjectName(u"warnings-"_s + id);
+    row.result->setObjectName(u"result-"_s + id);
+    auto *lines = new QVBoxLayout;
+    lines->setSpacing(0);
+    lines->addWidget(secret);
+    lines->addWidget(row.facts);
+    for (QLabel *label : {row.warnings, row.result}) {
+        label->setWordWrap(true);
+        label->hide();
+        lines->addWidget(label);
+    }
+    const int at = static_cast<int>(m_rows.size());
+    grid.addWidget(row.tick, at, 0, Qt::AlignTop);
+    grid.addLayout(lines, at, 1);
+    showRequest(row);
+    m_rows.push_back(std::move(row));
+}
+
+bool DecideSeveralDialog::showRequest(Row &row)
+{
+    const AccessRequest &request = row.request;
+    const QString change = api::changeText(request, api::Tense::Order);
+    const QString action = !change.isEmpty()   ? change + u": %1 (%2)"_s
+                           : request.isPatch() ? tr("Write %1 (%2)")
+                                               : tr("Read %1 (%2)");
+    const QString random = api::generatedText(request.generatedValues);
+    // The line breaks of users must not look like further facts.
+    QStringList facts{
+        action.arg(oneLine(keysText(request)), oneLine(storeText(request))),
+        api::accessText(request, currentTime()),
+        oneLine(api::undoText(request)),
+        request.notBefore ? tr("Not before %1").arg(api::notBeforeText(request, currentTime()))
+                          : QString(),
+        request.commentCount > 0
+            ? tr("The details have %1.")
+                  .arg(counted(request.commentCount, tr("comment"), tr("comments")))
+            : QString(),
+        random.isEmpty() ? QString() : tr("Random values: %1").arg(oneLine(random)),
+        oneLine(api::askedValueLines(request.askedValues, request.isPending()).join(u"; "_s)),
+        m_hasOneReason || request.justification.isEmpty()
+            ? QString()
+            : tr("Justification: %1").arg(oneLine(request.justification)),
+        historyText(request),
+        isApproval() && request.requiredApprovals > 1 ? approvalEffect(request) : QString()};
+    facts.removeAll(QString());
+    QStringList warnings;
+    for (const QString &code : request.warnings)
+        warnings.append(
+            tr("Warning: %1")
+                .arg(model::warningText(code, request.quorum.value_or(api::Quorum()).warning)));
+    const QString before = row.tick->accessibleDescription();
+    row.facts->show(facts.join(u'\n'), true);
+    showRemark(*row.warnings, warnings.join(u'\n'), u"bad"_s);
+    row.tick->setAccessibleDescription((facts + warnings).join(u'\n'));
+    return row.tick->accessibleDescription() != before;
+}
+
+void DecideSeveralDialog::showCommon()
+{
+    const AccessRequest &first = m_rows.front().request;
+    m_common->show(
+        {{tr("Requester"), requesterText(first)},
+         {tr("Environment"), u"%1/%2"_s.arg(m_projectName(first.projectId.value_or(QUuid())),
+                                            first.environment.value_or(QString()))},
+         {.name = tr("Justification"),
+          .value = m_hasOneReason ? first.justification : QString(),
+          .hasLinks = true}});
+}
+
+void DecideSeveralDialog::showEffect()
+{
+    std::vector<AccessRequest> ticked;
+    for (const Row &row : m_rows) {
+        if (row.isTicked())
+            ticked.push_back(row.request);
+    }
+    const QString count = counted(static_cast<int>(ticked.size()), tr("request"), tr("requests"));
+    sendButton().setText((isApproval() ? tr("&Approve %1") : tr("&Reject %1")).arg(count));
+    const bool hasWarnings = std::any_of(ticked.begin(), ticked.end(),
+                                         [](const auto &each) { return !each.warnings.isEmpty(); });
+    m_effect->show(hasWarnings ? Tone::Warning : Tone::Info,
+                   api::totalText(ticked) + u'\n' + effectOfVotes(ticked, m_decision));
+    m_effect->setVisible(!ticked.empty());
+    sendButton().setAccessibleDescription(m_effect->text());
+    offerButton();
+}
+
+void DecideSeveralDialog::settle()
+{
+    m_settling.start(std::chrono::milliseconds(500));
+    offerButton();
+}
+
+void DecideSeveralDialog::offerButton()
+{
+    const auto any = [this](auto isSo) { return std::any_of(m_rows.begin(), m_rows.end(), isSo); };
+    const bool isPossible = !m_settling.isActive() && !call().isRunning() &&
+                            any([](const Row &row) { return row.isTicked(); }) &&
+                            !any([](const Row &row) { return row.state == State::Loading; });
+    // A disabled button would pass the focus on to Cancel.
+    if (!isPossible && focusWidget() == &sendButton())
+        setFocus();
+    sendButton().setEnabled(isPossible);
+    if (isPossible && isApproval() && (!focusWidget() || focusWidget() == this))
+        sendButton().setFocus();
+}
+
+void DecideSeveralDialog::showEvent(QShowEvent *event)
+{
+    FormDialog::showEvent(event);
+    if (!event->spontaneous())
+        settle();
+}
+
+void DecideSeveralDialog::lookNext()
+{
+    const auto row = std::find_if(m_rows.begin(), m_rows.end(), [](const Row &each) {
+        return each.isDue && each.state <= State::Open;
+    });
+    // What the user has confirmed stays as it is until all votes are sent.
+    if (row == m_rows.end() || m_look.isRunning() || call().isRunning())
+        return;
+    row->isDue = false;
+    QObject *context = m_look.start();
+    m_session.requests().get(
+        row->request.id, context,
+        m_look.ending<AccessRequest>([this, row](const Answer<AccessRequest> &answer) {
+            if (call().isRunning())
+                row->isDue = true;
+            else if (answer)
+                follow(*row, *answer);
+            else if (row->state == State::Loading)
+                endRow(
+                    *row, State::Closed,
+                    tr("Left out, because it was not loaded. %1").arg(problemText(answer.error())));
+            // The name of the project may have arrived meanwhile.
+            showCommon();
+            showEffect();
+            lookNext();
+        }));
+}
+
+void DecideSeveralDialog::follow(Row &row, const AccessRequest &request)
+{
+    const QString why = api::whyNotTogether(row.request, request);
+    if (why.isEmpty()) {
+        row.request = request;
+        row.state = State::Open;
+        if (showRequest(row))
+            settle();
+        return;
+    }
+    // The answer to the vote was lost.
+    if (row.isConfirmed && hasVoteOf(request, m_session.user().id, m_decision)) {
+        row.request = request;
+        endRow(row, State::Voted, decisionNotice(request));
+    } else {
+        endRow(row, State::Closed,
+               tr("Left out. %1").arg(request.isPending() ? why : oneLine(outcomeText(request))));
+    }
+    settle();
+    if (m_hasSent)
+        showResults();
+}
+
+void DecideSeveralDialog::endRow(Row &row, State state, const QString &text)
+{
+    row.state = state;
+    row.tick->setChecked(state == State::Voted);
+    row.tick->setEnabled(false);
+    row.warnings->hide();
+    showRemark(*row.result, text, state == State::Voted ? u"good"_s : u"bad"_s);
+}
+
+void DecideSeveralDialog::send()
+{
+    if (!isApproval() && m_text->toPlainText().trimmed().isEmpty())
+        return showFault(u"/reason"_s, tr("Enter a reason."));
+    m_hasSent = true;
+    m_text->setReadOnly(true);
+    for (Row &row : m_rows) {
+        row.isConfirmed = row.isTicked();
+        row.tick->setEnabled(false);
+        // Its answer replaces this.
+        if (row.isConfirmed)
+            showRemark(*row.result, tr("Not sent yet."), {});
+    }
+    voteFrom(0);
+}
+
+void DecideSeveralDialog::voteFrom(std::size_t at)
+{
+    while (at < m_rows.size() && !m_rows[at].isConfirmed)
+        ++at;
+    if (at == m_rows.size()) {
+        m_text->setReadOnly(false);
+        for (const Row &row : m_rows)
+            row.tick->setEnabled(row.state == State::Open);
+        settle();
+        showResults();
+        return lookNext();
+    }
+    const Row &row = m_rows[at];
+    const QString text = m_text->toPlainText().trimmed();
+    QObject *context = call().start();
+    auto done = call().ending<AccessRequest>(
+        [this, at](const Answer<AccessRequest> &answer) { takeAnswer(at, answer); });
+    if (isApproval())
+        m_session.requests().approve(row.request.id,
+                                     {.comment = text, .seenApprovals = row.request.approveCount},
+                                     row.key.text(), context, std::move(done));
+    else
+        m_session.requests().reject(row.request.id, text, row.key.text(), context, std::move(done));
+}
+
+void DecideSeveralDialog::takeAnswer(std::size_t at, const Answer<AccessRequest> &answer)
+{
+    Row &row = m_rows[at];
+    if (answer) {
+        row.request = *answer;
+        endRow(row, State::Voted, decisionNotice(*answer));
+    } else {
+        row.key.follow(answer.error());
+        row.isDue = true;
+        showRemark(*row.result, failedVoteText(answer.error()), u"bad"_s);
+    }
+    voteFrom(!answer && client::endsSeries(answer.error()) ? m_rows.size() : at + 1);
+}
+
+void DecideSeveralDialog::showResults()
+{
+    QStringList missed;
+    for (const Row &row : m_rows) {
+        if (row.isConfirmed && row.state != State::Voted)
+            missed.append(row.request.effectiveRef);
+    }
+    if (missed.isEmpty())
+        return accept();
+    showEffect();
+    buttons().button(QDialogButtonBox::Cancel)->setText(tr("Close"));
+    buttons().button(QDialogButtonBox::Cancel)->setToolTip(tr("The votes so far stay (Esc)"));
+    const QString count =
+        counted(static_cast<int>(decided().size()), tr("request"), tr("requests"));
+    showProblem((isApproval() ? tr("You have approved %1. The list says what has happened to %2.")
+                              : tr("You have rejected %1. The list says what has happened to %2."))
+                    .arg(count, someSecretsText(missed)));
+}
+
+std::vector<AccessRequest> DecideSeveralDialog::decided() const
+{
+    std::vector<AccessRequest> voted;
+    for (const Row &row : m_rows) {
+        if (row.state == State::Voted)
+            voted.push_back(row.request);
+    }
+    return voted;
+}
+
+void DecideSeveralDialog::reject()
+{
+    if (!asksToWait())
+        FormDialog::reject();
+}
+
+} // namespace sb::console
+
+#include "moc_decide_batch_dialog.cpp"

@@ -1,0 +1,91 @@
+// One confirmation for several requests that are alike (shared/api/alike_requests.h). Each gets a
+// vote of its own. The dialog stays open if a vote fails, and tells the result of each.
+#pragma once
+
+#include "console/forms/form_dialog.h"
+#include "console/session/session.h"
+#include "console/texts/scope_text.h"
+#include "console/widgets/fact_list.h"
+
+#include <QCheckBox>
+#include <QPlainTextEdit>
+#include <QTimer>
+
+namespace sb::console {
+
+class DecideSeveralDialog final : public FormDialog
+{
+    Q_OBJECT
+
+public:
+    /// `session` outlives this. `requests` is not empty, and no other one is ever added.
+    DecideSeveralDialog(Session &session, const std::vector<api::AccessRequest> &requests,
+                        api::Decision decision, const NameOf &projectName,
+                        QWidget *parent = nullptr);
+
+    /// Returns the requests that have got the user's vote, as the server returned them.
+    [[nodiscard]] std::vector<api::AccessRequest> decided() const;
+
+    /// Does nothing while votes are on their way.
+    void reject() override;
+
+protected:
+    void send() override;
+    void showEvent(QShowEvent *event) override;
+
+private:
+    /// Lists have no warnings, so a request is `Loading` until it has been fetched by itself.
+    enum class State { Loading, Open, Voted, Closed };
+
+    struct Row
+    {
+        api::AccessRequest request = {};
+        QCheckBox *tick = nullptr;
+        TextBlock *facts = nullptr;
+        QLabel *warnings = nullptr;
+        QLabel *result = nullptr;
+        client::IdempotencyKey key = {};
+        State state = State::Loading;
+        /// It must be fetched again.
+        bool isDue = true;
+        /// It was ticked when the user last pressed the button.
+        bool isConfirmed = false;
+
+        [[nodiscard]] bool isTicked() const { return state <= State::Open && tick->isChecked(); }
+    };
+
+    [[nodiscard]] bool isApproval() const { return m_decision == api::Decision::Approve; }
+
+    void addRequest(const api::AccessRequest &request, QGridLayout &grid);
+    /// Returns true if the user now sees something else.
+    bool showRequest(Row &row);
+    void showCommon();
+    void showEffect();
+    /// Disables the button for a moment, because the user has not read the dialog yet.
+    void settle();
+    void offerButton();
+    /// Fetches the requests that are due, one after the other.
+    void lookNext();
+    void follow(Row &row, const api::AccessRequest &request);
+    /// Sends the first confirmed vote from that row on.
+    void voteFrom(std::size_t at);
+    void takeAnswer(std::size_t at, const client::Answer<api::AccessRequest> &answer);
+    void endRow(Row &row, State state, const QString &text);
+    /// Closes the dialog if each confirmed request has its vote.
+    void showResults();
+
+    Session &m_session;
+    api::Decision m_decision;
+    NameOf m_projectName;
+    std::vector<Row> m_rows;
+    /// The justification is the same for all, and is shown once.
+    bool m_hasOneReason;
+    FactList *m_common;
+    QPlainTextEdit *m_text;
+    Banner *m_effect;
+    CallSlot m_look{this};
+    QTimer m_settling;
+    bool m_hasSent = false;
+};
+
+} // namespace sb::console

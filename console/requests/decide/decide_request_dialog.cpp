@@ -1,0 +1,243 @@
+#include "console/requests/decide/decide_request_dialog.h"
+
+#include "console/requests/decide/facts_to_decide.h"
+#include "console/requests/decision_text.h"
+#include "console/requests/request_columns.h"
+#include "console/requests/timeline_text.h"
+#include "console/session/error_text.h"
+#include "console/style/text_style.h"
+#include "console/style/time_text.h"
+#include "console/style/tr.h"
+#include "shared/api/change_text.h"
+#include "shared/api/later_text.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using client::Answer;
+
+namespace {
+
+/// Keys and clicks that were meant for another window may still arrive within this time.
+constexpr std::chrono::milliseconds settlingTime(500);
+
+QString titleOf(const api::AccessRequest &request, DecideRequestDialog::Decision decision)
+{
+    if (decision == DecideRequestDialog::Decision::Approve)
+        return tr("Approve this request?");
+    return request.isPending() ? tr("Reject this request?") : tr("Stop this request?");
+}
+
+QString buttonOf(const api::AccessRequest &request, DecideRequestDialog::Decision decision)
+{
+    if (decision == DecideRequestDialog::Decision::Approve)
+        return tr("&Approve");
+    return request.isPending() ? tr("&Reject") : tr("&Stop");
+}
+
+const QStringList &reasonTemplates()
+{
+    static const QStringList templates{
+        tr("The justification does not explain what this is for."),
+        tr("Please try it in another environment first."),
+        tr("This secret belongs to another team. Please ask them."),
+        tr("Not now: changes are frozen."),
+        tr("The keys look wrong. Please check them and request again."),
+    };
+    return templates;
+}
+
+QString rejectionEffect(const api::AccessRequest &request)
+{
+    if (request.isPending())
+        return request.isPatch() ? tr("One rejection ends the request. Nothing is written.")
+                                 : tr("One rejection ends the request. Nothing is read.");
+    return request.isPatch() ? tr("The request is approved. If no agent has fetched a value "
+                                  "yet, nothing is written.")
+                             : tr("The request is approved. If no value has been revealed "
+                                  "yet, the values are deleted.");
+}
+
+} // namespace
+
+DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequest &request,
+                                         Decision decision, QWidget *parent,
+                                         const NameOf &projectName)
+    : FormDialog(titleOf(request, decision), buttonOf(request, decision), Enter::DoesNothing,
+                 parent),
+      m_session(session), m_request(request), m_decision(decision), m_projectName(projectName),
+      m_facts(new FactArea(tr("Request"), this)), m_effect(new Banner(this)),
+      m_text(new QPlainTextEdit(this))
+{
+    setObjectName(u"decideRequestDialog"_s);
+    m_facts->setObjectName(u"facts"_s);
+    m_effect->setObjectName(u"effect"_s);
+    column().insertWidget(1, m_facts, 1);
+    column().insertWidget(2, m_effect);
+    m_text->setTabChangesFocus(true);
+    m_text->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
+    if (decision == Decision::Approve)
+        makeApprove();
+    else
+        makeReject();
+    showFacts();
+    setMinimumWidth(560);
+    m_settling.setSingleShot(true);
+    connect(&m_settling, &QTimer::timeout, this, &DecideRequestDialog::settled);
+    connect(&m_session, &Session::refreshDue, this, &DecideRequestDialog::look);
+    // FormDialog enables the button after each call.
+    connect(&call(), &CallSlot::runningChanged, this, [this] {
+        if (m_settling.isActive())
+            sendButton().setEnabled(false);
+    });
+    settle();
+    look();
+}
+
+void DecideRequestDialog::showFacts()
+{
+    m_facts->facts().show(factsToDecide(m_request, m_projectName));
+    const bool isApproval = m_decision == Decision::Approve;
+    const QString effect = isApproval ? approvalEffect(m_request) : rejectionEffect(m_request);
+    if (m_request.isProduction())
+        m_effect->show(Tone::Production, tr("Production. %1").arg(effect));
+    else
+        m_effect->show(!isApproval && isStop() ? Tone::Warning : Tone::Info, effect);
+    sendButton().setAccessibleDescription(m_effect->text());
+}
+
+void DecideRequestDialog::makeApprove()
+{
+    m_text->setObjectName(u"comment"_s);
+    addRow(tr("&Comment"), m_text, tr("Optional. Visible to everyone who can see this request."));
+    sendButton().setToolTip(tr("Enter, or Ctrl+Enter from the comment"));
+    // The button gets the focus when it is enabled.
+    setFocus();
+}
+
+void DecideRequestDialog::makeReject()
+{
+    setTone(sendButton(), u"danger"_s);
+    auto *templates = new QComboBox(this);
+    templates->setObjectName(u"templates"_s);
+    templates->addItem(tr("Choose a text…"));
+    templates->addItems(reasonTemplates());
+    connect(templates, &QComboBox::activated, this, [this, templates](int index) {
+        if (index > 0)
+            m_text->setPlainText(templates->itemText(index));
+    });
+    addRow(tr("&Template"), templates);
+    templates->setToolTip(tr("Fills in the reason. You can edit it."));
+    m_text->setObjectName(u"reason"_s);
+    addField(u"/reason"_s, tr("Reaso&n"), m_text, tr("The requester sees it."));
+    sendButton().setToolTip(tr("Ctrl+Enter from the reason"));
+    m_text->setFocus();
+}
+
+bool DecideRequestDialog::isStop() const
+{
+    return m_decision == Decision::Reject && !m_request.isPending();
+}
+
+void DecideRequestDialog::settle()
+{
+    sendButton().setEnabled(false);
+    m_settling.start(settlingTime);
+}
+
+void DecideRequestDialog::settled()
+{
+    if (m_isOver || !m_hasLooked || m_settling.isActive() || call().isRunning())
+        return;
+    sendButton().setEnabled(true);
+    // The user may have begun a comment.
+    if (m_decision == Decision::Approve && (!focusWidget() || focusWidget() == this))
+        sendButton().setFocus();
+}
+
+void DecideRequestDialog::showEvent(QShowEvent *event)
+{
+    FormDialog::showEvent(event);
+    // The time counts from the moment when the user can see the dialog.
+    if (!event->spontaneous())
+        settle();
+}
+
+void DecideRequestDialog::send()
+{
+    const QString text = m_text->toPlainText().trimmed();
+    if (m_decision == Decision::Reject && text.isEmpty())
+        return showFault(u"/reason"_s, tr("Enter a reason."));
+    QObject *context = call().start();
+    auto done = call().ending<api::AccessRequest>([this](Answer<api::AccessRequest> answer) {
+        if (answer) {
+            Q_EMIT decided(*answer);
+            return accept();
+        }
+        key().follow(answer.error());
+        const bool hasChanged = answer.error().error.code == core::ErrorCode::PreconditionFailed;
+        if (hasChanged)
+            settle();
+        showProblem(hasChanged ? tr("Your approval was not sent, because somebody else has voted. "
+                                    "Check what it causes now.")
+                               : problemText(answer.error()));
+        if (isStop() && answer.error().status == 409)
+            m_refusal = problemText(answer.error());
+        if (hasChanged || answer.error().status == 409 || answer.error().status == 422)
+            look();
+    });
+    if (m_decision == Decision::Approve)
+        m_session.requests().approve(m_request.id,
+                                     {.comment = text, .seenApprovals = m_request.approveCount},
+                                     key().text(), context, std::move(done));
+    else
+        m_session.requests().reject(m_request.id, text, key().text(), context, std::move(done));
+}
+
+void DecideRequestDialog::look()
+{
+    // A running call reports the outcome.
+    if (m_isOver || call().isRunning())
+        return;
+    QObject *context = m_look.start();
+    m_session.requests().get(
+        m_request.id, context,
+        m_look.ending<api::AccessRequest>([this](Answer<api::AccessRequest> answer) {
+            if (answer && !call().isRunning())
+                follow(*answer);
+            // Without an answer, the server still refuses to approve a request that has changed.
+            m_hasLooked = true;
+            settled();
+        }));
+}
+
+void DecideRequestDialog::follow(const api::AccessRequest &request)
+{
+    const bool mayVote = request.isPending() && request.mayDecide;
+    if (!mayVote && !(m_decision == Decision::Reject && request.mayReject.value_or(false))) {
+        const QString outcome = outcomeText(request);
+        return showOutcome(outcome.isEmpty() ? tr("You can no longer decide this request.")
+                                             : outcome);
+    }
+    const QString before = m_effect->text();
+    m_request = request;
+    showFacts();
+    // The user has read another effect.
+    if (m_hasLooked && m_effect->text() != before)
+        settle();
+}
+
+void DecideRequestDialog::showOutcome(const QString &text)
+{
+    m_isOver = true;
+    showProblem(m_refusal.isEmpty() ? tr("This request has already been decided. %1").arg(text)
+                                    : m_refusal);
+    m_effect->hide();
+    sendButton().hide();
+    m_text->setEnabled(false);
+    buttons().button(QDialogButtonBox::Cancel)->setText(tr("Close"));
+}
+
+} // namespace sb::console
+
+#include "moc_decide_request_dialog.cpp"

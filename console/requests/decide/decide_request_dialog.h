@@ -1,0 +1,65 @@
+// Dialog to approve or reject a request. It shows the request and what the decision causes, also
+// while others decide at the same time. Input that was meant for another window never decides.
+#pragma once
+
+#include "console/forms/form_dialog.h"
+#include "console/session/session.h"
+#include "console/texts/scope_text.h"
+#include "console/widgets/fact_area.h"
+
+#include <QComboBox>
+#include <QPlainTextEdit>
+#include <QTimer>
+
+namespace sb::console {
+
+class DecideRequestDialog final : public FormDialog
+{
+    Q_OBJECT
+
+public:
+    enum class Decision { Approve, Reject };
+
+    /// `session` outlives this. Without `projectName`, the project is shown by id.
+    DecideRequestDialog(Session &session, const api::AccessRequest &request, Decision decision,
+                        QWidget *parent = nullptr, const NameOf &projectName = {});
+
+Q_SIGNALS:
+    /// Carries the request as the server returned it.
+    void decided(const sb::api::AccessRequest &request);
+
+protected:
+    void send() override;
+    void showEvent(QShowEvent *event) override;
+
+private:
+    void showFacts();
+    void makeApprove();
+    void makeReject();
+    /// Disables the button for a moment, because the user has not read the dialog yet.
+    void settle();
+    void settled();
+    /// Fetches the request. If it was decided elsewhere, the dialog can no longer send.
+    void look();
+    void follow(const api::AccessRequest &request);
+    void showOutcome(const QString &text);
+    /// True when an approved request is rejected, which stops it.
+    [[nodiscard]] bool isStop() const;
+
+    Session &m_session;
+    api::AccessRequest m_request;
+    Decision m_decision;
+    NameOf m_projectName;
+    FactArea *m_facts;
+    Banner *m_effect;
+    QPlainTextEdit *m_text;
+    CallSlot m_look{this};
+    QTimer m_settling;
+    /// The current state has arrived, or it cannot be fetched.
+    bool m_hasLooked = false;
+    /// Server's reason for rejecting the call.
+    QString m_refusal;
+    bool m_isOver = false;
+};
+
+} // namespace sb::console

@@ -1,0 +1,80 @@
+#include "console/requests/decide/emergency_dialog.h"
+
+#include "console/requests/decide/facts_to_decide.h"
+#include "console/requests/decision_text.h"
+#include "console/style/text_style.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &request,
+                                 QWidget *parent, const NameOf &projectName)
+    : FormDialog(request.emergency ? tr("Close the review of this emergency?")
+                                   : tr("Approve in an emergency?"),
+                 request.emergency ? tr("Close re&view") : tr("&Approve without votes"),
+                 Enter::DoesNothing, parent),
+      m_session(session), m_requestId(request.id), m_isReview(request.emergency.has_value()),
+      m_pointer(m_isReview ? u"/comment"_s : u"/reason"_s), m_projectName(projectName),
+      m_facts(new FactArea(tr("Request"), this)), m_effect(new Banner(this)),
+      m_text(new QPlainTextEdit(this))
+{
+    setObjectName(u"emergencyDialog"_s);
+    m_effect->setObjectName(u"effect"_s);
+    column().insertWidget(1, m_facts, 1);
+    column().insertWidget(2, m_effect);
+    m_text->setObjectName(u"text"_s);
+    m_text->setTabChangesFocus(true);
+    m_text->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
+    addField(m_pointer, m_isReview ? tr("&Comment") : tr("&Reason"), m_text,
+             tr("Everyone who can see the request reads it. Do not put a value here."));
+    showRequest(request);
+    setMinimumWidth(560);
+    m_text->setFocus();
+    connect(&m_session, &Session::refreshDue, this, &EmergencyDialog::look);
+    look();
+}
+
+void EmergencyDialog::showRequest(const api::AccessRequest &request)
+{
+    std::vector<Fact> facts = factsToDecide(request, m_projectName);
+    if (request.emergency)
+        facts.insert(facts.begin(), {tr("Emergency"), api::emergencyText(*request.emergency)});
+    m_facts->facts().show(facts);
+    if (m_isReview)
+        m_effect->show(Tone::Info, tr("The review ends for all approvers. Nothing is undone."));
+    else if (request.isProduction())
+        m_effect->show(Tone::Production,
+                       tr("Production. %1").arg(emergencyApprovalEffect(request)));
+    else
+        m_effect->show(Tone::Warning, emergencyApprovalEffect(request));
+    sendButton().setAccessibleDescription(m_effect->text());
+}
+
+void EmergencyDialog::look()
+{
+    QObject *context = m_look.start();
+    m_session.requests().get(
+        m_requestId, context,
+        m_look.ending<api::AccessRequest>([this](const client::Answer<api::AccessRequest> &answer) {
+            // Without an answer, the facts from the details stay.
+            if (answer)
+                showRequest(*answer);
+        }));
+}
+
+void EmergencyDialog::send()
+{
+    const QString text = m_text->toPlainText().trimmed();
+    if (text.isEmpty())
+        return showFault(m_pointer, m_isReview ? tr("Enter what you have found.")
+                                               : tr("Enter why this cannot wait."));
+    QObject *context = call().start();
+    const client::RequestApi &requests = m_session.requests();
+    (m_isReview ? requests.closeReview : requests.approveInEmergency)(
+        m_requestId, text, key().text(), context, closing<api::AccessRequest>());
+}
+
+} // namespace sb::console
+
+#include "moc_emergency_dialog.cpp"

@@ -1,0 +1,41 @@
+// Approves a request without votes, or closes the review of such an approval.
+#pragma once
+
+#include "console/forms/form_dialog.h"
+#include "console/requests/request_columns.h"
+#include "console/session/session.h"
+#include "console/widgets/fact_area.h"
+
+#include <QPlainTextEdit>
+
+namespace sb::console {
+
+class EmergencyDialog final : public FormDialog
+{
+    Q_OBJECT
+
+public:
+    /// It is for the review if `request` has an emergency. `session` must outlive the dialog.
+    EmergencyDialog(Session &session, const api::AccessRequest &request, QWidget *parent = nullptr,
+                    const NameOf &projectName = {});
+
+protected:
+    void send() override;
+
+private:
+    void showRequest(const api::AccessRequest &request);
+    /// Fetches the request, because lists lack its warnings and new ones can arise.
+    void look();
+
+    Session &m_session;
+    QUuid m_requestId;
+    bool m_isReview;
+    QString m_pointer;
+    NameOf m_projectName;
+    FactArea *m_facts;
+    Banner *m_effect;
+    QPlainTextEdit *m_text;
+    CallSlot m_look{this};
+};
+
+} // namespace sb::console

@@ -1,0 +1,48 @@
+#include "console/requests/decide/facts_to_decide.h"
+
+#include "console/style/time_text.h"
+#include "console/style/tr.h"
+#include "shared/api/access_text.h"
+#include "shared/api/change_text.h"
+#include "shared/api/generated_text.h"
+#include "shared/api/later_text.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/request_warning.h"
+
+namespace sb::console {
+
+Fact warningsFact(const api::AccessRequest &request)
+{
+    QStringList warnings;
+    for (const QString &code : request.warnings)
+        warnings.append(model::warningText(code, request.quorum.value_or(api::Quorum()).warning));
+    return {.name = tr("Warnings"), .value = warnings.join(u'\n'), .isWarning = true};
+}
+
+std::vector<Fact> factsToDecide(const api::AccessRequest &request, const NameOf &projectName)
+{
+    const QUuid project = request.projectId.value_or(QUuid());
+    // Warnings come first, because a long list scrolls.
+    return {
+        warningsFact(request),
+        {tr("Action"), actionText(request)},
+        {tr("Access"), api::accessText(request, currentTime())},
+        {tr("Not before"), api::notBeforeText(request, currentTime())},
+        {tr("Secret"), request.effectiveRef, true},
+        {tr("Keys"), keysText(request), true},
+        {tr("Undo"), api::undoText(request)},
+        {tr("Random values"), api::generatedText(request.generatedValues)},
+        {tr("Values from others"),
+         api::askedValueLines(request.askedValues, request.isPending()).join(u'\n')},
+        {tr("Project"), project.isNull() ? QString()
+                        : projectName    ? projectName(project)
+                                         : core::toText(project)},
+        {tr("Environment"), request.environment.value_or(QString())},
+        {tr("Provider"), storeText(request)},
+        {tr("Requester"), requesterText(request)},
+        {tr("History"), historyText(request)},
+        {.name = tr("Justification"), .value = request.justification, .hasLinks = true},
+    };
+}
+
+} // namespace sb::console

@@ -1,0 +1,15 @@
+// What people see of a request before they approve it, with a vote or in an emergency.
+#pragma once
+
+#include "console/requests/request_columns.h"
+#include "console/widgets/fact_list.h"
+
+namespace sb::console {
+
+[[nodiscard]] Fact warningsFact(const api::AccessRequest &request);
+
+/// Without `projectName`, a project is shown by its ID.
+[[nodiscard]] std::vector<Fact> factsToDecide(const api::AccessRequest &request,
+                                              const NameOf &projectName);
+
+} // namespace sb::console

@@ -1,0 +1,31 @@
+// What an approval causes, and what a decision has caused.
+#pragma once
+
+#include "console/style/colours.h"
+#include "shared/api/access_request.h"
+
+namespace sb::console {
+
+/// True if one more approval is enough, so that an agent starts at once.
+[[nodiscard]] bool isLastApproval(const api::AccessRequest &request);
+/// States what happens as soon as the request is approved.
+[[nodiscard]] QString executionText(const api::AccessRequest &request);
+/// States what one more approval of the pending request causes.
+[[nodiscard]] QString approvalEffect(const api::AccessRequest &request);
+/// The same for an approval without votes.
+[[nodiscard]] QString emergencyApprovalEffect(const api::AccessRequest &request);
+/// States what the user has decided, and what is next. `request` is the server's answer.
+[[nodiscard]] QString decisionNotice(const api::AccessRequest &request);
+/// States what happens with a request that the user has just sent.
+[[nodiscard]] QString submissionNotice(const api::AccessRequest &request);
+
+struct ProgressText
+{
+    QString text = {};
+    Tone tone = Tone::Info;
+};
+
+/// States what has become of a request since the user sent or approved it.
+[[nodiscard]] ProgressText progressText(const api::AccessRequest &request, bool isOwn);
+
+} // namespace sb::console

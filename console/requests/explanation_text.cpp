@@ -1,0 +1,70 @@
+#include "console/requests/explanation_text.h"
+
+#include "console/style/text_style.h"
+#include "console/style/tr.h"
+#include "shared/api/access_text.h"
+#include "shared/api/emergency.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+QString approversText(const api::Explanation &explanation)
+{
+    if (explanation.quorum)
+        return api::groupLines(*explanation.quorum, true).join(u'\n');
+    QStringList names;
+    // If the workflow asks for a role, that one counts.
+    const QString wanted = explanation.workflow.value_or(api::AppliedWorkflow()).approverRoleName;
+    for (const api::EligibleApprover &approver : explanation.eligibleApprovers) {
+        const QString role = wanted.isEmpty() ? approver.viaRole : wanted;
+        names.append(role.isEmpty() ? approver.displayName
+                                    : u"%1 (%2)"_s.arg(approver.displayName, role));
+    }
+    return names.isEmpty() ? tr("nobody") : names.join(u", "_s);
+}
+
+QString ruleText(const api::Explanation &explanation)
+{
+    const api::AppliedWorkflow workflow = explanation.workflow.value_or(api::AppliedWorkflow());
+    const QString approvals =
+        counted(explanation.votes.required, tr("approval is needed"), tr("approvals are needed"));
+    const QString who =
+        !workflow.furtherGroups.empty() ? u", "_s + api::groupsText(api::groupsOf(workflow))
+        : workflow.approverRoleName.isEmpty()
+            ? QString()
+            : u' ' + tr("from the role “%1”").arg(oneLine(workflow.approverRoleName));
+    const QString rule = explanation.policy
+                             ? tr("Policy “%1” with workflow “%2”")
+                                   .arg(oneLine(explanation.policy->name), oneLine(workflow.name))
+                             : tr("No policy matches. The default workflow “%1” applies")
+                                   .arg(oneLine(workflow.name));
+    const QString access = workflow.maxAccessSeconds == 0
+                               ? QString()
+                               : u' ' + tr("A read can ask for access for up to %1.")
+                                            .arg(api::accessLengthText(workflow.maxAccessSeconds));
+    return u"%1: %2%3. %4%5"_s.arg(rule, approvals, who,
+                                   workflow.allowSelfApproval
+                                       ? tr("Requesters may approve their own requests.")
+                                       : tr("Requesters cannot approve their own requests."),
+                                   access);
+}
+
+QString emergencyApproversText(const api::Explanation &explanation)
+{
+    return api::emergencyRoleText(
+        explanation.workflow.value_or(api::AppliedWorkflow()).emergencyRoleName,
+        explanation.emergencyApprovers);
+}
+
+QString agentsText(const api::AgentCount &agents)
+{
+    if (agents.matching == 0)
+        return tr("No agent serves this secret");
+    if (agents.matching == 1)
+        return agents.live > 0 ? tr("The agent for this secret is online")
+                               : tr("The agent for this secret is offline");
+    return tr("%1 of %2 matching agents online").arg(agents.live).arg(agents.matching);
+}
+
+} // namespace sb::console

@@ -1,0 +1,622 @@
+#include "console/requests/request_detail.h"
+
+#include "console/requests/decide/facts_to_decide.h"
+#include "console/requests/explanation_text.h"
+#include "console/requests/request_columns.h"
+#include "console/requests/timeline_text.h"
+#include "console/session/error_text.h"
+#include "console/style/icon.h"
+#include "console/style/text_style.h"
+#include "console/style/time_text.h"
+#include "console/style/tr.h"
+#include "console/tables/table_view.h"
+#include "console/widgets/reading_area.h"
+#include "shared/api/access_text.h"
+#include "shared/api/change_text.h"
+#include "shared/api/generated_text.h"
+#include "shared/api/later_text.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/permission.h"
+
+#include <QAccessible>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+#include <QVBoxLayout>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using client::Answer;
+
+namespace {
+
+QPushButton *makeAction(const QString &text, const QString &what, const QString &iconName,
+                        const QString &name, const QString &tone, QWidget *parent)
+{
+    auto *button = new QPushButton(text, parent);
+    button->setObjectName(name);
+    button->setToolTip(what);
+    setTone(*button, tone);
+    if (tone.isEmpty())
+        button->setIcon(icon(iconName));
+    button->setAutoDefault(false);
+    return button;
+}
+
+/// View with a table that scrolls, so that it does not take the room of the list of requests.
+class ScrolledView : public QWidget
+{
+public:
+    using QWidget::QWidget;
+
+    [[nodiscard]] QSize sizeHint() const override { return minimumSizeHint(); }
+};
+
+bool isFinished(const api::AccessRequest &request)
+{
+    return !request.isPending() && request.status != api::RequestStatus::Approved;
+}
+
+QString votesText(const api::AccessRequest &request)
+{
+    QStringList lines{tr("%1 of %2").arg(request.approveCount).arg(request.requiredApprovals)};
+    for (const api::Approval &vote : request.approvals.value_or(std::vector<api::Approval>())) {
+        const QString name = approverText(vote);
+        QString line = vote.decision == api::Decision::Reject
+                           ? tr("%1 rejected, %2").arg(name, relativeText(vote.createdAt))
+                           : tr("%1 approved, %2").arg(name, relativeText(vote.createdAt));
+        if (!vote.counts)
+            line += u' ' + tr("(does not count: no longer allowed to vote)");
+        if (!vote.comment.isEmpty())
+            line += u": “%1”"_s.arg(vote.comment);
+        lines.append(line);
+    }
+    return lines.join(u'\n');
+}
+
+QString rejectTip(bool isPending)
+{
+    return isPending ? tr("Asks for a reason, and ends the request (R in the list)")
+                     : tr("Ends the approved request, if it is not too late");
+}
+
+} // namespace
+
+RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidget *parent)
+    : QWidget(parent), m_session(session), m_projectName(projectName),
+      m_icon(new IconLabel(20, this)), m_title(new LineLabel(this)),
+      m_production(makeLabel(TextRole::Body, tr("Production"), this)),
+      m_deadline(new CountdownLabel(tr("Expires in %1"), tr("Expired"), this)),
+      m_withdraw(makeAction(tr("&Withdraw…"), tr("Ends your request, if it is not too late"),
+                            u"cancel"_s, u"withdraw"_s, {}, this)),
+      m_again(makeAction(tr("Re&quest again…"), tr("Opens a new request for the same secret"),
+                         u"submit"_s, u"again"_s, {}, this)),
+      m_emergency(makeAction(tr("Emerge&ncy…"), {}, u"warning"_s, u"emergency"_s, {}, this)),
+      m_reveal(makeAction(tr("&Reveal values…"),
+                          tr("Lists the values. You can see each one once (Enter in the list)"),
+                          u"reveal"_s, u"reveal"_s, u"primary"_s, this)),
+      m_reject(
+          makeAction(tr("&Reject…"), rejectTip(true), u"reject"_s, u"reject"_s, u"danger"_s, this)),
+      m_approve(makeAction(tr("&Approve…"), tr("Shows what your approval causes (A in the list)"),
+                           u"approve"_s, u"approve"_s, u"primary"_s, this)),
+      m_history(new LineLabel(this)), m_outcome(new Banner(this)),
+      m_link(makeAction(tr("Copy link"), tr("Copies a link that opens this request"), {},
+                        u"copyLink"_s, u"link"_s, this)),
+      m_tabs(new QTabWidget(this)), m_facts(new FactList(this)),
+      m_justification(new TextBlock(tr("Justification"), this)), m_decision(new FactList(this)),
+      m_timeline(new StateTimeline(this)), m_ruleText(new TextBlock(tr("Policy"), this)),
+      m_considered(
+          new RowTableModel<api::ConsideredPolicy>(consideredPolicyColumns(projectName), this)),
+      m_rollout(new RequestRollout(session, this)), m_json(new JsonView(this)),
+      m_later(makeLabel(TextRole::Section, {}, this)),
+      m_comment(makeAction(tr("Co&mment…"), tr("Asks or answers without a vote (C in the list)"),
+                           {}, u"comment"_s, u"link"_s, this)),
+      m_other(makeAction(tr("Show correction"), tr("One of the two requests replaces the other"),
+                         {}, u"otherRequest"_s, u"link"_s, this)),
+      m_comments(new RequestComments(session, this))
+{
+    setObjectName(u"requestDetail"_s);
+    m_outcome->setObjectName(u"outcome"_s);
+    m_title->setElideMode(Qt::ElideMiddle);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(spacing::half);
+    makeUndo();
+    makeHead();
+    m_later->setObjectName(u"later"_s);
+    m_later->setWordWrap(true);
+    column->addWidget(m_later);
+    column->addWidget(m_access);
+    connect(m_access, &RequestAccess::changed, this, &RequestDetail::refresh);
+    connect(m_access, &RequestAccess::firstWanted, this, &RequestDetail::otherWanted);
+    column->addWidget(m_history);
+    column->addWidget(m_outcome);
+    m_valueLink = new ValueLinkBanner(session, this);
+    column->addWidget(m_valueLink);
+    makeLink();
+    makeOverview();
+    m_tabs->addTab(m_timeline, tr("&Timeline"));
+    makeRule();
+    const int rollout = m_tabs->addTab(m_rollout, tr("Ro&llout"));
+    connect(m_rollout, &RequestRollout::offered, this,
+            [this, rollout](bool isOffered) { m_tabs->setTabVisible(rollout, isOffered); });
+    m_tabs->addTab(m_json, tr("&JSON"));
+    m_tabs->setAccessibleName(tr("Views of the request"));
+    // In a low window, the outcome takes its room from the tabs.
+    m_tabs->setMinimumHeight(fontMetrics().height() * 4);
+    column->addWidget(m_tabs, 1);
+    connect(m_approve, &QPushButton::clicked, this, &RequestDetail::approve);
+    connect(m_reject, &QPushButton::clicked, this, &RequestDetail::reject);
+    connect(m_withdraw, &QPushButton::clicked, this, [this] { Q_EMIT withdrawWanted(m_request); });
+    connect(m_again, &QPushButton::clicked, this, [this] { Q_EMIT againWanted(m_request); });
+    connect(m_emergency, &QPushButton::clicked, this,
+            [this] { Q_EMIT emergencyWanted(m_request); });
+    connect(m_reveal, &QPushButton::clicked, this, &RequestDetail::reveal);
+    connect(&m_session, &Session::reachabilityChanged, this, &RequestDetail::render);
+    m_settling.setSingleShot(true);
+    connect(&m_settling, &QTimer::timeout, this, &RequestDetail::render);
+    renewEachMinute(this, [this] { renewTimes(); });
+    clear();
+}
+
+QSize RequestDetail::sizeHint() const
+{
+    // The head, the tabs and the facts of a usual request.
+    constexpr int lines = 13;
+    return {QWidget::sizeHint().width(), (fontMetrics().height() + spacing::one) * lines};
+}
+
+QSize RequestDetail::minimumSizeHint() const
+{
+    constexpr int lines = 7;
+    return QWidget::minimumSizeHint().expandedTo(
+        {0, (fontMetrics().height() + spacing::one) * lines});
+}
+
+void RequestDetail::settle()
+{
+    m_settling.start(std::chrono::seconds(1));
+    render();
+}
+
+void RequestDetail::copyLink(const api::AccessRequest &request)
+{
+    QGuiApplication::clipboard()->setText(linkTo(request));
+    m_link->setText(tr("Copied"));
+    QTimer::singleShot(std::chrono::seconds(2), this, [this] { m_link->setText(tr("Copy link")); });
+}
+
+void RequestDetail::approve()
+{
+    if (m_approve->isVisible() && m_approve->isEnabled())
+        Q_EMIT approveWanted(m_request);
+}
+
+void RequestDetail::reject()
+{
+    if (m_reject->isVisible() && m_reject->isEnabled())
+        Q_EMIT rejectWanted(m_request);
+}
+
+void RequestDetail::reveal()
+{
+    if (!m_reveal->isVisible() || !m_reveal->isEnabled())
+        return;
+    if (m_revealsAgain)
+        Q_EMIT revealAgainWanted(m_request);
+    else
+        Q_EMIT revealWanted(m_request);
+}
+
+void RequestDetail::comment()
+{
+    if (m_comment->isVisible() && m_comment->isEnabled())
+        Q_EMIT commentWanted(m_request);
+}
+
+void RequestDetail::makeUndo()
+{
+    m_undo = makeAction(tr("&Undo…"), tr("Requests the keys as they were before this change"),
+                        u"undo"_s, u"undo"_s, {}, this);
+    m_undone = makeAction(tr("Show the change that this undoes"), tr("Opens that request"), {},
+                          u"undoneRequest"_s, u"link"_s, this);
+    connect(m_undo, &QPushButton::clicked, this, [this] { Q_EMIT undoWanted(m_request); });
+    connect(m_undone, &QPushButton::clicked, this,
+            [this] { Q_EMIT otherWanted(m_request.undoesId.value_or(QUuid())); });
+}
+
+void RequestDetail::makeHead()
+{
+    auto *head = new QHBoxLayout;
+    head->setSpacing(spacing::one);
+    head->addWidget(m_icon);
+    m_production->setObjectName(u"production"_s);
+    m_production->setProperty("role", u"production"_s);
+    head->addWidget(m_production, 0, Qt::AlignVCenter);
+    head->addWidget(m_title, 1);
+    m_history->setObjectName(u"history"_s);
+    applyRole(*m_history, TextRole::Body);
+    head->addWidget(m_deadline);
+    for (QPushButton *button :
+         {m_withdraw, m_undo, m_again, m_emergency, m_reveal, m_reject, m_approve})
+        head->addWidget(button);
+    static_cast<QVBoxLayout *>(layout())->addLayout(head);
+}
+
+void RequestDetail::makeLink()
+{
+    auto *corner = new QWidget(this);
+    auto *links = new QHBoxLayout(corner);
+    links->setContentsMargins(0, 0, 0, 0);
+    links->setSpacing(spacing::one);
+    links->addWidget(m_comment);
+    links->addWidget(m_link);
+    m_tabs->setCornerWidget(corner);
+    connect(m_comment, &QPushButton::clicked, this, &RequestDetail::comment);
+    connect(m_other, &QPushButton::clicked, this, [this] {
+        Q_EMIT otherWanted(
+            m_request.correctedById.value_or(m_request.correctsId.value_or(QUuid())));
+    });
+    connect(m_comments, &RequestComments::arrived, this, &RequestDetail::renderTimeline);
+    connect(m_link, &QPushButton::clicked, this, [this] { copyLink(m_request); });
+}
+
+void RequestDetail::makeOverview()
+{
+    auto *content = new QWidget;
+    auto *both = new QHBoxLayout(content);
+    both->setContentsMargins(0, spacing::one, spacing::one, spacing::one);
+    both->setSpacing(spacing::four);
+    auto *left = new QVBoxLayout;
+    left->addWidget(m_facts);
+    left->addStretch(1);
+    auto *right = new QVBoxLayout;
+    right->setSpacing(spacing::half);
+    right->addWidget(makeLabel(TextRole::Section, tr("Justification"), content));
+    right->addWidget(m_justification);
+    right->addWidget(m_other, 0, Qt::AlignLeft);
+    right->addWidget(m_undone, 0, Qt::AlignLeft);
+    right->addWidget(m_comments);
+    right->addSpacing(spacing::one);
+    right->addWidget(makeLabel(TextRole::Section, tr("Decision"), content));
+    right->addWidget(m_decision);
+    right->addStretch(1);
+    both->addLayout(left, 1);
+    both->addLayout(right, 1);
+    m_tabs->addTab(new ReadingArea(tr("Overview"), content, this), tr("&Overview"));
+}
+
+void RequestDetail::makeRule()
+{
+    auto *content = new ScrolledView(this);
+    auto *column = new QVBoxLayout(content);
+    column->setContentsMargins(0, spacing::one, 0, 0);
+    column->setSpacing(spacing::one);
+    column->addWidget(m_ruleText);
+    auto *filter = new TableFilterModel(*m_considered, this);
+    auto *table = new TableView(content);
+    table->setAccessibleName(tr("Checked policies"));
+    table->setTable(*filter);
+    column->addWidget(table, 1);
+    m_tabs->addTab(content, tr("Polic&y"));
+}
+
+void RequestDetail::show(const api::AccessRequest &request)
+{
+    const bool isAnother = request.id != m_request.id;
+    if (isAnother)
+        clear();
+    // Lists contain neither votes nor warnings. The fetched ones stay until the next reply.
+    api::AccessRequest fetched = std::exchange(m_request, request);
+    if (!isAnother && !fetched.source.isEmpty() && !m_request.approvals) {
+        m_request.approvals = std::move(fetched.approvals);
+        m_request.warnings = std::move(fetched.warnings);
+        m_request.mayCancel = fetched.mayCancel;
+        m_request.mayReject = fetched.mayReject;
+        m_request.mayCorrect = fetched.mayCorrect;
+        m_request.mayComment = fetched.mayComment;
+        m_request.mayRevealAgain = fetched.mayRevealAgain;
+        m_request.mayEndAccess = fetched.mayEndAccess;
+        m_request.mayUndo = fetched.mayUndo;
+        m_request.mayUseEmergency = fetched.mayUseEmergency;
+        m_request.whatToCheck = std::move(fetched.whatToCheck);
+        m_request.note = std::move(fetched.note);
+        m_request.history = std::move(fetched.history);
+        m_request.source = std::move(fetched.source);
+    }
+    render();
+    refresh();
+}
+
+void RequestDetail::showId(const QUuid &id)
+{
+    clear();
+    m_request.id = id;
+    refresh();
+}
+
+void RequestDetail::refresh()
+{
+    m_isAskedAgain = m_get.isRunning();
+    if (!m_isAskedAgain && !m_request.id.isNull() && m_session.isSignedIn())
+        fetch();
+}
+
+void RequestDetail::fetch()
+{
+    QObject *context = m_get.start();
+    m_session.requests().get(
+        m_request.id, context,
+        m_get.ending<api::AccessRequest>([this](Answer<api::AccessRequest> answer) {
+            if (answer)
+                take(*answer);
+            if (std::exchange(m_isAskedAgain, false))
+                return refresh();
+            if (!answer && answer.error().kind == client::ApiError::Kind::Refused &&
+                answer.error().status != 401)
+                m_outcome->show(Tone::Bad, problemText(answer.error()));
+        }));
+    fetchRest();
+}
+
+void RequestDetail::fetchRest()
+{
+    QObject *timeline = m_timelineCall.start();
+    m_session.requests().timeline(m_request.id, timeline,
+                                  m_timelineCall.ending<client::Page<api::TimelineEvent>>(
+                                      [this](Answer<client::Page<api::TimelineEvent>> answer) {
+                                          if (!answer)
+                                              return;
+                                          m_events = std::move(answer->items);
+                                          renderTimeline();
+                                          renewTimes();
+                                      }));
+    QObject *explain = m_explainCall.start();
+    m_session.requests().explain(
+        m_request.id, explain,
+        m_explainCall.ending<api::Explanation>([this](Answer<api::Explanation> answer) {
+            if (answer)
+                renderExplanation(std::move(*answer));
+        }));
+}
+
+void RequestDetail::take(const api::AccessRequest &request)
+{
+    if (request.id != m_request.id)
+        return;
+    const QString before = outcome();
+    m_request = request;
+    render();
+    if (outcome() != before) {
+        // Screen readers announce it, as they do with a notice.
+        m_outcome->setAccessibleName(outcome());
+        QAccessibleEvent alert(m_outcome, QAccessible::Alert);
+        QAccessible::updateAccessibility(&alert);
+    }
+    // The request has the comments that the events lack.
+    renderTimeline();
+    m_rollout->show(m_request);
+}
+
+void RequestDetail::clear()
+{
+    m_isAskedAgain = false;
+    m_get.cancel();
+    m_timelineCall.cancel();
+    m_explainCall.cancel();
+    m_request = {};
+    m_events.clear();
+    m_timeline->show({});
+    m_considered->clear();
+    m_rollout->clear();
+    m_ruleText->show({});
+    m_decision->show({});
+    m_explanation.reset();
+    render();
+}
+
+QString RequestDetail::outcome() const
+{
+    return m_outcome->isHidden() ? QString() : m_outcome->text();
+}
+
+void RequestDetail::renderHead()
+{
+    const bool isShown = !m_request.requesterId.isNull();
+    m_title->setText(
+        isShown
+            ? tr("%1 in %2").arg(actionText(m_request), oneLine(m_request.effectiveRef.left(400)))
+            : QString());
+    m_title->setToolTip(m_title->text().toHtmlEscaped());
+    const ShownStatus status = statusOf(m_request);
+    m_icon->showIcon(isShown ? status.icon : QString(), status.tone);
+    m_production->setVisible(m_request.isProduction());
+    m_deadline->setEnd(isShown && m_request.isPending() ? std::optional(m_request.expiresAt)
+                                                        : std::nullopt);
+    m_link->setEnabled(isShown);
+    // The line keeps its room, because its text arrives after the rest.
+    m_history->setVisible(m_request.isPending() && m_request.mayDecide);
+    m_history->setText(historyText(m_request));
+    m_history->setToolTip(m_history->text().toHtmlEscaped());
+    const bool isUnusual = m_request.history && m_request.history->isFirstForProject;
+    QFont font = fontOf(TextRole::Body);
+    font.setWeight(isUnusual ? QFont::DemiBold : QFont::Normal);
+    m_history->setFont(font);
+}
+
+void RequestDetail::renderTalk()
+{
+    m_later->setVisible(m_request.isPending() && m_request.notBefore);
+    m_later->setText(tr("Not before %1").arg(api::notBeforeText(m_request, currentTime())));
+    m_comment->setVisible(m_request.mayComment.value_or(false));
+    m_comment->setEnabled(m_session.isSignedIn() && !m_session.offlineSince());
+    m_other->setVisible(m_request.correctsId || m_request.correctedById);
+    m_other->setText(m_request.correctedById ? tr("Show correction")
+                                             : tr("Show the request that this corrects"));
+    m_comments->follow(m_request);
+    m_valueLink->follow(m_request);
+}
+
+void RequestDetail::renderEmergency()
+{
+    const bool mayReview = m_request.mayReview.value_or(false);
+    m_emergency->setVisible(mayReview ||
+                            (m_request.isPending() && m_request.mayUseEmergency.value_or(false)));
+    m_emergency->setEnabled(m_session.isSignedIn() && !m_session.offlineSince() &&
+                            !m_settling.isActive());
+    m_emergency->setText(mayReview ? tr("Rev&iew…") : tr("Emerge&ncy…"));
+    m_emergency->setToolTip(
+        mayReview ? tr("Closes the review of this emergency with your comment")
+                  : tr("Approves the request without votes. An approver must review it later"));
+}
+
+void RequestDetail::render()
+{
+    const bool isShown = !m_request.requesterId.isNull();
+    const bool isReachable = m_session.isSignedIn() && !m_session.offlineSince();
+    const bool isOwn = isShown && m_request.requesterId == m_session.user().id;
+    renderHead();
+    renderTalk();
+    m_access->follow(m_request);
+    renderEmergency();
+    const bool mayDecide = m_request.isPending() && m_request.mayDecide;
+    m_approve->setVisible(mayDecide);
+    m_reject->setVisible(mayDecide || m_request.mayReject.value_or(false));
+    const bool isStop = isShown && !m_request.isPending();
+    m_reject->setText(isStop ? tr("Sto&p…") : tr("&Reject…"));
+    m_reject->setToolTip(rejectTip(!isStop));
+    m_approve->setEnabled(isReachable && !m_settling.isActive());
+    m_reject->setEnabled(isReachable && !m_settling.isActive());
+    m_withdraw->setVisible(isOwn && (m_request.isPending() || m_request.mayCancel.value_or(false)));
+    m_withdraw->setEnabled(isReachable);
+    m_reveal->setEnabled(isReachable);
+    m_undo->setVisible(m_request.mayUndo.value_or(false));
+    m_undo->setEnabled(isReachable);
+    m_undone->setVisible(m_request.undoesId.has_value());
+    renderOutcome();
+    renderFacts();
+}
+
+void RequestDetail::renewTimes()
+{
+    if (m_reveal->isHidden() && !m_request.notBefore && !m_request.accessEndsAt)
+        renderFacts();
+    else
+        render();
+}
+
+void RequestDetail::renderOutcome()
+{
+    const bool isShown = !m_request.requesterId.isNull();
+    const bool isOwn = isShown && m_request.requesterId == m_session.user().id;
+    const bool hadValues =
+        isOwn && !m_request.isPatch() && m_request.status == api::RequestStatus::Executed;
+    std::optional<ReadValues> values = hadValues ? readValuesIn(m_events) : std::nullopt;
+    if (values && m_request.accessEndsAt)
+        values->end = std::min(values->end, *m_request.accessEndsAt);
+    const bool isRevealable =
+        hadValues && (!values || (values->waiting > 0 && values->end > currentTime()));
+    // The events arrive after the request.
+    const bool isWaiting = isRevealable && (values || m_events.empty());
+    m_revealsAgain = !isRevealable && isFinished(m_request) &&
+                     m_request.mayRevealAgain.value_or(false) &&
+                     api::hasRunningAccess(m_request, currentTime());
+    m_reveal->setVisible(isRevealable || m_revealsAgain);
+    m_reveal->setText(m_revealsAgain ? tr("&Reveal again") : tr("&Reveal values…"));
+    const bool mayCorrect = m_request.mayCorrect.value_or(false);
+    m_again->setVisible((mayCorrect || (isOwn && isFinished(m_request) && !isWaiting &&
+                                        !m_revealsAgain && !m_request.correctedById)) &&
+                        m_session.may(model::permissions::secretRequest));
+    m_again->setText(mayCorrect ? tr("Corr&ect…") : tr("Re&quest again…"));
+    m_again->setToolTip(mayCorrect ? tr("Replaces your request with a new one. Its values can stay")
+                                   : tr("Opens a new request for the same secret"));
+    QString outcome = isShown ? outcomeText(m_request) : QString();
+    if (values)
+        outcome += u' ' + revealText(*values, currentTime());
+    // If the outcome is unknown, the text already says what to check.
+    if (isOwn && m_request.status == api::RequestStatus::Failed && !isOutcomeUnknown(m_request))
+        outcome += u'\n' + tr("Request it again after the cause has been corrected.");
+    if (outcome.isEmpty())
+        return m_outcome->hide();
+    m_outcome->show(statusOf(m_request).tone, outcome);
+    Q_EMIT outcomeShown(m_request.id);
+}
+
+void RequestDetail::renderFacts()
+{
+    if (m_request.requesterId.isNull()) {
+        m_facts->show({});
+        m_decision->show({});
+        m_justification->show({});
+        m_json->clear();
+        return;
+    }
+    const QUuid project = m_request.projectId.value_or(QUuid());
+    m_facts->show({
+        {tr("Secret"), m_request.effectiveRef, true},
+        {tr("Keys"), keysText(m_request), true},
+        {tr("Undo"), api::undoText(m_request)},
+        {tr("Random values"), api::generatedText(m_request.generatedValues)},
+        {tr("Values from others"),
+         api::askedValueLines(m_request.askedValues, m_request.isPending()).join(u'\n')},
+        {tr("Version"), versionText(m_request)},
+        {tr("Not before"),
+         isFinished(m_request) ? api::notBeforeText(m_request, currentTime()) : QString()},
+        {tr("Project"), project.isNull() ? QString() : m_projectName(project)},
+        {tr("Environment"), m_request.environment.value_or(QString())},
+        {tr("Provider"), storeText(m_request)},
+        {tr("Requester"), requesterText(m_request)},
+        {tr("Requested"),
+         u"%1  (%2)"_s.arg(relativeText(m_request.createdAt), exactText(m_request.createdAt))},
+    });
+    // Warnings come first, because the last lines are below the edge of a small window.
+    std::vector<Fact> decision{warningsFact(m_request), {tr("Approvals"), votesText(m_request)}};
+    if (m_request.emergency)
+        decision.insert(decision.begin(),
+                        {{tr("Emergency"), api::emergencyText(*m_request.emergency)},
+                         {tr("Review"), api::reviewText(*m_request.emergency)}});
+    if (m_request.quorum)
+        decision.push_back(
+            {tr("Groups"), api::groupLines(*m_request.quorum, m_request.isPending()).join(u'\n')});
+    // After the end of a request, its possible approvers and agents no longer matter.
+    if (m_explanation && !isFinished(m_request)) {
+        if (m_request.isPending() && !m_request.quorum)
+            decision.push_back({tr("Can approve"), approversText(*m_explanation)});
+        if (m_request.isPending())
+            decision.push_back({tr("In an emergency"), emergencyApproversText(*m_explanation)});
+        decision.push_back({tr("Agents"), agentsText(m_explanation->agents)});
+    }
+    m_decision->show(decision);
+    m_justification->show(m_request.justification.isEmpty() ? tr("None") : m_request.justification,
+                          true);
+    m_json->show(m_request.source);
+}
+
+void RequestDetail::renderExplanation(api::Explanation explanation)
+{
+    m_ruleText->show(ruleText(explanation));
+    m_considered->setRows(explanation.considered);
+    m_explanation = std::move(explanation);
+    renderFacts();
+}
+
+void RequestDetail::renderTimeline()
+{
+    std::vector<TimelineEntry> entries;
+    for (const api::TimelineEvent &event : m_events) {
+        EventText text = eventText(event, m_request);
+        if (event.type == "request.comment"_L1)
+            text.detail = m_comments->textOf(QUuid(event.data.value("comment_id"_L1).toString()));
+        entries.push_back({.icon = text.icon,
+                           .tone = text.tone,
+                           .title = text.title,
+                           .detail = text.detail,
+                           .at = event.at});
+    }
+    m_timeline->show(entries);
+}
+
+} // namespace sb::console
+
+#include "moc_request_detail.cpp"

@@ -1,0 +1,152 @@
+// Details of a request for its approvers: target, keys, justification, votes, timeline, applied
+// policy, possible approvers and raw object. Actions are enabled only while they are possible.
+#pragma once
+
+#include "console/requests/asked_value_banners.h"
+#include "console/requests/considered_policy_columns.h"
+#include "console/requests/request_access.h"
+#include "console/requests/request_comments.h"
+#include "console/requests/request_rollout.h"
+#include "console/requests/state_timeline.h"
+#include "console/session/call_slot.h"
+#include "console/session/session.h"
+#include "console/tables/json_view.h"
+#include "console/widgets/banner.h"
+#include "console/widgets/countdown_label.h"
+#include "console/widgets/fact_list.h"
+#include "console/widgets/icon_label.h"
+#include "console/widgets/line_label.h"
+
+#include <QPushButton>
+#include <QTabWidget>
+
+namespace sb::console {
+
+class RequestDetail : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// `session` must outlive the widget. `projectName` returns names that are known later.
+    RequestDetail(Session &session, const NameOf &projectName, QWidget *parent = nullptr);
+
+    /// Shows the data from a list and fetches the rest.
+    void show(const api::AccessRequest &request);
+    /// Fetches the request by id.
+    void showId(const QUuid &id);
+    /// Fetches the shown request again.
+    void refresh();
+    /// Shows a request that another call has returned.
+    void take(const api::AccessRequest &request);
+    void clear();
+    /// Disables the decisions for a moment, because the user has not chosen this request.
+    void settle();
+    void copyLink(const api::AccessRequest &request);
+
+    /// Shows the names again after they have changed.
+    void refreshNames() { renderFacts(); }
+
+    /// Returns a null id when nothing is shown.
+    [[nodiscard]] QUuid shownId() const { return m_request.id; }
+
+    [[nodiscard]] const api::AccessRequest &request() const { return m_request; }
+
+    /// Returns the displayed outcome of a finished request, for tests and screen readers.
+    [[nodiscard]] QString outcome() const;
+
+    /// The height is the same for all requests, so that the buttons never move. The rest scrolls.
+    [[nodiscard]] QSize sizeHint() const override;
+    [[nodiscard]] QSize minimumSizeHint() const override;
+
+public Q_SLOTS:
+    /// Ask the page for the dialog if the user may do this with the request now.
+    void approve();
+    void reject();
+    void reveal();
+    void comment();
+
+Q_SIGNALS:
+    void approveWanted(const sb::api::AccessRequest &request);
+    void rejectWanted(const sb::api::AccessRequest &request);
+    void withdrawWanted(const sb::api::AccessRequest &request);
+    void revealWanted(const sb::api::AccessRequest &request);
+    void commentWanted(const sb::api::AccessRequest &request);
+    /// The user wants to approve in an emergency, or to close the review of one.
+    void emergencyWanted(const sb::api::AccessRequest &request);
+    /// The user wants to see the correction of this request, or the request that it corrects.
+    void otherWanted(const QUuid &id);
+    /// The user wants a new request like this one, which replaces it if it is still open.
+    void againWanted(const sb::api::AccessRequest &request);
+    void revealAgainWanted(const sb::api::AccessRequest &request);
+    /// The user wants the keys of this executed change as they were before it.
+    void undoWanted(const sb::api::AccessRequest &request);
+    /// The details say what has become of the request.
+    void outcomeShown(const QUuid &id);
+
+private:
+    void makeHead();
+    void makeUndo();
+    void makeLink();
+    void makeOverview();
+    void makeRule();
+    void render();
+    void renderHead();
+    /// Shows the named time, the comments and the link to a correction.
+    void renderTalk();
+    void renderEmergency();
+    /// Shows how the request has ended, and offers the next step.
+    void renderOutcome();
+    /// Updates relative times, and what depends on the time.
+    void renewTimes();
+    void renderFacts();
+    void renderExplanation(api::Explanation explanation);
+    void renderTimeline();
+    void fetch();
+    void fetchRest();
+
+    Session &m_session;
+    NameOf m_projectName;
+    api::AccessRequest m_request;
+    std::vector<api::TimelineEvent> m_events;
+    std::optional<api::Explanation> m_explanation;
+    CallSlot m_get{this};
+    CallSlot m_timelineCall{this};
+    CallSlot m_explainCall{this};
+    /// A refresh was requested during a call, whose reply may be older than the change.
+    bool m_isAskedAgain = false;
+    QTimer m_settling;
+    IconLabel *m_icon;
+    LineLabel *m_title;
+    QLabel *m_production;
+    CountdownLabel *m_deadline;
+    QPushButton *m_withdraw;
+    QPushButton *m_again;
+    QPushButton *m_emergency;
+    QPushButton *m_reveal;
+    QPushButton *m_reject;
+    QPushButton *m_approve;
+    LineLabel *m_history;
+    Banner *m_outcome;
+    ValueLinkBanner *m_valueLink = nullptr;
+    QPushButton *m_link;
+    QTabWidget *m_tabs;
+    FactList *m_facts;
+    TextBlock *m_justification;
+    FactList *m_decision;
+    StateTimeline *m_timeline;
+    TextBlock *m_ruleText;
+    RowTableModel<api::ConsideredPolicy> *m_considered;
+    RequestRollout *m_rollout;
+    JsonView *m_json;
+    QLabel *m_later;
+    QPushButton *m_comment;
+    QPushButton *m_other;
+    RequestComments *m_comments;
+    RequestAccess *m_access = new RequestAccess(m_session, this);
+    /// The button to reveal asks for a further look.
+    bool m_revealsAgain = false;
+    QPushButton *m_undo = nullptr;
+    QPushButton *m_undone = nullptr;
+};
+
+} // namespace sb::console

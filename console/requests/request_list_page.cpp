@@ -1,0 +1,459 @@
+#include "console/requests/request_list_page.h"
+
+#include "console/forms/confirm_dialog.h"
+#include "console/requests/batch_text.h"
+#include "console/requests/decide/comment_dialog.h"
+#include "console/requests/decide/emergency_dialog.h"
+#include "console/requests/request_columns.h"
+#include "console/session/error_text.h"
+#include "console/session/session.h"
+#include "console/style/icon.h"
+#include "console/style/text_style.h"
+#include "console/style/tr.h"
+#include "console/texts/link_text.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/request_warning.h"
+
+#include <algorithm>
+
+#include <QApplication>
+#include <QMenu>
+#include <QShortcut>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using client::Answer;
+
+namespace {
+
+const QString subjectOfSeveral = u"several"_s;
+
+QString whatWithdrawingDoes(const api::AccessRequest &request)
+{
+    if (request.isPending())
+        return request.isPatch() ? tr("Nobody can approve the request for %1 any more. The "
+                                      "server deletes its new values.")
+                                 : tr("Nobody can approve the request for %1 any more.");
+    return request.isPatch() ? tr("The request for %1 is approved. If no agent has fetched a "
+                                  "value yet, nothing is written.")
+                             : tr("The request for %1 is approved. If you have not revealed a "
+                                  "value yet, the values are deleted.");
+}
+
+} // namespace
+
+RequestListPage::RequestListPage(const PageInfo &info, const PageContext &context, RequestList use,
+                                 QWidget *parent)
+    : TablePage(info, context, parent), m_names(context.session),
+      m_model(*new RowTableModel<api::AccessRequest>(requestColumns(use, projectName()), this)),
+      m_detail(new RequestDetail(context.session, projectName(), this)), m_watch(context.session)
+{
+    using Decision = DecideRequestDialog::Decision;
+    showTable(m_model);
+    panel().setRowName(tr("request"), tr("requests"));
+    setDetail(m_detail);
+    m_detail->hide();
+    addKeys();
+    connect(&panel().view(), &TableView::currentSourceRowChanged, this,
+            &RequestListPage::rowChosen);
+    connect(&panel().filter(), &TableFilterModel::rowsChanged, this, [this] {
+        const int row = m_model.rowOf(core::toText(m_detail->shownId()));
+        if (m_detail->isHidden() && row >= 0)
+            panel().view().selectSourceRow(row);
+    });
+    connect(m_detail, &RequestDetail::approveWanted, this,
+            [this](const auto &request) { decide(request, Decision::Approve); });
+    connect(m_detail, &RequestDetail::rejectWanted, this,
+            [this](const auto &request) { decide(request, Decision::Reject); });
+    connect(m_detail, &RequestDetail::withdrawWanted, this, &RequestListPage::withdraw);
+    connect(m_detail, &RequestDetail::revealWanted, this, &RequestListPage::reveal);
+    connect(m_detail, &RequestDetail::revealAgainWanted, this, &RequestListPage::revealAgain);
+    connect(m_detail, &RequestDetail::againWanted, this, &RequestListPage::requestAgain);
+    connect(m_detail, &RequestDetail::undoWanted, this, [this](const api::AccessRequest &request) {
+        openUndo(new UndoDialog(session(), request, UndoDialog::Start::FromChange, window()));
+    });
+    connect(m_detail, &RequestDetail::commentWanted, this, &RequestListPage::comment);
+    connect(m_detail, &RequestDetail::emergencyWanted, this, &RequestListPage::openEmergency);
+    connect(m_detail, &RequestDetail::otherWanted, this,
+            [this](const QUuid &id) { open(core::toText(id)); });
+    connect(&m_names, &NameDirectory::changed, this, [this] {
+        m_model.refreshTexts();
+        m_detail->refreshNames();
+    });
+    connect(&panel().view(), &TableView::contextMenuWanted, this,
+            [this](QMenu *menu, int row) { fillMenu(*menu, m_model.at(row)); });
+    connect(&m_watch, &RequestWatch::changed, this, &RequestListPage::tellProgress);
+    connect(m_detail, &RequestDetail::outcomeShown, this, [this](const QUuid &id) {
+        if (!m_detail->isHidden())
+            notices().remove(core::toText(id));
+    });
+}
+
+void RequestListPage::fillMenu(QMenu &menu, const api::AccessRequest &request)
+{
+    using Decision = DecideRequestDialog::Decision;
+    if (request.mayDecide && request.isPending()) {
+        menu.addAction(icon(u"approve"_s), tr("Approve…\tA"), this,
+                       [this, request] { decide(request, Decision::Approve); });
+        menu.addAction(icon(u"reject"_s), tr("Reject…\tR"), this,
+                       [this, request] { decide(request, Decision::Reject); });
+    }
+    menu.addAction(icon(u"copy"_s), tr("Copy link"), this,
+                   [this, request] { m_detail->copyLink(request); });
+    // The keyboard cannot reach the links in the details.
+    constexpr std::size_t mostLinks = 5;
+    std::vector<TextLink> links = linksIn(request.justification);
+    links.resize(std::min(links.size(), mostLinks));
+    for (const TextLink &link : links) {
+        const QString host = link.url.host(QUrl::FullyEncoded);
+        menu.addAction(tr("Open link to %1").arg(host), this,
+                       [this, url = link.url] { openLink(url, *m_detail); });
+    }
+}
+
+NameOf RequestListPage::projectName()
+{
+    return std::cref(m_names);
+}
+
+void RequestListPage::addKeys()
+{
+    const auto add = [this](Qt::Key key, void (RequestDetail::*action)()) {
+        auto *shortcut = new QShortcut(QKeySequence(key), &panel().view());
+        // Other widgets need these letters. A key that is held down opens one dialog.
+        shortcut->setContext(Qt::WidgetShortcut);
+        shortcut->setAutoRepeat(false);
+        connect(shortcut, &QShortcut::activated, m_detail, action);
+    };
+    add(Qt::Key_A, &RequestDetail::approve);
+    add(Qt::Key_R, &RequestDetail::reject);
+    add(Qt::Key_C, &RequestDetail::comment);
+    connect(&panel().view(), &TableView::rowActivated, m_detail, &RequestDetail::reveal);
+}
+
+void RequestListPage::open(const QString &requestId)
+{
+    const auto id = core::uuidFromText(requestId);
+    if (!id)
+        return;
+    const int row = m_model.rowOf(core::toText(*id));
+    if (row >= 0 && !panel().filter().mapFromSource(m_model.index(row, 0)).isValid())
+        clearFilters();
+    m_detail->showId(*id);
+    m_detail->setVisible(true);
+    panel().view().selectSourceRow(row);
+}
+
+void RequestListPage::refresh()
+{
+    TablePage::refresh();
+    // A short list arrives soon and updates the details too.
+    if (isVisible() && (!isFetching() || m_model.rowCount() > largestPage))
+        m_detail->refresh();
+}
+
+void RequestListPage::fetch(const client::PageRequest &page)
+{
+    QObject *context = callContext();
+    const auto waitsForUser = [user = session().user().id](const api::AccessRequest &request) {
+        return request.isReadyToReveal() && request.requesterId == user;
+    };
+    session().requests().list(filter(), page, context, receiving(m_model, waitsForUser));
+}
+
+void RequestListPage::received()
+{
+    QSet<QUuid> projects;
+    for (const api::AccessRequest &request : m_model.rows()) {
+        if (request.projectId && !request.projectId->isNull())
+            projects.insert(*request.projectId);
+    }
+    m_names.learn(NameDirectory::Kind::Projects, projects);
+    const int row = m_model.rowOf(core::toText(m_detail->shownId()));
+    if (row >= 0) {
+        panel().view().selectSourceRow(row);
+        m_detail->show(m_model.at(row));
+    } else if (m_detail->shownId().isNull()) {
+        chooseFirst();
+    } else {
+        // The request has left the list. The details show its outcome.
+        m_detail->refresh();
+    }
+}
+
+void RequestListPage::chooseFirst()
+{
+    if (panel().filter().rowCount() == 0)
+        return;
+    panel().view().setCurrentIndex(
+        panel().filter().index(0, panel().view().shownColumns().front()));
+}
+
+void RequestListPage::rowChosen(int row)
+{
+    // The details keep showing a request that has left the list, but none that a filter hides.
+    // Queued, because a row that is leaving is still in the model.
+    if (row < 0)
+        return QTimer::singleShot(0, this, [this] {
+            if (panel().view().currentSourceRow() < 0 &&
+                m_model.rowOf(core::toText(m_detail->shownId())) >= 0)
+                m_detail->hide();
+        });
+    m_detail->setVisible(true);
+    m_detail->show(m_model.at(row));
+}
+
+void RequestListPage::decide(const api::AccessRequest &request,
+                             DecideRequestDialog::Decision decision)
+{
+    auto *dialog = new DecideRequestDialog(session(), request, decision, window(), projectName());
+    connect(dialog, &DecideRequestDialog::decided, this, [this](const api::AccessRequest &answer) {
+        m_detail->take(answer);
+        decided(answer);
+        tellAndFollow(answer, decisionNotice(answer));
+        reload();
+        m_detail->refresh();
+    });
+    connect(dialog, &QDialog::rejected, this, [this] {
+        reload();
+        m_detail->refresh();
+    });
+    openDecision(dialog);
+}
+
+void RequestListPage::openDecision(QDialog *dialog)
+{
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    m_decision = dialog;
+    dialog->open();
+}
+
+void RequestListPage::withdraw(const api::AccessRequest &request)
+{
+    const auto action = [this, id = request.id, key = client::makeIdempotencyKey()](
+                            QObject *context, const client::PeopleCallback<void> &done) {
+        session().requests().cancel(id, key, context,
+                                    [this, done](const Answer<api::AccessRequest> &answer) {
+                                        if (!answer)
+                                            return done(client::noAnswer(answer));
+                                        m_detail->take(*answer);
+                                        tellAndFollow(*answer, tr("Request withdrawn."));
+                                        done({});
+                                    });
+    };
+    auto *dialog = new ConfirmDialog(
+        {.title = tr("Withdraw this request?"),
+         .what = whatWithdrawingDoes(request).arg(oneLine(request.effectiveRef.left(400))),
+         .action = tr("&Withdraw request")},
+        action, window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    // The decision may have succeeded even if its reply was lost.
+    connect(dialog, &QDialog::finished, this, [this] {
+        reload();
+        m_detail->refresh();
+    });
+    dialog->open();
+}
+
+void RequestListPage::openUndo(UndoDialog *dialog)
+{
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &UndoDialog::submitted, this, &RequestListPage::showSent);
+    dialog->open();
+}
+
+void RequestListPage::requestAgain(const api::AccessRequest &request)
+{
+    if (request.undoesId)
+        return openUndo(new UndoDialog(session(), request, UndoDialog::Start::FromUndo, window()));
+    auto *dialog = new SubmitRequestDialog(session(), store(), window());
+    dialog->startWith(request);
+    openSubmit(dialog);
+}
+
+void RequestListPage::openSubmit(SubmitRequestDialog *dialog)
+{
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    expectRequestOf(*dialog);
+    dialog->open();
+}
+
+void RequestListPage::expectRequestOf(SubmitRequestDialog &dialog)
+{
+    connect(&dialog, &SubmitRequestDialog::submitted, this, &RequestListPage::showSent);
+    connect(&dialog, &SubmitRequestDialog::submittedSeveral, this,
+            &RequestListPage::showSentSeveral);
+}
+
+void RequestListPage::showSentSeveral(const std::vector<api::AccessRequest> &requests)
+{
+    showSent(requests.back());
+    tellAndFollow(requests, noticeOfSubmissions);
+    for (const api::AccessRequest &request : requests)
+        warnOfShownValue(request);
+}
+
+void RequestListPage::showSent(const api::AccessRequest &request)
+{
+    if (!isVisible())
+        Q_EMIT pageWanted(info().id, {});
+    showAll();
+    m_detail->setVisible(true);
+    m_detail->show(request);
+    // Its row arrives later.
+    panel().view().selectSourceRow(m_model.rowOf(core::toText(request.id)));
+    tellAndFollow(request, submissionNotice(request));
+    warnOfShownValue(request);
+    takeFocus();
+    reload();
+}
+
+void RequestListPage::warnOfShownValue(const api::AccessRequest &request)
+{
+    const QString code = u"value_in_justification"_s;
+    if (request.warnings.contains(code))
+        tell({.text = model::warningText(code),
+              .tone = Tone::Bad,
+              .subject = code,
+              .stay = Notice::Stay::UntilClosed});
+}
+
+void RequestListPage::openEmergency(const api::AccessRequest &request)
+{
+    auto *dialog = new EmergencyDialog(session(), request, window(), projectName());
+    connect(dialog, &QDialog::accepted, this, [this, request] {
+        if (!request.emergency)
+            return m_watch.follow(request);
+        decided(request);
+        tell({.text = tr("The review is closed."), .tone = Tone::Good});
+    });
+    // The call may have succeeded even if its reply was lost.
+    connect(dialog, &QDialog::finished, this, [this] {
+        reload();
+        m_detail->refresh();
+    });
+    openDecision(dialog);
+}
+
+void RequestListPage::comment(const api::AccessRequest &request)
+{
+    auto *dialog = new CommentDialog(session(), request, window());
+    connect(dialog, &QDialog::finished, m_detail, &RequestDetail::refresh);
+    // The page keeps its selection meanwhile, as during a decision.
+    openDecision(dialog);
+}
+
+void RequestListPage::tellAndFollow(const api::AccessRequest &request, const QString &text)
+{
+    m_watch.follow(request);
+    // It would seem to be about this request.
+    notices().removeLatest();
+    // Green only when nothing can fail any more.
+    if (m_watch.isGoingOn(request))
+        tellAbout(request, {text, Tone::Info}, Notice::Stay::UntilReplaced);
+    else
+        tellAbout(request, {text, Tone::Good}, Notice::Stay::AWhile);
+}
+
+void RequestListPage::tellAndFollow(const std::vector<api::AccessRequest> &requests,
+                                    TextOfSeveral textOf)
+{
+    for (const api::AccessRequest &request : requests)
+        m_watch.follow(request);
+    m_several = requests;
+    m_textOfSeveral = textOf;
+    tellAboutSeveral();
+}
+
+void RequestListPage::tellAboutSeveral()
+{
+    bool isGoingOn = false;
+    bool isGood = true;
+    for (const api::AccessRequest &request : m_several) {
+        isGoingOn = isGoingOn || m_watch.isGoingOn(request);
+        isGood = isGood && request.status == api::RequestStatus::Executed && request.note.isEmpty();
+    }
+    tell({.text = m_textOfSeveral(m_several),
+          .tone = isGood && !isGoingOn ? Tone::Good : Tone::Info,
+          .subject = subjectOfSeveral,
+          .stay = isGoingOn ? Notice::Stay::UntilReplaced : Notice::Stay::AWhile});
+}
+
+void RequestListPage::tellProgress(const api::AccessRequest &before, const api::AccessRequest &now)
+{
+    const QString subject = core::toText(now.id);
+    const auto among = std::find_if(m_several.begin(), m_several.end(),
+                                    [&](const auto &each) { return each.id == now.id; });
+    if (among != m_several.end()) {
+        *among = now;
+        if (notices().shown().subject == subjectOfSeveral)
+            tellAboutSeveral();
+    }
+    // No dialog interrupts a user who has turned to something else.
+    if (now.id == m_awaitedLook && now.isReadyToReveal()) {
+        m_awaitedLook = QUuid();
+        if (m_detail->isVisible() && m_detail->shownId() == now.id &&
+            !QApplication::activeModalWidget())
+            reveal(now);
+    }
+    // The user follows the correction instead.
+    if (before.isReadyToReveal() || (now.correctedById && now.requesterId == session().user().id))
+        return notices().remove(subject);
+    const ProgressText news = progressText(now, now.requesterId == session().user().id);
+    const Notice shown = notices().shown();
+    // Only bad news replaces a notice about something else.
+    if (news.tone == Tone::Bad)
+        tellAbout(now, news, Notice::Stay::UntilClosed);
+    else if (shown.text.isEmpty() || shown.subject == subject)
+        tellAbout(now, news,
+                  m_watch.isGoingOn(now) ? Notice::Stay::UntilReplaced : Notice::Stay::AWhile);
+    else
+        notices().remove(subject);
+}
+
+void RequestListPage::tellAbout(const api::AccessRequest &request, const ProgressText &news,
+                                Notice::Stay stay)
+{
+    const QString id = core::toText(request.id);
+    const bool isInDetails = !m_detail->isHidden() && m_detail->shownId() == request.id;
+    if (isInDetails && !request.isPending())
+        return notices().remove(id);
+    const Notice notice{.text = news.text,
+                        .tone = news.tone,
+                        .action = tr("Show request"),
+                        .run = [this, id] { open(id); },
+                        .subject = id,
+                        .stay = stay};
+    tell(notice);
+}
+
+void RequestListPage::revealAgain(const api::AccessRequest &request)
+{
+    if (m_lookCall.isRunning())
+        return;
+    QObject *context = m_lookCall.start();
+    session().requests().revealAgain(
+        request.id, {}, client::makeIdempotencyKey(), context,
+        m_lookCall.ending<api::AccessRequest>([this](const Answer<api::AccessRequest> &look) {
+            if (!look) {
+                tell({.text = problemText(look.error()), .tone = Tone::Bad});
+                return m_detail->refresh();
+            }
+            m_awaitedLook = look->id;
+            showSent(*look);
+        }));
+}
+
+void RequestListPage::reveal(const api::AccessRequest &request)
+{
+    auto *dialog = new RevealDialog(session(), request, window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    // The details tell which values are left.
+    connect(dialog, &QDialog::finished, m_detail, &RequestDetail::refresh);
+    dialog->open();
+}
+
+} // namespace sb::console
+
+#include "moc_request_list_page.cpp"

@@ -1,0 +1,100 @@
+// List of requests with details and actions for the selected one. Base of the inbox and the
+// requests page.
+#pragma once
+
+#include "console/pages/table_page.h"
+#include "console/requests/decide/decide_request_dialog.h"
+#include "console/requests/decide/reveal_dialog.h"
+#include "console/requests/decision_text.h"
+#include "console/requests/request_columns.h"
+#include "console/requests/request_detail.h"
+#include "console/requests/request_watch.h"
+#include "console/requests/submit/submit_request_dialog.h"
+#include "console/requests/submit/undo_dialog.h"
+#include "console/session/name_directory.h"
+
+namespace sb::console {
+
+class RequestListPage : public TablePage
+{
+    Q_OBJECT
+
+public:
+    /// Shows the request with that id, even if the list does not contain it.
+    void open(const QString &requestId) override;
+    void refresh() override;
+
+    [[nodiscard]] RequestDetail &detail() { return *m_detail; }
+
+    /// Shows the request on this page as soon as the dialog has created it.
+    void expectRequestOf(SubmitRequestDialog &dialog);
+
+protected:
+    RequestListPage(const PageInfo &info, const PageContext &context, RequestList use,
+                    QWidget *parent);
+
+    [[nodiscard]] virtual client::RequestFilter filter() const = 0;
+
+    void fetch(const client::PageRequest &page) override;
+    void received() override;
+
+    /// Called after the user has decided the request, before the list is fetched again.
+    virtual void decided(const api::AccessRequest & /*request*/) {}
+
+    /// Removes the filters that could hide a request of the user.
+    virtual void showAll() { clearFilters(); }
+
+    /// True while a dialog asks for a decision.
+    [[nodiscard]] bool isDeciding() const { return m_decision && m_decision->isVisible(); }
+
+    /// Tells a notice that leads to the request, unless the details say the same.
+    void tellAbout(const api::AccessRequest &request, const ProgressText &news, Notice::Stay stay);
+
+    [[nodiscard]] RowTableModel<api::AccessRequest> &model() { return m_model; }
+
+    /// Selects the first row when no row is selected.
+    void chooseFirst();
+    /// Opens the dialog. It reports its result on this page.
+    void openSubmit(SubmitRequestDialog *dialog);
+    /// Opens a dialog that asks for a decision.
+    void openDecision(QDialog *dialog);
+    using TextOfSeveral = QString (*)(const std::vector<api::AccessRequest> &);
+    /// Tells what the user has done with the requests, and then what becomes of them.
+    void tellAndFollow(const std::vector<api::AccessRequest> &requests, TextOfSeveral textOf);
+    [[nodiscard]] NameOf projectName();
+
+private:
+    void addKeys();
+    void fillMenu(QMenu &menu, const api::AccessRequest &request);
+    /// Tells what the user has done, and then what becomes of the request.
+    void tellAndFollow(const api::AccessRequest &request, const QString &text);
+    /// Only the answer to a submission has this warning, so its notice stays until it is closed.
+    void warnOfShownValue(const api::AccessRequest &request);
+    void tellAboutSeveral();
+    void tellProgress(const api::AccessRequest &before, const api::AccessRequest &now);
+    void showSent(const api::AccessRequest &request);
+    void showSentSeveral(const std::vector<api::AccessRequest> &requests);
+    void comment(const api::AccessRequest &request);
+    void openEmergency(const api::AccessRequest &request);
+    void decide(const api::AccessRequest &request, DecideRequestDialog::Decision decision);
+    void withdraw(const api::AccessRequest &request);
+    void reveal(const api::AccessRequest &request);
+    /// Submits a further look, and lists its values when an agent has read them.
+    void revealAgain(const api::AccessRequest &request);
+    void openUndo(UndoDialog *dialog);
+    void requestAgain(const api::AccessRequest &request);
+    void rowChosen(int row);
+
+    NameDirectory m_names;
+    RowTableModel<api::AccessRequest> &m_model;
+    RequestDetail *m_detail;
+    RequestWatch m_watch;
+    /// Those that the user has last decided or created at once.
+    std::vector<api::AccessRequest> m_several;
+    TextOfSeveral m_textOfSeveral = nullptr;
+    QPointer<QDialog> m_decision;
+    CallSlot m_lookCall{this};
+    QUuid m_awaitedLook;
+};
+
+} // namespace sb::console

@@ -1,0 +1,42 @@
+// Shows whether the applications that use a changed secret run with the change. Only the requester
+// sees it, and only when the server has GitOps enabled.
+#pragma once
+
+#include "console/requests/rollout_columns.h"
+#include "console/session/call_slot.h"
+#include "console/session/session.h"
+#include "console/tables/table_view.h"
+#include "console/widgets/text_block.h"
+
+namespace sb::console {
+
+class RequestRollout final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// `session` must outlive the object.
+    explicit RequestRollout(Session &session, QWidget *parent = nullptr);
+
+    /// Fetches the rollout if the request can have one. `offered` reports whether it has.
+    void show(const api::AccessRequest &request);
+    void clear();
+
+    /// The table scrolls, so that it does not take the room of the list of requests.
+    [[nodiscard]] QSize sizeHint() const override { return minimumSizeHint(); }
+
+Q_SIGNALS:
+    void offered(bool isOffered);
+
+private:
+    Session &m_session;
+    CallSlot m_call{this};
+    QUuid m_shown;
+    /// The server has GitOps disabled, so no further calls are made.
+    bool m_isSwitchedOff = false;
+    RowTableModel<api::GitopsObservation> *m_model;
+    TextBlock *m_text;
+    TableView *m_table;
+};
+
+} // namespace sb::console

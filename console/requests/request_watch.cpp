@@ -1,0 +1,101 @@
+#include "console/requests/request_watch.h"
+
+#include "shared/core/uuid_text.h"
+
+#include <algorithm>
+
+namespace sb::console {
+
+namespace {
+
+/// Without events, each refresh fetches all of them.
+constexpr std::size_t mostFollowed = 50;
+
+bool hasMoved(const api::AccessRequest &before, const api::AccessRequest &now)
+{
+    return before.status.text() != now.status.text() || before.approveCount != now.approveCount ||
+           before.isReadyToReveal() != now.isReadyToReveal();
+}
+
+} // namespace
+
+RequestWatch::RequestWatch(Session &session, QObject *parent) : QObject(parent), m_session(session)
+{
+    connect(&m_session, &Session::happened, this, [this](const client::ChangeNotice &notice) {
+        if (const auto id = core::uuidFromText(notice.requestId()))
+            look(*id);
+    });
+    connect(&m_session, &Session::refreshDue, this, [this] {
+        if (std::exchange(m_isBehind, false) || !m_session.isLive())
+            look({});
+    });
+    // No events arrive while the console is locked.
+    connect(&m_session, &Session::stateChanged, this, [this] { look({}); });
+}
+
+bool RequestWatch::isGoingOn(const api::AccessRequest &request) const
+{
+    return request.isPending() || request.status == api::RequestStatus::Approved ||
+           (request.isReadyToReveal() && request.requesterId == m_session.user().id);
+}
+
+void RequestWatch::follow(const api::AccessRequest &request)
+{
+    std::erase_if(m_followed, [&](const Followed &each) { return each.known.id == request.id; });
+    if (!isGoingOn(request))
+        return;
+    if (m_followed.size() == mostFollowed)
+        m_followed.erase(m_followed.begin());
+    // It is due, because an agent may have been faster than the server's answer.
+    m_followed.push_back({.known = request});
+    fetchNext();
+}
+
+void RequestWatch::look(const QUuid &id)
+{
+    for (Followed &each : m_followed)
+        each.isDue = each.isDue || id.isNull() || each.known.id == id;
+    fetchNext();
+}
+
+void RequestWatch::fetchNext()
+{
+    const auto due = std::find_if(m_followed.rbegin(), m_followed.rend(),
+                                  [](const Followed &each) { return each.isDue; });
+    if (due == m_followed.rend() || m_call.isRunning() || !m_session.isSignedIn())
+        return;
+    due->isDue = false;
+    const QUuid id = due->known.id;
+    QObject *context = m_call.start();
+    m_session.requests().get(id, context,
+                             m_call.ending<api::AccessRequest>(
+                                 [this, id](const client::Answer<api::AccessRequest> &answer) {
+                                     take(id, answer);
+                                     fetchNext();
+                                 }));
+}
+
+void RequestWatch::take(const QUuid &id, const client::Answer<api::AccessRequest> &answer)
+{
+    const auto followed = std::find_if(m_followed.begin(), m_followed.end(),
+                                       [&id](const Followed &each) { return each.known.id == id; });
+    if (followed == m_followed.end())
+        return;
+    if (!answer) {
+        // The user may no longer see the request. The page reports other errors.
+        if (answer.error().status == 403 || answer.error().status == 404)
+            m_followed.erase(followed);
+        else
+            m_isBehind = true;
+        return;
+    }
+    const api::AccessRequest before = std::exchange(followed->known, *answer);
+    if (!isGoingOn(*answer))
+        m_followed.erase(followed);
+    if (hasMoved(before, *answer))
+        Q_EMIT changed(before, *answer);
+}
+
+} // namespace sb::console
+
+#include "moc_request_watch.cpp"

@@ -1,0 +1,49 @@
+// Timeline of events, oldest first.
+#pragma once
+
+#include "console/style/colours.h"
+#include "shared/core/timestamp.h"
+
+#include <vector>
+
+#include <QGridLayout>
+#include <QLabel>
+#include <QScrollArea>
+
+namespace sb::console {
+
+struct TimelineEntry
+{
+    /// Icon name for console/style/icon.h.
+    QString icon = {};
+    Tone tone = Tone::Muted;
+    QString title = {};
+    QString detail = {};
+    core::Timestamp at = {};
+
+    bool operator==(const TimelineEntry &) const = default;
+};
+
+class StateTimeline : public QScrollArea
+{
+    Q_OBJECT
+
+public:
+    explicit StateTimeline(QWidget *parent = nullptr);
+
+    void show(const std::vector<TimelineEntry> &entries);
+
+    /// Room for some entries. Longer timelines scroll.
+    [[nodiscard]] QSize sizeHint() const override;
+
+private:
+    /// Updates the relative times.
+    void renewTimes();
+    void addEntry(const TimelineEntry &entry, int row, QGridLayout &grid, QWidget *parent);
+
+    std::vector<TimelineEntry> m_entries;
+    /// One label per entry.
+    std::vector<QLabel *> m_times;
+};
+
+} // namespace sb::console

@@ -1,0 +1,42 @@
+#include "console/requests/submit/access_field.h"
+
+#include "shared/api/access_text.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+std::set<qint64> accessLengths(qint64 chosen)
+{
+    return {0, 900, 1'800, 3'600, 7'200, 14'400, 28'800, 43'200, 86'400, 259'200, 604'800, chosen};
+}
+
+AccessField::AccessField(QWidget *parent) : QComboBox(parent)
+{
+    setObjectName(u"accessSeconds"_s);
+    setAccessibleName(tr("Access"));
+    setToolTip(tr("During this time, you can reveal the values again without a new approval. The "
+                  "workflow sets the limit"));
+    setSeconds({});
+}
+
+void AccessField::setSeconds(std::optional<std::int64_t> seconds)
+{
+    const qint64 chosen = seconds.value_or(0);
+    clear();
+    for (const qint64 each : accessLengths(chosen))
+        addItem(each == 0 ? tr("One reveal")
+                          : tr("%1 from the first reveal").arg(api::accessLengthText(each)),
+                each);
+    setCurrentIndex(findData(chosen));
+}
+
+std::optional<std::int64_t> AccessField::seconds() const
+{
+    const std::int64_t chosen = currentData().toLongLong();
+    return chosen > 0 ? std::optional(chosen) : std::nullopt;
+}
+
+} // namespace sb::console
+
+#include "moc_access_field.cpp"

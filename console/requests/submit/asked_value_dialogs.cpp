@@ -1,0 +1,208 @@
+#include "console/requests/submit/asked_value_dialogs.h"
+
+#include "console/requests/submit/value_file.h"
+#include "console/style/text_style.h"
+#include "console/style/time_text.h"
+#include "console/style/tr.h"
+#include "shared/codec/value_hints.h"
+#include "shared/core/person_text.h"
+#include "shared/model/request_warning.h"
+
+#include <QFileDialog>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+ValueLinkDialog::ValueLinkDialog(Session &session, const QUuid &requestId, const QStringList &keys,
+                                 QWidget *parent)
+    : OnceDialog(session, tr("Create link"), tr("&Create link"), parent), m_requestId(requestId),
+      m_key(new QComboBox(this))
+{
+    setObjectName(u"valueLinkDialog"_s);
+    m_key->setObjectName(u"key"_s);
+    for (const QString &key : keys)
+        m_key->addItem(oneLine(key), key);
+    addField(u"/key_name"_s, tr("&Key"), m_key,
+             tr("Anybody who has the link can enter this value, once, without an account. An "
+                "earlier link for the key stops working."));
+    setWarning(tr("This link is shown only once. Send it only to the person who has the value."),
+               tr("I have copied &the link"));
+}
+
+void ValueLinkDialog::send()
+{
+    QObject *context = call().start();
+    session().requests().createLink(
+        m_requestId, m_key->currentData().toString(), context,
+        call().ending<client::NewLink>([this](client::Answer<client::NewLink> answer) {
+            if (!answer)
+                return fail(answer.error());
+            showSecret(tr("Link"),
+                       tr("It works once, until %1.").arg(exactText(answer->link.expiresAt)),
+                       std::move(answer->url));
+        }));
+}
+
+DeclineValueDialog::DeclineValueDialog(Session &session, const api::WantedValue &wanted,
+                                       QWidget *parent)
+    : FormDialog(tr("Decline this request?"), tr("&Decline request"), Enter::DoesNothing, parent),
+      m_session(session), m_requestId(wanted.requestId), m_reason(new QPlainTextEdit(this))
+{
+    setObjectName(u"declineValueDialog"_s);
+    m_reason->setObjectName(u"reason"_s);
+    m_reason->setTabChangesFocus(true);
+    m_reason->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
+    addField(u"/reason"_s, tr("&Reason"), m_reason,
+             tr("The whole request for %1 ends. Everyone who can see it reads your reason. Do not "
+                "put a value here.")
+                 .arg(oneLine(wanted.effectiveRef.left(160))));
+    setTone(sendButton(), u"danger"_s);
+    setMinimumWidth(560);
+    m_reason->setFocus();
+}
+
+void DeclineValueDialog::send()
+{
+    const QString reason = m_reason->toPlainText().trimmed();
+    if (reason.isEmpty())
+        return showFault(u"/reason"_s, tr("Enter a reason."));
+    QObject *context = call().start();
+    m_session.requests().decline(m_requestId, reason, key().text(), context, closing<void>());
+}
+
+EnterValueDialog::EnterValueDialog(Session &session, std::vector<api::WantedValue> wanted,
+                                   QWidget *parent)
+    : FormDialog(tr("Enter value"), tr("&Send value"), Enter::DoesNothing, parent),
+      m_session(session), m_wanted(std::move(wanted)), m_choice(new QComboBox(this)),
+      m_facts(new FactList(this)), m_typed(new PasswordField(this)),
+      m_hints(makeLabel(TextRole::Muted, {}, this))
+{
+    setObjectName(u"enterValueDialog"_s);
+    m_choice->setObjectName(u"wanted"_s);
+    m_choice->setToolTip(tr("The values that are asked of you"));
+    m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    for (const api::WantedValue &one : m_wanted)
+        m_choice->addItem(oneLine(tr("%1 of %2").arg(one.keyName, one.effectiveRef)));
+    addRow(tr("&Key"), m_choice);
+    form().addRow(m_facts);
+    m_typed->setObjectName(u"value"_s);
+    addField(u"/value"_s, tr("&Value"), m_typed,
+             tr("The request does not show it. You cannot change it afterwards, "
+                "or vote on the request."));
+    auto *file = new QPushButton(tr("&Load file…"), this);
+    file->setAutoDefault(false);
+    file->setToolTip(tr("Uses the whole content of a file, unchanged"));
+    addBeside(*m_typed, *file);
+    m_hints->setWordWrap(true);
+    form().addRow(QString(), m_hints);
+    QPushButton *declining = buttons().addButton(tr("&Decline…"), QDialogButtonBox::ActionRole);
+    declining->setObjectName(u"decline"_s);
+    declining->setAutoDefault(false);
+    declining->setToolTip(tr("Rejects the request instead of entering the value"));
+    connect(declining, &QPushButton::clicked, this, &EnterValueDialog::decline);
+    connect(file, &QPushButton::clicked, this, &EnterValueDialog::chooseFile);
+    connect(m_choice, &QComboBox::currentIndexChanged, this, &EnterValueDialog::showChosen);
+    connect(m_typed, &QLineEdit::textEdited, this, &EnterValueDialog::showHints);
+    // The field has only the beginning. Queued, because it is still processing the input.
+    connect(
+        m_typed, &QLineEdit::inputRejected, this,
+        [this] {
+            forget();
+            showFault(u"/value"_s,
+                      tr("The value is too long for this field. Load it from a file."));
+        },
+        Qt::QueuedConnection);
+    showChosen();
+    setMinimumWidth(600);
+    m_typed->setFocus();
+}
+
+const api::WantedValue &EnterValueDialog::chosen() const
+{
+    return m_wanted.at(static_cast<std::size_t>(m_choice->currentIndex()));
+}
+
+core::SecretBytes EnterValueDialog::value() const
+{
+    QByteArray utf8 = m_typed->text().toUtf8();
+    return utf8.isEmpty() ? m_loaded.clone() : core::SecretBytes::takeFrom(utf8);
+}
+
+void EnterValueDialog::showChosen()
+{
+    // A value must not go to another secret than it was meant for.
+    forget();
+    const api::WantedValue &wanted = chosen();
+    m_facts->show({{tr("Requester"), core::personText(wanted.requesterName, wanted.requesterEmail)},
+                   {tr("Note"), wanted.note},
+                   {tr("Goes to"), api::destinationOf(wanted)},
+                   {tr("Warning"), wanted.requesterHasAccess.value_or(false)
+                                       ? model::warningText(u"requester_has_access"_s)
+                                       : QString()},
+                   {tr("Expires"), exactText(wanted.expiresAt)}});
+}
+
+void EnterValueDialog::showHints()
+{
+    const core::SecretBytes entered = value();
+    const QStringList hints = entered.isEmpty() ? QStringList() : codec::valueHints(entered);
+    m_hints->setText(hints.isEmpty() ? QString() : tr("Note: %1").arg(hints.join(u", "_s)));
+    m_typed->setPlaceholderText(
+        m_loaded.isEmpty()
+            ? QString()
+            : tr("%1, from a file")
+                  .arg(counted(static_cast<int>(m_loaded.size()), tr("byte"), tr("bytes"))));
+}
+
+void EnterValueDialog::chooseFile()
+{
+    auto *dialog = new QFileDialog(this, tr("Load value from file"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
+        auto value = readValueFile(path);
+        if (!value)
+            return showFault(u"/value"_s, value.error().message);
+        m_typed->forget();
+        m_loaded = std::move(*value);
+        forgetFault(*m_typed);
+        showHints();
+    });
+    dialog->open();
+}
+
+void EnterValueDialog::decline()
+{
+    auto *dialog = new DeclineValueDialog(m_session, chosen(), this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this, &QDialog::accept);
+    dialog->open();
+}
+
+void EnterValueDialog::forget()
+{
+    m_typed->forget();
+    m_loaded = {};
+    showHints();
+}
+
+void EnterValueDialog::send()
+{
+    const core::SecretBytes entered = value();
+    if (entered.isEmpty())
+        return showFault(u"/value"_s, tr("Enter the value, or load it from a file."));
+    QObject *context = call().start();
+    m_session.requests().enterValue(chosen().requestId, chosen().keyName, entered, key().text(),
+                                    context, closing<void>());
+}
+
+void EnterValueDialog::done(int result)
+{
+    forget();
+    FormDialog::done(result);
+}
+
+} // namespace sb::console
+
+#include "moc_asked_value_dialogs.cpp"

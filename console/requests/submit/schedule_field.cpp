@@ -1,0 +1,57 @@
+#include "console/requests/submit/schedule_field.h"
+
+#include "console/style/text_style.h"
+#include "console/style/time_text.h"
+#include "shared/api/later_text.h"
+
+#include <QHBoxLayout>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+LaterField::LaterField(QWidget *parent)
+    : QWidget(parent), m_input(new QLineEdit(this)), m_meaning(makeLabel(TextRole::Muted, {}, this))
+{
+    m_input->setObjectName(u"notBefore"_s);
+    m_input->setAccessibleName(tr("Not before"));
+    m_input->setPlaceholderText(tr("22:00, sat 6am, in 2h"));
+    m_input->setToolTip(tr("Nothing is written before this time, by your clock"));
+    m_meaning->setObjectName(u"notBeforeMeaning"_s);
+    m_meaning->setWordWrap(true);
+    auto *line = new QHBoxLayout(this);
+    line->setContentsMargins(0, 0, 0, 0);
+    line->setSpacing(spacing::one);
+    line->addWidget(m_input, 2);
+    line->addWidget(m_meaning, 3);
+    setFocusProxy(m_input);
+    connect(m_input, &QLineEdit::textChanged, this, &LaterField::read);
+    read();
+}
+
+void LaterField::setTime(const std::optional<core::Timestamp> &time)
+{
+    m_input->setText(time ? api::laterInput(*time) : QString());
+}
+
+void LaterField::read()
+{
+    const QString text = m_input->text().trimmed();
+    const auto time =
+        api::laterFromText(text, QDateTime::fromSecsSinceEpoch(currentTime().seconds()));
+    if (text.isEmpty()) {
+        m_time = std::optional<core::Timestamp>();
+        m_meaning->setText(tr("Optional. Leave empty to write after approval."));
+    } else if (time) {
+        m_time = std::optional(*time);
+        m_meaning->setText(api::laterText(*time));
+    } else {
+        m_time = core::failure(time);
+        m_meaning->clear();
+    }
+    m_input->setAccessibleDescription(m_meaning->text());
+}
+
+} // namespace sb::console
+
+#include "moc_schedule_field.cpp"

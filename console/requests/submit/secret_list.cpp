@@ -1,0 +1,204 @@
+#include "console/requests/submit/secret_list.h"
+
+#include "console/requests/decision_text.h"
+#include "console/session/error_text.h"
+#include "console/style/icon.h"
+#include "console/style/text_style.h"
+#include "console/widgets/text_block.h"
+#include "shared/api/alike_requests.h"
+#include "shared/client/call_series.h"
+#include "shared/client/request_api.h"
+
+#include <algorithm>
+
+#include <QGridLayout>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using client::RequestDraft;
+
+namespace {
+
+/// Returns the members that say which secret a request is for.
+template <typename Draft> auto secretIn(Draft &draft)
+{
+    return std::tie(draft.targetSecretRef, draft.targetProviderType, draft.targetProviderConfig,
+                    draft.clusterName, draft.project, draft.environment);
+}
+
+} // namespace
+
+SecretList::SecretList(CallSlot &call, QWidget *parent) : QWidget(parent), m_call(call)
+{
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(spacing::one);
+    QLabel *hint = makeLabel(
+        TextRole::Muted,
+        tr("Each secret gets a request of its own, with the same justification, keys and values."),
+        this);
+    hint->setWordWrap(true);
+    column->addWidget(hint);
+    hide();
+}
+
+bool SecretList::add(const RequestDraft &secret, const QString &placeText)
+{
+    if (std::any_of(m_entries.begin(), m_entries.end(),
+                    [&](const Entry &each) { return secretIn(each.secret) == secretIn(secret); }))
+        return true;
+    if (m_entries.size() == api::mostAtOnce)
+        return false;
+    auto *row = new QWidget(this);
+    auto *name = new TextBlock(tr("Secret"), row);
+    name->setIsName(true);
+    name->show(u"%1  (%2)"_s.arg(secret.targetSecretRef, placeText));
+    const Entry entry{.secret = secret,
+                      .placeText = placeText,
+                      .row = row,
+                      .result = makeLabel(TextRole::Body, {}, row),
+                      .remove = new QToolButton(row)};
+    entry.result->setObjectName(u"result-"_s + secret.targetSecretRef);
+    entry.result->setWordWrap(true);
+    entry.result->hide();
+    entry.remove->setObjectName(u"remove-"_s + secret.targetSecretRef);
+    entry.remove->setIcon(icon(u"delete"_s));
+    entry.remove->setAccessibleName(tr("Remove %1").arg(oneLine(secret.targetSecretRef)));
+    entry.remove->setToolTip(tr("Creates no request for this secret"));
+    connect(entry.remove, &QToolButton::clicked, this, [this, row] { removeRow(row); });
+    auto *grid = new QGridLayout(row);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setVerticalSpacing(0);
+    grid->addWidget(name, 0, 0, Qt::AlignVCenter);
+    grid->addWidget(entry.remove, 0, 1);
+    grid->addWidget(entry.result, 1, 0, 1, 2);
+    layout()->addWidget(row);
+    m_entries.push_back(entry);
+    show();
+    Q_EMIT changed();
+    return true;
+}
+
+void SecretList::removeRow(QWidget *row)
+{
+    if (m_call.isRunning())
+        return;
+    std::erase_if(m_entries, [row](const Entry &each) { return each.row == row; });
+    row->hide();
+    row->deleteLater();
+    setVisible(!isEmpty());
+    Q_EMIT changed();
+}
+
+void SecretList::clear()
+{
+    for (const Entry &entry : std::exchange(m_entries, {}))
+        delete entry.row;
+    hide();
+    Q_EMIT changed();
+}
+
+QJsonArray SecretList::saved() const
+{
+    QJsonArray all;
+    for (const Entry &entry : m_entries) {
+        const RequestDraft &secret = entry.secret;
+        if (!entry.isCreated)
+            all.append(QJsonObject{{u"secret"_s, secret.targetSecretRef},
+                                   {u"provider"_s, secret.targetProviderType},
+                                   {u"options"_s, secret.targetProviderConfig},
+                                   {u"cluster"_s, secret.clusterName.value_or(QString())},
+                                   {u"project"_s, secret.project},
+                                   {u"environment"_s, secret.environment.value_or(QString())},
+                                   {u"text"_s, entry.placeText}});
+    }
+    return all;
+}
+
+void SecretList::restore(const QJsonArray &saved)
+{
+    const auto ifSet = [](const QString &text) {
+        return text.isEmpty() ? std::nullopt : std::optional(text);
+    };
+    for (const QJsonValue one : saved) {
+        RequestDraft secret;
+        secret.targetSecretRef = one[u"secret"].toString();
+        secret.targetProviderType = one[u"provider"].toString();
+        secret.targetProviderConfig = one[u"options"].toObject();
+        secret.clusterName = ifSet(one[u"cluster"].toString());
+        secret.project = one[u"project"].toString();
+        secret.environment = ifSet(one[u"environment"].toString());
+        if (!add(secret, one[u"text"].toString()))
+            return;
+    }
+}
+
+QStringList SecretList::missing() const
+{
+    QStringList paths;
+    for (const Entry &entry : m_entries) {
+        if (!entry.isCreated)
+            paths.append(entry.secret.targetSecretRef);
+    }
+    return paths;
+}
+
+void SecretList::submitEach(const RequestDraft &form, const Submit &submit)
+{
+    for (const Entry &entry : m_entries) {
+        // Its answer replaces this.
+        if (!entry.isCreated) {
+            entry.result->setText(tr("Not sent yet."));
+            setTone(*entry.result, {});
+            entry.result->show();
+        }
+    }
+    submitFrom(0, form, submit);
+}
+
+void SecretList::submitFrom(std::size_t at, const RequestDraft &form, const Submit &submit)
+{
+    while (at < m_entries.size() && m_entries[at].isCreated)
+        ++at;
+    if (at == m_entries.size()) {
+        Q_EMIT changed();
+        Q_EMIT ended(std::exchange(m_created, {}));
+        return;
+    }
+    RequestDraft draft = form;
+    secretIn(draft) = secretIn(m_entries[at].secret);
+    QObject *context = m_call.start();
+    submit(draft, m_entries[at].key.text(), context,
+           m_call.ending<api::AccessRequest>(
+               [this, at, form, submit](const client::Answer<api::AccessRequest> &answer) {
+                   takeAnswer(m_entries[at], answer);
+                   const bool isOver = !answer && client::endsSeries(answer.error());
+                   submitFrom(isOver ? m_entries.size() : at + 1, form, submit);
+               }));
+}
+
+void SecretList::takeAnswer(Entry &entry, const client::Answer<api::AccessRequest> &answer)
+{
+    setTone(*entry.result, answer ? u"good"_s : u"bad"_s);
+    if (!answer) {
+        entry.key.follow(answer.error());
+        // Then an earlier attempt has created a request, which the error says.
+        if (answer.error().error.code == core::ErrorCode::IdempotencyMismatch)
+            return entry.result->setText(problemText(answer.error()));
+        const QString text =
+            client::mayHaveWorked(answer.error())
+                ? tr("It is unclear whether the request exists. You can send it again. %1")
+                : tr("No request was created. %1");
+        return entry.result->setText(
+            text.arg(problemText(client::namingOldServer(answer.error()))));
+    }
+    entry.isCreated = true;
+    entry.remove->hide();
+    entry.result->setText(submissionNotice(*answer));
+    m_created.push_back(*answer);
+}
+
+} // namespace sb::console
+
+#include "moc_secret_list.cpp"

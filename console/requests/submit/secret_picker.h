@@ -1,0 +1,57 @@
+// Field for the path of a secret. It suggests known secrets with the typed words. The owner fetches
+// them, because the server may know many thousands.
+#pragma once
+
+#include "console/texts/scope_text.h"
+#include "shared/api/discovered_secret.h"
+
+#include <vector>
+
+#include <QLineEdit>
+#include <QTimer>
+
+class QAction;
+class QCompleter;
+class QStandardItemModel;
+
+namespace sb::console {
+
+class SecretPicker final : public QLineEdit
+{
+    Q_OBJECT
+
+public:
+    /// Number of secrets that are worth fetching.
+    static constexpr int mostSuggested = 50;
+
+    explicit SecretPicker(QWidget *parent = nullptr);
+    ~SecretPicker() override;
+
+    /// Shows the secrets that match the latest `searchWanted`. Projects are shown by `projectName`.
+    void suggest(std::vector<api::DiscoveredSecret> secrets, const NameOf &projectName);
+    /// Asks for a whole path. For users who may not list secrets.
+    void offerNoList();
+
+Q_SIGNALS:
+    /// The user has typed `words`, or wants to see all secrets.
+    void searchWanted(const QString &words);
+    /// The user has chosen a known secret, or has typed its whole path.
+    void secretChosen(const sb::api::DiscoveredSecret &secret);
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    void search();
+
+    std::vector<api::DiscoveredSecret> m_secrets;
+    QAction *m_browse;
+    QStandardItemModel *m_texts;
+    QCompleter *m_completer;
+    /// Delays the search until the user stops typing.
+    QTimer m_typing;
+    /// The user has opened the list, so all of it is shown.
+    bool m_isBrowsing = false;
+};
+
+} // namespace sb::console

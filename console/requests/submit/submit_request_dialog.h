@@ -1,0 +1,162 @@
+// Creates a request to write or read a secret. Choosing a known secret fills in its place. Closing
+// the dialog saves a draft without values.
+#pragma once
+
+#include "console/forms/form_dialog.h"
+#include "console/requests/submit/access_field.h"
+#include "console/requests/submit/key_value_editor.h"
+#include "console/requests/submit/schedule_field.h"
+#include "console/requests/submit/secret_list.h"
+#include "console/requests/submit/secret_picker.h"
+#include "console/session/name_directory.h"
+#include "console/session/profile_store.h"
+#include "console/session/session.h"
+#include "shared/api/provider_types.h"
+
+#include <QBoxLayout>
+#include <QCheckBox>
+#include <QComboBox>
+#include <QPlainTextEdit>
+#include <QRadioButton>
+#include <QStackedWidget>
+#include <QToolButton>
+
+namespace sb::console {
+
+class SubmitRequestDialog final : public FormDialog
+{
+    Q_OBJECT
+
+public:
+    /// `session` and `store` must outlive the dialog. Continues the user's draft, if there is one.
+    SubmitRequestDialog(Session &session, ProfileStore &store, QWidget *parent = nullptr);
+    ~SubmitRequestDialog() override;
+
+    /// Begins with this secret instead of the draft.
+    void startWith(const api::DiscoveredSecret &secret);
+    /// Begins with everything that the earlier request asked for. If that can still be corrected,
+    /// sending replaces it and its values can stay. Otherwise the user enters them again.
+    void startWith(const api::AccessRequest &earlier);
+
+    [[nodiscard]] KeyValueEditor &keys() { return *m_values; }
+
+    /// Does nothing while several requests are on their way.
+    void reject() override;
+
+Q_SIGNALS:
+    void submitted(const sb::api::AccessRequest &request);
+    /// Instead of `submitted`, if the user has listed secrets. It comes again after a retry.
+    void submittedSeveral(const std::vector<sb::api::AccessRequest> &requests);
+
+protected:
+    void send() override;
+
+private:
+    struct OptionField
+    {
+        const api::ProviderType *type;
+        const api::ProviderOption *option;
+        QLineEdit *field;
+    };
+
+    /// The place of a secret, as the fields show it.
+    struct Place
+    {
+        QString provider = {};
+        /// By name of the option.
+        QJsonObject options = {};
+        QString cluster = {};
+        QString project = {};
+        QString environment = {};
+    };
+
+    [[nodiscard]] std::vector<OptionField> makeOptionFields();
+    void makeFields();
+    void makePlaceFields();
+    void showAdvanced(bool isShown);
+    void makeKeys();
+    void followKind();
+    void followProvider();
+    void followProject();
+    [[nodiscard]] bool offersWholeValue() const;
+    /// Like the values, this choice holds for all secrets of the form.
+    [[nodiscard]] bool isWholeValue() const;
+    void fillProjects();
+    void chooseProject(const QString &id);
+    void search(const QString &words);
+    void choose(const api::DiscoveredSecret &secret);
+    void fillPlace(const Place &place);
+    /// Removes the place of the earlier path, because the user has changed the path.
+    void forgetChoice();
+    /// Explains which secret the request is for.
+    void explainPlace();
+    [[nodiscard]] QStringList placeParts() const;
+    /// Returns those of `m_keptOptions` that the chosen provider has.
+    [[nodiscard]] QJsonObject keptOptions() const;
+    /// Limits the providers to those of online agents, if the user may see the agents.
+    void offerServedProviders();
+    [[nodiscard]] client::RequestDraft draft() const;
+    [[nodiscard]] QStringList keysToRead() const;
+    void sendPatch(const client::RequestDraft &draft);
+    /// Asks for confirmation of empty values. Drafts and a locked window restore keys without their
+    /// values, but an empty value is also valid.
+    void askWhetherEmpty(const client::RequestDraft &draft, const QStringList &keys);
+    void submitPatch(const client::RequestDraft &draft);
+    void sendRead(const client::RequestDraft &draft);
+    [[nodiscard]] client::PeopleCallback<api::AccessRequest> answered();
+    void endAsSent();
+    /// Adds the button for further secrets to `row`, and their list below it.
+    void offerSeveral(QBoxLayout &row);
+    /// Moves the secret of the form, if any, into the list. False if the list is full.
+    [[nodiscard]] bool listSecret();
+    void countSecrets();
+    void submitSeveral(std::vector<client::PatchValue> values);
+    void endSeveral(const std::vector<api::AccessRequest> &created);
+    void makeCorrection(const api::AccessRequest &earlier);
+    void clearFields();
+    void keepDraft();
+    void restoreDraft();
+
+    Session &m_session;
+    ProfileStore &m_store;
+    NameDirectory m_directory;
+    QRadioButton *m_patch;
+    QRadioButton *m_read;
+    SecretPicker *m_secret;
+    QLabel *m_place;
+    QPlainTextEdit *m_justification;
+    QToolButton *m_advanced;
+    int m_firstAdvancedRow = 0;
+    QComboBox *m_provider;
+    std::vector<OptionField> m_options;
+    /// Options of an earlier request that have no field, such as the tags of a secret in AWS.
+    QJsonObject m_keptOptions;
+    QLineEdit *m_cluster;
+    QComboBox *m_project;
+    QComboBox *m_environment;
+    QStackedWidget *m_what;
+    KeyValueEditor *m_values;
+    QPlainTextEdit *m_names;
+    SecretList *m_several = new SecretList(call(), this);
+    QCheckBox *m_whole = new QCheckBox(this);
+    LaterField *m_later = new LaterField(this);
+    AccessField *m_access = new AccessField(this);
+    /// The request that this one replaces.
+    std::optional<QUuid> m_corrected;
+    CallSlot m_search{this};
+    CallSlot m_environments{this};
+    CallSlot m_agents{this};
+    /// The place was filled in for the current path: by a known secret, a request or the draft.
+    bool m_isPlaceOfPath = false;
+    /// Path for which the server has found no secret.
+    QString m_unknownPath;
+    /// It is a part of other paths, which the field suggests.
+    bool m_isOffering = false;
+    /// Key of the draft in the store. Each user has a separate draft.
+    QString m_draftView;
+    /// Opened for a secret. An unused form must not replace the draft.
+    bool m_isGiven = false;
+    bool m_isSent = false;
+};
+
+} // namespace sb::console

@@ -1,0 +1,97 @@
+#include "console/requests/submit/undo_dialog.h"
+
+#include "console/requests/request_columns.h"
+#include "console/session/error_text.h"
+#include "console/style/text_style.h"
+#include "console/widgets/fact_area.h"
+#include "shared/api/change_text.h"
+#include "shared/model/request_warning.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Start start,
+                       QWidget *parent)
+    : FormDialog(tr("Undo this change?"), tr("&Request undo"), Enter::DoesNothing, parent),
+      m_session(session),
+      m_undoneId(start == Start::FromUndo ? request.undoesId.value() : request.id),
+      m_warnings(new Banner(this)), m_justification(new QPlainTextEdit(this)),
+      m_later(new LaterField(this))
+{
+    setObjectName(u"undoDialog"_s);
+    const bool isAgain = start == Start::FromUndo;
+    if (isAgain)
+        m_justification->setPlainText(request.justification);
+    if (isAgain && request.mayCorrect.value_or(false)) {
+        m_correctedId = request.id;
+        m_later->setTime(request.notBefore);
+        setHeading(tr("Correct request"));
+        sendButton().setText(tr("&Correct request"));
+    }
+    auto *facts = new FactArea(tr("Change"), this);
+    facts->facts().show(
+        {{tr("Secret"), locationText(request), true},
+         {tr("Environment"), request.environment.value_or(QString())},
+         {tr("Keys"), request.targetKeys.join(u", "_s), true},
+         {tr("Effect"), isAgain ? api::undoText(request) : api::undoEffect(request.versionBefore)},
+         {tr("Approvals"), tr("The same as for any change of this secret.")}});
+    column().insertWidget(1, facts, 1);
+    m_warnings->setObjectName(u"warnings"_s);
+    m_warnings->hide();
+    column().insertWidget(2, m_warnings);
+    m_justification->setObjectName(u"justification"_s);
+    m_justification->setTabChangesFocus(true);
+    m_justification->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
+    addField(u"/justification"_s, tr("&Justification"), m_justification,
+             tr("Approvers and the audit trail see it. Do not put a value here."));
+    addField(u"/not_before"_s, tr("&Not before"), m_later);
+    setMinimumWidth(560);
+    m_justification->moveCursor(QTextCursor::End);
+    m_justification->setFocus();
+    fetchWarnings();
+}
+
+void UndoDialog::fetchWarnings()
+{
+    QObject *context = m_preview.start();
+    m_session.requests().previewUndo(
+        m_undoneId, context,
+        m_preview.ending<api::UndoPreview>([this](const client::Answer<api::UndoPreview> &answer) {
+            if (!answer)
+                return fail(withOwnMessage(client::namingServerWithoutUndo(answer.error())));
+            m_hasWarnings = true;
+            clearProblem();
+            QStringList texts;
+            for (const QString &code : answer->warnings)
+                texts.append(model::warningText(code));
+            if (!texts.isEmpty())
+                m_warnings->show(Tone::Bad, texts.join(u'\n'));
+            fit();
+        }));
+}
+
+void UndoDialog::send()
+{
+    if (!m_hasWarnings)
+        return fetchWarnings();
+    if (!m_later->time())
+        return showFault(u"/not_before"_s, m_later->time().error().message);
+    QObject *context = call().start();
+    m_session.requests().undo(
+        m_undoneId,
+        {.justification = m_justification->toPlainText().trimmed(),
+         .notBefore = *m_later->time(),
+         .correctsId = m_correctedId},
+        key().text(), context,
+        call().ending<api::AccessRequest>([this](const client::Answer<api::AccessRequest> &answer) {
+            if (!answer)
+                return fail(answer.error());
+            accept();
+            Q_EMIT submitted(*answer);
+        }));
+}
+
+} // namespace sb::console
+
+#include "moc_undo_dialog.cpp"

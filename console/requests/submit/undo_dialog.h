@@ -1,0 +1,49 @@
+// Requests the keys of an executed change as they were before it.
+#pragma once
+
+#include "console/forms/form_dialog.h"
+#include "console/requests/submit/schedule_field.h"
+#include "console/session/session.h"
+#include "console/widgets/banner.h"
+
+#include <QPlainTextEdit>
+
+namespace sb::console {
+
+class UndoDialog final : public FormDialog
+{
+    Q_OBJECT
+
+public:
+    enum class Start {
+        /// The request is the change to undo.
+        FromChange,
+        /// The request is an undo. The new one replaces it if it is still open.
+        FromUndo,
+    };
+
+    /// `session` must outlive the dialog.
+    UndoDialog(Session &session, const api::AccessRequest &request, Start start,
+               QWidget *parent = nullptr);
+
+Q_SIGNALS:
+    void submitted(const sb::api::AccessRequest &request);
+
+protected:
+    void send() override;
+
+private:
+    void fetchWarnings();
+
+    Session &m_session;
+    QUuid m_undoneId;
+    std::optional<QUuid> m_correctedId;
+    /// Nothing is sent before the user has seen the warnings.
+    bool m_hasWarnings = false;
+    CallSlot m_preview{this};
+    Banner *m_warnings;
+    QPlainTextEdit *m_justification;
+    LaterField *m_later;
+};
+
+} // namespace sb::console

@@ -1,0 +1,24 @@
+#include "console/requests/submit/value_file.h"
+
+#include "console/style/tr.h"
+
+#include <QFile>
+
+namespace sb::console {
+
+core::Result<core::SecretBytes> readValueFile(const QString &path)
+{
+    QFile file(path);
+    QByteArray bytes = file.open(QIODevice::ReadOnly) ? file.read(largestValue + 1) : QByteArray();
+    const bool isTooLarge = bytes.size() > largestValue;
+    auto value = core::SecretBytes::takeFrom(bytes);
+    if (file.error() != QFile::NoError)
+        return core::failure(core::ErrorCode::InvalidValue,
+                             tr("Cannot read %1: %2").arg(path, file.errorString()));
+    if (isTooLarge)
+        return core::failure(core::ErrorCode::InvalidValue,
+                             tr("%1 is larger than 1 MiB.").arg(path));
+    return value;
+}
+
+} // namespace sb::console

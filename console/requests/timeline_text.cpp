@@ -1,0 +1,286 @@
+#include "console/requests/timeline_text.h"
+
+#include "console/requests/decision_text.h"
+#include "console/requests/request_columns.h"
+#include "console/requests/rollout_columns.h"
+#include "console/style/text_style.h"
+#include "console/style/time_text.h"
+#include "console/style/tr.h"
+#include "console/texts/audit_action_text.h"
+#include "shared/api/change_text.h"
+#include "shared/core/uuid_text.h"
+
+#include <algorithm>
+
+#include <QMap>
+#include <QSet>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct ActionText
+{
+    const char *words = nullptr;
+    const char *icon = nullptr;
+    Tone tone = Tone::Muted;
+};
+
+const QMap<QString, ActionText> &actions()
+{
+    static const QMap<QString, ActionText> table{
+        {u"request.submit"_s, {"%1 created the request", "submit", Tone::Info}},
+        {u"request.approve"_s, {"%1 approved", "approve", Tone::Good}},
+        {u"request.reject"_s, {"%1 rejected the request", "reject", Tone::Bad}},
+        {u"request.cancel"_s, {"%1 withdrew the request", "cancel"}},
+        {u"request.comment"_s, {"%1 commented", "info", Tone::Info}},
+        {u"request.redact"_s, {"%1 removed a text", "info"}},
+        {u"request.reveal_again"_s, {"%1 asked for a further look", "reveal", Tone::Info}},
+        {u"request.end_access"_s, {"%1 ended the access", "cancel"}},
+        {u"request.emergency"_s, {"%1 approved in an emergency", "warning", Tone::Warning}},
+        {u"request.review"_s, {"%1 closed the review", "done", Tone::Good}},
+        {u"request.expire"_s, {"The request expired", "clock", Tone::Warning}},
+        {u"value.link"_s, {"%1 created a link for a value", "info"}},
+        {u"value.enter"_s, {"%1 entered a value", "user", Tone::Info}},
+        {u"job.enqueue"_s, {"Queued for an agent", "job"}},
+        {u"job.claim"_s, {"%1 started the job", "agents"}},
+        {u"job.renew"_s, {"%1 is still working", "agents"}},
+        {u"job.write"_s, {"%1 began to write", "agents"}},
+        {u"job.complete"_s, {"%1 finished the job", "done", Tone::Good}},
+        {u"job.fail"_s, {"The job failed", "error", Tone::Bad}},
+        {u"job.lapse"_s, {"The agent stopped responding", "warning", Tone::Warning}},
+        {u"job.release"_s, {"%1 returned the job to the queue", "agents", Tone::Warning}},
+        {u"wrap.list"_s, {"%1 listed the available values", "search"}},
+        {u"wrap.refetch"_s, {"%1 fetched a value again", "reveal", Tone::Warning}},
+        {u"wrap.rearm"_s, {"%1 fetched a value after an interruption", "reveal", Tone::Warning}},
+        {u"wrap.expire"_s, {"An unused value was deleted", "delete"}},
+        {u"request.gitops_observation_started"_s,
+         {"Checking whether applications use the new values", "integration"}},
+        {u"request.gitops_observation_skipped"_s,
+         {"No application is known to use this secret", "integration"}},
+    };
+    return table;
+}
+
+ActionText actionOf(const api::TimelineEvent &event)
+{
+    // A requester enters a value for a change, and an agent reads it for a request to read.
+    if (event.type == "wrap.create"_L1)
+        return {event.actor.startsWith("user:"_L1) ? "%1 entered a value" : "%1 read a value",
+                "lock"};
+    // A user reveals a value, and an agent fetches it.
+    if (event.type == "wrap.retrieve"_L1)
+        return {event.actor.startsWith("user:"_L1) ? "%1 revealed a value" : "%1 fetched a value",
+                "reveal", Tone::Info};
+    // The answer of the first call was lost.
+    if (event.type == "wrap.refetch"_L1 && event.actor.startsWith("user:"_L1))
+        return {"%1 revealed a value again", "reveal", Tone::Info};
+    if (event.type == "job.complete"_L1 &&
+        event.data.value("job_status"_L1).toString() == "failed"_L1)
+        return {"%1 could not finish the job", "error", Tone::Bad};
+    if (event.type == "request.approve"_L1 && event.data.contains("access_request_id"_L1))
+        return {"Approved with the first request of the access", "approve", Tone::Good};
+    if (event.type == "request.approve"_L1 && event.data.value("required"_L1).toInt(-1) == 0)
+        return {"Approved automatically", "approve", Tone::Good};
+    if (event.data.value("by_link"_L1).toBool())
+        return {"Somebody with the link entered a value", "user", Tone::Info};
+    if (event.data.contains("corrected_by_id"_L1))
+        return {"%1 replaced the request with a corrected one", "cancel"};
+    return actions().value(event.type);
+}
+
+QString inQuotes(const QString &text)
+{
+    return text.isEmpty() ? QString() : u"“%1”"_s.arg(text);
+}
+
+/// Returns the comment or reason that the actor of the event has given.
+QString voteText(const api::TimelineEvent &event, const api::AccessRequest &request)
+{
+    const api::Decision decision =
+        event.type == "request.reject"_L1 ? api::Decision::Reject : api::Decision::Approve;
+    for (const api::Approval &vote : request.approvals.value_or(std::vector<api::Approval>())) {
+        if (vote.decision == decision && event.actor == u"user:"_s + core::toText(vote.approverId))
+            return vote.comment;
+    }
+    return decision == api::Decision::Reject ? request.rejectReason : QString();
+}
+
+/// Returns the few facts that tell a reader more than the title.
+QString detailOf(const api::TimelineEvent &event, const api::AccessRequest &request)
+{
+    const auto text = [&](QLatin1StringView member) { return event.data.value(member).toString(); };
+    const auto number = [&](QLatin1StringView member) { return event.data.value(member).toInt(); };
+    QStringList parts;
+    if (event.type == "request.submit"_L1 && number("min_approvers"_L1) > 0)
+        parts = {counted(number("min_approvers"_L1), tr("approval is needed"),
+                         tr("approvals are needed"))};
+    else if (event.type == "request.approve"_L1 && number("required"_L1) > 0)
+        parts = {tr("%1 of %2 approvals").arg(number("approves"_L1)).arg(number("required"_L1)),
+                 inQuotes(voteText(event, request))};
+    else if (event.type == "request.reject"_L1)
+        parts = {inQuotes(voteText(event, request))};
+    else if (event.type == "request.emergency"_L1 && request.emergency)
+        parts = {inQuotes(request.emergency->reason)};
+    else if (event.type == "request.review"_L1 && request.emergency)
+        parts = {inQuotes(request.emergency->reviewComment)};
+    else if (event.type == "job.complete"_L1)
+        parts = {text("job_status"_L1) == "failed"_L1 ? request.failureReason : text("note"_L1)};
+    else if (event.type.startsWith("job."_L1))
+        parts = {text("reason"_L1), text("store_trouble"_L1)};
+    else if (event.type.startsWith("wrap."_L1))
+        parts = {text("key_name"_L1)};
+    else if (event.type == "request.gitops_observation_started"_L1)
+        parts = {event.data.value("applications"_L1).toVariant().toStringList().join(u", "_s)};
+    parts.removeAll(QString());
+    return parts.join(u"  ·  "_s);
+}
+
+EventText transitionText(const api::TimelineEvent &event)
+{
+    const StatusWord status = StatusWord::fromText(event.data.value("target"_L1).toString());
+    const bool isDisabled = event.data.value("cause"_L1).toString() == "requester disabled"_L1;
+    return {.icon = iconOfRequestStatus(status),
+            .tone = toneOfRequestStatus(status),
+            .title = tr("The status changed to “%1”").arg(wordOfRequestStatus(status)),
+            .detail = isDisabled ? tr("The account of the requester was disabled.") : QString()};
+}
+
+/// The event reports the outcome for one application.
+EventText rolloutText(const QJsonObject &data)
+{
+    const QString application = data.value("application_name"_L1).toString();
+    const QString state = data.value("polling_state"_L1).toString();
+    const QString evidence = wordOfEvidence(
+        api::Word<api::RolloutEvidence>::fromText(data.value("evidence"_L1).toString()));
+    if (state == "applied"_L1)
+        return {.icon = u"integration"_s,
+                .tone = Tone::Good,
+                .title = tr("%1 uses the new values").arg(application),
+                .detail = evidence};
+    if (state == "failed"_L1)
+        return {.icon = u"integration"_s,
+                .tone = Tone::Bad,
+                .title = tr("The rollout of %1 failed").arg(application)};
+    return {.icon = u"integration"_s,
+            .tone = Tone::Warning,
+            .title = tr("It is not known whether %1 uses the new values").arg(application),
+            .detail = data.value("reason"_L1).toString()};
+}
+
+QString whyExpired(const api::AccessRequest &request)
+{
+    if (request.lacksValues())
+        return tr("Expired. No value came from %1.")
+            .arg(api::missingSuppliers(request.askedValues));
+    if (!request.jobId)
+        return tr("Expired. Nobody decided in time.");
+    if (isOutcomeUnknown(request))
+        return tr("Expired. An agent has taken the values, but reported no result.");
+    return tr("Expired. It was approved, but no agent executed it in time.");
+}
+
+QString whatWasDone(const api::AccessRequest &request)
+{
+    const QString done = api::changeText(request, api::Tense::Perfect);
+    if (!done.isEmpty())
+        return tr("An agent has %1.").arg(done);
+    return request.isPatch() ? tr("An agent has written the values.")
+                             : tr("An agent has read the values.");
+}
+
+} // namespace
+
+EventText eventText(const api::TimelineEvent &event, const api::AccessRequest &request)
+{
+    if (event.type == "request.gitops_observation_finished"_L1)
+        return rolloutText(event.data);
+    if (event.type == "request.transition"_L1)
+        return transitionText(event);
+    const QString actor = event.actorDisplay.isEmpty() ? event.actor : event.actorDisplay;
+    const ActionText action = actionOf(event);
+    // Rare events have their name in the audit trail. A newer server may have further ones.
+    if (!action.words)
+        return {.icon = u"info"_s, .title = u"%1 (%2)"_s.arg(auditActionText(event.type), actor)};
+    const QString words = tr(action.words);
+    return {.icon = QString::fromLatin1(action.icon),
+            .tone = event.status == "failure"_L1 ? Tone::Bad : action.tone,
+            .title = words.contains("%1"_L1) ? words.arg(actor) : words,
+            .detail = detailOf(event, request)};
+}
+
+QString outcomeText(const api::AccessRequest &request)
+{
+    if (request.isPending())
+        return {};
+    QStringList voters;
+    for (const api::Approval &vote : request.approvals.value_or(std::vector<api::Approval>())) {
+        const bool isDecisive = (vote.decision == api::Decision::Reject) ==
+                                (request.status == api::RequestStatus::Rejected);
+        if (isDecisive)
+            voters.append(approverText(vote));
+    }
+    const QString names = voters.join(u", "_s);
+    QString text;
+    if (request.status == api::RequestStatus::Rejected)
+        text = names.isEmpty() ? tr("Rejected.") : tr("Rejected by %1.").arg(names);
+    else if (request.status == api::RequestStatus::Cancelled)
+        text = (request.correctedById ? tr("%1 has replaced it with a corrected request.")
+                                      : tr("Withdrawn by %1."))
+                   .arg(requesterText(request));
+    else if (request.status == api::RequestStatus::Expired)
+        text = whyExpired(request);
+    else if (request.emergency)
+        text = tr("Approved in an emergency by %1.").arg(oneLine(request.emergency->userName));
+    else
+        text = names.isEmpty() ? tr("Approved.") : tr("Approved by %1.").arg(names);
+    if (request.status == api::RequestStatus::Approved)
+        text += u' ' + executionText(request);
+    if (request.status == api::RequestStatus::Executed)
+        text += u' ' + whatWasDone(request);
+    if (request.status == api::RequestStatus::Failed)
+        text += u' ' + (isOutcomeUnknown(request) ? tr("The agent could not confirm the change: %1")
+                                                  : tr("No agent could execute it: %1"))
+                           .arg(request.failureReason);
+    if (!request.rejectReason.isEmpty())
+        text += u' ' + tr("Reason: %1").arg(request.rejectReason);
+    const QString review = request.isToReview() ? tr("Nobody has reviewed it yet.") : QString();
+    for (const QString &more : {request.whatToCheck, request.note, review}) {
+        if (!more.isEmpty())
+            text += u'\n' + more;
+    }
+    return text;
+}
+
+std::optional<ReadValues> readValuesIn(const std::vector<api::TimelineEvent> &events)
+{
+    QSet<QString> waiting;
+    core::Timestamp end;
+    for (const api::TimelineEvent &event : events) {
+        const QString key = event.data.value("key_name"_L1).toString();
+        const qint64 seconds = event.data.value("ttl_seconds"_L1).toInteger();
+        if (event.type == "wrap.create"_L1 && seconds > 0) {
+            waiting.insert(key);
+            end = std::max(end, event.at.plusSeconds(seconds));
+        } else if (event.type == "wrap.retrieve"_L1 && event.status == "success"_L1) {
+            waiting.remove(key);
+        }
+    }
+    if (end == core::Timestamp())
+        return std::nullopt;
+    return ReadValues{.waiting = static_cast<int>(waiting.size()), .end = end};
+}
+
+QString revealText(const ReadValues &values, core::Timestamp now)
+{
+    const std::chrono::seconds left(values.end.seconds() - now.seconds());
+    if (values.waiting == 0)
+        return tr("All values have been revealed.");
+    return left.count() > 0 ? tr("You can reveal each value once, within %1.").arg(spanText(left))
+                            : tr("The time to reveal them is over. Request them again if you "
+                                 "still need them.");
+}
+
+} // namespace sb::console

@@ -1,0 +1,46 @@
+// Details of a table row: facts and the raw object.
+#pragma once
+
+#include "console/tables/json_view.h"
+#include "console/tables/table_panel.h"
+#include "console/widgets/fact_list.h"
+
+#include <QHBoxLayout>
+#include <QTabWidget>
+
+namespace sb::console {
+
+class ObjectDetail : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit ObjectDetail(QWidget *parent = nullptr);
+
+    void show(const QString &title, const std::vector<Fact> &facts, const QString &json);
+    void clear();
+
+    /// Layout next to the title, for action buttons.
+    [[nodiscard]] QHBoxLayout &bar() { return *m_bar; }
+
+    [[nodiscard]] QTabWidget &tabs() { return *m_tabs; }
+
+    /// Adds a table of related objects as the tab at that index.
+    void addPanel(int at, TablePanel &panel, const QString &title);
+
+protected:
+    bool event(QEvent *event) override;
+
+private:
+    void placeHead();
+
+    QLabel *m_title;
+    /// Title and buttons, side by side if there is room.
+    QBoxLayout *m_head;
+    QHBoxLayout *m_bar;
+    QTabWidget *m_tabs;
+    FactList *m_facts;
+    JsonView *m_json;
+};
+
+} // namespace sb::console

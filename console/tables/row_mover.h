@@ -1,0 +1,42 @@
+// Drag and drop to reorder table rows. The class only emits a signal; the owner of the order
+// applies the change.
+#pragma once
+
+#include "console/tables/table_view.h"
+
+#include <QFrame>
+
+namespace sb::console {
+
+class RowMover : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// `view` becomes the parent. Rows can be moved only while all of them are shown in source
+    /// order.
+    explicit RowMover(TableView &view);
+
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+Q_SIGNALS:
+    /// The user moved `row` directly before `before`. rowCount is the end.
+    void rowMoved(int row, int before);
+
+private:
+    [[nodiscard]] bool canMove() const;
+    bool press(const QPoint &at);
+    bool drag(const QMouseEvent &event);
+    bool drop();
+    void stop();
+    [[nodiscard]] int gapAt(int y) const;
+
+    TableView &m_view;
+    QFrame *m_line;
+    QPoint m_pressedAt;
+    /// -1 without a drag.
+    int m_row = -1;
+    int m_gap = -1;
+};
+
+} // namespace sb::console

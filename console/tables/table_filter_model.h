@@ -1,0 +1,67 @@
+// Sorts and filters a TableModel by words in the whole row and in single columns.
+#pragma once
+
+#include "console/tables/table_model.h"
+
+#include <map>
+#include <optional>
+
+#include <QCollator>
+#include <QSortFilterProxyModel>
+#include <QTimer>
+
+namespace sb::console {
+
+class TableFilterModel : public QSortFilterProxyModel
+{
+    Q_OBJECT
+
+public:
+    /// `source` must outlive the model.
+    explicit TableFilterModel(TableModel &source, QObject *parent = nullptr);
+
+    /// Shows rows that contain every word of the text, ignoring case. Empty shows all.
+    void setQuickFilter(const QString &text);
+    /// Shows rows whose cell in that column contains the text. Empty shows all.
+    void setColumnFilter(int column, const QString &text);
+    void clearColumnFilters();
+
+    [[nodiscard]] QString columnFilter(int column) const;
+
+    [[nodiscard]] const std::map<int, QString> &columnFilters() const { return m_columnFilters; }
+
+    [[nodiscard]] bool isFiltering() const;
+
+    [[nodiscard]] TableModel &table() const { return m_table; }
+
+    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation,
+                                      int role = Qt::DisplayRole) const override;
+
+Q_SIGNALS:
+    /// The filter text or a column filter has changed.
+    void filtersChanged();
+    /// The shown rows or their order have changed.
+    void rowsChanged();
+
+protected:
+    [[nodiscard]] bool filterAcceptsRow(int row, const QModelIndex &parent) const override;
+    [[nodiscard]] bool lessThan(const QModelIndex &left, const QModelIndex &right) const override;
+
+private:
+    void prepareTexts();
+    [[nodiscard]] const QString &textOf(int row) const;
+    [[nodiscard]] const QCollatorSortKey &keyOf(const QModelIndex &cell) const;
+
+    TableModel &m_table;
+    QStringList m_words;
+    std::map<int, QString> m_columnFilters;
+    QCollator m_collator;
+    QTimer m_whenIdle;
+    /// By row, made on first use or while the user does nothing.
+    mutable std::vector<std::optional<QString>> m_texts;
+    /// For the sorted column, made on first use.
+    mutable std::vector<std::optional<QCollatorSortKey>> m_keys;
+    mutable int m_keyColumn = -1;
+};
+
+} // namespace sb::console

@@ -1,0 +1,124 @@
+// Table with quick filter, options menu, export, and messages for loading, empty, filtered and
+// failed lists. A filter covers only loaded rows. The panel therefore requests more rows, first
+// automatically and then on demand.
+#pragma once
+
+#include "console/style/text_style.h"
+#include "console/tables/table_export.h"
+#include "console/tables/table_view.h"
+#include "console/widgets/busy_bar.h"
+#include "console/widgets/empty_state.h"
+
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QShortcut>
+#include <QStackedWidget>
+#include <QToolButton>
+
+namespace sb::console {
+
+class TablePanel : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// `model` must outlive the panel. `name` is the accessible name and the start of file names.
+    TablePanel(TableModel &model, const QString &name, QWidget *parent = nullptr);
+
+    void setEmptyText(const EmptyStateText &text);
+    /// Sets what the rows are called, e.g. `agent` and `agents`. Default: `row` and `rows`.
+    void setRowName(const QString &one, const QString &many);
+
+    /// Sets the focus to the list, also if its rows have not arrived yet.
+    void takeFocus();
+
+    /// Leads from the quick filter to the selected row, or to the first one.
+    void enterList();
+
+    /// Layout to the left of the quick filter, for buttons and filters of the page.
+    [[nodiscard]] QHBoxLayout &bar() { return *m_bar; }
+
+    /// Gives the row above the list, with the filter and the options, to another widget.
+    [[nodiscard]] QWidget &takeTools();
+    /// For a list below another one. Names the rows in the filter, and shows the options as an
+    /// icon, because other buttons need the room. Ctrl+F leads to its filter only from inside the
+    /// list. Call it after setRowName.
+    void shortenOptions();
+
+    /// Returns the height of the panel with that number of rows in the list.
+    [[nodiscard]] int heightFor(int rows) const;
+
+    [[nodiscard]] TableView &view() { return *m_view; }
+
+    [[nodiscard]] TableFilterModel &filter() { return *m_filter; }
+
+    [[nodiscard]] QLineEdit &quickFilter() { return *m_quickFilter; }
+
+    /// Makes the quick filter a search of the whole list. The page sends its text to the server,
+    /// and enters the list when the rows have arrived.
+    void searchOnServer();
+
+    void setSlow(bool isSlow);
+    /// Returns the current view for tests and screen readers: `table`, `loading`, `empty`,
+    /// `filtered` or `failed`.
+    [[nodiscard]] QString shownState() const;
+    /// Exports the loaded rows that match the filters. A notice reports the result.
+    void exportTo(const QString &path);
+
+Q_SIGNALS:
+    void refreshWanted();
+    /// Requests that many further rows.
+    void moreWanted(int rows);
+    /// The user pressed the button of the empty state.
+    void emptyActionTriggered();
+    void noticeRaised(const QString &text);
+    /// The number of rows has changed, e.g. to `25` or `100+`. Empty without rows.
+    void countChanged(const QString &count);
+    /// The user opens the menu with the options. The page can add its own at the top.
+    void optionsOpened(QMenu *menu);
+
+protected:
+    /// The focus stays in the list if a button hides after its click.
+    bool focusNextPrevChild(bool next) override;
+
+private:
+    void makeBar(const QString &name);
+    void makeOptions();
+    void find();
+    void showPlaceholder(const QString &text);
+
+    [[nodiscard]] QString rows(int count) const { return counted(count, m_rowName, m_rowsName); }
+
+    void update();
+    void updateCount();
+    [[nodiscard]] EmptyStateText filteredText() const;
+    /// True while more rows are being loaded because the filter leaves the view partly empty.
+    [[nodiscard]] bool isSearching() const;
+    void searchOn();
+    void searchFurther();
+    void emptyActionPressed();
+
+    TableModel &m_model;
+    QString m_name;
+    QString m_rowName;
+    QString m_rowsName;
+    TableFilterModel *m_filter;
+    QWidget *m_tools;
+    QHBoxLayout *m_bar;
+    QLineEdit *m_quickFilter;
+    QShortcut *m_findKey;
+    QToolButton *m_options;
+    BusyBar *m_busy;
+    QStackedWidget *m_stack;
+    TableView *m_view;
+    EmptyState *m_emptyState;
+    QLabel *m_count;
+    QPushButton *m_further;
+    EmptyStateText m_emptyText;
+    /// Pause after typing, and before the next request for rows.
+    QTimer m_searchPause;
+    /// Number of rows to search before the user must confirm.
+    int m_searchLimit = 0;
+};
+
+} // namespace sb::console

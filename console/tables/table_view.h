@@ -1,0 +1,98 @@
+// Table view with sorting, movable and hideable columns, and copying of rows as text or JSON. The
+// layout can be saved and restored.
+#pragma once
+
+#include "console/tables/column_fitter.h"
+#include "console/tables/table_filter_model.h"
+
+#include <vector>
+
+#include <QTableView>
+
+namespace sb::console {
+
+class TableView : public QTableView
+{
+    Q_OBJECT
+
+public:
+    explicit TableView(QWidget *parent = nullptr);
+
+    void setTable(TableFilterModel &model);
+
+    [[nodiscard]] TableFilterModel *table() const { return m_table; }
+
+    /// Returns the visible columns in display order.
+    [[nodiscard]] std::vector<int> shownColumns() const;
+
+    /// Returns also the columns for which the window has no room. Copies and files have them, too.
+    [[nodiscard]] std::vector<int> wantedColumns() const { return m_fitter->wantedColumns(); }
+
+    /// Returns the row of the TableModel, or -1.
+    [[nodiscard]] int currentSourceRow() const;
+    /// -1 and a row that a filter hides clear the selection.
+    void selectSourceRow(int row);
+
+    [[nodiscard]] QByteArray saveLayout() const;
+    /// Ignores unknown data and layouts of an older set of columns.
+    void restoreLayout(const QByteArray &layout);
+    /// Adds entries that show and filter columns. `column` is the one under the mouse, or -1.
+    void fillColumnMenu(QMenu &menu, int column = -1);
+    /// Opens a dialog for the column filter. The table is filtered during typing.
+    void askForFilter(int column);
+
+    /// Returns the width that the texts of the column need, measured on the first rows.
+    [[nodiscard]] int widthOfTexts(int column) const { return sizeHintForColumn(column); }
+
+    /// Room for the header and one row.
+    [[nodiscard]] QSize minimumSizeHint() const override;
+    /// Room for all rows, unless there are very many.
+    [[nodiscard]] QSize sizeHint() const override;
+    /// Returns the height of the table with that number of rows.
+    [[nodiscard]] int heightFor(int rows) const;
+
+    /// Shows or hides a column, like the user does in the menu.
+    void showColumn(int column, bool isWanted);
+
+    /// True when more rows exist than are visible.
+    [[nodiscard]] bool isFull() const;
+
+public Q_SLOTS:
+    void copyAsText();
+    void copyAsJson();
+
+Q_SIGNALS:
+    void layoutChangedByUser();
+    void rowActivated(int sourceRow);
+    /// Also -1 when the selected row has been removed. No other row is selected automatically.
+    void currentSourceRowChanged(int sourceRow);
+    /// The last loaded row is visible.
+    void endReached();
+    /// Lets the page add actions for the row.
+    void contextMenuWanted(QMenu *menu, int sourceRow);
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+    void contextMenuEvent(QContextMenuEvent *event) override;
+    void currentChanged(const QModelIndex &current, const QModelIndex &previous) override;
+    void rowsAboutToBeRemoved(const QModelIndex &parent, int start, int end) override;
+    void reset() override;
+    void resizeEvent(QResizeEvent *event) override;
+    void showEvent(QShowEvent *event) override;
+    void focusInEvent(QFocusEvent *event) override;
+
+private:
+    [[nodiscard]] QByteArray columnSignature() const;
+    void applyFirstLayout();
+    void lookForEnd();
+    void addFilters(QMenu &menu, int column);
+    void noticeLoss();
+    void followTexts();
+
+    TableFilterModel *m_table = nullptr;
+    ColumnFitter *m_fitter;
+    bool m_isRestoring = false;
+    bool m_hasCurrent = false;
+};
+
+} // namespace sb::console

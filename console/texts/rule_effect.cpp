@@ -1,0 +1,266 @@
+#include "console/texts/rule_effect.h"
+
+#include "console/style/permission_text.h"
+#include "console/style/text_style.h"
+#include "console/style/tr.h"
+#include "console/texts/workflow_text.h"
+#include "shared/api/access_text.h"
+#include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
+#include "shared/model/permission.h"
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+enum class Access { Any, Write, Read };
+
+Access accessOf(const api::Selector &selector)
+{
+    const auto type = selector.find(u"type"_s);
+    if (type == selector.end())
+        return Access::Any;
+    return type->second == "read"_L1 ? Access::Read : Access::Write;
+}
+
+/// Returns e.g. `in the environment “prod”`.
+QString conditionText(const QString &key, const QString &value, const NameOf &nameOf)
+{
+    if (key == "secret_ref_prefix"_L1)
+        return tr("that start with “%1”").arg(oneLine(value));
+    if (key == "provider_type"_L1)
+        return tr("with the provider “%1”").arg(oneLine(value));
+    if (key == "kv_mount"_L1)
+        return tr("in the KV mount “%1”").arg(oneLine(value));
+    if (key == "cluster_name"_L1)
+        return tr("in the cluster “%1”").arg(oneLine(value));
+    if (key == "environment_type"_L1)
+        return tr("in the stage “%1”").arg(oneLine(wordOfStage(value)));
+    if (key == "environment"_L1)
+        return tr("in the environment “%1”").arg(oneLine(value));
+    if (key == "project_id"_L1) {
+        const auto id = core::uuidFromText(value);
+        return tr("of the project “%1”").arg(oneLine(id ? nameOf(*id) : value));
+    }
+    return tr("with %1 “%2”").arg(key, oneLine(value));
+}
+
+QStringList conditionsOf(const api::Selector &selector, const NameOf &nameOf)
+{
+    QStringList conditions;
+    // From the secret to the project, as people name a place.
+    for (const QString &key :
+         {u"secret_ref_prefix"_s, u"kv_mount"_s, u"provider_type"_s, u"cluster_name"_s,
+          u"environment"_s, u"environment_type"_s, u"project_id"_s}) {
+        if (const auto found = selector.find(key); found != selector.end())
+            conditions.append(conditionText(key, found->second, nameOf));
+    }
+    for (const auto &[key, value] : selector) {
+        if (wordOfBound(key) == key)
+            conditions.append(conditionText(key, value, nameOf));
+    }
+    return conditions;
+}
+
+QString requestsText(const api::Selector &selector, const NameOf &nameOf)
+{
+    const Access access = accessOf(selector);
+    QStringList conditions = conditionsOf(selector, nameOf);
+    if (selector.contains(u"secret_ref_prefix"_s))
+        conditions.prepend(tr("for secrets"));
+    if (conditions.isEmpty())
+        return access == Access::Any    ? tr("Applies to every request.")
+               : access == Access::Read ? tr("Applies to every request to read.")
+                                        : tr("Applies to every request to write.");
+    const QString what = access == Access::Any    ? tr("Applies to requests %1.")
+                         : access == Access::Read ? tr("Applies to requests to read %1.")
+                                                  : tr("Applies to requests to write %1.");
+    return what.arg(conditions.join(u' '));
+}
+
+/// Explains a path that is no folder. Empty for a folder.
+QString longerNamesText(const QString &prefix)
+{
+    if (prefix.isEmpty() || prefix.endsWith(u'/'))
+        return {};
+    return tr("“%1” also covers longer names, such as “%1-2”. End a folder with “/”.")
+        .arg(oneLine(prefix));
+}
+
+RuleEffect approvalsEffect(const api::Workflow &workflow, Access access, const NameOf &nameOf)
+{
+    if (workflow.minApprovers == 0) {
+        const QString what = access == Access::Write  ? tr("written")
+                             : access == Access::Read ? tr("revealed")
+                                                      : tr("written and revealed");
+        return {tr("0 approvals: values are %1 without anybody looking.").arg(what), Tone::Warning};
+    }
+    const QString needed = counted(api::approvalsNeeded(workflow), tr("approval is needed"),
+                                   tr("approvals are needed"));
+    const QString from =
+        !workflow.furtherGroups.empty()
+            ? tr(": %1. A person counts once").arg(groupsText(workflow, nameOf))
+        : workflow.approverRoleId
+            ? u' ' + tr("from the role “%1”").arg(oneLine(nameOf(*workflow.approverRoleId)))
+            : QString();
+    if (!workflow.allowSelfApproval)
+        return {
+            u"%1%2. %3"_s.arg(needed, from, tr("Requesters cannot approve their own requests."))};
+    if (api::approvalsNeeded(workflow) > 1)
+        return {u"%1%2. %3"_s.arg(needed, from, tr("One of them may be the requester's."))};
+    return {u"%1%2. %3"_s.arg(needed, from,
+                              tr("Approvers can approve their own requests, so nobody else has "
+                                 "to look.")),
+            Tone::Warning};
+}
+
+QString freshLoginEffect(const api::Workflow &workflow, Access access)
+{
+    const bool hasVotes = workflow.minApprovers > 0;
+    const bool hasReveals = access != Access::Write;
+    if (workflow.freshLoginSeconds == 0 || (!hasVotes && !hasReveals))
+        return {};
+    const QString what = !hasReveals ? tr("Deciding needs")
+                         : !hasVotes ? tr("Revealing needs")
+                                     : tr("Deciding and revealing need");
+    return tr("%1 a sign-in that is at most %2 old.")
+        .arg(what, durationText(workflow.freshLoginSeconds));
+}
+
+QString accessEffect(const api::Workflow &workflow, Access access)
+{
+    if (workflow.maxAccessSeconds == 0 || access == Access::Write)
+        return {};
+    return tr("A read can ask for access for up to %1.")
+        .arg(api::accessLengthText(workflow.maxAccessSeconds));
+}
+
+QString emergencyEffect(const api::Workflow &workflow, const NameOf &nameOf)
+{
+    if (!workflow.emergencyRoleId || workflow.minApprovers == 0)
+        return {};
+    return tr("In an emergency, one person with the role “%1” is enough, even the requester.")
+        .arg(oneLine(nameOf(*workflow.emergencyRoleId)));
+}
+
+QString sentences(const QStringList &each)
+{
+    QStringList said = each;
+    said.removeAll(QString());
+    return said.join(u' ');
+}
+
+} // namespace
+
+RuleEffect policyEffect(const api::Policy &policy, const std::optional<api::Workflow> &workflow,
+                        const NameOf &nameOf)
+{
+    const QString state =
+        policy.enabled ? QString() : tr("Disabled: has no effect until you enable it.");
+    const auto prefix = policy.selector.find(u"secret_ref_prefix"_s);
+    const QString requests =
+        sentences({state, requestsText(policy.selector, nameOf),
+                   prefix == policy.selector.end() ? QString() : longerNamesText(prefix->second)});
+    if (!workflow)
+        return {sentences({requests, tr("Choose a workflow to see who must approve.")})};
+    if (!workflow->enabled)
+        return {sentences({requests, tr("But its workflow “%1” is disabled, so the "
+                                        "next matching policy decides.")
+                                         .arg(oneLine(workflow->name))}),
+                Tone::Warning};
+    const Access access = accessOf(policy.selector);
+    const RuleEffect approvals = approvalsEffect(*workflow, access, nameOf);
+    return {sentences({requests, approvals.text, accessEffect(*workflow, access),
+                       emergencyEffect(*workflow, nameOf), freshLoginEffect(*workflow, access)}),
+            policy.enabled ? approvals.tone : Tone::Info};
+}
+
+RuleEffect workflowEffect(const api::Workflow &workflow, const NameOf &nameOf)
+{
+    const QString state =
+        workflow.enabled ? QString() : tr("Disabled: its policies have no effect.");
+    const QString where =
+        workflow.isDefault
+            ? tr("This workflow applies to every request that no policy matches, and to the "
+                 "policies that use it.")
+            : tr("This workflow applies to the policies that use it.");
+    const QString requestTime = durationText(workflow.requestTtlSeconds);
+    const QString expiry = workflow.minApprovers == 0 ? QString()
+                           : workflow.wrapTtlCreatedSeconds < workflow.requestTtlSeconds
+                               // The new values wait in the server, and no longer than this.
+                               ? tr("Undecided requests expire after %1, or after %2 if they write "
+                                    "values.")
+                                     .arg(requestTime, durationText(workflow.wrapTtlCreatedSeconds))
+                               : tr("Undecided requests expire after %1.").arg(requestTime);
+    const RuleEffect approvals = approvalsEffect(workflow, Access::Any, nameOf);
+    return {sentences({state, where, approvals.text, accessEffect(workflow, Access::Any),
+                       emergencyEffect(workflow, nameOf), freshLoginEffect(workflow, Access::Any),
+                       expiry}),
+            workflow.enabled ? approvals.tone : Tone::Info};
+}
+
+RuleEffect withHolders(const RuleEffect &effect, const QString &roleName, int holders)
+{
+    const QString role = oneLine(roleName);
+    const QString few = holders == 0
+                            ? tr("Nobody has the role “%1” yet.").arg(role)
+                            : tr("Only %1 the role “%2”.")
+                                  .arg(counted(holders, tr("user has"), tr("users have")), role);
+    return {sentences({few, effect.text}), Tone::Warning, tr("&Grant role…")};
+}
+
+RuleEffect grantEffect(const QString &who, const std::optional<api::Role> &role,
+                       const api::Scope &scope, const NameOf &nameOf)
+{
+    if (!role)
+        return {tr("Choose a role to see what it allows.")};
+    if (scope.empty() && role->permissions.size() == std::ssize(model::permissionCatalogue()))
+        return {tr("%1 can do everything, everywhere.").arg(who), Tone::Warning};
+    QStringList able;
+    QStringList unable;
+    for (const QString &key : role->permissions) {
+        const model::Permission *known = model::findPermission(key);
+        // The server ignores this permission in a scope with a stage.
+        const bool isVoid =
+            key == model::permissions::projectEdit && scope.contains(u"environment_type"_s);
+        (scope.empty() || (known && known->scopable && !isVoid) ? able : unable)
+            .append(abilityOf(key));
+    }
+    // Such a role can still be the approver role of a workflow.
+    if (able.isEmpty())
+        return {unable.isEmpty() ? tr("The role “%1” has no permissions.").arg(oneLine(role->name))
+                                 : tr("The permissions of “%1” have no effect in this scope.")
+                                       .arg(oneLine(role->name)),
+                Tone::Warning};
+    if (scope.empty())
+        return {tr("%1 can %2, everywhere.").arg(who, core::enumeration(able))};
+    const QString rest = unable.isEmpty() ? QString()
+                         : unable.size() > 2
+                             ? tr("The other permissions of the role have no effect in this scope.")
+                             : tr("The permission to %1 has no effect in this scope.")
+                                   .arg(core::enumeration(unable));
+    const auto prefix = scope.find(u"secret_ref_prefix"_s);
+    return {
+        sentences({tr("%1 can %2, only for secrets %3.")
+                       .arg(who, core::enumeration(able), conditionsOf(scope, nameOf).join(u' ')),
+                   rest, prefix == scope.end() ? QString() : longerNamesText(prefix->second)})};
+}
+
+RuleEffect targetsEffect(const api::Environment &environment)
+{
+    if (environment.targets.empty())
+        return {tr("“%1” has no secrets. Requests belong to it only if the "
+                   "requester names it, so its policies can be avoided.")
+                    .arg(oneLine(environment.name)),
+                Tone::Warning};
+    QStringList said{tr("Every request for these secrets belongs to “%1”, even if "
+                        "the requester does not name it.")
+                         .arg(oneLine(environment.name))};
+    for (const api::EnvironmentTarget &target : environment.targets)
+        said.append(longerNamesText(target.secretRefPrefix));
+    return {sentences(said)};
+}
+
+} // namespace sb::console

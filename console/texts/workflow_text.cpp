@@ -1,0 +1,65 @@
+#include "console/texts/workflow_text.h"
+
+#include "console/style/text_style.h"
+#include "console/style/tr.h"
+
+#include <tuple>
+
+namespace sb::console {
+
+QString quorumText(const api::Workflow &workflow, const NameOf &nameOf)
+{
+    if (workflow.minApprovers == 0)
+        return tr("None");
+    if (!workflow.furtherGroups.empty())
+        return groupsText(workflow, nameOf);
+    if (!workflow.approverRoleId)
+        return QString::number(workflow.minApprovers);
+    return tr("%1 from the role “%2”")
+        .arg(QString::number(workflow.minApprovers), nameOf(*workflow.approverRoleId));
+}
+
+QString groupsText(const api::Workflow &workflow, const NameOf &nameOf)
+{
+    api::ApproverGroups groups = api::groupsOf(workflow);
+    for (api::ApproverGroup &group : groups)
+        group.roleName = group.roleId.isNull() ? QString() : nameOf(group.roleId);
+    return api::groupsText(groups);
+}
+
+QString wordOfChannelKind(const QString &kind)
+{
+    if (kind == QLatin1StringView("email"))
+        return tr("E-mail");
+    return kind.left(1).toUpper() + kind.mid(1);
+}
+
+QString channelsText(const QStringList &channels)
+{
+    QStringList lines;
+    for (const QString &channel : channels)
+        lines.append(tr("%1: %2").arg(wordOfChannelKind(channel.section(u':', 0, 0)),
+                                      channel.section(u':', 1)));
+    return lines.join(u'\n');
+}
+
+QString durationText(std::int64_t seconds)
+{
+    constexpr std::int64_t minute = 60;
+    constexpr std::int64_t hour = 60 * minute;
+    constexpr std::int64_t day = 24 * hour;
+    const std::tuple<std::int64_t, QString, QString> units[] = {
+        {day, tr("day"), tr("days")},
+        {hour, tr("hour"), tr("hours")},
+        {minute, tr("minute"), tr("minutes")},
+        {1, tr("second"), tr("seconds")}};
+    QStringList parts;
+    for (const auto &[size, one, many] : units) {
+        if (seconds >= size)
+            parts.append(counted(static_cast<int>(seconds / size), one, many));
+        seconds %= size;
+    }
+    return parts.isEmpty() ? tr("0 seconds") : parts.join(u' ');
+}
+
+} // namespace sb::console

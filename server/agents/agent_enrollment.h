@@ -1,0 +1,83 @@
+// Creates agents and replaces their secrets.
+#pragma once
+
+#include "server/agents/agent_repository.h"
+#include "server/identity/login/failed_attempts.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "shared/crypto/random_source.h"
+
+namespace sb::services {
+
+struct MintedAgent
+{
+    QUuid id = {};
+    QString name = {};
+    /// 43 characters, returned only once. Only its hash is stored.
+    core::SecretBytes secret = {};
+};
+
+struct RotatedSecret
+{
+    QUuid id = {};
+    /// Returned only once, like the first secret.
+    core::SecretBytes secret = {};
+    /// End of the old secret's validity. Empty when the old secret is already invalid.
+    std::optional<core::Timestamp> previousValidUntil = {};
+};
+
+/// An agent that makes its own secret at its first start.
+struct InvitedAgent
+{
+    QUuid id = {};
+    QString name = {};
+    /// Returned only once. Works once.
+    core::SecretBytes token = {};
+    core::Timestamp expiresAt = {};
+};
+
+class AgentEnrollment
+{
+public:
+    /// `failedAttempts` counts the calls with a wrong token. It must outlive this object.
+    AgentEnrollment(const UnitOfWork &unitOfWork, crypto::RandomSource &random,
+                    const FailedAttempts *failedAttempts = nullptr)
+        : m_unitOfWork(unitOfWork), m_random(random), m_failedAttempts(failedAttempts)
+    {}
+
+    /// Creates an agent with the name, scope and key of `agent`. Returns InvalidValue for a blank
+    /// name, a key of the wrong size, or a scope that can never match. Returns Conflict when the
+    /// name is in use.
+    [[nodiscard]] core::Result<MintedAgent> mint(const domain::CallContext &call,
+                                                 const api::Agent &agent) const;
+    /// Creates an agent like `mint`, with a token in place of a secret.
+    [[nodiscard]] core::Result<InvitedAgent>
+    invite(const domain::CallContext &call, const api::Agent &agent, int validSeconds) const;
+    /// Gives the agent of the token the secret with this hash. An agent may repeat the call with
+    /// the same secret. Returns AgentAuthRejected for any other token that is unknown, used or
+    /// expired.
+    [[nodiscard]] core::Result<storage::EnrolledAgent> enroll(const domain::CallContext &call,
+                                                              const QByteArray &token,
+                                                              const QByteArray &secretHash) const;
+    /// Sets the next secret of the calling agent, which has made it. The old one stays valid for a
+    /// day. The call may be repeated. Returns WrongState if `usedSecret`, with which the agent
+    /// calls, was already replaced.
+    [[nodiscard]] core::Result<void> renew(const domain::CallContext &call,
+                                           QByteArrayView usedSecret,
+                                           const QByteArray &secretHash) const;
+    /// Creates a new secret. The old one stays valid for `graceSeconds`. Returns NotFound, or
+    /// WrongState when the agent is revoked.
+    [[nodiscard]] core::Result<RotatedSecret> rotate(const domain::CallContext &call,
+                                                     const QUuid &agentId, int graceSeconds) const;
+
+private:
+    /// Creates the agent within `tx`. Returns the event for it.
+    [[nodiscard]] core::Result<AuditEvent> create(storage::Transaction &tx, const api::Agent &agent,
+                                                  const core::SecretBytes &secret) const;
+
+    const UnitOfWork &m_unitOfWork;
+    crypto::RandomSource &m_random;
+    const FailedAttempts *m_failedAttempts;
+    storage::AgentRepository m_agents;
+};
+
+} // namespace sb::services

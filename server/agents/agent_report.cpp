@@ -1,0 +1,78 @@
+#include "server/agents/agent_report.h"
+
+#include "server/platform/common/failure_reason.h"
+#include "server/platform/common/location.h"
+#include "shared/api/object_json.h"
+
+#include <QJsonObject>
+
+namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
+using codec::JsonNode;
+using codec::ObjectReader;
+using codec::Strictness;
+
+namespace {
+
+constexpr qsizetype mostStores = 200;
+constexpr qsizetype longestType = 64;
+
+QJsonObject storeFrom(ObjectReader &outer, const JsonNode &node)
+{
+    ObjectReader reader(node, Strictness::Lenient);
+    const QString type = reader.requiredText(u"provider_type");
+    const QString cluster = reader.text(u"cluster_name").value_or(QString());
+    const QString paused = reader.text(u"paused").value_or(QString());
+    const QString trouble = domain::failureReason(reader.text(u"trouble").value_or(QString()));
+    const bool servesScope = reader.boolean(u"serves_scope").value_or(false);
+    if (type.size() > longestType)
+        reader.fault(reader.pointerTo(u"provider_type"), u"must have at most 64 characters"_s);
+    if (const QString fault = cluster.isEmpty() ? QString() : domain::faultOfClusterName(cluster);
+        !fault.isEmpty())
+        reader.fault(reader.pointerTo(u"cluster_name"), fault);
+    if (const auto read = reader.finish(); !read)
+        api::passOn(outer, read);
+    QJsonObject store{{u"provider_type"_s, type}};
+    for (const auto &[name, text] :
+         {std::pair(u"cluster_name"_s, cluster), std::pair(u"paused"_s, paused),
+          std::pair(u"trouble"_s, trouble)}) {
+        if (!text.isEmpty())
+            store.insert(name, text);
+    }
+    if (servesScope)
+        store.insert(u"serves_scope"_s, true);
+    return store;
+}
+
+} // namespace
+
+std::optional<QJsonArray> storesFrom(ObjectReader &reader)
+{
+    const auto list = reader.array(u"stores");
+    if (!list)
+        return std::nullopt;
+    QJsonArray stores;
+    for (const JsonNode &node : list->elements())
+        stores.append(storeFrom(reader, node));
+    if (stores.size() > mostStores)
+        reader.fault(reader.pointerTo(u"stores"), u"must have at most 200 entries"_s);
+    return stores;
+}
+
+QStringList abilitiesFrom(ObjectReader &reader)
+{
+    QStringList known;
+    const QStringList told = reader.textList(u"abilities").value_or(QStringList());
+    QStringList words{u"versions"_s, u"generate"_s};
+    // The later abilities build on these two.
+    if (told.contains(words[0]) && told.contains(words[1]))
+        words << u"remove"_s << u"undo"_s;
+    for (const QString &word : told) {
+        if (words.contains(word) && !known.contains(word))
+            known.append(word);
+    }
+    return known;
+}
+
+} // namespace sb::handlers

@@ -1,0 +1,171 @@
+// Tables agents and issued_deks.
+#pragma once
+
+#include "server/platform/common/page.h"
+#include "server/platform/database/transaction.h"
+#include "shared/api/agent.h"
+#include "shared/api/overview.h"
+
+#include <optional>
+#include <vector>
+
+#include <QByteArray>
+#include <QJsonArray>
+#include <QString>
+#include <QUuid>
+
+namespace sb::storage {
+
+/// Providers and clusters in an agent's scope, after resolving aliases such as `cluster` and
+/// `clusters`. nullopt if the scope does not restrict them.
+struct AgentScopeColumns
+{
+    std::optional<QStringList> providers = {};
+    std::optional<QStringList> clusters = {};
+};
+
+/// SQL condition: whether an agent has the store for a job, and has not paused it. %1 is the list
+/// of stores that the agent has sent. NULL: an older agent, which has only its scope. %2 is the
+/// clusters of its scope. %3 is the provider, %4 the cluster and %5 the type of the job.
+inline const QString hasStore = QStringLiteral(uR"(
+    (%1 IS NULL
+     OR jsonb_path_exists(sb_store_for(%1, %2, %3, %4, %5),
+                          '$ ? (!exists(@.paused) || (@.paused == "patches" && $type != "patch"))',
+                          jsonb_build_object('type', %5)) IS TRUE))");
+
+/// SQL condition: whether the scope of agent `a` allows jobs for a provider (%1) and, unless it is
+/// NULL, a cluster (%2), and whether the agent has reported a store for them.
+inline const QString agentServes = QStringLiteral(uR"(
+    a.status <> 'revoked' AND (a.scope_providers IS NULL OR %1 = ANY (a.scope_providers))
+    AND (%2 IS NULL OR a.scope_clusters IS NULL OR %2 = ANY (a.scope_clusters))
+    AND )") + hasStore.arg(QStringLiteral("a.stores"), QStringLiteral("a.scope_clusters"),
+                           QStringLiteral("%1"), QStringLiteral("%2"), QStringLiteral("'read'"));
+
+/// SQL: the agents that were seen within the last five minutes and could run the job of request
+/// `r`.
+inline const QString fromLiveAgents =
+    QStringLiteral(" FROM agents a WHERE a.last_seen_at > now() - interval '5 minutes' AND ") +
+    agentServes.arg(QStringLiteral("r.target_provider_type"), QStringLiteral("r.cluster_name"));
+
+/// SQL columns: whether an agent that may run the job of request `r` is online, and whether there
+/// are agents of which none may run it.
+inline const QString agentColumns =
+    QStringLiteral("EXISTS (SELECT") + fromLiveAgents +
+    QStringLiteral(") AS has_live_agent, NOT EXISTS (SELECT FROM agents a WHERE ") +
+    agentServes.arg(QStringLiteral("r.target_provider_type"), QStringLiteral("r.cluster_name")) +
+    QStringLiteral(") AND EXISTS (SELECT FROM agents WHERE status <> 'revoked') AS is_unserved");
+
+struct EnrolledAgent
+{
+    QUuid id = {};
+    QString name = {};
+    /// False if the agent repeats a call.
+    bool isNew = false;
+};
+
+struct Heartbeat
+{
+    /// Unset keeps the known one.
+    std::optional<QString> version = {};
+    /// Objects for `hasStore`, each with the `trouble` of a store that does not work. Older
+    /// agents report none.
+    std::optional<QJsonArray> stores = {};
+    QStringList abilities = {};
+};
+
+/// Number of agents that could run a job.
+struct AgentMatches
+{
+    /// Agents whose scope matches and that are not revoked.
+    int matching = 0;
+    /// Matching agents with a heartbeat in the last five minutes.
+    int live = 0;
+};
+
+/// Record of a data key issued to an agent. The key itself is not stored.
+struct IssuedDek
+{
+    /// Keyed fingerprint of the wrapped key.
+    QByteArray fingerprint = {};
+    /// Key of the KMS that unwraps it.
+    QString kmsKeyId = {};
+    /// Common prefix of all data keys wrapped with this key version. See
+    /// crypto::Kms::generationMark.
+    QByteArray kmsMark = {};
+};
+
+class AgentRepository
+{
+public:
+    /// Returns false if the name is taken.
+    [[nodiscard]] bool insert(Transaction &tx, const api::Agent &agent,
+                              const AgentScopeColumns &columns, const QByteArray &secretHash) const;
+    /// Lets an agent that insert() has just created replace its secret once, with the token of this
+    /// hash. Returns until when.
+    [[nodiscard]] core::Timestamp allowEnrollment(Transaction &tx, const QUuid &id,
+                                                  const QByteArray &tokenHash,
+                                                  int validSeconds) const;
+    /// Removes agents with this name whose token has expired unused, so that the name is free.
+    /// Returns their ids.
+    [[nodiscard]] std::vector<QUuid> forgetExpiredEnrollment(Transaction &tx,
+                                                             const QString &name) const;
+    /// Sets the first own secret of an agent, and ends its token. Returns the agent's ID and name.
+    /// The same call with the same secret has the same result, also after the token has expired.
+    /// Returns nullopt for a token that is unknown, used or expired.
+    [[nodiscard]] std::optional<EnrolledAgent> enroll(Transaction &tx, const QByteArray &tokenHash,
+                                                      const QByteArray &secretHash) const;
+    [[nodiscard]] std::optional<api::Agent> find(Transaction &tx, const QUuid &id) const;
+    [[nodiscard]] std::optional<api::Agent> findForUpdate(Transaction &tx, const QUuid &id) const;
+    /// Empty without a key.
+    [[nodiscard]] QByteArray publicKeyOf(Transaction &tx, const QUuid &id) const;
+    /// Oldest first, keyset (created_at, id).
+    [[nodiscard]] domain::Page<api::Agent> list(Transaction &tx,
+                                                const domain::PageRequest &page) const;
+    /// Returns false if the secret with this hash was replaced, and the agent has already set
+    /// another key with its current secret.
+    [[nodiscard]] bool setPublicKey(Transaction &tx, const QUuid &id, const QByteArray &key,
+                                    const QByteArray &usedSecretHash) const;
+    /// The agent has replaced its secret itself, and keeps its key.
+    void keepPublicKey(Transaction &tx, const QUuid &id) const;
+    /// Sets last_seen_at to now, makes a stale agent active and stores what it reports. Returns
+    /// false for a revoked or unknown agent.
+    [[nodiscard]] bool heartbeat(Transaction &tx, const QUuid &id, const Heartbeat &beat) const;
+    void revoke(Transaction &tx, const QUuid &id) const;
+    /// Returns the hash of the current secret, and locks the agent. Empty for an unknown agent.
+    [[nodiscard]] QByteArray secretHashForUpdate(Transaction &tx, const QUuid &id) const;
+    /// Sets a new secret. The current secret stays valid for `graceSeconds`, and a still older one
+    /// ends at once. Returns the end of the grace period, or nullopt if `graceSeconds` is 0.
+    /// Changes nothing if the agent already has this secret.
+    [[nodiscard]] std::optional<core::Timestamp> rotateSecret(Transaction &tx, const QUuid &id,
+                                                              const QByteArray &secretHash,
+                                                              int graceSeconds) const;
+    /// Counts the agents whose scope admits jobs for the provider and cluster.
+    [[nodiscard]] AgentMatches countMatching(Transaction &tx, const QString &provider,
+                                             const std::optional<QString> &cluster) const;
+    /// Returns the names of the stores of this type, sorted. The empty name is a store without one.
+    [[nodiscard]] QStringList storeNames(Transaction &tx, const QString &provider) const;
+    [[nodiscard]] api::AgentFigures countByStatus(Transaction &tx) const;
+    /// Marks active agents as stale that were last seen, or created and never seen, more than
+    /// `seconds` ago. Returns their ids.
+    [[nodiscard]] std::vector<QUuid> markStale(Transaction &tx, int seconds) const;
+    /// Revokes agents whose enrolment token has expired unused. Returns their ids.
+    [[nodiscard]] std::vector<QUuid> revokeUnenrolled(Transaction &tx) const;
+
+    void rememberDek(Transaction &tx, const IssuedDek &dek, const QUuid &agentId,
+                     int validSeconds) const;
+    enum class DekUse { Spent, Unknown, Now };
+
+    struct DekSpending
+    {
+        DekUse use = DekUse::Unknown;
+        /// For `Now`: key of the KMS that unwraps the data key. Empty if it was not recorded.
+        QString kmsKeyId = {};
+    };
+
+    /// Marks the key as used if it belongs to this agent, is valid and unused. The row lock decides
+    /// between concurrent posts.
+    [[nodiscard]] DekSpending spendDek(Transaction &tx, const QByteArray &fingerprint,
+                                       const QUuid &agentId) const;
+};
+
+} // namespace sb::storage

@@ -1,0 +1,387 @@
+#include "server/agents/job_repository.h"
+
+#include "server/agents/agent_repository.h"
+#include "server/platform/database/object_rows.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString jobColumns = columnsOf<api::Job>(u"j"_s);
+
+const QString selectJob = u"SELECT "_s + jobColumns + u" FROM sync_jobs j "_s;
+
+const QString selectLeasedJob = selectJob + uR"(
+        WHERE j.request_id = ? AND j.status = 'claimed' AND j.claimed_by = ? AND j.claim_expires_at > now()
+          AND (?::uuid IS NULL OR j.claim_id = ?::uuid))"_s;
+
+/// Index expression of job `c` (0044_job_lanes.sql).
+const QString laneOf = uR"(
+    sb_job_lane(c.scope_provider, c.scope_cluster, c.scope_agent, c.payload, c.job_type, c.generates, c.write_version)
+    COLLATE "C")"_s;
+
+/// Whether agent `me` may run job `c`. The same for all jobs of a lane. The two IDs stand for
+/// abilities (0070_remove_and_undo.sql).
+const QString isForMe = uR"(
+    (c.scope_provider IS NULL OR me.scope_providers IS NULL OR c.scope_provider = ANY (me.scope_providers))
+    AND (c.scope_cluster IS NULL OR me.scope_clusters IS NULL OR c.scope_cluster = ANY (me.scope_clusters))
+    AND (c.scope_agent IS NULL OR c.scope_agent = me.id
+         OR (me.removes AND c.scope_agent = '00000000-0000-0000-0000-000000000001')
+         OR (me.undoes AND c.scope_agent = '00000000-0000-0000-0000-000000000002'))
+    AND (c.write_version IS NULL OR me.records)
+    AND (me.generates OR NOT c.generates)
+    AND jsonb_exists(me.no_jobs_of, coalesce(c.scope_provider, c.payload ->> 'target_provider_type', '')) IS FALSE
+    AND (c.job_type <> 'patch'
+         OR jsonb_exists(me.no_patches_of, coalesce(c.scope_provider, c.payload ->> 'target_provider_type', '')) IS FALSE)
+    AND )"_s + hasStore.arg(
+                   u"me.stores"_s, u"me.scope_clusters"_s,
+                   u"coalesce(c.scope_provider, c.payload ->> 'target_provider_type', '')"_s,
+                   u"coalesce(c.scope_cluster, c.payload ->> 'cluster_name')"_s, u"c.job_type"_s);
+
+/// Whether job `other` changes the secret that agent `me` would change for job `c`. Two names can
+/// lead to one store, and so can a name and none.
+const QString isSameSecret = mayBeSameSecret + u" AND ("_s + mayBeSameStore + uR"(
+         OR (SELECT (other.scope_cluster = ANY (me.scope_clusters)) IS NOT FALSE
+                    AND sb_store_for(me.stores, me.scope_clusters, c.scope_provider, other.scope_cluster, 'patch')
+                        IS NOT DISTINCT FROM sb_store_for(me.stores, me.scope_clusters, c.scope_provider, c.scope_cluster, 'patch')
+             FROM me)))"_s;
+
+/// Whether job `c` can run now. The `created_at` of a job is when it becomes due: at its approval,
+/// or at its named time. A lapsed claim keeps its turn, because its agent may have written. The
+/// request is not joined, because PostgreSQL would then often check the whole queue and sort it.
+const QString isReady = uR"(
+    (c.not_before IS NULL OR c.not_before <= now())
+    AND (c.request_id IS NULL
+         OR (SELECT r.status = 'approved' AND r.expires_at > now() AND u.enabled
+             FROM access_requests r JOIN users u ON u.id = r.requester_id WHERE r.id = c.request_id))
+    AND (c.job_type <> 'patch' OR NOT EXISTS (
+          SELECT FROM sync_jobs other
+          WHERE %same AND other.id <> c.id
+            AND CASE WHEN other.status <> 'queued' OR c.status = 'claimed' THEN other.status = 'claimed'
+                     WHEN other.created_at <> c.created_at THEN other.created_at < c.created_at
+                     ELSE ((SELECT decided_at FROM access_requests WHERE id = other.request_id), other.id)
+                          < ((SELECT decided_at FROM access_requests WHERE id = c.request_id), c.id) END)))"_s;
+
+/// A lapsed claim comes first. It is counted here if it was never used (idle_claims). A used one
+/// was counted at its first use. Otherwise the oldest job of all lanes that the agent serves is
+/// taken. SKIP LOCKED lets concurrent claims pass each other, and the unique index on claimed
+/// locations makes the final decision. The agent's row is locked against revocation, and read again
+/// after one. Nothing is locked while there is no job for the agent.
+QString claimStatement()
+{
+    QString statement = uR"(
+        WITH RECURSIVE me AS (
+            SELECT id, scope_providers, scope_clusters, coalesce(told.claimed_stores, agents.stores) AS stores, told.*
+            FROM agents, (VALUES (?::uuid, ?::jsonb, ?::boolean, ?::boolean, ?::boolean, ?::boolean, ?::jsonb, ?::jsonb))
+                         AS told (agent_id, claimed_stores, records, generates, removes, undoes, no_jobs_of, no_patches_of)
+            WHERE id = told.agent_id AND status <> 'revoked'
+        ), lanes AS (
+            (SELECT %lane AS lane, c.id FROM sync_jobs c
+             WHERE c.status = 'queued' ORDER BY %lane, c.created_at, c.id LIMIT 1)
+            UNION ALL
+            SELECT further.lane, further.id
+            FROM lanes CROSS JOIN LATERAL (
+                SELECT %lane AS lane, c.id FROM sync_jobs c
+                WHERE c.status = 'queued' AND %lane > lanes.lane
+                ORDER BY %lane, c.created_at, c.id LIMIT 1) further
+        ), heads AS (
+            SELECT lanes.lane, head.created_at, head.id
+            FROM lanes JOIN sync_jobs c ON c.id = lanes.id CROSS JOIN me CROSS JOIN LATERAL (
+                SELECT c.created_at, c.id FROM sync_jobs c
+                WHERE c.status = 'queued' AND %lane = lanes.lane AND %ready
+                ORDER BY c.created_at, c.id LIMIT 1) head
+            WHERE %mine
+            UNION ALL
+            SELECT NULL, c.created_at, c.id
+            FROM me CROSS JOIN sync_jobs c
+            WHERE c.status = 'claimed' AND c.claim_expires_at <= now() AND c.attempts < ?
+              AND c.idle_claims + (NOT c.claim_used)::integer < ? AND %mine AND %ready
+        ), next AS (
+            SELECT picked.id
+            FROM (SELECT * FROM heads ORDER BY created_at, id) oldest CROSS JOIN LATERAL (
+                SELECT * FROM (
+                    SELECT c.id FROM sync_jobs c
+                    WHERE c.status = 'queued' AND %lane = oldest.lane
+                      AND (c.created_at, c.id) >= (oldest.created_at, oldest.id) AND %ready
+                    ORDER BY c.created_at, c.id
+                    LIMIT 1
+                    FOR UPDATE OF c SKIP LOCKED) queued
+                UNION ALL
+                SELECT * FROM (
+                    SELECT c.id FROM sync_jobs c
+                    WHERE oldest.lane IS NULL AND c.id = oldest.id
+                      AND c.status = 'claimed' AND c.claim_expires_at <= now()
+                    FOR UPDATE OF c SKIP LOCKED) lapsed) picked
+            LIMIT 1
+        ), held AS (
+            SELECT a.id FROM agents a
+            WHERE a.id = (SELECT id FROM me) AND a.status <> 'revoked' AND EXISTS (SELECT FROM next)
+            FOR KEY SHARE
+        )
+        UPDATE sync_jobs j
+        SET status = 'claimed', claimed_by = held.id, claim_id = ?, claimed_at = now(),
+            claim_expires_at = now() + ? * interval '1 second', claim_used = false, note = NULL,
+            claim_records = (SELECT records FROM me),
+            idle_claims = j.idle_claims + (j.status = 'claimed' AND NOT j.claim_used)::integer
+        FROM next, held
+        WHERE j.id = next.id
+        RETURNING coalesce((SELECT wrap_ttl_claimed_seconds FROM access_requests WHERE id = j.request_id), 0)
+                      AS wrap_ttl_claimed_seconds, )"_s +
+                        jobColumns;
+    return statement.replace(u"%mine"_s, isForMe)
+        .replace(u"%ready"_s, isReady)
+        .replace(u"%same"_s, isSameSecret)
+        .replace(u"%lane"_s, laneOf);
+}
+
+} // namespace
+
+void SyncJobRepository::insert(Transaction &tx, const api::Job &job) const
+{
+    static const QString insertJob = uR"(
+        INSERT INTO sync_jobs (id, job_type, agent_scope, scope_provider, scope_cluster, scope_agent, payload,
+                               request_id, correlation_id, location, generates)
+        VALUES (?, ?, ?::jsonb, ?, ?, ?, ?::jsonb, ?, ?, ?, ?))"_s;
+
+    tx.execute(insertJob, {job.id, job.type.text(), jsonText(job.agentScope), job.scopeProvider,
+                           job.scopeCluster, job.scopeAgent, jsonText(job.payload), job.requestId,
+                           job.correlationId, job.location, job.generates});
+}
+
+bool SyncJobRepository::insertScheduled(Transaction &tx, const api::Job &job, const QString &target,
+                                        std::chrono::milliseconds recent) const
+{
+    static const QString insertScheduledJob = uR"(
+        INSERT INTO sync_jobs (id, job_type, agent_scope, scope_provider, scope_cluster, payload, correlation_id,
+                               discover_target)
+        SELECT ?::uuid, ?, ?::jsonb, ?, ?, ?::jsonb, ?::uuid, new.target
+        FROM (VALUES (?::text)) AS new (target)
+        WHERE NOT EXISTS (SELECT FROM sync_jobs j
+                          WHERE j.discover_target = new.target
+                            AND j.created_at > now() - ? * interval '1 millisecond')
+        ON CONFLICT (discover_target) WHERE status IN ('queued', 'claimed') DO NOTHING)"_s;
+
+    return tx.execute(insertScheduledJob,
+                      {job.id, job.type.text(), jsonText(job.agentScope), job.scopeProvider,
+                       job.scopeCluster, jsonText(job.payload), job.correlationId, target,
+                       recent.count()}) == 1;
+}
+
+std::optional<api::Job> SyncJobRepository::find(Transaction &tx, const QUuid &id) const
+{
+    static const QString findJob = selectJob + u"WHERE j.id = ?"_s;
+    return objectFrom<api::Job>(tx.queryRow(findJob, {id}));
+}
+
+std::optional<api::Job> SyncJobRepository::findForUpdate(Transaction &tx, const QUuid &id) const
+{
+    static const QString lockJob = selectJob + u"WHERE j.id = ? FOR UPDATE"_s;
+    return objectFrom<api::Job>(tx.queryRow(lockJob, {id}));
+}
+
+std::optional<api::Job> SyncJobRepository::findLiveByRequestForUpdate(Transaction &tx,
+                                                                      const QUuid &requestId) const
+{
+    static const QString lockLiveJob =
+        selectJob + u"WHERE j.request_id = ? AND j.status IN ('queued', 'claimed') FOR UPDATE"_s;
+    return objectFrom<api::Job>(tx.queryRow(lockLiveJob, {requestId}));
+}
+
+domain::Page<api::Job> SyncJobRepository::list(Transaction &tx, const JobFilter &filter,
+                                               const domain::PageRequest &page) const
+{
+    // Reads one row more than requested, to detect a next page.
+    static const QString listJobs = selectJob + uR"(
+        WHERE (?::uuid IS NULL OR j.id BETWEEN ?::uuid AND ?::uuid)
+          AND (?::text IS NULL OR j.status = ?::text)
+          AND (?::text IS NULL OR j.job_type = ?::text)
+          AND (?::uuid IS NULL OR j.claimed_by = ?::uuid)
+          AND (?::uuid IS NULL OR j.request_id = ?::uuid)
+          AND (?::bigint IS NULL OR (j.created_at, j.id) < (sb_ts(?::bigint), ?::uuid))
+        ORDER BY j.created_at DESC, j.id DESC
+        LIMIT ?)"_s;
+
+    tx.planForTheseValues();
+    const auto after = page.after;
+    const auto afterTime = after ? std::optional(after->time) : std::nullopt;
+    const auto afterId = after ? std::optional(after->id) : std::nullopt;
+    const auto firstId = filter.ids ? std::optional(filter.ids->first) : std::nullopt;
+    const auto lastId = filter.ids ? std::optional(filter.ids->last) : std::nullopt;
+    const auto rows =
+        tx.query(listJobs, {firstId, firstId, lastId, filter.status, filter.status, filter.jobType,
+                            filter.jobType, filter.agentId, filter.agentId, filter.requestId,
+                            filter.requestId, afterTime, afterTime, afterId, page.limit + 1});
+    return pageOf<api::Job>(rows, page.limit, &api::Job::createdAt);
+}
+
+std::optional<ClaimedJob> SyncJobRepository::claim(Transaction &tx, const Claimer &claimer) const
+{
+    static const QString claimOldest = claimStatement();
+
+    const auto row = tx.queryRow(
+        claimOldest,
+        {claimer.agentId, claimer.stores ? std::optional(jsonText(*claimer.stores)) : std::nullopt,
+         claimer.records, claimer.generates, claimer.removes, claimer.undoes,
+         jsonText(claimer.exceptProviders), jsonText(claimer.exceptPatchesOf), claimer.maxAttempts,
+         claimer.maxIdleClaims, claimer.newClaimId, claimer.leaseSeconds});
+    if (!row)
+        return std::nullopt;
+    return ClaimedJob{.job = objectFrom<api::Job>(*row),
+                      .wrapTtlClaimedSeconds = row->integer("wrap_ttl_claimed_seconds"_L1)};
+}
+
+std::optional<api::Job>
+SyncJobRepository::findLeasedByRequestForUpdate(Transaction &tx, const QUuid &requestId,
+                                                const QUuid &agentId,
+                                                const std::optional<QUuid> &claimId) const
+{
+    static const QString lockLeasedJob = selectLeasedJob + u" FOR UPDATE"_s;
+    return objectFrom<api::Job>(tx.queryRow(lockLeasedJob, {requestId, agentId, claimId, claimId}));
+}
+
+std::optional<api::Job>
+SyncJobRepository::findLeasedByRequest(Transaction &tx, const QUuid &requestId,
+                                       const QUuid &agentId,
+                                       const std::optional<QUuid> &claimId) const
+{
+    return objectFrom<api::Job>(
+        tx.queryRow(selectLeasedJob, {requestId, agentId, claimId, claimId}));
+}
+
+std::optional<core::Timestamp> SyncJobRepository::renew(Transaction &tx, const QUuid &jobId,
+                                                        const QUuid &agentId, const QUuid &claimId,
+                                                        int leaseSeconds, int longestSeconds) const
+{
+    static const QString renewLease = uR"(
+        UPDATE sync_jobs
+        SET claim_expires_at = greatest(claim_expires_at, least(now() + ? * interval '1 second',
+                                                                claimed_at + ? * interval '1 second'))
+        WHERE id = ? AND status = 'claimed' AND claimed_by = ? AND claim_id = ? AND claim_expires_at > now()
+        RETURNING sb_us(claim_expires_at) AS claim_expires_at)"_s;
+    const auto row =
+        tx.queryRow(renewLease, {leaseSeconds, longestSeconds, jobId, agentId, claimId});
+    return row ? std::optional(row->time("claim_expires_at"_L1)) : std::nullopt;
+}
+
+void SyncJobRepository::markUsed(Transaction &tx, const QUuid &jobId) const
+{
+    static const QString useClaim = uR"(
+        UPDATE sync_jobs
+        SET claim_used = true, attempts = attempts + 1, handed_out = job_type = 'patch',
+            unrecorded = unrecorded OR (job_type = 'patch' AND NOT claim_records)
+        WHERE id = ? AND status = 'claimed' AND NOT claim_used)"_s;
+    tx.execute(useClaim, {jobId});
+}
+
+SyncJobRepository::Recorded SyncJobRepository::recordWrite(Transaction &tx, const QUuid &jobId,
+                                                           const QUuid &agentId,
+                                                           const QUuid &claimId,
+                                                           const WriteRecord &record) const
+{
+    static const QString keepRecord = uR"(
+        UPDATE sync_jobs
+        SET write_version = ?, write_mark = nullif(?, ''), handed_out = true, claim_records = true,
+            attempts = attempts + (NOT claim_used)::integer, claim_used = true, found_secret = found_secret OR ?
+        WHERE id = ? AND job_type = 'patch' AND status = 'claimed' AND claimed_by = ? AND claim_id = ?
+          AND claim_expires_at > now()
+        RETURNING found_secret)"_s;
+    // A null text would count as no record.
+    const QString version = record.version.isEmpty() ? u""_s : record.version;
+    const auto row = tx.queryRow(
+        keepRecord, {version, record.mark, record.exists.value_or(false), jobId, agentId, claimId});
+    if (!row)
+        return Recorded::ClaimLost;
+    const bool creates = !record.exists.value_or(true);
+    return creates && row->flag("found_secret"_L1) ? Recorded::Deleted : Recorded::Yes;
+}
+
+void SyncJobRepository::settleWrite(Transaction &tx, const QUuid &jobId) const
+{
+    static const QString settle = uR"(
+        UPDATE sync_jobs SET write_version = NULL, write_mark = NULL, handed_out = unrecorded WHERE id = ?)"_s;
+    tx.execute(settle, {jobId});
+}
+
+std::optional<QString> SyncJobRepository::versionIfWritten(Transaction &tx,
+                                                           const QUuid &jobId) const
+{
+    static const QString findHandedOut = uR"(
+        SELECT CASE WHEN unrecorded THEN '' ELSE coalesce(write_version, '') END AS version_before
+        FROM sync_jobs WHERE id = ? AND handed_out)"_s;
+    const auto row = tx.queryRow(findHandedOut, {jobId});
+    return row ? std::optional(row->text("version_before"_L1)) : std::nullopt;
+}
+
+void SyncJobRepository::requeue(Transaction &tx, const QUuid &jobId, int attempts, int idleClaims,
+                                Claim claim) const
+{
+    static const QString requeueJob = uR"(
+        UPDATE sync_jobs
+        SET status = 'queued', claim_used = false, attempts = ?, idle_claims = ?, claim_expires_at = NULL,
+            claimed_by = CASE WHEN ? THEN claimed_by END, claim_id = CASE WHEN ? THEN claim_id END,
+            claimed_at = NULL
+        WHERE id = ? AND status = 'claimed')"_s;
+    const bool keep = claim == Claim::KeepClaimer;
+    tx.execute(requeueJob, {attempts, idleClaims, keep, keep, jobId});
+}
+
+void SyncJobRepository::postpone(Transaction &tx, const QUuid &jobId, int pauseSeconds,
+                                 const QString &note) const
+{
+    static const QString postponeJob = uR"(
+        UPDATE sync_jobs
+        SET store_troubles = store_troubles + 1, not_before = now() + ? * interval '1 second', note = nullif(?, '')
+        WHERE id = ?)"_s;
+    tx.execute(postponeJob, {pauseSeconds, note, jobId});
+}
+
+bool SyncJobRepository::finish(Transaction &tx, const QUuid &jobId, api::JobStatus status,
+                               const QString &text) const
+{
+    static const QString finishJob = uR"(
+        UPDATE sync_jobs
+        SET status = ?, error = nullif(?, ''), note = nullif(?, ''), finished_at = now(), claim_expires_at = NULL
+        WHERE id = ? AND status IN ('queued', 'claimed'))"_s;
+    const bool hasFailed = status == api::JobStatus::Failed;
+    const QString none;
+    return tx.execute(finishJob, {api::toWord(status), hasFailed ? text : none,
+                                  hasFailed ? none : text, jobId}) == 1;
+}
+
+bool SyncJobRepository::expireByRequest(Transaction &tx, const QUuid &requestId) const
+{
+    static const QString expireLiveJob = uR"(
+        UPDATE sync_jobs SET status = 'expired', finished_at = now(), claim_expires_at = NULL
+        WHERE request_id = ? AND status IN ('queued', 'claimed'))"_s;
+    return tx.execute(expireLiveJob, {requestId}) > 0;
+}
+
+std::vector<QUuid> SyncJobRepository::listLapsed(Transaction &tx, int limit) const
+{
+    static const QString lapsedJobs = uR"(
+        SELECT id FROM sync_jobs WHERE status = 'claimed' AND claim_expires_at <= now()
+        ORDER BY claim_expires_at LIMIT ?)"_s;
+    std::vector<QUuid> ids;
+    for (const Row &row : tx.query(lapsedJobs, {limit}))
+        ids.push_back(row.uuid("id"_L1));
+    return ids;
+}
+
+bool SyncJobRepository::leaseHasLapsed(Transaction &tx, const QUuid &jobId) const
+{
+    static const QString findLapsed =
+        u"SELECT FROM sync_jobs WHERE id = ? AND status = 'claimed' AND claim_expires_at <= now()"_s;
+    return tx.queryRow(findLapsed, {jobId}).has_value();
+}
+
+std::vector<api::Job> SyncJobRepository::listClaimedBy(Transaction &tx, const QUuid &agentId) const
+{
+    static const QString heldJobs =
+        selectJob +
+        u"WHERE j.claimed_by = ? AND j.status = 'claimed' ORDER BY j.created_at, j.id"_s;
+    return objectsFrom<api::Job>(tx.query(heldJobs, {agentId}));
+}
+
+} // namespace sb::storage

@@ -1,0 +1,111 @@
+#include "server/audit/audit_export.h"
+
+#include "server/platform/common/permission_rules.h"
+#include "server/platform/database/migrator.h"
+#include "shared/contract/routes.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+namespace {
+
+constexpr qint64 rowsPerPage = 200;
+/// Rows examined for one page. The limit keeps a filter with few matches from occupying a worker
+/// for long.
+constexpr int rowsPerLook = 5000;
+/// Rows examined per step of measure(), which only reads their time and position.
+constexpr int rowsPerSlice = 50'000;
+
+} // namespace
+
+Result<void> AuditExport::check() const
+{
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<void> {
+        if (storage::isAuditTrailAheadOfCluster(tx))
+            return failure(ErrorCode::Unavailable,
+                           u"The database was moved, so the export would miss events. An "
+                           "administrator must run sb-server migrate."_s);
+        // A position with `seq` 0 lies between rows, as at the beginning of an event stream.
+        const bool isKnown =
+            m_position.seq == 0
+                ? m_position <= m_rows.horizon(tx)
+                : m_rows.hasRowAt(tx, m_position) ||
+                      m_rows.hasGapAfter(tx, {.xid = m_position.xid, .seq = m_position.seq - 1});
+        if (!isKnown)
+            return failure(ErrorCode::InvalidQuery,
+                           u"names no event of this database, which may have been restored or "
+                           "moved. Export again without a cursor"_s,
+                           contract::query_names::cursor);
+        return {};
+    });
+}
+
+Result<std::vector<domain::ChangeEvent>> AuditExport::next()
+{
+    const auto reader = m_authentication.renewed(m_reader);
+    if (!reader)
+        return failure(reader);
+    if (!reader->holdsGlobally(model::permissions::auditRead))
+        return domain::lacksGlobally(model::permissions::auditRead);
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<std::vector<domain::ChangeEvent>> {
+        if (!m_end)
+            m_end = m_rows.horizon(tx);
+        if (m_bounds != Bounds::Measuring)
+            return list(tx);
+        measure(tx);
+        return std::vector<domain::ChangeEvent>();
+    });
+}
+
+std::vector<domain::ChangeEvent> AuditExport::list(Transaction &tx)
+{
+    const auto looked = m_rows.lookAhead(tx, m_position, *m_end, rowsPerLook);
+    if (!looked) {
+        m_isOver = true;
+        return {};
+    }
+    const qint64 room = m_request.limit.value_or(m_given + rowsPerPage) - m_given;
+    const int limit = static_cast<int>(std::min(room, rowsPerPage));
+    auto events = m_rows.listMatching(tx, m_request.filter, m_position, *looked, limit);
+    m_given += std::ssize(events);
+    m_position = std::ssize(events) < limit ? *looked : events.back().position;
+    m_isOver = m_request.limit && m_given >= *m_request.limit;
+    // There was no match in so many rows, so the requested time range may lie elsewhere.
+    const bool hasTime = m_request.filter.since || m_request.filter.until;
+    if (events.empty() && hasTime && m_bounds == Bounds::Unknown)
+        m_bounds = Bounds::Measuring;
+    return events;
+}
+
+/// Finds the positions of the requested time range. The trail is read in the order of positions,
+/// but times have their own index. Both orders differ by up to the duration of a transaction, so
+/// every row of the time range is examined. That is cheaper than returning the rows.
+void AuditExport::measure(Transaction &tx)
+{
+    const auto from = m_span ? m_span->next : std::nullopt;
+    const auto slice = m_rows.sliceOfTime(tx, m_request.filter, from, rowsPerSlice);
+    if (slice && m_span)
+        m_span = {.begin = std::min(m_span->begin, slice->begin),
+                  .end = std::max(m_span->end, slice->end),
+                  .next = slice->next};
+    else if (slice)
+        m_span = slice;
+    if (slice && slice->next)
+        return;
+    m_bounds = Bounds::Known;
+    m_isOver = !m_span;
+    if (m_span) {
+        m_position = std::max(m_position, m_span->begin);
+        m_end = std::min(*m_end, m_span->end);
+    }
+}
+
+} // namespace sb::services

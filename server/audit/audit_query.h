@@ -1,0 +1,41 @@
+// Reads the audit trail.
+#pragma once
+
+#include "server/platform/transactions/audit_event_repository.h"
+#include "server/platform/transactions/unit_of_work.h"
+
+namespace sb::services {
+
+class AuditQuery
+{
+public:
+    explicit AuditQuery(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+
+    /// Lists the events, newest first.
+    [[nodiscard]] core::Result<domain::Page<api::AuditEvent>>
+    list(const storage::AuditFilter &filter, const domain::PageRequest &page) const
+    {
+        using storage::Transaction;
+        return m_unitOfWork.read(
+            [&](Transaction &tx) -> core::Result<domain::Page<api::AuditEvent>> {
+                return m_events.list(tx, filter, page);
+            });
+    }
+
+    /// Lists every actor of the trail once, sorted by the actor's text.
+    [[nodiscard]] core::Result<domain::KeyPage<api::AuditActor>>
+    listActors(const domain::KeyPageRequest &page) const
+    {
+        using storage::Transaction;
+        return m_unitOfWork.read(
+            [&](Transaction &tx) -> core::Result<domain::KeyPage<api::AuditActor>> {
+                return m_events.listActors(tx, page);
+            });
+    }
+
+private:
+    const UnitOfWork &m_unitOfWork;
+    storage::AuditEventRepository m_events;
+};
+
+} // namespace sb::services

@@ -1,0 +1,190 @@
+#include "server/audit/audit_stream_repository.h"
+
+#include "server/platform/database/object_rows.h"
+
+#include <algorithm>
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString selectEvents =
+    u"SELECT e.xid::text AS xid, e.seq, "_s + columnsOf<api::AuditEvent>(u"e"_s);
+
+domain::EventPosition positionFrom(const Row &row)
+{
+    return {.xid = row.text("xid"_L1).toULongLong(), .seq = row.integer("seq"_L1)};
+}
+
+QString xidText(domain::EventPosition position)
+{
+    return QString::number(position.xid);
+}
+
+domain::ChangeEvent eventFrom(const Row &row)
+{
+    return {.position = positionFrom(row), .audit = auditEventFrom(row)};
+}
+
+} // namespace
+
+domain::EventPosition AuditStreamRepository::horizon(Transaction &tx) const
+{
+    static const QString readHorizon = uR"(
+        SELECT sb_position(pg_snapshot_xmin(pg_current_snapshot()))::text AS xid, 0 AS seq)"_s;
+
+    return positionFrom(tx.queryRow(readHorizon).value());
+}
+
+domain::EventPosition AuditStreamRepository::origin(Transaction &tx) const
+{
+    static const QString readOrigin = u"SELECT sb_position('0')::text AS xid, 0 AS seq"_s;
+
+    return positionFrom(tx.queryRow(readOrigin).value());
+}
+
+bool AuditStreamRepository::hasRowAt(Transaction &tx, domain::EventPosition position) const
+{
+    static const QString findRow =
+        u"SELECT 1 FROM audit_events WHERE xid = ?::xid8 AND seq = ?::bigint"_s;
+
+    return tx.queryRow(findRow, {xidText(position), position.seq}).has_value();
+}
+
+std::vector<domain::ChangeEvent>
+AuditStreamRepository::listChanges(Transaction &tx, domain::EventPosition after, int limit) const
+{
+    // Looks up the related request only for the rows of the page.
+    static const QString listEvents = selectEvents + uR"(,
+               coalesce(nullif(u.display_name, ''), u.email, a.name, s.name, '') AS actor_display,
+               CASE split_part(e.resource, ':', 1)
+                   WHEN 'request' THEN r.id
+                   WHEN 'wrap' THEN w.request_id
+                   WHEN 'job' THEN j.request_id
+               END AS access_request
+        FROM (SELECT * FROM audit_events
+              WHERE (xid, seq) > (?::xid8, ?::bigint) AND status <> 'denied'
+                AND xid < sb_position(pg_snapshot_xmin(pg_current_snapshot()))
+              ORDER BY xid, seq
+              LIMIT ?) e)"_s + joinActors +
+                                      uR"(
+        LEFT JOIN access_requests r
+            ON r.id = CASE WHEN e.resource ~ '^request:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$' THEN substr(e.resource, 9)::uuid END
+        LEFT JOIN secret_wraps w
+            ON w.id = CASE WHEN e.resource ~ '^wrap:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$' THEN substr(e.resource, 6)::uuid END
+        LEFT JOIN sync_jobs j
+            ON j.id = CASE WHEN e.resource ~ '^job:[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$' THEN substr(e.resource, 5)::uuid END
+        ORDER BY e.xid, e.seq)"_s;
+
+    std::vector<domain::ChangeEvent> events;
+    for (const Row &row : tx.query(listEvents, {xidText(after), after.seq, limit})) {
+        events.push_back(eventFrom(row));
+        events.back().accessRequest = row.optionalUuid("access_request"_L1);
+    }
+    return events;
+}
+
+int AuditStreamRepository::countBehind(Transaction &tx, domain::EventPosition after, int most) const
+{
+    static const QString countEvents = uR"(
+        SELECT count(*) AS behind FROM (
+            SELECT FROM audit_events WHERE (xid, seq) > (?::xid8, ?::bigint) ORDER BY xid, seq LIMIT ?) e)"_s;
+
+    const auto row = tx.queryRow(countEvents, {xidText(after), after.seq, most});
+    return static_cast<int>(row.value().integer("behind"_L1));
+}
+
+std::optional<domain::EventPosition> AuditStreamRepository::lookAhead(Transaction &tx,
+                                                                      domain::EventPosition after,
+                                                                      domain::EventPosition end,
+                                                                      int rows) const
+{
+    static const QString findLast = uR"(
+        SELECT e.xid::text AS xid, e.seq FROM (
+            SELECT xid, seq FROM audit_events
+            WHERE (xid, seq) > (?::xid8, ?::bigint) AND (xid, seq) < (?::xid8, ?::bigint)
+            ORDER BY xid, seq LIMIT ?) e
+        ORDER BY e.xid DESC, e.seq DESC LIMIT 1)"_s;
+
+    const auto row =
+        tx.queryRow(findLast, {xidText(after), after.seq, xidText(end), end.seq, rows});
+    return row ? std::optional(positionFrom(*row)) : std::nullopt;
+}
+
+std::optional<TimeSlice>
+AuditStreamRepository::sliceOfTime(Transaction &tx, const AuditFilter &filter,
+                                   const std::optional<domain::PageCursor> &after, int rows) const
+{
+    static const QString measureSlice = uR"(
+        WITH slice AS MATERIALIZED (
+            SELECT xid, occurred_at, id FROM audit_events
+            WHERE (?::bigint IS NULL OR occurred_at >= sb_ts(?)) AND (?::bigint IS NULL OR occurred_at < sb_ts(?))
+              AND (?::bigint IS NULL OR (occurred_at, id) > (sb_ts(?), ?::uuid))
+            ORDER BY occurred_at, id
+            LIMIT ?)
+        SELECT (SELECT count(*) FROM slice) AS how_many, (SELECT min(xid) FROM slice)::text AS first_xid,
+               (SELECT max(xid) FROM slice)::text AS last_xid, sb_us(e.occurred_at) AS occurred_at, e.id
+        FROM slice e ORDER BY e.occurred_at DESC, e.id DESC LIMIT 1)"_s;
+
+    tx.planForTheseValues();
+    const auto afterTime = after ? std::optional(after->time) : std::nullopt;
+    const auto afterId = after ? std::optional(after->id) : std::nullopt;
+    const auto row = tx.queryRow(measureSlice, {filter.since, filter.since, filter.until,
+                                                filter.until, afterTime, afterTime, afterId, rows});
+    if (!row)
+        return std::nullopt;
+    // `seq` starts at 1, so 0 is before every row of a transaction.
+    TimeSlice slice{.begin = {.xid = row->text("first_xid"_L1).toULongLong()},
+                    .end = {.xid = row->text("last_xid"_L1).toULongLong() + 1}};
+    if (row->integer("how_many"_L1) == rows)
+        slice.next = {.time = row->time("occurred_at"_L1), .id = row->uuid("id"_L1)};
+    return slice;
+}
+
+std::vector<domain::ChangeEvent> AuditStreamRepository::listMatching(Transaction &tx,
+                                                                     const AuditFilter &filter,
+                                                                     domain::EventPosition after,
+                                                                     domain::EventPosition last,
+                                                                     int limit) const
+{
+    static const QString listEvents = selectEvents +
+                                      uR"(, coalesce(u.email, a.name, s.name) AS actor_display
+        FROM (SELECT * FROM audit_events
+              WHERE (xid, seq) > (?::xid8, ?::bigint) AND (xid, seq) <= (?::xid8, ?::bigint)
+                AND (?::text IS NULL OR actor = ?) AND (?::text IS NULL OR action = ?)
+                AND (?::text IS NULL OR resource = ?) AND (?::uuid IS NULL OR correlation_id = ?)
+                AND (?::bigint IS NULL OR occurred_at >= sb_ts(?))
+                AND (?::bigint IS NULL OR occurred_at < sb_ts(?))
+              ORDER BY xid, seq
+              LIMIT ?) e)"_s + joinActors +
+                                      uR"(
+        ORDER BY e.xid, e.seq)"_s;
+
+    std::vector<domain::ChangeEvent> events;
+    const auto rows =
+        tx.query(listEvents, {xidText(after), after.seq, xidText(last), last.seq, filter.actor,
+                              filter.actor, filter.action, filter.action, filter.resource,
+                              filter.resource, filter.correlationId, filter.correlationId,
+                              filter.since, filter.since, filter.until, filter.until, limit});
+    events.reserve(rows.size());
+    for (const Row &row : rows)
+        events.push_back(eventFrom(row));
+    return events;
+}
+
+bool AuditStreamRepository::hasGapAfter(Transaction &tx, domain::EventPosition position) const
+{
+    // Only later archives count, because a restore gives all rows new positions.
+    static const QString listLater = uR"(
+        SELECT metadata ->> 'last_position' AS last FROM audit_events WHERE action = '%1' AND (xid, seq) > (?::xid8, ?::bigint))"_s
+                                         .arg(archiveAction);
+
+    const auto rows = tx.query(listLater, {QString::number(position.xid), position.seq});
+    return std::any_of(rows.begin(), rows.end(), [&](const Row &row) {
+        return domain::eventPositionFromText(row.text("last"_L1)) > position;
+    });
+}
+
+} // namespace sb::storage

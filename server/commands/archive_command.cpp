@@ -1,0 +1,130 @@
+// `sb-server archive`: moves old data into a file, as the owner of the tables.
+#include "server/commands/commands.h"
+#include "server/commands/owner_login.h"
+#include "server/maintenance/archiver.h"
+#include "server/platform/database/advisory_lock.h"
+#include "server/platform/database/embedded_migrations.h"
+#include "server/platform/database/migrator.h"
+#include "server/platform/sweepers/sweeper.h"
+#include "shared/core/wording.h"
+
+#include <QDateTime>
+
+namespace sb::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+storage::DatabaseOptions archiveOptions(const QString &url)
+{
+    // Root logs in as another user, which it no longer is when a connection would be renewed.
+    return {.url = url,
+            .statementTimeout = std::chrono::minutes(10),
+            .connectionLifetime = std::chrono::years(1),
+            .applicationName = u"sb-server archive"_s};
+}
+
+bool ownsTables(const storage::Database &database)
+{
+    storage::Transaction tx(database.connection(), storage::Access::OneSelect);
+    return storage::ArchiveRepository::mayDelete(tx);
+}
+
+/// Returns the exit code.
+int checkArchiveAccess(const storage::Database &database)
+{
+    const auto state = storage::Migrator(database, storage::embeddedMigrations()).state();
+    if (state.fit != storage::SchemaFit::Current) {
+        complain(state.fault.isEmpty() ? u"Migrations are missing. Run sb-server migrate first."_s
+                                       : state.fault);
+        return exit_codes::failed;
+    }
+    if (!ownsTables(database)) {
+        complain(u"Only the owner of the tables can delete audit events. Set DATABASE_URL to a "
+                 u"connection as the owner. "
+                 "Root needs no DATABASE_URL if PostgreSQL runs on this machine."_s);
+        return exit_codes::usage;
+    }
+    return exit_codes::done;
+}
+
+QString textOfCounts(const domain::ArchiveCounts &counts)
+{
+    const auto counted = [](qint64 number, const QString &noun) {
+        return u"%1 %2%3"_s.arg(QString::number(number), noun, number == 1 ? QString() : u"s"_s);
+    };
+    return u"%1, %2 and %3"_s.arg(counted(counts.requests, u"request"_s),
+                                  counted(counts.jobs, u"other job"_s),
+                                  counted(counts.auditEvents, u"audit event"_s));
+}
+
+void sayArchived(const CommandLine &line, const services::Archived &archived)
+{
+    if (!archived.file) {
+        say(u"Nothing has ended before %1. No file was written."_s.arg(line.before));
+        return;
+    }
+    if (archived.isResumed)
+        say(u"%1 is from an earlier run and stays as it is."_s.arg(line.archiveFile));
+    say(u"%1 has %2."_s.arg(line.archiveFile, textOfCounts(archived.file->counts)));
+    say(u"SHA-256: "_s + archived.file->sha256);
+    say(u"Deleted %1 from the database."_s.arg(textOfCounts(archived.deleted)));
+    if (archived.kept > 0)
+        say(u"%1 of the file's records stay in the database, because they or their requests have "
+            u"changed since. "
+            "A later archive takes them."_s.arg(archived.kept));
+}
+
+} // namespace
+
+int runArchive(const CommandLine &line)
+{
+    const QDate before = QDate::fromString(line.before, u"yyyy-MM-dd"_s);
+    if (!before.isValid() || before > QDateTime::currentDateTimeUtc().date()) {
+        complain(
+            u"--before must be a date such as 2025-01-31 that is not in the future (UTC), not %1."_s
+                .arg(core::quoted(line.before)));
+        return exit_codes::usage;
+    }
+    if (line.archiveFile.isEmpty() || line.archiveFile == "-"_L1) {
+        complain(
+            u"--file must name a file, because the command reads it again before it deletes."_s);
+        return exit_codes::usage;
+    }
+    // Only the login needs another system user. The file belongs to the one who runs this.
+    std::optional<storage::Database> database;
+    const int access = asOwner(
+        line, [](const QString &url) { return ownsTables(storage::Database(archiveOptions(url))); },
+        [&](const QString &url) {
+            return checkArchiveAccess(database.emplace(archiveOptions(url)));
+        });
+    if (access != exit_codes::done || !database)
+        return access;
+    const auto lock = storage::AdvisoryLock::tryTake(*database, u"archive"_s);
+    if (!lock) {
+        complain(
+            u"Another sb-server archive is running for this database. Try again when it has ended."_s);
+        return exit_codes::failed;
+    }
+    const services::AuditLog auditLog;
+    const services::UnitOfWork unitOfWork(*database, auditLog);
+    try {
+        const auto archived =
+            services::OldData(unitOfWork, before).moveTo(sweepers::systemCall(), line.archiveFile);
+        if (!archived) {
+            complain(archived.error().message);
+            return archived.error().code == core::ErrorCode::InvalidValue ? exit_codes::usage
+                                                                          : exit_codes::failed;
+        }
+        sayArchived(line, *archived);
+        return exit_codes::done;
+    } catch (const storage::StorageError &fault) {
+        complain(
+            u"The database failed: %1\nKeep %2 if it exists, and run the same command again."_s.arg(
+                fault.text(), line.archiveFile));
+        return exit_codes::failed;
+    }
+}
+
+} // namespace sb::app

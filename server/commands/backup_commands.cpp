@@ -1,0 +1,103 @@
+// `sb-server backup` and `sb-server restore`: run the scripts of the same names with the database
+// that the service uses.
+#include "server/commands/commands.h"
+#include "server/commands/owner_login.h"
+#include "server/commands/settings_file.h"
+#include "server/platform/database/provisioning.h"
+
+#include <unistd.h>
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QProcess>
+
+namespace sb::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns the exit code. The script opens the file as the user who has started this program. It
+/// logs in as the current effective user, whom PostgreSQL's `peer` authentication sees.
+int runBackupScript(const QString &name, const QString &file, const QString &url)
+{
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    for (const QString &variable : environment.keys()) {
+        // They include secrets, which the user of the login could read there.
+        if (isSetting(variable))
+            environment.remove(variable);
+    }
+    environment.insert(u"DATABASE_URL"_s, url);
+    environment.insert(u"BROKER_CLIENT_UID"_s, QString::number(::geteuid()));
+    QProcess script;
+    script.setProcessEnvironment(environment);
+    script.setProcessChannelMode(QProcess::ForwardedChannels);
+    script.setInputChannelMode(QProcess::ForwardedInputChannel);
+    script.setChildProcessModifier([] {
+        if (::seteuid(::getuid()) != 0 || ::setegid(::getgid()) != 0)
+            ::_exit(exit_codes::failed);
+    });
+    const QString path = QDir::cleanPath(QCoreApplication::applicationDirPath() +
+                                         u"/../lib/secret-broker/"_s + name);
+    // The script would take a name that begins with a dash for an option.
+    script.start(u"/bin/bash"_s, {path, file.startsWith(u'-') ? u"./"_s + file : file});
+    if (!script.waitForFinished(-1) || script.exitStatus() != QProcess::NormalExit) {
+        complain(u"%1 failed: %2"_s.arg(path, script.errorString()));
+        return exit_codes::failed;
+    }
+    return script.exitCode() == 0 ? exit_codes::done : exit_codes::failed;
+}
+
+bool namesBackupFile(const CommandLine &line)
+{
+    const bool isFile = !line.backupFile.isEmpty() && line.backupFile != "-"_L1;
+    if (!isFile)
+        complain(u"--file must name a file, because the command reads it more than once."_s);
+    return isFile;
+}
+
+storage::DatabaseOptions restoreOptions(const QString &url)
+{
+    return {.url = url, .applicationName = u"sb-server restore"_s};
+}
+
+} // namespace
+
+int runBackup(const CommandLine &line)
+{
+    if (!namesBackupFile(line))
+        return exit_codes::usage;
+    // The server's role may read all tables, so this also works for a database on another machine.
+    return asOwner(
+        line, [](const QString &) { return true; },
+        [&](const QString &url) { return runBackupScript(u"backup"_s, line.backupFile, url); });
+}
+
+int runRestore(const CommandLine &line)
+{
+    if (!namesBackupFile(line))
+        return exit_codes::usage;
+    QString appRole = line.appRole;
+    const auto isServiceTheOwner = [&](const QString &url) {
+        const auto role = storage::connectedRole(storage::Database(restoreOptions(url)));
+        if (!role.isOwner && appRole.isEmpty())
+            appRole = role.name;
+        return role.isOwner;
+    };
+    return asOwner(line, isServiceTheOwner, [&](const QString &url) {
+        if (lacksSchemaGrant(storage::Database(restoreOptions(url))))
+            return exit_codes::failed;
+        if (const int code = runBackupScript(u"restore"_s, line.backupFile, url);
+            code != exit_codes::done)
+            return code;
+        const int code = migrateDatabase(url, appRole);
+        if (code == exit_codes::done)
+            say(u"Start the server with the key service that it had."_s);
+        else
+            complain(
+                u"The backup is restored, but not migrated. Correct the error, then run sb-server migrate --app-role ROLE."_s);
+        return code;
+    });
+}
+
+} // namespace sb::app

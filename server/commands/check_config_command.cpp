@@ -1,0 +1,49 @@
+// `sb-server check-config`: checks whether `serve` would start with the current settings.
+#include "server/commands/dependency_checks.h"
+#include "server/commands/service_settings.h"
+#include "server/platform/database/storage_error.h"
+
+namespace sb::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+void checkStorageSettings(CheckReport &report, const config::ServerConfig &config)
+{
+    const storage::Database database(
+        {.url = config.databaseUrl, .applicationName = u"sb-server check-config"_s});
+    bool isCurrent = false;
+    try {
+        isCurrent = checkDatabase(report, database, MissingMigrations::Awaited);
+    } catch (const storage::StorageError &error) {
+        report.bad(u"database"_s, u"DATABASE_URL: "_s + QString::fromUtf8(error.what()));
+    }
+    checkKeyService(report, config, isCurrent ? &database : nullptr);
+}
+
+} // namespace
+
+int runCheckConfig(const CommandLine &line)
+{
+    auto service = becomeService(line, u"DATABASE_URL"_s);
+    if (!service) {
+        complain(service.error().message);
+        return exit_codes::usage;
+    }
+    if (*service)
+        say(u"Checking the settings of the service, %1."_s.arg(line.envFile));
+    const auto config = readConfigurationToServe();
+    if (const int refused = exitCodeBeforeServing(config); refused != exit_codes::done)
+        return refused;
+    say(u"The settings are complete."_s);
+    CheckReport report;
+    checkStorageSettings(report, *config);
+    const auto refusal = refusalToListen(config->listen);
+    // Return to root, because only root can see which process uses the port.
+    service->reset();
+    tellListener(report, config->listen, refusal, serviceState());
+    return report.exitCode();
+}
+
+} // namespace sb::app

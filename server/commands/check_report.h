@@ -1,0 +1,39 @@
+// Report of `sb-server doctor` and `check-config`, with one line for each finding.
+#pragma once
+
+#include "server/commands/commands.h"
+
+#include <algorithm>
+
+#include <QString>
+
+namespace sb::app {
+
+/// Prints each finding and keeps the exit code.
+class CheckReport
+{
+public:
+    void good(const QString &what, const QString &detail) { tell(u"ok", what, detail); }
+
+    void warn(const QString &what, const QString &detail) { tell(u"warn", what, detail); }
+
+    /// `code` is the exit code of `serve` for the same fault.
+    void bad(const QString &what, const QString &detail, int code = exit_codes::failed)
+    {
+        m_exitCode = std::max(m_exitCode, code);
+        tell(u"FAIL", what, detail);
+    }
+
+    /// Returns the highest exit code of all faults, or `done` without a fault.
+    [[nodiscard]] int exitCode() const { return m_exitCode; }
+
+private:
+    static void tell(QStringView word, const QString &what, const QString &detail)
+    {
+        say(QStringLiteral("%1 %2: %3").arg(word, -5).arg(what, -13).arg(detail));
+    }
+
+    int m_exitCode = exit_codes::done;
+};
+
+} // namespace sb::app

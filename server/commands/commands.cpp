@@ -1,0 +1,215 @@
+#include "server/commands/commands.h"
+
+#include "server/app/application.h"
+#include "server/app/file_limit.h"
+#include "server/app/log_setup.h"
+#include "server/commands/service_settings.h"
+#include "server/config/environment_reader.h"
+#include "server/config/serve_refusals.h"
+#include "server/platform/database/conninfo.h"
+#include "server/platform/sweepers/sweeper.h"
+#include "shared/core/wording.h"
+#include "shared/process/process_signals.h"
+#include "shared/process/service_notifier.h"
+
+#include <cstdio>
+#include <unistd.h>
+
+#include <QCoreApplication>
+#include <QFile>
+
+namespace sb::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Time for the steps after the last request: sweepers, deliveries and database connections end.
+constexpr std::chrono::seconds lastStepsTime{30};
+/// Longer than the longest valid password.
+constexpr qint64 longestPasswordLine = 4096;
+
+/// Returns whether the settings themselves caused the error, so that a restart cannot help. Other
+/// errors can be temporary, such as an unreachable database.
+bool isRefusedForGood(core::ErrorCode code)
+{
+    return code == core::ErrorCode::Forbidden || code == core::ErrorCode::InvalidValue ||
+           code == core::ErrorCode::NotFound;
+}
+
+} // namespace
+
+core::SecretBytes passwordFromStdin()
+{
+    QFile input;
+    QByteArray line;
+    if (input.open(stdin, QIODevice::ReadOnly))
+        line = input.readLine(longestPasswordLine);
+    while (line.endsWith('\n') || line.endsWith('\r'))
+        line.chop(1);
+    return core::SecretBytes::takeFrom(line);
+}
+
+void complain(const QString &text)
+{
+    const QByteArray line = "sb-server: " + text.toUtf8() + '\n';
+    std::fwrite(line.constData(), 1, static_cast<std::size_t>(line.size()), stderr);
+}
+
+void say(const QString &text)
+{
+    const QByteArray line = text.toUtf8() + '\n';
+    std::fwrite(line.constData(), 1, static_cast<std::size_t>(line.size()), stdout);
+    std::fflush(stdout);
+}
+
+namespace {
+
+core::Result<config::ServerConfig> configurationOf(config::EnvironmentReading reading)
+{
+    for (const QString &warning : reading.warnings)
+        complain(u"warning: "_s + warning);
+    for (const QString &problem : reading.problems)
+        complain(problem);
+    if (!reading.problems.isEmpty())
+        return core::failure(reading.hasProblemInFile ? core::ErrorCode::Unavailable
+                                                      : core::ErrorCode::InvalidValue,
+                             reading.problems.join(u'\n'));
+    outbound::useProxy(std::move(reading.proxy));
+    return std::move(reading.config);
+}
+
+} // namespace
+
+core::Result<config::ServerConfig> readConfiguration()
+{
+    return configurationOf(config::readEnvironment(QProcessEnvironment::systemEnvironment()));
+}
+
+core::Result<config::ServerConfig> readConfigurationToServe()
+{
+    config::EnvironmentReading reading =
+        config::readEnvironment(QProcessEnvironment::systemEnvironment());
+    if (!reading.problems.isEmpty()) {
+        // A malformed setting counts as missing, so without this filter it would be reported twice.
+        const auto isTold = [known = reading.problems](const QString &refusal) {
+            const QString name = refusal.section(u' ', 0, 0);
+            return std::any_of(known.begin(), known.end(),
+                               [&](const QString &problem) { return problem.startsWith(name); });
+        };
+        for (const QString &refusal : config::refusalsToServe(reading.config)) {
+            if (!isTold(refusal))
+                reading.problems.append(refusal);
+        }
+    }
+    return configurationOf(std::move(reading));
+}
+
+bool hasDatabase(const config::ServerConfig &config)
+{
+    if (config.databaseUrl.isEmpty()) {
+        complain(u"DATABASE_URL must be set."_s);
+        return false;
+    }
+    const QString fault = storage::faultOfConninfo(config.databaseUrl);
+    if (!fault.isEmpty())
+        complain(u"DATABASE_URL "_s + fault);
+    return fault.isEmpty();
+}
+
+int exitCodeBeforeServing(const core::Result<config::ServerConfig> &config)
+{
+    if (!config)
+        return config.error().code == core::ErrorCode::Unavailable ? exit_codes::failed
+                                                                   : exit_codes::usage;
+    const QStringList refusals = config::refusalsToServe(*config);
+    for (const QString &refusal : refusals)
+        complain(refusal);
+    const auto tls =
+        config->tls ? config::loadTls(*config->tls) : core::Result<config::LoadedTls>();
+    if (!tls)
+        complain(u"SB_TLS_CERT_FILE, SB_TLS_KEY_FILE: "_s + tls.error().message);
+    if (!refusals.isEmpty())
+        return exit_codes::usage;
+    if (!hasDatabase(*config))
+        return qEnvironmentVariableIsEmpty("DATABASE_URL_FILE") ? exit_codes::usage
+                                                                : exit_codes::failed;
+    return tls ? exit_codes::done : exit_codes::failed;
+}
+
+int runServe()
+{
+    auto config = readConfigurationToServe();
+    if (const int refused = exitCodeBeforeServing(config); refused != exit_codes::done)
+        return refused;
+    for (const QString &name : config::secretVariables())
+        qunsetenv(name.toLatin1().constData());
+    installLog(config->logLevel);
+    if (!raiseFileLimit(config->maxConnections))
+        complain(
+            u"warning: The limit for open files (ulimit -n) is too low for SB_MAX_CONNECTIONS."_s);
+    process::ProcessSignals signals_;
+    process::ServiceNotifier notifier;
+    notifier.setStopTime(config->drainDelay + config->shutdownGrace + lastStepsTime);
+    process::blockReloadSignal();
+    process::ReloadSignal reload;
+    Application application(std::move(*config));
+    if (const auto started = application.start(); !started) {
+        // The operator sees the internal cause. The second sentence ("Try again.") is only for API
+        // clients.
+        const core::Error &error = started.error();
+        complain(error.internal.isEmpty()
+                     ? error.message
+                     : error.message.section(u'.', 0, 0) + u": "_s + error.internal);
+        return isRefusedForGood(started.error().code) ? exit_codes::refused : exit_codes::failed;
+    }
+    QObject::connect(&signals_, &process::ProcessSignals::stopRequested, &application,
+                     &Application::stop);
+    QObject::connect(&signals_, &process::ProcessSignals::stopRequested, &notifier,
+                     &process::ServiceNotifier::stopping);
+    QObject::connect(&reload, &process::ReloadSignal::reloadRequested, &application, [&] {
+        notifier.reloading();
+        application.reloadTls();
+        notifier.ready();
+    });
+    QObject::connect(&application, &Application::stopped, qApp, &QCoreApplication::quit);
+    say(u"sb-server listens on "_s + application.url());
+    notifier.ready();
+    return QCoreApplication::exec();
+}
+
+int runUserAdd(const CommandLine &line)
+{
+    const auto service = becomeService(line, u"DATABASE_URL"_s);
+    if (!service) {
+        complain(service.error().message);
+        return exit_codes::usage;
+    }
+    const auto config = readConfiguration();
+    if (!config || !hasDatabase(*config))
+        return exit_codes::usage;
+    const storage::Database database(
+        {.url = config->databaseUrl, .applicationName = u"sb-server user"_s});
+    const services::AuditLog auditLog;
+    const services::UnitOfWork unitOfWork(database, auditLog);
+    crypto::SystemRandom random;
+    services::NewUser user{.user = {.email = line.email,
+                                    .displayName = line.displayName,
+                                    .mustChangePassword = !line.passwordFromStdin},
+                           .role = line.role};
+    user.password = line.passwordFromStdin ? passwordFromStdin() : services::makePassword(random);
+    const auto added = services::UserService(unitOfWork).add(sweepers::systemCall(), user);
+    if (!added) {
+        complain(core::textOf(added.error()));
+        return exit_codes::failed;
+    }
+    say(u"Created %1 with the ID %2."_s.arg(added->email,
+                                            added->id.toString(QUuid::WithoutBraces)));
+    if (!line.passwordFromStdin)
+        say(u"Password, shown once, to be changed at the first login: "_s +
+            QString::fromLatin1(user.password.view().data(),
+                                static_cast<qsizetype>(user.password.size())));
+    return exit_codes::done;
+}
+
+} // namespace sb::app

@@ -1,0 +1,65 @@
+// Commands of `sb-server`. Each returns the exit code of the program and prints errors to standard
+// error.
+#pragma once
+
+#include "server/commands/command_line.h"
+#include "server/config/server_config.h"
+#include "shared/core/result.h"
+
+namespace sb::storage {
+class Database;
+}
+
+namespace sb::app {
+
+namespace exit_codes {
+inline constexpr int done = 0;
+/// A retry may succeed.
+inline constexpr int failed = 1;
+inline constexpr int usage = 2;
+/// EX_CONFIG of sysexits.h: the settings are well-formed but were rejected in use. A restart would
+/// fail again and can do harm, because HSM tokens count wrong PINs.
+inline constexpr int refused = 78;
+} // namespace exit_codes
+
+/// Reads the configuration from the environment and prints its problems. Returns Unavailable when a
+/// problem lies in a file that a setting names, because that can be temporary. Returns InvalidValue
+/// for all other problems.
+[[nodiscard]] core::Result<config::ServerConfig> readConfiguration();
+/// Reads the configuration for `serve`. When some settings are malformed, it also prints the other
+/// reasons why the server would not start.
+[[nodiscard]] core::Result<config::ServerConfig> readConfigurationToServe();
+/// Returns whether DATABASE_URL is a valid connection string, and prints the error if it is not.
+/// The URL itself is never printed, because it may contain a password.
+[[nodiscard]] bool hasDatabase(const config::ServerConfig &config);
+/// Prints why a server with this configuration would not start. Returns its exit code, or `done` if
+/// it would start. Problems with files return `failed`, because a restart may succeed: a
+/// certificate is renewed, or a secret is only written after the machine has booted.
+[[nodiscard]] int exitCodeBeforeServing(const core::Result<config::ServerConfig> &config);
+/// Returns whether the connected owner of the database lacks the right to create tables, and prints
+/// how to grant it.
+[[nodiscard]] bool lacksSchemaGrant(const storage::Database &database);
+/// Does the work of `migrate` with this URL, and returns its exit code.
+[[nodiscard]] int migrateDatabase(const QString &url, const QString &appRole);
+/// Returns the first line of standard input.
+[[nodiscard]] core::SecretBytes passwordFromStdin();
+/// Prints one line to standard error.
+void complain(const QString &text);
+/// Prints one line to standard output.
+void say(const QString &text);
+
+[[nodiscard]] int runServe();
+[[nodiscard]] int runDev(const CommandLine &line);
+[[nodiscard]] int runMigrate(const CommandLine &line);
+[[nodiscard]] int runCheckConfig(const CommandLine &line);
+[[nodiscard]] int runUserAdd(const CommandLine &line);
+[[nodiscard]] int runDoctor(const CommandLine &line);
+[[nodiscard]] int runInit(const CommandLine &line);
+[[nodiscard]] int runOpenApi(const CommandLine &line);
+[[nodiscard]] int runWebhookSecret(const CommandLine &line);
+[[nodiscard]] int runArchive(const CommandLine &line);
+[[nodiscard]] int runBackup(const CommandLine &line);
+[[nodiscard]] int runRestore(const CommandLine &line);
+[[nodiscard]] int runMoveIdentities(const CommandLine &line);
+
+} // namespace sb::app

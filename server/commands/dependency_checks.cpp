@@ -1,0 +1,175 @@
+#include "server/commands/dependency_checks.h"
+
+#include "server/app/kms_factory.h"
+#include "server/commands/port_holder.h"
+#include "server/platform/database/embedded_migrations.h"
+#include "server/platform/database/migrator.h"
+#include "server/platform/transactions/fingerprint_key.h"
+
+#include <QDateTime>
+
+namespace sb::app {
+
+using namespace Qt::StringLiterals;
+using storage::Transaction;
+
+namespace {
+
+constexpr qint64 toleratedSkewSeconds = 5;
+constexpr quint16 firstFreePort = 1024;
+
+bool checkSchema(CheckReport &report, const storage::Database &database, MissingMigrations missing)
+{
+    const storage::Migrator migrator(database, storage::embeddedMigrations());
+    const storage::SchemaState state = migrator.state();
+    switch (state.fit) {
+    case storage::SchemaFit::Current:
+        report.good(u"schema"_s, u"current"_s);
+        return true;
+    case storage::SchemaFit::Behind:
+        if (missing == MissingMigrations::Awaited && migrator.mayMigrate())
+            report.warn(
+                u"schema"_s,
+                u"Migrations are missing. The server runs them when it starts, or run them now: "
+                "sb-server migrate"_s);
+        else if (!state.fault.isEmpty())
+            report.bad(u"schema"_s, state.fault);
+        else
+            report.bad(u"schema"_s, u"Migrations are missing. Run: sb-server migrate"_s);
+        return false;
+    case storage::SchemaFit::Foreign:
+        break;
+    }
+    report.bad(u"schema"_s, state.fault);
+    return false;
+}
+
+/// Checks that all servers of this database accept each other's logins.
+void checkSigning(CheckReport &report, const config::ServerConfig &config,
+                  const services::FingerprintKey &key, const storage::Database &database)
+{
+    if (config.jwtSecret.isEmpty())
+        return;
+    Transaction tx(database.connection(), storage::Access::ReadOnly);
+    const bool isAnother = storage::SigningSecretRepository().isAnotherInUse(
+        tx, key.ofSigningSecrets(config.jwtSecret, config.jwtSecretPrevious));
+    tx.commit();
+    if (isAnother)
+        report.bad(
+            u"logins"_s,
+            u"Another server of this database has a different SB_JWT_SECRET, so the servers reject "
+            "each other’s logins. Set the same value everywhere and restart the servers."_s);
+    else
+        report.good(u"logins"_s, u"all servers have the same SB_JWT_SECRET"_s);
+}
+
+} // namespace
+
+bool checkDatabase(CheckReport &report, const storage::Database &database,
+                   MissingMigrations missing)
+{
+    static const QString look = uR"(
+        SELECT extract(epoch FROM clock_timestamp())::bigint AS seconds,
+               pg_is_in_recovery() OR current_setting('default_transaction_read_only')::boolean AS read_only,
+               current_setting('server_encoding') AS encoding, current_setting('server_version') AS version)"_s;
+    database.refuseSharedSessions();
+    Transaction tx(database.connection(), storage::Access::ReadOnly);
+    const auto row = tx.queryRow(look).value();
+    tx.commit();
+    if (row.flag("read_only"_L1))
+        report.bad(u"database"_s, u"is read-only"_s);
+    else if (row.text("encoding"_L1) != u"UTF8"_s)
+        report.bad(u"database"_s,
+                   u"has the encoding %1. Restore a backup into a database with UTF8."_s.arg(
+                       row.text("encoding"_L1)));
+    else
+        report.good(u"database"_s, u"PostgreSQL "_s + row.text("version"_L1));
+    const qint64 skew = qAbs(QDateTime::currentSecsSinceEpoch() - row.integer("seconds"_L1));
+    const QString text = u"differs from the database’s clock by %1 s"_s.arg(skew);
+    if (skew > toleratedSkewSeconds)
+        report.bad(u"clock"_s, text);
+    else
+        report.good(u"clock"_s, text);
+    return checkSchema(report, database, missing);
+}
+
+void checkKeyService(CheckReport &report, const config::ServerConfig &config,
+                     const storage::Database *database)
+{
+    crypto::SystemRandom random;
+    const auto kms = makeKms(config, random);
+    if (!kms) {
+        report.bad(u"kms"_s, kms.error().message,
+                   kms.error().code == core::ErrorCode::Forbidden ? exit_codes::refused
+                                                                  : exit_codes::failed);
+        return;
+    }
+    if (const auto works = crypto::tryKms(**kms); !works) {
+        const core::Error &error = works.error();
+        report.bad(u"kms"_s, error.internal.isEmpty() ? error.message : error.internal);
+        return;
+    }
+    report.good(u"kms"_s, u"encrypts and decrypts with the key "_s + (*kms)->currentKeyId());
+    if (!database)
+        return;
+    Transaction tx(database->connection(), storage::Access::ReadOnly);
+    const auto stored = storage::FingerprintKeyRepository().find(tx);
+    tx.commit();
+    if (!stored)
+        return;
+    auto key = services::FingerprintKey::unwrap(**kms, *stored);
+    if (!key) {
+        report.bad(u"stored keys"_s, anotherKeyFault(config), exit_codes::refused);
+        return;
+    }
+    report.good(u"stored keys"_s, u"can be decrypted"_s);
+    checkSigning(report, config, services::FingerprintKey(std::move(*key)), *database);
+}
+
+std::optional<QAbstractSocket::SocketError> refusalToListen(const process::ListenAddress &address)
+{
+    QTcpServer listener;
+    if (listener.listen(address.host, address.port))
+        return std::nullopt;
+    return listener.serverError();
+}
+
+void tellListener(CheckReport &report, const process::ListenAddress &address,
+                  std::optional<QAbstractSocket::SocketError> refusal,
+                  const std::optional<ServiceState> &service)
+{
+    const QString place = u"API_ADDR "_s + address.toText();
+    if (!refusal) {
+        report.good(u"listener"_s, place + u" is free"_s);
+        return;
+    }
+    if (*refusal == QAbstractSocket::SocketAccessError && address.port < firstFreePort) {
+        if (service && service->mayTakeLowPorts)
+            report.good(u"listener"_s, place + u" is below 1024, which the service unit allows"_s);
+        else
+            report.bad(
+                u"listener"_s,
+                place +
+                    u" is not available: the service may not use ports below 1024. Choose another "
+                    "port, such as API_ADDR=:8443, and forward this one to it with a proxy or "
+                    "firewall."_s);
+        return;
+    }
+    if (*refusal != QAbstractSocket::AddressInUseError) {
+        report.bad(u"listener"_s, place + u" is not an address of this machine"_s);
+        return;
+    }
+    const auto holder = holderOf(address.port);
+    if (!holder)
+        report.warn(
+            u"listener"_s,
+            place + u" is in use, by this server or another program. Run this as root to see by "
+                    "which."_s);
+    else if (service ? holder->pid == service->mainPid : holder->program == "sb-server"_L1)
+        report.good(u"listener"_s, place + u" is used by the server"_s);
+    else
+        report.bad(u"listener"_s,
+                   u"%1 is used by %2 (process %3)"_s.arg(place, holder->program).arg(holder->pid));
+}
+
+} // namespace sb::app

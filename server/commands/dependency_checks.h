@@ -1,0 +1,39 @@
+// Checks of the database, the key service and the listener, done as the server would use them.
+#pragma once
+
+#include "server/commands/check_report.h"
+#include "server/commands/service_state.h"
+#include "server/config/server_config.h"
+#include "server/platform/database/database.h"
+
+#include <optional>
+
+#include <QTcpServer>
+
+namespace sb::app {
+
+/// How to report missing migrations that the server's role may apply itself. `serve` applies them
+/// at start, so they are a fault only for a database already in use.
+enum class MissingMigrations { Fault, Awaited };
+
+/// Checks that the database is reachable, accepts writes and has the schema of this version.
+/// Returns false when checks that need the schema cannot run. Throws StorageError.
+[[nodiscard]] bool checkDatabase(CheckReport &report, const storage::Database &database,
+                                 MissingMigrations missing);
+
+/// Checks that the key service wraps and unwraps keys. Also checks that it opens the keys stored in
+/// `database`, unless that is nullptr. Throws StorageError.
+void checkKeyService(CheckReport &report, const config::ServerConfig &config,
+                     const storage::Database *database);
+
+/// Opens the listener briefly as the current user, which should be the service's. Returns the error
+/// if that fails.
+[[nodiscard]] std::optional<QAbstractSocket::SocketError>
+refusalToListen(const process::ListenAddress &address);
+
+/// Reports the result of refusalToListen(). Only root can see which process uses the port.
+void tellListener(CheckReport &report, const process::ListenAddress &address,
+                  std::optional<QAbstractSocket::SocketError> refusal,
+                  const std::optional<ServiceState> &service);
+
+} // namespace sb::app

@@ -1,0 +1,341 @@
+// `sb-server doctor`: checks the environment of this server and prints one line per check.
+#include "server/agents/agent_repository.h"
+#include "server/app/oidc_services.h"
+#include "server/app/tls_reloader.h"
+#include "server/commands/dependency_checks.h"
+#include "server/commands/service_settings.h"
+#include "server/commands/settings_file.h"
+#include "server/config/environment_reader.h"
+#include "server/config/serve_refusals.h"
+#include "server/kms/vault_transit_kms.h"
+#include "server/maintenance/overdue_work_repository.h"
+#include "server/platform/database/conninfo.h"
+#include "server/platform/database/storage_error.h"
+#include "shared/api/store_names.h"
+#include "shared/codec/file_text.h"
+
+#include <algorithm>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+
+#include <QDateTime>
+#include <QFile>
+#include <QSet>
+
+namespace sb::app {
+
+using namespace Qt::StringLiterals;
+using storage::Transaction;
+
+namespace {
+
+constexpr qint64 soonDays = 14;
+/// Mode of the settings file in the packages. `init` uses a stricter one.
+constexpr int mostSettingsMode = 0640;
+constexpr double leastFreePart = 0.05;
+constexpr std::chrono::minutes sweeperTolerance{10};
+/// Default for STATE_DIRECTORY, as in the systemd unit of the packages.
+const QString stateDirectory = QStringLiteral("/var/lib/secret-broker");
+
+void checkTls(CheckReport &report, const config::ServerConfig &config)
+{
+    if (!config.tls)
+        return;
+    const auto tls = config::loadTls(*config.tls);
+    if (!tls) {
+        report.bad(u"certificate"_s, tls.error().message);
+        return;
+    }
+    const qint64 days = QDateTime::currentDateTimeUtc().daysTo(tls->notAfter);
+    const QString until = u"valid until "_s + tls->notAfter.toString(Qt::ISODate);
+    if (days < soonDays)
+        report.warn(u"certificate"_s, until);
+    else
+        report.good(u"certificate"_s, until);
+}
+
+/// Fetches what the login with the identity provider needs, and begins a login that cannot succeed.
+void checkIdentityProvider(CheckReport &report, const config::ServerConfig &config)
+{
+    if (config.providerLogin.client.issuer.isEmpty())
+        return;
+    const oidc::Provider provider(config.providerLogin.client.clone());
+    if (const auto keys = provider.keys(); !keys) {
+        report.bad(u"login"_s, keys.error().message);
+        return;
+    }
+    const auto known =
+        provider.tryClient({.redirectUrl = callbackUrlFrom(config),
+                            .scopes = config.providerLogin.scopes,
+                            .state = "sb-server-doctor",
+                            .nonce = "sb-server-doctor",
+                            .challenge = "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM"});
+    if (known)
+        report.good(u"login"_s, u"the identity provider answers and knows this client"_s);
+    else
+        report.bad(u"login"_s, known.error().message);
+}
+
+void checkVaultToken(CheckReport &report, const config::KmsSettings &keys)
+{
+    if (keys.backend == config::KmsBackend::VaultTransit &&
+        kms::VaultTransitKms(keys.vault.clone()).hasRootToken())
+        report.bad(u"kms token"_s,
+                   u"The token in SB_KMS_VAULT_TOKEN%1 has the policy “root”, so this machine can "
+                   "read all of Vault. Replace it with one that may only use the transit key. See "
+                   "“Production” in docs/install.md."_s.arg(
+                       keys.vault.login.tokenFile.isEmpty() ? QString() : u"_FILE"_s));
+}
+
+/// Checks that agents are alive and that no job waits too long for one.
+void checkAgents(CheckReport &report, const storage::Database &database)
+{
+    static const QString count = uR"(
+        SELECT count(*) FILTER (WHERE status = 'active') AS alive,
+               count(*) FILTER (WHERE status = 'stale') AS silent,
+               (SELECT count(*) FROM sync_jobs
+                WHERE status = 'queued' AND created_at < now() - interval '1 minute') AS waiting
+        FROM agents)"_s;
+    Transaction tx(database.connection(), storage::Access::ReadOnly);
+    const auto row = tx.queryRow(count).value();
+    tx.commit();
+    const qint64 alive = row.integer("alive"_L1);
+    if (const qint64 silent = row.integer("silent"_L1); silent > 0)
+        report.warn(u"agents"_s,
+                    u"%1 of %2 are offline. “sbctl agent list” shows which."_s.arg(silent).arg(
+                        alive + silent));
+    else
+        report.good(u"agents"_s, alive == 0 ? u"none yet"_s : u"%1 online"_s.arg(alive));
+    if (const qint64 waiting = row.integer("waiting"_L1); waiting > 0)
+        report.warn(
+            u"agents"_s,
+            u"%1 jobs have waited for an agent for more than a minute. Check that an online agent "
+            "serves their provider and cluster. “sbctl job list --status queued” shows the jobs."_s
+                .arg(waiting));
+}
+
+void checkStoreNames(CheckReport &report, const storage::Database &database)
+{
+    std::vector<api::Agent> agents;
+    Transaction tx(database.connection(), storage::Access::ReadOnly);
+    domain::PageRequest wanted{.limit = 1000};
+    do {
+        const auto page = storage::AgentRepository().list(tx, wanted);
+        agents.insert(agents.end(), page.items.begin(), page.items.end());
+        wanted.after = page.next;
+    } while (wanted.after);
+    tx.commit();
+    for (const QString &warning : api::storeNameWarnings(agents))
+        report.warn(u"stores"_s, warning);
+}
+
+/// Checks that some server runs the sweepers.
+void checkSweepers(CheckReport &report, const config::ServerConfig &config,
+                   const storage::Database &database)
+{
+    const auto &sweeps = config.sweeps;
+    const auto tolerance = sweeperTolerance + std::max<std::chrono::milliseconds>(
+                                                  {sweeps.requestsExpired, sweeps.wrapsExpired,
+                                                   config.notifications.interval});
+    const auto seconds = std::chrono::ceil<std::chrono::seconds>(tolerance);
+    Transaction tx(database.connection(), storage::Access::ReadOnly);
+    const storage::OverdueWork overdue = storage::OverdueWorkRepository().count(tx, seconds);
+    tx.commit();
+    if (overdue.total() == 0)
+        report.good(u"sweepers"_s, u"no overdue work"_s);
+    else
+        report.bad(
+            u"sweepers"_s,
+            u"Overdue for more than %1 minutes: requests %2, values %3, notifications %4. Either "
+            "no server is running, or its log has the cause."_s.arg(seconds.count() / 60)
+                .arg(overdue.requests)
+                .arg(overdue.wraps)
+                .arg(overdue.notifications));
+}
+
+/// Returns the data directory of a database on this machine, or an empty string for a remote one.
+/// PostgreSQL's default directory is used when this role may not read the setting.
+QString databaseDirectory(const storage::Database &database)
+{
+    static const QString look = uR"(
+        SELECT coalesce((SELECT setting FROM pg_settings WHERE name = 'data_directory'), '/var/lib/postgresql')
+               AS directory
+        WHERE inet_server_addr() IS NULL OR inet_server_addr() << inet '127.0.0.0/8' OR inet_server_addr() = inet '::1')"_s;
+    Transaction tx(database.connection(), storage::Access::ReadOnly);
+    const auto row = tx.queryRow(look);
+    tx.commit();
+    return row ? row->text("directory"_L1) : QString();
+}
+
+/// Checks the free space and the free inodes of each relevant file system once.
+void checkDisks(CheckReport &report, const QString &databaseFiles)
+{
+    QStringList places{u"/"_s, qEnvironmentVariable("STATE_DIRECTORY", stateDirectory),
+                       u"/var/log"_s};
+    if (!databaseFiles.isEmpty())
+        places.append(databaseFiles);
+    QSet<quint64> seen;
+    for (const QString &place : places) {
+        const QByteArray path = QFile::encodeName(place);
+        struct stat where = {};
+        struct statvfs facts = {};
+        if (::stat(path.constData(), &where) != 0 || ::statvfs(path.constData(), &facts) != 0 ||
+            facts.f_blocks == 0 || seen.contains(where.st_dev))
+            continue;
+        seen.insert(where.st_dev);
+        const auto part = [](fsblkcnt_t left, fsblkcnt_t all) {
+            return all == 0 ? 1.0 : static_cast<double>(left) / static_cast<double>(all);
+        };
+        const double space = part(facts.f_bavail, facts.f_blocks);
+        const double files = part(facts.f_favail, facts.f_files);
+        const QString text = u"%1: %2 % of the space and %3 % of the files are free"_s.arg(place)
+                                 .arg(space * 100, 0, 'f', 0)
+                                 .arg(files * 100, 0, 'f', 0);
+        if (std::min(space, files) < leastFreePart)
+            report.warn(u"disk"_s, text);
+        else
+            report.good(u"disk"_s, text);
+    }
+}
+
+/// The settings file contains secrets. It may be missing, because settings can come from the
+/// environment alone.
+void checkSettingsFile(CheckReport &report, const QString &path)
+{
+    struct stat facts = {};
+    if (::stat(QFile::encodeName(path).constData(), &facts) != 0)
+        return;
+    const int mode = static_cast<int>(facts.st_mode & 07777);
+    if ((mode & ~mostSettingsMode) != 0)
+        report.bad(u"settings"_s, u"%1 has secrets, but its mode is %2. Run: chmod 0640 %1"_s.arg(
+                                      path, u'0' + QString::number(mode, 8)));
+    else
+        report.good(u"settings"_s, path + u" is closed to other users"_s);
+    QFile file(path);
+    if (!file.open(QIODevice::ReadOnly))
+        return;
+    const QByteArray content = file.readAll();
+    if (const auto text = codec::fileTextFrom(content);
+        text && text->form.encoding != codec::TextForm::Encoding::Utf8) {
+        report.bad(u"settings"_s,
+                   u"%1 is UTF-16, which systemd cannot read. Save it as UTF-8."_s.arg(path));
+        return;
+    }
+    for (const QString &name : namesThatAreNone(content)) {
+        if (name.startsWith(QChar(QChar::ByteOrderMark))) {
+            report.bad(u"settings"_s,
+                       u"%1 begins with a byte order mark, so systemd ignores its first line. Save "
+                       "it as UTF-8 without this mark."_s.arg(path));
+            continue;
+        }
+        report.bad(
+            u"settings"_s,
+            u"%1: systemd ignores the line “%2=…” and writes it to its journal with the value. "
+            "Write only NAME=value. If the value is a secret, replace it."_s.arg(path, name));
+    }
+    for (const qsizetype number : openComments(content))
+        report.warn(
+            u"settings"_s,
+            u"Line %1 of %2 is a comment that ends with a backslash. systemd before version 254 "
+            "ignores the next line, too."_s.arg(number)
+                .arg(path));
+}
+
+/// Returns whether the other checks can run with this configuration.
+bool checkConfiguration(CheckReport &report, const config::EnvironmentReading &reading)
+{
+    QStringList problems = reading.problems;
+    if (problems.isEmpty())
+        problems = config::refusalsToServe(reading.config);
+    if (!reading.config.databaseUrl.isEmpty()) {
+        const QString fault = storage::faultOfConninfo(reading.config.databaseUrl);
+        if (!fault.isEmpty())
+            problems << u"DATABASE_URL "_s + fault;
+    }
+    for (const QString &problem : problems)
+        report.bad(u"configuration"_s, problem);
+    for (const QString &warning : reading.warnings)
+        report.warn(u"configuration"_s, warning);
+    if (problems.isEmpty())
+        report.good(u"configuration"_s, u"complete"_s);
+    return reading.problems.isEmpty();
+}
+
+void tellService(CheckReport &report, const ServiceState &state)
+{
+    switch (state.kind) {
+    case ServiceState::Kind::Running:
+        report.good(u"service"_s, state.text);
+        break;
+    case ServiceState::Kind::Waiting:
+        report.warn(u"service"_s, state.text);
+        break;
+    case ServiceState::Kind::Down:
+        report.bad(u"service"_s, state.text);
+        break;
+    }
+}
+
+/// Checks the database, its overdue work and the key service. Returns the database's data
+/// directory, or an empty string when it is unknown.
+QString checkStorage(CheckReport &report, const config::ServerConfig &config)
+{
+    std::optional<storage::Database> database;
+    QString files;
+    if (!config.databaseUrl.isEmpty()) {
+        try {
+            database.emplace(storage::DatabaseOptions{.url = config.databaseUrl,
+                                                      .applicationName = u"sb-server doctor"_s});
+            if (checkDatabase(report, *database, MissingMigrations::Fault)) {
+                checkSweepers(report, config, *database);
+                checkAgents(report, *database);
+                checkStoreNames(report, *database);
+                files = databaseDirectory(*database);
+            } else {
+                database.reset();
+            }
+        } catch (const storage::StorageError &error) {
+            report.bad(u"database"_s, u"DATABASE_URL: "_s + QString::fromUtf8(error.what()));
+            database.reset();
+        }
+    }
+    try {
+        checkKeyService(report, config, database ? &*database : nullptr);
+    } catch (const storage::StorageError &error) {
+        report.bad(u"stored keys"_s, QString::fromUtf8(error.what()));
+    }
+    return files;
+}
+
+} // namespace
+
+int runDoctor(const CommandLine &line)
+{
+    CheckReport report;
+    const auto state = serviceState();
+    if (state)
+        tellService(report, *state);
+    checkSettingsFile(report, line.envFile);
+    auto service = becomeService(line, u"DATABASE_URL"_s);
+    if (!service) {
+        complain(service.error().message);
+        return exit_codes::usage;
+    }
+    const auto reading = config::readEnvironment(QProcessEnvironment::systemEnvironment());
+    if (!checkConfiguration(report, reading))
+        return exit_codes::failed;
+    const config::ServerConfig &config = reading.config;
+    outbound::useProxy(reading.proxy);
+    checkTls(report, config);
+    checkIdentityProvider(report, config);
+    const QString databaseFiles = checkStorage(report, config);
+    checkVaultToken(report, config.kms);
+    const auto refusal = refusalToListen(config.listen);
+    // Return to root, because only root can see which process uses the port.
+    service->reset();
+    tellListener(report, config.listen, refusal, state);
+    checkDisks(report, databaseFiles);
+    return report.exitCode() == exit_codes::done ? exit_codes::done : exit_codes::failed;
+}
+
+} // namespace sb::app

@@ -1,0 +1,472 @@
+// `sb-server init`: prepares database, keys and settings for the first start of a server.
+#include "server/app/kms_factory.h"
+#include "server/commands/commands.h"
+#include "server/commands/owner_login.h"
+#include "server/commands/peer_user.h"
+#include "server/commands/service_user.h"
+#include "server/commands/settings_file.h"
+#include "server/commands/trial.h"
+#include "server/commands/trial_mark.h"
+#include "server/config/environment_reader.h"
+#include "server/config/serve_refusals.h"
+#include "server/identity/users/user_service.h"
+#include "server/platform/common/email_rules.h"
+#include "server/platform/database/conninfo.h"
+#include "server/platform/database/embedded_migrations.h"
+#include "server/platform/database/migrator.h"
+#include "server/platform/database/provisioning.h"
+#include "server/platform/sweepers/sweeper.h"
+#include "shared/codec/plain_bytes.h"
+#include "shared/core/base64_text.h"
+#include "shared/core/private_file.h"
+#include "shared/core/wording.h"
+
+#include <cstdio>
+#include <unistd.h>
+
+#include <QFile>
+
+namespace sb::app {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using core::SecretBytes;
+
+namespace {
+
+constexpr std::size_t jwtSecretBytes = 48;
+constexpr qint64 longestAnswer = 4096;
+
+const QString startOfTrial =
+    u"To start an earlier trial: systemctl enable --now sb-server sb-agent"_s;
+/// What init finds may be in production, and the end of a trial deletes it.
+const QString besideEarlierData =
+    u"If that is a server in use, run the trial on another machine. If it is an earlier trial,\n"
+    "see “Ending the trial” in docs/install.md, which deletes its data."_s;
+
+/// Asks at the terminal. Returns an empty string without one.
+QString askForEmail()
+{
+    if (::isatty(STDIN_FILENO) == 0)
+        return {};
+    std::fputs("E-mail address of the first administrator: ", stdout);
+    std::fflush(stdout);
+    QFile input;
+    return input.open(stdin, QIODevice::ReadOnly)
+               ? QString::fromUtf8(input.readLine(longestAnswer)).trimmed()
+               : QString();
+}
+
+/// Returns the current content of the settings file. The packages install one that contains only
+/// comments. Returns Conflict when the file names a database, because then the server is already
+/// configured.
+Result<QByteArray> contentBefore(const CommandLine &line)
+{
+    const QString &path = line.envFile;
+    QFile file(path);
+    if (!file.exists())
+        return QByteArray();
+    if (!file.open(QIODevice::ReadOnly))
+        return failure(ErrorCode::Unavailable,
+                       u"%1 cannot be read: %2. Run this as root."_s.arg(path, file.errorString()));
+    QByteArray content = viewOf(codec::plainBytes(file.readAll())).toByteArray();
+    const auto known = settingsIn(content);
+    if (known.contains(u"DATABASE_URL"_s) || known.contains(u"DATABASE_URL_FILE"_s))
+        return failure(ErrorCode::Conflict,
+                       path + u" already has settings. "_s +
+                           (line.trialEmail.isEmpty() ? u"Move it away first."_s
+                                                      : besideEarlierData + u'\n' + startOfTrial));
+    if (!content.isEmpty() && !content.endsWith('\n'))
+        content += '\n';
+    return content;
+}
+
+/// Adds the settings to the environment of this process, because the service will use them too.
+/// Existing variables take precedence.
+void adopt(const std::map<QString, QString> &settings)
+{
+    for (const auto &[name, value] : settings) {
+        const QByteArray variable = name.toUtf8();
+        if (qEnvironmentVariableIsEmpty(variable.constData()))
+            qputenv(variable.constData(), value.toUtf8());
+    }
+}
+
+QByteArray newJwtSecret()
+{
+    crypto::SystemRandom random;
+    const SecretBytes secret = random.bytes(jwtSecretBytes);
+    return core::toBase64(QByteArrayView(secret.data(), static_cast<qsizetype>(secret.size())));
+}
+
+/// Returns the new settings file: the old content, the settings from the environment and the
+/// generated ones.
+QByteArray envFile(const QByteArray &before, const QString &databaseUrl)
+{
+    const QProcessEnvironment given = QProcessEnvironment::systemEnvironment();
+    const auto known = settingsIn(before);
+    const auto isKnown = [&](const QString &name) {
+        const auto there = known.find(name);
+        return there != known.end() && there->second == given.value(name);
+    };
+    QByteArray content =
+        before + "# Created by sb-server init.\n" + settingLine(u"DATABASE_URL"_s, databaseUrl);
+    if (given.value(u"SB_JWT_SECRET"_s).isEmpty() && given.value(u"SB_JWT_SECRET_FILE"_s).isEmpty())
+        content += settingLine(u"SB_JWT_SECRET"_s, QString::fromLatin1(newJwtSecret()));
+    const bool usesAws = given.value(u"SB_KMS_BACKEND"_s) == "aws-kms"_L1;
+    QStringList names = given.keys();
+    names.sort();
+    for (const QString &name : names) {
+        const bool isMadeHere = name == "DATABASE_URL"_L1 || name == "DATABASE_URL_FILE"_L1;
+        // The administrator uses these AWS credentials for something else.
+        const bool isForeign = name.startsWith("AWS_"_L1) && !usesAws;
+        // An empty variable counts as unset.
+        if (isSetting(name) && !isMadeHere && !isForeign && !given.value(name).isEmpty() &&
+            !isKnown(name))
+            content += settingLine(name, given.value(name));
+    }
+    return content;
+}
+
+Result<void> checkKeys(const config::ServerConfig &config)
+{
+    crypto::SystemRandom random;
+    auto kms = makeKms(config, random);
+    if (!kms)
+        return failure(kms);
+    if (const auto works = crypto::tryKms(**kms); !works)
+        return failure(ErrorCode::Unavailable,
+                       u"SB_KMS_BACKEND: "_s + (works.error().internal.isEmpty()
+                                                    ? works.error().message
+                                                    : works.error().internal));
+    say(u"ok: the key service encrypts and decrypts"_s);
+    return {};
+}
+
+/// Returns whether a server would start with these settings and the generated ones. Listener
+/// settings may follow later. The key service must be final, because it wraps the first keys in the
+/// database.
+bool isFit(const config::ServerConfig &config)
+{
+    bool isFit = true;
+    for (const QString &refusal : config::refusalsToServe(config)) {
+        if (refusal.startsWith("DATABASE_URL"_L1) || refusal.startsWith("SB_JWT_SECRET"_L1))
+            continue;
+        if (refusal.startsWith("API_ADDR"_L1) || refusal.startsWith("SB_METRICS_ADDR"_L1)) {
+            say(u"To do before the start: "_s + refusal);
+            continue;
+        }
+        complain(refusal);
+        isFit = false;
+    }
+    if (config.kms.backend == config::KmsBackend::AwsKms &&
+        !qEnvironmentVariableIsEmpty("AWS_SESSION_TOKEN")) {
+        complain(
+            u"AWS_SESSION_TOKEN belongs to credentials that expire within hours. Then the server "
+            "cannot use its key service. Unset AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and "
+            "AWS_SESSION_TOKEN, and give the server a role of its machine or permanent keys."_s);
+        isFit = false;
+    }
+    return isFit;
+}
+
+/// Tests the settings as the user that runs the service. Root has access to other files and may
+/// have its own AWS credentials. Returns the exit code.
+int checkSettings(const QString &serviceUser)
+{
+    const ServiceUser service(serviceUser);
+    const auto config = readConfiguration();
+    if (config && !isFit(*config))
+        return exit_codes::usage;
+    const auto keys = config ? checkKeys(*config) : Result<void>();
+    if (!keys)
+        complain(keys.error().message);
+    if (config && keys)
+        return exit_codes::done;
+    if (service.isAnother())
+        complain(
+            u"The settings were tested as the user %1, who runs the service."_s.arg(serviceUser));
+    return config ? exit_codes::failed : exit_codes::usage;
+}
+
+/// Returns Unavailable when PostgreSQL is too old. Returns Conflict when the server's role already
+/// exists and --take-over is missing, because another server may use that role.
+Result<void> checkCluster(const QString &maintenanceUrl, const CommandLine &line)
+{
+    const PeerUser administrator(maintenanceUrl);
+    const storage::Database maintenance(
+        {.url = maintenanceUrl, .applicationName = u"sb-server init"_s});
+    if (const QString fault = storage::faultOfVersion(maintenance); !fault.isEmpty())
+        return failure(ErrorCode::Unavailable, fault);
+    if (storage::unfinishedTrialOf(maintenance, line.appRole) == line.databaseName) {
+        if (line.trialEmail.isEmpty())
+            return failure(
+                ErrorCode::Conflict,
+                u"The database “%1” is from an interrupted trial, and may have its "
+                "accounts. Nothing was changed.\n%2"_s.arg(line.databaseName, besideEarlierData));
+        say(u"An earlier run was interrupted. This one continues it."_s);
+        return {};
+    }
+    // The database may be a real one, which must not get the accounts of a trial.
+    if (!line.trialEmail.isEmpty() && (storage::hasRole(maintenance, line.appRole) ||
+                                       storage::hasDatabase(maintenance, line.databaseName)))
+        return failure(
+            ErrorCode::Conflict,
+            u"The database “%1” or the role “%2” already exists. Nothing was changed.\n%3"_s.arg(
+                line.databaseName, line.appRole, besideEarlierData));
+    if (line.takesOver || !storage::hasRole(maintenance, line.appRole))
+        return {};
+    return failure(ErrorCode::Conflict, uR"(The role “%1” already exists. Nothing was changed.
+To continue, this command must give the role a new password, which only %2 will
+have. All servers with the old password could then no longer log in. For another server of
+the same database, copy the settings of the first one. After an interrupted init, or to
+replace all settings, add --take-over.)"_s.arg(line.appRole, line.envFile));
+}
+
+QString wayToRepeat(const CommandLine &line)
+{
+    return line.trialEmail.isEmpty() ? u"run this again with --take-over."_s : u"run this again."_s;
+}
+
+/// Returns a URL with which the server's role can log in, verified by a test login. First tries the
+/// administrator's connection. If that is a local socket, it then tries 127.0.0.1. The socket may
+/// accept only a system user with the role's name.
+Result<QString> findServersWay(const QString &maintenanceUrl, const CommandLine &line,
+                               const SecretBytes &password)
+{
+    std::vector<std::pair<QString, QString>> changes{{u"dbname"_s, line.databaseName},
+                                                     {u"user"_s, line.appRole},
+                                                     {u"password"_s, toText(password)}};
+    // The server does not inherit libpq's variables (PGHOST, …), so their values become part of the
+    // URL.
+    for (const QString &place :
+         {u"host"_s, u"hostaddr"_s, u"port"_s, u"sslmode"_s, u"sslrootcert"_s}) {
+        if (const QString value = storage::conninfoValue(maintenanceUrl, place); !value.isEmpty())
+            changes.emplace_back(place, value);
+    }
+    const QString same = storage::conninfoWith(maintenanceUrl, changes);
+    const QString fault = storage::faultOfLogin(same);
+    if (fault.isEmpty())
+        return same;
+    QStringList faults{fault};
+    if (isLocalSocket(maintenanceUrl)) {
+        const QString network = storage::conninfoWith(same, {{u"host"_s, u"127.0.0.1"_s}});
+        faults << storage::faultOfLogin(network);
+        if (faults.last().isEmpty())
+            return network;
+    }
+    return failure(
+        ErrorCode::Unavailable,
+        u"The role %1 of the server exists now, but cannot log in:\n%2\nNo settings were written. "
+        "Allow the role to log in with a password (pg_hba.conf), then %3"_s.arg(
+            line.appRole, faults.join(u'\n'), wayToRepeat(line)));
+}
+
+/// Connects as the administrator and switches to the owner role, which has no password.
+void makeSchema(const QString &maintenanceUrl, const CommandLine &line)
+{
+    const PeerUser administrator(maintenanceUrl);
+    const QString url = storage::conninfoWith(maintenanceUrl, {{u"dbname"_s, line.databaseName}});
+    storage::openSchemaTo(storage::Database({.url = url, .applicationName = u"sb-server init"_s}),
+                          line.ownerRole);
+    const storage::Database owned(
+        {.url = urlWithRole(url, line.ownerRole), .applicationName = u"sb-server init"_s});
+    const storage::Migrator migrator(owned, storage::embeddedMigrations());
+    migrator.apply();
+    migrator.grant(line.appRole, storage::embeddedGrants());
+    say(u"ok: the schema is current"_s);
+}
+
+/// Creates roles, database, schema and rights. Returns the URL for the server's role.
+Result<QString> prepareDatabase(const QString &maintenanceUrl, const CommandLine &line,
+                                const SecretBytes &password)
+{
+    const storage::ProvisionNames names{
+        .database = line.databaseName, .owner = line.ownerRole, .app = line.appRole};
+    {
+        const PeerUser administrator(maintenanceUrl);
+        const storage::Database maintenance(
+            {.url = maintenanceUrl, .applicationName = u"sb-server init"_s});
+        if (!line.trialEmail.isEmpty())
+            storage::markTrial(maintenance, names.app, names.database);
+        storage::provision(maintenance, names, password);
+    }
+    say(u"ok: database %1, owner role %2, server role %3"_s.arg(names.database, names.owner,
+                                                                names.app));
+    auto databaseUrl = findServersWay(maintenanceUrl, line, password);
+    if (databaseUrl)
+        makeSchema(maintenanceUrl, line);
+    return databaseUrl;
+}
+
+Result<void> writeSettings(const CommandLine &line, const QByteArray &before,
+                           const QString &databaseUrl)
+{
+    const QString &path = line.envFile;
+    QByteArray content = envFile(before, databaseUrl);
+    auto written = core::writePrivateFile(path, content);
+    core::wipe(content);
+    if (!written)
+        return failure(
+            ErrorCode::Unavailable,
+            written.error().message +
+                (line.trialEmail.isEmpty()
+                     ? u"\nThe database is prepared, but there is no administrator yet. "_s
+                     : u"\n"_s) +
+                u"Correct the error, then "_s + wayToRepeat(line));
+    say(u"ok: the settings are in %1"_s.arg(path));
+    return {};
+}
+
+/// Returns the new password, or an empty string when the user already exists.
+Result<QString> makeAdmin(const QString &databaseUrl, const QString &email)
+{
+    const storage::Database database({.url = databaseUrl, .applicationName = u"sb-server init"_s});
+    const services::AuditLog auditLog;
+    const services::UnitOfWork unitOfWork(database, auditLog);
+    crypto::SystemRandom random;
+    services::NewUser admin{.user = {.email = email, .mustChangePassword = true},
+                            .password = services::makePassword(random),
+                            .role = u"admin"_s};
+    const auto added = services::UserService(unitOfWork).add(sweepers::systemCall(), admin);
+    if (!added && added.error().code == ErrorCode::Conflict)
+        return QString();
+    if (!added)
+        return failure(added);
+    return toText(admin.password);
+}
+
+/// Must be the last step that can fail: the password is shown only once.
+void sayAdmin(const QString &email, const QString &password)
+{
+    if (password.isEmpty())
+        say(u"%1 already exists and keeps the password."_s.arg(email));
+    else
+        say(u"Created the first administrator, %1.\nPassword, shown once, to be changed at the "
+            "first login: %2"_s.arg(email, password));
+}
+
+void sayNext(const CommandLine &line)
+{
+    // Options for doctor, needed when its defaults do not apply.
+    const QString file =
+        line.envFile == packagedEnvFile ? QString() : u" --env-file "_s + line.envFile;
+    const QString user =
+        line.serviceUser.isEmpty() ? QString() : u" --service-user "_s + line.serviceUser;
+    say(uR"(
+Next steps:
+  1. Check %1: API_ADDR, SB_TLS_CERT_FILE and SB_TLS_KEY_FILE.
+  2. sb-server doctor%2
+  3. systemctl enable --now sb-server
+  4. export SB_SERVER=https://…, with a name of its certificate and the port of API_ADDR.
+     Set SB_CA_FILE, too, if the system does not trust the issuer.
+  5. sbctl login %3, sbctl passwd, and sbctl login %3 with the new password
+  6. sbctl user add … and sbctl grant add … approver for a second approver)"_s.arg(
+        line.envFile, file + user, line.email));
+}
+
+/// Prints the error and returns its exit code.
+int endInit(const core::Error &error)
+{
+    complain(error.message);
+    return error.code == ErrorCode::InvalidValue ? exit_codes::usage : exit_codes::failed;
+}
+
+Result<void> checkAdminEmail(const QString &email)
+{
+    if (email.isEmpty())
+        return failure(ErrorCode::InvalidValue, u"--admin-email is required."_s);
+    if (!domain::checkEmail(email, QString()))
+        return failure(
+            ErrorCode::InvalidValue,
+            u"%1 is not an e-mail address such as ada@example.org."_s.arg(core::quoted(email)));
+    return {};
+}
+
+/// With its settings, the database is in use, and no trial may continue in it.
+void noteInUse(const CommandLine &line)
+{
+    const PeerUser administrator(line.maintenanceUrl);
+    storage::unmarkTrial(
+        storage::Database({.url = line.maintenanceUrl, .applicationName = u"sb-server init"_s}),
+        line.appRole);
+}
+
+/// The steps that change something. `trial` is empty for production.
+int install(const CommandLine &line, const QByteArray &before, const std::optional<Trial> &trial)
+{
+    crypto::SystemRandom random;
+    const SecretBytes password = services::makePassword(random);
+    const auto databaseUrl = prepareDatabase(line.maintenanceUrl, line, password);
+    if (!databaseUrl)
+        return endInit(databaseUrl.error());
+    if (const auto added = trial ? trial->addAccounts(*databaseUrl) : Result<void>(); !added)
+        return endInit(added.error());
+    if (const auto written = writeSettings(line, before, *databaseUrl); !written)
+        return endInit(written.error());
+    noteInUse(line);
+    if (trial) {
+        const auto finished = trial->finish(*databaseUrl);
+        if (!finished)
+            complain(core::textOf(finished.error()));
+        return finished ? exit_codes::done : exit_codes::failed;
+    }
+    const auto adminPassword = makeAdmin(*databaseUrl, line.email);
+    if (!adminPassword) {
+        complain(core::textOf(adminPassword.error()) +
+                 u"\nThe settings are complete. Create the first user with: sb-server user add"_s);
+        return exit_codes::failed;
+    }
+    sayAdmin(line.email, *adminPassword);
+    sayNext(line);
+    return exit_codes::done;
+}
+
+} // namespace
+
+int runInit(const CommandLine &given)
+{
+    CommandLine line = given;
+    // Without this user the settings would be tested as root, which has access to other files.
+    const auto serviceUser = serviceUserFrom(line.serviceUser);
+    if (!serviceUser)
+        return endInit(serviceUser.error());
+    if (line.envFile.isEmpty())
+        line.envFile = packagedEnvFile;
+    const auto before = contentBefore(line);
+    if (!before)
+        return endInit(before.error());
+    if (const auto writable = core::probePrivateFile(line.envFile); !writable)
+        return endInit(writable.error());
+    adopt(settingsIn(*before));
+    std::optional<Trial> trial;
+    if (!line.trialEmail.isEmpty()) {
+        line.email = line.trialEmail;
+        auto prepared = Trial::prepare(line);
+        if (!prepared)
+            return endInit(prepared.error());
+        trial = std::move(*prepared);
+    }
+    // Check before asking for more input, because missing settings cannot be entered here.
+    if (const int checked = checkSettings(*serviceUser); checked != exit_codes::done)
+        return checked;
+    if (line.maintenanceUrl.isEmpty())
+        line.maintenanceUrl = u"postgresql:///postgres"_s;
+    if (const QString fault = storage::faultOfConninfo(line.maintenanceUrl); !fault.isEmpty()) {
+        complain(u"--database-url "_s + fault);
+        return exit_codes::usage;
+    }
+    if (line.email.isEmpty())
+        line.email = askForEmail();
+    if (const auto fit = checkAdminEmail(line.email); !fit)
+        return endInit(fit.error());
+    if (const auto fit = checkCluster(line.maintenanceUrl, line); !fit)
+        return endInit(fit.error());
+    if (const auto chosen = trial ? trial->readPassword() : Result<void>(); !chosen)
+        return endInit(chosen.error());
+    return install(line, *before, trial);
+}
+
+} // namespace sb::app

@@ -1,0 +1,121 @@
+#include "server/commands/command_line.h"
+#include "server/commands/commands.h"
+#include "server/platform/database/storage_error.h"
+#include "shared/core/build_version.h"
+#include "shared/core/utf8_locale.h"
+#include "shared/process/json_log.h"
+#include "shared/process/process_signals.h"
+
+#include <exception>
+#include <malloc.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+
+#include <QCoreApplication>
+
+namespace {
+
+using namespace sb::app;
+using namespace Qt::StringLiterals;
+
+int run(const CommandLine &line)
+{
+    switch (line.command) {
+    case Command::Dev:
+        return runDev(line);
+    case Command::Serve:
+        return runServe();
+    case Command::Migrate:
+        return runMigrate(line);
+    case Command::CheckConfig:
+        return runCheckConfig(line);
+    case Command::UserAdd:
+        return runUserAdd(line);
+    case Command::Doctor:
+        return runDoctor(line);
+    case Command::Init:
+        return runInit(line);
+    case Command::OpenApi:
+        return runOpenApi(line);
+    case Command::WebhookSecret:
+        return runWebhookSecret(line);
+    case Command::MoveIdentities:
+        return runMoveIdentities(line);
+    case Command::Archive:
+        return runArchive(line);
+    case Command::Backup:
+        return runBackup(line);
+    case Command::Restore:
+        return runRestore(line);
+    case Command::Version:
+        say(u"sb-server "_s + sb::core::versionText());
+        return exit_codes::done;
+    case Command::Help:
+        break;
+    }
+    say(helpText(line.helpOf));
+    return exit_codes::done;
+}
+
+/// Each malloc arena reserves 64 MiB of address space. Under a limit (LimitAS=, ulimit -v) one
+/// arena per thread would exhaust it. An arena that cannot grow never recovers. Two arenas avoid
+/// this.
+void fitAddressSpace()
+{
+    rlimit addresses = {};
+    if (::getrlimit(RLIMIT_AS, &addresses) == 0 && addresses.rlim_cur != RLIM_INFINITY)
+        ::mallopt(M_ARENA_MAX, 2);
+}
+
+/// The database driver copies a large value several times. The C library would keep that memory for
+/// each thread, far above the limit of invariant S11.
+void returnLargeBlocks()
+{
+    ::mallopt(M_MMAP_THRESHOLD, 512 * 1024);
+    ::mallopt(M_TRIM_THRESHOLD, 2 * 1024 * 1024);
+}
+
+} // namespace
+
+int main(int argc, char *argv[])
+{
+    fitAddressSpace();
+    returnLargeBlocks();
+    // Memory contains secret values and keys. This disables core dumps and debuggers of the same
+    // user.
+    ::prctl(PR_SET_DUMPABLE, 0);
+    sb::core::chooseUtf8();
+    // Uses Qt's own poll(2) loop. The GLib event loop costs more per wakeup and is not needed here.
+    qputenv("QT_NO_GLIB", "1");
+    sb::process::ignoreBrokenPipes();
+    const QCoreApplication application(argc, argv);
+    QCoreApplication::setApplicationName(u"sb-server"_s);
+    const auto line = commandLineFrom(QCoreApplication::arguments().sliced(1));
+    if (!line) {
+        complain(line.error().message + u" See sb-server --help."_s);
+        return exit_codes::usage;
+    }
+    // These two commands shut down in order. Ctrl+C ends all others immediately.
+    if (line->command == Command::Serve || line->command == Command::Dev)
+        sb::process::blockStopSignals();
+    try {
+        const int code = run(*line);
+        // If the library of a key service hangs, the process can end before the log is flushed at
+        // exit.
+        sb::process::flushLog();
+        // The output may contain a password that is shown only once, so a failed write is an error.
+        if (code != exit_codes::done || (std::fflush(stdout) == 0 && std::ferror(stdout) == 0))
+            return code;
+        complain(u"Standard output could not be written, so a part of the output is lost."_s);
+        return exit_codes::failed;
+    } catch (const sb::storage::StorageError &fault) {
+        // Without an SQLSTATE the connection itself failed, so the message names the setting.
+        const QString setting =
+            line->command == Command::Init ? u"--database-url: "_s : u"DATABASE_URL: "_s;
+        complain((fault.sqlState().isEmpty() ? setting : QString()) + fault.text());
+        return exit_codes::failed;
+    } catch (const std::exception &fault) {
+        complain(QString::fromUtf8(fault.what()));
+        return exit_codes::failed;
+    }
+}

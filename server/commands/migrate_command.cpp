@@ -1,0 +1,100 @@
+// `sb-server migrate`: connects as the role in DATABASE_URL. Root on the database's machine can
+// instead migrate as the owner of the tables.
+#include "server/app/upgrade_notes.h"
+#include "server/commands/commands.h"
+#include "server/commands/owner_login.h"
+#include "server/platform/database/embedded_migrations.h"
+#include "server/platform/database/provisioning.h"
+
+namespace sb::app {
+
+using namespace Qt::StringLiterals;
+using storage::Database;
+using storage::Migrator;
+
+namespace {
+
+const QString applicationName = QStringLiteral("sb-server migrate");
+
+/// Grants rights to `named` and to all roles that servers already use. Without this, only the owner
+/// has access to new tables.
+void giveRights(const Migrator &migrator, const QString &named)
+{
+    if (named.isEmpty() && !migrator.mayMigrate())
+        return;
+    QStringList roles = migrator.appRoles();
+    if (!named.isEmpty() && !roles.contains(named))
+        roles.append(named);
+    for (const QString &role : roles)
+        migrator.grant(role, storage::embeddedGrants());
+    if (roles.isEmpty())
+        say(u"Only the owner of the tables has access. If the server connects as another role, "
+            "name it with --app-role."_s);
+    else
+        say(u"%1 has access."_s.arg(roles.join(u", "_s)));
+}
+
+void sayWhoGainsReach(const Database &database)
+{
+    const QStringList grants = grantsThatGainReach(database);
+    if (!grants.isEmpty())
+        say(u"A role for a project or environment now also covers its secrets in KV mounts. These "
+            "grants cover more secrets than before:\n  "_s +
+            grants.join(u"\n  "_s));
+}
+
+/// Returns whether the service's role finds the schema current or may migrate it.
+bool mayServiceMigrate(const QString &url)
+{
+    const Database database({.url = url, .applicationName = applicationName});
+    const Migrator migrator(database, storage::embeddedMigrations());
+    return migrator.state().fit == storage::SchemaFit::Current || migrator.mayMigrate();
+}
+
+} // namespace
+
+bool lacksSchemaGrant(const Database &database)
+{
+    // The server's role must not get this advice: it is meant to own nothing.
+    const storage::ConnectedRole role = storage::connectedRole(database);
+    const QString grant =
+        role.isOwner ? storage::missingSchemaGrant(database, role.name) : QString();
+    if (!grant.isEmpty())
+        complain(u"The owner of the database may not create tables in it. Run this in that "
+                 "database as PostgreSQL’s administrator, then try again:\n  %1;"_s.arg(grant));
+    return !grant.isEmpty();
+}
+
+int migrateDatabase(const QString &url, const QString &appRole)
+{
+    const Database database({.url = url, .applicationName = applicationName});
+    // Check this first: the server could not use a migrated schema without rights to it.
+    if (!appRole.isEmpty() && !storage::hasRole(database, appRole)) {
+        complain(u"There is no role “%1”. Nothing was changed."_s.arg(appRole));
+        return exit_codes::failed;
+    }
+    const Migrator migrator(database, storage::embeddedMigrations());
+    const auto state = migrator.state();
+    if (state.fit == storage::SchemaFit::Foreign) {
+        complain(state.fault);
+        return exit_codes::failed;
+    }
+    if (state.fit == storage::SchemaFit::Behind && !migrator.mayMigrate() &&
+        lacksSchemaGrant(database))
+        return exit_codes::failed;
+    sayWhoGainsReach(database);
+    const int applied = migrator.apply([] {
+        say(u"The database was moved from another PostgreSQL. Its audit trail now continues in order."_s);
+    });
+    say(applied == 0 ? u"The schema is current."_s : u"Applied %1 migrations."_s.arg(applied));
+    giveRights(migrator, appRole);
+    return exit_codes::done;
+}
+
+int runMigrate(const CommandLine &line)
+{
+    return asOwner(line, mayServiceMigrate,
+                   [&](const QString &url) { return migrateDatabase(url, line.appRole); });
+}
+
+} // namespace sb::app

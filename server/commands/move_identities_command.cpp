@@ -1,0 +1,47 @@
+#include "server/commands/commands.h"
+#include "server/commands/service_settings.h"
+#include "server/identity/oidc/issuer_change.h"
+#include "server/platform/sweepers/sweeper.h"
+
+namespace sb::app {
+
+using namespace Qt::StringLiterals;
+
+int runMoveIdentities(const CommandLine &line)
+{
+    const auto service = becomeService(line, u"DATABASE_URL"_s);
+    if (!service) {
+        complain(service.error().message);
+        return exit_codes::usage;
+    }
+    const auto config = readConfiguration();
+    if (!config || !hasDatabase(*config))
+        return exit_codes::usage;
+    const QString &issuer = config->providerLogin.client.issuer;
+    if (issuer.isEmpty() || issuer == line.oldIssuer) {
+        complain(u"SB_OIDC_ISSUER must be set to the new address of the identity provider."_s);
+        return exit_codes::usage;
+    }
+    const storage::Database database(
+        {.url = config->databaseUrl, .applicationName = u"sb-server move-identities"_s});
+    const services::AuditLog auditLog;
+    const services::UnitOfWork unitOfWork(database, auditLog);
+    const auto done =
+        services::moveLinks(unitOfWork, sweepers::systemCall(), line.oldIssuer, issuer);
+    if (!done) {
+        complain(done.error().message);
+        return exit_codes::failed;
+    }
+    const QString form = done->moved == 1 ? u"%1 account is now linked to %2."_s
+                                          : u"%1 accounts are now linked to %2."_s;
+    say(form.arg(done->moved).arg(issuer));
+    if (done->left.isEmpty())
+        return exit_codes::done;
+    complain(
+        u"These accounts stay as they are, because the person has logged in at the new address "
+        "and got another account, or the account has a new link: %1. See “sbctl user link”."_s.arg(
+            done->left.join(u", "_s)));
+    return exit_codes::failed;
+}
+
+} // namespace sb::app

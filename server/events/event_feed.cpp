@@ -1,0 +1,142 @@
+#include "server/events/event_feed.h"
+
+#include "server/maintenance/archive_repository.h"
+
+#include <algorithm>
+
+namespace sb::services {
+
+using domain::EventPosition;
+using storage::Transaction;
+
+namespace {
+
+constexpr int pageOfRefresh = 1000;
+constexpr int mostPages = 4;
+constexpr std::size_t mostInMemory = mostPages * pageOfRefresh;
+/// A client that missed more events than this must reload its data instead of resuming.
+constexpr int longestBacklog = 10'000;
+/// Shortest time between two reads when no change was reported. Listeners poll every 2 s.
+constexpr std::chrono::milliseconds freshness{1000};
+
+template <typename T> T valueOf(core::Result<T> result)
+{
+    // Read-only transactions return no errors.
+    return std::move(result.value());
+}
+
+} // namespace
+
+/// Runs with the mutex held, so that concurrent callers share one read. It therefore reads at most
+/// as many events as stay in memory, even after a long time without listeners.
+void EventFeed::refresh()
+{
+    const quint64 changes = m_changes;
+    const bool isFirst = m_refreshed == Clock::time_point();
+    if (!isFirst && changes == m_seenChanges && Clock::now() - m_refreshed < freshness)
+        return;
+    const auto began = Clock::now();
+    bool isBehind = !isFirst;
+    for (int page = 0; isBehind && page < mostPages; ++page)
+        isBehind = readPage();
+    if (isFirst || isBehind)
+        beginAnew();
+    m_refreshed = began;
+    m_seenChanges = changes;
+}
+
+/// Returns whether there may be more events.
+bool EventFeed::readPage()
+{
+    auto [horizon, page] = valueOf(m_unitOfWork.read(
+        [&](Transaction &tx)
+            -> core::Result<std::pair<EventPosition, std::vector<domain::ChangeEvent>>> {
+            const EventPosition reached = m_rows.horizon(tx);
+            return std::pair(reached, m_rows.listChanges(tx, m_end, pageOfRefresh));
+        }));
+    for (domain::ChangeEvent &event : page)
+        m_events.push_back(std::make_shared<const domain::ChangeEvent>(std::move(event)));
+    const bool isFull = std::ssize(page) == pageOfRefresh;
+    if (!page.empty())
+        m_end = std::max(m_end, m_events.back()->position);
+    // A full page can end before the horizon.
+    if (!isFull)
+        m_end = std::max(m_end, horizon);
+    while (m_events.size() > mostInMemory) {
+        m_begin = m_events.front()->position;
+        m_events.pop_front();
+    }
+    return isFull;
+}
+
+/// Restarts with an empty memory. Clients with an older position are served by separate reads.
+void EventFeed::beginAnew()
+{
+    // If the read fails, the memory stays as it is.
+    const EventPosition now = valueOf(m_unitOfWork.readOnce(
+        [&](Transaction &tx) -> core::Result<EventPosition> { return m_rows.horizon(tx); }));
+    m_events.clear();
+    m_begin = m_end = now;
+}
+
+EventBatch EventFeed::listAfter(EventPosition after, int limit)
+{
+    {
+        const std::lock_guard lock(m_mutex);
+        refresh();
+        if (after >= m_begin) {
+            EventBatch batch{.upTo = std::max(after, m_end)};
+            auto next = std::upper_bound(m_events.begin(), m_events.end(), after,
+                                         [](EventPosition position, const SharedEvent &event) {
+                                             return position < event->position;
+                                         });
+            for (; next != m_events.end() && std::ssize(batch.events) < limit; ++next)
+                batch.events.push_back(*next);
+            if (next != m_events.end())
+                batch.upTo = batch.events.back()->position;
+            return batch;
+        }
+    }
+    // This client resumes at an old position. Read for it separately, without blocking the others.
+    EventBatch batch;
+    auto [horizon, page] = valueOf(m_unitOfWork.read(
+        [&](Transaction &tx)
+            -> core::Result<std::pair<EventPosition, std::vector<domain::ChangeEvent>>> {
+            const EventPosition reached = m_rows.horizon(tx);
+            return std::pair(reached, m_rows.listChanges(tx, after, limit));
+        }));
+    batch.upTo = std::max(after, std::ssize(page) < limit ? horizon : page.back().position);
+    if (!page.empty())
+        batch.upTo = std::max(batch.upTo, page.back().position);
+    for (domain::ChangeEvent &event : page)
+        batch.events.push_back(std::make_shared<const domain::ChangeEvent>(std::move(event)));
+    return batch;
+}
+
+EventPosition EventFeed::newest()
+{
+    noteChange();
+    const std::lock_guard lock(m_mutex);
+    refresh();
+    return m_end;
+}
+
+bool EventFeed::canResume(EventPosition position)
+{
+    if (position > newest())
+        return false;
+    {
+        const std::lock_guard lock(m_mutex);
+        if (position >= m_begin)
+            return true;
+    }
+    return m_unitOfWork.read([&](Transaction &tx) {
+        // The dump of a moved or restored database may lack changes that the client has seen.
+        return position >= m_rows.origin(tx) &&
+               (position.seq == 0 || m_rows.hasRowAt(tx, position)) &&
+               m_rows.countBehind(tx, position, longestBacklog + 1) <= longestBacklog &&
+               !storage::ArchiveRepository::hasGapAfter(tx, position);
+    });
+}
+
+} // namespace sb::services

@@ -1,0 +1,66 @@
+// Keeps the newest events of the audit trail in memory for all listeners of this server. One
+// database read serves any number of listeners.
+#pragma once
+
+#include "server/audit/audit_stream_repository.h"
+#include "server/audit/change_event.h"
+#include "server/platform/transactions/unit_of_work.h"
+
+#include <atomic>
+#include <chrono>
+#include <deque>
+#include <memory>
+#include <mutex>
+#include <vector>
+
+namespace sb::services {
+
+using SharedEvent = std::shared_ptr<const domain::ChangeEvent>;
+
+struct EventBatch
+{
+    /// Oldest first.
+    std::vector<SharedEvent> events = {};
+    /// The listener has received everything up to this position.
+    domain::EventPosition upTo = {};
+};
+
+class EventFeed
+{
+public:
+    explicit EventFeed(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+
+    /// Reports a commit on this server or another one. Safe from any thread and never blocks.
+    void noteChange() { ++m_changes; }
+
+    /// Returns at most `limit` events after the given position. Safe from any thread. Throws
+    /// StorageError.
+    [[nodiscard]] EventBatch listAfter(domain::EventPosition after, int limit);
+    /// Returns the start position for a new listener. Throws StorageError.
+    [[nodiscard]] domain::EventPosition newest();
+    /// Returns whether a client can resume at this position without missing events. Returns false
+    /// when too many events came since, or when the position lies ahead, as after a change of
+    /// database.
+    [[nodiscard]] bool canResume(domain::EventPosition position);
+
+private:
+    using Clock = std::chrono::steady_clock;
+
+    void refresh();
+    [[nodiscard]] bool readPage();
+    void beginAnew();
+
+    const UnitOfWork &m_unitOfWork;
+    storage::AuditStreamRepository m_rows;
+    std::atomic<quint64> m_changes = 1;
+
+    std::mutex m_mutex;
+    quint64 m_seenChanges = 0;
+    Clock::time_point m_refreshed = {};
+    /// Contains the events after `m_begin` up to `m_end`.
+    std::deque<SharedEvent> m_events;
+    domain::EventPosition m_begin = {};
+    domain::EventPosition m_end = {};
+};
+
+} // namespace sb::services

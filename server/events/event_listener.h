@@ -1,0 +1,55 @@
+// Event stream of one client. It contains only events that the client may see at the time of
+// delivery.
+#pragma once
+
+#include "server/events/event_feed.h"
+#include "server/identity/login/authentication.h"
+#include "server/requests/access_request_repository.h"
+
+#include <chrono>
+#include <optional>
+
+#include <QSet>
+
+namespace sb::services {
+
+/// Dependencies of a listener. All must outlive it.
+struct ListenerParts
+{
+    const UnitOfWork &unitOfWork;
+    const Authentication &authentication;
+    EventFeed &feed;
+};
+
+class EventListener
+{
+public:
+    /// Starts after the given position, or with new events when there is none.
+    EventListener(ListenerParts parts, domain::Identity identity,
+                  std::optional<domain::EventPosition> after);
+
+    /// Returns the new events that the client may see, oldest first. The list can be empty. Every
+    /// batch with events checks the identity again, and so does a call at least every 12 s. Returns
+    /// Unauthenticated when the identity is no longer valid.
+    [[nodiscard]] core::Result<std::vector<SharedEvent>> listNew();
+
+    /// Every event up to this position was delivered or is not visible to this client.
+    [[nodiscard]] domain::EventPosition position() const { return m_position; }
+
+    /// Returns whether more events may be available immediately.
+    [[nodiscard]] bool isBehind() const { return m_isBehind; }
+
+private:
+    [[nodiscard]] std::vector<SharedEvent> visibleOf(const std::vector<SharedEvent> &events) const;
+    [[nodiscard]] QSet<QUuid> visibleAmong(const QSet<QUuid> &requests,
+                                           const storage::RequestViewer &viewer) const;
+
+    ListenerParts m_parts;
+    domain::Identity m_identity;
+    domain::EventPosition m_position;
+    bool m_isBehind = false;
+    std::chrono::steady_clock::time_point m_checked = std::chrono::steady_clock::now();
+    storage::AccessRequestRepository m_requests;
+};
+
+} // namespace sb::services

@@ -1,0 +1,22 @@
+// Headers of an agent's claim: `X-Claim-Id` (docs/agent-protocol.md) and `Prefer: wait=N` (RFC
+// 7240).
+#pragma once
+
+#include "server/platform/http/request.h"
+#include "shared/core/result.h"
+
+#include <chrono>
+#include <optional>
+
+namespace sb::handlers {
+
+/// Returns the id of the claim, nullopt without the header, or 400 invalid_header if it is no UUID.
+[[nodiscard]] core::Result<std::optional<QUuid>> claimIdOf(const http::Request &request);
+/// Same for routes that require the header.
+[[nodiscard]] core::Result<QUuid> requiredClaimIdOf(const http::Request &request);
+
+/// Returns how long the client is willing to wait: 0 to 30 s. An unreadable preference is ignored
+/// (RFC 7240, section 2).
+[[nodiscard]] std::chrono::seconds waitPreferenceOf(const http::Request &request);
+
+} // namespace sb::handlers

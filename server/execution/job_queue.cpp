@@ -1,0 +1,365 @@
+#include "server/execution/job_queue.h"
+
+#include "server/agents/job_state.h"
+#include "server/platform/common/failure_reason.h"
+#include "server/platform/common/not_found.h"
+#include "server/requests/query/patch_outcome.h"
+#include "server/requests/request_audit.h"
+#include "server/requests/values/wrap_state.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using api::JobStatus;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using domain::RequestStatus;
+using storage::Transaction;
+
+namespace {
+
+/// Attempts of one call. An attempt fails when another agent claims a patch of the same location at
+/// the same time.
+constexpr int claimTries = 3;
+constexpr int recoveryBatch = 100;
+
+/// Returns the ID of the access request, if the job has one.
+QUuid correlationOf(const api::Job &job)
+{
+    return job.requestId.value_or(job.correlationId);
+}
+
+AuditEvent eventFor(const api::Job &job, const QString &action, QJsonObject metadata = {})
+{
+    return {.action = action,
+            .resource = jobResource(job.id),
+            .metadata = std::move(metadata),
+            .correlationId = correlationOf(job)};
+}
+
+core::Failure refused(const api::Job &job, const QString &action, core::Error error)
+{
+    return auditedRefusal(std::move(error), action, jobResource(job.id), correlationOf(job));
+}
+
+/// Agents of version 0.2.0 do not say whether the secret exists. Those for Vault also have versions
+/// of deleted secrets.
+storage::WriteRecord withExistence(const api::Job &job, storage::WriteRecord record)
+{
+    const bool isOfVault = job.payload.value("target_provider_type"_L1).toString() == "vault"_L1;
+    if (!record.exists && (record.version.isEmpty() || !isOfVault))
+        record.exists = !record.version.isEmpty();
+    return record;
+}
+
+core::Failure claimLost(const api::Job &job, const QString &action)
+{
+    return refused(job, action,
+                   {.code = ErrorCode::ClaimLost,
+                    .message = u"This agent no longer holds the job: its claim has ended."_s});
+}
+
+} // namespace
+
+/// A job and its request, both locked. The request is always locked first, which prevents
+/// deadlocks.
+struct JobQueue::Locked
+{
+    api::Job job = {};
+    std::optional<domain::AccessRequest> request = {};
+};
+
+std::optional<JobQueue::Locked> JobQueue::lock(Transaction &tx, const QUuid &jobId) const
+{
+    auto request = m_requests.findByJobForUpdate(tx, jobId);
+    auto job = m_jobs.findForUpdate(tx, jobId);
+    if (!job)
+        return std::nullopt;
+    return Locked{.job = std::move(*job), .request = std::move(request)};
+}
+
+Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
+                                                const ClaimWish &wish) const
+{
+    const auto claimOnce = [&] {
+        return m_unitOfWork.write(
+            call, [&](Transaction &tx) -> Result<MaybeAudited<std::optional<api::Job>>> {
+                const auto claimed =
+                    m_jobs.claim(tx, {.agentId = call.actor.id,
+                                      .newClaimId = QUuid::createUuid(),
+                                      .leaseSeconds = m_limits.leaseSeconds,
+                                      .maxAttempts = m_limits.maxAttempts,
+                                      .maxIdleClaims = m_limits.maxIdleClaims,
+                                      .exceptProviders = wish.exceptProviders,
+                                      .exceptPatchesOf = wish.exceptPatchesOf,
+                                      .stores = wish.stores,
+                                      .records = wish.abilities.contains(u"versions"_s),
+                                      .generates = wish.abilities.contains(u"generate"_s),
+                                      .removes = wish.abilities.contains(u"remove"_s),
+                                      .undoes = wish.abilities.contains(u"undo"_s)});
+                if (!claimed)
+                    return MaybeAudited<std::optional<api::Job>>{};
+                if (claimed->job.requestId)
+                    m_wraps.extendExpiry(tx, *claimed->job.requestId,
+                                         claimed->wrapTtlClaimedSeconds);
+                return MaybeAudited<std::optional<api::Job>>{
+                    .value = claimed->job, .events = {eventFor(claimed->job, u"job.claim"_s)}};
+            });
+    };
+    for (int tried = 1;; ++tried) {
+        try {
+            return claimOnce();
+        } catch (const storage::StorageError &error) {
+            if (!error.isUniqueViolation())
+                throw;
+            // Another agent claimed a patch of the same location first. The job stays in the queue.
+            if (tried == claimTries)
+                return std::optional<api::Job>();
+        }
+    }
+}
+
+Result<Lease> JobQueue::renew(const domain::CallContext &call, const QUuid &jobId,
+                              const QUuid &claimId) const
+{
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<Lease>> {
+        const auto job = m_jobs.find(tx, jobId);
+        if (!job)
+            return notFound(u"job");
+        const auto until = m_jobs.renew(tx, jobId, call.actor.id, claimId, m_limits.leaseSeconds,
+                                        m_limits.longestLeaseSeconds);
+        if (!until)
+            return claimLost(*job, u"job.renew"_s);
+        if (job->requestId) {
+            const auto request = m_requests.find(tx, *job->requestId);
+            if (request)
+                m_wraps.extendExpiry(tx, request->id, request->snapshot.wrapTtlClaimedSeconds);
+        }
+        return Unaudited<Lease>{AuditExemption::LeaseRenewal, {claimId, *until}};
+    });
+}
+
+Result<void> JobQueue::recordWrite(const domain::CallContext &call, const QUuid &jobId,
+                                   const QUuid &claimId, const storage::WriteRecord &record) const
+{
+    const auto recorded = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+        const auto job = m_jobs.find(tx, jobId);
+        if (!job)
+            return notFound(u"job");
+        switch (
+            m_jobs.recordWrite(tx, jobId, call.actor.id, claimId, withExistence(*job, record))) {
+        case storage::SyncJobRepository::Recorded::Yes:
+            break;
+        case storage::SyncJobRepository::Recorded::ClaimLost:
+            return claimLost(*job, u"job.write"_s);
+        case storage::SyncJobRepository::Recorded::Deleted:
+            // With the new keys alone, it would lack all others.
+            return refused(*job, u"job.write"_s,
+                           {.code = ErrorCode::WrongState,
+                            .message = u"The secret was deleted after the job had begun, so "
+                                       "nothing was written. Request the change again if the "
+                                       "secret is to be created."_s});
+        }
+        return Audited<bool>(
+            true, eventFor(*job, u"job.write"_s, {{u"version_before"_s, record.version}}));
+    });
+    return recorded ? Result<void>() : Result<void>(failure(recorded));
+}
+
+Result<void> JobQueue::release(const domain::CallContext &call, const QUuid &jobId,
+                               const QUuid &claimId, const JobReturn &given) const
+{
+    const std::optional<QString> &storeTrouble = given.storeTrouble;
+    const auto released = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+        const auto locked = lock(tx, jobId);
+        if (!locked)
+            return notFound(u"job");
+        const api::Job &job = locked->job;
+        if (job.status != JobStatus::Claimed || job.claimedBy != call.actor.id ||
+            job.claimId != claimId)
+            return claimLost(job, u"job.release"_s);
+        AuditEvent event = eventFor(job, u"job.release"_s);
+        const QString trouble = domain::failureReason(storeTrouble.value_or(QString()));
+        if (storeTrouble)
+            event.metadata.insert(u"store_trouble"_s, trouble);
+        if (given.wroteNothing)
+            m_jobs.settleWrite(tx, jobId);
+        auto events = giveBack(tx, *locked,
+                               storeTrouble ? domain::afterStoreTrouble(job)
+                                            : domain::afterRelease(job, claimLimits()),
+                               std::move(event), storage::SyncJobRepository::Claim::Forget);
+        if (!events)
+            return failure(events);
+        if (storeTrouble)
+            m_jobs.postpone(tx, jobId, domain::pauseAfterTrouble(job.storeTroubles + 1), trouble);
+        return Audited<bool>(true, std::move(*events));
+    });
+    return released ? Result<void>() : Result<void>(failure(released));
+}
+
+Result<void> JobQueue::complete(const domain::CallContext &call, const QUuid &jobId,
+                                const JobOutcome &outcome) const
+{
+    const auto completed =
+        m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+            const auto locked = lock(tx, jobId);
+            if (!locked)
+                return notFound(u"job");
+            const api::Job &job = locked->job;
+            const auto may = domain::checkMayComplete(job, call.actor.id, outcome.claimId,
+                                                      outcome.succeeded ? JobStatus::Succeeded
+                                                                        : JobStatus::Failed);
+            if (!may)
+                return refused(job, u"job.complete"_s, may.error());
+            if (*may == domain::Completion::Repeated)
+                return MaybeAudited<bool>{};
+
+            const JobOutcome told{.succeeded = outcome.succeeded,
+                                  .error = domain::failureReason(outcome.error),
+                                  .note = domain::failureReason(outcome.note),
+                                  .versionBefore = domain::failureReason(outcome.versionBefore),
+                                  .versionAfter = domain::failureReason(outcome.versionAfter),
+                                  .wroteNothing = outcome.wroteNothing};
+            auto ended = end(tx, *locked, told);
+            if (!ended)
+                return failure(ended);
+            AuditEvent event =
+                eventFor(job, u"job.complete"_s,
+                         {{u"job_status"_s, outcome.succeeded ? u"succeeded"_s : u"failed"_s}});
+            const auto tell = [&](const QString &member, const QString &text) {
+                if (outcome.succeeded && !text.isEmpty())
+                    event.metadata.insert(member, text);
+            };
+            tell(u"note"_s, told.note);
+            tell(u"version_before"_s, told.versionBefore);
+            tell(u"version_after"_s, told.versionAfter);
+            event.status = outcome.succeeded ? AuditStatus::Success : AuditStatus::Failure;
+            ended->insert(ended->begin(), std::move(event));
+            return MaybeAudited<bool>{.value = true, .events = std::move(*ended)};
+        });
+    return completed ? Result<void>() : Result<void>(failure(completed));
+}
+
+/// Returns what the request keeps of the job's result. A patch whose values were handed out has
+/// failed for certain only if the agent says that it wrote nothing, and no agent before it could
+/// have written without a record.
+storage::TransitionFields JobQueue::endingOf(Transaction &tx, const Locked &locked,
+                                             const JobOutcome &outcome) const
+{
+    const bool isPatch = locked.job.type == api::JobType::Patch;
+    storage::TransitionFields fields;
+    if (!outcome.succeeded)
+        fields.failureReason = outcome.error;
+    if (isPatch && !outcome.versionAfter.isEmpty()) {
+        fields.versionBefore = outcome.versionBefore;
+        fields.versionAfter = outcome.versionAfter;
+    }
+    if (outcome.succeeded || !isPatch)
+        return fields;
+    if (outcome.wroteNothing)
+        m_jobs.settleWrite(tx, locked.job.id);
+    if (const auto before = m_jobs.versionIfWritten(tx, locked.job.id)) {
+        fields.outcome = domain::unknownOutcome;
+        fields.versionBefore = *before;
+    }
+    return fields;
+}
+
+/// Ends the job and its request in one transaction.
+Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const Locked &locked,
+                                              const JobOutcome &outcome) const
+{
+    const api::Job &job = locked.job;
+    const bool succeeded = outcome.succeeded;
+    if (!m_jobs.finish(tx, job.id, succeeded ? JobStatus::Succeeded : JobStatus::Failed,
+                       succeeded ? outcome.note : outcome.error))
+        return claimLost(job, u"job.complete"_s);
+    if (!locked.request)
+        return std::vector<AuditEvent>{};
+
+    const auto to = succeeded ? RequestStatus::Executed : RequestStatus::Failed;
+    const storage::TransitionFields fields = endingOf(tx, locked, outcome);
+    if (!m_requests.transition(tx, locked.request->id, RequestStatus::Approved, to, fields))
+        return claimLost(job, u"job.complete"_s);
+    // The requester can still reveal the values of an executed read. All other values are no longer
+    // needed.
+    if (domain::shredsWraps(locked.request->type, to))
+        m_wraps.shredByRequest(tx, locked.request->id);
+    std::vector<AuditEvent> events{
+        {.action = u"request.transition"_s,
+         .resource = requestResource(locked.request->id),
+         .metadata = {{u"target"_s, domain::toWord(to)},
+                      {u"job_id"_s, job.id.toString(QUuid::WithoutBraces)}},
+         .correlationId = locked.request->id,
+         .actor = u"system"_s}};
+    if (fields.outcome)
+        events.front().metadata.insert(u"outcome"_s, *fields.outcome);
+    if (succeeded && m_fanOut) {
+        for (AuditEvent &event : m_fanOut->start(tx, *locked.request))
+            events.push_back(std::move(event));
+    }
+    return events;
+}
+
+/// Ends a claim without a result. The job returns to the queue, or fails when its attempts are used
+/// up.
+Result<std::vector<AuditEvent>> JobQueue::giveBack(Transaction &tx, const Locked &locked,
+                                                   const domain::LapseVerdict &verdict,
+                                                   AuditEvent event,
+                                                   storage::SyncJobRepository::Claim claim) const
+{
+    event.metadata.insert(u"attempts"_s, verdict.attempts);
+    event.metadata.insert(u"idle_claims"_s, verdict.idleClaims);
+    std::vector<AuditEvent> events{std::move(event)};
+    if (!verdict.failureReason) {
+        m_jobs.requeue(tx, locked.job.id, verdict.attempts, verdict.idleClaims, claim);
+        return events;
+    }
+    // Clear the claimer first. Otherwise a late `complete` would count as a repeat of an accepted
+    // one.
+    m_jobs.requeue(tx, locked.job.id, verdict.attempts, verdict.idleClaims,
+                   storage::SyncJobRepository::Claim::Forget);
+    auto ended = end(tx, locked, {.error = *verdict.failureReason});
+    if (!ended)
+        return ended;
+    AuditEvent failed =
+        eventFor(locked.job, u"job.fail"_s, {{u"reason"_s, *verdict.failureReason}});
+    failed.status = AuditStatus::Failure;
+    failed.actor = u"system"_s;
+    events.push_back(std::move(failed));
+    events.insert(events.end(), ended->begin(), ended->end());
+    return events;
+}
+
+int JobQueue::recoverLapsed(const domain::CallContext &system) const
+{
+    const auto lapsed = m_unitOfWork.readOnce([&](Transaction &tx) -> Result<std::vector<QUuid>> {
+        return m_jobs.listLapsed(tx, recoveryBatch);
+    });
+    int recovered = 0;
+    for (const QUuid &jobId : *lapsed) {
+        const auto done = recover(system, jobId);
+        if (done && *done)
+            ++recovered;
+    }
+    return recovered;
+}
+
+Result<bool> JobQueue::recover(const domain::CallContext &system, const QUuid &jobId) const
+{
+    return m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+        const auto locked = lock(tx, jobId);
+        // The job was completed, renewed or claimed again after it was listed.
+        if (!locked || !m_jobs.leaseHasLapsed(tx, jobId))
+            return MaybeAudited<bool>{};
+        auto events = giveBack(tx, *locked, domain::afterLapse(locked->job, claimLimits()),
+                               eventFor(locked->job, u"job.lapse"_s),
+                               storage::SyncJobRepository::Claim::KeepClaimer);
+        if (!events)
+            return failure(events);
+        return MaybeAudited<bool>{.value = true, .events = std::move(*events)};
+    });
+}
+
+} // namespace sb::services

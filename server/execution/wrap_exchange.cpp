@@ -1,0 +1,292 @@
+#include "server/execution/wrap_exchange.h"
+
+#include "server/agents/job_state.h"
+#include "server/platform/common/not_found.h"
+#include "server/platform/crypto/storage_envelope.h"
+#include "server/requests/expiry.h"
+#include "server/requests/key_rules.h"
+#include "server/requests/request_audit.h"
+#include "shared/crypto/sha256.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using core::SecretBytes;
+using storage::Transaction;
+
+namespace {
+
+/// An issued data key can be used for this long.
+constexpr int dekValidSeconds = 600;
+/// Largest number of keys that an agent may post for a read without a key list.
+constexpr int maxKeysOfOpenRead = 1000;
+
+crypto::WrapBinding bindingOf(const domain::SecretWrap &wrap)
+{
+    return {.wrapId = wrap.id, .requestId = wrap.requestId, .keyName = wrap.keyName};
+}
+
+QByteArray hashOf(const SecretBytes &value)
+{
+    return crypto::sha256(value.span()).toHex();
+}
+
+} // namespace
+
+/// Returns the job of the request if the caller holds an active claim on it. An agent that never
+/// held the job gets NotFound, which reveals nothing. An agent that held it gets the reason.
+Result<api::Job> WrapExchange::heldJob(Transaction &tx, const domain::CallContext &call,
+                                       const domain::AccessRequest &request,
+                                       const std::optional<QUuid> &claimId, const QString &action,
+                                       Lock lock) const
+{
+    auto held = lock == Lock::Rows
+                    ? m_jobs.findLeasedByRequestForUpdate(tx, request.id, call.actor.id, claimId)
+                    : m_jobs.findLeasedByRequest(tx, request.id, call.actor.id, claimId);
+    if (held)
+        return std::move(*held);
+    const auto refused = [&](ErrorCode code, const QString &message) {
+        return auditedRefusal({.code = code, .message = message}, action,
+                              requestResource(request.id), request.id);
+    };
+    const auto job = request.jobId ? m_jobs.find(tx, *request.jobId) : std::nullopt;
+    if (!job || job->claimedBy != call.actor.id)
+        return refused(ErrorCode::NotFound, u"There is no wrap with this ID."_s);
+    // The status `expired` means that the request was stopped or has expired.
+    if (domain::isLive(job->status) || job->status == api::JobStatus::Expired)
+        return refused(ErrorCode::ClaimLost,
+                       u"This agent no longer holds the job: its claim has ended."_s);
+    return refused(ErrorCode::WrongState, u"The request of this wrap is not approved."_s);
+}
+
+/// Returns the wrap that the caller may fetch now, with its job.
+Result<WrapExchange::Claimed>
+WrapExchange::fetchable(Transaction &tx, const domain::CallContext &call, const QUuid &wrapId,
+                        const std::optional<QUuid> &claimId, Lock lock) const
+{
+    const QString retrieve = u"wrap.retrieve"_s;
+    const auto seen = m_wraps.find(tx, wrapId);
+    const auto request = seen ? m_requests.find(tx, seen->requestId) : std::nullopt;
+    if (!request || request->type != domain::RequestType::Patch)
+        return notFound(u"wrap");
+    auto job = heldJob(tx, call, *request, claimId, retrieve, lock);
+    if (!job)
+        return failure(job);
+
+    auto wrap = lock == Lock::Rows ? m_wraps.findForUpdate(tx, wrapId) : seen;
+    if (!wrap)
+        return notFound(u"wrap");
+    const auto allowed = domain::checkAgentFetch(*wrap, *job, claimId);
+    if (!allowed)
+        return auditedRefusal(allowed.error(), retrieve, wrapResource(wrapId), request->id);
+    return Claimed{.job = std::move(*job), .wrap = std::move(*wrap), .kind = *allowed};
+}
+
+Result<FetchedWrap> WrapExchange::fetch(const domain::CallContext &call, const QUuid &wrapId,
+                                        const std::optional<QUuid> &claimId) const
+{
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<FetchedWrap>> {
+        const auto claimed = fetchable(tx, call, wrapId, claimId, Lock::Rows);
+        if (!claimed)
+            return failure(claimed);
+        auto opened = open(tx, call.actor.id, claimed->wrap);
+        if (!opened)
+            return failure(opened);
+
+        m_wraps.markConsumedByAgent(tx, wrapId, call.actor.id, *claimed->job.claimId);
+        m_jobs.markUsed(tx, claimed->job.id);
+        return Audited<FetchedWrap>(std::move(*opened),
+                                    AuditEvent{.action = domain::auditAction(claimed->kind),
+                                               .resource = wrapResource(wrapId),
+                                               .correlationId = claimed->wrap.requestId});
+    });
+}
+
+Result<void> WrapExchange::probe(const domain::CallContext &call, const QUuid &wrapId,
+                                 const std::optional<QUuid> &claimId) const
+{
+    return m_unitOfWork.read(call, [&](Transaction &tx) -> Result<void> {
+        const auto claimed = fetchable(tx, call, wrapId, claimId, Lock::None);
+        if (!claimed)
+            return failure(claimed);
+        return {};
+    });
+}
+
+Result<FetchedWrap> WrapExchange::open(Transaction &tx, const QUuid &agentId,
+                                       const domain::SecretWrap &wrap) const
+{
+    auto value = crypto::openFromStorage(m_kms, bindingOf(wrap),
+                                         {.ciphertext = wrap.encryptedValue,
+                                          .nonce = wrap.nonce,
+                                          .wrappedKey = wrap.dataKeyCiphertext,
+                                          .kmsKeyId = wrap.kmsKeyId});
+    if (!value)
+        return failure(value);
+    FetchedWrap fetched{.wrapId = wrap.id,
+                        .requestId = wrap.requestId,
+                        .keyName = wrap.keyName,
+                        .byteLength = wrap.byteLength,
+                        .contentHash = hashOf(*value)};
+    const QByteArray publicKey = m_agents.publicKeyOf(tx, agentId);
+    if (!publicKey.isEmpty()) {
+        auto sealed = crypto::sealEnvelope(publicKey, *value);
+        if (!sealed)
+            return failure(sealed);
+        fetched.sealed = std::move(*sealed);
+    } else {
+        fetched.value = std::move(*value);
+    }
+    return fetched;
+}
+
+Result<crypto::DataKey> WrapExchange::issueDek(const domain::CallContext &call) const
+{
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<crypto::DataKey>> {
+        auto key = m_kms.generateDataKey();
+        if (!key)
+            return failure(key);
+        m_agents.rememberDek(tx,
+                             {.fingerprint = m_fingerprintKey.ofDataKey(key->wrapped),
+                              .kmsKeyId = key->keyId,
+                              .kmsMark = m_kms.generationMark(key->wrapped)},
+                             call.actor.id, dekValidSeconds);
+        AuditEvent event{.action = u"dek.issue"_s,
+                         .resource = u"agent:"_s + call.actor.id.toString(QUuid::WithoutBraces),
+                         .metadata = {{u"kms_key_id"_s, key->keyId}}};
+        return Audited<crypto::DataKey>(std::move(*key), std::move(event));
+    });
+}
+
+Result<StoredWrap> WrapExchange::post(const domain::CallContext &call,
+                                      const PostedWrap &posted) const
+{
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<StoredWrap>> {
+        const auto request = m_requests.find(tx, posted.requestId);
+        if (!request)
+            return notFound(u"wrap");
+        const auto job = heldJob(tx, call, *request, posted.claimId, u"wrap.create"_s);
+        if (!job)
+            return failure(job);
+        if (request->type != domain::RequestType::Read)
+            return failure(ErrorCode::InvalidField, u"must be the ID of a read request"_s,
+                           u"/request_id"_s);
+        if (const auto known = checkKey(tx, *request, posted.keyName); !known)
+            return failure(known);
+        const auto value = openPosted(tx, call.actor.id, posted);
+        if (!value)
+            return failure(value);
+        auto stored = store(tx, *request, posted.keyName, *value);
+        if (!stored)
+            return failure(stored);
+
+        m_jobs.markUsed(tx, job->id);
+        AuditEvent event{
+            .action = u"wrap.create"_s,
+            .resource = wrapResource(stored->wrapId),
+            .metadata = {{u"key_name"_s, stored->keyName},
+                         {u"byte_length"_s, stored->byteLength},
+                         {u"ttl_seconds"_s, domain::revealTtlSeconds(request->snapshot)}},
+            .correlationId = request->id};
+        return Audited<StoredWrap>(std::move(*stored), std::move(event));
+    });
+}
+
+Result<void> WrapExchange::checkKey(Transaction &tx, const domain::AccessRequest &request,
+                                    const QString &keyName) const
+{
+    if (const auto wellFormed = domain::checkPostedKeyName(keyName); !wellFormed)
+        return failure(ErrorCode::InvalidField, wellFormed.error().message, u"/key_name"_s);
+    if (!request.targetKeys.isEmpty()) {
+        if (request.targetKeys.contains(keyName))
+            return {};
+        return failure(ErrorCode::InvalidField, u"The request does not name this key."_s,
+                       u"/key_name"_s);
+    }
+    const auto wraps = m_wraps.listByRequest(tx, request.id);
+    const bool known = std::any_of(wraps.begin(), wraps.end(),
+                                   [&](const auto &wrap) { return wrap.keyName == keyName; });
+    if (!known && wraps.size() >= maxKeysOfOpenRead)
+        return failure(ErrorCode::InvalidField, u"A read request can return at most 1,000 keys."_s,
+                       u"/key_name"_s);
+    return {};
+}
+
+/// Returns the plaintext of a posted value. Marks the data key of an envelope as used.
+Result<SecretBytes> WrapExchange::openPosted(Transaction &tx, const QUuid &agentId,
+                                             const PostedWrap &posted) const
+{
+    if (posted.value)
+        return posted.value->clone();
+    const crypto::DekEnvelope &envelope = posted.envelope.value();
+    const auto spending =
+        m_agents.spendDek(tx, m_fingerprintKey.ofDataKey(envelope.dekCiphertext), agentId);
+    switch (spending.use) {
+    case storage::AgentRepository::DekUse::Spent:
+        return failure(ErrorCode::DekSpent,
+                       u"This data key was already used. Ask for a new one."_s);
+    case storage::AgentRepository::DekUse::Unknown:
+        return failure(ErrorCode::InvalidField,
+                       u"must be a data key that this agent received and that has not expired"_s,
+                       u"/envelope/dek_ciphertext"_s);
+    case storage::AgentRepository::DekUse::Now:
+        break;
+    }
+    // Use the stored key ID, not the one from the agent: it selects the key, and for some key
+    // services also the region.
+    const auto key = m_kms.decryptDataKey(envelope.dekCiphertext, spending.kmsKeyId.isEmpty()
+                                                                      ? m_kms.currentKeyId()
+                                                                      : spending.kmsKeyId);
+    // This server issued the data key, so an error here is a problem of the KMS.
+    const auto kmsFault = [](const core::Error &fault) {
+        return failure(
+            core::Error{.code = ErrorCode::Unavailable,
+                        .message = u"The key service cannot decrypt the data key now. Try again."_s,
+                        .internal = fault.message,
+                        .retryAfterSeconds = 30});
+    };
+    if (!key)
+        return kmsFault(key.error());
+    auto value = crypto::openDekEnvelope(*key, envelope);
+    if (!value) {
+        if (const auto works = crypto::tryKms(m_kms); !works)
+            return kmsFault(works.error());
+        return failure(ErrorCode::InvalidField, u"must be encrypted with the data key"_s,
+                       u"/envelope/ciphertext"_s);
+    }
+    return value;
+}
+
+Result<StoredWrap> WrapExchange::store(Transaction &tx, const domain::AccessRequest &request,
+                                       const QString &keyName, const SecretBytes &value) const
+{
+    if (value.size() > domain::maxValueBytes)
+        return failure(ErrorCode::InvalidField, u"A value can have at most 1 MiB."_s,
+                       u"/key_name"_s);
+    domain::SecretWrap wrap{.id = QUuid::createUuid(),
+                            .requestId = request.id,
+                            .keyName = keyName,
+                            .byteLength = static_cast<int>(value.size())};
+    auto envelope = crypto::sealForStorage(m_kms, bindingOf(wrap), value.span());
+    if (!envelope)
+        return failure(envelope);
+    wrap.encryptedValue = envelope->ciphertext;
+    wrap.nonce = envelope->nonce;
+    wrap.dataKeyCiphertext = envelope->wrappedKey;
+    wrap.kmsKeyId = envelope->kmsKeyId;
+
+    m_wraps.supersede(tx, request.id, keyName);
+    m_wraps.insert(tx, {&wrap, 1}, domain::revealTtlSeconds(request.snapshot));
+    const auto stored = m_wraps.find(tx, wrap.id);
+    return StoredWrap{.wrapId = wrap.id,
+                      .requestId = request.id,
+                      .keyName = keyName,
+                      .byteLength = wrap.byteLength,
+                      .contentHash = hashOf(value),
+                      .expiresAt = stored.value().expiresAt};
+}
+
+} // namespace sb::services

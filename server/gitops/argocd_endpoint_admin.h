@@ -1,0 +1,53 @@
+// Administration of ArgoCD endpoints.
+#pragma once
+
+#include "server/gitops/argocd_endpoint_repository.h"
+#include "server/gitops/gitops_app_mapping_repository.h"
+#include "server/platform/common/revision_match.h"
+#include "server/platform/crypto/kms.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/projects/environment_repository.h"
+
+namespace sb::services {
+
+class ArgocdEndpointAdmin
+{
+public:
+    ArgocdEndpointAdmin(const UnitOfWork &unitOfWork, crypto::Kms &kms)
+        : m_unitOfWork(unitOfWork), m_kms(kms)
+    {}
+
+    /// Uses what a creator may set of `wanted`. Returns InvalidValue for invalid fields (see
+    /// domain/argocd_endpoint_rules) or an unknown environment. Returns Conflict when another
+    /// endpoint has the name, and Unavailable when the KMS is unavailable.
+    [[nodiscard]] core::Result<api::ArgocdEndpoint> create(const domain::CallContext &call,
+                                                           const api::ArgocdEndpoint &wanted,
+                                                           const core::SecretBytes &token) const;
+    /// Lists the endpoints by name, without deleted ones.
+    [[nodiscard]] core::Result<domain::Page<api::ArgocdEndpoint>>
+    list(const domain::PageRequest &page) const;
+    /// Also returns deleted endpoints. Returns NotFound for an unknown ID.
+    [[nodiscard]] core::Result<api::ArgocdEndpoint> get(const QUuid &id) const;
+    /// Returns the updated endpoint. Returns NotFound for a deleted endpoint, and
+    /// PreconditionFailed when `match` names another revision.
+    [[nodiscard]] core::Result<api::ArgocdEndpoint>
+    setEnabled(const domain::CallContext &call, const QUuid &id, bool enabled,
+               const domain::RevisionMatch &match) const;
+    /// Also deletes the endpoint's mappings and shreds its token. Returns NotFound or
+    /// PreconditionFailed.
+    [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id,
+                                            const domain::RevisionMatch &match) const;
+
+private:
+    [[nodiscard]] core::Result<api::ArgocdEndpoint>
+    liveForUpdate(storage::Transaction &tx, const QUuid &id,
+                  const domain::RevisionMatch &match) const;
+
+    const UnitOfWork &m_unitOfWork;
+    crypto::Kms &m_kms;
+    storage::ArgocdEndpointRepository m_endpoints;
+    storage::EnvironmentRepository m_environments;
+    storage::GitopsAppMappingRepository m_mappings;
+};
+
+} // namespace sb::services

@@ -1,0 +1,27 @@
+// Starts the observation of applications after a patch was executed.
+#pragma once
+
+#include "server/gitops/gitops_app_mapping_repository.h"
+#include "server/gitops/gitops_observation_repository.h"
+#include "server/platform/transactions/audit_log.h"
+#include "server/requests/access_request.h"
+
+#include <vector>
+
+namespace sb::services {
+
+class GitopsFanOut
+{
+public:
+    /// Creates one observation for each application that a mapping assigns to the patch. Runs in
+    /// the transaction that marks the request as executed, and returns the audit events. Does
+    /// nothing for read requests, because they cause no rollout.
+    [[nodiscard]] std::vector<AuditEvent> start(storage::Transaction &tx,
+                                                const domain::AccessRequest &request) const;
+
+private:
+    storage::GitopsAppMappingRepository m_mappings;
+    storage::GitopsObservationRepository m_observations;
+};
+
+} // namespace sb::services

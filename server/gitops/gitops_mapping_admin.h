@@ -1,0 +1,34 @@
+// Administration of the mappings that assign ArgoCD applications to secrets.
+#pragma once
+
+#include "server/gitops/argocd_endpoint_repository.h"
+#include "server/gitops/gitops_app_mapping_repository.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/projects/project_repository.h"
+
+namespace sb::services {
+
+class GitopsMappingAdmin
+{
+public:
+    explicit GitopsMappingAdmin(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+
+    /// Ignores the ID and the times in `wanted`. Returns InvalidValue for an invalid mapping (see
+    /// domain::checkMapping), an unknown or deleted endpoint, or an unknown project. Returns
+    /// Conflict when the same mapping exists.
+    [[nodiscard]] core::Result<api::WrittenGitopsAppMapping>
+    create(const domain::CallContext &call, const api::GitopsAppMapping &wanted) const;
+    /// Lists the mappings by application name, without deleted ones.
+    [[nodiscard]] core::Result<domain::Page<api::GitopsAppMapping>>
+    list(const domain::PageRequest &page) const;
+    /// Returns NotFound for an unknown or deleted mapping.
+    [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id) const;
+
+private:
+    const UnitOfWork &m_unitOfWork;
+    storage::ArgocdEndpointRepository m_endpoints;
+    storage::GitopsAppMappingRepository m_mappings;
+    storage::ProjectRepository m_projects;
+};
+
+} // namespace sb::services

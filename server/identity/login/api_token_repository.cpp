@@ -1,0 +1,93 @@
+#include "server/identity/login/api_token_repository.h"
+
+#include "server/platform/database/object_rows.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString selectToken = u"SELECT "_s + columnsOf<api::ApiToken>() + uR"(
+    FROM (SELECT *, permissions IS NULL AS all_permissions FROM api_tokens
+          WHERE revoked_at IS NULL) AS live )"_s;
+
+} // namespace
+
+void ApiTokenRepository::insert(Transaction &tx, const api::ApiToken &token, const QByteArray &hash,
+                                qint64 seconds) const
+{
+    static const QString insertToken = uR"(
+        INSERT INTO api_tokens (id, user_id, name, token_hash, permissions, expires_at)
+        VALUES (?, ?, ?, ?, ?::jsonb, now() + ? * interval '1 second'))"_s;
+
+    tx.execute(insertToken,
+               {token.id, token.userId, token.name, hash, jsonText(token.permissions), seconds});
+}
+
+std::optional<api::ApiToken> ApiTokenRepository::find(Transaction &tx, const QUuid &id) const
+{
+    static const QString findToken = selectToken + u"WHERE id = ?"_s;
+
+    return objectFrom<api::ApiToken>(tx.queryRow(findToken, {id}));
+}
+
+domain::Page<api::ApiToken> ApiTokenRepository::listOf(Transaction &tx, const QUuid &userId,
+                                                       const domain::PageRequest &page) const
+{
+    static const QString listTokens = selectToken + uR"(
+        WHERE user_id = ? AND (?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid))
+        ORDER BY created_at, id
+        LIMIT ?)"_s;
+
+    const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
+    const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
+    return pageOf<api::ApiToken>(
+        tx.query(listTokens, {userId, afterTime, afterTime, afterId, page.limit + 1}), page.limit,
+        &api::ApiToken::createdAt);
+}
+
+std::vector<api::ApiToken> ApiTokenRepository::listLive(Transaction &tx, const QUuid &userId,
+                                                        int limit) const
+{
+    static const QString listTokens = selectToken + uR"(
+        WHERE user_id = ? AND expires_at > now()
+        ORDER BY created_at DESC, id
+        LIMIT ?)"_s;
+
+    std::vector<api::ApiToken> tokens;
+    for (const Row &row : tx.query(listTokens, {userId, limit}))
+        tokens.push_back(objectFrom<api::ApiToken>(row));
+    return tokens;
+}
+
+bool ApiTokenRepository::revoke(Transaction &tx, const QUuid &id) const
+{
+    static const QString revokeToken =
+        u"UPDATE api_tokens SET revoked_at = now() WHERE id = ? AND revoked_at IS NULL"_s;
+
+    return tx.execute(revokeToken, {id}) == 1;
+}
+
+int ApiTokenRepository::revokeAllOf(Transaction &tx, const QUuid &userId) const
+{
+    static const QString revokeTokens = uR"(
+        UPDATE api_tokens SET revoked_at = now()
+        WHERE user_id = ? AND revoked_at IS NULL AND expires_at > now())"_s;
+
+    return tx.execute(revokeTokens, {userId});
+}
+
+void ApiTokenRepository::rememberUse(Transaction &tx, const QUuid &id) const
+{
+    static const QString touchToken = uR"(
+        UPDATE api_tokens SET last_used_at = now()
+        WHERE id = (SELECT id FROM api_tokens
+                    WHERE id = ?
+                      AND (last_used_at IS NULL OR last_used_at < now() - interval '1 minute')
+                    FOR UPDATE SKIP LOCKED))"_s;
+
+    tx.execute(touchToken, {id});
+}
+
+} // namespace sb::storage

@@ -1,0 +1,145 @@
+#include "server/identity/login/authentication.h"
+
+#include "server/platform/crypto/agent_secret.h"
+#include "shared/crypto/constant_time.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+namespace {
+
+Result<domain::Identity> found(const std::optional<domain::Identity> &identity)
+{
+    if (!identity)
+        return failure(ErrorCode::Unauthenticated,
+                       u"The login or API token is unknown, has expired or was revoked."_s);
+    return *identity;
+}
+
+/// An agent may use its previous secret for some time after a rotation. An empty hash belongs to no
+/// agent. Comparing with zeros instead, to which no secret hashes, makes the timing the same.
+bool isSecretOf(const QByteArray &hash, const QByteArray &current, const QByteArray &previous)
+{
+    const QByteArray nobodys(hash.size(), '\0');
+    const bool isRight = crypto::equalInConstantTime(hash, current.isEmpty() ? nobodys : current);
+    const bool wasRight =
+        crypto::equalInConstantTime(hash, previous.isEmpty() ? nobodys : previous);
+    return isRight || wasRight;
+}
+
+} // namespace
+
+Result<domain::Identity> Authentication::session(const QUuid &sessionId, const QUuid &userId) const
+{
+    return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<domain::Identity> {
+        auto identity = m_identities.findBySession(tx, sessionId, userId);
+        if (identity && !m_requiresSecondFactor)
+            identity->mustSetUpSecondFactor = false;
+        return found(identity);
+    });
+}
+
+Result<domain::Identity> Authentication::bearer(const domain::CallContext &call,
+                                                const QByteArray &credential) const
+{
+    if (crypto::isApiToken(credential))
+        return token(call, credential);
+    const auto claims = m_jwt.verify(credential, m_clock.now());
+    if (!claims)
+        return failure(claims);
+    return claims->sessionId ? session(*claims->sessionId, claims->subject) : found(std::nullopt);
+}
+
+Result<domain::Identity> Authentication::token(const domain::CallContext &call,
+                                               const QByteArray &credential) const
+{
+    const QByteArray hash = crypto::hashApiToken(credential);
+    using Found = std::optional<storage::TokenIdentity>;
+    const auto known = m_unitOfWork.readOnce(
+        [&](Transaction &tx) -> Result<Found> { return m_identities.findByToken(tx, hash); });
+    if (!known)
+        return failure(known);
+    if (!*known) {
+        m_failedAttempts.record(call, u"token"_s,
+                                {.action = u"auth.token"_s, .resource = u"auth:token"_s});
+        return found(std::nullopt);
+    }
+    const domain::Identity &identity = (*known)->identity;
+    if ((*known)->useIsDue) {
+        const auto written =
+            m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<bool>> {
+                m_tokens.rememberUse(tx, identity.tokenId.value());
+                return Unaudited<bool>{AuditExemption::LastSeen, true};
+            });
+        if (!written)
+            return failure(written);
+    }
+    return identity;
+}
+
+Result<domain::Identity> Authentication::renewed(const domain::Identity &identity) const
+{
+    if (identity.tokenId)
+        return m_unitOfWork.readOnce([&](Transaction &tx) {
+            return found(m_identities.findByTokenId(tx, *identity.tokenId));
+        });
+    if (!identity.sessionId)
+        return found(std::nullopt);
+    auto now = session(*identity.sessionId, identity.id);
+    const bool isHeldUp = now && (now->mustChangePassword || now->mustSetUpSecondFactor);
+    return isHeldUp ? found(std::nullopt) : now;
+}
+
+Result<domain::Identity> Authentication::byUserId(const QUuid &userId) const
+{
+    return m_unitOfWork.readOnce(
+        [&](Transaction &tx) { return found(m_identities.findByUserId(tx, userId)); });
+}
+
+Result<domain::Identity> Authentication::agent(const domain::CallContext &call,
+                                               const QUuid &agentId, const QByteArray &secret) const
+{
+    const QByteArray hash = crypto::hashAgentSecret(secret);
+    // Like users, agents are looked up twice before they are refused (IdentityRepository). Those
+    // with a wrong secret too, so that the time does not tell who exists (invariant S10).
+    for (int looks = 0; looks < 2; ++looks) {
+        const auto known = findAgent(agentId).value_or(storage::AgentCredential());
+        if (isSecretOf(hash, known.secretHash, known.previousSecretHash))
+            return known.identity;
+    }
+    return refuseAgent(call, agentId);
+}
+
+std::optional<storage::AgentCredential> Authentication::findAgent(const QUuid &agentId) const
+{
+    using Found = std::optional<storage::AgentCredential>;
+    return m_unitOfWork
+        .readOnce(
+            [&](Transaction &tx) -> Result<Found> { return m_identities.findAgent(tx, agentId); })
+        .value();
+}
+
+/// All IDs without a live agent count as one subject. Otherwise a client could create an audit row
+/// for every invented ID.
+core::Failure Authentication::refuseAgent(const domain::CallContext &call,
+                                          const QUuid &agentId) const
+{
+    const QString id = agentId.toString(QUuid::WithoutBraces);
+    if (findAgent(agentId))
+        m_failedAttempts.record(call, id,
+                                {.action = u"agent.auth"_s, .resource = u"agent:"_s + id});
+    else
+        m_failedAttempts.record(call, u"agent"_s,
+                                {.action = u"agent.auth"_s,
+                                 .resource = u"auth:agent"_s,
+                                 .metadata = {{u"agent_id"_s, id}}});
+    return failure(ErrorCode::AgentAuthRejected,
+                   u"The agent is unknown or revoked, or its secret is wrong."_s);
+}
+
+} // namespace sb::services

@@ -1,0 +1,60 @@
+// Resolves a credential to an identity. Every call checks the current state in the database.
+#pragma once
+
+#include "server/identity/login/api_token_repository.h"
+#include "server/identity/login/failed_attempts.h"
+#include "server/platform/crypto/jwt.h"
+#include "server/platform/transactions/caller_repository.h"
+#include "shared/core/clock.h"
+
+namespace sb::services {
+
+class Authentication
+{
+public:
+    /// The references must outlive this object. `requiresSecondFactor` is SB_SECOND_FACTOR.
+    Authentication(const UnitOfWork &unitOfWork, const crypto::Jwt &jwt, const core::Clock &clock,
+                   const FailedAttempts &failedAttempts, bool requiresSecondFactor)
+        : m_unitOfWork(unitOfWork), m_jwt(jwt), m_clock(clock), m_failedAttempts(failedAttempts),
+          m_requiresSecondFactor(requiresSecondFactor)
+    {}
+
+    /// Accepts a login token or an API token. Returns the same Unauthenticated error for every
+    /// invalid credential.
+    [[nodiscard]] core::Result<domain::Identity> bearer(const domain::CallContext &call,
+                                                        const QByteArray &credential) const;
+    /// Reads the current state of an identity during long calls, by its session or token. Returns
+    /// Unauthenticated when the credential is no longer valid, or when the password must be changed
+    /// or a second factor set up first.
+    [[nodiscard]] core::Result<domain::Identity> renewed(const domain::Identity &identity) const;
+    /// Returns the user without any proof. Only for SB_ALLOW_USER_ID_PARAM, which requires
+    /// SB_ENV=dev.
+    [[nodiscard]] core::Result<domain::Identity> byUserId(const QUuid &userId) const;
+    /// Returns AgentAuthRejected for an unknown agent, a revoked agent and a wrong secret, with the
+    /// same timing.
+    [[nodiscard]] core::Result<domain::Identity>
+    agent(const domain::CallContext &call, const QUuid &agentId, const QByteArray &secret) const;
+    /// Returns AgentAuthRejected and counts the call like one with a wrong secret.
+    [[nodiscard]] core::Failure refuseAgent(const domain::CallContext &call,
+                                            const QUuid &agentId) const;
+
+    [[nodiscard]] core::Timestamp now() const { return m_clock.now(); }
+
+private:
+    [[nodiscard]] core::Result<domain::Identity> session(const QUuid &sessionId,
+                                                         const QUuid &userId) const;
+    [[nodiscard]] core::Result<domain::Identity> token(const domain::CallContext &call,
+                                                       const QByteArray &credential) const;
+
+    [[nodiscard]] std::optional<storage::AgentCredential> findAgent(const QUuid &agentId) const;
+
+    const UnitOfWork &m_unitOfWork;
+    const crypto::Jwt &m_jwt;
+    const core::Clock &m_clock;
+    const FailedAttempts &m_failedAttempts;
+    bool m_requiresSecondFactor;
+    storage::IdentityRepository m_identities;
+    storage::ApiTokenRepository m_tokens;
+};
+
+} // namespace sb::services

@@ -1,0 +1,59 @@
+#include "server/identity/login/client_program.h"
+
+#include <algorithm>
+#include <array>
+
+namespace sb::domain {
+
+namespace {
+
+constexpr qsizetype longestPart = 100;
+
+/// Rejects the comments of browsers, such as `(X11; Linux x86_64)`.
+bool isHostName(QStringView text)
+{
+    return !text.isEmpty() && text.size() <= longestPart &&
+           std::all_of(text.begin(), text.end(), [](QChar c) {
+               return (c >= u'a' && c <= u'z') || (c >= u'A' && c <= u'Z') ||
+                      (c >= u'0' && c <= u'9') || c == u'-' || c == u'.' || c == u'_';
+           });
+}
+
+/// Every browser calls itself Mozilla, and also names those that it wants to be taken for.
+QString browserIn(QStringView userAgent)
+{
+    static constexpr std::array<std::pair<QStringView, QStringView>, 6> marks{
+        {{u" Edg", u"Edge"},
+         {u"Firefox/", u"Firefox"},
+         {u"FxiOS/", u"Firefox"},
+         {u"Chrome/", u"Chrome"},
+         {u"CriOS/", u"Chrome"},
+         {u"Safari/", u"Safari"}}};
+    for (const auto &[mark, name] : marks) {
+        if (userAgent.startsWith(u"Mozilla/") && userAgent.contains(mark))
+            return name.toString();
+    }
+    return {};
+}
+
+} // namespace
+
+ClientProgram clientProgramFrom(QStringView userAgent)
+{
+    const QStringView text = userAgent.trimmed();
+    if (const QString browser = browserIn(text); !browser.isEmpty())
+        return {.name = browser};
+    const auto *const nameEnd =
+        std::find_if(text.begin(), text.end(), [](QChar c) { return c == u'/' || c == u' '; });
+    ClientProgram program{
+        .name = text.first(std::min<qsizetype>(nameEnd - text.begin(), longestPart)).toString()};
+    const qsizetype open = text.indexOf(u'(');
+    if (open < 0 || !text.endsWith(u')'))
+        return program;
+    const QStringView host = text.sliced(open + 1).chopped(1);
+    if (isHostName(host))
+        program.host = host.toString();
+    return program;
+}
+
+} // namespace sb::domain

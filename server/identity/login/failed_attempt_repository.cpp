@@ -1,0 +1,57 @@
+#include "server/identity/login/failed_attempt_repository.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+std::optional<int> FailedAttemptRepository::count(Transaction &tx,
+                                                  const FailedAttempt &attempt) const
+{
+    static const QString countAttempt = uR"(
+        INSERT INTO failed_attempts AS f (subject, address, minute, action, resource)
+        VALUES (?, ?, date_trunc('minute', now()), ?, ?)
+        ON CONFLICT (subject, address, minute) DO UPDATE SET attempts = f.attempts + 1
+        RETURNING attempts)"_s;
+    static const QString takeUntold = uR"(
+        WITH told AS (
+            DELETE FROM failed_attempts
+            WHERE subject = ? AND address = ? AND minute < date_trunc('minute', now())
+            RETURNING attempts - 1 AS untold)
+        SELECT coalesce(sum(untold), 0)::bigint AS untold FROM told)"_s;
+
+    const auto counted = tx.queryRow(
+        countAttempt, {attempt.subject, attempt.address, attempt.action, attempt.resource});
+    if (counted.value().integer("attempts"_L1) > 1)
+        return std::nullopt;
+    return static_cast<int>(
+        tx.queryRow(takeUntold, {attempt.subject, attempt.address}).value().integer("untold"_L1));
+}
+
+FinishedAttempts FailedAttemptRepository::takeFinished(Transaction &tx, int limit) const
+{
+    // If attempts continue, the next one has taken over the unreported attempts of earlier minutes.
+    static const QString takeOld = uR"(
+        WITH old AS (
+            DELETE FROM failed_attempts WHERE ctid IN (
+                SELECT ctid FROM failed_attempts WHERE minute < now() - interval '3 minutes'
+                ORDER BY minute LIMIT ? FOR UPDATE SKIP LOCKED)
+            RETURNING subject, address, action, resource, attempts)
+        SELECT subject, address, min(action) AS action, min(resource) AS resource,
+               count(*) AS minutes, sum(attempts - 1)::bigint AS untold
+        FROM old GROUP BY subject, address)"_s;
+
+    FinishedAttempts taken;
+    for (const Row &row : tx.query(takeOld, {limit})) {
+        taken.minutes += static_cast<int>(row.integer("minutes"_L1));
+        const int untold = static_cast<int>(row.integer("untold"_L1));
+        if (untold > 0)
+            taken.untold.push_back({.like = {.subject = row.bytes("subject"_L1),
+                                             .address = row.text("address"_L1),
+                                             .action = row.text("action"_L1),
+                                             .resource = row.text("resource"_L1)},
+                                    .count = untold});
+    }
+    return taken;
+}
+
+} // namespace sb::storage

@@ -1,0 +1,35 @@
+// Audits failed authentication. Each subject and address gets at most one row per minute, which
+// contains the number of attempts without a row.
+#pragma once
+
+#include "server/identity/login/failed_attempt_repository.h"
+#include "server/platform/transactions/fingerprint_key.h"
+#include "server/platform/transactions/unit_of_work.h"
+
+namespace sb::services {
+
+class FailedAttempts
+{
+public:
+    FailedAttempts(const UnitOfWork &unitOfWork, const FingerprintKey &key)
+        : m_unitOfWork(unitOfWork), m_key(key)
+    {}
+
+    /// Counts an attempt. `subject` is the target of the attempt, such as an e-mail address or an
+    /// agent ID. Only its keyed fingerprint is stored. Callers must limit the subjects that a
+    /// client can invent, because each one can leave a permanent row.
+    ///
+    /// The first attempt in a minute writes `event` with the status `denied` and the actor
+    /// `anonymous`.
+    void record(const domain::CallContext &call, const QString &subject, AuditEvent event) const;
+
+private:
+    const UnitOfWork &m_unitOfWork;
+    const FingerprintKey &m_key;
+    storage::FailedAttemptRepository m_attempts;
+};
+
+/// Returns the events for attempts that no later attempt has reported.
+[[nodiscard]] std::vector<AuditEvent> untoldEvents(const storage::FinishedAttempts &finished);
+
+} // namespace sb::services

@@ -1,0 +1,121 @@
+#include "server/identity/login/login_counter_repository.h"
+
+#include <algorithm>
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+CountedLogin LoginCounterRepository::raise(Transaction &tx, const LoginPlace &place,
+                                           const LockRule &rule) const
+{
+    // After the end of a lock, or when the count is too old, a new count starts.
+    static const QString raiseCounter = uR"(
+        INSERT INTO login_counters AS c (subject, place, failures) VALUES (?, ?, 1)
+        ON CONFLICT (subject, place) DO UPDATE SET
+            (failures, counted_since, locked_until, last_attempt_at) = (
+                SELECT next.failures, next.since,
+                       CASE WHEN next.failures >= ? THEN now() + ? * interval '1 second' END, now()
+                FROM (SELECT CASE WHEN old.is_over THEN 1 ELSE c.failures + 1 END AS failures,
+                             CASE WHEN old.is_over THEN now() ELSE c.counted_since END AS since
+                      FROM (SELECT c.locked_until IS NOT NULL
+                                OR c.counted_since < now() - ? * interval '1 second') AS old (is_over)
+                     ) AS next)
+        WHERE c.locked_until IS NULL OR c.locked_until <= now()
+        RETURNING locked_until IS NOT NULL AS is_locking)"_s;
+
+    const auto row = tx.queryRow(raiseCounter, {place.subject, place.place, rule.attempts,
+                                                rule.lockSeconds, rule.countSeconds});
+    if (row)
+        return {.isLocking = row->flag("is_locking"_L1)};
+    return {.lockedSeconds = lockOf(tx, place).value_or(1)};
+}
+
+void LoginCounterRepository::takeBack(Transaction &tx, const LoginPlace &place) const
+{
+    static const QString lowerCounter = uR"(
+        UPDATE login_counters SET failures = failures - 1, locked_until = NULL
+        WHERE subject = ? AND place = ? AND failures > 0)"_s;
+
+    tx.execute(lowerCounter, {place.subject, place.place});
+}
+
+std::optional<int> LoginCounterRepository::lockOf(Transaction &tx, const LoginPlace &place) const
+{
+    static const QString findLock = uR"(
+        SELECT ceil(extract(epoch FROM locked_until - now()))::bigint AS seconds
+        FROM login_counters WHERE subject = ? AND place = ? AND locked_until > now())"_s;
+
+    const auto row = tx.queryRow(findLock, {place.subject, place.place});
+    return row ? std::optional(std::max(1, static_cast<int>(row->integer("seconds"_L1))))
+               : std::nullopt;
+}
+
+bool LoginCounterRepository::isKnown(Transaction &tx, const LoginPlace &place) const
+{
+    static const QString findLogin = uR"(
+        SELECT EXISTS (SELECT FROM login_counters
+                       WHERE subject = ? AND place = ? AND signed_in_at IS NOT NULL) AS known)"_s;
+
+    return tx.queryRow(findLogin, {place.subject, place.place}).value().flag("known"_L1);
+}
+
+void LoginCounterRepository::rememberLogin(Transaction &tx, const LoginPlace &place) const
+{
+    static const QString keepPlace = uR"(
+        INSERT INTO login_counters (subject, place, signed_in_at) VALUES (?, ?, now())
+        ON CONFLICT (subject, place) DO UPDATE SET
+            failures = 0, counted_since = now(), locked_until = NULL, last_attempt_at = now(),
+            signed_in_at = now())"_s;
+
+    tx.execute(keepPlace, {place.subject, place.place});
+}
+
+void LoginCounterRepository::forget(Transaction &tx, const LoginPlace &place) const
+{
+    static const QString forgetPlace =
+        u"DELETE FROM login_counters WHERE subject = ? AND place = ?"_s;
+
+    tx.execute(forgetPlace, {place.subject, place.place});
+}
+
+void LoginCounterRepository::forgetLoginsElsewhere(Transaction &tx, const LoginPlace &place) const
+{
+    static const QString forgetLogins = uR"(
+        UPDATE login_counters SET signed_in_at = NULL
+        WHERE subject = ? AND place <> ? AND signed_in_at IS NOT NULL)"_s;
+
+    tx.execute(forgetLogins, {place.subject, place.place});
+}
+
+std::map<QByteArray, core::Timestamp>
+LoginCounterRepository::locksOf(Transaction &tx, const std::vector<QByteArray> &subjects) const
+{
+    static const QString listLocks = uR"(
+        SELECT subject, sb_us(max(locked_until)) AS locked_until
+        FROM login_counters
+        WHERE locked_until > now()
+          AND subject IN (SELECT decode(hex, 'hex') FROM unnest(string_to_array(?, ' ')) AS hex)
+        GROUP BY subject)"_s;
+
+    QStringList wanted;
+    for (const QByteArray &subject : subjects)
+        wanted.append(QString::fromLatin1(subject.toHex()));
+    std::map<QByteArray, core::Timestamp> locks;
+    for (const Row &row : tx.query(listLocks, {wanted.join(u' ')}))
+        locks.emplace(row.bytes("subject"_L1), row.time("locked_until"_L1));
+    return locks;
+}
+
+bool LoginCounterRepository::clear(Transaction &tx, const QByteArray &subject) const
+{
+    // Origins with a successful login stay recorded. Their owners can log in while an attacker
+    // guesses passwords from elsewhere.
+    static const QString clearCounters = uR"(
+        UPDATE login_counters SET failures = 0, counted_since = now(), locked_until = NULL
+        WHERE subject = ? AND failures > 0)"_s;
+
+    return tx.execute(clearCounters, {subject}) > 0;
+}
+
+} // namespace sb::storage

@@ -1,0 +1,67 @@
+// Table login_counters: password attempts per account and origin, whether or not the account
+// exists.
+#pragma once
+
+#include "server/platform/database/transaction.h"
+
+#include <map>
+#include <optional>
+#include <vector>
+
+#include <QByteArray>
+#include <QString>
+
+namespace sb::storage {
+
+struct LockRule
+{
+    /// Number of the attempt that triggers the lock. It is still verified.
+    int attempts = 5;
+    int lockSeconds = 15 * 60;
+    /// A count older than this starts again.
+    int countSeconds = 24 * 3600;
+};
+
+/// Account and origin of a login attempt. Each origin has a separate count.
+struct LoginPlace
+{
+    /// Keyed fingerprint of the e-mail address.
+    QByteArray subject = {};
+    /// Address, or another key for callers that share a count.
+    QString place = {};
+};
+
+struct CountedLogin
+{
+    /// Seconds until an existing lock ends. The attempt was not counted then.
+    std::optional<int> lockedSeconds = {};
+    /// This attempt triggered the lock.
+    bool isLocking = false;
+};
+
+class LoginCounterRepository
+{
+public:
+    /// Counts an attempt before it is verified. The row lock decides between concurrent attempts.
+    [[nodiscard]] CountedLogin raise(Transaction &tx, const LoginPlace &place,
+                                     const LockRule &rule) const;
+    /// Takes back one attempt that was no failure, and the lock that it may have triggered.
+    void takeBack(Transaction &tx, const LoginPlace &place) const;
+    /// Returns the seconds until the lock ends, or nullopt without a lock.
+    [[nodiscard]] std::optional<int> lockOf(Transaction &tx, const LoginPlace &place) const;
+    /// Returns whether a login has succeeded from there.
+    [[nodiscard]] bool isKnown(Transaction &tx, const LoginPlace &place) const;
+    /// Resets the count and the lock, and records that a login succeeded from there.
+    void rememberLogin(Transaction &tx, const LoginPlace &place) const;
+    void forget(Transaction &tx, const LoginPlace &place) const;
+    /// Forgets that logins of the account have succeeded from other places.
+    void forgetLoginsElsewhere(Transaction &tx, const LoginPlace &place) const;
+
+    /// Returns the end of the longest lock of each subject. Leaves out subjects without a lock.
+    [[nodiscard]] std::map<QByteArray, core::Timestamp>
+    locksOf(Transaction &tx, const std::vector<QByteArray> &subjects) const;
+    /// Resets counts and locks for all origins. Returns whether there were any.
+    bool clear(Transaction &tx, const QByteArray &subject) const;
+};
+
+} // namespace sb::storage

@@ -1,0 +1,88 @@
+#include "server/identity/login/login_guard.h"
+
+#include "server/platform/common/address_block.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using storage::LoginPlace;
+
+namespace {
+
+/// Marks the counter for all addresses, as in sql/0029. No real address has this text.
+const QString allAddresses = QStringLiteral("*");
+const QString allCodes = QStringLiteral("*codes");
+
+/// An address with an earlier login has a count of its own, which others cannot use up.
+LoginPlace placeOfCodes(const LoginPlace &here, bool isKnown)
+{
+    return {here.subject, isKnown ? allCodes + u' ' + here.place : allCodes};
+}
+
+} // namespace
+
+GuardedLogin LoginGuard::count(storage::Transaction &tx, const QString &email,
+                               const QString &address) const
+{
+    const LoginPlace here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
+    const LoginPlace everywhere{here.subject, allAddresses};
+    const bool isKnown = m_counters.isKnown(tx, here);
+    // Check this lock first. Attempts that it rejects are not verified and must not count against
+    // the address.
+    if (const auto seconds = isKnown ? std::nullopt : m_counters.lockOf(tx, everywhere))
+        return {.lockedSeconds = seconds};
+    const auto own = m_counters.raise(tx, here, lockRule);
+    if (own.lockedSeconds || isKnown)
+        return {.lockedSeconds = own.lockedSeconds, .locksAddress = own.isLocking};
+    const auto all = m_counters.raise(tx, everywhere, m_everywhere);
+    return {.lockedSeconds = all.lockedSeconds,
+            .locksAddress = own.isLocking,
+            .locksStrangers = all.isLocking};
+}
+
+storage::CountedLogin LoginGuard::countCode(storage::Transaction &tx, const QString &email,
+                                            const QString &address) const
+{
+    const LoginPlace here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
+    return m_counters.raise(tx, placeOfCodes(here, m_counters.isKnown(tx, here)), codeRule);
+}
+
+void LoginGuard::takeBack(storage::Transaction &tx, const QString &email,
+                          const QString &address) const
+{
+    const LoginPlace here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
+    m_counters.takeBack(tx, here);
+    if (!m_counters.isKnown(tx, here))
+        m_counters.takeBack(tx, {here.subject, allAddresses});
+}
+
+void LoginGuard::takeBackCode(storage::Transaction &tx, const QString &email,
+                              const QString &address) const
+{
+    const LoginPlace here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
+    m_counters.takeBack(tx, placeOfCodes(here, m_counters.isKnown(tx, here)));
+}
+
+void LoginGuard::succeeded(storage::Transaction &tx, const QString &email,
+                           const QString &address) const
+{
+    const LoginPlace here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
+    const bool wasKnown = m_counters.isKnown(tx, here);
+    // Use the address row first, in the same order as count(), to prevent deadlocks.
+    m_counters.rememberLogin(tx, here);
+    // An address with an earlier login does not use the shared counters. Only the first login from
+    // an address resets them. Otherwise regular logins would keep them from ever reaching the
+    // limit.
+    m_counters.forget(tx, placeOfCodes(here, wasKnown));
+    if (!wasKnown)
+        m_counters.forget(tx, {here.subject, allAddresses});
+}
+
+void LoginGuard::distrustOthers(storage::Transaction &tx, const QString &email,
+                                const QString &address) const
+{
+    m_counters.forgetLoginsElsewhere(tx,
+                                     {m_fingerprints.ofLoginSubject(email), addressBlock(address)});
+}
+
+} // namespace sb::services

@@ -1,0 +1,43 @@
+#include "server/identity/login/login_throttle.h"
+
+#include "server/platform/common/address_block.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::failure;
+using core::Result;
+
+namespace {
+
+QString subjectOf(const QString &address)
+{
+    return u"login:"_s + addressBlock(address);
+}
+
+} // namespace
+
+Result<void> LoginThrottle::admit(const domain::CallContext &call) const
+{
+    using Wait = std::optional<int>;
+    const QString subject = subjectOf(call.peerAddress);
+    const auto wait =
+        m_unitOfWork.write(call, [&](storage::Transaction &tx) -> Result<Unaudited<Wait>> {
+            return Unaudited<Wait>{AuditExemption::LoginCounters,
+                                   m_rates.take(tx, subject, m_perMinute)};
+        });
+    if (!wait)
+        return failure(wait);
+    if (!*wait)
+        return {};
+    return failure(core::Error{.code = core::ErrorCode::RateLimited,
+                               .message = u"Too many logins from this address. Try again later."_s,
+                               .retryAfterSeconds = **wait});
+}
+
+void LoginThrottle::succeeded(storage::Transaction &tx, const QString &address) const
+{
+    m_rates.giveBack(tx, subjectOf(address), m_perMinute);
+}
+
+} // namespace sb::services

@@ -1,0 +1,30 @@
+// Limits the logins per minute from one client address across all servers (SB_LOGIN_RATE). It runs
+// before the password check.
+#pragma once
+
+#include "server/identity/login/call_rate_repository.h"
+#include "server/platform/transactions/unit_of_work.h"
+
+namespace sb::services {
+
+class LoginThrottle
+{
+public:
+    /// `unitOfWork` must outlive this object. `perMinute` must be at least 1.
+    LoginThrottle(const UnitOfWork &unitOfWork, int perMinute)
+        : m_unitOfWork(unitOfWork), m_perMinute(perMinute)
+    {}
+
+    /// Counts one attempt of the client address. Returns RateLimited with a Retry-After time above
+    /// the limit.
+    [[nodiscard]] core::Result<void> admit(const domain::CallContext &call) const;
+    /// Takes back an attempt that succeeded. Many colleagues can share one address.
+    void succeeded(storage::Transaction &tx, const QString &address) const;
+
+private:
+    const UnitOfWork &m_unitOfWork;
+    int m_perMinute;
+    storage::CallRateRepository m_rates;
+};
+
+} // namespace sb::services

@@ -1,0 +1,101 @@
+#include "server/identity/login/session_admin.h"
+
+#include "server/platform/common/not_found.h"
+#include "server/platform/transactions/current_actor.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/permission.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using api::UserSession;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+namespace {
+
+Result<void> checkMayManageSessions(const domain::Identity &actor, const QUuid &userId)
+{
+    if (actor.holdsGlobally(model::permissions::userEdit))
+        return {};
+    if (userId != actor.id)
+        return notVisible(u"user");
+    if (!actor.sessionId)
+        return failure(ErrorCode::Forbidden,
+                       u"An API token needs the permission user.edit for this. Log in to see or "
+                       "end your own sessions."_s);
+    return {};
+}
+
+} // namespace
+
+/// The lock waits for a session that is being opened.
+Result<void> SessionAdmin::lockSessions(Transaction &tx, const domain::CallContext &call,
+                                        const QUuid &userId) const
+{
+    if (const auto may = checkMayManageSessions(call.actor, userId); !may)
+        return may;
+    const bool isKnown = m_users.findForUpdate(tx, userId).has_value();
+    const auto actor = currentActor(tx, call);
+    if (!actor)
+        return failure(actor);
+    if (const auto may = checkMayManageSessions(*actor, userId); !may)
+        return may;
+    return isKnown ? Result<void>() : Result<void>(notVisible(u"user"));
+}
+
+Result<domain::Page<UserSession>> SessionAdmin::list(const domain::CallContext &call,
+                                                     const QUuid &userId,
+                                                     const domain::PageRequest &page) const
+{
+    return m_unitOfWork.read(call, [&](Transaction &tx) -> Result<domain::Page<UserSession>> {
+        if (const auto may = checkMayManageSessions(call.actor, userId); !may)
+            return failure(may);
+        auto sessions = m_sessions.listOf(tx, userId, page);
+        if (sessions.items.empty() && !m_users.find(tx, userId))
+            return notVisible(u"user");
+        for (UserSession &session : sessions.items)
+            session.isCurrent = session.id == call.actor.sessionId;
+        return sessions;
+    });
+}
+
+Result<void> SessionAdmin::end(const domain::CallContext &call, const QUuid &userId,
+                               const QUuid &sessionId) const
+{
+    const auto ended = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+        if (const auto may = lockSessions(tx, call, userId); !may)
+            return failure(may);
+        const auto session = m_sessions.revokeOf(tx, userId, sessionId);
+        if (!session)
+            return notFound(u"session");
+        return Audited<bool>(true,
+                             AuditEvent{.action = u"session.end"_s,
+                                        .resource = userResource(userId),
+                                        .metadata = {{u"session_id"_s, core::toText(sessionId)},
+                                                     {u"program"_s, session->program},
+                                                     {u"host"_s, session->host},
+                                                     {u"address"_s, session->address},
+                                                     {u"sessions_ended"_s, 1}}});
+    });
+    return ended ? Result<void>() : Result<void>(failure(ended));
+}
+
+Result<int> SessionAdmin::endOthers(const domain::CallContext &call, const QUuid &userId) const
+{
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<int>> {
+        if (const auto may = lockSessions(tx, call, userId); !may)
+            return failure(may);
+        const int ended = m_sessions.revokeAllOf(tx, userId, call.actor.sessionId);
+        if (ended == 0)
+            return MaybeAudited<int>{};
+        return MaybeAudited<int>{.value = ended,
+                                 .events = {{.action = u"session.end"_s,
+                                             .resource = userResource(userId),
+                                             .metadata = {{u"sessions_ended"_s, ended}}}}};
+    });
+}
+
+} // namespace sb::services

@@ -1,0 +1,29 @@
+#include "server/identity/login/signing_secret_watch.h"
+
+#include <QLoggingCategory>
+
+namespace sb::sweepers {
+
+namespace {
+Q_LOGGING_CATEGORY(secretsLog, "sb.secrets")
+} // namespace
+
+Swept SigningSecretWatch::sweep()
+{
+    const auto isAnother = m_unitOfWork.write(
+        systemCall(), [&](storage::Transaction &tx) -> core::Result<services::Unaudited<bool>> {
+            m_repository.use(tx, m_secrets.current, m_isStart);
+            return services::Unaudited<bool>{.why = services::AuditExemption::LastSeen,
+                                             .value = m_repository.isAnotherInUse(tx, m_secrets)};
+        });
+    m_isStart = false;
+    if (!isAnother.value_or(false))
+        return {};
+    qCWarning(secretsLog,
+              "Another server of this database has a different SB_JWT_SECRET, so the servers "
+              "reject each other's logins. Set the same value everywhere. During a rotation, each "
+              "server also needs the other value as SB_JWT_SECRET_PREVIOUS.");
+    return {.changed = 1};
+}
+
+} // namespace sb::sweepers

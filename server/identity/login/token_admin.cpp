@@ -1,0 +1,175 @@
+#include "server/identity/login/token_admin.h"
+
+#include "server/platform/common/name_rules.h"
+#include "server/platform/common/not_found.h"
+#include "server/platform/common/permission_rules.h"
+#include "server/platform/crypto/agent_secret.h"
+#include "server/platform/transactions/current_actor.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/permission.h"
+
+#include <QJsonArray>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using api::ApiToken;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+namespace {
+
+constexpr qint64 longestLifetimeSeconds = 365LL * 24 * 3600;
+
+AuditEvent eventOf(const QString &action, const ApiToken &token)
+{
+    QJsonObject metadata{{u"user_id"_s, core::toText(token.userId)}, {u"name"_s, token.name}};
+    if (!token.hasAllPermissions)
+        metadata.insert(u"permissions"_s, QJsonArray::fromStringList(token.permissions));
+    return {.action = action,
+            .resource = u"token:"_s + core::toText(token.id),
+            .metadata = std::move(metadata)};
+}
+
+core::Error onlyItself()
+{
+    return {.code = ErrorCode::Forbidden,
+            .message = u"An API token can revoke only itself. Log in to revoke another one."_s};
+}
+
+} // namespace
+
+Result<api::User> TokenAdmin::findManaged(Transaction &tx, const domain::Identity &manager,
+                                          const QUuid &userId) const
+{
+    const bool managesUsers = manager.holdsGlobally(model::permissions::userEdit);
+    const auto user = m_users.find(tx, userId);
+    if (!user || (userId != manager.id && !managesUsers))
+        return notVisible(u"user");
+    if (userId != manager.id && user->user.kind == api::UserKind::Person)
+        return failure(ErrorCode::Forbidden, u"Only the person can manage their own API tokens."_s);
+    return user->user;
+}
+
+Result<QStringList> TokenAdmin::permissionsFor(Transaction &tx, const domain::Identity &maker,
+                                               const api::User &owner,
+                                               const api::NewApiToken &wanted) const
+{
+    // A token of their own may keep what its maker holds only within a scope.
+    if (owner.id == maker.id && !wanted.permissions)
+        return m_grants.permissionsOf(tx, owner.id);
+    QStringList permissions =
+        wanted.permissions ? *wanted.permissions : m_grants.permissionsOf(tx, owner.id);
+    const auto may = owner.id == maker.id
+                         ? domain::checkNoEscalation(maker, permissions)
+                         : domain::checkMayTakeOver(maker, {.permissions = permissions});
+    if (!may)
+        return failure(may);
+    return permissions;
+}
+
+void TokenAdmin::addPermissions(Transaction &tx, ApiToken &token) const
+{
+    if (token.hasAllPermissions)
+        token.permissions = m_grants.permissionsOf(tx, token.userId);
+}
+
+Result<MadeToken> TokenAdmin::add(const domain::CallContext &call, const QUuid &userId,
+                                  const api::NewApiToken &wanted) const
+{
+    const auto name = domain::checkName(wanted.name, u"/name"_s);
+    if (!name)
+        return failure(name);
+    if (wanted.lifetimeSeconds < 1 || wanted.lifetimeSeconds > longestLifetimeSeconds)
+        return failure(ErrorCode::InvalidValue, u"must be from 1 to 31536000 seconds (365 days)"_s,
+                       u"/expires_in_seconds"_s);
+    if (const auto known = domain::checkPermissionList(wanted.permissions.value_or(QStringList()),
+                                                       u"/permissions"_s);
+        !known)
+        return failure(known);
+
+    const QUuid id = QUuid::createUuid();
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<MadeToken>> {
+        // The lock keeps the account from gaining permissions between this check and the new token.
+        m_grants.lockChanges(tx);
+        const auto actor = currentActor(tx, call);
+        if (!actor)
+            return failure(actor);
+        const auto owner = findManaged(tx, *actor, userId);
+        if (!owner)
+            return failure(owner);
+        const auto permissions = permissionsFor(tx, *actor, *owner, wanted);
+        if (!permissions)
+            return failure(permissions);
+        auto secret = crypto::makeApiToken(m_random);
+        m_tokens.insert(tx,
+                        {.id = id, .userId = userId, .name = *name, .permissions = *permissions},
+                        crypto::hashApiToken(secret.view()), wanted.lifetimeSeconds);
+        ApiToken made = m_tokens.find(tx, id).value();
+        AuditEvent event = eventOf(u"token.create"_s, made);
+        event.metadata.insert(u"expires_at"_s, QString::fromLatin1(core::toTextTs(made.expiresAt)));
+        return Audited<MadeToken>({.token = std::move(made), .secret = std::move(secret)},
+                                  std::move(event));
+    });
+}
+
+Result<domain::Page<ApiToken>> TokenAdmin::list(const domain::CallContext &call,
+                                                const QUuid &userId,
+                                                const domain::PageRequest &page) const
+{
+    return m_unitOfWork.read(call, [&](Transaction &tx) -> Result<domain::Page<ApiToken>> {
+        if (const auto owner = findManaged(tx, call.actor, userId); !owner)
+            return failure(owner);
+        auto tokens = m_tokens.listOf(tx, userId, page);
+        for (ApiToken &token : tokens.items)
+            addPermissions(tx, token);
+        return tokens;
+    });
+}
+
+Result<void> TokenAdmin::revoke(const domain::CallContext &call, const QUuid &userId,
+                                const QUuid &tokenId) const
+{
+    const auto revoked = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+        m_grants.lockChanges(tx);
+        const auto actor = currentActor(tx, call);
+        if (!actor)
+            return failure(actor);
+        if (const auto owner = findManaged(tx, *actor, userId); !owner)
+            return failure(owner);
+        if (actor->tokenId && userId == actor->id && tokenId != *actor->tokenId)
+            return failure(onlyItself());
+        const auto token = m_tokens.find(tx, tokenId);
+        if (!token || token->userId != userId || !m_tokens.revoke(tx, tokenId))
+            return notFound(u"API token");
+        return Audited<bool>(true, eventOf(u"token.revoke"_s, *token));
+    });
+    return revoked ? Result<void>() : Result<void>(failure(revoked));
+}
+
+Result<int> TokenAdmin::revokeAll(const domain::CallContext &call, const QUuid &userId) const
+{
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<int>> {
+        // Waits for a token that is being created.
+        m_grants.lockChanges(tx);
+        const auto actor = currentActor(tx, call);
+        if (!actor)
+            return failure(actor);
+        if (const auto owner = findManaged(tx, *actor, userId); !owner)
+            return failure(owner);
+        if (actor->tokenId && userId == actor->id)
+            return failure(onlyItself());
+        const int revoked = m_tokens.revokeAllOf(tx, userId);
+        if (revoked == 0)
+            return MaybeAudited<int>{};
+        return MaybeAudited<int>{.value = revoked,
+                                 .events = {{.action = u"token.revoke"_s,
+                                             .resource = userResource(userId),
+                                             .metadata = {{u"tokens_revoked"_s, revoked}}}}};
+    });
+}
+
+} // namespace sb::services

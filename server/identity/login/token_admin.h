@@ -1,0 +1,70 @@
+// Creates, lists and revokes API tokens, the credentials for programs.
+#pragma once
+
+#include "server/identity/login/api_token_repository.h"
+#include "server/identity/roles/user_role_repository.h"
+#include "server/identity/users/user_repository.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "shared/core/secret_bytes.h"
+#include "shared/crypto/random_source.h"
+
+#include <optional>
+
+namespace sb::services {
+
+struct MadeToken
+{
+    api::ApiToken token = {};
+    /// `sbt_` and 43 characters, returned only once. Only the hash is stored.
+    core::SecretBytes secret = {};
+};
+
+/// Users manage their own tokens. Holders of `user.edit` also manage the tokens of service
+/// accounts. For the tokens of other users they get Forbidden, and all other callers get NotFound.
+class TokenAdmin
+{
+public:
+    /// Both must outlive this object.
+    TokenAdmin(const UnitOfWork &unitOfWork, crypto::RandomSource &random)
+        : m_unitOfWork(unitOfWork), m_random(random)
+    {}
+
+    /// Without a list of permissions, the token keeps those that its owner has now. It gains
+    /// nothing that the owner is granted later. Returns InvalidValue for an invalid name, lifetime
+    /// or permission. Returns Escalation for a listed permission that the caller does not hold
+    /// globally, and for a service account as domain::checkMayTakeOver.
+    [[nodiscard]] core::Result<MadeToken> add(const domain::CallContext &call, const QUuid &userId,
+                                              const api::NewApiToken &token) const;
+    /// Lists the tokens that are not revoked, oldest first.
+    [[nodiscard]] core::Result<domain::Page<api::ApiToken>>
+    list(const domain::CallContext &call, const QUuid &userId,
+         const domain::PageRequest &page) const;
+    /// Revokes a token immediately. Returns NotFound when it belongs to another user or is already
+    /// revoked. A call with one of the user's own tokens can only revoke that same token.
+    [[nodiscard]] core::Result<void> revoke(const domain::CallContext &call, const QUuid &userId,
+                                            const QUuid &tokenId) const;
+    /// Revokes all tokens of a user and returns how many still worked. Not for calls with one of
+    /// the user's own tokens.
+    [[nodiscard]] core::Result<int> revokeAll(const domain::CallContext &call,
+                                              const QUuid &userId) const;
+
+private:
+    [[nodiscard]] core::Result<api::User> findManaged(storage::Transaction &tx,
+                                                      const domain::Identity &manager,
+                                                      const QUuid &userId) const;
+    [[nodiscard]] core::Result<QStringList> permissionsFor(storage::Transaction &tx,
+                                                           const domain::Identity &maker,
+                                                           const api::User &owner,
+                                                           const api::NewApiToken &wanted) const;
+    /// Sets the permissions of a token without its own list, as older servers made them, to those
+    /// that its owner has now.
+    void addPermissions(storage::Transaction &tx, api::ApiToken &token) const;
+
+    const UnitOfWork &m_unitOfWork;
+    crypto::RandomSource &m_random;
+    storage::ApiTokenRepository m_tokens;
+    storage::UserRepository m_users;
+    storage::UserRoleRepository m_grants;
+};
+
+} // namespace sb::services

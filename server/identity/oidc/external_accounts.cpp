@@ -1,0 +1,328 @@
+#include "server/identity/oidc/external_accounts.h"
+
+#include "shared/core/uuid_text.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using domain::ExternalPerson;
+using domain::LoginFault;
+using storage::Transaction;
+
+namespace {
+
+const QString providerAsCause = QStringLiteral("identity provider");
+
+QString causeOf(LinkReason reason)
+{
+    switch (reason) {
+    case LinkReason::OwnersPassword:
+        return u"password"_s;
+    case LinkReason::VerifiedEmail:
+        return u"verified e-mail address"_s;
+    case LinkReason::Scim:
+        return u"SCIM"_s;
+    case LinkReason::Administrator:
+        break;
+    }
+    return u"administrator"_s;
+}
+
+/// Begins with the old address, so that people recognise the account in the audit trail. No mail
+/// can reach it, because the domain does not exist (RFC 2606).
+QString formerAddress(const api::User &leaver)
+{
+    constexpr qsizetype longestAddress = 254;
+    constexpr qsizetype shortId = 8;
+    const QString ending = u".former-%1.invalid"_s.arg(core::toText(leaver.id).first(shortId));
+    return leaver.email.left(longestAddress - ending.size()) + ending;
+}
+
+core::Failure taken(const QString &why)
+{
+    return failure(ErrorCode::Conflict, why);
+}
+
+} // namespace
+
+FoundAccount ExternalAccounts::find(Transaction &tx, const ExternalPerson &person,
+                                    const std::optional<LastAdmin> &lastAdmin) const
+{
+    const auto provisioned = m_scimUsers.findByExternalId(tx, person.externalId);
+    if (isShutOut(tx, provisioned))
+        return {.fault = LoginFault::Disabled};
+    if (const auto userId = m_identities.findUser(tx, person.issuer, person.subject)) {
+        FoundAccount found = known(tx, *userId, person);
+        if (!found.fault && provisioned && provisioned->userId != *userId && lastAdmin)
+            unite(tx, *provisioned, found, *lastAdmin);
+        return found;
+    }
+    if (provisioned)
+        return firstLogin(tx, provisioned->userId, person);
+    ExternalPerson newcomer = person;
+    if (person.email.isEmpty()) {
+        newcomer.email = person.addressAsName;
+        newcomer.isEmailVerified = false;
+    }
+    const auto sameEmail =
+        newcomer.email.isEmpty() ? std::nullopt : m_users.findByEmail(tx, newcomer.email);
+    if (sameEmail)
+        return sameAddress(tx, *sameEmail, newcomer);
+    if (!m_rules.createsUsers)
+        return {.fault = LoginFault::NoAccount};
+    if (newcomer.email.isEmpty())
+        return {.fault = LoginFault::NoEmail};
+    return created(tx, newcomer);
+}
+
+FoundAccount ExternalAccounts::known(Transaction &tx, const QUuid &userId,
+                                     const ExternalPerson &person) const
+{
+    const api::User before = m_users.findForUpdate(tx, userId).value().user;
+    // The link may have ended while this login waited for the lock.
+    if (m_identities.findUser(tx, person.issuer, person.subject) != userId)
+        return {.fault = LoginFault::Busy};
+    if (!before.enabled || isShutOut(tx, m_scimUsers.findByAccount(tx, userId)))
+        return {.fault = LoginFault::Disabled};
+    m_identities.setExternalId(tx, person.issuer, userId, person.externalId);
+    return {.userId = userId, .events = follow(tx, before, person, providerAsCause)};
+}
+
+std::vector<AuditEvent> ExternalAccounts::follow(Transaction &tx, const api::User &user,
+                                                 const ExternalPerson &person,
+                                                 const QString &cause) const
+{
+    // The setting names these accounts by their address.
+    if (isForEmergencies(user))
+        return {};
+    const QString email = person.email.isEmpty() ? user.email : person.email;
+    const QString name = person.displayName.isEmpty() ? user.displayName : person.displayName;
+    if (email == user.email && name == user.displayName)
+        return {};
+    std::vector<AuditEvent> events;
+    const auto holder = email == user.email ? std::nullopt : m_users.findByEmail(tx, email);
+    if (holder && isLeaverWithAddress(tx, holder->user, person))
+        events.push_back(freeAddress(tx, holder->user));
+    m_identities.follow(tx, user.id, email, name);
+    const api::User after = m_users.find(tx, user.id).value().user;
+    if (after.email == user.email && after.displayName == user.displayName)
+        return events;
+    const auto labels = [](const api::User &labelled) {
+        return QJsonObject{{u"email"_s, labelled.email}, {u"display_name"_s, labelled.displayName}};
+    };
+    AuditEvent event{.action = u"user.update"_s,
+                     .resource = userResource(user.id),
+                     .metadata = {{u"cause"_s, cause},
+                                  {u"before"_s, labels(user)},
+                                  {u"after"_s, labels(after)}}};
+    if (cause == providerAsCause)
+        event.actor = userResource(user.id);
+    events.push_back(std::move(event));
+    return events;
+}
+
+FoundAccount ExternalAccounts::created(Transaction &tx, const ExternalPerson &person) const
+{
+    const api::User user{
+        .id = QUuid::createUuid(), .email = person.email, .displayName = person.displayName};
+    if (!m_users.insert(tx, user, {})) {
+        // Another login has created a user with this address since the search. If it was the same
+        // person, the account is there now.
+        const auto userId = m_identities.findUser(tx, person.issuer, person.subject);
+        return userId ? known(tx, *userId, person)
+                      : FoundAccount{.fault = LoginFault::AddressTaken};
+    }
+    // The same person has logged in at the same moment with another address.
+    if (!m_identities.insert(tx, person.issuer, person.subject, user.id))
+        return {.fault = LoginFault::Busy};
+    m_identities.setExternalId(tx, person.issuer, user.id, person.externalId);
+    return {.userId = user.id,
+            .events = {{.action = u"user.create"_s,
+                        .resource = userResource(user.id),
+                        .metadata = {{u"email"_s, user.email},
+                                     {u"kind"_s, user.kind.text()},
+                                     {u"cause"_s, u"first login"_s},
+                                     {u"issuer"_s, person.issuer},
+                                     {u"subject"_s, person.subject}},
+                        .actor = userResource(user.id)}}};
+}
+
+/// Logs in a person whose account SCIM has created.
+FoundAccount ExternalAccounts::firstLogin(Transaction &tx, const QUuid &userId,
+                                          const ExternalPerson &person) const
+{
+    const api::User user = m_users.findForUpdate(tx, userId).value().user;
+    if (!user.enabled)
+        return {.fault = LoginFault::Disabled};
+    auto event = isForEmergencies(user)
+                     ? std::nullopt
+                     : link(tx, userId, person.issuer, person.subject, LinkReason::Scim);
+    // The account already belongs to another subject of the provider.
+    if (!event)
+        return {.fault = LoginFault::NoAccount};
+    event->actor = userResource(userId);
+    FoundAccount found = known(tx, userId, person);
+    found.events.insert(found.events.begin(), std::move(*event));
+    return found;
+}
+
+/// SCIM has created an account for a person before a login told that they already had one. SCIM
+/// manages the older account from now on, and the other one is closed.
+void ExternalAccounts::unite(Transaction &tx, storage::ProvisionedUser provisioned,
+                             FoundAccount &found, const LastAdmin &lastAdmin) const
+{
+    const QUuid unused = std::exchange(provisioned.userId, found.userId);
+    if (isForEmergencies(m_users.find(tx, found.userId).value().user) ||
+        m_scimUsers.findByAccount(tx, found.userId) || m_identities.isLinked(tx, unused))
+        return;
+    m_scimUsers.save(tx, provisioned);
+    found.closed = unused;
+    const api::User user = m_users.findForUpdate(tx, unused).value().user;
+    if (!user.enabled)
+        return;
+    auto events = m_switch.turn(tx, user, false, lastAdmin);
+    if (!events) {
+        found.fault = LoginFault::Disabled;
+        return;
+    }
+    events->front().metadata.insert(u"cause"_s, u"same person as "_s + userResource(found.userId));
+    for (AuditEvent &event : *events)
+        event.actor = u"system"_s;
+    found.events.insert(found.events.end(), events->begin(), events->end());
+}
+
+FoundAccount ExternalAccounts::sameAddress(Transaction &tx, const storage::UserWithPassword &user,
+                                           const ExternalPerson &person) const
+{
+    const QUuid &userId = user.user.id;
+    if (m_rules.createsUsers && isLeaverWithAddress(tx, user.user, person)) {
+        AuditEvent freed = freeAddress(tx, user.user);
+        FoundAccount found = created(tx, person);
+        found.events.insert(found.events.begin(), std::move(freed));
+        return found;
+    }
+    if (user.user.kind != api::UserKind::Person || m_identities.find(tx, person.issuer, userId) ||
+        isSomebodyElse(tx, userId, person))
+        return {.fault = LoginFault::AddressTaken};
+    if (!user.user.enabled)
+        return {.fault = LoginFault::Disabled};
+    // Such a link removes the password.
+    if (m_rules.linksVerifiedEmail && person.isEmailVerified && !isForEmergencies(user.user)) {
+        auto event = link(tx, userId, person.issuer, person.subject, LinkReason::VerifiedEmail);
+        if (!event)
+            return {.fault = LoginFault::AddressTaken};
+        event->actor = userResource(userId);
+        m_identities.setExternalId(tx, person.issuer, userId, person.externalId);
+        return {.userId = userId, .events = {std::move(*event)}};
+    }
+    if (user.passwordHash.isEmpty())
+        return {.fault = LoginFault::AddressTaken};
+    return {.userId = userId, .needsPassword = true};
+}
+
+Result<FoundAccount> ExternalAccounts::provision(Transaction &tx,
+                                                 const ExternalPerson &person) const
+{
+    auto userId = m_identities.findByExternalId(tx, person.issuer, person.externalId);
+    if (!userId)
+        userId = m_identities.findUser(tx, person.issuer, person.subject);
+    if (userId) {
+        const api::User user = m_users.findForUpdate(tx, *userId).value().user;
+        if (isForEmergencies(user) || m_scimUsers.findByAccount(tx, *userId))
+            return taken(u"SCIM cannot manage the account of this person."_s);
+        return FoundAccount{.userId = *userId, .events = follow(tx, user, person, u"SCIM"_s)};
+    }
+    FoundAccount found{.userId = QUuid::createUuid()};
+    const auto holder = m_users.findByEmail(tx, person.email);
+    if (holder && isLeaverWithAddress(tx, holder->user, person))
+        found.events.push_back(freeAddress(tx, holder->user));
+    const api::User user{
+        .id = found.userId, .email = person.email, .displayName = person.displayName};
+    if (!m_users.insert(tx, user, {}))
+        return taken(
+            u"Another account has the address %1. If it belongs to this person, they must "
+            "log in with the identity provider once. SCIM can manage the account then. If it "
+            "belongs to somebody else, change its address: sbctl user update"_s.arg(person.email));
+    found.events.push_back({.action = u"user.create"_s,
+                            .resource = userResource(user.id),
+                            .metadata = {{u"email"_s, user.email},
+                                         {u"kind"_s, user.kind.text()},
+                                         {u"cause"_s, u"SCIM"_s}}});
+    return found;
+}
+
+/// Returns whether SCIM keeps the user out. Without a SCIM token, only administrators decide.
+bool ExternalAccounts::isShutOut(Transaction &tx,
+                                 const std::optional<storage::ProvisionedUser> &user) const
+{
+    return user && !user->scim.active && m_scimTokens.hasAny(tx);
+}
+
+/// Returns whether the account was closed for another person, who had the address before.
+bool ExternalAccounts::isLeaverWithAddress(Transaction &tx, const api::User &holder,
+                                           const ExternalPerson &person) const
+{
+    return !holder.enabled && !holder.isService() && !isForEmergencies(holder) &&
+           isSomebodyElse(tx, holder.id, person);
+}
+
+/// Returns false if the provider has never named the account's owner, or not in the same way.
+bool ExternalAccounts::isSomebodyElse(Transaction &tx, const QUuid &userId,
+                                      const ExternalPerson &person) const
+{
+    const auto provisioned = m_scimUsers.findByAccount(tx, userId);
+    const QString externalId = provisioned && !provisioned->scim.externalId.isEmpty()
+                                   ? provisioned->scim.externalId
+                                   : m_identities.externalIdOf(tx, person.issuer, userId);
+    if (!externalId.isEmpty() && !person.externalId.isEmpty())
+        return externalId != person.externalId;
+    const auto identity = m_identities.find(tx, person.issuer, userId);
+    return identity && !person.subject.isEmpty() && identity->subject != person.subject;
+}
+
+AuditEvent ExternalAccounts::freeAddress(Transaction &tx, const api::User &leaver) const
+{
+    const QString former = formerAddress(leaver);
+    m_identities.follow(tx, leaver.id, former, leaver.displayName);
+    return {.action = u"user.update"_s,
+            .resource = userResource(leaver.id),
+            .metadata = {{u"cause"_s, u"address given to another person"_s},
+                         {u"before"_s, QJsonObject{{u"email"_s, leaver.email}}},
+                         {u"after"_s, QJsonObject{{u"email"_s, former}}}},
+            .actor = u"system"_s};
+}
+
+void ExternalAccounts::endAccess(Transaction &tx, const QUuid &userId, QJsonObject &metadata) const
+{
+    m_identities.removePassword(tx, userId);
+    // It protected only that password.
+    metadata.insert(u"second_factor_removed"_s, m_factors.remove(tx, userId));
+    metadata.insert(u"sessions_ended"_s, m_sessions.revokeAllOf(tx, userId));
+    metadata.insert(u"tokens_revoked"_s, m_tokens.revokeAllOf(tx, userId));
+}
+
+std::optional<AuditEvent> ExternalAccounts::link(Transaction &tx, const QUuid &userId,
+                                                 const QString &issuer, const QString &subject,
+                                                 LinkReason reason) const
+{
+    if (!m_identities.insert(tx, issuer, subject, userId))
+        return std::nullopt;
+    QJsonObject metadata{
+        {u"issuer"_s, issuer}, {u"subject"_s, subject}, {u"cause"_s, causeOf(reason)}};
+    if (reason == LinkReason::OwnersPassword) {
+        // Logins with such a password could only change it. Without it, they would not be limited.
+        if (m_identities.removeInitialPassword(tx, userId))
+            metadata.insert(u"sessions_ended"_s, m_sessions.revokeOpenOf(tx, userId));
+    } else {
+        // The account may get the roles of the person's groups now.
+        endAccess(tx, userId, metadata);
+    }
+    return AuditEvent{.action = u"user.link"_s,
+                      .resource = userResource(userId),
+                      .metadata = std::move(metadata)};
+}
+
+} // namespace sb::services

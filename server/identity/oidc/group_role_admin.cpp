@@ -1,0 +1,107 @@
+#include "server/identity/oidc/group_role_admin.h"
+
+#include "server/identity/roles/grant_parts.h"
+#include "server/platform/common/name_rules.h"
+#include "server/platform/common/not_found.h"
+#include "server/platform/common/permission_rules.h"
+#include "server/platform/common/prefix_lint.h"
+#include "server/platform/common/scope_match.h"
+#include "server/platform/transactions/current_actor.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/permission.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+namespace {
+
+constexpr qsizetype longestGroup = 500;
+
+AuditEvent groupRoleEvent(const QString &action, const api::GroupRole &role)
+{
+    QJsonObject scope;
+    for (const auto &[key, value] : role.scope)
+        scope.insert(key, value);
+    return {.action = action,
+            .resource = u"group_role:"_s + core::toText(role.id),
+            .metadata = {{u"group_name"_s, role.group},
+                         {u"role_id"_s, core::toText(role.roleId)},
+                         {u"scope"_s, scope}}};
+}
+
+/// The names come from the provider, so they are compared exactly and need no other rules.
+Result<void> checkGroup(const QString &group)
+{
+    if (group.trimmed().isEmpty() || domain::characterCount(group) > longestGroup ||
+        domain::containsControlCharacter(group))
+        return failure(ErrorCode::InvalidValue,
+                       u"must have 1 to 500 characters, without control characters"_s,
+                       u"/group_name"_s);
+    return {};
+}
+
+} // namespace
+
+Result<api::WrittenGroupRole> GroupRoleAdmin::add(const domain::CallContext &call,
+                                                  const api::GroupRole &wanted) const
+{
+    if (const auto fit = checkGroup(wanted.group); !fit)
+        return failure(fit);
+    const auto scope = grantedScope(wanted.scope);
+    if (!scope)
+        return failure(scope);
+    const api::GroupRole made{.id = QUuid::createUuid(),
+                              .group = wanted.group,
+                              .roleId = wanted.roleId,
+                              .scope = *scope,
+                              .createdBy = call.actor.actor()};
+    const auto added = [&](Transaction &tx) -> Result<MaybeAudited<api::GroupRole>> {
+        const LastAdmin lastAdmin(tx);
+        const auto actor = currentActor(tx, call, model::permissions::userRoleEdit);
+        if (!actor)
+            return failure(actor);
+        const auto role = grantedRole(tx, *actor, made.roleId, made.scope);
+        if (!role)
+            return failure(role);
+        if (!m_roles.insert(tx, made))
+            return MaybeAudited<api::GroupRole>{.value = m_roles.findSame(tx, made).value()};
+        std::vector<AuditEvent> events = m_effects.apply(tx, std::nullopt, lastAdmin);
+        events.insert(events.begin(), groupRoleEvent(u"group_role.create"_s, made));
+        return MaybeAudited<api::GroupRole>{.value = m_roles.find(tx, made.id).value(),
+                                            .events = std::move(events)};
+    };
+    auto stored = m_unitOfWork.write(call, added);
+    if (!stored)
+        return failure(stored);
+    return api::WrittenGroupRole{std::move(*stored), domain::lintPrefix(made.scope)};
+}
+
+Result<domain::Page<api::GroupRole>> GroupRoleAdmin::list(const domain::PageRequest &page) const
+{
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::GroupRole>> {
+        return m_roles.list(tx, page);
+    });
+}
+
+Result<void> GroupRoleAdmin::remove(const domain::CallContext &call, const QUuid &id) const
+{
+    const auto removed = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+        const LastAdmin lastAdmin(tx);
+        if (const auto actor = currentActor(tx, call, model::permissions::userRoleEdit); !actor)
+            return failure(actor);
+        const auto role = m_roles.find(tx, id);
+        if (!role || !m_roles.remove(tx, id))
+            return notFound(u"group role");
+        std::vector<AuditEvent> events = m_effects.apply(tx, std::nullopt, lastAdmin);
+        events.insert(events.begin(), groupRoleEvent(u"group_role.delete"_s, *role));
+        return Audited<bool>(true, std::move(events));
+    });
+    return removed ? Result<void>() : Result<void>(failure(removed));
+}
+
+} // namespace sb::services

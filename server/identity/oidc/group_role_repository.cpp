@@ -1,0 +1,189 @@
+#include "server/identity/oidc/group_role_repository.h"
+
+#include "server/platform/database/object_rows.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString selectGroupRole =
+    u"SELECT "_s + columnsOf<api::GroupRole>() + u" FROM group_roles "_s;
+
+std::vector<NamedGrant> namedGrantsFrom(const std::vector<Row> &rows)
+{
+    std::vector<NamedGrant> grants;
+    grants.reserve(rows.size());
+    for (const Row &row : rows)
+        grants.push_back(
+            {.grant = objectFrom<api::UserRole>(row), .roleName = row.text("role_name"_L1)});
+    return grants;
+}
+
+std::optional<api::GroupRole> groupRoleFrom(const std::optional<Row> &row)
+{
+    return row ? std::optional(objectFrom<api::GroupRole>(*row)) : std::nullopt;
+}
+
+} // namespace
+
+bool GroupRoleRepository::insert(Transaction &tx, const api::GroupRole &role) const
+{
+    static const QString insertGroupRole = uR"(
+        INSERT INTO group_roles (id, group_name, role_id, scope, created_by, scim_group_id)
+        VALUES (?, ?, ?, ?::jsonb, ?,
+                (SELECT id FROM scim_groups WHERE display_name = ? AND external_id IS NULL))
+        ON CONFLICT DO NOTHING)"_s;
+
+    return tx.execute(insertGroupRole, {role.id, role.group, role.roleId, jsonText(role.scope),
+                                        role.createdBy, role.group}) == 1;
+}
+
+std::optional<api::GroupRole> GroupRoleRepository::find(Transaction &tx, const QUuid &id) const
+{
+    static const QString findGroupRole = selectGroupRole + u"WHERE id = ?"_s;
+
+    return groupRoleFrom(tx.queryRow(findGroupRole, {id}));
+}
+
+std::optional<api::GroupRole> GroupRoleRepository::findSame(Transaction &tx,
+                                                            const api::GroupRole &role) const
+{
+    static const QString findSameGroupRole =
+        selectGroupRole + u"WHERE group_name = ? AND role_id = ? AND scope = ?::jsonb"_s;
+
+    return groupRoleFrom(
+        tx.queryRow(findSameGroupRole, {role.group, role.roleId, jsonText(role.scope)}));
+}
+
+domain::Page<api::GroupRole> GroupRoleRepository::list(Transaction &tx,
+                                                       const domain::PageRequest &page) const
+{
+    static const QString listGroupRoles = selectGroupRole + uR"(
+        WHERE ?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid)
+        ORDER BY group_roles.created_at, group_roles.id
+        LIMIT ?)"_s;
+
+    const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
+    const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
+    return pageOf<api::GroupRole>(
+        tx.query(listGroupRoles, {afterTime, afterTime, afterId, page.limit + 1}), page.limit,
+        &api::GroupRole::createdAt);
+}
+
+std::vector<api::GroupRole> GroupRoleRepository::listOfRole(Transaction &tx,
+                                                            const QUuid &roleId) const
+{
+    static const QString listGroupsOfRole =
+        selectGroupRole + u"WHERE role_id = ? ORDER BY group_roles.created_at, group_roles.id"_s;
+
+    std::vector<api::GroupRole> roles;
+    for (const Row &row : tx.query(listGroupsOfRole, {roleId}))
+        roles.push_back(objectFrom<api::GroupRole>(row));
+    return roles;
+}
+
+bool GroupRoleRepository::remove(Transaction &tx, const QUuid &id) const
+{
+    static const QString removeGroupRole = u"DELETE FROM group_roles WHERE id = ?"_s;
+
+    return tx.execute(removeGroupRole, {id}) == 1;
+}
+
+void GroupRoleRepository::bind(Transaction &tx, const domain::ScimGroup &group) const
+{
+    static const QString bindGroupRoles =
+        u"UPDATE group_roles SET scim_group_id = ? WHERE group_name = ? AND scim_group_id IS NULL"_s;
+
+    tx.execute(bindGroupRoles, {group.id, group.displayName});
+}
+
+void GroupRoleRepository::rename(Transaction &tx, const domain::ScimGroup &group,
+                                 const QString &before) const
+{
+    // A role that the new name gives already is not needed twice. Another group may get the old
+    // name.
+    static const QString removeOldName =
+        u"DELETE FROM group_roles WHERE scim_group_id = ? AND group_name = ?"_s;
+    static const QString renameGroupRoles = uR"(
+        UPDATE group_roles r SET group_name = ?
+        WHERE r.scim_group_id = ? AND r.group_name = ?
+          AND NOT EXISTS (SELECT FROM group_roles o
+                          WHERE o.group_name = ? AND o.role_id = r.role_id
+                            AND sb_scope_key(o.scope) = sb_scope_key(r.scope)))"_s;
+
+    tx.execute(renameGroupRoles, {group.displayName, group.id, before, group.displayName});
+    tx.execute(removeOldName, {group.id, before});
+}
+
+bool GroupRoleRepository::isUsed(Transaction &tx) const
+{
+    static const QString findGroupRole = uR"(
+        SELECT EXISTS (SELECT FROM group_roles)
+            OR EXISTS (SELECT FROM user_roles WHERE from_group) AS used)"_s;
+
+    return tx.queryRow(findGroupRole).value().flag("used"_L1);
+}
+
+void GroupRoleRepository::setGroups(Transaction &tx, const QString &issuer, const QUuid &userId,
+                                    const QStringList &groups) const
+{
+    // The last login counts. After a change of the provider, the groups of the old one end.
+    static const QString setGroupsOfUser = uR"(
+        UPDATE user_identities SET groups = CASE WHEN issuer = ? THEN ?::jsonb END
+        WHERE user_id = ?)"_s;
+
+    tx.execute(setGroupsOfUser, {issuer, jsonText(groups), userId});
+}
+
+std::vector<NamedGrant> GroupRoleRepository::removeLapsed(Transaction &tx,
+                                                          const std::optional<QUuid> &userId) const
+{
+    static const QString removeLapsedGrants = uR"(
+        WITH lapsed AS (
+            DELETE FROM user_roles g
+            WHERE g.from_group AND (?::uuid IS NULL OR g.user_id = ?::uuid)
+              AND NOT EXISTS (SELECT FROM user_groups i
+                              JOIN group_roles r ON r.group_name = i.group_name
+                              WHERE i.user_id = g.user_id AND r.role_id = g.role_id AND r.scope = g.scope)
+            RETURNING *, NULL::timestamptz AS ends_at)
+        SELECT )"_s + columnsOf<api::UserRole>() +
+                                              uR"(,
+               (SELECT name FROM roles WHERE roles.id = lapsed.role_id) AS role_name
+        FROM lapsed ORDER BY lapsed.user_id, lapsed.id)"_s;
+
+    return namedGrantsFrom(tx.query(removeLapsedGrants, {userId, userId}));
+}
+
+std::vector<NamedGrant> GroupRoleRepository::addMissing(Transaction &tx,
+                                                        const std::optional<QUuid> &userId) const
+{
+    static const QString addMissingGrants = uR"(
+        WITH missing AS (
+            INSERT INTO user_roles (user_id, role_id, scope, granted_by, from_group)
+            SELECT DISTINCT i.user_id, r.role_id, r.scope, 'system', true
+            FROM user_groups i
+            JOIN group_roles r ON r.group_name = i.group_name
+            WHERE ?::uuid IS NULL OR i.user_id = ?::uuid
+            ON CONFLICT DO NOTHING
+            RETURNING *, NULL::timestamptz AS ends_at)
+        SELECT )"_s + columnsOf<api::UserRole>() +
+                                            uR"(,
+               (SELECT name FROM roles WHERE roles.id = missing.role_id) AS role_name
+        FROM missing ORDER BY missing.user_id, missing.id)"_s;
+
+    return namedGrantsFrom(tx.query(addMissingGrants, {userId, userId}));
+}
+
+void GroupRoleRepository::restore(Transaction &tx, const api::UserRole &grant) const
+{
+    static const QString restoreGrant = uR"(
+        INSERT INTO user_roles (id, user_id, role_id, scope, granted_by, granted_at, from_group)
+        VALUES (?, ?, ?, ?::jsonb, ?, sb_ts(?), true))"_s;
+
+    tx.execute(restoreGrant, {grant.id, grant.userId, grant.roleId, jsonText(grant.scope),
+                              grant.grantedBy, grant.grantedAt});
+}
+
+} // namespace sb::storage

@@ -1,0 +1,74 @@
+#include "server/identity/oidc/group_roles.h"
+
+#include "server/identity/roles/grant_audit.h"
+
+#include <QLoggingCategory>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Q_LOGGING_CATEGORY(groupRolesLog, "sb.login")
+
+AuditEvent withGroupAsCause(AuditEvent event, GroupSource source)
+{
+    // Over SCIM, the identity provider itself is the actor.
+    if (source == GroupSource::Login)
+        event.actor = u"system"_s;
+    event.metadata.insert(u"cause"_s, source == GroupSource::Login
+                                          ? u"groups of the identity provider"_s
+                                          : u"groups of SCIM"_s);
+    return event;
+}
+
+} // namespace
+
+bool GroupRoles::keepsLastAdmin(storage::Transaction &tx, const api::UserRole &lapsed,
+                                const LastAdmin &lastAdmin) const
+{
+    if (!lapsed.scope.empty() || lastAdmin.check())
+        return false;
+    const bool canBeGranted = lastAdmin.checkGranting().has_value();
+    m_roles.restore(tx, lapsed);
+    // All permissions may come from several roles. The one that can grant the others is enough.
+    if (lastAdmin.check() || (!canBeGranted && lastAdmin.checkGranting()))
+        return true;
+    (void)m_grants.remove(tx, lapsed.id);
+    return false;
+}
+
+void GroupRoles::follow(storage::Transaction &tx, const domain::ScimGroup &group,
+                        const QString &before) const
+{
+    // The roles of a group with an ID of the provider name that ID.
+    if (!group.externalId.isEmpty() || group.displayName == before)
+        return;
+    if (before.isEmpty())
+        m_roles.bind(tx, group);
+    else
+        m_roles.rename(tx, group, before);
+}
+
+std::vector<AuditEvent> GroupRoles::apply(storage::Transaction &tx,
+                                          const std::optional<QUuid> &userId,
+                                          const LastAdmin &lastAdmin, GroupSource source) const
+{
+    std::vector<AuditEvent> events;
+    for (const auto &[grant, roleName] : m_roles.addMissing(tx, userId))
+        events.push_back(withGroupAsCause(grantEvent(grant, roleName), source));
+    for (const auto &[grant, roleName] : m_roles.removeLapsed(tx, userId)) {
+        if (keepsLastAdmin(tx, grant, lastAdmin)) {
+            qCWarning(groupRolesLog,
+                      "%s keeps the role %s without its group, because no other administrator "
+                      "would be left.",
+                      qUtf8Printable(userResource(grant.userId)), qUtf8Printable(roleName));
+            continue;
+        }
+        events.push_back(withGroupAsCause(revokeEvent(grant, roleName), source));
+    }
+    return events;
+}
+
+} // namespace sb::services

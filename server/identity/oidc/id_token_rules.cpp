@@ -1,0 +1,199 @@
+#include "server/identity/oidc/id_token_rules.h"
+
+#include "server/platform/common/email_rules.h"
+#include "server/platform/common/name_rules.h"
+#include "shared/core/wording.h"
+
+#include <QJsonArray>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+
+namespace {
+
+/// The limit of OpenID Connect Core 1.0.
+constexpr qsizetype longestSubject = 255;
+/// The longest time that OpenID Connect Back-Channel Logout 1.0 recommends.
+constexpr std::int64_t logoutSeconds = 120;
+
+core::Failure claimFault(const QString &message)
+{
+    return failure(ErrorCode::InvalidValue, message);
+}
+
+/// Returns the texts of a claim that is one text or a list.
+QStringList textsIn(const QJsonValue &claim)
+{
+    if (claim.isString())
+        return {claim.toString()};
+    QStringList all;
+    for (const QJsonValue each : claim.toArray())
+        all.append(each.toString());
+    return all;
+}
+
+Result<void> checkAudience(const QJsonObject &claims, const QString &clientId)
+{
+    const QStringList audiences = textsIn(claims.value("aud"_L1));
+    if (!audiences.contains(clientId))
+        return claimFault(
+            u"The token is for the client %1, not for %2. Check SB_OIDC_CLIENT_ID."_s.arg(
+                core::quoted(audiences.join(u' ')), core::quoted(clientId)));
+    const QJsonValue party = claims.value("azp"_L1);
+    if (audiences.size() > 1 && party.isUndefined())
+        return claimFault(u"The token has several audiences but no authorized party (azp)."_s);
+    if (!party.isUndefined() && party.toString() != clientId)
+        return claimFault(u"The token was issued to the client %1, not to %2."_s.arg(
+            core::quoted(party.toString()), core::quoted(clientId)));
+    return {};
+}
+
+/// Returns nullopt unless the claim is a number.
+std::optional<std::int64_t> timeIn(const QJsonObject &claims, QLatin1StringView name)
+{
+    const QJsonValue value = claims.value(name);
+    constexpr double latest = 1e15;
+    if (!value.isDouble() || value.toDouble() < 0 || value.toDouble() > latest)
+        return std::nullopt;
+    return static_cast<std::int64_t>(value.toDouble());
+}
+
+Result<void> checkTimes(const QJsonObject &claims, std::int64_t now)
+{
+    const auto expires = timeIn(claims, "exp"_L1);
+    const auto issued = timeIn(claims, "iat"_L1);
+    if (!expires || !issued)
+        return claimFault(u"The token has no valid exp and iat."_s);
+    if (now > *expires + clockLeewaySeconds)
+        return claimFault(u"The token expired %1 s ago. Check the clocks of this server and of the "
+                          "provider."_s.arg(now - *expires));
+    const std::int64_t from = std::max(*issued, timeIn(claims, "nbf"_L1).value_or(std::int64_t(0)));
+    if (from > now + clockLeewaySeconds)
+        return claimFault(u"The token is valid only in %1 s. Check the clocks of this server and "
+                          "of the provider."_s.arg(from - now));
+    return {};
+}
+
+/// Checks what all tokens of the provider have in common.
+Result<void> checkIssued(const QJsonObject &claims, const ExpectedIdToken &expected)
+{
+    const QString issuer = claims.value("iss"_L1).toString();
+    if (issuer != expected.issuer)
+        return claimFault(u"The token is from the issuer %1, not from SB_OIDC_ISSUER."_s.arg(
+            core::quoted(issuer)));
+    if (const auto fit = checkAudience(claims, expected.clientId); !fit)
+        return fit;
+    return checkTimes(claims, expected.now);
+}
+
+/// Returns an ID that the provider has chosen, or an empty text if it is not usable.
+QString idIn(const QJsonObject &claims, const QString &name)
+{
+    const QString id = claims.value(name).toString();
+    return isSubject(id) ? id : QString();
+}
+
+QString firstName(const QJsonObject &claims)
+{
+    const QString parts =
+        claims.value("given_name"_L1).toString() + u' ' + claims.value("family_name"_L1).toString();
+    for (const QString &name : {claims.value("name"_L1).toString(), parts,
+                                claims.value("preferred_username"_L1).toString()}) {
+        if (const auto fit = checkName(name, {}))
+            return *fit;
+    }
+    return {};
+}
+
+/// Some providers send the word instead of the value.
+bool isTrue(const QJsonValue &claim)
+{
+    return claim.toBool() || claim.toString() == "true"_L1;
+}
+
+/// Providers leave the claim out for people without groups. For people in too many groups, they say
+/// where the groups are (OpenID Connect Core 1.0, 5.6.2), or only that there are some (Microsoft
+/// Entra ID).
+std::optional<QStringList> groupsIn(const QJsonObject &claims, const QString &name)
+{
+    if (claims.value("_claim_names"_L1).toObject().contains(name) ||
+        (name == "groups"_L1 && isTrue(claims.value("hasgroups"_L1))))
+        return std::nullopt;
+    return textsIn(claims.value(name));
+}
+
+/// Returns an empty text if the claim is no valid address.
+QString addressIn(const QJsonObject &claims, QLatin1StringView name)
+{
+    return checkEmail(claims.value(name).toString(), {}).value_or(QString());
+}
+
+} // namespace
+
+Result<void> checkIdToken(const QJsonObject &claims, const ExpectedIdToken &expected)
+{
+    if (const auto fit = checkIssued(claims, expected); !fit)
+        return fit;
+    if (idIn(claims, u"sub"_s).isEmpty())
+        return claimFault(u"The token has no valid subject (sub)."_s);
+    if (claims.value("nonce"_L1).toString() != expected.nonce)
+        return claimFault(u"The token belongs to another login: its nonce is wrong."_s);
+    return {};
+}
+
+bool isSubject(const QString &text)
+{
+    return !text.trimmed().isEmpty() && text.size() <= longestSubject;
+}
+
+Result<LoggedOut> loggedOutBy(const QJsonObject &claims, const ExpectedIdToken &expected)
+{
+    // The events, and the absence of a nonce, tell a logout token from an ID token.
+    const QJsonObject events = claims.value("events"_L1).toObject();
+    if (!events.value("http://schemas.openid.net/event/backchannel-logout"_L1).isObject() ||
+        claims.contains("nonce"_L1))
+        return claimFault(u"The token is no logout token."_s);
+    QJsonObject whole = claims;
+    // Providers that follow a draft of the standard leave the end out.
+    if (const auto issued = timeIn(claims, "iat"_L1); issued && !claims.contains("exp"_L1))
+        whole.insert(u"exp"_s, static_cast<qint64>(*issued + logoutSeconds));
+    if (const auto fit = checkIssued(whole, expected); !fit)
+        return failure(fit);
+    LoggedOut out{.subject = idIn(claims, u"sub"_s), .session = idIn(claims, u"sid"_s)};
+    if (out.subject.isEmpty() && out.session.isEmpty())
+        return claimFault(u"The token names neither a person (sub) nor a session (sid)."_s);
+    return out;
+}
+
+std::optional<core::Timestamp> loginTimeIn(const QJsonObject &claims, std::int64_t now)
+{
+    const auto seconds = timeIn(claims, "auth_time"_L1);
+    if (!seconds || *seconds > now + clockLeewaySeconds)
+        return std::nullopt;
+    return core::Timestamp::fromSeconds(*seconds);
+}
+
+bool isOldLogin(const core::Timestamp &provenAt, int maxAgeSeconds, std::int64_t now)
+{
+    return now - provenAt.seconds() > std::max<std::int64_t>(maxAgeSeconds, clockLeewaySeconds);
+}
+
+ExternalPerson personIn(const QJsonObject &claims, const QString &groupsClaim,
+                        const QString &externalIdClaim)
+{
+    return {.issuer = claims.value("iss"_L1).toString(),
+            .subject = claims.value("sub"_L1).toString(),
+            .email = addressIn(claims, "email"_L1),
+            .isEmailVerified = isTrue(claims.value("email_verified"_L1)),
+            .addressAsName = addressIn(claims, "preferred_username"_L1),
+            .displayName = firstName(claims),
+            .groups = groupsIn(claims, groupsClaim),
+            .externalId = idIn(claims, externalIdClaim),
+            .session = idIn(claims, u"sid"_s)};
+}
+
+} // namespace sb::domain

@@ -1,0 +1,119 @@
+#include "server/identity/oidc/identity_admin.h"
+
+#include "server/identity/oidc/id_token_rules.h"
+#include "server/identity/users/account_takeover.h"
+#include "server/platform/common/not_found.h"
+#include "server/platform/transactions/current_actor.h"
+#include "shared/model/permission.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+namespace {
+
+core::Failure notLinked()
+{
+    return failure(ErrorCode::NotFound,
+                   u"This user is not linked to an identity of the identity provider."_s);
+}
+
+} // namespace
+
+Result<api::UserIdentity> IdentityAdmin::get(const QUuid &userId) const
+{
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<api::UserIdentity> {
+        if (!m_users.find(tx, userId))
+            return notFound(u"user");
+        auto identity = m_identities.find(tx, m_issuer, userId);
+        if (!identity)
+            return notLinked();
+        return std::move(*identity);
+    });
+}
+
+Result<void> IdentityAdmin::link(const domain::CallContext &call, const QUuid &userId,
+                                 const QString &subject) const
+{
+    if (m_issuer.isEmpty())
+        return failure(ErrorCode::WrongState,
+                       u"This server has no identity provider. Set SB_OIDC_ISSUER."_s);
+    // A stolen session must not become a way to log in for good.
+    if (userId == call.actor.id)
+        return failure(ErrorCode::Forbidden,
+                       u"To link your own account, log in with the identity provider and enter "
+                       "your password there."_s);
+    if (!domain::isSubject(subject))
+        return failure(ErrorCode::InvalidValue, u"must have 1 to 255 characters"_s, u"/subject"_s);
+    const auto linked =
+        m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+            // Its lock keeps the user from gaining permissions between this check and the link.
+            const LastAdmin lastAdmin(tx);
+            const auto actor = currentActor(tx, call, model::permissions::userEdit);
+            if (!actor)
+                return failure(actor);
+            const auto user = m_users.findForUpdate(tx, userId);
+            if (!user)
+                return notFound(u"user");
+            if (user->user.isService())
+                return failure(ErrorCode::WrongState,
+                               u"A service account cannot log in. Create an API token for it."_s);
+            if (const auto may = checkMayTakeOver(tx, *actor, userId); !may)
+                return failure(may);
+            const auto before = m_identities.find(tx, m_issuer, userId);
+            if (before && before->subject == subject)
+                return MaybeAudited<bool>{};
+            int ended = 0;
+            std::vector<AuditEvent> events;
+            if (before && m_identities.remove(tx, m_issuer, userId)) {
+                ended = m_sessions.revokeAllOf(tx, userId);
+                events = m_groupRoles.apply(tx, userId, lastAdmin);
+            }
+            auto event = m_accounts.link(tx, userId, m_issuer, subject, LinkReason::Administrator);
+            if (!event)
+                return failure(ErrorCode::Conflict, u"Another user is linked to this identity."_s,
+                               u"/subject"_s);
+            if (before) {
+                event->metadata.insert(u"subject_before"_s, before->subject);
+                event->metadata.insert(u"sessions_ended"_s,
+                                       ended + event->metadata.value(u"sessions_ended"_s).toInt());
+            }
+            events.insert(events.begin(), std::move(*event));
+            return MaybeAudited<bool>{.value = true, .events = std::move(events)};
+        });
+    return linked ? Result<void>() : Result<void>(failure(linked));
+}
+
+Result<void> IdentityAdmin::unlink(const domain::CallContext &call, const QUuid &userId) const
+{
+    const auto unlinked = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+        const LastAdmin lastAdmin(tx);
+        const auto actor = currentActor(tx, call, model::permissions::userEdit);
+        if (!actor)
+            return failure(actor);
+        if (!m_users.findForUpdate(tx, userId))
+            return notFound(u"user");
+        // Without the link, the account has no roles of groups and can get a password. The next
+        // login with the provider can bring the roles back.
+        if (const auto may = checkMayTakeOver(tx, *actor, userId); !may)
+            return failure(may);
+        const auto identity = m_identities.find(tx, m_issuer, userId);
+        if (!identity || !m_identities.remove(tx, m_issuer, userId))
+            return notLinked();
+        const int ended = m_sessions.revokeAllOf(tx, userId);
+        std::vector<AuditEvent> events = m_groupRoles.apply(tx, userId, lastAdmin);
+        events.insert(events.begin(), {.action = u"user.unlink"_s,
+                                       .resource = userResource(userId),
+                                       .metadata = {{u"issuer"_s, identity->issuer},
+                                                    {u"subject"_s, identity->subject},
+                                                    {u"sessions_ended"_s, ended}}});
+        return Audited<bool>(true, std::move(events));
+    });
+    return unlinked ? Result<void>() : Result<void>(failure(unlinked));
+}
+
+} // namespace sb::services

@@ -1,0 +1,44 @@
+// Links between users and their identities at the company's identity provider.
+#pragma once
+
+#include "server/identity/login/session_repository.h"
+#include "server/identity/oidc/external_accounts.h"
+#include "server/identity/oidc/group_roles.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "shared/api/user_identity.h"
+
+namespace sb::services {
+
+class IdentityAdmin
+{
+public:
+    /// `unitOfWork` must outlive this object. `issuer` is empty without an identity provider.
+    IdentityAdmin(const UnitOfWork &unitOfWork, QString issuer)
+        : m_unitOfWork(unitOfWork), m_issuer(std::move(issuer)), m_accounts(AccountRules{})
+    {}
+
+    /// Returns NotFound for an unknown user and for one without a link.
+    [[nodiscard]] core::Result<api::UserIdentity> get(const QUuid &userId) const;
+    /// Links the user to the person with this subject, who can then log in as the user. Replaces
+    /// another link, which ends the user's sessions. Returns NotFound, or Conflict if the person is
+    /// linked to another user. Returns WrongState for a service account or without an identity
+    /// provider, Forbidden for the caller's own account, and Escalation
+    /// (domain::checkMayTakeOver).
+    [[nodiscard]] core::Result<void> link(const domain::CallContext &call, const QUuid &userId,
+                                          const QString &subject) const;
+    /// Removes the link and ends the user's sessions. Returns NotFound, and Escalation as `link`
+    /// does.
+    [[nodiscard]] core::Result<void> unlink(const domain::CallContext &call,
+                                            const QUuid &userId) const;
+
+private:
+    const UnitOfWork &m_unitOfWork;
+    QString m_issuer;
+    ExternalAccounts m_accounts;
+    GroupRoles m_groupRoles;
+    storage::UserRepository m_users;
+    storage::UserIdentityRepository m_identities;
+    storage::SessionRepository m_sessions;
+};
+
+} // namespace sb::services

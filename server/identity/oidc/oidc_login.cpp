@@ -1,0 +1,375 @@
+#include "server/identity/oidc/oidc_login.h"
+
+#include "server/identity/oidc/oidc_tokens.h"
+#include "shared/core/base64_text.h"
+#include "shared/core/wording.h"
+#include "shared/crypto/constant_time.h"
+#include "shared/crypto/sha256.h"
+
+#include <QJsonArray>
+#include <QLoggingCategory>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using domain::AskingProgram;
+using domain::ExternalPerson;
+using domain::LoginFault;
+using storage::Transaction;
+
+namespace {
+
+Q_LOGGING_CATEGORY(providerLoginLog, "sb.login")
+
+constexpr std::size_t stateBytes = 32;
+/// Time for the person to log in at the provider, with a second factor.
+constexpr int loginSeconds = 600;
+/// Time for a program to fetch its session.
+constexpr int codeSeconds = 60;
+/// Time for a person to type the code, or the password of the account that is linked.
+constexpr int typedCodeSeconds = 300;
+constexpr int mostProviderCalls = 3;
+
+/// Writes why a login failed, for administrators.
+void logLoginFault(const domain::CallContext &call, const QString &reason)
+{
+    qCWarning(providerLoginLog, "Login with the identity provider failed. %s Request ID: %s",
+              qUtf8Printable(reason), qUtf8Printable(call.requestId));
+}
+
+/// The groups of the last login count then.
+void logUnknownGroups(const domain::CallContext &call, const QString &reason)
+{
+    qCWarning(providerLoginLog, "The groups of a person are unknown, because %s Request ID: %s",
+              qUtf8Printable(reason), qUtf8Printable(call.requestId));
+}
+
+LoginFault loginFaultOf(const core::Error &error)
+{
+    switch (error.code) {
+    case ErrorCode::Unavailable:
+        return LoginFault::ProviderAway;
+    case ErrorCode::InvalidCredentials:
+        return LoginFault::Expired;
+    default:
+        return LoginFault::Rejected;
+    }
+}
+
+core::Failure expiredCode()
+{
+    return failure(ErrorCode::InvalidCredentials,
+                   u"This login has expired or was already used. Start the login again."_s,
+                   u"/code"_s);
+}
+
+} // namespace
+
+ProviderLogin::ProviderLogin(const ProviderLoginParts &parts, ProviderLoginRules rules)
+    : m_parts(parts), m_rules(std::move(rules)), m_accounts(m_rules.accounts),
+      m_places(mostProviderCalls, mostProviderCalls)
+{}
+
+QByteArray ProviderLogin::randomText() const
+{
+    return core::toBase64Url(core::viewOf(m_parts.random.bytes(stateBytes)));
+}
+
+LoginStep ProviderLogin::begin(const domain::CallContext &call, const AskingProgram &program,
+                               const QByteArray &browser) const
+{
+    if (!m_parts.throttle.admit(call))
+        return {.fault = LoginFault::Busy, .program = program};
+    auto place = m_places.take();
+    if (!place)
+        return {.fault = LoginFault::Busy, .program = program};
+    const auto metadata = m_parts.provider.metadata();
+    place.reset();
+    if (!metadata) {
+        logLoginFault(call, metadata.error().message);
+        return {.fault = loginFaultOf(metadata.error()), .program = program};
+    }
+    const QByteArray state = randomText();
+    const QByteArray secret = browser.isEmpty() ? randomText() : browser;
+    const auto begun =
+        m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<bool>> {
+            m_logins.begin(tx, crypto::sha256(state),
+                           {.program = program, .browserHash = crypto::sha256(secret)},
+                           loginSeconds);
+            return Unaudited<bool>{AuditExemption::LoginCounters, true};
+        });
+    if (!begun)
+        return {.fault = LoginFault::Busy, .program = program};
+    const auto secrets = m_parts.fingerprints.ofProviderLogin(state);
+    const QUrl page = m_parts.provider.loginPage(
+        *metadata, {.redirectUrl = m_rules.callbackUrl,
+                    .scopes = m_rules.scopes,
+                    .state = state,
+                    .nonce = secrets.nonce,
+                    .challenge = core::toBase64Url(crypto::sha256(secrets.verifier)),
+                    .maxAgeSeconds = program.maxAgeSeconds});
+    return {.provider = page, .program = program, .browser = secret};
+}
+
+LoginStep ProviderLogin::finish(const domain::CallContext &call, const ProviderAnswer &answer) const
+{
+    using Asked = std::optional<storage::BegunLogin>;
+    const auto asked =
+        m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<Asked>> {
+            return Unaudited<Asked>{AuditExemption::LoginCounters,
+                                    m_logins.take(tx, crypto::sha256(answer.state.toUtf8()))};
+        });
+    if (!asked || !*asked)
+        return {.fault = LoginFault::Expired};
+    const AskingProgram &program = (*asked)->program;
+    // Otherwise somebody could begin a login, and talk another person into finishing it.
+    if (!crypto::equalInConstantTime((*asked)->browserHash, crypto::sha256(answer.browser))) {
+        // On a phone, the provider's app may hand back to another browser. The person can start
+        // again on the same page there. A program's port must not hear of a stranger's login.
+        return {.fault = LoginFault::OtherBrowser,
+                .program = program.returnTo.isEmpty() ? std::nullopt : std::optional(program)};
+    }
+    if (!answer.error.isEmpty()) {
+        logLoginFault(call, u"The provider answered %1 %2."_s.arg(
+                                core::quoted(answer.error), core::quoted(answer.errorDescription)));
+        return {.fault = LoginFault::Cancelled, .program = program};
+    }
+    const QString &issuer = m_parts.provider.settings().issuer;
+    if (!answer.issuer.isEmpty() && answer.issuer != issuer) {
+        logLoginFault(call, u"The answer is from the issuer %1, not from SB_OIDC_ISSUER."_s.arg(
+                                core::quoted(answer.issuer)));
+        return {.fault = LoginFault::Rejected, .program = program};
+    }
+    auto place = m_places.take();
+    if (!place)
+        return {.fault = LoginFault::Busy, .program = program};
+    const auto identified = identify(call, answer);
+    place.reset();
+    if (!identified) {
+        logLoginFault(call, identified.error().message);
+        return {.fault = loginFaultOf(identified.error()), .program = program};
+    }
+    const auto &provenAt = identified->person.provenAt;
+    if (program.maxAgeSeconds && provenAt &&
+        domain::isOldLogin(*provenAt, *program.maxAgeSeconds, m_parts.clock.now().seconds()))
+        return {.fault = LoginFault::OldLogin, .program = program};
+    const QByteArray code = randomText();
+    if (const auto fault = admit(call, *identified, program, code))
+        return {.fault = fault, .program = program};
+    return {.program = program,
+            .code = code,
+            .idToken = core::viewOf(identified->tokens.idToken).toByteArray()};
+}
+
+/// Exchanges the provider's code and checks everything that the provider says.
+Result<ProviderLogin::Identified> ProviderLogin::identify(const domain::CallContext &call,
+                                                          const ProviderAnswer &answer) const
+{
+    const auto secrets = m_parts.fingerprints.ofProviderLogin(answer.state.toUtf8());
+    auto tokens = m_parts.provider.exchange(
+        {.code = answer.code, .verifier = secrets.verifier, .redirectUrl = m_rules.callbackUrl});
+    if (!tokens)
+        return failure(tokens);
+    auto claims = signedClaims(m_parts.provider, tokens->idToken);
+    if (!claims)
+        return failure(claims);
+    const std::int64_t now = m_parts.clock.now().seconds();
+    const auto fit =
+        domain::checkIdToken(*claims, {.issuer = m_parts.provider.settings().issuer,
+                                       .clientId = m_parts.provider.settings().clientId,
+                                       .nonce = QString::fromLatin1(secrets.nonce),
+                                       .now = now});
+    if (!fit)
+        return failure(fit);
+    // Read this before the user info is added, which is not signed.
+    const auto provenAt = domain::loginTimeIn(*claims, now);
+    const auto isWhole = addUserInfo(call, *claims, tokens->accessToken);
+    if (!isWhole)
+        return failure(isWhole);
+    ExternalPerson person = domain::personIn(*claims, m_rules.groupsClaim, m_rules.externalIdClaim);
+    person.provenAt = provenAt;
+    if (!*isWhole)
+        person.groups.reset();
+    else if (!person.groups)
+        logUnknownGroups(call, u"a token cannot hold so many. Let the provider send only the "
+                               "groups that are assigned to the application."_s);
+    // Without it, the person could get a second account, which SCIM cannot disable.
+    if (person.externalId.isEmpty())
+        return failure(
+            ErrorCode::InvalidValue,
+            u"The provider does not tell the claim %1 (SB_OIDC_EXTERNAL_ID_CLAIM)."_s.arg(
+                core::quoted(m_rules.externalIdClaim)));
+    return Identified{.person = std::move(person), .tokens = std::move(*tokens)};
+}
+
+/// Some providers tell only the subject in the ID token.
+Result<bool> ProviderLogin::addUserInfo(const domain::CallContext &call, QJsonObject &claims,
+                                        const core::SecretBytes &accessToken) const
+{
+    const bool isKnown = claims.contains("email"_L1) && claims.contains(m_rules.externalIdClaim);
+    if (isKnown && claims.contains(m_rules.groupsClaim))
+        return true;
+    const auto more = m_parts.provider.userInfo(accessToken);
+    if (!more && isKnown) {
+        logUnknownGroups(call, u"the user info failed. "_s + more.error().message);
+        return false;
+    }
+    if (!more)
+        return failure(more);
+    // OpenID Connect Core 1.0, 5.3.2: another subject is another person.
+    if (!more->isEmpty() && more->value("sub"_L1) != claims.value("sub"_L1))
+        return failure(ErrorCode::InvalidValue,
+                       u"The user info of the provider is about another subject."_s);
+    for (auto each = more->begin(); each != more->end(); ++each) {
+        if (!claims.contains(each.key()))
+            claims.insert(each.key(), each.value());
+    }
+    return true;
+}
+
+std::optional<LoginFault> ProviderLogin::admit(const domain::CallContext &call,
+                                               const Identified &identified,
+                                               const AskingProgram &program,
+                                               const QByteArray &code) const
+{
+    const ExternalPerson &person = identified.person;
+    const core::SecretBytes &refreshToken = identified.tokens.refreshToken;
+    std::optional<LoginFault> fault;
+    const auto admitted =
+        m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+            const std::optional<LastAdmin> lastAdmin = lastAdminFor(tx);
+            FoundAccount account = m_accounts.find(tx, person, lastAdmin);
+            fault = account.fault;
+            if (fault)
+                return failure(core::Error{.code = ErrorCode::InvalidCredentials,
+                                           .message = domain::textOf(*fault),
+                                           .auditAction = u"auth.login"_s,
+                                           .auditResource = u"auth:login"_s});
+            storage::LoginCode stored{.challenge = program.challenge,
+                                      .userId = account.userId,
+                                      .provenAt = person.provenAt,
+                                      .groups = person.groups,
+                                      .externalId = person.externalId,
+                                      .providerSession = person.session};
+            if (!refreshToken.isEmpty())
+                stored.refreshToken =
+                    m_parts.fingerprints.sealRefreshToken(account.userId, refreshToken);
+            if (account.needsPassword) {
+                stored.issuer = person.issuer;
+                stored.subject = person.subject;
+            } else {
+                m_parts.throttle.succeeded(tx, call.peerAddress);
+                const auto events = followGroups(tx, account.userId, person.groups, lastAdmin);
+                account.events.insert(account.events.end(), events.begin(), events.end());
+                if (account.closed && lastAdmin) {
+                    const auto lost = m_groupRoles.apply(tx, account.closed, *lastAdmin);
+                    account.events.insert(account.events.end(), lost.begin(), lost.end());
+                }
+            }
+            const bool isTyped = !program.port || account.needsPassword;
+            m_logins.insertCode(tx, crypto::sha256(code), stored,
+                                isTyped ? typedCodeSeconds : codeSeconds);
+            return MaybeAudited<bool>{.value = true,
+                                      .events = std::move(account.events),
+                                      .whyNone = AuditExemption::LoginCounters};
+        });
+    if (!admitted)
+        logLoginFault(call, u"%1 Issuer: %2, subject: %3, e-mail address: %4."_s.arg(
+                                admitted.error().message, core::quoted(person.issuer),
+                                core::quoted(person.subject), core::quoted(person.email)));
+    return fault;
+}
+
+Result<ProvenPerson> ProviderLogin::prove(const domain::CallContext &call, const QByteArray &code,
+                                          const QByteArray &verifier,
+                                          const std::optional<core::SecretBytes> &password) const
+{
+    const QByteArray codeHash = crypto::sha256(code);
+    const auto found = m_parts.unitOfWork
+                           .read([&](Transaction &tx) -> Result<std::optional<storage::LoginCode>> {
+                               return m_logins.findCode(tx, codeHash);
+                           })
+                           .value();
+    if (!found || !crypto::equalInConstantTime(core::toBase64Url(crypto::sha256(verifier)),
+                                               found->challenge.toLatin1()))
+        return expiredCode();
+    if (found->issuer && !password)
+        return failure(ErrorCode::Conflict,
+                       u"An account with your e-mail address exists. Enter its password once, to "
+                       "link it to your identity. If it belongs to somebody else, ask an "
+                       "administrator to change its address (sbctl user update)."_s,
+                       u"/password"_s);
+    if (found->issuer) {
+        if (const auto linked = link(call, *found, *password); !linked)
+            return failure(linked);
+    }
+    ProvenUser user{.id = found->userId,
+                    .confirm =
+                        [this, codeHash](Transaction &tx, const storage::UserWithPassword &) {
+                            return m_logins.useCode(tx, codeHash);
+                        },
+                    .provenAt = found->provenAt,
+                    .refreshToken = found->refreshToken,
+                    // Shows an administrator whether the login ends when the person leaves.
+                    .metadata = {{u"refresh_token"_s, !found->refreshToken.isEmpty()}}};
+    // Shows an administrator how the provider writes the names.
+    if (found->groups)
+        user.metadata.insert(u"groups"_s, QJsonArray::fromStringList(*found->groups));
+    return ProvenPerson{.user = std::move(user), .providerSession = found->providerSession};
+}
+
+Result<void> ProviderLogin::link(const domain::CallContext &call, const storage::LoginCode &code,
+                                 const core::SecretBytes &password) const
+{
+    const auto user = m_parts.unitOfWork.read(
+        [&](Transaction &tx) -> Result<std::optional<storage::UserWithPassword>> {
+            return m_users.find(tx, code.userId);
+        });
+    if (!user || !*user)
+        return expiredCode();
+    const auto owner =
+        m_parts.passwords.prove(call, (*user)->user.email, password, PasswordUse::Link);
+    if (!owner)
+        return failure(owner);
+    const auto linked =
+        m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+            const std::optional<LastAdmin> lastAdmin = lastAdminFor(tx);
+            const auto now = m_users.findForUpdate(tx, code.userId);
+            if (owner->id != code.userId || !now || !owner->confirm(tx, *now))
+                return expiredCode();
+            auto event = m_accounts.link(tx, code.userId, *code.issuer, *code.subject,
+                                         LinkReason::OwnersPassword);
+            if (!event)
+                return expiredCode();
+            m_identities.setExternalId(tx, *code.issuer, code.userId, code.externalId);
+            event->actor = userResource(code.userId);
+            std::vector<AuditEvent> events = followGroups(tx, code.userId, code.groups, lastAdmin);
+            events.insert(events.begin(), std::move(*event));
+            return Audited<bool>(true, std::move(events));
+        });
+    return linked ? Result<void>() : Result<void>(failure(linked));
+}
+
+std::optional<LastAdmin> ProviderLogin::lastAdminFor(Transaction &tx) const
+{
+    if (!m_groupRoles.areUsed(tx) && !m_accounts.followScim(tx))
+        return std::nullopt;
+    return std::optional<LastAdmin>(std::in_place, tx);
+}
+
+std::vector<AuditEvent> ProviderLogin::followGroups(Transaction &tx, const QUuid &userId,
+                                                    const std::optional<QStringList> &groups,
+                                                    const std::optional<LastAdmin> &lastAdmin) const
+{
+    if (groups)
+        m_groupRoles.remember(tx, m_parts.provider.settings().issuer, userId, *groups);
+    if (!lastAdmin || !m_groupRoles.areUsed(tx))
+        return {};
+    // The login may have given the account to a user of SCIM, who is in other groups.
+    return m_groupRoles.apply(tx, userId, *lastAdmin);
+}
+
+} // namespace sb::services

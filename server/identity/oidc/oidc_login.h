@@ -1,0 +1,154 @@
+// Logins with the company's identity provider (OpenID Connect, authorization code with PKCE). This
+// server is the provider's client. Programs get a code of this server and exchange it for a
+// session. They never see the provider's tokens.
+//
+// All progress is in the database, so each step can reach another server.
+#pragma once
+
+#include "server/identity/login/password_service.h"
+#include "server/identity/oidc/external_accounts.h"
+#include "server/identity/oidc/group_roles.h"
+#include "server/identity/oidc/oidc_login_repository.h"
+#include "server/platform/common/concurrency_limit.h"
+#include "server/platform/transactions/fingerprint_key.h"
+#include "shared/core/clock.h"
+#include "shared/crypto/random_source.h"
+#include "shared/outbound/oidc/provider.h"
+
+#include <optional>
+
+#include <QUrl>
+
+namespace sb::services {
+
+struct ProviderLoginRules
+{
+    /// Address of this server's callback route, as registered at the provider.
+    QString callbackUrl = {};
+    /// Separated by spaces.
+    QString scopes = {};
+    /// Claim with the person's groups.
+    QString groupsClaim = {};
+    /// Claim that is the person's externalId in SCIM.
+    QString externalIdClaim = {};
+    AccountRules accounts = {};
+};
+
+/// Dependencies of ProviderLogin. All must outlive it.
+struct ProviderLoginParts
+{
+    const UnitOfWork &unitOfWork;
+    const FingerprintKey &fingerprints;
+    const LoginThrottle &throttle;
+    const PasswordService &passwords;
+    const oidc::Provider &provider;
+    crypto::RandomSource &random;
+    const core::Clock &clock;
+};
+
+/// The provider's answer, from the query of the callback.
+struct ProviderAnswer
+{
+    QString state = {};
+    QString code = {};
+    /// Set instead of the code if the provider refuses.
+    QString error = {};
+    QString errorDescription = {};
+    /// The issuer, if the provider names it (RFC 9207).
+    QString issuer = {};
+    /// The browser's secret, from its cookie. May be empty.
+    QByteArray browser = {};
+};
+
+/// Where the person's browser goes next.
+struct LoginStep
+{
+    /// The provider's login page. Empty if the login has ended.
+    QUrl provider = {};
+    std::optional<domain::LoginFault> fault = {};
+    /// The program that asked, unless the login is unknown.
+    std::optional<domain::AskingProgram> program = {};
+    /// The code for the program.
+    QByteArray code = {};
+    /// Secret for the browser's cookie. Only the browser that began a login can finish it.
+    QByteArray browser = {};
+    /// The provider's ID token of the person who has logged in.
+    QByteArray idToken = {};
+};
+
+/// A person whom the identity provider has identified.
+struct ProvenPerson
+{
+    ProvenUser user = {};
+    /// The provider's ID of its own session. May be empty.
+    QString providerSession = {};
+};
+
+class ProviderLogin
+{
+public:
+    ProviderLogin(const ProviderLoginParts &parts, ProviderLoginRules rules);
+
+    /// Whether an identity provider is configured.
+    [[nodiscard]] bool isOn() const { return !m_parts.provider.settings().issuer.isEmpty(); }
+
+    /// Begins a login. `program` must have passed domain::checkProgram. `browser` is the secret
+    /// that the browser got at an earlier login. It gets a new one if that is empty.
+    [[nodiscard]] LoginStep begin(const domain::CallContext &call,
+                                  const domain::AskingProgram &program,
+                                  const QByteArray &browser) const;
+    /// Checks the provider's answer, and finds or creates the account.
+    [[nodiscard]] LoginStep finish(const domain::CallContext &call,
+                                   const ProviderAnswer &answer) const;
+    /// Proves a user for SessionService::open. Returns InvalidCredentials for an unknown, expired
+    /// or used code and for a wrong verifier.
+    ///
+    /// An existing account with the person's e-mail address is linked once, after a proof of its
+    /// password. Without `password`, this returns Conflict at `/password`, and the code stays
+    /// valid.
+    [[nodiscard]] core::Result<ProvenPerson>
+    prove(const domain::CallContext &call, const QByteArray &code, const QByteArray &verifier,
+          const std::optional<core::SecretBytes> &password) const;
+
+private:
+    struct Identified
+    {
+        domain::ExternalPerson person = {};
+        oidc::Tokens tokens = {};
+    };
+
+    [[nodiscard]] core::Result<Identified> identify(const domain::CallContext &call,
+                                                    const ProviderAnswer &answer) const;
+    /// Returns whether the provider has told everything.
+    [[nodiscard]] core::Result<bool> addUserInfo(const domain::CallContext &call,
+                                                 QJsonObject &claims,
+                                                 const core::SecretBytes &accessToken) const;
+    [[nodiscard]] std::optional<domain::LoginFault> admit(const domain::CallContext &call,
+                                                          const Identified &identified,
+                                                          const domain::AskingProgram &program,
+                                                          const QByteArray &code) const;
+    /// Links the account if the password is right.
+    [[nodiscard]] core::Result<void> link(const domain::CallContext &call,
+                                          const storage::LoginCode &code,
+                                          const core::SecretBytes &password) const;
+    /// Returns a LastAdmin if the login can change who is an administrator.
+    [[nodiscard]] std::optional<LastAdmin> lastAdminFor(storage::Transaction &tx) const;
+    /// Makes the roles of a user match the groups.
+    [[nodiscard]] std::vector<AuditEvent>
+    followGroups(storage::Transaction &tx, const QUuid &userId,
+                 const std::optional<QStringList> &groups,
+                 const std::optional<LastAdmin> &lastAdmin) const;
+    [[nodiscard]] QByteArray randomText() const;
+
+    ProviderLoginParts m_parts;
+    ProviderLoginRules m_rules;
+    ExternalAccounts m_accounts;
+    GroupRoles m_groupRoles;
+    /// Calls to the provider at the same time. A slow provider must not occupy all worker threads.
+    Places m_places;
+    storage::ProviderLoginRepository m_logins;
+    storage::UserRepository m_users;
+    storage::UserIdentityRepository m_identities;
+};
+
+} // namespace sb::services

@@ -1,0 +1,99 @@
+#include "server/identity/oidc/oidc_logout.h"
+
+#include "server/identity/oidc/oidc_tokens.h"
+
+#include <QLoggingCategory>
+#include <QUrlQuery>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+
+namespace {
+
+Q_LOGGING_CATEGORY(providerLogoutLog, "sb.login")
+
+core::Failure refusedLogout(const domain::CallContext &call, const core::Error &error)
+{
+    qCWarning(providerLogoutLog,
+              "A logout by the identity provider had no effect. %s Request ID: %s",
+              qUtf8Printable(error.message), qUtf8Printable(call.requestId));
+    const bool isPassing = error.code == ErrorCode::Unavailable;
+    return failure(isPassing ? ErrorCode::Unavailable : ErrorCode::BadRequest,
+                   isPassing ? QString() : u"The logout token is not valid."_s);
+}
+
+} // namespace
+
+Result<void> ProviderLogout::end(const domain::CallContext &call,
+                                 const core::SecretBytes &token) const
+{
+    const oidc::ClientSettings &client = m_provider.settings();
+    const auto claims = signedClaims(m_provider, token);
+    if (!claims)
+        return refusedLogout(call, claims.error());
+    const auto out = domain::loggedOutBy(
+        *claims,
+        {.issuer = client.issuer, .clientId = client.clientId, .now = m_clock.now().seconds()});
+    if (!out)
+        return refusedLogout(call, out.error());
+    const auto ended =
+        m_unitOfWork.write(call, [&](storage::Transaction &tx) -> Result<MaybeAudited<bool>> {
+            const std::vector<QUuid> users = endSessions(tx, *out);
+            if (users.empty())
+                return MaybeAudited<bool>{};
+            return MaybeAudited<bool>{
+                .value = true,
+                .events = {{.action = u"auth.logout"_s,
+                            .resource = userResource(users.front()),
+                            .metadata = {{u"cause"_s, u"identity provider"_s},
+                                         {u"sessions_ended"_s, static_cast<qint64>(users.size())}},
+                            .actor = u"system"_s}}};
+        });
+    return ended ? Result<void>() : Result<void>(failure(ended));
+}
+
+/// Returns the user of each session that has ended. It is always the same one.
+std::vector<QUuid> ProviderLogout::endSessions(storage::Transaction &tx,
+                                               const domain::LoggedOut &out) const
+{
+    const auto userId = out.subject.isEmpty()
+                            ? std::nullopt
+                            : m_identities.findUser(tx, m_provider.settings().issuer, out.subject);
+    // The person stays logged in with other browsers and on other machines.
+    if (!out.session.isEmpty())
+        return m_sessions.revokeOfProvider(tx, out.session, userId);
+    if (!userId)
+        return {};
+    // The lock waits for a session that is being opened.
+    (void)m_users.findForUpdate(tx, *userId);
+    return std::vector<QUuid>(static_cast<std::size_t>(m_sessions.revokeAllOf(tx, *userId)),
+                              *userId);
+}
+
+QUrl ProviderLogout::page(const domain::CallContext &call, const QString &idToken) const
+{
+    const auto metadata = m_provider.metadata();
+    if (!metadata) {
+        qCWarning(providerLogoutLog,
+                  "A person cannot log out at the identity provider. %s Request ID: %s",
+                  qUtf8Printable(metadata.error().message), qUtf8Printable(call.requestId));
+        return {};
+    }
+    QUrl page = metadata->endSession;
+    if (page.isEmpty())
+        return {};
+    // OpenID Connect RP-Initiated Logout 1.0, 2.
+    QUrlQuery query(page);
+    query.addQueryItem(u"client_id"_s, QString::fromLatin1(QUrl::toPercentEncoding(
+                                           m_provider.settings().clientId)));
+    if (!idToken.isEmpty())
+        query.addQueryItem(u"id_token_hint"_s, idToken);
+    page.setQuery(query);
+    return page;
+}
+
+} // namespace sb::services

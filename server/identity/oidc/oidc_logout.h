@@ -1,0 +1,45 @@
+// Logouts that the identity provider reports (OpenID Connect Back-Channel Logout 1.0).
+#pragma once
+
+#include "server/identity/login/session_repository.h"
+#include "server/identity/oidc/id_token_rules.h"
+#include "server/identity/oidc/user_identity_repository.h"
+#include "server/identity/users/user_repository.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "shared/core/clock.h"
+#include "shared/outbound/oidc/provider.h"
+
+namespace sb::services {
+
+class ProviderLogout
+{
+public:
+    /// The references must outlive this object.
+    ProviderLogout(const UnitOfWork &unitOfWork, const oidc::Provider &provider,
+                   const core::Clock &clock)
+        : m_unitOfWork(unitOfWork), m_provider(provider), m_clock(clock)
+    {}
+
+    /// Ends the sessions that belong to the provider's session that the logout token names. If it
+    /// names none, ends all sessions of the person. Has no effect for a person without an account.
+    /// Returns BadRequest for an invalid token, and Unavailable if the provider's keys cannot be
+    /// fetched.
+    [[nodiscard]] core::Result<void> end(const domain::CallContext &call,
+                                         const core::SecretBytes &token) const;
+    /// Returns the page on which people log out at the provider. Empty if it has none, or is away.
+    /// `idToken` is that of the browser's last login, and may be empty.
+    [[nodiscard]] QUrl page(const domain::CallContext &call, const QString &idToken) const;
+
+private:
+    [[nodiscard]] std::vector<QUuid> endSessions(storage::Transaction &tx,
+                                                 const domain::LoggedOut &out) const;
+
+    const UnitOfWork &m_unitOfWork;
+    const oidc::Provider &m_provider;
+    const core::Clock &m_clock;
+    storage::UserIdentityRepository m_identities;
+    storage::UserRepository m_users;
+    storage::SessionRepository m_sessions;
+};
+
+} // namespace sb::services

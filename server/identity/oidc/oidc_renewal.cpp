@@ -1,0 +1,71 @@
+#include "server/identity/oidc/oidc_renewal.h"
+
+#include <stdexcept>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::RefreshToken;
+using storage::Transaction;
+
+int ProviderRenewal::renewDue(const domain::CallContext &system, int most) const
+{
+    using Due = std::optional<RefreshToken>;
+    for (int done = 0; done < most; ++done) {
+        const auto due = m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<Due>> {
+            return Unaudited<Due>{AuditExemption::LeaseRenewal, m_tokens.takeDue(tx, m_pause)};
+        });
+        if (!due || !*due)
+            return done;
+        const RefreshToken &token = **due;
+        const auto sealed = renewed(token);
+        if (!sealed && sealed.error().code == ErrorCode::InvalidCredentials) {
+            end(system, token, sealed.error().message);
+            continue;
+        }
+        if (!sealed)
+            throw std::runtime_error("The identity provider does not tell who may still log in. " +
+                                     sealed.error().message.toStdString());
+        if (sealed->isEmpty())
+            continue;
+        (void)m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<bool>> {
+            return Unaudited<bool>{AuditExemption::LeaseRenewal,
+                                   m_tokens.replace(tx, token, *sealed)};
+        });
+    }
+    return most;
+}
+
+Result<QByteArray> ProviderRenewal::renewed(const RefreshToken &token) const
+{
+    const auto old = m_fingerprints.openRefreshToken(token.userId, token.sealed);
+    // Without a usable token, the person could stay for ever.
+    if (!old)
+        return failure(ErrorCode::InvalidCredentials, old.error().message);
+    const auto next = m_provider.refresh(*old);
+    if (!next)
+        return failure(next);
+    return next->isEmpty() ? QByteArray() : m_fingerprints.sealRefreshToken(token.userId, *next);
+}
+
+void ProviderRenewal::end(const domain::CallContext &system, const RefreshToken &token,
+                          const QString &reason) const
+{
+    (void)m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+        // The session may have ended meanwhile.
+        if (!m_tokens.remove(tx, token) || !m_sessions.revoke(tx, token.sessionId))
+            return MaybeAudited<bool>{.whyNone = AuditExemption::LeaseRenewal};
+        return MaybeAudited<bool>{.value = true,
+                                  .events = {{.action = u"auth.logout"_s,
+                                              .resource = userResource(token.userId),
+                                              .metadata = {{u"cause"_s, u"identity provider"_s},
+                                                           {u"reason"_s, reason},
+                                                           {u"sessions_ended"_s, 1}},
+                                              .actor = u"system"_s}}};
+    });
+}
+
+} // namespace sb::services

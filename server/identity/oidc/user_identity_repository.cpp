@@ -1,0 +1,161 @@
+#include "server/identity/oidc/user_identity_repository.h"
+
+#include "server/platform/database/object_rows.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+std::optional<QUuid> UserIdentityRepository::findUser(Transaction &tx, const QString &issuer,
+                                                      const QString &subject) const
+{
+    static const QString findIdentity =
+        u"SELECT user_id FROM user_identities WHERE issuer = ? AND subject = ?"_s;
+
+    const auto row = tx.queryRow(findIdentity, {issuer, subject});
+    return row ? std::optional(row->uuid("user_id"_L1)) : std::nullopt;
+}
+
+std::optional<api::UserIdentity>
+UserIdentityRepository::find(Transaction &tx, const QString &issuer, const QUuid &userId) const
+{
+    static const QString findIdentityOfUser =
+        u"SELECT "_s + columnsOf<api::UserIdentity>() +
+        u" FROM user_identities WHERE issuer = ? AND user_id = ?"_s;
+
+    const auto row = tx.queryRow(findIdentityOfUser, {issuer, userId});
+    return row ? std::optional(objectFrom<api::UserIdentity>(*row)) : std::nullopt;
+}
+
+std::optional<QUuid> UserIdentityRepository::findByExternalId(Transaction &tx,
+                                                              const QString &issuer,
+                                                              const QString &externalId) const
+{
+    static const QString findByExternal = uR"(
+        SELECT user_id FROM user_identities WHERE issuer = ? AND external_id = ? ORDER BY created_at DESC LIMIT 1)"_s;
+
+    const auto row = tx.queryRow(findByExternal, {issuer, externalId});
+    return row ? std::optional(row->uuid("user_id"_L1)) : std::nullopt;
+}
+
+QString UserIdentityRepository::externalIdOf(Transaction &tx, const QString &issuer,
+                                             const QUuid &userId) const
+{
+    static const QString findExternalId =
+        u"SELECT external_id FROM user_identities WHERE issuer = ? AND user_id = ?"_s;
+
+    const auto row = tx.queryRow(findExternalId, {issuer, userId});
+    return row ? row->text("external_id"_L1) : QString();
+}
+
+void UserIdentityRepository::setExternalId(Transaction &tx, const QString &issuer,
+                                           const QUuid &userId, const QString &externalId) const
+{
+    static const QString storeExternalId = uR"(
+        UPDATE user_identities SET external_id = nullif(?, subject)
+        WHERE issuer = ? AND user_id = ? AND external_id IS DISTINCT FROM nullif(?, subject))"_s;
+
+    if (!externalId.isEmpty())
+        tx.execute(storeExternalId, {externalId, issuer, userId, externalId});
+}
+
+bool UserIdentityRepository::insert(Transaction &tx, const QString &issuer, const QString &subject,
+                                    const QUuid &userId) const
+{
+    static const QString insertIdentity = uR"(
+        INSERT INTO user_identities (issuer, subject, user_id) VALUES (?, ?, ?)
+        ON CONFLICT DO NOTHING)"_s;
+
+    return tx.execute(insertIdentity, {issuer, subject, userId}) == 1;
+}
+
+bool UserIdentityRepository::isLinked(Transaction &tx, const QUuid &userId) const
+{
+    static const QString findAnyIdentity =
+        u"SELECT EXISTS (SELECT FROM user_identities WHERE user_id = ?) AS found"_s;
+
+    return tx.queryRow(findAnyIdentity, {userId}).value().flag("found"_L1);
+}
+
+bool UserIdentityRepository::remove(Transaction &tx, const QString &issuer,
+                                    const QUuid &userId) const
+{
+    static const QString removeIdentity =
+        u"DELETE FROM user_identities WHERE issuer = ? AND user_id = ?"_s;
+
+    static const QString forgetGroups =
+        u"UPDATE user_identities SET groups = NULL WHERE user_id = ?"_s;
+
+    if (tx.execute(removeIdentity, {issuer, userId}) == 0)
+        return false;
+    tx.execute(forgetGroups, {userId});
+    return true;
+}
+
+std::vector<std::pair<QUuid, QString>>
+UserIdentityRepository::moveAll(Transaction &tx, const QString &from, const QString &to) const
+{
+    static const QString moveIdentities = uR"(
+        UPDATE user_identities i SET issuer = ?
+        WHERE issuer = ? AND NOT EXISTS (SELECT FROM user_identities o WHERE o.issuer = ?
+                                         AND (o.subject = i.subject OR o.user_id = i.user_id))
+        RETURNING user_id, subject)"_s;
+
+    std::vector<std::pair<QUuid, QString>> moved;
+    for (const Row &row : tx.query(moveIdentities, {to, from, to}))
+        moved.emplace_back(row.uuid("user_id"_L1), row.text("subject"_L1));
+    return moved;
+}
+
+QStringList UserIdentityRepository::emailsAt(Transaction &tx, const QString &issuer) const
+{
+    static const QString findEmails = uR"(
+        SELECT u.email FROM user_identities i JOIN users u ON u.id = i.user_id WHERE i.issuer = ? ORDER BY u.email)"_s;
+
+    QStringList emails;
+    for (const Row &row : tx.query(findEmails, {issuer}))
+        emails.append(row.text("email"_L1));
+    return emails;
+}
+
+QStringList UserIdentityRepository::issuers(Transaction &tx) const
+{
+    static const QString findIssuers =
+        u"SELECT DISTINCT issuer FROM user_identities ORDER BY issuer"_s;
+
+    QStringList issuers;
+    for (const Row &row : tx.query(findIssuers))
+        issuers.append(row.text("issuer"_L1));
+    return issuers;
+}
+
+void UserIdentityRepository::follow(Transaction &tx, const QUuid &userId, const QString &email,
+                                    const QString &displayName) const
+{
+    static const QString followProvider = uR"(
+        UPDATE users SET display_name = ?,
+            email = CASE WHEN EXISTS (SELECT FROM users o WHERE o.email = ? AND o.id <> users.id)
+                         THEN email ELSE ? END
+        WHERE id = ?)"_s;
+
+    tx.execute(followProvider, {displayName, email, email, userId});
+}
+
+bool UserIdentityRepository::removeInitialPassword(Transaction &tx, const QUuid &userId) const
+{
+    static const QString removeUnchangedPassword = uR"(
+        UPDATE users SET password_hash = NULL, must_change_password = false
+        WHERE id = ? AND must_change_password)"_s;
+
+    return tx.execute(removeUnchangedPassword, {userId}) == 1;
+}
+
+void UserIdentityRepository::removePassword(Transaction &tx, const QUuid &userId) const
+{
+    static const QString removePasswordOfUser =
+        u"UPDATE users SET password_hash = NULL, must_change_password = false WHERE id = ?"_s;
+
+    tx.execute(removePasswordOfUser, {userId});
+}
+
+} // namespace sb::storage

@@ -1,0 +1,195 @@
+#include "server/identity/roles/grant_admin.h"
+
+#include "server/identity/roles/grant_audit.h"
+#include "server/identity/roles/grant_parts.h"
+#include "server/identity/roles/last_admin.h"
+#include "server/platform/common/not_found.h"
+#include "server/platform/common/permission_rules.h"
+#include "server/platform/common/prefix_lint.h"
+#include "server/platform/common/scope_match.h"
+#include "server/platform/transactions/current_actor.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+namespace {
+
+bool seesAll(const domain::Identity &viewer)
+{
+    return viewer.holdsGlobally(model::permissions::userRoleEdit) ||
+           viewer.holdsGlobally(model::permissions::userEdit) ||
+           viewer.holdsGlobally(model::permissions::auditRead);
+}
+
+QString endText(const api::UserRole &grant)
+{
+    return grant.endsAt ? QString::fromLatin1(core::toTextTn(*grant.endsAt)) : u"never"_s;
+}
+
+/// Of a lasting grant and an equal one with an end, a change can leave only `stored`.
+void addRevocations(Transaction &tx, const storage::UserRoleRepository::Same &same,
+                    const api::UserRole &stored, const QString &roleName,
+                    std::vector<AuditEvent> &events)
+{
+    for (const auto &other : {same.lasting, same.ending}) {
+        if (!other || other->id == stored.id || storage::UserRoleRepository().find(tx, other->id))
+            continue;
+        const AuditEvent event = revokeEvent(*other, roleName);
+        if (std::ranges::count(events, event.resource, &AuditEvent::resource) == 0)
+            events.push_back(event);
+    }
+}
+
+} // namespace
+
+Result<std::optional<QUuid>> GrantAdmin::putEnding(Transaction &tx, api::UserRole grant,
+                                                   const Same &same) const
+{
+    const bool wasByHand = same.lasting && !same.lasting->fromGroup;
+    if (same.lasting && !wasByHand && !same.ending)
+        return failure(ErrorCode::WrongState,
+                       u"A group of the identity provider gives this role, so an end would have no "
+                       "effect. Remove the user from the group first."_s);
+    if (!wasByHand && same.ending && same.ending->endsAt == grant.endsAt)
+        return std::optional<QUuid>();
+    if (wasByHand) {
+        const LastAdmin lastAdmin(tx);
+        (void)m_grants.remove(tx, same.lasting->id);
+        if (const auto left = lastAdmin.check(); !left)
+            return failure(left);
+    }
+    if (same.ending || wasByHand)
+        grant.id = same.ending ? same.ending->id : same.lasting->id;
+    m_grants.putEnding(tx, grant);
+    return std::optional(grant.id);
+}
+
+std::optional<QUuid> GrantAdmin::putLasting(Transaction &tx, api::UserRole grant,
+                                            const Same &same) const
+{
+    if (same.ending) {
+        // A program that knows no ends must not remove one.
+        if (grant.neverEnds != true)
+            return std::nullopt;
+        (void)m_grants.remove(tx, same.ending->id);
+        grant.id = same.ending->id;
+    }
+    if (m_grants.insert(tx, grant))
+        return grant.id;
+    const QUuid id = same.lasting.value().id;
+    return m_grants.keepWithoutGroup(tx, id, grant.grantedBy) || same.ending ? std::optional(id)
+                                                                             : std::nullopt;
+}
+
+int GrantAdmin::removeEnded(const domain::CallContext &system, int limit) const
+{
+    const auto removed =
+        m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<int>> {
+            auto events = removeEndedGrants(tx, limit);
+            const int count = static_cast<int>(events.size());
+            return MaybeAudited<int>{.value = count, .events = std::move(events)};
+        });
+    return removed.value_or(0);
+}
+
+Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
+                                             const api::UserRole &wanted) const
+{
+    const auto scope = grantedScope(wanted.scope);
+    if (!scope)
+        return failure(scope);
+    const api::UserRole grant{.id = QUuid::createUuid(),
+                              .userId = wanted.userId,
+                              .roleId = wanted.roleId,
+                              .scope = *scope,
+                              .grantedBy = call.actor.actor(),
+                              .endsAt = wanted.endsAt,
+                              .neverEnds = wanted.neverEnds};
+    if (grant.endsAt && grant.neverEnds == true)
+        return failure(ErrorCode::InvalidValue, u"A grant cannot both have an end and never end."_s,
+                       u"/never_ends"_s);
+    const auto added = [&](Transaction &tx) -> Result<MaybeAudited<api::UserRole>> {
+        // The lock keeps the role from gaining permissions between this check and the grant.
+        m_grants.lockChanges(tx);
+        const auto actor = currentActor(tx, call, model::permissions::userRoleEdit);
+        if (!actor)
+            return failure(actor);
+        if (!m_users.find(tx, grant.userId))
+            return failure(ErrorCode::InvalidValue, u"There is no user with this ID."_s,
+                           u"/user_id"_s);
+        const auto role = grantedRole(tx, *actor, grant.roleId, grant.scope, grant.endsAt);
+        if (!role)
+            return failure(role);
+        // In this order, a grant that ends between the two statements is seen by both. In the
+        // other, neither would see it.
+        const Same same = m_grants.findSame(tx, grant);
+        auto events = removeEndedGrants(tx);
+        const auto id = grant.endsAt ? putEnding(tx, grant, same) : putLasting(tx, grant, same);
+        if (!id)
+            return failure(id);
+        const auto &before = same.ending ? same.ending : same.lasting;
+        if (!*id)
+            return MaybeAudited<api::UserRole>{.value = before.value(), .events = events};
+        // The clock of the database decides whether a grant holds.
+        const auto stored = m_grants.find(tx, **id);
+        if (!stored)
+            return failure(ErrorCode::InvalidValue, u"This time has passed. Name a later end."_s,
+                           u"/ends_at"_s);
+        addRevocations(tx, same, *stored, role->name, events);
+        AuditEvent event = grantEvent(*stored, role->name);
+        if (before && before->endsAt != stored->endsAt)
+            event.metadata.insert(u"former_end"_s, endText(*before));
+        events.push_back(event);
+        return MaybeAudited<api::UserRole>{.value = *stored, .events = events};
+    };
+    auto made = m_unitOfWork.write(call, added);
+    if (!made)
+        return failure(made);
+    return api::WrittenUserRole{std::move(*made), domain::lintPrefix(grant.scope)};
+}
+
+Result<domain::Page<api::UserRole>> GrantAdmin::list(const domain::CallContext &call,
+                                                     const std::optional<QUuid> &userId,
+                                                     const domain::PageRequest &page) const
+{
+    const bool isOwn = !userId || *userId == call.actor.id;
+    if (!seesAll(call.actor) && !isOwn)
+        return domain::Page<api::UserRole>{};
+    const auto whose = seesAll(call.actor) ? userId : std::optional(call.actor.id);
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::UserRole>> {
+        return m_grants.list(tx, whose, page);
+    });
+}
+
+Result<void> GrantAdmin::remove(const domain::CallContext &call, const QUuid &id) const
+{
+    const auto removed = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+        const LastAdmin lastAdmin(tx);
+        if (const auto actor = currentActor(tx, call, model::permissions::userRoleEdit); !actor)
+            return failure(actor);
+        const auto grant = m_grants.find(tx, id);
+        // The next login would add it again.
+        if (grant && grant->fromGroup)
+            return failure(ErrorCode::WrongState,
+                           u"A group of the identity provider gives this role. Remove the role "
+                           "from the group, or the user from the group."_s);
+        if (!grant || !m_grants.remove(tx, id))
+            return notFound(u"grant");
+        if (const auto left = lastAdmin.check(); !left)
+            return failure(left);
+        const auto role = m_roles.find(tx, grant->roleId);
+        return Audited<bool>(true, revokeEvent(*grant, role ? role->name : QString()));
+    });
+    return removed ? Result<void>() : Result<void>(failure(removed));
+}
+
+} // namespace sb::services

@@ -1,0 +1,18 @@
+// Audit events for role assignments.
+#pragma once
+
+#include "server/platform/database/transaction.h"
+#include "server/platform/transactions/audit_log.h"
+#include "shared/api/role.h"
+
+namespace sb::services {
+
+[[nodiscard]] QString roleResource(const QUuid &roleId);
+[[nodiscard]] AuditEvent grantEvent(const api::UserRole &grant, const QString &roleName);
+[[nodiscard]] AuditEvent revokeEvent(const api::UserRole &grant, const QString &roleName);
+
+/// Deletes grants that have ended, and returns their events. Whatever could overwrite such a grant
+/// or delete its role calls this first.
+[[nodiscard]] std::vector<AuditEvent> removeEndedGrants(storage::Transaction &tx, int limit = 1000);
+
+} // namespace sb::services

@@ -1,0 +1,237 @@
+#include "server/identity/roles/role_admin.h"
+
+#include "server/identity/roles/grant_audit.h"
+#include "server/identity/roles/last_admin.h"
+#include "server/platform/common/name_rules.h"
+#include "server/platform/common/not_found.h"
+#include "server/platform/common/permission_rules.h"
+#include "server/platform/transactions/change_record.h"
+#include "server/platform/transactions/current_actor.h"
+#include "shared/core/wording.h"
+#include "shared/model/permission.h"
+
+#include <QJsonArray>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+namespace {
+
+QStringList without(const QStringList &all, const QStringList &some)
+{
+    QStringList rest;
+    for (const QString &one : all) {
+        if (!some.contains(one))
+            rest.append(one);
+    }
+    return rest;
+}
+
+QJsonObject recordOf(const QString &name, const QStringList &permissions)
+{
+    return {{u"name"_s, name}, {u"permissions"_s, QJsonArray::fromStringList(permissions)}};
+}
+
+Result<void> checkUnused(const api::Role &role, const storage::RoleUse &use)
+{
+    if (role.isSystem)
+        return failure(ErrorCode::WrongState,
+                       u"A system role cannot be deleted. Edit its permissions instead."_s);
+    if (!use.workflow.isEmpty())
+        return failure(
+            ErrorCode::Conflict,
+            u"The workflow %1 needs approvers with this role. Change the workflow first."_s.arg(
+                core::quoted(use.workflow)));
+    if (use.byOpenRequest)
+        return failure(
+            ErrorCode::Conflict,
+            u"An open request needs approvers with this role. Wait until it is decided."_s);
+    if (!use.emergencyWorkflow.isEmpty())
+        return failure(
+            ErrorCode::Conflict,
+            u"This is the emergency role of the workflow %1. Change the workflow first."_s.arg(
+                core::quoted(use.emergencyWorkflow)));
+    if (use.isForEmergencies)
+        return failure(
+            ErrorCode::Conflict,
+            u"This is the emergency role of an open request. Wait until it is decided."_s);
+    if (use.byOpenReview)
+        return failure(
+            ErrorCode::Conflict,
+            u"Approvers with this role must review an emergency. Close its review first."_s);
+    return {};
+}
+
+} // namespace
+
+Result<api::Role> RoleAdmin::add(const domain::CallContext &call, const api::Role &wanted) const
+{
+    const auto name = domain::checkName(wanted.name, u"/name"_s);
+    if (!name)
+        return failure(name);
+    const auto description = domain::checkDescription(wanted.description, u"/description"_s);
+    if (!description)
+        return failure(description);
+    if (const auto known = domain::checkPermissionList(wanted.permissions, u"/permissions"_s);
+        !known)
+        return failure(known);
+
+    const QUuid id = QUuid::createUuid();
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::Role>> {
+        if (const auto held = domain::checkNoEscalation(call.actor, wanted.permissions); !held)
+            return failure(held);
+        if (!m_roles.insert(tx, {.id = id,
+                                 .name = *name,
+                                 .description = *description,
+                                 .permissions = wanted.permissions}))
+            return failure(ErrorCode::Conflict,
+                           u"A role named %1 already exists."_s.arg(core::quoted(*name)),
+                           u"/name"_s);
+        return Audited<api::Role>(m_roles.find(tx, id).value(),
+                                  AuditEvent{.action = u"role.create"_s,
+                                             .resource = roleResource(id),
+                                             .metadata = recordOf(*name, wanted.permissions)});
+    });
+}
+
+Result<api::Role> RoleAdmin::get(const QUuid &id) const
+{
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<api::Role> {
+        auto role = m_roles.find(tx, id);
+        if (!role)
+            return notFound(u"role");
+        return std::move(*role);
+    });
+}
+
+Result<domain::Page<api::Role>> RoleAdmin::list(const domain::PageRequest &page) const
+{
+    return m_unitOfWork.read(
+        [&](Transaction &tx) -> Result<domain::Page<api::Role>> { return m_roles.list(tx, page); });
+}
+
+Result<api::Role> RoleAdmin::findForEdit(Transaction &tx, const QUuid &id,
+                                         const domain::RevisionMatch &match) const
+{
+    auto role = m_roles.findForUpdate(tx, id);
+    if (!role)
+        return notFound(u"role");
+    if (const auto current = domain::checkRevision(match, role->revision); !current)
+        return failure(current);
+    return std::move(*role);
+}
+
+bool RoleAdmin::isGranted(Transaction &tx, const QUuid &id) const
+{
+    return !m_grants.listOfRole(tx, id).empty() || !m_groupRoles.listOfRole(tx, id).empty();
+}
+
+Result<void> RoleAdmin::checkTaking(Transaction &tx, const domain::Identity &actor, const QUuid &id,
+                                    const QStringList &removed) const
+{
+    return isGranted(tx, id) ? domain::checkMayWeaken(actor, removed) : Result<void>();
+}
+
+/// Users can only grant permissions that they hold. A permission that no role has could never be
+/// granted again.
+Result<void> RoleAdmin::checkNoneLost(Transaction &tx, const QStringList &removed) const
+{
+    const QStringList lost = m_roles.withoutRole(tx, removed);
+    if (lost.isEmpty())
+        return {};
+    return failure(
+        ErrorCode::LastAdmin,
+        u"No other role has %1, so nobody could grant it again. Add it to another role first."_s
+            .arg(lost.join(u", "_s)));
+}
+
+Result<api::Role> RoleAdmin::setPermissions(const domain::CallContext &call, const QUuid &id,
+                                            const QStringList &permissions,
+                                            const domain::RevisionMatch &match) const
+{
+    if (const auto known = domain::checkPermissionList(permissions, u"/permissions"_s); !known)
+        return failure(known);
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<api::Role>> {
+        const LastAdmin lastAdmin(tx);
+        const auto actor = currentActor(tx, call, model::permissions::roleEdit);
+        if (!actor)
+            return failure(actor);
+        const auto role = findForEdit(tx, id, match);
+        if (!role)
+            return failure(role);
+        const QStringList added = without(permissions, role->permissions);
+        if (const auto held = domain::checkNoEscalation(*actor, added); !held)
+            return failure(held);
+        if (const auto lasts = domain::checkLasts(*actor, added); !lasts && isGranted(tx, id))
+            return failure(lasts);
+        // All users with this role get the new permissions, and API tokens must not grant any.
+        if (actor->tokenId && !added.isEmpty() && isGranted(tx, id))
+            return failure(
+                ErrorCode::Forbidden,
+                u"Users hold this role, so only a person who is logged in can add permissions to "
+                "it, not an API token."_s);
+        if (permissions == role->permissions)
+            return MaybeAudited<api::Role>{.value = *role};
+        const QStringList removed = without(role->permissions, permissions);
+        if (const auto held = checkTaking(tx, *actor, id, removed); !held)
+            return failure(held);
+        m_roles.setPermissions(tx, id, permissions);
+        if (const auto kept = checkNoneLost(tx, removed); !kept)
+            return failure(kept);
+        if (const auto left = lastAdmin.checkGranting(); !left)
+            return failure(left);
+        return MaybeAudited<api::Role>{
+            .value = m_roles.find(tx, id).value(),
+            .events = {changeEvent(u"role.set_permissions"_s, roleResource(id),
+                                   recordOf(role->name, role->permissions),
+                                   recordOf(role->name, permissions))}};
+    });
+}
+
+Result<void> RoleAdmin::remove(const domain::CallContext &call, const QUuid &id,
+                               const domain::RevisionMatch &match) const
+{
+    const auto removed = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+        const LastAdmin lastAdmin(tx);
+        const auto actor = currentActor(tx, call, model::permissions::roleEdit);
+        if (!actor)
+            return failure(actor);
+        const auto role = findForEdit(tx, id, match);
+        if (!role)
+            return failure(role);
+        if (const auto unused = checkUnused(*role, m_roles.useOf(tx, id)); !unused)
+            return failure(unused);
+        if (const auto held = checkTaking(tx, *actor, id, role->permissions); !held)
+            return failure(held);
+        // In this order, no grant can end unseen between the two statements.
+        const auto grants = m_grants.listOfRole(tx, id);
+        std::vector<AuditEvent> events = removeEndedGrants(tx);
+        for (const api::UserRole &grant : grants) {
+            // The database deletes no role that a grant with an end has.
+            if (!grant.endsAt || m_grants.remove(tx, grant.id))
+                events.push_back(revokeEvent(grant, role->name));
+        }
+        const auto groups = static_cast<qint64>(m_groupRoles.listOfRole(tx, id).size());
+        m_roles.remove(tx, id);
+        if (const auto kept = checkNoneLost(tx, role->permissions); !kept)
+            return failure(kept);
+        if (const auto left = lastAdmin.check(); !left)
+            return failure(left);
+        events.push_back(
+            {.action = u"role.delete"_s,
+             .resource = roleResource(id),
+             .metadata = {{u"name"_s, role->name},
+                          {u"permissions"_s, QJsonArray::fromStringList(role->permissions)},
+                          {u"assignments"_s, static_cast<qint64>(grants.size())},
+                          {u"group_roles"_s, groups}}});
+        return Audited<bool>(true, std::move(events));
+    });
+    return removed ? Result<void>() : Result<void>(failure(removed));
+}
+
+} // namespace sb::services

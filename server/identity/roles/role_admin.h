@@ -1,0 +1,56 @@
+// Creates, changes and deletes roles: named sets of permissions.
+#pragma once
+
+#include "server/identity/oidc/group_role_repository.h"
+#include "server/identity/roles/role_repository.h"
+#include "server/identity/roles/user_role_repository.h"
+#include "server/platform/common/revision_match.h"
+#include "server/platform/transactions/unit_of_work.h"
+
+namespace sb::services {
+
+class RoleAdmin
+{
+public:
+    explicit RoleAdmin(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+
+    /// Returns InvalidValue for an invalid name, description or permission, Escalation for a
+    /// permission that the caller does not hold globally, and Conflict for a name that is taken.
+    [[nodiscard]] core::Result<api::Role> add(const domain::CallContext &call,
+                                              const api::Role &role) const;
+    [[nodiscard]] core::Result<api::Role> get(const QUuid &id) const;
+    [[nodiscard]] core::Result<domain::Page<api::Role>> list(const domain::PageRequest &page) const;
+    /// Replaces all permissions. Returns Escalation if the caller does not hold globally what the
+    /// role gets, or may not take from its users what they lose. Returns LastAdmin if nobody could
+    /// grant a removed one again or assign roles any more, and PreconditionFailed if the role has
+    /// another revision than `match`.
+    [[nodiscard]] core::Result<api::Role> setPermissions(const domain::CallContext &call,
+                                                         const QUuid &id,
+                                                         const QStringList &permissions,
+                                                         const domain::RevisionMatch &match) const;
+    /// Deletes the role and its assignments to users. Returns WrongState for a system role,
+    /// Conflict if a workflow or an open request needs the role, and Escalation, LastAdmin and
+    /// PreconditionFailed as `setPermissions` does.
+    [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id,
+                                            const domain::RevisionMatch &match) const;
+
+private:
+    [[nodiscard]] bool isGranted(storage::Transaction &tx, const QUuid &id) const;
+    /// Returns Escalation if the role has users and the caller may not take these permissions from
+    /// them (domain::checkMayWeaken).
+    [[nodiscard]] core::Result<void> checkTaking(storage::Transaction &tx,
+                                                 const domain::Identity &actor, const QUuid &id,
+                                                 const QStringList &removed) const;
+    /// Returns LastAdmin if no role has one of the removed permissions any more.
+    [[nodiscard]] core::Result<void> checkNoneLost(storage::Transaction &tx,
+                                                   const QStringList &removed) const;
+    [[nodiscard]] core::Result<api::Role> findForEdit(storage::Transaction &tx, const QUuid &id,
+                                                      const domain::RevisionMatch &match) const;
+
+    const UnitOfWork &m_unitOfWork;
+    storage::RoleRepository m_roles;
+    storage::UserRoleRepository m_grants;
+    storage::GroupRoleRepository m_groupRoles;
+};
+
+} // namespace sb::services

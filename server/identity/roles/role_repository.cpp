@@ -1,0 +1,107 @@
+#include "server/identity/roles/role_repository.h"
+
+#include "server/platform/database/object_rows.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString selectRole = u"SELECT "_s + columnsOf<api::Role>() + u" FROM roles "_s;
+
+} // namespace
+
+bool RoleRepository::insert(Transaction &tx, const api::Role &role) const
+{
+    static const QString insertRole =
+        insertInto<api::Role>(u"roles"_s) + u" ON CONFLICT DO NOTHING"_s;
+
+    return tx.execute(insertRole, newRowOf(role)) == 1;
+}
+
+std::optional<api::Role> RoleRepository::find(Transaction &tx, const QUuid &id) const
+{
+    static const QString findRole = selectRole + u"WHERE id = ?"_s;
+
+    const auto row = tx.queryRow(findRole, {id});
+    return row ? std::optional(objectFrom<api::Role>(*row)) : std::nullopt;
+}
+
+std::optional<api::Role> RoleRepository::findForUpdate(Transaction &tx, const QUuid &id) const
+{
+    static const QString lockRole = selectRole + u"WHERE id = ? FOR UPDATE"_s;
+
+    const auto row = tx.queryRow(lockRole, {id});
+    return row ? std::optional(objectFrom<api::Role>(*row)) : std::nullopt;
+}
+
+bool RoleRepository::lockForUse(Transaction &tx, const QUuid &id) const
+{
+    static const QString shareRole = u"SELECT id FROM roles WHERE id = ? FOR KEY SHARE"_s;
+
+    return tx.queryRow(shareRole, {id}).has_value();
+}
+
+domain::Page<api::Role> RoleRepository::list(Transaction &tx, const domain::PageRequest &page) const
+{
+    static const QString listRoles = selectRole + uR"(
+        WHERE ?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid)
+        ORDER BY created_at, id
+        LIMIT ?)"_s;
+
+    const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
+    const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
+    return pageOf<api::Role>(tx.query(listRoles, {afterTime, afterTime, afterId, page.limit + 1}),
+                             page.limit, &api::Role::createdAt);
+}
+
+QStringList RoleRepository::withoutRole(Transaction &tx, const QStringList &permissions) const
+{
+    static const QString listLost = uR"(
+        SELECT wanted.name FROM jsonb_array_elements_text(?::jsonb) AS wanted (name)
+        WHERE NOT EXISTS (SELECT FROM roles WHERE permissions @> to_jsonb(wanted.name)))"_s;
+
+    QStringList lost;
+    for (const Row &row : tx.query(listLost, {jsonText(permissions)}))
+        lost.append(row.text("name"_L1));
+    return lost;
+}
+
+void RoleRepository::setPermissions(Transaction &tx, const QUuid &id,
+                                    const QStringList &permissions) const
+{
+    static const QString replacePermissions =
+        u"UPDATE roles SET permissions = ?::jsonb, revision = revision + 1 WHERE id = ?"_s;
+
+    tx.execute(replacePermissions, {jsonText(permissions), id});
+}
+
+RoleUse RoleRepository::useOf(Transaction &tx, const QUuid &id) const
+{
+    static const QString findUse = uR"(
+        SELECT (SELECT name FROM workflow_definitions WHERE approver_role_id = ? OR further_groups @> ?::jsonb
+                ORDER BY name LIMIT 1) AS workflow,
+               EXISTS (SELECT FROM access_requests
+                       WHERE (approver_role_id = ? OR further_groups @> ?::jsonb)
+                         AND (status IN ('pending', 'approved') OR id = ANY (ARRAY(SELECT request_id FROM running_accesses)))) AS is_open,
+               (SELECT name FROM workflow_definitions WHERE emergency_role_id = ? ORDER BY name LIMIT 1) AS emergency_workflow,
+               sb_is_emergency_role(?::uuid) AS for_emergencies, sb_is_reviewer_role(?::uuid) AS for_reviews)"_s;
+
+    const QString group = uR"([{"role_id": "%1"}])"_s.arg(id.toString(QUuid::WithoutBraces));
+    const Row row = tx.queryRow(findUse, {id, group, id, group, id, id, id}).value();
+    return {.workflow = row.text("workflow"_L1),
+            .byOpenRequest = row.flag("is_open"_L1),
+            .emergencyWorkflow = row.text("emergency_workflow"_L1),
+            .isForEmergencies = row.flag("for_emergencies"_L1),
+            .byOpenReview = row.flag("for_reviews"_L1)};
+}
+
+void RoleRepository::remove(Transaction &tx, const QUuid &id) const
+{
+    static const QString deleteRole = u"DELETE FROM roles WHERE id = ?"_s;
+
+    tx.execute(deleteRole, {id});
+}
+
+} // namespace sb::storage

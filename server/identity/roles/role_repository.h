@@ -1,0 +1,54 @@
+// The table of roles.
+#pragma once
+
+#include "server/platform/common/page.h"
+#include "server/platform/database/transaction.h"
+#include "shared/api/role.h"
+
+#include <optional>
+
+#include <QString>
+#include <QStringList>
+#include <QUuid>
+
+namespace sb::storage {
+
+/// Reasons why a role cannot be deleted.
+struct RoleUse
+{
+    /// Name of a workflow that needs approvers with this role. Empty if there is none.
+    QString workflow = {};
+    /// A pending or approved request needs approvers with this role.
+    bool byOpenRequest = false;
+    /// The name of a workflow whose emergency role it is.
+    QString emergencyWorkflow = {};
+    /// It is the emergency role of a workflow or of a pending request.
+    bool isForEmergencies = false;
+    /// Its holders must close the review of an emergency.
+    bool byOpenReview = false;
+};
+
+class RoleRepository
+{
+public:
+    /// Returns false if the name is taken.
+    [[nodiscard]] bool insert(Transaction &tx, const api::Role &role) const;
+    [[nodiscard]] std::optional<api::Role> find(Transaction &tx, const QUuid &id) const;
+    /// Locks the row until the transaction ends, so that no new request can refer to the role.
+    [[nodiscard]] std::optional<api::Role> findForUpdate(Transaction &tx, const QUuid &id) const;
+    /// Prevents the deletion of the role until the transaction ends. Returns false if there is no
+    /// such role.
+    [[nodiscard]] bool lockForUse(Transaction &tx, const QUuid &id) const;
+    /// Oldest first.
+    [[nodiscard]] domain::Page<api::Role> list(Transaction &tx,
+                                               const domain::PageRequest &page) const;
+    /// Returns the permissions that no role has.
+    [[nodiscard]] QStringList withoutRole(Transaction &tx, const QStringList &permissions) const;
+    /// Increments the revision.
+    void setPermissions(Transaction &tx, const QUuid &id, const QStringList &permissions) const;
+    [[nodiscard]] RoleUse useOf(Transaction &tx, const QUuid &id) const;
+    /// Also deletes the assignments to users.
+    void remove(Transaction &tx, const QUuid &id) const;
+};
+
+} // namespace sb::storage

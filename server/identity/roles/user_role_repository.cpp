@@ -1,0 +1,198 @@
+#include "server/identity/roles/user_role_repository.h"
+
+#include "server/platform/database/object_rows.h"
+#include "shared/model/permission.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// In ORDER BY, a time column needs its table name. The bare name refers to the converted number in
+/// this list, which has no index.
+const QString selectGrant = u"SELECT "_s + columnsOf<api::UserRole>() + u" FROM held_roles "_s;
+
+} // namespace
+
+std::optional<QUuid> UserRoleRepository::findRole(Transaction &tx, const QString &name) const
+{
+    static const QString findByName = u"SELECT id FROM roles WHERE name = ?"_s;
+
+    const auto row = tx.queryRow(findByName, {name});
+    return row ? std::optional(row->uuid("id"_L1)) : std::nullopt;
+}
+
+bool UserRoleRepository::insert(Transaction &tx, const api::UserRole &grant) const
+{
+    static const QString insertGrant = uR"(
+        INSERT INTO user_roles (id, user_id, role_id, scope, granted_by) VALUES (?, ?, ?, ?::jsonb, ?)
+        ON CONFLICT (user_id, role_id, sb_scope_key(scope)) DO NOTHING)"_s;
+
+    return tx.execute(insertGrant, {grant.id, grant.userId, grant.roleId, jsonText(grant.scope),
+                                    grant.grantedBy}) == 1;
+}
+
+void UserRoleRepository::putEnding(Transaction &tx, const api::UserRole &grant) const
+{
+    static const QString putGrant = insertInto<api::UserRole>(u"ending_roles"_s) + uR"(
+        ON CONFLICT (user_id, role_id, sb_scope_key(scope))
+        DO UPDATE SET id = excluded.id, granted_by = excluded.granted_by, granted_at = now(), ends_at = excluded.ends_at)"_s;
+
+    tx.execute(putGrant, newRowOf(grant));
+}
+
+std::vector<api::UserRole> UserRoleRepository::removeEnded(Transaction &tx, int limit) const
+{
+    // The clock of held_roles. now() is from before the wait for a lock.
+    static const QString deleteEnded = uR"(
+        WITH ended AS (
+            DELETE FROM ending_roles
+            WHERE id = ANY (ARRAY(SELECT id FROM ending_roles WHERE ends_at <= statement_timestamp() LIMIT ? FOR UPDATE SKIP LOCKED))
+            RETURNING *, false AS from_group)
+        SELECT )"_s + columnsOf<api::UserRole>() +
+                                       u" FROM ended"_s;
+
+    return objectsFrom<api::UserRole>(tx.query(deleteEnded, {limit}));
+}
+
+std::optional<api::UserRole> UserRoleRepository::find(Transaction &tx, const QUuid &id) const
+{
+    static const QString findGrant = selectGrant + u"WHERE id = ?"_s;
+
+    const auto row = tx.queryRow(findGrant, {id});
+    return row ? std::optional(objectFrom<api::UserRole>(*row)) : std::nullopt;
+}
+
+UserRoleRepository::Same UserRoleRepository::findSame(Transaction &tx,
+                                                      const api::UserRole &grant) const
+{
+    static const QString findEqual =
+        selectGrant + u"WHERE user_id = ? AND role_id = ? AND scope = ?::jsonb"_s;
+
+    Same same;
+    for (const Row &row : tx.query(findEqual, {grant.userId, grant.roleId, jsonText(grant.scope)}))
+        (row.isNull("ends_at"_L1) ? same.lasting : same.ending) = objectFrom<api::UserRole>(row);
+    return same;
+}
+
+bool UserRoleRepository::keepWithoutGroup(Transaction &tx, const QUuid &id,
+                                          const QString &grantedBy) const
+{
+    static const QString keepGrant =
+        u"UPDATE user_roles SET from_group = false, granted_by = ? WHERE id = ? AND from_group"_s;
+
+    return tx.execute(keepGrant, {grantedBy, id}) == 1;
+}
+
+std::vector<api::UserRole> UserRoleRepository::listOfRole(Transaction &tx,
+                                                          const QUuid &roleId) const
+{
+    static const QString listGrants =
+        selectGrant + u"WHERE role_id = ? ORDER BY held_roles.granted_at, held_roles.id"_s;
+
+    std::vector<api::UserRole> grants;
+    for (const Row &row : tx.query(listGrants, {roleId}))
+        grants.push_back(objectFrom<api::UserRole>(row));
+    return grants;
+}
+
+domain::Page<api::UserRole> UserRoleRepository::list(Transaction &tx,
+                                                     const std::optional<QUuid> &userId,
+                                                     const domain::PageRequest &page) const
+{
+    static const QString listGrants = selectGrant + uR"(
+        WHERE (?::uuid IS NULL OR user_id = ?::uuid)
+          AND (?::bigint IS NULL OR (granted_at, id) > (sb_ts(?::bigint), ?::uuid))
+        ORDER BY held_roles.granted_at, held_roles.id
+        LIMIT ?)"_s;
+
+    const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
+    const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
+    tx.planForTheseValues();
+    return pageOf<api::UserRole>(
+        tx.query(listGrants, {userId, userId, afterTime, afterTime, afterId, page.limit + 1}),
+        page.limit, &api::UserRole::grantedAt);
+}
+
+bool UserRoleRepository::remove(Transaction &tx, const QUuid &id) const
+{
+    static const QString deleteGrant = u"DELETE FROM user_roles WHERE id = ?"_s;
+    static const QString deleteEnding = u"DELETE FROM ending_roles WHERE id = ?"_s;
+
+    return tx.execute(deleteGrant, {id}) == 1 || tx.execute(deleteEnding, {id}) == 1;
+}
+
+QStringList UserRoleRepository::permissionsOf(Transaction &tx, const QUuid &userId) const
+{
+    static const QString listPermissions = uR"(
+        SELECT DISTINCT held.permission
+        FROM held_roles g
+        JOIN roles r ON r.id = g.role_id
+        CROSS JOIN LATERAL jsonb_array_elements_text(r.permissions) AS held (permission)
+        WHERE g.user_id = ?
+        ORDER BY held.permission)"_s;
+
+    QStringList permissions;
+    for (const Row &row : tx.query(listPermissions, {userId}))
+        permissions.append(row.text("permission"_L1));
+    return permissions;
+}
+
+QStringList UserRoleRepository::powersOf(Transaction &tx, const QUuid &userId) const
+{
+    static const QString findEmergencyRole =
+        u"SELECT FROM held_roles WHERE user_id = ? AND sb_is_emergency_role(role_id) LIMIT 1"_s;
+
+    QStringList powers = permissionsOf(tx, userId);
+    if (!powers.contains(model::permissions::secretApprove) &&
+        tx.queryRow(findEmergencyRole, {userId}))
+        powers.append(model::permissions::secretApprove);
+    return powers;
+}
+
+bool UserRoleRepository::hasGrantByHand(Transaction &tx, const QUuid &userId) const
+{
+    static const QString findGrantByHand = uR"(
+        SELECT EXISTS (SELECT FROM held_roles WHERE user_id = ? AND NOT from_group) AS found)"_s;
+
+    return tx.queryRow(findGrantByHand, {userId}).value().flag("found"_L1);
+}
+
+bool UserRoleRepository::isHeld(Transaction &tx, const QUuid &roleId) const
+{
+    static const QString findHolder = uR"(
+        SELECT EXISTS (SELECT FROM user_roles WHERE role_id = ? AND scope = '{}'::jsonb) AS held)"_s;
+
+    return tx.queryRow(findHolder, {roleId}).value().flag("held"_L1);
+}
+
+void UserRoleRepository::lockChanges(Transaction &tx) const
+{
+    static const QString takeLock =
+        u"SELECT pg_advisory_xact_lock(hashtextextended('secret-broker: who may do what', 0))"_s;
+
+    (void)tx.query(takeLock);
+}
+
+UserRoleRepository::Holders UserRoleRepository::holdersOf(Transaction &tx, const QString &first,
+                                                          const QStringList &all) const
+{
+    // Few people hold the first permission, so the other roles of all others are not read.
+    static const QString findHolders = uR"(
+        SELECT count(*) > 0 AS of_first, coalesce(bool_or(held.permissions @> ?::jsonb), false) AS of_all
+        FROM (SELECT jsonb_agg(each.permission) AS permissions
+              FROM users u
+              JOIN user_roles g ON g.user_id = u.id AND g.scope = '{}'::jsonb
+              JOIN roles r ON r.id = g.role_id
+              CROSS JOIN LATERAL jsonb_array_elements_text(r.permissions) AS each (permission)
+              WHERE u.enabled AND u.kind = 'person'
+                AND u.id IN (SELECT h.user_id FROM user_roles h JOIN roles s ON s.id = h.role_id
+                             WHERE h.scope = '{}'::jsonb AND jsonb_exists(s.permissions, ?))
+              GROUP BY u.id) AS held)"_s;
+
+    const Row row = tx.queryRow(findHolders, {jsonText(all), first}).value();
+    return {.ofFirst = row.flag("of_first"_L1), .ofAll = row.flag("of_all"_L1)};
+}
+
+} // namespace sb::storage

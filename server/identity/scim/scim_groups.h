@@ -1,0 +1,60 @@
+// Groups that an identity provider manages over SCIM 2.0 (RFC 7644). They give roles to their
+// members only through group roles that an administrator has created (GroupRoles).
+#pragma once
+
+#include "server/identity/oidc/group_roles.h"
+#include "server/identity/scim/scim_group_repository.h"
+#include "server/platform/transactions/unit_of_work.h"
+
+namespace sb::services {
+
+class ScimGroups
+{
+public:
+    /// `unitOfWork` must outlive this object.
+    explicit ScimGroups(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+
+    // All changes return InvalidField for a wrong value or an unknown member, and Conflict if
+    // another group has the name or the externalId.
+
+    struct WithMembers
+    {
+        domain::ScimGroup group = {};
+        /// IDs of SCIM users.
+        QStringList members = {};
+    };
+
+    [[nodiscard]] core::Result<WithMembers> create(const domain::CallContext &call,
+                                                   const QJsonObject &resource) const;
+    /// Changes the attributes that the operations name. Returns NotFound.
+    [[nodiscard]] core::Result<void>
+    change(const domain::CallContext &call, const QUuid &id,
+           const std::vector<domain::ScimOperation> &operations) const;
+    /// The same, and returns the group.
+    [[nodiscard]] core::Result<WithMembers>
+    replace(const domain::CallContext &call, const QUuid &id,
+            const std::vector<domain::ScimOperation> &operations) const;
+    /// Its members lose the roles of the group. Returns NotFound.
+    [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id) const;
+
+    /// Returns NotFound for an unknown group.
+    [[nodiscard]] core::Result<WithMembers> get(const QUuid &id) const;
+    /// Returns InvalidQuery for an attribute that cannot be searched.
+    [[nodiscard]] core::Result<storage::ScimList<domain::ScimGroup>>
+    list(const std::optional<domain::ScimFilter> &filter, const storage::ScimSlice &slice) const;
+
+private:
+    [[nodiscard]] core::Result<std::vector<AuditEvent>>
+    changeIn(storage::Transaction &tx, const domain::CallContext &call, const QUuid &id,
+             const std::vector<domain::ScimOperation> &operations) const;
+    [[nodiscard]] WithMembers groupIn(storage::Transaction &tx, const QUuid &id) const;
+    [[nodiscard]] core::Result<std::vector<AuditEvent>>
+    settle(storage::Transaction &tx, const domain::ScimGroup &before,
+           const domain::ScimGroupChange &change, const LastAdmin &lastAdmin) const;
+
+    const UnitOfWork &m_unitOfWork;
+    GroupRoles m_groupRoles;
+    storage::ScimGroupRepository m_groups;
+};
+
+} // namespace sb::services

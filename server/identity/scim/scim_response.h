@@ -1,0 +1,30 @@
+// Answers of the SCIM routes (RFC 7643 and 7644), with their own media type.
+#pragma once
+
+#include "server/identity/scim/scim_groups.h"
+#include "server/identity/scim/scim_users.h"
+#include "server/platform/http/route.h"
+
+#include <QJsonArray>
+#include <QJsonObject>
+
+namespace sb::handlers {
+
+[[nodiscard]] QJsonObject scimResource(const domain::ScimUser &user);
+/// Without the members.
+[[nodiscard]] QJsonObject scimResource(const domain::ScimGroup &group);
+
+/// Leaves out the attributes that the client does not want (`attributes`, `excludedAttributes`).
+[[nodiscard]] QJsonObject wantedPartOf(const http::Request &request, const QJsonObject &resource);
+
+[[nodiscard]] http::Response scimAnswer(const QJsonObject &object, int status = 200);
+/// Returns 201 with the new resource.
+[[nodiscard]] http::Response scimCreated(const QJsonObject &resource);
+/// `offset` is the number of results before the first one.
+[[nodiscard]] http::Response scimListAnswer(const QJsonArray &resources, qint64 total,
+                                            qint64 offset = 0);
+
+/// Format of errors. Also has the members `error` and `correlation_id` of a problem document.
+[[nodiscard]] std::optional<http::Response> scimError(const http::ShownError &error);
+
+} // namespace sb::handlers

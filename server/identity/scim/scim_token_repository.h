@@ -1,0 +1,41 @@
+// Table scim_tokens: credentials of identity providers, stored as hashes.
+#pragma once
+
+#include "server/platform/common/page.h"
+#include "server/platform/database/transaction.h"
+#include "shared/api/scim_token.h"
+
+#include <optional>
+
+#include <QByteArray>
+#include <QUuid>
+
+namespace sb::storage {
+
+struct UsedScimToken
+{
+    api::ScimToken token = {};
+    /// The last recorded use is at least a minute old.
+    bool useIsDue = false;
+};
+
+class ScimTokenRepository
+{
+public:
+    /// `hash` is the SHA-256 of the token's text.
+    void insert(Transaction &tx, const api::ScimToken &token, const QByteArray &hash) const;
+    /// Each of these returns nullopt for an unknown or revoked token.
+    [[nodiscard]] std::optional<api::ScimToken> find(Transaction &tx, const QUuid &id) const;
+    [[nodiscard]] std::optional<UsedScimToken> findByHash(Transaction &tx,
+                                                          const QByteArray &hash) const;
+    /// Lists the live tokens, oldest first.
+    [[nodiscard]] domain::Page<api::ScimToken> list(Transaction &tx,
+                                                    const domain::PageRequest &page) const;
+    /// Returns whether any token is live.
+    [[nodiscard]] bool hasAny(Transaction &tx) const;
+    /// Returns false if the token was already revoked.
+    [[nodiscard]] bool revoke(Transaction &tx, const QUuid &id) const;
+    void rememberUse(Transaction &tx, const QUuid &id) const;
+};
+
+} // namespace sb::storage

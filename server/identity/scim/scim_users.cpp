@@ -1,0 +1,269 @@
+#include "server/identity/scim/scim_users.h"
+
+#include "server/identity/scim/scim_tokens.h"
+#include "server/platform/common/not_found.h"
+#include "server/platform/transactions/change_record.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using domain::ScimUser;
+using storage::ProvisionedUser;
+using storage::Transaction;
+
+namespace {
+
+core::Failure userExists(const QString &attribute)
+{
+    return failure(ErrorCode::Conflict, u"Another user has this %1."_s.arg(attribute));
+}
+
+/// Attributes for the audit trail.
+QJsonObject recordOf(const ScimUser &user)
+{
+    return {{u"user_name"_s, user.userName},
+            {u"external_id"_s, user.externalId},
+            {u"display_name"_s, nameOf(user)},
+            {u"email"_s, user.email},
+            {u"active"_s, user.active}};
+}
+
+} // namespace
+
+domain::ExternalPerson ScimUsers::personOf(const ScimUser &user) const
+{
+    return {.issuer = m_rules.issuer,
+            .subject = m_rules.isSubject ? user.externalId : QString(),
+            .email = emailOf(user).value_or(QString()),
+            .displayName = nameOf(user),
+            .externalId = user.externalId};
+}
+
+Result<ScimUser> ScimUsers::create(const domain::CallContext &call,
+                                   const QJsonObject &resource) const
+{
+    const auto wanted = withOperations(ScimUser{}, domain::scimOperationsOf(resource));
+    if (!wanted)
+        return failure(wanted);
+    if (const auto email = emailOf(*wanted); !email)
+        return failure(email);
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<ScimUser>> {
+        const LastAdmin lastAdmin(tx);
+        if (const auto live = checkScimCaller(tx, call); !live)
+            return failure(live);
+        // A person who was deleted or deactivated comes back to the same account.
+        auto known = m_scimUsers.findByExternalId(tx, wanted->externalId);
+        if (known && known->scim.active && !known->isDeleted)
+            return userExists(u"externalId"_s);
+        Events events;
+        if (known) {
+            // The provider adds the person to groups again.
+            events = leaveGroups(tx, *known, lastAdmin);
+        } else {
+            known.emplace(ProvisionedUser{.scim = *wanted});
+            known->scim.id = QUuid::createUuid();
+            if (wanted->active && m_scimUsers.isNameTaken(tx, known->scim))
+                return userExists(u"userName"_s);
+            auto account = m_accounts.provision(tx, personOf(*wanted));
+            if (!account)
+                return failure(account);
+            if (const auto fit = checkAddress(tx, account->userId, *wanted); !fit)
+                return failure(fit);
+            known->userId = account->userId;
+            events = std::move(account->events);
+            m_scimUsers.save(tx, *known);
+        }
+        ScimUser after = *wanted;
+        after.id = known->scim.id;
+        if (const auto fit = checkChange(tx, *known, after); !fit)
+            return failure(fit);
+        events.push_back({.action = u"user.provision"_s,
+                          .resource = userResource(known->userId),
+                          .metadata = {{u"cause"_s, u"SCIM"_s}, {u"after"_s, recordOf(after)}}});
+        known->isDeleted = false;
+        const auto settled = settle(tx, *known, after, lastAdmin);
+        if (!settled)
+            return failure(settled);
+        events.insert(events.end(), settled->begin(), settled->end());
+        return Audited<ScimUser>(m_scimUsers.find(tx, after.id).value().scim, std::move(events));
+    });
+}
+
+/// Returns the externalId of the person who logs in to the account. Empty if it is unknown, and
+/// nullopt if nobody can log in with the identity provider.
+std::optional<QString> ScimUsers::ownerOf(Transaction &tx, const ProvisionedUser &user) const
+{
+    const auto identity = m_identities.find(tx, m_rules.issuer, user.userId);
+    if (!identity)
+        return std::nullopt;
+    if (m_rules.isSubject)
+        return identity->subject;
+    const QString told = m_identities.externalIdOf(tx, m_rules.issuer, user.userId);
+    return told.isEmpty() ? user.scim.externalId : told;
+}
+
+Result<void> ScimUsers::checkChange(Transaction &tx, const ProvisionedUser &before,
+                                    const ScimUser &after) const
+{
+    if (after.active && m_scimUsers.isNameTaken(tx, after))
+        return userExists(u"userName"_s);
+    if (after.externalId == before.scim.externalId)
+        return {};
+    if (m_scimUsers.findByExternalId(tx, after.externalId))
+        return userExists(u"externalId"_s);
+    const auto owner = ownerOf(tx, before);
+    // Entra ID finds users by their userName, which somebody else can get after a person has left.
+    if (owner && !owner->isEmpty() && *owner != after.externalId)
+        return failure(ErrorCode::Forbidden,
+                       u"The account of this user belongs to a person with another externalId. "
+                       "Delete this user, and create a new one."_s);
+    // Otherwise the next person to log in could get what an administrator has granted to another.
+    if (!owner && m_grants.hasGrantByHand(tx, before.userId))
+        return failure(ErrorCode::Forbidden,
+                       u"The externalId of this user cannot change before the first login, because "
+                       "an administrator has granted roles to the user."_s);
+    return {};
+}
+
+/// Returns Conflict if the account could not get the user's address. The provider then tries again.
+Result<void> ScimUsers::checkAddress(Transaction &tx, const QUuid &accountId,
+                                     const ScimUser &user) const
+{
+    const QString email = personOf(user).email;
+    // Who leaves must be locked out in any case.
+    if (!user.active || email.isEmpty() || m_users.find(tx, accountId).value().user.email == email)
+        return {};
+    return failure(ErrorCode::Conflict, u"Another account has the address %1."_s.arg(email));
+}
+
+Result<ScimUsers::Events> ScimUsers::settle(Transaction &tx, const ProvisionedUser &before,
+                                            const ScimUser &after, const LastAdmin &lastAdmin) const
+{
+    const api::User user = m_users.findForUpdate(tx, before.userId).value().user;
+    if (m_accounts.isForEmergencies(user))
+        return failure(
+            ErrorCode::Forbidden,
+            u"This is an account for emergencies (SB_PASSWORD_LOGIN_USERS). SCIM cannot change it."_s);
+    ProvisionedUser stored = before;
+    stored.scim = after;
+    m_scimUsers.save(tx, stored);
+    Events events;
+    // The account may go to another person, and the one before must not stay in it.
+    if (after.externalId != before.scim.externalId && !ownerOf(tx, before)) {
+        AuditEvent ended{.action = u"user.update"_s,
+                         .resource = userResource(user.id),
+                         .metadata = {{u"cause"_s, u"SCIM"_s}}};
+        m_accounts.endAccess(tx, user.id, ended.metadata);
+        events.push_back(std::move(ended));
+    }
+    const domain::ExternalPerson was = personOf(before.scim);
+    const domain::ExternalPerson now = personOf(after);
+    if (was.email != now.email || was.displayName != now.displayName) {
+        const Events followed = m_accounts.follow(tx, user, now, u"SCIM"_s);
+        events.insert(events.end(), followed.begin(), followed.end());
+    }
+    if (was.email != now.email) {
+        if (const auto fit = checkAddress(tx, user.id, after); !fit)
+            return failure(fit);
+    }
+    const bool isToEnable = after.active && !user.enabled && before.hasDisabled;
+    const bool isToDisable = !after.active && user.enabled;
+    if (!isToEnable && !isToDisable)
+        return events;
+    const auto switched = m_switch.turn(tx, user, isToEnable, lastAdmin, SwitchedBy::Scim);
+    if (!switched)
+        return failure(switched);
+    events.insert(events.end(), switched->begin(), switched->end());
+    return events;
+}
+
+ScimUsers::Events ScimUsers::leaveGroups(Transaction &tx, const ProvisionedUser &user,
+                                         const LastAdmin &lastAdmin) const
+{
+    m_groups.removeFromAll(tx, user.scim.id);
+    return m_groupRoles.apply(tx, user.userId, lastAdmin, GroupSource::Scim);
+}
+
+Result<ScimUser> ScimUsers::change(const domain::CallContext &call, const QUuid &id,
+                                   const std::vector<domain::ScimOperation> &operations) const
+{
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<ScimUser>> {
+        const LastAdmin lastAdmin(tx);
+        if (const auto live = checkScimCaller(tx, call); !live)
+            return failure(live);
+        const auto before = m_scimUsers.find(tx, id);
+        if (!before || before->isDeleted)
+            return notFound(u"user");
+        const auto after = withOperations(before->scim, operations);
+        if (!after)
+            return failure(after);
+        if (const auto fit = checkChange(tx, *before, *after); !fit)
+            return failure(fit);
+        auto events = settle(tx, *before, *after, lastAdmin);
+        if (!events)
+            return failure(events);
+        const QJsonObject changes = changesBetween(recordOf(before->scim), recordOf(*after));
+        if (!changes.isEmpty()) {
+            AuditEvent event{.action = u"user.provision"_s,
+                             .resource = userResource(before->userId),
+                             .metadata = changes};
+            event.metadata.insert(u"cause"_s, u"SCIM"_s);
+            events->insert(events->begin(), std::move(event));
+        }
+        return MaybeAudited<ScimUser>{.value = m_scimUsers.find(tx, id).value().scim,
+                                      .events = std::move(*events)};
+    });
+}
+
+Result<void> ScimUsers::remove(const domain::CallContext &call, const QUuid &id) const
+{
+    const auto removed = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+        const LastAdmin lastAdmin(tx);
+        if (const auto live = checkScimCaller(tx, call); !live)
+            return failure(live);
+        auto before = m_scimUsers.find(tx, id);
+        if (!before || before->isDeleted)
+            return notFound(u"user");
+        before->isDeleted = true;
+        ScimUser after = before->scim;
+        after.active = false;
+        auto events = settle(tx, *before, after, lastAdmin);
+        if (!events)
+            return failure(events);
+        events->insert(events->begin(), {.action = u"user.deprovision"_s,
+                                         .resource = userResource(before->userId),
+                                         .metadata = {{u"cause"_s, u"SCIM"_s},
+                                                      {u"before"_s, recordOf(before->scim)}}});
+        const Events roles = leaveGroups(tx, *before, lastAdmin);
+        events->insert(events->end(), roles.begin(), roles.end());
+        return Audited<bool>(true, std::move(*events));
+    });
+    return removed ? Result<void>() : Result<void>(failure(removed));
+}
+
+Result<ScimUser> ScimUsers::get(const QUuid &id) const
+{
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<ScimUser> {
+        auto user = m_scimUsers.find(tx, id);
+        if (!user || user->isDeleted)
+            return notFound(u"user");
+        return std::move(user->scim);
+    });
+}
+
+Result<storage::ScimList<ScimUser>> ScimUsers::list(const std::optional<domain::ScimFilter> &filter,
+                                                    const storage::ScimSlice &slice) const
+{
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<storage::ScimList<ScimUser>> {
+        auto found = m_scimUsers.list(tx, filter, slice);
+        if (!found)
+            return failure(ErrorCode::InvalidQuery,
+                           u"Use id, userName, externalId, displayName or emails."_s, u"filter"_s);
+        return std::move(*found);
+    });
+}
+
+} // namespace sb::services

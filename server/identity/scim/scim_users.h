@@ -1,0 +1,85 @@
+// Users that an identity provider manages over SCIM 2.0 (RFC 7644). Each has an account.
+#pragma once
+
+#include "server/identity/oidc/external_accounts.h"
+#include "server/identity/oidc/group_roles.h"
+#include "server/identity/roles/user_role_repository.h"
+#include "server/identity/scim/scim_group_repository.h"
+#include "server/platform/transactions/unit_of_work.h"
+
+#include <functional>
+
+namespace sb::services {
+
+struct ScimUserRules
+{
+    AccountRules accounts = {};
+    /// Empty without an identity provider.
+    QString issuer = {};
+    /// The provider's ID in SCIM is also the subject of its tokens.
+    bool isSubject = true;
+};
+
+/// Deactivating a user disables the account (AccountSwitch). Activating enables it only if SCIM has
+/// disabled it. Accounts for emergencies, service accounts and accounts that the provider has not
+/// created or identified are out of reach.
+class ScimUsers
+{
+public:
+    /// `unitOfWork` must outlive this object.
+    ScimUsers(const UnitOfWork &unitOfWork, ScimUserRules rules)
+        : m_unitOfWork(unitOfWork), m_rules(std::move(rules)), m_accounts(m_rules.accounts),
+          m_switch(m_rules.accounts.endRequests)
+    {}
+
+    // All changes return InvalidField for a wrong value, Conflict if another user has the userName,
+    // externalId or e-mail address, and LastAdmin if nobody could grant roles any more.
+
+    [[nodiscard]] core::Result<domain::ScimUser> create(const domain::CallContext &call,
+                                                        const QJsonObject &resource) const;
+    /// Changes the attributes that the operations name. Returns NotFound, or Forbidden for an
+    /// account for emergencies and for the externalId of another person.
+    [[nodiscard]] core::Result<domain::ScimUser>
+    change(const domain::CallContext &call, const QUuid &id,
+           const std::vector<domain::ScimOperation> &operations) const;
+    /// Disables the account. It stays, with its history. The same errors as `change`.
+    [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id) const;
+
+    /// Returns NotFound for an unknown or deleted user.
+    [[nodiscard]] core::Result<domain::ScimUser> get(const QUuid &id) const;
+    /// Returns InvalidQuery for an attribute that cannot be searched.
+    [[nodiscard]] core::Result<storage::ScimList<domain::ScimUser>>
+    list(const std::optional<domain::ScimFilter> &filter, const storage::ScimSlice &slice) const;
+
+private:
+    using Events = std::vector<AuditEvent>;
+
+    [[nodiscard]] domain::ExternalPerson personOf(const domain::ScimUser &user) const;
+    [[nodiscard]] std::optional<QString> ownerOf(storage::Transaction &tx,
+                                                 const storage::ProvisionedUser &user) const;
+    [[nodiscard]] core::Result<void> checkChange(storage::Transaction &tx,
+                                                 const storage::ProvisionedUser &before,
+                                                 const domain::ScimUser &after) const;
+    [[nodiscard]] core::Result<void> checkAddress(storage::Transaction &tx, const QUuid &accountId,
+                                                  const domain::ScimUser &user) const;
+    /// Stores the user and makes the account follow.
+    [[nodiscard]] core::Result<Events> settle(storage::Transaction &tx,
+                                              const storage::ProvisionedUser &before,
+                                              const domain::ScimUser &after,
+                                              const LastAdmin &lastAdmin) const;
+    [[nodiscard]] Events leaveGroups(storage::Transaction &tx, const storage::ProvisionedUser &user,
+                                     const LastAdmin &lastAdmin) const;
+
+    const UnitOfWork &m_unitOfWork;
+    ScimUserRules m_rules;
+    ExternalAccounts m_accounts;
+    AccountSwitch m_switch;
+    GroupRoles m_groupRoles;
+    storage::ScimUserRepository m_scimUsers;
+    storage::ScimGroupRepository m_groups;
+    storage::UserRepository m_users;
+    storage::UserRoleRepository m_grants;
+    storage::UserIdentityRepository m_identities;
+};
+
+} // namespace sb::services

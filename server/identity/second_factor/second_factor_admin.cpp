@@ -1,0 +1,266 @@
+#include "server/identity/second_factor/second_factor_admin.h"
+
+#include "server/identity/users/account_takeover.h"
+#include "server/platform/common/not_found.h"
+#include "server/platform/common/permission_rules.h"
+#include "server/platform/crypto/storage_envelope.h"
+#include "server/platform/crypto/totp.h"
+#include "server/platform/transactions/current_actor.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/permission.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using core::SecretBytes;
+using storage::SealedTotpSecret;
+using storage::Transaction;
+
+namespace {
+
+using Tokens = std::vector<api::ApiToken>;
+
+/// So that programs can show their names in a sentence.
+constexpr int mostTokens = 20;
+
+core::Failure alreadyEnabled()
+{
+    return failure(ErrorCode::WrongState,
+                   u"You have a second factor. To replace it, disable it first."_s);
+}
+
+core::Failure notBegun()
+{
+    return failure(ErrorCode::WrongState,
+                   u"There is nothing to confirm. Begin again with your password."_s);
+}
+
+core::Failure notTheFirstCode()
+{
+    return failure(
+        ErrorCode::InvalidValue,
+        u"This is not the current code of the app. Check that your phone shows the right "
+        "time."_s,
+        u"/code"_s);
+}
+
+core::Failure notEnabled()
+{
+    return failure(ErrorCode::WrongState, u"You have no second factor."_s);
+}
+
+/// Each key has its own count of attempts to confirm it.
+storage::LoginPlace placeOfKey(const FingerprintKey &fingerprints, const domain::Identity &owner,
+                               const SealedTotpSecret &sealed)
+{
+    return {fingerprints.ofLoginSubject(owner.email), u"key:"_s + core::toText(sealed.id)};
+}
+
+SecretBytes withoutDashes(const SecretBytes &code)
+{
+    return std::move(domain::secondFactorCodeFrom(code).value().text);
+}
+
+} // namespace
+
+Result<api::SecondFactor> SecondFactorAdmin::get(const domain::CallContext &call) const
+{
+    return m_parts.unitOfWork.readOnce([&](Transaction &tx) -> Result<api::SecondFactor> {
+        api::SecondFactor factor = m_factors.find(tx, call.actor.id);
+        factor.isRequired = m_rules.isRequired;
+        return factor;
+    });
+}
+
+Result<NewSecondFactor> SecondFactorAdmin::begin(const domain::CallContext &call,
+                                                 const SecretBytes &password) const
+{
+    const auto before = get(call);
+    if (!before)
+        return failure(before);
+    if (before->enabled)
+        return alreadyEnabled();
+    const auto owner = m_parts.passwords.proveAgain(call, password, {});
+    if (!owner)
+        return failure(owner);
+    const SecretBytes secret = m_parts.random.bytes(crypto::totpSecretBytes);
+    const auto sealed = crypto::sealForStorage(
+        m_parts.kms, crypto::TotpSecretBinding{.userId = owner->id}, secret.span());
+    if (!sealed)
+        return failure(sealed);
+    const SealedTotpSecret stored{.id = QUuid::createUuid(),
+                                  .userId = owner->id,
+                                  .ciphertext = sealed->ciphertext,
+                                  .nonce = sealed->nonce,
+                                  .wrappedKey = sealed->wrappedKey,
+                                  .kmsKeyId = sealed->kmsKeyId};
+    const auto begun =
+        m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+            const auto now = m_users.findForUpdate(tx, owner->id);
+            if (!now || !owner->confirm(tx, *now) || !m_factors.insertSecret(tx, stored))
+                return failure(ErrorCode::WrongState,
+                               u"Your account has just changed. Begin again."_s);
+            return Audited<bool>(true, AuditEvent{.action = u"second_factor.begin"_s,
+                                                  .resource = call.actor.actor()});
+        });
+    if (!begun)
+        return failure(begun);
+    NewSecondFactor made{.secret = crypto::totpSecretText(secret)};
+    made.url = domain::otpauthUrl(m_rules.issuer, call.actor.email, made.secret);
+    return made;
+}
+
+/// Limits the attempts. Otherwise a stolen session could try all codes for a key that its owner has
+/// not confirmed.
+Result<std::int64_t> SecondFactorAdmin::stepOfFirstCode(const domain::CallContext &call,
+                                                        const SealedTotpSecret &sealed,
+                                                        const SecretBytes &code) const
+{
+    const auto typed = domain::secondFactorCodeFrom(code);
+    if (!typed || typed->isRecovery)
+        return notTheFirstCode();
+    const auto place = placeOfKey(m_parts.fingerprints, call.actor, sealed);
+    const auto counted = m_parts.unitOfWork.write(
+        call, [&](Transaction &tx) -> Result<Unaudited<storage::CountedLogin>> {
+            return Unaudited<storage::CountedLogin>{AuditExemption::LoginCounters,
+                                                    m_counters.raise(tx, place, lockRule)};
+        });
+    if (!counted)
+        return failure(counted);
+    if (counted->lockedSeconds)
+        return failure(
+            core::Error{.code = ErrorCode::LockedOut,
+                        .message = u"Too many wrong codes. Begin again with your password."_s,
+                        .retryAfterSeconds = *counted->lockedSeconds});
+    const auto step = m_parts.codes.stepOf(sealed, typed->text);
+    if (!step) {
+        takeBackAttempt(m_parts.unitOfWork, call,
+                        [&](Transaction &tx) { m_counters.takeBack(tx, place); });
+        return failure(step);
+    }
+    if (!*step)
+        return notTheFirstCode();
+    return **step;
+}
+
+std::vector<api::ApiToken> SecondFactorAdmin::liveTokensOf(Transaction &tx,
+                                                           const QUuid &userId) const
+{
+    Tokens tokens = m_tokens.listLive(tx, userId, mostTokens);
+    for (api::ApiToken &token : tokens) {
+        if (token.hasAllPermissions)
+            token.permissions = m_grants.permissionsOf(tx, userId);
+    }
+    return tokens;
+}
+
+Result<EnabledSecondFactor> SecondFactorAdmin::confirm(const domain::CallContext &call,
+                                                       const SecretBytes &code) const
+{
+    const auto sealed =
+        m_parts.unitOfWork
+            .readOnce([&](Transaction &tx) -> Result<std::optional<SealedTotpSecret>> {
+                return m_factors.findSecret(tx, call.actor.id);
+            })
+            .value();
+    if (!sealed)
+        return notBegun();
+    if (sealed->isConfirmed)
+        return alreadyEnabled();
+    const auto step = stepOfFirstCode(call, *sealed, code);
+    if (!step)
+        return failure(step);
+    std::vector<SecretBytes> codes;
+    std::vector<QByteArray> hashes;
+    for (int count = 0; count < domain::recoveryCodeCount; ++count) {
+        codes.push_back(
+            domain::recoveryCodeOf(m_parts.random.bytes(domain::recoveryCodeBytes).span()));
+        hashes.push_back(
+            m_parts.fingerprints.ofRecoveryCode(call.actor.id, withoutDashes(codes.back())));
+    }
+    auto enabled = m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<Tokens>> {
+        const auto now = m_users.findForUpdate(tx, call.actor.id);
+        // A new password may have ended this session while it waited for the lock.
+        if (const auto actor = currentActor(tx, call); !actor)
+            return failure(actor);
+        if (!now || !m_factors.confirmSecret(tx, *sealed, *step, hashes))
+            return notBegun();
+        m_counters.forget(tx, placeOfKey(m_parts.fingerprints, call.actor, *sealed));
+        // Somebody who knows only the password may have logged in elsewhere.
+        m_parts.guard.distrustOthers(tx, call.actor.email, call.peerAddress);
+        const int ended = m_sessions.revokeAllOf(tx, call.actor.id, call.actor.sessionId);
+        Tokens tokens = liveTokensOf(tx, call.actor.id);
+        const QJsonObject metadata{{u"sessions_ended"_s, ended},
+                                   {u"tokens_kept"_s, static_cast<qint64>(tokens.size())}};
+        return Audited<Tokens>(std::move(tokens), AuditEvent{.action = u"second_factor.enable"_s,
+                                                             .resource = call.actor.actor(),
+                                                             .metadata = metadata});
+    });
+    if (!enabled)
+        return failure(enabled);
+    return EnabledSecondFactor{.recoveryCodes = std::move(codes), .tokens = std::move(*enabled)};
+}
+
+Result<void> SecondFactorAdmin::disable(const domain::CallContext &call,
+                                        const SecretBytes &password, const SecretBytes &code) const
+{
+    const auto before = get(call);
+    if (!before)
+        return failure(before);
+    if (!before->enabled)
+        return notEnabled();
+    const auto owner = m_parts.passwords.proveAgain(call, password, code);
+    if (!owner)
+        return failure(owner);
+    const auto disabled =
+        m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+            const auto now = m_users.findForUpdate(tx, owner->id);
+            if (!now || !owner->confirm(tx, *now))
+                return failure(wrongCode());
+            if (!m_factors.remove(tx, owner->id))
+                return notEnabled();
+            return Audited<bool>(true, AuditEvent{.action = u"second_factor.disable"_s,
+                                                  .resource = call.actor.actor()});
+        });
+    return disabled ? Result<void>() : Result<void>(failure(disabled));
+}
+
+Result<void> SecondFactorAdmin::reset(const domain::CallContext &call, const QUuid &userId) const
+{
+    // A stolen session must not remove its own second factor without a code.
+    if (userId == call.actor.id)
+        return failure(ErrorCode::Forbidden,
+                       u"Disable your own second factor with your password and a code."_s);
+    const auto done =
+        m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+            // The lock keeps the user from gaining permissions between this check and the change.
+            m_grants.lockChanges(tx);
+            const auto actor = currentActor(tx, call, model::permissions::userEdit);
+            if (!actor)
+                return failure(actor);
+            const auto user = m_users.findForUpdate(tx, userId);
+            if (!user)
+                return notFound(u"user");
+            // The password of a linked user works, too, and each login with the provider can bring
+            // roles of groups.
+            const auto may = m_identities.isLinked(tx, userId)
+                                 ? domain::checkMayTakeOver(*actor, {.followsGroups = true})
+                                 : checkMayTakeOver(tx, *actor, userId);
+            if (!may)
+                return failure(may);
+            if (!m_factors.remove(tx, userId))
+                return MaybeAudited<bool>{};
+            const int sessions = m_sessions.revokeAllOf(tx, userId);
+            return MaybeAudited<bool>{.value = true,
+                                      .events = {{.action = u"second_factor.reset"_s,
+                                                  .resource = userResource(userId),
+                                                  .metadata = {{u"email"_s, user->user.email},
+                                                               {u"sessions_ended"_s, sessions}}}}};
+        });
+    return done ? Result<void>() : Result<void>(failure(done));
+}
+
+} // namespace sb::services

@@ -1,0 +1,99 @@
+#include "server/identity/second_factor/second_factor_check.h"
+
+#include "server/platform/crypto/storage_envelope.h"
+#include "server/platform/crypto/totp.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::failure;
+using core::Result;
+using storage::SealedTotpSecret;
+using storage::Transaction;
+
+core::Error wrongCode()
+{
+    const QString message =
+        u"This code is wrong, or it was already used. Enter the next code of your app."_s;
+    return {.code = core::ErrorCode::InvalidCredentials,
+            .message = message,
+            .details = {{u"/code"_s, message}}};
+}
+
+core::Error SecondFactorCheck::missingCode(const QUuid &userId) const
+{
+    const QString pointer = u"/code"_s;
+    // Programs that know no second factor show this text.
+    core::Error error{
+        .code = core::ErrorCode::SecondFactorRequired,
+        .message = u"This account has a second factor. Enter a code of your authenticator app, or "
+                   "a recovery code. If this program does not ask for one, update it."_s};
+    error.details.push_back({pointer, error.message});
+    if (m_securityKeyPage.isEmpty())
+        return error;
+    const auto factor = m_unitOfWork.readOnce(
+        [&](Transaction &tx) -> Result<api::SecondFactor> { return m_factors.find(tx, userId); });
+    if (factor->securityKeys > 0)
+        error.details.push_back(
+            {pointer, u"Your security key gives you a code at %1"_s.arg(m_securityKeyPage)});
+    return error;
+}
+
+Result<std::optional<std::int64_t>> SecondFactorCheck::stepOf(const SealedTotpSecret &sealed,
+                                                              const core::SecretBytes &code) const
+{
+    const auto secret =
+        crypto::openFromStorage(m_kms, crypto::TotpSecretBinding{.userId = sealed.userId},
+                                {.ciphertext = sealed.ciphertext,
+                                 .nonce = sealed.nonce,
+                                 .wrappedKey = sealed.wrappedKey,
+                                 .kmsKeyId = sealed.kmsKeyId});
+    if (!secret)
+        return failure(secret);
+    return crypto::findTotpStep(*secret, code, m_clock.now());
+}
+
+Result<RightCode> SecondFactorCheck::check(const QUuid &userId,
+                                           const domain::SecondFactorCode &code) const
+{
+    if (code.isRecovery)
+        return checkRecoveryCode(userId, code.text);
+    const auto sealed =
+        m_unitOfWork
+            .readOnce([&](Transaction &tx) -> Result<std::optional<SealedTotpSecret>> {
+                return m_factors.findSecret(tx, userId);
+            })
+            .value();
+    if (!sealed || !sealed->isConfirmed)
+        return failure(wrongCode());
+    const auto step = stepOf(*sealed, code.text);
+    if (!step)
+        return failure(step);
+    if (!*step)
+        return failure(wrongCode());
+    return RightCode{.kind = u"app"_s,
+                     .use = [this, id = sealed->id, step = **step](Transaction &tx) {
+                         return m_factors.useStep(tx, id, step);
+                     }};
+}
+
+Result<RightCode> SecondFactorCheck::checkRecoveryCode(const QUuid &userId,
+                                                       const core::SecretBytes &code) const
+{
+    const QByteArray hash = m_fingerprints.ofRecoveryCode(userId, code);
+    const auto source =
+        m_unitOfWork
+            .readOnce([&](Transaction &tx) -> Result<std::optional<storage::CodeSource>> {
+                return m_factors.findRecoveryCode(tx, userId, hash);
+            })
+            .value();
+    if (!source)
+        return failure(wrongCode());
+    const bool isOfKey = *source == storage::CodeSource::SecurityKey;
+    return RightCode{.kind = isOfKey ? u"security key"_s : u"recovery code"_s,
+                     .use = [this, userId, hash](Transaction &tx) {
+                         return m_factors.useRecoveryCode(tx, userId, hash);
+                     }};
+}
+
+} // namespace sb::services

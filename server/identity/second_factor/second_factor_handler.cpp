@@ -1,0 +1,91 @@
+#include "server/identity/second_factor/second_factor_handler.h"
+
+#include "server/identity/login/password_proof.h"
+#include "server/platform/rest/object_response.h"
+#include "shared/qr/qr_code.h"
+
+namespace sb::handlers {
+
+using http::orRefuse;
+using http::Request;
+using http::Response;
+
+namespace {
+
+/// Writes the rows of the QR code. There are none if no QR code can hold the text.
+void writeQrCode(codec::JsonWriter &json, const core::SecretBytes &text)
+{
+    const auto code = qr::qrCodeOf(core::viewOf(text).toByteArray()).value_or(qr::QrCode());
+    json.beginArray();
+    for (int row = 0; row < code.size; ++row) {
+        std::string modules;
+        for (int column = 0; column < code.size; ++column)
+            modules += code.isDark(row, column) ? '1' : '0';
+        json.utf8(modules);
+    }
+    json.endArray();
+}
+
+} // namespace
+
+Response SecondFactorHandler::get(const Request &request) const
+{
+    return answerWith(orRefuse(m_factors.get(request.call)));
+}
+
+Response SecondFactorHandler::begin(const Request &request) const
+{
+    const auto body = orRefuse(request.jsonObject());
+    codec::ObjectReader reader(body.root());
+    const auto password = reader.secret(u"password");
+    reader.require(u"password");
+    orRefuse(reader.finish());
+    const auto made = orRefuse(m_factors.begin(request.call, *password));
+    codec::JsonWriter json;
+    json.beginObject()
+        .key(u"secret")
+        .utf8(made.secret.view())
+        .key(u"url")
+        .utf8(made.url.view())
+        .key(u"qr_code");
+    writeQrCode(json, made.url);
+    json.endObject();
+    Response response = Response::json(json.take());
+    response.secretBody = true;
+    return response;
+}
+
+Response SecondFactorHandler::confirm(const Request &request) const
+{
+    const auto body = orRefuse(request.jsonObject());
+    codec::ObjectReader reader(body.root());
+    const auto code = reader.secret(u"code");
+    reader.require(u"code");
+    orRefuse(reader.finish());
+    const auto enabled = orRefuse(m_factors.confirm(request.call, *code));
+    codec::JsonWriter json;
+    json.beginObject().key(u"recovery_codes").beginArray();
+    for (const core::SecretBytes &each : enabled.recoveryCodes)
+        json.utf8(each.view());
+    json.endArray().key(u"api_tokens");
+    api::writeValue(json, enabled.tokens, {});
+    json.endObject();
+    Response response = Response::json(json.take());
+    response.secretBody = true;
+    return response;
+}
+
+Response SecondFactorHandler::disable(const Request &request) const
+{
+    const PasswordProof proof = passwordProofFrom(request, CodeIs::Required);
+    orRefuse(m_factors.disable(request.call, proof.password, proof.code));
+    return Response::noContent();
+}
+
+Response SecondFactorHandler::reset(const Request &request) const
+{
+    orRefuse(m_factors.reset(request.call, idOf(request)));
+    return Response::noContent();
+}
+
+} // namespace sb::handlers

@@ -1,0 +1,95 @@
+#include "server/identity/second_factor/security_key_page.h"
+
+#include "server/identity/login/login_page.h"
+
+namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Behind # in the address of the page are the challenge for a new key and the owner's e-mail
+/// address. Without them, the key gives a code for a login.
+constexpr char keyScript[] = R"js('use strict';
+const [ticket, owner = ''] = location.hash.slice(1).split('/');
+history.replaceState(null, '', location.pathname);
+// Browsers do not load the page anew when somebody opens such an address in the tab of this page.
+window.addEventListener('hashchange', () => location.reload());
+const [title, text, button, code] = ['h1', 'p', 'button', 'code'].map((name) => document.querySelector(name));
+const toBase64 = (bytes) => btoa(String.fromCharCode(...new Uint8Array(bytes)));
+const toBytes = (base64url) => Uint8Array.from(
+  atob(base64url.replaceAll('-', '+').replaceAll('_', '/')), (letter) => letter.charCodeAt(0));
+
+// The former paths of these routes. During an upgrade, an older server may get the call.
+async function send(path, body) {
+  const reply = await fetch('api/v1/auth/security-key' + path, {
+    method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify(body)});
+  const answer = reply.status === 204 ? {} : await reply.json();
+  if (!reply.ok) throw new Error(answer.detail);
+  return answer;
+}
+
+async function add() {
+  const challenge = toBytes(ticket);
+  const name = decodeURIComponent(owner);
+  const {response} = await navigator.credentials.create({publicKey: {
+    challenge,
+    rp: {name: 'Secret Broker'},
+    user: {id: challenge.slice(0, 16), name, displayName: name},
+    pubKeyCredParams: [{type: 'public-key', alg: -7}, {type: 'public-key', alg: -257}],
+    authenticatorSelection: {residentKey: 'required', requireResidentKey: true, userVerification: 'preferred'}}});
+  await send('', {
+    client_data: toBase64(response.clientDataJSON),
+    authenticator_data: toBase64(response.getAuthenticatorData())});
+  text.textContent = 'Your security key is ready. You can close this page.';
+}
+
+async function logIn() {
+  const {rawId, response} = await navigator.credentials.get({publicKey: {
+    challenge: toBytes(button.dataset.challenge), userVerification: 'preferred'}});
+  const answer = await send('/login', {
+    key_id: toBase64(rawId),
+    client_data: toBase64(response.clientDataJSON),
+    authenticator_data: toBase64(response.authenticatorData),
+    signature: toBase64(response.signature)});
+  text.textContent = 'Enter this code within 5 minutes, only in the program in which you log in:';
+  code.textContent = answer.code;
+  code.hidden = false;
+}
+
+if (ticket) {
+  title.textContent = 'Add a security key';
+  text.textContent = 'Your security key will then work in place of the authenticator app of ' + decodeURIComponent(owner) + '.';
+}
+if (!window.PublicKeyCredential) {
+  text.textContent = 'This browser cannot use security keys here. They need an address that starts with https.';
+} else {
+  button.hidden = false;
+}
+button.addEventListener('click', async () => {
+  button.disabled = true;
+  try {
+    await (ticket ? add() : logIn());
+    button.hidden = true;
+  } catch (error) {
+    text.textContent = error instanceof DOMException
+      ? 'The security key did not answer, or it does not belong to this server. Try again.' : error.message;
+    button.disabled = false;
+  }
+});
+)js";
+
+} // namespace
+
+http::Response securityKeyPage(const QByteArray &challenge)
+{
+    const QString html =
+        u"<h1>Log in with a security key</h1><p>If a program asks you for a code, your security "
+        "key gives you one here. Whoever has the code and your password can act as you, so enter "
+        "it only where you started the login yourself.</p>"
+        "<button data-challenge=\"%1\" hidden>Use the security key</button><code hidden></code>"
+        "<noscript>This page needs JavaScript.</noscript>"_s.arg(QString::fromLatin1(challenge));
+    return pageOf(u"Security key"_s, html, QByteArray(keyScript));
+}
+
+} // namespace sb::handlers

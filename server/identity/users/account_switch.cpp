@@ -1,0 +1,39 @@
+#include "server/identity/users/account_switch.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::failure;
+using core::Result;
+
+Result<std::vector<AuditEvent>> AccountSwitch::turn(storage::Transaction &tx, const api::User &user,
+                                                    bool enabled, const LastAdmin &lastAdmin,
+                                                    SwitchedBy by) const
+{
+    const bool isByScim = by == SwitchedBy::Scim;
+    m_users.setEnabled(tx, user.id, enabled);
+    m_scimUsers.setDisabling(tx, user.id, isByScim && !enabled);
+    QJsonObject metadata{{u"email"_s, user.email},
+                         {u"before"_s, QJsonObject{{u"enabled"_s, !enabled}}},
+                         {u"after"_s, QJsonObject{{u"enabled"_s, enabled}}}};
+    if (isByScim)
+        metadata.insert(u"cause"_s, u"SCIM"_s);
+    EndedRequests ended;
+    if (!enabled) {
+        ended = m_endRequests(tx, user.id);
+        metadata.insert(u"requests_stopped"_s, ended.stopped);
+        metadata.insert(u"requests_too_late"_s, ended.tooLate);
+        metadata.insert(u"links_ended"_s, ended.links);
+        metadata.insert(u"sessions_ended"_s, m_sessions.revokeAllOf(tx, user.id));
+        metadata.insert(u"tokens_revoked"_s, m_tokens.revokeAllOf(tx, user.id));
+        if (const auto left = lastAdmin.check(); !left)
+            return failure(left);
+    }
+    std::vector<AuditEvent> events{{.action = enabled ? u"user.enable"_s : u"user.disable"_s,
+                                    .resource = userResource(user.id),
+                                    .metadata = std::move(metadata)}};
+    events.insert(events.end(), ended.events.begin(), ended.events.end());
+    return events;
+}
+
+} // namespace sb::services

@@ -1,0 +1,127 @@
+#include "server/identity/users/user_details_admin.h"
+
+#include "server/identity/users/account_takeover.h"
+#include "server/platform/common/email_rules.h"
+#include "server/platform/common/name_rules.h"
+#include "server/platform/common/not_found.h"
+#include "server/platform/common/reauthentication_rules.h"
+#include "server/platform/database/storage_error.h"
+#include "server/platform/transactions/change_record.h"
+#include "server/platform/transactions/current_actor.h"
+#include "shared/model/permission.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+namespace {
+
+/// A stolen session must not move the account to an address of the thief.
+constexpr std::int64_t ownAddressProofSeconds = 15 * 60;
+
+QJsonObject recordOf(const api::User &user)
+{
+    return {{u"email"_s, user.email}, {u"display_name"_s, user.displayName}};
+}
+
+/// Returns the user with the changes, or InvalidValue.
+Result<api::User> withEdit(api::User user, const api::UserEdit &edit)
+{
+    if (edit.email) {
+        const auto email = domain::checkEmail(*edit.email, u"/email"_s);
+        if (!email)
+            return failure(email);
+        user.email = *email;
+    }
+    if (edit.displayName && edit.displayName->trimmed().isEmpty())
+        user.displayName.clear();
+    else if (edit.displayName) {
+        const auto name =
+            domain::checkChangedName(*edit.displayName, user.displayName, u"/display_name"_s);
+        if (!name)
+            return failure(name);
+        user.displayName = *name;
+    }
+    return user;
+}
+
+} // namespace
+
+/// Returns whether the next login or SCIM would change the name and the address back.
+bool UserDetailsAdmin::followsProvider(Transaction &tx, const api::User &user) const
+{
+    if (!user.enabled || m_accounts.isForEmergencies(user))
+        return false;
+    return (!m_issuer.isEmpty() && m_identities.find(tx, m_issuer, user.id)) ||
+           (m_scimUsers.findByAccount(tx, user.id) && m_scimTokens.hasAny(tx));
+}
+
+Result<void> UserDetailsAdmin::checkNewAddress(Transaction &tx, const domain::CallContext &call,
+                                               const domain::Identity &actor,
+                                               const api::User &before, const QString &email) const
+{
+    const auto may = before.id == actor.id ? domain::checkFreshLogin(call, ownAddressProofSeconds)
+                                           : checkMayTakeOver(tx, actor, before.id);
+    if (!may)
+        return may;
+    if (m_accounts.isForEmergencies(before) && !m_accounts.isForEmergencies({.email = email}))
+        return failure(ErrorCode::WrongState,
+                       u"SB_PASSWORD_LOGIN_USERS names this account by its address. Add the new "
+                       "address there first, and restart the server."_s,
+                       u"/email"_s);
+    return {};
+}
+
+Result<MaybeAudited<bool>> UserDetailsAdmin::changeIn(Transaction &tx,
+                                                      const domain::CallContext &call,
+                                                      const QUuid &id,
+                                                      const api::UserEdit &edit) const
+{
+    m_grants.lockChanges(tx);
+    const auto actor = currentActor(tx, call, model::permissions::userEdit);
+    if (!actor)
+        return failure(actor);
+    const auto found = m_users.findForUpdate(tx, id);
+    if (!found)
+        return notFound(u"user");
+    const api::User &before = found->user;
+    const auto after = withEdit(before, edit);
+    if (!after)
+        return failure(after);
+    if (*after == before)
+        return MaybeAudited<bool>{};
+    if (followsProvider(tx, before))
+        return failure(ErrorCode::WrongState,
+                       u"The name and the address of this user follow the identity provider. "
+                       "Change them there."_s);
+    if (after->email != before.email) {
+        if (const auto may = checkNewAddress(tx, call, *actor, before, after->email); !may)
+            return failure(may);
+    }
+    m_users.setDetails(tx, *after);
+    return MaybeAudited<bool>{.value = true,
+                              .events = {changeEvent(u"user.update"_s, userResource(id),
+                                                     recordOf(before), recordOf(*after))}};
+}
+
+Result<void> UserDetailsAdmin::change(const domain::CallContext &call, const QUuid &id,
+                                      const api::UserEdit &edit) const
+{
+    if (!edit.email && !edit.displayName)
+        return failure(ErrorCode::InvalidValue, u"Set email, display_name or both."_s);
+    try {
+        const auto changed =
+            m_unitOfWork.write(call, [&](Transaction &tx) { return changeIn(tx, call, id, edit); });
+        return changed ? Result<void>() : Result<void>(failure(changed));
+    } catch (const storage::StorageError &error) {
+        if (!error.isUniqueViolation())
+            throw;
+        return domain::addressTaken(domain::normalisedEmail(edit.email.value_or(QString())));
+    }
+}
+
+} // namespace sb::services

@@ -1,0 +1,48 @@
+// Changes the name and the e-mail address of users. The address is the name for the login.
+#pragma once
+
+#include "server/identity/oidc/external_accounts.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "shared/api/user.h"
+
+namespace sb::services {
+
+class UserDetailsAdmin
+{
+public:
+    /// `unitOfWork` must outlive this object. `issuer` is empty without an identity provider.
+    UserDetailsAdmin(const UnitOfWork &unitOfWork, QString issuer, AccountRules rules)
+        : m_unitOfWork(unitOfWork), m_issuer(std::move(issuer)), m_accounts(std::move(rules))
+    {}
+
+    /// Returns NotFound, InvalidValue for an invalid name or address and without any, and Conflict
+    /// if another user has the address. Returns WrongState if the provider would undo the change or
+    /// the settings name the address. Whoever has the new address at the identity provider may get
+    /// into the account (SB_OIDC_LINK_VERIFIED_EMAIL). So a change may fail with Escalation
+    /// (domain::checkMayTakeOver), and with FreshLoginRequired for the caller's own account.
+    [[nodiscard]] core::Result<void> change(const domain::CallContext &call, const QUuid &id,
+                                            const api::UserEdit &edit) const;
+
+private:
+    [[nodiscard]] core::Result<MaybeAudited<bool>> changeIn(storage::Transaction &tx,
+                                                            const domain::CallContext &call,
+                                                            const QUuid &id,
+                                                            const api::UserEdit &edit) const;
+    [[nodiscard]] core::Result<void> checkNewAddress(storage::Transaction &tx,
+                                                     const domain::CallContext &call,
+                                                     const domain::Identity &actor,
+                                                     const api::User &before,
+                                                     const QString &email) const;
+    [[nodiscard]] bool followsProvider(storage::Transaction &tx, const api::User &user) const;
+
+    const UnitOfWork &m_unitOfWork;
+    QString m_issuer;
+    ExternalAccounts m_accounts;
+    storage::UserRepository m_users;
+    storage::UserRoleRepository m_grants;
+    storage::UserIdentityRepository m_identities;
+    storage::ScimUserRepository m_scimUsers;
+    storage::ScimTokenRepository m_scimTokens;
+};
+
+} // namespace sb::services

@@ -1,0 +1,118 @@
+#include "server/identity/users/user_repository.h"
+
+#include "server/platform/database/object_rows.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// In ORDER BY, a time column needs its table name. The bare name refers to the converted number in
+/// this list, which has no index.
+const QString selectUser = u"SELECT "_s + columnsOf<api::User>() + u", password_hash FROM users "_s;
+
+std::optional<UserWithPassword> userFrom(const std::optional<Row> &row)
+{
+    if (!row)
+        return std::nullopt;
+    return UserWithPassword{.user = objectFrom<api::User>(*row),
+                            .passwordHash = row->text("password_hash"_L1)};
+}
+
+} // namespace
+
+bool UserRepository::insert(Transaction &tx, const api::User &user,
+                            const QString &passwordHash) const
+{
+    static const QString insertUser = uR"(
+        INSERT INTO users (id, email, display_name, kind, password_hash, must_change_password)
+        VALUES (?, ?, ?, ?, nullif(?, ''), ?)
+        ON CONFLICT (email) DO NOTHING)"_s;
+
+    return tx.execute(insertUser, {user.id, user.email, user.displayName, user.kind.text(),
+                                   passwordHash, user.mustChangePassword}) == 1;
+}
+
+std::optional<UserWithPassword> UserRepository::findByEmail(Transaction &tx,
+                                                            const QString &email) const
+{
+    static const QString findUser = selectUser + u"WHERE email = ?"_s;
+
+    return userFrom(tx.queryRow(findUser, {email}));
+}
+
+std::optional<UserWithPassword> UserRepository::find(Transaction &tx, const QUuid &id) const
+{
+    static const QString findUser = selectUser + u"WHERE id = ?"_s;
+
+    return userFrom(tx.queryRow(findUser, {id}));
+}
+
+std::optional<UserWithPassword> UserRepository::findForUpdate(Transaction &tx,
+                                                              const QUuid &id) const
+{
+    static const QString lockUser = selectUser + u"WHERE id = ? FOR NO KEY UPDATE"_s;
+
+    return userFrom(tx.queryRow(lockUser, {id}));
+}
+
+void UserRepository::holdUnchanged(Transaction &tx, const QUuid &id) const
+{
+    static const QString shareUser = u"SELECT FROM users WHERE id = ? FOR SHARE"_s;
+
+    (void)tx.query(shareUser, {id});
+}
+
+domain::Page<api::User> UserRepository::list(Transaction &tx, const domain::PageRequest &page) const
+{
+    static const QString listUsers = selectUser + uR"(
+        WHERE ?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid)
+        ORDER BY users.created_at, users.id
+        LIMIT ?)"_s;
+
+    const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
+    const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
+    tx.planForTheseValues();
+    return pageOf<api::User>(tx.query(listUsers, {afterTime, afterTime, afterId, page.limit + 1}),
+                             page.limit, &api::User::createdAt);
+}
+
+void UserRepository::setEnabled(Transaction &tx, const QUuid &id, bool enabled) const
+{
+    static const QString switchUser = u"UPDATE users SET enabled = ? WHERE id = ?"_s;
+
+    tx.execute(switchUser, {enabled, id});
+}
+
+void UserRepository::setDetails(Transaction &tx, const api::User &user) const
+{
+    static const QString setNames = u"UPDATE users SET email = ?, display_name = ? WHERE id = ?"_s;
+
+    tx.execute(setNames, {user.email, user.displayName, user.id});
+}
+
+void UserRepository::setPassword(Transaction &tx, const QUuid &id, const QString &passwordHash,
+                                 bool mustChange) const
+{
+    static const QString setPasswordHash =
+        u"UPDATE users SET password_hash = ?, must_change_password = ? WHERE id = ?"_s;
+
+    tx.execute(setPasswordHash, {passwordHash, mustChange, id});
+}
+
+void UserRepository::rememberLogin(Transaction &tx, const QUuid &id) const
+{
+    static const QString touchLogin = u"UPDATE users SET last_login_at = now() WHERE id = ?"_s;
+
+    tx.execute(touchLogin, {id});
+}
+
+bool UserRepository::isEmpty(Transaction &tx) const
+{
+    static const QString findAny = u"SELECT EXISTS (SELECT FROM users) AS any_user"_s;
+
+    return !tx.queryRow(findAny).value().flag("any_user"_L1);
+}
+
+} // namespace sb::storage

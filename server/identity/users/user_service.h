@@ -1,0 +1,60 @@
+// Creates users. It is used for the first administrator, for development and by UserAdmin.
+#pragma once
+
+#include "server/identity/roles/user_role_repository.h"
+#include "server/identity/users/user_repository.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "shared/core/secret_bytes.h"
+#include "shared/crypto/random_source.h"
+
+#include <optional>
+
+namespace sb::services {
+
+struct NewUser
+{
+    /// The e-mail, name and kind, and whether the password must change at the first login.
+    api::User user = {};
+    /// Empty for service accounts.
+    core::SecretBytes password = {};
+    /// Name of a role to grant globally, or empty.
+    QString role = {};
+};
+
+/// Returns 24 characters of base64url with 144 random bits.
+[[nodiscard]] core::SecretBytes makePassword(crypto::RandomSource &random);
+
+class UserService
+{
+public:
+    explicit UserService(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+
+    /// Returns InvalidValue for an invalid e-mail or password or an unknown role, and Conflict when
+    /// the e-mail is in use. Slow, because it hashes the password.
+    [[nodiscard]] core::Result<api::User> add(const domain::CallContext &call,
+                                              const NewUser &wanted) const;
+
+    struct KnownUser
+    {
+        api::User user = {};
+        /// Whether the password is correct.
+        bool isRight = false;
+    };
+
+    /// Returns nullopt for an unknown e-mail. This is no login: attempts are neither counted nor
+    /// audited. It is only for programs that already hold the password. Slow, because it hashes the
+    /// password.
+    [[nodiscard]] std::optional<KnownUser> findByPassword(const QString &email,
+                                                          const core::SecretBytes &password) const;
+    [[nodiscard]] bool isEmpty() const;
+    /// Grants `admin` to the user if no user has this role. Returns whether it did, or NotFound.
+    [[nodiscard]] core::Result<bool> grantFirstAdmin(const domain::CallContext &call,
+                                                     const QUuid &userId) const;
+
+private:
+    const UnitOfWork &m_unitOfWork;
+    storage::UserRepository m_users;
+    storage::UserRoleRepository m_roles;
+};
+
+} // namespace sb::services

@@ -1,0 +1,129 @@
+#include "server/inventory/agent_secret_handler.h"
+
+#include "server/platform/common/name_rules.h"
+#include "server/platform/http/refusal.h"
+#include "server/platform/rest/body_schema.h"
+#include "shared/codec/json_writer.h"
+
+#include <algorithm>
+
+namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
+using codec::JsonNode;
+using codec::ObjectReader;
+using codec::Strictness;
+using http::orRefuse;
+using http::Request;
+using http::Response;
+
+namespace {
+
+// Limits in bytes of UTF-8. The three columns share a unique index, so their sum must stay below
+// PostgreSQL's limit for an index row (2,704 bytes).
+constexpr qsizetype longestCluster = 253;
+constexpr qsizetype longestProviderType = 64;
+constexpr qsizetype longestRef = 1024;
+/// Enough for 50,000 secrets with 40 values each. The parsed document stays below 100 MiB.
+constexpr qsizetype mostValues = 2'000'000;
+
+bool isName(const QString &text, qsizetype longest)
+{
+    return !text.trimmed().isEmpty() && text.toUtf8().size() <= longest &&
+           !domain::containsControlCharacter(text);
+}
+
+QString nameRule(qsizetype longest)
+{
+    return u"must have 1 to %1 bytes and no control characters"_s.arg(longest);
+}
+
+QString nameFrom(ObjectReader &reader, QStringView member, qsizetype longest)
+{
+    const QString name = reader.requiredText(member);
+    if (!name.isNull() && !isName(name, longest))
+        reader.fault(reader.pointerTo(member), nameRule(longest));
+    return name;
+}
+
+QStringList notListedFrom(ObjectReader &reader)
+{
+    QStringList refs = reader.textList(u"not_listed").value_or(QStringList());
+    if (!std::all_of(refs.begin(), refs.end(),
+                     [](const QString &ref) { return isName(ref, longestRef); }))
+        reader.fault(reader.pointerTo(u"not_listed"), nameRule(longestRef));
+    return refs;
+}
+
+QJsonObject labelsFrom(ObjectReader &reader)
+{
+    QJsonObject labels;
+    const auto object = reader.object(u"labels");
+    if (!object)
+        return labels;
+    for (const auto &[name, node] : object->members()) {
+        if (node.isString())
+            labels.insert(name, node.toText());
+        else if (!node.isNull())
+            reader.fault(node.pointer(), u"must be a string"_s);
+    }
+    return labels;
+}
+
+domain::SecretSighting sightingFrom(const JsonNode &node)
+{
+    ObjectReader reader(node, Strictness::Lenient);
+    domain::SecretSighting sighting;
+    sighting.secretRef = nameFrom(reader, u"secret_ref", longestRef);
+    sighting.labels = labelsFrom(reader);
+    sighting.version = reader.text(u"version").value_or(QString());
+    sighting.checksum = reader.text(u"checksum").value_or(QString());
+    sighting.createdAtSource = reader.time(u"created_at_source");
+    sighting.updatedAtSource = reader.time(u"updated_at_source");
+    orRefuse(reader.finish());
+    return sighting;
+}
+
+domain::DiscoveryReport reportFrom(const JsonNode &root)
+{
+    ObjectReader reader(root, Strictness::Lenient);
+    domain::DiscoveryReport report;
+    report.clusterName = nameFrom(reader, u"cluster_name", longestCluster);
+    report.providerType = nameFrom(reader, u"provider_type", longestProviderType);
+    const auto config = reader.object(u"provider_config");
+    const auto items = reader.array(u"items");
+    report.notListed = notListedFrom(reader);
+    orRefuse(reader.finish());
+    if (config)
+        report.providerConfig =
+            domain::knownProviderConfig(report.providerType, config->toQJson().toObject());
+    if (!items)
+        return report;
+    for (const JsonNode &item : items->elements())
+        report.items.push_back(sightingFrom(item));
+    return report;
+}
+
+} // namespace
+
+Response AgentSecretHandler::report(const Request &request) const
+{
+    const auto body = orRefuse(codec::JsonDocument::parseObject(request.body, mostValues));
+    const auto report = reportFrom(body.root());
+    orRefuse(checkBodySchema(request, body));
+    const auto ids = orRefuse(m_inventory.report(request.call, report));
+    codec::JsonWriter json;
+    json.beginObject().key(u"upserted_ids");
+    if (ids.empty()) {
+        json.null();
+    } else {
+        json.beginArray();
+        for (const QUuid &id : ids)
+            json.text(id.toString(QUuid::WithoutBraces));
+        json.endArray();
+    }
+    json.field(u"count", static_cast<std::int64_t>(ids.size())).endObject();
+    return Response::json(json.take());
+}
+
+} // namespace sb::handlers

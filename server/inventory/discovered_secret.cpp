@@ -1,0 +1,72 @@
+#include "server/inventory/discovered_secret.h"
+
+#include "shared/api/provider_types.h"
+
+#include <algorithm>
+#include <map>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool isTextMap(const QJsonValue &value)
+{
+    const QJsonObject object = value.toObject();
+    return value.isObject() && std::all_of(object.begin(), object.end(),
+                                           [](const QJsonValue &text) { return text.isString(); });
+}
+
+} // namespace
+
+Place placeOf(const api::DiscoveredSecret &secret, const std::vector<EnvironmentClaim> &claims)
+{
+    Place place{.location = {.providerType = secret.providerType,
+                             .clusterName = secret.clusterName,
+                             .effectiveRef = secret.secretRef}};
+    const QString mount = secret.providerConfig.value("kvMount"_L1).toString();
+    if (!mount.isEmpty())
+        place.location.kvMount = mount;
+    if (const EnvironmentClaim *claim = winningClaim(claims, place.location)) {
+        place.projectId = claim->projectId;
+        place.environment = claim->environment;
+        place.environmentType = claim->environmentType;
+        place.isOwned = true;
+    }
+    return place;
+}
+
+std::vector<SecretSighting> foldedByRef(const std::vector<SecretSighting> &sightings)
+{
+    std::map<QString, SecretSighting> byRef;
+    for (const SecretSighting &sighting : sightings) {
+        const auto [entry, isNew] = byRef.try_emplace(sighting.secretRef, sighting);
+        if (isNew)
+            continue;
+        SecretSighting later = sighting;
+        if (!later.createdAtSource)
+            later.createdAtSource = entry->second.createdAtSource;
+        if (!later.updatedAtSource)
+            later.updatedAtSource = entry->second.updatedAtSource;
+        entry->second = std::move(later);
+    }
+    std::vector<SecretSighting> folded;
+    folded.reserve(byRef.size());
+    for (auto &[ref, sighting] : byRef)
+        folded.push_back(std::move(sighting));
+    return folded;
+}
+
+QJsonObject knownProviderConfig(const QString &providerType, const QJsonObject &config)
+{
+    QJsonObject known;
+    for (const api::ProviderOption &option : api::providerOptions(providerType)) {
+        const QJsonValue value = config.value(option.name);
+        if (option.form == api::OptionForm::Texts ? isTextMap(value) : value.isString())
+            known.insert(option.name, value);
+    }
+    return known;
+}
+
+} // namespace sb::domain

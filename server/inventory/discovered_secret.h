@@ -1,0 +1,60 @@
+// Secrets that agents found in their stores (table secrets): names and metadata, never values.
+#pragma once
+
+#include "server/platform/common/scope_match.h"
+#include "server/projects/environment_match.h"
+#include "shared/api/discovered_secret.h"
+#include "shared/core/timestamp.h"
+
+#include <optional>
+#include <vector>
+
+#include <QJsonObject>
+#include <QString>
+#include <QStringList>
+#include <QUuid>
+
+namespace sb::domain {
+
+/// Returns the place that scopes are matched against. The mount comes from the provider
+/// configuration. Project and environment come from the claim that covers the location, if any. So
+/// a grant lists exactly the secrets that it lets a user request.
+/// The SQL in storage/secret_repository applies the same rule. A test compares the two.
+Place placeOf(const api::DiscoveredSecret &secret, const std::vector<EnvironmentClaim> &claims);
+
+/// A secret as reported by an agent.
+struct SecretSighting
+{
+    QString secretRef = {};
+    QJsonObject labels = {};
+    QString version = {};
+    QString checksum = {};
+    std::optional<core::Timestamp> createdAtSource = {};
+    std::optional<core::Timestamp> updatedAtSource = {};
+
+    bool operator==(const SecretSighting &) const = default;
+};
+
+/// The body of `POST /agents/:id/secrets/bulk`.
+struct DiscoveryReport
+{
+    QString clusterName = {};
+    QString providerType = {};
+    QJsonObject providerConfig = {};
+    std::vector<SecretSighting> items = {};
+    /// Secrets that the agent may not list, and folders, which end with a slash. Their stored state
+    /// stays unchanged.
+    QStringList notListed = {};
+
+    bool operator==(const DiscoveryReport &) const = default;
+};
+
+/// Merges repeated refs and sorts by ref. The last entry of a ref wins. A time that it lacks is
+/// kept from an earlier entry.
+std::vector<SecretSighting> foldedByRef(const std::vector<SecretSighting> &sightings);
+
+/// Returns the known members of a provider configuration that have the right type. Drops everything
+/// else an agent sends, credentials above all.
+QJsonObject knownProviderConfig(const QString &providerType, const QJsonObject &config);
+
+} // namespace sb::domain

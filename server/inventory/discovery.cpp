@@ -1,0 +1,176 @@
+#include "server/inventory/discovery.h"
+
+#include "server/agents/agent_targeting.h"
+#include "server/platform/common/location.h"
+#include "server/platform/common/name_rules.h"
+#include "shared/api/provider_types.h"
+#include "shared/core/json_pointer.h"
+#include "shared/core/wording.h"
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qsizetype longestText = 1024;
+
+bool isPlainText(const QJsonValue &value)
+{
+    const QString text = value.toString();
+    return value.isString() && !text.isEmpty() && text.size() <= longestText &&
+           !containsControlCharacter(text);
+}
+
+bool isLabelSelector(const QJsonValue &value)
+{
+    if (!value.isObject())
+        return false;
+    const QJsonObject labels = value.toObject();
+    return std::all_of(labels.begin(), labels.end(), isPlainText);
+}
+
+/// Agents fail a job whose provider configuration has any other key.
+bool isProviderConfig(const QString &providerType, const QJsonValue &value)
+{
+    if (!value.isObject())
+        return false;
+    const QJsonObject config = value.toObject();
+    for (auto member = config.begin(); member != config.end(); ++member) {
+        const api::ProviderOption *option = api::findProviderOption(providerType, member.key());
+        if (!option || !(option->form == api::OptionForm::Texts ? isLabelSelector(member.value())
+                                                                : isPlainText(member.value())))
+            return false;
+    }
+    return true;
+}
+
+QString faultOfConfig(const QString &providerType)
+{
+    const QString names = api::providerOptionNames(providerType, u", "_s);
+    return names.isEmpty() ? u"must be empty: this provider type has no options"_s
+                           : u"must have only these options, none of them empty: "_s + names;
+}
+
+core::Failure misconfigured(const QString &pointer, const QString &detail)
+{
+    return core::failure(core::ErrorCode::InvalidValue, detail, pointer);
+}
+
+/// Names the members of a job in an error as the entry of a target names them.
+core::Failure misconfigured(const QString &pointer, core::Error error)
+{
+    for (core::ErrorDetail &fault : error.details)
+        fault.pointer = pointer + fault.pointer.sliced(fault.pointer.indexOf(u'/', 1))
+                                      .replace(u"/target_"_s, u"/"_s)
+                                      .replace(u"/cluster_name"_s, u"/cluster"_s);
+    return core::failure(std::move(error));
+}
+
+core::Result<DiscoverTarget> discoverTargetFrom(const QJsonValue &entry, const QString &pointer)
+{
+    if (!entry.isObject())
+        return misconfigured(pointer, u"must be an object"_s);
+    const QJsonObject object = entry.toObject();
+    static const QStringList known{u"name"_s, u"cluster"_s, u"provider_type"_s,
+                                   u"provider_config"_s, u"scope"_s};
+    for (const QString &key : object.keys()) {
+        if (!known.contains(key))
+            return misconfigured(core::jsonPointer(pointer, key),
+                                 core::unknownWord(u"key", key, known));
+    }
+    for (const QString &key : {u"name"_s, u"cluster"_s, u"provider_type"_s}) {
+        if (!isPlainText(object.value(key)))
+            return misconfigured(core::jsonPointer(pointer, key),
+                                 u"must be a string of 1 to 1,024 characters"_s);
+    }
+    DiscoverTarget target{.name = object.value(u"name"_s).toString(),
+                          .cluster = object.value(u"cluster"_s).toString(),
+                          .providerType = object.value(u"provider_type"_s).toString(),
+                          .providerConfig = object.value(u"provider_config"_s).toObject()};
+    QJsonObject payload = payloadOf(target);
+    // Inserted unconverted, so that checkDiscoveryPayload sees a wrong type.
+    if (object.contains(u"provider_config"_s))
+        payload.insert(u"target_provider_config"_s, object.value(u"provider_config"_s));
+    if (object.contains(u"scope"_s)) {
+        payload.insert(u"scope"_s, object.value(u"scope"_s));
+        target.scope = object.value(u"scope"_s).toString();
+    }
+    if (const auto usable = checkDiscoveryPayload(payload); !usable)
+        return misconfigured(pointer, usable.error());
+    if (const auto reachable = jobTargetFrom(agentScopeOf(target)); !reachable)
+        return misconfigured(pointer, reachable.error());
+    return target;
+}
+
+} // namespace
+
+core::Result<void> checkDiscoveryPayload(const QJsonObject &payload)
+{
+    const QString providerType = payload.value(u"target_provider_type"_s).toString();
+    core::Error error{.code = core::ErrorCode::InvalidValue};
+    const auto fault = [&](const QString &member, const QString &detail) {
+        error.details.push_back({core::jsonPointer(u"/payload"_s, member), detail});
+    };
+    const bool isKnownType = api::providerTypeNames().contains(providerType);
+    if (!isKnownType)
+        fault(u"target_provider_type"_s,
+              core::unknownWord(u"provider type", providerType, api::providerTypeNames()));
+    for (auto member = payload.begin(); member != payload.end(); ++member) {
+        if (member.key() == "target_provider_type"_L1)
+            continue;
+        if (member.key() == "cluster_name"_L1 || member.key() == "scope"_L1) {
+            if (!isPlainText(member.value()))
+                fault(member.key(), u"must be a string of 1 to 1,024 characters"_s);
+        } else if (member.key() == "label_selector"_L1) {
+            if (!isLabelSelector(member.value()))
+                fault(member.key(), u"must be an object with strings only"_s);
+        } else if (member.key() == "target_provider_config"_L1) {
+            if (isKnownType && !isProviderConfig(providerType, member.value()))
+                fault(member.key(), faultOfConfig(providerType));
+        } else {
+            fault(member.key(),
+                  core::unknownWord(u"key", member.key(),
+                                    {u"target_provider_type"_s, u"target_provider_config"_s,
+                                     u"cluster_name"_s, u"scope"_s, u"label_selector"_s}));
+        }
+    }
+    if (error.details.empty())
+        return {};
+    return core::failure(std::move(error));
+}
+
+QJsonObject payloadOf(const DiscoverTarget &target)
+{
+    QJsonObject payload{{u"target_provider_type"_s, target.providerType},
+                        {u"target_provider_config"_s, target.providerConfig},
+                        {u"cluster_name"_s, target.cluster}};
+    if (target.scope)
+        payload.insert(u"scope"_s, *target.scope);
+    return payload;
+}
+
+QJsonObject agentScopeOf(const DiscoverTarget &target)
+{
+    return {{u"cluster_name"_s, target.cluster}, {u"provider"_s, target.providerType}};
+}
+
+core::Result<std::vector<DiscoverTarget>> discoverTargetsFrom(const QJsonArray &entries)
+{
+    std::vector<DiscoverTarget> targets;
+    QStringList names;
+    for (qsizetype at = 0; at < entries.size(); ++at) {
+        const QString pointer = u'/' + QString::number(at);
+        auto target = discoverTargetFrom(entries.at(at), pointer);
+        if (!target)
+            return core::failure(target);
+        if (names.contains(target->name))
+            return misconfigured(pointer + u"/name"_s, u"Two targets have the name %1."_s.arg(
+                                                           core::quoted(target->name)));
+        names.append(target->name);
+        targets.push_back(std::move(*target));
+    }
+    return targets;
+}
+
+} // namespace sb::domain

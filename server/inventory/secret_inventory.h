@@ -1,0 +1,43 @@
+// Inventory of the secrets that agents discovered.
+#pragma once
+
+#include "server/inventory/secret_repository.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/projects/environment_repository.h"
+
+#include <vector>
+
+namespace sb::services {
+
+/// Returns which secrets the identity may list, limited by its token.
+[[nodiscard]] storage::SecretViewer secretViewerOf(const domain::Identity &identity);
+
+class SecretInventory
+{
+public:
+    explicit SecretInventory(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+
+    /// Stores the report of an agent in one transaction. Returns one ID per item, in the order of
+    /// the items. Returns OutOfScope when the agent's scope excludes the provider or the cluster.
+    [[nodiscard]] core::Result<std::vector<QUuid>>
+    report(const domain::CallContext &call, const domain::DiscoveryReport &report) const;
+
+    /// Lists the secrets that the caller may see. Returns InvalidQuery when `after` names no
+    /// secret.
+    [[nodiscard]] core::Result<storage::SecretPage>
+    list(const domain::CallContext &call, const storage::SecretFilter &filter,
+         const storage::SecretPageRequest &page) const;
+    /// Also returns NotFound for secrets that the caller may not see.
+    [[nodiscard]] core::Result<api::DiscoveredSecret> get(const domain::CallContext &call,
+                                                          const QUuid &id) const;
+
+private:
+    /// Sets the project and environment of each secret.
+    void addBelongings(storage::Transaction &tx, std::vector<api::DiscoveredSecret> &secrets) const;
+
+    const UnitOfWork &m_unitOfWork;
+    storage::SecretRepository m_secrets;
+    storage::EnvironmentRepository m_environments;
+};
+
+} // namespace sb::services

@@ -1,0 +1,31 @@
+// Marks discovered secrets as missing when no agent has reported them for a while.
+#pragma once
+
+#include "server/inventory/secret_repository.h"
+#include "server/platform/sweepers/sweeper.h"
+#include "server/platform/transactions/unit_of_work.h"
+
+namespace sb::sweepers {
+
+class StaleSecrets final : public Sweeper
+{
+public:
+    StaleSecrets(const services::UnitOfWork &unitOfWork, std::chrono::seconds staleAfter,
+                 std::chrono::milliseconds interval)
+        : m_unitOfWork(unitOfWork), m_staleAfter(staleAfter), m_interval(interval)
+    {}
+
+    [[nodiscard]] QString name() const override { return QStringLiteral("secrets-stale"); }
+
+    [[nodiscard]] std::chrono::milliseconds interval() const override { return m_interval; }
+
+    [[nodiscard]] Swept sweep() override;
+
+private:
+    const services::UnitOfWork &m_unitOfWork;
+    storage::SecretRepository m_secrets;
+    std::chrono::seconds m_staleAfter;
+    std::chrono::milliseconds m_interval;
+};
+
+} // namespace sb::sweepers

@@ -1,0 +1,214 @@
+#include "server/maintenance/archive_repository.h"
+
+#include <algorithm>
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+using domain::ArchiveKind;
+
+namespace {
+
+/// The trigger of the audit trail reads the same setting.
+const QString archiveDate = u"current_setting('sb.archive_before')::timestamptz"_s;
+
+/// SQL about the row `x` of one kind.
+struct ArchiveSql
+{
+    QString table = {};
+    /// Column of the table's index by time.
+    QString time = {};
+    QString isOld = {};
+    QString record = {};
+    QString names = {};
+    /// What must hold besides `isOld` to delete the row.
+    QString isFree = u"true"_s;
+};
+
+/// No EXISTS here and below: PostgreSQL may answer that by reading a whole table, for every page.
+QString isOldRequest(const QString &row)
+{
+    return uR"(%1.status NOT IN ('pending', 'approved') AND %1.created_at < %2 AND coalesce(%1.finished_at, %1.updated_at) < %2
+        AND coalesce(
+            (SELECT false FROM secret_wraps w WHERE w.request_id = %1.id AND w.shredded_at IS NULL LIMIT 1),
+            (SELECT false FROM request_accesses a WHERE a.request_id = %1.id AND a.ends_at >= least(%2, now())),
+            (SELECT false FROM sync_jobs j WHERE j.request_id = %1.id AND j.status IN ('queued', 'claimed') LIMIT 1),
+            (SELECT false FROM gitops_observations o WHERE o.request_id = %1.id AND o.terminal_at IS NULL LIMIT 1),
+            (SELECT false FROM notification_outbox n WHERE n.request_id = %1.id AND n.finished_at IS NULL LIMIT 1),
+            (SELECT false FROM emergencies m WHERE m.request_id = %1.id AND m.reviewed_at IS NULL),
+            (SELECT false FROM access_requests undo
+             WHERE undo.effective_ref = %1.effective_ref AND undo.type = 'patch' AND undo.status IN ('pending', 'approved')
+               AND undo.undoes_id = %1.id LIMIT 1),
+            (SELECT false FROM audit_events later WHERE later.correlation_id = %1.id AND later.occurred_at >= %2 LIMIT 1),
+            true))"_s.arg(row, archiveDate);
+}
+
+/// A mark is an agent's own text about a write, and could tell something about the value.
+QString jobRecord(const QString &row)
+{
+    return u"(to_jsonb(%1) - 'write_mark')"_s.arg(row);
+}
+
+ArchiveSql sqlOfRequests()
+{
+    // The columns of wraps are named one by one, so that no later one with a secret gets in.
+    const QString record = uR"((to_jsonb(x) - 'notification_channels') || jsonb_build_object(
+        'approvals', ARRAY(SELECT to_jsonb(a) FROM approvals a WHERE a.request_id = x.id ORDER BY a.created_at, a.id),
+        'comments', ARRAY(SELECT to_jsonb(c) FROM request_comments c WHERE c.request_id = x.id ORDER BY c.created_at, c.id),
+        'access', (SELECT to_jsonb(a) FROM request_accesses a WHERE a.request_id = x.id),
+        'emergency', (SELECT to_jsonb(m) FROM emergencies m WHERE m.request_id = x.id),
+        'jobs', ARRAY(SELECT %1 FROM sync_jobs j WHERE j.request_id = x.id ORDER BY j.created_at, j.id),
+        'rollouts', ARRAY(SELECT to_jsonb(o) FROM gitops_observations o WHERE o.request_id = x.id ORDER BY o.created_at, o.id),
+        'wraps', ARRAY(SELECT to_jsonb(w) FROM (
+            SELECT id, key_name, created_at, expires_at, consumed_at, consumed_by_agent, consumed_by_user, superseded_at, shredded_at
+            FROM secret_wraps WHERE request_id = x.id) w ORDER BY w.created_at, w.id)))"_s;
+    return {.table = u"access_requests"_s,
+            .time = u"created_at"_s,
+            .isOld = isOldRequest(u"x"_s),
+            .record = record.arg(jobRecord(u"j"_s)),
+            .names = uR"((SELECT jsonb_object_agg(u.id, u.email) FROM users u
+                WHERE u.id = ANY (ARRAY(SELECT a.approver_id FROM approvals a WHERE a.request_id = x.id)
+                                  || ARRAY(SELECT unnest(ARRAY[m.user_id, m.reviewer_id]) FROM emergencies m WHERE m.request_id = x.id)
+                                  || ARRAY(SELECT c.author_id FROM request_comments c WHERE c.request_id = x.id) || x.requester_id)))"_s};
+}
+
+ArchiveSql sqlOfJobs()
+{
+    return {
+        .table = u"sync_jobs"_s,
+        .time = u"created_at"_s,
+        .isOld =
+            u"x.request_id IS NULL AND x.status NOT IN ('queued', 'claimed') AND x.created_at < %1 "
+            "AND coalesce(x.finished_at, x.updated_at) < %1"_s.arg(archiveDate),
+        .record = jobRecord(u"x"_s),
+        .names =
+            u"(SELECT jsonb_object_agg(a.id, a.name) FROM agents a WHERE a.id = x.claimed_by)"_s};
+}
+
+ArchiveSql sqlOfAuditEvents()
+{
+    return {
+        .table = u"audit_events"_s,
+        .time = u"occurred_at"_s,
+        .isOld =
+            u"x.occurred_at < %1 AND x.action <> '%2' "
+            "AND coalesce((SELECT %3 FROM access_requests r WHERE r.id = x.correlation_id), true)"_s
+                .arg(archiveDate, archiveAction, isOldRequest(u"r"_s)),
+        // A restore changes `xid`.
+        .record = u"to_jsonb(x) - 'xid'"_s,
+        .names =
+            u"(SELECT jsonb_strip_nulls(jsonb_build_object(e.actor, coalesce(u.email, a.name, s.name))) FROM (SELECT x.actor) e"_s +
+            joinActors + u')',
+        .isFree = u"(SELECT 1 FROM access_requests r WHERE r.id = x.correlation_id) IS NULL"_s};
+}
+
+ArchiveSql archiveSqlOf(ArchiveKind kind)
+{
+    return kind == ArchiveKind::Request ? sqlOfRequests()
+           : kind == ArchiveKind::Job   ? sqlOfJobs()
+                                        : sqlOfAuditEvents();
+}
+
+const QString idsOfLines =
+    u"ARRAY(SELECT (line #>> '{record,id}')::uuid FROM jsonb_array_elements(?::jsonb) line)"_s;
+
+QString arrayOfLines(const QByteArrayList &lines)
+{
+    return u'[' + QString::fromUtf8(lines.join(',')) + u']';
+}
+
+} // namespace
+
+bool ArchiveRepository::mayDelete(Transaction &tx)
+{
+    static const QString isOwner =
+        u"SELECT pg_has_role(relowner, 'USAGE') AS may FROM pg_class WHERE oid = to_regclass('audit_events')"_s;
+
+    const auto row = tx.queryRow(isOwner);
+    return row && row->flag("may"_L1);
+}
+
+void ArchiveRepository::nameDate(Transaction &tx) const
+{
+    // The time zone decides how times look in JSON, and DATABASE_URL may choose another one.
+    static const QString setDate =
+        u"SELECT set_config('sb.archive_before', ?, true), set_config('timezone', 'UTC', true)"_s;
+
+    (void)tx.query(setDate, {QString(m_before.toString(Qt::ISODate) + u"T00:00:00Z"_s)});
+}
+
+std::vector<OldRecord> ArchiveRepository::list(Transaction &tx, ArchiveKind kind,
+                                               const std::optional<domain::PageCursor> &after,
+                                               int limit) const
+{
+    static const QString listOld = uR"(
+        SELECT x.id, sb_us(x.%2) AS at, (%4)::text AS record, coalesce(%5, '{}')::text AS names
+        FROM (SELECT * FROM %1 x
+              WHERE (x.%2, x.id) > (coalesce(sb_ts(?::bigint), '-infinity'), ?::uuid) AND %3
+              ORDER BY x.%2, x.id LIMIT ?) x
+        ORDER BY x.%2, x.id)"_s;
+
+    nameDate(tx);
+    const ArchiveSql sql = archiveSqlOf(kind);
+    std::vector<OldRecord> records;
+    for (const Row &row :
+         tx.query(listOld.arg(sql.table, sql.time, sql.isOld, sql.record, sql.names),
+                  {after ? std::optional(after->time) : std::nullopt, after ? after->id : QUuid(),
+                   limit}))
+        records.push_back({.position = {.time = row.time("at"_L1), .id = row.uuid("id"_L1)},
+                           .record = row.text("record"_L1).toUtf8(),
+                           .names = row.text("names"_L1).toUtf8()});
+    return records;
+}
+
+int ArchiveRepository::remove(Transaction &tx, ArchiveKind kind, const QByteArrayList &lines) const
+{
+    // No row can be added to a locked request, and the next statement sees all that were before.
+    static const QString lockRequests =
+        u"SELECT 1 FROM access_requests WHERE id = ANY (%1) ORDER BY id FOR UPDATE"_s.arg(
+            idsOfLines);
+    static const QString deleteEqual = uR"(
+        DELETE FROM %1 WHERE id = ANY (ARRAY(
+            SELECT (SELECT x.id FROM %1 x WHERE x.id = (line #>> '{record,id}')::uuid AND (%2 AND %3 AND (%4) = line -> 'record') IS TRUE)
+            FROM jsonb_array_elements(?::jsonb) line)))"_s;
+
+    nameDate(tx);
+    const QString json = arrayOfLines(lines);
+    if (kind == ArchiveKind::Request)
+        (void)tx.query(lockRequests, {json});
+    const ArchiveSql sql = archiveSqlOf(kind);
+    return tx.execute(deleteEqual.arg(sql.table, sql.isOld, sql.isFree, sql.record), {json});
+}
+
+qint64 ArchiveRepository::countPresent(Transaction &tx, ArchiveKind kind,
+                                       const QByteArrayList &lines)
+{
+    static const QString countRows = u"SELECT count(*) AS present FROM %1 WHERE id = ANY (%2)"_s;
+
+    return tx.queryRow(countRows.arg(archiveSqlOf(kind).table, idsOfLines), {arrayOfLines(lines)})
+        .value()
+        .integer("present"_L1);
+}
+
+bool ArchiveRepository::isRecorded(Transaction &tx, const QString &resource)
+{
+    static const QString findEvent =
+        u"SELECT 1 FROM audit_events WHERE resource = ? AND action = ? LIMIT 1"_s;
+
+    return tx.queryRow(findEvent, {resource, archiveAction}).has_value();
+}
+
+domain::EventPosition ArchiveRepository::lastPosition(Transaction &tx) const
+{
+    static const QString findLast = uR"(
+        SELECT e.xid::text AS xid, e.seq FROM audit_events e WHERE e.occurred_at < %1 ORDER BY e.xid DESC, e.seq DESC LIMIT 1)"_s
+                                        .arg(archiveDate);
+
+    nameDate(tx);
+    const auto row = tx.queryRow(findLast);
+    return row ? domain::EventPosition{.xid = row->text("xid"_L1).toULongLong(),
+                                       .seq = row->integer("seq"_L1)}
+               : domain::EventPosition();
+}
+
+} // namespace sb::storage

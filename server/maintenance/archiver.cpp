@@ -1,0 +1,111 @@
+#include "server/maintenance/archiver.h"
+
+#include <QFileInfo>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::ArchiveRepository;
+using storage::Transaction;
+
+namespace {
+
+/// Readers of events get nothing new while an older transaction writes, so each one must be short.
+constexpr int recordsAtOnce = 500;
+
+AuditEvent eventOfArchive(const ArchiveFacts &facts, const QString &path,
+                          domain::EventPosition last)
+{
+    return {.action = storage::archiveAction,
+            .resource = u"archive:"_s + facts.sha256,
+            .metadata = {{u"before"_s, facts.before.toString(Qt::ISODate)},
+                         {u"file"_s, QFileInfo(path).fileName()},
+                         {u"sha256"_s, facts.sha256},
+                         {u"last_position"_s, domain::toText(last)},
+                         {u"requests"_s, facts.counts.requests},
+                         {u"jobs"_s, facts.counts.jobs},
+                         {u"audit_events"_s, facts.counts.auditEvents}}};
+}
+
+} // namespace
+
+Result<Archived> OldData::moveTo(const domain::CallContext &call, const QString &path) const
+{
+    // QFile::rename() would copy through a link that leads nowhere, with the rights of root.
+    const QFileInfo place(path);
+    Archived archived{.isResumed = place.exists() || place.isSymLink()};
+    if (!archived.isResumed) {
+        const auto isWritten = m_unitOfWork.read([&](Transaction &tx) { return write(tx, path); });
+        if (!isWritten)
+            return failure(isWritten);
+        if (!*isWritten)
+            return archived;
+    }
+    ArchiveReader reader(path);
+    const auto facts = reader.verify();
+    if (!facts)
+        return failure(facts);
+    if (facts->before != m_before)
+        return failure(
+            ErrorCode::InvalidValue,
+            u"%1 is the archive for --before %2. Nothing was deleted. Name a new file."_s.arg(
+                path, facts->before.toString(Qt::ISODate)));
+    archived.file = *facts;
+    const AuditEvent event = eventOfArchive(
+        *facts, path, m_unitOfWork.read([&](Transaction &tx) { return m_rows.lastPosition(tx); }));
+    const auto removed =
+        reader.read(recordsAtOnce, [&](domain::ArchiveKind kind, const QByteArrayList &lines) {
+            return remove(call, event, kind, lines, archived);
+        });
+    if (!removed)
+        return failure(removed);
+    return archived;
+}
+
+Result<bool> OldData::write(Transaction &tx, const QString &path) const
+{
+    ArchiveWriter writer(path);
+    if (const auto begun = writer.begin(m_before); !begun)
+        return failure(begun);
+    bool hasRecords = false;
+    for (const domain::ArchiveKind kind : domain::archiveKinds) {
+        for (auto page = m_rows.list(tx, kind, std::nullopt, recordsAtOnce); !page.empty();
+             page = m_rows.list(tx, kind, page.back().position, recordsAtOnce)) {
+            hasRecords = true;
+            for (const storage::OldRecord &old : page) {
+                if (const auto added = writer.add(kind, old.record, old.names); !added)
+                    return failure(added);
+            }
+        }
+    }
+    if (!hasRecords)
+        return false;
+    return writer.finish().map([] { return true; });
+}
+
+Result<void> OldData::remove(const domain::CallContext &call, const AuditEvent &event,
+                             domain::ArchiveKind kind, const QByteArrayList &lines,
+                             Archived &archived) const
+{
+    qint64 kept = 0;
+    const auto deleted =
+        m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<int>> {
+            MaybeAudited<int> outcome{.value = m_rows.remove(tx, kind, lines)};
+            kept = outcome.value == lines.size() ? 0
+                                                 : ArchiveRepository::countPresent(tx, kind, lines);
+            // The one event commits with the first deletion, and stands for the later ones, too.
+            if (outcome.value > 0 && !ArchiveRepository::isRecorded(tx, event.resource))
+                outcome.events.push_back(event);
+            return outcome;
+        });
+    if (!deleted)
+        return failure(deleted);
+    archived.deleted.of(kind) += *deleted;
+    archived.kept += kept;
+    return {};
+}
+
+} // namespace sb::services

@@ -1,0 +1,58 @@
+#include "server/maintenance/housekeeping.h"
+
+#include "server/identity/login/failed_attempts.h"
+
+namespace sb::sweepers {
+
+using namespace Qt::StringLiterals;
+using services::MaybeAudited;
+
+namespace {
+constexpr int rowsAtOnce = 1000;
+} // namespace
+
+Swept Housekeeping::sweep()
+{
+    const Swept attempts = tellOfAttempts();
+    const Swept others = forgetOld();
+    return {.changed = attempts.changed + others.changed, .more = attempts.more || others.more};
+}
+
+/// Attempts are audited once a minute, with the count of the attempts before. The count of the last
+/// minute has no later attempt to report it, so it is written here.
+Swept Housekeeping::tellOfAttempts() const
+{
+    const auto minutes = m_unitOfWork.write(
+        systemCall(), [&](storage::Transaction &tx) -> core::Result<MaybeAudited<int>> {
+            const auto finished = m_attempts.takeFinished(tx, rowsAtOnce);
+            return MaybeAudited<int>{.value = finished.minutes,
+                                     .events = services::untoldEvents(finished),
+                                     .whyNone = services::AuditExemption::LoginCounters};
+        });
+    return {.changed = minutes.value_or(0), .more = minutes.value_or(0) == rowsAtOnce};
+}
+
+Swept Housekeeping::forgetOld() const
+{
+    const auto forgotten = m_unitOfWork.write(
+        systemCall(),
+        [&](storage::Transaction &tx) -> core::Result<MaybeAudited<storage::Forgotten>> {
+            MaybeAudited<storage::Forgotten> outcome{.value =
+                                                         m_repository.forgetOld(tx, rowsAtOnce)};
+            // Counters and stored responses are exempt from the audit trail.
+            if (outcome.value.sessions > 0 || outcome.value.issuedDeks > 0)
+                outcome.events.push_back(
+                    {.action = u"housekeeping.sweep"_s,
+                     .resource = u"database:self"_s,
+                     .metadata = {{u"sessions"_s, outcome.value.sessions},
+                                  {u"issued_deks"_s, outcome.value.issuedDeks}}});
+            return outcome;
+        });
+    const storage::Forgotten counts = forgotten.value_or(storage::Forgotten{});
+    const bool more = counts.sessions == rowsAtOnce || counts.idempotencyKeys == rowsAtOnce ||
+                      counts.loginCounters == rowsAtOnce || counts.callRates == rowsAtOnce ||
+                      counts.issuedDeks == rowsAtOnce || counts.notifications == rowsAtOnce;
+    return {.changed = counts.total(), .more = more};
+}
+
+} // namespace sb::sweepers

@@ -1,0 +1,40 @@
+#include "server/maintenance/housekeeping_repository.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+Forgotten HousekeepingRepository::forgetOld(Transaction &tx, int limit) const
+{
+    static const QString forgetSessions = uR"(
+        DELETE FROM sessions WHERE id IN (
+            SELECT id FROM sessions WHERE expires_at < now() - interval '7 days' LIMIT ?))"_s;
+    static const QString forgetAnswers = uR"(
+        DELETE FROM idempotency_keys WHERE ctid IN (
+            SELECT ctid FROM idempotency_keys WHERE expires_at < now() LIMIT ? FOR UPDATE SKIP LOCKED))"_s;
+    static const QString forgetCounters = uR"(
+        DELETE FROM login_counters WHERE ctid IN (
+            SELECT ctid FROM login_counters
+            WHERE last_attempt_at < now() - interval '1 day' AND coalesce(locked_until, now()) <= now()
+              AND coalesce(signed_in_at < now() - interval '90 days', true)
+            LIMIT ? FOR UPDATE SKIP LOCKED))"_s;
+    static const QString forgetRates = uR"(
+        DELETE FROM call_rates WHERE ctid IN (
+            SELECT ctid FROM call_rates WHERE full_at < now() LIMIT ? FOR UPDATE SKIP LOCKED))"_s;
+    static const QString forgetDeks = uR"(
+        DELETE FROM issued_deks WHERE fingerprint IN (
+            SELECT fingerprint FROM issued_deks WHERE expires_at < now() - interval '1 day' LIMIT ?))"_s;
+
+    static const QString forgetNotifications = uR"(
+        DELETE FROM notification_outbox WHERE id IN (
+            SELECT id FROM notification_outbox WHERE finished_at < now() - interval '30 days' LIMIT ?))"_s;
+
+    return {.sessions = tx.execute(forgetSessions, {limit}),
+            .idempotencyKeys = tx.execute(forgetAnswers, {limit}),
+            .loginCounters = tx.execute(forgetCounters, {limit}),
+            .callRates = tx.execute(forgetRates, {limit}),
+            .issuedDeks = tx.execute(forgetDeks, {limit}),
+            .notifications = tx.execute(forgetNotifications, {limit})};
+}
+
+} // namespace sb::storage

@@ -1,0 +1,106 @@
+// Re-encrypts stored values with the current key of the key service while the server runs. The
+// batches are independent, so the work can be interrupted and resumed.
+#pragma once
+
+#include "server/maintenance/stored_key_repository.h"
+#include "server/platform/crypto/storage_envelope.h"
+#include "server/platform/transactions/fingerprint_key.h"
+#include "server/platform/transactions/unit_of_work.h"
+
+#include <optional>
+#include <vector>
+
+#include <QUuid>
+
+namespace sb::services {
+
+class KmsRewrap
+{
+public:
+    KmsRewrap(const UnitOfWork &unitOfWork, crypto::Kms &kms) : m_unitOfWork(unitOfWork), m_kms(kms)
+    {}
+
+    /// Returns Unavailable when the key service is unavailable.
+    [[nodiscard]] core::Result<api::KmsStatus> status() const;
+    /// Re-encrypts at most `limit` values and as many secrets of second factors after the given ID.
+    /// The last batch also includes the endpoint tokens and the fingerprint key. Rows that others
+    /// change or lock at the same time are skipped. Returns Unavailable when the key service is
+    /// unavailable, without any change.
+    [[nodiscard]] core::Result<api::Rewrapped> rewrap(const domain::CallContext &call,
+                                                      const QUuid &after, int limit) const;
+
+private:
+    struct OutdatedToken
+    {
+        api::ArgocdEndpoint endpoint = {};
+        storage::SealedToken token = {};
+    };
+
+    struct Outdated
+    {
+        std::vector<domain::SecretWrap> wraps = {};
+        std::vector<storage::SealedTotpSecret> secondFactors = {};
+        std::vector<OutdatedToken> tokens = {};
+        std::optional<storage::WrappedKey> fingerprintKey = {};
+        QByteArray fingerprintProof = {};
+        std::optional<QUuid> next = {};
+    };
+
+    /// Contains the wrapped data key that was read. The row is only replaced if it still contains
+    /// this key.
+    struct MovedWrap
+    {
+        domain::SecretWrap now = {};
+        QByteArray keyBefore = {};
+    };
+
+    struct MovedSecondFactor
+    {
+        storage::SealedTotpSecret now = {};
+        QByteArray keyBefore = {};
+    };
+
+    struct MovedToken
+    {
+        QUuid endpointId = {};
+        storage::SealedToken now = {};
+        QByteArray keyBefore = {};
+    };
+
+    struct SealedAnew
+    {
+        std::vector<MovedWrap> wraps = {};
+        std::vector<MovedSecondFactor> secondFactors = {};
+        std::vector<MovedToken> tokens = {};
+        std::optional<storage::WrappedKey> fingerprintKey = {};
+        int failed = 0;
+    };
+
+    [[nodiscard]] core::Result<storage::CurrentKey> currentKey() const;
+    [[nodiscard]] core::Result<Outdated> findOutdated(const storage::CurrentKey &key,
+                                                      const QUuid &after, int limit) const;
+    [[nodiscard]] core::Result<SealedAnew> sealAnew(const Outdated &outdated) const;
+    [[nodiscard]] core::Result<void>
+    sealSecondFactors(const std::vector<storage::SealedTotpSecret> &secrets, SealedAnew &all) const;
+    [[nodiscard]] core::Result<void> sealTokens(const std::vector<OutdatedToken> &tokens,
+                                                SealedAnew &all) const;
+    [[nodiscard]] core::Result<void> sealFingerprintKey(const Outdated &outdated,
+                                                        SealedAnew &all) const;
+    /// Returns whether the key service is unavailable, as opposed to a single row that it cannot
+    /// decrypt.
+    [[nodiscard]] bool isAway(const core::Error &error) const;
+    [[nodiscard]] api::KmsStatus lookedUp(storage::Transaction &tx,
+                                          const storage::CurrentKey &key) const;
+    /// Returns nullopt when the row cannot be decrypted.
+    template <typename Binding>
+    [[nodiscard]] core::Result<std::optional<crypto::StoredEnvelope>>
+    sealAnew(const Binding &binding, const crypto::StoredEnvelope &before) const;
+
+    const UnitOfWork &m_unitOfWork;
+    crypto::Kms &m_kms;
+    storage::StoredKeyRepository m_stored;
+    storage::ArgocdEndpointRepository m_endpoints;
+    storage::FingerprintKeyRepository m_fingerprintKeys;
+};
+
+} // namespace sb::services

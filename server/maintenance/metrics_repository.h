@@ -1,0 +1,48 @@
+// Row counts for metrics. They scan whole tables, so no request waits for them.
+#pragma once
+
+#include "server/platform/database/transaction.h"
+
+#include <optional>
+#include <vector>
+
+#include <QString>
+
+namespace sb::storage {
+
+/// Number of rows with one value, such as a status, or with a pair of values.
+struct WordCount
+{
+    QString word = {};
+    QString second = {};
+    std::int64_t count = 0;
+};
+
+struct DatabaseMetrics
+{
+    /// By status.
+    std::vector<WordCount> requests = {};
+    /// By type and status.
+    std::vector<WordCount> jobs = {};
+    /// By type. The count is the age in seconds of the oldest queued job.
+    std::vector<WordCount> oldestJobs = {};
+    /// By status.
+    std::vector<WordCount> agents = {};
+    /// By status.
+    std::vector<WordCount> secrets = {};
+    /// Undelivered messages in the outbox, and the age of the oldest one in seconds.
+    std::int64_t waitingNotifications = 0;
+    std::int64_t oldestNotification = 0;
+    /// PostgreSQL's estimate. 0 until it has analyzed the table.
+    std::int64_t auditRows = 0;
+    /// Emergencies that nobody has reviewed yet.
+    std::int64_t openReviews = 0;
+};
+
+class MetricsRepository
+{
+public:
+    [[nodiscard]] DatabaseMetrics read(Transaction &tx) const;
+};
+
+} // namespace sb::storage

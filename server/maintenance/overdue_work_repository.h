@@ -1,0 +1,29 @@
+// Overdue work of the sweepers. Shows monitoring that no sweeper is running.
+#pragma once
+
+#include "server/platform/database/transaction.h"
+
+#include <chrono>
+
+namespace sb::storage {
+
+struct OverdueWork
+{
+    /// Requests past their expiry that are still pending or approved.
+    qint64 requests = 0;
+    /// Expired values whose ciphertext still exists.
+    qint64 wraps = 0;
+    /// Messages whose delivery is due.
+    qint64 notifications = 0;
+
+    [[nodiscard]] qint64 total() const { return requests + wraps + notifications; }
+};
+
+class OverdueWorkRepository
+{
+public:
+    /// Counts work that is overdue by more than `tolerance`.
+    [[nodiscard]] OverdueWork count(Transaction &tx, std::chrono::seconds tolerance) const;
+};
+
+} // namespace sb::storage

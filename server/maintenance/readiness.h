@@ -1,0 +1,73 @@
+// Readiness of this server, for GET /readyz and GET /routez.
+#pragma once
+
+#include "server/platform/crypto/kms.h"
+#include "server/platform/database/migrator.h"
+#include "server/platform/transactions/unit_of_work.h"
+
+#include <atomic>
+#include <chrono>
+#include <condition_variable>
+#include <map>
+#include <mutex>
+
+#include <QString>
+
+namespace sb::services {
+
+class Readiness
+{
+public:
+    using Clock = std::chrono::steady_clock;
+    /// Failed checks, each with a short reason without internal details. Empty means ready.
+    using Failures = std::map<QString, QString>;
+
+    /// All references must outlive this object. The result of the KMS check is cached for
+    /// `kmsLookLasts`.
+    Readiness(const storage::Database &database, const storage::Migrator &migrator,
+              crypto::Kms &kms, std::chrono::milliseconds kmsLookLasts);
+
+    /// Checks postgres, schema, audit and kms, and caches the result for 1 s. One caller runs the
+    /// checks. Concurrent callers get the last result, or the name of a check that hangs. Before
+    /// the first result they wait for it, for at most 5 s.
+    [[nodiscard]] Failures check() { return checked(m_whole); }
+
+    /// The same for postgres and schema only. It never waits for the key service.
+    [[nodiscard]] Failures checkForRouting() { return checked(m_routing); }
+
+    /// From now on, both checks report that the server is draining. Safe from any thread.
+    void beginDrain() { m_isDraining = true; }
+
+private:
+    struct Probe
+    {
+        bool isForRouting = false;
+        std::optional<Clock::time_point> lookedAt = {};
+        std::optional<Clock::time_point> looksSince = {};
+        QString looksAt = {};
+        Failures last{{QStringLiteral("manual_gate"), QStringLiteral("starting")}};
+    };
+
+    [[nodiscard]] Failures checked(Probe &probe);
+    [[nodiscard]] Failures look(Probe &probe);
+    void looksAt(Probe &probe, const QString &check);
+    [[nodiscard]] bool canAppendAudit() const;
+    [[nodiscard]] bool kmsWorks();
+    [[nodiscard]] bool opensWhatIsStored();
+
+    const storage::Database &m_database;
+    const storage::Migrator &m_migrator;
+    crypto::Kms &m_kms;
+    std::chrono::milliseconds m_kmsLookLasts;
+    std::atomic<bool> m_isDraining = false;
+    /// Guards both probes.
+    std::mutex m_mutex;
+    std::condition_variable m_lookEnded;
+    Probe m_whole;
+    Probe m_routing{.isForRouting = true};
+    /// Only used by the caller that runs the checks of m_whole.
+    std::optional<Clock::time_point> m_kmsAskedAt;
+    bool m_kmsWorks = false;
+};
+
+} // namespace sb::services

@@ -1,0 +1,103 @@
+#include "server/notifications/notification_outbox.h"
+
+#include <QRandomGenerator>
+
+namespace sb::services {
+
+using core::Result;
+using storage::Transaction;
+
+namespace {
+/// Longer than notify::MailSettings::timeout, which allows 5 min for a mail.
+constexpr storage::DeliveryLease lease{.call = std::chrono::minutes(1),
+                                       .mail = std::chrono::minutes(6)};
+} // namespace
+
+int NotificationOutbox::remindApprovers(const domain::CallContext &system, int limit) const
+{
+    const auto taken = m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<int>> {
+        return Unaudited<int>{AuditExemption::Outbox, m_reminders.queueDue(tx, limit)};
+    });
+    return taken.value_or(0);
+}
+
+std::vector<domain::Notification>
+NotificationOutbox::claimCurrent(Transaction &tx, const QUuid &claimId,
+                                 const storage::DeliveryRoom &room) const
+{
+    // A claim has one message of each channel. Outdated ones must not hold up those behind them.
+    while (true) {
+        auto claimed = m_outbox.claimDue(tx, claimId, room, lease);
+        for (domain::Notification &one : claimed) {
+            if (one.event == domain::NotificationEvent::Waiting)
+                one.reminder = m_reminders.takeList(tx, one.actorId.value());
+            if (domain::isOutdated(one))
+                m_outbox.markDelivered(tx, one.id, claimId);
+        }
+        if (std::erase_if(claimed, domain::isOutdated) == 0 || !claimed.empty())
+            return claimed;
+    }
+}
+
+ClaimedNotifications NotificationOutbox::claimDue(const domain::CallContext &system,
+                                                  const storage::DeliveryRoom &room) const
+{
+    ClaimedNotifications claimed{.claimId = QUuid::createUuid()};
+    using Claimed = Unaudited<std::vector<domain::Notification>>;
+    claimed.notifications =
+        m_unitOfWork
+            .write(
+                system,
+                [&](Transaction &tx) -> Result<Claimed> {
+                    return Claimed{AuditExemption::Outbox, claimCurrent(tx, claimed.claimId, room)};
+                })
+            .value();
+    return claimed;
+}
+
+void NotificationOutbox::markDelivered(const domain::CallContext &system, const QUuid &claimId,
+                                       const domain::Notification &notification) const
+{
+    // When the claim has expired, another server may deliver the message again. The receiver can
+    // detect that by the message ID.
+    (void)m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<bool>> {
+        return Unaudited<bool>{AuditExemption::Outbox,
+                               m_outbox.markDelivered(tx, notification.id, claimId)};
+    });
+}
+
+std::optional<std::chrono::seconds>
+NotificationOutbox::markFailed(const domain::CallContext &system, const QUuid &claimId,
+                               const domain::Notification &notification,
+                               const core::Error &fault) const
+{
+    const bool isGone = fault.code == core::ErrorCode::NotFound;
+    const auto pause =
+        isGone || fault.code == core::ErrorCode::InvalidValue
+            ? std::nullopt
+            : domain::retryPause(notification.attempts,
+                                 QRandomGenerator::global()->generateDouble(), notification.age,
+                                 m_mostAge, std::chrono::seconds(fault.retryAfterSeconds));
+    (void)m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<bool>> {
+        const bool isKept =
+            pause ? m_outbox.postpone(tx, notification.id, claimId, *pause, fault.message)
+                  : m_outbox.giveUp(tx, notification.id, claimId, fault.message);
+        if (isGone)
+            m_outbox.leaveOut(tx, notification.channel);
+        return Unaudited<bool>{AuditExemption::Outbox, isKept};
+    });
+    return pause;
+}
+
+void NotificationOutbox::release(const domain::CallContext &system, const QUuid &claimId,
+                                 const domain::Notification &notification) const
+{
+    (void)m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<bool>> {
+        return Unaudited<bool>{AuditExemption::Outbox,
+                               m_outbox.postpone(tx, notification.id, claimId,
+                                                 std::chrono::seconds(0),
+                                                 QStringLiteral("the server stopped meanwhile"))};
+    });
+}
+
+} // namespace sb::services

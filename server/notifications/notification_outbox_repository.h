@@ -1,0 +1,56 @@
+// Table notification_outbox. A trigger on access_requests inserts the rows in the transaction of
+// the change. This class supports their delivery. A server whose claim has lapsed can change
+// nothing.
+#pragma once
+
+#include "server/notifications/notification.h"
+#include "server/platform/database/transaction.h"
+
+#include <chrono>
+#include <vector>
+
+#include <QHash>
+
+namespace sb::storage {
+
+/// Number of deliveries that may start now.
+struct DeliveryRoom
+{
+    int overall = 0;
+    /// Limit per receiver. Deliveries in `running` count towards it.
+    int each = 0;
+    QHash<QString, int> running = {};
+    /// Channels with a delivery in progress, or whose receiver requested a pause.
+    QStringList busyChannels = {};
+    /// Kinds of channels that this server cannot deliver to. For five minutes their messages are
+    /// left to other servers.
+    QStringList lackingKinds = {};
+};
+
+/// Duration of a claim. Longer than any attempt takes.
+struct DeliveryLease
+{
+    std::chrono::seconds call{0};
+    std::chrono::seconds mail{0};
+};
+
+class NotificationOutboxRepository
+{
+public:
+    /// Claims due messages within `room` for the duration of `lease`, and counts the attempt. Other
+    /// servers skip them. Messages with the fewest attempts come first, then the longest overdue.
+    /// Claims one message per channel.
+    [[nodiscard]] std::vector<domain::Notification> claimDue(Transaction &tx, const QUuid &claimId,
+                                                             const DeliveryRoom &room,
+                                                             const DeliveryLease &lease) const;
+    /// Returns false if another server has taken over the claim.
+    bool markDelivered(Transaction &tx, const QUuid &id, const QUuid &claimId) const;
+    bool postpone(Transaction &tx, const QUuid &id, const QUuid &claimId,
+                  std::chrono::seconds pause, const QString &fault) const;
+    bool giveUp(Transaction &tx, const QUuid &id, const QUuid &claimId, const QString &fault) const;
+
+    /// The receiver accepts no more messages. Gives up the waiting ones and prevents new ones.
+    void leaveOut(Transaction &tx, const QString &channel) const;
+};
+
+} // namespace sb::storage

@@ -1,0 +1,207 @@
+#include "server/platform/common/location.h"
+
+#include "server/platform/common/name_rules.h"
+#include "server/platform/common/visible_text.h"
+#include "shared/api/provider_types.h"
+#include "shared/api/store_rules.h"
+#include "shared/core/json_pointer.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+#include <vector>
+
+using namespace Qt::StringLiterals;
+
+namespace sb::domain {
+
+namespace {
+
+// In bytes of UTF-8. Locations have a unique index, and an index row holds at most 2,704 bytes. The
+// sum of these limits stays below that.
+constexpr qsizetype maxRefBytes = 1024;
+constexpr qsizetype maxMountBytes = 512;
+constexpr qsizetype maxClusterBytes = 253;
+
+constexpr QChar unitSeparator(0x1F);
+
+QString faultOfSegments(const QStringList &segments)
+{
+    for (const QString &segment : segments) {
+        if (segment.isEmpty())
+            return u"must not begin or end with a slash or contain two in a row"_s;
+        if (segment == u"."_s || segment == u".."_s)
+            return u"must not have “.” or “..” between its slashes"_s;
+    }
+    return {};
+}
+
+QString faultOfCharacters(const QString &path, qsizetype maxBytes)
+{
+    if (path.isEmpty())
+        return u"must not be empty"_s;
+    if (path.toUtf8().size() > maxBytes)
+        return u"must have at most %1 bytes"_s.arg(maxBytes);
+    if (containsControlCharacter(path))
+        return u"must not contain control characters"_s;
+    if (std::any_of(path.begin(), path.end(), [](QChar c) { return u"%?#\\"_s.contains(c); }))
+        return u"must not contain %, ?, # or \\"_s;
+    return {};
+}
+
+/// Returns the error in a path of segments joined by slashes. Empty: no error.
+QString faultOfPath(const QString &path, qsizetype maxBytes)
+{
+    const QString fault = faultOfCharacters(path, maxBytes);
+    return fault.isEmpty() ? faultOfSegments(path.split(u'/')) : fault;
+}
+
+/// Names in AWS often begin with a slash, such as `/prod/db`.
+QString faultOfName(const QString &providerType, const QString &secretRef)
+{
+    const bool isRooted =
+        providerType == u"aws-sm"_s && secretRef.size() > 1 && secretRef[0] == u'/';
+    const QString fault = faultOfCharacters(secretRef, maxRefBytes);
+    return fault.isEmpty() ? faultOfPath(secretRef.sliced(isRooted ? 1 : 0), maxRefBytes) : fault;
+}
+
+/// AWS accepts an ARN in place of a name. Then one secret would have two refs, and access rules
+/// could match only one of them.
+bool isArn(const QString &providerType, const QString &secretRef)
+{
+    return providerType == u"aws-sm"_s && secretRef.startsWith(u"arn:"_s, Qt::CaseInsensitive);
+}
+
+QString faultOfTexts(const QJsonValue &value)
+{
+    const QJsonObject texts = value.toObject();
+    const bool isGood = value.isObject() && !texts.contains(QString()) &&
+                        std::all_of(texts.begin(), texts.end(),
+                                    [](const QJsonValue &text) { return text.isString(); });
+    return isGood ? QString() : u"must be an object with strings only"_s;
+}
+
+QString faultOfUnknownOption(const QString &providerType, const QString &key)
+{
+    QStringList names;
+    for (const api::ProviderOption &option : api::providerOptions(providerType))
+        names.append(option.name.toString());
+    return names.isEmpty() ? u"The provider type %1 has no options."_s.arg(providerType)
+                           : core::unknownWord(u"option", key, names);
+}
+
+QString faultOfOption(const QString &providerType, const QString &key, const QJsonValue &value)
+{
+    if (key == api::wholeValueOption && providerType != api::typeWithWholeValues)
+        return u"Only in AWS can one value be the whole secret. Name the keys to change."_s;
+    if (key == api::wholeValueOption)
+        return value.toBool() ? QString() : u"must be true, or be left out"_s;
+    const api::ProviderOption *option = api::findProviderOption(providerType, key);
+    if (!option)
+        return faultOfUnknownOption(providerType, key);
+    if (option->form == api::OptionForm::Texts)
+        return faultOfTexts(value);
+    if (!value.isString())
+        return u"must be a string"_s;
+    return option->form == api::OptionForm::Mount ? faultOfMountPath(value.toString())
+                                                  : faultOfPath(value.toString(), maxRefBytes);
+}
+
+/// An invisible character could make a location look like another one. Approvers would then approve
+/// the wrong location.
+QString faultOfSight(const QString &fault, const QString &text)
+{
+    return fault.isEmpty() ? faultOfInvisible(text) : fault;
+}
+
+} // namespace
+
+QString faultOfRefPrefix(const QString &prefix, const QString &providerType)
+{
+    const QString fault = faultOfCharacters(prefix, maxRefBytes);
+    if (!fault.isEmpty())
+        return fault;
+    const bool mayBeRooted = providerType.isEmpty() || providerType == u"aws-sm"_s;
+    const QString path = prefix.sliced(mayBeRooted && prefix.startsWith(u'/') ? 1 : 0);
+    return faultOfSegments(path.split(u'/').sliced(0, path.count(u'/')));
+}
+
+QString faultOfMountPath(const QString &mount)
+{
+    // Path elements between mount and name in Vault's KV API. If a mount could contain one, a
+    // secret would have a second location that access rules do not match.
+    static const QStringList parts{u"data"_s,     u"metadata"_s, u"delete"_s,
+                                   u"undelete"_s, u"destroy"_s,  u"subkeys"_s};
+    const QString fault = faultOfPath(mount, maxMountBytes);
+    if (!fault.isEmpty())
+        return fault;
+    const QStringList below = mount.split(u'/').sliced(1);
+    const auto part = std::find_if(below.begin(), below.end(),
+                                   [&](const QString &segment) { return parts.contains(segment); });
+    return part == below.end() ? QString()
+                               : u"must be only the mount, without “/%1” after it"_s.arg(*part);
+}
+
+QString faultOfClusterName(const QString &cluster)
+{
+    if (cluster.trimmed().isEmpty())
+        return u"must not be blank"_s;
+    if (cluster.toUtf8().size() > maxClusterBytes)
+        return u"must have at most %1 bytes"_s.arg(maxClusterBytes);
+    if (containsControlCharacter(cluster))
+        return u"must not contain control characters"_s;
+    return {};
+}
+
+core::Result<Location> locationOf(const Target &target)
+{
+    std::vector<core::ErrorDetail> faults;
+    const auto judge = [&](const QString &pointer, const QString &fault) {
+        if (!fault.isEmpty())
+            faults.push_back({pointer, fault});
+    };
+
+    const bool supported = api::providerTypeNames().contains(target.providerType);
+    if (!supported)
+        judge(u"/target_provider_type"_s,
+              core::unknownWord(u"provider type", target.providerType, api::providerTypeNames()));
+    judge(u"/target_secret_ref"_s,
+          isArn(target.providerType, target.secretRef)
+              ? u"must be the name of the secret, not its ARN"_s
+              : faultOfSight(faultOfName(target.providerType, target.secretRef), target.secretRef));
+    if (target.clusterName)
+        judge(u"/cluster_name"_s,
+              faultOfSight(faultOfClusterName(*target.clusterName), *target.clusterName));
+    // The valid options depend on the provider type, so they are checked only if it is supported.
+    for (auto option = target.providerConfig.begin();
+         supported && option != target.providerConfig.end(); ++option)
+        judge(core::jsonPointer(u"/target_provider_config"_s, option.key()),
+              faultOfSight(faultOfOption(target.providerType, option.key(), option.value()),
+                           option.value().toString()));
+
+    Location location{.providerType = target.providerType,
+                      .clusterName = target.clusterName,
+                      .effectiveRef = target.secretRef};
+    for (const api::ProviderOption &option : api::providerOptions(target.providerType)) {
+        const QJsonValue value = target.providerConfig.value(option.name);
+        if (option.form == api::OptionForm::Mount && value.isString())
+            location.kvMount = value.toString();
+        else if (option.form == api::OptionForm::Prefix && value.isString())
+            location.effectiveRef = value.toString() + u'/' + target.secretRef;
+    }
+    if (faults.empty())
+        judge(u"/target_secret_ref"_s, faultOfName(target.providerType, location.effectiveRef));
+
+    if (!faults.empty())
+        return core::failure(
+            core::Error{.code = core::ErrorCode::InvalidTarget, .details = std::move(faults)});
+    return location;
+}
+
+QString locationText(const Location &location)
+{
+    return location.providerType + unitSeparator + location.clusterName.value_or(QString()) +
+           unitSeparator + location.kvMount.value_or(QString()) + unitSeparator +
+           location.effectiveRef;
+}
+
+} // namespace sb::domain

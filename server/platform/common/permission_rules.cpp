@@ -1,0 +1,157 @@
+#include "server/platform/common/permission_rules.h"
+
+#include "shared/core/json_pointer.h"
+#include "shared/core/wording.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+#include <vector>
+
+using namespace Qt::StringLiterals;
+
+namespace sb::domain {
+
+namespace {
+
+QString unknownPermission(const QString &permission)
+{
+    return core::unknownWord(u"permission", permission, model::allPermissions());
+}
+
+QStringList lackedBy(const Identity &user, const QStringList &permissions)
+{
+    QStringList missing;
+    for (const QString &permission : permissions) {
+        if (!user.holdsGlobally(permission))
+            missing += permission;
+    }
+    missing.removeDuplicates();
+    return missing;
+}
+
+core::Result<void> checkMayTakeOverNow(const Identity &taker, const AccountPower &account)
+{
+    const QStringList permissions =
+        account.followsGroups ? model::allPermissions() : account.permissions;
+    if (const QStringList missing = lackedBy(taker, permissions); !missing.isEmpty())
+        return core::failure(
+            core::ErrorCode::Escalation,
+            (account.followsGroups
+                 ? u"Groups of the identity provider can give this user any role, so you must hold "
+                   "every permission without a scope. You do not hold: %1."_s
+                 : u"You could then act as this user, who has permissions that you do not hold "
+                   "without a scope: %1."_s)
+                .arg(missing.join(u", "_s)));
+    if (taker.holdsGlobally(model::permissions::userRoleEdit))
+        return {};
+    if (permissions.contains(model::permissions::secretApprove))
+        return core::failure(
+            core::ErrorCode::Escalation,
+            u"You could then log in as a user who can approve requests. That needs the permission "
+            "user_role.edit, granted without a scope."_s);
+    if (permissions.contains(model::permissions::secretRequest) &&
+        taker.holdsSomewhere(model::permissions::secretApprove))
+        return core::failure(
+            core::ErrorCode::Escalation,
+            u"You could then request secrets as this user and approve the requests yourself. That "
+            "needs the permission user_role.edit, granted without a scope."_s);
+    return {};
+}
+
+} // namespace
+
+bool opensGate(const Identity &user, const QString &permission)
+{
+    const model::Permission *known = model::findPermission(permission);
+    return known && known->scopable ? user.holdsSomewhere(permission)
+                                    : user.holdsGlobally(permission);
+}
+
+core::Failure lacksGlobally(const QString &permission)
+{
+    return core::failure(core::ErrorCode::MissingPermission,
+                         u"You need the permission %1, granted without a scope."_s.arg(permission));
+}
+
+core::Result<void> checkPermissionList(const QStringList &permissions, const QString &pointer)
+{
+    std::vector<core::ErrorDetail> faults;
+    for (qsizetype i = 0; i < permissions.size(); ++i) {
+        const QString place = core::jsonPointer(pointer, QString::number(i));
+        if (!model::findPermission(permissions[i]))
+            faults.push_back({place, unknownPermission(permissions[i])});
+        else if (permissions.indexOf(permissions[i]) < i)
+            faults.push_back({place, u"is listed twice"_s});
+    }
+    if (!faults.empty())
+        return core::failure(
+            core::Error{.code = core::ErrorCode::InvalidValue, .details = std::move(faults)});
+    return {};
+}
+
+core::Result<void> checkNoEscalation(const Identity &granter, const QStringList &permissions)
+{
+    const QStringList missing = lackedBy(granter, permissions);
+    if (!missing.isEmpty())
+        return core::failure(core::ErrorCode::Escalation,
+                             u"To grant a permission, you must hold it without a scope. You do not "
+                             "hold: %1."_s.arg(missing.join(u", "_s)));
+    return {};
+}
+
+core::Result<void> checkLasts(const Identity &user, const QStringList &permissions,
+                              const std::optional<core::Timestamp> &until)
+{
+    Identity later = user;
+    std::erase_if(later.grants, [&](const Grant &grant) {
+        return grant.endsAt && (!until || *grant.endsAt < *until);
+    });
+    QStringList ending = lackedBy(later, permissions);
+    ending.removeIf([&](const QString &permission) { return !user.holdsGlobally(permission); });
+    if (ending.isEmpty())
+        return {};
+    return core::failure(
+        core::ErrorCode::Escalation,
+        u"This would last longer than your own grant of %1. Ask an administrator whose grant has "
+        "no end. You can grant roles that end no later than yours."_s.arg(
+            ending.size() > 3 ? u"these permissions"_s : ending.join(u", "_s)));
+}
+
+core::Result<void> checkHoldsAll(const Identity &user)
+{
+    if (auto held = checkNoEscalation(user, model::allPermissions()); !held)
+        return held;
+    return checkLasts(user, model::allPermissions());
+}
+
+core::Result<void> checkMayTakeOver(const Identity &taker, const AccountPower &account)
+{
+    if (auto may = checkMayTakeOverNow(taker, account); !may)
+        return may;
+    if (auto lasts = checkLasts(taker, account.followsGroups ? model::allPermissions()
+                                                             : account.permissions);
+        !lasts)
+        return lasts;
+    // The account could be the second person in a request.
+    Identity later = taker;
+    std::erase_if(later.grants, [](const Grant &grant) { return grant.endsAt.has_value(); });
+    return checkMayTakeOverNow(later, account)
+               ? core::Result<void>()
+               : checkLasts(taker, {model::permissions::userRoleEdit});
+}
+
+core::Result<void> checkMayWeaken(const Identity &taker, const QStringList &permissions)
+{
+    if (checkMayTakeOverNow(taker, {.permissions = permissions}))
+        return checkMayTakeOver(taker, {.permissions = permissions});
+    const QStringList missing = lackedBy(taker, permissions);
+    return core::failure(
+        core::ErrorCode::Escalation,
+        missing.isEmpty()
+            ? u"Users have this role. To take secret.request or secret.approve from them, you need "
+              "the permission user_role.edit, granted without a scope."_s
+            : u"Users have this role. To take a permission from them, you must hold it without a "
+              "scope. You do not hold: %1."_s.arg(missing.join(u", "_s)));
+}
+
+} // namespace sb::domain

@@ -1,0 +1,20 @@
+#include "server/platform/common/revision_match.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace sb::domain {
+
+core::Result<void> checkRevision(const RevisionMatch &match, qint64 revision)
+{
+    if (!match.wanted ||
+        std::find(match.wanted->begin(), match.wanted->end(), revision) != match.wanted->end())
+        return {};
+    return core::failure(
+        core::ErrorCode::PreconditionFailed,
+        u"This object has changed since you read it. Read it again, then repeat your change. Its "
+        "ETag is now \"%1\"."_s.arg(revision));
+}
+
+} // namespace sb::domain

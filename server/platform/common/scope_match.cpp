@@ -1,0 +1,160 @@
+#include "server/platform/common/scope_match.h"
+
+#include "server/platform/common/selector_keys.h"
+#include "server/platform/common/visible_text.h"
+#include "shared/api/word_list.h"
+#include "shared/core/json_pointer.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace sb::domain {
+
+namespace {
+
+/// Returns the 36-character form in lower case. nullopt for any other text.
+std::optional<QString> canonicalUuid(const QString &text)
+{
+    const QString lower = text.toLower();
+    const QUuid uuid = QUuid::fromString(lower);
+    if (uuid.isNull() || uuid.toString(QUuid::WithoutBraces) != lower)
+        return std::nullopt;
+    return lower;
+}
+
+} // namespace
+
+Place placeOf(const api::AccessRequest &request)
+{
+    return {.projectId = request.projectId,
+            .environment = request.environment,
+            .location = {.providerType = request.targetProviderType,
+                         .clusterName = request.clusterName,
+                         .kvMount = request.kvMount,
+                         .effectiveRef = request.effectiveRef},
+            .isOwned = request.isOwned,
+            .environmentType = request.environmentType};
+}
+
+const QStringList &scopeKeys()
+{
+    static const QStringList keys{u"project_id"_s,    u"environment"_s,       environmentTypeKey,
+                                  u"provider_type"_s, u"secret_ref_prefix"_s, u"cluster_name"_s,
+                                  u"kv_mount"_s};
+    return keys;
+}
+
+std::optional<QString> placeValue(const Place &place, const QString &key)
+{
+    if (key == u"project_id"_s)
+        return place.projectId ? std::optional(place.projectId->toString(QUuid::WithoutBraces))
+                               : std::nullopt;
+    if (key == u"environment"_s)
+        return place.environment;
+    if (key == environmentTypeKey)
+        return place.environmentType ? std::optional(place.environmentType->text()) : std::nullopt;
+    if (key == u"provider_type"_s)
+        return place.location.providerType;
+    if (key == refPrefixKey)
+        return place.location.effectiveRef;
+    if (key == u"cluster_name"_s)
+        return place.location.clusterName;
+    if (key == u"kv_mount"_s)
+        return place.location.kvMount;
+    return std::nullopt;
+}
+
+bool ruleMatches(const Place &place, const QString &key, const QString &rule)
+{
+    const std::optional<QString> value = placeValue(place, key);
+    if (!value || rule.isEmpty())
+        return false;
+    return key == refPrefixKey ? value->startsWith(rule) : *value == rule;
+}
+
+bool namesOwner(const Scope &scope)
+{
+    return scope.contains(projectKey) || scope.contains(environmentKey) ||
+           scope.contains(environmentTypeKey);
+}
+
+bool scopeCovers(const Scope &scope, const Place &place)
+{
+    if (scope.empty())
+        return true;
+    if (place.location.kvMount && !scope.contains(mountKey) &&
+        !(place.isOwned && namesOwner(scope)))
+        return false;
+    return std::all_of(scope.begin(), scope.end(), [&](const auto &rule) {
+        return ruleMatches(place, rule.first, rule.second);
+    });
+}
+
+bool holdsFor(const Identity &identity, const QString &permission, const Place &place)
+{
+    if (!identity.mayUse(permission))
+        return false;
+    return std::any_of(identity.grants.begin(), identity.grants.end(), [&](const Grant &grant) {
+        return grant.permissions.contains(permission) && scopeCovers(grant.scope, place);
+    });
+}
+
+core::Result<Scope> checkScope(const Scope &scope, const QString &pointer,
+                               const QStringList &namedKeys)
+{
+    Scope checked;
+    std::vector<core::ErrorDetail> faults;
+    for (const auto &[key, rule] : scope) {
+        QString value = rule;
+        QString fault;
+        if (!scopeKeys().contains(key))
+            fault = core::unknownWord(u"key", key, namedKeys);
+        else if (rule.isNull())
+            fault = u"must be a string"_s;
+        else if (value.isEmpty())
+            fault = u"must not be empty"_s;
+        else if (key == environmentTypeKey && !api::fromWord<api::EnvironmentType>(value))
+            fault = api::unknownWord<api::EnvironmentType>(u"type of environment", value);
+        else if (key == u"project_id"_s) {
+            if (const auto uuid = canonicalUuid(value))
+                value = *uuid;
+            else
+                fault = u"must be a UUID"_s;
+        }
+        if (!fault.isEmpty())
+            faults.push_back({core::jsonPointer(pointer, key), fault});
+        checked.emplace(key, value);
+    }
+    if (!faults.empty())
+        return core::failure(
+            core::Error{.code = core::ErrorCode::InvalidValue, .details = std::move(faults)});
+    return checked;
+}
+
+std::vector<core::ErrorDetail> faultsOfSight(const Scope &scope, const Scope &kept,
+                                             const QString &pointer)
+{
+    std::vector<core::ErrorDetail> faults;
+    for (const auto &[key, value] : scope) {
+        const auto old = kept.find(key);
+        // Environments named under older rules may contain such characters. A scope must use the
+        // same name.
+        if (key == u"environment"_s || (old != kept.end() && old->second == value))
+            continue;
+        if (const QString fault = faultOfInvisible(value); !fault.isEmpty())
+            faults.push_back({core::jsonPointer(pointer, key), fault});
+    }
+    return faults;
+}
+
+Scope scopeFromStored(const QJsonObject &scope)
+{
+    Scope read;
+    for (auto rule = scope.begin(); rule != scope.end(); ++rule)
+        read.emplace(rule.key(), rule.value().toString());
+    return read;
+}
+
+} // namespace sb::domain

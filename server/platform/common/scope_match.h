@@ -1,0 +1,73 @@
+// Matches grants and selectors against places. The SQL function sb_scope_covers applies the same
+// rule in filters. A test compares the two.
+#pragma once
+
+#include "server/platform/common/caller.h"
+#include "server/platform/common/location.h"
+#include "shared/api/access_request.h"
+#include "shared/core/result.h"
+
+#include <optional>
+#include <vector>
+
+#include <QJsonObject>
+#include <QString>
+#include <QStringList>
+#include <QUuid>
+
+namespace sb::domain {
+
+/// The properties of a request that scopes can refer to.
+struct Place
+{
+    std::optional<QUuid> projectId = {};
+    std::optional<QString> environment = {};
+    Location location = {};
+    /// A target of the environment claims the location. Otherwise, project and environment are only
+    /// what the requester has named, and prove nothing about the location.
+    bool isOwned = false;
+    std::optional<api::Word<api::EnvironmentType>> environmentType = {};
+
+    bool operator==(const Place &) const = default;
+};
+
+Place placeOf(const api::AccessRequest &request);
+
+const QStringList &scopeKeys();
+
+/// Returns the place's value for a scope key. For secret_ref_prefix this is the effective ref.
+/// nullopt if the value is unset or the key is unknown.
+std::optional<QString> placeValue(const Place &place, const QString &key);
+
+/// Returns whether the place matches one rule: equal, or for secret_ref_prefix a prefix. An unset
+/// value, an unknown key and an empty rule never match.
+bool ruleMatches(const Place &place, const QString &key, const QString &rule);
+
+/// Returns whether the scope names a project, an environment or a type of environments.
+bool namesOwner(const Scope &scope);
+
+/// Returns whether a grant's scope covers the place. An empty scope covers everything. Any other
+/// scope without kv_mount covers places in a mount only if it names a project or environment that
+/// owns them.
+bool scopeCovers(const Scope &scope, const Place &place);
+
+/// Returns whether a grant of the identity has the permission and covers the place. An API token
+/// must include the permission.
+bool holdsFor(const Identity &identity, const QString &permission, const Place &place);
+
+/// Checks a submitted scope. Fails with 422 invalid_value and one detail per unknown key and per
+/// value that is empty or not a string. project_id must be a UUID and is converted to lower case.
+/// environment_type must be a known type. `pointer` refers to the scope.
+core::Result<Scope> checkScope(const Scope &scope, const QString &pointer,
+                               const QStringList &namedKeys = scopeKeys());
+
+/// Returns one detail per value with an invisible character that no script needs. No request can
+/// match such a value. Values that `kept` already contains are not checked.
+std::vector<core::ErrorDetail> faultsOfSight(const Scope &scope, const Scope &kept,
+                                             const QString &pointer);
+
+/// Reads a stored scope. A value that is not a string becomes an empty value, which never matches.
+/// So a damaged scope cannot widen a grant.
+Scope scopeFromStored(const QJsonObject &scope);
+
+} // namespace sb::domain

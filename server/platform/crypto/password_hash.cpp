@@ -1,0 +1,79 @@
+#include "server/platform/crypto/password_hash.h"
+
+#include <array>
+#include <new>
+#include <sodium.h>
+#include <stdexcept>
+#include <uninorm.h>
+
+namespace sb::crypto {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr unsigned long long passes = 3;
+constexpr std::size_t memoryBytes = 64ULL * 1024 * 1024;
+
+/// Salt and digest are random bytes, so no password is known to match. The hash is a constant:
+/// creating it at run time would make the first unknown account slower than others.
+const QByteArray nobodysHash = "$argon2id$v=19$m=65536,t=3,p=1$cWGOnbrWkTkGv3z2gl6Uug"
+                               "$uyF130W3YruguT4tOqURWzFg+wOfII1z7KNOXC3tZsY"_ba;
+
+/// Without this call libsodium uses its slow implementation, which only helps an attacker.
+void prepareSodium()
+{
+    if (sodium_init() < 0)
+        throw std::runtime_error("libsodium cannot be initialised");
+}
+
+/// Returns the password in that Unicode form. Bytes that are no text stay as they are.
+core::SecretBytes inForm(uninorm_t form, const core::SecretBytes &password)
+{
+    // A text grows to three times its size at most (Unicode Standard Annex #15).
+    core::SecretBytes room(password.size() * 3 + 1);
+    std::size_t size = room.size();
+    const bool isText =
+        u8_normalize(form, password.data(), password.size(), room.data(), &size) == room.data();
+    return isText ? core::SecretBytes::copyOf(room.span().first(size)) : password.clone();
+}
+
+/// libsodium rejects a null pointer, even for an empty password.
+const char *charactersOf(const core::SecretBytes &password)
+{
+    return password.isEmpty() ? "" : password.view().data();
+}
+
+bool matches(const QByteArray &hash, const core::SecretBytes &password)
+{
+    return crypto_pwhash_str_verify(hash.constData(), charactersOf(password), password.size()) == 0;
+}
+
+} // namespace
+
+QString hashPassword(const core::SecretBytes &typed)
+{
+    prepareSodium();
+    const core::SecretBytes password = inForm(UNINORM_NFC, typed);
+    std::array<char, crypto_pwhash_STRBYTES> text{};
+    if (crypto_pwhash_str_alg(text.data(), charactersOf(password), password.size(), passes,
+                              memoryBytes, crypto_pwhash_ALG_ARGON2ID13) != 0)
+        throw std::bad_alloc();
+    return QString::fromLatin1(text.data());
+}
+
+bool verifyPassword(const QString &hash, const core::SecretBytes &typed)
+{
+    prepareSodium();
+    const QByteArray text = hash.isEmpty() ? nobodysHash : hash.toLatin1();
+    const core::SecretBytes password = inForm(UNINORM_NFC, typed);
+    bool isRight = matches(text, password);
+    // Version 0.2.0 stored passwords as they were typed.
+    const core::SecretBytes other =
+        typed.equals(password) ? inForm(UNINORM_NFD, typed) : typed.clone();
+    if (!isRight && !other.equals(password))
+        isRight = matches(text, other);
+    return isRight && !hash.isEmpty();
+}
+
+} // namespace sb::crypto

@@ -1,0 +1,158 @@
+#include "server/platform/crypto/signed_text.h"
+
+#include "shared/codec/json_reader.h"
+#include "shared/core/base64_text.h"
+#include "shared/core/wording.h"
+
+#include <array>
+#include <cjose/cjose.h>
+#include <memory>
+#include <sodium.h>
+#include <vector>
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace sb::crypto {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+
+namespace {
+
+struct SignatureAlgorithm
+{
+    QLatin1StringView name;
+    QLatin1StringView keyType;
+    /// Empty for RSA.
+    QLatin1StringView curve;
+};
+
+constexpr std::array acceptedAlgorithms{SignatureAlgorithm{"RS256"_L1, "RSA"_L1, {}},
+                                        SignatureAlgorithm{"PS256"_L1, "RSA"_L1, {}},
+                                        SignatureAlgorithm{"ES256"_L1, "EC"_L1, "P-256"_L1},
+                                        SignatureAlgorithm{"EdDSA"_L1, "OKP"_L1, "Ed25519"_L1}};
+
+using SignedPart = std::unique_ptr<cjose_jws_t, decltype(&cjose_jws_release)>;
+using PublicKey = std::unique_ptr<cjose_jwk_t, decltype(&cjose_jwk_release)>;
+
+core::Failure signatureFault(const QString &message, ErrorCode code = ErrorCode::InvalidValue)
+{
+    return failure(code, message);
+}
+
+Result<QJsonObject> jsonPart(QByteArrayView encoded)
+{
+    const auto bytes =
+        core::bytesFromBase64Url({encoded.data(), static_cast<std::size_t>(encoded.size())});
+    if (!bytes)
+        return signatureFault(u"The token is malformed."_s);
+    const auto document = codec::JsonDocument::parseObject(core::viewOf(*bytes));
+    if (!document)
+        return signatureFault(u"The token is malformed."_s);
+    return document->root().toQJson().toObject();
+}
+
+/// Returns null for `none`, for algorithms with a shared secret and for unknown ones.
+const SignatureAlgorithm *algorithmOf(const QJsonObject &head)
+{
+    const QString name = head.value("alg"_L1).toString();
+    const auto found = std::find_if(acceptedAlgorithms.begin(), acceptedAlgorithms.end(),
+                                    [&](const auto &known) { return known.name == name; });
+    return found == acceptedAlgorithms.end() ? nullptr : &*found;
+}
+
+bool isFor(const QJsonObject &key, const SignatureAlgorithm &algorithm)
+{
+    const auto fits = [&](QLatin1StringView member, QLatin1StringView wanted) {
+        const QJsonValue value = key.value(member);
+        return value.isUndefined() || value.toString() == wanted;
+    };
+    return key.value("kty"_L1).toString() == algorithm.keyType && fits("use"_L1, "sig"_L1) &&
+           fits("alg"_L1, algorithm.name) &&
+           (algorithm.curve.isEmpty() || key.value("crv"_L1).toString() == algorithm.curve);
+}
+
+/// Without a key ID in the header, every key that fits the algorithm may be the one.
+std::vector<QJsonObject> candidatesIn(const QByteArray &keys, const QJsonObject &head,
+                                      const SignatureAlgorithm &algorithm)
+{
+    const QJsonValue keyId = head.value("kid"_L1);
+    std::vector<QJsonObject> found;
+    const QJsonArray all = QJsonDocument::fromJson(keys).object().value("keys"_L1).toArray();
+    for (const QJsonValue &each : all) {
+        const QJsonObject key = each.toObject();
+        if (isFor(key, algorithm) && (keyId.isUndefined() || key.value("kid"_L1) == keyId))
+            found.push_back(key);
+    }
+    return found;
+}
+
+bool hasGoodJoseSignature(QByteArrayView text, const QJsonObject &key)
+{
+    const QByteArray json = QJsonDocument(key).toJson(QJsonDocument::Compact);
+    const PublicKey imported(
+        cjose_jwk_import(json.constData(), static_cast<std::size_t>(json.size()), nullptr),
+        cjose_jwk_release);
+    const SignedPart part(
+        cjose_jws_import(text.data(), static_cast<std::size_t>(text.size()), nullptr),
+        cjose_jws_release);
+    return imported && part && cjose_jws_verify(part.get(), imported.get(), nullptr);
+}
+
+/// cjose has no Ed25519 keys in Debian 12 and 13.
+bool hasGoodEdSignature(QByteArrayView signedPart, QByteArrayView signature, const QJsonObject &key)
+{
+    const auto decoded = [](QByteArrayView encoded) {
+        return core::bytesFromBase64Url({encoded.data(), static_cast<std::size_t>(encoded.size())});
+    };
+    const auto point = decoded(key.value("x"_L1).toString().toLatin1());
+    const auto bytes = decoded(signature);
+    return point && bytes && point->size() == crypto_sign_ed25519_PUBLICKEYBYTES &&
+           bytes->size() == crypto_sign_ed25519_BYTES &&
+           crypto_sign_ed25519_verify_detached(
+               bytes->data(), reinterpret_cast<const unsigned char *>(signedPart.data()),
+               static_cast<unsigned long long>(signedPart.size()), point->data()) == 0;
+}
+
+} // namespace
+
+Result<QJsonObject> verifySigned(QByteArrayView text, const QByteArray &keys)
+{
+    const qsizetype headerEnd = text.indexOf('.');
+    const qsizetype payloadEnd = text.lastIndexOf('.');
+    const bool hasThreeParts =
+        headerEnd > 0 && payloadEnd > headerEnd + 1 &&
+        text.sliced(headerEnd + 1).indexOf('.') == payloadEnd - headerEnd - 1;
+    if (!hasThreeParts)
+        return signatureFault(u"The token is not signed. It may be encrypted, which this server "
+                              "does not support."_s);
+    const auto head = jsonPart(text.first(headerEnd));
+    if (!head)
+        return failure(head);
+    const SignatureAlgorithm *algorithm = algorithmOf(*head);
+    if (!algorithm)
+        return signatureFault(
+            u"The token is signed with the algorithm %1. Set RS256, PS256, ES256 or EdDSA at the "
+            "provider."_s.arg(core::quoted(head->value("alg"_L1).toString())));
+    // RFC 7515, section 4.1.11: extensions that must be understood. None are.
+    if (head->contains("crit"_L1))
+        return signatureFault(u"The token has a critical header that is unknown."_s);
+    const auto candidates = candidatesIn(keys, *head, *algorithm);
+    if (candidates.empty())
+        return signatureFault(
+            u"The provider's key set has no key %1 for %2."_s.arg(
+                core::quoted(head->value("kid"_L1).toString()), QString(algorithm->name)),
+            ErrorCode::NotFound);
+    const bool isEd = algorithm->name == "EdDSA"_L1;
+    for (const QJsonObject &key : candidates) {
+        if (isEd ? hasGoodEdSignature(text.first(payloadEnd), text.sliced(payloadEnd + 1), key)
+                 : hasGoodJoseSignature(text, key))
+            return jsonPart(text.sliced(headerEnd + 1, payloadEnd - headerEnd - 1));
+    }
+    return signatureFault(u"The token's signature is wrong."_s);
+}
+
+} // namespace sb::crypto

@@ -1,0 +1,81 @@
+// Encrypts values for storage: AES-256-GCM with a separate data key for each value. The associated
+// data binds the ciphertext to its row. An attacker with write access to the database cannot move
+// it to another key or request (invariant S5).
+#pragma once
+
+#include "server/platform/crypto/kms.h"
+
+#include <span>
+
+#include <QUuid>
+
+namespace sb::crypto {
+
+/// Associated data of a secret value: version byte 1, wrap id, request id and key name. The ids are
+/// 36-character texts, the name is UTF-8. Each part follows its length as 4 bytes big-endian.
+struct WrapBinding
+{
+    QUuid wrapId = {};
+    QUuid requestId = {};
+    QString keyName = {};
+};
+
+/// Associated data of an ArgoCD token: version byte 2, `argocd_endpoint.token`, the endpoint's id
+/// and the three texts. Each part follows its length as 4 bytes big-endian. An attacker with write
+/// access to the database cannot redirect the token to another host.
+struct EndpointTokenBinding
+{
+    QUuid endpointId = {};
+    QString baseUrl = {};
+    QString tlsServerName = {};
+    QString tlsCaPem = {};
+};
+
+/// Associated data of the fingerprint key: version byte 3 and `fingerprint_key`, which follows its
+/// length as 4 bytes big-endian.
+struct FingerprintKeyBinding
+{};
+
+/// Associated data of the secret of an authenticator app: version byte 4, `totp_secret` and the
+/// user's id. Each part follows its length as 4 bytes big-endian. An attacker with write access to
+/// the database cannot give a user the secret of another one.
+struct TotpSecretBinding
+{
+    QUuid userId = {};
+};
+
+struct StoredEnvelope
+{
+    /// AES-256-GCM ciphertext with the 16-byte tag appended.
+    QByteArray ciphertext = {};
+    /// 12 bytes.
+    QByteArray nonce = {};
+    QByteArray wrappedKey = {};
+    QString kmsKeyId = {};
+};
+
+/// Fails with Unavailable when the KMS is unavailable, and with Internal when its data key does not
+/// have 32 bytes.
+[[nodiscard]] core::Result<StoredEnvelope> sealForStorage(Kms &kms, const WrapBinding &binding,
+                                                          std::span<const unsigned char> value);
+/// Fails with Unavailable when the KMS is unavailable or does not return the original data key.
+/// Fails with Internal when the stored row was modified.
+[[nodiscard]] core::Result<core::SecretBytes> openFromStorage(Kms &kms, const WrapBinding &binding,
+                                                              const StoredEnvelope &envelope);
+
+[[nodiscard]] core::Result<StoredEnvelope>
+sealForStorage(Kms &kms, const EndpointTokenBinding &binding, std::span<const unsigned char> token);
+[[nodiscard]] core::Result<core::SecretBytes>
+openFromStorage(Kms &kms, const EndpointTokenBinding &binding, const StoredEnvelope &envelope);
+
+[[nodiscard]] core::Result<StoredEnvelope>
+sealForStorage(Kms &kms, const FingerprintKeyBinding &binding, std::span<const unsigned char> key);
+[[nodiscard]] core::Result<core::SecretBytes>
+openFromStorage(Kms &kms, const FingerprintKeyBinding &binding, const StoredEnvelope &envelope);
+
+[[nodiscard]] core::Result<StoredEnvelope>
+sealForStorage(Kms &kms, const TotpSecretBinding &binding, std::span<const unsigned char> secret);
+[[nodiscard]] core::Result<core::SecretBytes>
+openFromStorage(Kms &kms, const TotpSecretBinding &binding, const StoredEnvelope &envelope);
+
+} // namespace sb::crypto

@@ -1,0 +1,121 @@
+#include "server/platform/database/change_channel.h"
+
+#include "server/platform/database/connection.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <poll.h>
+#include <sys/eventfd.h>
+#include <system_error>
+#include <unistd.h>
+
+#include <QLoggingCategory>
+
+namespace sb::storage {
+
+namespace {
+
+Q_LOGGING_CATEGORY(channelLog, "sb.storage.channel")
+
+/// Announcements within this time cause one notification.
+constexpr int gatherMilliseconds = 5;
+/// Interval of the check that detects a dead connection.
+constexpr int aliveCheckMilliseconds = 15'000;
+constexpr int shortestPause = 200;
+constexpr int longestPause = 5'000;
+
+} // namespace
+
+ChangeChannel::ChangeChannel(DatabaseOptions options, std::function<void()> onChange)
+    : m_options(std::move(options)), m_onChange(std::move(onChange)),
+      m_bell(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK))
+{
+    if (m_bell < 0)
+        throw std::system_error(errno, std::generic_category(), "eventfd");
+}
+
+ChangeChannel::~ChangeChannel()
+{
+    stop();
+    ::close(m_bell);
+}
+
+void ChangeChannel::start()
+{
+    if (!m_thread.joinable())
+        m_thread = std::thread([this] { run(); });
+}
+
+void ChangeChannel::stop()
+{
+    m_stopping = true;
+    ring();
+    if (m_thread.joinable())
+        m_thread.join();
+}
+
+void ChangeChannel::announce()
+{
+    if (!m_announce.exchange(true))
+        ring();
+}
+
+void ChangeChannel::ring()
+{
+    // Fails only if the counter is full. The thread wakes up in that case, too.
+    const eventfd_t once = 1;
+    (void)::eventfd_write(m_bell, once);
+}
+
+/// Returns true if `ring` was called, and false if the socket has data or the time is over.
+bool ChangeChannel::waitFor(int socket, int milliseconds)
+{
+    pollfd watched[] = {{.fd = m_bell, .events = POLLIN, .revents = 0},
+                        {.fd = socket, .events = POLLIN, .revents = 0}};
+    ::poll(watched, 2, milliseconds);
+    if ((watched[0].revents & POLLIN) == 0)
+        return false;
+    eventfd_t rung = 0;
+    (void)::eventfd_read(m_bell, &rung);
+    return true;
+}
+
+void ChangeChannel::run()
+{
+    int pause = shortestPause;
+    while (!m_stopping) {
+        try {
+            serve();
+            pause = shortestPause;
+        } catch (const StorageError &error) {
+            // Until the channel is back, waiting calls check for changes every 2 s.
+            qCWarning(channelLog, "change channel: %s", error.what());
+            (void)waitFor(-1, pause);
+            pause = std::min(2 * pause, longestPause);
+        }
+    }
+}
+
+void ChangeChannel::serve()
+{
+    // The name of a connection is unique per process, and tests run several servers in one process.
+    static std::atomic<quint64> made = 0;
+    Connection connection(m_options, QStringLiteral("sb_channel_%1").arg(++made));
+    connection.ensureOpen();
+    connection.run(QStringLiteral("LISTEN sb_changes"));
+    m_onChange();
+    while (!m_stopping) {
+        const bool rang = waitFor(connection.socket(), aliveCheckMilliseconds);
+        if (rang && m_announce) {
+            ::poll(nullptr, 0, gatherMilliseconds);
+            m_announce = false;
+            connection.run(QStringLiteral("NOTIFY sb_changes"));
+        } else if (!rang) {
+            connection.run(QStringLiteral("SELECT 1"));
+        }
+        if (connection.takeForeignNotifications())
+            m_onChange();
+    }
+}
+
+} // namespace sb::storage

@@ -1,0 +1,256 @@
+#include "server/platform/database/connection.h"
+
+#include "server/platform/database/conninfo.h"
+
+#include <libpq-fe.h>
+#include <string>
+#include <utility>
+
+#include <QSqlDriver>
+#include <QSqlError>
+#include <QSqlResult>
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns the rows of a query. QSqlQuery::value() would drop the microseconds of a time and a
+/// U+FEFF at the start of a text. The driver's result has them.
+std::vector<Row> rowsOf(const QSqlQuery &query)
+{
+    const auto *result =
+        *static_cast<const PGresult *const *>(query.result()->handle().constData());
+    const std::shared_ptr<const PGresult> copy(
+        PQcopyResult(result, PG_COPYRES_ATTRS | PG_COPYRES_TUPLES), PQclear);
+    if (!copy)
+        throw std::bad_alloc();
+    std::vector<Row> rows;
+    // The copy has no rows if they have no columns.
+    const int count = PQntuples(result);
+    rows.reserve(static_cast<std::size_t>(count));
+    for (int index = 0; index < count; ++index)
+        rows.emplace_back(copy, index);
+    return rows;
+}
+
+} // namespace
+
+Connection::Connection(const DatabaseOptions &options, QString name,
+                       std::shared_ptr<ConnectionCounters> counters)
+    : m_options(options), m_name(std::move(name)), m_counters(std::move(counters))
+{}
+
+Connection::~Connection()
+{
+    close();
+}
+
+/// The driver returns the PGconn that it uses, and remains its owner.
+pg_conn *Connection::handle() const
+{
+    return *static_cast<PGconn *const *>(m_database.driver()->handle().constData());
+}
+
+int Connection::socket() const
+{
+    return PQsocket(handle());
+}
+
+bool Connection::takeForeignNotifications()
+{
+    PGconn *connection = handle();
+    if (PQconsumeInput(connection) == 0)
+        throw StorageError(QString(), QString::fromUtf8(PQerrorMessage(connection)));
+    bool isForeign = false;
+    while (PGnotify *notification = PQnotifies(connection)) {
+        isForeign = isForeign || notification->be_pid != PQbackendPID(connection);
+        PQfreemem(notification);
+    }
+    return isForeign;
+}
+
+void Connection::close()
+{
+    if (!m_database.isValid())
+        return;
+    --m_counters->open;
+    drop();
+}
+
+void Connection::drop()
+{
+    m_database = QSqlDatabase();
+    QSqlDatabase::removeDatabase(m_name);
+    // After the driver. Before, each query would ask PostgreSQL to forget its statement.
+    m_prepared.clear();
+}
+
+QByteArray Connection::passwordVerifier(const QString &role,
+                                        const core::SecretBytes &password) const
+{
+    const std::string text(password.view());
+    char *made =
+        PQencryptPasswordConn(handle(), text.c_str(), role.toUtf8().constData(), "scram-sha-256");
+    if (!made)
+        throw StorageError(QString(), QString::fromUtf8(PQerrorMessage(handle())));
+    QByteArray verifier(made);
+    PQfreemem(made);
+    return verifier;
+}
+
+bool Connection::isLost() const
+{
+    return !m_database.isOpen();
+}
+
+int Connection::askForBackend()
+{
+    ensureOpen();
+    QSqlQuery query(m_database);
+    if (!query.exec(u"SELECT pg_backend_pid()"_s) || !query.next())
+        throw errorOf(query.lastError());
+    return query.value(0).toInt();
+}
+
+int Connection::announcedBackend() const
+{
+    return PQbackendPID(handle());
+}
+
+void Connection::ensureOpen()
+{
+    const auto age = std::chrono::steady_clock::now() - m_openedAt;
+    if (!isLost() && !m_isReadOnly && age < m_options.connectionLifetime)
+        return;
+    close();
+    open();
+}
+
+void Connection::open()
+{
+    m_database = QSqlDatabase::addDatabase(u"QPSQL"_s, m_name);
+    try {
+        applyConninfo(m_options, m_database);
+        if (!m_database.open()) {
+            const QString fault = m_database.lastError().databaseText();
+            throw StorageError(
+                QString(),
+                faultOfConnecting(m_options.url, fault.isEmpty() ? u"no reason is told"_s : fault));
+        }
+        m_openedAt = std::chrono::steady_clock::now();
+        m_isReadOnly = false;
+        // A connection without its limits must not be used.
+        if (const QByteArray settings = sessionStatements(m_options); !settings.isEmpty())
+            run(QString::fromUtf8(settings));
+    } catch (const StorageError &) {
+        ++m_counters->failed;
+        drop();
+        throw;
+    }
+    ++m_counters->open;
+    ++m_counters->opened;
+}
+
+StorageError Connection::errorOf(const QSqlError &error)
+{
+    const QString state = error.nativeErrorCode();
+    m_isReadOnly = m_isReadOnly || state == "25006"_L1;
+    // Only the first line, without `ERROR:  ` in the server's language. The others may quote
+    // values.
+    const QString line = error.databaseText().section(u'\n', 0, 0);
+    const QString text = line.section(u":  "_s, 1);
+    // A prepared statement is missing, or is another client's.
+    if (state == "26000"_L1 || state == "42P05"_L1)
+        return {state, text + u". "_s + sharedSessionFault};
+    if (!text.isEmpty())
+        return {state, text};
+    return {state, line.isEmpty() ? u"the connection is lost"_s : line};
+}
+
+void Connection::run(const QString &statements)
+{
+    ++m_counters->roundTrips;
+    QSqlQuery query(m_database);
+    bool isRun = query.exec(statements);
+    // Each statement has a result of its own.
+    while (isRun && query.nextResult())
+        continue;
+    if (!isRun || query.lastError().isValid())
+        throw errorOf(query.lastError());
+}
+
+QSqlQuery &Connection::prepared(const QString &sql)
+{
+    const auto known = m_prepared.find(sql);
+    if (known != m_prepared.end())
+        return known->second;
+    // Belongs to the connection, so it does not count as a round trip of the first call.
+    QSqlQuery query(m_database);
+    if (!query.prepare(sql))
+        throw errorOf(query.lastError());
+    return m_prepared.emplace(sql, std::move(query)).first->second;
+}
+
+Answer Connection::run(const QString &sql, std::span<const SqlValue> values)
+{
+    QSqlQuery &query = prepared(sql);
+    for (int place = 0; const SqlValue &value : values) {
+        const QVariant &bound = value.variant();
+        // The statement would end there.
+        if (bound.typeId() == QMetaType::QString && bound.toString().contains(QChar::Null))
+            throw StorageError(u"22021"_s, u"U+0000 in a bound text"_s);
+        query.bindValue(place++, bound);
+    }
+    ++m_counters->roundTrips;
+    if (!query.exec())
+        throw errorOf(query.lastError());
+    Answer answer{.rows = rowsOf(query), .changed = query.numRowsAffected()};
+    // Otherwise the query keeps its result and its values until it runs again.
+    (void)query.nextResult();
+    for (int place = 0; place < static_cast<int>(values.size()); ++place)
+        query.bindValue(place, QVariant());
+    return answer;
+}
+
+/// PostgreSQL may have been restarted or crashed since the last use. `work` has had no effect then,
+/// so it can begin again. After a crash, libpq reads the server's last message first and still
+/// reports the connection as good. That error has no SQLSTATE.
+template <typename Work> auto Connection::onLiveConnection(const Work &work)
+{
+    ensureOpen();
+    try {
+        return work();
+    } catch (const StorageError &error) {
+        if (!isLost() && !error.sqlState().isEmpty())
+            throw;
+    }
+    close();
+    ensureOpen();
+    return work();
+}
+
+void Connection::begin(const QString &statement)
+{
+    onLiveConnection([&] { run(statement); });
+}
+
+Answer Connection::runAlone(const QString &sql, std::span<const SqlValue> values)
+{
+    return onLiveConnection([&] { return run(sql, values); });
+}
+
+void Connection::commit()
+{
+    ++m_counters->roundTrips;
+    if (m_database.commit())
+        return;
+    const StorageError error = errorOf(m_database.lastError());
+    // PostgreSQL rolls back without an error if an earlier statement had failed.
+    if (!isLost() && error.sqlState().isEmpty())
+        throw StorageError(u"25P02"_s, u"the transaction was aborted"_s);
+    throw error;
+}
+
+} // namespace sb::storage

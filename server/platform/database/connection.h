@@ -1,0 +1,99 @@
+// One connection to PostgreSQL. QtSql runs its statements. Belongs to one thread.
+#pragma once
+
+#include "server/platform/database/database.h"
+#include "shared/core/secret_bytes.h"
+
+#include <chrono>
+#include <memory>
+#include <span>
+#include <unordered_map>
+
+#include <QByteArray>
+#include <QSqlDatabase>
+#include <QSqlQuery>
+#include <QString>
+
+struct pg_conn;
+
+namespace sb::storage {
+
+inline const QString sharedSessionFault = QStringLiteral(
+    "A connection pooler shares sessions between its clients, as PgBouncer does in transaction "
+    "mode. Use pool_mode = session, or connect to PostgreSQL directly.");
+
+class Connection
+{
+public:
+    /// `name` must be unique in the process. Does not connect yet.
+    Connection(
+        const DatabaseOptions &options, QString name,
+        std::shared_ptr<ConnectionCounters> counters = std::make_shared<ConnectionCounters>());
+    Connection(const Connection &) = delete;
+    Connection &operator=(const Connection &) = delete;
+    ~Connection();
+
+    /// Connects, or reconnects if the connection is lost, read-only or older than its lifetime.
+    /// Call this outside a transaction. Throws StorageError.
+    void ensureOpen();
+    /// Runs constant statements without values. Throws StorageError.
+    void run(const QString &statements);
+    /// Runs a statement with `?` placeholders. It is prepared on first use. Throws StorageError.
+    Answer run(const QString &sql, std::span<const SqlValue> values);
+
+    // These connect if needed. A connection that was lost since its last use is replaced without an
+    // error. They throw StorageError.
+
+    /// Begins a transaction with `statement`.
+    void begin(const QString &statement);
+    /// Runs a statement that changes nothing, outside a transaction.
+    Answer runAlone(const QString &sql, std::span<const SqlValue> values);
+
+    /// Ends the transaction. Throws StorageError.
+    void commit();
+
+    [[nodiscard]] bool isLost() const;
+    /// Asks which process of PostgreSQL answers, without a prepared statement. Throws StorageError.
+    [[nodiscard]] int askForBackend();
+    /// Returns the process that was named at the login. A pooler invents this number.
+    [[nodiscard]] int announcedBackend() const;
+    /// Returns the SCRAM verifier that PostgreSQL stores for a password. Computed locally, so that
+    /// the password is not sent.
+    [[nodiscard]] QByteArray passwordVerifier(const QString &role,
+                                              const core::SecretBytes &password) const;
+    void close();
+
+    /// Returns the socket, for waiting until the server sends data.
+    [[nodiscard]] int socket() const;
+    /// Reads pending notifications. Returns whether one came from another session.
+    [[nodiscard]] bool takeForeignNotifications();
+
+    /// Returns whether new transactions become part of the open one (see EnclosingTransaction).
+    [[nodiscard]] bool isEnclosed() const { return m_isEnclosed; }
+
+    void setEnclosed(bool isEnclosed) { m_isEnclosed = isEnclosed; }
+
+    [[nodiscard]] ConnectionCounters &counters() { return *m_counters; }
+
+private:
+    template <typename Work> auto onLiveConnection(const Work &work);
+    void open();
+    void drop();
+    [[nodiscard]] pg_conn *handle() const;
+    [[nodiscard]] QSqlQuery &prepared(const QString &sql);
+    [[nodiscard]] StorageError errorOf(const QSqlError &error);
+
+    const DatabaseOptions &m_options;
+    QString m_name;
+    std::shared_ptr<ConnectionCounters> m_counters;
+    QSqlDatabase m_database;
+    /// By their SQL.
+    std::unordered_map<QString, QSqlQuery> m_prepared;
+    bool m_isEnclosed = false;
+    /// The server rejected a write. A new connection may reach the primary, or find the server
+    /// writable.
+    bool m_isReadOnly = false;
+    std::chrono::steady_clock::time_point m_openedAt;
+};
+
+} // namespace sb::storage

@@ -1,0 +1,186 @@
+#include "server/platform/database/conninfo.h"
+
+#include "server/platform/database/storage_error.h"
+
+#include <algorithm>
+#include <libpq-fe.h>
+#include <memory>
+
+#include <QStringList>
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using Conninfo = std::unique_ptr<PQconninfoOption, decltype(&PQconninfoFree)>;
+
+Conninfo parse(const QString &url)
+{
+    char *fault = nullptr;
+    Conninfo parsed(PQconninfoParse(url.toUtf8().constData(), &fault), &PQconninfoFree);
+    // The parser's message may quote the text that it could not parse.
+    PQfreemem(fault);
+    return parsed;
+}
+
+const std::vector<std::pair<QByteArrayView, QString>> defaultTimeouts{
+    {"connect_timeout", u"2"_s},
+    // These detect an unresponsive server within about 10 s. Linux alone would wait about 15
+    // minutes. No effect on a Unix socket.
+    {"keepalives_idle", u"5"_s},
+    {"keepalives_interval", u"3"_s},
+    {"keepalives_count", u"3"_s},
+    {"tcp_user_timeout", u"10000"_s},
+};
+
+const QString encodingAdvice =
+    QStringLiteral("In a URL, user and password must be percent-encoded: %40 for @, %2F for /, %3A "
+                   "for :, %25 for %.");
+
+bool isUrl(const QString &url)
+{
+    return url.startsWith("postgresql://"_L1) || url.startsWith("postgres://"_L1);
+}
+
+/// libpq ends the password at the first `@`, and finds none after a `/`. It reads the remaining
+/// text as host, port and database. The query after them may contain both characters.
+bool mayShowPassword(const QString &url)
+{
+    if (!isUrl(url))
+        return false;
+    const QStringView rest = QStringView(url).sliced(url.indexOf("://"_L1) + 3);
+    const qsizetype at = rest.indexOf(u'@');
+    const qsizetype slash = rest.indexOf(u'/');
+    const bool hasUser = at >= 0 && (slash < 0 || at < slash);
+    const qsizetype query = rest.indexOf(u'?', hasUser ? at : 0);
+    const QStringView place = query < 0 ? rest : rest.first(query);
+    return place.count(u'@') > (hasUser ? 1 : 0);
+}
+
+/// Returns a value in libpq's keyword form.
+QString quoted(QString value)
+{
+    value.replace(u'\\', u"\\\\"_s).replace(u'\'', u"\\'"_s);
+    return u'\'' + value + u'\'';
+}
+
+} // namespace
+
+QString faultOfConninfo(const QString &url)
+{
+    const Conninfo parsed = parse(url);
+    if (!parsed)
+        return u"must be a PostgreSQL connection string, such as postgresql://HOST/DATABASE."_s +
+               (isUrl(url) ? u' ' + encodingAdvice : QString());
+    for (const PQconninfoOption *option = parsed.get(); option->keyword; ++option) {
+        // QtSql separates its options with semicolons. These three are not among its options.
+        const QByteArrayView keyword(option->keyword);
+        const bool isApart = keyword == "dbname" || keyword == "user" || keyword == "password";
+        if (option->val && !isApart && QByteArrayView(option->val).contains(';'))
+            return u"must not have a semicolon in its %1."_s.arg(
+                QLatin1StringView(option->keyword));
+    }
+    return {};
+}
+
+QString faultOfConnecting(const QString &url, const QString &said)
+{
+    if (mayShowPassword(url))
+        return u"cannot connect. The password seems to have an unescaped @ or /. "_s +
+               encodingAdvice;
+    // libpq puts each sentence on a line of its own, some without a full stop.
+    QStringList lines;
+    for (const QString &line : said.split(u'\n')) {
+        if (!line.trimmed().isEmpty())
+            lines.append(line.simplified());
+    }
+    const QString fault = u"cannot connect: "_s + lines.join(u". "_s);
+    const bool isPassword = said.contains("password authentication failed"_L1);
+    return isPassword && isUrl(url) ? fault + u". "_s + encodingAdvice : fault;
+}
+
+QByteArray sessionStatements(const DatabaseOptions &options)
+{
+    const std::vector<std::pair<QByteArray, QByteArray>> settings{
+        {"timezone", "UTC"},
+        // Compiling a statement takes longer than any page of a list may take.
+        {"jit", "off"},
+        {"statement_timeout", QByteArray::number(qint64{options.statementTimeout.count()})}};
+    const QString chosen = conninfoValue(options.url, u"options"_s);
+    QByteArray statements;
+    for (const auto &[name, value] : settings) {
+        if (!chosen.contains(QLatin1StringView(name), Qt::CaseInsensitive))
+            statements += "SET " + name + " = '" + value + "';";
+    }
+    return statements;
+}
+
+void applyConninfo(const DatabaseOptions &options, QSqlDatabase &database)
+{
+    if (const QString fault = faultOfConninfo(options.url); !fault.isEmpty())
+        throw StorageError(QString(), fault);
+    const Conninfo parsed = parse(options.url);
+    QStringList rest;
+    for (const PQconninfoOption *option = parsed.get(); option->keyword; ++option) {
+        const QByteArrayView keyword(option->keyword);
+        // Earlier versions ignored connect_timeout, so a value that libpq refuses must still work.
+        // With 0, a shutdown could wait forever.
+        const bool isUnusable =
+            option->val && keyword == "connect_timeout" && QByteArrayView(option->val).toInt() <= 0;
+        if (!option->val || isUnusable) {
+            for (const auto &[name, value] : defaultTimeouts) {
+                if (name == keyword)
+                    rest.append(QString::fromLatin1(name) + u'=' + value);
+            }
+            continue;
+        }
+        const QString value = QString::fromUtf8(option->val);
+        if (keyword == "dbname")
+            database.setDatabaseName(value);
+        else if (keyword == "user")
+            database.setUserName(value);
+        else if (keyword == "password")
+            database.setPassword(value);
+        else if (keyword != "application_name")
+            rest.append(QString::fromLatin1(keyword) + u'=' + quoted(value));
+    }
+    rest.append(u"application_name="_s + quoted(options.applicationName));
+    database.setConnectOptions(rest.join(u';'));
+}
+
+QString conninfoValue(const QString &url, const QString &keyword)
+{
+    const Conninfo parsed = parse(url);
+    for (const PQconninfoOption *option = parsed.get(); option && option->keyword; ++option) {
+        if (keyword != QLatin1StringView(option->keyword))
+            continue;
+        if (option->val)
+            return QString::fromUtf8(option->val);
+        return option->envvar ? qEnvironmentVariable(option->envvar) : QString();
+    }
+    return {};
+}
+
+QString conninfoWith(const QString &url,
+                     const std::vector<std::pair<QString, QString>> &replacements)
+{
+    if (const QString fault = faultOfConninfo(url); !fault.isEmpty())
+        throw StorageError(QString(), fault);
+    const Conninfo parsed = parse(url);
+    QStringList parts;
+    for (const PQconninfoOption *option = parsed.get(); option->keyword; ++option) {
+        const QString keyword = QString::fromLatin1(option->keyword);
+        const bool isReplaced =
+            std::any_of(replacements.begin(), replacements.end(),
+                        [&](const auto &replacement) { return replacement.first == keyword; });
+        if (option->val && !isReplaced)
+            parts.append(keyword + u'=' + quoted(QString::fromUtf8(option->val)));
+    }
+    for (const auto &[keyword, value] : replacements)
+        parts.append(keyword + u'=' + quoted(value));
+    return parts.join(u' ');
+}
+
+} // namespace sb::storage

@@ -1,0 +1,41 @@
+// Conversion of `DATABASE_URL` into the settings of a QtSql connection.
+#pragma once
+
+#include "server/platform/database/database.h"
+
+#include <utility>
+#include <vector>
+
+#include <QSqlDatabase>
+#include <QString>
+
+namespace sb::storage {
+
+/// Returns the reason why `url` is no connection string, or an empty string. Never quotes the URL,
+/// because it may contain a password.
+[[nodiscard]] QString faultOfConninfo(const QString &url);
+
+/// Returns the reason for a failed connection in one line. `said` is libpq's message. It is left
+/// out if it may quote a part of the password that libpq read as host, port or database.
+[[nodiscard]] QString faultOfConnecting(const QString &url, const QString &said);
+
+/// Returns the statements that give a new session its settings, such as UTC and the statement
+/// timeout. Leaves out settings that the URL's `options` contain. Poolers reject or silently drop
+/// settings that come with the connection.
+[[nodiscard]] QByteArray sessionStatements(const DatabaseOptions &options);
+
+/// Sets host, database, user, password and options of `database` from `options.url` (URI or keyword
+/// form, parsed by libpq). Adds the application name, and timeouts for an unresponsive server,
+/// unless the URL sets them. Throws StorageError for an invalid URL.
+void applyConninfo(const DatabaseOptions &options, QSqlDatabase &database);
+
+/// Returns a connection setting from `url`, otherwise from the environment variable that libpq
+/// reads (PGHOST, …). Returns an empty string if neither sets it.
+[[nodiscard]] QString conninfoValue(const QString &url, const QString &keyword);
+
+/// Returns `url` in keyword form with some settings replaced. Throws StorageError for an invalid
+/// URL.
+[[nodiscard]] QString conninfoWith(const QString &url,
+                                   const std::vector<std::pair<QString, QString>> &replacements);
+
+} // namespace sb::storage

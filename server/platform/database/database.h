@@ -1,0 +1,80 @@
+// Source of connections: one per thread, opened on first use with time zone UTC, a
+// statement_timeout and an application_name.
+#pragma once
+
+#include "server/platform/database/transaction.h"
+
+#include <atomic>
+#include <chrono>
+#include <memory>
+
+#include <QString>
+
+namespace sb::storage {
+
+/// Connection to PostgreSQL. `url` is a `DATABASE_URL` in URI or keyword form, parsed by
+/// PQconninfoParse.
+struct DatabaseOptions
+{
+    QString url = {};
+    std::chrono::milliseconds statementTimeout{8000};
+    /// An older connection is reopened between transactions (DATABASE_CONN_LIFETIME).
+    std::chrono::seconds connectionLifetime{1800};
+    QString applicationName = QStringLiteral("sb-server");
+};
+
+/// Connection counts of all threads.
+struct ConnectionFigures
+{
+    /// Connections open now, and those of them in a transaction.
+    int open = 0;
+    int busy = 0;
+    /// Since the start of the process.
+    quint64 opened = 0;
+    quint64 failed = 0;
+    /// Times that a thread waited for an answer.
+    quint64 roundTrips = 0;
+};
+
+/// Counters that all connections of one database update.
+struct ConnectionCounters
+{
+    std::atomic<int> open = 0;
+    std::atomic<int> busy = 0;
+    std::atomic<quint64> opened = 0;
+    std::atomic<quint64> failed = 0;
+    std::atomic<quint64> roundTrips = 0;
+};
+
+class Database
+{
+public:
+    explicit Database(DatabaseOptions options);
+    Database(const Database &) = delete;
+    Database &operator=(const Database &) = delete;
+    ~Database();
+
+    /// Returns the calling thread's connection. It is created on first use and closed when the
+    /// thread ends. Throws StorageError.
+    Connection &connection() const;
+    /// Throws StorageError if a pooler gives the session of a connection to others between
+    /// transactions. Prepared statements, notifications and advisory locks belong to a session.
+    void refuseSharedSessions() const;
+    /// Returns whether the calling thread works within an EnclosingTransaction.
+    [[nodiscard]] bool isEnclosed() const;
+    /// Closes the calling thread's connection. Every thread that used the database must call this
+    /// before the database is destroyed.
+    void closeThreadConnection() const;
+
+    [[nodiscard]] const DatabaseOptions &options() const { return m_options; }
+
+    [[nodiscard]] ConnectionFigures figures() const;
+
+private:
+    DatabaseOptions m_options;
+    quint64 m_id;
+    /// Shared, because connections may briefly outlive the database when their threads end.
+    std::shared_ptr<ConnectionCounters> m_counters = std::make_shared<ConnectionCounters>();
+};
+
+} // namespace sb::storage

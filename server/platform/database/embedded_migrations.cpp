@@ -1,0 +1,54 @@
+#include "server/platform/database/embedded_migrations.h"
+
+#include <stdexcept>
+
+#include <QDir>
+#include <QFile>
+#include <QResource>
+
+/// Keeps the linker from dropping the resources of this static library. The macro does not work
+/// inside a namespace, not even an unnamed one.
+static void bringResourcesIn()
+{
+    Q_INIT_RESOURCE(migrations);
+}
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QByteArray contentOf(const QString &name)
+{
+    QFile file(u":/sql/"_s + name);
+    if (!file.open(QIODevice::ReadOnly))
+        throw std::logic_error("no embedded file " + name.toStdString());
+    return file.readAll();
+}
+
+} // namespace
+
+std::vector<Migration> embeddedMigrations()
+{
+    bringResourcesIn();
+    std::vector<Migration> migrations;
+    const QStringList names =
+        QDir(u":/sql"_s).entryList({u"[0-9][0-9][0-9][0-9]_*.sql"_s}, QDir::Files, QDir::Name);
+    for (const QString &name : names) {
+        Migration migration{.number = name.first(4).toInt(), .name = name, .sql = contentOf(name)};
+        if (const QString gentle = u"without_rewrite/"_s + name;
+            QFile::exists(u":/sql/"_s + gentle))
+            migration.gentleSql = contentOf(gentle);
+        migrations.push_back(std::move(migration));
+    }
+    return migrations;
+}
+
+QByteArray embeddedGrants()
+{
+    bringResourcesIn();
+    return contentOf(u"grants.sql"_s);
+}
+
+} // namespace sb::storage

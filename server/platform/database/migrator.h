@@ -1,0 +1,90 @@
+// Updates a database to the schema of this program. Migrations are numbered files without a way
+// back. Each runs in one transaction and is recorded with its checksum.
+//
+// The record has two tables. Every server must know the migrations in schema_migrations. Those in
+// schema_additions may be newer than a server: it goes on working while others are upgraded.
+#pragma once
+
+#include "server/platform/database/database.h"
+
+#include <functional>
+#include <vector>
+
+#include <QByteArray>
+#include <QString>
+#include <QStringList>
+
+namespace sb::storage {
+
+class Transaction;
+
+struct Migration
+{
+    /// Starts at 1, without gaps.
+    int number = 0;
+    /// Name of the file, for example `0001_foundation.sql`.
+    QString name = {};
+    QByteArray sql = {};
+    /// Runs instead of `sql`, if not empty. It has the same result but rewrites no table.
+    QByteArray gentleSql = {};
+};
+
+enum class SchemaFit {
+    /// This program can work with the schema, which may be newer.
+    Current,
+    /// Migrations are missing, or the database was moved and its audit trail must be continued.
+    Behind,
+    /// The database has a migration that this program has with other content or must know, or it
+    /// lacks one in between. Or migrations are missing, and PostgreSQL is too old for them.
+    Foreign,
+};
+
+struct SchemaState
+{
+    SchemaFit fit = SchemaFit::Behind;
+    /// Number of this program's migrations that are applied, from the first on without a gap.
+    int applied = 0;
+    /// Reason for `Foreign`, and for `Behind` after a move, written for an operator.
+    QString fault = {};
+};
+
+class Migrator
+{
+public:
+    /// `migrations` are in order of number: embeddedMigrations() except in tests. `database` must
+    /// outlive this object. Throws std::logic_error if the numbers have gaps.
+    Migrator(const Database &database, std::vector<Migration> migrations);
+
+    /// Reads the state for the readiness check and changes nothing. Works for any role that may
+    /// read schema_migrations. Throws StorageError if the database cannot be queried.
+    [[nodiscard]] SchemaState state() const;
+    /// Returns whether the connected role may create tables in this database.
+    [[nodiscard]] bool mayMigrate() const;
+    /// Applies missing migrations and returns their number. If several programs call this at once,
+    /// one works and the others wait. Throws StorageError, with SQLSTATE 55000 and the reason if
+    /// the schema is Foreign. Migrations that were applied before an error remain.
+    /// Then continues the audit trail if the database was moved, and calls `onMoved` in that case.
+    int apply(const std::function<void()> &onMoved = {}) const;
+    /// Returns the roles that servers connect as: those that may write the audit trail but do not
+    /// own it.
+    [[nodiscard]] QStringList appRoles() const;
+    /// Runs `grants` with `:app_role` replaced by the quoted name of an existing role. Throws
+    /// StorageError with SQLSTATE 42704 if the role does not exist.
+    void grant(const QString &role, const QByteArray &grants) const;
+
+private:
+    enum class Step { None, Migration, Move };
+
+    [[nodiscard]] SchemaState stateIn(Transaction &tx) const;
+    Step applyNext() const;
+    void applyOne(Transaction &tx, const Migration &migration) const;
+
+    const Database &m_database;
+    std::vector<Migration> m_migrations;
+};
+
+/// Returns whether audit rows come from a cluster with higher transaction IDs. Readers would miss
+/// them, and new rows would get positions before them.
+[[nodiscard]] bool isAuditTrailAheadOfCluster(Transaction &tx);
+
+} // namespace sb::storage

@@ -1,0 +1,243 @@
+#include "server/platform/database/row.h"
+
+#include "shared/codec/file_text.h"
+#include "shared/codec/json_reader.h"
+
+#include <chrono>
+#include <libpq-fe.h>
+#include <limits>
+#include <stdexcept>
+#include <string>
+#include <utility>
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace sb::storage {
+
+namespace {
+
+std::string nameOf(QLatin1StringView column)
+{
+    return QByteArrayView(column).toByteArray().toStdString();
+}
+
+[[noreturn]] void misread(QLatin1StringView column, const char *wanted)
+{
+    throw std::logic_error("column " + nameOf(column) + " is no " + wanted);
+}
+
+/// Qt's own parser is faster, but drops a U+FEFF at the start of a text.
+QJsonValue jsonIn(QByteArrayView stored)
+{
+    // Most columns are empty.
+    if (stored == "{}")
+        return QJsonObject();
+    if (stored == "[]")
+        return QJsonArray();
+    if (!stored.contains("\xef\xbb\xbf")) {
+        const QJsonDocument document = QJsonDocument::fromJson(stored.toByteArray());
+        if (document.isObject())
+            return document.object();
+        return document.isArray() ? QJsonValue(document.array())
+                                  : QJsonValue(QJsonValue::Undefined);
+    }
+    const auto document = codec::JsonDocument::parse(stored, std::numeric_limits<qsizetype>::max());
+    return document ? document->root().toQJson() : QJsonValue(QJsonValue::Undefined);
+}
+
+/// Reads the numbers of a text one after the other.
+class NumberReader
+{
+public:
+    explicit NumberReader(QByteArrayView text) : m_text(text) {}
+
+    /// Reads digits, and skips the character behind them.
+    int next()
+    {
+        int number = 0;
+        for (; m_at < m_text.size() && m_text[m_at] >= '0' && m_text[m_at] <= '9'; ++m_at)
+            number = 10 * number + (m_text[m_at] - '0');
+        m_skipped = m_at < m_text.size() ? m_text[m_at] : '\0';
+        m_start = std::exchange(m_last, ++m_at);
+        return number;
+    }
+
+    /// The character behind the last number. NUL at the end of the text.
+    [[nodiscard]] char skipped() const { return m_skipped; }
+
+    /// The number of digits of the last number.
+    [[nodiscard]] qsizetype digits() const { return m_last - m_start - 1; }
+
+private:
+    QByteArrayView m_text;
+    qsizetype m_at = 0;
+    qsizetype m_start = 0;
+    qsizetype m_last = 0;
+    char m_skipped = '\0';
+};
+
+/// Reads `2026-01-31 12:00:00.123456+00`, PostgreSQL's form of a timestamptz with DateStyle ISO.
+/// Returns nullopt for another text.
+std::optional<std::int64_t> microsFrom(QByteArrayView text)
+{
+    using namespace std::chrono;
+    constexpr qsizetype fractionDigits = 6;
+    // A bigint has no date, and too many digits for a part of one.
+    if (const qsizetype dash = text.indexOf('-'); dash < 4 || dash > 6)
+        return std::nullopt;
+    NumberReader reader(text);
+    const year years(reader.next());
+    if (reader.skipped() != '-')
+        return std::nullopt;
+    const month months(static_cast<unsigned>(reader.next()));
+    const day days(static_cast<unsigned>(reader.next()));
+    const year_month_day date(years, months, days);
+    seconds clock = hours(reader.next());
+    clock += minutes(reader.next());
+    clock += seconds(reader.next());
+    std::int64_t fraction = 0;
+    if (reader.skipped() == '.') {
+        fraction = reader.next();
+        for (qsizetype digits = reader.digits(); digits < fractionDigits; ++digits)
+            fraction *= 10;
+    }
+    const char sign = reader.skipped();
+    if (!date.ok() || (sign != '+' && sign != '-'))
+        return std::nullopt;
+    // Usually `00`. A time zone can have minutes, and in the past seconds.
+    seconds offset = hours(reader.next());
+    for (const seconds unit : {seconds(60), seconds(1)}) {
+        if (reader.skipped() == ':')
+            offset += reader.next() * unit;
+    }
+    const seconds whole =
+        sys_days(date).time_since_epoch() + clock + (sign == '+' ? -offset : offset);
+    return reader.skipped() == '\0' ? std::optional(microseconds(whole).count() + fraction)
+                                    : std::nullopt;
+}
+
+} // namespace
+
+int Row::indexOf(QLatin1StringView column) const
+{
+    // Most columns are read in the order of the statement, often after a check for NULL. The last
+    // column and the next one are therefore tried first.
+    const int columns = PQnfields(m_answer.get());
+    for (int near = m_column; near < columns && near <= m_column + 1; ++near) {
+        if (column == QLatin1StringView(PQfname(m_answer.get(), near)))
+            return m_column = near;
+    }
+    const int index = PQfnumber(m_answer.get(), column.data());
+    if (index < 0)
+        throw std::logic_error("no column " + nameOf(column));
+    return m_column = index;
+}
+
+QByteArrayView Row::raw(QLatin1StringView column) const
+{
+    const int index = indexOf(column);
+    return {PQgetvalue(m_answer.get(), m_index, index),
+            PQgetlength(m_answer.get(), m_index, index)};
+}
+
+bool Row::isNull(QLatin1StringView column) const
+{
+    return PQgetisnull(m_answer.get(), m_index, indexOf(column)) == 1;
+}
+
+QString Row::text(QLatin1StringView column) const
+{
+    const QByteArrayView stored = raw(column);
+    return codec::textFromUtf8({stored.data(), static_cast<std::size_t>(stored.size())});
+}
+
+std::optional<QString> Row::optionalText(QLatin1StringView column) const
+{
+    return isNull(column) ? std::nullopt : std::optional(text(column));
+}
+
+QByteArray Row::bytes(QLatin1StringView column) const
+{
+    if (isNull(column))
+        return {};
+    std::size_t size = 0;
+    const auto free = [](unsigned char *memory) { PQfreemem(memory); };
+    const std::unique_ptr<unsigned char, decltype(free)> plain(
+        PQunescapeBytea(reinterpret_cast<const unsigned char *>(raw(column).data()), &size), free);
+    if (!plain)
+        throw std::bad_alloc();
+    return QByteArray(reinterpret_cast<const char *>(plain.get()), static_cast<qsizetype>(size));
+}
+
+std::int64_t Row::integer(QLatin1StringView column) const
+{
+    if (isNull(column))
+        return 0;
+    bool isNumber = false;
+    const qlonglong number = raw(column).toLongLong(&isNumber);
+    if (!isNumber)
+        misread(column, "integer");
+    return number;
+}
+
+bool Row::flag(QLatin1StringView column) const
+{
+    if (isNull(column))
+        return false;
+    const QByteArrayView value = raw(column);
+    if (value != "t" && value != "f")
+        misread(column, "boolean");
+    return value == "t";
+}
+
+QUuid Row::uuid(QLatin1StringView column) const
+{
+    const QUuid id = QUuid::fromString(QLatin1StringView(raw(column)));
+    if (id.isNull())
+        misread(column, "uuid");
+    return id;
+}
+
+std::optional<QUuid> Row::optionalUuid(QLatin1StringView column) const
+{
+    return isNull(column) ? std::nullopt : std::optional(uuid(column));
+}
+
+core::Timestamp Row::time(QLatin1StringView column) const
+{
+    if (isNull(column))
+        misread(column, "time");
+    const auto micros = microsFrom(raw(column));
+    return {micros ? *micros : integer(column)};
+}
+
+std::optional<core::Timestamp> Row::optionalTime(QLatin1StringView column) const
+{
+    return isNull(column) ? std::nullopt : std::optional(time(column));
+}
+
+QJsonObject Row::jsonObject(QLatin1StringView column) const
+{
+    if (isNull(column))
+        return {};
+    const QJsonValue stored = jsonIn(raw(column));
+    if (!stored.isObject())
+        misread(column, "JSON object");
+    return stored.toObject();
+}
+
+QStringList Row::textList(QLatin1StringView column) const
+{
+    if (isNull(column))
+        return {};
+    const QJsonValue stored = jsonIn(raw(column));
+    if (!stored.isArray())
+        misread(column, "JSON array");
+    QStringList list;
+    for (const QJsonValue &item : stored.toArray())
+        list.append(item.toString());
+    return list;
+}
+
+} // namespace sb::storage

@@ -1,0 +1,138 @@
+#include "server/platform/database/transaction.h"
+
+#include "server/platform/common/caller.h"
+#include "server/platform/database/connection.h"
+#include "server/platform/database/full_disk.h"
+
+#include <stdexcept>
+
+#include <QLoggingCategory>
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Q_LOGGING_CATEGORY(storageLog, "sb.storage")
+
+} // namespace
+
+Transaction::Transaction(Connection &connection, Access access)
+    : m_connection(connection), m_access(access), m_isJoined(connection.isEnclosed())
+{
+    if (m_isJoined) {
+        if (m_access == Access::ReadWrite)
+            m_connection.run(u"SAVEPOINT sb_part"_s);
+        return;
+    }
+    if (m_access == Access::ReadWrite)
+        m_connection.begin(u"BEGIN"_s);
+    else if (m_access == Access::ReadOnly)
+        m_connection.begin(u"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"_s);
+    ++m_connection.counters().busy;
+}
+
+Transaction::~Transaction()
+{
+    if (!m_isJoined)
+        --m_connection.counters().busy;
+    const bool leavesNothing =
+        m_access == Access::OneSelect || (m_isJoined && m_access == Access::ReadOnly);
+    if (!m_isOpen || leavesNothing || m_connection.isLost())
+        return;
+    try {
+        m_connection.run(m_isJoined ? u"ROLLBACK TO SAVEPOINT sb_part"_s : u"ROLLBACK"_s);
+    } catch (const StorageError &error) {
+        // The state of the connection is unknown, so it is not used again.
+        qCWarning(storageLog, "rollback failed: %s", error.what());
+        m_connection.close();
+    }
+}
+
+const domain::CallContext &Transaction::call() const
+{
+    static const domain::CallContext none;
+    return m_call ? *m_call : none;
+}
+
+Answer Transaction::run(const QString &sql, std::span<const SqlValue> values)
+{
+    if (!m_isOpen)
+        throw std::logic_error("a statement after the end of its transaction");
+    try {
+        return m_access == Access::OneSelect && !m_isJoined ? m_connection.runAlone(sql, values)
+                                                            : m_connection.run(sql, values);
+    } catch (const StorageError &error) {
+        if (error.sqlState() == "53100"_L1)
+            ++fullDiskRefusals;
+        throw;
+    }
+}
+
+std::vector<Row> Transaction::query(const QString &sql, std::initializer_list<SqlValue> values)
+{
+    return query(sql, std::span(values.begin(), values.size()));
+}
+
+std::vector<Row> Transaction::query(const QString &sql, std::span<const SqlValue> values)
+{
+    return run(sql, values).rows;
+}
+
+std::optional<Row> Transaction::queryRow(const QString &sql, std::initializer_list<SqlValue> values)
+{
+    const std::vector<Row> rows = query(sql, values);
+    return rows.empty() ? std::nullopt : std::optional(rows.front());
+}
+
+int Transaction::execute(const QString &sql, std::initializer_list<SqlValue> values)
+{
+    return execute(sql, std::span(values.begin(), values.size()));
+}
+
+int Transaction::execute(const QString &sql, std::span<const SqlValue> values)
+{
+    return run(sql, values).changed;
+}
+
+void Transaction::planForTheseValues()
+{
+    m_connection.run(u"SET LOCAL plan_cache_mode = force_custom_plan"_s);
+}
+
+void Transaction::planAsUsual()
+{
+    m_connection.run(u"SET LOCAL plan_cache_mode TO DEFAULT"_s);
+}
+
+void Transaction::commit()
+{
+    if (!std::exchange(m_isOpen, false))
+        return;
+    if (!m_isJoined && m_access != Access::OneSelect)
+        m_connection.commit();
+    else if (m_isJoined && m_access == Access::ReadWrite)
+        m_connection.run(u"RELEASE SAVEPOINT sb_part"_s);
+}
+
+EnclosingTransaction::EnclosingTransaction(Connection &connection)
+    : m_connection(connection), m_transaction(connection)
+{
+    if (m_transaction.isJoined())
+        throw std::logic_error("an enclosing transaction within another");
+    m_connection.setEnclosed(true);
+}
+
+EnclosingTransaction::~EnclosingTransaction()
+{
+    m_connection.setEnclosed(false);
+}
+
+void EnclosingTransaction::commit()
+{
+    m_connection.setEnclosed(false);
+    m_transaction.commit();
+}
+
+} // namespace sb::storage

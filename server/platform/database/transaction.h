@@ -1,0 +1,118 @@
+// One transaction on one connection. Rolls back unless committed. Repositories require it as a
+// parameter, so that no statement can run outside a transaction.
+//
+// Within an EnclosingTransaction on the same connection it becomes a part of that one. `commit`
+// then keeps its changes for the common commit. Destruction without `commit` undoes them.
+#pragma once
+
+#include "server/platform/database/row.h"
+#include "server/platform/database/sql_value.h"
+#include "server/platform/database/storage_error.h"
+
+#include <initializer_list>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include <QString>
+
+namespace sb::domain {
+struct CallContext;
+}
+
+namespace sb::storage {
+
+class Connection;
+
+enum class Access {
+    ReadWrite,
+    /// All statements see the same state.
+    ReadOnly,
+    /// For one SELECT. PostgreSQL needs no separate beginning and end for it.
+    OneSelect
+};
+
+struct Answer
+{
+    std::vector<Row> rows = {};
+    /// Number of changed rows.
+    int changed = 0;
+};
+
+class Transaction
+{
+public:
+    /// Reconnects first if the connection is lost. Throws StorageError.
+    explicit Transaction(Connection &connection, Access access = Access::ReadWrite);
+    Transaction(const Transaction &) = delete;
+    Transaction &operator=(const Transaction &) = delete;
+    /// Rolls back if not committed. Never throws.
+    ~Transaction();
+
+    /// Runs one statement with `?` placeholders and returns all rows. Throws StorageError. `sql`
+    /// must be a constant, because its prepared form is cached by text.
+    std::vector<Row> query(const QString &sql, std::initializer_list<SqlValue> values = {});
+    std::vector<Row> query(const QString &sql, std::span<const SqlValue> values);
+    /// Returns the first row, if there is one.
+    std::optional<Row> queryRow(const QString &sql, std::initializer_list<SqlValue> values = {});
+    /// Returns the number of changed rows.
+    int execute(const QString &sql, std::initializer_list<SqlValue> values = {});
+    int execute(const QString &sql, std::span<const SqlValue> values);
+
+    /// Plans every further statement of this transaction for its actual values. For lists with
+    /// optional filters: a plan for all values could use no index.
+    void planForTheseValues();
+    /// Ends that, so that further statements keep their plans.
+    void planAsUsual();
+
+    /// Throws StorageError. No statement may run afterwards.
+    void commit();
+
+    /// Tells for which call the transaction runs. `call` must outlive it.
+    void serve(const domain::CallContext &call) { m_call = &call; }
+
+    /// Returns the call for which the transaction runs, or an empty one if there is none.
+    [[nodiscard]] const domain::CallContext &call() const;
+
+    /// Notes that the change has read its caller again
+    /// (server/platform/transactions/current_actor.h).
+    void noteCallerRead() { m_isCallerRead = true; }
+
+    [[nodiscard]] bool isCallerRead() const { return m_isCallerRead; }
+
+    /// Returns whether this is a part of an enclosing transaction, which makes the final commit.
+    [[nodiscard]] bool isJoined() const { return m_isJoined; }
+
+private:
+    Answer run(const QString &sql, std::span<const SqlValue> values);
+
+    Connection &m_connection;
+    Access m_access;
+    const domain::CallContext *m_call = nullptr;
+    bool m_isJoined;
+    bool m_isCallerRead = false;
+    bool m_isOpen = true;
+};
+
+/// Combines all transactions that this thread runs in its lifetime into one commit.
+class EnclosingTransaction
+{
+public:
+    /// Throws StorageError, or std::logic_error inside another enclosing transaction.
+    explicit EnclosingTransaction(Connection &connection);
+    EnclosingTransaction(const EnclosingTransaction &) = delete;
+    EnclosingTransaction &operator=(const EnclosingTransaction &) = delete;
+    /// Rolls back everything if not committed.
+    ~EnclosingTransaction();
+
+    [[nodiscard]] Transaction &transaction() { return m_transaction; }
+
+    /// Throws StorageError.
+    void commit();
+
+private:
+    Connection &m_connection;
+    Transaction m_transaction;
+};
+
+} // namespace sb::storage

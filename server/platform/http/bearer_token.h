@@ -1,0 +1,12 @@
+// `Authorization: Bearer …` (RFC 6750).
+#pragma once
+
+#include "server/platform/http/request.h"
+
+namespace sb::http {
+
+/// Returns the bearer token, if the request has one. The scheme's name may be in any letter case,
+/// followed by one or more spaces (RFC 9110, sections 11.1 and 11.4).
+[[nodiscard]] std::optional<QByteArray> bearerTokenOf(const Request &request);
+
+} // namespace sb::http

@@ -1,0 +1,59 @@
+// Memory limits for large request bodies, shared by all connections. Users, agents and agents'
+// reports have separate shares, so that none of them blocks work in flight. One identity may use
+// only a part of a share, however many connections it opens and however slowly it sends. A body
+// without room waits in a queue.
+#pragma once
+
+#include "server/platform/http/limits.h"
+
+#include <array>
+#include <functional>
+#include <vector>
+
+#include <QString>
+
+namespace sb::http {
+
+struct Route;
+
+class BodyBudget
+{
+public:
+    /// Called when there is room.
+    using Granted = std::function<void()>;
+
+    explicit BodyBudget(const Limits &limits);
+
+    /// Reserves `bytes` for `identity`. Calls `granted` at once if there is room. Otherwise calls
+    /// it after the earlier entries of the queue.
+    void ask(const void *who, const QString &identity, const Route &route, qint64 bytes,
+             Granted granted);
+    /// Reduces the reservation of `who` to `bytes`. 0 releases it.
+    void keep(const void *who, qint64 bytes);
+
+    /// Releases the reservation of `who`, or removes it from the queue.
+    void leave(const void *who) { keep(who, 0); }
+
+    [[nodiscard]] qint64 taken() const;
+
+private:
+    struct Claim
+    {
+        const void *who = nullptr;
+        std::size_t share = 0;
+        QString identity = {};
+        qint64 bytes = 0;
+        /// Empty once there was room.
+        Granted granted = {};
+    };
+
+    [[nodiscard]] std::size_t shareOf(const Route &route, qint64 bytes) const;
+    void serve(std::size_t share);
+
+    /// Limits for users, agents, reports and large reports, in this order.
+    std::array<qint64, 4> m_limits;
+    /// In the order of their arrival.
+    std::vector<Claim> m_claims;
+};
+
+} // namespace sb::http

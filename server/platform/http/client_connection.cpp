@@ -1,0 +1,512 @@
+#include "server/platform/http/client_connection.h"
+
+#include "server/platform/http/api_server.h"
+#include "server/platform/http/error_mapping.h"
+#include "server/platform/http/server.h"
+#include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include <QByteArrayList>
+#include <QPointer>
+#include <QSslCertificate>
+#include <QSslSocket>
+
+namespace sb::http {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+
+namespace {
+
+/// Doors exist only in the thread of the event loop.
+Door *latestDoor = nullptr;
+
+constexpr qsizetype longestId = 128;
+
+/// Returns a header's value if it consists of visible ASCII characters, otherwise an empty text.
+QString idIn(const Request &request, QByteArrayView header)
+{
+    const QByteArray value = request.header(header).value_or(QByteArray());
+    const bool isVisible =
+        std::all_of(value.begin(), value.end(), [](char c) { return c > 0x20 && c < 0x7f; });
+    return isVisible && value.size() <= longestId ? QString::fromLatin1(value) : QString();
+}
+
+/// Returns the ids of a call, which it has before its caller is known. The correlation id is the
+/// request id if that is a UUID (dashed or 32 digits), otherwise random.
+domain::CallContext callContextOf(const Request &request, const QString &peer)
+{
+    domain::CallContext call;
+    call.requestId = idIn(request, "x-request-id");
+    const auto dashed = core::uuidFromText(call.requestId);
+    const auto given = dashed ? dashed : core::uuidFromHexText(call.requestId);
+    call.correlationId = given ? *given : QUuid::createUuid();
+    if (call.requestId.isEmpty())
+        call.requestId = call.correlationId.toString(QUuid::Id128);
+    call.traceparent = idIn(request, "traceparent");
+    call.userAgent = QString::fromLatin1(request.header("user-agent").value_or(QByteArray()));
+    call.peerAddress = peer;
+    return call;
+}
+
+/// Without an IPv4-in-IPv6 mapping.
+QString addressText(const QHostAddress &peer)
+{
+    bool isMapped = false;
+    const quint32 v4 = peer.toIPv4Address(&isMapped);
+    return (isMapped ? QHostAddress(v4) : peer).toString();
+}
+
+/// Returns `path` with its literal segments spelled as in `routePath`, the template of its route.
+/// Some clients escape letters (`/%61pi/v1`), others begin a path with two slashes.
+QByteArray spelledAs(const QByteArray &routePath, const QByteArray &path)
+{
+    if (!path.contains('%'))
+        return path;
+    const QByteArrayList names = routePath.split('/');
+    QByteArrayList parts = path.split('/');
+    for (qsizetype at = 0; at < std::min(names.size(), parts.size()); ++at) {
+        if (!names[at].startsWith('{'))
+            parts[at] = names[at];
+    }
+    return parts.join('/');
+}
+
+/// A proxy's access rules saw the path as it was sent, so the client must send the usual spelling.
+/// Status 308 preserves method and body.
+Response movedTo(const QByteArray &target)
+{
+    return {.status = 308,
+            .body = "Behind a proxy, a path must not contain // or escaped letters. Use " + target +
+                    "\n",
+            .contentType = "text/plain; charset=utf-8",
+            .headers = {{"Location", target}}};
+}
+
+std::optional<ClientCertificate> certificateOf(const QTcpSocket &socket)
+{
+    const auto *tls = qobject_cast<const QSslSocket *>(&socket);
+    if (!tls || tls->peerCertificate().isNull())
+        return std::nullopt;
+    const QSslCertificate shown = tls->peerCertificate();
+    return ClientCertificate{.isVerified = tls->sslHandshakeErrors().isEmpty(),
+                             .names = shown.subjectInfo(QSslCertificate::CommonName) +
+                                      shown.subjectAlternativeNames().values(QSsl::DnsEntry)};
+}
+
+core::Error tooLarge(qint64 limit)
+{
+    return {.code = ErrorCode::PayloadTooLarge,
+            .message =
+                u"The body is too large. This call accepts up to %1 KiB."_s.arg(limit / 1024)};
+}
+
+/// Returns the most bytes that a chunked body of `size` may have. Chunks of 100 bytes fit.
+qint64 chunkedSize(qint64 size)
+{
+    return size + size / 4 + 1024;
+}
+
+bool isTooSlow(qint64 received, Milliseconds age, const Limits &limits)
+{
+    return age > limits.bodyGrace && received < age.count() * limits.bodyBytesPerSecond / 1000;
+}
+
+} // namespace
+
+Door::Door(Server &server, QTcpSocket &socket)
+    : QObject(&socket), m_server(server), m_socket(socket),
+      m_peerAddress(addressText(socket.peerAddress()))
+{
+    socket.setReadBufferSize(server.m_options.limits.headBytes);
+    // Without it, the kernel would delay the last part of a long response.
+    socket.setSocketOption(QAbstractSocket::LowDelayOption, 1);
+    connect(&socket, &QAbstractSocket::disconnected, this, &Door::end);
+    connect(&socket, &QIODevice::bytesWritten, this, &Door::written);
+    if (auto *tls = qobject_cast<QSslSocket *>(&socket))
+        connect(tls, &QSslSocket::encryptedBytesWritten, this, &Door::written);
+}
+
+Door::~Door()
+{
+    if (latestDoor == this)
+        latestDoor = nullptr;
+}
+
+Door *Door::latest()
+{
+    return latestDoor;
+}
+
+void Door::enter(State state)
+{
+    m_state = state;
+    m_since = Clock::now();
+}
+
+void Door::open()
+{
+    enter(State::Head);
+    connect(&m_socket, &QIODevice::readyRead, this, &Door::look);
+}
+
+void Door::look()
+{
+    latestDoor = this;
+    const qint64 fresh = m_socket.bytesAvailable();
+    if (fresh == 0)
+        return;
+    if (m_state == State::Head) {
+        lookAtHead();
+    } else if (!m_call.isComplete) {
+        lookAtBody(fresh);
+    } else {
+        // The client did not wait for its response. It repeats such requests on another connection
+        // (RFC 9112, section 9.3.2).
+        m_keepAlive = false;
+        m_isUnread = true;
+        keepQtOut();
+    }
+}
+
+void Door::lookAtHead()
+{
+    const Limits &limits = m_server.m_options.limits;
+    if (m_call.headSize == 0)
+        m_since = Clock::now();
+    const QByteArray fresh = m_socket.peek(m_socket.bytesAvailable());
+    m_call.headSize += fresh.size();
+    m_head += fresh;
+    // RFC 9112, section 2.2: empty lines before a request are skipped.
+    while (m_head.startsWith("\r\n"))
+        m_head.remove(0, 2);
+    const qsizetype end =
+        endOfHead(QByteArrayView(m_head).first(std::min(m_head.size(), limits.headBytes)));
+    if (end < 0) {
+        if (m_head.size() >= limits.headBytes)
+            refuse({.code = ErrorCode::HeaderTooLarge,
+                    .message = u"The request line and headers are larger than 32 KiB."_s});
+        return;
+    }
+    const QByteArray text = std::exchange(m_head, {});
+    const qint64 bodyStart = text.size() - end;
+    m_call.headSize -= bodyStart;
+    m_call.since = Clock::now();
+    m_hasBegun = true;
+    auto head = parseHead(QByteArrayView(text).first(end), limits);
+    if (!head) {
+        refuse(head.error());
+        return;
+    }
+    m_call.head = std::move(*head);
+    m_keepAlive = m_call.head.keepAlive;
+    m_call.refusal = prepare();
+    const bool hasBody = m_call.head.chunked || m_call.head.contentLength > 0;
+    if (m_call.refusal && (hasBody || m_call.refusal->status == 400)) {
+        refuse(*m_call.refusal);
+        return;
+    }
+    lookAtBody(bodyStart);
+    if (m_state != State::Head)
+        return;
+    // Public routes accept only small bodies, so only authenticated callers reach the budget.
+    const bool needsCheck = !m_call.refusal && mostOfBody() > 0 &&
+                            (isBodyLarge() || m_call.head.expectsContinue) &&
+                            m_call.request->route->auth != AuthClass::Public;
+    if (needsCheck && m_server.m_options.headCheck)
+        checkCredential();
+    else
+        makeRoom(m_peerAddress);
+}
+
+/// Evaluates the head: target, route and announced body size. Returns the response to a request
+/// that no handler gets.
+std::optional<Response> Door::prepare()
+{
+    const Head &head = m_call.head;
+    m_call.request = std::make_shared<Request>();
+    Request &request = *m_call.request;
+    request.method = head.method;
+    request.headers = head.headers;
+    request.call = callContextOf(request, m_peerAddress);
+    request.clientCertificate = certificateOf(m_socket);
+
+    auto target = parseTarget(head.target);
+    if (!target)
+        return problem(target.error(), request);
+    request.path = target->path;
+    request.query = std::move(target->query);
+    Match match = m_server.m_router.find(head.method, *target);
+    if (!match.route && match.allow.isEmpty()) {
+        const auto &unknownPath = m_server.m_options.unknownPath;
+        if (auto page = unknownPath ? unknownPath(request) : std::nullopt)
+            return page;
+        return problem(
+            {.code = ErrorCode::NotFound,
+             .message = u"There is no such path. /api/v1/openapi.json lists all paths."_s},
+            request);
+    }
+    if (!match.route) {
+        const QStringList allowed = QString::fromLatin1(match.allow).split(u", "_s);
+        Response response =
+            problem({.code = ErrorCode::MethodNotAllowed,
+                     .message = u"This path does not support %1. Use %2."_s.arg(
+                         QString::fromLatin1(head.methodName), core::alternatives(allowed))},
+                    request);
+        response.headers.emplace_back("Allow", match.allow);
+        return response;
+    }
+    if (target->hadControls && !match.route->anyQuery)
+        return problem(
+            {.code = ErrorCode::BadRequest, .message = u"The request target is not valid."_s},
+            request);
+    request.route = match.route;
+    request.pathArguments = std::move(match.arguments);
+    request.path = spelledAs(match.route->path, target->path);
+    const bool isRespelled = target->hadDoubleSlashes || request.path != target->path;
+    if (isRespelled && (m_server.m_options.isBehindProxy || hasProxyHeader()))
+        return movedTo(request.path + target->rawQuery);
+    if (head.contentLength.value_or(0) > match.route->bodyLimit)
+        return problem(tooLarge(match.route->bodyLimit), request);
+    return std::nullopt;
+}
+
+/// Returns whether the head contains a header that proxies add.
+bool Door::hasProxyHeader() const
+{
+    static constexpr std::array<QByteArrayView, 6> marks{"forwarded",         "via",
+                                                         "x-forwarded-for",   "x-forwarded-host",
+                                                         "x-forwarded-proto", "x-real-ip"};
+    const auto &headers = m_call.request->headers;
+    return std::any_of(headers.begin(), headers.end(), [](const auto &header) {
+        return std::find(marks.begin(), marks.end(), header.first) != marks.end();
+    });
+}
+
+void Door::refuse(const core::Error &error)
+{
+    if (!m_call.request) {
+        // No header of a malformed head is trusted. The refusal gets a new request id for the log.
+        m_call.request = std::make_shared<Request>();
+        m_call.request->call = callContextOf(*m_call.request, m_peerAddress);
+    }
+    refuse(problem(error, *m_call.request));
+}
+
+void Door::lookAtBody(qint64 fresh)
+{
+    const Head &head = m_call.head;
+    const qint64 own =
+        head.chunked ? m_call.chunks.read(m_socket.peek(m_socket.bytesAvailable()).last(fresh))
+                     : std::min(fresh, *head.contentLength - m_call.bodyReceived);
+    m_call.bodyReceived += own;
+    if (own < 0)
+        refuse(
+            {.code = ErrorCode::BadRequest, .message = u"The body is not valid chunked coding."_s});
+    else if (head.chunked && m_call.bodyReceived > chunkedSize(mostOfBody()))
+        refuse(tooLarge(mostOfBody()));
+    // The start of another request. See `look`.
+    if (own < fresh)
+        m_keepAlive = false;
+}
+
+/// Returns the largest size that the body can have. A chunked body counts with the route's limit.
+qint64 Door::mostOfBody() const
+{
+    return m_call.head.chunked ? m_call.request->route->bodyLimit : *m_call.head.contentLength;
+}
+
+bool Door::isBodyLarge() const
+{
+    return mostOfBody() > m_server.m_options.limits.uncheckedBodyBytes;
+}
+
+/// Checks the credential from the head alone. Until then, Qt's server gets no more than fits into
+/// the buffer for a head.
+void Door::checkCredential()
+{
+    enter(State::Checking);
+    const auto identity = std::make_shared<QString>();
+    dispatch(
+        m_call.request->route->lane,
+        // A copy, because a small body can arrive meanwhile.
+        [request = *m_call.request, identity, &check = m_server.m_options.headCheck] {
+            const auto passed = check(request);
+            if (!passed)
+                return problem(passed.error(), request);
+            *identity = *passed;
+            return Response::noContent();
+        },
+        [this, identity](const Response &response) {
+            // The start of the body was refused meanwhile.
+            if (m_state != State::Checking)
+                return;
+            if (response.status == 204)
+                makeRoom(*identity);
+            else
+                refuse(response);
+        });
+}
+
+/// Waits until the large bodies of other connections leave room for this one.
+void Door::makeRoom(const QString &identity)
+{
+    if (m_call.refusal || !isBodyLarge()) {
+        letBodyIn();
+        return;
+    }
+    enter(State::AwaitingRoom);
+    m_server.m_bodies.ask(this, identity, *m_call.request->route, mostOfBody(),
+                          [this] { letBodyIn(); });
+}
+
+/// Qt keeps an unfinished request in the socket's buffer, so the size of this buffer decides how
+/// much the client can send.
+void Door::letBodyIn()
+{
+    enter(State::Body);
+    if (m_call.isComplete) {
+        handle();
+        return;
+    }
+    const qint64 most = m_call.refusal ? 0 : mostOfBody();
+    if (most == 0)
+        return;
+    if (m_call.head.expectsContinue && !ApiServer::sendsContinue)
+        m_socket.write("HTTP/1.1 100 Continue\r\n\r\n");
+    m_socket.setReadBufferSize(m_call.headSize +
+                               (m_call.head.chunked ? chunkedSize(most) + 1 : most));
+    // Makes a TLS socket decrypt the bytes that it has held back.
+    (void)m_socket.peek(1);
+}
+
+void Door::take(QHttpServerResponder responder, const QByteArray &body)
+{
+    m_responder.emplace(std::move(responder));
+    m_call.isComplete = true;
+    m_call.request->body = body;
+    // Takes the last block out of the socket's buffer, which would keep the body otherwise.
+    m_socket.ungetChar('\0');
+    (void)m_socket.read(1);
+    if (m_call.head.chunked && body.size() > mostOfBody())
+        m_call.refusal = problem(tooLarge(mostOfBody()), *m_call.request);
+    if (!m_call.head.chunked && body.size() != m_call.head.contentLength) {
+        // Qt's server understood the head in another way.
+        m_keepAlive = false;
+        m_call.refusal =
+            problem({.code = ErrorCode::BadRequest, .message = u"The request is not valid HTTP."_s},
+                    *m_call.request);
+    }
+    if (m_state == State::Body)
+        handle();
+}
+
+void Door::handle()
+{
+    enter(State::Handling);
+    if (m_call.refusal) {
+        respond(*std::exchange(m_call.refusal, std::nullopt));
+        return;
+    }
+    // A chunked body reserved the route's whole limit. The unused part is released here.
+    const qint64 size = m_call.request->body.size();
+    if (m_call.head.chunked && isBodyLarge())
+        m_server.m_bodies.keep(this,
+                               size > m_server.m_options.limits.uncheckedBodyBytes ? size : 0);
+    const Pipeline &pipeline = m_server.m_options.pipeline;
+    if (m_call.request->route->lane == Lane::Loop)
+        respond(pipeline(*m_call.request));
+    else
+        dispatch(
+            m_call.request->route->lane,
+            [request = m_call.request, &pipeline] { return pipeline(*request); },
+            [this](Response response) { respond(std::move(response)); });
+}
+
+void Door::dispatch(Lane lane, Dispatcher::Work work, Dispatcher::Done done)
+{
+    m_server.m_dispatcher.run(
+        {.lane = lane,
+         .work = std::move(work),
+         .done =
+             [self = QPointer<Door>(this), done = std::move(done)](Response response) {
+                 if (self && self->m_state != State::Gone)
+                     done(std::move(response));
+             },
+         .isGone = [gone = m_isGone] { return gone->load(); },
+         .requestId = m_call.request->call.requestId});
+}
+
+void Door::checkDeadlines(Clock::time_point now)
+{
+    const Limits &limits = m_server.m_options.limits;
+    const auto age = std::chrono::duration_cast<Milliseconds>(now - m_since);
+    bool isLate = false;
+    if (m_state == State::Handshake) {
+        isLate = age > limits.handshake;
+    } else if (m_state == State::Head) {
+        const auto idle = m_server.m_options.isBehindProxy ? limits.idleBehindProxy : limits.idle;
+        isLate = age > (m_call.headSize == 0 && m_hasBegun ? idle : limits.head);
+    } else if (m_state == State::AwaitingRoom && age > limits.bodyRoom) {
+        refuse({.code = ErrorCode::Unavailable,
+                .message = u"The server is receiving too many large bodies. Try again."_s,
+                .retryAfterSeconds = 1});
+    } else if (m_state == State::Body) {
+        isLate = isTooSlow(m_call.bodyReceived, age, limits);
+    } else if (m_state == State::Writing) {
+        isLate = age > limits.writeStall;
+    } else if (m_state == State::Streaming) {
+        isLate = unsent() > 0 && age > limits.writeStall;
+    } else if (m_state == State::Lingering) {
+        isLate = age > limits.linger && !isStillSending(now);
+    }
+    if (isLate)
+        giveUp();
+}
+
+/// Returns whether the client is sending the rest of a refused request, within the limits for that.
+bool Door::isStillSending(Clock::time_point now) const
+{
+    const Limits &limits = m_server.m_options.limits;
+    // What Qt's server has read of a body stays in memory until the connection ends.
+    if (m_call.isComplete || m_call.bodyReceived > limits.uncheckedBodyBytes ||
+        m_server.m_isDraining)
+        return false;
+    const auto age = std::chrono::duration_cast<Milliseconds>(now - m_since);
+    return m_skipped > 0 && m_skipped <= limits.lingerBytes && age <= limits.longestLinger &&
+           now - m_skippedAt <= limits.bodyGrace && !isTooSlow(m_skipped, age, limits);
+}
+
+void Door::giveUp()
+{
+    m_socket.abort();
+    // `abort` emits `disconnected` only if the socket was still connected.
+    end();
+}
+
+void Door::end()
+{
+    const State before = m_state;
+    if (before == State::Gone)
+        return;
+    if (before == State::Handling)
+        log(clientClosed, 0);
+    if (m_stream)
+        log(m_stream->status, m_stream->bytesSent);
+    m_stream.reset();
+    m_state = State::Gone;
+    *m_isGone = true;
+    // Qt 6.8 needs it back before it deletes the socket.
+    m_responder.reset();
+    m_server.m_bodies.leave(this);
+    m_server.forget(this);
+    m_socket.deleteLater();
+}
+
+} // namespace sb::http
+
+#include "moc_client_connection.cpp"

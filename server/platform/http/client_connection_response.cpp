@@ -1,0 +1,299 @@
+// Second half of a request: the response, and the connection's next state.
+#include "server/platform/http/api_server.h"
+#include "server/platform/http/client_connection.h"
+#include "server/platform/http/error_mapping.h"
+#include "server/platform/http/server.h"
+
+#include <sys/socket.h>
+#include <utility>
+
+#include <QDateTime>
+#include <QLocale>
+#include <QMetaMethod>
+#include <QSslSocket>
+
+namespace sb::http {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The next piece of a stream is fetched when fewer bytes than this wait in the socket.
+constexpr qint64 lowWater = 32 * 1024;
+/// The socket copies smaller responses into a block that it keeps. It shares larger ones, so that
+/// the memory of a secret is freed and overwritten once it is sent. JSON may end with blanks.
+constexpr qsizetype leastShared = 4096;
+
+QByteArray cacheControlOf(const Response &response, const Request &request)
+{
+    const bool isSaid =
+        request.route && response.status < 400 && !request.route->cacheControl.isEmpty();
+    return isSaid ? request.route->cacheControl : QByteArray("no-store");
+}
+
+/// Returns the value of the Date header (RFC 9110, section 5.6.7). Agents measure their lease by
+/// it.
+QByteArray httpDate()
+{
+    return QLocale::c()
+        .toString(QDateTime::currentDateTimeUtc(), u"ddd, dd MMM yyyy hh:mm:ss 'GMT'"_s)
+        .toLatin1();
+}
+
+/// Returns all headers except Content-Length and Transfer-Encoding.
+Headers headersOf(const Response &response, const Request &request, bool keepAlive)
+{
+    Headers headers{{"Date", httpDate()}, {"X-Request-Id", request.call.requestId.toLatin1()}};
+    // A 204 and a 304 have no content to describe.
+    if (response.status != 204 && response.status != 304)
+        headers.emplace_back("Content-Type", response.contentType);
+    if (request.path.startsWith("/api/v1") ||
+        (request.route && !request.route->cacheControl.isEmpty()))
+        headers.emplace_back("Cache-Control", cacheControlOf(response, request));
+    headers.insert(headers.end(), response.headers.begin(), response.headers.end());
+    if (!keepAlive)
+        headers.emplace_back("Connection", "close");
+    return headers;
+}
+
+/// Returns a complete response for a request that Qt's server has not read.
+QByteArray refusalBytes(const Response &response, const Request &request)
+{
+    QByteArray bytes = "HTTP/1.1 " + QByteArray::number(response.status) + ' ' +
+                       reasonPhrase(response.status) + "\r\n";
+    for (const auto &[name, value] : headersOf(response, request, false))
+        bytes += name + ": " + value + "\r\n";
+    return bytes + "Content-Length: " + QByteArray::number(response.body.size()) + "\r\n\r\n" +
+           response.body;
+}
+
+/// Chooses whether closing the socket resets the connection, also if the process is killed.
+void setResetOnClose(const QTcpSocket &socket, bool resets)
+{
+    const linger option{.l_onoff = resets ? 1 : 0, .l_linger = 0};
+    (void)::setsockopt(static_cast<int>(socket.socketDescriptor()), SOL_SOCKET, SO_LINGER, &option,
+                       sizeof option);
+}
+
+} // namespace
+
+/// Answers a request that Qt's server has not read completely, and reads no more of it.
+void Door::refuse(const Response &response)
+{
+    keepQtOut();
+    m_keepAlive = false;
+    m_isUnread = true;
+    const QByteArray bytes = refusalBytes(response, *m_call.request);
+    log(response.status, bytes.size());
+    m_server.m_bodies.leave(this);
+    enter(State::Writing);
+    m_socket.write(bytes);
+}
+
+void Door::respond(Response response)
+{
+    const Request &request = *m_call.request;
+    // HTTP/1.0 has no chunked coding. The end of the connection marks the end of the stream. But
+    // nginx, which asks with HTTP/1.0 by default, takes every end of a TLS connection for a proper
+    // one, even a reset. It reads chunks, so a proxy gets them against RFC 9112, section 6.1. Any
+    // other caller may be nginx, too, or a client that would save the chunks' sizes as data.
+    const bool readsChunks =
+        !m_call.head.isOldVersion || (m_server.m_options.tls && hasProxyHeader());
+    if (response.stream && !response.stream.isEndless && m_server.m_options.tls && !readsChunks) {
+        response = problem({.code = core::ErrorCode::BadRequest,
+                            .message = u"An export needs HTTP/1.1, because with HTTP/1.0 a broken "
+                                       "one can look complete. If nginx is in front of the server, "
+                                       "add “proxy_http_version 1.1;” to its configuration."_s},
+                           request);
+        m_keepAlive = false;
+    }
+    const bool isStream = static_cast<bool>(response.stream);
+    const bool isHead = request.method == Method::Head;
+    const bool hasContent = response.status != 204 && response.status != 304;
+    const bool isChunked = isStream && readsChunks;
+    if (m_server.m_isDraining || (isStream && m_call.head.isOldVersion))
+        m_keepAlive = false;
+    Headers headers = headersOf(response, request, m_keepAlive);
+    if (isChunked)
+        headers.emplace_back("Transfer-Encoding", "chunked");
+    else if (isHead && hasContent && !isStream)
+        headers.emplace_back("Content-Length", QByteArray::number(response.body.size()));
+    const qint64 before = m_socket.bytesToWrite();
+    if (response.secretBody && !isHead) {
+        m_call.secret = response.body.leftJustified(leastShared, ' ');
+        headers.emplace_back("Content-Length", QByteArray::number(m_call.secret.size()));
+        ApiServer::writeHead(*m_responder, response.status, headers);
+        m_socket.write(m_call.secret);
+    } else if (isStream || isHead || !hasContent) {
+        ApiServer::writeHead(*m_responder, response.status, headers);
+    } else {
+        ApiServer::write(*m_responder, response.status, headers, response.body);
+    }
+    if (!isStream || isHead) {
+        log(response.status, m_socket.bytesToWrite() - before);
+        enter(State::Writing);
+        return;
+    }
+    // Without chunks, only a reset tells the client that it has a part.
+    if (!isChunked)
+        setResetOnClose(m_socket, true);
+    enter(State::Streaming);
+    m_stream = {
+        .stream = std::move(response.stream), .status = response.status, .isChunked = isChunked};
+    if (m_server.m_isDraining && m_stream->stream.isEndless)
+        finishStream();
+    else
+        pull();
+}
+
+/// Fetches the next piece when the client has received most of the previous ones. So a slow client
+/// holds a bounded number of bytes and no thread.
+void Door::pull()
+{
+    if (m_stream->isPulling || unsent() > lowWater)
+        return;
+    m_stream->isPulling = true;
+    auto piece = std::make_shared<Piece>();
+    dispatch(
+        Lane::Stream,
+        [source = m_stream->stream.source, piece] {
+            *piece = source->next();
+            const bool waits = piece->bytes.isEmpty() && !piece->isLast && !piece->isBroken;
+            return Response{.wait = {waits ? piece->patience : Milliseconds(0)}};
+        },
+        [this, piece](const Response &response) {
+            if (!m_stream)
+                return;
+            // The client must not treat a part as the whole.
+            if (response.status != 200 || piece->isBroken)
+                giveUp();
+            else
+                send(*piece);
+        });
+}
+
+void Door::send(const Piece &piece)
+{
+    m_stream->isPulling = false;
+    // RFC 9112, section 7.1.
+    if (!piece.bytes.isEmpty())
+        writeStream(m_stream->isChunked
+                        ? QByteArray::number(piece.bytes.size(), 16) + "\r\n" + piece.bytes + "\r\n"
+                        : piece.bytes);
+    if (piece.isLast)
+        finishStream();
+    else
+        pull();
+}
+
+void Door::writeStream(const QByteArray &bytes)
+{
+    if (unsent() == 0)
+        m_since = Clock::now();
+    m_stream->bytesSent += bytes.size();
+    m_socket.write(bytes);
+}
+
+/// Writes one access log entry for the whole stream.
+void Door::finishStream()
+{
+    if (m_stream->isChunked)
+        writeStream("0\r\n\r\n");
+    log(m_stream->status, m_stream->bytesSent);
+    m_stream.reset();
+    enter(State::Writing);
+    written();
+}
+
+/// Returns the number of bytes, encrypted or not, that have not reached the kernel.
+qint64 Door::unsent() const
+{
+    const auto *tls = qobject_cast<const QSslSocket *>(&m_socket);
+    return m_socket.bytesToWrite() + (tls ? tls->encryptedBytesToWrite() : 0);
+}
+
+void Door::written()
+{
+    m_since = Clock::now();
+    if (m_stream)
+        pull();
+    if (m_state != State::Writing || unsent() > 0)
+        return;
+    if (m_keepAlive && !m_server.m_isDraining)
+        nextRequest();
+    else
+        leave();
+}
+
+void Door::nextRequest()
+{
+    m_server.m_bodies.leave(this);
+    m_call = {};
+    enter(State::Head);
+    m_socket.setReadBufferSize(m_server.m_options.limits.headBytes);
+    m_responder.reset();
+    // Without new bytes, Qt's server only forgets the last request.
+    static const QMetaMethod readyRead = QMetaMethod::fromSignal(&QIODevice::readyRead);
+    readyRead.invoke(&m_socket, Qt::DirectConnection);
+}
+
+/// From here on, Qt's server sees nothing of this connection. The rest is read and forgotten,
+/// because unread bytes would cost the client its response (TCP reset).
+void Door::keepQtOut()
+{
+    disconnect(&m_socket, &QIODevice::readyRead, nullptr, nullptr);
+    connect(&m_socket, &QIODevice::readyRead, this, [this] {
+        m_skipped += m_socket.skip(m_socket.bytesAvailable());
+        m_skippedAt = Clock::now();
+    });
+    if (m_socket.isTransactionStarted())
+        m_socket.commitTransaction();
+    m_socket.skip(m_socket.bytesAvailable());
+    // A socket whose buffer was full reads on only when its size changes.
+    m_socket.setReadBufferSize(0);
+    m_socket.setReadBufferSize(m_server.m_options.limits.headBytes);
+}
+
+void Door::leave()
+{
+    // The kernel has the whole response.
+    setResetOnClose(m_socket, false);
+    keepQtOut();
+    enter(State::Lingering);
+    auto *tls = qobject_cast<QSslSocket *>(&m_socket);
+    if (!tls)
+        (void)::shutdown(static_cast<int>(m_socket.socketDescriptor()), SHUT_WR);
+    // Without TLS's closing alert, the client would treat the response as truncated.
+    else if (!m_isUnread)
+        tls->disconnectFromHost();
+}
+
+void Door::closeWhenIdle()
+{
+    m_keepAlive = false;
+    if (m_state == State::Handshake)
+        giveUp();
+    else if (m_state == State::Head && m_head.isEmpty())
+        leave();
+    else if (m_stream && m_stream->stream.isEndless)
+        finishStream();
+}
+
+void Door::log(int status, qint64 bytesOut) const
+{
+    if (!m_server.m_options.accessLog)
+        return;
+    const bool hasBegun = m_call.since != Clock::time_point();
+    const auto took = hasBegun ? Clock::now() - m_call.since : Clock::duration::zero();
+    const Request &request = *m_call.request;
+    m_server.m_options.accessLog(
+        {.method = m_call.head.methodName,
+         .route = request.route ? request.route->path : QByteArray(),
+         .status = status,
+         .microseconds = std::chrono::duration_cast<std::chrono::microseconds>(took).count(),
+         .bytesIn = request.body.size(),
+         .bytesOut = bytesOut,
+         .call = request.call});
+}
+
+} // namespace sb::http

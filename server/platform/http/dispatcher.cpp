@@ -1,0 +1,288 @@
+#include "server/platform/http/dispatcher.h"
+
+#include "server/platform/http/error_mapping.h"
+
+#include <exception>
+#include <limits>
+#include <utility>
+
+namespace sb::http {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+/// Wake-ups within this time cause a single run of the parked calls.
+constexpr Milliseconds wakeGathering{10};
+/// Longer for streams: there may be a thousand of them, and they are not urgent.
+constexpr Milliseconds streamWakeGathering{60};
+/// Number of checks for overdue calls within the longest wait.
+constexpr int shedLooks = 16;
+/// Users' calls that may come before an agent that asks for work.
+constexpr int mostPeopleInARow = 8;
+
+Response busy(const QString &requestId)
+{
+    return problem({.code = core::ErrorCode::Unavailable,
+                    .message = u"The server is busy. Try again."_s,
+                    .retryAfterSeconds = 1},
+                   requestId);
+}
+
+} // namespace
+
+Dispatcher::Dispatcher(WorkerSettings settings, ExceptionTranslator translate,
+                       std::function<void()> onThreadEnd)
+    : m_settings(settings), m_translate(std::move(translate)), m_onThreadEnd(std::move(onThreadEnd))
+{
+    connect(this, &Dispatcher::hasFinished, this, &Dispatcher::takeFinished, Qt::QueuedConnection);
+    connect(this, &Dispatcher::hasWork, this, &Dispatcher::gatherWakes, Qt::QueuedConnection);
+    connect(&m_retry, &QTimer::timeout, this, [this] {
+        runParked(m_parked);
+        runParked(m_parkedStreams);
+    });
+    m_retry.start(m_settings.parkedRetry);
+    connect(&m_shed, &QTimer::timeout, this, &Dispatcher::shedOverdue);
+    m_shed.start(m_settings.longestWait / shedLooks);
+    m_streamWake.setSingleShot(true);
+    connect(&m_streamWake, &QTimer::timeout, this, [this] { runParked(m_parkedStreams); });
+    start(m_pool, m_settings.workers);
+    start(m_passwordPool, m_settings.passwordWorkers);
+    start(m_streamPool, m_settings.streamWorkers);
+}
+
+Dispatcher::~Dispatcher()
+{
+    stop(m_pool);
+    stop(m_passwordPool);
+    stop(m_streamPool);
+}
+
+Dispatcher::Calls &Dispatcher::Pool::queueOf(Lane lane)
+{
+    if (lane == Lane::Reserved)
+        return reserved;
+    return lane == Lane::Asking ? asking : normal;
+}
+
+Dispatcher::Calls &Dispatcher::Pool::next()
+{
+    if (!reserved.empty())
+        return reserved;
+    const bool isAgentsTurn = normal.empty() || peopleInARow >= mostPeopleInARow;
+    return isAgentsTurn && !asking.empty() ? asking : normal;
+}
+
+void Dispatcher::start(Pool &pool, int threads)
+{
+    for (int count = 0; count < threads; ++count)
+        pool.threads.emplace_back([this, &pool] { loop(pool); });
+}
+
+void Dispatcher::stop(Pool &pool)
+{
+    {
+        const std::lock_guard lock(pool.mutex);
+        pool.stopping = true;
+        for (std::condition_variable *worker : pool.idle)
+            worker->notify_one();
+    }
+    for (std::thread &thread : pool.threads)
+        thread.join();
+}
+
+Dispatcher::Pool &Dispatcher::poolOf(Lane lane) const
+{
+    if (lane == Lane::Password)
+        return m_passwordPool;
+    return lane == Lane::Stream ? m_streamPool : m_pool;
+}
+
+qsizetype Dispatcher::queued(Lane lane) const
+{
+    Pool &pool = poolOf(lane);
+    const std::lock_guard lock(pool.mutex);
+    return static_cast<qsizetype>(pool.queueOf(lane).size());
+}
+
+bool Dispatcher::enqueue(const std::shared_ptr<Call> &call)
+{
+    const Lane lane = call->task.lane;
+    // Each connection has at most one call in the other lanes, so the connection limit bounds them.
+    const qsizetype room = lane == Lane::Password ? m_settings.passwordQueue
+                           : lane == Lane::Normal ? m_settings.normalQueue
+                                                  : std::numeric_limits<qsizetype>::max();
+    Pool &pool = poolOf(lane);
+    const std::lock_guard lock(pool.mutex);
+    Calls &queue = pool.queueOf(lane);
+    if (static_cast<qsizetype>(queue.size()) >= room)
+        return false;
+    call->queuedSince.start();
+    queue.push_back(call);
+    if (!pool.idle.empty()) {
+        pool.idle.back()->notify_one();
+        pool.idle.pop_back();
+    }
+    return true;
+}
+
+void Dispatcher::run(Task task)
+{
+    auto call = std::make_shared<Call>();
+    call->task = std::move(task);
+    if (!enqueue(call))
+        call->task.done(busy(call->task.requestId));
+}
+
+void Dispatcher::loop(Pool &pool)
+{
+    std::condition_variable wakeUp;
+    std::unique_lock lock(pool.mutex);
+    while (!pool.stopping || !pool.next().empty()) {
+        Calls &queue = pool.next();
+        if (queue.empty()) {
+            pool.idle.push_back(&wakeUp);
+            wakeUp.wait(lock);
+            std::erase(pool.idle, &wakeUp);
+            continue;
+        }
+        if (&queue != &pool.reserved)
+            pool.peopleInARow = &queue == &pool.normal ? pool.peopleInARow + 1 : 0;
+        std::shared_ptr<Call> call = std::move(queue.front());
+        queue.pop_front();
+        lock.unlock();
+        perform(*call);
+        lock.lock();
+        const std::lock_guard finishing(m_finishedMutex);
+        m_finished.push_back(std::move(call));
+        // The event loop collects all results at once.
+        if (m_finished.size() == 1)
+            Q_EMIT hasFinished();
+    }
+    lock.unlock();
+    if (m_onThreadEnd)
+        m_onThreadEnd();
+}
+
+void Dispatcher::takeFinished()
+{
+    Calls all;
+    {
+        const std::lock_guard lock(m_finishedMutex);
+        all.swap(m_finished);
+    }
+    for (const std::shared_ptr<Call> &call : all)
+        finish(call);
+}
+
+/// A stream's call is never overdue. A long wait only slows the stream down.
+bool Dispatcher::isOverdue(const Call &call) const
+{
+    return call.task.lane != Lane::Stream &&
+           Milliseconds(call.queuedSince.elapsed()) > m_settings.longestWait;
+}
+
+/// A call that was parked keeps its last response. Any other call gets a 503.
+void Dispatcher::shed(Call &call) const
+{
+    if (!call.deadline)
+        call.response = busy(call.task.requestId);
+}
+
+void Dispatcher::perform(Call &call) const
+{
+    // A job claimed for a disconnected agent would stay leased without being worked on.
+    if (call.task.isGone()) {
+        call.response = {.status = clientClosed};
+        return;
+    }
+    if (isOverdue(call)) {
+        shed(call);
+        return;
+    }
+    // The only catch in a worker thread. No exception may end the process.
+    try {
+        call.response = call.task.work();
+    } catch (const std::exception &error) {
+        call.response = m_translate(error, call.task.requestId);
+    }
+}
+
+/// Answers overdue calls from the event loop. The workers cannot do it when all of them hang, for
+/// example on an unresponsive database.
+void Dispatcher::shedOverdue()
+{
+    Calls overdue;
+    for (Pool *pool : {&m_pool, &m_passwordPool}) {
+        const std::lock_guard lock(pool->mutex);
+        for (Calls *queue : {&pool->reserved, &pool->normal, &pool->asking}) {
+            while (!queue->empty() && isOverdue(*queue->front())) {
+                overdue.push_back(std::move(queue->front()));
+                queue->pop_front();
+            }
+        }
+    }
+    for (const std::shared_ptr<Call> &call : overdue) {
+        shed(*call);
+        call->task.done(std::move(call->response));
+    }
+}
+
+void Dispatcher::finish(const std::shared_ptr<Call> &call)
+{
+    const auto now = std::chrono::steady_clock::now();
+    const bool isStream = call->task.lane == Lane::Stream;
+    const auto [wait, pause] = std::pair(call->response.wait.patience, call->response.pause);
+    if (wait > Milliseconds(0) && (isStream || !m_parksNoMore) && !call->task.isGone()) {
+        if (!call->deadline)
+            call->deadline = now + wait;
+        if (now < *call->deadline) {
+            (isStream ? m_parkedStreams : m_parked).push_back(call);
+            return;
+        }
+    }
+    const auto answer = [call] { call->task.done(std::move(call->response)); };
+    if (pause <= Milliseconds(0) || m_parksNoMore)
+        answer();
+    else
+        QTimer::singleShot(pause, this, answer);
+}
+
+void Dispatcher::wake()
+{
+    if (!m_wakePosted.exchange(true))
+        Q_EMIT hasWork();
+}
+
+void Dispatcher::gatherWakes()
+{
+    QTimer::singleShot(wakeGathering, this, [this] {
+        m_wakePosted = false;
+        runParked(m_parked);
+    });
+    if (!m_streamWake.isActive())
+        m_streamWake.start(streamWakeGathering);
+}
+
+void Dispatcher::runParked(Calls &parked)
+{
+    const auto now = std::chrono::steady_clock::now();
+    for (const std::shared_ptr<Call> &call : std::exchange(parked, {})) {
+        const bool isOver = now >= call->deadline.value() || call->task.isGone();
+        if (isOver || !enqueue(call))
+            call->task.done(std::move(call->response));
+    }
+}
+
+void Dispatcher::releaseParked()
+{
+    // Streams may still park: their connections end them.
+    m_parksNoMore = true;
+    for (Calls *calls : {&m_parked, &m_parkedStreams}) {
+        for (const std::shared_ptr<Call> &call : std::exchange(*calls, {}))
+            call->task.done(std::move(call->response));
+    }
+}
+
+} // namespace sb::http
+
+#include "moc_dispatcher.cpp"

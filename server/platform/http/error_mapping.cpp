@@ -1,0 +1,212 @@
+#include "server/platform/http/error_mapping.h"
+
+#include "server/platform/http/bearer_token.h"
+#include "server/platform/http/route.h"
+#include "shared/codec/json_writer.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+#include <functional>
+#include <vector>
+
+namespace sb::http {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+
+namespace {
+
+struct KnownStatus
+{
+    int number = 500;
+    const char *phrase = "Internal Server Error";
+    std::vector<ErrorCode> codes = {};
+};
+
+/// Returns the first status that `isWanted`. All other errors are internal.
+KnownStatus statusThat(const std::function<bool(const KnownStatus &)> &isWanted)
+{
+    using enum ErrorCode;
+    static const std::vector<KnownStatus> known{
+        {308, "Permanent Redirect", {}},
+        {400,
+         "Bad Request",
+         {InvalidJson, InvalidField, InvalidId, InvalidQuery, InvalidHeader, BadRequest}},
+        {401,
+         "Unauthorized",
+         {Unauthenticated, InvalidCredentials, SecondFactorRequired, FreshLoginRequired,
+          AgentAuthRejected}},
+        {403,
+         "Forbidden",
+         {MissingPermission, IdentityMismatch, OutOfScope, Escalation, PasswordChangeRequired,
+          SecondFactorSetupRequired, SelfApproval, NotEligible, Forbidden}},
+        {404, "Not Found", {NotFound}},
+        {405, "Method Not Allowed", {MethodNotAllowed}},
+        {409,
+         "Conflict",
+         {NotPending, AlreadyVoted, NotReady, WrongState, ClaimLost, DekSpent, Conflict, InProgress,
+          AlreadyDone, LastAdmin}},
+        {410, "Gone", {WrapConsumed, WrapExpired}},
+        {412, "Precondition Failed", {PreconditionFailed}},
+        {413, "Content Too Large", {PayloadTooLarge}},
+        {414, "URI Too Long", {UriTooLong}},
+        {415, "Unsupported Media Type", {}},
+        {422,
+         "Unprocessable Content",
+         {InvalidValue, InvalidTarget, EnvironmentMismatch, ClusterAmbiguous, NoWorkflow,
+          JobTypeNotSupported, IdempotencyMismatch}},
+        {429, "Too Many Requests", {RateLimited, LockedOut}},
+        {431, "Request Header Fields Too Large", {HeaderTooLarge}},
+        {501, "Not Implemented", {NotImplemented}},
+        {503, "Service Unavailable", {Unavailable}},
+    };
+    const auto found = std::find_if(known.begin(), known.end(), isWanted);
+    return found == known.end() ? KnownStatus() : *found;
+}
+
+} // namespace
+
+int statusOf(ErrorCode code)
+{
+    return statusThat([&](const KnownStatus &status) {
+               return std::find(status.codes.begin(), status.codes.end(), code) !=
+                      status.codes.end();
+           })
+        .number;
+}
+
+QByteArray reasonPhrase(int number)
+{
+    return statusThat([&](const KnownStatus &status) { return status.number == number; }).phrase;
+}
+
+namespace {
+
+/// Returns the message for the client. Hides the internal details of server errors.
+QString publicMessage(const core::Error &error, int status)
+{
+    if (status == 500)
+        return u"The server failed. Its log has the cause under this correlation ID."_s;
+    if (status == 503 && error.message.isEmpty())
+        return u"The server is temporarily unavailable. Try again later."_s;
+    const QString message = core::textOf(error);
+    return message.isEmpty() ? QString::fromLatin1(reasonPhrase(status)) : message;
+}
+
+/// RFC 9470, section 3: the client learns that the person must prove their identity again.
+QByteArray missingProof(const core::Error &error)
+{
+    if (error.code != ErrorCode::FreshLoginRequired)
+        return {};
+    return ", error=\"insufficient_user_authentication\", max_age=" +
+           QByteArray::number(error.maxAgeSeconds);
+}
+
+Response problemDocument(const core::Error &error, const ShownError &shown)
+{
+    const int status = shown.status;
+    const QString &message = shown.message;
+    const QString &requestId = shown.requestId;
+    const QString code = core::errorCodeName(error.code).toString();
+    codec::JsonWriter json;
+    json.beginObject()
+        .field(u"type", u"urn:sb:error:"_s + code)
+        .field(u"title", QString::fromLatin1(reasonPhrase(status)))
+        .field(u"status", status)
+        .field(u"detail", message)
+        .field(u"instance", u"urn:sb:request-id:"_s + requestId)
+        .field(u"error", code)
+        .field(u"message", message)
+        .field(u"correlation_id", requestId);
+    if (!error.details.empty() && status < 500) {
+        json.key(u"errors").beginArray();
+        for (const core::ErrorDetail &detail : error.details)
+            json.beginObject()
+                .field(u"pointer", detail.pointer)
+                .field(u"detail", detail.detail)
+                .endObject();
+        json.endArray();
+    }
+    json.endObject();
+    return {.status = status, .body = json.take(), .contentType = "application/problem+json"};
+}
+
+Response written(const core::Error &error, int status, const QString &requestId,
+                 const Route *route = nullptr)
+{
+    const ShownError shown{.code = error.code,
+                           .status = status,
+                           .message = publicMessage(error, status),
+                           .requestId = requestId};
+    auto formatted = route && route->errorFormat ? route->errorFormat(shown) : std::nullopt;
+    Response response = formatted ? std::move(*formatted) : problemDocument(error, shown);
+    if (status == 401)
+        response.headers.emplace_back("WWW-Authenticate",
+                                      "Bearer realm=\"secret-broker\"" + missingProof(error));
+    if (status == 429 || status == 503)
+        response.headers.emplace_back("Retry-After",
+                                      QByteArray::number(std::max(1, error.retryAfterSeconds)));
+    return response;
+}
+
+bool showsRefusedToken(const core::Error &error, const Request &request)
+{
+    return error.code == ErrorCode::Unauthenticated && request.route &&
+           request.route->auth != AuthClass::Agent && bearerTokenOf(request);
+}
+
+/// Returns the response for a body in another format than JSON. Malformed JSON is better reported
+/// with the position of the error. Content-Type alone is no reason to reject a body: `curl -d`
+/// labels JSON as a form, and scripts rely on that.
+std::optional<Response> refusalOfFormat(const Request &request)
+{
+    const QByteArrayView text = QByteArrayView(request.body).trimmed();
+    if (request.body.isEmpty() || text.startsWith('{') || text.startsWith('['))
+        return std::nullopt;
+    const auto refusal = [&](const QString &message, const QByteArray &header,
+                             const QByteArray &accepted) {
+        Response response = written({.code = ErrorCode::InvalidJson, .message = message}, 415,
+                                    request.call.requestId, request.route);
+        // RFC 9110, section 15.5.16.
+        response.headers.emplace_back(header, accepted);
+        return response;
+    };
+    const QByteArray coding = request.header("content-encoding").value_or(QByteArray()).toLower();
+    if (!coding.isEmpty() && coding != "identity")
+        return refusal(u"The body has the encoding %1. Send it without Content-Encoding."_s.arg(
+                           QString::fromLatin1(coding.left(60))),
+                       "Accept-Encoding", "identity");
+    const QByteArray header = request.header("content-type").value_or(QByteArray());
+    const QByteArray type = header.split(';').constFirst().trimmed().toLower();
+    if (type.isEmpty() || type.endsWith("/json") || type.endsWith("+json"))
+        return std::nullopt;
+    return refusal(
+        u"The body is %1. Send application/json."_s.arg(QString::fromLatin1(type.left(60))),
+        "Accept", "application/json");
+}
+
+} // namespace
+
+Response problem(const core::Error &error, const QString &requestId)
+{
+    return written(error, statusOf(error.code), requestId);
+}
+
+Response problem(const core::Error &error, const Request &request)
+{
+    if (error.code == ErrorCode::InvalidJson) {
+        if (auto refusal = refusalOfFormat(request))
+            return std::move(*refusal);
+    }
+    Response response = written(error, statusOf(error.code), request.call.requestId, request.route);
+    if (showsRefusedToken(error, request)) {
+        for (auto &[name, value] : response.headers) {
+            // RFC 6750, section 3.1: the client learns that it needs another token.
+            if (name == "WWW-Authenticate")
+                value += ", error=\"invalid_token\"";
+        }
+    }
+    return response;
+}
+
+} // namespace sb::http

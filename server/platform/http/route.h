@@ -1,0 +1,140 @@
+// Routes as data: one row holds everything that the server defines for a path.
+#pragma once
+
+#include "server/platform/http/request.h"
+#include "server/platform/http/response.h"
+#include "shared/codec/json_schema.h"
+#include "shared/core/result.h"
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include <QByteArray>
+#include <QString>
+#include <QStringList>
+
+namespace sb::http {
+
+enum class AuthClass {
+    Public,
+    /// Login JWT or API token.
+    Bearer,
+    /// Login session of a person. API tokens are rejected.
+    Session,
+    /// `X-Agent-Secret` of the agent that the path's `{id}` names.
+    Agent,
+    /// SCIM token of an identity provider. It opens no other routes.
+    Scim,
+};
+
+/// Queue in which a request runs. It decides which requests are rejected under load.
+enum class Lane {
+    /// Runs on the event loop. Must never access the database.
+    Loop,
+    Normal,
+    /// Agents' work in flight. Has a reserved share of the queue and never gets a 429.
+    Reserved,
+    /// Agents that ask for work or report that they live. Users' calls come first, but
+    /// not all of them.
+    Asking,
+    /// Password hashing, two calls at a time.
+    Password,
+    /// Pieces of streamed responses, and probes. Never waits behind other calls.
+    Stream,
+};
+
+enum class Idempotency {
+    /// The Idempotency-Key header is ignored.
+    None,
+    /// A 2xx response is stored for 24 h and replayed.
+    Replay,
+    /// The response carries a secret and is not stored. A repeated call gets 409 already_done with
+    /// the resource's id.
+    Secret,
+    /// The response carries a secret, and the handler decides whether a repeated call gets it.
+    Handler,
+};
+
+/// Treatment of a call beyond the rate limit of its identity.
+enum class OverRate {
+    /// 429 with Retry-After.
+    Refuse,
+    /// 204, which an agent handles like a response without work.
+    NoContent,
+    /// Served and not counted, because it belongs to work in flight.
+    Serve,
+};
+
+using Handler = std::function<core::Result<Response>(const Request &)>;
+
+/// An error as the client may see it.
+struct ShownError
+{
+    core::ErrorCode code = core::ErrorCode::Internal;
+    int status = 500;
+    QString message = {};
+    QString requestId = {};
+};
+
+/// Returns the body of an error in another format, or nullopt for a problem document.
+using ErrorFormat = std::function<std::optional<Response>(const ShownError &)>;
+
+struct Route
+{
+    Method method = Method::Get;
+    /// For example `/api/v1/requests/{id}/approve`.
+    QByteArray path = {};
+    AuthClass auth = AuthClass::Bearer;
+    /// Required permission, empty for none. A scoped permission passes here if any grant contains
+    /// it.
+    QString permission = {};
+    /// Accepted query parameters. Any other returns 400, except where `anyQuery` is set.
+    QStringList query = {};
+    Handler handler = {};
+    /// Empty: errors are problem documents (RFC 9457).
+    ErrorFormat errorFormat = {};
+    Lane lane = Lane::Normal;
+    OverRate overRate = OverRate::Refuse;
+    Idempotency idempotency = Idempotency::None;
+    /// Must still succeed before a stored response is replayed. Absent where `permission` decides
+    /// who may see the response.
+    Handler replayCheck = {};
+    qint64 bodyLimit = 4 * 1024 * 1024;
+    bool anyQuery = false;
+    /// Value of Cache-Control. Empty means `no-store` under /api/v1.
+    QByteArray cacheControl = {};
+    /// The query parameter `user_id` may replace a credential if SB_ALLOW_USER_ID_PARAM is set. For
+    /// development only.
+    bool takesUserId = false;
+    /// Schema that a body must match before it is processed. Null if the route reads no body.
+    /// Outlives the table.
+    const codec::JsonSchema *bodySchema = nullptr;
+    /// Path below which GET returns a resource that this route creates, without the last `/`. Empty
+    /// if there is none. Set by `findItems`.
+    QByteArray itemsAt = {};
+    bool mayOmitBody = false;
+    /// Available to users who must change their password first.
+    bool duringPasswordChange = false;
+    /// Available to users who must set up a second factor first.
+    bool duringSecondFactorSetup = false;
+    /// An act of administrators, for which they may have to prove their identity again
+    /// (SB_ADMIN_FRESH_LOGIN).
+    bool needsFreshLogin = false;
+};
+
+using RouteTable = std::vector<Route>;
+
+/// Sets `itemsAt` of each POST route, for the Location header. Looks below the route's own path and
+/// below its parent.
+void findItems(RouteTable &table);
+
+/// Processes a request from the parsed head to the handler (server/middleware/pipeline). Runs in
+/// the route's lane, never throws and always returns a response. `request.route` and
+/// `pathArguments` are set. `request.call` has no authenticated actor yet.
+using Pipeline = std::function<Response(Request &)>;
+/// Checks the credential from the head alone, before more than 64 KiB of the body is read. Returns
+/// the identity that the body counts for. An error is sent at once.
+using HeadCheck = std::function<core::Result<QString>(const Request &)>;
+
+} // namespace sb::http

@@ -1,0 +1,155 @@
+#include "server/platform/http/server.h"
+
+#include "server/platform/http/client_connection.h"
+
+#include <sys/socket.h>
+#include <unistd.h>
+#include <utility>
+
+#include <QLoggingCategory>
+#include <QSslSocket>
+#include <QUrl>
+
+namespace sb::http {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Q_LOGGING_CATEGORY(tlsLog, "sb.tls")
+
+constexpr int backlog = 4096;
+
+} // namespace
+
+Server::Server(ServerOptions options, const RouteTable &routes)
+    : m_options(std::move(options)), m_router(routes), m_bodies(m_options.limits),
+      m_dispatcher(m_options.workers, m_options.translate, m_options.onThreadEnd)
+{
+    connect(&m_sweep, &QTimer::timeout, this, [this] {
+        const auto now = std::chrono::steady_clock::now();
+        for (Door *door : QSet<Door *>(m_doors))
+            door->checkDeadlines(now);
+    });
+    m_sweep.start(m_options.limits.sweep);
+}
+
+Server::~Server()
+{
+    for (Door *door : QSet<Door *>(m_doors))
+        door->giveUp();
+}
+
+core::Result<quint16> Server::listen()
+{
+    setListenBacklogSize(backlog);
+    if (!QTcpServer::listen(m_options.address, m_options.port))
+        return core::failure(core::ErrorCode::Unavailable, errorString());
+    m_qtServer.bind(this);
+    // `bind` has made a member the parent of this object.
+    setParent(nullptr);
+    return serverPort();
+}
+
+QString Server::url() const
+{
+    QUrl url;
+    url.setScheme(m_options.tls ? u"https"_s : u"http"_s);
+    url.setHost(serverAddress().toString());
+    url.setPort(serverPort());
+    return url.toString();
+}
+
+void Server::incomingConnection(qintptr descriptor)
+{
+    if (m_doors.size() >= m_options.limits.connections) {
+        ++m_refused;
+        static constexpr char busy[] =
+            "HTTP/1.1 503 Service Unavailable\r\nRetry-After: 1\r\nConnection: close\r\n"
+            "Content-Length: 0\r\n\r\n";
+        // Best effort, without blocking. During a flood the client may only see the connection
+        // close.
+        if (!m_options.tls)
+            (void)::send(static_cast<int>(descriptor), busy, sizeof busy - 1,
+                         MSG_NOSIGNAL | MSG_DONTWAIT);
+        ::close(static_cast<int>(descriptor));
+        return;
+    }
+    auto *tls = m_options.tls ? new QSslSocket(this) : nullptr;
+    QTcpSocket *socket = tls ? tls : new QTcpSocket(this);
+    socket->setSocketDescriptor(descriptor);
+    auto *door = new Door(*this, *socket);
+    m_doors.insert(door);
+    if (tls) {
+        startHandshake(tls, door);
+    } else {
+        door->open();
+        addPendingConnection(socket);
+    }
+}
+
+void Server::startHandshake(QSslSocket *socket, Door *door)
+{
+    // A legitimate handshake takes milliseconds, so the oldest one is closed first.
+    if (m_handshakes.size() >= m_options.limits.handshakes)
+        m_handshakes.first()->giveUp();
+    m_handshakes.append(door);
+    connect(socket, &QSslSocket::encrypted, door, [this, socket, door] {
+        m_handshakes.removeOne(door);
+        door->open();
+        addPendingConnection(socket);
+    });
+    socket->setSslConfiguration(*m_options.tls);
+    socket->startServerEncryption();
+    // OpenSSL rejected the handshake before it began. The client only sees the connection close.
+    if (socket->error() != QAbstractSocket::UnknownSocketError) {
+        qCCritical(tlsLog, "no handshake: %s", qPrintable(socket->errorString()));
+        door->giveUp();
+    }
+}
+
+void Server::forget(Door *door)
+{
+    m_doors.remove(door);
+    if (m_handshakes.removeOne(door))
+        ++m_failedHandshakes;
+    if (m_isDraining && m_doors.isEmpty())
+        finishDrain();
+}
+
+void Server::beginDrain(Milliseconds grace)
+{
+    if (std::exchange(m_isDraining, true))
+        return;
+    close();
+    m_dispatcher.releaseParked();
+    for (Door *door : QSet<Door *>(m_doors))
+        door->closeWhenIdle();
+    if (m_doors.isEmpty())
+        finishDrain();
+    QTimer::singleShot(grace, this, &Server::finishDrain);
+}
+
+void Server::finishDrain()
+{
+    if (!std::exchange(m_isDrained, true))
+        QMetaObject::invokeMethod(this, &Server::drained, Qt::QueuedConnection);
+}
+
+ServerFigures Server::figures() const
+{
+    return {.connections = m_doors.size(),
+            .queuedNormal = m_dispatcher.queued(Lane::Normal),
+            .queuedAsking = m_dispatcher.queued(Lane::Asking),
+            .queuedReserved = m_dispatcher.queued(Lane::Reserved),
+            .queuedPassword = m_dispatcher.queued(Lane::Password),
+            .parked = m_dispatcher.parked(),
+            .bodyBytesInFlight = m_bodies.taken(),
+            .refusedConnections = m_refused,
+            .handshakes = m_handshakes.size(),
+            .failedHandshakes = m_failedHandshakes};
+}
+
+} // namespace sb::http
+
+#include "moc_server.cpp"

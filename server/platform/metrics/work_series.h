@@ -1,0 +1,54 @@
+// Metrics of jobs, requests and values, and of the database. Internal to metrics.
+#pragma once
+
+#include "server/platform/metrics/metrics.h"
+
+#include <mutex>
+#include <optional>
+#include <prometheus/counter.h>
+#include <prometheus/family.h>
+#include <prometheus/gauge.h>
+#include <prometheus/histogram.h>
+#include <prometheus/registry.h>
+
+namespace sb::metrics {
+
+struct Metrics::WorkSeries
+{
+    explicit WorkSeries(prometheus::Registry &registry);
+
+    prometheus::Family<prometheus::Counter> &auditEvents;
+    prometheus::Family<prometheus::Counter> &wraps;
+    prometheus::Family<prometheus::Counter> &lostLeases;
+    prometheus::Family<prometheus::Histogram> &decisions;
+    prometheus::Family<prometheus::Counter> &kmsCalls;
+    prometheus::Family<prometheus::Histogram> &kmsDurations;
+};
+
+struct Metrics::DatabaseSeries
+{
+    explicit DatabaseSeries(prometheus::Registry &registry);
+
+    void set(const DatabaseFigures &figures);
+    /// Updates the age of the values read from the database.
+    void tellAge();
+
+    prometheus::Family<prometheus::Gauge> &requests;
+    prometheus::Family<prometheus::Gauge> &jobs;
+    prometheus::Family<prometheus::Gauge> &oldestJobs;
+    prometheus::Family<prometheus::Gauge> &agents;
+    prometheus::Family<prometheus::Gauge> &secrets;
+    prometheus::Gauge &openReviews;
+    prometheus::Gauge &waitingNotifications;
+    prometheus::Gauge &oldestNotification;
+    prometheus::Gauge &auditRows;
+    prometheus::Gauge &age;
+    prometheus::Counter &failures;
+
+private:
+    std::mutex m_mutex;
+    std::chrono::steady_clock::time_point m_readAt = std::chrono::steady_clock::now();
+    DatabaseFigures m_told;
+};
+
+} // namespace sb::metrics

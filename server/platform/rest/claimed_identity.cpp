@@ -1,0 +1,19 @@
+#include "server/platform/rest/claimed_identity.h"
+
+#include "shared/core/uuid_text.h"
+
+namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
+
+core::Result<void> checkClaimedIdentity(const domain::Identity &caller,
+                                        const std::optional<QString> &claimed,
+                                        const QString &pointer)
+{
+    if (!claimed || core::uuidFromText(*claimed) == caller.id)
+        return {};
+    return core::failure(core::ErrorCode::IdentityMismatch,
+                         u"must be your own ID, or be left out"_s, pointer);
+}
+
+} // namespace sb::handlers

@@ -1,0 +1,101 @@
+#include "server/platform/transactions/audit_event_repository.h"
+
+#include "server/platform/database/object_rows.h"
+#include "server/platform/database/row_inserts.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString nameOfActor = u"coalesce(u.email, a.name, s.name) AS actor_display"_s;
+
+} // namespace
+
+api::AuditEvent auditEventFrom(const Row &row)
+{
+    auto event = objectFrom<api::AuditEvent>(row);
+    event.actorDisplay = row.text("actor_display"_L1);
+    return event;
+}
+
+void AuditEventRepository::insert(Transaction &tx, std::span<const api::AuditEvent> events) const
+{
+    static const RowInserts insertEvents(
+        u"INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata, request_id) VALUES "_s,
+        u"(?, ?, ?, ?, ?, ?::jsonb, ?)"_s);
+
+    std::vector<SqlValue> values;
+    for (const api::AuditEvent &event : events) {
+        const QUuid correlation =
+            event.correlationId.isNull() ? QUuid::createUuid() : event.correlationId;
+        values.insert(values.end(), {event.actor, event.action, event.resource, event.status.text(),
+                                     correlation, jsonText(event.metadata), event.requestId});
+    }
+    insertEvents.run(tx, values);
+}
+
+domain::Page<api::AuditEvent> AuditEventRepository::list(Transaction &tx, const AuditFilter &filter,
+                                                         const domain::PageRequest &page) const
+{
+    // Finds the page in an index alone, if there is one for the filter. Joins rows and display
+    // names by key.
+    static const QString listEvents = u"SELECT "_s + columnsOf<api::AuditEvent>(u"e"_s) + u", "_s +
+                                      nameOfActor + uR"(
+        FROM (SELECT id FROM audit_events
+              WHERE (?::text IS NULL OR actor = ?) AND (?::text IS NULL OR action = ?)
+                AND (?::text IS NULL OR resource = ?) AND (?::uuid IS NULL OR correlation_id = ?)
+                AND (?::bigint IS NULL OR occurred_at >= sb_ts(?))
+                AND (?::bigint IS NULL OR occurred_at < sb_ts(?))
+                AND (?::bigint IS NULL OR (occurred_at, id) < (sb_ts(?), ?::uuid))
+              ORDER BY occurred_at DESC, id DESC
+              LIMIT ?) page
+        JOIN audit_events e ON e.id = page.id)"_s +
+                                      joinActors + uR"(
+        ORDER BY e.occurred_at DESC, e.id DESC)"_s;
+
+    tx.planForTheseValues();
+    const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
+    const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
+    const auto rows =
+        tx.query(listEvents, {filter.actor, filter.actor, filter.action, filter.action,
+                              filter.resource, filter.resource, filter.correlationId,
+                              filter.correlationId, filter.since, filter.since, filter.until,
+                              filter.until, afterTime, afterTime, afterId, page.limit + 1});
+    domain::Page<api::AuditEvent> events;
+    for (const Row &row : rows) {
+        if (events.items.size() == static_cast<std::size_t>(page.limit)) {
+            events.next = {events.items.back().occurredAt, events.items.back().id};
+            break;
+        }
+        events.items.push_back(auditEventFrom(row));
+    }
+    return events;
+}
+
+domain::KeyPage<api::AuditActor>
+AuditEventRepository::listActors(Transaction &tx, const domain::KeyPageRequest &page) const
+{
+    // Jumps from actor to actor in an index. DISTINCT would read every event.
+    static const QString listActors = uR"(
+        WITH RECURSIVE known (actor, place) AS (
+            (SELECT actor, 1 FROM audit_events WHERE ?::text IS NULL OR actor > ?::text
+             ORDER BY actor LIMIT 1)
+            UNION ALL
+            SELECT (SELECT next.actor FROM audit_events next WHERE next.actor > known.actor
+                    ORDER BY next.actor LIMIT 1), place + 1
+            FROM known WHERE known.actor IS NOT NULL AND place <= ?)
+        SELECT e.actor, )"_s + nameOfActor +
+                                      u" FROM known e"_s + joinActors + uR"(
+        WHERE e.actor IS NOT NULL
+        ORDER BY e.actor)"_s;
+
+    tx.planForTheseValues();
+    const auto after = page.after ? std::optional(page.after->at(0)) : std::nullopt;
+    return keyPageOf(objectsFrom<api::AuditActor>(tx.query(listActors, {after, after, page.limit})),
+                     page.limit,
+                     [](const api::AuditActor &last) { return QStringList{last.actor}; });
+}
+
+} // namespace sb::storage

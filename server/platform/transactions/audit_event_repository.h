@@ -1,0 +1,64 @@
+// Table audit_events: append-only.
+#pragma once
+
+#include "server/platform/common/key_page.h"
+#include "server/platform/common/page.h"
+#include "server/platform/database/transaction.h"
+#include "shared/api/audit_event.h"
+
+#include <optional>
+#include <span>
+
+namespace sb::storage {
+
+/// Action of the audit event that names an archive. These events are never archived.
+inline const QString archiveAction = QStringLiteral("archive.create");
+
+/// Exact matches. Absent members match everything.
+struct AuditFilter
+{
+    std::optional<QString> actor = {};
+    std::optional<QString> action = {};
+    std::optional<QString> resource = {};
+    std::optional<QUuid> correlationId = {};
+    /// Inclusive.
+    std::optional<core::Timestamp> since = {};
+    /// Exclusive.
+    std::optional<core::Timestamp> until = {};
+};
+
+/// Returns SQL for the id in `e.actor`, which is NULL for another kind of actor. LIKE checks the
+/// lengths, because a regular expression that counts takes three times as long.
+inline QString idOfActor(const QString &kind)
+{
+    return QStringLiteral(uR"(
+        CASE WHEN e.actor LIKE '%1:________-____-____-____-____________'
+              AND e.actor ~ '^%1:[0-9a-f]+(-[0-9a-f]+){4}$' THEN right(e.actor, 36)::uuid END)")
+        .arg(kind);
+}
+
+/// Joins the users (u), agents (a) and SCIM tokens (s) that `e.actor` names.
+inline const QString joinActors =
+    QStringLiteral(" LEFT JOIN users u ON u.id = %1 LEFT JOIN agents a ON a.id = %2"
+                   " LEFT JOIN scim_tokens s ON s.id = %3")
+        .arg(idOfActor(QStringLiteral("user")), idOfActor(QStringLiteral("agent")),
+             idOfActor(QStringLiteral("scim_token")));
+
+/// Reads `columnsOf<api::AuditEvent>` and the actor's name as `actor_display`.
+[[nodiscard]] api::AuditEvent auditEventFrom(const Row &row);
+
+class AuditEventRepository
+{
+public:
+    /// Oldest event first. The database sets id, order and time. A null correlation id becomes a
+    /// random one.
+    void insert(Transaction &tx, std::span<const api::AuditEvent> events) const;
+    /// Newest first, keyset (occurred_at, id).
+    [[nodiscard]] domain::Page<api::AuditEvent> list(Transaction &tx, const AuditFilter &filter,
+                                                     const domain::PageRequest &page) const;
+    /// Lists every actor once, sorted by the actor's text.
+    [[nodiscard]] domain::KeyPage<api::AuditActor>
+    listActors(Transaction &tx, const domain::KeyPageRequest &page) const;
+};
+
+} // namespace sb::storage

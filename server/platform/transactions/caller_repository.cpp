@@ -1,0 +1,160 @@
+#include "server/platform/transactions/caller_repository.h"
+
+#include "server/platform/common/scope_match.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Selects one row for each grant, because building one JSON value costs PostgreSQL as much as the
+/// rest of the query.
+const QString selectPerson = uR"(
+    SELECT u.id, u.email, u.display_name, u.kind, u.must_change_password, g.id AS grant_id, g.granted_at, g.scope, g.ends_at,
+           r.id AS role_id, r.name AS role_name, r.permissions)"_s;
+
+const QString joinGrants = uR"(
+    LEFT JOIN held_roles g ON g.user_id = u.id
+    LEFT JOIN roles r ON r.id = g.role_id)"_s;
+
+/// Looks twice before somebody counts as unknown. A statement that has waited for a migration sees
+/// the tables as they were before it, and those that it has rewritten as empty.
+std::vector<Row> lookUp(Transaction &tx, const QString &sql, std::initializer_list<SqlValue> values)
+{
+    auto rows = tx.query(sql, values);
+    return rows.empty() ? tx.query(sql, values) : rows;
+}
+
+domain::Grant grantFrom(const Row &row)
+{
+    return {.id = row.uuid("grant_id"_L1),
+            .roleId = row.uuid("role_id"_L1),
+            .roleName = row.text("role_name"_L1),
+            .permissions = row.textList("permissions"_L1),
+            .scope = domain::scopeFromStored(row.jsonObject("scope"_L1)),
+            .endsAt = row.optionalTime("ends_at"_L1)};
+}
+
+/// The grants are in the order in which they were made.
+domain::Identity personFrom(std::vector<Row> rows)
+{
+    const Row &first = rows.front();
+    const auto kind = api::fromWord<api::UserKind>(first.text("kind"_L1)).value();
+    domain::Identity identity{.kind = kind == api::UserKind::Person ? domain::IdentityKind::Person
+                                                                    : domain::IdentityKind::Service,
+                              .id = first.uuid("id"_L1),
+                              .email = first.text("email"_L1),
+                              .name = first.text("display_name"_L1),
+                              .mustChangePassword = first.flag("must_change_password"_L1)};
+    if (first.isNull("grant_id"_L1))
+        return identity;
+    std::sort(rows.begin(), rows.end(), [](const Row &one, const Row &other) {
+        return std::pair(one.time("granted_at"_L1), one.text("grant_id"_L1)) <
+               std::pair(other.time("granted_at"_L1), other.text("grant_id"_L1));
+    });
+    for (const Row &row : rows)
+        identity.grants.push_back(grantFrom(row));
+    return identity;
+}
+
+const QString fromLiveTokens =
+    uR"(, t.id AS token_id, t.name AS token_name, t.permissions AS token_permissions,
+           coalesce(t.last_used_at < now() - interval '1 minute', true) AS use_is_due
+    FROM api_tokens t JOIN users u ON u.id = t.user_id)"_s +
+    joinGrants + u" WHERE t.revoked_at IS NULL AND t.expires_at > now() AND u.enabled"_s;
+
+domain::Identity tokenIdentityFrom(const std::vector<Row> &rows)
+{
+    domain::Identity identity = personFrom(rows);
+    const Row &row = rows.front();
+    identity.tokenId = row.uuid("token_id"_L1);
+    identity.tokenName = row.text("token_name"_L1);
+    if (!row.isNull("token_permissions"_L1)) {
+        const QStringList permissions = row.textList("token_permissions"_L1);
+        identity.tokenPermissions = QSet<QString>(permissions.begin(), permissions.end());
+    }
+    return identity;
+}
+
+} // namespace
+
+std::optional<domain::Identity> IdentityRepository::findBySession(Transaction &tx,
+                                                                  const QUuid &sessionId,
+                                                                  const QUuid &userId) const
+{
+    static const QString findSession = selectPerson + uR"(, s.expires_at, s.proven_at,
+               s.method IS DISTINCT FROM 'identity_provider' AS by_password,
+               s.method IS DISTINCT FROM 'identity_provider' AND NOT u.second_factor AS lacks_second_factor
+        FROM sessions s JOIN users u ON u.id = s.user_id)"_s +
+                                       joinGrants + uR"(
+        WHERE s.id = ? AND u.id = ? AND s.revoked_at IS NULL AND s.expires_at > now()
+          AND u.enabled AND u.kind = 'person')"_s;
+
+    const auto rows = lookUp(tx, findSession, {sessionId, userId});
+    if (rows.empty())
+        return std::nullopt;
+    domain::Identity identity = personFrom(rows);
+    identity.sessionId = sessionId;
+    identity.sessionExpiresAt = rows.front().time("expires_at"_L1);
+    identity.provenAt = rows.front().optionalTime("proven_at"_L1);
+    identity.hasPasswordLogin = rows.front().flag("by_password"_L1);
+    identity.mustSetUpSecondFactor = rows.front().flag("lacks_second_factor"_L1);
+    return identity;
+}
+
+std::optional<domain::Identity> IdentityRepository::findByUserId(Transaction &tx,
+                                                                 const QUuid &userId) const
+{
+    static const QString findPerson = selectPerson + u" FROM users u"_s + joinGrants +
+                                      u" WHERE u.id = ? AND u.enabled AND u.kind = 'person'"_s;
+
+    const auto rows = lookUp(tx, findPerson, {userId});
+    return rows.empty() ? std::nullopt : std::optional(personFrom(rows));
+}
+
+std::optional<TokenIdentity> IdentityRepository::findByToken(Transaction &tx,
+                                                             const QByteArray &tokenHash) const
+{
+    static const QString findToken = selectPerson + fromLiveTokens + u" AND t.token_hash = ?"_s;
+
+    const auto rows = lookUp(tx, findToken, {tokenHash});
+    if (rows.empty())
+        return std::nullopt;
+    return TokenIdentity{.identity = tokenIdentityFrom(rows),
+                         .useIsDue = rows.front().flag("use_is_due"_L1)};
+}
+
+std::optional<domain::Identity> IdentityRepository::findByTokenId(Transaction &tx,
+                                                                  const QUuid &tokenId) const
+{
+    static const QString findTokenById = selectPerson + fromLiveTokens + u" AND t.id = ?"_s;
+
+    const auto rows = lookUp(tx, findTokenById, {tokenId});
+    return rows.empty() ? std::nullopt : std::optional(tokenIdentityFrom(rows));
+}
+
+std::optional<AgentCredential> IdentityRepository::findAgent(Transaction &tx,
+                                                             const QUuid &agentId) const
+{
+    static const QString findLiveAgent = uR"(
+        SELECT id, name, scope::text AS scope, secret_hash,
+               CASE WHEN previous_secret_until > now() THEN previous_secret_hash END AS previous_secret_hash
+        FROM agents
+        WHERE id = ? AND status <> 'revoked')"_s;
+
+    const auto row = tx.queryRow(findLiveAgent, {agentId});
+    if (!row)
+        return std::nullopt;
+    return AgentCredential{.identity = {.kind = domain::IdentityKind::Agent,
+                                        .id = row->uuid("id"_L1),
+                                        .name = row->text("name"_L1),
+                                        .agentScopeJson = row->text("scope"_L1)},
+                           .secretHash = row->bytes("secret_hash"_L1),
+                           .previousSecretHash = row->bytes("previous_secret_hash"_L1)};
+}
+
+} // namespace sb::storage

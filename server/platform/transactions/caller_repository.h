@@ -1,0 +1,55 @@
+// Current identity and permissions behind a credential. Each look-up is one indexed statement over
+// sessions, api_tokens, users, held_roles, roles and agents.
+#pragma once
+
+#include "server/platform/common/caller.h"
+#include "server/platform/database/transaction.h"
+
+#include <optional>
+
+#include <QByteArray>
+#include <QUuid>
+
+namespace sb::storage {
+
+struct AgentCredential
+{
+    domain::Identity identity = {};
+    /// 32 bytes.
+    QByteArray secretHash = {};
+    /// Hash of the previous secret while it is still valid, otherwise empty.
+    QByteArray previousSecretHash = {};
+};
+
+struct TokenIdentity
+{
+    domain::Identity identity = {};
+    /// The last recorded use is at least a minute old.
+    bool useIsDue = false;
+};
+
+class IdentityRepository
+{
+public:
+    /// Returns nullopt unless the session is live, belongs to the user, and the user is enabled.
+    /// `mustSetUpSecondFactor` is set for logins with a password alone, whether or not the server
+    /// requires more.
+    [[nodiscard]] std::optional<domain::Identity>
+    findBySession(Transaction &tx, const QUuid &sessionId, const QUuid &userId) const;
+    /// Returns an enabled person by their id alone. Only for SB_ALLOW_USER_ID_PARAM, which
+    /// production refuses.
+    [[nodiscard]] std::optional<domain::Identity> findByUserId(Transaction &tx,
+                                                               const QUuid &userId) const;
+    /// Looks up an API token by its SHA-256. Returns nullopt unless it is live and its owner
+    /// enabled.
+    [[nodiscard]] std::optional<TokenIdentity> findByToken(Transaction &tx,
+                                                           const QByteArray &tokenHash) const;
+    /// Same by the token's id, for a call that was already authenticated with it.
+    [[nodiscard]] std::optional<domain::Identity> findByTokenId(Transaction &tx,
+                                                                const QUuid &tokenId) const;
+    /// Returns nullopt for an unknown or revoked agent.
+    [[nodiscard]] std::optional<AgentCredential> findAgent(Transaction &tx,
+                                                           const QUuid &agentId) const;
+};
+
+} // namespace sb::storage

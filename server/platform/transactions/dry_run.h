@@ -1,0 +1,34 @@
+// Makes changes to find out what they would do, and undoes them.
+#pragma once
+
+#include "server/platform/common/concurrency_limit.h"
+#include "server/platform/transactions/unit_of_work.h"
+
+#include <functional>
+
+namespace sb::services {
+
+class DryRun
+{
+public:
+    /// Both parameters must outlive this object.
+    DryRun(const storage::Database &database, const AuditLog &auditLog)
+        : m_database(database), m_auditLog(auditLog)
+    {}
+
+    /// Runs `work` in one transaction and rolls it back, including its audit events. Rejected
+    /// changes are not audited either. `work` must have no effects outside the database. It runs
+    /// again after a deadlock, at most three times in all.
+    ///
+    /// Edits by others wait for a dry run. So few run at the same time, and one for each caller.
+    /// Returns Unavailable beyond that.
+    [[nodiscard]] core::Result<void> perform(const domain::CallContext &call,
+                                             const std::function<void()> &work) const;
+
+private:
+    const storage::Database &m_database;
+    const AuditLog &m_auditLog;
+    Places m_places{2, 1};
+};
+
+} // namespace sb::services

@@ -1,0 +1,150 @@
+#include "server/platform/transactions/fingerprint_key.h"
+
+#include "server/platform/crypto/storage_envelope.h"
+#include "shared/crypto/aes_gcm.h"
+
+#include <algorithm>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::failure;
+using core::Result;
+using core::SecretBytes;
+using storage::FingerprintKeyRepository;
+using storage::Transaction;
+using storage::WrappedKey;
+
+namespace {
+
+const QString keyResource = QStringLiteral("fingerprint_key:1");
+
+QByteArray proofOf(const SecretBytes &key)
+{
+    return crypto::fingerprint(key, crypto::FingerprintUse::KeyItself, {});
+}
+
+core::Failure exchanged()
+{
+    return failure(core::ErrorCode::InvalidValue,
+                   u"The fingerprint key belongs to another database."_s);
+}
+
+/// A database without a stored proof accepts the key that is found at the first start.
+Result<QByteArray> keptProof(const UnitOfWork &unitOfWork, const domain::CallContext &system,
+                             const QByteArray &proof)
+{
+    const FingerprintKeyRepository keys;
+    return unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<QByteArray>> {
+        if (const auto known = keys.findProof(tx))
+            return MaybeAudited<QByteArray>{.value = *known};
+        if (!keys.insertProof(tx, proof))
+            return MaybeAudited<QByteArray>{.value = keys.findProof(tx).value()};
+        return MaybeAudited<QByteArray>{
+            .value = proof,
+            .events = {{.action = u"fingerprint_key.prove"_s, .resource = keyResource}}};
+    });
+}
+
+} // namespace
+
+Result<FingerprintKey> FingerprintKey::open(const UnitOfWork &unitOfWork, crypto::Kms &kms,
+                                            const domain::CallContext &system)
+{
+    const FingerprintKeyRepository keys;
+    const auto stored =
+        unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<WrappedKey>> {
+            if (const auto known = keys.find(tx))
+                return MaybeAudited<WrappedKey>{.value = *known};
+            const auto made = kms.generateDataKey();
+            if (!made)
+                return failure(made);
+            const WrappedKey mine{.wrapped = made->wrapped, .kmsKeyId = made->keyId};
+            if (!keys.insert(tx, mine))
+                return MaybeAudited<WrappedKey>{.value = keys.find(tx).value()};
+            if (!keys.insertProof(tx, proofOf(made->plaintext)))
+                return exchanged();
+            return MaybeAudited<WrappedKey>{
+                .value = mine,
+                .events = {{.action = u"fingerprint_key.make"_s,
+                            .resource = keyResource,
+                            .metadata = {{u"kms_key_id"_s, made->keyId}}}}};
+        });
+    if (!stored)
+        return failure(stored);
+    auto key = unwrap(kms, *stored);
+    if (!key)
+        return failure(key);
+    const QByteArray proof = proofOf(*key);
+    const auto kept = keptProof(unitOfWork, system, proof);
+    if (!kept)
+        return failure(kept);
+    if (*kept != proof)
+        return exchanged();
+    return FingerprintKey(std::move(*key));
+}
+
+storage::SigningSecrets FingerprintKey::ofSigningSecrets(const SecretBytes &current,
+                                                         const SecretBytes &previous) const
+{
+    const auto of = [this](const SecretBytes &secret) {
+        return crypto::fingerprint(
+            m_key, crypto::FingerprintUse::SigningSecret,
+            QByteArrayView(secret.data(), static_cast<qsizetype>(secret.size())));
+    };
+    return {.current = of(current), .previous = of(previous)};
+}
+
+SecretBytes FingerprintKey::refreshTokenKey(const QUuid &userId) const
+{
+    QByteArray key =
+        crypto::fingerprint(m_key, crypto::FingerprintUse::RefreshTokenKey, userId.toRfc4122());
+    return SecretBytes::takeFrom(key);
+}
+
+QByteArray FingerprintKey::sealRefreshToken(const QUuid &userId, const SecretBytes &token) const
+{
+    const QByteArray nonce = crypto::randomNonce();
+    return nonce +
+           crypto::aesGcmSeal(refreshTokenKey(userId).span(), nonce, {}, token.span()).value();
+}
+
+Result<SecretBytes> FingerprintKey::openRefreshToken(const QUuid &userId,
+                                                     const QByteArray &sealed) const
+{
+    const QByteArrayView all(sealed);
+    const qsizetype size = std::min<qsizetype>(all.size(), crypto::aesGcmNonceBytes);
+    return crypto::aesGcmOpen(refreshTokenKey(userId).span(), all.first(size), {},
+                              all.sliced(size));
+}
+
+Result<SecretBytes> FingerprintKey::unwrap(crypto::Kms &kms, const WrappedKey &stored)
+{
+    auto dataKey = kms.decryptDataKey(stored.wrapped, stored.kmsKeyId);
+    if (!dataKey || stored.sealed.isEmpty())
+        return dataKey;
+    return crypto::openFromStorage(kms, crypto::FingerprintKeyBinding{},
+                                   {.ciphertext = stored.sealed,
+                                    .nonce = stored.nonce,
+                                    .wrappedKey = stored.wrapped,
+                                    .kmsKeyId = stored.kmsKeyId});
+}
+
+Result<WrappedKey> FingerprintKey::wrapAnew(crypto::Kms &kms, const WrappedKey &stored,
+                                            const QByteArray &proof)
+{
+    const auto key = unwrap(kms, stored);
+    if (!key)
+        return failure(key);
+    if (proofOf(*key) != proof)
+        return exchanged();
+    const auto sealed = crypto::sealForStorage(kms, crypto::FingerprintKeyBinding{}, key->span());
+    if (!sealed)
+        return failure(sealed);
+    return WrappedKey{.wrapped = sealed->wrappedKey,
+                      .kmsKeyId = sealed->kmsKeyId,
+                      .sealed = sealed->ciphertext,
+                      .nonce = sealed->nonce};
+}
+
+} // namespace sb::services

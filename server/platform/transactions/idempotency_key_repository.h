@@ -1,0 +1,45 @@
+// Table idempotency_keys: responses stored for repeated calls.
+#pragma once
+
+#include "server/platform/database/transaction.h"
+
+#include <optional>
+
+#include <QByteArray>
+#include <QString>
+
+namespace sb::storage {
+
+struct IdempotencyKey
+{
+    /// Actor in the form of the audit trail, for example `user:<id>`.
+    QString identity = {};
+    QString method = {};
+    QString path = {};
+    QString key = {};
+};
+
+struct KeptAnswer
+{
+    /// Keyed fingerprint of the request's body.
+    QByteArray fingerprint = {};
+    int status = 0;
+    /// nullopt if the response carried a secret.
+    std::optional<QString> body = {};
+    QString resourceId = {};
+    /// ETag header as it was sent. Empty if there was none.
+    QString entityTag = {};
+};
+
+class IdempotencyKeyRepository
+{
+public:
+    /// Blocks other calls with the same key until the transaction ends. Returns false if another
+    /// call held the lock for all of `waitMilliseconds`. The transaction is unusable then.
+    [[nodiscard]] bool lock(Transaction &tx, const IdempotencyKey &key, int waitMilliseconds) const;
+    [[nodiscard]] std::optional<KeptAnswer> find(Transaction &tx, const IdempotencyKey &key) const;
+    void keep(Transaction &tx, const IdempotencyKey &key, const KeptAnswer &answer,
+              int seconds) const;
+};
+
+} // namespace sb::storage

@@ -1,0 +1,35 @@
+#include "server/platform/transactions/signing_secret_repository.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+void SigningSecretRepository::use(Transaction &tx, const QByteArray &fingerprint,
+                                  bool isStart) const
+{
+    static const QString use = uR"(
+        INSERT INTO signing_secrets AS known (fingerprint, since, used_at) VALUES (?, now(), now())
+        ON CONFLICT (fingerprint) DO UPDATE
+            SET used_at = now(), since = CASE WHEN ? THEN now() ELSE known.since END)"_s;
+    static const QString forget =
+        u"DELETE FROM signing_secrets WHERE used_at < now() - interval '1 day'"_s;
+
+    tx.execute(use, {fingerprint, isStart});
+    tx.execute(forget, {});
+}
+
+bool SigningSecretRepository::isAnotherInUse(Transaction &tx, const SigningSecrets &known) const
+{
+    // A server that was restarted with a new secret leaves the row of the old one behind.
+    static const QString find = uR"(
+        SELECT EXISTS (
+            SELECT FROM signing_secrets
+            WHERE fingerprint NOT IN (?, ?) AND used_at > now() - interval '90 seconds'
+              AND used_at > coalesce((SELECT since FROM signing_secrets WHERE fingerprint = ?), '-infinity')) AS another)"_s;
+
+    return tx.queryRow(find, {known.current, known.previous, known.current})
+        .value()
+        .flag("another"_L1);
+}
+
+} // namespace sb::storage

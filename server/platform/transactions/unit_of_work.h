@@ -1,0 +1,200 @@
+// Runs changes in transactions together with their audit events. A change without an audit event
+// does not compile, and no change commits without its audit rows (invariant S6).
+#pragma once
+
+#include "server/platform/common/caller.h"
+#include "server/platform/database/database.h"
+#include "server/platform/transactions/audit_log.h"
+#include "server/platform/transactions/current_actor.h"
+#include "shared/core/result.h"
+
+#include <functional>
+#include <optional>
+#include <type_traits>
+#include <utility>
+#include <vector>
+
+namespace sb::services {
+
+/// Result of a change with its audit events, oldest first. There is no constructor without an
+/// event.
+template <typename T> struct Audited
+{
+    Audited(T value_, AuditEvent event) : value(std::move(value_))
+    {
+        events.push_back(std::move(event));
+    }
+
+    Audited(T value_, std::vector<AuditEvent> events_)
+        : value(std::move(value_)), events(std::move(events_))
+    {}
+
+    T value;
+    std::vector<AuditEvent> events;
+};
+
+/// Reasons for a write without an audit event. There is no other way to write without one.
+enum class AuditExemption {
+    LastSeen,
+    LeaseRenewal,
+    LoginCounters,
+    IdempotencyRow,
+    EventRow,
+    Outbox,
+    PollResult,
+    /// Deletes the copy of a value whose reveal is audited.
+    RevealedValue,
+    /// Nothing was written.
+    NothingChanged,
+};
+
+template <typename T> struct Unaudited
+{
+    AuditExemption why;
+    T value;
+};
+
+/// Result of a change that may turn out to be unnecessary. It has audit events if it happened.
+template <typename T> struct MaybeAudited
+{
+    T value = {};
+    std::vector<AuditEvent> events = {};
+    AuditExemption whyNone = AuditExemption::NothingChanged;
+};
+
+/// Called after each commit with audit events, so that waiting calls wake up without polling.
+class CommitObserver
+{
+public:
+    CommitObserver() = default;
+    CommitObserver(const CommitObserver &) = delete;
+    CommitObserver &operator=(const CommitObserver &) = delete;
+    virtual ~CommitObserver() = default;
+    /// Called on worker threads. Must not block.
+    virtual void committed() = 0;
+};
+
+class UnitOfWork
+{
+public:
+    UnitOfWork(const storage::Database &database, const AuditLog &auditLog,
+               CommitObserver *observer = nullptr)
+        : m_database(database), m_auditLog(auditLog), m_observer(observer)
+    {}
+
+    /// Runs `change(Transaction &) -> Result<Audited<T>>` (or Unaudited or MaybeAudited) in one
+    /// transaction with its audit events, and returns Result<T>. An error rolls the transaction
+    /// back. Rejections, such as a 403 or a lost decision, are then audited in their own
+    /// transaction.
+    ///
+    /// The caller must still have their permissions at the end of an audited change, because it may
+    /// have waited for a lock (current_actor.h).
+    ///
+    /// A serialization failure or deadlock is retried, with at most three attempts. `change` must
+    /// therefore have no effects outside the transaction. Within an enclosing transaction
+    /// (IdempotentCalls), the owner of that transaction audits rejections, retries and notifies the
+    /// observers.
+    template <typename Change> auto write(const domain::CallContext &call, Change &&change) const
+    {
+        for (int attempt = 1;; ++attempt) {
+            try {
+                return writeOnce(call, change);
+            } catch (const storage::StorageError &error) {
+                if (!error.isRetryable() || attempt == 3 || m_database.isEnclosed())
+                    throw;
+            }
+        }
+    }
+
+    /// Runs `look(Transaction &) -> Result<T>` in a read-only transaction.
+    template <typename Look> auto read(Look &&look) const
+    {
+        storage::Transaction tx(m_database.connection(), storage::Access::ReadOnly);
+        auto outcome = std::forward<Look>(look)(tx);
+        tx.commit();
+        return outcome;
+    }
+
+    /// Like `read`, for a `look` with one SELECT.
+    template <typename Look> auto readOnce(Look &&look) const
+    {
+        storage::Transaction tx(m_database.connection(), storage::Access::OneSelect);
+        return std::forward<Look>(look)(tx);
+    }
+
+    /// Like `read`, but also audits rejections of the caller.
+    template <typename Look> auto read(const domain::CallContext &call, Look &&look) const
+    {
+        auto outcome = read(std::forward<Look>(look));
+        if (!outcome && !m_database.isEnclosed()) {
+            m_auditLog.appendRefusal(m_database, call, outcome.error());
+            outcome.error().audited = true;
+        }
+        return outcome;
+    }
+
+    /// Audits a rejection that happened before any unit of work. Marks the error, so that it is
+    /// audited only once.
+    void auditRefusal(const domain::CallContext &call, core::Error &refusal) const
+    {
+        m_auditLog.appendRefusal(m_database, call, refusal);
+        refusal.audited = true;
+    }
+
+private:
+    template <typename T> static std::span<const AuditEvent> eventsOf(const Audited<T> &outcome)
+    {
+        return outcome.events;
+    }
+
+    template <typename T>
+    static std::span<const AuditEvent> eventsOf(const MaybeAudited<T> &outcome)
+    {
+        return outcome.events;
+    }
+
+    template <typename T> static std::span<const AuditEvent> eventsOf(const Unaudited<T> &)
+    {
+        return {};
+    }
+
+    template <typename Change> auto writeOnce(const domain::CallContext &call, Change &change) const
+    {
+        using Outcome = std::invoke_result_t<Change &, storage::Transaction &>;
+        using Answer = core::Result<decltype(std::declval<Outcome &>()->value)>;
+        core::Error refusal;
+        {
+            storage::Transaction tx(m_database.connection());
+            tx.serve(call);
+            if (!tx.isJoined())
+                m_auditLog.forget();
+            Outcome outcome = change(tx);
+            if (outcome && !eventsOf(*outcome).empty()) {
+                m_auditLog.append(tx, call, eventsOf(*outcome));
+                if (const auto may = checkCallerAgain(tx, call); !may)
+                    outcome = core::failure(may);
+            }
+            if (outcome) {
+                tx.commit();
+                if (!tx.isJoined())
+                    m_auditLog.announce();
+                // Waiting calls only depend on audited changes.
+                if (m_observer && !tx.isJoined() && !eventsOf(*outcome).empty())
+                    m_observer->committed();
+                return Answer(std::move(outcome->value));
+            }
+            refusal = outcome.error();
+        } // rolled back here, so that the rejection is audited in its own transaction
+        if (m_database.isEnclosed())
+            return Answer(core::failure(std::move(refusal)));
+        m_auditLog.appendRefusal(m_database, call, refusal);
+        refusal.audited = true;
+        return Answer(core::failure(std::move(refusal)));
+    }
+
+    const storage::Database &m_database;
+    const AuditLog &m_auditLog;
+    CommitObserver *m_observer;
+};
+
+} // namespace sb::services

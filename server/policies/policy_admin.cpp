@@ -1,0 +1,194 @@
+#include "server/policies/policy_admin.h"
+
+#include "server/platform/common/name_rules.h"
+#include "server/platform/common/not_found.h"
+#include "server/platform/transactions/change_record.h"
+#include "server/policies/policy_resolution.h"
+#include "server/policies/policy_voters.h"
+#include "server/projects/project_rules.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using api::Policy;
+using api::WrittenPolicy;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+namespace {
+
+constexpr int priorityBound = 1'000'000;
+
+QString policyResource(const QUuid &id)
+{
+    return u"policy:"_s + id.toString(QUuid::WithoutBraces);
+}
+
+/// Checks everything that needs no database, with one detail per error. Texts that `kept` already
+/// contains are accepted.
+Result<Policy> checkPolicy(const Policy &draft, const Policy &kept = {})
+{
+    core::Error error{.code = ErrorCode::InvalidValue};
+    const auto keep = [&](const core::Error &found) {
+        error.details.insert(error.details.end(), found.details.begin(), found.details.end());
+    };
+    const auto name = domain::checkChangedName(draft.name, kept.name, u"/name"_s);
+    if (!name)
+        keep(name.error());
+    const auto selector = domain::checkSelector(draft.selector, u"/selector"_s);
+    if (!selector)
+        keep(selector.error());
+    else
+        keep({.details = domain::faultsOfSight(*selector, kept.selector, u"/selector"_s)});
+    if (draft.priority < -priorityBound || draft.priority > priorityBound)
+        error.details.push_back({u"/priority"_s, u"must be from -%1 to %1"_s.arg(priorityBound)});
+    if (!error.details.empty())
+        return failure(std::move(error));
+    Policy policy = draft;
+    policy.name = *name;
+    policy.selector = *selector;
+    return policy;
+}
+
+} // namespace
+
+Result<void> PolicyAdmin::checkReferences(Transaction &tx, const Policy &policy) const
+{
+    // Keeps the workflow from being deleted or disabled before the commit.
+    if (!m_workflows.holdAsItIs(tx, policy.workflowId))
+        return failure(ErrorCode::InvalidValue, u"There is no workflow with this ID."_s,
+                       u"/workflow_id"_s);
+    if (m_policies.isNameTaken(tx, policy.name, policy.id))
+        return failure(ErrorCode::Conflict,
+                       u"A policy named %1 already exists."_s.arg(core::quoted(policy.name)),
+                       u"/name"_s);
+    return {};
+}
+
+WrittenPolicy PolicyAdmin::written(Transaction &tx, const QUuid &id) const
+{
+    return {m_policies.find(tx, id).value(), m_findings.ofPolicy(tx, id)};
+}
+
+Result<WrittenPolicy> PolicyAdmin::create(const domain::CallContext &call,
+                                          const Policy &draft) const
+{
+    auto policy = checkPolicy(draft);
+    if (!policy)
+        return failure(policy);
+    policy->id = QUuid::createUuid();
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<WrittenPolicy>> {
+        m_policies.lockEdits(tx);
+        if (const auto sound = checkReferences(tx, *policy); !sound)
+            return failure(sound);
+        m_policies.insert(tx, *policy);
+        return Audited<WrittenPolicy>(written(tx, policy->id),
+                                      changeEvent(u"policy.create"_s, policyResource(policy->id),
+                                                  {}, changeableRecordOf(*policy)));
+    });
+}
+
+Result<domain::KeyPage<Policy>> PolicyAdmin::list(const domain::CallContext &call,
+                                                  const domain::KeyPageRequest &page) const
+{
+    if (domain::scopesOf(call.actor).empty())
+        return domain::KeyPage<Policy>();
+    return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<domain::KeyPage<Policy>> {
+        return m_policies.page(tx, page);
+    });
+}
+
+Result<Policy> PolicyAdmin::get(const domain::CallContext &call, const QUuid &id) const
+{
+    if (domain::scopesOf(call.actor).empty())
+        return notVisible(u"policy");
+    return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<Policy> {
+        auto policy = m_policies.find(tx, id);
+        if (!policy)
+            return notFound(u"policy");
+        return std::move(*policy);
+    });
+}
+
+Result<WrittenPolicy> PolicyAdmin::update(const domain::CallContext &call, const QUuid &id,
+                                          const Policy &draft,
+                                          const domain::RevisionMatch &match) const
+{
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<WrittenPolicy>> {
+        m_policies.lockEdits(tx);
+        const auto current = m_policies.find(tx, id);
+        if (!current)
+            return notFound(u"policy");
+        if (const auto fresh = domain::checkRevision(match, current->revision); !fresh)
+            return failure(fresh);
+        auto policy = checkPolicy(draft, *current);
+        if (!policy)
+            return failure(policy);
+        policy->id = id;
+        if (const auto sound = checkReferences(tx, *policy); !sound)
+            return failure(sound);
+        const QJsonObject before = changeableRecordOf(*current);
+        const QJsonObject after = changeableRecordOf(*policy);
+        if (before == after)
+            return MaybeAudited<WrittenPolicy>{.value = written(tx, id)};
+        m_policies.update(tx, *policy);
+        return MaybeAudited<WrittenPolicy>{
+            .value = written(tx, id),
+            .events = {changeEvent(u"policy.update"_s, policyResource(id), before, after)}};
+    });
+}
+
+Result<void> PolicyAdmin::remove(const domain::CallContext &call, const QUuid &id,
+                                 const domain::RevisionMatch &match) const
+{
+    const auto removed = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<QUuid>> {
+        m_policies.lockEdits(tx);
+        const auto current = m_policies.find(tx, id);
+        if (!current)
+            return notFound(u"policy");
+        if (const auto fresh = domain::checkRevision(match, current->revision); !fresh)
+            return failure(fresh);
+        if (current->isSystem)
+            return failure(ErrorCode::Conflict,
+                           u"A system policy cannot be deleted. Edit it instead."_s);
+        m_policies.remove(tx, id);
+        return Audited<QUuid>(id, changeEvent(u"policy.delete"_s, policyResource(id),
+                                              changeableRecordOf(*current), {}));
+    });
+    if (!removed)
+        return failure(removed);
+    return {};
+}
+
+Result<std::vector<api::LintFinding>> PolicyAdmin::lint() const
+{
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<std::vector<api::LintFinding>> {
+        return m_findings.all(tx);
+    });
+}
+
+Result<std::vector<api::PolicyApprover>> PolicyAdmin::approvers(const QUuid &id) const
+{
+    using Approvers = std::vector<api::PolicyApprover>;
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<Approvers> {
+        const auto policy = m_policies.find(tx, id);
+        if (!policy)
+            return notFound(u"policy");
+        const auto workflow = m_workflows.find(tx, policy->workflowId);
+        if (!workflow || workflow->minApprovers == 0)
+            return Approvers();
+        const auto voters = m_policies.possibleVoters(tx);
+        const auto environments = m_environments.listAll(tx);
+        Approvers approvers =
+            domain::approversOf(policy->selector, *workflow, voters, environments);
+        approvers.resize(std::min(approvers.size(), std::size_t{domain::maxApproversNamed}));
+        return approvers;
+    });
+}
+
+} // namespace sb::services

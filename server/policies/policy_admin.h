@@ -1,0 +1,51 @@
+// Administration of policies, and the lint for them.
+#pragma once
+
+#include "server/platform/common/revision_match.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/policies/policy_findings.h"
+
+namespace sb::services {
+
+class PolicyAdmin
+{
+public:
+    explicit PolicyAdmin(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+
+    /// Returns InvalidValue for an invalid name, selector, priority or workflow, and Conflict when
+    /// the name is in use.
+    [[nodiscard]] core::Result<api::WrittenPolicy> create(const domain::CallContext &call,
+                                                          const api::Policy &draft) const;
+    /// Policies name locations of secrets. Callers without any role see none.
+    [[nodiscard]] core::Result<domain::KeyPage<api::Policy>>
+    list(const domain::CallContext &call, const domain::KeyPageRequest &page) const;
+    /// Returns NotFound for an unknown ID, and for callers without any role.
+    [[nodiscard]] core::Result<api::Policy> get(const domain::CallContext &call,
+                                                const QUuid &id) const;
+    /// Returns NotFound, PreconditionFailed, or the errors of `create`. An edit without changes
+    /// keeps the revision.
+    [[nodiscard]] core::Result<api::WrittenPolicy> update(const domain::CallContext &call,
+                                                          const QUuid &id, const api::Policy &draft,
+                                                          const domain::RevisionMatch &match) const;
+    /// Returns NotFound, PreconditionFailed, or Conflict for a system policy.
+    [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id,
+                                            const domain::RevisionMatch &match) const;
+    /// Returns all findings for the current policies.
+    [[nodiscard]] core::Result<std::vector<api::LintFinding>> lint() const;
+    /// Returns who can approve requests of the policy, at most maxApproversNamed people. Returns
+    /// NotFound for an unknown ID.
+    [[nodiscard]] core::Result<std::vector<api::PolicyApprover>> approvers(const QUuid &id) const;
+
+private:
+    [[nodiscard]] core::Result<void> checkReferences(storage::Transaction &tx,
+                                                     const api::Policy &policy) const;
+    [[nodiscard]] api::WrittenPolicy written(storage::Transaction &tx, const QUuid &id) const;
+
+    const UnitOfWork &m_unitOfWork;
+    storage::PolicyRuleRepository m_policies;
+    storage::WorkflowRepository m_workflows;
+    storage::EnvironmentRepository m_environments;
+    PolicyFindings m_findings;
+};
+
+} // namespace sb::services

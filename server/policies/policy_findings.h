@@ -1,0 +1,35 @@
+// Runs the policy lint inside a transaction, for the report and after edits of policies and
+// workflows.
+#pragma once
+
+#include "server/policies/policy_lint.h"
+#include "server/policies/policy_rule_repository.h"
+#include "server/policies/workflow_repository.h"
+#include "server/projects/environment_repository.h"
+#include "server/projects/project_repository.h"
+
+#include <vector>
+
+namespace sb::services {
+
+class PolicyFindings
+{
+public:
+    [[nodiscard]] std::vector<api::LintFinding> all(storage::Transaction &tx) const;
+    /// Returns the findings that concern the policy.
+    [[nodiscard]] std::vector<api::LintFinding> ofPolicy(storage::Transaction &tx,
+                                                         const QUuid &policyId) const;
+    /// Returns the findings that concern the policies of the workflow.
+    [[nodiscard]] std::vector<api::LintFinding> ofWorkflow(storage::Transaction &tx,
+                                                           const QUuid &workflowId) const;
+
+private:
+    [[nodiscard]] domain::LintInput input(storage::Transaction &tx) const;
+
+    storage::PolicyRuleRepository m_policies;
+    storage::WorkflowRepository m_workflows;
+    storage::ProjectRepository m_projects;
+    storage::EnvironmentRepository m_environments;
+};
+
+} // namespace sb::services

@@ -1,0 +1,28 @@
+// Finds policies that probably do not work as intended. Findings are warnings: they are returned
+// when a policy is saved and on request, and block nothing.
+#pragma once
+
+#include "server/policies/policy_voters.h"
+#include "shared/api/project.h"
+#include "shared/api/workflow.h"
+
+#include <vector>
+
+namespace sb::domain {
+
+struct LintInput
+{
+    /// In any order.
+    std::vector<api::Policy> policies = {};
+    std::vector<api::Workflow> workflows = {};
+    std::vector<api::Project> projects = {};
+    /// Including the locations they claim.
+    std::vector<api::Environment> environments = {};
+    std::vector<PossibleVoter> voters = {};
+};
+
+/// Returns the findings for enabled policies, ordered by rank. The last one may name production
+/// environments that no policy is for.
+std::vector<api::LintFinding> lintPolicies(const LintInput &input);
+
+} // namespace sb::domain

@@ -1,0 +1,167 @@
+#include "server/policies/policy_resolution.h"
+
+#include "server/platform/common/selector_keys.h"
+#include "server/platform/common/word_table.h"
+#include "shared/api/provider_types.h"
+#include "shared/api/word_list.h"
+#include "shared/core/json_pointer.h"
+
+#include <algorithm>
+#include <tuple>
+
+using namespace Qt::StringLiterals;
+
+namespace sb::domain {
+
+using api::Policy;
+using api::Selector;
+using api::Workflow;
+
+namespace {
+
+std::vector<SelectorMismatch> mismatchesOf(const Selector &selector, const Place &place,
+                                           api::RequestType type)
+{
+    std::vector<SelectorMismatch> mismatches;
+    for (const auto &[key, rule] : selector) {
+        const bool isType = key == typeKey;
+        const bool matches = isType ? toWord(type) == rule : ruleMatches(place, key, rule);
+        if (!matches)
+            mismatches.push_back(
+                {key, rule, isType ? std::optional(toWord(type)) : placeValue(place, key)});
+    }
+    return mismatches;
+}
+
+const Workflow *enabledWorkflow(const std::vector<Workflow> &workflows, const QUuid &id)
+{
+    const auto found =
+        std::find_if(workflows.begin(), workflows.end(), [&](const Workflow &workflow) {
+            return workflow.id == id && workflow.enabled;
+        });
+    return found == workflows.end() ? nullptr : &*found;
+}
+
+const Workflow *defaultWorkflow(const std::vector<Workflow> &workflows)
+{
+    const auto found =
+        std::find_if(workflows.begin(), workflows.end(), [](const Workflow &workflow) {
+            return workflow.isDefault && workflow.enabled;
+        });
+    return found == workflows.end() ? nullptr : &*found;
+}
+
+/// Returns the error in one rule of a selector. Empty: no error.
+QString faultOfRule(const QString &key, const QString &rule)
+{
+    if (key == typeKey && !fromWord<api::RequestType>(rule))
+        return api::unknownWord<api::RequestType>(u"type", rule);
+    if (key == u"provider_type"_s && !api::providerTypeNames().contains(rule))
+        return core::unknownWord(u"provider type", rule, api::providerTypeNames());
+    return {};
+}
+
+} // namespace
+
+const QStringList &selectorKeys()
+{
+    static const QStringList keys = scopeKeys() + QStringList{typeKey};
+    return keys;
+}
+
+core::Result<Selector> checkSelector(const Selector &selector, const QString &pointer)
+{
+    Scope scope = selector;
+    const auto type = scope.extract(typeKey);
+
+    core::Error error{.code = core::ErrorCode::InvalidValue};
+    Selector checked;
+    if (core::Result<Scope> rules = checkScope(scope, pointer, selectorKeys()); rules)
+        checked = std::move(*rules);
+    else
+        error.details = rules.error().details;
+    if (type)
+        checked.emplace(typeKey, type.mapped());
+    for (const auto &[key, rule] : checked) {
+        if (const QString fault = faultOfRule(key, rule); !fault.isEmpty())
+            error.details.push_back({core::jsonPointer(pointer, key), fault});
+    }
+    if (!error.details.empty())
+        return core::failure(std::move(error));
+    return checked;
+}
+
+bool ranksBefore(const Policy &left, const Policy &right)
+{
+    return std::tuple(-qint64{left.priority}, left.createdAt, left.id.toRfc4122()) <
+           std::tuple(-qint64{right.priority}, right.createdAt, right.id.toRfc4122());
+}
+
+Resolution resolvePolicy(std::vector<Policy> policies, const std::vector<Workflow> &workflows,
+                         const Place &place, api::RequestType type)
+{
+    std::sort(policies.begin(), policies.end(), ranksBefore);
+    Resolution resolution;
+    for (const Policy &policy : policies) {
+        ConsideredPolicy considered{.policyId = policy.id,
+                                    .name = policy.name,
+                                    .priority = policy.priority,
+                                    .mismatches = mismatchesOf(policy.selector, place, type)};
+        const Workflow *workflow = enabledWorkflow(workflows, policy.workflowId);
+        if (!policy.enabled) {
+            considered.outcome = PolicyOutcome::Disabled;
+        } else if (!considered.mismatches.empty()) {
+            considered.outcome = PolicyOutcome::Mismatch;
+        } else if (!workflow) {
+            considered.outcome = PolicyOutcome::WorkflowDisabled;
+        } else if (resolution.policy) {
+            considered.outcome = PolicyOutcome::Lower;
+        } else {
+            considered.outcome = PolicyOutcome::Matched;
+            resolution.policy = policy;
+            resolution.workflow = *workflow;
+        }
+        resolution.considered.push_back(std::move(considered));
+    }
+    if (!resolution.workflow) {
+        if (const Workflow *fallback = defaultWorkflow(workflows))
+            resolution.workflow = *fallback;
+    }
+    return resolution;
+}
+
+core::Result<Snapshot> snapshotOf(const Resolution &resolution)
+{
+    if (!resolution.workflow)
+        return core::failure(
+            core::ErrorCode::NoWorkflow,
+            u"No policy matches this request, and no default workflow is enabled. An administrator "
+            "must add a policy."_s);
+    const Workflow &workflow = *resolution.workflow;
+    Snapshot snapshot{.workflowId = workflow.id,
+                      .workflowName = workflow.name,
+                      .minApprovers = workflow.minApprovers,
+                      .approverRoleId = workflow.approverRoleId,
+                      .approverRoleName = workflow.approverRoleName,
+                      .furtherGroups = workflow.furtherGroups,
+                      .remindAfterSeconds = workflow.remindAfterSeconds,
+                      .emergencyRoleId = workflow.emergencyRoleId,
+                      .emergencyRoleName = workflow.emergencyRoleName,
+                      .allowSelfApproval = workflow.allowSelfApproval,
+                      .requireJustification = workflow.requireJustification,
+                      .freshLoginSeconds = workflow.freshLoginSeconds,
+                      .maxAccessSeconds = workflow.maxAccessSeconds,
+                      .wrapTtlCreatedSeconds = workflow.wrapTtlCreatedSeconds,
+                      .wrapTtlApprovedSeconds = workflow.wrapTtlApprovedSeconds,
+                      .wrapTtlClaimedSeconds = workflow.wrapTtlClaimedSeconds,
+                      .revealTtlSeconds = api::revealTtlOf(workflow),
+                      .requestTtlSeconds = workflow.requestTtlSeconds,
+                      .notificationChannels = workflow.notificationChannels};
+    if (resolution.policy) {
+        snapshot.policyId = resolution.policy->id;
+        snapshot.policyName = resolution.policy->name;
+    }
+    return snapshot;
+}
+
+} // namespace sb::domain

@@ -1,0 +1,53 @@
+// Finds the workflow for a request. The same function makes the decision and produces its
+// explanation.
+#pragma once
+
+#include "server/platform/common/scope_match.h"
+#include "server/policies/snapshot.h"
+#include "shared/api/explanation.h"
+#include "shared/api/workflow.h"
+#include "shared/core/result.h"
+
+#include <optional>
+#include <vector>
+
+#include <QString>
+#include <QStringList>
+#include <QUuid>
+
+namespace sb::domain {
+
+using api::ConsideredPolicy;
+using api::PolicyOutcome;
+using api::SelectorMismatch;
+
+struct Resolution
+{
+    /// nullopt: the default workflow applies.
+    std::optional<api::Policy> policy = {};
+    /// nullopt: no policy matched and no default workflow is enabled. The request is rejected.
+    std::optional<api::Workflow> workflow = {};
+    /// All policies, ordered by rank.
+    std::vector<ConsideredPolicy> considered = {};
+};
+
+/// Returns the scope keys and `type`.
+const QStringList &selectorKeys();
+
+/// Checks a submitted selector. Returns it as checkScope does. Fails with 422 invalid_value and
+/// one detail per unknown key and per invalid value. `pointer` refers to the selector.
+core::Result<api::Selector> checkSelector(const api::Selector &selector, const QString &pointer);
+
+/// The order of evaluation: highest priority first, then the oldest, then the lowest id.
+bool ranksBefore(const api::Policy &left, const api::Policy &right);
+
+/// `policies` may be in any order.
+Resolution resolvePolicy(std::vector<api::Policy> policies,
+                         const std::vector<api::Workflow> &workflows, const Place &place,
+                         api::RequestType type);
+
+/// Returns the part of the resolution that the request stores. Fails with 422 no_workflow if there
+/// is no workflow.
+core::Result<Snapshot> snapshotOf(const Resolution &resolution);
+
+} // namespace sb::domain

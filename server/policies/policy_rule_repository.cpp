@@ -1,0 +1,136 @@
+#include "server/policies/policy_rule_repository.h"
+
+#include "server/platform/common/scope_match.h"
+#include "server/platform/database/object_rows.h"
+#include "shared/core/uuid_text.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+using api::Policy;
+
+namespace {
+
+const QString selectPolicy = u"SELECT "_s + columnsOf<Policy>() + u" FROM policy_rules "_s;
+
+} // namespace
+
+std::vector<Policy> PolicyRuleRepository::listInOrder(Transaction &tx) const
+{
+    static const QString listPolicies =
+        selectPolicy + u"ORDER BY priority DESC, policy_rules.created_at, policy_rules.id"_s;
+
+    return objectsFrom<Policy>(tx.query(listPolicies));
+}
+
+domain::KeyPage<Policy> PolicyRuleRepository::page(Transaction &tx,
+                                                   const domain::KeyPageRequest &page) const
+{
+    // Reads one row more than requested, to detect a next page.
+    static const QString pageOfPolicies = selectPolicy + uR"(
+        WHERE ?::bigint IS NULL OR (-priority::bigint, created_at, id) > (-(?::bigint), sb_ts(?::bigint), ?::uuid)
+        ORDER BY priority DESC, policy_rules.created_at, policy_rules.id
+        LIMIT ?)"_s;
+
+    const auto keyAt = [&](qsizetype at) {
+        return page.after ? std::optional(page.after->at(at)) : std::nullopt;
+    };
+    const auto rows =
+        tx.query(pageOfPolicies, {keyAt(0), keyAt(0), keyAt(1), keyAt(2), page.limit + 1});
+    return keyPageOf(objectsFrom<Policy>(rows), page.limit, [](const Policy &last) {
+        return QStringList{QString::number(last.priority), QString::number(last.createdAt.micros),
+                           core::toText(last.id)};
+    });
+}
+
+std::optional<Policy> PolicyRuleRepository::find(Transaction &tx, const QUuid &id) const
+{
+    static const QString findPolicy = selectPolicy + u"WHERE id = ?"_s;
+
+    return objectFrom<Policy>(tx.queryRow(findPolicy, {id}));
+}
+
+QStringList PolicyRuleRepository::namesUsing(Transaction &tx, const QUuid &workflowId,
+                                             PoliciesCounted counted) const
+{
+    static const QString listUsers = uR"(
+        SELECT name FROM policy_rules WHERE workflow_id = ? AND (enabled OR ?::boolean) ORDER BY name)"_s;
+
+    QStringList names;
+    for (const Row &row : tx.query(listUsers, {workflowId, counted == PoliciesCounted::All}))
+        names.append(row.text("name"_L1));
+    return names;
+}
+
+void PolicyRuleRepository::lockEdits(Transaction &tx) const
+{
+    static const QString lockPolicies =
+        u"SELECT pg_advisory_xact_lock(hashtextextended('policy edits', 0))"_s;
+
+    (void)tx.query(lockPolicies);
+}
+
+bool PolicyRuleRepository::isNameTaken(Transaction &tx, const QString &name,
+                                       const QUuid &exceptBy) const
+{
+    // A policy may keep its name, even if an older version of the server accepted a similar one.
+    static const QString findName = uR"(
+        SELECT EXISTS (SELECT FROM policy_rules WHERE sb_name_key(name) = sb_name_key(?) AND id <> ?)
+               AND NOT EXISTS (SELECT FROM policy_rules WHERE name = ? AND id = ?) AS taken)"_s;
+
+    return tx.queryRow(findName, {name, exceptBy, name, exceptBy}).value().flag("taken"_L1);
+}
+
+void PolicyRuleRepository::insert(Transaction &tx, const Policy &policy) const
+{
+    static const QString insertPolicy = insertInto<Policy>(u"policy_rules"_s);
+
+    tx.execute(insertPolicy, newRowOf(policy));
+}
+
+void PolicyRuleRepository::update(Transaction &tx, const Policy &policy) const
+{
+    static const QString updatePolicy =
+        u"UPDATE policy_rules SET looks_like_older = looks_like_older AND name = ?, "_s +
+        changedColumns<Policy>() + u", revision = revision + 1 WHERE id = ?"_s;
+
+    std::vector<SqlValue> values = changesOf(policy);
+    values.insert(values.begin(), policy.name);
+    values.emplace_back(policy.id);
+    tx.execute(updatePolicy, values);
+}
+
+void PolicyRuleRepository::remove(Transaction &tx, const QUuid &id) const
+{
+    static const QString deletePolicy = u"DELETE FROM policy_rules WHERE id = ?"_s;
+
+    tx.execute(deletePolicy, {id});
+}
+
+std::vector<domain::PossibleVoter> PolicyRuleRepository::possibleVoters(Transaction &tx) const
+{
+    static const QString listGrants = uR"(
+        SELECT u.id AS user_id, coalesce(nullif(u.display_name, ''), u.email) AS display_name,
+               g.role_id, r.name AS role_name, r.permissions, g.scope
+        FROM users u JOIN held_roles g ON g.user_id = u.id JOIN roles r ON r.id = g.role_id
+        WHERE u.enabled AND u.kind = 'person'
+          AND u.id IN (SELECT held.user_id FROM held_roles held JOIN roles ON roles.id = held.role_id
+                       WHERE jsonb_exists(roles.permissions, 'secret.approve')
+                          OR roles.id IN (SELECT emergency_role_id FROM workflow_definitions))
+        ORDER BY u.id)"_s;
+
+    std::vector<domain::PossibleVoter> people;
+    for (const Row &row : tx.query(listGrants)) {
+        const QUuid user = row.uuid("user_id"_L1);
+        if (people.empty() || people.back().userId != user)
+            people.push_back({.userId = user, .name = row.text("display_name"_L1)});
+        people.back().grants.push_back(
+            {.roleId = row.uuid("role_id"_L1),
+             .roleName = row.text("role_name"_L1),
+             .permissions = row.textList("permissions"_L1),
+             .scope = domain::scopeFromStored(row.jsonObject("scope"_L1))});
+    }
+    return people;
+}
+
+} // namespace sb::storage

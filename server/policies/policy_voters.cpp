@@ -1,0 +1,127 @@
+#include "server/policies/policy_voters.h"
+
+#include "server/policies/selector_overlap.h"
+#include "shared/core/wording.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+#include <tuple>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+VoterReach reachOfScope(const Scope &scope, const api::Selector &selector,
+                        const std::vector<api::Environment> &environments)
+{
+    if (!mayMeet(scope, selector, environments))
+        return VoterReach::None;
+    return meetsAll(scope, selector, environments) ? VoterReach::All : VoterReach::Some;
+}
+
+bool canApprove(const Grant &grant)
+{
+    return grant.permissions.contains(model::permissions::secretApprove);
+}
+
+/// Returns the first name of a role that lets the voter approve some of the requests.
+QString approvingRole(const PossibleVoter &voter, const api::Selector &selector,
+                      const std::vector<api::Environment> &environments)
+{
+    QString first;
+    for (const Grant &grant : voter.grants) {
+        if (canApprove(grant) && mayMeet(grant.scope, selector, environments) &&
+            (first.isEmpty() || grant.roleName < first))
+            first = grant.roleName;
+    }
+    return first;
+}
+
+std::optional<QUuid> roleOf(const api::ApproverGroup &group)
+{
+    return group.roleId.isNull() ? std::nullopt : std::optional(group.roleId);
+}
+
+} // namespace
+
+VoterReach reachOf(const PossibleVoter &voter, const api::Selector &selector,
+                   const std::optional<QUuid> &approverRole,
+                   const std::vector<api::Environment> &environments)
+{
+    VoterReach approving = VoterReach::None;
+    VoterReach holding = approverRole ? VoterReach::None : VoterReach::All;
+    for (const Grant &grant : voter.grants) {
+        const VoterReach reach = reachOfScope(grant.scope, selector, environments);
+        if (canApprove(grant))
+            approving = std::max(approving, reach);
+        if (approverRole && grant.roleId == *approverRole)
+            holding = std::max(holding, reach);
+    }
+    return std::min(approving, holding);
+}
+
+GroupSet groupsReached(const PossibleVoter &voter, const api::Selector &selector,
+                       const api::ApproverGroups &groups,
+                       const std::vector<api::Environment> &environments)
+{
+    GroupSet reached = 0;
+    for (std::size_t at = 0; at < groups.size(); ++at) {
+        if (reachOf(voter, selector, roleOf(groups[at]), environments) != VoterReach::None)
+            reached |= 1U << at;
+    }
+    return reached;
+}
+
+QString faultOfEmergencyRole(const api::Selector &selector, const api::Workflow &workflow,
+                             const std::vector<PossibleVoter> &voters,
+                             const std::vector<api::Environment> &environments)
+{
+    const auto holdsIt = [&](const PossibleVoter &voter) {
+        return std::ranges::any_of(voter.grants, [&](const Grant &grant) {
+            return grant.roleId == workflow.emergencyRoleId &&
+                   mayMeet(grant.scope, selector, environments);
+        });
+    };
+    if (!workflow.emergencyRoleId || workflow.minApprovers == 0 ||
+        std::ranges::any_of(voters, holdsIt))
+        return {};
+    return u"Nobody can approve in an emergency, because nobody has the role %1 for these "
+           u"requests. "
+           "Grant it to a person, or remove it from the workflow %2."_s.arg(
+               core::quoted(workflow.emergencyRoleName), core::quoted(workflow.name));
+}
+
+std::vector<api::PolicyApprover> approversOf(const api::Selector &selector,
+                                             const api::Workflow &workflow,
+                                             const std::vector<PossibleVoter> &voters,
+                                             const std::vector<api::Environment> &environments)
+{
+    const api::ApproverGroups groups = api::groupsOf(workflow);
+    std::vector<api::PolicyApprover> approvers;
+    for (const PossibleVoter &voter : voters) {
+        VoterReach widest = VoterReach::None;
+        QStringList roles;
+        for (const api::ApproverGroup &group : groups) {
+            const VoterReach reach = reachOf(voter, selector, roleOf(group), environments);
+            widest = std::max(widest, reach);
+            if (reach != VoterReach::None && groups.size() > 1 && !group.roleId.isNull())
+                roles.append(group.roleName);
+        }
+        if (widest != VoterReach::None)
+            approvers.push_back({.userId = voter.userId,
+                                 .displayName = voter.name,
+                                 .viaRole = approvingRole(voter, selector, environments),
+                                 .approvesAll = widest == VoterReach::All,
+                                 .groupRoles = roles});
+    }
+    std::sort(approvers.begin(), approvers.end(),
+              [](const api::PolicyApprover &left, const api::PolicyApprover &right) {
+                  return std::tie(left.displayName, left.userId) <
+                         std::tie(right.displayName, right.userId);
+              });
+    return approvers;
+}
+
+} // namespace sb::domain

@@ -1,0 +1,254 @@
+#include "server/policies/workflow_admin.h"
+
+#include "server/platform/common/not_found.h"
+#include "server/platform/transactions/change_record.h"
+#include "server/policies/workflow_rules.h"
+#include "shared/core/wording.h"
+
+#include <QJsonArray>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using api::Workflow;
+using api::WrittenWorkflow;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::PoliciesCounted;
+using storage::Transaction;
+
+namespace {
+
+QString workflowResource(const QUuid &id)
+{
+    return u"workflow:"_s + id.toString(QUuid::WithoutBraces);
+}
+
+/// Redacts the channels, because a reader of the audit trail could post to their full URLs.
+QJsonArray channelRecord(const QStringList &channels)
+{
+    QJsonArray record;
+    for (const QString &text : channels)
+        record.append(domain::redactedText(text));
+    return record;
+}
+
+QJsonObject recordOf(const Workflow &workflow)
+{
+    QJsonObject record = changeableRecordOf(workflow);
+    record.insert(u"name"_s, workflow.name);
+    record.insert(u"description"_s, workflow.description);
+    record.insert(u"notification_channels"_s, channelRecord(workflow.notificationChannels));
+    return record;
+}
+
+AuditEvent updateEvent(const Workflow &before, const Workflow &after)
+{
+    AuditEvent event = changeEvent(u"workflow.update"_s, workflowResource(after.id),
+                                   recordOf(before), recordOf(after));
+    // Two URLs on the same host look the same after redaction.
+    if (before.notificationChannels != after.notificationChannels)
+        event.metadata.insert(u"notification_channels_changed"_s, true);
+    return event;
+}
+
+Workflow edited(const Workflow &current, const WorkflowEdit &edit)
+{
+    Workflow workflow = edit.workflow;
+    workflow.id = current.id;
+    workflow.name = current.name;
+    api::forEachField<Workflow>([&](const auto &field) {
+        if (edit.absent.contains(field.name) && field.name != "description"_L1 &&
+            field.name != "approver_role_id"_L1)
+            workflow.*field.member = current.*field.member;
+    });
+    // Programs send back what they have read, which may be the default.
+    workflow.revealTtlSeconds = current.revealTtlSeconds;
+    const auto wanted = edit.workflow.revealTtlSeconds;
+    if (wanted && *wanted != api::revealTtlOf(workflow))
+        workflow.revealTtlSeconds = wanted;
+    workflow.isSystem = current.isSystem;
+    workflow.revision = current.revision;
+    workflow.createdAt = current.createdAt;
+    workflow.updatedAt = current.updatedAt;
+    if (workflow.approverRoleId == current.approverRoleId)
+        workflow.approverRoleName = current.approverRoleName;
+    if (workflow.emergencyRoleId == current.emergencyRoleId)
+        workflow.emergencyRoleName = current.emergencyRoleName;
+    return workflow;
+}
+
+QStringList faultsOfMails(const Workflow &workflow, const domain::ChannelMeans &means)
+{
+    QStringList faults;
+    if (workflow.remindAfterSeconds >=
+        std::min(workflow.requestTtlSeconds, workflow.wrapTtlCreatedSeconds))
+        faults.append(u"Requests can expire before the reminder is due. Remind earlier."_s);
+    if (workflow.remindAfterSeconds > 0 && !means.hasMailServer)
+        faults.append(
+            u"Approvers receive no reminders: the server needs the setting SB_SMTP_URL."_s);
+    if (workflow.emergencyRoleId && !means.hasMailServer)
+        faults.append(
+            u"Approvers receive no mail about an emergency: the server needs the setting SB_SMTP_URL."_s);
+    return faults;
+}
+
+core::Failure stillUsed(const QString &what, const QStringList &policies)
+{
+    constexpr qsizetype named = 5;
+    QStringList names;
+    for (const QString &policy : policies.first(std::min(named, policies.size())))
+        names.append(core::quoted(policy));
+    QString message = what + names.join(u", "_s);
+    if (policies.size() > named)
+        message += u" and %1 more"_s.arg(policies.size() - named);
+    return failure(ErrorCode::Conflict, message + u'.');
+}
+
+} // namespace
+
+Result<void> WorkflowAdmin::nameGroups(Transaction &tx, Workflow &workflow) const
+{
+    for (std::size_t at = 0; at < workflow.furtherGroups.size(); ++at) {
+        api::ApproverGroup &group = workflow.furtherGroups[at];
+        if (!m_roles.lockForUse(tx, group.roleId))
+            return failure(ErrorCode::InvalidValue, u"There is no role with this ID."_s,
+                           u"/further_groups/%1/role_id"_s.arg(at));
+        group.roleName = m_roles.find(tx, group.roleId).value().name;
+    }
+    return {};
+}
+
+Result<void> WorkflowAdmin::checkReferences(Transaction &tx, const Workflow &workflow) const
+{
+    if (workflow.approverRoleId && !m_roles.lockForUse(tx, *workflow.approverRoleId))
+        return failure(ErrorCode::InvalidValue, u"There is no role with this ID."_s,
+                       u"/approver_role_id"_s);
+    if (workflow.emergencyRoleId && !m_roles.lockForUse(tx, *workflow.emergencyRoleId))
+        return failure(ErrorCode::InvalidValue, u"There is no role with this ID."_s,
+                       u"/emergency_role_id"_s);
+    if (!workflow.isDefault)
+        return {};
+    const auto other = m_workflows.holdDefault(tx);
+    if (other && *other != workflow.id)
+        return failure(ErrorCode::Conflict,
+                       u"Another workflow is already the default. Change that one first."_s,
+                       u"/is_default"_s);
+    return {};
+}
+
+/// Saving a workflow enables its channels again, including those whose receiver was gone.
+WrittenWorkflow WorkflowAdmin::written(Transaction &tx, const QUuid &id) const
+{
+    WrittenWorkflow written{m_workflows.find(tx, id).value(), m_findings.ofWorkflow(tx, id)};
+    for (const QString &fault : domain::faultsOfChannels(written.notificationChannels, m_means))
+        written.warnings.push_back({.code = api::LintCode::ChannelNotServed, .detail = fault});
+    for (const QString &fault : faultsOfMails(written, m_means))
+        written.warnings.push_back({.code = api::LintCode::ChannelNotServed, .detail = fault});
+    for (const QString &channel : m_workflows.resumeChannels(tx, written.notificationChannels))
+        written.warnings.push_back(
+            {.code = api::LintCode::ChannelNotServed,
+             .detail =
+                 u"%1 received no notifications since it answered 410 or 404 (gone). It receives "
+                 "them again from now on."_s.arg(domain::redactedText(channel))});
+    return written;
+}
+
+Result<WrittenWorkflow> WorkflowAdmin::create(const domain::CallContext &call,
+                                              const Workflow &draft) const
+{
+    auto workflow = domain::checkWorkflow(draft);
+    if (!workflow)
+        return failure(workflow);
+    workflow->id = QUuid::createUuid();
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<WrittenWorkflow>> {
+        if (const auto named = nameGroups(tx, *workflow); !named)
+            return failure(named);
+        if (const auto sound = checkReferences(tx, *workflow); !sound)
+            return failure(sound);
+        if (!m_workflows.insert(tx, *workflow))
+            return failure(
+                ErrorCode::Conflict,
+                u"A workflow named %1 already exists."_s.arg(core::quoted(workflow->name)),
+                u"/name"_s);
+        return Audited<WrittenWorkflow>(written(tx, workflow->id),
+                                        changeEvent(u"workflow.create"_s,
+                                                    workflowResource(workflow->id), {},
+                                                    recordOf(*workflow)));
+    });
+}
+
+Result<domain::KeyPage<Workflow>> WorkflowAdmin::list(const domain::KeyPageRequest &page) const
+{
+    return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<domain::KeyPage<Workflow>> {
+        return m_workflows.page(tx, page);
+    });
+}
+
+Result<Workflow> WorkflowAdmin::get(const QUuid &id) const
+{
+    return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<Workflow> {
+        auto workflow = m_workflows.find(tx, id);
+        if (!workflow)
+            return notFound(u"workflow");
+        return std::move(*workflow);
+    });
+}
+
+Result<WrittenWorkflow> WorkflowAdmin::update(const domain::CallContext &call, const QUuid &id,
+                                              const WorkflowEdit &edit,
+                                              const domain::RevisionMatch &match) const
+{
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<WrittenWorkflow>> {
+        const auto current = m_workflows.findForUpdate(tx, id);
+        if (!current)
+            return notFound(u"workflow");
+        if (const auto fresh = domain::checkRevision(match, current->revision); !fresh)
+            return failure(fresh);
+        auto workflow = domain::checkWorkflow(edited(*current, edit), current->name);
+        if (!workflow)
+            return failure(workflow);
+        if (const auto named = nameGroups(tx, *workflow); !named)
+            return failure(named);
+        if (*workflow == *current)
+            return MaybeAudited<WrittenWorkflow>{.value = written(tx, id),
+                                                 .whyNone = AuditExemption::Outbox};
+        if (const auto sound = checkReferences(tx, *workflow); !sound)
+            return failure(sound);
+        if (current->enabled && !workflow->enabled) {
+            const auto users = m_policies.namesUsing(tx, id, PoliciesCounted::EnabledOnly);
+            if (!users.isEmpty())
+                return stillUsed(u"Enabled policies use this workflow: "_s, users);
+        }
+        m_workflows.update(tx, *workflow);
+        return MaybeAudited<WrittenWorkflow>{.value = written(tx, id),
+                                             .events = {updateEvent(*current, *workflow)}};
+    });
+}
+
+Result<void> WorkflowAdmin::remove(const domain::CallContext &call, const QUuid &id,
+                                   const domain::RevisionMatch &match) const
+{
+    const auto removed = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<QUuid>> {
+        const auto current = m_workflows.findForUpdate(tx, id);
+        if (!current)
+            return notFound(u"workflow");
+        if (const auto fresh = domain::checkRevision(match, current->revision); !fresh)
+            return failure(fresh);
+        if (current->isSystem)
+            return failure(ErrorCode::Conflict,
+                           u"A system workflow cannot be deleted. Edit it instead."_s);
+        const auto users = m_policies.namesUsing(tx, id, PoliciesCounted::All);
+        if (!users.isEmpty())
+            return stillUsed(u"Policies use this workflow: "_s, users);
+        m_workflows.remove(tx, id);
+        return Audited<QUuid>(
+            id, changeEvent(u"workflow.delete"_s, workflowResource(id), recordOf(*current), {}));
+    });
+    if (!removed)
+        return failure(removed);
+    return {};
+}
+
+} // namespace sb::services

@@ -1,0 +1,67 @@
+// Administration of workflows. Requests contain a copy of their workflow, so edits only affect new
+// requests.
+#pragma once
+
+#include "server/identity/roles/role_repository.h"
+#include "server/platform/common/revision_match.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/policies/notification_channel.h"
+#include "server/policies/policy_findings.h"
+#include "server/policies/policy_rule_repository.h"
+#include "server/policies/workflow_repository.h"
+
+namespace sb::services {
+
+/// Replaces all fields of a workflow except its name.
+struct WorkflowEdit
+{
+    api::Workflow workflow = {};
+    /// Optional fields that the body lacks. Older programs do not know them, so they keep their
+    /// values. Only the description and the approver role are removed, as they always were.
+    QStringList absent = {};
+};
+
+class WorkflowAdmin
+{
+public:
+    /// `means` lists the kinds of notifications that this server can send.
+    WorkflowAdmin(const UnitOfWork &unitOfWork, const domain::ChannelMeans &means)
+        : m_unitOfWork(unitOfWork), m_means(means)
+    {}
+
+    /// Returns InvalidValue for invalid fields or an unknown role. Returns Conflict when the name
+    /// is in use or another workflow is the default. Ignores the ID and times of the draft.
+    [[nodiscard]] core::Result<api::WrittenWorkflow> create(const domain::CallContext &call,
+                                                            const api::Workflow &draft) const;
+    [[nodiscard]] core::Result<domain::KeyPage<api::Workflow>>
+    list(const domain::KeyPageRequest &page) const;
+    /// Returns NotFound for an unknown ID.
+    [[nodiscard]] core::Result<api::Workflow> get(const QUuid &id) const;
+    /// Returns NotFound, PreconditionFailed, or the errors of `create`. Also returns Conflict for
+    /// disabling a workflow that enabled policies use. An edit without changes keeps the revision.
+    [[nodiscard]] core::Result<api::WrittenWorkflow>
+    update(const domain::CallContext &call, const QUuid &id, const WorkflowEdit &edit,
+           const domain::RevisionMatch &match) const;
+    /// Returns NotFound or PreconditionFailed. Returns Conflict for a system workflow, or while
+    /// policies use it.
+    [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id,
+                                            const domain::RevisionMatch &match) const;
+
+private:
+    /// Checks that the roles of the further groups exist, keeps them from being deleted, and adds
+    /// their names.
+    [[nodiscard]] core::Result<void> nameGroups(storage::Transaction &tx,
+                                                api::Workflow &workflow) const;
+    [[nodiscard]] core::Result<void> checkReferences(storage::Transaction &tx,
+                                                     const api::Workflow &workflow) const;
+    [[nodiscard]] api::WrittenWorkflow written(storage::Transaction &tx, const QUuid &id) const;
+
+    const UnitOfWork &m_unitOfWork;
+    domain::ChannelMeans m_means;
+    storage::WorkflowRepository m_workflows;
+    storage::PolicyRuleRepository m_policies;
+    storage::RoleRepository m_roles;
+    PolicyFindings m_findings;
+};
+
+} // namespace sb::services

@@ -1,0 +1,140 @@
+#include "server/policies/workflow_repository.h"
+
+#include "server/platform/database/json_text.h"
+#include "server/platform/database/object_rows.h"
+#include "shared/core/uuid_text.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+using api::Workflow;
+
+namespace {
+
+const QString selectWorkflow =
+    u"SELECT "_s + columnsOf<Workflow>(u"w"_s) +
+    u", r.name AS approver_role_name,"
+    " (SELECT name FROM roles WHERE id = w.emergency_role_id) AS emergency_role_name"
+    " FROM workflow_definitions w LEFT JOIN roles r ON r.id = w.approver_role_id "_s;
+
+Workflow workflowFrom(const Row &row)
+{
+    Workflow workflow = objectFrom<Workflow>(row);
+    workflow.approverRoleName = row.text("approver_role_name"_L1);
+    workflow.emergencyRoleName = row.text("emergency_role_name"_L1);
+    return workflow;
+}
+
+std::optional<Workflow> workflowFrom(const std::optional<Row> &row)
+{
+    return row ? std::optional(workflowFrom(*row)) : std::nullopt;
+}
+
+std::vector<Workflow> workflowsFrom(const std::vector<Row> &rows)
+{
+    std::vector<Workflow> workflows;
+    workflows.reserve(rows.size());
+    for (const Row &row : rows)
+        workflows.push_back(workflowFrom(row));
+    return workflows;
+}
+
+} // namespace
+
+std::vector<Workflow> WorkflowRepository::list(Transaction &tx) const
+{
+    static const QString listWorkflows = selectWorkflow + u"ORDER BY w.name"_s;
+
+    return workflowsFrom(tx.query(listWorkflows));
+}
+
+domain::KeyPage<Workflow> WorkflowRepository::page(Transaction &tx,
+                                                   const domain::KeyPageRequest &page) const
+{
+    // Reads one row more than requested, to detect a next page.
+    static const QString pageOfWorkflows = selectWorkflow + uR"(
+        WHERE ?::text IS NULL OR (w.name, w.id) > (?::text, ?::uuid)
+        ORDER BY w.name, w.id
+        LIMIT ?)"_s;
+
+    const auto name = page.after ? std::optional(page.after->at(0)) : std::nullopt;
+    const auto id = page.after ? std::optional(page.after->at(1)) : std::nullopt;
+    return keyPageOf(workflowsFrom(tx.query(pageOfWorkflows, {name, name, id, page.limit + 1})),
+                     page.limit, [](const Workflow &last) {
+                         return QStringList{last.name, core::toText(last.id)};
+                     });
+}
+
+std::optional<Workflow> WorkflowRepository::find(Transaction &tx, const QUuid &id) const
+{
+    static const QString findWorkflow = selectWorkflow + u"WHERE w.id = ?"_s;
+
+    return workflowFrom(tx.queryRow(findWorkflow, {id}));
+}
+
+std::optional<Workflow> WorkflowRepository::findForUpdate(Transaction &tx, const QUuid &id) const
+{
+    static const QString lockWorkflow = selectWorkflow + u"WHERE w.id = ? FOR UPDATE OF w"_s;
+
+    return workflowFrom(tx.queryRow(lockWorkflow, {id}));
+}
+
+bool WorkflowRepository::holdAsItIs(Transaction &tx, const QUuid &id) const
+{
+    static const QString shareWorkflow =
+        u"SELECT FROM workflow_definitions WHERE id = ? FOR SHARE"_s;
+
+    return tx.queryRow(shareWorkflow, {id}).has_value();
+}
+
+bool WorkflowRepository::insert(Transaction &tx, const Workflow &workflow) const
+{
+    static const QString insertWorkflow =
+        insertInto<Workflow>(u"workflow_definitions"_s) + u" ON CONFLICT DO NOTHING"_s;
+
+    return tx.execute(insertWorkflow, newRowOf(workflow)) == 1;
+}
+
+void WorkflowRepository::update(Transaction &tx, const Workflow &workflow) const
+{
+    static const QString updateWorkflow = u"UPDATE workflow_definitions SET "_s +
+                                          changedColumns<Workflow>() +
+                                          u", revision = revision + 1 WHERE id = ?"_s;
+
+    std::vector<SqlValue> values = changesOf(workflow);
+    values.emplace_back(workflow.id);
+    tx.execute(updateWorkflow, values);
+}
+
+void WorkflowRepository::remove(Transaction &tx, const QUuid &id) const
+{
+    static const QString deleteWorkflow = u"DELETE FROM workflow_definitions WHERE id = ?"_s;
+
+    tx.execute(deleteWorkflow, {id});
+}
+
+std::optional<QUuid> WorkflowRepository::holdDefault(Transaction &tx) const
+{
+    // A row that does not exist cannot be locked. Every transaction that sets a default takes this
+    // lock first.
+    static const QString lockDefault =
+        u"SELECT pg_advisory_xact_lock(hashtextextended('default workflow', 0))"_s;
+    static const QString findDefault = u"SELECT id FROM workflow_definitions WHERE is_default"_s;
+
+    (void)tx.query(lockDefault);
+    const auto row = tx.queryRow(findDefault);
+    return row ? std::optional(row->uuid("id"_L1)) : std::nullopt;
+}
+
+QStringList WorkflowRepository::resumeChannels(Transaction &tx, const QStringList &channels) const
+{
+    static const QString forget =
+        u"DELETE FROM gone_channels WHERE jsonb_exists(?::jsonb, channel) RETURNING channel"_s;
+
+    QStringList taken;
+    for (const Row &row : tx.query(forget, {jsonText(channels)}))
+        taken.append(row.text("channel"_L1));
+    return taken;
+}
+
+} // namespace sb::storage

@@ -1,0 +1,116 @@
+#include "server/policies/workflow_rules.h"
+
+#include "server/platform/common/name_rules.h"
+#include "server/policies/notification_channel.h"
+
+using namespace Qt::StringLiterals;
+
+namespace sb::domain {
+
+using api::maxApprovers;
+using api::Workflow;
+
+namespace {
+
+constexpr qsizetype maxWorkflowDescription = 4000;
+/// With less, people could not finish what they confirm.
+constexpr std::int64_t leastFreshLoginSeconds = 60;
+/// With less, the reminder would arrive together with the first message.
+constexpr std::int64_t leastRemindSeconds = 60;
+
+bool isFreshLoginTime(std::int64_t seconds)
+{
+    return seconds == 0 ||
+           (seconds >= leastFreshLoginSeconds && seconds <= api::maxFreshLoginSeconds);
+}
+
+std::vector<core::ErrorDetail> faultsOfGroups(const Workflow &workflow)
+{
+    const api::ApproverGroups &groups = workflow.furtherGroups;
+    if (groups.size() > api::maxFurtherGroups)
+        return {
+            {u"/further_groups"_s, u"must have at most %1 groups"_s.arg(api::maxFurtherGroups)}};
+    std::vector<core::ErrorDetail> faults;
+    if (workflow.minApprovers == 0 && !groups.empty())
+        faults.push_back(
+            {u"/min_approvers"_s,
+             u"A workflow with further groups needs at least 1 approval from its first group. Remove the further groups to approve requests at once."_s});
+    QList<QUuid> roles{workflow.approverRoleId.value_or(QUuid())};
+    for (std::size_t at = 0; at < groups.size(); ++at) {
+        const QString pointer = u"/further_groups/%1/"_s.arg(at);
+        if (groups[at].minApprovers < 1 || groups[at].minApprovers > maxApprovers)
+            faults.push_back(
+                {pointer + u"min_approvers"_s, u"must be from 1 to %1"_s.arg(maxApprovers)});
+        if (groups[at].roleId.isNull())
+            faults.push_back({pointer + u"role_id"_s, u"A further group needs a role."_s});
+        else if (roles.contains(groups[at].roleId))
+            faults.push_back(
+                {pointer + u"role_id"_s,
+                 u"Two groups have the same role. Use one group with more approvals."_s});
+        roles.append(groups[at].roleId);
+    }
+    return faults;
+}
+
+} // namespace
+
+core::Result<Workflow> checkWorkflow(const Workflow &workflow, const QString &keptName)
+{
+    Workflow checked = workflow;
+    core::Error error{.code = core::ErrorCode::InvalidValue};
+    const auto take = [&](const auto &result, auto &&keep) {
+        if (result)
+            keep(*result);
+        else
+            error.details.insert(error.details.end(), result.error().details.begin(),
+                                 result.error().details.end());
+    };
+    const auto judge = [&](const QString &pointer, bool isRight, const QString &fault) {
+        if (!isRight)
+            error.details.push_back({pointer, fault});
+    };
+
+    take(checkChangedName(workflow.name, keptName, u"/name"_s),
+         [&](const QString &name) { checked.name = name; });
+    checked.description = workflow.description.trimmed();
+    judge(u"/description"_s, characterCount(workflow.description) <= maxWorkflowDescription,
+          u"must have at most %1 characters"_s.arg(maxWorkflowDescription));
+    judge(u"/min_approvers"_s, workflow.minApprovers >= 0 && workflow.minApprovers <= maxApprovers,
+          u"must be from 0 to %1"_s.arg(maxApprovers));
+    for (core::ErrorDetail &fault : faultsOfGroups(workflow))
+        error.details.push_back(std::move(fault));
+    for (const auto &[pointer, seconds] :
+         {std::pair(u"/wrap_ttl_created_seconds"_s, workflow.wrapTtlCreatedSeconds),
+          std::pair(u"/wrap_ttl_approved_seconds"_s, workflow.wrapTtlApprovedSeconds),
+          std::pair(u"/wrap_ttl_claimed_seconds"_s, workflow.wrapTtlClaimedSeconds),
+          std::pair(u"/reveal_ttl_seconds"_s, workflow.revealTtlSeconds.value_or(1)),
+          std::pair(u"/request_ttl_seconds"_s, workflow.requestTtlSeconds)})
+        judge(pointer, seconds >= 1 && seconds <= api::maxTtlSeconds,
+              u"must be from 1 to %1 seconds (100 years)"_s.arg(api::maxTtlSeconds));
+    judge(u"/fresh_login_seconds"_s, isFreshLoginTime(workflow.freshLoginSeconds),
+          u"must be 0, or from %1 to %2 seconds (31 days)"_s.arg(leastFreshLoginSeconds)
+              .arg(api::maxFreshLoginSeconds));
+    const std::int64_t access = workflow.maxAccessSeconds;
+    judge(u"/max_access_seconds"_s,
+          access == 0 || (access >= api::leastAccessSeconds && access <= api::mostAccessSeconds),
+          u"must be 0, or from %1 to %2 seconds (7 days)"_s.arg(api::leastAccessSeconds)
+              .arg(api::mostAccessSeconds));
+    judge(u"/remind_after_seconds"_s,
+          workflow.remindAfterSeconds == 0 || (workflow.remindAfterSeconds >= leastRemindSeconds &&
+                                               workflow.remindAfterSeconds <= api::maxTtlSeconds),
+          u"must be 0, or from %1 to %2 seconds (100 years)"_s.arg(leastRemindSeconds)
+              .arg(api::maxTtlSeconds));
+    if (workflow.emergencyRoleId == QUuid())
+        checked.emergencyRoleId.reset();
+    take(notificationChannelsFrom(workflow.notificationChannels, u"/notification_channels"_s),
+         [&](const std::vector<NotificationChannel> &channels) {
+             checked.notificationChannels.clear();
+             for (const NotificationChannel &channel : channels)
+                 checked.notificationChannels.append(textOf(channel));
+         });
+    if (!error.details.empty())
+        return core::failure(std::move(error));
+    return checked;
+}
+
+} // namespace sb::domain

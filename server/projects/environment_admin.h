@@ -1,0 +1,65 @@
+// Administration of environments and the locations that they claim.
+#pragma once
+
+#include "server/platform/common/revision_match.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/projects/environment_repository.h"
+#include "server/projects/project_repository.h"
+
+namespace sb::services {
+
+class EnvironmentAdmin
+{
+public:
+    explicit EnvironmentAdmin(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+
+    /// Returns InvalidValue for an invalid name or an unknown project, and Conflict when the
+    /// project already has this name. Returns MissingPermission unless a `project.edit` grant
+    /// covers the environment.
+    [[nodiscard]] core::Result<api::Environment> create(const domain::CallContext &call,
+                                                        const api::Environment &draft) const;
+    /// Lists environments by project and name, or those of one project. The list is empty for an
+    /// unknown project.
+    [[nodiscard]] core::Result<domain::KeyPage<api::Environment>>
+    list(const domain::CallContext &call, const std::optional<QUuid> &projectId,
+         const domain::KeyPageRequest &page) const;
+    /// Also returns NotFound for environments that the caller may not see.
+    [[nodiscard]] core::Result<api::Environment> get(const domain::CallContext &call,
+                                                     const QUuid &id) const;
+    /// Also releases the claimed locations. Returns NotFound, MissingPermission or
+    /// PreconditionFailed.
+    [[nodiscard]] core::Result<void> remove(const domain::CallContext &call, const QUuid &id,
+                                            const domain::RevisionMatch &match) const;
+    /// Replaces the locations that the environment claims. Returns InvalidValue for invalid
+    /// targets, and MissingPermission for locations that the caller may not assign. Returns
+    /// Conflict when another environment claims one of them. Also returns NotFound or
+    /// PreconditionFailed.
+    [[nodiscard]] core::Result<api::WrittenEnvironment>
+    setTargets(const domain::CallContext &call, const QUuid &id,
+               const std::vector<api::EnvironmentTarget> &targets,
+               const domain::RevisionMatch &match) const;
+    /// Requests keep the type that they have. Returns NotFound, MissingPermission or
+    /// PreconditionFailed.
+    [[nodiscard]] core::Result<api::Environment> setType(const domain::CallContext &call,
+                                                         const QUuid &id, api::EnvironmentType type,
+                                                         const domain::RevisionMatch &match) const;
+
+private:
+    /// Returns the current environment and locks its row. Returns NotFound, MissingPermission or
+    /// PreconditionFailed.
+    [[nodiscard]] core::Result<api::Environment> toEdit(storage::Transaction &tx,
+                                                        const domain::CallContext &call,
+                                                        const QUuid &id,
+                                                        const domain::RevisionMatch &match) const;
+    /// Checks the new claims against those of other environments.
+    [[nodiscard]] core::Result<void>
+    checkClaims(storage::Transaction &tx, const domain::CallContext &call,
+                const api::Environment &environment,
+                const std::vector<api::EnvironmentTarget> &targets) const;
+
+    const UnitOfWork &m_unitOfWork;
+    storage::EnvironmentRepository m_environments;
+    storage::ProjectRepository m_projects;
+};
+
+} // namespace sb::services

@@ -1,0 +1,173 @@
+#include "server/projects/environment_match.h"
+
+#include "shared/core/wording.h"
+
+#include <algorithm>
+#include <tuple>
+
+using namespace Qt::StringLiterals;
+
+namespace sb::domain {
+
+using api::EnvironmentTarget;
+
+namespace {
+
+const QString projectPointer = QStringLiteral("/project_id");
+const QString environmentPointer = QStringLiteral("/environment");
+
+auto precision(const EnvironmentTarget &target)
+{
+    const int named = int(target.clusterName.has_value()) + int(target.kvMount.has_value());
+    return std::tuple(target.secretRefPrefix.size(), named, target.clusterName.has_value());
+}
+
+/// Fills in an absent cluster and mount of the location from the target.
+Location namedAs(const EnvironmentTarget &target, Location location)
+{
+    if (!location.clusterName)
+        location.clusterName = target.clusterName;
+    if (!location.kvMount)
+        location.kvMount = target.kvMount;
+    return location;
+}
+
+/// Returns the claims that would win if the location named their cluster or mount.
+std::vector<const EnvironmentClaim *> claimsLeftOpen(const std::vector<EnvironmentClaim> &claims,
+                                                     const Location &location)
+{
+    const EnvironmentClaim *winner = winningClaim(claims, location);
+    std::vector<const EnvironmentClaim *> open;
+    for (const EnvironmentClaim &claim : claims) {
+        if (!targetMatches(claim.target, location) &&
+            targetMatches(claim.target, namedAs(claim.target, location)) &&
+            (!winner || isMorePrecise(claim.target, winner->target)))
+            open.push_back(&claim);
+    }
+    return open;
+}
+
+core::Failure notNamed(const std::vector<const EnvironmentClaim *> &open, const Location &location)
+{
+    const auto isOpen = [&](auto member, const std::optional<QString> &own) {
+        return !own && std::any_of(open.begin(), open.end(), [&](const EnvironmentClaim *claim) {
+            return (claim->target.*member).has_value();
+        });
+    };
+    const QString why = u"is required here: it decides to which environment the secret belongs"_s;
+    core::Error error{.code = core::ErrorCode::ClusterAmbiguous};
+    if (isOpen(&EnvironmentTarget::clusterName, location.clusterName))
+        error.details.push_back({u"/cluster_name"_s, why});
+    if (isOpen(&EnvironmentTarget::kvMount, location.kvMount))
+        error.details.push_back({u"/target_provider_config/kvMount"_s, why});
+    return core::failure(std::move(error));
+}
+
+} // namespace
+
+bool targetMatches(const EnvironmentTarget &target, const Location &location)
+{
+    return target.providerType == location.providerType &&
+           (!target.clusterName || target.clusterName == location.clusterName) &&
+           (!target.kvMount || target.kvMount == location.kvMount) &&
+           location.effectiveRef.startsWith(target.secretRefPrefix);
+}
+
+bool isMorePrecise(const EnvironmentTarget &one, const EnvironmentTarget &other)
+{
+    return precision(one) > precision(other);
+}
+
+const EnvironmentClaim *winningClaim(const std::vector<EnvironmentClaim> &claims,
+                                     const Location &location)
+{
+    const EnvironmentClaim *winner = nullptr;
+    for (const EnvironmentClaim &claim : claims) {
+        if (targetMatches(claim.target, location) &&
+            (!winner || isMorePrecise(claim.target, winner->target)))
+            winner = &claim;
+    }
+    return winner;
+}
+
+core::Result<Belonging> completeBelonging(const Belonging &sent, const Location &location,
+                                          const std::vector<EnvironmentClaim> &claims)
+{
+    if (const auto open = claimsLeftOpen(claims, location); !open.empty())
+        return notNamed(open, location);
+    const EnvironmentClaim *claim = winningClaim(claims, location);
+    if (!claim)
+        return sent;
+    core::Error error{.code = core::ErrorCode::EnvironmentMismatch};
+    if (sent.projectId && *sent.projectId != claim->projectId)
+        error.details.push_back(
+            {projectPointer,
+             u"This secret belongs to another project. Leave the project out to use that one."_s});
+    if (sent.environment &&
+        spelledAsStored(*sent.environment, {claim->environment}) != claim->environment)
+        error.details.push_back(
+            {environmentPointer,
+             u"This secret belongs to another environment. Leave the environment out to use that "
+             "one."_s});
+    if (!error.details.empty())
+        return core::failure(std::move(error));
+    return Belonging{.projectId = claim->projectId, .environment = claim->environment};
+}
+
+std::vector<Place> placesMeant(const Belonging &sent, const Location &location,
+                               const std::vector<EnvironmentClaim> &claims)
+{
+    const auto placeOf = [](const EnvironmentClaim &claim, const Location &where) {
+        return Place{.projectId = claim.projectId,
+                     .environment = claim.environment,
+                     .location = where,
+                     .isOwned = true,
+                     .environmentType = claim.environmentType};
+    };
+    const EnvironmentClaim *winner = winningClaim(claims, location);
+    std::vector<Place> places{winner ? placeOf(*winner, location)
+                                     : Place{.projectId = sent.projectId,
+                                             .environment = sent.environment,
+                                             .location = location,
+                                             .environmentType = sent.environmentType}};
+    for (const EnvironmentClaim *claim : claimsLeftOpen(claims, location))
+        places.push_back(placeOf(*claim, namedAs(claim->target, location)));
+    return places;
+}
+
+QString spelledAsStored(const QString &sent, const QStringList &environments)
+{
+    if (environments.contains(sent))
+        return sent;
+    const QString composed = sent.normalized(QString::NormalizationForm_C);
+    for (const QString &name : environments) {
+        if (name.normalized(QString::NormalizationForm_C) == composed)
+            return name;
+    }
+    return sent;
+}
+
+core::Result<void> checkBelonging(const Belonging &belonging,
+                                  const std::optional<api::Project> &project,
+                                  const QStringList &environments)
+{
+    const auto refuse = [](const QString &why, const QString &pointer) {
+        return core::failure(core::ErrorCode::InvalidValue, why, pointer);
+    };
+    if (belonging.environment && !belonging.projectId)
+        return refuse(u"An environment needs its project. Name the project, too."_s,
+                      environmentPointer);
+    if (!belonging.projectId)
+        return {};
+    if (!project || project->id != *belonging.projectId)
+        return refuse(u"There is no project with this ID."_s, projectPointer);
+    if (!project->isActive())
+        return refuse(u"This project is archived. Choose an active one."_s, projectPointer);
+    if (belonging.environment && !environments.contains(*belonging.environment))
+        return refuse(
+            u"This project has no environment %1."_s.arg(core::quoted(*belonging.environment)),
+            environmentPointer);
+    return {};
+}
+
+} // namespace sb::domain

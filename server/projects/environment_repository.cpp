@@ -1,0 +1,244 @@
+#include "server/projects/environment_repository.h"
+
+#include "server/platform/database/object_rows.h"
+#include "server/platform/database/scope_text.h"
+#include "shared/core/uuid_text.h"
+
+#include <QHash>
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+using api::Environment;
+using api::EnvironmentTarget;
+
+namespace {
+
+const QString selectClaim = u"SELECT e.project_id, e.name, e.type, "_s +
+                            columnsOf<EnvironmentTarget>(u"t"_s) +
+                            u" FROM environment_targets t"
+                            " JOIN environments e ON e.id = t.environment_id "_s;
+
+/// Selects the targets of an environment as one array, in a fixed order.
+const QString selectEnvironment = u"SELECT "_s + columnsOf<Environment>(u"e"_s) + uR"(,
+           coalesce((SELECT jsonb_agg(t ORDER BY t.provider_type, t.secret_ref_prefix, t.cluster_name, t.kv_mount)
+                     FROM environment_targets t WHERE t.environment_id = e.id), '[]'::jsonb) AS targets
+    FROM environments e )"_s;
+
+Environment environmentFrom(const Row &row)
+{
+    auto environment = objectFrom<Environment>(row);
+    readColumn(row, "targets"_L1, environment.targets);
+    return environment;
+}
+
+std::optional<Environment> environmentFrom(const std::optional<Row> &row)
+{
+    return row ? std::optional(environmentFrom(*row)) : std::nullopt;
+}
+
+std::vector<Environment> environmentsFrom(const std::vector<Row> &rows)
+{
+    std::vector<Environment> environments;
+    environments.reserve(rows.size());
+    for (const Row &row : rows)
+        environments.push_back(environmentFrom(row));
+    return environments;
+}
+
+std::vector<domain::EnvironmentClaim> claimsFrom(const std::vector<Row> &rows)
+{
+    std::vector<domain::EnvironmentClaim> claims;
+    claims.reserve(rows.size());
+    for (const Row &row : rows) {
+        claims.push_back(
+            {.projectId = row.uuid("project_id"_L1),
+             .environment = row.text("name"_L1),
+             .target = objectFrom<EnvironmentTarget>(row),
+             .environmentType = api::fromWord<api::EnvironmentType>(row.text("type"_L1)).value()});
+    }
+    return claims;
+}
+
+} // namespace
+
+EnvironmentTypes EnvironmentRepository::typesByName(Transaction &tx, const QUuid &projectId) const
+{
+    static const QString listTypes = u"SELECT name, type FROM environments WHERE project_id = ?"_s;
+
+    EnvironmentTypes types;
+    for (const Row &row : tx.query(listTypes, {projectId}))
+        readColumn(row, "type"_L1, types[row.text("name"_L1)]);
+    return types;
+}
+
+bool EnvironmentRepository::hasTargets(Transaction &tx, const QUuid &projectId,
+                                       const QString &name) const
+{
+    static const QString findTargets = uR"(
+        SELECT EXISTS (SELECT FROM environment_targets t JOIN environments e ON e.id = t.environment_id
+                       WHERE e.project_id = ? AND e.name = ?) AS has_targets)"_s;
+
+    return tx.queryRow(findTargets, {projectId, name}).value().flag("has_targets"_L1);
+}
+
+bool EnvironmentRepository::lockExisting(Transaction &tx, const QUuid &id) const
+{
+    static const QString lockEnvironmentKey =
+        u"SELECT FROM environments WHERE id = ? FOR KEY SHARE"_s;
+    return tx.queryRow(lockEnvironmentKey, {id}).has_value();
+}
+
+std::vector<domain::EnvironmentClaim>
+EnvironmentRepository::listClaims(Transaction &tx, const QString &providerType,
+                                  const QString &effectiveRef) const
+{
+    static const QString listTargets = selectClaim + uR"(
+        WHERE t.provider_type = ? AND starts_with(?, t.secret_ref_prefix)
+        ORDER BY t.id)"_s;
+
+    return claimsFrom(tx.query(listTargets, {providerType, effectiveRef}));
+}
+
+std::vector<domain::EnvironmentClaim>
+EnvironmentRepository::listClaimsOn(Transaction &tx, const QStringList &secretRefs) const
+{
+    // Looks up the prefixes of the references, because comparing each reference with each target
+    // takes long.
+    static const QString listTargets = selectClaim + uR"(
+        WHERE t.secret_ref_prefix IN (
+            SELECT left(secret.ref, used.size)
+            FROM jsonb_array_elements_text(?::jsonb) AS secret (ref),
+                 (SELECT DISTINCT length(secret_ref_prefix) FROM environment_targets) AS used (size))
+        ORDER BY t.id)"_s;
+
+    return claimsFrom(tx.query(listTargets, {jsonText(secretRefs)}));
+}
+
+std::vector<domain::EnvironmentClaim> EnvironmentRepository::listAllClaims(Transaction &tx) const
+{
+    static const QString listTargets = selectClaim + u"ORDER BY t.id"_s;
+
+    return claimsFrom(tx.query(listTargets));
+}
+
+std::optional<Environment> EnvironmentRepository::find(Transaction &tx, const QUuid &id) const
+{
+    static const QString findEnvironment = selectEnvironment + u"WHERE e.id = ?"_s;
+
+    return environmentFrom(tx.queryRow(findEnvironment, {id}));
+}
+
+std::optional<Environment> EnvironmentRepository::findForUpdate(Transaction &tx,
+                                                                const QUuid &id) const
+{
+    static const QString lockEnvironment = u"SELECT FROM environments WHERE id = ? FOR UPDATE"_s;
+
+    // A separate statement sees targets that were replaced during the wait for the lock.
+    if (!tx.queryRow(lockEnvironment, {id}))
+        return std::nullopt;
+    return find(tx, id);
+}
+
+std::vector<Environment> EnvironmentRepository::listAll(Transaction &tx) const
+{
+    // With thousands of environments, one list of all targets is much faster than a query for those
+    // of each environment.
+    static const QString listTargets =
+        u"SELECT t.environment_id, "_s + columnsOf<EnvironmentTarget>(u"t"_s) + uR"(
+        FROM environment_targets t
+        ORDER BY t.provider_type, t.secret_ref_prefix, t.cluster_name, t.kv_mount)"_s;
+    static const QString listEnvironments = u"SELECT "_s + columnsOf<Environment>(u"e"_s) +
+                                            u" FROM environments e ORDER BY e.project_id, e.name"_s;
+
+    const auto targets = tx.query(listTargets);
+    auto environments = objectsFrom<Environment>(tx.query(listEnvironments));
+    QHash<QUuid, Environment *> byId;
+    for (Environment &environment : environments)
+        byId.insert(environment.id, &environment);
+    for (const Row &row : targets) {
+        // In a transaction that writes, each query has its own snapshot. The environment may have
+        // been deleted in between.
+        if (Environment *owner = byId.value(row.uuid("environment_id"_L1)))
+            owner->targets.push_back(objectFrom<EnvironmentTarget>(row));
+    }
+    return environments;
+}
+
+domain::KeyPage<Environment> EnvironmentRepository::page(Transaction &tx,
+                                                         const std::vector<domain::Scope> &scopes,
+                                                         const std::optional<QUuid> &projectId,
+                                                         const domain::KeyPageRequest &page) const
+{
+    // Reads one row more than requested, to detect a next page. The scope conditions are those of
+    // domain/tenancy_rules.
+    static const QString pageOfEnvironments = selectEnvironment + uR"(
+        WHERE EXISTS (SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
+                      WHERE coalesce(held.scope ->> 'project_id', e.project_id::text) = e.project_id::text
+                        AND coalesce(held.scope ->> 'environment', e.name) = e.name)
+          AND (?::uuid IS NULL OR e.project_id = ?::uuid)
+          AND (?::uuid IS NULL OR (e.project_id, e.name) > (?::uuid, ?::text))
+        ORDER BY e.project_id, e.name
+        LIMIT ?)"_s;
+
+    const auto keyAt = [&](qsizetype at) {
+        return page.after ? std::optional(page.after->at(at)) : std::nullopt;
+    };
+    const auto rows = tx.query(pageOfEnvironments, {scopesText(scopes), projectId, projectId,
+                                                    keyAt(0), keyAt(0), keyAt(1), page.limit + 1});
+    return keyPageOf(environmentsFrom(rows), page.limit, [](const Environment &last) {
+        return QStringList{core::toText(last.projectId), last.name};
+    });
+}
+
+bool EnvironmentRepository::insert(Transaction &tx, const Environment &environment) const
+{
+    static const QString insertEnvironment =
+        insertInto<Environment>(u"environments"_s) + u" ON CONFLICT DO NOTHING"_s;
+
+    return tx.execute(insertEnvironment, newRowOf(environment)) == 1;
+}
+
+void EnvironmentRepository::remove(Transaction &tx, const QUuid &id) const
+{
+    static const QString deleteEnvironment = u"DELETE FROM environments WHERE id = ?"_s;
+
+    tx.execute(deleteEnvironment, {id});
+}
+
+void EnvironmentRepository::setType(Transaction &tx, const QUuid &id,
+                                    api::EnvironmentType type) const
+{
+    static const QString changeType =
+        u"UPDATE environments SET type = ?, revision = revision + 1 WHERE id = ?"_s;
+
+    tx.execute(changeType, {api::toWord(type), id});
+}
+
+void EnvironmentRepository::lockClaims(Transaction &tx) const
+{
+    static const QString lockTargets =
+        u"SELECT pg_advisory_xact_lock(hashtextextended('environment targets', 0))"_s;
+
+    (void)tx.query(lockTargets);
+}
+
+void EnvironmentRepository::replaceTargets(Transaction &tx, const QUuid &id,
+                                           const std::vector<EnvironmentTarget> &targets) const
+{
+    static const QString raiseRevision =
+        u"UPDATE environments SET revision = revision + 1 WHERE id = ?"_s;
+    static const QString deleteTargets =
+        u"DELETE FROM environment_targets WHERE environment_id = ?"_s;
+    static const QString insertTarget = uR"(
+        INSERT INTO environment_targets (environment_id, provider_type, cluster_name, kv_mount, secret_ref_prefix)
+        VALUES (?, ?, ?, ?, ?))"_s;
+
+    tx.execute(raiseRevision, {id});
+    tx.execute(deleteTargets, {id});
+    for (const EnvironmentTarget &target : targets)
+        tx.execute(insertTarget, {id, target.providerType, target.clusterName, target.kvMount,
+                                  target.secretRefPrefix});
+}
+
+} // namespace sb::storage

@@ -1,0 +1,34 @@
+// Administration of projects. Users whose grants are limited to some projects only see and edit
+// those.
+#pragma once
+
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/projects/project_repository.h"
+
+namespace sb::services {
+
+class ProjectAdmin
+{
+public:
+    explicit ProjectAdmin(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+
+    /// Returns InvalidValue for an invalid name or owner, and Conflict when the name is in use.
+    /// Returns MissingPermission without a global `project.edit`.
+    [[nodiscard]] core::Result<api::Project> create(const domain::CallContext &call,
+                                                    const api::Project &draft) const;
+    /// Lists projects, oldest first.
+    [[nodiscard]] core::Result<domain::Page<api::Project>>
+    list(const domain::CallContext &call, const domain::PageRequest &page) const;
+    /// Also returns NotFound for projects that the caller may not see.
+    [[nodiscard]] core::Result<api::Project> get(const domain::CallContext &call,
+                                                 const QUuid &id) const;
+    /// Archived projects accept no new requests. Returns NotFound or MissingPermission.
+    [[nodiscard]] core::Result<void> setStatus(const domain::CallContext &call, const QUuid &id,
+                                               api::ProjectStatus status) const;
+
+private:
+    const UnitOfWork &m_unitOfWork;
+    storage::ProjectRepository m_projects;
+};
+
+} // namespace sb::services

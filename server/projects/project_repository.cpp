@@ -1,0 +1,80 @@
+#include "server/projects/project_repository.h"
+
+#include "server/platform/database/object_rows.h"
+#include "server/platform/database/scope_text.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+using api::Project;
+
+namespace {
+
+const QString selectProject = u"SELECT "_s + columnsOf<Project>() + u" FROM projects "_s;
+
+} // namespace
+
+std::optional<Project> ProjectRepository::find(Transaction &tx, const QUuid &id) const
+{
+    static const QString findProject = selectProject + u"WHERE id = ?"_s;
+
+    return objectFrom<Project>(tx.queryRow(findProject, {id}));
+}
+
+std::optional<Project> ProjectRepository::findForUpdate(Transaction &tx, const QUuid &id) const
+{
+    static const QString lockProject = selectProject + u"WHERE id = ? FOR NO KEY UPDATE"_s;
+
+    return objectFrom<Project>(tx.queryRow(lockProject, {id}));
+}
+
+bool ProjectRepository::holdForUse(Transaction &tx, const QUuid &id) const
+{
+    static const QString shareProject = u"SELECT FROM projects WHERE id = ? FOR KEY SHARE"_s;
+
+    return tx.queryRow(shareProject, {id}).has_value();
+}
+
+std::vector<Project> ProjectRepository::listAll(Transaction &tx) const
+{
+    static const QString listProjects = selectProject + u"ORDER BY created_at, id"_s;
+
+    return objectsFrom<Project>(tx.query(listProjects));
+}
+
+domain::Page<Project> ProjectRepository::page(Transaction &tx,
+                                              const std::vector<domain::Scope> &scopes,
+                                              const domain::PageRequest &page) const
+{
+    // Reads one row more than requested, to detect a next page. The scope conditions are those of
+    // domain/tenancy_rules.
+    static const QString pageOfProjects = selectProject + uR"(
+        WHERE EXISTS (SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
+                      WHERE coalesce(held.scope ->> 'project_id', projects.id::text) = projects.id::text)
+          AND (?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid))
+        ORDER BY created_at, id
+        LIMIT ?)"_s;
+
+    const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
+    const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
+    return pageOf<Project>(tx.query(pageOfProjects, {scopesText(scopes), afterTime, afterTime,
+                                                     afterId, page.limit + 1}),
+                           page.limit, &Project::createdAt);
+}
+
+bool ProjectRepository::insert(Transaction &tx, const Project &project) const
+{
+    static const QString insertProject =
+        insertInto<Project>(u"projects"_s) + u" ON CONFLICT DO NOTHING"_s;
+
+    return tx.execute(insertProject, newRowOf(project)) == 1;
+}
+
+void ProjectRepository::setStatus(Transaction &tx, const QUuid &id, api::ProjectStatus status) const
+{
+    static const QString setProjectStatus = u"UPDATE projects SET status = ? WHERE id = ?"_s;
+
+    tx.execute(setProjectStatus, {api::toWord(status), id});
+}
+
+} // namespace sb::storage

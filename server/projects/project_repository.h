@@ -1,0 +1,34 @@
+// Table projects.
+#pragma once
+
+#include "server/platform/common/caller.h"
+#include "server/platform/common/page.h"
+#include "server/platform/database/transaction.h"
+#include "shared/api/project.h"
+
+#include <optional>
+#include <vector>
+
+#include <QUuid>
+
+namespace sb::storage {
+
+class ProjectRepository
+{
+public:
+    [[nodiscard]] std::optional<api::Project> find(Transaction &tx, const QUuid &id) const;
+    /// Locks the row until the transaction ends.
+    [[nodiscard]] std::optional<api::Project> findForUpdate(Transaction &tx, const QUuid &id) const;
+    /// Prevents deletion until the transaction ends. Returns false if the project does not exist.
+    [[nodiscard]] bool holdForUse(Transaction &tx, const QUuid &id) const;
+    [[nodiscard]] std::vector<api::Project> listAll(Transaction &tx) const;
+    /// Lists the projects that at least one scope admits, oldest first.
+    [[nodiscard]] domain::Page<api::Project> page(Transaction &tx,
+                                                  const std::vector<domain::Scope> &scopes,
+                                                  const domain::PageRequest &page) const;
+    /// Returns false if the name is taken.
+    [[nodiscard]] bool insert(Transaction &tx, const api::Project &project) const;
+    void setStatus(Transaction &tx, const QUuid &id, api::ProjectStatus status) const;
+};
+
+} // namespace sb::storage

@@ -1,0 +1,53 @@
+// Rules for viewing and editing projects and environments, and for the locations that an
+// environment may claim.
+#pragma once
+
+#include "server/platform/common/caller.h"
+#include "server/projects/environment_match.h"
+#include "shared/api/project.h"
+#include "shared/core/result.h"
+
+#include <vector>
+
+#include <QString>
+#include <QUuid>
+
+namespace sb::domain {
+
+/// Returns the scopes of all grants that apply to the identity. A user whose grants are all limited
+/// to some projects or environments sees only those.
+std::vector<Scope> scopesOf(const Identity &identity);
+
+/// Return whether one of the scopes applies to the project or environment.
+bool maySeeProject(const std::vector<Scope> &scopes, const QUuid &projectId);
+bool maySeeEnvironment(const std::vector<Scope> &scopes, const QUuid &projectId,
+                       const QString &name);
+
+/// Fails with 403 missing_permission unless the identity holds project.edit globally or for exactly
+/// this project.
+core::Result<void> checkMayEditProject(const Identity &identity, const QUuid &projectId);
+/// Same as above, but a project.edit for this environment is enough.
+core::Result<void> checkMayEditEnvironment(const Identity &identity, const QUuid &projectId,
+                                           const QString &name);
+/// Fails with 403 missing_permission if an environment would leave production, and so its rules,
+/// and the identity may not edit policies.
+core::Result<void> checkMayChangeType(const Identity &identity, api::EnvironmentType from,
+                                      api::EnvironmentType to);
+
+/// Checks the targets of an environment; at most 1,000 are allowed. Fails with 422 invalid_value
+/// and one detail per invalid member. Fails with 409 conflict if two targets are the same location.
+/// `pointer` refers to the list.
+core::Result<void> checkTargets(const std::vector<api::EnvironmentTarget> &targets,
+                                const QString &pointer);
+
+/// Checks that a user does not take locations from environments that the user may not edit. Fails
+/// with 403 missing_permission unless one of these applies:
+/// - The user holds project.edit globally.
+/// - A project.edit grant covers the whole target, and its scope names a part of the location.
+/// - The target lies within an existing claim, and the user may edit every environment that it
+/// takes locations from.
+/// `claims` are the existing claims of all environments.
+core::Result<void> checkMayClaim(const Identity &identity, const EnvironmentClaim &wanted,
+                                 const std::vector<EnvironmentClaim> &claims);
+
+} // namespace sb::domain

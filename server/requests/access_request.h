@@ -1,0 +1,24 @@
+// An access request with what only the server keeps of it (table access_requests).
+#pragma once
+
+#include "server/platform/common/word_table.h"
+#include "server/policies/snapshot.h"
+#include "shared/api/access_request.h"
+
+namespace sb::domain {
+
+using api::Approval;
+using api::Decision;
+using api::RequestStatus;
+using api::RequestType;
+
+struct AccessRequest : api::AccessRequest
+{
+    Snapshot snapshot = {};
+    std::optional<core::Timestamp> decidedAt = {};
+    std::optional<core::Timestamp> finishedAt = {};
+
+    bool operator==(const AccessRequest &) const = default;
+};
+
+} // namespace sb::domain

@@ -1,0 +1,462 @@
+#include "server/requests/access_request_repository.h"
+
+#include "server/agents/agent_repository.h"
+#include "server/platform/database/object_rows.h"
+#include "server/requests/decide/approval_repository.h"
+#include "server/requests/decide/emergency_repository.h"
+#include "server/requests/query/request_search.h"
+#include "server/requests/quorum_column.h"
+#include "server/requests/values/secret_wrap_repository.h"
+
+#include <algorithm>
+#include <array>
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString requesterName = u"coalesce(nullif(u.display_name, ''), u.email) AS requester_name"_s;
+const QString requesterColumns = requesterName + u", u.email AS requester_email"_s;
+
+/// Other requests cost no call.
+const QString accessColumns = uR"(
+    CASE WHEN r.access_seconds IS NOT NULL OR r.access_request_id IS NOT NULL
+         THEN sb_us(sb_access_end(coalesce(r.access_request_id, r.id))) END AS access_ends_at,
+    CASE WHEN r.access_seconds IS NOT NULL OR r.access_request_id IS NOT NULL
+         THEN sb_access_runs(coalesce(r.access_request_id, r.id)) END AS access_is_running)"_s;
+
+/// For `requestFrom`.
+const QString requestColumns = columnsOf<api::AccessRequest>(u"r"_s) + u", "_s + requesterColumns +
+                               u", r.policy_id, r.workflow_id, r.min_approvers, "_s +
+                               accessColumns + u", "_s + emergencyColumn;
+
+const QString approveCount =
+    u"(SELECT count(*) FROM approvals a WHERE a.request_id = r.id AND a.decision = 'approve' AND "_s +
+    voteCounts + u") AS approve_count"_s;
+
+/// For `storedRequestFrom`. The snapshot has the rules.
+const QString allColumns = columnsOf<api::AccessRequest>(u"r"_s) + u", "_s + requesterColumns +
+                           u", "_s + columnsOf<domain::Snapshot>(u"r"_s) +
+                           u", r.decided_at, r.finished_at, "_s + accessColumns + u", "_s +
+                           emergencyColumn;
+
+const QString fromRequests = uR"(
+    FROM access_requests r JOIN users u ON u.id = r.requester_id )"_s;
+
+const QString selectRequest = u"SELECT "_s + allColumns + fromRequests;
+
+// Parameters: read_all, the viewer's id, the scopes of their secret.approve grants.
+const QString maySee = uR"(
+    (?::boolean OR r.requester_id = ?::uuid OR EXISTS (
+        SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
+        WHERE sb_scope_covers(held.scope, r))))"_s;
+
+/// Returns the ids as an array of PostgreSQL.
+QString arrayOf(const QSet<QUuid> &ids)
+{
+    QStringList texts;
+    for (const QUuid &id : ids)
+        texts.append(id.toString(QUuid::WithoutBraces));
+    return u'{' + texts.join(u',') + u'}';
+}
+
+template <typename Request> Request requestFrom(const Row &row)
+{
+    Request request = objectFrom<Request>(row);
+    request.requesterName = row.text("requester_name"_L1);
+    request.requesterEmail = row.text("requester_email"_L1);
+    request.policyId = row.optionalUuid("policy_id"_L1);
+    request.workflowId = row.uuid("workflow_id"_L1);
+    request.requiredApprovals = static_cast<int>(row.integer("min_approvers"_L1));
+    readColumn(row, "access_ends_at"_L1, request.accessEndsAt);
+    readColumn(row, "access_is_running"_L1, request.accessIsRunning);
+    request.emergency = emergencyFrom(row);
+    return request;
+}
+
+/// Adds what `quorumColumn` says about a request with several groups.
+void addQuorum(const Row &row, api::AccessRequest &request)
+{
+    if (auto quorum = quorumFrom(row, request.isPending()))
+        domain::setQuorum(request, std::move(*quorum));
+}
+
+domain::AccessRequest storedRequestFrom(const Row &row)
+{
+    auto request = requestFrom<domain::AccessRequest>(row);
+    request.snapshot = objectFrom<domain::Snapshot>(row);
+    request.requiredApprovals = api::approvalsNeeded(request.snapshot);
+    request.decidedAt = row.optionalTime("decided_at"_L1);
+    request.finishedAt = row.optionalTime("finished_at"_L1);
+    return request;
+}
+
+std::optional<domain::AccessRequest> storedRequestFrom(const std::optional<Row> &row)
+{
+    return row ? std::optional(storedRequestFrom(*row)) : std::nullopt;
+}
+
+/// Returns the statement that finds `columns` of a request and how things stand with it.
+QString openStatement(const QString &columns)
+{
+    return u"SELECT "_s + columns + u", "_s + quorumColumn +
+           uR"(, r.expires_at <= clock_timestamp() AS overdue,
+               CASE WHEN j.status IN ('queued', 'succeeded') THEN j.note END AS note,
+               u.enabled AS requester_enabled, EXISTS (SELECT FROM approvals a WHERE a.request_id = r.id) AS has_votes,
+               )"_s +
+           agentColumns + fromRequests +
+           u"LEFT JOIN sync_jobs j ON j.id = r.job_id WHERE r.id = ?"_s;
+}
+
+OpenedRequest openedFrom(const Row &row, domain::AccessRequest request)
+{
+    request.note = row.text("note"_L1);
+    addQuorum(row, request);
+    return {.request = std::move(request),
+            .isOverdue = row.flag("overdue"_L1),
+            .isRequesterEnabled = row.flag("requester_enabled"_L1),
+            .hasVotes = row.flag("has_votes"_L1),
+            .hasLiveAgent = row.flag("has_live_agent"_L1),
+            .isUnserved = row.flag("is_unserved"_L1)};
+}
+
+/// Calls `visit` with the columns of a new row. The database sets the times that every request has.
+/// What only the end of a request tells is NULL until then.
+template <api::HasFields Object, typename Visit> void forEachInserted(Visit visit)
+{
+    forEachColumn<Object>([&]<typename Field>(const Field &field) {
+        if constexpr (!std::is_same_v<typename Field::Type, core::Timestamp>) {
+            static constexpr std::array toldAtTheEnd{"reject_reason"_L1, "failure_reason"_L1,
+                                                     "outcome"_L1, "version_before"_L1,
+                                                     "version_after"_L1};
+            if (std::find(toldAtTheEnd.begin(), toldAtTheEnd.end(), field.name) ==
+                toldAtTheEnd.end())
+                visit(field);
+        }
+    });
+}
+
+QString insertStatement()
+{
+    QStringList columns{u"expires_at"_s};
+    QStringList places{u"now() + ?::bigint * interval '1 second'"_s};
+    const auto add = [&]<typename Field>(const Field &field) {
+        columns.append(field.name);
+        places.append(placeholderOf<typename Field::Type>());
+    };
+    forEachInserted<api::AccessRequest>(add);
+    forEachInserted<domain::Snapshot>(add);
+    return u"INSERT INTO access_requests (%1) VALUES (%2)"_s.arg(columns.join(u", "_s),
+                                                                 places.join(u", "_s));
+}
+
+bool isDecision(domain::RequestStatus status)
+{
+    return status == domain::RequestStatus::Approved || status == domain::RequestStatus::Rejected;
+}
+
+bool isFinal(domain::RequestStatus status)
+{
+    return status != domain::RequestStatus::Pending && status != domain::RequestStatus::Approved;
+}
+
+} // namespace
+
+void AccessRequestRepository::insert(Transaction &tx, const domain::AccessRequest &request,
+                                     qint64 expiresInSeconds) const
+{
+    static const QString insertRequest = insertStatement();
+
+    std::vector<SqlValue> row{expiresInSeconds};
+    forEachInserted<api::AccessRequest>(
+        [&](const auto &field) { row.push_back(sqlValueOf(request.*field.member)); });
+    forEachInserted<domain::Snapshot>(
+        [&](const auto &field) { row.push_back(sqlValueOf(request.snapshot.*field.member)); });
+    tx.execute(insertRequest, row);
+}
+
+std::optional<domain::AccessRequest> AccessRequestRepository::find(Transaction &tx,
+                                                                   const QUuid &id) const
+{
+    static const QString findRequest = selectRequest + u"WHERE r.id = ?"_s;
+
+    return storedRequestFrom(tx.queryRow(findRequest, {id}));
+}
+
+std::optional<OpenedRequest> AccessRequestRepository::open(Transaction &tx, const QUuid &id) const
+{
+    static const QString openRequest = openStatement(allColumns);
+
+    const auto row = tx.queryRow(openRequest, {id});
+    return row ? std::optional(openedFrom(*row, storedRequestFrom(*row))) : std::nullopt;
+}
+
+std::optional<OpenedRequest> AccessRequestRepository::openToRead(Transaction &tx,
+                                                                 const QUuid &id) const
+{
+    static const QString openRequest = openStatement(
+        requestColumns +
+        u", r.approver_role_id, r.approver_role_name, r.further_groups, r.allow_self_approval, r.emergency_role_id"_s);
+
+    const auto row = tx.queryRow(openRequest, {id});
+    if (!row)
+        return std::nullopt;
+    auto request = requestFrom<domain::AccessRequest>(*row);
+    request.snapshot.approverRoleId = row->optionalUuid("approver_role_id"_L1);
+    request.snapshot.approverRoleName = row->text("approver_role_name"_L1);
+    readColumn(*row, "further_groups"_L1, request.snapshot.furtherGroups);
+    request.snapshot.allowSelfApproval = row->flag("allow_self_approval"_L1);
+    request.snapshot.emergencyRoleId = row->optionalUuid("emergency_role_id"_L1);
+    return openedFrom(*row, std::move(request));
+}
+
+std::optional<RequestToDecide>
+AccessRequestRepository::openToDecide(Transaction &tx, const QUuid &id, const QUuid &voterId) const
+{
+    static const QString openRequest =
+        u"SELECT "_s + allColumns + u", "_s + approveCount + u", "_s + quorumColumn +
+        u", r.expires_at <= clock_timestamp() AS overdue, sb_may_vote(r, ?::uuid) AS eligible"_s +
+        fromRequests + u"WHERE r.id = ?"_s;
+
+    const auto row = tx.queryRow(openRequest, {voterId, id});
+    if (!row)
+        return std::nullopt;
+    RequestToDecide found{.request = storedRequestFrom(*row),
+                          .isOverdue = row->flag("overdue"_L1),
+                          .isEligible = row->flag("eligible"_L1)};
+    found.request.approveCount = static_cast<int>(row->integer("approve_count"_L1));
+    addQuorum(*row, found.request);
+    return found;
+}
+
+bool AccessRequestRepository::lock(Transaction &tx, const QUuid &id) const
+{
+    // An agent that posts a value holds the lock of the job and inserts a row that refers to the
+    // request. A stronger lock here would block it, while this transaction waits for the job.
+    static const QString lockRequest = uR"(
+        SELECT FROM access_requests WHERE id = ? FOR NO KEY UPDATE)"_s;
+
+    return tx.queryRow(lockRequest, {id}).has_value();
+}
+
+std::optional<domain::AccessRequest>
+AccessRequestRepository::findByJobForUpdate(Transaction &tx, const QUuid &jobId) const
+{
+    static const QString lockRequestOfJob =
+        selectRequest +
+        u"WHERE r.id = (SELECT j.request_id FROM sync_jobs j WHERE j.id = ?) FOR NO KEY UPDATE OF r"_s;
+
+    return storedRequestFrom(tx.queryRow(lockRequestOfJob, {jobId}));
+}
+
+std::optional<domain::AccessRequest> AccessRequestRepository::findForUpdate(Transaction &tx,
+                                                                            const QUuid &id) const
+{
+    static const QString lockRequest = selectRequest + u"WHERE r.id = ? FOR NO KEY UPDATE OF r"_s;
+
+    return storedRequestFrom(tx.queryRow(lockRequest, {id}));
+}
+
+std::vector<QUuid> AccessRequestRepository::lockOpenOf(Transaction &tx,
+                                                       const QUuid &requesterId) const
+{
+    static const QString lockOpen = uR"(
+        SELECT r.id FROM access_requests r
+        WHERE r.requester_id = ? AND r.status IN ('pending', 'approved')
+        ORDER BY r.id
+        FOR NO KEY UPDATE)"_s;
+    // A separate statement: the first may have waited, and would miss values posted during the
+    // wait.
+    static const QString lockRead = uR"(
+        SELECT r.id FROM access_requests r
+        WHERE r.requester_id = ? AND r.status = 'executed' AND r.type = 'read'
+          AND r.id IN (SELECT w.request_id FROM secret_wraps w WHERE w.shredded_at IS NULL)
+        ORDER BY r.id
+        FOR NO KEY UPDATE OF r)"_s;
+
+    std::vector<QUuid> ids;
+    for (const QString &statement : {lockOpen, lockRead}) {
+        for (const Row &row : tx.query(statement, {requesterId}))
+            ids.push_back(row.uuid("id"_L1));
+    }
+    return ids;
+}
+
+QHash<QUuid, RequestSubject> AccessRequestRepository::subjectsOf(Transaction &tx,
+                                                                 const QSet<QUuid> &ids,
+                                                                 const RequestViewer &viewer) const
+{
+    static const QString listSubjects = u"SELECT r.id, r.effective_ref, "_s + requesterName +
+                                        fromRequests + u"WHERE r.id = ANY (?::uuid[]) AND "_s +
+                                        maySee;
+
+    QHash<QUuid, RequestSubject> subjects;
+    for (const Row &row : tx.query(listSubjects, {arrayOf(ids), viewer.readAll, viewer.userId,
+                                                  jsonText(viewer.approveScopes)}))
+        subjects.insert(row.uuid("id"_L1), {.secretRef = row.text("effective_ref"_L1),
+                                            .requesterName = row.text("requester_name"_L1)});
+    return subjects;
+}
+
+QSet<QUuid> AccessRequestRepository::visibleAmong(Transaction &tx, const QSet<QUuid> &ids,
+                                                  const RequestViewer &viewer) const
+{
+    static const QString listVisible =
+        u"SELECT r.id FROM access_requests r WHERE r.id = ANY (?::uuid[]) AND "_s + maySee;
+
+    QSet<QUuid> visible;
+    for (const Row &row : tx.query(listVisible, {arrayOf(ids), viewer.readAll, viewer.userId,
+                                                 jsonText(viewer.approveScopes)}))
+        visible.insert(row.uuid("id"_L1));
+    return visible;
+}
+
+domain::Page<api::AccessRequest>
+AccessRequestRepository::list(Transaction &tx, const RequestViewer &viewer,
+                              const RequestFilter &filter, const domain::PageRequest &page) const
+{
+    // Rows found with the filter `may_decide` need no second check.
+    static const QString listRequests =
+        u"SELECT "_s + requestColumns + u", "_s + approveCount + u", "_s + quorumColumn + u", "_s +
+        valuesExpireAt + u" AS values_expire_at, (?::boolean OR "_s + mayDecideCondition +
+        u") AS may_decide, CASE WHEN r.is_emergency THEN sb_may_review(r, ?::uuid) END AS may_review"_s +
+        fromRequests + uR"(WHERE r.id = ANY (?::uuid[])
+        ORDER BY r.created_at DESC, r.id DESC)"_s;
+
+    std::vector<domain::PageCursor> found = searchRequests(tx, viewer, filter, page);
+    domain::Page<api::AccessRequest> requests;
+    if (found.size() > static_cast<std::size_t>(page.limit)) {
+        found.pop_back();
+        requests.next = found.back();
+    }
+    if (found.empty())
+        return requests;
+    QStringList ids;
+    for (const domain::PageCursor &one : found)
+        ids.append(one.id.toString(QUuid::WithoutBraces));
+    requests.items.reserve(found.size());
+    for (const Row &row :
+         tx.query(listRequests, {filter.mayDecide, viewer.canVote, viewer.userId, viewer.userId,
+                                 viewer.userId, u'{' + ids.join(u',') + u'}'})) {
+        requests.items.push_back(requestFrom<api::AccessRequest>(row));
+        requests.items.back().approveCount = static_cast<int>(row.integer("approve_count"_L1));
+        addQuorum(row, requests.items.back());
+        requests.items.back().mayDecide =
+            row.flag("may_decide"_L1) && requests.items.back().isPending();
+        if (requests.items.back().emergency)
+            requests.items.back().mayReview = viewer.canVote && row.flag("may_review"_L1);
+        requests.items.back().valuesExpireAt = row.optionalTime("values_expire_at"_L1);
+    }
+    return requests;
+}
+
+bool AccessRequestRepository::transition(Transaction &tx, const QUuid &id,
+                                         domain::RequestStatus from, domain::RequestStatus to,
+                                         const TransitionFields &fields) const
+{
+    static const QString moveRequest = uR"(
+        UPDATE access_requests
+        SET status = ?,
+            reject_reason = coalesce(?::text, reject_reason),
+            failure_reason = coalesce(?::text, failure_reason),
+            outcome = coalesce(?::text, outcome),
+            version_before = coalesce(?::text, version_before),
+            version_after = coalesce(?::text, version_after),
+            job_id = coalesce(?::uuid, job_id),
+            expires_at = coalesce(now() + ?::bigint * interval '1 second', expires_at),
+            decided_at = CASE WHEN ?::boolean THEN coalesce(decided_at, now()) ELSE decided_at END,
+            finished_at = CASE WHEN ?::boolean THEN now() ELSE finished_at END
+        WHERE id = ? AND status = ?)"_s;
+
+    return tx.execute(moveRequest, {api::toWord(to), fields.rejectReason, fields.failureReason,
+                                    fields.outcome, fields.versionBefore, fields.versionAfter,
+                                    fields.jobId, fields.expiresInSeconds, isDecision(to),
+                                    isFinal(to), id, api::toWord(from)}) == 1;
+}
+
+void AccessRequestRepository::nameCorrection(Transaction &tx, const QUuid &id,
+                                             const QUuid &correctionId) const
+{
+    static const QString name = u"UPDATE access_requests SET corrected_by_id = ? WHERE id = ?"_s;
+
+    tx.execute(name, {correctionId, id});
+}
+
+bool AccessRequestRepository::approveAtQuorum(Transaction &tx, const QUuid &id, const QUuid &jobId,
+                                              qint64 expiresInSeconds) const
+{
+    static const QString approveRequest = uR"(
+        UPDATE access_requests r
+        SET status = 'approved', job_id = ?, decided_at = now(),
+            expires_at = now() + ?::bigint * interval '1 second'
+        WHERE r.id = ? AND r.status = 'pending' AND r.expires_at > clock_timestamp()
+          AND EXISTS (SELECT FROM users u WHERE u.id = r.requester_id AND u.enabled)
+          AND sb_is_complete(r))"_s;
+
+    return tx.execute(approveRequest, {jobId, expiresInSeconds, id}) == 1;
+}
+
+bool AccessRequestRepository::isEligible(Transaction &tx, const QUuid &id,
+                                         const QUuid &voterId) const
+{
+    static const QString mayVote = uR"(
+        SELECT sb_may_vote(r, ?::uuid) AS eligible FROM access_requests r WHERE r.id = ?)"_s;
+
+    const auto row = tx.queryRow(mayVote, {voterId, id});
+    return row && row->flag("eligible"_L1);
+}
+
+std::vector<QUuid> AccessRequestRepository::listAtQuorum(Transaction &tx, int limit) const
+{
+    // Counts all votes first, which is cheap. Checks the voters only for requests with enough
+    // votes.
+    static const QString listComplete = uR"(
+        SELECT r.id FROM access_requests r
+        WHERE r.status = 'pending' AND r.expires_at > now() AND NOT sb_lacks_values(r)
+          AND EXISTS (SELECT FROM users u WHERE u.id = r.requester_id AND u.enabled)
+          AND CASE WHEN r.min_approvers <= (SELECT count(*) FROM approvals a
+                                            WHERE a.request_id = r.id AND a.decision = 'approve')
+                   THEN sb_is_complete(r) END
+        LIMIT ?)"_s;
+
+    std::vector<QUuid> ids;
+    for (const Row &row : tx.query(listComplete, {limit}))
+        ids.push_back(row.uuid("id"_L1));
+    return ids;
+}
+
+std::vector<QUuid> AccessRequestRepository::listOverdue(Transaction &tx, int limit) const
+{
+    static const QString listOverdueRequests = uR"(
+        SELECT r.id FROM access_requests r
+        WHERE r.status IN ('pending', 'approved') AND r.expires_at <= now()
+          AND NOT EXISTS (SELECT FROM sync_jobs j
+                          WHERE j.request_id = r.id AND j.status = 'claimed' AND j.claim_expires_at > now())
+        ORDER BY r.expires_at
+        LIMIT ?)"_s;
+
+    std::vector<QUuid> ids;
+    for (const Row &row : tx.query(listOverdueRequests, {limit}))
+        ids.push_back(row.uuid("id"_L1));
+    return ids;
+}
+
+bool AccessRequestRepository::expireIfOverdue(Transaction &tx, const QUuid &id) const
+{
+    static const QString expireRequest = uR"(
+        UPDATE access_requests r
+        SET status = 'expired', finished_at = now(),
+            (outcome, version_before) = (
+                SELECT CASE WHEN bool_or(j.handed_out) THEN 'unknown' END,
+                       max(nullif(j.write_version, '')) FILTER (WHERE NOT j.unrecorded)
+                FROM sync_jobs j WHERE j.request_id = r.id)
+        WHERE r.id = ? AND r.status IN ('pending', 'approved') AND r.expires_at <= now()
+          AND NOT EXISTS (SELECT FROM sync_jobs j
+                          WHERE j.request_id = r.id AND j.status = 'claimed' AND j.claim_expires_at > now()))"_s;
+
+    return tx.execute(expireRequest, {id}) == 1;
+}
+
+} // namespace sb::storage

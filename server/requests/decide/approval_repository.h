@@ -1,0 +1,29 @@
+// Table approvals. Each user has one vote per request.
+#pragma once
+
+#include "server/platform/database/transaction.h"
+#include "server/requests/access_request.h"
+
+#include <vector>
+
+#include <QUuid>
+
+namespace sb::storage {
+
+/// SQL condition: whether vote `a` on request `r` counts. Evaluated now for a pending request,
+/// otherwise as it was at the time of the decision.
+inline const QString voteCounts = QStringLiteral(
+    "CASE WHEN r.status = 'pending' THEN sb_may_vote(r, a.approver_id) ELSE a.counted END");
+
+class ApprovalRepository
+{
+public:
+    /// A rejection replaces an approval by the same user. Returns false and writes nothing for any
+    /// other second vote.
+    [[nodiscard]] bool insert(Transaction &tx, const domain::Approval &vote) const;
+    /// Oldest vote first.
+    [[nodiscard]] std::vector<domain::Approval> listByRequest(Transaction &tx,
+                                                              const QUuid &requestId) const;
+};
+
+} // namespace sb::storage

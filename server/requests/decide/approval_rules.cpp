@@ -1,0 +1,97 @@
+#include "server/requests/decide/approval_rules.h"
+
+#include "server/requests/values/asked_value_rules.h"
+#include "shared/core/wording.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace sb::domain {
+
+namespace {
+
+/// A null role is that of everybody.
+bool holdsRole(const std::vector<Grant> &grants, const QUuid &roleId, const Place &place)
+{
+    return roleId.isNull() || std::any_of(grants.begin(), grants.end(), [&](const Grant &grant) {
+               return grant.roleId == roleId && scopeCovers(grant.scope, place);
+           });
+}
+
+core::Result<void> checkIsInGroup(const Identity &actor, const AccessRequest &request)
+{
+    const Place place = placeOf(request);
+    QStringList roles;
+    for (const api::ApproverGroup &group : api::groupsOf(request.snapshot)) {
+        if (holdsRole(actor.grants, group.roleId, place))
+            return {};
+        roles.append(core::quoted(group.roleName));
+    }
+    return core::failure(
+        core::ErrorCode::NotEligible,
+        u"Only people with the role %1 can decide this request."_s.arg(core::alternatives(roles)));
+}
+
+bool isForbiddenSelf(const QUuid &voterId, const AccessRequest &request)
+{
+    return voterId == request.requesterId && !request.snapshot.allowSelfApproval;
+}
+
+} // namespace
+
+core::Result<void> checkMayVote(const Identity &actor, const AccessRequest &request)
+{
+    if (request.correctedById)
+        return core::failure(
+            core::ErrorCode::NotPending,
+            u"The requester has corrected this request. Look at the new one: %1."_s.arg(
+                request.correctedById->toString(QUuid::WithoutBraces)));
+    if (request.status != RequestStatus::Pending)
+        return core::failure(core::ErrorCode::NotPending,
+                             u"This request is already %1."_s.arg(toWord(request.status)));
+    if (auto voter = checkIsVoter(actor, request); !voter)
+        return voter;
+    return checkHasValues(request);
+}
+
+core::Result<void> checkIsVoter(const Identity &actor, const AccessRequest &request)
+{
+    using core::ErrorCode;
+    if (actor.kind != IdentityKind::Person)
+        return core::failure(ErrorCode::NotEligible,
+                             u"Only people can decide requests, not service accounts."_s);
+    if (isForbiddenSelf(actor.id, request))
+        return core::failure(ErrorCode::SelfApproval,
+                             u"You made this request, so another person must decide it."_s);
+    if (isSupplier(request, actor.id))
+        return core::failure(ErrorCode::NotEligible,
+                             u"You supply a value of this request, so others must decide it."_s);
+    if (!holdsFor(actor, model::permissions::secretApprove, placeOf(request)))
+        return core::failure(ErrorCode::NotEligible,
+                             u"Your permission secret.approve does not cover this request."_s);
+    return checkIsInGroup(actor, request);
+}
+
+bool approvesItself(const Snapshot &snapshot)
+{
+    return snapshot.minApprovers == 0;
+}
+
+int countApprovals(const std::vector<Approval> &votes)
+{
+    return static_cast<int>(std::count_if(votes.begin(), votes.end(), [](const Approval &vote) {
+        return vote.counts && vote.decision == Decision::Approve;
+    }));
+}
+
+void markGroupsOf(const Identity &caller, const Place &place, api::Quorum &quorum)
+{
+    if (!holdsFor(caller, model::permissions::secretApprove, place))
+        return;
+    for (api::GroupVotes &group : quorum.groups)
+        group.includesCaller = holdsRole(caller.grants, group.roleId, place);
+}
+
+} // namespace sb::domain

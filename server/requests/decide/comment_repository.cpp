@@ -1,0 +1,133 @@
+#include "server/requests/decide/comment_repository.h"
+
+#include "server/platform/database/object_rows.h"
+
+#include <map>
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+core::Timestamp CommentRepository::insert(Transaction &tx, const api::Comment &comment) const
+{
+    static const QString insertComment = uR"(
+        WITH counted AS (UPDATE access_requests SET comment_count = comment_count + 1 WHERE id = ?)
+        INSERT INTO request_comments (id, request_id, author_id, text) VALUES (?, ?, ?, ?)
+        RETURNING created_at)"_s;
+
+    return tx
+        .queryRow(insertComment, {comment.requestId, comment.id, comment.requestId,
+                                  comment.authorId, comment.text})
+        .value()
+        .time("created_at"_L1);
+}
+
+int CommentRepository::countOf(Transaction &tx, const QUuid &requestId, const QUuid &authorId) const
+{
+    static const QString countComments =
+        u"SELECT count(*) AS how_many FROM request_comments WHERE request_id = ? AND author_id = ?"_s;
+
+    return static_cast<int>(
+        tx.queryRow(countComments, {requestId, authorId}).value().integer("how_many"_L1));
+}
+
+std::vector<api::Comment> CommentRepository::listByRequest(Transaction &tx,
+                                                           const QUuid &requestId) const
+{
+    static const QString listComments = u"SELECT "_s + columnsOf<api::Comment>(u"c"_s) + uR"(,
+               coalesce(nullif(u.display_name, ''), u.email) AS author_name, u.email AS author_email
+        FROM request_comments c JOIN users u ON u.id = c.author_id
+        WHERE c.request_id = ?
+        ORDER BY c.created_at, c.id)"_s;
+
+    std::vector<api::Comment> comments;
+    for (const Row &row : tx.query(listComments, {requestId})) {
+        api::Comment &comment = comments.emplace_back(objectFrom<api::Comment>(row));
+        comment.authorName = row.text("author_name"_L1);
+        comment.authorEmail = row.text("author_email"_L1);
+    }
+    return comments;
+}
+
+std::optional<QUuid> CommentRepository::overwrite(Transaction &tx, const QUuid &requestId,
+                                                  domain::TextPart part,
+                                                  const std::optional<QUuid> &commentId,
+                                                  const QString &text) const
+{
+    using enum domain::TextPart;
+    static const QString given =
+        u"WITH given (request, comment_id, remark) AS (VALUES (?::uuid, ?::uuid, ?::text)) "_s;
+    // The request has a copy of the reason of a rejecting vote.
+    static const std::map<domain::TextPart, QString> statements{{Justification, uR"(
+            UPDATE access_requests SET justification = remark FROM given WHERE id = request RETURNING requester_id AS author)"_s},
+                                                                {Comment, uR"(,
+            said AS (UPDATE request_comments SET text = remark FROM given WHERE request_id = request AND id = comment_id RETURNING author_id),
+            vote AS (UPDATE approvals SET comment = remark FROM given WHERE request_id = request AND id = comment_id RETURNING approver_id, decision),
+            copied AS (UPDATE access_requests SET reject_reason = remark FROM given, vote WHERE id = request AND decision = 'reject')
+            SELECT author_id AS author FROM said UNION ALL SELECT approver_id FROM vote)"_s},
+                                                                {Notes, uR"(
+            UPDATE access_requests SET asked_values = (
+                SELECT jsonb_agg(jsonb_set(asked, '{note}', to_jsonb(remark), false) ORDER BY place)
+                FROM jsonb_array_elements(asked_values) WITH ORDINALITY AS a (asked, place))
+            FROM given WHERE id = request AND jsonb_path_exists(asked_values, '$[*].note') RETURNING requester_id AS author)"_s},
+                                                                {Rejection, uR"(,
+            vote AS (UPDATE approvals SET comment = remark FROM given WHERE request_id = request AND decision = 'reject' RETURNING approver_id)
+            UPDATE access_requests SET reject_reason = remark FROM given WHERE id = request AND status = 'rejected'
+            RETURNING (SELECT approver_id FROM vote LIMIT 1) AS author)"_s},
+                                                                {Emergency, uR"(
+            UPDATE emergencies SET reason = remark FROM given WHERE request_id = request RETURNING user_id AS author)"_s},
+                                                                {Review, uR"(
+            UPDATE emergencies SET review_comment = remark FROM given WHERE request_id = request AND reviewed_at IS NOT NULL
+            RETURNING reviewer_id AS author)"_s}};
+
+    const auto row = tx.queryRow(given + statements.at(part), {requestId, commentId, text});
+    if (!row)
+        return std::nullopt;
+    return row->optionalUuid("author"_L1).value_or(QUuid());
+}
+
+QStringList CommentRepository::askingSuppliers(Transaction &tx, const QUuid &requestId) const
+{
+    static const QString listSuppliers = uR"(
+        SELECT DISTINCT 'email:' || u.email AS channel
+        FROM request_comments c JOIN access_requests r ON r.id = c.request_id JOIN users u ON u.id = c.author_id
+        WHERE r.id = ? AND u.enabled AND r.asked_values @> jsonb_build_array(jsonb_build_object('user_id', u.id)))"_s;
+
+    QStringList channels;
+    for (const Row &row : tx.query(listSuppliers, {requestId}))
+        channels.append(row.text("channel"_L1));
+    return channels;
+}
+
+QStringList CommentRepository::channelsToTell(Transaction &tx, const api::Comment &comment) const
+{
+    // Approvers who have commented or voted follow the conversation. If there are none, the
+    // requester's comment goes to those who were asked.
+    static const QString listChannels = uR"(
+        WITH new AS (SELECT r AS request, author.id AS author_id, author.email AS author_email
+                     FROM access_requests r, users author WHERE r.id = ? AND author.id = ?),
+        involved AS (
+            SELECT took.user_id FROM new CROSS JOIN LATERAL (
+                SELECT c.author_id FROM request_comments c WHERE c.request_id = (request).id
+                UNION SELECT a.approver_id FROM approvals a WHERE a.request_id = (request).id) AS took (user_id)
+            WHERE took.user_id <> (request).requester_id AND sb_may_vote(request, took.user_id)),
+        people (user_id) AS (
+            SELECT (request).requester_id FROM new WHERE jsonb_exists((request).notification_channels, 'email:requester')
+            UNION
+            SELECT user_id FROM involved, new WHERE jsonb_exists((request).notification_channels, 'email:approvers')
+            UNION
+            SELECT sb_some_approvers(request, 50) FROM new
+            WHERE jsonb_exists((request).notification_channels, 'email:approvers') AND NOT EXISTS (SELECT FROM involved))
+        SELECT told.channel FROM new CROSS JOIN LATERAL (
+            SELECT 'email:' || u.email FROM people JOIN users u ON u.id = people.user_id WHERE u.enabled AND u.kind = 'person'
+            UNION SELECT jsonb_array_elements_text((request).notification_channels)) AS told (channel)
+        WHERE told.channel NOT IN ('email:requester', 'email:approvers', 'email:' || author_email)
+          AND NOT starts_with(told.channel, 'webhook:'))"_s;
+
+    QStringList channels;
+    for (const Row &row : tx.query(listChannels, {comment.requestId, comment.authorId}))
+        channels.append(row.text("channel"_L1));
+    return channels;
+}
+
+} // namespace sb::storage

@@ -1,0 +1,127 @@
+#include "server/requests/decide/comment_rules.h"
+
+#include "server/platform/common/scope_match.h"
+#include "server/requests/decide/approval_rules.h"
+#include "server/requests/request_permissions.h"
+#include "server/requests/request_state.h"
+#include "server/requests/values/asked_value_rules.h"
+
+#include <algorithm>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+
+namespace {
+
+bool hasEnded(const AccessRequest &request)
+{
+    return !request.isPending() && request.status != RequestStatus::Approved;
+}
+
+} // namespace
+
+core::Result<void> checkMayRedact(const AccessRequest &request, const QUuid &authorId,
+                                  const Identity &actor)
+{
+    if (actor.id != request.requesterId || actor.id == authorId)
+        return {};
+    return failure(
+        ErrorCode::Forbidden,
+        u"On your own request, you can only remove your own texts. Ask another administrator."_s);
+}
+
+core::Result<void> checkMayComment(const AccessRequest &request, const Identity &actor)
+{
+    const bool isRequester = checkMayCancel(request, actor) && checkActsAsRequester(actor);
+    if (!isRequester && !checkIsVoter(actor, request) && !actsAsSupplier(request, actor))
+        return failure(
+            ErrorCode::Forbidden,
+            u"Only the requester, those who may vote and those who are asked for a value can comment on a request."_s);
+    if (hasEnded(request))
+        return failure(ErrorCode::NotPending,
+                       u"This request has ended, so it takes no more comments."_s);
+    return {};
+}
+
+std::vector<api::Comment> commentsForSupplier(std::vector<api::Comment> comments,
+                                              const AccessRequest &request, const QUuid &supplierId)
+{
+    comments.erase(comments.begin(),
+                   std::ranges::find(comments, supplierId, &api::Comment::authorId));
+    std::erase_if(comments, [&](const api::Comment &comment) {
+        return comment.authorId != supplierId && comment.authorId != request.requesterId;
+    });
+    return comments;
+}
+
+bool showsValue(const QString &text, const core::SecretBytes &value)
+{
+    // A shorter one is often an ordinary word, such as a user name.
+    constexpr qsizetype shortestSecret = 8;
+    const QByteArrayView typed = QByteArrayView(value.view()).trimmed();
+    return typed.size() >= shortestSecret && text.toUtf8().contains(typed);
+}
+
+core::Result<void> checkMayCorrect(const AccessRequest &request, bool isOverdue,
+                                   const Identity &actor)
+{
+    if (!checkMayCancel(request, actor))
+        return failure(ErrorCode::Forbidden, u"Only the requester can correct a request."_s);
+    if (auto carried = checkActsAsRequester(actor); !carried)
+        return carried;
+    if (request.correctedById)
+        return failure(ErrorCode::NotPending,
+                       u"This request was already corrected. Correct the new one: %1."_s.arg(
+                           request.correctedById->toString(QUuid::WithoutBraces)));
+    if (hasEnded(request) || isOverdue)
+        return failure(ErrorCode::NotPending,
+                       u"This request has ended, so it cannot be corrected. Create a new one."_s);
+    return {};
+}
+
+core::Result<void> checkMayKeep(const AccessRequest &corrected, const AccessRequest &correction,
+                                const QString &pointer)
+{
+    if (placeOf(corrected).location == placeOf(correction).location)
+        return {};
+    return failure(ErrorCode::InvalidValue,
+                   u"A value cannot move to another secret. Enter it again."_s, pointer);
+}
+
+core::Result<void> checkNotBefore(const api::AccessRequest &request, core::Timestamp now)
+{
+    constexpr qint64 secondsOfDay = 24LL * 3600;
+    const auto refuse = [](const QString &why) {
+        return failure(ErrorCode::InvalidValue, why, u"/not_before"_s);
+    };
+    if (!request.notBefore)
+        return {};
+    if (!request.isPatch())
+        return refuse(u"Only a change can wait for a time."_s);
+    if (*request.notBefore <= now)
+        return refuse(u"This time has passed. Name a later one, or none."_s);
+    if (*request.notBefore > now.plusSeconds(mostDaysAhead * secondsOfDay))
+        return refuse(
+            u"A change can wait for at most %1 days. Name an earlier time."_s.arg(mostDaysAhead));
+    return {};
+}
+
+core::Result<void> checkRightLasts(const AccessRequest &request, const Identity &requester)
+{
+    if (!request.notBefore || !approvesItself(request.snapshot))
+        return {};
+    Identity then = requester;
+    std::erase_if(then.grants, [&](const Grant &grant) {
+        return grant.endsAt && *grant.endsAt <= *request.notBefore;
+    });
+    if (checkMayRequest(then, placeOf(request)))
+        return {};
+    return failure(ErrorCode::InvalidValue,
+                   u"Your role for this secret ends before that time. Name an earlier one."_s,
+                   u"/not_before"_s);
+}
+
+} // namespace sb::domain

@@ -1,0 +1,32 @@
+// Table emergencies. The caller must have locked the request.
+#pragma once
+
+#include "server/platform/database/transaction.h"
+#include "shared/api/emergency.h"
+
+#include <optional>
+
+namespace sb::storage {
+
+/// SQL column for a row `r` of access_requests. Other requests cost nothing here.
+inline const QString emergencyColumn =
+    QStringLiteral("CASE WHEN r.is_emergency THEN sb_emergency(r, 8) END AS emergency");
+
+[[nodiscard]] std::optional<api::Emergency> emergencyFrom(const Row &row);
+
+class EmergencyRepository
+{
+public:
+    /// Records the emergency, after which the request needs no votes. Approve it in the same
+    /// transaction. Returns false if the user may not (sb_may_use_emergency).
+    [[nodiscard]] bool insert(Transaction &tx, const QUuid &requestId, const QUuid &userId,
+                              const QString &reason) const;
+    /// Queues a message for everybody who may vote, and for the channels of the workflow that
+    /// people read. For them, it replaces the message that the request was approved.
+    void tell(Transaction &tx, const QUuid &requestId) const;
+    /// Returns false if the user may not (sb_may_review).
+    [[nodiscard]] bool closeReview(Transaction &tx, const QUuid &requestId, const QUuid &userId,
+                                   const QString &comment) const;
+};
+
+} // namespace sb::storage

@@ -1,0 +1,64 @@
+#include "server/requests/decide/emergency_rules.h"
+
+#include "server/platform/common/scope_match.h"
+#include "server/requests/decide/approval_rules.h"
+#include "server/requests/values/asked_value_rules.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+
+bool holdsEmergencyRole(const Identity &actor, const AccessRequest &request)
+{
+    return actor.kind == IdentityKind::Person && !actor.tokenId &&
+           std::ranges::any_of(actor.grants, [&](const Grant &grant) {
+               return grant.roleId == request.snapshot.emergencyRoleId &&
+                      scopeCovers(grant.scope, placeOf(request));
+           });
+}
+
+core::Result<void> checkMayUseEmergency(const Identity &actor, const AccessRequest &request)
+{
+    if (!request.isPending())
+        return failure(ErrorCode::NotPending,
+                       u"This request is already %1."_s.arg(toWord(request.status)));
+    if (!request.snapshot.emergencyRoleId)
+        return failure(ErrorCode::NotEligible,
+                       u"The workflow had no emergency role when this request was made, so it "
+                       "needs its approvals."_s);
+    if (actor.kind != IdentityKind::Person || actor.tokenId)
+        return failure(ErrorCode::NotEligible,
+                       u"An emergency needs a person with a recent login, not an API token."_s);
+    if (!holdsEmergencyRole(actor, request))
+        return failure(
+            ErrorCode::NotEligible,
+            u"Only people who have the role %1 for this secret can approve in an emergency."_s.arg(
+                core::quoted(request.snapshot.emergencyRoleName)));
+    return checkHasValues(request);
+}
+
+std::int64_t emergencyLoginSeconds(const Snapshot &snapshot)
+{
+    constexpr qint64 oldest = 300;
+    return snapshot.freshLoginSeconds > 0 ? std::min(snapshot.freshLoginSeconds, oldest) : oldest;
+}
+
+core::Result<void> checkMayReview(const Identity &actor, const AccessRequest &request)
+{
+    if (!request.isToReview())
+        return failure(ErrorCode::WrongState,
+                       request.emergency
+                           ? u"The review of this request is already closed."_s
+                           : u"This request was no emergency, so it has no review."_s);
+    if (actor.id == request.emergency->userId || actor.id == request.requesterId)
+        return failure(ErrorCode::SelfApproval,
+                       u"You made or approved this request, so another person must review it."_s);
+    return checkIsVoter(actor, request);
+}
+
+} // namespace sb::domain

@@ -1,0 +1,111 @@
+#include "server/requests/decide/request_comments.h"
+
+#include "server/platform/common/not_found.h"
+#include "server/requests/decide/comment_rules.h"
+#include "server/requests/key_rules.h"
+#include "server/requests/request_audit.h"
+#include "server/requests/request_permissions.h"
+#include "server/requests/request_visibility.h"
+#include "server/requests/values/asked_value_rules.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+namespace {
+
+Result<domain::AccessRequest> ifVisibleOrSupplied(std::optional<domain::AccessRequest> request,
+                                                  const domain::Identity &caller)
+{
+    if (request && domain::actsAsSupplier(*request, caller))
+        return std::move(*request);
+    return ifVisible(std::move(request), caller);
+}
+
+} // namespace
+
+Result<api::Comment> RequestComments::add(const domain::CallContext &call, const QUuid &requestId,
+                                          const QString &text) const
+{
+    static const QString action = u"request.comment"_s;
+    if (const auto readable = domain::checkJustification(text, true, u"/text"_s); !readable)
+        return failure(readable);
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::Comment>> {
+        const domain::Identity &author = call.actor;
+        const auto request = ifVisibleOrSupplied(m_requests.findForUpdate(tx, requestId), author);
+        if (!request)
+            return failure(request);
+        if (const auto may = domain::checkMayComment(*request, author); !may)
+            return auditedRefusal(may.error(), action, requestResource(requestId), requestId);
+        if (m_comments.countOf(tx, requestId, author.id) >= domain::mostCommentsEach)
+            return failure(
+                core::ErrorCode::WrongState,
+                u"You have written %1 comments on this request, which is the limit."_s.arg(
+                    domain::mostCommentsEach));
+        api::Comment comment{.id = QUuid::createUuid(),
+                             .requestId = requestId,
+                             .authorId = author.id,
+                             .authorName = author.name.isEmpty() ? author.email : author.name,
+                             .authorEmail = author.email,
+                             .text = text};
+        comment.createdAt = m_comments.insert(tx, comment);
+        const QStringList channels = m_comments.channelsToTell(tx, comment);
+        m_outbox.add(tx, requestId, domain::NotificationEvent::Commented, channels, author.id);
+        // Whatever channels the workflow has, as for the mail that has asked them.
+        const bool isAnswer = author.id == request->requesterId && !request->askedValues.empty();
+        const QStringList suppliers =
+            isAnswer && m_hasMailServer ? m_comments.askingSuppliers(tx, requestId) : QStringList();
+        m_outbox.add(tx, requestId, domain::NotificationEvent::Answered, suppliers, author.id);
+        if (channels.isEmpty() && suppliers.isEmpty())
+            comment.nobodyIsTold = true;
+        // The audit trail leaves the server and cannot be changed, so it gets no free text.
+        AuditEvent event =
+            requestEvent(action, requestId, {{u"comment_id"_s, core::toText(comment.id)}});
+        return Audited<api::Comment>(std::move(comment), std::move(event));
+    });
+}
+
+Result<std::vector<api::Comment>> RequestComments::list(const domain::CallContext &call,
+                                                        const QUuid &requestId) const
+{
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<std::vector<api::Comment>> {
+        const auto request = ifVisibleOrSupplied(m_requests.find(tx, requestId), call.actor);
+        if (!request)
+            return failure(request);
+        auto comments = m_comments.listByRequest(tx, requestId);
+        if (domain::maySee(call.actor, *request))
+            return comments;
+        return domain::commentsForSupplier(std::move(comments), *request, call.actor.id);
+    });
+}
+
+Result<void> RequestComments::redact(const domain::CallContext &call, const QUuid &requestId,
+                                     domain::TextPart part,
+                                     const std::optional<QUuid> &commentId) const
+{
+    static const QString action = u"request.redact"_s;
+    const auto done = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+        const auto request = ifVisible(m_requests.findForUpdate(tx, requestId), call.actor);
+        if (!request)
+            return failure(request);
+        const auto author = m_comments.overwrite(tx, requestId, part, commentId,
+                                                 u"[Removed by an administrator]"_s);
+        if (!author)
+            return commentId
+                       ? notFound(u"comment")
+                       : failure(core::ErrorCode::NotFound, u"The request has no such text."_s);
+        // A refusal rolls the change back.
+        if (const auto may = domain::checkMayRedact(*request, *author, call.actor); !may)
+            return auditedRefusal(may.error(), action, requestResource(requestId), requestId);
+        QJsonObject told{{u"text"_s, domain::toWord(part)}};
+        if (commentId)
+            told.insert(u"comment_id"_s, core::toText(*commentId));
+        return Audited<bool>(true, requestEvent(action, requestId, told));
+    });
+    return done ? Result<void>() : Result<void>(failure(done));
+}
+
+} // namespace sb::services

@@ -1,0 +1,256 @@
+#include "server/requests/decide/request_decision.h"
+
+#include "server/platform/common/not_found.h"
+#include "server/platform/common/reauthentication_rules.h"
+#include "server/requests/decide/approval_rules.h"
+#include "server/requests/request_audit.h"
+#include "server/requests/request_permissions.h"
+#include "server/requests/request_state.h"
+#include "server/requests/request_visibility.h"
+#include "server/requests/values/asked_value_rules.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using domain::AccessRequest;
+using domain::RequestStatus;
+using storage::Transaction;
+
+namespace {
+
+const QString rejectAction = u"request.reject"_s;
+
+core::Failure refused(core::Error refusal, const QString &action, const AccessRequest &request)
+{
+    return auditedRefusal(std::move(refusal), action, requestResource(request.id), request.id);
+}
+
+core::Error alreadyVoted()
+{
+    return {.code = ErrorCode::AlreadyVoted,
+            .message = u"You have already approved this request."_s};
+}
+
+std::optional<std::chrono::milliseconds> timeToDecision(const AccessRequest &request)
+{
+    if (!request.decidedAt)
+        return std::nullopt;
+    return std::chrono::milliseconds((request.decidedAt->micros - request.createdAt.micros) / 1000);
+}
+
+/// Checks that the voter has seen the last approval of another.
+Result<void> checkSeen(const AccessRequest &request, std::optional<std::int64_t> seenApprovals)
+{
+    if (!seenApprovals || *seenApprovals == request.approveCount)
+        return {};
+    return failure(ErrorCode::PreconditionFailed,
+                   u"The number of approvals has changed to %1. Look at the request again."_s.arg(
+                       request.approveCount),
+                   u"/approve_count"_s);
+}
+
+} // namespace
+
+Result<RequestDecision::Locked> RequestDecision::lockVisible(Transaction &tx,
+                                                             const domain::CallContext &call,
+                                                             const QUuid &id) const
+{
+    // Lock before reading, so that the checks see the last committed state. The identity was read
+    // at the start of the call, but a vote depends on the permissions after the lock.
+    auto locked =
+        m_requests.lock(tx, id) ? m_requests.openToDecide(tx, id, call.actor.id) : std::nullopt;
+    if (!locked || !domain::maySee(call.actor, locked->request))
+        return notVisible(u"request");
+    return std::move(*locked);
+}
+
+Result<void> RequestDecision::checkVote(const Locked &locked)
+{
+    if (locked.request.isPending() && locked.isOverdue)
+        return failure(ErrorCode::NotPending, u"This request has expired."_s);
+    if (!locked.isEligible)
+        return failure(ErrorCode::NotEligible,
+                       u"You can no longer decide this request: your permissions have changed."_s);
+    return {};
+}
+
+Result<AuditEvent> RequestDecision::endForSupplier(Transaction &tx, const domain::CallContext &call,
+                                                   const AccessRequest &request,
+                                                   const QString &reason) const
+{
+    auto told = m_stop.end(tx, request, RequestStatus::Rejected,
+                           u"Declined by %1: %2"_s.arg(call.actor.email, reason));
+    if (!told)
+        return refused(told.error(), rejectAction, request);
+    told->insert(u"cause"_s, u"value declined"_s);
+    return decisionEvent(rejectAction, request, *told);
+}
+
+bool RequestDecision::castVote(Transaction &tx, const domain::CallContext &call,
+                               const AccessRequest &request, domain::Decision decision,
+                               const QString &comment) const
+{
+    return m_approvals.insert(tx, {.id = QUuid::createUuid(),
+                                   .requestId = request.id,
+                                   .approverId = call.actor.id,
+                                   .decision = decision,
+                                   .comment = comment});
+}
+
+Result<AccessRequest> RequestDecision::approve(const domain::CallContext &call, const QUuid &id,
+                                               const QString &comment,
+                                               std::optional<std::int64_t> seenApprovals) const
+{
+    static const QString action = u"request.approve"_s;
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<AccessRequest>> {
+        const auto locked = lockVisible(tx, call, id);
+        if (!locked)
+            return failure(locked);
+        const AccessRequest &request = locked->request;
+        auto allowed = domain::checkMayVote(call.actor, request);
+        if (allowed) {
+            if (const auto fresh =
+                    domain::checkFreshLogin(call, request.snapshot.freshLoginSeconds);
+                !fresh)
+                return failure(fresh);
+            if (const auto seen = checkSeen(request, seenApprovals); !seen)
+                return failure(seen);
+            allowed = checkVote(*locked);
+        }
+        if (!allowed)
+            return refused(allowed.error(), action, request);
+
+        if (!castVote(tx, call, request, domain::Decision::Approve, comment))
+            return refused(alreadyVoted(), action, request);
+        const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request);
+        auto details = m_query.details(tx, call, id);
+        if (!details)
+            return failure(details);
+        std::vector<AuditEvent> events{
+            decisionEvent(action, request,
+                          {{u"approves"_s, details->approveCount},
+                           {u"required"_s, request.requiredApprovals},
+                           {u"became_approved"_s, enqueued.has_value()}})};
+        if (enqueued)
+            events.push_back(*enqueued);
+        if (enqueued)
+            events.front().decidedAfter = timeToDecision(*details);
+        return Audited<AccessRequest>(std::move(*details), std::move(events));
+    });
+}
+
+int RequestDecision::approveComplete(const domain::CallContext &system, int limit) const
+{
+    const auto complete = m_unitOfWork.readOnce([&](Transaction &tx) -> Result<std::vector<QUuid>> {
+        return m_requests.listAtQuorum(tx, limit);
+    });
+    int approved = 0;
+    for (const QUuid &id : complete.value()) {
+        const auto done =
+            m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+                const auto request = m_requests.findForUpdate(tx, id);
+                const auto enqueued =
+                    request ? m_dispatch.dispatchAtQuorum(tx, *request) : std::nullopt;
+                if (!enqueued)
+                    return MaybeAudited<bool>{};
+                const QJsonObject target{{u"target"_s, domain::toWord(RequestStatus::Approved)}};
+                return MaybeAudited<bool>{
+                    .value = true,
+                    .events = {requestEvent(u"request.transition"_s, id, target), *enqueued}};
+            });
+        if (done.value_or(false))
+            ++approved;
+    }
+    return approved;
+}
+
+Result<AuditEvent> RequestDecision::endByVote(Transaction &tx, const domain::CallContext &call,
+                                              Locked locked, const QString &reason) const
+{
+    const AccessRequest &request = locked.request;
+    auto allowed = m_stop.checkInTime(tx, request);
+    // That may have waited for the locks of the job and its values.
+    locked.isEligible = m_requests.isEligible(tx, request.id, call.actor.id);
+    if (allowed)
+        allowed = domain::checkIsVoter(call.actor, request);
+    if (allowed)
+        allowed = checkVote(locked);
+    if (!allowed)
+        return refused(allowed.error(), rejectAction, request);
+    if (const auto fresh = domain::checkFreshLogin(call, request.snapshot.freshLoginSeconds);
+        !fresh)
+        return failure(fresh);
+    if (!castVote(tx, call, request, domain::Decision::Reject, reason))
+        return refused(alreadyVoted(), rejectAction, request);
+    const auto ended = m_stop.end(tx, request, RequestStatus::Rejected, reason);
+    if (!ended)
+        return refused(ended.error(), rejectAction, request);
+    return decisionEvent(rejectAction, request, *ended);
+}
+
+Result<AccessRequest> RequestDecision::reject(const domain::CallContext &call, const QUuid &id,
+                                              const QString &reason) const
+{
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<AccessRequest>> {
+        const auto locked = lockVisible(tx, call, id);
+        if (!locked)
+            return failure(locked);
+        const AccessRequest &request = locked->request;
+        auto event = domain::actsAsSupplier(request, call.actor)
+                         ? endForSupplier(tx, call, request, reason)
+                         : endByVote(tx, call, *locked, reason);
+        if (!event)
+            return failure(event);
+        auto details = m_query.details(tx, call, id);
+        if (!details)
+            return failure(details);
+        if (request.isPending())
+            event->decidedAfter = timeToDecision(*details);
+        return Audited<AccessRequest>(std::move(*details), std::move(*event));
+    });
+}
+
+Result<void> RequestDecision::decline(const domain::CallContext &call, const QUuid &id,
+                                      const QString &reason) const
+{
+    if (auto carried = domain::checkActsAsRequester(call.actor); !carried)
+        return carried;
+    const auto done = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+        const auto request = m_requests.findForUpdate(tx, id);
+        if (!request || !domain::isSupplier(*request, call.actor.id))
+            return failure(ErrorCode::NotFound, u"No request with this ID asks you for a value."_s);
+        auto event = endForSupplier(tx, call, *request, reason);
+        if (!event)
+            return failure(event);
+        return Audited<bool>(true, std::move(*event));
+    });
+    return done ? Result<void>() : Result<void>(failure(done));
+}
+
+Result<AccessRequest> RequestDecision::cancel(const domain::CallContext &call,
+                                              const QUuid &id) const
+{
+    static const QString action = u"request.cancel"_s;
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<AccessRequest>> {
+        const auto locked = lockVisible(tx, call, id);
+        if (!locked)
+            return failure(locked);
+        const AccessRequest &request = locked->request;
+        if (const auto carried = domain::checkActsAsRequester(call.actor); !carried)
+            return refused(carried.error(), action, request);
+        if (const auto allowed = domain::checkMayCancel(request, call.actor); !allowed)
+            return refused(allowed.error(), action, request);
+        const auto ended = m_stop.end(tx, request, RequestStatus::Cancelled);
+        if (!ended)
+            return refused(ended.error(), action, request);
+        auto details = m_query.details(tx, call, id);
+        if (!details)
+            return failure(details);
+        return Audited<AccessRequest>(std::move(*details), decisionEvent(action, request, *ended));
+    });
+}
+
+} // namespace sb::services

@@ -1,0 +1,75 @@
+// Votes on requests, and their cancellation. The row lock serialises the voters, and a guarded
+// UPDATE changes the status. Rejected calls are audited.
+#pragma once
+
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/requests/decide/approval_repository.h"
+#include "server/requests/decide/request_dispatch.h"
+#include "server/requests/query/request_query.h"
+#include "server/requests/request_stop.h"
+
+namespace sb::services {
+
+class RequestDecision
+{
+public:
+    RequestDecision(const UnitOfWork &unitOfWork, const RequestQuery &query)
+        : m_unitOfWork(unitOfWork), m_query(query)
+    {}
+
+    /// Adds an approval. The vote that completes the quorum approves the request and queues its
+    /// job. Returns NotFound, NotPending, AlreadyVoted, SelfApproval, NotEligible, or
+    /// FreshLoginRequired if the workflow wants one.
+    /// `seenApprovals` is the number of approvals that the voter saw. With another number, the vote
+    /// may have another effect than the voter expects, so it returns PreconditionFailed.
+    [[nodiscard]] core::Result<domain::AccessRequest>
+    approve(const domain::CallContext &call, const QUuid &id, const QString &comment,
+            std::optional<std::int64_t> seenApprovals = {}) const;
+    /// A single rejection ends the request and shreds its values. Users who approved the request
+    /// may still reject it. An approved request can be rejected until RequestStop reports that it
+    /// is too late, and a pending one also while values are missing. For a colleague who supplies a
+    /// value, this is `decline`. Returns the errors of `approve`, except AlreadyVoted.
+    [[nodiscard]] core::Result<domain::AccessRequest>
+    reject(const domain::CallContext &call, const QUuid &id, const QString &reason) const;
+    /// Lets a colleague who is asked for a value, or has entered one, reject the request without a
+    /// vote. They need not see it. Returns MissingPermission, NotFound or NotPending.
+    [[nodiscard]] core::Result<void> decline(const domain::CallContext &call, const QUuid &id,
+                                             const QString &reason) const;
+    /// Lets the requester cancel the request and shreds its values, while RequestStop allows it.
+    /// Returns NotFound, NotPending or Forbidden.
+    [[nodiscard]] core::Result<domain::AccessRequest> cancel(const domain::CallContext &call,
+                                                             const QUuid &id) const;
+    /// Approves up to `limit` pending requests whose quorum is complete without a new vote. This
+    /// happens when an earlier vote counts again, for example because its voter was enabled again.
+    /// Returns the number of approved requests.
+    int approveComplete(const domain::CallContext &system, int limit) const;
+
+private:
+    /// A request as it is while its row is locked.
+    using Locked = storage::RequestToDecide;
+
+    [[nodiscard]] core::Result<Locked>
+    lockVisible(storage::Transaction &tx, const domain::CallContext &call, const QUuid &id) const;
+    [[nodiscard]] static core::Result<void> checkVote(const Locked &locked);
+    /// These two reject the locked request.
+    [[nodiscard]] core::Result<AuditEvent> endByVote(storage::Transaction &tx,
+                                                     const domain::CallContext &call, Locked locked,
+                                                     const QString &reason) const;
+    [[nodiscard]] core::Result<AuditEvent> endForSupplier(storage::Transaction &tx,
+                                                          const domain::CallContext &call,
+                                                          const domain::AccessRequest &request,
+                                                          const QString &reason) const;
+    /// Returns false if the caller has already approved the request and approves it again.
+    [[nodiscard]] bool castVote(storage::Transaction &tx, const domain::CallContext &call,
+                                const domain::AccessRequest &request, domain::Decision decision,
+                                const QString &comment) const;
+
+    const UnitOfWork &m_unitOfWork;
+    const RequestQuery &m_query;
+    RequestDispatch m_dispatch;
+    RequestStop m_stop;
+    storage::AccessRequestRepository m_requests;
+    storage::ApprovalRepository m_approvals;
+};
+
+} // namespace sb::services

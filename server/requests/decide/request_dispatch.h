@@ -1,0 +1,32 @@
+// Approves a request and queues its job in the transaction of the deciding vote. The request's
+// values get the expiry that its workflow sets for approved requests.
+#pragma once
+
+#include "server/agents/job_repository.h"
+#include "server/platform/transactions/audit_log.h"
+#include "server/requests/access_request.h"
+#include "server/requests/access_request_repository.h"
+#include "server/requests/query/request_warnings_repository.h"
+#include "server/requests/values/secret_wrap_repository.h"
+
+#include <optional>
+
+namespace sb::services {
+
+class RequestDispatch
+{
+public:
+    /// Runs the guarded UPDATE on the request, which the caller must have locked or just inserted.
+    /// Returns the audit event of the job. Returns nullopt without any change when the quorum is
+    /// not reached.
+    [[nodiscard]] std::optional<AuditEvent>
+    dispatchAtQuorum(storage::Transaction &tx, const domain::AccessRequest &request) const;
+
+private:
+    storage::AccessRequestRepository m_requests;
+    storage::RequestStandingRepository m_standings;
+    storage::SecretWrapRepository m_wraps;
+    storage::SyncJobRepository m_jobs;
+};
+
+} // namespace sb::services

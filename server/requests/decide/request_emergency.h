@@ -1,0 +1,39 @@
+// Approvals without votes, and the reviews that follow them. Rejected calls are audited.
+#pragma once
+
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/requests/decide/emergency_repository.h"
+#include "server/requests/decide/request_dispatch.h"
+#include "server/requests/query/request_query.h"
+
+namespace sb::services {
+
+class RequestEmergency
+{
+public:
+    RequestEmergency(const UnitOfWork &unitOfWork, const RequestQuery &query)
+        : m_unitOfWork(unitOfWork), m_query(query)
+    {}
+
+    /// Approves the request at once, queues its job, opens its review and tells everybody who may
+    /// vote. Returns InvalidValue, NotFound, NotPending, NotEligible, WrongState or
+    /// FreshLoginRequired.
+    [[nodiscard]] core::Result<domain::AccessRequest>
+    approve(const domain::CallContext &call, const QUuid &id, const QString &reason) const;
+    /// Returns InvalidValue, NotFound, WrongState, SelfApproval, NotEligible, or FreshLoginRequired
+    /// if the workflow wants one.
+    [[nodiscard]] core::Result<domain::AccessRequest>
+    closeReview(const domain::CallContext &call, const QUuid &id, const QString &comment) const;
+
+private:
+    [[nodiscard]] core::Result<storage::OpenedRequest>
+    lockVisible(storage::Transaction &tx, const domain::CallContext &call, const QUuid &id) const;
+
+    const UnitOfWork &m_unitOfWork;
+    const RequestQuery &m_query;
+    RequestDispatch m_dispatch;
+    storage::AccessRequestRepository m_requests;
+    storage::EmergencyRepository m_emergencies;
+};
+
+} // namespace sb::services

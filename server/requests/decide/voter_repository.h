@@ -1,0 +1,36 @@
+// Eligible voters of a request. Reads users, held_roles and roles, and applies sb_may_vote.
+#pragma once
+
+#include "server/platform/database/transaction.h"
+#include "server/requests/access_request.h"
+#include "shared/api/explanation.h"
+
+#include <vector>
+
+#include <QString>
+#include <QUuid>
+
+namespace sb::storage {
+
+class VoterRepository
+{
+public:
+    /// Lists the users who may vote on the request now and have not voted, by name. At most
+    /// `limit`.
+    [[nodiscard]] std::vector<api::EligibleApprover>
+    eligible(Transaction &tx, const QUuid &requestId, int limit) const;
+    /// Same for a request that was not submitted. Uses its requester, location, groups and
+    /// self-approval rule.
+    [[nodiscard]] std::vector<api::EligibleApprover>
+    eligibleFor(Transaction &tx, const domain::AccessRequest &request, int limit) const;
+    /// Returns the quorum of a request without votes, which need not be stored. Returns nothing if
+    /// it has one group.
+    [[nodiscard]] std::optional<api::Quorum> quorumFor(Transaction &tx,
+                                                       const domain::AccessRequest &request) const;
+    /// Returns the names of up to `limit` people who can approve the request in an emergency. It
+    /// need not be stored.
+    [[nodiscard]] QStringList
+    emergencyApprovers(Transaction &tx, const domain::AccessRequest &request, int limit) const;
+};
+
+} // namespace sb::storage

@@ -1,0 +1,23 @@
+// Lifetimes of requests and wraps. Functions return durations: the database's clock defines the
+// current time.
+#pragma once
+
+#include "server/requests/access_request.h"
+#include "shared/api/workflow.h"
+
+namespace sb::domain {
+
+/// A hundred years. Longer lifetimes are cut to this, so that no date overflows.
+constexpr qint64 maxTtlSeconds = api::maxTtlSeconds;
+
+/// Time from submit until a pending request expires. A patch expires with its wraps if these expire
+/// earlier.
+qint64 pendingTtlSeconds(const Snapshot &snapshot, RequestType type);
+
+/// Time from approval until the request and its wraps expire.
+qint64 approvedTtlSeconds(const Snapshot &snapshot);
+
+/// Time in which the requester can reveal a value after an agent has read it.
+qint64 revealTtlSeconds(const Snapshot &snapshot);
+
+} // namespace sb::domain

@@ -1,0 +1,127 @@
+#include "server/requests/key_rules.h"
+
+#include "server/platform/common/name_rules.h"
+#include "server/platform/common/visible_text.h"
+#include "shared/core/json_pointer.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+
+#include <QSet>
+
+using namespace Qt::StringLiterals;
+
+namespace sb::domain {
+
+namespace {
+
+constexpr qsizetype maxKeyCharacters = 253;
+constexpr qsizetype maxPostedKeyBytes = 1024;
+
+core::Failure refuse(const QString &why, const QString &pointer)
+{
+    return core::failure(core::ErrorCode::InvalidValue, why, pointer);
+}
+
+bool isLayout(QChar character)
+{
+    return character == u'\n' || character == u'\r' || character == u'\t';
+}
+
+} // namespace
+
+core::Result<void> checkKeyName(const QString &name, const QString &pointer)
+{
+    if (name.trimmed().isEmpty())
+        return refuse(u"A key must not be blank."_s, pointer);
+    if (characterCount(name) > maxKeyCharacters)
+        return refuse(u"The key %1 must have at most 253 characters."_s.arg(core::quoted(name)),
+                      pointer);
+    if (containsControlCharacter(name))
+        return refuse(u"The key %1 must not contain control characters."_s.arg(core::quoted(name)),
+                      pointer);
+    return {};
+}
+
+core::Result<void> checkPostedKeyName(const QString &name)
+{
+    const QString pointer = u"/key_name"_s;
+    if (name.isEmpty())
+        return refuse(u"A key must not be empty."_s, pointer);
+    if (name.toUtf8().size() > maxPostedKeyBytes)
+        return refuse(u"A key must have at most 1,024 bytes."_s, pointer);
+    if (name.contains(QChar(0)))
+        return refuse(u"A key must not contain U+0000."_s, pointer);
+    return {};
+}
+
+core::Result<void> checkTargetKeys(const QStringList &names, const QString &pointer)
+{
+    if (names.size() > maxKeys)
+        return refuse(u"A request can have at most 100 keys."_s, pointer);
+    QSet<QString> seen;
+    for (qsizetype i = 0; i < names.size(); ++i) {
+        const QString place = core::jsonPointer(pointer, QString::number(i));
+        if (auto wellFormed = checkKeyName(names[i], place); !wellFormed)
+            return wellFormed;
+        if (seen.contains(names[i]))
+            return refuse(u"The key %1 is listed twice."_s.arg(core::quoted(names[i])), place);
+        seen += names[i];
+    }
+    return {};
+}
+
+core::Result<api::GeneratedValue> checkGenerated(const api::GeneratedValue &wanted,
+                                                 const QString &pointer)
+{
+    constexpr int shortest = 8;
+    constexpr int longest = 1024;
+    constexpr qsizetype leastCharacters = 10;
+    const auto refuseMember = [&](const QString &member, const QString &why) {
+        return refuse(why, pointer + u"/generate/"_s + member);
+    };
+    if (wanted.length < shortest || wanted.length > longest)
+        return refuseMember(u"length"_s, u"must be from 8 to 1,024"_s);
+    api::GeneratedValue checked = wanted;
+    if (checked.alphabet.isEmpty())
+        checked.alphabet = u"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"_s;
+    const QString &alphabet = checked.alphabet;
+    if (std::any_of(alphabet.begin(), alphabet.end(),
+                    [](QChar character) { return character <= u' ' || character > u'~'; }))
+        return refuseMember(
+            u"alphabet"_s,
+            u"must have only ASCII characters, and no spaces or control characters"_s);
+    // A character that is listed twice would appear twice as often.
+    const QSet<QChar> different(alphabet.begin(), alphabet.end());
+    if (different.size() != alphabet.size())
+        return refuseMember(u"alphabet"_s, u"must not have the same character twice"_s);
+    if (alphabet.size() < leastCharacters)
+        return refuseMember(u"alphabet"_s, u"must have at least 10 characters"_s);
+    return checked;
+}
+
+core::Result<void> checkValueSize(std::size_t bytes, const QString &pointer)
+{
+    if (bytes > maxValueBytes)
+        return refuse(u"must have at most 1 MiB"_s, pointer);
+    return {};
+}
+
+core::Result<void> checkJustification(const QString &text, bool required, const QString &pointer)
+{
+    const bool isBlank = text.trimmed().isEmpty();
+    if (required && isBlank)
+        return refuse(u"must not be blank"_s, pointer);
+    if (!isBlank && !isVisible(text))
+        return refuse(u"must contain visible characters"_s, pointer);
+    if (characterCount(text) > maxJustificationCharacters)
+        return refuse(u"must have at most 4,000 characters"_s, pointer);
+    // Direction marks are allowed: some scripts need them.
+    if (std::any_of(text.begin(), text.end(), [](QChar character) {
+            return character.category() == QChar::Other_Control && !isLayout(character);
+        }))
+        return refuse(u"must not contain control characters"_s, pointer);
+    return {};
+}
+
+} // namespace sb::domain

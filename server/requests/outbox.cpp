@@ -1,0 +1,20 @@
+#include "server/requests/outbox.h"
+
+#include "server/platform/database/json_text.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+void OutboxRepository::add(Transaction &tx, const QUuid &requestId, domain::NotificationEvent topic,
+                           const QStringList &channels, const std::optional<QUuid> &actorId) const
+{
+    static const QString addMessages = uR"(
+        INSERT INTO notification_outbox (request_id, topic, actor_id, channel)
+        SELECT ?::uuid, ?::text, ?::uuid, jsonb_array_elements_text(?::jsonb))"_s;
+
+    if (!channels.isEmpty())
+        tx.execute(addMessages, {requestId, domain::toWord(topic), actorId, jsonText(channels)});
+}
+
+} // namespace sb::storage

@@ -1,0 +1,70 @@
+#include "server/requests/query/policy_simulation.h"
+
+#include "server/policies/policy_voters.h"
+#include "server/requests/decide/approval_rules.h"
+#include "server/requests/key_rules.h"
+#include "server/requests/values/timed_access_rules.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+namespace {
+
+Result<void> checkSimulated(const Submission &submission)
+{
+    const auto text =
+        domain::checkJustification(submission.justification, false, u"/justification"_s);
+    if (!text)
+        return text;
+    return domain::checkTargetKeys(submission.targetKeys, u"/target_keys"_s);
+}
+
+} // namespace
+
+Result<api::Explanation> PolicySimulation::simulate(const domain::CallContext &call,
+                                                    const Submission &submission) const
+{
+    if (const auto shape = checkSimulated(submission); !shape)
+        return failure(shape);
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<api::Explanation> {
+        const auto resolved = m_submission.resolve(tx, submission);
+        if (!resolved)
+            return failure(resolved);
+        domain::AccessRequest request = requestAt(resolved->place, submission, call.actor.id);
+        const auto snapshot = domain::snapshotOf(resolved->resolution);
+        if (snapshot)
+            request.snapshot = *snapshot;
+        api::Explanation explanation = explanationOf(
+            request, m_agents.countMatching(tx, request.targetProviderType, request.clusterName));
+        explanation.considered = resolved->resolution.considered;
+        if (explanation.agents.live == 0)
+            explanation.warnings.append(u"no_live_agent"_s);
+        if (!snapshot) {
+            explanation.warnings.append(u"no_workflow"_s);
+            return explanation;
+        }
+        explanation.eligibleApprovers =
+            m_voters.eligibleFor(tx, request, domain::maxApproversNamed);
+        explanation.emergencyApprovers =
+            m_voters.emergencyApprovers(tx, request, domain::maxApproversNamed);
+        explanation.quorum = m_voters.quorumFor(tx, request);
+        if (explanation.quorum)
+            domain::markGroupsOf(call.actor, resolved->place, *explanation.quorum);
+        else
+            explanation.warnings +=
+                quorumWarnings(snapshot->minApprovers, explanation.eligibleApprovers);
+        if (explanation.quorum && !explanation.quorum->warning.isEmpty())
+            explanation.warnings.append(u"quorum_unreachable"_s);
+        if (!domain::checkAccessWish(request))
+            explanation.warnings.append(u"access_not_allowed"_s);
+        if (snapshot->requireJustification && submission.justification.trimmed().isEmpty())
+            explanation.warnings.append(u"justification_required"_s);
+        return explanation;
+    });
+}
+
+} // namespace sb::services

@@ -1,0 +1,34 @@
+// Simulates a request without creating it. It uses the same policy resolution as real requests and
+// returns the same structure as an explanation.
+#pragma once
+
+#include "server/agents/agent_repository.h"
+#include "server/requests/decide/voter_repository.h"
+#include "server/requests/query/request_explanation.h"
+#include "server/requests/submit/request_submission.h"
+
+namespace sb::services {
+
+class PolicySimulation
+{
+public:
+    PolicySimulation(const UnitOfWork &unitOfWork, const RequestSubmission &submission)
+        : m_unitOfWork(unitOfWork), m_submission(submission)
+    {}
+
+    /// Simulates a request by the caller. Nothing is stored and no notification is sent. Returns
+    /// the errors of a submit that concern target, project and environment.
+    ///
+    /// Adds two warnings to those of an explanation. `no_workflow` means that a submit would fail
+    /// because no policy matches. `justification_required` means that the justification is missing.
+    [[nodiscard]] core::Result<api::Explanation> simulate(const domain::CallContext &call,
+                                                          const Submission &submission) const;
+
+private:
+    const UnitOfWork &m_unitOfWork;
+    const RequestSubmission &m_submission;
+    storage::VoterRepository m_voters;
+    storage::AgentRepository m_agents;
+};
+
+} // namespace sb::services

@@ -1,0 +1,46 @@
+#include "server/requests/query/request_event_repository.h"
+
+#include "server/platform/database/object_rows.h"
+#include "server/platform/transactions/audit_event_repository.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+domain::KeyPage<api::AuditEvent>
+RequestEventRepository::pageOfRequest(Transaction &tx, const QUuid &requestId,
+                                      const domain::KeyPageRequest &page) const
+{
+    // Reads one row more than requested, to detect a next page.
+    static const QString listEvents = u"SELECT "_s + columnsOf<api::AuditEvent>(u"e"_s) +
+                                      uR"(, e.seq,
+               coalesce(nullif(u.display_name, ''), u.email, a.name, s.name, '') AS actor_display
+        FROM audit_events e)"_s + joinActors +
+                                      uR"(
+        WHERE e.correlation_id = ? AND e.status <> 'denied'
+          AND (e.resource = 'request:' || ?::text
+               OR e.resource IN (SELECT 'wrap:' || w.id FROM secret_wraps w WHERE w.request_id = ?)
+               OR e.resource IN (SELECT 'job:' || j.id FROM sync_jobs j WHERE j.request_id = ?))
+          AND (?::bigint IS NULL OR (e.occurred_at, e.seq) > (sb_ts(?::bigint), ?::bigint))
+        ORDER BY e.occurred_at, e.seq
+        LIMIT ?)"_s;
+
+    const auto keyAt = [&](qsizetype at) {
+        return page.after ? std::optional(page.after->at(at)) : std::nullopt;
+    };
+    domain::KeyPage<api::AuditEvent> events;
+    QStringList last;
+    for (const Row &row : tx.query(listEvents, {requestId, requestId, requestId, requestId,
+                                                keyAt(0), keyAt(0), keyAt(1), page.limit + 1})) {
+        if (events.items.size() == static_cast<std::size_t>(page.limit)) {
+            events.next = last;
+            break;
+        }
+        last = {QString::number(row.time("occurred_at"_L1).micros),
+                QString::number(row.integer("seq"_L1))};
+        events.items.push_back(auditEventFrom(row));
+    }
+    return events;
+}
+
+} // namespace sb::storage

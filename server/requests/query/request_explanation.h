@@ -1,0 +1,48 @@
+// Explains which policies apply to a request, who can approve it and which agents can execute it.
+#pragma once
+
+#include "server/agents/agent_repository.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/policies/policy_resolution.h"
+#include "server/policies/policy_rule_repository.h"
+#include "server/policies/workflow_repository.h"
+#include "server/requests/decide/voter_repository.h"
+#include "server/requests/query/request_query.h"
+
+#include <vector>
+
+namespace sb::services {
+
+/// Returns `quorum_unreachable` when fewer users can still vote than votes are missing.
+[[nodiscard]] QStringList quorumWarnings(int votesMissing,
+                                         const std::vector<api::EligibleApprover> &eligible);
+
+/// Describes the request and the rules that apply to it.
+[[nodiscard]] api::Explanation explanationOf(const domain::AccessRequest &request,
+                                             const storage::AgentMatches &agents);
+
+class RequestExplainer
+{
+public:
+    RequestExplainer(const UnitOfWork &unitOfWork, const RequestQuery &query)
+        : m_unitOfWork(unitOfWork), m_query(query)
+    {}
+
+    /// Adds two warnings to those of RequestQuery. `rules_changed` means that other rules would
+    /// apply to the same request today. `quorum_unreachable` means that too few eligible users
+    /// remain.
+    ///
+    /// Also returns NotFound for requests that the caller may not see.
+    [[nodiscard]] core::Result<api::Explanation> explain(const domain::CallContext &call,
+                                                         const QUuid &id) const;
+
+private:
+    const UnitOfWork &m_unitOfWork;
+    const RequestQuery &m_query;
+    storage::AgentRepository m_agents;
+    storage::PolicyRuleRepository m_policies;
+    storage::WorkflowRepository m_workflows;
+    storage::VoterRepository m_voters;
+};
+
+} // namespace sb::services

@@ -1,0 +1,266 @@
+#include "server/requests/query/request_search.h"
+
+#include "server/platform/common/scope_match.h"
+#include "shared/core/timestamp_text.h"
+
+#include <algorithm>
+
+#include <QJsonObject>
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// One reason why a viewer may see requests: they may see all, made them, or hold a scope that
+/// covers them. Each is a separate search with plain conditions, which indexes support. A single
+/// statement that checks every scope for every row would read the requests of all users.
+struct Reach
+{
+    /// Combination of the filter and the conditions of this reason.
+    RequestFilter filter = {};
+    std::optional<QString> environmentType = {};
+    std::optional<QString> providerType = {};
+    std::optional<QString> refPrefix = {};
+    std::optional<QString> clusterName = {};
+    /// Unless `anyMount` is set, the mount must equal `kvMount`. An absent one matches only an
+    /// unset mount, and any mount of requests that `ownedMounts` allows.
+    bool anyMount = true;
+    std::optional<QString> kvMount = {};
+    bool ownedMounts = false;
+    /// Only requests whose review the viewer can close.
+    bool mayReview = false;
+};
+
+/// Restricts a member of the filter. Returns false if no row can match both values.
+template <typename T> bool narrow(std::optional<T> &member, const T &wanted)
+{
+    if (member && *member != wanted)
+        return false;
+    member = wanted;
+    return true;
+}
+
+/// Converts the rule of domain::scopeCovers into conditions. Returns nullopt if nothing can match.
+std::optional<Reach> reachOfScope(const RequestFilter &filter, const QJsonObject &scope)
+{
+    Reach reach{.filter = filter,
+                .anyMount = false,
+                .ownedMounts = domain::namesOwner(domain::scopeFromStored(scope))};
+    for (auto rule = scope.begin(); rule != scope.end(); ++rule) {
+        const QString wanted = rule.value().toString();
+        const QString key = rule.key();
+        bool possible = !wanted.isEmpty();
+        if (key == u"project_id"_s) {
+            const QUuid project = QUuid::fromString(wanted);
+            possible = possible && project.toString(QUuid::WithoutBraces) == wanted &&
+                       narrow(reach.filter.projectId, project);
+        } else if (key == u"environment"_s)
+            possible = possible && narrow(reach.filter.environment, wanted);
+        else if (key == u"environment_type"_s)
+            reach.environmentType = wanted;
+        else if (key == u"provider_type"_s)
+            reach.providerType = wanted;
+        else if (key == u"secret_ref_prefix"_s)
+            reach.refPrefix = wanted;
+        else if (key == u"cluster_name"_s)
+            reach.clusterName = wanted;
+        else if (key == u"kv_mount"_s)
+            reach.kvMount = wanted;
+        else
+            possible = false;
+        if (!possible)
+            return std::nullopt;
+    }
+    return reach;
+}
+
+std::vector<Reach> reachesOf(const RequestViewer &viewer, RequestFilter filter)
+{
+    // Only pending requests can be decided, and only with a grant that covers them.
+    if (filter.mayDecide && (!viewer.canVote || !narrow(filter.status, u"pending"_s)))
+        return {};
+    const bool coversAll =
+        std::any_of(viewer.approveScopes.begin(), viewer.approveScopes.end(),
+                    [](const QJsonValue &scope) { return scope.toObject().isEmpty(); });
+    if (coversAll || (viewer.readAll && !filter.mayDecide))
+        return {{.filter = filter}};
+
+    std::vector<Reach> reaches;
+    if (Reach own{.filter = filter};
+        !filter.mayDecide && narrow(own.filter.requesterId, viewer.userId))
+        reaches.push_back(own);
+    for (const QJsonValue &scope : viewer.approveScopes) {
+        if (const auto reach = reachOfScope(filter, scope.toObject()))
+            reaches.push_back(*reach);
+    }
+    return reaches;
+}
+
+/// Condition for a row `r` of access_requests. `valuesOf` returns its parameters.
+///
+/// IS NOT DISTINCT FROM would express the mount in one condition. The planner expects it to match
+/// one row in 200, but it matches nearly every row. The result is a scan of the whole table.
+const QString isInReach = uR"((
+        (?::uuid IS NULL OR r.id BETWEEN ?::uuid AND ?::uuid)
+        AND (?::uuid IS NULL OR r.requester_id = ?::uuid)
+        AND (?::text IS NULL OR r.status = ?::text)
+        AND (?::text IS NULL OR r.type = ?::text)
+        AND (?::uuid IS NULL OR r.project_id = ?::uuid)
+        AND (?::text IS NULL OR r.environment = ?::text)
+        AND (?::text IS NULL OR r.environment_type = ?::text)
+        AND (?::text IS NULL OR r.target_provider_type = ?::text)
+        AND (?::text IS NULL OR starts_with(r.effective_ref, ?::text))
+        AND (?::text IS NULL OR r.cluster_name = ?::text)
+        AND (?::boolean OR r.kv_mount IS NULL OR (?::boolean AND r.is_owned))
+        AND (?::text IS NULL OR r.kv_mount = ?::text)
+        AND (?::bigint IS NULL OR r.created_at >= sb_ts(?::bigint))
+        AND (?::bigint IS NULL OR r.created_at < sb_ts(?::bigint))))"_s;
+
+std::vector<SqlValue> valuesOf(const Reach &reach)
+{
+    const RequestFilter &filter = reach.filter;
+    const auto firstId = filter.ids ? std::optional(filter.ids->first) : std::nullopt;
+    const auto lastId = filter.ids ? std::optional(filter.ids->last) : std::nullopt;
+    return {firstId,
+            firstId,
+            lastId,
+            filter.requesterId,
+            filter.requesterId,
+            filter.status,
+            filter.status,
+            filter.type,
+            filter.type,
+            filter.projectId,
+            filter.projectId,
+            filter.environment,
+            filter.environment,
+            reach.environmentType,
+            reach.environmentType,
+            reach.providerType,
+            reach.providerType,
+            reach.refPrefix,
+            reach.refPrefix,
+            reach.clusterName,
+            reach.clusterName,
+            reach.anyMount || reach.kvMount,
+            reach.ownedMounts,
+            reach.kvMount,
+            reach.kvMount,
+            filter.since,
+            filter.since,
+            filter.until,
+            filter.until};
+}
+
+std::vector<domain::PageCursor> search(Transaction &tx, const RequestViewer &viewer,
+                                       const Reach &reach, const domain::PageRequest &page)
+{
+    static const QString findRequests = uR"(
+        SELECT r.id, sb_us(r.created_at) AS created_at
+        FROM access_requests r
+        WHERE )"_s + isInReach + uR"(
+          AND (?::bigint IS NULL OR (r.created_at, r.id) < (sb_ts(?::bigint), ?::uuid))
+          AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM running_accesses)))
+          AND (NOT ?::boolean OR )"_s + mayDecideCondition +
+                                        uR"()
+          AND (NOT ?::boolean OR r.id = ANY (ARRAY(SELECT request_id FROM emergencies WHERE reviewed_at IS NULL)))
+          AND (NOT ?::boolean OR (r.is_emergency AND sb_may_review(r, ?::uuid)))
+        ORDER BY r.created_at DESC, r.id DESC
+        LIMIT ?)"_s;
+
+    const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
+    const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
+    std::vector<SqlValue> values = valuesOf(reach);
+    for (const SqlValue &value : std::initializer_list<SqlValue>{
+             afterTime, afterTime, afterId, reach.filter.runningAccess, reach.filter.mayDecide,
+             viewer.canVote, viewer.userId, viewer.userId, reach.filter.toReview, reach.mayReview,
+             viewer.userId, page.limit + 1})
+        values.push_back(value);
+    std::vector<domain::PageCursor> found;
+    for (const Row &row : tx.query(findRequests, values))
+        found.push_back({.time = row.time("created_at"_L1), .id = row.uuid("id"_L1)});
+    return found;
+}
+
+/// PostgreSQL sorts UUIDs by their bytes.
+bool isNewer(const domain::PageCursor &left, const domain::PageCursor &right)
+{
+    if (left.time != right.time)
+        return left.time > right.time;
+    return left.id.toRfc4122() > right.id.toRfc4122();
+}
+
+} // namespace
+
+std::vector<domain::PageCursor> searchRequests(Transaction &tx, const RequestViewer &viewer,
+                                               const RequestFilter &filter,
+                                               const domain::PageRequest &page)
+{
+    tx.planForTheseValues();
+    std::vector<domain::PageCursor> found;
+    std::vector<Reach> reaches = reachesOf(viewer, filter);
+    if (filter.mayDecide && filter.withReviews && viewer.canVote) {
+        Reach &reviews = reaches.emplace_back(Reach{.filter = filter, .mayReview = true});
+        reviews.filter.mayDecide = false;
+        reviews.filter.toReview = true;
+    }
+    for (const Reach &reach : reaches) {
+        const auto more = search(tx, viewer, reach, page);
+        found.insert(found.end(), more.begin(), more.end());
+    }
+    // Planning the statement that reads the rows takes as long as running it.
+    tx.planAsUsual();
+    if (reaches.size() > 1) {
+        std::sort(found.begin(), found.end(), isNewer);
+        found.erase(std::unique(found.begin(), found.end()), found.end());
+        // Keeps one row more than requested, to detect a next page.
+        found.resize(std::min(found.size(), static_cast<std::size_t>(page.limit) + 1));
+    }
+    return found;
+}
+
+std::vector<RequestCount> countRequests(Transaction &tx, const RequestViewer &viewer,
+                                        const RequestFilter &filter, const RequestClasses &classes)
+{
+    static const QString countInPeriods = uR"(
+        SELECT width_bucket(r.created_at, ?::timestamptz[]) - 1 AS period, r.status,
+               width_bucket(r.finished_at - r.created_at, ?::interval[]) AS duration,
+               count(*) AS how_many, sb_us(min(r.created_at)) AS oldest
+        FROM access_requests r
+        WHERE %1
+        GROUP BY 1, 2, 3)"_s;
+
+    QStringList periods;
+    for (const core::Timestamp start : classes.periodStarts)
+        periods.append(QString::fromLatin1(core::toTextTn(start)));
+    QStringList durations;
+    for (const int seconds : classes.durationLimits)
+        durations.append(u"%1 s"_s.arg(seconds));
+    std::vector<SqlValue> values{QString(u'{' + periods.join(u',') + u'}'),
+                                 QString(u'{' + durations.join(u',') + u'}')};
+    // Unlike a search, one statement checks every reach, so that no request counts twice.
+    QStringList reaches;
+    for (const Reach &reach : reachesOf(viewer, filter)) {
+        reaches.append(isInReach);
+        for (const SqlValue &value : valuesOf(reach))
+            values.push_back(value);
+    }
+    if (reaches.isEmpty())
+        return {};
+    tx.planForTheseValues();
+    std::vector<RequestCount> counts;
+    for (const Row &row : tx.query(countInPeriods.arg(reaches.join(u" OR "_s)), values))
+        counts.push_back(
+            {.period = static_cast<int>(row.integer("period"_L1)),
+             .status = api::fromWord<api::RequestStatus>(row.text("status"_L1)).value(),
+             .duration = row.isNull("duration"_L1)
+                             ? std::nullopt
+                             : std::optional(static_cast<int>(row.integer("duration"_L1))),
+             .count = static_cast<int>(row.integer("how_many"_L1)),
+             .oldest = row.time("oldest"_L1)});
+    return counts;
+}
+
+} // namespace sb::storage

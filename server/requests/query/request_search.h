@@ -1,0 +1,50 @@
+// Search for the requests that a viewer may see and that match a filter. Uses indexes, so that its
+// cost does not grow with the number of other requests.
+#pragma once
+
+#include "server/requests/access_request_repository.h"
+
+#include <vector>
+
+namespace sb::storage {
+
+/// SQL condition for a row `r` of access_requests. Parameters: whether the viewer can vote at all,
+/// then the viewer's id twice.
+inline const QString mayDecideCondition = QStringLiteral(uR"(
+    (?::boolean AND r.status = 'pending' AND r.expires_at > now() AND NOT sb_lacks_values(r) AND sb_may_vote(r, ?::uuid)
+     AND NOT EXISTS (SELECT FROM approvals v WHERE v.request_id = r.id AND v.approver_id = ?::uuid)))");
+
+/// Returns the requests of the page, newest first, and one more if there is a next page.
+std::vector<domain::PageCursor> searchRequests(Transaction &tx, const RequestViewer &viewer,
+                                               const RequestFilter &filter,
+                                               const domain::PageRequest &page);
+
+/// How `countRequests` divides the requests.
+struct RequestClasses
+{
+    /// A period ends where the next one starts. The last one has no end.
+    std::vector<core::Timestamp> periodStarts = {};
+    /// Upper limits in seconds, exclusive, of the time from submission to the end.
+    std::vector<int> durationLimits = {};
+};
+
+/// Number of requests that were submitted in one period, have one status and took equally long.
+struct RequestCount
+{
+    /// Index of the period. -1 for requests before the first one.
+    int period = 0;
+    api::RequestStatus status = {};
+    /// Index of the first limit above the request's duration, or the number of limits. Absent for
+    /// requests that have not ended.
+    std::optional<int> duration = {};
+    int count = 0;
+    /// Time of the oldest submission.
+    core::Timestamp oldest = {};
+};
+
+/// Counts the requests that the viewer may see and that match the filter, each once. Does not
+/// support `mayDecide` and `toReview`.
+std::vector<RequestCount> countRequests(Transaction &tx, const RequestViewer &viewer,
+                                        const RequestFilter &filter, const RequestClasses &classes);
+
+} // namespace sb::storage

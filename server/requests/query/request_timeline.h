@@ -1,0 +1,29 @@
+// History of a request, based on its audit events.
+#pragma once
+
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/requests/access_request_repository.h"
+#include "server/requests/query/request_event_repository.h"
+#include "shared/api/audit_event.h"
+
+namespace sb::services {
+
+class RequestTimeline
+{
+public:
+    explicit RequestTimeline(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+
+    /// Lists events, oldest first, without rejected calls. Only the requester sees events about
+    /// rollouts, so pages for other users can be shorter. Also returns NotFound for requests that
+    /// the caller may not see.
+    [[nodiscard]] core::Result<domain::KeyPage<api::AuditEvent>>
+    page(const domain::CallContext &call, const QUuid &requestId,
+         const domain::KeyPageRequest &page) const;
+
+private:
+    const UnitOfWork &m_unitOfWork;
+    storage::AccessRequestRepository m_requests;
+    storage::RequestEventRepository m_events;
+};
+
+} // namespace sb::services

@@ -1,0 +1,74 @@
+// What happened around a request since it was submitted: to its values, its place and its secret.
+#pragma once
+
+#include "server/platform/database/transaction.h"
+#include "server/requests/values/secret_wrap.h"
+#include "shared/api/access_request.h"
+#include "shared/core/timestamp.h"
+
+#include <optional>
+
+#include <QString>
+#include <QUuid>
+
+namespace sb::storage {
+
+struct RequestStanding
+{
+    domain::ValueTraces values = {};
+    bool isProjectArchived = false;
+    /// The project has no environment with this name any more.
+    bool isEnvironmentGone = false;
+    /// For a patch: a later request has written one of its keys.
+    bool hasNewerChange = false;
+    /// For a patch: another pending or approved request would write one of its keys.
+    bool hasRival = false;
+    /// For a queued patch: an earlier change of its secret has been due for over a minute.
+    bool isHeldUp = false;
+    /// A live agent can make the values that the request wants to have made.
+    bool hasGeneratingAgent = false;
+    /// It removes keys or is an undo, and no live agent can do that.
+    bool lacksAbleAgent = false;
+    /// For an undo: the secret has changed since the undone request.
+    bool isChangedSince = false;
+    /// The requester has an approved access to a key whose value they are not meant to know.
+    bool hasRequesterAccess = false;
+    /// It waits for a value from somebody whose account is disabled.
+    bool isColleagueDisabled = false;
+    /// For a patch: agents have reported other secrets of the store, but not this one.
+    bool isUnseen = false;
+    /// While it waits for an agent: why none can use the store. Empty if one can.
+    QString storeTrouble = {};
+    /// For an executed read: when the next value that nobody has revealed is deleted.
+    std::optional<core::Timestamp> valuesExpireAt = {};
+    /// The requester may still request this secret. Also holds for a disabled account.
+    bool mayRequesterRequest = true;
+};
+
+/// What a request has at its start, and what is around it.
+struct NewRequest
+{
+    core::Timestamp createdAt = {};
+    core::Timestamp expiresAt = {};
+    /// As in OpenedRequest.
+    bool hasLiveAgent = false;
+    bool isUnserved = false;
+    /// For a read: the requester has another request for one of its keys that is still of use.
+    bool isAskedTwice = false;
+    /// Enough people can vote.
+    bool isQuorumReachable = true;
+    RequestStanding standing = {};
+};
+
+class RequestStandingRepository
+{
+public:
+    [[nodiscard]] RequestStanding find(Transaction &tx, const QUuid &requestId) const;
+    /// For a request that this transaction has stored.
+    [[nodiscard]] NewRequest findNew(Transaction &tx, const QUuid &requestId) const;
+    [[nodiscard]] api::RequestHistory findHistory(Transaction &tx, const QUuid &requestId) const;
+    /// Whether the server knows of a change of the secret after this executed patch.
+    [[nodiscard]] bool hasChangedSince(Transaction &tx, const QUuid &requestId) const;
+};
+
+} // namespace sb::storage

@@ -1,0 +1,44 @@
+#include "server/requests/request_audit.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+
+QString requestResource(const QUuid &requestId)
+{
+    return u"request:"_s + requestId.toString(QUuid::WithoutBraces);
+}
+
+QString wrapResource(const QUuid &wrapId)
+{
+    return u"wrap:"_s + wrapId.toString(QUuid::WithoutBraces);
+}
+
+AuditEvent requestEvent(const QString &action, const QUuid &requestId, const QJsonObject &metadata)
+{
+    return {.action = action,
+            .resource = requestResource(requestId),
+            .metadata = metadata,
+            .correlationId = requestId};
+}
+
+AuditEvent decisionEvent(const QString &action, const domain::AccessRequest &request,
+                         QJsonObject metadata)
+{
+    metadata.insert(u"requester_id"_s, request.requesterId.toString(QUuid::WithoutBraces));
+    metadata.insert(u"request_type"_s, request.type.text());
+    metadata.insert(u"target_provider_type"_s, request.targetProviderType);
+    metadata.insert(u"target_secret_ref"_s, request.targetSecretRef);
+    return requestEvent(action, request.id, metadata);
+}
+
+core::Failure auditedRefusal(core::Error refusal, const QString &action, const QString &resource,
+                             const QUuid &requestId)
+{
+    refusal.auditAction = action;
+    refusal.auditResource = resource;
+    refusal.auditCorrelation = requestId;
+    return core::failure(std::move(refusal));
+}
+
+} // namespace sb::services

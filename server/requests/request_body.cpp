@@ -1,0 +1,176 @@
+#include "server/requests/request_body.h"
+
+#include "server/platform/http/refusal.h"
+#include "server/platform/rest/claimed_identity.h"
+#include "shared/api/object_json.h"
+#include "shared/api/word_list.h"
+#include "shared/core/base64_text.h"
+#include "shared/core/uuid_text.h"
+
+namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
+using codec::JsonNode;
+using codec::ObjectReader;
+using http::orRefuse;
+using services::Submission;
+using services::SubmittedValue;
+
+namespace {
+
+/// An empty text counts as absent.
+void readBelonging(ObjectReader &reader, Submission &submission)
+{
+    for (std::optional<QString> *text : {&submission.clusterName, &submission.environment}) {
+        if (*text && (*text)->isEmpty())
+            text->reset();
+    }
+    const QString project = reader.text(u"project_id").value_or(QString());
+    submission.projectId = core::uuidFromText(project);
+    if (!submission.projectId && !project.isEmpty())
+        reader.fault(reader.pointerTo(u"project_id"), u"must be a UUID"_s);
+}
+
+/// Reads `{"generate": {"length": 32, "alphabet": "…"}}`.
+std::optional<api::GeneratedValue> generatedFrom(ObjectReader &outer, const JsonNode &node)
+{
+    ObjectReader reader(node);
+    const auto wanted = reader.object(u"generate");
+    api::GeneratedValue value;
+    core::Result<void> read = reader.finish();
+    if (wanted) {
+        ObjectReader members(*wanted);
+        api::readValue(members, u"length"_s, value.length);
+        api::readValue(members, u"alphabet"_s, value.alphabet);
+        if (read)
+            read = members.finish();
+    }
+    if (!read)
+        api::passOn(outer, read);
+    return wanted ? std::optional(value) : std::nullopt;
+}
+
+/// True for exactly `{"flag": true}`.
+bool isOnly(const JsonNode &node, const QString &flag)
+{
+    ObjectReader reader(node);
+    bool isSet = false;
+    api::readValue(reader, flag, isSet);
+    return isSet && reader.finish();
+}
+
+/// Reads `{"ask": {"email": "…", "note": "…"}}`, or the same with `"link": true` for the address.
+/// Returns nothing for another kind of object.
+std::optional<api::ValueAsk> askFrom(ObjectReader &outer, const JsonNode &node)
+{
+    ObjectReader reader(node);
+    const auto wanted = reader.object(u"ask");
+    if (!wanted)
+        return std::nullopt;
+    api::ValueAsk ask;
+    bool isLink = false;
+    ObjectReader members(*wanted);
+    api::readValue(members, u"email"_s, ask.email);
+    api::readValue(members, u"link"_s, isLink);
+    api::readValue(members, u"note"_s, ask.note);
+    // An address that a script has left empty must not become a link.
+    if (isLink != ask.email.isEmpty())
+        members.fault(node.pointer(), u"must ask with either “email” or “link”"_s);
+    for (const core::Result<void> &read : {reader.finish(), members.finish()}) {
+        if (!read)
+            api::passOn(outer, read);
+    }
+    return ask;
+}
+
+/// Reads an object that stands in place of a value. `rule` is the fault of an unknown one.
+SubmittedValue wishFrom(ObjectReader &reader, const QString &name, const JsonNode &node,
+                        const QString &rule)
+{
+    if (node.member(u"remove")) {
+        if (!isOnly(node, u"remove"_s))
+            reader.fault(node.pointer(), uR"(must be exactly {"remove": true})"_s);
+        return {.keyName = name, .isRemoved = true, .pointer = node.pointer()};
+    }
+    if (isOnly(node, u"keep"_s))
+        return {.keyName = name, .isKept = true, .pointer = node.pointer()};
+    if (const auto ask = askFrom(reader, node))
+        return {.keyName = name, .ask = ask, .pointer = node.pointer()};
+    const auto generate = generatedFrom(reader, node);
+    if (!generate)
+        reader.fault(node.pointer(), rule);
+    return {.keyName = name, .generate = generate, .pointer = node.pointer()};
+}
+
+/// Values never pass through QString.
+void readValues(ObjectReader &reader, Submission &submission)
+{
+    const auto each = [&](const std::optional<JsonNode> &object, const QString &rule,
+                          auto &&valueOf) {
+        if (!object)
+            return;
+        for (const auto &[name, node] : object->members()) {
+            if (node.isObject()) {
+                submission.values.push_back(wishFrom(reader, name, node, rule));
+                continue;
+            }
+            std::optional<core::SecretBytes> value = node.isString() ? valueOf(node) : std::nullopt;
+            if (!value) {
+                reader.fault(node.pointer(), rule);
+                continue;
+            }
+            SubmittedValue &submitted = submission.values.emplace_back();
+            submitted.keyName = name;
+            submitted.value = std::move(*value);
+            submitted.pointer = node.pointer();
+        }
+    };
+    each(reader.object(u"key_values"),
+         u"must be a string, or an object with “generate” or “remove”"_s,
+         [](const JsonNode &node) { return std::optional(node.toSecret()); });
+    each(reader.object(u"key_values_b64"), u"must be a string in base64"_s,
+         [](const JsonNode &node) { return core::bytesFromBase64(node.utf8()); });
+}
+
+template <typename ReadMore>
+Submission readSubmission(const http::Request &request, const ReadMore &readMore)
+{
+    const auto body = orRefuse(request.jsonObject());
+    ObjectReader reader(body.root());
+    const auto requester = reader.text(u"requester_id");
+    auto submission = api::newFieldsFrom<Submission>(reader);
+    readBelonging(reader, submission);
+    if (submission.accessSeconds == 0)
+        submission.accessSeconds.reset();
+    readMore(reader, submission);
+    orRefuse(reader.finish());
+    if (!submission.type.isKnown())
+        http::refuse(core::ErrorCode::InvalidValue,
+                     api::unknownWord<api::RequestType>(u"type", submission.type.text()),
+                     u"/type"_s);
+    orRefuse(checkClaimedIdentity(request.call.actor, requester, u"/requester_id"_s));
+    return submission;
+}
+
+} // namespace
+
+Submission submissionFrom(const http::Request &request, domain::RequestType type)
+{
+    return readSubmission(request, [&](ObjectReader &reader, Submission &submission) {
+        submission.type = type;
+        if (type == domain::RequestType::Patch)
+            readValues(reader, submission);
+        else
+            api::readValue(reader, u"target_keys"_s, submission.targetKeys);
+    });
+}
+
+Submission simulationFrom(const http::Request &request)
+{
+    return readSubmission(request, [](ObjectReader &reader, Submission &submission) {
+        api::readValue(reader, u"type"_s, submission.type);
+        api::readValue(reader, u"target_keys"_s, submission.targetKeys);
+    });
+}
+
+} // namespace sb::handlers

@@ -1,0 +1,37 @@
+// Expires requests and values.
+#pragma once
+
+#include "server/agents/job_repository.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/requests/access_request_repository.h"
+#include "server/requests/values/secret_wrap_repository.h"
+
+namespace sb::services {
+
+class RequestExpiry
+{
+public:
+    explicit RequestExpiry(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+
+    /// Expires up to `limit` overdue requests, each in its own transaction. Requests whose job has
+    /// an active lease are skipped. Request and job become `expired`, the values are shredded, and
+    /// an audit event is written. Returns the number of expired requests.
+    int expireOverdue(const domain::CallContext &system, int limit) const;
+
+    /// Shreds up to `limit` expired values. Returns their number.
+    int shredExpiredWraps(const domain::CallContext &system, int limit) const;
+
+    /// Reminds requesters of up to `limit` values that are about to expire. Returns their number.
+    int remindOfValues(const domain::CallContext &system, int limit) const;
+
+private:
+    [[nodiscard]] core::Result<bool> expire(const domain::CallContext &system,
+                                            const QUuid &requestId) const;
+
+    const UnitOfWork &m_unitOfWork;
+    storage::AccessRequestRepository m_requests;
+    storage::SyncJobRepository m_jobs;
+    storage::SecretWrapRepository m_wraps;
+};
+
+} // namespace sb::services

@@ -1,0 +1,48 @@
+#include "server/requests/request_permissions.h"
+
+#include "server/requests/decide/emergency_rules.h"
+#include "shared/model/permission.h"
+
+using namespace Qt::StringLiterals;
+
+namespace sb::domain {
+
+bool seesOwnRequests(const Identity &user)
+{
+    return user.mayUse(model::permissions::secretRequest) ||
+           user.mayUse(model::permissions::secretApprove);
+}
+
+bool maySee(const Identity &user, const AccessRequest &request)
+{
+    const bool isUser = user.kind == IdentityKind::Person || user.kind == IdentityKind::Service;
+    return isUser &&
+           ((user.id == request.requesterId && seesOwnRequests(user)) ||
+            user.holdsGlobally(model::permissions::requestReadAll) ||
+            holdsFor(user, model::permissions::secretApprove, placeOf(request)) ||
+            ((request.isPending() || (request.emergency && request.emergency->userId == user.id)) &&
+             holdsEmergencyRole(user, request)));
+}
+
+core::Result<void> checkMayRequest(const Identity &user, const Place &place)
+{
+    if (!holdsFor(user, model::permissions::secretRequest, place))
+        return core::failure(core::ErrorCode::MissingPermission,
+                             u"You need the permission secret.request for this secret."_s);
+    return {};
+}
+
+core::Result<void> checkActsAsRequester(const Identity &user)
+{
+    if (!user.mayUse(model::permissions::secretRequest))
+        return core::failure(core::ErrorCode::MissingPermission,
+                             u"This API token does not have the permission secret.request."_s);
+    return {};
+}
+
+bool maySeeRollout(const Identity &user, const QUuid &requesterId)
+{
+    return user.id == requesterId && checkActsAsRequester(user);
+}
+
+} // namespace sb::domain

@@ -1,0 +1,82 @@
+#include "server/requests/request_state.h"
+
+using namespace Qt::StringLiterals;
+
+namespace sb::domain {
+
+namespace {
+
+/// Returns why the request can no longer be stopped.
+QString whyTooLate(const AccessRequest &request, const ValueTraces &values)
+{
+    const bool patch = request.type == RequestType::Patch;
+    switch (request.status) {
+    case RequestStatus::Pending:
+    case RequestStatus::Approved:
+        break;
+    case RequestStatus::Executed:
+        if (patch)
+            return u"It is too late: the request was executed and its values are written."_s;
+        if (request.accessIsRunning.value_or(false))
+            return u"It is too late: a value of this request was revealed. You can still end the access."_s;
+        return values.areUsed ? u"It is too late: a value of this request was revealed."_s
+                              : u"The values of this request are already deleted."_s;
+    case RequestStatus::Failed:
+        return patch && values.areUsed
+                   ? u"This request has failed. Some of its values may have been written."_s
+                   : u"This request has already failed."_s;
+    case RequestStatus::Rejected:
+        return u"This request was already rejected."_s;
+    case RequestStatus::Cancelled:
+        return u"This request was already withdrawn."_s;
+    case RequestStatus::Expired:
+        return u"This request has expired."_s;
+    }
+    return u"It is too late: an agent has fetched a value of this request and may have written "
+           "it."_s;
+}
+
+} // namespace
+
+bool mayTransition(RequestType type, RequestStatus from, RequestStatus to)
+{
+    const bool isStop = to == RequestStatus::Rejected || to == RequestStatus::Cancelled;
+    switch (from) {
+    case RequestStatus::Pending:
+        return isStop || to == RequestStatus::Approved || to == RequestStatus::Expired;
+    case RequestStatus::Approved:
+        return isStop || to == RequestStatus::Executed || to == RequestStatus::Failed ||
+               to == RequestStatus::Expired;
+    case RequestStatus::Executed:
+        return isStop && type == RequestType::Read;
+    case RequestStatus::Rejected:
+    case RequestStatus::Cancelled:
+    case RequestStatus::Failed:
+    case RequestStatus::Expired:
+        break;
+    }
+    return false;
+}
+
+core::Result<void> checkCanBeEnded(const AccessRequest &request, const ValueTraces &values)
+{
+    const bool isRead = request.type == RequestType::Read;
+    const bool canBe =
+        request.status == RequestStatus::Pending ||
+        (request.status == RequestStatus::Approved && !values.areUsed) ||
+        (request.status == RequestStatus::Executed && isRead && !values.areUsed && values.areKept);
+    if (!canBe)
+        return core::failure(core::ErrorCode::NotPending, whyTooLate(request, values));
+    return {};
+}
+
+core::Result<void> checkMayCancel(const AccessRequest &request, const Identity &actor)
+{
+    const bool isUser = actor.kind == IdentityKind::Person || actor.kind == IdentityKind::Service;
+    if (!isUser || actor.id != request.requesterId)
+        return core::failure(core::ErrorCode::Forbidden,
+                             u"Only the requester can withdraw a request."_s);
+    return {};
+}
+
+} // namespace sb::domain

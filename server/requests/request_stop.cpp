@@ -1,0 +1,113 @@
+#include "server/requests/request_stop.h"
+
+#include "server/identity/users/user_repository.h"
+#include "server/requests/request_audit.h"
+#include "server/requests/request_state.h"
+#include "server/requests/values/open_ask_repository.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::failure;
+using core::Result;
+using domain::AccessRequest;
+using domain::RequestStatus;
+using storage::Transaction;
+
+Result<void> RequestStop::checkInTime(Transaction &tx, const AccessRequest &request) const
+{
+    // All code locks in this order: request, job, wraps.
+    (void)m_jobs.findLiveByRequestForUpdate(tx, request.id);
+    return domain::checkCanBeEnded(request, m_wraps.lockTraces(tx, request.id));
+}
+
+Result<QJsonObject> RequestStop::end(Transaction &tx, const AccessRequest &request,
+                                     RequestStatus to, const QString &rejectReason) const
+{
+    if (const auto inTime = checkInTime(tx, request); !inTime)
+        return failure(inTime);
+    const storage::TransitionFields fields{
+        .rejectReason = to == RequestStatus::Rejected ? std::optional(rejectReason) : std::nullopt};
+    if (!m_requests.transition(tx, request.id, request.status, to, fields))
+        return failure(core::ErrorCode::NotPending,
+                       u"Somebody else has just changed this request. Look at it again."_s);
+    QJsonObject told{{u"shredded_wraps"_s, m_wraps.shredByRequest(tx, request.id)}};
+    if (request.status != RequestStatus::Pending)
+        told.insert(u"from"_s, domain::toWord(request.status));
+    if (request.status == RequestStatus::Approved && request.jobId)
+        told.insert(u"job_expired"_s, m_jobs.finish(tx, *request.jobId, api::JobStatus::Expired,
+                                                    u"The request was stopped."_s));
+    return told;
+}
+
+std::vector<AuditEvent> RequestStop::endAccess(Transaction &tx, const AccessRequest &first,
+                                               AccessEnder by) const
+{
+    // Takes turns with disabling the requester, which can lock an access after its requests.
+    storage::UserRepository().holdUnchanged(tx, first.requesterId);
+    if (!m_accesses.stop(tx, first.id))
+        return {};
+    const auto to =
+        by == AccessEnder::Requester ? RequestStatus::Cancelled : RequestStatus::Rejected;
+    std::vector<AuditEvent> events;
+    int shredded = 0;
+    for (const QUuid &id : m_accesses.lockOpenLooks(tx, first.id)) {
+        auto told = end(tx, m_requests.find(tx, id).value(), to, u"The access was ended."_s);
+        // A request with a revealed value stays executed.
+        if (!told) {
+            shredded += m_wraps.shredByRequest(tx, id);
+            continue;
+        }
+        shredded += told->value("shredded_wraps"_L1).toInt();
+        told->insert(u"target"_s, domain::toWord(to));
+        told->insert(u"cause"_s, u"access ended"_s);
+        events.push_back(requestEvent(u"request.transition"_s, id, *told));
+    }
+    QJsonObject told{{u"stopped_looks"_s, static_cast<qint64>(events.size())},
+                     {u"shredded_wraps"_s, shredded}};
+    if (by == AccessEnder::Disabling)
+        told.insert(u"cause"_s, u"requester disabled"_s);
+    events.insert(events.begin(), decisionEvent(u"request.end_access"_s, first, told));
+    return events;
+}
+
+EndedRequests endRequestsOfDisabled(Transaction &tx, const QUuid &userId)
+{
+    EndedRequests ended;
+    std::vector<AuditEvent> accessEvents;
+    const auto endAccesses = [&] {
+        for (const QUuid &id : storage::AccessRepository().listRunning(tx, userId, std::nullopt)) {
+            for (AuditEvent &event : RequestStop().endAccess(
+                     tx, storage::AccessRequestRepository().find(tx, id).value(),
+                     AccessEnder::Disabling))
+                accessEvents.push_back(std::move(event));
+        }
+    };
+    // First, because accesses are locked before requests.
+    endAccesses();
+    for (const QUuid &id : storage::AccessRequestRepository().lockOpenOf(tx, userId)) {
+        const auto request = storage::AccessRequestRepository().find(tx, id);
+        // A pending request needs no action: it cannot be approved while its requester is disabled.
+        if (!request || request->status == RequestStatus::Pending)
+            continue;
+        auto told = RequestStop().end(tx, *request, RequestStatus::Rejected,
+                                      u"The account of the requester was disabled."_s);
+        if (!told) {
+            ++ended.tooLate;
+            continue;
+        }
+        told->insert(u"target"_s, domain::toWord(RequestStatus::Rejected));
+        told->insert(u"cause"_s, u"requester disabled"_s);
+        ended.events.push_back(requestEvent(u"request.transition"_s, id, *told));
+    }
+    // A reveal that the loop has waited for can have started an access. A trigger would end it at
+    // the commit, but without an audit event. The order of locks is reversed here, but cannot
+    // deadlock: whoever locks a running access has locked its requester first.
+    endAccesses();
+    ended.stopped = static_cast<int>(ended.events.size());
+    ended.events.insert(ended.events.end(), accessEvents.begin(), accessEvents.end());
+    ended.links = storage::OpenAskRepository().endLinksOf(tx, userId);
+    return ended;
+}
+
+} // namespace sb::services

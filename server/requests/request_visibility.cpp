@@ -1,0 +1,45 @@
+#include "server/requests/request_visibility.h"
+
+#include "server/platform/common/not_found.h"
+#include "server/requests/request_permissions.h"
+#include "shared/model/permission.h"
+
+#include <QJsonObject>
+
+namespace sb::services {
+
+storage::RequestViewer viewerOf(const domain::Identity &identity)
+{
+    using namespace model::permissions;
+    storage::RequestViewer viewer{.userId =
+                                      domain::seesOwnRequests(identity) ? identity.id : QUuid(),
+                                  .readAll = identity.holdsGlobally(requestReadAll)};
+    if (!identity.holdsSomewhere(secretApprove))
+        return viewer;
+    viewer.canVote = identity.kind == domain::IdentityKind::Person;
+    for (const domain::Grant &grant : identity.grants) {
+        if (!grant.permissions.contains(secretApprove))
+            continue;
+        QJsonObject scope;
+        for (const auto &[key, value] : grant.scope)
+            scope.insert(key, value);
+        viewer.approveScopes.append(scope);
+    }
+    return viewer;
+}
+
+core::Result<domain::AccessRequest> ifVisible(std::optional<domain::AccessRequest> request,
+                                              const domain::Identity &viewer)
+{
+    if (!request || !domain::maySee(viewer, *request))
+        return notVisible(u"request");
+    return std::move(*request);
+}
+
+storage::RequestViewer rolloutViewerOf(const domain::Identity &identity)
+{
+    // The null ID matches no requester.
+    return {.userId = domain::checkActsAsRequester(identity) ? identity.id : QUuid()};
+}
+
+} // namespace sb::services

@@ -1,0 +1,21 @@
+// Which requests an identity may see: as a rule for one request, and as filters for queries.
+#pragma once
+
+#include "server/platform/common/caller.h"
+#include "server/requests/access_request_repository.h"
+#include "shared/core/result.h"
+
+namespace sb::services {
+
+/// Returns what the identity may see and vote on, limited by its token. Service accounts cannot
+/// vote.
+storage::RequestViewer viewerOf(const domain::Identity &identity);
+
+/// Returns the request, or NotFound if there is none or the viewer may not see it.
+core::Result<domain::AccessRequest> ifVisible(std::optional<domain::AccessRequest> request,
+                                              const domain::Identity &viewer);
+
+/// Selects the requests whose rollout the identity may see (domain::maySeeRollout).
+storage::RequestViewer rolloutViewerOf(const domain::Identity &identity);
+
+} // namespace sb::services

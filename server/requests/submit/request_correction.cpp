@@ -1,0 +1,136 @@
+#include "server/requests/submit/request_correction.h"
+
+#include "server/platform/common/not_found.h"
+#include "server/platform/crypto/storage_envelope.h"
+#include "server/requests/decide/comment_rules.h"
+#include "server/requests/request_audit.h"
+#include "server/requests/request_permissions.h"
+#include "server/requests/submit/request_submission.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+
+#include <QJsonArray>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::failure;
+using core::Result;
+using domain::AccessRequest;
+using domain::SecretWrap;
+using storage::Transaction;
+
+namespace {
+
+/// For the audit trail, a correction is a withdrawal and a submission.
+const QString withdrawalAction = u"request.cancel"_s;
+
+/// To keep such a key is to ask for it again.
+bool waitsForKey(const AccessRequest &request, const QString &key)
+{
+    return std::any_of(
+        request.askedValues.begin(), request.askedValues.end(),
+        [&](const api::AskedValue &one) { return one.keyName == key && !one.enteredAt; });
+}
+
+core::Failure refusedCorrection(const core::Error &why, const QUuid &id)
+{
+    return auditedRefusal(why, withdrawalAction, requestResource(id), id);
+}
+
+} // namespace
+
+Result<AccessRequest> RequestCorrection::findCorrectable(Transaction &tx,
+                                                         const domain::CallContext &call,
+                                                         const QUuid &id) const
+{
+    auto opened = m_requests.open(tx, id);
+    if (!opened || !domain::maySee(call.actor, opened->request))
+        return notVisible(u"request");
+    if (const auto may = domain::checkMayCorrect(opened->request, opened->isOverdue, call.actor);
+        !may)
+        return refusedCorrection(may.error(), id);
+    return std::move(opened->request);
+}
+
+Result<std::vector<SecretWrap>> RequestCorrection::findKept(Transaction &tx,
+                                                            const domain::CallContext &call,
+                                                            const Submission &submission) const
+{
+    const auto corrected = findCorrectable(tx, call, submission.correctsId.value());
+    if (!corrected)
+        return failure(corrected);
+    // The wraps of a read are what an agent has found in the store.
+    const auto stored =
+        corrected->isPatch() ? m_wraps.listByRequest(tx, corrected->id) : std::vector<SecretWrap>();
+    std::vector<SecretWrap> kept;
+    for (const SubmittedValue &value : submission.values) {
+        if (!value.isKept || waitsForKey(*corrected, value.keyName))
+            continue;
+        const auto same = std::find_if(stored.begin(), stored.end(), [&](const SecretWrap &wrap) {
+            return wrap.keyName == value.keyName;
+        });
+        if (same == stored.end())
+            return failure(core::ErrorCode::InvalidValue,
+                           u"The corrected request has no value for %1. Enter one."_s.arg(
+                               core::quoted(value.keyName)),
+                           value.pointer);
+        kept.push_back(m_wraps.find(tx, same->id).value());
+        // Inside an enclosing transaction, the request can end between two statements.
+        if (kept.back().shreddedAt)
+            return failure(core::ErrorCode::NotPending, u"This request has just ended."_s);
+    }
+    return kept;
+}
+
+Result<std::vector<SubmittedValue>> RequestCorrection::openKept(const domain::CallContext &call,
+                                                                const Submission &submission) const
+{
+    const auto wraps =
+        m_unitOfWork.read(call, [&](Transaction &tx) { return findKept(tx, call, submission); });
+    if (!wraps)
+        return failure(wraps);
+    std::vector<SubmittedValue> values;
+    for (const SecretWrap &wrap : *wraps) {
+        auto value = crypto::openFromStorage(
+            m_kms, {.wrapId = wrap.id, .requestId = wrap.requestId, .keyName = wrap.keyName},
+            {.ciphertext = wrap.encryptedValue,
+             .nonce = wrap.nonce,
+             .wrappedKey = wrap.dataKeyCiphertext,
+             .kmsKeyId = wrap.kmsKeyId});
+        if (!value)
+            return failure(value);
+        values.push_back({.keyName = wrap.keyName, .value = std::move(*value)});
+    }
+    return values;
+}
+
+Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::CallContext &call,
+                                               const Submission &submission,
+                                               const AccessRequest &correction) const
+{
+    const QUuid id = submission.correctsId.value();
+    if (!m_requests.lock(tx, id))
+        return notVisible(u"request");
+    const auto corrected = findCorrectable(tx, call, id);
+    if (!corrected)
+        return failure(corrected);
+    QJsonArray keptKeys;
+    for (const SubmittedValue &value : submission.values) {
+        if (!value.isKept || waitsForKey(*corrected, value.keyName))
+            continue;
+        if (const auto may = domain::checkMayKeep(*corrected, correction, value.pointer); !may)
+            return failure(may);
+        keptKeys.append(value.keyName);
+    }
+    auto told = m_stop.end(tx, *corrected, domain::RequestStatus::Cancelled);
+    if (!told)
+        return refusedCorrection(told.error(), id);
+    m_requests.nameCorrection(tx, id, correction.id);
+    told->insert(u"corrected_by_id"_s, core::toText(correction.id));
+    told->insert(u"kept_keys"_s, keptKeys);
+    return decisionEvent(withdrawalAction, *corrected, *told);
+}
+
+} // namespace sb::services

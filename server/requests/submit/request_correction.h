@@ -1,0 +1,51 @@
+// The steps by which a submission replaces an open request of the same requester.
+#pragma once
+
+#include "server/platform/crypto/kms.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/requests/request_stop.h"
+
+#include <vector>
+
+namespace sb::services {
+
+struct Submission;
+struct SubmittedValue;
+
+class RequestCorrection
+{
+public:
+    RequestCorrection(const UnitOfWork &unitOfWork, crypto::Kms &kms)
+        : m_unitOfWork(unitOfWork), m_kms(kms)
+    {}
+
+    /// Decrypts the values that the submission keeps. Call it before the transaction, so that a
+    /// slow KMS holds no locks. Returns NotFound, Forbidden, NotPending, InvalidValue or
+    /// Unavailable.
+    [[nodiscard]] core::Result<std::vector<SubmittedValue>>
+    openKept(const domain::CallContext &call, const Submission &submission) const;
+
+    /// Withdraws the corrected request in the transaction that then stores `correction`. Checks
+    /// everything again under the lock, and that kept values stay at their secret.
+    [[nodiscard]] core::Result<AuditEvent> withdraw(storage::Transaction &tx,
+                                                    const domain::CallContext &call,
+                                                    const Submission &submission,
+                                                    const domain::AccessRequest &correction) const;
+
+private:
+    [[nodiscard]] core::Result<domain::AccessRequest>
+    findCorrectable(storage::Transaction &tx, const domain::CallContext &call,
+                    const QUuid &id) const;
+    /// Returns the wraps of the kept values, in the order of the submission.
+    [[nodiscard]] core::Result<std::vector<domain::SecretWrap>>
+    findKept(storage::Transaction &tx, const domain::CallContext &call,
+             const Submission &submission) const;
+
+    const UnitOfWork &m_unitOfWork;
+    crypto::Kms &m_kms;
+    RequestStop m_stop;
+    storage::AccessRequestRepository m_requests;
+    storage::SecretWrapRepository m_wraps;
+};
+
+} // namespace sb::services

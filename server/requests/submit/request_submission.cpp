@@ -1,0 +1,584 @@
+#include "server/requests/submit/request_submission.h"
+
+#include "server/requests/decide/approval_rules.h"
+#include "server/requests/decide/comment_rules.h"
+#include "server/requests/expiry.h"
+#include "server/requests/key_rules.h"
+#include "server/requests/request_audit.h"
+#include "server/requests/submit/request_values.h"
+#include "server/requests/values/asked_value_rules.h"
+#include "shared/api/store_rules.h"
+#include "shared/core/clock.h"
+#include "shared/core/json_pointer.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/core/wording.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+
+#include <QJsonArray>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using domain::AccessRequest;
+using domain::RequestType;
+using domain::SecretWrap;
+using storage::Transaction;
+
+namespace {
+
+/// Limit for the clusters that are searched for a secret.
+constexpr int mostClusters = 1000;
+
+QStringList keyNames(const Submission &submission)
+{
+    if (submission.type == RequestType::Read || submission.undoesId)
+        return submission.targetKeys;
+    QStringList names;
+    for (const SubmittedValue &value : submission.values)
+        names.append(value.keyName);
+    return names;
+}
+
+QStringList removedKeysOf(const Submission &submission)
+{
+    QStringList names;
+    for (const SubmittedValue &value : submission.values) {
+        if (value.isRemoved)
+            names.append(value.keyName);
+    }
+    return names;
+}
+
+/// The submission must have been checked.
+QJsonObject generatedValuesOf(const Submission &submission)
+{
+    QJsonObject all;
+    for (const SubmittedValue &value : submission.values) {
+        if (!value.generate)
+            continue;
+        const auto checked = domain::checkGenerated(*value.generate, value.pointer).value();
+        all.insert(value.keyName,
+                   QJsonObject{{u"length"_s, checked.length}, {u"alphabet"_s, checked.alphabet}});
+    }
+    return all;
+}
+
+domain::Target targetOf(const Submission &submission)
+{
+    return {.providerType = submission.targetProviderType,
+            .providerConfig = submission.targetProviderConfig,
+            .secretRef = submission.targetSecretRef,
+            .clusterName = submission.clusterName};
+}
+
+domain::Belonging belongingOf(const Submission &submission)
+{
+    return {.projectId = submission.projectId, .environment = submission.environment};
+}
+
+Result<void> checkKeysToRead(const Submission &submission)
+{
+    const QString pointer = u"/target_keys"_s;
+    if (auto named = domain::checkTargetKeys(submission.targetKeys, pointer); !named)
+        return named;
+    for (qsizetype i = 0; i < submission.targetKeys.size(); ++i) {
+        const QString fault =
+            api::faultOfStoreKey(submission.targetProviderType, submission.targetKeys[i]);
+        if (!fault.isEmpty())
+            return failure(ErrorCode::InvalidValue, fault,
+                           core::jsonPointer(pointer, QString::number(i)));
+    }
+    return {};
+}
+
+/// Checks the size of all new values together.
+Result<void> checkTotalSize(const Submission &submission)
+{
+    const auto most = api::mostBytesOfSecret(submission.targetProviderType);
+    std::size_t bytes = 0;
+    for (const SubmittedValue &value : submission.values)
+        bytes +=
+            value.generate ? static_cast<std::size_t>(value.generate->length) : value.value.size();
+    if (!most || bytes <= *most)
+        return {};
+    return failure(ErrorCode::InvalidValue,
+                   u"The new values have %L1 bytes. The store accepts %L2 for a secret with all "
+                   "its keys."_s.arg(bytes)
+                       .arg(*most),
+                   u"/key_values"_s);
+}
+
+Result<void> checkValue(const Submission &submission, const SubmittedValue &value)
+{
+    // A kept value was checked for the same store. An error would tell something about it.
+    if (value.isKept && submission.correctsId)
+        return {};
+    if (value.isKept)
+        return failure(ErrorCode::InvalidValue, u"can be kept only with “corrects_id”"_s,
+                       value.pointer);
+    if (value.generate) {
+        if (const auto made = domain::checkGenerated(*value.generate, value.pointer); !made)
+            return failure(made);
+    }
+    if (value.ask) {
+        if (auto asked = domain::checkAsk(*value.ask, value.pointer); !asked)
+            return asked;
+    }
+    if (auto sized = domain::checkValueSize(value.value.size(), value.pointer); !sized)
+        return sized;
+    const QString &store = submission.targetProviderType;
+    for (const QString &fault : {api::faultOfStoreKey(store, value.keyName),
+                                 api::faultOfStoreValue(store, value.keyName, value.value,
+                                                        std::ssize(submission.values))}) {
+        if (!fault.isEmpty())
+            return failure(ErrorCode::InvalidValue, fault, value.pointer);
+    }
+    return {};
+}
+
+Result<void> checkWholeValue(const Submission &submission)
+{
+    if (!api::isWholeValue(submission.targetProviderConfig))
+        return {};
+    if (submission.type == RequestType::Read)
+        return failure(ErrorCode::InvalidValue, u"is only for changes"_s,
+                       u"/target_provider_config/wholeValue"_s);
+    if (keyNames(submission) == QStringList{api::keyOfPlainSecret.toString()} &&
+        removedKeysOf(submission).isEmpty())
+        return {};
+    return failure(ErrorCode::InvalidValue,
+                   u"To replace the whole secret, give one value for the key “value”, and no other "
+                   "key."_s,
+                   u"/key_values"_s);
+}
+
+Result<void> checkShape(const Submission &submission, const domain::Location &location)
+{
+    const QString &store = submission.targetProviderType;
+    const QString misnamed = api::faultOfStoreName(store, location.effectiveRef);
+    if (!misnamed.isEmpty())
+        return failure(ErrorCode::InvalidTarget, misnamed, u"/target_secret_ref"_s);
+    const auto text =
+        domain::checkJustification(submission.justification, false, u"/justification"_s);
+    if (!text)
+        return text;
+    if (auto time = domain::checkNotBefore(submission, core::SystemClock().now()); !time)
+        return time;
+    if (auto whole = checkWholeValue(submission); !whole)
+        return whole;
+    if (submission.type == RequestType::Read)
+        return checkKeysToRead(submission);
+    if (submission.undoesId)
+        return {};
+
+    if (submission.values.empty())
+        return failure(ErrorCode::InvalidValue, u"must have at least one entry"_s,
+                       u"/key_values"_s);
+    if (submission.values.size() > static_cast<std::size_t>(domain::maxKeys))
+        return failure(ErrorCode::InvalidValue,
+                       u"must have at most %1 entries"_s.arg(domain::maxKeys), u"/key_values"_s);
+    QStringList names;
+    for (const SubmittedValue &value : submission.values) {
+        const auto named = domain::checkKeyName(value.keyName, value.pointer);
+        if (!named)
+            return named;
+        if (names.contains(value.keyName))
+            return failure(ErrorCode::InvalidValue,
+                           u"The key %1 is listed twice."_s.arg(core::quoted(value.keyName)),
+                           value.pointer);
+        names.append(value.keyName);
+        if (auto valid = checkValue(submission, value); !valid)
+            return valid;
+    }
+    return checkTotalSize(submission);
+}
+
+/// Checks everything that needs no database. Returns the location as it was sent.
+Result<domain::Location> checkedLocation(const Submission &submission)
+{
+    auto location = domain::locationOf(targetOf(submission));
+    if (!location)
+        return location;
+    if (const auto shape = checkShape(submission, *location); !shape)
+        return failure(shape);
+    return location;
+}
+
+/// A value for the corrected request can arrive after the kept ones were encrypted.
+Result<void> checkNoneArrived(const AccessRequest &correction, const std::vector<SecretWrap> &wraps)
+{
+    for (const api::AskedValue &asked : correction.askedValues) {
+        const auto isItsWrap = [&](const SecretWrap &wrap) {
+            return wrap.keyName == asked.keyName;
+        };
+        if (asked.enteredAt && std::none_of(wraps.begin(), wraps.end(), isItsWrap))
+            return failure(ErrorCode::Conflict,
+                           u"A value has just been entered. Send the correction again."_s);
+    }
+    return {};
+}
+
+QJsonObject submitMetadata(const AccessRequest &request, std::size_t keyCount)
+{
+    QJsonObject told{{u"workflow_id"_s, request.snapshot.workflowId.toString(QUuid::WithoutBraces)},
+                     {u"target_provider_type"_s, request.targetProviderType},
+                     {u"target_secret_ref"_s, request.targetSecretRef},
+                     {u"key_count"_s, static_cast<qint64>(keyCount)},
+                     {u"min_approvers"_s, api::approvalsNeeded(request.snapshot)},
+                     {u"request_type"_s, request.type.text()}};
+    if (request.notBefore)
+        told.insert(u"not_before"_s, QString::fromLatin1(core::toTextTn(*request.notBefore)));
+    if (request.accessSeconds)
+        told.insert(u"access_seconds"_s, qint64{*request.accessSeconds});
+    if (request.accessRequestId)
+        told.insert(u"access_request_id"_s, core::toText(*request.accessRequestId));
+    if (!request.removedKeys.isEmpty())
+        told.insert(u"removed_keys"_s, QJsonArray::fromStringList(request.removedKeys));
+    if (api::isWholeValue(request.targetProviderConfig))
+        told.insert(u"whole_value"_s, true);
+    if (request.undoesId)
+        told.insert(u"undoes_id"_s, core::toText(*request.undoesId));
+    if (request.correctsId)
+        told.insert(u"corrects_id"_s, core::toText(*request.correctsId));
+    return told;
+}
+
+/// Returns e.g. `read the key “K” of the file secret “app/db”`.
+QString attemptText(const Submission &submission)
+{
+    constexpr qsizetype mostNamed = 10;
+    const QStringList keys = keyNames(submission);
+    QStringList named;
+    for (const QString &key : keys.mid(0, mostNamed))
+        named.append(core::quoted(key));
+    QString what = keys.isEmpty()     ? u"all keys"_s
+                   : keys.size() == 1 ? u"the key "_s + named.front()
+                                      : u"the keys "_s + named.join(u", "_s);
+    if (keys.size() > mostNamed)
+        what += u" and %1 more"_s.arg(keys.size() - mostNamed);
+    return u"%1 %2 of the %3 secret “%4”"_s.arg(
+        submission.type == RequestType::Read ? u"read"_s : u"write"_s, what,
+        submission.targetProviderType, submission.targetSecretRef);
+}
+
+} // namespace
+
+AccessRequest requestAt(const domain::Place &place, const Submission &submission,
+                        const QUuid &requesterId)
+{
+    AccessRequest request{submission};
+    request.requesterId = requesterId;
+    request.effectiveRef = place.location.effectiveRef;
+    request.kvMount = place.location.kvMount;
+    request.clusterName = place.location.clusterName;
+    request.projectId = place.projectId;
+    request.environment = place.environment;
+    request.environmentType = place.environmentType;
+    request.isOwned = place.isOwned;
+    return request;
+}
+
+Result<AccessRequest> RequestSubmission::submit(const domain::CallContext &call,
+                                                const Submission &submission) const
+{
+    const auto sent = checkedLocation(submission);
+    if (!sent)
+        return failure(sent);
+    // Encrypt before the transaction starts, so that a slow KMS does not hold locks.
+    const QUuid requestId = QUuid::createUuid();
+    const auto wraps = sealAll(call, requestId, submission);
+    if (!wraps)
+        return failure(wraps);
+
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<AccessRequest>> {
+        const auto request = judge(tx, call, requestId, submission, *sent);
+        if (!request)
+            return failure(request);
+        std::vector<AuditEvent> events;
+        if (submission.correctsId) {
+            auto withdrawn = m_correction.withdraw(tx, call, submission, *request);
+            if (!withdrawn)
+                return failure(withdrawn);
+            if (const auto whole = checkNoneArrived(*request, *wraps); !whole)
+                return failure(whole);
+            events.push_back(std::move(*withdrawn));
+        }
+        if (const auto room = checkRoom(tx, *request, *wraps); !room)
+            return failure(room);
+        for (AuditEvent &event : store(tx, *request, *wraps))
+            events.push_back(std::move(event));
+        auto details = domain::approvesItself(request->snapshot)
+                           ? m_query.details(tx, call, requestId)
+                           : Result<AccessRequest>(m_query.detailsOfNew(tx, call, *request));
+        if (!details)
+            return failure(details);
+        if (details->accessRequestId && details->isPending())
+            return failure(ErrorCode::WrongState,
+                           u"The access has just ended. Create a new request."_s);
+        return Audited<AccessRequest>(std::move(*details), std::move(events));
+    });
+}
+
+Result<std::vector<SecretWrap>>
+RequestSubmission::seal(const QUuid &requestId, const std::vector<SubmittedValue> &values) const
+{
+    std::vector<SecretWrap> wraps;
+    for (const SubmittedValue &value : values) {
+        if (value.generate || value.isKept || value.isRemoved || value.ask)
+            continue;
+        auto wrap = sealValue(m_kms, requestId, value.keyName, value.value);
+        if (!wrap)
+            return failure(wrap);
+        wraps.push_back(std::move(*wrap));
+    }
+    return wraps;
+}
+
+Result<std::vector<SecretWrap>> RequestSubmission::sealAll(const domain::CallContext &call,
+                                                           const QUuid &requestId,
+                                                           const Submission &submission) const
+{
+    auto wraps = seal(requestId, submission.values);
+    if (!wraps || !submission.correctsId)
+        return wraps;
+    const auto kept = m_correction.openKept(call, submission);
+    if (!kept)
+        return failure(kept);
+    auto again = seal(requestId, *kept);
+    if (again)
+        again->insert(again->end(), wraps->begin(), wraps->end());
+    return again;
+}
+
+Result<ResolvedSubmission> RequestSubmission::resolve(Transaction &tx,
+                                                      const Submission &submission) const
+{
+    auto location = domain::locationOf(targetOf(submission));
+    if (!location)
+        return failure(location);
+    return resolveAt(tx, submission, std::move(*location));
+}
+
+domain::StoreCandidates RequestSubmission::storesFor(Transaction &tx,
+                                                     const domain::Location &sent) const
+{
+    domain::StoreCandidates stores{.holding = m_secrets.clustersHolding(
+                                       tx, sent.providerType, sent.effectiveRef, mostClusters)};
+    if (stores.holding.isEmpty())
+        stores.known = m_agents.storeNames(tx, sent.providerType);
+    return stores;
+}
+
+Result<std::optional<QString>> RequestSubmission::clusterOf(Transaction &tx,
+                                                            const Submission &submission,
+                                                            const domain::Location &sent) const
+{
+    // A further look and kept values stay with the store of their first request, even if that had
+    // no name. A name that is filled in today could be that of another store.
+    if (sent.clusterName || submission.accessRequestId)
+        return sent.clusterName;
+    if (submission.correctsId && std::ranges::any_of(submission.values, &SubmittedValue::isKept)) {
+        if (const auto corrected = m_requests.find(tx, *submission.correctsId))
+            return corrected->clusterName;
+    }
+    if (!submission.undoesId)
+        return domain::fillCluster(storesFor(tx, sent));
+    // If a store has no name, the change was written there, whatever a discovery has found since.
+    if (m_agents.storeNames(tx, sent.providerType).contains(QString()))
+        return std::optional<QString>();
+    const auto filled = domain::fillCluster(storesFor(tx, sent));
+    if (!filled)
+        return failure(ErrorCode::ClusterAmbiguous,
+                       u"This change named no store, and there are several now. It cannot be "
+                       "undone. Request the old values as a new change."_s);
+    return filled;
+}
+
+Result<ResolvedSubmission> RequestSubmission::resolveAt(Transaction &tx,
+                                                        const Submission &submission,
+                                                        domain::Location location) const
+{
+    const auto cluster = clusterOf(tx, submission, location);
+    if (!cluster)
+        return failure(cluster);
+    location.clusterName = *cluster;
+    const auto claims = m_environments.listClaims(tx, location.providerType, location.effectiveRef);
+    const bool isOwned = domain::winningClaim(claims, location) != nullptr;
+    auto belonging = domain::completeBelonging(belongingOf(submission), location, claims);
+    if (!belonging)
+        return failure(belonging);
+    if (belonging->projectId || belonging->environment) {
+        const auto project =
+            belonging->projectId ? m_projects.find(tx, *belonging->projectId) : std::nullopt;
+        const auto types =
+            project ? m_environments.typesByName(tx, project->id) : storage::EnvironmentTypes();
+        const QStringList environments = types.keys();
+        if (belonging->environment)
+            belonging->environment = domain::spelledAsStored(*belonging->environment, environments);
+        const auto exists = domain::checkBelonging(*belonging, project, environments);
+        if (!exists)
+            return failure(exists);
+        if (belonging->environment)
+            belonging->environmentType = types.value(*belonging->environment);
+        // An environment that claims locations accepts only these. Otherwise its grants and rules
+        // could be used for any other location.
+        if (!isOwned && belonging->environment &&
+            m_environments.hasTargets(tx, *belonging->projectId, *belonging->environment))
+            return failure(ErrorCode::EnvironmentMismatch,
+                           u"This secret does not belong to this environment."_s,
+                           u"/environment"_s);
+    }
+    ResolvedSubmission resolved{.place = {.projectId = belonging->projectId,
+                                          .environment = belonging->environment,
+                                          .location = std::move(location),
+                                          .isOwned = isOwned,
+                                          .environmentType = belonging->environmentType}};
+    resolved.resolution = domain::resolvePolicy(m_policies.listInOrder(tx), m_workflows.list(tx),
+                                                resolved.place, submission.type);
+    return resolved;
+}
+
+/// Returns whether the caller may request any location that the submission can refer to. The errors
+/// of resolve() reveal which secrets exist and who owns them. Other callers therefore only get
+/// MissingPermission.
+bool RequestSubmission::mayMeanTheirOwn(Transaction &tx, const domain::CallContext &call,
+                                        const Submission &submission,
+                                        const domain::Location &sent) const
+{
+    std::vector<domain::Location> locations{sent};
+    if (!sent.clusterName) {
+        const QStringList clusters = domain::storesMeant(storesFor(tx, sent));
+        if (!clusters.isEmpty())
+            locations.clear();
+        for (const QString &cluster : clusters) {
+            locations.push_back(sent);
+            locations.back().clusterName = cluster;
+        }
+    }
+    const auto claims = m_environments.listClaims(tx, sent.providerType, sent.effectiveRef);
+    domain::Belonging named = belongingOf(submission);
+    if (named.projectId && named.environment) {
+        const auto types = m_environments.typesByName(tx, *named.projectId);
+        if (const auto type = types.find(*named.environment); type != types.end())
+            named.environmentType = *type;
+    }
+    return std::any_of(locations.begin(), locations.end(), [&](const domain::Location &location) {
+        const auto places = domain::placesMeant(named, location, claims);
+        return std::any_of(places.begin(), places.end(), [&](const domain::Place &place) {
+            return domain::holdsFor(call.actor, model::permissions::secretRequest, place);
+        });
+    });
+}
+
+Result<AccessRequest> RequestSubmission::judge(Transaction &tx, const domain::CallContext &call,
+                                               const QUuid &requestId, const Submission &submission,
+                                               const domain::Location &sent) const
+{
+    const auto resolved = resolveAt(tx, submission, sent);
+    const bool isAllowed =
+        resolved ? domain::holdsFor(call.actor, model::permissions::secretRequest, resolved->place)
+                 : mayMeanTheirOwn(tx, call, submission, sent);
+    if (!isAllowed)
+        return auditedRefusal(
+            {.code = ErrorCode::MissingPermission,
+             // The audit trail has this message, and no request that tells what was wanted.
+             .message =
+                 u"You need the permission secret.request to %1."_s.arg(attemptText(submission))},
+            u"request.submit"_s, requestResource(requestId), requestId);
+    if (!resolved)
+        return failure(resolved);
+    const auto rules = domain::snapshotOf(resolved->resolution);
+    if (!rules)
+        return failure(rules);
+    AccessRequest wanted = requestAt(resolved->place, submission, call.actor.id);
+    wanted.id = requestId;
+    wanted.targetKeys = keyNames(submission);
+    wanted.generatedValues = generatedValuesOf(submission);
+    wanted.removedKeys = removedKeysOf(submission);
+    wanted.snapshot = *rules;
+    if (!sent.clusterName)
+        m_looks.keepUnnamedStore(tx, call, wanted);
+    auto request = m_looks.underAccess(tx, call, std::move(wanted));
+    if (!request)
+        return request;
+    // Since the workflow was read, another transaction may have removed the role from it and
+    // deleted the role.
+    for (const api::ApproverGroup &group : api::groupsOf(*rules)) {
+        if (!group.roleId.isNull() && !m_roles.lockForUse(tx, group.roleId))
+            return failure(ErrorCode::Conflict,
+                           u"The workflow has just changed. Send the request again."_s);
+    }
+    // This request is approved on submission. A concurrent transaction that disables the requester
+    // cannot see it yet and so cannot stop it. The lock orders the two transactions.
+    if (domain::approvesItself(request->snapshot))
+        m_users.holdUnchanged(tx, call.actor.id);
+    if (const auto lasts = domain::checkRightLasts(*request, call.actor); !lasts)
+        return failure(lasts);
+    const auto justified = domain::checkJustification(
+        request->justification, request->snapshot.requireJustification, u"/justification"_s);
+    if (!justified)
+        return failure(justified);
+    auto asked = m_asks.resolve(tx, *request, submission);
+    if (!asked)
+        return failure(asked);
+    request->askedValues = std::move(*asked);
+    return request;
+}
+
+Result<void> RequestSubmission::checkRoom(Transaction &tx, const AccessRequest &request,
+                                          const std::vector<SecretWrap> &wraps) const
+{
+    qint64 bytes = 0;
+    for (const SecretWrap &wrap : wraps)
+        bytes += domain::countedBytes(request, wrap.keyName, wrap.byteLength);
+    // Without kept values, checkTotalSize() has refused this already.
+    if (!domain::fitsStore(request, bytes))
+        return failure(
+            ErrorCode::InvalidValue,
+            u"Together with the values that stay, the new ones are too large for the secret."_s,
+            u"/key_values"_s);
+    if (hasRoomFor(tx, request.requesterId, bytes))
+        return {};
+    return failure(core::Error{
+        .code = ErrorCode::RateLimited,
+        .message = u"Your open requests would hold more than 64 MiB of values. Wait until some are "
+                   "done, or cancel them."_s,
+        .retryAfterSeconds = secondsUntilRoom});
+}
+
+std::vector<AuditEvent> RequestSubmission::store(Transaction &tx, const AccessRequest &request,
+                                                 const std::vector<SecretWrap> &wraps) const
+{
+    m_requests.insert(tx, request, domain::pendingTtlSeconds(request.snapshot, request.type));
+    std::vector<AuditEvent> events{
+        requestEvent(u"request.submit"_s, request.id,
+                     submitMetadata(request, static_cast<std::size_t>(request.targetKeys.size())))};
+    const qint64 wrapTtl = std::min(request.snapshot.wrapTtlCreatedSeconds, domain::maxTtlSeconds);
+    m_wraps.insert(tx, wraps, wrapTtl);
+    for (const SecretWrap &wrap : wraps)
+        events.push_back(wrapCreated(wrap, wrapTtl));
+    for (AuditEvent &event : m_asks.open(tx, request))
+        events.push_back(std::move(event));
+    // Only an explicit minimum of 0 approvers means automatic approval. It uses the same guarded
+    // UPDATE as a vote.
+    if (!domain::approvesItself(request.snapshot))
+        return events;
+    if (const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request)) {
+        AuditEvent approved = approvedWithoutVotes(request.id);
+        if (request.accessRequestId) {
+            approved.metadata.insert(u"access_request_id"_s,
+                                     core::toText(*request.accessRequestId));
+            events.push_back(FurtherLooks::eventOf(request));
+        }
+        events.push_back(std::move(approved));
+        events.push_back(*enqueued);
+    }
+    return events;
+}
+
+} // namespace sb::services

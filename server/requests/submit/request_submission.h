@@ -1,0 +1,139 @@
+// Creates patch and read requests. One transaction stores the location, the rules and the encrypted
+// values of a request.
+#pragma once
+
+#include "server/agents/agent_repository.h"
+#include "server/identity/roles/role_repository.h"
+#include "server/identity/users/user_repository.h"
+#include "server/inventory/secret_repository.h"
+#include "server/platform/common/location.h"
+#include "server/platform/crypto/kms.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/policies/policy_resolution.h"
+#include "server/policies/policy_rule_repository.h"
+#include "server/policies/workflow_repository.h"
+#include "server/projects/environment_match.h"
+#include "server/projects/environment_repository.h"
+#include "server/projects/project_repository.h"
+#include "server/requests/access_request_repository.h"
+#include "server/requests/decide/request_dispatch.h"
+#include "server/requests/query/request_query.h"
+#include "server/requests/submit/cluster_fill.h"
+#include "server/requests/submit/request_correction.h"
+#include "server/requests/values/repeat_reveals.h"
+#include "server/requests/values/request_asks.h"
+#include "server/requests/values/secret_wrap_repository.h"
+#include "shared/core/secret_bytes.h"
+
+#include <vector>
+
+namespace sb::services {
+
+struct SubmittedValue
+{
+    QString keyName = {};
+    core::SecretBytes value = {};
+    /// Set if an agent makes the value. `value` is empty then.
+    std::optional<api::GeneratedValue> generate = {};
+    /// Set if the key keeps the value that it has in the corrected request. `value` is empty then.
+    bool isKept = false;
+    /// Set if the key is removed from the secret. `value` is empty then.
+    bool isRemoved = false;
+    /// Set if somebody else enters the value. `value` is empty then.
+    std::optional<api::ValueAsk> ask = {};
+    /// JSON pointer to the value in the request body, for error messages.
+    QString pointer = {};
+};
+
+/// The fields of a request that the caller sets, not yet checked.
+struct Submission : api::AccessRequest
+{
+    /// Only for a patch, which needs at least one unless it is an undo.
+    std::vector<SubmittedValue> values = {};
+};
+
+/// Returns the submitted request with the place that was found for it.
+[[nodiscard]] domain::AccessRequest
+requestAt(const domain::Place &place, const Submission &submission, const QUuid &requesterId);
+
+/// Location of a submission and the policy that applies to it.
+struct ResolvedSubmission
+{
+    domain::Place place = {};
+    domain::Resolution resolution = {};
+};
+
+class RequestSubmission
+{
+public:
+    RequestSubmission(const UnitOfWork &unitOfWork, crypto::Kms &kms, const RequestQuery &query,
+                      AskMeans means = {})
+        : m_unitOfWork(unitOfWork), m_kms(kms), m_query(query), m_asks(std::move(means))
+    {}
+
+    /// Returns the pending request. If the rules require no approval, the request is already
+    /// approved and its job queued. With `correctsId`, the same transaction withdraws that request,
+    /// and the errors of RequestCorrection are possible, too.
+    /// A read that a running access covers is a further look, with the errors of FurtherLooks.
+    ///
+    /// Returns InvalidTarget, InvalidValue, EnvironmentMismatch, ClusterAmbiguous or NoWorkflow
+    /// with JSON pointers into the body. Returns MissingPermission when no grant covers the
+    /// location, or when another error would reveal secrets of other users. Returns RateLimited
+    /// when the requester's other requests hold too many values. Returns Unavailable when the KMS
+    /// is unavailable.
+    [[nodiscard]] core::Result<domain::AccessRequest> submit(const domain::CallContext &call,
+                                                             const Submission &submission) const;
+
+    /// Resolves location and rules with the current data.
+    [[nodiscard]] core::Result<ResolvedSubmission> resolve(storage::Transaction &tx,
+                                                           const Submission &submission) const;
+
+private:
+    [[nodiscard]] core::Result<std::vector<domain::SecretWrap>>
+    seal(const QUuid &requestId, const std::vector<SubmittedValue> &values) const;
+    /// Encrypts the new values and the kept ones.
+    [[nodiscard]] core::Result<std::vector<domain::SecretWrap>>
+    sealAll(const domain::CallContext &call, const QUuid &requestId,
+            const Submission &submission) const;
+    [[nodiscard]] domain::StoreCandidates storesFor(storage::Transaction &tx,
+                                                    const domain::Location &sent) const;
+    [[nodiscard]] core::Result<std::optional<QString>>
+    clusterOf(storage::Transaction &tx, const Submission &submission,
+              const domain::Location &sent) const;
+    [[nodiscard]] core::Result<ResolvedSubmission> resolveAt(storage::Transaction &tx,
+                                                             const Submission &submission,
+                                                             domain::Location location) const;
+    [[nodiscard]] bool mayMeanTheirOwn(storage::Transaction &tx, const domain::CallContext &call,
+                                       const Submission &submission,
+                                       const domain::Location &sent) const;
+    [[nodiscard]] core::Result<domain::AccessRequest>
+    judge(storage::Transaction &tx, const domain::CallContext &call, const QUuid &requestId,
+          const Submission &submission, const domain::Location &sent) const;
+    /// Checks that the values fit into the secret, and into what one requester may store.
+    [[nodiscard]] core::Result<void> checkRoom(storage::Transaction &tx,
+                                               const domain::AccessRequest &request,
+                                               const std::vector<domain::SecretWrap> &wraps) const;
+    [[nodiscard]] std::vector<AuditEvent> store(storage::Transaction &tx,
+                                                const domain::AccessRequest &request,
+                                                const std::vector<domain::SecretWrap> &wraps) const;
+
+    const UnitOfWork &m_unitOfWork;
+    crypto::Kms &m_kms;
+    const RequestQuery &m_query;
+    RequestAsks m_asks;
+    RequestCorrection m_correction{m_unitOfWork, m_kms};
+    FurtherLooks m_looks;
+    RequestDispatch m_dispatch;
+    storage::AgentRepository m_agents;
+    storage::AccessRequestRepository m_requests;
+    storage::SecretWrapRepository m_wraps;
+    storage::PolicyRuleRepository m_policies;
+    storage::WorkflowRepository m_workflows;
+    storage::ProjectRepository m_projects;
+    storage::EnvironmentRepository m_environments;
+    storage::SecretRepository m_secrets;
+    storage::RoleRepository m_roles;
+    storage::UserRepository m_users;
+};
+
+} // namespace sb::services

@@ -1,0 +1,77 @@
+#include "server/requests/submit/request_undo.h"
+
+#include "server/platform/common/not_found.h"
+#include "server/requests/request_audit.h"
+#include "server/requests/request_permissions.h"
+#include "server/requests/submit/undo_rules.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::failure;
+using core::Result;
+using domain::AccessRequest;
+using storage::Transaction;
+
+Result<AccessRequest> RequestUndo::findUndoable(Transaction &tx, const domain::CallContext &call,
+                                                const QUuid &id) const
+{
+    auto request = m_requests.find(tx, id);
+    if (!request || !domain::maySee(call.actor, *request))
+        return notVisible(u"request");
+    const auto may = domain::checkMayUndo(*request, call.actor);
+    if (!may && may.error().code == core::ErrorCode::MissingPermission)
+        return auditedRefusal(may.error(), u"request.submit"_s, requestResource(id), id);
+    if (!may)
+        return failure(may);
+    return std::move(*request);
+}
+
+Result<api::UndoPreview> RequestUndo::preview(const domain::CallContext &call,
+                                              const QUuid &id) const
+{
+    return m_unitOfWork.read(call, [&](Transaction &tx) -> Result<api::UndoPreview> {
+        if (const auto undone = findUndoable(tx, call, id); !undone)
+            return failure(undone);
+        api::UndoPreview preview;
+        if (m_standings.hasChangedSince(tx, id))
+            preview.warnings.append(u"changed_since"_s);
+        return preview;
+    });
+}
+
+Result<AccessRequest> RequestUndo::submit(const domain::CallContext &call, const QUuid &id,
+                                          const api::AccessRequest &wanted) const
+{
+    // An executed request never changes, so it can be read before the submission.
+    const auto submission = m_unitOfWork.read(call, [&](Transaction &tx) -> Result<Submission> {
+        const auto undone = findUndoable(tx, call, id);
+        if (!undone)
+            return failure(undone);
+        Submission undo;
+        undo.justification = wanted.justification;
+        undo.notBefore = wanted.notBefore;
+        undo.correctsId = wanted.correctsId;
+        undo.undoesId = id;
+        undo.undone = domain::undoneOf(*undone);
+        undo.targetProviderType = undone->targetProviderType;
+        undo.targetProviderConfig = undone->targetProviderConfig;
+        undo.targetSecretRef = undone->targetSecretRef;
+        undo.targetKeys = undone->targetKeys;
+        undo.clusterName = undone->clusterName;
+        undo.projectId = undone->projectId;
+        undo.environment = undone->environment;
+        // The environment is gone, or another one has claimed the secret. Then the rules are those
+        // of any request for it.
+        if (!m_submission.resolve(tx, undo)) {
+            undo.projectId.reset();
+            undo.environment.reset();
+        }
+        return undo;
+    });
+    if (!submission)
+        return failure(submission);
+    return m_submission.submit(call, *submission);
+}
+
+} // namespace sb::services

@@ -1,0 +1,38 @@
+// Asks for the keys of an executed patch as they were before it. The undo is a request like any
+// other, without values: an agent takes them from the version that the patch has replaced.
+#pragma once
+
+#include "server/requests/query/request_warnings_repository.h"
+#include "server/requests/submit/request_submission.h"
+
+namespace sb::services {
+
+class RequestUndo
+{
+public:
+    RequestUndo(const UnitOfWork &unitOfWork, const RequestSubmission &submission)
+        : m_unitOfWork(unitOfWork), m_submission(submission)
+    {}
+
+    /// Returns NotFound if the caller cannot see the request, and the errors of
+    /// domain::checkMayUndo.
+    [[nodiscard]] core::Result<api::UndoPreview> preview(const domain::CallContext &call,
+                                                         const QUuid &id) const;
+
+    /// Of `wanted`, only the justification, the time and the corrected request count. Returns the
+    /// errors of `preview` and of RequestSubmission::submit.
+    [[nodiscard]] core::Result<domain::AccessRequest>
+    submit(const domain::CallContext &call, const QUuid &id,
+           const api::AccessRequest &wanted) const;
+
+private:
+    [[nodiscard]] core::Result<domain::AccessRequest>
+    findUndoable(storage::Transaction &tx, const domain::CallContext &call, const QUuid &id) const;
+
+    const UnitOfWork &m_unitOfWork;
+    const RequestSubmission &m_submission;
+    storage::AccessRequestRepository m_requests;
+    storage::RequestStandingRepository m_standings;
+};
+
+} // namespace sb::services

@@ -1,0 +1,59 @@
+#include "server/requests/submit/request_values.h"
+
+#include "server/platform/crypto/storage_envelope.h"
+#include "server/requests/request_audit.h"
+#include "server/requests/values/secret_wrap_repository.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+
+core::Result<domain::SecretWrap> sealValue(crypto::Kms &kms, const QUuid &requestId,
+                                           const QString &keyName, const core::SecretBytes &value)
+{
+    const QUuid wrapId = QUuid::createUuid();
+    const auto envelope = crypto::sealForStorage(
+        kms, {.wrapId = wrapId, .requestId = requestId, .keyName = keyName}, value.span());
+    if (!envelope)
+        return core::failure(envelope);
+    return domain::SecretWrap{.id = wrapId,
+                              .requestId = requestId,
+                              .keyName = keyName,
+                              .encryptedValue = envelope->ciphertext,
+                              .nonce = envelope->nonce,
+                              .dataKeyCiphertext = envelope->wrappedKey,
+                              .kmsKeyId = envelope->kmsKeyId,
+                              .byteLength = static_cast<int>(value.size())};
+}
+
+bool hasRoomFor(storage::Transaction &tx, const QUuid &requesterId, qint64 bytes)
+{
+    constexpr qint64 mostBytesStored = 64LL * 1024 * 1024;
+    // Small requests have no limit, so that a script can rotate any number of usual secrets at
+    // once.
+    constexpr qint64 smallRequestBytes = 64LL * 1024;
+    return bytes <= smallRequestBytes ||
+           bytes + storage::SecretWrapRepository().bytesStoredFor(tx, requesterId) <=
+               mostBytesStored;
+}
+
+AuditEvent wrapCreated(const domain::SecretWrap &wrap, qint64 ttlSeconds)
+{
+    return {.action = u"wrap.create"_s,
+            .resource = wrapResource(wrap.id),
+            .metadata = {{u"key_name"_s, wrap.keyName},
+                         {u"kms_key_id"_s, wrap.kmsKeyId},
+                         {u"ttl_seconds"_s, ttlSeconds}},
+            .correlationId = wrap.requestId};
+}
+
+AuditEvent approvedWithoutVotes(const QUuid &requestId)
+{
+    AuditEvent approved =
+        requestEvent(u"request.approve"_s, requestId,
+                     {{u"approves"_s, 0}, {u"required"_s, 0}, {u"became_approved"_s, true}});
+    approved.actor = u"system"_s;
+    return approved;
+}
+
+} // namespace sb::services

@@ -1,0 +1,61 @@
+#include "server/requests/submit/undo_rules.h"
+
+#include "server/platform/common/permission_rules.h"
+#include "server/platform/common/scope_match.h"
+#include "shared/api/store_rules.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/model/permission.h"
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString whyNoUndo(const AccessRequest &request)
+{
+    if (!request.isPatch())
+        return u"This request reads values, so there is nothing to undo."_s;
+    if (request.status != RequestStatus::Executed)
+        return u"Only an executed change can be undone."_s;
+    if (!api::keepsVersions(request.targetProviderType))
+        return u"A store of the type “%1” keeps no earlier versions, so only changes in Vault and "
+               "AWS can be undone. Request the previous values instead."_s.arg(
+                   request.targetProviderType);
+    // In AWS, no version says that there was no secret. Vault has the version 0 for that.
+    if (request.versionAfter.isEmpty() ||
+        (request.versionBefore.isEmpty() && request.targetProviderType == "vault"_L1))
+        return u"The agent has recorded no version for this change, so it cannot be undone. "
+               u"Request "
+               "the previous values instead."_s;
+    if (request.versionBefore.isEmpty() && api::isWholeValue(request.targetProviderConfig))
+        return u"This request has created the secret, so there is no previous value. Request "
+               "another value, or delete the secret in AWS."_s;
+    if (request.versionBefore == request.versionAfter)
+        return u"This request has changed nothing, so there is nothing to undo."_s;
+    return {};
+}
+
+} // namespace
+
+core::Result<void> checkMayUndo(const AccessRequest &request, const Identity &actor)
+{
+    if (const QString why = whyNoUndo(request); !why.isEmpty())
+        return core::failure(core::ErrorCode::WrongState, why);
+    if (!holdsFor(actor, model::permissions::secretRequest, placeOf(request)))
+        return core::failure(core::ErrorCode::MissingPermission,
+                             u"You need the permission secret.request to undo a change of this "
+                             "secret."_s);
+    return {};
+}
+
+QJsonObject undoneOf(const AccessRequest &request)
+{
+    return {{u"version_before"_s, request.versionBefore},
+            {u"version_after"_s, request.versionAfter},
+            {u"requested_at"_s, QString::fromLatin1(core::toTextTn(request.createdAt))},
+            {u"executed_at"_s,
+             QString::fromLatin1(core::toTextTn(request.finishedAt.value_or(request.updatedAt)))}};
+}
+
+} // namespace sb::domain

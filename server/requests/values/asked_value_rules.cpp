@@ -1,0 +1,90 @@
+#include "server/requests/values/asked_value_rules.h"
+
+#include "server/platform/common/email_rules.h"
+#include "server/requests/key_rules.h"
+#include "server/requests/request_permissions.h"
+#include "shared/api/store_rules.h"
+
+#include <algorithm>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+
+core::Result<void> checkAsk(const api::ValueAsk &ask, const QString &pointer)
+{
+    if (!ask.email.isEmpty() && !checkEmail(ask.email, pointer))
+        return failure(ErrorCode::InvalidValue,
+                       u"Name the colleague by their e-mail address, such as ana@example.org."_s,
+                       pointer);
+    if (ask.note.size() > api::longestAskNote || !checkJustification(ask.note, false, pointer))
+        return failure(
+            ErrorCode::InvalidValue,
+            u"The note must be readable text of at most %1 characters."_s.arg(api::longestAskNote),
+            pointer);
+    return {};
+}
+
+bool isSupplier(const api::AccessRequest &request, const QUuid &userId)
+{
+    return std::any_of(
+        request.askedValues.begin(), request.askedValues.end(),
+        [&](const api::AskedValue &value) { return !value.isByLink() && value.userId == userId; });
+}
+
+bool actsAsSupplier(const api::AccessRequest &request, const Identity &actor)
+{
+    return isSupplier(request, actor.id) && checkActsAsRequester(actor);
+}
+
+core::Result<void> checkHasValues(const api::AccessRequest &request)
+{
+    if (!request.lacksValues())
+        return {};
+    return failure(ErrorCode::WrongState,
+                   u"Nobody can approve this request yet. It waits for a value from %1."_s.arg(
+                       api::missingSuppliers(request.askedValues)));
+}
+
+qint64 countedBytes(const api::AccessRequest &request, const QString &keyName, qint64 bytes)
+{
+    constexpr qint64 kiB = 1024;
+    const bool isAsked =
+        std::ranges::any_of(request.askedValues,
+                            [&](const api::AskedValue &value) { return value.keyName == keyName; });
+    return isAsked ? bytes - bytes % kiB : bytes;
+}
+
+bool fitsStore(const api::AccessRequest &request, qint64 bytes)
+{
+    for (const auto &random : request.generatedValues)
+        bytes += random.toObject().value("length"_L1).toInt();
+    const auto most = api::mostBytesOfSecret(request.targetProviderType);
+    return !most || bytes <= static_cast<qint64>(*most);
+}
+
+core::Result<void> checkEntered(const api::AccessRequest &request, const QString &keyName,
+                                const core::SecretBytes &value, qint64 bytesStored)
+{
+    const QString pointer = u"/value"_s;
+    // It cannot be corrected afterwards, and nobody would see that it is empty.
+    if (value.isEmpty())
+        return failure(ErrorCode::InvalidValue, u"The value is empty."_s, pointer);
+    if (auto sized = checkValueSize(value.size(), pointer); !sized)
+        return sized;
+    const QString &store = request.targetProviderType;
+    if (const QString fault =
+            api::faultOfStoreValue(store, keyName, value, request.targetKeys.size());
+        !fault.isEmpty())
+        return failure(ErrorCode::InvalidValue, fault, pointer);
+    // Numbers would tell the size of the other values.
+    if (!fitsStore(request,
+                   bytesStored + countedBytes(request, keyName, static_cast<qint64>(value.size()))))
+        return failure(ErrorCode::InvalidValue,
+                       u"The value is too large for the secret. Tell the requester."_s, pointer);
+    return {};
+}
+
+} // namespace sb::domain

@@ -1,0 +1,67 @@
+#include "server/requests/values/repeat_reveals.h"
+
+#include "server/agents/agent_repository.h"
+#include "server/platform/common/reauthentication_rules.h"
+#include "server/requests/request_audit.h"
+#include "server/requests/request_permissions.h"
+#include "server/requests/values/timed_access_rules.h"
+#include "shared/core/uuid_text.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::failure;
+using domain::AccessRequest;
+
+std::optional<AccessRequest> FurtherLooks::findCovering(storage::Transaction &tx,
+                                                        const AccessRequest &wanted) const
+{
+    if (wanted.isPatch() || wanted.correctsId)
+        return std::nullopt;
+    for (const QUuid &id : m_accesses.listRunning(tx, wanted.requesterId, wanted.effectiveRef)) {
+        auto first =
+            wanted.accessRequestId.value_or(id) == id ? m_requests.find(tx, id) : std::nullopt;
+        if (first && domain::accessCovers(*first, wanted))
+            return first;
+    }
+    return std::nullopt;
+}
+
+core::Result<AccessRequest> FurtherLooks::underAccess(storage::Transaction &tx,
+                                                      const domain::CallContext &call,
+                                                      AccessRequest wanted) const
+{
+    if (const auto first = findCovering(tx, wanted)) {
+        // No agent reads values that the caller could not reveal.
+        if (const auto fresh = domain::checkFreshLogin(call, first->snapshot.freshLoginSeconds);
+            !fresh)
+            return failure(fresh);
+        return domain::furtherLook(*first, std::move(wanted));
+    }
+    if (wanted.accessRequestId)
+        return failure(core::ErrorCode::WrongState,
+                       u"This access has ended, or the secret now belongs to another cluster or "
+                       "environment. Create a new request."_s);
+    if (const auto allowed = domain::checkAccessWish(wanted); !allowed)
+        return failure(allowed);
+    return wanted;
+}
+
+void FurtherLooks::keepUnnamedStore(storage::Transaction &tx, const domain::CallContext &call,
+                                    AccessRequest &wanted) const
+{
+    AccessRequest unnamed = wanted;
+    unnamed.clusterName.reset();
+    if (wanted.clusterName && domain::checkMayRequest(call.actor, domain::placeOf(unnamed)) &&
+        findCovering(tx, unnamed) &&
+        storage::AgentRepository().countMatching(tx, wanted.targetProviderType, {}).matching > 0)
+        wanted.clusterName.reset();
+}
+
+AuditEvent FurtherLooks::eventOf(const AccessRequest &look)
+{
+    return requestEvent(u"request.reveal_again"_s, look.accessRequestId.value(),
+                        {{u"look_id"_s, core::toText(look.id)}});
+}
+
+} // namespace sb::services

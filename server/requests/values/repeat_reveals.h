@@ -1,0 +1,38 @@
+// The part of a submission that finds a running access, so that approvers are not asked again.
+#pragma once
+
+#include "server/platform/transactions/audit_log.h"
+#include "server/requests/access_request.h"
+#include "server/requests/access_request_repository.h"
+#include "server/requests/values/timed_access_repository.h"
+#include "shared/core/result.h"
+
+namespace sb::services {
+
+class FurtherLooks
+{
+public:
+    /// Returns `wanted` as a further look if a running access covers it, and otherwise unchanged.
+    /// If it names an access, only that one counts, and the error is WrongState. Also returns
+    /// FreshLoginRequired, and InvalidValue for a duration that the rules do not allow.
+    [[nodiscard]] core::Result<domain::AccessRequest>
+    underAccess(storage::Transaction &tx, const domain::CallContext &call,
+                domain::AccessRequest wanted) const;
+
+    /// For a request whose store was filled in. Takes the name out again if a running access from
+    /// before the store had a name then covers the request, and an agent may take it that way.
+    void keepUnnamedStore(storage::Transaction &tx, const domain::CallContext &call,
+                          domain::AccessRequest &wanted) const;
+
+    /// Returns the event that leads from the first request to the further look.
+    [[nodiscard]] static AuditEvent eventOf(const domain::AccessRequest &look);
+
+private:
+    [[nodiscard]] std::optional<domain::AccessRequest>
+    findCovering(storage::Transaction &tx, const domain::AccessRequest &wanted) const;
+
+    storage::AccessRepository m_accesses;
+    storage::AccessRequestRepository m_requests;
+};
+
+} // namespace sb::services

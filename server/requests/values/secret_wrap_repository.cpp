@@ -1,0 +1,265 @@
+#include "server/requests/values/secret_wrap_repository.h"
+
+#include "server/platform/database/row_inserts.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString wrapMetadata = uR"(
+    w.id, w.request_id, w.key_name, w.kms_key_id, w.byte_length, sb_us(w.expires_at) AS expires_at,
+    w.expires_at <= clock_timestamp() AS expired, sb_us(w.consumed_at) AS consumed_at, w.consumed_by_agent,
+    w.consumed_by_claim, w.consumed_by_user, w.reveal_mark, sb_us(w.shredded_at) AS shredded_at,
+    sb_us(w.superseded_at) AS superseded_at, sb_us(w.created_at) AS created_at)"_s;
+
+const QString selectWrap = u"SELECT w.encrypted_value, w.nonce, w.data_key_ciphertext, "_s +
+                           wrapMetadata + u" FROM secret_wraps w "_s;
+
+domain::SecretWrap metadataFrom(const Row &row)
+{
+    return {
+        .id = row.uuid("id"_L1),
+        .requestId = row.uuid("request_id"_L1),
+        .keyName = row.text("key_name"_L1),
+        .kmsKeyId = row.text("kms_key_id"_L1),
+        .byteLength = static_cast<int>(row.integer("byte_length"_L1)),
+        .expiresAt = row.time("expires_at"_L1),
+        .expired = row.flag("expired"_L1),
+        .consumedAt = row.optionalTime("consumed_at"_L1),
+        .consumedByAgent = row.optionalUuid("consumed_by_agent"_L1),
+        .consumedByClaim = row.optionalUuid("consumed_by_claim"_L1),
+        .consumedByUser = row.optionalUuid("consumed_by_user"_L1),
+        .revealMark = row.bytes("reveal_mark"_L1),
+        .shreddedAt = row.optionalTime("shredded_at"_L1),
+        .supersededAt = row.optionalTime("superseded_at"_L1),
+        .createdAt = row.time("created_at"_L1),
+    };
+}
+
+domain::SecretWrap wrapFrom(const Row &row)
+{
+    domain::SecretWrap wrap = metadataFrom(row);
+    wrap.encryptedValue = row.bytes("encrypted_value"_L1);
+    wrap.nonce = row.bytes("nonce"_L1);
+    wrap.dataKeyCiphertext = row.bytes("data_key_ciphertext"_L1);
+    return wrap;
+}
+
+std::optional<domain::SecretWrap> maybeWrap(const std::optional<Row> &row)
+{
+    return row ? std::optional(wrapFrom(*row)) : std::nullopt;
+}
+
+} // namespace
+
+domain::ValueTraces tracesFrom(const Row &row)
+{
+    return {.areUsed = row.flag("used"_L1), .areKept = row.flag("kept"_L1)};
+}
+
+void SecretWrapRepository::insert(Transaction &tx, std::span<const domain::SecretWrap> wraps,
+                                  qint64 ttlSeconds) const
+{
+    static const RowInserts insertWraps(
+        u"INSERT INTO secret_wraps (id, request_id, key_name, encrypted_value, nonce, "
+        u"data_key_ciphertext, kms_key_id, "
+        "byte_length, expires_at) VALUES "_s,
+        u"(?, ?, ?, ?, ?, ?, ?, ?, now() + ?::bigint * interval '1 second')"_s);
+
+    std::vector<SqlValue> values;
+    for (const domain::SecretWrap &wrap : wraps)
+        values.insert(values.end(),
+                      {wrap.id, wrap.requestId, wrap.keyName, wrap.encryptedValue, wrap.nonce,
+                       wrap.dataKeyCiphertext, wrap.kmsKeyId, wrap.byteLength, ttlSeconds});
+    insertWraps.run(tx, values);
+}
+
+qint64 SecretWrapRepository::bytesStoredFor(Transaction &tx, const QUuid &requesterId) const
+{
+    // Each value counts as in domain::countedBytes().
+    static const QString sum = uR"(
+        SELECT coalesce(sum(CASE WHEN r.asked_values @> jsonb_build_array(jsonb_build_object('key_name', w.key_name))
+                                 THEN w.byte_length / 1024 * 1024 ELSE w.byte_length END), 0)::bigint AS bytes
+        FROM secret_wraps w JOIN access_requests r ON r.id = w.request_id
+        WHERE w.shredded_at IS NULL AND r.requester_id = ?)"_s;
+    return tx.queryRow(sum, {requesterId})->integer("bytes"_L1);
+}
+
+std::optional<domain::SecretWrap> SecretWrapRepository::find(Transaction &tx, const QUuid &id) const
+{
+    static const QString findWrap = selectWrap + u"WHERE w.id = ?"_s;
+    return maybeWrap(tx.queryRow(findWrap, {id}));
+}
+
+std::optional<domain::SecretWrap> SecretWrapRepository::findForUpdate(Transaction &tx,
+                                                                      const QUuid &id) const
+{
+    static const QString lockWrap = selectWrap + u"WHERE w.id = ? FOR UPDATE"_s;
+    return maybeWrap(tx.queryRow(lockWrap, {id}));
+}
+
+domain::ValueTraces SecretWrapRepository::lockTraces(Transaction &tx, const QUuid &requestId) const
+{
+    // Locks first, so that each row is read as the last writer left it.
+    static const QString lockThenCount = selectTraces.arg(u"?"_s, u"ORDER BY id FOR UPDATE"_s);
+
+    return tracesFrom(tx.queryRow(lockThenCount, {requestId, requestId}).value());
+}
+
+std::vector<domain::SecretWrap> SecretWrapRepository::listByRequest(Transaction &tx,
+                                                                    const QUuid &requestId) const
+{
+    static const QString listWraps = u"SELECT "_s + wrapMetadata + uR"(
+        FROM secret_wraps w
+        WHERE w.request_id = ? AND w.superseded_at IS NULL
+        ORDER BY w.created_at, w.id)"_s;
+
+    std::vector<domain::SecretWrap> wraps;
+    for (const Row &row : tx.query(listWraps, {requestId}))
+        wraps.push_back(metadataFrom(row));
+    return wraps;
+}
+
+bool SecretWrapRepository::supersede(Transaction &tx, const QUuid &requestId,
+                                     const QString &keyName) const
+{
+    static const QString supersedeWrap = uR"(
+        UPDATE secret_wraps
+        SET superseded_at = now(), encrypted_value = NULL, nonce = NULL, data_key_ciphertext = NULL,
+            shredded_at = coalesce(shredded_at, now())
+        WHERE request_id = ? AND key_name = ? AND superseded_at IS NULL)"_s;
+
+    return tx.execute(supersedeWrap, {requestId, keyName}) > 0;
+}
+
+void SecretWrapRepository::markConsumedByAgent(Transaction &tx, const QUuid &id,
+                                               const QUuid &agentId, const QUuid &claimId) const
+{
+    static const QString consumeByAgent = uR"(
+        UPDATE secret_wraps
+        SET consumed_at = clock_timestamp(), consumed_by_agent = ?, consumed_by_claim = ?
+        WHERE id = ?)"_s;
+
+    tx.execute(consumeByAgent, {agentId, claimId, id});
+}
+
+bool SecretWrapRepository::consumeByUser(Transaction &tx, const QUuid &id,
+                                         const QUuid &userId) const
+{
+    static const QString consumeOnce = uR"(
+        UPDATE secret_wraps
+        SET consumed_at = clock_timestamp(), consumed_by_user = ?, encrypted_value = NULL, nonce = NULL,
+            data_key_ciphertext = NULL, shredded_at = clock_timestamp()
+        WHERE id = ? AND consumed_at IS NULL AND shredded_at IS NULL AND superseded_at IS NULL
+          AND expires_at > clock_timestamp())"_s;
+
+    return tx.execute(consumeOnce, {userId, id}) == 1;
+}
+
+bool SecretWrapRepository::consumeByCall(Transaction &tx, const QUuid &id, const QUuid &userId,
+                                         const QByteArray &mark) const
+{
+    static const QString consumeAndKeep = uR"(
+        UPDATE secret_wraps
+        SET consumed_at = clock_timestamp(), consumed_by_user = ?, reveal_mark = ?,
+            expires_at = clock_timestamp() + interval '1 minute'
+        WHERE id = ? AND consumed_at IS NULL AND shredded_at IS NULL AND superseded_at IS NULL
+          AND expires_at > clock_timestamp())"_s;
+
+    return tx.execute(consumeAndKeep, {userId, mark, id}) == 1;
+}
+
+void SecretWrapRepository::extendExpiry(Transaction &tx, const QUuid &requestId,
+                                        qint64 atLeastSeconds) const
+{
+    static const QString liftExpiry = uR"(
+        UPDATE secret_wraps
+        SET expires_at = greatest(expires_at, now() + ?::bigint * interval '1 second')
+        WHERE request_id = ? AND shredded_at IS NULL)"_s;
+
+    tx.execute(liftExpiry, {atLeastSeconds, requestId});
+}
+
+void SecretWrapRepository::setExpiry(Transaction &tx, const QUuid &requestId, qint64 seconds) const
+{
+    static const QString setWrapExpiry = uR"(
+        UPDATE secret_wraps
+        SET expires_at = now() + ?::bigint * interval '1 second'
+        WHERE request_id = ? AND shredded_at IS NULL)"_s;
+
+    tx.execute(setWrapExpiry, {seconds, requestId});
+}
+
+int SecretWrapRepository::shredByRequest(Transaction &tx, const QUuid &requestId) const
+{
+    static const QString shredWraps = uR"(
+        UPDATE secret_wraps
+        SET encrypted_value = NULL, nonce = NULL, data_key_ciphertext = NULL, shredded_at = now()
+        WHERE request_id = ? AND shredded_at IS NULL)"_s;
+
+    return tx.execute(shredWraps, {requestId});
+}
+
+void SecretWrapRepository::shred(Transaction &tx, const QUuid &id) const
+{
+    static const QString shredWrap = uR"(
+        UPDATE secret_wraps
+        SET encrypted_value = NULL, nonce = NULL, data_key_ciphertext = NULL, shredded_at = now()
+        WHERE id = ? AND shredded_at IS NULL)"_s;
+
+    tx.execute(shredWrap, {id});
+}
+
+int SecretWrapRepository::remindOfValues(Transaction &tx, int limit) const
+{
+    // Servers of older versions tell the `event` instead of the `topic`. Another value of the
+    // request may have caused the reminder already.
+    static const QString remind = uR"(
+        WITH due AS (
+            SELECT w.id FROM secret_wraps w JOIN access_requests r ON r.id = w.request_id
+            WHERE w.shredded_at IS NULL AND w.consumed_at IS NULL AND w.reminded_at IS NULL
+              AND w.expires_at > now() AND w.expires_at - now() < (w.expires_at - w.created_at) / 4
+              AND r.type = 'read' AND r.status = 'executed'
+            ORDER BY w.expires_at
+            LIMIT ?
+            FOR UPDATE OF w SKIP LOCKED),
+        reminded AS (
+            UPDATE secret_wraps SET reminded_at = now() WHERE id IN (SELECT id FROM due) RETURNING request_id),
+        told AS (
+            INSERT INTO notification_outbox (request_id, event, topic, channel)
+            SELECT r.id, 'expired', 'expiring',
+                   CASE channel.name WHEN 'email:requester' THEN 'email:' || u.email ELSE channel.name END
+            FROM access_requests r JOIN users u ON u.id = r.requester_id
+            CROSS JOIN LATERAL jsonb_array_elements_text(r.notification_channels) AS channel (name)
+            WHERE r.id IN (SELECT request_id FROM reminded)
+              AND channel.name <> 'email:approvers' AND NOT starts_with(channel.name, 'webhook:')
+              AND (channel.name <> 'email:requester' OR (u.enabled AND u.kind = 'person'))
+            ON CONFLICT (request_id, event, channel) DO NOTHING)
+        SELECT count(*) AS reminded FROM reminded)"_s;
+
+    return static_cast<int>(tx.queryRow(remind, {limit}).value().integer("reminded"_L1));
+}
+
+std::vector<domain::SecretWrap> SecretWrapRepository::shredExpired(Transaction &tx, int limit) const
+{
+    // Wraps of an open request are shredded with it. Its expiry locks the request first, so that no
+    // approval finds its values deleted.
+    static const QString shredExpiredWraps = u"UPDATE secret_wraps w "_s + uR"(
+        SET encrypted_value = NULL, nonce = NULL, data_key_ciphertext = NULL, shredded_at = now()
+        WHERE w.id IN (
+            SELECT old.id FROM secret_wraps old JOIN access_requests r ON r.id = old.request_id
+            WHERE old.shredded_at IS NULL AND old.expires_at <= now() AND r.status NOT IN ('pending', 'approved')
+            ORDER BY old.expires_at
+            LIMIT ?
+            FOR UPDATE OF old SKIP LOCKED)
+        RETURNING )"_s + wrapMetadata;
+
+    std::vector<domain::SecretWrap> wraps;
+    for (const Row &row : tx.query(shredExpiredWraps, {limit}))
+        wraps.push_back(metadataFrom(row));
+    return wraps;
+}
+
+} // namespace sb::storage

@@ -1,0 +1,89 @@
+// Table secret_wraps: encrypted values in transit. Their metadata remains after the values are
+// deleted.
+#pragma once
+
+#include "server/platform/database/transaction.h"
+#include "server/requests/values/secret_wrap.h"
+
+#include <optional>
+#include <span>
+#include <vector>
+
+#include <QString>
+#include <QUuid>
+
+namespace sb::storage {
+
+/// SQL: a query for the ValueTraces of request %1. %2 may lock the rows of its wraps. A patch whose
+/// values an agent makes has no wraps. It is used once an agent begins to write.
+inline const QString selectTraces = QStringLiteral(uR"(
+    SELECT coalesce(bool_or(w.used), false)
+           OR EXISTS (SELECT FROM sync_jobs j WHERE j.request_id = %1 AND j.write_version IS NOT NULL) AS used,
+           coalesce(bool_or(w.kept), false) AS kept
+    FROM (SELECT consumed_at IS NOT NULL AS used, shredded_at IS NULL AND expires_at > now() AS kept
+          FROM secret_wraps WHERE request_id = %1 %2) w)");
+
+/// SQL condition: whether the requester can still reveal wrap `w` of an executed read.
+inline const QString isRevealable =
+    QStringLiteral("w.consumed_at IS NULL AND w.shredded_at IS NULL AND w.expires_at > now()");
+
+/// SQL: when the first value of request `r` is deleted that the requester can reveal.
+inline const QString valuesExpireAt = QStringLiteral(uR"(
+    CASE WHEN r.type = 'read' AND r.status = 'executed' THEN (
+        SELECT sb_us(min(w.expires_at)) FROM secret_wraps w WHERE w.request_id = r.id AND )") +
+                                      isRevealable + QStringLiteral(") END");
+
+/// Returns what `selectTraces` has found.
+[[nodiscard]] domain::ValueTraces tracesFrom(const Row &row);
+
+class SecretWrapRepository
+{
+public:
+    /// Sets expires_at to now + `ttlSeconds`.
+    void insert(Transaction &tx, std::span<const domain::SecretWrap> wraps,
+                qint64 ttlSeconds) const;
+    /// Returns the size of all values that are stored for requests of this user.
+    [[nodiscard]] qint64 bytesStoredFor(Transaction &tx, const QUuid &requesterId) const;
+    [[nodiscard]] std::optional<domain::SecretWrap> find(Transaction &tx, const QUuid &id) const;
+    [[nodiscard]] std::optional<domain::SecretWrap> findForUpdate(Transaction &tx,
+                                                                  const QUuid &id) const;
+    /// Returns the state of the request's values and locks them. The caller must lock request and
+    /// job first.
+    [[nodiscard]] domain::ValueTraces lockTraces(Transaction &tx, const QUuid &requestId) const;
+    /// Lists wraps in order of creation, without superseded ones. Leaves out the ciphertext.
+    [[nodiscard]] std::vector<domain::SecretWrap> listByRequest(Transaction &tx,
+                                                                const QUuid &requestId) const;
+
+    /// Marks the wrap that a later post for the same key replaces, and shreds it. Returns whether
+    /// there was one.
+    bool supersede(Transaction &tx, const QUuid &requestId, const QString &keyName) const;
+    void markConsumedByAgent(Transaction &tx, const QUuid &id, const QUuid &agentId,
+                             const QUuid &claimId) const;
+    /// Marks the wrap as consumed and shreds it, so that its value is revealed only once. Returns
+    /// false and changes nothing if it is already consumed, shredded, superseded or expired. The
+    /// caller must decrypt the value first.
+    [[nodiscard]] bool consumeByUser(Transaction &tx, const QUuid &id, const QUuid &userId) const;
+    /// Like `consumeByUser`, but keeps the encrypted value for a minute, in which the call with
+    /// this mark can be repeated.
+    [[nodiscard]] bool consumeByCall(Transaction &tx, const QUuid &id, const QUuid &userId,
+                                     const QByteArray &mark) const;
+    /// Raises expires_at to at least now + `atLeastSeconds` for all wraps of the request that still
+    /// have their ciphertext.
+    void extendExpiry(Transaction &tx, const QUuid &requestId, qint64 atLeastSeconds) const;
+    /// Sets expires_at to exactly now + `seconds` for the same wraps. Used when a request is
+    /// approved.
+    void setExpiry(Transaction &tx, const QUuid &requestId, qint64 seconds) const;
+    /// Sets ciphertext, nonce and wrapped key to NULL and keeps the row. Returns the number of
+    /// wraps that still had a value.
+    int shredByRequest(Transaction &tx, const QUuid &requestId) const;
+    void shred(Transaction &tx, const QUuid &id) const;
+    /// Queues a reminder for each request with values that were not revealed in three quarters of
+    /// their time. Each value causes one. Returns the number of values, at most `limit`.
+    [[nodiscard]] int remindOfValues(Transaction &tx, int limit) const;
+    /// Shreds at most `limit` expired wraps, longest overdue first, and returns their metadata.
+    /// Wraps of pending and approved requests are shredded when the request expires. Skips wraps
+    /// that another transaction has locked.
+    [[nodiscard]] std::vector<domain::SecretWrap> shredExpired(Transaction &tx, int limit) const;
+};
+
+} // namespace sb::storage

@@ -1,0 +1,89 @@
+#include "server/requests/values/timed_access.h"
+
+#include "server/requests/request_audit.h"
+#include "server/requests/request_visibility.h"
+#include "server/requests/values/timed_access_rules.h"
+#include "shared/core/wording.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::failure;
+using core::Result;
+using domain::AccessRequest;
+using storage::Transaction;
+
+AccessRequest RequestAccess::firstOf(Transaction &tx, const AccessRequest &request) const
+{
+    return request.accessRequestId ? m_requests.find(tx, *request.accessRequestId).value_or(request)
+                                   : request;
+}
+
+Result<Submission> RequestAccess::lookLike(Transaction &tx, const domain::CallContext &call,
+                                           const QUuid &id, const QStringList &keys) const
+{
+    const auto named = ifVisible(m_requests.find(tx, id), call.actor);
+    if (!named)
+        return failure(named);
+    const AccessRequest first = firstOf(tx, *named);
+    auto allowed = domain::checkMayRevealAgain(first, call.actor);
+    if (allowed)
+        allowed = domain::checkAccessRuns(first);
+    for (const QString &key : keys) {
+        if (allowed && !first.targetKeys.isEmpty() && !first.targetKeys.contains(key))
+            allowed = failure(core::ErrorCode::InvalidValue,
+                              u"The access is not for the key %1. Create a request for it."_s.arg(
+                                  core::quoted(key)),
+                              u"/target_keys"_s);
+    }
+    if (!allowed)
+        return auditedRefusal(allowed.error(), u"request.reveal_again"_s, requestResource(id), id);
+    Submission look;
+    look.type = domain::RequestType::Read;
+    look.targetProviderType = first.targetProviderType;
+    look.targetProviderConfig = first.targetProviderConfig;
+    look.targetSecretRef = first.targetSecretRef;
+    look.targetKeys = keys.isEmpty() ? named->targetKeys : keys;
+    look.clusterName = first.clusterName;
+    look.projectId = first.projectId;
+    look.environment = first.environment;
+    look.accessRequestId = first.id;
+    return look;
+}
+
+Result<AccessRequest> RequestAccess::revealAgain(const domain::CallContext &call, const QUuid &id,
+                                                 const QStringList &keys) const
+{
+    const auto look =
+        m_unitOfWork.read(call, [&](Transaction &tx) { return lookLike(tx, call, id, keys); });
+    if (!look)
+        return failure(look);
+    return m_submission.submit(call, *look);
+}
+
+Result<AccessRequest> RequestAccess::end(const domain::CallContext &call, const QUuid &id) const
+{
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<AccessRequest>> {
+        const auto named = ifVisible(m_requests.find(tx, id), call.actor);
+        if (!named)
+            return failure(named);
+        const AccessRequest first = firstOf(tx, *named);
+        auto allowed = domain::checkMayEndAccess(first, call.actor);
+        if (allowed)
+            allowed = domain::checkAccessRuns(first);
+        if (!allowed)
+            return auditedRefusal(allowed.error(), u"request.end_access"_s, requestResource(id),
+                                  id);
+        auto events = m_stop.endAccess(tx, first,
+                                       call.actor.id == first.requesterId ? AccessEnder::Requester
+                                                                          : AccessEnder::Approver);
+        if (events.empty())
+            return failure(core::ErrorCode::WrongState, u"This access has just ended."_s);
+        auto details = m_query.details(tx, call, id);
+        if (!details)
+            return failure(details);
+        return Audited<AccessRequest>(std::move(*details), std::move(events));
+    });
+}
+
+} // namespace sb::services

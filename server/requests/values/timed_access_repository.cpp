@@ -1,0 +1,50 @@
+#include "server/requests/values/timed_access_repository.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+std::vector<QUuid> AccessRepository::listRunning(Transaction &tx, const QUuid &requesterId,
+                                                 const std::optional<QString> &effectiveRef) const
+{
+    // Begins with the running accesses, which are few. A user can have any number of requests.
+    static const QString listAccesses = uR"(
+        SELECT a.request_id FROM running_accesses a
+        WHERE (SELECT r.requester_id = ?::uuid AND r.effective_ref = coalesce(?::text, r.effective_ref)
+               FROM access_requests r WHERE r.id = a.request_id)
+        ORDER BY a.ends_at DESC)"_s;
+
+    std::vector<QUuid> ids;
+    for (const Row &row : tx.query(listAccesses, {requesterId, effectiveRef}))
+        ids.push_back(row.uuid("request_id"_L1));
+    return ids;
+}
+
+bool AccessRepository::stop(Transaction &tx, const QUuid &id) const
+{
+    static const QString stopAccess = uR"(
+        UPDATE running_accesses SET is_stopped = true, ends_at = clock_timestamp() WHERE request_id = ?)"_s;
+
+    return tx.execute(stopAccess, {id}) == 1;
+}
+
+std::vector<QUuid> AccessRepository::lockOpenLooks(Transaction &tx, const QUuid &id) const
+{
+    // Chooses the rows before it waits, so that it keeps a look that an agent finishes meanwhile.
+    static const QString lockLooks = uR"(
+        SELECT r.id FROM access_requests r
+        WHERE r.id = ANY (ARRAY(
+            SELECT l.id FROM access_requests l
+            WHERE l.id = ANY (ARRAY(SELECT sb_looks(?::uuid)))
+              AND (l.status = 'approved'
+                   OR (SELECT true FROM secret_wraps w WHERE w.request_id = l.id AND w.shredded_at IS NULL LIMIT 1))))
+        ORDER BY r.id
+        FOR NO KEY UPDATE)"_s;
+
+    std::vector<QUuid> ids;
+    for (const Row &row : tx.query(lockLooks, {id}))
+        ids.push_back(row.uuid("id"_L1));
+    return ids;
+}
+
+} // namespace sb::storage

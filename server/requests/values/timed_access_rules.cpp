@@ -1,0 +1,101 @@
+#include "server/requests/values/timed_access_rules.h"
+
+#include "server/platform/common/scope_match.h"
+#include "server/requests/decide/approval_rules.h"
+#include "server/requests/request_permissions.h"
+#include "server/requests/request_state.h"
+#include "shared/api/access_text.h"
+#include "shared/api/workflow.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+core::Result<void> checkAccessWish(const AccessRequest &request)
+{
+    const auto refuse = [](const QString &why) {
+        return core::failure(core::ErrorCode::InvalidValue, why, u"/access_seconds"_s);
+    };
+    if (!request.accessSeconds)
+        return {};
+    if (request.isPatch())
+        return refuse(u"Only a request to read can ask for access for some time."_s);
+    const qint64 most = request.snapshot.maxAccessSeconds;
+    const QString workflow = core::quoted(request.snapshot.workflowName);
+    if (most == 0)
+        return refuse(
+            u"The workflow %1 allows one reveal only. Ask without a duration."_s.arg(workflow));
+    if (*request.accessSeconds > most)
+        return refuse(u"The workflow %1 allows access for at most %2. Ask for that or less."_s.arg(
+            workflow, api::accessLengthText(most)));
+    if (*request.accessSeconds < api::leastAccessSeconds)
+        return refuse(u"Access lasts at least 1 minute."_s);
+    return {};
+}
+
+bool accessCovers(const AccessRequest &first, const AccessRequest &wanted)
+{
+    const bool hasKeys = first.targetKeys.isEmpty() ||
+                         (!wanted.targetKeys.isEmpty() &&
+                          std::ranges::all_of(wanted.targetKeys, [&](const QString &key) {
+                              return first.targetKeys.contains(key);
+                          }));
+    const bool isSameTime = !wanted.accessSeconds || wanted.accessSeconds == first.accessSeconds;
+    return first.accessSeconds && isSameTime && hasKeys && wanted.type == RequestType::Read &&
+           wanted.requesterId == first.requesterId && placeOf(wanted) == placeOf(first) &&
+           wanted.targetProviderConfig == first.targetProviderConfig;
+}
+
+AccessRequest furtherLook(const AccessRequest &first, AccessRequest wanted)
+{
+    wanted.accessRequestId = first.id;
+    wanted.accessSeconds.reset();
+    if (wanted.justification.trimmed().isEmpty())
+        wanted.justification = first.justification;
+    wanted.snapshot = first.snapshot;
+    wanted.snapshot.minApprovers = 0;
+    wanted.snapshot.furtherGroups.clear();
+    // People were told once. Programs keep a record of every read.
+    wanted.snapshot.notificationChannels.removeIf(
+        [](const QString &channel) { return !channel.startsWith("webhook:"_L1); });
+    return wanted;
+}
+
+core::Result<void> checkAccessRuns(const AccessRequest &request)
+{
+    const auto refuse = [](const QString &why) {
+        return core::failure(core::ErrorCode::WrongState, why);
+    };
+    if (request.accessIsRunning.value_or(false))
+        return {};
+    if (request.accessEndsAt || request.accessRequestId)
+        return refuse(u"This access has ended. Seeing the values again needs a new request."_s);
+    if (!request.accessSeconds)
+        return refuse(u"This request did not ask for access for some time."_s);
+    if (!mayTransition(request.type, request.status, RequestStatus::Rejected))
+        return refuse(u"This request has ended, and its access has never started."_s);
+    return refuse(
+        u"This access has not started. It starts with the first reveal. To prevent that, reject or withdraw the request."_s);
+}
+
+core::Result<void> checkMayRevealAgain(const AccessRequest &request, const Identity &actor)
+{
+    if (actor.id != request.requesterId)
+        return core::failure(core::ErrorCode::Forbidden,
+                             u"Only the requester can use an access."_s);
+    return checkMayRequest(actor, placeOf(request));
+}
+
+core::Result<void> checkMayEndAccess(const AccessRequest &request, const Identity &actor)
+{
+    if ((actor.id == request.requesterId && checkActsAsRequester(actor)) ||
+        checkIsVoter(actor, request))
+        return {};
+    return core::failure(core::ErrorCode::Forbidden,
+                         u"Only the requester and those who may vote can end an access."_s);
+}
+
+} // namespace sb::domain

@@ -1,0 +1,215 @@
+#include "server/requests/values/value_supply.h"
+
+#include "server/platform/common/address_block.h"
+#include "server/platform/common/scope_match.h"
+#include "server/requests/decide/approval_rules.h"
+#include "server/requests/request_audit.h"
+#include "server/requests/request_permissions.h"
+#include "server/requests/request_visibility.h"
+#include "server/requests/submit/request_values.h"
+#include "server/requests/values/asked_value_rules.h"
+#include "shared/contract/browser_routes.h"
+#include "shared/core/base64_text.h"
+#include "shared/core/clock.h"
+#include "shared/core/wording.h"
+#include "shared/crypto/sha256.h"
+
+#include <algorithm>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using domain::AccessRequest;
+using storage::Transaction;
+
+namespace {
+
+core::Failure deadLink()
+{
+    return failure(ErrorCode::NotFound,
+                   u"This link does not work. It may be incomplete, used or expired. Ask its "
+                   "sender for a new one."_s);
+}
+
+core::Failure notAsked()
+{
+    return failure(ErrorCode::NotFound,
+                   u"No request waits for this value from you. It may have been entered already, "
+                   "or the request has ended."_s);
+}
+
+} // namespace
+
+Result<std::vector<api::WantedValue>> ValueSupply::listWanted(const domain::CallContext &call) const
+{
+    // A token that is limited to other things shows none.
+    if (!domain::checkActsAsRequester(call.actor))
+        return std::vector<api::WantedValue>();
+    return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<std::vector<api::WantedValue>> {
+        return m_asks.listFor(tx, call.actor.id);
+    });
+}
+
+Result<void> ValueSupply::enter(const domain::CallContext &call, const QUuid &requestId,
+                                const QString &keyName, const core::SecretBytes &value) const
+{
+    if (auto carried = domain::checkActsAsRequester(call.actor); !carried)
+        return carried;
+    // Others must neither occupy the KMS nor lock the request.
+    const auto asked = m_unitOfWork.read([&](Transaction &tx) -> Result<void> {
+        const auto request = m_requests.find(tx, requestId);
+        if (!request || !domain::isSupplier(*request, call.actor.id))
+            return notAsked();
+        return {};
+    });
+    return asked ? accept(call, {.requestId = requestId, .keyName = keyName}, value) : asked;
+}
+
+Result<CreatedLink> ValueSupply::createLink(const domain::CallContext &call, const QUuid &requestId,
+                                            const QString &keyName) const
+{
+    static const QString action = u"value.link"_s;
+    constexpr std::size_t secretBytes = 32;
+    QByteArray token = core::toBase64Url(m_random.bytes(secretBytes).view());
+    const QByteArray hash = crypto::sha256(token);
+    QByteArray address = m_means.pagesUrl.toUtf8() + contract::routes::enterPage + '#' + token;
+    core::wipe(token);
+    auto url = core::SecretBytes::takeFrom(address);
+
+    auto link = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::ValueLink>> {
+        const auto request = ifVisible(m_requests.findForUpdate(tx, requestId), call.actor);
+        if (!request)
+            return failure(request);
+        if (request->requesterId != call.actor.id || !domain::checkActsAsRequester(call.actor))
+            return auditedRefusal({.code = ErrorCode::Forbidden,
+                                   .message = u"Only the requester can create a link."_s},
+                                  action, requestResource(requestId), requestId);
+        if (const auto may = domain::checkMayRequest(call.actor, domain::placeOf(*request)); !may)
+            return failure(may);
+        if (const auto possible = checkHasLinks(m_means, u"/key_name"_s); !possible)
+            return failure(possible);
+        const auto end = m_asks.setLink(tx, requestId, keyName, hash, domain::linkSeconds);
+        if (!end)
+            return failure(
+                ErrorCode::WrongState,
+                u"This request does not wait for %1 from a link."_s.arg(core::quoted(keyName)));
+        return Audited<api::ValueLink>({.id = requestId, .keyName = keyName, .expiresAt = *end},
+                                       requestEvent(action, requestId, {{u"key_name"_s, keyName}}));
+    });
+    if (!link)
+        return failure(link);
+    return CreatedLink{.link = std::move(*link), .url = std::move(url)};
+}
+
+Result<api::WantedValue> ValueSupply::findLink(const domain::CallContext &call,
+                                               const QByteArray &linkHash) const
+{
+    if (const auto taken = m_linkCalls.take(addressBlock(call.peerAddress)); !taken.isAdmitted)
+        return failure(core::Error{.code = ErrorCode::RateLimited,
+                                   .message = u"Too many attempts. Try again in a minute."_s,
+                                   .retryAfterSeconds = taken.secondsToNext});
+    return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<api::WantedValue> {
+        auto wanted = m_asks.findByLink(tx, linkHash);
+        if (!wanted)
+            return deadLink();
+        return std::move(*wanted);
+    });
+}
+
+Result<api::WantedValue> ValueSupply::openLink(const domain::CallContext &call,
+                                               const core::SecretBytes &token) const
+{
+    const auto wanted = findLink(call, crypto::sha256(token.span()));
+    if (!wanted)
+        return wanted;
+    return api::WantedValue{.keyName = wanted->keyName,
+                            .note = wanted->note,
+                            .requesterName = wanted->requesterName,
+                            .requesterEmail = wanted->requesterEmail,
+                            .expiresAt = wanted->expiresAt};
+}
+
+Result<void> ValueSupply::enterByLink(const domain::CallContext &call,
+                                      const core::SecretBytes &token,
+                                      const core::SecretBytes &value) const
+{
+    const QByteArray hash = crypto::sha256(token.span());
+    const auto wanted = findLink(call, hash);
+    if (!wanted)
+        return failure(wanted);
+    return accept(call,
+                  {.requestId = wanted->requestId, .keyName = wanted->keyName, .linkHash = hash},
+                  value);
+}
+
+Result<void> ValueSupply::accept(const domain::CallContext &call, const Offer &offer,
+                                 const core::SecretBytes &value) const
+{
+    // Encrypt before the transaction starts, so that a slow KMS does not hold locks.
+    const auto wrap = sealValue(m_kms, offer.requestId, offer.keyName, value);
+    if (!wrap)
+        return failure(wrap);
+    const auto stored = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+        auto request = claim(tx, call, offer, value);
+        if (!request)
+            return failure(request);
+        return Audited<bool>(true, store(tx, call, std::move(*request), *wrap));
+    });
+    if (!stored)
+        return failure(stored);
+    return {};
+}
+
+Result<AccessRequest> ValueSupply::claim(Transaction &tx, const domain::CallContext &call,
+                                         const Offer &offer, const core::SecretBytes &value) const
+{
+    auto request = m_requests.findForUpdate(tx, offer.requestId);
+    if (!request || !m_asks.take(tx, offer.requestId, offer.keyName, call.actor.id, offer.linkHash))
+        return offer.linkHash.isEmpty() ? notAsked() : deadLink();
+    qint64 bytesStored = 0;
+    for (const domain::SecretWrap &other : m_wraps.listByRequest(tx, offer.requestId))
+        bytesStored += domain::countedBytes(*request, other.keyName, other.byteLength);
+    if (const auto valid = domain::checkEntered(*request, offer.keyName, value, bytesStored);
+        !valid)
+        return failure(valid);
+    const qint64 bytes =
+        domain::countedBytes(*request, offer.keyName, static_cast<qint64>(value.size()));
+    if (!hasRoomFor(tx, request->requesterId, bytes))
+        return failure(core::Error{
+            .code = ErrorCode::RateLimited,
+            .message = u"The requester's open requests hold too many values. Try again later."_s,
+            .retryAfterSeconds = secondsUntilRoom});
+    return std::move(*request);
+}
+
+std::vector<AuditEvent> ValueSupply::store(Transaction &tx, const domain::CallContext &call,
+                                           AccessRequest request,
+                                           const domain::SecretWrap &wrap) const
+{
+    const core::Timestamp now = core::SystemClock().now();
+    api::AskedValue &asked =
+        *std::find_if(request.askedValues.begin(), request.askedValues.end(),
+                      [&](const api::AskedValue &value) { return value.keyName == wrap.keyName; });
+    asked.enteredAt = now;
+    asked.name = call.actor.name;
+    m_asks.noteEntered(tx, request);
+    // As long as the request, like its other values.
+    const qint64 ttl = std::max<qint64>(request.expiresAt.seconds() - now.seconds(), 0) + 1;
+    m_wraps.insert(tx, {&wrap, 1}, ttl);
+    std::vector<AuditEvent> events{
+        requestEvent(u"value.enter"_s, request.id,
+                     {{u"key_name"_s, wrap.keyName}, {u"by_link"_s, asked.isByLink()}}),
+        wrapCreated(wrap, ttl)};
+    if (request.lacksValues())
+        return events;
+    if (!domain::approvesItself(request.snapshot))
+        m_asks.tellApprovers(tx, request.id);
+    else if (const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request))
+        events.insert(events.end(), {approvedWithoutVotes(request.id), *enqueued});
+    return events;
+}
+
+} // namespace sb::services

@@ -1,0 +1,86 @@
+// Takes the values that a requester has asked of others, from a colleague or through a link.
+#pragma once
+
+#include "server/platform/common/token_buckets.h"
+#include "server/platform/crypto/kms.h"
+#include "server/requests/decide/request_dispatch.h"
+#include "server/requests/values/request_asks.h"
+#include "shared/crypto/random_source.h"
+
+namespace sb::services {
+
+struct CreatedLink
+{
+    api::ValueLink link = {};
+    core::SecretBytes url = {};
+};
+
+class ValueSupply
+{
+public:
+    /// Calls with links that one address may make in a minute, on each server.
+    static constexpr int linkCallsPerMinute = 30;
+
+    ValueSupply(const UnitOfWork &unitOfWork, crypto::Kms &kms, crypto::RandomSource &random,
+                AskMeans means)
+        : m_unitOfWork(unitOfWork), m_kms(kms), m_random(random), m_means(std::move(means))
+    {}
+
+    [[nodiscard]] core::Result<std::vector<api::WantedValue>>
+    listWanted(const domain::CallContext &call) const;
+    /// Returns NotFound unless the request waits for this key from the caller. Otherwise
+    /// InvalidValue, RateLimited or Unavailable.
+    [[nodiscard]] core::Result<void> enter(const domain::CallContext &call, const QUuid &requestId,
+                                           const QString &keyName,
+                                           const core::SecretBytes &value) const;
+
+    /// For the requester. Replaces an earlier link for the key. Returns NotFound, Forbidden,
+    /// InvalidValue or WrongState.
+    [[nodiscard]] core::Result<CreatedLink> createLink(const domain::CallContext &call,
+                                                       const QUuid &requestId,
+                                                       const QString &keyName) const;
+    /// Changes nothing. Returns RateLimited, or the same NotFound for every link that does not
+    /// work.
+    [[nodiscard]] core::Result<api::WantedValue> openLink(const domain::CallContext &call,
+                                                          const core::SecretBytes &token) const;
+    /// Has the errors of `openLink` and `enter`. Only a success uses the link up.
+    [[nodiscard]] core::Result<void> enterByLink(const domain::CallContext &call,
+                                                 const core::SecretBytes &token,
+                                                 const core::SecretBytes &value) const;
+
+private:
+    /// A key of a request, and who offers its value.
+    struct Offer
+    {
+        QUuid requestId = {};
+        QString keyName = {};
+        /// Empty for a colleague, who is the caller.
+        QByteArray linkHash = {};
+    };
+
+    [[nodiscard]] core::Result<api::WantedValue> findLink(const domain::CallContext &call,
+                                                          const QByteArray &linkHash) const;
+    [[nodiscard]] core::Result<void> accept(const domain::CallContext &call, const Offer &offer,
+                                            const core::SecretBytes &value) const;
+    /// Returns the request, if it waits for the offer and can take the value.
+    [[nodiscard]] core::Result<domain::AccessRequest> claim(storage::Transaction &tx,
+                                                            const domain::CallContext &call,
+                                                            const Offer &offer,
+                                                            const core::SecretBytes &value) const;
+    [[nodiscard]] std::vector<AuditEvent> store(storage::Transaction &tx,
+                                                const domain::CallContext &call,
+                                                domain::AccessRequest request,
+                                                const domain::SecretWrap &wrap) const;
+
+    const UnitOfWork &m_unitOfWork;
+    crypto::Kms &m_kms;
+    crypto::RandomSource &m_random;
+    AskMeans m_means;
+    mutable TokenBuckets m_linkCalls{linkCallsPerMinute};
+    RequestDispatch m_dispatch;
+    storage::AccessRequestRepository m_requests;
+    storage::OpenAskRepository m_asks;
+    storage::SecretWrapRepository m_wraps;
+};
+
+} // namespace sb::services

@@ -1,0 +1,164 @@
+#include "server/requests/values/wrap_reveal.h"
+
+#include "server/platform/common/not_found.h"
+#include "server/platform/common/reauthentication_rules.h"
+#include "server/platform/crypto/storage_envelope.h"
+#include "server/requests/request_audit.h"
+#include "server/requests/request_permissions.h"
+#include "server/requests/request_visibility.h"
+#include "server/requests/values/wrap_state.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/crypto/sha256.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using domain::SecretWrap;
+using storage::Transaction;
+
+namespace {
+
+const QString retrieve = u"wrap.retrieve"_s;
+
+/// Returns the digest of the login and the key of a call. Empty if the call cannot be repeated.
+QByteArray markOf(const domain::CallContext &call, const QByteArray &key)
+{
+    const auto login = call.actor.sessionId ? call.actor.sessionId : call.actor.tokenId;
+    if (key.isEmpty() || !login)
+        return {};
+    const QByteArray text = login->toRfc4122() + key;
+    return crypto::sha256(text);
+}
+
+} // namespace
+
+struct WrapReveal::Revealable
+{
+    SecretWrap wrap = {};
+    domain::RevealKind kind = domain::RevealKind::First;
+    bool hasAccess = false;
+};
+
+Result<domain::AccessRequest> WrapReveal::visibleRequest(Transaction &tx,
+                                                         const domain::CallContext &call,
+                                                         const QUuid &requestId) const
+{
+    return ifVisible(m_requests.find(tx, requestId), call.actor);
+}
+
+Result<std::vector<SecretWrap>> WrapReveal::list(const domain::CallContext &call,
+                                                 const QUuid &requestId) const
+{
+    return m_unitOfWork.read(call, [&](Transaction &tx) -> Result<std::vector<SecretWrap>> {
+        const auto request = visibleRequest(tx, call, requestId);
+        if (!request)
+            return failure(request);
+        if (request->requesterId != call.actor.id)
+            return auditedRefusal(
+                {.code = ErrorCode::Forbidden,
+                 .message = u"Only the requester can list the values of a request."_s},
+                u"wrap.list"_s, requestResource(requestId), requestId);
+        if (const auto carried = domain::checkActsAsRequester(call.actor); !carried)
+            return auditedRefusal(carried.error(), u"wrap.list"_s, requestResource(requestId),
+                                  requestId);
+        return m_wraps.listByRequest(tx, requestId);
+    });
+}
+
+Result<WrapReveal::Revealable> WrapReveal::revealable(Transaction &tx,
+                                                      const domain::CallContext &call,
+                                                      const QUuid &requestId, const QUuid &wrapId,
+                                                      const QByteArray &mark, Lock lock) const
+{
+    const auto request = visibleRequest(tx, call, requestId);
+    if (!request)
+        return failure(request);
+    if (const auto carried = domain::checkActsAsRequester(call.actor); !carried)
+        return auditedRefusal(carried.error(), retrieve, wrapResource(wrapId), requestId);
+    // A requester who may no longer request this location may not reveal its values either.
+    if (request->requesterId == call.actor.id) {
+        const auto may = domain::checkMayRequest(call.actor, domain::placeOf(*request));
+        if (!may)
+            return auditedRefusal(may.error(), retrieve, wrapResource(wrapId), requestId);
+    }
+    auto wrap = lock == Lock::Row ? m_wraps.findForUpdate(tx, wrapId) : m_wraps.find(tx, wrapId);
+    if (!wrap)
+        return notFound(u"wrap");
+    const auto allowed = domain::checkMayReveal(*wrap, *request, call.actor.id, mark);
+    if (allowed) {
+        if (const auto fresh = domain::checkFreshLogin(call, request->snapshot.freshLoginSeconds);
+            !fresh)
+            return failure(fresh);
+        return Revealable{.wrap = std::move(*wrap),
+                          .kind = *allowed,
+                          .hasAccess = request->accessSeconds.has_value()};
+    }
+    // Attempts on spent values and on values of other users are audited. Missing values and values
+    // that are not ready are not.
+    const ErrorCode why = allowed.error().code;
+    if (why == ErrorCode::NotFound || why == ErrorCode::NotReady)
+        return failure(allowed);
+    return auditedRefusal(allowed.error(), retrieve, wrapResource(wrapId), requestId);
+}
+
+Result<RevealedWrap> WrapReveal::reveal(const domain::CallContext &call, const QUuid &requestId,
+                                        const QUuid &wrapId, const QByteArray &key) const
+{
+    const QByteArray mark = markOf(call, key);
+    const auto consume = [&](Transaction &tx) {
+        return mark.isEmpty() ? m_wraps.consumeByUser(tx, wrapId, call.actor.id)
+                              : m_wraps.consumeByCall(tx, wrapId, call.actor.id, mark);
+    };
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<RevealedWrap>> {
+        const auto found = revealable(tx, call, requestId, wrapId, mark, Lock::Row);
+        if (!found)
+            return failure(found);
+        const SecretWrap *wrap = &found->wrap;
+        const bool isFirst = found->kind == domain::RevealKind::First;
+        auto value = crypto::openFromStorage(
+            m_kms, {.wrapId = wrap->id, .requestId = wrap->requestId, .keyName = wrap->keyName},
+            {.ciphertext = wrap->encryptedValue,
+             .nonce = wrap->nonce,
+             .wrappedKey = wrap->dataKeyCiphertext,
+             .kmsKeyId = wrap->kmsKeyId});
+        if (!value)
+            return failure(value);
+        if (isFirst && !consume(tx))
+            return auditedRefusal({.code = ErrorCode::WrapExpired,
+                                   .message = u"This value has expired and was deleted."_s},
+                                  retrieve, wrapResource(wrapId), requestId);
+
+        QJsonObject told{{u"key_name"_s, wrap->keyName}};
+        // The database has started the access with the first reveal.
+        const auto end =
+            found->hasAccess ? m_requests.find(tx, requestId).value().accessEndsAt : std::nullopt;
+        if (end)
+            told.insert(u"access_ends_at"_s, QString::fromLatin1(core::toTextTn(*end)));
+        RevealedWrap revealed{.wrapId = wrap->id,
+                              .requestId = wrap->requestId,
+                              .keyName = wrap->keyName,
+                              .contentHash = crypto::sha256(value->span()).toHex()};
+        revealed.value = std::move(*value);
+        return Audited<RevealedWrap>(std::move(revealed),
+                                     AuditEvent{.action = isFirst ? retrieve : u"wrap.refetch"_s,
+                                                .resource = wrapResource(wrapId),
+                                                .metadata = told,
+                                                .correlationId = requestId});
+    });
+}
+
+Result<void> WrapReveal::probe(const domain::CallContext &call, const QUuid &requestId,
+                               const QUuid &wrapId) const
+{
+    return m_unitOfWork.read(call, [&](Transaction &tx) -> Result<void> {
+        const auto found = revealable(tx, call, requestId, wrapId, {}, Lock::None);
+        if (!found)
+            return failure(found);
+        return {};
+    });
+}
+
+} // namespace sb::services

@@ -1,0 +1,72 @@
+// Reveals the values of an executed read to its requester, each one only once.
+#pragma once
+
+#include "server/platform/crypto/kms.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/requests/access_request_repository.h"
+#include "server/requests/values/secret_wrap_repository.h"
+#include "shared/core/secret_bytes.h"
+
+#include <vector>
+
+namespace sb::services {
+
+struct RevealedWrap
+{
+    QUuid wrapId = {};
+    QUuid requestId = {};
+    QString keyName = {};
+    core::SecretBytes value = {};
+    /// SHA-256 of the value in lower-case hex. It is computed for this response and never stored.
+    QByteArray contentHash = {};
+};
+
+class WrapReveal
+{
+public:
+    WrapReveal(const UnitOfWork &unitOfWork, crypto::Kms &kms)
+        : m_unitOfWork(unitOfWork), m_kms(kms)
+    {}
+
+    /// Lists the wraps of the caller's own request without ciphertext, oldest first. Returns
+    /// NotFound for requests that the caller may not see, and Forbidden for requests of other
+    /// users.
+    [[nodiscard]] core::Result<std::vector<domain::SecretWrap>>
+    list(const domain::CallContext &call, const QUuid &requestId) const;
+
+    /// Decrypts the value, then consumes and shreds the wrap in the same transaction. Only one of
+    /// several concurrent calls gets the value.
+    ///
+    /// With a `key`, the encrypted value is kept for a minute. Until then, the same login gets it
+    /// again with the same key.
+    ///
+    /// Returns NotFound (also for the values of a patch), Forbidden, WrapConsumed or WrapExpired.
+    /// Returns FreshLoginRequired if the workflow wants one, and NotReady before the request is
+    /// executed. Returns Unavailable when the KMS is
+    /// unavailable, without consuming the value.
+    [[nodiscard]] core::Result<RevealedWrap> reveal(const domain::CallContext &call,
+                                                    const QUuid &requestId, const QUuid &wrapId,
+                                                    const QByteArray &key = {}) const;
+
+    /// Returns the errors that `reveal` would return, without consuming the value.
+    [[nodiscard]] core::Result<void> probe(const domain::CallContext &call, const QUuid &requestId,
+                                           const QUuid &wrapId) const;
+
+private:
+    [[nodiscard]] core::Result<domain::AccessRequest>
+    visibleRequest(storage::Transaction &tx, const domain::CallContext &call,
+                   const QUuid &requestId) const;
+    enum class Lock { None, Row };
+    struct Revealable;
+    [[nodiscard]] core::Result<Revealable> revealable(storage::Transaction &tx,
+                                                      const domain::CallContext &call,
+                                                      const QUuid &requestId, const QUuid &wrapId,
+                                                      const QByteArray &mark, Lock lock) const;
+
+    const UnitOfWork &m_unitOfWork;
+    crypto::Kms &m_kms;
+    storage::AccessRequestRepository m_requests;
+    storage::SecretWrapRepository m_wraps;
+};
+
+} // namespace sb::services

@@ -1,0 +1,102 @@
+#include "server/requests/values/wrap_state.h"
+
+using namespace Qt::StringLiterals;
+
+namespace sb::domain {
+
+namespace {
+
+core::Failure fetched()
+{
+    return core::failure(core::ErrorCode::WrapConsumed,
+                         u"This value was already fetched. It can be fetched once."_s);
+}
+
+core::Failure revealed()
+{
+    return core::failure(core::ErrorCode::WrapConsumed,
+                         u"This value was already revealed. It can be revealed once."_s);
+}
+
+core::Failure expired()
+{
+    return core::failure(core::ErrorCode::WrapExpired,
+                         u"This value has expired and was deleted."_s);
+}
+
+} // namespace
+
+QString auditAction(FetchKind kind)
+{
+    switch (kind) {
+    case FetchKind::First:
+        break;
+    case FetchKind::Refetch:
+        return u"wrap.refetch"_s;
+    case FetchKind::Rearm:
+        return u"wrap.rearm"_s;
+    }
+    return u"wrap.retrieve"_s;
+}
+
+core::Result<FetchKind> checkAgentFetch(const SecretWrap &wrap, const api::Job &job,
+                                        const std::optional<QUuid> &claimId)
+{
+    const bool gone = wrap.expired || wrap.shreddedAt || wrap.supersededAt;
+    if (!wrap.consumedAt)
+        return gone ? core::Result<FetchKind>(expired()) : FetchKind::First;
+    if (gone || wrap.consumedByUser || !wrap.consumedByClaim)
+        return fetched();
+    if (wrap.consumedByClaim != job.claimId)
+        return FetchKind::Rearm;
+    if (claimId && claimId == job.claimId)
+        return FetchKind::Refetch;
+    return fetched();
+}
+
+core::Result<RevealKind> checkMayReveal(const SecretWrap &wrap, const AccessRequest &request,
+                                        const QUuid &userId, const QByteArray &mark)
+{
+    if (request.type != RequestType::Read)
+        return core::failure(core::ErrorCode::NotFound,
+                             u"Only requests to read a secret have values to reveal."_s);
+    if (wrap.requestId != request.id || wrap.supersededAt)
+        return core::failure(core::ErrorCode::NotFound,
+                             u"This request has no value with this ID."_s);
+    if (request.requesterId != userId)
+        return core::failure(core::ErrorCode::Forbidden,
+                             u"Only the requester can reveal the values of a request."_s);
+    if (request.status == RequestStatus::Pending || request.status == RequestStatus::Approved)
+        return core::failure(
+            core::ErrorCode::NotReady,
+            u"The values are not available yet. Reveal them after the request is executed."_s);
+    const bool isGone =
+        request.status != RequestStatus::Executed || wrap.expired || wrap.shreddedAt;
+    if (wrap.consumedAt) {
+        const bool isSameCall = !mark.isEmpty() && mark == wrap.revealMark;
+        return isSameCall && !isGone ? core::Result<RevealKind>(RevealKind::Again) : revealed();
+    }
+    if (request.status == RequestStatus::Rejected || request.status == RequestStatus::Cancelled)
+        return core::failure(core::ErrorCode::WrapExpired,
+                             u"This request was stopped, and its values were deleted."_s);
+    return isGone ? core::Result<RevealKind>(expired()) : RevealKind::First;
+}
+
+bool shredsWraps(RequestType type, RequestStatus status)
+{
+    switch (status) {
+    case RequestStatus::Pending:
+    case RequestStatus::Approved:
+        return false;
+    case RequestStatus::Executed:
+        return type == RequestType::Patch;
+    case RequestStatus::Rejected:
+    case RequestStatus::Cancelled:
+    case RequestStatus::Failed:
+    case RequestStatus::Expired:
+        break;
+    }
+    return true;
+}
+
+} // namespace sb::domain

@@ -1,0 +1,237 @@
+// `sbctl agent conformance`: the documentation's reference agent and sb-agent pass. For an agent
+// that breaks a rule, the result names the rule.
+#include "tests/support/programs/program_fixture.h"
+
+#include <memory>
+#include <vector>
+
+#include <QFile>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QProcess>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+
+namespace {
+
+struct Verdict
+{
+    int exitCode = -1;
+    int passed = 0;
+    QStringList failed = {};
+    QByteArray error = {};
+};
+
+/// A running examination. Examinations mostly wait, so all of them run in parallel.
+class Examination
+{
+public:
+    explicit Examination(const QString &command, const QStringList &more = {})
+    {
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(u"SB_CLAIM_INTERVAL"_s, u"200ms"_s);
+        m_process.setProcessEnvironment(environment);
+        m_process.start(
+            test::programPath(u"sbctl"_s),
+            QStringList{u"agent"_s, u"conformance"_s, u"--run"_s, command, u"-o"_s, u"json"_s} +
+                more);
+    }
+
+    Verdict verdict()
+    {
+        if (m_process.state() != QProcess::NotRunning && !m_process.waitForFinished(170'000))
+            qFatal("the examination does not end");
+        Verdict verdict{.exitCode = m_process.exitCode(),
+                        .error = m_process.readAllStandardError()};
+        for (const QJsonValue &check :
+             QJsonDocument::fromJson(m_process.readAllStandardOutput()).array()) {
+            const QJsonObject object = check.toObject();
+            if (object.value("passed"_L1).toBool())
+                ++verdict.passed;
+            else
+                verdict.failed.append(object.value("check"_L1).toString());
+        }
+        return verdict;
+    }
+
+private:
+    QProcess m_process;
+};
+
+Verdict examine(const QString &command, const QStringList &more = {})
+{
+    return Examination(command, more).verdict();
+}
+
+QByteArray referenceAgent()
+{
+    QFile file(qEnvironmentVariable("SB_SOURCE_DIR") + u"/docs/reference-agent/agent.py"_s);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+/// Debian's interpreter, because python3-cryptography is installed for it.
+const QString python = u"/usr/bin/python3 "_s;
+
+/// The reference agent with one broken rule, and the check that must detect it.
+struct Fault
+{
+    const char *check;
+    QByteArray rule;
+    QByteArray instead;
+};
+
+const std::vector<Fault> &allFaults();
+
+} // namespace
+
+class TestAgentConformance : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_reference = std::make_unique<Examination>(python + qEnvironmentVariable("SB_SOURCE_DIR") +
+                                                    u"/docs/reference-agent/agent.py"_s);
+        m_own = std::make_unique<Examination>(test::programPath(u"sb-agent"_s));
+        for (const Fault &fault : allFaults()) {
+            QByteArray text = referenceAgent();
+            QVERIFY2(text.count(fault.rule) == 1, fault.check);
+            text.replace(fault.rule, fault.instead);
+            QFile agent(m_folder.filePath(u"agent%1.py"_s.arg(m_faulty.size())));
+            QVERIFY(agent.open(QIODevice::WriteOnly));
+            QCOMPARE(agent.write(text), text.size());
+            agent.close();
+            m_faulty.push_back(std::make_unique<Examination>(
+                python + agent.fileName(), QStringList{u"--patience"_s, u"8s"_s}));
+        }
+    }
+
+    void theReferenceAgentPasses()
+    {
+        const QByteArray text = referenceAgent();
+        QVERIFY(!text.isEmpty());
+        QVERIFY(text.count('\n') <= 105);
+        passes(*m_reference, referenceChecks);
+    }
+
+    void ourOwnPasses() { passes(*m_own, ownChecks); }
+
+    /// An agent of the first version of the protocol, which has none of the later abilities.
+    void anOlderOnePasses()
+    {
+        QByteArray text = referenceAgent();
+        text.replace("[\"versions\", \"generate\"]", "[]");
+        QFile agent(m_folder.filePath(u"older.py"_s));
+        QVERIFY(agent.open(QIODevice::WriteOnly) && agent.write(text) == text.size());
+        agent.close();
+        Examination older(python + agent.fileName());
+        passes(older, olderChecks);
+    }
+
+    void faultsAreFound_data()
+    {
+        QTest::addColumn<int>("number");
+        for (std::size_t number = 0; number < allFaults().size(); ++number)
+            QTest::newRow(allFaults()[number].check) << static_cast<int>(number);
+    }
+
+    void faultsAreFound()
+    {
+        QFETCH(int, number);
+        const auto at = static_cast<std::size_t>(number);
+        const Verdict verdict = m_faulty.at(at)->verdict();
+        QCOMPARE(verdict.exitCode, 1);
+        QVERIFY2(verdict.failed.contains(QString::fromLatin1(allFaults()[at].check)),
+                 qPrintable(verdict.failed.join(u"; "_s)));
+        QVERIFY2(!verdict.error.contains("canary"), verdict.error.constData());
+    }
+
+    void whatAFailedAgentSaidIsTold()
+    {
+        const Verdict verdict =
+            examine(u"GREETING='I am' sh -c 'echo $GREETING lost >&2; echo $SB_AGENT_SECRET'"_s);
+        QCOMPARE(verdict.exitCode, 1);
+        QVERIFY2(verdict.error.contains("I am lost"), verdict.error.constData());
+        QVERIFY2(verdict.error.contains("a line with a value"), verdict.error.constData());
+        QCOMPARE(verdict.error.count('\n'), 3);
+    }
+
+    void anAgentThatIsNoneIsTold()
+    {
+        const Verdict verdict = examine(u"false"_s);
+        QCOMPARE(verdict.exitCode, 1);
+        QVERIFY(verdict.failed.contains(u"registers its x25519 key"_s));
+        QCOMPARE(examine({}).exitCode, 2);
+        QCOMPARE(examine(u"false"_s, {u"--patience"_s, u"soon"_s}).exitCode, 2);
+    }
+
+private:
+    static constexpr int olderChecks = 27;
+    static constexpr int referenceChecks = 34;
+    /// With those of `remove` and `undo`, which the reference agent does not have.
+    static constexpr int ownChecks = 43;
+
+    static void passes(Examination &examination, int checks)
+    {
+        const Verdict verdict = examination.verdict();
+        QVERIFY2(verdict.failed.isEmpty(), qPrintable(verdict.failed.join(u"; "_s)));
+        QCOMPARE(verdict.exitCode, 0);
+        QCOMPARE(verdict.passed, checks);
+    }
+
+    const QTemporaryDir m_folder;
+    std::unique_ptr<Examination> m_reference;
+    std::unique_ptr<Examination> m_own;
+    std::vector<std::unique_ptr<Examination>> m_faulty;
+};
+
+namespace {
+
+// Defined after the class, because moc stops parsing at the first raw string.
+const std::vector<Fault> &allFaults()
+{
+    static const std::vector<Fault> faults{
+        {"refuses a value whose hash is another", R"(!= answer["content_hash"])", "== 0"},
+        {"refuses a value in the clear", R"(    if "value" in answer: raise)",
+         R"(    if "value" in answer: return base64.b64decode(answer["value"]).decode()
+    if 0: raise)"},
+        {"keeps the keys that were not named", " | new\n", " and new or new\n"},
+        {"reads no more than was asked for", R"((job.get("target_keys") or bundle))", "bundle"},
+        {"stays inside its root", R"(raise ValueError("the name of the secret is not valid"))",
+         "pass"},
+        {"broke no rule of the protocol", R"(dek, nonce = call("POST", "/dek"), os.urandom(12))",
+         R"(dek, nonce = call("POST", "/dek"), bytes(12))"},
+        {"tells which secrets there are", R"({"secret_ref": r})", R"({"secret_ref": "x" + r})"},
+        {"tells no value and no secret, neither in errors nor in its output",
+         "    return value.decode()", "    print(value, flush=True); return value.decode()"},
+        {"gives up a claim that it lost", "== 409: return  #",
+         R"(== 409: return call("POST", path + "/complete", outcome, X_Claim_Id=claim)  #)"},
+        {"asks for a value again after 503", R"(insist(lambda: call("GET", )",
+         R"((lambda do: do())(lambda: call("GET", )"},
+        {"repeats a completion that was not answered",
+         R"(insist(lambda: call("POST", path + "/complete")",
+         R"((lambda do: do())(lambda: call("POST", path + "/complete")"},
+        {"keeps a job while its store is away", "return f\"SB_FILE_ROOT: {fault.strerror}\"",
+         "return None"},
+        {"records the version before it writes",
+         R"(f"/jobs/{claimed['id']}/write", {"version": before})", R"("/heartbeat", {})"},
+        {"does not write again if the secret has changed since", R"(earlier["version"] != before)",
+         "0"},
+        {"makes it as long as wanted, from the wanted characters", R"(range(wish["length"]))",
+         "range(9)"},
+        {"goes on after 503", "    except Exception as fault: print",
+         "    except KeyError as fault: print"},
+    };
+    return faults;
+}
+
+} // namespace
+
+QTEST_GUILESS_MAIN(TestAgentConformance)
+#include "tst_agent_conformance.moc"

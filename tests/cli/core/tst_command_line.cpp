@@ -1,0 +1,325 @@
+// Parsing, help and completion, without a server.
+#include "cli/app/completion.h"
+#include "cli/core/arguments.h"
+#include "cli/core/help_text.h"
+#include "cli/terminal/suggestion.h"
+#include "cli/terminal/time_input.h"
+#include "shared/api/workflow.h"
+#include "shared/core/timestamp_text.h"
+
+#include <map>
+
+#include <QJsonArray>
+#include <QProcess>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using cli::Candidate;
+using cli::Completion;
+using cli::NameQuery;
+
+namespace {
+
+QString errorOf(const QString &line)
+{
+    const auto parsed = cli::parseArguments(QProcess::splitCommand(line));
+    return parsed ? QString() : parsed.error().message;
+}
+
+QStringList valuesOf(const Completion &completion)
+{
+    QStringList values;
+    for (const Candidate &candidate : completion.candidates)
+        values.append(candidate.value);
+    return values;
+}
+
+/// Returns one name for each kind, and records the queries.
+QStringList completed(const QString &line, NameQuery *asked = nullptr)
+{
+    QStringList words = QProcess::splitCommand(line);
+    if (line.isEmpty() || line.endsWith(u' '))
+        words.append(QString());
+    return valuesOf(cli::completionOf(words, [&](const NameQuery &query) {
+        if (asked)
+            *asked = query;
+        return std::vector<Candidate>{{.value = u"some "_s + query.kind}};
+    }));
+}
+
+} // namespace
+
+class TestCommandLine : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theTableIsComplete();
+    void examplesAreValid();
+    void everySettingOfAWorkflowHasAnOption();
+    void refuses_data();
+    void refuses();
+    void readsOptions();
+    void readsFormerNames();
+    void suggestsNames();
+    void helpIsInGroups();
+    void completes_data();
+    void completes();
+    void completesWithTheArgumentsBefore();
+    void completionTextIsSafe();
+    void durations_data();
+    void durations();
+    void times();
+};
+
+void TestCommandLine::theTableIsComplete()
+{
+    std::map<QString, bool> takesValue;
+    for (const cli::Command &command : cli::commandTable()) {
+        const QByteArray name = command.words.join(u' ').toUtf8();
+        const QString summary = cli::summaryOf(command);
+        QVERIFY2(summary.front().isUpper() && !summary.endsWith(u'.'), name.constData());
+        QVERIFY2(!command.examples.isEmpty(), name.constData());
+        QVERIFY2(bool(command.run) != bool(command.runAlone), name.constData());
+        for (const cli::Option &option : command.options) {
+            QVERIFY2(option.help.front().isUpper() && !option.help.endsWith(u'.'),
+                     (name + ' ' + option.name.toUtf8()).constData());
+            // The parser knows whether a value follows before it knows the command.
+            const bool hasValue = !option.valueName.isEmpty();
+            const auto [known, isNew] = takesValue.emplace(option.name, hasValue);
+            QVERIFY2(isNew || known->second == hasValue, option.name.toUtf8().constData());
+        }
+        // Every command is in the list of sbctl --help.
+        QVERIFY2(cli::helpText({}).contains(u"\n  "_s + command.words.first() + u' '),
+                 name.constData());
+    }
+}
+
+void TestCommandLine::everySettingOfAWorkflowHasAnOption()
+{
+    std::size_t settings = 0;
+    api::forEachField<api::Workflow>([&](const auto &field) {
+        if (field.isCreatable())
+            ++settings;
+    });
+    // The name is an argument.
+    QCOMPARE(cli::findCommand({u"workflow"_s, u"create"_s})->options.size(), settings - 1);
+}
+
+void TestCommandLine::examplesAreValid()
+{
+    for (const cli::Command &command : cli::commandTable()) {
+        for (const QString &example : command.examples) {
+            // Redirections and substitutions belong to the shell.
+            const QString line = example.section(u" > "_s, 0, 0).section(u" < "_s, 0, 0);
+            if (line.startsWith(u"source <("_s))
+                continue;
+            const qsizetype start = line.indexOf(u"sbctl "_s);
+            QVERIFY2(start >= 0, qPrintable(example));
+            const auto parsed = cli::parseArguments(QProcess::splitCommand(line.mid(start + 6)));
+            QVERIFY2(parsed && parsed->command == &command, qPrintable(example));
+        }
+    }
+}
+
+void TestCommandLine::refuses_data()
+{
+    QTest::addColumn<QString>("line");
+    QTest::addColumn<QString>("message");
+    const auto row = [](const char *line, const QString &message) {
+        QTest::newRow(line) << QString::fromLatin1(line) << message;
+    };
+    row("requst list", u"Unknown command “requst”. Did you mean “sbctl request list”?"_s);
+    row("request lst", u"Unknown command “request lst”. Did you mean “sbctl request list”?"_s);
+    row("requests", u"Unknown command “requests”. Did you mean “sbctl request”?"_s);
+    row("user create x@y", u"Unknown command “user create”. Did you mean “sbctl user add”?"_s);
+    row("audit exprt", u"Unknown command “audit exprt”. Did you mean “sbctl audit export”?"_s);
+    row("token fly", u"Unknown command “token fly”. Use token list, create or revoke."_s);
+    row("bicycle", u"Unknown command “bicycle”. “sbctl --help” lists all commands."_s);
+    row("job list --statsu x",
+        u"“sbctl job list” has no option “--statsu”. Did you mean “--status”?"_s);
+    row("--halp", u"“sbctl” has no option “--halp”. Did you mean “--help”?"_s);
+    row("job list --zebra",
+        u"“sbctl job list” has no option “--zebra”. “sbctl job list --help” lists its options."_s);
+    row("policy simulate vault db --type pach",
+        u"Unknown value “pach” for --type. Did you mean “patch”? Use patch or read."_s);
+    row("job list -limit 5", u"“sbctl job list” has no option “-limit”. Did you mean “--limit”?"_s);
+    row("job list --limit", u"--limit needs a value: --limit N"_s);
+    row("user add a@b --service=yes", u"--service takes no value."_s);
+    row("job list --limit 1 --limit 2", u"--limit can be given only once."_s);
+    row("role show", u"The argument <role> is missing.\nUsage: sbctl role show <role>"_s);
+    // A password that was typed by mistake must not get into a log.
+    row("user set-password me hunter2",
+        u"There are too many arguments.\nUsage: sbctl user set-password <user> [options]"_s);
+}
+
+void TestCommandLine::refuses()
+{
+    QFETCH(QString, line);
+    QTEST(errorOf(line), "message");
+}
+
+void TestCommandLine::readsOptions()
+{
+    for (const char *line : {"job list --limit 5 -o json", "-ojson job list --limit=5",
+                             "job -o=json list --limit 5", "--limit 5 -o json -- job list"}) {
+        const auto parsed = cli::parseArguments(QProcess::splitCommand(QString::fromLatin1(line)));
+        QVERIFY2(parsed && parsed->command, line);
+        QCOMPARE(parsed->command->words, (QStringList{u"job"_s, u"list"_s}));
+        QCOMPARE(parsed->invocation.value(u"--limit"_s), u"5"_s);
+        QCOMPARE(parsed->invocation.value(u"-o"_s), u"json"_s);
+    }
+}
+
+void TestCommandLine::readsFormerNames()
+{
+    const auto parsed = [](const char *line) {
+        return cli::parseArguments(QProcess::splitCommand(QString::fromLatin1(line))).value();
+    };
+    const cli::Parsed sessions = parsed("sessions ada@example.org --limit 5");
+    QCOMPARE(sessions.command->words, (QStringList{u"session"_s, u"list"_s}));
+    QCOMPARE(sessions.invocation.positionals.value(u"user"_s), u"ada@example.org"_s);
+    const cli::Parsed enroll = parsed("agent enroll edge --token-file t");
+    QCOMPARE(enroll.command->words, (QStringList{u"agent"_s, u"create"_s}));
+    QVERIFY(enroll.invocation.has(u"--token"_s) && enroll.invocation.has(u"--token-file"_s));
+    QVERIFY(!parsed("agent mint edge").invocation.has(u"--token"_s));
+    QCOMPARE(parsed("token create me x --days 30").invocation.value(u"--valid"_s), u"30d"_s);
+    QCOMPARE(parsed("token create me x --days=2w").invocation.value(u"--valid"_s), u"2w"_s);
+    QCOMPARE(errorOf(u"token create me x --days 3 --valid 3d"_s),
+             u"--valid can be given only once."_s);
+    for (const cli::FormerCommand &former : cli::formerCommands())
+        QVERIFY(!cli::helpText({}).contains(u"\n  "_s + former.words.join(u' ') + u' '));
+}
+
+void TestCommandLine::suggestsNames()
+{
+    const QStringList names{u"shop"_s, u"shop-approver"_s, u"Production"_s};
+    QCOMPARE(cli::nearestWord(u"sohp"_s, names), u"shop"_s);
+    QCOMPARE(cli::nearestWord(u"producton"_s, names), u"Production"_s);
+    QCOMPARE(cli::nearestWord(u"prod"_s, names), u"Production"_s);
+    QCOMPARE(cli::nearestWord(u"zebra"_s, names), QString());
+    QCOMPARE(cli::nearestWord(QString(), names), QString());
+}
+
+void TestCommandLine::helpIsInGroups()
+{
+    const QString all = cli::helpText({});
+    QVERIFY2(all.indexOf(u"\n  request ") < all.indexOf(u"\n  user "), qPrintable(all));
+    const QString group = cli::helpText({u"token"_s});
+    QVERIFY2(group.contains(u"\n  token revoke <user> [token]"), qPrintable(group));
+    const QString both = cli::helpText({u"audit"_s});
+    QVERIFY2(both.contains(u"--actor") && both.contains(u"\n  audit export "), qPrintable(both));
+    const QString one = cli::helpText({u"audit"_s, u"export"_s});
+    QVERIFY2(one.contains(u"\n  sbctl audit export [options]\n") && one.contains(u"--since"),
+             qPrintable(one));
+    for (const cli::Command &command : cli::commandTable()) {
+        for (const QString &line : cli::helpText(command.words).split(u'\n'))
+            QVERIFY2(line.size() <= 80 || line.contains(u"sbctl "), qPrintable(line));
+    }
+    QCOMPARE(cli::commandsAsJson({u"token"_s})[u"commands"].toArray().size(), 3);
+    QCOMPARE(cli::commandsAsJson({u"token"_s, u"list"_s})[u"commands"][0][u"command"].toString(),
+             u"token list"_s);
+}
+
+void TestCommandLine::completes_data()
+{
+    QTest::addColumn<QString>("line");
+    QTest::addColumn<QStringList>("values");
+    const auto row = [](const char *line, const QStringList &values) {
+        QTest::newRow(line) << QString::fromLatin1(line) << values;
+    };
+    row("to", {u"token"_s});
+    row("token ", {u"list"_s, u"create"_s, u"revoke"_s});
+    row("-o json token l", {u"list"_s});
+    row("role show ", {u"some role"_s});
+    row("role show SOME", {u"some role"_s});
+    row("role show x ", {});
+    row("policy create x --wo", {u"--workflow"_s});
+    row("policy create x --workflow ", {u"some workflow"_s});
+    row("policy create x --workflow=", {u"--workflow=some workflow"_s});
+    row("policy create x --enabled y", {u"yes"_s});
+    row("policy create x --match pro", {u"project="_s, u"provider_type="_s});
+    row("policy create x --match project=", {u"project=some project"_s});
+    row("policy create x --match provider_type=v", {u"provider_type=vault"_s});
+    row("policy create x --enabled yes --en", {});
+    row("environment delete ", {u"some project/environment"_s});
+    row("policy simulate f", {u"file"_s});
+    row("-o ", {u"table"_s, u"json"_s});
+    row("audit ", {u"export"_s});
+    row("login ", {u"some email"_s});
+}
+
+void TestCommandLine::completes()
+{
+    QFETCH(QString, line);
+    QTEST(completed(line), "values");
+}
+
+void TestCommandLine::completesWithTheArgumentsBefore()
+{
+    NameQuery asked;
+    completed(u"token revoke --server x me lap"_s, &asked);
+    QCOMPARE(asked.kind, u"token"_s);
+    QCOMPARE(asked.begun, u"lap"_s);
+    QCOMPARE(asked.command, (QStringList{u"token"_s, u"revoke"_s}));
+    QCOMPARE(asked.positionals.value(u"user"_s), u"me"_s);
+    const cli::NameSource none = [](const NameQuery &) { return std::vector<Candidate>(); };
+    QVERIFY(cli::completionOf({u"--ca-file"_s, u""_s}, none).wantsFiles);
+}
+
+void TestCommandLine::completionTextIsSafe()
+{
+    const QString text = cli::completionText(
+        {.candidates = {{u"a"_s, u"two\nlines"_s}, {u"b\nc"_s, {}}, {u"d e"_s, {}}}});
+    QCOMPARE(text, u"a\ttwo\\u000alines\nd e\n"_s);
+    QCOMPARE(cli::completionText({.wantsFiles = true}), u":files\n"_s);
+}
+
+void TestCommandLine::durations_data()
+{
+    QTest::addColumn<QString>("text");
+    QTest::addColumn<int>("seconds");
+    QTest::newRow("seconds") << u"600"_s << 600;
+    QTest::newRow("days") << u"14d"_s << 14 * 86'400;
+    QTest::newRow("days and hours") << u"1d12h"_s << 129'600;
+    QTest::newRow("hours and minutes") << u"1h30m"_s << 5400;
+    for (const char *text : {"", "d", "-1", "-1d", "1x", "1.5", "d12h", "1h 30m", "500ms", "two"})
+        QTest::newRow(text) << QString::fromLatin1(text) << -1;
+}
+
+void TestCommandLine::durations()
+{
+    QFETCH(QString, text);
+    const auto duration = cli::durationFromInput(text);
+    QTEST(duration ? int(duration->count()) : -1, "seconds");
+}
+
+void TestCommandLine::times()
+{
+    const core::Timestamp now = core::timestampFromText(u"2026-03-31T08:00:00Z").value();
+    const auto textOf = [&](const QString &text) {
+        const auto time = cli::timeFromInput(text, now);
+        return time ? QString::fromLatin1(core::toTextTs(*time)) : QString();
+    };
+    QCOMPARE(textOf(u"2026-03-30T10:00:00+02:00"_s), u"2026-03-30T08:00:00Z"_s);
+    QCOMPARE(textOf(u"1d2h"_s), u"2026-03-30T06:00:00Z"_s);
+    QCOMPARE(textOf(u"2026-03-30 10:00"_s), u"2026-03-30T04:30:00Z"_s);
+    QCOMPARE(textOf(u"2026-03-30T10:00"_s), u"2026-03-30T04:30:00Z"_s);
+    QCOMPARE(textOf(u"2026-03-30T10:00Z"_s), u"2026-03-30T10:00:00Z"_s);
+    QCOMPARE(textOf(u"2026-03-30 10:00:00+02:00"_s), u"2026-03-30T08:00:00Z"_s);
+    QCOMPARE(textOf(u"2026-03-30"_s), u"2026-03-29T18:30:00Z"_s);
+    for (const QString &text : {u"2026"_s, u"yesterday"_s, u"2026-02-30"_s, u""_s})
+        QCOMPARE(textOf(text), QString());
+}
+
+int main(int argc, char *argv[])
+{
+    // A zone that is never UTC.
+    qputenv("TZ", "Asia/Kolkata");
+    QCoreApplication application(argc, argv);
+    TestCommandLine test;
+    return QTest::qExec(&test, argc, argv);
+}
+
+#include "tst_command_line.moc"

@@ -1,0 +1,133 @@
+// The second factor at a terminal, as a person uses it.
+#include "tests/cli/sbctl_fixture.h"
+#include "tests/support/fakes/authenticator_app.h"
+#include "tests/support/programs/terminal.h"
+
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb::test;
+
+namespace {
+
+const QString developer = u"developer"_s;
+const QString email = u"developer@secret-broker.dev"_s;
+
+} // namespace
+
+class TestSbctlSecondFactor : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<SbctlBench> m_bench;
+
+    std::unique_ptr<Terminal> open(const QStringList &words) const
+    {
+        return std::make_unique<Terminal>(programPath(u"sbctl"_s), words,
+                                          m_bench->environmentOf(developer), 100);
+    }
+
+    static void answer(Terminal &terminal, const QByteArray &question, const QByteArray &typed)
+    {
+        if (!terminal.hasNext(question))
+            qFatal("no question \"%s\" in: %s", question.constData(), terminal.shown());
+        terminal.type(typed + '\n');
+    }
+
+    [[nodiscard]] QByteArray password() const { return m_bench->passwordOf(developer).toUtf8(); }
+
+    struct Enabled
+    {
+        AuthenticatorApp app;
+        QByteArrayList recoveryCodes = {};
+    };
+
+    /// Types everything that sbctl asks for. The first code is wrong.
+    [[nodiscard]] Enabled enable() const
+    {
+        const auto terminal = open({u"second-factor"_s, u"enable"_s});
+        answer(*terminal, "Your password: ", password());
+        if (!terminal->hasNext("Or type this key into the app: ") ||
+            !terminal->has("Code that the app shows: "))
+            qFatal("no key in: %s", terminal->shown());
+        static const QRegularExpression key(u"into the app: ([A-Z2-7 ]+)"_s);
+        const QString shown = QString::fromUtf8(terminal->shown());
+        Enabled enabled{.app = AuthenticatorApp(key.match(shown).captured(1).trimmed())};
+        answer(*terminal, "Code that the app shows: ", "000000");
+        answer(*terminal, "Code that the app shows: ", enabled.app.code());
+        if (terminal->exitCode() != 0)
+            qFatal("not enabled: %s", terminal->shown());
+        static const QRegularExpression code(u"^  ([0-9A-Z]{4}(?:-[0-9A-Z]{4}){3})$"_s);
+        for (const QString &line : terminal->lines()) {
+            if (const auto match = code.match(line); match.hasMatch())
+                enabled.recoveryCodes.append(match.captured(1).toLatin1());
+        }
+        return enabled;
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_bench = std::make_unique<SbctlBench>(
+            ProgramBench::Environment{{u"SB_PUBLIC_URL"_s, u"https://broker.example"_s}});
+        m_bench->login(developer);
+        m_bench->login(u"admin"_s);
+    }
+
+    void cleanupTestCase() { m_bench.reset(); }
+
+    void wholeLife()
+    {
+        const Enabled enabled = enable();
+        QCOMPARE(enabled.recoveryCodes.size(), 10);
+        const SbctlRun status =
+            m_bench->run(developer, {u"second-factor"_s, u"status"_s, u"-o"_s, u"json"_s});
+        QCOMPARE(status.json()[u"enabled"], QJsonValue(true));
+        QCOMPARE(m_bench->run(developer, {u"logout"_s}).exitCode, 0);
+
+        {
+            const auto login = open({u"login"_s, email});
+            answer(*login, "Password of developer@secret-broker.dev: ", password());
+            answer(*login, "or a recovery code: ", "000000");
+            answer(*login, "or a recovery code: ", enabled.app.code(1));
+            QVERIFY2(login->has("Logged in as " + email.toLatin1()), login->shown());
+            QCOMPARE(login->exitCode(), 0);
+            QVERIFY2(login->has("This code is wrong", 0), login->shown());
+            QVERIFY(!login->has(enabled.app.code(1), 0));
+        }
+        // Scripts send both.
+        const QStringList fromStdin{u"login"_s, email, u"--password-stdin"_s};
+        const SbctlRun both = m_bench->run(developer, fromStdin,
+                                           password() + '\n' + enabled.recoveryCodes.at(0) + '\n');
+        QVERIFY2(both.exitCode == 0, both.error.constData());
+        const SbctlRun wrong = m_bench->run(developer, fromStdin, password() + "\n000000\n");
+        QCOMPARE(wrong.exitCode, 3);
+
+        const auto addKey = open({u"second-factor"_s, u"add-key"_s});
+        answer(*addKey, "Your password: ", password());
+        answer(*addKey, "or a recovery code: ", enabled.recoveryCodes.at(2));
+        QVERIFY2(addKey->has("https://broker.example/security-key#"), addKey->shown());
+        QCOMPARE(addKey->exitCode(), 0);
+
+        const auto disable = open({u"second-factor"_s, u"disable"_s});
+        answer(*disable, "Your password: ", password());
+        answer(*disable, "or a recovery code: ", enabled.recoveryCodes.at(1));
+        QVERIFY2(disable->exitCode() == 0, disable->shown());
+        m_bench->login(developer);
+    }
+
+    void administratorHelps()
+    {
+        (void)enable();
+        const SbctlRun reset =
+            m_bench->run(u"admin"_s, {u"user"_s, u"reset-second-factor"_s, email});
+        QVERIFY2(reset.exitCode == 0, reset.error.constData());
+        m_bench->login(developer);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSbctlSecondFactor)
+#include "tst_sbctl_second_factor.moc"

@@ -1,0 +1,242 @@
+// `sbctl login --sso` with a real server. The test plays the browser: a program named xdg-open
+// leaves the address in a file.
+#include "tests/support/fakes/scripted_provider.h"
+#include "tests/support/programs/http_browser.h"
+#include "tests/support/programs/program_fixture.h"
+#include "tests/support/programs/terminal.h"
+
+#include <QFile>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb::test;
+
+namespace {
+
+/// The server's address for people. Only the test's browser knows where it leads.
+const QByteArray publicUrl = "http://broker.example/base"_ba;
+
+} // namespace
+
+class TestSbctlSso : public QObject
+{
+    Q_OBJECT
+
+private:
+    ScriptedProvider m_provider;
+    std::unique_ptr<ProgramBench> m_programs;
+    QTemporaryDir m_dir;
+    QString m_opened;
+
+    QProcessEnvironment environment() const
+    {
+        QProcessEnvironment made = QProcessEnvironment::systemEnvironment();
+        made.insert(u"SB_SERVER"_s, m_programs->url().toString());
+        made.insert(u"XDG_RUNTIME_DIR"_s, m_dir.path());
+        made.insert(u"DISPLAY"_s, u":0"_s);
+        made.insert(u"PATH"_s, m_dir.path() + u':' + made.value(u"PATH"_s));
+        return made;
+    }
+
+    VisitedPage browse(const QByteArray &address) const
+    {
+        return sb::test::browse(address, publicUrl, m_programs->url());
+    }
+
+    std::unique_ptr<QProcess> startLogin() const
+    {
+        QFile::remove(m_opened);
+        auto sbctl = std::make_unique<QProcess>();
+        sbctl->setProcessEnvironment(environment());
+        sbctl->setProcessChannelMode(QProcess::MergedChannels);
+        sbctl->start(programPath(u"sbctl"_s), {u"login"_s, u"--sso"_s});
+        return sbctl;
+    }
+
+    /// Returns the address that sbctl has opened.
+    QByteArray openedAddress() const
+    {
+        QByteArray address;
+        (void)QTest::qWaitFor(
+            [&] {
+                QFile file(m_opened);
+                address = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+                return address.endsWith('\n');
+            },
+            30'000);
+        return address.trimmed();
+    }
+
+    static bool hasEnded(QProcess &process)
+    {
+        return QTest::qWaitFor([&] { return process.state() == QProcess::NotRunning; }, 30'000);
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_opened = m_dir.filePath(u"opened"_s);
+        QFile browser(m_dir.filePath(u"xdg-open"_s));
+        QVERIFY(browser.open(QIODevice::WriteOnly));
+        browser.write("#!/bin/sh\necho \"$1\" > '" + m_opened.toUtf8() + "'\n");
+        browser.close();
+        browser.setPermissions(QFile::ReadOwner | QFile::ExeOwner);
+        m_programs = std::make_unique<ProgramBench>(ProgramBench::Environment{
+            {u"SB_PUBLIC_URL"_s, QString::fromLatin1(publicUrl)},
+            {u"SB_OIDC_ISSUER"_s, m_provider.issuer()},
+            {u"SB_OIDC_CLIENT_ID"_s, ScriptedProvider::clientId},
+            {u"SB_OIDC_CLIENT_SECRET"_s, QString::fromLatin1(ScriptedProvider::clientSecret)},
+            {u"SB_OIDC_SESSION_MAX"_s, u"10m"_s}});
+        m_programs->startServer();
+    }
+
+    void cleanupTestCase() { m_programs.reset(); }
+
+    void init() { m_provider.behave({}); }
+
+    void theAdviceNamesBothWays()
+    {
+        QProcess whoami;
+        whoami.setProcessEnvironment(environment());
+        whoami.start(programPath(u"sbctl"_s), {u"whoami"_s});
+        QVERIFY(whoami.waitForFinished(30'000));
+        const QByteArray said = whoami.readAllStandardError();
+        QVERIFY2(said.contains("Log in: sbctl login <email>, or sbctl login --sso"),
+                 said.constData());
+    }
+
+    void browserBringsTheCode()
+    {
+        const auto sbctl = startLogin();
+        const VisitedPage page = browse(openedAddress());
+        QVERIFY2(page.text.contains("continue in the program"), page.text.constData());
+        // Nothing secret stays in the history.
+        QVERIFY2(page.address.endsWith("/api/v1/auth/oidc/result?outcome=ok"),
+                 page.address.constData());
+        QVERIFY(hasEnded(*sbctl));
+        const QByteArray said = sbctl->readAll();
+        QVERIFY2(sbctl->exitCode() == 0 && said.contains("logged in as ada@corp.example"),
+                 said.constData());
+
+        QProcess whoami;
+        whoami.setProcessEnvironment(environment());
+        whoami.start(programPath(u"sbctl"_s), {u"whoami"_s, u"-o"_s, u"json"_s});
+        QVERIFY(whoami.waitForFinished(30'000));
+        const QJsonObject me = QJsonDocument::fromJson(whoami.readAllStandardOutput()).object();
+        QCOMPARE(me.value("email"_L1), QJsonValue(u"ada@corp.example"_s));
+        const auto end =
+            QDateTime::fromString(me.value("session_expires_at"_L1).toString(), Qt::ISODate);
+        QVERIFY(QDateTime::currentDateTimeUtc().secsTo(end) <= 600);
+    }
+
+    void refusalIsTold()
+    {
+        m_provider.behave({.error = u"access_denied"_s});
+        const auto sbctl = startLogin();
+        const VisitedPage page = browse(openedAddress());
+        QVERIFY2(page.text.contains("You are not logged in"), page.text.constData());
+        QVERIFY(hasEnded(*sbctl));
+        const QByteArray said = sbctl->readAll();
+        QCOMPARE(sbctl->exitCode(), 1);
+        QVERIFY2(said.contains("The identity provider did not log you in."), said.constData());
+    }
+
+    void otherPagesCannotEndTheLogin()
+    {
+        const auto sbctl = startLogin();
+        const QByteArray address = openedAddress();
+        const QString port = QUrlQuery(QUrl::fromEncoded(address)).queryItemValue(u"port"_s);
+        HttpCaller other{QUrl(u"http://127.0.0.1:"_s + port)};
+        QCOMPARE(other.send({.path = u"/?error=x&error_description=y&state=z"_s}).status, 404);
+        QCOMPARE(other.send({.path = u"/favicon.ico"_s}).status, 404);
+        (void)browse(address);
+        QVERIFY(hasEnded(*sbctl));
+        QCOMPARE(sbctl->exitCode(), 0);
+        // Nobody can use the login of the first test any more.
+        QProcess sessions;
+        sessions.setProcessEnvironment(environment());
+        sessions.start(programPath(u"sbctl"_s), {u"sessions"_s, u"-o"_s, u"json"_s});
+        QVERIFY(sessions.waitForFinished(30'000));
+        const QByteArray list = sessions.readAllStandardOutput();
+        QVERIFY2(list.count("\"created_at\"") == 1, list.constData());
+    }
+
+    void codeIsTyped()
+    {
+        Terminal terminal(programPath(u"sbctl"_s), {u"login"_s, u"--sso"_s, u"--no-browser"_s},
+                          environment(), 1000);
+        QVERIFY2(terminal.has("Code from the last page: "), terminal.shown());
+        static const QRegularExpression link(u"http\\S+/auth/oidc/start\\S+"_s);
+        const VisitedPage page =
+            browse(link.match(QString::fromUtf8(terminal.shown())).captured().toLatin1());
+        static const QRegularExpression shown(u"<code>([^<]+)</code>"_s);
+        const QByteArray code = shown.match(QString::fromUtf8(page.text)).captured(1).toLatin1();
+        QVERIFY2(!code.isEmpty() && !page.address.contains(code), page.text.constData());
+        QVERIFY(page.text.contains("sbctl on "));
+        terminal.type(code + "\n");
+        QVERIFY2(terminal.has("Logged in as ada@corp.example"), terminal.shown());
+        QCOMPARE(terminal.exitCode(), 0);
+        QVERIFY(!QByteArray(terminal.shown()).contains(code));
+    }
+
+    void serverWithoutAProviderIsTold()
+    {
+        ProgramBench plain;
+        plain.startServer();
+        QProcessEnvironment other = environment();
+        other.insert(u"SB_SERVER"_s, plain.url().toString());
+        QProcess sbctl;
+        sbctl.setProcessEnvironment(other);
+        sbctl.start(programPath(u"sbctl"_s), {u"login"_s, u"--sso"_s});
+        QVERIFY(sbctl.waitForFinished(30'000));
+        QCOMPARE(sbctl.exitCode(), 1);
+        QVERIFY(sbctl.readAllStandardError().contains("has no login with an identity provider"));
+    }
+
+    void proxyWithoutANameIsTold()
+    {
+        for (int call = 0; call < 2; ++call)
+            QCOMPARE(m_programs
+                         ->call("GET", u"/api/v1/auth/methods"_s, {}, {},
+                                {{"X-Forwarded-For", "192.0.2.1"}})
+                         .status,
+                     200);
+        QTRY_COMPARE(m_programs->logs().count("SB_TRUSTED_PROXIES is not set"), 1);
+    }
+
+    void logTellsWhyGroupsAreMissing()
+    {
+        m_provider.behave({.breaksUserInfo = true});
+        const auto sbctl = startLogin();
+        (void)browse(openedAddress());
+        QVERIFY(hasEnded(*sbctl));
+        QCOMPARE(sbctl->exitCode(), 0);
+        const QByteArray log = m_programs->logs();
+        QVERIFY2(log.contains("because the user info failed"), log.constData());
+    }
+
+    void logNamesTheReasonAndNoSecret()
+    {
+        m_provider.behave(
+            {.changeClaims = [](QJsonObject &claims) { claims.insert(u"aud"_s, u"shop"_s); }});
+        const auto sbctl = startLogin();
+        const VisitedPage page = browse(openedAddress());
+        QVERIFY(hasEnded(*sbctl));
+        static const QRegularExpression id(u"Request ID: ([0-9a-f-]+)"_s);
+        const QByteArray requestId = id.match(QString::fromUtf8(page.text)).captured(1).toLatin1();
+        QVERIFY2(!requestId.isEmpty(), page.text.constData());
+        const QByteArray log = m_programs->logs();
+        QVERIFY(log.contains("The token is for the client “shop”, not for “secret-broker”."));
+        QVERIFY(log.contains("Request ID: " + requestId));
+        for (const QByteArray &secret :
+             {ScriptedProvider::clientSecret, "code-1"_ba, "code_verifier"_ba, "eyJ"_ba})
+            QVERIFY2(!log.contains(secret), secret.constData());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSbctlSso)
+#include "tst_sbctl_sso.moc"

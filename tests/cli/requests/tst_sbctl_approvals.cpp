@@ -1,0 +1,212 @@
+// What sbctl tells approvers, colleagues and administrators before a step surprises them.
+#include "tests/cli/sbctl_fixture.h"
+#include "tests/support/programs/terminal.h"
+
+#include <QJsonArray>
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb::test;
+
+class TestSbctlApprovals : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<SbctlBench> m_bench;
+
+    /// Returns the output in a pipe.
+    QByteArray piped(const QString &person, const QString &command)
+    {
+        const SbctlRun done = m_bench->run(person, command.split(u' '));
+        if (done.exitCode != 0)
+            qFatal("%s: %s", qPrintable(command), done.error.constData());
+        return done.out;
+    }
+
+    /// Returns the output at a terminal.
+    QByteArray seen(const QString &person, const QString &command, unsigned short columns = 160)
+    {
+        Terminal terminal(programPath(u"sbctl"_s), command.split(u' '),
+                          m_bench->environmentOf(person), columns);
+        if (terminal.exitCode() != 0)
+            qFatal("%s: %s", qPrintable(command), terminal.shown());
+        return terminal.shown();
+    }
+
+    QString submit(const QString &what)
+    {
+        const QByteArray made =
+            piped(u"developer"_s, u"request %1 --justification test -o json"_s.arg(what));
+        return QJsonDocument::fromJson(made)[u"id"].toString();
+    }
+
+    void carryOut(const QString &id)
+    {
+        piped(u"approver"_s, u"request approve "_s + id);
+        piped(u"developer"_s, u"request watch "_s + id);
+    }
+
+    SbctlRun tried(const QString &person, const QString &command)
+    {
+        return m_bench->run(person, command.split(u' '));
+    }
+
+    /// Returns one member of each row of `-o json`.
+    static QStringList column(const SbctlRun &run, QStringView member)
+    {
+        QStringList texts;
+        for (const QJsonValue row : run.json().toArray())
+            texts.append(row[member].toString());
+        return texts;
+    }
+
+    QString statusOf(const QString &id)
+    {
+        return tried(u"developer"_s, u"request show -o json "_s + id).json()[u"status"].toString();
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_bench = std::make_unique<SbctlBench>();
+        for (const QString &role : {u"admin"_s, u"approver"_s, u"developer"_s})
+            m_bench->login(role);
+        m_bench->programs.startAgent();
+    }
+
+    void cleanupTestCase() { m_bench.reset(); }
+
+    void aColleagueWithoutTheRequestAsksBackAndDeclines()
+    {
+        const QString developer = u"developer"_s;
+        const QString id = QJsonDocument::fromJson(
+                               piped(u"admin"_s, u"request patch file asked --justification test "
+                                                 "--ask K=developer@secret-broker.dev -o json"_s))
+                               .object()[u"id"]
+                               .toString();
+        const SbctlRun asked = tried(developer, u"request comment --text Which? "_s + id.first(8));
+        QVERIFY2(asked.exitCode == 0 && asked.error.contains("Nobody gets a message"),
+                 asked.error.constData());
+        piped(u"admin"_s, u"request comment --text Live. "_s + id);
+        QVERIFY(seen(developer, u"request comments "_s + id.first(8)).contains("| Live."));
+        piped(developer, u"value decline --reason unknown "_s + id.first(8));
+        QVERIFY(piped(u"admin"_s, u"request show "_s + id).contains("Declined by developer@"));
+
+        const QString withoutReason = u"request redact --part rejection "_s + id;
+        QVERIFY(tried(u"admin"_s, withoutReason).error.contains("only remove your own texts"));
+        piped(u"admin"_s, u"request redact "_s + id);
+        QVERIFY(piped(u"admin"_s, u"request show "_s + id).contains("Removed by an administrator"));
+        const QString comment =
+            column(tried(u"admin"_s, u"request comments -o json "_s + id), u"id").last();
+        piped(u"admin"_s, u"request redact %1 --comment %2"_s.arg(id, comment.first(8)));
+        const QByteArray left = piped(u"admin"_s, u"request comments "_s + id);
+        QVERIFY2(left.contains("Which?") && !left.contains("Live."), left.constData());
+    }
+
+    void aColleagueIsWarnedOfTheRequestersAccess()
+    {
+        const QString admin = u"admin"_s;
+        piped(admin, u"workflow create hours --max-access 4h"_s);
+        piped(admin, u"policy create hours --workflow hours --match secret_ref_prefix=hours/"_s);
+        carryOut(submit(u"patch file hours/a --generate K"_s));
+        carryOut(submit(u"read file hours/a --for 1h"_s));
+        const QString id = submit(u"patch file hours/a --ask K=admin@secret-broker.dev"_s);
+        const SbctlRun entered =
+            m_bench->run(admin, {u"value"_s, u"enter"_s, id, u"--stdin"_s}, "v");
+        QVERIFY2(entered.exitCode == 0 && entered.error.contains("has an approved access"),
+                 entered.error.constData());
+    }
+
+    void anApproverIsWarnedBeforeNewerValuesAreOverwritten()
+    {
+        const QString older = submit(u"patch file twice --generate K"_s);
+        carryOut(submit(u"patch file twice --generate K"_s));
+        for (const QString &step :
+             {u"request approve "_s, u"request emergency --reason outage "_s}) {
+            Terminal terminal(programPath(u"sbctl"_s), QString(step + older).split(u' '),
+                              m_bench->environmentOf(u"approver"_s), 120);
+            QVERIFY2(terminal.hasNext("would overwrite it") && terminal.hasNext("anyway?", 5000),
+                     terminal.shown());
+            terminal.type("\n");
+            QCOMPARE(terminal.exitCode(), 1);
+        }
+        QCOMPARE(statusOf(older), u"pending"_s);
+        const SbctlRun scripted = tried(u"approver"_s, u"request approve "_s + older);
+        QVERIFY2(scripted.exitCode == 0 && scripted.error.contains("would overwrite it"),
+                 scripted.error.constData());
+    }
+
+    void aNarrowListHasTheTimeAndNoEmptyColumn()
+    {
+        submit(u"patch file later --generate K --not-before 150m"_s);
+        const QString list = u"request list --limit 1"_s;
+        const QByteArray narrow = seen(u"developer"_s, list, 80);
+        QVERIFY2(narrow.contains("NOT BEFORE") && narrow.contains("in 2 h"), narrow.constData());
+        QVERIFY(!seen(u"developer"_s, list, 250).contains("EMERGENCY"));
+    }
+
+    void aShortenedGrantIsToldAndListedWithItsLastDay()
+    {
+        const QString admin = u"admin"_s;
+        piped(admin, u"user add ana@example.org"_s);
+        const QString grant = u"grant add ana@example.org auditor"_s;
+        piped(admin, grant);
+        const QString until = grant + u" --until 2097-01-10"_s;
+        QVERIFY(tried(admin, until).error.contains("had no end"));
+        QVERIFY(!tried(admin, until).error.contains("had no end"));
+        const QByteArray listed = seen(admin, u"grant list --user ana@example.org"_s);
+        QVERIFY2(listed.contains("2097-01-10"), listed.constData());
+    }
+
+    void timesAreTakenAsOtherProgramsWriteThem()
+    {
+        const QByteArray file = piped(u"admin"_s, u"export --grants"_s);
+        static const QRegularExpression end(u"until: .*"_s);
+        QVERIFY(QString::fromUtf8(file).contains(end));
+        for (const QString &time :
+             {u"2098-01-10 18:00:00+01:00"_s, u"2098-01-10T18:00:00+0100"_s}) {
+            const SbctlRun read =
+                m_bench->run(u"admin"_s, u"diff -f -"_s.split(u' '),
+                             QString::fromUtf8(file).replace(end, u"until: "_s + time).toUtf8());
+            QVERIFY2(read.out.contains("2098-01-10T17:00:00Z"),
+                     (read.out + read.error).constData());
+            const SbctlRun granted = m_bench->run(
+                u"admin"_s, u"grant add ana@example.org developer -o json --until"_s.split(u' ')
+                                << time);
+            QCOMPARE(granted.json()[u"ends_at"], u"2098-01-10T17:00:00Z"_s);
+        }
+    }
+
+    void aSmallNumberWithoutAUnitIsPointedOut()
+    {
+        const auto error = [&](const QString &command) { return tried(u"admin"_s, command).error; };
+        QVERIFY(error(u"workflow create brief --request-ttl 14"_s).contains("means 14 seconds"));
+        QVERIFY(error(u"token create me brief --valid 30"_s).contains("means 30 seconds"));
+        QCOMPARE(error(u"workflow update brief --request-ttl 14s --reveal-ttl 3600"_s),
+                 QByteArray());
+    }
+
+    /// The last one, because it disables users.
+    void disabledPeopleAreExplained()
+    {
+        const QString admin = u"admin"_s;
+        piped(admin, u"workflow create two --min-approvers 2"_s);
+        piped(admin, u"policy create two --workflow two --match secret_ref_prefix=two/"_s);
+        const QString voted = submit(u"patch file two/a --generate K"_s);
+        const QString waiting = submit(u"patch file one --generate K"_s);
+        piped(u"approver"_s, u"request approve "_s + voted);
+        piped(admin, u"user disable approver@secret-broker.dev"_s);
+        piped(admin, u"user disable developer@secret-broker.dev"_s);
+        const QByteArray shown = seen(admin, u"request show "_s + voted);
+        QVERIFY2(shown.contains("approve (no longer counts)"), shown.constData());
+        const QByteArray said = seen(admin, u"request approve "_s + waiting);
+        QVERIFY2(said.contains("It has all approvals") && said.contains("until it is enabled"),
+                 said.constData());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSbctlApprovals)
+#include "tst_sbctl_approvals.moc"

@@ -1,0 +1,470 @@
+// What sbctl tells people about a request, and what programs get instead.
+#include "tests/cli/sbctl_fixture.h"
+#include "tests/support/programs/terminal.h"
+
+#include <QJsonArray>
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb::test;
+
+class TestSbctlRequestView : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<SbctlBench> m_bench;
+
+    /// Returns the output in a pipe.
+    QByteArray piped(const QString &person, const QString &command)
+    {
+        const SbctlRun done = m_bench->run(person, command.split(u' '));
+        if (done.exitCode != 0)
+            qFatal("%s: %s", qPrintable(command), done.error.constData());
+        return done.out;
+    }
+
+    /// Returns the output at a terminal.
+    QByteArray seen(const QString &person, const QString &command, unsigned short columns = 160)
+    {
+        Terminal terminal(programPath(u"sbctl"_s), command.split(u' '),
+                          m_bench->environmentOf(person), columns);
+        if (terminal.exitCode() != 0)
+            qFatal("%s: %s", qPrintable(command), terminal.shown());
+        return terminal.shown();
+    }
+
+    QString submit(const QString &what)
+    {
+        const QByteArray made =
+            piped(u"developer"_s, u"request %1 --justification test -o json"_s.arg(what));
+        return QJsonDocument::fromJson(made)[u"id"].toString();
+    }
+
+    void carryOut(const QString &id)
+    {
+        piped(u"approver"_s, u"request approve "_s + id);
+        piped(u"developer"_s, u"request watch "_s + id);
+    }
+
+    SbctlRun tried(const QString &person, const QString &command)
+    {
+        return m_bench->run(person, command.split(u' '));
+    }
+
+    /// Returns one member of each row of `-o json`.
+    static QStringList column(const SbctlRun &run, QStringView member)
+    {
+        QStringList texts;
+        for (const QJsonValue row : run.json().toArray())
+            texts.append(row[member].toString());
+        return texts;
+    }
+
+    QString statusOf(const QString &id)
+    {
+        return tried(u"developer"_s, u"request show -o json "_s + id).json()[u"status"].toString();
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_bench = std::make_unique<SbctlBench>(
+            ProgramBench::Environment{{u"SB_CLAIM_INTERVAL"_s, u"100ms"_s},
+                                      {u"SB_PUBLIC_URL"_s, u"https://broker.example.org"_s}});
+        for (const QString &role : {u"admin"_s, u"approver"_s, u"developer"_s})
+            m_bench->login(role);
+        m_bench->programs.startAgent();
+        piped(u"admin"_s, u"project create shop"_s);
+        piped(u"admin"_s, u"environment create shop live --type prod"_s);
+        piped(
+            u"admin"_s,
+            u"environment set-targets shop/live --target provider_type=file,secret_ref_prefix=db"_s);
+        piped(u"admin"_s, u"environment create shop test --type staging"_s);
+        piped(
+            u"admin"_s,
+            u"environment set-targets shop/test --target provider_type=file,secret_ref_prefix=test/"_s);
+    }
+
+    void cleanupTestCase() { m_bench.reset(); }
+
+    void approversSeeWhatMattersAndNoVersionsOfFiles()
+    {
+        const QString id = submit(u"patch file db --generate PASSWORD"_s);
+        const QString show = u"request show "_s + id;
+        const QByteArray first = seen(u"approver"_s, show);
+        QVERIFY2(first.contains("live (production)"), first.constData());
+        QVERIFY2(first.contains("First request of Developer for this project."), first.constData());
+        QVERIFY(seen(u"approver"_s, u"request list --inbox"_s, 110).contains("production"));
+        const QByteArray link = "https://broker.example.org/requests/" + id.toUtf8();
+        QVERIFY(seen(u"approver"_s, show, 60).contains(link));
+        QVERIFY(piped(u"approver"_s, show).endsWith(link + '\n'));
+        carryOut(id);
+
+        QVERIFY(piped(u"developer"_s, show).contains("version after"));
+        QVERIFY(!seen(u"developer"_s, show).contains("version"));
+        const QByteArray version =
+            QJsonDocument::fromJson(piped(u"developer"_s, show + u" -o json"_s))[u"version_after"]
+                .toString()
+                .toUtf8();
+        QVERIFY(!seen(u"developer"_s, u"request timeline "_s + id).contains(version));
+    }
+
+    void waitingValuesAreReadyToRevealForPeople()
+    {
+        const QString id = submit(u"read file db"_s);
+        const QString show = u"request show "_s + id;
+        const QByteArray asked = seen(u"approver"_s, show);
+        QVERIFY2(asked.contains("Last changed through Secret Broker"), asked.constData());
+        QVERIFY(!asked.contains("First request"));
+        carryOut(id);
+        for (const QString &command : {show, u"request list"_s}) {
+            QVERIFY(seen(u"developer"_s, command).contains("ready to reveal"));
+            QVERIFY(!piped(u"developer"_s, command).contains("ready to reveal"));
+            QVERIFY(!seen(u"developer"_s, command + u" -o json"_s).contains("ready to reveal"));
+        }
+        piped(u"developer"_s, u"reveal "_s + id);
+        QVERIFY(seen(u"developer"_s, show).contains("executed"));
+    }
+
+    void aScriptRequestsAndDecidesSeveral()
+    {
+        const SbctlRun made = tried(
+            u"developer"_s, u"request patch file test/a --also ../up --also test/b --also test/a "
+                            "--generate K --justification test -o json"_s);
+        QCOMPARE(made.exitCode, 1);
+        QCOMPARE(column(made, u"result").join(u' '), u"requested failed requested"_s);
+        QVERIFY2(made.error.contains("Not requested: ../up"), made.error.constData());
+        const QString first = column(made, u"id").first();
+        const QString second = column(made, u"id").last();
+        const QString production = submit(u"read file db"_s);
+        const QString reject = u"request reject --reason no -o json %1 %2"_s.arg(second, first);
+        for (const auto &[more, said] :
+             {std::pair(u""_s, "confirm this list with --yes"),
+              std::pair(u" --yes "_s + production, "production are decided one by one"),
+              std::pair(u" --alike"_s, "Name one request")}) {
+            const SbctlRun refused = tried(u"approver"_s, reject + more);
+            QCOMPARE(refused.exitCode, 2);
+            QVERIFY2(refused.error.contains(said), refused.error.constData());
+        }
+        QCOMPARE(tried(u"approver"_s, u"request approve --alike --yes "_s + first).exitCode, 2);
+        piped(u"developer"_s, u"request cancel "_s + second);
+        const SbctlRun done = tried(u"approver"_s, reject + u" --yes"_s);
+        QCOMPARE(done.exitCode, 6);
+        QCOMPARE(column(done, u"result").join(u' '), u"not_sent rejected"_s);
+        QCOMPARE(statusOf(first), u"rejected"_s);
+        QCOMPARE(statusOf(production), u"pending"_s);
+    }
+
+    void onlyWhatTheQuestionListsGetsAVote()
+    {
+        const QStringList ids = column(
+            tried(u"developer"_s, u"request patch file test/a --also test/b --also test/c "
+                                  "--also test/d --generate USER --justification test -o json"_s),
+            u"id");
+        const QString twice = submit(
+            u"patch file test/d --generate USER --length 8 --alphabet 0123456789 --ask TOKEN=admin@secret-broker.dev"_s);
+        QCOMPARE(
+            m_bench->run(u"admin"_s, {u"value"_s, u"enter"_s, twice, u"--stdin"_s}, "v").exitCode,
+            0);
+        Terminal terminal(programPath(u"sbctl"_s),
+                          {u"request"_s, u"approve"_s, ids[2].first(8), u"--alike"_s},
+                          m_bench->environmentOf(u"approver"_s), 120);
+        for (const char *text :
+             {"for shop/test:", "change USER of test/a", "USER (32 letters and digits)",
+              "change USER of test/d", "USER (8 characters of 0123456789)", "TOKEN: entered by",
+              "changes the same key", "In total: 5 writes.", "Approve these 5 requests? [y/N]"})
+            QVERIFY2(terminal.hasNext(text), terminal.shown());
+        QCOMPARE(QByteArray(terminal.shown()).count("TOKEN: entered by"), 1);
+        const QString late = submit(u"read file test/late"_s);
+        piped(u"developer"_s, u"request cancel "_s + ids[1]);
+        terminal.type("y\n");
+        QCOMPARE(terminal.exitCode(), 6);
+        for (const char *text :
+             {"Not approved: ", "for test/b", "change USER of test/c", "You have approved 4 of 5."})
+            QVERIFY2(terminal.hasNext(text), terminal.shown());
+        QVERIFY(statusOf(twice) != u"pending"_s);
+        QCOMPARE(statusOf(late), u"pending"_s);
+    }
+
+    void aQuestionLeadsToACorrectionThatIsWrittenAtItsTime()
+    {
+        const SbctlRun asked =
+            m_bench->run(u"developer"_s,
+                         u"request patch file talk --value-stdin KEPT --generate WRONG --generate "
+                         u"PIN --length 8 --not-before 2h "
+                         "--justification test -o json"_s.split(u' '),
+                         "tulip");
+        const QString first = asked.json()[u"id"].toString();
+        QVERIFY(seen(u"approver"_s, u"request comment %1 --text Why?"_s.arg(first))
+                    .contains("no vote"));
+        const QByteArray shown = seen(u"developer"_s, u"request show "_s + first);
+        QVERIFY2(shown.contains("  | Why?") && shown.contains("not before"), shown.constData());
+        QVERIFY(piped(u"developer"_s, u"request comments "_s + first).contains("Why?"));
+        QVERIFY(seen(u"approver"_s, u"request approve "_s + first)
+                    .contains("writes the new values on "));
+        const QString correct = u"request correct %1 "_s.arg(first);
+        for (const auto &[options, why] :
+             {std::pair(u"--secret mine"_s, "cannot move to another secret"),
+              std::pair(u"--not-before 22"_s, "Enter a time such as"),
+              std::pair(u"--not-before 31d"_s, "at most 30 days"),
+              std::pair(u"--without NONE"_s, "has no key")}) {
+            const SbctlRun refused =
+                m_bench->run(u"developer"_s, QString(correct + options).split(u' '));
+            QVERIFY2(refused.exitCode != 0 && refused.error.contains(why),
+                     refused.error.constData());
+        }
+        const auto second = QJsonDocument::fromJson(
+            piped(u"developer"_s, correct + u"--without WRONG --not-before 4s -o json"_s));
+        carryOut(second[u"id"].toString());
+        QFile file(m_bench->programs.filePath(u"talk"_s));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QVERIFY(file.fileTime(QFile::FileModificationTime) >=
+                QDateTime::fromString(second[u"not_before"].toString(), Qt::ISODate));
+        const QJsonDocument written = QJsonDocument::fromJson(file.readAll());
+        QCOMPARE(written[u"KEPT"], u"tulip"_s);
+        QCOMPARE(written[u"PIN"].toString().size(), 8);
+        QVERIFY(written[u"WRONG"].isUndefined());
+    }
+
+    void aKeyIsRemovedAndAFileHasNoUndo()
+    {
+        const auto request = [&](const QString &words) {
+            const QByteArray made =
+                piped(u"developer"_s, u"request %1 --justification test -o json"_s.arg(words));
+            return QJsonDocument::fromJson(made)[u"id"].toString();
+        };
+        carryOut(request(u"patch file gone --generate OLD --generate STAYS"_s));
+        const QString first = request(u"patch file gone --remove OLD"_s);
+        const QString id = request(u"correct %1 --generate NEW"_s.arg(first));
+        const QByteArray shown = seen(u"approver"_s, u"request show "_s + id);
+        QVERIFY2(shown.contains("OLD (remove), NEW"), shown.constData());
+        carryOut(id);
+        QFile file(m_bench->programs.filePath(u"gone"_s));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(QJsonDocument::fromJson(file.readAll()).object().keys(),
+                 (QStringList{u"NEW"_s, u"STAYS"_s}));
+        const SbctlRun refused = m_bench->run(u"developer"_s, {u"request"_s, u"undo"_s, id});
+        QVERIFY2(refused.exitCode != 0 && refused.error.contains("keeps no earlier versions"),
+                 refused.error.constData());
+    }
+
+    /// An unset variable must not stand for the caller's newest request.
+    void anEmptyIdMeansNoRequest()
+    {
+        const QString id = submit(u"patch file unset --generate KEY"_s);
+        for (const QString &words : {u"request correct  --justification x"_s, u"request undo "_s,
+                                     u"request end-access "_s, u"request comment  --text x"_s,
+                                     u"value link "_s, u"value enter  --stdin"_s, u"reveal "_s}) {
+            const SbctlRun refused = m_bench->run(u"developer"_s, words.split(u' '), "v");
+            QVERIFY2(refused.exitCode == 2 && refused.error.contains("<request> is empty"),
+                     qPrintable(words));
+        }
+        QCOMPARE(statusOf(id), u"pending"_s);
+        // Commands that only show keep the meaning that version 0.2.0 gave it.
+        const SbctlRun shown = m_bench->run(u"developer"_s, {u"request"_s, u"show"_s, QString()});
+        QCOMPARE(shown.exitCode, 0);
+    }
+
+    void nobodyIsAskedForValuesOfAnEndedRequest()
+    {
+        const QString id = submit(u"patch file ended --generate KEY"_s);
+        piped(u"developer"_s, u"request cancel "_s + id);
+        const SbctlRun refused =
+            m_bench->run(u"developer"_s, u"request correct %1 --key OTHER"_s.arg(id).split(u' '));
+        QVERIFY2(refused.error.contains("You cannot correct this request"),
+                 refused.error.constData());
+    }
+
+    void aStandInUsesAnEmergency()
+    {
+        const QString admin = u"admin"_s;
+        const QString developer = u"developer"_s;
+        const auto applied = [&](const QByteArray &file) {
+            return m_bench->run(admin, u"apply --yes -f -"_s.split(u' '), file);
+        };
+        piped(admin, u"role create oncall"_s);
+        const SbctlRun made = m_bench->run(
+            admin,
+            u"workflow create night --emergency-role oncall --remind-after 4h"_s.split(u' '));
+        QVERIFY2(made.error.contains("nobody has the role “oncall”") &&
+                     made.error.contains("SB_SMTP_URL"),
+                 made.error.constData());
+        piped(admin, u"policy create night --workflow night --match secret_ref_prefix=night/"_s);
+        const QString grant =
+            u"grant add %1 oncall"_s.arg(m_bench->programs.loginOf(developer).first);
+        QVERIFY(m_bench->run(admin, QString(grant + u" --until 2001-01-10"_s).split(u' '))
+                    .error.contains("has passed"));
+        QVERIFY(seen(admin, grant + u" --until 2097-01-10"_s)
+                    .contains("until the end of Thu 2097-01-10"));
+        QVERIFY(seen(admin, grant).contains("keeps its end"));
+
+        const QByteArray file = piped(admin, u"export --grants"_s);
+        QVERIFY2(file.contains("until: ") && file.contains("emergency_role: oncall"),
+                 file.constData());
+        const QByteArray endless =
+            QString::fromUtf8(file).remove(QRegularExpression(u"\\n +until: .*"_s)).toUtf8();
+        QVERIFY(applied(endless).exitCode != 0);
+        QVERIFY(applied(QByteArray(file).replace("2097-", "2098-")).out.contains("→ 2098-"));
+        QCOMPARE(applied(QByteArray(file)
+                             .replace("2097-", "2001-")
+                             .replace("emergency_role: oncall", "emergency_role: ''"))
+                     .exitCode,
+                 0);
+        const QByteArray ended = piped(admin, u"export --grants"_s);
+        QVERIFY2(!ended.contains("until") && !ended.contains("emergency_role"), ended.constData());
+        QCOMPARE(applied(file).exitCode, 0);
+        QCOMPARE(piped(admin, u"export --grants"_s), file);
+
+        QVERIFY(seen(admin, u"policy simulate file night/key"_s).contains("(role “oncall”)"));
+        const QString id = submit(u"patch file night/key --generate KEY"_s);
+        QVERIFY(m_bench->run(developer, u"request emergency  --reason outage"_s.split(u' '))
+                    .error.contains("is empty"));
+        QVERIFY(seen(developer, u"request emergency %1 --reason outage"_s.arg(id))
+                    .contains("must review it"));
+        piped(developer, u"request watch "_s + id);
+        QVERIFY(QFile::exists(m_bench->programs.filePath(u"night/key"_s)));
+        QVERIFY(seen(u"approver"_s, u"request list --inbox"_s).contains("to review"));
+        QVERIFY(seen(u"approver"_s, u"request show "_s + id)
+                    .contains("approved without votes: “outage”"));
+        piped(u"approver"_s, u"request review %1 --comment needed"_s.arg(id));
+        QVERIFY(!piped(admin, u"request list --to-review"_s).contains("night/key"));
+        piped(
+            admin,
+            u"workflow update night --emergency-role none --remind-after 0 --approver-role admin"_s);
+        QVERIFY(m_bench->run(admin, {u"policy"_s, u"lint"_s})
+                    .error.contains("can approve the requests of the policy “night”"));
+        piped(admin, u"role delete oncall"_s);
+    }
+
+    void whoeverDecidesIsToldOfDurationRemovalAndLink()
+    {
+        const QString admin = u"admin"_s;
+        const QString approver = u"approver"_s;
+        const SbctlRun applied = m_bench->run(admin, u"apply --yes -f -"_s.split(u' '), R"(
+workflows: [{name: hours, max_access_seconds: 4h, remind_after_seconds: 2h, emergency_role: approver}]
+policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hours/}}])");
+        QVERIFY2(applied.exitCode == 0, applied.error.constData());
+        const QByteArray file = piped(admin, u"export"_s);
+        QVERIFY2(file.contains("max_access_seconds: 14400") &&
+                     file.contains("remind_after_seconds: 7200"),
+                 file.constData());
+        const QString simulate = u"policy simulate file test/hours/a --type read --for "_s;
+        const QByteArray tooLong = seen(admin, simulate + u"5h"_s);
+        QVERIFY2(tooLong.contains("does not allow access for this time") &&
+                     tooLong.contains("4 hours"),
+                 tooLong.constData());
+        QVERIFY(!piped(admin, simulate + u"4h"_s).contains("access_not_allowed"));
+
+        const auto read = [&] { return submit(u"read file test/hours/a --for 90m"_s); };
+        const QByteArray duration = "Access for 1 hour 30 minutes";
+        const QByteArray several =
+            tried(approver, u"request approve %1 %2"_s.arg(
+                                read(), submit(u"patch file test/hours/a --remove OLD"_s)))
+                .error;
+        QVERIFY2(several.contains(duration) && several.contains("OLD (remove)"),
+                 several.constData());
+        for (const QString &words :
+             {u"request approve "_s, u"request emergency --reason down "_s}) {
+            const QByteArray said = seen(approver, words + read());
+            QVERIFY2(said.contains(duration), said.constData());
+            const QString change = submit(u"patch file test/hours/a --remove OLD --ask-link NEW"_s);
+            const QByteArray link = piped(u"developer"_s, u"value link "_s + change).trimmed();
+            QCOMPARE(m_bench->programs
+                         .call("POST", u"/api/v1/links/enter"_s, {},
+                               R"({"value":"v","token":")" + link.last(43) + "\"}")
+                         .status,
+                     204);
+            const QByteArray warned = seen(approver, words + change);
+            QVERIFY2(warned.contains("OLD (remove)") &&
+                         warned.contains("A value came through a link"),
+                     warned.constData());
+        }
+    }
+
+    void twoGroupsApproveAChange()
+    {
+        const auto shows = [](const QByteArray &out, const char *text) {
+            if (!out.contains(text))
+                qWarning("no “%s” in: %s", text, out.constData());
+            return out.contains(text);
+        };
+        const QString admin = u"admin"_s;
+        piped(admin, u"role create security --permission secret.approve"_s);
+        piped(admin, u"workflow create both --approver-role approver --further-group security=1"_s);
+        piped(admin, u"policy create both --workflow both --match secret_ref_prefix=pay/"_s);
+        QVERIFY(shows(seen(admin, u"workflow show both"_s), "security=1"));
+        QVERIFY(shows(m_bench->run(admin, {u"policy"_s, u"lint"_s}).out,
+                      "1 from “security”, but nobody can approve"));
+        QVERIFY(
+            shows(seen(admin, u"policy simulate file pay/key"_s), "Too few people can approve."));
+        QVERIFY(
+            shows(m_bench->run(admin, {u"role"_s, u"delete"_s, u"security"_s}).error, "“both”"));
+        piped(admin, u"grant add %1 security"_s.arg(m_bench->programs.loginOf(admin).first));
+
+        // An older program does not send the groups.
+        QJsonObject workflow =
+            QJsonDocument::fromJson(piped(admin, u"workflow show both -o json"_s)).object();
+        workflow.remove(u"further_groups"_s);
+        workflow.insert(u"description"_s, u"edited"_s);
+        const Reply edited =
+            m_bench->programs.call("PUT", u"/api/v1/workflows/"_s + workflow[u"id"].toString(),
+                                   admin, QJsonDocument(workflow).toJson());
+        QCOMPARE(edited.status, 204);
+        const QByteArray file = piped(admin, u"export"_s);
+        QVERIFY(shows(file, "- role: security"));
+
+        const QString id = submit(u"patch file pay/key --generate KEY"_s);
+        piped(admin, u"workflow update both --further-group none"_s);
+        QVERIFY(!piped(admin, u"export"_s).contains("further_groups"));
+        QVERIFY(shows(seen(u"approver"_s, u"request approve "_s + id),
+                      "1 more approval is needed from “security”."));
+        QVERIFY(shows(seen(u"developer"_s, u"request show "_s + id),
+                      "1 from “security”: open. Can approve: "));
+        QVERIFY(shows(seen(admin, u"request list --inbox"_s, 250), "“security” ("));
+        piped(admin, u"request approve "_s + id);
+        piped(u"developer"_s, u"request watch "_s + id);
+        QVERIFY(QFile::exists(m_bench->programs.filePath(u"pay/key"_s)));
+
+        const SbctlRun applied =
+            m_bench->run(admin, {u"apply"_s, u"--yes"_s, u"-f"_s, u"-"_s}, file);
+        QVERIFY2(applied.exitCode == 0, applied.error.constData());
+        QVERIFY(shows(applied.out, "further_groups"));
+        QCOMPARE(piped(admin, u"export"_s), file);
+    }
+
+    void othersEnterValues()
+    {
+        QCOMPARE(tried(u"developer"_s, u"request patch file pay --ask K="_s).exitCode, 2);
+        const QString first =
+            submit(u"patch file pay --ask K=admin@secret-broker.dev --ask-link L"_s);
+        QCOMPARE(column(tried(u"admin"_s, u"value list -o json"_s), u"key_name"),
+                 QStringList{u"K"_s});
+        const SbctlRun entered = m_bench->run(
+            u"admin"_s, {u"value"_s, u"enter"_s, first.first(8), u"--stdin"_s}, "one\ntwo\n");
+        QVERIFY2(entered.exitCode == 0 && entered.error.contains("asks for “K” of file pay"),
+                 entered.error.constData());
+        // It keeps the value that is there, and asks again for the other.
+        const QString id = submit(u"correct "_s + first);
+        const QByteArray shown = seen(u"approver"_s, u"request show "_s + id);
+        QVERIFY2(shown.contains("K: entered by ") &&
+                     shown.contains("L: waits for somebody with a link"),
+                 shown.constData());
+        const QByteArray link = piped(u"developer"_s, u"value link "_s + id).trimmed();
+        QVERIFY(link.startsWith("https://broker.example.org/enter#"));
+        QCOMPARE(m_bench->programs
+                     .call("POST", u"/api/v1/links/enter"_s, {},
+                           R"({"value":"v","token":")" + link.last(43) + "\"}")
+                     .status,
+                 204);
+        carryOut(id);
+        QFile arrived(m_bench->programs.filePath(u"pay"_s));
+        QVERIFY(arrived.open(QIODevice::ReadOnly));
+        QCOMPARE(QJsonDocument::fromJson(arrived.readAll())[u"K"], u"one\ntwo\n"_s);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSbctlRequestView)
+#include "tst_sbctl_request_view.moc"

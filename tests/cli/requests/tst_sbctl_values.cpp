@@ -1,0 +1,180 @@
+// Values on their way through sbctl: from .env files into a store, and from there to people and
+// files.
+#include "tests/cli/sbctl_fixture.h"
+#include "tests/support/fakes/test_authority.h"
+#include "tests/support/programs/terminal.h"
+
+#include <QFile>
+#include <QJsonObject>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb::test;
+
+class TestSbctlValues : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<SbctlBench> m_bench;
+    QTemporaryDir m_dir;
+
+    SbctlRun request(const QString &words, const QByteArray &input = {})
+    {
+        return m_bench->run(u"developer"_s,
+                            u"request %1 --justification test -o json"_s.arg(words).split(u' '),
+                            input);
+    }
+
+    static QString idOf(const SbctlRun &made) { return made.json()[u"id"].toString(); }
+
+    SbctlRun carryOut(const QString &id)
+    {
+        m_bench->run(u"approver"_s, {u"request"_s, u"approve"_s, id});
+        return m_bench->run(u"developer"_s, {u"request"_s, u"watch"_s, id});
+    }
+
+    void store(const QString &name, const QJsonObject &values)
+    {
+        QFile file(m_bench->programs.filePath(name));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(QJsonDocument(values).toJson());
+    }
+
+    QJsonObject stored(const QString &name)
+    {
+        QFile file(m_bench->programs.filePath(name));
+        return file.open(QIODevice::ReadOnly) ? QJsonDocument::fromJson(file.readAll()).object()
+                                              : QJsonObject();
+    }
+
+    QString readable(const QJsonObject &values)
+    {
+        store(u"read"_s, values);
+        QString id = idOf(request(u"read file read"_s));
+        carryOut(id);
+        return id;
+    }
+
+    QByteArray atTerminal(const QString &person, const QString &words)
+    {
+        Terminal terminal(programPath(u"sbctl"_s), words.split(u' '),
+                          m_bench->environmentOf(person));
+        return terminal.exitCode() == 0 ? QByteArray(terminal.shown()) : QByteArray();
+    }
+
+    QString envFile(const QByteArray &lines) { return writeFile(m_dir.path(), u".env"_s, lines); }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_bench = std::make_unique<SbctlBench>();
+        m_bench->login(u"developer"_s);
+        m_bench->login(u"approver"_s);
+        m_bench->login(u"admin"_s);
+        m_bench->programs.startAgent();
+    }
+
+    void cleanupTestCase() { m_bench.reset(); }
+
+    void anEnvFileGivesItsKeys()
+    {
+        const QString file = envFile("\xEF\xBB\xBF# shop\r\nexport A=1\r\nB=\"two\\nlines\"\r\n"
+                                     "C=pass#word\r\nD=from the file\r\n");
+        const SbctlRun made =
+            request(u"patch file env --value-stdin C --remove D --env-file "_s + file, "pass#word");
+        QVERIFY2(made.exitCode == 0, made.error.constData());
+        store(u"env"_s, {{u"D"_s, u"old"_s}});
+        QCOMPARE(carryOut(idOf(made)).exitCode, 0);
+        QCOMPARE(
+            stored(u"env"_s),
+            (QJsonObject{{u"A"_s, u"1"_s}, {u"B"_s, u"two\nlines"_s}, {u"C"_s, u"pass#word"_s}}));
+    }
+
+    void aDoubtfulEnvFileRequestsNothing()
+    {
+        for (const auto &[lines, why] : {std::pair("A=1\nB=canary#1\n", ".env: Line 2: The #"),
+                                         std::pair("A=1\ncanary\n", "Line 2: The = is missing"),
+                                         std::pair("A=1\nB=\n", "--allow-empty"),
+                                         std::pair("# canary\n", "has no KEY=value lines")}) {
+            const SbctlRun refused = request(u"patch file env --env-file "_s + envFile(lines));
+            QCOMPARE(refused.exitCode, 2);
+            QVERIFY2(refused.error.contains(why) && !refused.error.contains("canary"),
+                     refused.error.constData());
+        }
+    }
+
+    void aMisspeltKeyIsNoPlainSuccess()
+    {
+        store(u"db"_s, {{u"PASSWORD"_s, u"old"_s}});
+        const QString id = idOf(request(u"patch file db --value-stdin PASWORD"_s, "new"));
+        const QByteArray note = "Check this: Added, because the secret had no such key: “PASWORD”.";
+        const SbctlRun piped = carryOut(id);
+        QCOMPARE(piped.exitCode, 0);
+        QVERIFY2(piped.error.contains(note), piped.error.constData());
+        const QByteArray shown = atTerminal(u"developer"_s, u"request watch "_s + id);
+        QVERIFY2(shown.contains(note), shown.constData());
+        QCOMPARE(carryOut(idOf(request(u"patch file db --value-stdin PASSWORD"_s, "new"))).error,
+                 QByteArray());
+    }
+
+    void approversSeeThatTheWholeSecretIsReplaced()
+    {
+        const SbctlRun made = request(u"patch aws-sm key --whole-value --value-stdin value"_s, "v");
+        QVERIFY2(made.exitCode == 0, made.error.constData());
+        const QString id = idOf(request(u"correct "_s + idOf(made)));
+        const QByteArray shown = atTerminal(u"approver"_s, u"request show "_s + id);
+        QVERIFY2(shown.contains("value (whole secret)") && shown.contains("None of its keys stays"),
+                 shown.constData());
+        const SbctlRun piped = m_bench->run(u"approver"_s, {u"request"_s, u"show"_s, id});
+        QVERIFY2(piped.out.contains("whole value"), piped.out.constData());
+        const QByteArray help = request(u"correct --help"_s).out.simplified();
+        QVERIFY2(help.contains("To turn it off, withdraw"), help.constData());
+    }
+
+    void whatNoStoreTakesIsRefusedAtOnce()
+    {
+        for (const auto &[words, why] :
+             {std::pair("aws-sm a --whole-value --generate K", "the key “value”"),
+              std::pair("aws-sm a --whole-value --remove value", "the key “value”"),
+              std::pair("aws-sm a --whole-value --generate value --generate K", "no other key"),
+              std::pair("vault a --whole-value --generate value", "Only in AWS"),
+              std::pair("aws-sm a --value-stdin value --generate K", "base64"),
+              std::pair("vault a --value-stdin K", "base64"),
+              std::pair("file a.json/b --generate K", "end with .json")}) {
+            const SbctlRun refused = request(u"patch "_s + QString::fromUtf8(words), "\xfe\xed");
+            QVERIFY2(refused.exitCode != 0 && refused.error.contains(why),
+                     refused.error.constData());
+        }
+    }
+
+    void keysThatDotenvMisreadsAreNamed()
+    {
+        const QString id = readable({{u"A"_s, u"it's$5"_s},
+                                     {u"B"_s, uR"(a'b"c)"_s},
+                                     {u"C"_s, uR"(\\files\shop)"_s},
+                                     {u"D"_s, u"x${y}z"_s},
+                                     {u"E"_s, u"it's"_s},
+                                     {u"F"_s, u"a$b \"#\\n\nc"_s}});
+        const SbctlRun lines = m_bench->run(u"developer"_s, {u"reveal"_s, id, u"-o"_s, u"env"_s});
+        QCOMPARE(lines.exitCode, 0);
+        QVERIFY2(lines.out.contains(R"(A="it's\$5")"), lines.out.constData());
+        for (const char key : "ABCDEF"_ba)
+            QCOMPARE(lines.error.contains("value of "_ba + key), key < 'E');
+    }
+
+    void aTerminalShowsValuesAsTheyAre()
+    {
+        const QString id = readable(
+            {{u"A"_s, uR"(Tr0ub4$dor"x\1 ü)"_s}, {u"B"_s, u"a\x1b[2Jb"_s}, {u"C"_s, u"blank "_s}});
+        const QByteArray shown = atTerminal(u"developer"_s, u"reveal "_s + id);
+        for (const char *part : {R"(A=Tr0ub4$dor"x\1 ü)", "B=\"a\\u001b[2Jb\"", R"(C="blank ")",
+                                 "value of B has", "value of C has"})
+            QVERIFY2(shown.contains(part), shown.constData());
+        QVERIFY2(!shown.contains("value of A"), shown.constData());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSbctlValues)
+#include "tst_sbctl_values.moc"

@@ -1,0 +1,53 @@
+// Runs sbctl as a process against a real server. Each user has a separate runtime directory.
+#pragma once
+
+#include "tests/support/programs/program_fixture.h"
+
+#include <QJsonDocument>
+#include <QTemporaryDir>
+
+namespace sb::test {
+
+struct SbctlRun
+{
+    int exitCode = -1;
+    QByteArray out = {};
+    QByteArray error = {};
+
+    [[nodiscard]] QJsonValue json() const;
+};
+
+class SbctlBench
+{
+public:
+    SbctlBench();
+    /// Starts the server with other settings than those of `programs`.
+    explicit SbctlBench(const ProgramBench::Environment &environment);
+
+    /// Runs sbctl as that user with `input` on standard input. The user's directory stays for later
+    /// runs.
+    SbctlRun run(const QString &person, const QStringList &arguments, const QByteArray &input = {});
+    /// Signs in a seeded user. Aborts the test on failure.
+    void login(const QString &role);
+    [[nodiscard]] QString passwordOf(const QString &role) const;
+    [[nodiscard]] QString runtimeDirectory(const QString &person) const;
+    [[nodiscard]] QProcessEnvironment environmentOf(const QString &person) const;
+
+    ProgramBench programs{ProgramBench::Environment{
+        {QStringLiteral("SB_CLAIM_INTERVAL"), QStringLiteral("100ms")},
+        {QStringLiteral("SB_CLUSTER_NAME"), QStringLiteral("cli-site")},
+        {QStringLiteral("SB_GITOPS_ENABLED"), QStringLiteral("true")},
+        {QStringLiteral("SB_WORKER_GITOPS_POLL_INTERVAL"), QStringLiteral("200ms")},
+        {QStringLiteral("SB_OUTBOUND_ALLOW"), QStringLiteral("127.0.0.0/8")}}};
+    /// Value of SB_SERVER.
+    QString server;
+    /// Additional environment variables of sbctl.
+    std::map<QString, QString> variables;
+
+private:
+    void start();
+
+    QTemporaryDir m_dir;
+};
+
+} // namespace sb::test

@@ -1,0 +1,398 @@
+// sbctl against a scripted server: what people type and set, and servers of earlier versions.
+#include "tests/support/fakes/scripted_http_server.h"
+#include "tests/support/fakes/test_authority.h"
+#include "tests/support/programs/program_fixture.h"
+
+#include <algorithm>
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb::test;
+
+namespace {
+
+const QByteArray workflowId = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
+
+struct Run
+{
+    int exitCode = -1;
+    QByteArray out = {};
+    QByteArray error = {};
+};
+
+/// Answers as version 0.1.0, which has no `fresh_login_seconds`, no `reveal_ttl_seconds`, no dry
+/// run and no groups.
+ScriptedAnswer oldAnswer(const ScriptedRequest &asked)
+{
+    const QByteArray path = asked.target.mid(8).split('?').first();
+    const QByteArray workflow =
+        R"({"id":")" + workflowId + R"(","name":"standard","min_approvers":1,
+        "wrap_ttl_created_seconds":604800,"wrap_ttl_approved_seconds":3600,
+        "wrap_ttl_claimed_seconds":300,"request_ttl_seconds":1209600,"require_justification":true,
+        "allow_self_approval":false,"notification_channels":[],"is_default":true,"enabled":true,
+        "is_system":false})";
+    if (path == "users/me")
+        return {.body = R"({"id":"00000000-0000-4000-8000-00000000000a","email":"a@example.org",
+                            "display_name":"A","kind":"person","must_change_password":false,
+                            "permissions":["workflow.edit"],
+                            "grants":[{"role_id":")" +
+                        workflowId + R"(","role_name":"x","permissions":["workflow.edit"],
+                            "scope":{}}]})"};
+    if (path.startsWith("workflows/"))
+        return {.body = workflow};
+    if (path == "workflows")
+        return {.status = asked.method == "GET" ? 200 : 201,
+                .body = asked.method == "GET" ? '[' + workflow + ']' : workflow};
+    const QByteArrayList known{"roles", "policies", "projects", "environments", "permissions"};
+    return known.contains(path) ? ScriptedAnswer{.body = "[]"} : ScriptedAnswer{.status = 404};
+}
+
+QByteArray oldRequest()
+{
+    return QByteArray(R"({"id":"ID","requester_id":"ID","requester_name":"A","type":"patch",
+        "justification":"j","status":"pending","workflow_id":"ID","policy_id":"ID",
+        "target_provider_type":"file","target_secret_ref":"a","target_keys":["K"],
+        "target_provider_config":{},"target_scope":{},"warnings":[],"may_decide":false,
+        "location":{"provider_type":"file","effective_ref":"a"},
+        "required_approvals":1,"approve_count":0,"expires_at":"2026-05-04T09:30:00Z",
+        "created_at":"2026-05-04T09:30:00Z","updated_at":"2026-05-04T09:30:00Z"})")
+        .replace("ID", workflowId);
+}
+
+} // namespace
+
+class TestSbctlInputs : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void initTestCase() { writeFile(m_dir.path(), u"token"_s, "sbt_token\n"); }
+
+    void anOlderServerHasAConfigurationToo()
+    {
+        const ScriptedHttpServer server(oldAnswer);
+        const Run exported = run(server, {u"export"_s});
+        QVERIFY2(exported.exitCode == 0, exported.error.constData());
+        QVERIFY2(!exported.out.contains("fresh_login"), exported.out.constData());
+        QVERIFY2(!exported.out.contains("reveal_ttl"), exported.out.constData());
+        const QString file = writeFile(m_dir.path(), u"old.yaml"_s, exported.out);
+        const Run same = run(server, {u"diff"_s, u"-f"_s, file});
+        QVERIFY2(same.exitCode == 0, (same.out + same.error).constData());
+
+        // Such a server rejects members that it does not know.
+        const QString more = writeFile(m_dir.path(), u"more.yaml"_s,
+                                       "workflows: [{name: standard, min_approvers: 2, is_default: "
+                                       "true}, {name: strict, request_ttl_seconds: 2d, "
+                                       "wrap_ttl_approved_seconds: 600}]\n");
+        const Run applied = run(server, {u"apply"_s, u"--yes"_s, u"-f"_s, more});
+        QVERIFY2(applied.exitCode == 0, (applied.out + applied.error).constData());
+        int changes = 0;
+        for (const ScriptedRequest &asked : server.requests()) {
+            if (asked.method == "GET" || asked.target.contains("dry-run"))
+                continue;
+            ++changes;
+            QVERIFY2(!asked.body.contains("fresh_login"), asked.body.constData());
+            QVERIFY2(!asked.body.contains("reveal_ttl"), asked.body.constData());
+            QVERIFY2(!asked.body.contains("further_groups"), asked.body.constData());
+            if (asked.method == "POST")
+                QCOMPARE(bodyOf(asked)[u"request_ttl_seconds"].toInt(), 2 * 86'400);
+        }
+        QCOMPARE(changes, 2);
+    }
+
+    /// Otherwise people type secrets for nothing.
+    void anOlderServerGetsNoGroups()
+    {
+        const ScriptedHttpServer server(oldAnswer);
+        const QString file = writeFile(m_dir.path(), u"groups.yaml"_s,
+                                       "roles: [{name: security}]\nworkflows: [{name: w, "
+                                       "further_groups: [{role: security}]}]\n");
+        for (const QStringList &words : {QStringList{u"apply"_s, u"--yes"_s, u"-f"_s, file},
+                                         QStringList{u"workflow"_s, u"create"_s, u"w"_s,
+                                                     u"--further-group"_s, u"security"_s}}) {
+            const Run refused = run(server, words);
+            QVERIFY2(refused.exitCode == 1 && refused.error.contains("This server is too old"),
+                     refused.error.constData());
+        }
+        for (const ScriptedRequest &asked : server.requests())
+            QCOMPARE(asked.method, "GET"_ba);
+    }
+
+    void anOlderServerGetsNoLaterSetting()
+    {
+        const ScriptedHttpServer server(oldAnswer);
+        const QString file =
+            writeFile(m_dir.path(), u"night.yaml"_s,
+                      "roles: [{name: oncall}]\nworkflows: [{name: w, emergency_role: oncall}]\n");
+        for (const QString &words :
+             {QString(u"apply --yes -f "_s + file), u"workflow create w --emergency-role oncall"_s,
+              u"workflow create w --remind-after 4h"_s, u"workflow create w --max-access 4h"_s,
+              u"policy simulate file a --type read --for 4h"_s, u"value list"_s,
+              u"policy create p --workflow standard --match environment_type=prod"_s,
+              u"environment set-type shop/live --type prod"_s,
+              u"grant add ana@example.org approver --until 14d"_s}) {
+            const Run refused = run(server, words.split(u' '));
+            QVERIFY2(refused.exitCode == 1 && refused.error.contains("This server is too old"),
+                     refused.error.constData());
+        }
+        for (const ScriptedRequest &asked : server.requests())
+            QCOMPARE(asked.method, "GET"_ba);
+    }
+
+    void anOlderServerHasNoCommentsCorrectionsOrTimes()
+    {
+        const ScriptedHttpServer server([](const ScriptedRequest &asked) {
+            if (asked.method == "POST")
+                return ScriptedAnswer{.status = 400,
+                                      .body = R"({"error":"invalid_field","message":"unknown",
+                    "errors":[{"pointer":"/not_before","detail":"is not known"}]})"};
+            return asked.target.endsWith("requests/" + workflowId)
+                       ? ScriptedAnswer{.body = oldRequest()}
+                       : oldAnswer(asked);
+        });
+        const QString id = QString::fromLatin1(workflowId);
+        for (const auto &[words, said] :
+             {std::pair(u"comment %1 --text Why?"_s.arg(id), "too old for comments"),
+              std::pair(u"comments %1"_s.arg(id), "too old for comments"),
+              std::pair(u"emergency %1 --reason Down"_s.arg(id), "too old for emergencies"),
+              std::pair(u"review %1 --comment Fine"_s.arg(id), "too old for emergencies"),
+              std::pair(u"end-access %1"_s.arg(id), "too old for access for some hours"),
+              std::pair(u"correct %1 --key K"_s.arg(id), "too old for corrections"),
+              std::pair(u"undo %1"_s.arg(id), "too old to undo"),
+              std::pair(u"patch file a --generate K --not-before 2h"_s,
+                        "too old to write a change later")}) {
+            const Run refused = run(server, QStringList{u"request"_s} + words.split(u' '));
+            QVERIFY2(refused.exitCode == 1 && refused.error.contains(said),
+                     refused.error.constData());
+        }
+        // The change is not sent again without its time.
+        QCOMPARE(std::ranges::count(server.requests(), "POST"_ba, &ScriptedRequest::method), 1);
+    }
+
+    /// The answers are those of version 0.2.0.
+    void anOlderServerTakesNoAccessRemovalOrAsk()
+    {
+        const ScriptedHttpServer server([](const ScriptedRequest &asked) {
+            if (asked.method != "POST")
+                return oldAnswer(asked);
+            const QByteArray member = asked.body.contains("access_seconds") ? "access_seconds"
+                                      : asked.body.contains("remove")       ? "key_values/K/remove"
+                                                                            : "key_values/K/ask";
+            return ScriptedAnswer{
+                .status = 400,
+                .body =
+                    R"({"error":"invalid_field","message":"unknown","errors":[{"detail":"is not known","pointer":"/)" +
+                    member + "\"}]}"};
+        });
+        for (const auto &[words, said] :
+             {std::pair(u"read file a --for 4h"_s, "too old for access for some hours"),
+              std::pair(u"patch file a --remove K"_s, "too old to remove keys"),
+              std::pair(u"patch file a --ask K=ana@example.org"_s, "too old to ask others")}) {
+            const Run refused = run(server, QStringList{u"request"_s} + words.split(u' '));
+            QVERIFY2(refused.exitCode == 1 && refused.error.contains(said),
+                     refused.error.constData());
+        }
+    }
+
+    void aCorrectedUndoAsksAboutLaterChanges()
+    {
+        const ScriptedHttpServer server([](const ScriptedRequest &asked) {
+            if (asked.target.endsWith("/undo"))
+                return ScriptedAnswer{.body = asked.method == "POST"
+                                                  ? oldRequest()
+                                                  : R"({"warnings":["changed_since"]})"_ba};
+            if (!asked.target.endsWith("requests/" + workflowId))
+                return oldAnswer(asked);
+            return ScriptedAnswer{.body = R"({"may_correct":true,"undoes_id":")" + workflowId +
+                                          "\"," + oldRequest().trimmed().sliced(1)};
+        });
+        const QStringList words{u"request"_s, u"correct"_s, QString::fromLatin1(workflowId),
+                                u"--at-once"_s};
+        const auto sent = [&] {
+            return std::ranges::count(server.requests(), "POST"_ba, &ScriptedRequest::method);
+        };
+        const Run refused = run(server, words);
+        QVERIFY2(refused.error.contains("add --anyway"), refused.error.constData());
+        QCOMPARE(sent(), 0);
+        QCOMPARE(run(server, words + QStringList{u"--anyway"_s}).exitCode, 0);
+        QCOMPARE(sent(), 1);
+    }
+
+    void anEmptyReasonIsNotSent()
+    {
+        const ScriptedHttpServer server(
+            [](const ScriptedRequest &) { return ScriptedAnswer{.status = 204}; });
+        for (const auto &[reason, body] : {std::pair(u"gone"_s, R"({"reason":"gone"})"_ba),
+                                           std::pair(QString(), QByteArray())}) {
+            const QString id = QString::fromLatin1(workflowId);
+            QCOMPARE(run(server, {u"agent"_s, u"revoke"_s, id, u"--reason"_s, reason}).exitCode, 0);
+            QCOMPARE(server.requests().back().body, body);
+        }
+    }
+
+    void lintSaysWhatItCouldNotCheck()
+    {
+        const ScriptedHttpServer server([](const ScriptedRequest &asked) {
+            if (asked.target.contains("/approvers"))
+                return ScriptedAnswer{.status = 500,
+                                      .body = R"({"error":"internal_error","message":"boom"})"};
+            if (asked.target.contains("/lint"))
+                return ScriptedAnswer{.body = "[]"};
+            if (asked.target.contains("/workflows"))
+                return ScriptedAnswer{.body = R"([{"id":"w","min_approvers":1}])"};
+            return asked.target.contains("/policies")
+                       ? ScriptedAnswer{.body = R"([{"id":"p","enabled":true,"workflow_id":"w"}])"}
+                       : oldAnswer(asked);
+        });
+        const Run linted = run(server, {u"policy"_s, u"lint"_s});
+        QVERIFY2(linted.error.contains("Could not check which policies"), linted.error.constData());
+        QCOMPARE(linted.exitCode, 0);
+    }
+
+    void anEndedLoginIsToldBeforeAnyQuestion_data()
+    {
+        QTest::addColumn<QStringList>("words");
+        QTest::newRow("patch") << QStringList{u"request"_s, u"patch"_s, u"vault"_s,
+                                              u"db"_s,      u"--key"_s, u"PASSWORD"_s};
+        QTest::newRow("second factor") << QStringList{u"second-factor"_s, u"enable"_s};
+        QTest::newRow("ArgoCD") << QStringList{u"argocd"_s, u"add"_s, u"cd"_s,
+                                               u"https://cd.example"_s};
+    }
+
+    void anEndedLoginIsToldBeforeAnyQuestion()
+    {
+        QFETCH(QStringList, words);
+        const ScriptedHttpServer server([](const ScriptedRequest &) {
+            return ScriptedAnswer{.status = 401, .body = R"({"error":"unauthenticated"})"};
+        });
+        const Run refused = run(server, words);
+        QVERIFY2(refused.exitCode == 3, refused.error.constData());
+        QVERIFY2(!refused.error.contains("terminal"), refused.error.constData());
+    }
+
+    void aTokenMayComeThroughAPipe()
+    {
+        const ScriptedHttpServer server(
+            [](const ScriptedRequest &) { return ScriptedAnswer{.body = "[]"}; });
+        const Run done =
+            run(server, {u"audit"_s, u"export"_s}, u"SB_TOKEN_FILE=<(sleep 0.1; echo sbt_piped)"_s);
+        QVERIFY2(done.exitCode == 0, done.error.constData());
+        for (const ScriptedRequest &asked : server.requests())
+            QCOMPARE(asked.header("authorization"), "Bearer sbt_piped"_ba);
+    }
+
+    void namesMayHaveBlanksAround()
+    {
+        const ScriptedHttpServer server([](const ScriptedRequest &) {
+            return ScriptedAnswer{.body = R"([{"id":"00000000-0000-4000-8000-00000000000a",
+                                               "email":"ada@example.org","name":"ops"}])"};
+        });
+        const Run done =
+            run(server, {u"grant"_s, u"add"_s, u"ada@example.org\t"_s, u" ops\u00a0"_s});
+        QVERIFY2(done.exitCode == 0, done.error.constData());
+        const auto asked = server.requests();
+        QVERIFY2(asked.front().target.contains("email=ada%40example.org&") ||
+                     asked.front().target.contains("email=ada@example.org&"),
+                 asked.front().target.constData());
+        const Run refused = run(server, {u"user"_s, u"unlock"_s, u"ada\t@example.org"_s});
+        QCOMPARE(refused.exitCode, 5);
+        QVERIFY2(refused.error.contains("There is no user “ada\\u0009@example.org”"),
+                 refused.error.constData());
+    }
+
+    void quotesAroundASettingAreNamed()
+    {
+        const ScriptedHttpServer server([](const ScriptedRequest &) { return ScriptedAnswer(); });
+        const Run refused = run(server, {u"whoami"_s}, u"SB_SERVER=\"'$SB_SERVER'\""_s);
+        QCOMPARE(refused.exitCode, 2);
+        QVERIFY2(refused.error.contains("SB_SERVER has quotes around its value"),
+                 refused.error.constData());
+        QVERIFY(server.requests().empty());
+    }
+
+    void anAgentThatExistsCanBeRotated()
+    {
+        const ScriptedHttpServer server([](const ScriptedRequest &) {
+            return ScriptedAnswer{.status = 409, .body = R"({"error":"conflict","detail":"x"})"};
+        });
+        for (const QString &option : {u"--token"_s, u"--cluster=eu"_s}) {
+            const Run refused = run(server, {u"agent"_s, u"create"_s, u"edge-1"_s, option});
+            QCOMPARE(refused.exitCode, 6);
+            QVERIFY2(refused.error.contains("sbctl agent rotate edge-1 --identity-file"),
+                     refused.error.constData());
+        }
+    }
+
+    void formerNamesDoTheSame_data()
+    {
+        QTest::addColumn<QString>("line");
+        QTest::addColumn<QByteArray>("target");
+        QTest::addColumn<QByteArray>("body");
+        const QByteArray agent = "/api/v1/agents/00000000-0000-4000-8000-00000000000a/rotate";
+        const QByteArray tokens = "/api/v1/users/00000000-0000-4000-8000-00000000000a/tokens";
+        QTest::newRow("mint") << u"agent mint x --provider file"_s << "/api/v1/agents"_ba
+                              << R"("providers":["file"])"_ba;
+        QTest::newRow("enroll") << u"agent enroll x --valid 2h"_s << "/api/v1/agents/enrollments"_ba
+                                << R"("valid_seconds":7200)"_ba;
+        QTest::newRow("grace")
+            << u"agent rotate 00000000-0000-4000-8000-00000000000a --grace-seconds 60"_s << agent
+            << R"("grace_seconds":60)"_ba;
+        QTest::newRow("days") << u"token create 00000000-0000-4000-8000-00000000000a x --days 2"_s
+                              << tokens << R"("expires_in_seconds":172800)"_ba;
+    }
+
+    void formerNamesDoTheSame()
+    {
+        QFETCH(QString, line);
+        QFETCH(QByteArray, target);
+        QFETCH(QByteArray, body);
+        const ScriptedHttpServer server([](const ScriptedRequest &) {
+            return ScriptedAnswer{.status = 503, .headers = {{"Retry-After", "60"}}, .body = "{}"};
+        });
+        QCOMPARE(run(server, line.split(u' ')).exitCode, 7);
+        const ScriptedRequest asked = server.requests().back();
+        QCOMPARE(asked.target, target);
+        QVERIFY2(asked.body.contains(body), asked.body.constData());
+    }
+
+private:
+    static QJsonObject bodyOf(const ScriptedRequest &asked)
+    {
+        return QJsonDocument::fromJson(asked.body).object();
+    }
+
+    /// `assignments` stand before the command in a shell.
+    static Run runWith(const QProcessEnvironment &environment, const QStringList &words,
+                       const QString &assignments = {})
+    {
+        QProcess process;
+        process.setProcessEnvironment(environment);
+        const QString script = assignments + u" \"$0\" \"$@\""_s;
+        process.start(u"bash"_s, QStringList{u"-c"_s, script, programPath(u"sbctl"_s)} + words);
+        if (!process.waitForFinished(60'000))
+            qFatal("sbctl %s does not end", qPrintable(words.join(u' ')));
+        return {.exitCode = process.exitCode(),
+                .out = process.readAllStandardOutput(),
+                .error = process.readAllStandardError()};
+    }
+
+    [[nodiscard]] Run run(const ScriptedHttpServer &server, const QStringList &words,
+                          const QString &assignments = {}) const
+    {
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(u"SB_SERVER"_s, server.url().toString());
+        environment.insert(u"SB_TOKEN_FILE"_s, m_dir.filePath(u"token"_s));
+        return runWith(environment, words, assignments);
+    }
+
+    QTemporaryDir m_dir;
+};
+
+QTEST_GUILESS_MAIN(TestSbctlInputs)
+#include "tst_sbctl_inputs.moc"

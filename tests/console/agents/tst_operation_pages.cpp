@@ -1,0 +1,271 @@
+// Dashboard, and pages for projects, environments, discovered secrets and jobs.
+#include "console/agents/discover_dialog.h"
+#include "console/dashboard/dashboard_page.h"
+#include "console/forms/confirm_dialog.h"
+#include "console/forms/edit_dialog.h"
+#include "console/pages/object_page.h"
+#include "console/requests/submit/submit_request_dialog.h"
+#include "tests/console/support/admin_clicks.h"
+
+#include <QJsonArray>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::chooseRow;
+using test::clickOn;
+using test::ConsoleBench;
+using test::typeInto;
+using test::waitUntilClosed;
+
+class TestOperationPages : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void theDashboardKeepsItsTables()
+    {
+        ConsoleBench bench;
+        const auto asTables = [&bench] {
+            bench.signIn(u"approver"_s);
+            auto *page = bench.page<console::DashboardPage>(u"dashboard"_s);
+            return ConsoleBench::child<QCheckBox>(page, u"asTables"_s);
+        };
+        asTables()->click();
+        bench.restartConsole();
+        QVERIFY(asTables()->isChecked());
+    }
+
+    void aProjectWithAnEnvironmentThatClaimsSecrets()
+    {
+        ConsoleBench bench;
+        bench.signIn(u"admin"_s);
+        auto *page = bench.page<console::ObjectPage>(u"projects"_s);
+        clickOn(page, u"newProject"_s);
+        QPointer<QDialog> dialog = bench.dialog<console::EditDialogBase>(u"newProjectDialog"_s);
+        typeInto(dialog, u"name"_s, u"shop"_s);
+        clickOn(dialog, u"send"_s);
+        waitUntilClosed(dialog);
+        chooseRow(page, u"shop"_s);
+        clickOn(page, u"newEnvironment"_s);
+        dialog = bench.dialog<console::EditDialogBase>(u"newEnvironmentDialog"_s);
+        // The stage follows the name until the user chooses one.
+        const auto *stage = ConsoleBench::child<QComboBox>(dialog, u"type"_s);
+        for (const auto &[name, type] :
+             {std::pair{u"non-prod"_s, u"dev"_s}, std::pair{u"eu-production"_s, u"prod"_s},
+              std::pair{u"prod"_s, u"prod"_s}}) {
+            typeInto(dialog, u"name"_s, name);
+            QCOMPARE(stage->currentData().toString(), type);
+        }
+        clickOn(dialog, u"send"_s);
+        waitUntilClosed(dialog);
+        auto &environments = test::listIn(page, u"environments"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return environments.shownState() == u"table"_s; }));
+        QCOMPARE(bench.broker.value("SELECT type FROM environments WHERE name = 'prod'"),
+                 u"prod"_s);
+
+        environments.view().selectSourceRow(0);
+        clickOn(page, u"editTargets"_s);
+        QPointer<console::EditDialogBase> targets =
+            bench.dialog<console::EditDialogBase>(u"editTargetsDialog"_s);
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return ConsoleBench::child<QWidget>(targets, u"targets"_s)->isEnabled(); }));
+        QCOMPARE(targets->focusWidget()->objectName(), u"provider"_s);
+        // An environment without secrets can be avoided, so the dialog warns.
+        QVERIFY2(test::effectIn(targets).startsWith(u"“prod” has no secrets."_s),
+                 qPrintable(test::effectIn(targets)));
+        QCOMPARE(targets->windowTitle(), u"Edit secret paths of “prod” in “shop”"_s);
+        typeInto(targets, u"path"_s, u"shop//"_s);
+        clickOn(targets, u"send"_s);
+        auto *fault = ConsoleBench::child<QLabel>(targets, u"fault-targets"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return fault->isVisible(); }));
+        QVERIFY2(fault->text().startsWith(u"Line 1, Path: "_s), qPrintable(fault->text()));
+        typeInto(targets, u"path"_s, u"shop/"_s);
+        QVERIFY(!fault->isVisible());
+        typeInto(targets, u"cluster"_s, u"eu-1"_s);
+        clickOn(targets, u"addTarget"_s);
+        targets->findChildren<QLineEdit *>(u"path"_s).last()->setText(u"web/"_s);
+        QVERIFY2(test::effectIn(targets).contains(u"belongs to “prod”"_s),
+                 qPrintable(test::effectIn(targets)));
+        clickOn(targets, u"send"_s);
+        waitUntilClosed(targets.data());
+        const QString path = u"/api/v1/environments/"_s +
+                             bench.broker.value("SELECT id FROM environments WHERE name = 'prod'");
+        const QJsonArray claimed =
+            bench.broker.get(path, u"admin"_s).object().value("targets"_L1).toArray();
+        QCOMPARE(claimed.size(), 2);
+
+        QVERIFY(ConsoleBench::waitFor([&] {
+            return environments.view().table()->table().index(0, 2).data().toString().contains(
+                u"eu-1"_s);
+        }));
+        clickOn(page, u"editStage"_s);
+        QPointer<console::EditDialogBase> edit =
+            bench.dialog<console::EditDialogBase>(u"editStageDialog"_s);
+        auto *newStage = ConsoleBench::child<QComboBox>(edit, u"type"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return newStage->isEnabled(); }));
+        newStage->setCurrentText(u"Staging"_s);
+        QVERIFY2(test::effectIn(edit).contains(u"production no longer apply"_s),
+                 qPrintable(test::effectIn(edit)));
+        clickOn(edit, u"send"_s);
+        waitUntilClosed(edit.data());
+        QVERIFY(ConsoleBench::waitFor([&] {
+            return environments.view().table()->table().index(0, 1).data() == u"Staging"_s;
+        }));
+
+        clickOn(page, u"deleteEnvironment"_s);
+        dialog = bench.dialog<console::ConfirmDialog>();
+        typeInto(dialog, u"name"_s, u"prod"_s);
+        clickOn(dialog, u"send"_s);
+        waitUntilClosed(dialog);
+        QCOMPARE(bench.broker.get(path, u"admin"_s).status, 404);
+
+        clickOn(page, u"archiveProject"_s);
+        dialog = bench.dialog<console::ConfirmDialog>();
+        clickOn(dialog, u"send"_s);
+        waitUntilClosed(dialog);
+        QCOMPARE(bench.broker.value("SELECT status FROM projects WHERE name = 'shop'"),
+                 u"archived"_s);
+    }
+
+    void theInventoryIsFilteredByTheServer()
+    {
+        ConsoleBench bench;
+        const auto agent = bench.broker.mintAgent();
+        const QByteArray found =
+            R"({"cluster_name":"eu-1","provider_type":"vault","items":[
+                {"secret_ref":"shop/database","labels":{"app":"shop"}},
+                {"secret_ref":"shop/search","labels":{"app":"search"}},
+                {"secret_ref":"mail/relay","labels":{"app":"mail"}}]})";
+        const auto reported = bench.broker.asAgent(agent, "POST", u"/secrets/bulk"_s, found);
+        QVERIFY2(reported.status / 100 == 2, reported.body.constData());
+        bench.signIn(u"admin"_s);
+        auto *page = bench.page<console::ObjectPage>(u"secrets"_s);
+        const auto &table = page->panel().view().table()->table();
+        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 3; }));
+        typeInto(page, u"quickFilter"_s, u"vault SHOP"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 2; }));
+        typeInto(page, u"labels"_s, u"app:search"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 1; }));
+        QCOMPARE(table.index(0, 0).data().toString(), u"shop/search"_s);
+        typeInto(page, u"quickFilter"_s, u"nowhere"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return page->panel().shownState() == u"empty"_s; }));
+        // A word that is no label does not filter, and says so.
+        const auto *problem = ConsoleBench::child<QLabel>(page, u"labelProblem"_s);
+        QVERIFY(!problem->isVisible());
+        typeInto(page, u"labels"_s, u"search"_s);
+        QTest::keyClick(ConsoleBench::child<QLineEdit>(page, u"labels"_s), Qt::Key_Return);
+        QVERIFY(problem->isVisible());
+        typeInto(page, u"labels"_s, u"app:search"_s);
+        QVERIFY(!problem->isVisible());
+    }
+
+    void accessIsRequestedFromTheListOfSecrets()
+    {
+        ConsoleBench bench;
+        const auto agent = bench.broker.mintAgent();
+        QCOMPARE(bench.broker
+                         .asAgent(agent, "POST", u"/secrets/bulk"_s,
+                                  R"({"cluster_name":"eu-1","provider_type":"file",
+                                      "items":[{"secret_ref":"shop/database"}]})")
+                         .status /
+                     100,
+                 2);
+        const auto make = [&](const QString &path, const QByteArray &body) {
+            return bench.broker.post(u"/api/v1/"_s + path, u"admin"_s, body)
+                .object()["id"_L1]
+                .toString();
+        };
+        const QString project = make(u"projects"_s, R"({"name":"shop"})");
+        const QString live =
+            make(u"environments"_s,
+                 R"({"name":"live","type":"prod","project_id":")" + project.toUtf8() + "\"}");
+        QCOMPARE(
+            bench.broker
+                    .call("PUT", u"/api/v1/environments/%1/targets"_s.arg(live), u"admin"_s,
+                          R"({"targets":[{"provider_type":"file","secret_ref_prefix":"shop/"}]})")
+                    .status /
+                100,
+            2);
+        bench.signIn(u"developer"_s);
+        auto *secrets = bench.page<console::ObjectPage>(u"secrets"_s);
+        chooseRow(secrets, u"shop/database"_s);
+        QTRY_COMPARE(test::factIn(secrets, u"Environment"_s), u"live (production)"_s);
+        const QModelIndex environment = secrets->panel().view().model()->index(0, 5);
+        QCOMPARE(environment.data().toString(), u"Production"_s);
+        QCOMPARE(environment.data(console::TableModel::ToneRole).toInt(),
+                 int(console::Tone::Production));
+        QCOMPARE(environment.data(console::TableModel::ExactRole).toString(), u"live"_s);
+        clickOn(secrets, u"requestAccess"_s);
+        auto *dialog = bench.dialog<console::SubmitRequestDialog>();
+        dialog->findChildren<QRadioButton *>().at(1)->setChecked(true);
+        ConsoleBench::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"x"_s);
+        clickOn(dialog, u"send"_s);
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return bench.window().currentPage()->info().id == u"requests"_s; }));
+        QCOMPARE(bench.broker.value("SELECT concat_ws(' ', type, target_provider_type, "
+                                    "cluster_name, effective_ref) FROM access_requests"),
+                 u"read file eu-1 shop/database"_s);
+    }
+
+    void aJobToLookForSecretsIsMadeAndShown()
+    {
+        ConsoleBench bench;
+        bench.signIn(u"admin"_s);
+        auto *page = bench.page<console::ObjectPage>(u"jobs"_s);
+        clickOn(page, u"discover"_s);
+        auto *dialog = bench.dialog<console::DiscoverDialog>();
+        ConsoleBench::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"vault"_s);
+        clickOn(dialog, u"send"_s);
+        waitUntilClosed(dialog);
+        chooseRow(page, u"discover secrets"_s);
+        QCOMPARE(bench.broker.value("SELECT agent_scope->>'provider' FROM sync_jobs"), u"vault"_s);
+        const auto &table = page->panel().view().table()->table();
+        auto *type = ConsoleBench::child<QComboBox>(page, u"type"_s);
+        type->setCurrentIndex(type->findData(u"read"_s));
+        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 0; }));
+    }
+
+    void theNoticeFollowsTheDiscovery_data()
+    {
+        QTest::addColumn<QByteArray>("end");
+        QTest::addColumn<QString>("notice");
+        QTest::newRow("found") << QByteArray(R"({"status":"succeeded","note":"22 secrets found."})")
+                               << u"22 secrets found."_s;
+        QTest::newRow("failed") << QByteArray(R"({"status":"failed","error":"No cluster."})")
+                                << u"The discovery failed: No cluster."_s;
+    }
+
+    void theNoticeFollowsTheDiscovery()
+    {
+        QFETCH(QByteArray, end);
+        QFETCH(QString, notice);
+        ConsoleBench bench;
+        const auto agent = bench.broker.mintAgent();
+        QCOMPARE(bench.broker
+                         .asAgent(agent, "POST", u"/heartbeat"_s,
+                                  R"({"stores":[{"provider_type":"file"}]})")
+                         .status /
+                     100,
+                 2);
+        bench.signIn(u"admin"_s);
+        auto *page = bench.page<console::ObjectPage>(u"secrets"_s);
+        clickOn(page, u"discover"_s);
+        auto *dialog = bench.dialog<console::DiscoverDialog>();
+        // No agent serves the first provider of the list.
+        const auto *provider = ConsoleBench::child<QComboBox>(dialog, u"provider"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return provider->currentData() == u"file"_s; }));
+        clickOn(dialog, u"send"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return page->notice() == u"Searching…"_s; }));
+        const QJsonObject job =
+            bench.broker.asAgent(agent, "POST", u"/jobs/claim"_s, "{}").object();
+        const QString path = u"/jobs/%1/complete"_s.arg(job.value("id"_L1).toString());
+        const test::Reply completed = bench.broker.asAgent(agent, "POST", path, end);
+        QVERIFY2(completed.status / 100 == 2, completed.body.constData());
+        QVERIFY(ConsoleBench::waitFor([&] { return page->notice() == notice; }));
+    }
+};
+
+QTEST_MAIN(TestOperationPages)
+#include "tst_operation_pages.moc"

@@ -1,0 +1,405 @@
+// Desktop integration: single instance, links, notifications, tray and command palette.
+#include "console/app/command_palette.h"
+#include "console/app/deep_link.h"
+#include "console/app/single_instance.h"
+#include "console/dashboard/dashboard_page.h"
+#include "console/pages/object_page.h"
+#include "console/requests/inbox_page.h"
+#include "console/requests/requests_page.h"
+#include "shared/core/uuid_text.h"
+#include "tests/console/support/console_fixture.h"
+#include "tests/support/broker/executed_change.h"
+
+#include <QDir>
+#include <QGraphicsTextItem>
+#include <QGraphicsView>
+#include <QHeaderView>
+#include <QProcess>
+#include <QStandardPaths>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using console::DesktopNotice;
+using console::SingleInstance;
+using test::ConsoleBench;
+
+namespace {
+
+/// Collects all notifications from now on.
+std::shared_ptr<std::vector<DesktopNotice>> collect(ConsoleBench &bench)
+{
+    auto told = std::make_shared<std::vector<DesktopNotice>>();
+    QObject::connect(&bench.console().notifier(), &console::Notifier::told, &bench.window(),
+                     [told](const DesktopNotice &notice) { told->push_back(notice); });
+    return told;
+}
+
+/// Returns the texts drawn in the chart.
+QStringList textsIn(const console::FigureView &figure)
+{
+    QStringList texts;
+    for (const QGraphicsView *chart : figure.findChildren<QGraphicsView *>()) {
+        for (const QGraphicsItem *item :
+             chart->isVisible() ? chart->items() : QList<QGraphicsItem *>()) {
+            if (const auto *text = qgraphicsitem_cast<const QGraphicsTextItem *>(item))
+                texts.append(text->toPlainText());
+        }
+    }
+    return texts;
+}
+
+void waitUntilLive(ConsoleBench &bench)
+{
+    if (!ConsoleBench::waitFor([&] { return bench.session().isLive(); }))
+        qFatal("there is no stream");
+}
+
+} // namespace
+
+class TestDesktop : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void linksNameARequestAndNothingElse()
+    {
+        const QString id = u"7d444840-9dc0-11d1-b245-5ffdce74fad2"_s;
+        const auto request = console::requestOfLink(u"sbroker://request/"_s + id);
+        QVERIFY(request);
+        QCOMPARE(core::toText(*request), id);
+        for (const QString &wrong :
+             {QString(), u"sbroker://request/"_s, u"sbroker://request/x"_s,
+              u"sbroker://reveal/"_s + id, u"https://request/"_s + id,
+              u"sbroker://request/"_s + id + u"/approve"_s,
+              u"sbroker://request/"_s + id + u"?approve=1"_s, u"sbroker://me@request/"_s + id,
+              u"sbroker://request:1/"_s + id})
+            QVERIFY2(!console::requestOfLink(wrong), qPrintable(wrong));
+    }
+
+    void theSecondHandsOverToTheFirst()
+    {
+        const QTemporaryDir settings;
+        const QString path = settings.filePath(u"console.ini"_s);
+        SingleInstance first(path);
+        QCOMPARE(first.begin({}), SingleInstance::Role::First);
+        QStringList heard;
+        connect(&first, &SingleInstance::messageReceived, this,
+                [&](const QString &message) { heard.append(message); });
+        QProcess program;
+        program.setProgram(qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-console"_s);
+        const QString link = u"sbroker://request/7d444840-9dc0-11d1-b245-5ffdce74fad2"_s;
+        program.setArguments({u"--settings"_s, path, link});
+        program.start();
+        QVERIFY(ConsoleBench::waitFor([&] { return program.state() == QProcess::NotRunning; }));
+        QCOMPARE(program.exitCode(), 0);
+        QCOMPARE(heard, QStringList{link});
+        program.setArguments({u"--settings"_s, path, u"sbroker://reveal/1"_s});
+        program.start();
+        QVERIFY(ConsoleBench::waitFor([&] { return program.state() == QProcess::NotRunning; }));
+        QCOMPARE(program.exitCode(), 2);
+        QCOMPARE(heard.size(), 1);
+    }
+
+    void quitEndsTheRunningConsole()
+    {
+        const QTemporaryDir settings;
+        const QString path = settings.filePath(u"console.ini"_s);
+        const QString program = qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-console"_s;
+        const QStringList quit{u"--settings"_s, path, u"--quit"_s};
+        // It starts none.
+        QCOMPARE(QProcess::execute(program, quit), 0);
+        QProcess running;
+        running.start(program, {u"--settings"_s, path});
+        QVERIFY(
+            ConsoleBench::waitFor([&] { return QFile::exists(console::instanceLockOf(path)); }));
+        // On a busy machine, the console may still be starting.
+        QVERIFY(ConsoleBench::waitFor([&] { return QProcess::execute(program, quit) == 0; }));
+        QVERIFY(running.waitForFinished());
+        QCOMPARE(running.exitStatus(), QProcess::NormalExit);
+        QCOMPARE(running.exitCode(), 0);
+    }
+
+    void aLinkAddsNoOptions()
+    {
+        QProcess program;
+        program.start(qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-console"_s,
+                      {u"--"_s, u"sbroker://x"_s, u"-platform"_s, u"other"_s, u"--version"_s});
+        QVERIFY(program.waitForFinished());
+        QCOMPARE(program.exitStatus(), QProcess::NormalExit);
+        QCOMPARE(program.exitCode(), 2);
+    }
+
+    void anotherAllocatorGetsBackWhatItGave()
+    {
+#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+        QSKIP("a sanitizer brings an allocator of its own");
+#endif
+        const QTemporaryDir settings;
+        const QString path = settings.filePath(u"console.ini"_s);
+        SingleInstance first(path);
+        QCOMPARE(first.begin({}), SingleInstance::Role::First);
+        QProcess program;
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(u"LD_PRELOAD"_s, u"libjemalloc.so.2"_s);
+        program.setProcessEnvironment(environment);
+        program.start(qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-console"_s,
+                      {u"--settings"_s, path});
+        QVERIFY(ConsoleBench::waitFor([&] { return program.state() == QProcess::NotRunning; }));
+        const QByteArray said = program.readAllStandardError();
+        QVERIFY2(!said.contains("cannot be preloaded"), said.constData());
+        QCOMPARE(program.exitStatus(), QProcess::NormalExit);
+        QCOMPARE(program.exitCode(), 0);
+    }
+
+    void oneThatWasKilledIsNotInTheWay()
+    {
+        const QTemporaryDir settings;
+        const QString path = settings.filePath(u"console.ini"_s);
+        QProcess program;
+        program.start(qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-console"_s,
+                      {u"--settings"_s, path});
+        QVERIFY(
+            ConsoleBench::waitFor([&] { return QFile::exists(console::instanceLockOf(path)); }));
+        program.kill();
+        QVERIFY(program.waitForFinished());
+        SingleInstance next(path);
+        QCOMPARE(next.begin({}), SingleInstance::Role::First);
+    }
+
+    void oneThatWasKilledWhileItLockedIsNotInTheWay()
+    {
+        const QTemporaryDir settings;
+        const QString path = settings.filePath(u"console.ini"_s);
+        QVERIFY(QFile(console::instanceLockOf(path)).open(QIODevice::WriteOnly));
+        SingleInstance next(path);
+        QCOMPARE(next.begin({}), SingleInstance::Role::First);
+    }
+
+    void aLinkWaitsForTheLogin()
+    {
+        ConsoleBench bench;
+        const QString id = bench.broker.submitPatch();
+        bench.broker.submitRead();
+        bench.console().follow(u"sbroker://request/"_s + id);
+        bench.signIn(u"approver"_s);
+        auto *shown = qobject_cast<console::RequestsPage *>(bench.window().currentPage());
+        QVERIFY(shown);
+        QVERIFY(
+            ConsoleBench::waitFor([&] { return core::toText(shown->detail().shownId()) == id; }));
+    }
+
+    void whoMayDecideIsToldWithoutValues()
+    {
+        ConsoleBench bench;
+        bench.signIn(u"approver"_s);
+        waitUntilLive(bench);
+        const auto told = collect(bench);
+        const QString id = bench.broker.submitPatch(R"({"KEYNAME":"CANARY-VALUE"})");
+        QVERIFY(ConsoleBench::waitFor([&] { return !told->empty(); }));
+        const DesktopNotice notice = told->front();
+        QVERIFY2(notice.title.contains(u"developer"_s), qPrintable(notice.title));
+        QVERIFY2(notice.text.contains(u"app/db"_s), qPrintable(notice.text));
+        QVERIFY(!notice.text.contains(u"CANARY"_s) && !notice.title.contains(u"CANARY"_s));
+        QCOMPARE(core::toText(notice.requestId), id);
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return bench.console().tray().trayIcon().toolTip().contains(u'1'); }));
+        // The user's own decision causes no notification.
+        bench.broker.approve(id);
+        QTest::qWait(500);
+        QCOMPARE(told->size(), std::size_t{1});
+        Q_EMIT bench.console().tray().requestWanted(notice.requestId);
+        QCOMPARE(bench.window().currentPage()->info().id, u"requests"_s);
+    }
+
+    void theRequesterIsToldWhatBecameOfIt()
+    {
+        ConsoleBench bench;
+        bench.signIn(u"developer"_s);
+        waitUntilLive(bench);
+        const auto told = collect(bench);
+        const QString id = bench.broker.submitPatch();
+        bench.broker.approve(id);
+        QVERIFY(ConsoleBench::waitFor([&] { return !told->empty(); }));
+        QCOMPARE(told->size(), std::size_t{1});
+        QCOMPARE(told->front().title, u"Your request was approved"_s);
+    }
+
+    void noticesHoldNoMarkup()
+    {
+        const QUuid me = QUuid::createUuid();
+        api::AccessRequest request{.id = QUuid::createUuid(),
+                                   .requesterName = u"<a href='x'>Eve</a>\n\u202e"_s,
+                                   .type = api::RequestType::Read,
+                                   .mayDecide = true};
+        request.environment = QString(4000, u'<');
+        const auto notice = console::noticeOf(request, me);
+        QVERIFY(notice);
+        for (const QString &text : {notice->title, notice->text})
+            QVERIFY2(!text.contains(u'<') && !text.contains(QChar(0x202e)), qPrintable(text));
+        QVERIFY(notice->text.size() < 400);
+        request.mayDecide = false;
+        QVERIFY(!console::noticeOf(request, me));
+    }
+
+    void commandsAreFoundByTheirWords()
+    {
+        ConsoleBench bench;
+        bench.signIn(u"approver"_s);
+        bench.window().showPage(u"inbox"_s);
+        QTest::keyClick(&bench.window(), Qt::Key_K, Qt::ControlModifier);
+        auto *palette = bench.dialog<console::CommandPalette>();
+        auto *list = ConsoleBench::child<QListWidget>(palette, u"commands"_s);
+        auto *words = ConsoleBench::child<QLineEdit>(palette, u"words"_s);
+        const int all = list->count();
+        // The palette does not list itself.
+        QVERIFY(list->findItems(u"Search…"_s, Qt::MatchContains).isEmpty());
+        QTest::keyClicks(words, u"requ go"_s);
+        QVERIFY(list->count() < all);
+        QCOMPARE(list->count(), 1);
+        QTest::keyClick(words, Qt::Key_Return);
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return bench.window().currentPage()->info().id == u"requests"_s; }));
+    }
+
+    void theDashboardLeadsToWhatNeedsAction()
+    {
+        ConsoleBench bench;
+        bench.broker.submitPatch();
+        const QString failed = bench.broker.submitPatch();
+        bench.broker.sql("UPDATE access_requests SET status = 'failed', finished_at = now() WHERE "
+                         "id = '" +
+                         failed.toLatin1() + "'");
+        bench.signIn(u"approver"_s);
+        auto *page = bench.page<console::DashboardPage>(u"dashboard"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return page->task(u"failed"_s) != nullptr; }));
+        QCOMPARE(page->task(u"pending"_s)->shown().text, u"1 pending request"_s);
+        QCOMPARE(page->task(u"agents"_s)->shown().text, u"No agents"_s);
+        ConsoleBench::click(page->task(u"failed"_s));
+        const auto *requests = qobject_cast<console::TablePage *>(bench.window().currentPage());
+        QCOMPARE(requests->info().id, u"requests"_s);
+        QVERIFY(ConsoleBench::waitFor([&] {
+            const auto &table =
+                const_cast<console::TablePage *>(requests)->panel().filter().table();
+            return table.rowCount() == 1 && table.rowId(0) == failed;
+        }));
+    }
+
+    void anEmergencyIsRedUntilItsReview()
+    {
+        ConsoleBench bench;
+        bench.broker.sql("UPDATE workflow_definitions SET emergency_role_id = "
+                         "(SELECT id FROM roles WHERE name = 'admin')");
+        const QString id = bench.broker.submitPatch();
+        const auto post = [&](const QString &verb, const QString &who, const QByteArray &body) {
+            return bench.broker.post(u"/api/v1/requests/%1/%2"_s.arg(id, verb), who, body).status;
+        };
+        QCOMPARE(post(u"emergency"_s, u"admin"_s, R"({"reason":"The shop is down."})"), 200);
+        test::executeInVault(bench.broker, id);
+        bench.broker.submitPatch();
+        bench.signIn(u"approver"_s);
+        bench.window().resize(1366, 768);
+        auto *dashboard = bench.page<console::DashboardPage>(u"dashboard"_s);
+        auto *reviews = dashboard->findChild<console::Banner *>(u"reviews"_s);
+        QVERIFY(reviews && ConsoleBench::waitFor([&] { return reviews->isVisible(); }));
+        QCOMPARE(reviews->text(), u"1 emergency waits for its review."_s);
+        ConsoleBench::click(reviews->findChild<QPushButton *>());
+        auto *list = qobject_cast<console::RequestsPage *>(bench.window().currentPage());
+        QVERIFY(list && ConsoleBench::waitFor([&] {
+                    return list->panel().filter().rowCount() == 1 &&
+                           list->detail().outcome().contains(u"Nobody has reviewed it yet."_s);
+                }));
+        const auto *outcome = ConsoleBench::child<console::Banner>(list, u"outcome"_s);
+        QCOMPARE(outcome->property("tone").toString(), u"bad"_s);
+        // The only row is selected.
+        console::TableView &view = list->panel().view();
+        const QAbstractItemModel &rows = list->panel().filter();
+        QModelIndex votes = rows.index(0, 0);
+        while (votes.isValid() && votes.data() != u"To review"_s)
+            votes = votes.siblingAtColumn(votes.column() + 1);
+        const QImage cell = view.viewport()->grab(view.visualRect(votes)).toImage();
+        bool hasRed = false;
+        for (int at = 0; at < cell.width() * cell.height(); ++at) {
+            const QColor colour = cell.pixelColor(at % cell.width(), at / cell.width());
+            hasRed = hasRed || colour.red() > colour.blue() + 120;
+        }
+        QVERIFY(hasRed);
+        QCOMPARE(post(u"review"_s, u"approver"_s, R"({"comment":"It was needed."})"), 200);
+        QVERIFY(ConsoleBench::waitFor([&] { return outcome->property("tone") == u"good"_s; }));
+    }
+
+    void aCardOfTheDashboardIsNotFilteredByWhatWasChosenBefore()
+    {
+        ConsoleBench bench;
+        bench.broker.mintAgent();
+        const QString executed = bench.broker.submitPatch();
+        bench.broker.sql("UPDATE access_requests SET status = 'executed', finished_at = now() "
+                         "WHERE id = '" +
+                         executed.toLatin1() + "'");
+        bench.signIn(u"approver"_s);
+        auto *agents = bench.page<console::ObjectPage>(u"agents"_s);
+        agents->open(u"status=offline"_s);
+        QVERIFY(
+            ConsoleBench::waitFor([&] { return agents->panel().shownState() == u"filtered"_s; }));
+        auto *requests = bench.page<console::RequestsPage>(u"requests"_s);
+        requests->open(u"status=failed&days=7"_s);
+        QVERIFY(
+            ConsoleBench::waitFor([&] { return requests->panel().shownState() == u"empty"_s; }));
+        requests->panel().quickFilter().setText(u"nowhere"_s);
+        const auto leadsTo = [&bench](const QString &card, console::TablePage *list) {
+            auto *page = bench.page<console::DashboardPage>(u"dashboard"_s);
+            if (!ConsoleBench::waitFor([&] { return page->task(card) != nullptr; }))
+                return false;
+            ConsoleBench::click(page->task(card));
+            return ConsoleBench::waitFor([&] { return list->panel().shownState() == u"table"_s; });
+        };
+        QVERIFY(leadsTo(u"agents"_s, agents));
+        QVERIFY(leadsTo(u"pending"_s, requests));
+    }
+
+    void theDashboardShowsChartsAndTables()
+    {
+        ConsoleBench bench;
+        bench.broker.submitPatch();
+        bench.signIn(u"approver"_s);
+        auto *page = bench.page<console::DashboardPage>(u"dashboard"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return page->figure(u"time"_s) != nullptr; }));
+        QCOMPARE(page->figure(u"created"_s)->shown().total(), 1);
+        console::FigureTable &days = page->days();
+        QVERIFY(!days.isVisible());
+        // Every name and number is drawn in full next to its bar.
+        QVERIFY(ConsoleBench::waitFor([&] {
+            const QStringList drawn = textsIn(*page->figure(u"time"_s));
+            const auto &counts = page->figure(u"time"_s)->shown().counts;
+            return std::all_of(counts.begin(), counts.end(), [&](const auto &each) {
+                return drawn.contains(u"%1: %2"_s.arg(each.first).arg(each.second));
+            });
+        }));
+        // Clicks through the widget, because its position still changes during the layout.
+        ConsoleBench::child<QCheckBox>(page, u"asTables"_s)->click();
+        QVERIFY(ConsoleBench::waitFor([&] { return days.isVisible(); }));
+        // Today comes first, and the total last. Only the page scrolls.
+        QCOMPARE(days.rowCount(), 15);
+        QCOMPARE(days.item(0, 1)->text(), u"1"_s);
+        QCOMPARE(days.item(1, 1)->text(), u"0"_s);
+        QCOMPARE(days.item(14, 1)->text(), u"1"_s);
+        QVERIFY(ConsoleBench::waitFor([&] {
+            return days.viewport()->height() >= days.verticalHeader()->length() &&
+                   days.viewport()->width() >= days.horizontalHeader()->length();
+        }));
+    }
+
+    void theIconHoldsTheNumber()
+    {
+        const auto image = [](int count) {
+            return console::countedIcon(count).pixmap(32, 32).toImage();
+        };
+        QVERIFY(image(1) != image(0));
+        QVERIFY(image(1) != image(2));
+        QCOMPARE(image(100), image(5000));
+    }
+};
+
+QTEST_MAIN(TestDesktop)
+#include "tst_desktop.moc"

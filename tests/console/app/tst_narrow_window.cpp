@@ -1,0 +1,316 @@
+// Lists and details in a small window, such as that of a laptop at 150 %: what matters stays in
+// sight.
+#include "console/app/navigation_list.h"
+#include "console/pages/records.h"
+#include "console/policies/policy_simulator.h"
+#include "console/requests/considered_policy_columns.h"
+#include "console/requests/inbox_page.h"
+#include "console/requests/request_columns.h"
+#include "console/style/text_style.h"
+#include "console/widgets/fact_list.h"
+#include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/seeded_data.h"
+
+#include <algorithm>
+
+#include <QHeaderView>
+#include <QTabWidget>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using namespace sb::console;
+using test::chooseRow;
+using test::ConsoleBench;
+
+namespace {
+
+api::AccessRequest pendingRequest(const QString &ref)
+{
+    return {.id = QUuid::createUuidV5(QUuid(), ref),
+            .requesterName = u"dora"_s,
+            .justification = u"The old password leaked into a log on Monday."_s,
+            .effectiveRef = ref,
+            .requiredApprovals = 2};
+}
+
+int columnOf(const TableModel &model, const QString &id)
+{
+    int column = 0;
+    while (column < model.columnCount() && model.columnId(column) != id)
+        ++column;
+    return column;
+}
+
+/// Makes the view narrower until it leaves out a column.
+void narrow(TableView &view)
+{
+    const std::size_t all = view.wantedColumns().size();
+    for (int width = 1600; width > 200 && view.shownColumns().size() == all; width -= 20) {
+        view.resize(width, 200);
+        QCoreApplication::processEvents();
+    }
+}
+
+/// True when the list of the page has a visible column with each title.
+bool shows(TablePage *page, const QStringList &titles)
+{
+    const TableView &view = page->panel().view();
+    QStringList shown;
+    for (const int column : view.shownColumns())
+        shown.append(view.model()->headerData(column, Qt::Horizontal).toString());
+    return std::all_of(titles.begin(), titles.end(),
+                       [&shown](const QString &title) { return shown.contains(title); });
+}
+
+/// True when no scroll area cuts anything off the widget.
+bool isWhole(const QWidget &widget)
+{
+    QRect part = widget.rect();
+    for (const QWidget *each = &widget; !each->isWindow(); each = each->parentWidget())
+        part = part.translated(each->pos()) & each->parentWidget()->rect();
+    return widget.isVisible() && part.size() == widget.size();
+}
+
+/// True when the details of the page show that fact without scrolling.
+bool tells(const TablePage *page, const QString &fact)
+{
+    const auto texts = page->findChildren<TextBlock *>();
+    return std::any_of(texts.begin(), texts.end(), [&fact](const TextBlock *text) {
+        return text->accessibleName() == fact && isWhole(*text);
+    });
+}
+
+} // namespace
+
+class TestNarrowWindow : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void theHighestRankGivesWayFirst()
+    {
+        using Places = std::set<std::size_t>;
+        const ColumnNeed column{.usual = 100, .whole = 100};
+        ColumnNeed name = column;
+        name.isName = true;
+        ColumnNeed spare = column;
+        spare.rank = 1;
+        const std::vector<ColumnNeed> needs{column, spare, column, spare, name};
+        QVERIFY(columnsWithoutRoom(needs, 500) == Places());
+        QVERIFY(columnsWithoutRoom(needs, 400) == Places({3}));
+        QVERIFY(columnsWithoutRoom(needs, 300) == Places({1, 3}));
+        // Three columns stay, with the name among them.
+        QVERIFY(columnsWithoutRoom(needs, 100) == Places({1, 3}));
+        ColumnNeed fixed = spare;
+        fixed.isFixed = true;
+        QVERIFY(columnsWithoutRoom({column, column, column, fixed}, 300) == Places({2}));
+    }
+
+    void aLongTextIsCutBeforeItsColumnGoes()
+    {
+        const ColumnNeed column{.usual = 100, .whole = 100};
+        const ColumnNeed longText{.least = 60, .usual = 400, .whole = 350};
+        QVERIFY(columnsWithoutRoom({column, column, column, longText}, 450).empty());
+        RowTableModel<api::ConsideredPolicy> model(consideredPolicyColumns());
+        TableFilterModel filter(model);
+        TableView view;
+        view.setTable(filter);
+        model.setRows({{.policyId = QUuid::createUuid(),
+                        .name = u"match-all (system default)"_s,
+                        .mismatches = {{u"secret_ref_prefix"_s, u"shop/payment/production/"_s,
+                                        u"shop/database"_s}}}});
+        view.resize(650, 200);
+        view.show();
+        QTRY_COMPARE(view.horizontalHeader()->length(), view.viewport()->width());
+        QTest::qWait(50);
+        QCOMPARE(view.shownColumns(), view.wantedColumns());
+    }
+
+    void whatTheUserAskedForStays()
+    {
+        RowTableModel<api::AccessRequest> model(requestColumns(RequestList::Inbox));
+        TableFilterModel filter(model);
+        TableView view;
+        view.setTable(filter);
+        model.setRows({pendingRequest(u"shop/database"_s)});
+        const std::vector<int> all = view.shownColumns();
+        const int why = columnOf(model, u"justification"_s);
+        view.resize(1600, 200);
+        view.show();
+        QTRY_COMPARE(view.horizontalHeader()->length(), view.viewport()->width());
+        narrow(view);
+        QVERIFY(view.isColumnHidden(why));
+        QVERIFY(!view.isColumnHidden(columnOf(model, u"expires"_s)));
+        // Copies and files do not depend on the window.
+        QCOMPARE(view.wantedColumns(), all);
+        view.showColumn(why, false);
+        view.showColumn(why, true);
+        QVERIFY(!view.isColumnHidden(why));
+        QVERIFY(view.shownColumns().size() < all.size());
+        // Also after a restart.
+        TableView next;
+        TableFilterModel nextFilter(model);
+        next.setTable(nextFilter);
+        next.restoreLayout(view.saveLayout());
+        next.resize(view.size());
+        next.show();
+        QTRY_VERIFY(next.shownColumns().size() < all.size());
+        QVERIFY(!next.isColumnHidden(why));
+        // A column that the user moves to the front is wanted, too.
+        TableView moved;
+        TableFilterModel movedFilter(model);
+        moved.setTable(movedFilter);
+        moved.horizontalHeader()->moveSection(why, 0);
+        moved.resize(view.size());
+        moved.show();
+        QTRY_VERIFY(moved.shownColumns().size() < all.size());
+        QVERIFY(!moved.isColumnHidden(why));
+        // Those that another column has passed on its way to the end are not.
+        TableView passed;
+        TableFilterModel passedFilter(model);
+        passed.setTable(passedFilter);
+        passed.horizontalHeader()->moveSection(columnOf(model, u"type"_s), model.columnCount() - 1);
+        passed.resize(view.size());
+        passed.show();
+        QTRY_VERIFY(passed.isColumnHidden(why));
+        QVERIFY(!passed.isColumnHidden(columnOf(model, u"expires"_s)));
+    }
+
+    void theInboxOfALaptopShowsWhoAsksForWhichKeys()
+    {
+        RowTableModel<api::AccessRequest> model(requestColumns(RequestList::Inbox));
+        TableFilterModel filter(model);
+        TableView view;
+        view.setTable(filter);
+        api::AccessRequest request =
+            pendingRequest(u"kundenportal/prod-eu-central-1/search-index"_s);
+        request.requesterName = request.requesterEmail = u"dora.lind@example.org"_s;
+        request.targetKeys = {u"PASSWORD"_s, u"USER"_s};
+        model.setRows({request});
+        // What a window of 1366 pixels leaves for the list.
+        view.resize(1104, 200);
+        view.show();
+        QTRY_COMPARE(view.horizontalHeader()->length(), view.viewport()->width());
+        QCOMPARE(view.shownColumns(), view.wantedColumns());
+        for (const int column : {columnOf(model, u"keys"_s), columnOf(model, u"requester"_s)})
+            QTRY_VERIFY(view.columnWidth(column) >= view.widthOfTexts(column));
+    }
+
+    void theSecretsOfAnApplicationStay()
+    {
+        RowTableModel<api::ArgocdApplication> model(
+            applicationColumns([](const api::ArgocdApplication &) { return u"shop/"_s; }));
+        TableFilterModel filter(model);
+        TableView view;
+        view.setTable(filter);
+        model.setRows({{.name = u"shop"_s,
+                        .applicationNamespace = u"argocd"_s,
+                        .project = u"payments"_s,
+                        .destinationCluster = u"eu-1"_s,
+                        .healthStatus = u"Healthy"_s,
+                        .syncStatus = u"Synced"_s}});
+        view.resize(1600, 200);
+        view.show();
+        QTRY_COMPARE(view.horizontalHeader()->length(), view.viewport()->width());
+        narrow(view);
+        QVERIFY(view.isColumnHidden(columnOf(model, u"cluster"_s)));
+        QVERIFY(!view.isColumnHidden(columnOf(model, u"secrets"_s)));
+    }
+
+    void twoTimesStandSideBySide()
+    {
+        FactList facts;
+        facts.show({{u"Created"_s, u"2026-12-22 17:53:43 UTC"_s},
+                    {u"Changed"_s, u"2026-12-22 17:53:44 UTC"_s}});
+        facts.resize(facts.fontMetrics().averageCharWidth() * 92, 100);
+        facts.setVisible(true);
+        const auto values = facts.findChildren<TextBlock *>();
+        QTRY_VERIFY(values.at(1)->x() > values.at(0)->geometry().right());
+        QCOMPARE(values.at(1)->y(), values.at(0)->y());
+    }
+
+    void aFactHasNotTheFontOfTheOneBefore()
+    {
+        const ConsoleBench themed;
+        FactList facts;
+        facts.setVisible(true);
+        for (const bool isMono : {true, false, true, false}) {
+            facts.show({{.name = u"Name"_s, .value = u"value"_s, .isMono = isMono}});
+            QCoreApplication::processEvents();
+            QCOMPARE(facts.findChild<TextBlock *>()->document()->defaultFont().family(),
+                     fontOf(isMono ? TextRole::Mono : TextRole::Body).family());
+        }
+    }
+
+    void theSelectedPageStaysInTheNavigation()
+    {
+        const ConsoleBench themed;
+        NavigationList pages;
+        for (int number = 0; number < 20; ++number)
+            pages.addPage(QString::number(number), u"Page"_s, u"policy"_s, {});
+        pages.setOffered(u"3"_s, false);
+        pages.resize(200, 300);
+        pages.show();
+        pages.choose(u"12"_s);
+        const auto isVisible = [&pages] {
+            const QRect entry = pages.visualItemRect(pages.currentItem());
+            return entry.top() >= 0 && entry.bottom() < pages.viewport()->height();
+        };
+        QTRY_VERIFY(isVisible());
+        pages.setOffered(u"3"_s, true);
+        QTRY_VERIFY(isVisible());
+        pages.resize(200, 150);
+        QTRY_VERIFY(isVisible());
+    }
+
+    void listsTellWhatMatters()
+    {
+        ConsoleBench bench;
+        test::seed(bench.broker);
+        test::seedAdministration(bench.broker);
+        const QByteArray start = "repeat('a-long-beginning/', 5)";
+        bench.broker.sql("UPDATE access_requests SET effective_ref = " + start +
+                         " || effective_ref");
+        bench.broker.sql("UPDATE secrets SET secret_ref = " + start + " || secret_ref");
+        bench.broker.sql("UPDATE sync_jobs SET status = 'failed', error = 'Vault is sealed.' "
+                         "WHERE status = 'succeeded'");
+        bench.signIn(u"ann"_s);
+        // A laptop with 1366×768 pixels at 150 %.
+        bench.window().resize(911, 500);
+        auto *inbox = bench.page<InboxPage>(u"inbox"_s);
+        chooseRow(inbox, u"shop/database"_s);
+        QVERIFY(ConsoleBench::waitFor([&] {
+            return shows(inbox, {u"Secret"_s, u"Requester"_s, u"Approvals"_s, u"Expires"_s});
+        }));
+        auto *jobs = bench.page<ObjectPage>(u"jobs"_s);
+        chooseRow(jobs, u"sealed"_s);
+        QVERIFY(ConsoleBench::waitFor([&] {
+            return shows(jobs, {u"Status"_s, u"Secret"_s, u"Message"_s}) &&
+                   tells(jobs, u"Message"_s);
+        }));
+        auto *secrets = bench.page<ObjectPage>(u"secrets"_s);
+        chooseRow(secrets, u"shop/database"_s);
+        QVERIFY(ConsoleBench::waitFor([&] {
+            return shows(secrets, {u"Secret"_s, u"Status"_s}) && tells(secrets, u"Status"_s);
+        }));
+        // The result of a test stands below its form.
+        auto *policies = bench.page<ObjectPage>(u"policies"_s);
+        chooseRow(policies, u"production"_s);
+        PolicySimulator &simulator = *policies->findChild<console::PolicySimulator *>();
+        for (QTabWidget *tabs : policies->findChildren<QTabWidget *>()) {
+            if (tabs->indexOf(&simulator) >= 0)
+                tabs->setCurrentWidget(&simulator);
+        }
+        simulator.secret().setText(u"shop/database"_s);
+        test::clickOn(policies, u"simulate"_s);
+        const auto *verdict = ConsoleBench::child<TextBlock>(&simulator, u"verdict"_s);
+        QVERIFY(ConsoleBench::waitFor([&] {
+            return simulator.verdict().contains(u"You are the requester"_s) && isWhole(*verdict);
+        }));
+    }
+};
+
+QTEST_MAIN(TestNarrowWindow)
+#include "tst_narrow_window.moc"

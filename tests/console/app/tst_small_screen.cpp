@@ -1,0 +1,243 @@
+// All pages and dialogs fit on a Full HD screen at 200 % without cut texts.
+#include "console/audit/audit.h"
+#include "console/forms/edit_dialog.h"
+#include "console/forms/form_area.h"
+#include "console/login/login_dialog.h"
+#include "console/pages/object_page.h"
+#include "console/pages/records.h"
+#include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/cut_texts.h"
+#include "tests/console/support/every_dialog.h"
+
+#include <QApplication>
+#include <QFile>
+#include <QHeaderView>
+#include <QLabel>
+#include <QLineEdit>
+#include <QScreen>
+#include <QScrollBar>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using console::Colours;
+using test::ConsoleBench;
+
+namespace {
+
+int visibleRows(const console::TableView &table)
+{
+    return table.viewport()->height() / table.verticalHeader()->defaultSectionSize();
+}
+
+/// Returns texts that are still cut after loading and layout. These take a while on a busy machine.
+QStringList cutForGoodIn(QWidget *widget)
+{
+    QStringList cut;
+    QTest::qWait(200);
+    static_cast<void>(QTest::qWaitFor(
+        [&] {
+            cut = test::cutTextsIn(*widget);
+            return cut.isEmpty();
+        },
+        3000));
+    return cut;
+}
+
+QStringList faultsOf(QDialog &dialog)
+{
+    const QString name = dialog.objectName() + u' ' + dialog.windowTitle();
+    QStringList faults;
+    const QStringList cut = cutForGoodIn(&dialog);
+    const QRect room = QGuiApplication::primaryScreen()->availableGeometry();
+    const QRect taken = dialog.frameGeometry();
+    if (!room.contains(taken))
+        faults.append(u"%1 takes %2×%3 at %4, %5"_s.arg(name)
+                          .arg(taken.width())
+                          .arg(taken.height())
+                          .arg(taken.x())
+                          .arg(taken.y()));
+    for (const QString &text : cut)
+        faults.append(name + u": "_s + text);
+    return faults;
+}
+
+} // namespace
+
+class TestSmallScreen : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void everyDialogFitsAndNothingIsCut()
+    {
+        QCOMPARE(QGuiApplication::primaryScreen()->size(), QSize(960, 540));
+        ConsoleBench bench;
+        const test::SeededData data = test::seed(bench.broker);
+        bench.window().askForLogin();
+        QStringList faults = cutForGoodIn(&bench.window());
+        bench.signIn(u"ann"_s);
+        console::NameDirectory names(bench.session());
+        for (const auto &dialog : test::everyDialog(bench, names, data)) {
+            dialog->show();
+            faults += faultsOf(*dialog);
+            dialog->hide();
+        }
+        QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
+    }
+
+    void theEffectOfARuleStaysInSight()
+    {
+        ConsoleBench bench;
+        bench.signIn(u"admin"_s);
+        console::NameDirectory names(bench.session());
+        const std::unique_ptr<QDialog> workflow(console::editWorkflow(bench.session(), names, {}));
+        const std::unique_ptr<QDialog> policy(console::editPolicy(bench.session(), names, {}));
+        for (QDialog *dialog : std::initializer_list<QDialog *>{workflow.get(), policy.get()}) {
+            dialog->show();
+            const auto *effect = ConsoleBench::child<console::Banner>(dialog, u"effect"_s);
+            QVERIFY2(ConsoleBench::waitFor([&] {
+                         return effect->visibleRegion().boundingRect().size() == effect->size();
+                     }),
+                     qPrintable(dialog->objectName()));
+            dialog->hide();
+        }
+    }
+
+    void aFormThatFitsHasNoScrollBar()
+    {
+        console::FormArea area;
+        auto *text = new QLabel(u"one two three four five six seven eight nine ten"_s);
+        text->setWordWrap(true);
+        area.column().addWidget(text);
+        // Beside a scroll bar, the text would need another line.
+        int width = 200;
+        while (area.heightNeeded(width) > area.heightNeeded(2000))
+            ++width;
+        const int needed = area.heightNeeded(width);
+        const auto isScrolling = [&area] { return area.verticalScrollBar()->isVisible(); };
+        area.resize(width, needed / 2);
+        area.show();
+        QVERIFY(ConsoleBench::waitFor(isScrolling));
+        area.resize(width, needed);
+        QVERIFY(ConsoleBench::waitFor([&] { return !isScrolling(); }));
+        // Some window managers make a window a little lower than wanted.
+        area.resize(width, needed - 1);
+        QTest::qWait(100);
+        QVERIFY(!isScrolling());
+    }
+
+    void placeholdersAreReadable()
+    {
+        console::Theme theme;
+        for (const auto look : {console::LookChoice::Dark, console::LookChoice::Light}) {
+            theme.apply(look);
+            const Colours &colours = console::coloursFor(console::currentPalette());
+            QLineEdit field;
+            field.ensurePolished();
+            QCOMPARE(field.palette().color(QPalette::PlaceholderText), colours.muted);
+        }
+    }
+
+    void listsKeepTheirRows()
+    {
+        ConsoleBench bench;
+        test::seed(bench.broker);
+        bench.broker.sql("WITH p AS (INSERT INTO projects (name) VALUES ('portal') RETURNING id) "
+                         "INSERT INTO environments (project_id, name, type) "
+                         "SELECT p.id, 'stage-' || n, 'dev' FROM p, generate_series(1, 9) n");
+        bench.signIn(u"ann"_s);
+        // A laptop with 1366×768 pixels at 150 %.
+        bench.window().resize(911, 500);
+        auto *audit = bench.page<console::AuditPage>(u"audit"_s);
+        console::TableView &events = audit->panel().view();
+        QVERIFY(ConsoleBench::waitFor([&] { return events.model()->rowCount() > 6; }));
+        events.selectSourceRow(0);
+        QVERIFY2(ConsoleBench::waitFor([&] { return visibleRows(events) >= 6; }),
+                 qPrintable(QString::number(visibleRows(events))));
+        auto *projects = bench.page<console::ObjectPage>(u"projects"_s);
+        console::TableView &list = projects->panel().view();
+        QVERIFY(ConsoleBench::waitFor([&] { return list.model()->rowCount() > 0; }));
+        list.selectSourceRow(0);
+        console::TableView &environments = test::listIn(projects, u"environments"_s).view();
+        // The list takes no more room than its rows need.
+        QVERIFY2(ConsoleBench::waitFor([&] {
+                     return visibleRows(environments) >= 4 &&
+                            visibleRows(list) >= std::min(3, list.model()->rowCount());
+                 }),
+                 qPrintable(u"%1 and %2"_s.arg(visibleRows(list)).arg(visibleRows(environments))));
+    }
+
+    void aNoticeCoversNothingAndMovesNothing()
+    {
+        ConsoleBench bench;
+        bench.signIn(u"admin"_s);
+        bench.window().resize(911, 500);
+        for (const QString &id : {u"requests"_s, u"projects"_s, u"dashboard"_s}) {
+            auto *page = bench.page<console::Page>(id);
+            QCoreApplication::processEvents();
+            const auto places = [page] {
+                QList<QRect> all;
+                for (const QWidget *part :
+                     page->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
+                    if (part->isVisible() && part != &page->notices())
+                        all.append(part->geometry());
+                }
+                return all;
+            };
+            const QList<QRect> before = places();
+            page->tell({.text = u"A long notice. "_s.repeated(40)});
+            QCoreApplication::processEvents();
+            QVERIFY(page->notices().isVisible());
+            QCOMPARE(places(), before);
+            for (const QRect &place : before)
+                QVERIFY(!place.intersects(page->notices().geometry()));
+            ConsoleBench::click(ConsoleBench::child<QToolButton>(page, u"closeNotice"_s));
+            QCOMPARE(page->notice(), QString());
+        }
+    }
+
+    void everyPageFits()
+    {
+        ConsoleBench bench;
+        test::seed(bench.broker);
+        bench.signIn(u"ann"_s);
+        const QSize room = QGuiApplication::primaryScreen()->availableGeometry().size();
+        bench.window().resize(room);
+        QStringList faults;
+        for (const console::PageEntry &entry : console::allPages()) {
+            bench.window().showPage(entry.info.id);
+            for (const QString &text : cutForGoodIn(&bench.window()))
+                faults.append(entry.info.id + u": "_s + text);
+            // Room next to the navigation and below the menus.
+            const QSize least = bench.window().currentPage()->minimumSizeHint();
+            const QSize has = room - bench.window().size() + bench.window().currentPage()->size();
+            if (least.width() > has.width() || least.height() > has.height())
+                faults.append(u"%1 needs %2×%3, has %4×%5"_s.arg(entry.info.id)
+                                  .arg(least.width())
+                                  .arg(least.height())
+                                  .arg(has.width())
+                                  .arg(has.height()));
+        }
+        QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
+    }
+};
+
+int main(int argc, char *argv[])
+{
+    const QTemporaryDir directory;
+    QFile screens(directory.filePath(u"screens.json"_s));
+    if (!screens.open(QIODevice::WriteOnly))
+        return 1;
+    screens.write(R"({"screens":[{"name":"small","x":0,"y":0,"width":1920,"height":1080,)"
+                  R"("logicalDpi":96,"logicalBaseDpi":96,"dpr":1}]})");
+    screens.close();
+    qputenv("QT_QPA_PLATFORM", "offscreen:configfile=" + screens.fileName().toUtf8());
+    qputenv("QT_SCALE_FACTOR", "2");
+    const QApplication application(argc, argv);
+    TestSmallScreen test;
+    return QTest::qExec(&test, argc, argv);
+}
+
+#include "tst_small_screen.moc"

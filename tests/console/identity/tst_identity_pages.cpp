@@ -1,0 +1,136 @@
+// Sessions that people list and end, and roles of groups.
+#include "console/forms/confirm_dialog.h"
+#include "console/forms/edit_dialog.h"
+#include "console/forms/plain_dialog.h"
+#include "console/pages/object_page.h"
+#include "tests/console/support/admin_clicks.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::clickOn;
+using test::ConsoleBench;
+
+namespace {
+
+const QByteArray openSessions = "sessions WHERE revoked_at IS NULL";
+
+console::PlainDialog *openOwnSessions(ConsoleBench &bench, int count)
+{
+    test::triggerMenu(bench.window(), u"&My sessions…"_s);
+    auto *dialog = bench.dialog<console::PlainDialog>(u"sessionsDialog"_s);
+    if (!ConsoleBench::waitFor(
+            [&] { return test::listIn(dialog, u"sessions"_s).filter().rowCount() == count; }))
+        qFatal("%d sessions are shown", test::listIn(dialog, u"sessions"_s).filter().rowCount());
+    return dialog;
+}
+
+void confirmIt(ConsoleBench &bench)
+{
+    const QPointer<QDialog> confirm = bench.dialog<console::ConfirmDialog>();
+    clickOn(confirm, u"send"_s);
+    test::waitUntilClosed(confirm);
+}
+
+} // namespace
+
+class TestIdentityPages : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void ownSessionsAreListedAndEnded()
+    {
+        ConsoleBench bench;
+        (void)bench.broker.login(u"developer"_s);
+        (void)bench.broker.login(u"developer"_s);
+        bench.signIn(u"developer"_s);
+        console::PlainDialog *dialog = openOwnSessions(bench, 3);
+        console::TableView &list = test::listIn(dialog, u"sessions"_s).view();
+        auto *end = ConsoleBench::child<QPushButton>(dialog, u"endSession"_s);
+        const console::TableModel &sessions = list.table()->table();
+        int own = -1;
+        for (int row = 0; row < sessions.rowCount(); ++row) {
+            if (sessions.searchText(row).contains(u"this session"_s))
+                own = row;
+        }
+        QCOMPARE(own, 0);
+        QVERIFY2(sessions.searchText(own).contains(u"sb-console on "_s),
+                 qPrintable(sessions.searchText(own)));
+        // The menu signs out of this one.
+        list.selectSourceRow(own);
+        QVERIFY(!end->isEnabled());
+        list.selectSourceRow(1);
+        QVERIFY(end->isEnabled());
+        QVERIFY(QTest::qWaitForWindowActive(dialog));
+        list.setFocus();
+        QTest::keyClick(&list, Qt::Key_Delete);
+        confirmIt(bench);
+        QVERIFY(ConsoleBench::waitFor([&] { return sessions.rowCount() == 2; }));
+        clickOn(dialog, u"endOtherSessions"_s);
+        confirmIt(bench);
+        QVERIFY(ConsoleBench::waitFor([&] { return sessions.rowCount() == 1; }));
+        QCOMPARE(bench.broker.count(openSessions), 1);
+        QVERIFY(!ConsoleBench::child<QPushButton>(dialog, u"endOtherSessions"_s)->isEnabled());
+        dialog->reject();
+        bench.window().currentPage()->refresh();
+        QTest::qWait(100);
+        QVERIFY(bench.session().isSignedIn());
+    }
+
+    void administratorsEndThoseOfAUser()
+    {
+        ConsoleBench bench;
+        (void)bench.broker.login(u"developer"_s);
+        bench.signIn(u"admin"_s);
+        auto *users = bench.page<console::ObjectPage>(u"users"_s);
+        test::chooseRow(users, u"developer"_s);
+        clickOn(users, u"sessions"_s);
+        auto *dialog = bench.dialog<console::PlainDialog>(u"sessionsDialog"_s);
+        QCOMPARE(dialog->windowTitle(), u"Sessions of developer@example.org"_s);
+        auto *endAll = ConsoleBench::child<QPushButton>(dialog, u"endOtherSessions"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return endAll->isEnabled(); }));
+        ConsoleBench::click(endAll);
+        confirmIt(bench);
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return test::listIn(dialog, u"sessions"_s).shownState() == u"empty"_s; }));
+        QCOMPARE(bench.broker.count(openSessions + " AND user_id = '" +
+                                    bench.broker.idOf(u"developer"_s).toByteArray() + "'"),
+                 0);
+        QVERIFY(bench.session().isSignedIn());
+    }
+
+    void aGroupGetsARoleAndLosesIt()
+    {
+        ConsoleBench bench;
+        bench.signIn(u"admin"_s);
+        auto *page = bench.page<console::ObjectPage>(u"group-roles"_s);
+        clickOn(page, u"grantGroupRole"_s);
+        const QPointer<console::EditDialogBase> dialog = bench.dialog<console::EditDialogBase>();
+        auto *role = ConsoleBench::child<QComboBox>(dialog, u"role_id"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return role->findText(u"approver"_s) >= 0; }));
+        test::typeInto(dialog, u"group_name"_s, u" Shop-Leads "_s);
+        clickOn(dialog, u"send"_s);
+        QVERIFY(ConsoleBench::child<QLabel>(dialog, u"fault-role_id"_s)->isVisible());
+        role->setCurrentIndex(role->findText(u"approver"_s));
+        const QString effect = test::effectIn(dialog);
+        QVERIFY2(effect.startsWith(u"Everybody in the group can "_s) &&
+                     effect.contains(u"approve requests"_s) && effect.contains(u"everywhere"_s),
+                 qPrintable(effect));
+        clickOn(dialog, u"send"_s);
+        test::waitUntilClosed(dialog.data());
+        QCOMPARE(bench.broker.count("group_roles WHERE group_name = 'Shop-Leads'"), 1);
+        test::chooseRow(page, u"shop-leads"_s);
+        QVERIFY(ConsoleBench::waitFor([&] {
+            return page->panel().view().table()->table().searchText(0).contains(u"approver"_s);
+        }));
+        clickOn(page, u"revokeGroupRole"_s);
+        confirmIt(bench);
+        QCOMPARE(bench.broker.count("group_roles"), 0);
+    }
+};
+
+QTEST_MAIN(TestIdentityPages)
+#include "tst_identity_pages.moc"

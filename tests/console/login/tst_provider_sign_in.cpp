@@ -1,0 +1,192 @@
+// The console signs in with an identity provider. The test replaces the system's browser.
+#include "tests/console/support/console_fixture.h"
+#include "tests/support/fakes/scripted_provider.h"
+#include "tests/support/programs/http_browser.h"
+
+#include <QDesktopServices>
+#include <QDialogButtonBox>
+#include <QPushButton>
+#include <QTest>
+#include <QTimer>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::ConsoleBench;
+using test::ScriptedProvider;
+
+namespace {
+
+const QByteArray publicUrl = "http://broker.example"_ba;
+
+} // namespace
+
+class TestProviderSignIn : public QObject
+{
+    Q_OBJECT
+
+public Q_SLOTS:
+
+    void visit(const QUrl &url) { m_opened = url; }
+
+private:
+    ScriptedProvider m_provider;
+    std::unique_ptr<ConsoleBench> m_bench;
+    QUrl m_opened;
+
+    void configure(config::ServerConfig &config) const
+    {
+        config.publicUrl = QString::fromLatin1(publicUrl);
+        config.providerLogin.client = {.issuer = m_provider.issuer(),
+                                       .clientId = ScriptedProvider::clientId,
+                                       .clientSecret = core::SecretBytes::copyOf(
+                                           ScriptedProvider::clientSecret.toStdString())};
+        config.providerLogin.name = u"Example Corp"_s;
+        config.providerLogin.scopes = u"openid"_s;
+    }
+
+    /// Clicks the button and plays the browser.
+    void signIn(console::LoginDialog *login, const QString &name = u"withProvider"_s)
+    {
+        auto *button = ConsoleBench::child<QPushButton>(login, name);
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return button->isVisible() && button->text().contains(u"Example Corp"_s); }));
+        QCOMPARE(button->text(), u"Sign in &with Example Corp"_s);
+        m_opened.clear();
+        ConsoleBench::click(button);
+        QVERIFY(!m_opened.isEmpty());
+        QCOMPARE(login->windowTitle(), u"Continue in your browser"_s);
+        (void)test::browse(m_opened.toEncoded(), publicUrl,
+                           QUrl(m_bench->broker.application->url()));
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        QDesktopServices::setUrlHandler(u"http"_s, this, "visit");
+        m_bench = std::make_unique<ConsoleBench>(
+            [this](config::ServerConfig &config) { configure(config); });
+        m_bench->window().begin();
+    }
+
+    void cleanupTestCase()
+    {
+        m_bench.reset();
+        QDesktopServices::unsetUrlHandler(u"http"_s);
+    }
+
+    void refusalIsShown()
+    {
+        m_provider.behave({.error = u"access_denied"_s});
+        auto *login = m_bench->dialog<console::LoginDialog>();
+        signIn(login);
+        QVERIFY(ConsoleBench::waitFor([&] { return !login->problem().isEmpty(); }));
+        QVERIFY2(login->problem().startsWith(u"The identity provider did not log you in."),
+                 qPrintable(login->problem()));
+    }
+
+    void theBrowserCanBeOpenedAgain()
+    {
+        auto *login = m_bench->dialog<console::LoginDialog>();
+        auto *begin = ConsoleBench::child<QPushButton>(login, u"withProvider"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return begin->isVisible(); }));
+        ConsoleBench::click(begin);
+        QVERIFY(!begin->isVisible());
+        auto *again = ConsoleBench::child<QPushButton>(login, u"send"_s);
+        QCOMPARE(again->text(), u"&Open the browser again"_s);
+        const QUrl first = std::exchange(m_opened, {});
+        ConsoleBench::click(again);
+        QCOMPARE(m_opened, first);
+        auto *cancel = login->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Cancel);
+        QVERIFY(cancel->isVisible());
+        ConsoleBench::click(cancel);
+        QVERIFY(begin->isVisible());
+        QCOMPARE(login->problem(), QString());
+    }
+
+    void theConsoleDoesNotWaitForever()
+    {
+        auto *login = m_bench->dialog<console::LoginDialog>();
+        auto *begin = ConsoleBench::child<QPushButton>(login, u"withProvider"_s);
+        ConsoleBench::click(begin);
+        auto *patience = login->findChild<QTimer *>(u"browserPatience"_s);
+        QVERIFY(patience->isActive());
+        QCOMPARE(patience->intervalAsDuration(), std::chrono::minutes(10));
+        patience->start(0);
+        QVERIFY(ConsoleBench::waitFor([&] { return begin->isVisible(); }));
+        QCOMPARE(login->problem(), u"Nobody signed in with the browser within 10 minutes. To try "
+                                   "again, choose “Sign in with Example Corp”."_s);
+        patience->setInterval(std::chrono::minutes(10));
+    }
+
+    void existingAccountAsksForItsPassword()
+    {
+        m_provider.behave(
+            {.person = {{u"sub"_s, u"app-1"_s}, {u"email"_s, u"approver@example.org"_s}}});
+        auto *login = m_bench->dialog<console::LoginDialog>();
+        signIn(login);
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return login->problem().contains(u"Enter its password once"_s); }));
+        ConsoleBench::child<QLineEdit>(login, u"password"_s)
+            ->setText(QString::fromLatin1(test::BrokerBench::password));
+        ConsoleBench::click(ConsoleBench::child<QPushButton>(login, u"send"_s));
+        QVERIFY(ConsoleBench::waitFor([&] { return m_bench->session().isSignedIn(); }));
+        QCOMPARE(m_bench->session().user().email, u"approver@example.org"_s);
+    }
+
+    void browserSignsIn()
+    {
+        m_provider.behave({});
+        if (m_bench->session().isSignedIn())
+            m_bench->session().signOut();
+        signIn(m_bench->dialog<console::LoginDialog>());
+        QVERIFY(ConsoleBench::waitFor([&] { return m_bench->session().isSignedIn(); }));
+        QCOMPARE(m_bench->session().user().email, u"ada@corp.example"_s);
+        QCOMPARE(m_bench->store().profiles().front().email, u"ada@corp.example"_s);
+    }
+
+    /// People would type the password of their company's account there.
+    void noPasswordIsAskedWhereNoneCounts()
+    {
+        m_bench = std::make_unique<ConsoleBench>([this](config::ServerConfig &config) {
+            configure(config);
+            config.passwordLoginOnlyFor = QStringList{u"admin@example.org"_s};
+        });
+        m_bench->window().begin();
+        m_provider.behave({});
+        auto *login = m_bench->dialog<console::LoginDialog>();
+        auto *password = ConsoleBench::child<QLineEdit>(login, u"password"_s);
+        auto *send = ConsoleBench::child<QPushButton>(login, u"send"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return !password->isVisible(); }));
+        QCOMPARE(login->focusWidget(), send);
+        // Emergency accounts have one.
+        auto *advanced = ConsoleBench::child<QPushButton>(login, u"advanced"_s);
+        advanced->click();
+        QVERIFY(password->isVisible());
+        QCOMPARE(send->text(), u"Sign &in"_s);
+        advanced->click();
+        signIn(login, u"send"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return m_bench->session().isSignedIn(); }));
+    }
+
+    /// Meanwhile the browser is the active window.
+    void keysReachTheListAfterwards()
+    {
+        QTRY_VERIFY(!m_bench->window().loginDialog());
+        QWidget browser;
+        browser.show();
+        browser.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&browser));
+        m_bench->session().signOut();
+        signIn(m_bench->dialog<console::LoginDialog>(), u"send"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return m_bench->session().isSignedIn(); }));
+        QTRY_VERIFY(!m_bench->window().loginDialog());
+        m_bench->window().activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&m_bench->window()));
+        const auto *page = m_bench->window().currentPage();
+        QTRY_VERIFY(page->isAncestorOf(QApplication::focusWidget()));
+    }
+};
+
+QTEST_MAIN(TestProviderSignIn)
+#include "tst_provider_sign_in.moc"

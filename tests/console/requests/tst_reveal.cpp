@@ -1,0 +1,453 @@
+// Revealed values: shown once, hidden by default and wiped afterwards.
+#include "console/forms/confirm_dialog.h"
+#include "console/requests/decide/reveal_dialog.h"
+#include "console/requests/requests_page.h"
+#include "console/style/time_text.h"
+#include "console/widgets/secret_clipboard.h"
+#include "tests/console/support/console_fixture.h"
+#include "tests/console/support/seeded_data.h"
+
+#include <QClipboard>
+#include <QFile>
+#include <QFileDialog>
+#include <QMimeData>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using console::RevealDialog;
+using test::ConsoleBench;
+
+namespace {
+
+/// Returns a read request of `developer` that an agent has answered with these values.
+QString readableRequest(ConsoleBench &bench, const std::map<QString, QByteArray> &values)
+{
+    const QString id = bench.broker.submitRead();
+    const test::BrokerBench::BenchAgent agent = bench.broker.mintAgent();
+    bench.broker.approve(id);
+    test::answerRead(bench.broker, agent, id, values);
+    return id;
+}
+
+RevealDialog *openDialog(ConsoleBench &bench, const QString &id)
+{
+    bench.signIn(u"developer"_s);
+    auto *page = bench.page<console::RequestsPage>(u"requests"_s);
+    page->open(id);
+    auto *reveal = ConsoleBench::child<QPushButton>(page, u"reveal"_s);
+    if (!ConsoleBench::waitFor([&] { return reveal->isVisible() && reveal->isEnabled(); }))
+        qFatal("nothing can be revealed");
+    ConsoleBench::click(reveal);
+    return bench.dialog<RevealDialog>();
+}
+
+QPushButton *buttonOf(RevealDialog *dialog, const QString &key)
+{
+    QPushButton *button = nullptr;
+    ConsoleBench::waitFor([&] {
+        button = dialog->findChild<QPushButton *>(u"reveal-"_s + key);
+        return button && button->isVisible();
+    });
+    return button;
+}
+
+console::SecretReveal &secretIn(RevealDialog *dialog, const QString &key = u"A"_s)
+{
+    return *ConsoleBench::child<console::SecretReveal>(dialog, u"secret-"_s + key);
+}
+
+QByteArray valueIn(RevealDialog *dialog, const QString &key = u"A"_s)
+{
+    const std::string_view bytes = secretIn(dialog, key).lines().value().view();
+    return {bytes.data(), static_cast<qsizetype>(bytes.size())};
+}
+
+} // namespace
+
+class TestReveal : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void oneClickShowsEachValueOnce()
+    {
+        ConsoleBench bench;
+        // The last one stays, so that the window can be opened again.
+        const QString id =
+            readableRequest(bench, {{u"A"_s, "value of A"}, {u"B"_s, "b"}, {u"C"_s, "c"}});
+        RevealDialog *dialog = openDialog(bench, id);
+        QPushButton *first = buttonOf(dialog, u"A"_s);
+        ConsoleBench::click(first);
+        QVERIFY(ConsoleBench::waitFor([&] { return valueIn(dialog) == "value of A"; }));
+        QVERIFY(secretIn(dialog).lines().isShown());
+        QVERIFY(!first->isVisible());
+        // The first value stays open.
+        ConsoleBench::click(buttonOf(dialog, u"B"_s));
+        QVERIFY(ConsoleBench::waitFor([&] { return valueIn(dialog, u"B"_s) == "b"; }));
+        QVERIFY(secretIn(dialog).lines().isShown() && secretIn(dialog, u"B"_s).lines().isShown());
+        // Otherwise, closing the window would lose them.
+        for (const QString &key : {u"A"_s, u"B"_s})
+            ConsoleBench::child<QPushButton>(&secretIn(dialog, key), u"copy"_s)->click();
+        const QPointer<RevealDialog> open = dialog;
+        dialog->reject();
+        QVERIFY(!open || valueIn(dialog).isEmpty());
+        QVERIFY(ConsoleBench::waitFor([&] { return open.isNull(); }));
+        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
+        ConsoleBench::click(ConsoleBench::child<QPushButton>(page, u"reveal"_s));
+        dialog = bench.dialog<RevealDialog>();
+        QVERIFY(ConsoleBench::waitFor([&] {
+            const auto *again = dialog->findChild<QPushButton *>(u"reveal-A"_s);
+            return again && !again->isVisible();
+        }));
+    }
+
+    void runningAccessRevealsAgainUntilItIsEnded()
+    {
+        ConsoleBench bench;
+        bench.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
+        bench.signIn(u"developer"_s);
+        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
+        const auto press = [](QWidget *parent, const QString &name) {
+            auto *button = ConsoleBench::child<QPushButton>(parent, name);
+            QVERIFY(
+                ConsoleBench::waitFor([&] { return button->isVisible() && button->isEnabled(); }));
+            ConsoleBench::click(button);
+        };
+        const auto says = [page](const QString &words) {
+            return ConsoleBench::waitFor([&] {
+                return ConsoleBench::child<QLabel>(page, u"access"_s)->text().contains(words);
+            });
+        };
+        const auto newest = [&] {
+            return bench.broker.value(
+                "SELECT id FROM access_requests ORDER BY created_at DESC LIMIT 1");
+        };
+        page->open(u"new"_s);
+        auto *form = bench.dialog<console::SubmitRequestDialog>();
+        form->startWith(api::AccessRequest{.type = api::RequestType::Read,
+                                           .justification = u"migration"_s,
+                                           .targetProviderType = u"file"_s,
+                                           .targetSecretRef = u"app/db"_s,
+                                           .accessSeconds = 7200});
+        press(form, u"send"_s);
+        QVERIFY(says(u"Access for 2 hours, from the first reveal."_s));
+        const auto agent = bench.broker.mintAgent();
+        bench.broker.approve(newest());
+        test::answerRead(bench.broker, agent, newest(), {{u"A"_s, "old"}});
+        QCOMPARE(bench.broker
+                     .post(u"/api/v1/requests/%1/wraps/%2/consume"_s.arg(
+                               newest(), bench.broker.value("SELECT id FROM secret_wraps")),
+                           u"developer"_s)
+                     .status,
+                 200);
+        QVERIFY(says(u"It ends in "_s));
+        const auto *reveal = ConsoleBench::child<QPushButton>(page, u"reveal"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return reveal->text() == u"&Reveal again"_s; }));
+        press(page, u"reveal"_s);
+        QVERIFY(says(u"Further look"_s));
+        test::answerRead(bench.broker, agent, newest(), {{u"A"_s, "new"}});
+        auto *dialog = bench.dialog<RevealDialog>();
+        ConsoleBench::click(buttonOf(dialog, u"A"_s));
+        QVERIFY(ConsoleBench::waitFor([&] { return valueIn(dialog) == "new"; }));
+        ConsoleBench::child<QPushButton>(&secretIn(dialog), u"copy"_s)->click();
+        dialog->reject();
+        press(page, u"endAccess"_s);
+        press(bench.dialog<console::ConfirmDialog>(), u"send"_s);
+        QVERIFY(says(u"It has ended."_s));
+        QVERIFY(!reveal->isVisible());
+    }
+
+    void theRequestSaysHowLongItsValuesWait()
+    {
+        ConsoleBench bench;
+        const QString id = readableRequest(bench, {{u"A"_s, "a"}});
+        bench.signIn(u"developer"_s);
+        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
+        page->open(id);
+        const auto says = [page](const QString &words) {
+            return ConsoleBench::waitFor([&] { return page->detail().outcome().contains(words); });
+        };
+        QVERIFY(says(u"reveal each value once, within"_s));
+        const auto *again = ConsoleBench::child<QPushButton>(page, u"again"_s);
+        QVERIFY(!again->isVisible());
+        QCOMPARE(bench.broker
+                     .post(u"/api/v1/requests/%1/wraps/%2/consume"_s.arg(
+                               id, bench.broker.value("SELECT id FROM secret_wraps")),
+                           u"developer"_s)
+                     .status,
+                 200);
+        page->detail().refresh();
+        QVERIFY(says(u"All values have been revealed."_s));
+        QVERIFY(again->isVisible());
+        QVERIFY(!ConsoleBench::child<QPushButton>(page, u"reveal"_s)->isVisible());
+    }
+
+    void allValuesAreRevealedOneAfterTheOther()
+    {
+        ConsoleBench bench;
+        RevealDialog *dialog =
+            openDialog(bench, readableRequest(bench, {{u"A"_s, "a"}, {u"B"_s, "b"}}));
+        QVERIFY(buttonOf(dialog, u"A"_s));
+        auto *all = ConsoleBench::child<QPushButton>(dialog, u"revealAll"_s);
+        ConsoleBench::click(all);
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return valueIn(dialog) == "a" && valueIn(dialog, u"B"_s) == "b"; }));
+        QVERIFY(!all->isVisible());
+    }
+
+    void escapeLosesNothing()
+    {
+        ConsoleBench bench;
+        RevealDialog *dialog = openDialog(bench, readableRequest(bench, {{u"A"_s, "a"}}));
+        ConsoleBench::click(buttonOf(dialog, u"A"_s));
+        QVERIFY(ConsoleBench::waitFor([&] { return secretIn(dialog).lines().isShown(); }));
+        QTest::keyClick(dialog, Qt::Key_Escape);
+        QVERIFY(dialog->isVisible() && !secretIn(dialog).lines().isShown());
+        QCOMPARE(dialog->problem(), QString());
+        QTest::keyClick(dialog, Qt::Key_Escape);
+        QTest::keyClick(dialog, Qt::Key_Escape);
+        dialog->close();
+        QVERIFY(dialog->isVisible());
+        QVERIFY2(dialog->problem().contains(u"not copied or saved “A”"_s),
+                 qPrintable(dialog->problem()));
+        QCOMPARE(valueIn(dialog), "a"_ba);
+        ConsoleBench::click(ConsoleBench::child<QPushButton>(&secretIn(dialog), u"copy"_s));
+        QCOMPARE(dialog->problem(), QString());
+        QTest::keyClick(dialog, Qt::Key_Escape);
+        QVERIFY(!dialog->isVisible());
+    }
+
+    void anOldListDoesNotOfferAValueAgain()
+    {
+        ConsoleBench bench;
+        api::WrapInfo wrap{.id = QUuid::createUuid(),
+                           .keyName = u"A"_s,
+                           .consumed = true,
+                           .expiresAt = console::currentTime().plusSeconds(600)};
+        console::RevealedValue value(bench.session(), QUuid::createUuid(), wrap);
+        wrap.consumed = false;
+        value.update(wrap);
+        QVERIFY(!value.isAvailable());
+    }
+
+    void aByteOrderMarkIsCopiedAndTakenBack()
+    {
+        console::SecretClipboard clipboard(std::chrono::milliseconds(50));
+        const QByteArray value = "\xef\xbb\xbfs3cret";
+        clipboard.copy(core::SecretBytes::copyOf(std::string_view(value.constData(), 9)));
+        QCOMPARE(QGuiApplication::clipboard()->text().toUtf8(), value);
+        QVERIFY(
+            ConsoleBench::waitFor([] { return QGuiApplication::clipboard()->text().isEmpty(); }));
+    }
+
+    void whatWasRevealedElsewhereIsSaidSo()
+    {
+        ConsoleBench bench;
+        const QString id = readableRequest(bench, {{u"A"_s, "a"}});
+        RevealDialog *dialog = openDialog(bench, id);
+        QPushButton *button = buttonOf(dialog, u"A"_s);
+        const QString wrap = bench.broker.value("SELECT id FROM secret_wraps");
+        QCOMPARE(bench.broker
+                     .post(u"/api/v1/requests/%1/wraps/%2/consume"_s.arg(id, wrap), u"developer"_s)
+                     .status,
+                 200);
+        ConsoleBench::click(button);
+        QVERIFY(ConsoleBench::waitFor([&] { return !dialog->problem().isEmpty(); }));
+        QVERIFY2(dialog->problem().contains(u"revealed before"_s), qPrintable(dialog->problem()));
+        QVERIFY(valueIn(dialog).isEmpty());
+    }
+
+    void theValueHidesWhenTheWindowIsLeft()
+    {
+        ConsoleBench bench;
+        RevealDialog *dialog = openDialog(bench, readableRequest(bench, {{u"A"_s, "a"}}));
+        ConsoleBench::click(buttonOf(dialog, u"A"_s));
+        QVERIFY(ConsoleBench::waitFor([&] { return !valueIn(dialog).isEmpty(); }));
+        QVERIFY(secretIn(dialog).lines().isShown());
+        QWidget other;
+        other.show();
+        other.activateWindow();
+        QVERIFY(ConsoleBench::waitFor([&] { return !secretIn(dialog).lines().isShown(); }));
+        QCOMPARE(valueIn(dialog), "a"_ba);
+    }
+
+    void lockingWipesIt()
+    {
+        ConsoleBench bench;
+        QPointer<RevealDialog> dialog = openDialog(bench, readableRequest(bench, {{u"A"_s, "a"}}));
+        ConsoleBench::click(buttonOf(dialog, u"A"_s));
+        QVERIFY(ConsoleBench::waitFor([&] { return !valueIn(dialog).isEmpty(); }));
+        QVERIFY(QTest::qWaitForWindowActive(dialog));
+        QTest::keyClick(dialog->windowHandle(), Qt::Key_L, Qt::ControlModifier);
+        QVERIFY(!dialog->isVisible());
+        QVERIFY(valueIn(dialog).isEmpty());
+        bench.signIn(u"developer"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return dialog->isVisible(); }));
+        QVERIFY2(dialog->problem().contains(u"locked"_s), qPrintable(dialog->problem()));
+    }
+
+    void aValueThatNobodySawIsNotLostByAccident()
+    {
+        ConsoleBench bench;
+        // Binary data cannot be shown, only saved.
+        RevealDialog *dialog =
+            openDialog(bench, readableRequest(bench, {{u"A"_s, "a"}, {u"B"_s, "\xff"}}));
+        ConsoleBench::click(buttonOf(dialog, u"B"_s));
+        QVERIFY(ConsoleBench::waitFor([&] { return !valueIn(dialog, u"B"_s).isEmpty(); }));
+        QTest::keyClick(dialog, Qt::Key_Escape);
+        QVERIFY(dialog->isVisible());
+        QCOMPARE(valueIn(dialog, u"B"_s), "\xff"_ba);
+        QVERIFY(!dialog->problem().isEmpty());
+        ConsoleBench::click(buttonOf(dialog, u"A"_s));
+        QVERIFY(ConsoleBench::waitFor([&] { return !valueIn(dialog).isEmpty(); }));
+        QVERIFY(dialog->problem().isEmpty());
+        ConsoleBench::click(ConsoleBench::child<QPushButton>(&secretIn(dialog), u"copy"_s));
+        dialog->reject();
+        QVERIFY(dialog->isVisible());
+        // The button of the question discards the value and closes the dialog.
+        ConsoleBench::click(
+            ConsoleBench::child<console::Banner>(dialog, u"problem"_s)->findChild<QPushButton *>());
+        QVERIFY(!dialog->isVisible());
+        // The copy is meant for another window, so it stays after the dialog has closed. Locking
+        // clears it.
+        QCOMPARE(QGuiApplication::clipboard()->text(), u"a"_s);
+        bench.session().lock();
+        QVERIFY(QGuiApplication::clipboard()->text().isEmpty());
+    }
+
+    void aFileIsNotReplacedByNothing()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"kept"_s);
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write("before") == 6);
+        file.close();
+        console::SecretReveal widget;
+        widget.setVisible(true);
+        widget.show(u"K"_s, core::SecretBytes::copyOf(std::string_view("value")));
+        ConsoleBench::child<QPushButton>(&widget, u"save"_s)->click();
+        auto *asking = widget.findChild<QFileDialog *>();
+        QVERIFY(asking && asking->isVisible());
+        asking->selectFile(path);
+        // The value expires while the file dialog is open.
+        widget.wipe();
+        QVERIFY(!asking->isVisible());
+        Q_EMIT asking->fileSelected(path);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(file.readAll(), "before"_ba);
+    }
+
+    void wideCharactersHaveRoom()
+    {
+        console::SecretReveal widget;
+        widget.resize(400, 200);
+        widget.setVisible(true);
+        const auto linesOf = [&widget](const QString &text) {
+            QByteArray utf8 = text.toUtf8();
+            widget.show(u"K"_s, core::SecretBytes::takeFrom(utf8));
+            widget.lines().setShown(true);
+            const QScrollBar &bar = *widget.lines().verticalScrollBar();
+            return bar.maximum() + bar.pageStep();
+        };
+        const int narrow = linesOf(QString(4000, u'a'));
+        QVERIFY(narrow > 0);
+        // The last line may have a single character.
+        QVERIFY(linesOf(QString(4000, QChar(0x6f22))) >= 2 * narrow - 1);
+    }
+
+    void byKeyboardAlone()
+    {
+        ConsoleBench bench;
+        QVERIFY(!readableRequest(bench, {{u"A"_s, "a"}, {u"B"_s, "b"}}).isEmpty());
+        bench.signIn(u"developer"_s);
+        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
+        const auto *reveal = ConsoleBench::child<QPushButton>(page, u"reveal"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return reveal->isVisible() && reveal->isEnabled(); }));
+        QTest::keyClick(&page->panel().view(), Qt::Key_Return);
+        auto *dialog = bench.dialog<RevealDialog>();
+        const QPushButton *first = buttonOf(dialog, u"A"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return dialog->focusWidget() == first; }));
+        QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
+        // A second press must not reveal the next value.
+        QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
+        QVERIFY(ConsoleBench::waitFor([&] { return !valueIn(dialog).isEmpty(); }));
+        QVERIFY(secretIn(dialog).lines().isShown());
+        QCOMPARE(dialog->focusWidget(), &secretIn(dialog).lines());
+        QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
+        QTest::keyClick(dialog->focusWidget(), Qt::Key_C, Qt::ControlModifier);
+        QCOMPARE(QGuiApplication::clipboard()->text(), u"a"_s);
+        QVERIFY(buttonOf(dialog, u"B"_s)->isVisible());
+        const auto tabTo = [&](const QString &name) {
+            for (int step = 0; step < 12; ++step) {
+                QWidget *focus = dialog->focusWidget();
+                if (focus && focus->objectName() == name)
+                    return true;
+                QTest::keyClick(focus ? focus : dialog, Qt::Key_Tab);
+            }
+            return false;
+        };
+        QVERIFY(tabTo(u"toggle"_s));
+        QTest::keyClick(dialog->focusWidget(), Qt::Key_Space);
+        QVERIFY(!secretIn(dialog).lines().isShown());
+        QTest::keyClick(dialog, Qt::Key_Escape);
+        QVERIFY(!dialog->isVisible());
+    }
+
+    void theClipboardIsClearedUnlessItHasChanged()
+    {
+        using namespace std::chrono_literals;
+        QClipboard &clipboard = *QGuiApplication::clipboard();
+        console::SecretClipboard secret(50ms);
+        secret.copy(core::SecretBytes::copyOf(std::string_view("s3cret")));
+        QCOMPARE(clipboard.text(), u"s3cret"_s);
+        QCOMPARE(clipboard.mimeData()->data(u"x-kde-passwordManagerHint"_s), "secret"_ba);
+        QVERIFY(ConsoleBench::waitFor([&] { return clipboard.text().isEmpty(); }));
+        secret.copy(core::SecretBytes::copyOf(std::string_view("s3cret")));
+        clipboard.setText(u"something else"_s);
+        QTest::qWait(150);
+        QCOMPARE(clipboard.text(), u"something else"_s);
+        {
+            console::SecretClipboard brief;
+            QCOMPARE(brief.keepFor(), std::chrono::milliseconds(10s));
+            brief.copy(core::SecretBytes::copyOf(std::string_view("s3cret")));
+        }
+        QVERIFY(clipboard.text().isEmpty());
+    }
+
+    void valuesOfAnyKind_data()
+    {
+        QTest::addColumn<QByteArray>("value");
+        QTest::addColumn<bool>("canBeShown");
+        QTest::newRow("empty") << QByteArray() << false;
+        QTest::newRow("binary") << QByteArray("\x00\xff", 2) << false;
+        QTest::newRow("1 MiB in one line") << QByteArray(1024 * 1024, 'v') << true;
+        QTest::newRow("lines") << QByteArray("a\nb\n\xd7\xa9") << true;
+    }
+
+    void valuesOfAnyKind()
+    {
+        QFETCH(QByteArray, value);
+        QFETCH(bool, canBeShown);
+        console::SecretReveal widget;
+        widget.resize(400, 300);
+        widget.setVisible(true);
+        widget.show(u"K"_s, core::SecretBytes::copyOf(std::string_view(
+                                value.constData(), static_cast<std::size_t>(value.size()))));
+        auto *toggle = ConsoleBench::child<QPushButton>(&widget, u"toggle"_s);
+        QCOMPARE(toggle->isEnabled(), canBeShown);
+        QCOMPARE(ConsoleBench::child<QPushButton>(&widget, u"copy"_s)->isEnabled(), canBeShown);
+        toggle->click();
+        QCOMPARE(widget.lines().isShown(), canBeShown);
+        const QImage shown = widget.grab().toImage();
+        widget.conceal();
+        QCOMPARE(widget.grab().toImage() != shown, canBeShown);
+    }
+};
+
+QTEST_MAIN(TestReveal)
+#include "tst_reveal.moc"

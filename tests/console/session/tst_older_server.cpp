@@ -1,0 +1,212 @@
+// With an older server, the console says which setting is too new. The refusals are those of
+// versions 0.1.0 and 0.2.0, which refuse every member, key and parameter that they do not know.
+#include "console/forms/edit_dialog.h"
+#include "console/pages/object_page.h"
+#include "console/requests/requests_page.h"
+#include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/proxied_fixture.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using console::EditDialogBase;
+using test::clickOn;
+using test::ConsoleBench;
+
+namespace {
+
+test::ScriptedAnswer refusal(const QString &text, const QString &pointer, const QString &code)
+{
+    const QJsonObject detail{{u"pointer"_s, pointer}, {u"detail"_s, text}};
+    const QJsonObject problem{
+        {u"error"_s, code}, {u"message"_s, text}, {u"errors"_s, QJsonArray{detail}}};
+    return {.status = code == "invalid_value"_L1 ? 422 : 400,
+            .body = QJsonDocument(problem).toJson()};
+}
+
+/// In the words of version 0.2.0.
+test::ScriptedAnswer unknown(const QString &what, const QString &pointer,
+                             const QString &code = u"invalid_field"_s)
+{
+    return refusal(u"Unknown %1 “%2”. Use id."_s.arg(what, pointer.section(u'/', -1)), pointer,
+                   code);
+}
+
+} // namespace
+
+class TestOlderServer : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_bench = std::make_unique<test::ProxiedBench>();
+        m_bench->broker.sql("INSERT INTO projects (name) VALUES ('shop');"
+                            "INSERT INTO environments (project_id, name, type) "
+                            "SELECT id, 'live', 'other' FROM projects WHERE name = 'shop'");
+        m_bench->signIn(u"admin"_s);
+    }
+
+    void cleanup()
+    {
+        m_bench->proxy.spoilNothing();
+        for (EditDialogBase *form : m_bench->window().findChildren<EditDialogBase *>())
+            form->reject();
+    }
+
+    void cleanupTestCase() { m_bench.reset(); }
+
+    void aGrantGetsNoEndAndNoStage()
+    {
+        EditDialogBase *form = open(u"assignments"_s, u"auditor"_s, u"setGrantEnd"_s);
+        const QByteArray call = "POST /api/v1/user-roles";
+        test::typeInto(form, u"ends_at"_s, u"14d"_s);
+        QCOMPARE(problemAfter(form, call, unknown(u"member"_s, u"/ends_at"_s)),
+                 u"This server is too old for roles that end. Upgrade it."_s);
+        QVERIFY(m_bench->proxy.requests(call).back().body.contains("ends_at"));
+        QCOMPARE(problemAfter(form, call, unknown(u"member"_s, u"/never_ends"_s)),
+                 u"This server is too old for roles that end. Upgrade it."_s);
+        QCOMPARE(problemAfter(form, call,
+                              unknown(u"key"_s, u"/scope/environment_type"_s, u"invalid_value"_s)),
+                 u"This server is too old for policies and roles for a stage. Upgrade it."_s);
+    }
+
+    void theFirstVersionHasOtherWords()
+    {
+        EditDialogBase *form = open(u"workflows"_s, u"standard"_s, u"editWorkflow"_s);
+        const auto isTooOld = [&](const QString &text, const QString &pointer,
+                                  const QString &code) {
+            return problemAfter(form, "PUT /api/v1/workflows", refusal(text, pointer, code))
+                .startsWith(u"This server is too old for "_s);
+        };
+        QVERIFY(isTooOld(u"is not known here"_s, u"/further_groups"_s, u"invalid_field"_s));
+        QVERIFY(isTooOld(u"this route does not know the parameter"_s, u"running_access"_s,
+                         u"invalid_query"_s));
+        QVERIFY(
+            isTooOld(u"is not a known key"_s, u"/scope/environment_type"_s, u"invalid_value"_s));
+        QVERIFY(!isTooOld(u"is not a known key"_s, u"/scope/typo"_s, u"invalid_value"_s));
+    }
+
+    void aStageStays()
+    {
+        auto *page = m_bench->page<console::ObjectPage>(u"projects"_s);
+        test::chooseRow(page, u"shop"_s);
+        console::TablePanel &environments = test::listIn(page, u"environments"_s);
+        QTRY_COMPARE(environments.filter().rowCount(), 1);
+        environments.view().selectSourceRow(0);
+        EditDialogBase *form = open(u"projects"_s, {}, u"editStage"_s);
+        QCOMPARE(problemAfter(form, "PUT /api/v1/environments",
+                              {.status = 404, .body = R"({"error":"not_found","message":"No."})"}),
+                 u"The environment is gone, or this server is too old to change a stage."_s);
+    }
+
+    void aWorkflowNamesWhatIsTooNew()
+    {
+        EditDialogBase *form = open(u"workflows"_s, u"standard"_s, u"editWorkflow"_s);
+        for (const auto &[member, words] :
+             {std::pair(u"/further_groups"_s, u"several groups"_s),
+              std::pair(u"/remind_after_seconds"_s, u"reminders"_s),
+              std::pair(u"/emergency_role_id"_s, u"emergencies"_s),
+              std::pair(u"/max_access_seconds"_s, u"access for some hours"_s),
+              std::pair(u"/later_setting"_s, u"“Later setting”"_s)})
+            QCOMPARE(problemAfter(form, "PUT /api/v1/workflows", unknown(u"member"_s, member)),
+                     u"This server is too old for %1. Upgrade it."_s.arg(words));
+    }
+
+    void aWorkflowHasOnlyTheNewMembersThatAreUsed()
+    {
+        EditDialogBase *form = open(u"workflows"_s, {}, u"newWorkflow"_s);
+        test::typeInto(form, u"name"_s, u"plain"_s);
+        QStringList unused{u"remind_after_seconds"_s, u"max_access_seconds"_s,
+                           u"emergency_role_id"_s};
+        QStringList used;
+        const auto expectMembers = [&] {
+            (void)problemAfter(form, "POST /api/v1/workflows", {.status = 400});
+            const QByteArray sent = m_bench->proxy.requests("POST /api/v1/workflows").back().body;
+            for (const QString &member : used + unused + QStringList{u"further_groups"_s})
+                QCOMPARE(sent.contains(member.toLatin1()), used.contains(member));
+        };
+        expectMembers();
+        while (!unused.isEmpty()) {
+            used.append(unused.takeFirst());
+            auto *choices = ConsoleBench::child<QComboBox>(form, used.back());
+            QTRY_VERIFY(choices->count() > 1);
+            choices->setCurrentIndex(1);
+            expectMembers();
+        }
+    }
+
+    void aRequestNamesWhatIsTooNew()
+    {
+        console::SubmitRequestDialog form(m_bench->session(), m_bench->store());
+        form.startWith(api::AccessRequest{.type = api::RequestType::Read,
+                                          .targetProviderType = u"file"_s,
+                                          .targetSecretRef = u"shop/db"_s});
+        form.show();
+        for (const auto &[member, words] :
+             {std::pair(u"/access_seconds"_s, u"for access for some hours"_s),
+              std::pair(u"/not_before"_s, u"to write a change later"_s),
+              std::pair(u"/corrects_id"_s, u"for corrections"_s),
+              std::pair(u"/key_values/K/remove"_s, u"to remove keys"_s),
+              std::pair(u"/key_values/K/ask"_s, u"to ask others for a value"_s)}) {
+            const QString problem =
+                problemAfter(&form, "POST /api/v1/requests", unknown(u"member"_s, member));
+            QVERIFY2(problem.startsWith(u"This server is too old "_s + words), qPrintable(problem));
+        }
+    }
+
+    void anUndoIsNamed()
+    {
+        const api::AccessRequest change{.id = QUuid::createUuid()};
+        console::UndoDialog form(m_bench->session(), change,
+                                 console::UndoDialog::Start::FromChange);
+        form.show();
+        QTRY_VERIFY(!form.problem().isEmpty());
+        QVERIFY2(form.problem().contains(u"too old to undo"_s), qPrintable(form.problem()));
+    }
+
+    void runningAccessIsNoFilter()
+    {
+        m_bench->proxy.spoil(
+            "GET /api/v1/requests?",
+            unknown(u"query parameter"_s, u"running_access"_s, u"invalid_query"_s));
+        auto *page = m_bench->page<console::RequestsPage>(u"requests"_s);
+        page->open(u"status=running"_s);
+        QTRY_VERIFY(std::ranges::any_of(page->findChildren<QLabel *>(), [](const QLabel *label) {
+            return label->isVisible() &&
+                   label->text().contains(u"too old for access for some hours"_s);
+        }));
+    }
+
+private:
+    EditDialogBase *open(const QString &pageId, const QString &row, const QString &button)
+    {
+        auto *page = m_bench->page<console::ObjectPage>(pageId);
+        if (!row.isEmpty())
+            test::chooseRow(page, row);
+        clickOn(page, button);
+        auto *form = m_bench->dialog<EditDialogBase>();
+        const auto *send = ConsoleBench::child<QPushButton>(form, u"send"_s);
+        ConsoleBench::waitFor([send] { return send->isEnabled(); });
+        return form;
+    }
+
+    QString problemAfter(console::FormDialog *form, const QByteArray &call,
+                         const test::ScriptedAnswer &answer)
+    {
+        m_bench->proxy.spoil(call, answer);
+        clickOn(form, u"send"_s);
+        ConsoleBench::waitFor([form] { return !form->problem().isEmpty(); });
+        return form->problem();
+    }
+
+    std::unique_ptr<test::ProxiedBench> m_bench;
+};
+
+QTEST_MAIN(TestOlderServer)
+#include "tst_older_server.moc"

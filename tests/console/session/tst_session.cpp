@@ -1,0 +1,338 @@
+// Expired sessions, locked windows and unreachable servers. No input is lost and every state is
+// shown.
+#include "console/requests/inbox_page.h"
+#include "console/requests/requests_page.h"
+#include "console/session/name_directory.h"
+#include "tests/console/support/console_fixture.h"
+#include "tests/console/support/scripted_broker.h"
+
+#include <functional>
+#include <memory>
+
+#include <QPushButton>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using console::Session;
+using test::ConsoleBench;
+using test::json;
+using test::ScriptedBroker;
+using test::ScriptedConsole;
+
+namespace {
+
+void typePassword(console::LoginDialog *login)
+{
+    ConsoleBench::child<QLineEdit>(login, u"password"_s)
+        ->setText(QString::fromLatin1(test::BrokerBench::password));
+    ConsoleBench::click(ConsoleBench::child<QPushButton>(login, u"send"_s));
+}
+
+console::InboxPage *inboxOf(ScriptedConsole &console)
+{
+    console.app.window().showPage(u"inbox"_s);
+    return qobject_cast<console::InboxPage *>(console.app.window().page(u"inbox"_s));
+}
+
+} // namespace
+
+class TestSession : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void aRevokedSessionLeadsToALoginOverTheSameView()
+    {
+        ConsoleBench bench;
+        bench.broker.submitPatch();
+        bench.signIn(u"approver"_s);
+        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
+        page->panel().quickFilter().setText(u"app"_s);
+        const QUuid shown = page->detail().shownId();
+        QVERIFY(!shown.isNull());
+        bench.broker.sql("UPDATE sessions SET revoked_at = now()");
+        page->refresh();
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return bench.session().state() == Session::State::Expired; }));
+        auto *login = bench.dialog<console::LoginDialog>();
+        QCOMPARE(ConsoleBench::child<QLineEdit>(login, u"email"_s)->text(),
+                 u"approver@example.org"_s);
+        QVERIFY(page->isVisible());
+        typePassword(login);
+        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isSignedIn(); }));
+        QCOMPARE(bench.window().currentPage(), page);
+        QCOMPARE(page->panel().quickFilter().text(), u"app"_s);
+        QCOMPARE(page->detail().shownId(), shown);
+    }
+
+    void aLockedWindowHidesAllAndKeepsThePlace()
+    {
+        ConsoleBench bench;
+        bench.broker.submitPatch();
+        bench.signIn(u"approver"_s);
+        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
+        bench.session().lock();
+        QVERIFY(!page->isVisible());
+        QVERIFY(bench.session().token().isEmpty());
+        QVERIFY(ConsoleBench::waitFor([&] {
+            return bench.broker.count("sessions s JOIN users u ON u.id = s.user_id WHERE "
+                                      "s.revoked_at IS NULL AND u.display_name = 'approver'") == 0;
+        }));
+        typePassword(bench.dialog<console::LoginDialog>());
+        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isSignedIn(); }));
+        QCOMPARE(bench.window().currentPage(), page);
+        QVERIFY(page->isVisible());
+    }
+
+    void changesComeByTheStreamAndByAskingWithoutIt()
+    {
+        ConsoleBench bench;
+        bench.signIn(u"approver"_s);
+        auto *inbox = bench.page<console::InboxPage>(u"inbox"_s);
+        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isLive(); }));
+        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
+        // With the event stream, polling happens only once a minute.
+        bench.broker.submitPatch();
+        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"table"_s; }));
+        QVERIFY(bench.window().windowTitle().startsWith(u"(1)"_s));
+    }
+
+    void aServerWithoutAStreamIsAsked()
+    {
+        ScriptedBroker broker;
+        broker.answer("GET /api/v1/events", {.status = 404});
+        ScriptedConsole console(broker.server.url());
+        QVERIFY(ConsoleBench::waitFor([&] { return console.app.session().isSignedIn(); }));
+        console::InboxPage *inbox = inboxOf(console);
+        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
+        const auto lists = [&] { return broker.count("GET /api/v1/requests"); };
+        QTest::qWait(500);
+        const int before = lists();
+        QVERIFY(ConsoleBench::waitFor([&] { return lists() > before; }));
+        QVERIFY(!console.app.session().isLive());
+    }
+
+    void aStreamThatIsRefusedForTheTokenEndsTheSession()
+    {
+        ScriptedBroker broker;
+        broker.answer("GET /api/v1/events", {.status = 401});
+        ScriptedConsole console(broker.server.url());
+        QVERIFY(ConsoleBench::waitFor(
+            [&] { return console.app.session().state() == Session::State::Expired; }));
+    }
+
+    /// A password change ends all sessions before its answer arrives.
+    void aCallThatEndsTheSessionIsAwaited()
+    {
+        ScriptedBroker broker;
+        broker.answer("GET /api/v1/events", {.silent = true});
+        ScriptedConsole console(broker.server.url());
+        Session &session = console.app.session();
+        QVERIFY(ConsoleBench::waitFor([&] { return session.isSignedIn(); }));
+        console::InboxPage *inbox = inboxOf(console);
+        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
+        broker.answer("GET /api/v1/requests", {.status = 401});
+        auto change = std::make_unique<QObject>();
+        session.expectEnd(change.get());
+        inbox->refresh();
+        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"failed"_s; }));
+        QVERIFY(session.isSignedIn());
+        change.reset();
+        inbox->refresh();
+        QVERIFY(ConsoleBench::waitFor([&] { return session.state() == Session::State::Expired; }));
+    }
+
+    /// Forms rebuild their lists with new names, and the user may be choosing from one.
+    void namesThatComeAgainAreNoNews()
+    {
+        using console::NameDirectory;
+        const QByteArray roles = "GET /api/v1/roles";
+        ScriptedBroker broker;
+        const auto callRole = [&](const QByteArray &name) {
+            broker.answer(roles, {.body = json("[{'id':'7d444840-9dc0-11d1-b245-5ffdce74fad2',"
+                                               "'name':'" +
+                                               name + "'}]")});
+        };
+        callRole("first");
+        ScriptedConsole console(broker.server.url());
+        QVERIFY(ConsoleBench::waitFor([&] { return console.app.session().isSignedIn(); }));
+        NameDirectory names(console.app.session());
+        int changes = 0;
+        connect(&names, &NameDirectory::changed, this, [&] { ++changes; });
+        const auto fetchUntil = [&](const std::function<bool()> &isDone) {
+            return ConsoleBench::waitFor([&] {
+                names.refresh(NameDirectory::Kind::Roles);
+                return isDone();
+            });
+        };
+        QVERIFY(fetchUntil([&] { return changes == 1; }));
+        // The second of these calls begins after the answer to the first.
+        const int before = broker.count(roles);
+        QVERIFY(fetchUntil([&] { return broker.count(roles) > before + 1; }));
+        callRole("second");
+        QVERIFY(fetchUntil([&] {
+            const auto entries = names.entries(NameDirectory::Kind::Roles);
+            return entries.front().second == "second"_L1;
+        }));
+        QCOMPARE(changes, 2);
+    }
+
+    void idlenessLocks()
+    {
+        console::IdleLock idle;
+        bool isIdle = false;
+        connect(&idle, &console::IdleLock::idled, this, [&] { isIdle = true; });
+        QWidget widget;
+        widget.show();
+        idle.setLimit(std::chrono::milliseconds(300));
+        for (int touch = 0; touch < 5; ++touch) {
+            QTest::qWait(100);
+            QTest::keyClick(&widget, Qt::Key_A);
+        }
+        QVERIFY(!isIdle);
+        QVERIFY(ConsoleBench::waitFor([&] { return isIdle; }));
+    }
+
+    /// Timers stop while the machine sleeps.
+    void sleepCountsAsIdleness()
+    {
+        std::chrono::milliseconds now = std::chrono::hours(1);
+        console::IdleLock idle(nullptr, [&] { return now; });
+        int idled = 0;
+        connect(&idle, &console::IdleLock::idled, this, [&] { ++idled; });
+        QLineEdit field;
+        field.show();
+        idle.setLimit(std::chrono::minutes(10));
+        now += std::chrono::minutes(9);
+        QTest::keyClick(&field, Qt::Key_A);
+        QCOMPARE(idled, 0);
+        now += std::chrono::hours(6);
+        // The first input after wake-up may come from another person.
+        QTest::keyClick(&field, Qt::Key_B);
+        QCOMPARE(idled, 1);
+        QCOMPARE(field.text(), u"a"_s);
+    }
+
+    void inputInOtherProgramsCounts()
+    {
+        std::chrono::milliseconds now = std::chrono::hours(1);
+        console::IdleLock idle(nullptr, [&] { return now; });
+        int idled = 0;
+        connect(&idle, &console::IdleLock::idled, this, [&] { ++idled; });
+        idle.setLimit(std::chrono::minutes(10));
+        for (int times = 0; times < 10; ++times) {
+            now += std::chrono::minutes(9);
+            idle.noteInput(std::chrono::seconds(30));
+        }
+        QCOMPARE(idled, 0);
+        // An answer from before the machine slept.
+        now += std::chrono::hours(6);
+        idle.noteInput(std::chrono::milliseconds(0));
+        QCOMPARE(idled, 1);
+        QVERIFY(!idle.isWatching());
+    }
+
+    void somebodyElseStartsAnew()
+    {
+        ConsoleBench bench;
+        bench.broker.submitPatch();
+        bench.signIn(u"approver"_s);
+        QVERIFY(bench.window().page(u"inbox"_s));
+        bench.session().signOut();
+        QVERIFY(!bench.window().currentPage());
+        bench.signIn(u"auditor"_s);
+        QVERIFY(!bench.window().page(u"inbox"_s));
+        QVERIFY(bench.window().page(u"audit"_s));
+    }
+
+    void aServerThatIsAwayIsSaidAndComesBack()
+    {
+        ScriptedBroker broker;
+        ScriptedConsole console(broker.server.url());
+        QVERIFY(ConsoleBench::waitFor([&] { return console.app.session().isSignedIn(); }));
+        console::InboxPage *inbox = inboxOf(console);
+        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
+        auto *banner = console.app.window().findChild<console::OfflineBanner *>();
+        QVERIFY(!banner->isVisible());
+        broker.server.goAway();
+        inbox->refresh();
+        QVERIFY(ConsoleBench::waitFor([&] { return banner->isVisible(); }));
+        QVERIFY(banner->text().contains(u"cannot be reached"_s));
+        QVERIFY(console.app.session().isSignedIn());
+        broker.server.comeBack();
+        console.app.session().retryNow();
+        QVERIFY(ConsoleBench::waitFor([&] { return !banner->isVisible(); }));
+    }
+
+    void keychainJobsOutliveTheirStore()
+    {
+        const QString key = u"nothing of that name"_s;
+        bool isCalled = false;
+        const auto call = [&](const console::KeychainAnswer &) { isCalled = true; };
+        {
+            QObject context;
+            console::CredentialStore store;
+            store.read(key, &context, call);
+            store.erase(key, &context, call);
+            // The first call is running, the second waits for it, and the third has not started.
+            QCoreApplication::processEvents();
+            isCalled = false;
+            store.read(key, &context, call);
+        }
+        // Calls run in order, so this reply is the last one.
+        console::CredentialStore other;
+        QObject here;
+        bool isAnswered = false;
+        other.read(key, &here, [&](const console::KeychainAnswer &) { isAnswered = true; });
+        QVERIFY(ConsoleBench::waitFor([&] { return isAnswered; }));
+        QVERIFY(!isCalled);
+    }
+
+    void everyFaultIsSaid_data()
+    {
+        QTest::addColumn<int>("status");
+        QTest::addColumn<QByteArray>("body");
+        QTest::addColumn<QString>("said");
+        const auto problem = [](const QByteArray &code) {
+            return json("{'error':'" + code + "','message':'what the server says'}");
+        };
+        QTest::newRow("403") << 403 << problem("missing_permission")
+                             << u"not have the permission"_s;
+        QTest::newRow("404") << 404 << problem("not_found") << u"does not exist"_s;
+        QTest::newRow("409") << 409 << problem("conflict") << u"hat the server says"_s;
+        QTest::newRow("410") << 410 << problem("wrap_expired") << u"has expired"_s;
+        QTest::newRow("422") << 422 << problem("invalid_value") << u"hat the server says"_s;
+        QTest::newRow("429") << 429 << problem("rate_limited") << u"too many calls"_s;
+        QTest::newRow("500") << 500 << problem("internal_error") << u"internal problem"_s;
+        QTest::newRow("500, no JSON") << 500 << "<html>"_ba << u"internal problem"_s;
+        QTest::newRow("not JSON") << 200 << "<html>"_ba << u"Unexpected response"_s;
+        QTest::newRow("no list") << 200 << "{}"_ba << u"Unexpected response"_s;
+        QTest::newRow("broken element") << 200 << "[{\"id\":3}]"_ba << u"[0].id"_s;
+    }
+
+    void everyFaultIsSaid()
+    {
+        QFETCH(int, status);
+        QFETCH(QByteArray, body);
+        QFETCH(QString, said);
+        ScriptedBroker broker;
+        broker.answer(status, body);
+        ScriptedConsole console(broker.server.url());
+        QVERIFY(ConsoleBench::waitFor([&] { return console.app.session().isSignedIn(); }));
+        console::InboxPage *inbox = inboxOf(console);
+        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"failed"_s; }));
+        const auto &model = inbox->panel().filter().table();
+        QVERIFY2(model.problem().contains(said), qPrintable(model.problem()));
+        QVERIFY(console.app.session().isSignedIn());
+        broker.answer(200, "[]");
+        inbox->refresh();
+        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
+    }
+};
+
+QTEST_MAIN(TestSession)
+#include "tst_session.moc"

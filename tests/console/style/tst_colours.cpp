@@ -1,0 +1,118 @@
+// Both themes have the contrast that WCAG 2.2 AA requires.
+#include "console/style/colours.h"
+
+#include <cmath>
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using console::Colours;
+
+namespace {
+
+/// Relative luminance as WCAG defines it.
+double luminanceOf(const QColor &colour)
+{
+    const auto linear = [](double part) {
+        return part <= 0.04045 ? part / 12.92 : std::pow((part + 0.055) / 1.055, 2.4);
+    };
+    return 0.2126 * linear(colour.redF()) + 0.7152 * linear(colour.greenF()) +
+           0.0722 * linear(colour.blueF());
+}
+
+double contrastOf(const QColor &one, const QColor &other)
+{
+    const auto [darker, lighter] = std::minmax({luminanceOf(one), luminanceOf(other)});
+    return (lighter + 0.05) / (darker + 0.05);
+}
+
+using Named = std::pair<QString, QColor Colours::*>;
+
+const std::vector<Named> texts{
+    {u"text"_s, &Colours::text},       {u"muted"_s, &Colours::muted},
+    {u"accent"_s, &Colours::accent},   {u"good"_s, &Colours::good},
+    {u"bad"_s, &Colours::bad},         {u"info"_s, &Colours::info},
+    {u"warning"_s, &Colours::warning},
+};
+const std::vector<Named> areas{
+    {u"window"_s, &Colours::window},   {u"sidebar"_s, &Colours::sidebar},
+    {u"surface"_s, &Colours::surface}, {u"alternate"_s, &Colours::alternate},
+    {u"hover"_s, &Colours::hover},     {u"selection"_s, &Colours::selection},
+};
+const std::vector<Named> banners{
+    {u"goodBack"_s, &Colours::goodBack},
+    {u"warningBack"_s, &Colours::warningBack},
+    {u"badBack"_s, &Colours::badBack},
+    {u"infoBack"_s, &Colours::infoBack},
+};
+
+} // namespace
+
+class TestColours : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void everyTextIsReadable_data()
+    {
+        QTest::addColumn<bool>("isDark");
+        QTest::newRow("light") << false;
+        QTest::newRow("dark") << true;
+    }
+
+    void everyTextIsReadable()
+    {
+        QFETCH(bool, isDark);
+        const Colours &colours = isDark ? console::darkColours() : console::lightColours();
+        QStringList faults;
+        const auto check = [&](const Named &front, const Named &back, double least) {
+            const double contrast = contrastOf(colours.*front.second, colours.*back.second);
+            if (contrast < least)
+                faults.append(u"%1 on %2: %3"_s.arg(front.first, back.first).arg(contrast));
+        };
+        constexpr double leastOfText = 4.5;
+        constexpr double leastOfEdge = 3;
+        for (const Named &text : texts) {
+            for (const Named &area : areas)
+                check(text, area, leastOfText);
+        }
+        for (const Named &banner : banners) {
+            for (const Named &text : {texts[0], texts[1], texts[2]})
+                check(text, banner, leastOfText);
+        }
+        check({u"good"_s, &Colours::good}, banners[0], leastOfText);
+        check({u"warning"_s, &Colours::warning}, banners[1], leastOfText);
+        check({u"bad"_s, &Colours::bad}, banners[2], leastOfText);
+        check({u"info"_s, &Colours::info}, banners[3], leastOfText);
+        const Named production{u"productionBack"_s, &Colours::productionBack};
+        check({u"production"_s, &Colours::production}, production, leastOfText);
+        check(texts[0], production, leastOfText);
+        for (const Named &button :
+             {Named{u"accent"_s, &Colours::accent}, Named{u"accentHover"_s, &Colours::accentHover}})
+            check({u"accentText"_s, &Colours::accentText}, button, leastOfText);
+        for (const Named &area : {areas[0], areas[2]})
+            check({u"borderStrong"_s, &Colours::borderStrong}, area, leastOfEdge);
+        QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
+    }
+
+    void onlyProductionIsAmber()
+    {
+        using console::Tone;
+        const auto isAmber = [](const QColor &colour) {
+            return colour.hsvHue() >= 25 && colour.hsvHue() <= 60;
+        };
+        for (const QColor window : {Qt::white, Qt::black}) {
+            const QPalette palette(window);
+            for (const Tone tone : {Tone::Neutral, Tone::Muted, Tone::Info, Tone::Good,
+                                    Tone::Warning, Tone::Bad, Tone::Production}) {
+                QCOMPARE(isAmber(toneColour(tone, palette)), tone == Tone::Production);
+                QCOMPARE(isAmber(toneBackground(tone, palette)), tone == Tone::Production);
+            }
+        }
+    }
+};
+
+QTEST_MAIN(TestColours)
+#include "tst_colours.moc"

@@ -1,0 +1,83 @@
+#include "tests/console/support/admin_clicks.h"
+
+#include "console/forms/scope_editor.h"
+#include "console/widgets/text_block.h"
+
+#include <QMenuBar>
+
+namespace sb::test {
+
+using namespace Qt::StringLiterals;
+
+void clickOn(QWidget *parent, const QString &name)
+{
+    ConsoleBench::click(ConsoleBench::child<QPushButton>(parent, name));
+}
+
+void triggerMenu(console::MainWindow &window, const QString &text)
+{
+    for (QAction *action : window.menuBar()->findChildren<QAction *>()) {
+        if (action->text() == text && action->isVisible())
+            return action->trigger();
+    }
+    qFatal("there is no menu item %s", qPrintable(text));
+}
+
+void typeInto(QWidget *parent, const QString &name, const QString &text)
+{
+    ConsoleBench::child<QLineEdit>(parent, name)->setText(text);
+}
+
+void chooseRow(console::TablePage *page, const QString &text)
+{
+    console::TableView &view = page->panel().view();
+    const bool isThere = ConsoleBench::waitFor([&] {
+        const console::TableModel &table = view.table()->table();
+        for (int row = 0; row < table.rowCount(); ++row) {
+            if (table.searchText(row).contains(text.toLower())) {
+                view.selectSourceRow(row);
+                return true;
+            }
+        }
+        return false;
+    });
+    if (!isThere)
+        qFatal("no row tells of %s", qPrintable(text));
+}
+
+console::TablePanel &listIn(QWidget *parent, const QString &name)
+{
+    return *ConsoleBench::child<console::TablePanel>(parent, name);
+}
+
+QComboBox *boundIn(QWidget *dialog, const QString &key)
+{
+    const auto *editor = dialog->findChild<console::BoundsEditor *>();
+    if (!editor || !editor->field(key))
+        qFatal("there is no field for %s", qPrintable(key));
+    return editor->field(key);
+}
+
+QString effectIn(QWidget *dialog)
+{
+    return ConsoleBench::child<console::Banner>(dialog, u"effect"_s)->text();
+}
+
+QString factIn(QWidget *page, const QString &name)
+{
+    for (const console::TextBlock *value : page->findChildren<console::TextBlock *>()) {
+        if (value->isVisible() && value->accessibleName() == name)
+            return value->toPlainText();
+    }
+    return {};
+}
+
+void waitUntilClosed(const QPointer<QDialog> &dialog)
+{
+    if (ConsoleBench::waitFor([&] { return dialog.isNull() || !dialog->isVisible(); }))
+        return;
+    const auto *form = qobject_cast<console::FormDialog *>(dialog.data());
+    qFatal("the dialog stays open: %s", form ? qPrintable(form->problem()) : "");
+}
+
+} // namespace sb::test

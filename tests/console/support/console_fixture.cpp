@@ -1,0 +1,86 @@
+#include "tests/console/support/console_fixture.h"
+
+#include "tests/support/services/own_cluster.h"
+
+#include <QAbstractButton>
+#include <QPushButton>
+
+namespace sb::test {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using Adjustment = std::function<void(config::ServerConfig &)>;
+
+/// The console follows events, which wait for open transactions of the whole cluster.
+Adjustment inOwnCluster(const Adjustment &adjust)
+{
+    useOwnCluster();
+    return adjust;
+}
+
+} // namespace
+
+ConsoleBench::ConsoleBench(const std::function<void(config::ServerConfig &)> &adjust)
+    : broker(inOwnCluster(adjust))
+{
+    start();
+    // The usual size, whatever the screen of the test.
+    window().resize(1280, 840);
+    const console::ConnectionProfile profile =
+        store().save({.name = u"Test bench"_s,
+                      .server = QUrl(broker.application->url()),
+                      .environment = console::EnvironmentKind::Development});
+    store().setLastUsedId(profile.id);
+}
+
+ConsoleBench::~ConsoleBench() = default;
+
+void ConsoleBench::start()
+{
+    m_console = std::make_unique<console::ConsoleApplication>(
+        console::StartOptions{.settingsPath = m_settings.filePath(u"console.ini"_s)});
+    window().show();
+}
+
+void ConsoleBench::addRole(const QString &name, const QByteArray &permissions)
+{
+    const QByteArray role =
+        R"({"name":")" + name.toUtf8() + R"(","permissions":)" + permissions + '}';
+    if (broker.post(u"/api/v1/roles"_s, u"admin"_s, role).status != 201)
+        qFatal("the role %s was not created", qPrintable(name));
+}
+
+void ConsoleBench::restartConsole()
+{
+    m_console.reset();
+    start();
+}
+
+void ConsoleBench::signIn(const QString &name)
+{
+    window().askForLogin();
+    auto *login = dialog<console::LoginDialog>();
+    child<QLineEdit>(login, u"email"_s)->setText(name + u"@example.org"_s);
+    child<QLineEdit>(login, u"password"_s)->setText(QString::fromLatin1(BrokerBench::password));
+    click(child<QPushButton>(login, u"send"_s));
+    if (!waitFor([&] { return session().isSignedIn(); }))
+        qFatal("%s cannot sign in: %s", qPrintable(name), qPrintable(login->problem()));
+    // The dialog closes itself after the login.
+    if (!waitFor([&] { return window().loginDialog() == nullptr; }))
+        qFatal("the login stays open");
+    // Only the active window receives keys and mnemonics.
+    window().activateWindow();
+    if (!QTest::qWaitForWindowActive(&window()))
+        qFatal("the window does not become active");
+}
+
+void ConsoleBench::click(QAbstractButton *button)
+{
+    if (!button->isVisible() || !button->isEnabled())
+        qFatal("%s cannot be clicked", qPrintable(button->objectName()));
+    QTest::mouseClick(button, Qt::LeftButton);
+}
+
+} // namespace sb::test

@@ -1,0 +1,93 @@
+// Complete console and server in the test's process, operated by clicks and typed text.
+#pragma once
+
+#include "console/app/console_application.h"
+#include "tests/support/broker/broker_fixture.h"
+
+#include <memory>
+
+#include <QTemporaryDir>
+#include <QTest>
+
+namespace sb::test {
+
+class ConsoleBench
+{
+public:
+    explicit ConsoleBench(const std::function<void(config::ServerConfig &)> &adjust = {});
+    ~ConsoleBench();
+
+    /// Signs in through the login dialog.
+    void signIn(const QString &name);
+    /// Creates a role. `permissions` is a JSON array.
+    void addRole(const QString &name, const QByteArray &permissions);
+    /// Starts a new console with the same settings, as after a restart.
+    void restartConsole();
+
+    [[nodiscard]] console::MainWindow &window() { return m_console->window(); }
+
+    [[nodiscard]] console::Session &session() { return m_console->session(); }
+
+    [[nodiscard]] console::ProfileStore &store() { return m_console->store(); }
+
+    [[nodiscard]] console::ConsoleApplication &console() { return *m_console; }
+
+    /// Returns the visible dialog of that type, also if it is a part of the main window. Waits for
+    /// it and fails the test if it does not appear. `name` is its object name, if others have the
+    /// same type.
+    template <typename T> T *dialog(const QString &name = {})
+    {
+        T *found = nullptr;
+        const bool isThere = QTest::qWaitFor(
+            [&] {
+                for (QWidget *widget : QApplication::allWidgets()) {
+                    auto *each = qobject_cast<T *>(widget);
+                    if (each && each->isVisible() && (name.isEmpty() || each->objectName() == name))
+                        found = each;
+                }
+                return found != nullptr;
+            },
+            10'000);
+        if (!isThere)
+            qFatal("no %s is open",
+                   name.isEmpty() ? T::staticMetaObject.className() : qPrintable(name));
+        return found;
+    }
+
+    /// Shows and returns the page with that id.
+    template <typename T> T *page(const QString &id)
+    {
+        window().showPage(id);
+        auto *found = qobject_cast<T *>(window().page(id));
+        if (!found)
+            qFatal("there is no page %s", qPrintable(id));
+        return found;
+    }
+
+    /// Returns the descendant with that object name. Fails the test when there is none.
+    template <typename T> static T *child(QWidget *parent, const QString &name)
+    {
+        T *found = parent->findChild<T *>(name);
+        if (!found)
+            qFatal("there is no %s", qPrintable(name));
+        return found;
+    }
+
+    /// Waits up to 30 s while the event loop runs. Long lists need that with sanitizers.
+    static bool waitFor(const std::function<bool()> &condition)
+    {
+        return QTest::qWaitFor(condition, 30'000);
+    }
+
+    static void click(QAbstractButton *button);
+
+    BrokerBench broker;
+
+private:
+    void start();
+
+    QTemporaryDir m_settings;
+    std::unique_ptr<console::ConsoleApplication> m_console;
+};
+
+} // namespace sb::test

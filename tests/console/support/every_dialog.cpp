@@ -1,0 +1,118 @@
+#include "tests/console/support/every_dialog.h"
+
+#include "console/agents/create_agent_dialog.h"
+#include "console/agents/discover_dialog.h"
+#include "console/agents/revoke_agent_dialog.h"
+#include "console/app/command_palette.h"
+#include "console/app/settings_dialog.h"
+#include "console/forms/confirm_dialog.h"
+#include "console/identity/known_values.h"
+#include "console/identity/set_password_dialog.h"
+#include "console/login/change_password_dialog.h"
+#include "console/login/reauthentication_dialog.h"
+#include "console/login/second_factor_dialog.h"
+#include "console/login/trust_certificate_dialog.h"
+#include "console/pages/records.h"
+#include "console/requests/decide/comment_dialog.h"
+#include "console/requests/decide/decide_batch_dialog.h"
+#include "console/requests/decide/decide_request_dialog.h"
+#include "console/requests/decide/emergency_dialog.h"
+#include "console/requests/decide/reveal_dialog.h"
+#include "console/requests/submit/asked_value_dialogs.h"
+#include "console/requests/submit/submit_request_dialog.h"
+#include "console/requests/submit/undo_dialog.h"
+
+namespace sb::test {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+template <typename Dialog, typename... Arguments>
+void add(std::vector<std::unique_ptr<QDialog>> &dialogs, Arguments &&...arguments)
+{
+    dialogs.push_back(std::make_unique<Dialog>(std::forward<Arguments>(arguments)...));
+}
+
+void addOfPeople(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleBench &bench,
+                 const SeededData &data)
+{
+    console::Session &session = bench.session();
+    const api::AccessRequest request{.id = QUuid(data.readableRequest),
+                                     .requesterName = u"dora@example.org"_s,
+                                     .type = api::RequestType::Read,
+                                     .justification = QString(400, u'w'),
+                                     .targetProviderType = u"vault"_s,
+                                     .effectiveRef = u"shop/"_s + QString(200, u'x')};
+    using Decision = console::DecideRequestDialog::Decision;
+    add<console::DecideRequestDialog>(dialogs, session, request, Decision::Approve);
+    add<console::DecideRequestDialog>(dialogs, session, request, Decision::Reject);
+    for (const api::Decision decision : {api::Decision::Approve, api::Decision::Reject})
+        add<console::DecideSeveralDialog>(dialogs, session, std::vector{request}, decision,
+                                          console::always(u"shop"_s));
+    add<console::CommentDialog>(dialogs, session, request);
+    add<console::UndoDialog>(dialogs, session, request, console::UndoDialog::Start::FromChange);
+    add<console::EmergencyDialog>(dialogs, session, request);
+    add<console::ValueLinkDialog>(dialogs, session, request.id, QStringList{u"API_KEY"_s});
+    add<console::DeclineValueDialog>(dialogs, session,
+                                     api::WantedValue{.effectiveRef = request.effectiveRef});
+    add<console::EnterValueDialog>(
+        dialogs, session,
+        std::vector<api::WantedValue>{{.keyName = u"API_KEY"_s,
+                                       .note = u"The key of our live account"_s,
+                                       .requesterName = u"Ana"_s,
+                                       .requesterEmail = u"ana@example.org"_s,
+                                       .expiresAt = request.expiresAt,
+                                       .providerType = u"vault"_s,
+                                       .effectiveRef = u"shop/pay"_s,
+                                       .environment = u"prod"_s}});
+    add<console::ChangePasswordDialog>(dialogs, session);
+    add<console::FreshLoginDialog>(dialogs, session);
+    add<console::SecondFactorDialog>(dialogs, session);
+    dialogs.emplace_back(console::showSessions(session, session.user().id, session.user().email));
+    add<console::CommandPalette>(dialogs, std::vector<console::PaletteCommand>(), nullptr);
+    add<console::SubmitRequestDialog>(dialogs, session, bench.store());
+    add<console::RevealDialog>(dialogs, session, request);
+    add<console::TrustCertificateDialog>(dialogs, console::ConnectionProfile(), QSslCertificate());
+    add<console::SettingsDialog>(dialogs, bench.store(), true);
+}
+
+} // namespace
+
+std::vector<std::unique_ptr<QDialog>>
+everyDialog(ConsoleBench &bench, console::NameDirectory &names, const SeededData &data)
+{
+    std::vector<std::unique_ptr<QDialog>> dialogs;
+    addOfPeople(dialogs, bench, data);
+    console::Session &session = bench.session();
+    const api::User robot{.id = bench.broker.idOf(u"li"_s), .kind = api::UserKind::Service};
+    add<console::ConfirmDialog>(
+        dialogs,
+        console::Confirmation{.title = u"Really?"_s, .action = u"Do it"_s, .name = u"it"_s},
+        console::ConfirmDialog::Action());
+    const api::Project project;
+    const api::Environment environment{.id = QUuid::createUuid()};
+    for (QDialog *dialog :
+         {console::grantRole(session, names), console::grantGroupRole(session, names),
+          console::editPolicy(session, names, {}),
+          console::editTargets(session, project, environment), console::newProject(session),
+          console::newEnvironment(session, project),
+          console::newUser(session, names, [](const console::Notice &) {}),
+          console::editUser(session, robot), console::newToken(session, robot),
+          console::showTokens(session, robot), console::newEndpoint(session),
+          console::newMapping(session, names, {})})
+        dialogs.emplace_back(dialog);
+    dialogs.emplace_back(console::editRole(session, {}));
+    dialogs.emplace_back(console::editWorkflow(
+        session, names, {.notificationChannels = {u"email:a@example.org"_s}}));
+    dialogs.emplace_back(
+        console::showKnownValues({session, bench.store()}, {.id = bench.broker.idOf(u"dora"_s)}));
+    add<console::DiscoverDialog>(dialogs, session);
+    dialogs.emplace_back(console::editStage(session, project, environment));
+    add<console::SetPasswordDialog>(dialogs, session, robot);
+    add<console::MintAgentDialog>(dialogs, session);
+    add<console::RevokeAgentDialog>(dialogs, session, api::Agent());
+    return dialogs;
+}
+
+} // namespace sb::test

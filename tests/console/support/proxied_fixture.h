@@ -1,0 +1,21 @@
+// Test bench whose console reaches the server through a proxy that can fail or delay replies.
+#pragma once
+
+#include "tests/console/support/console_fixture.h"
+#include "tests/console/support/scripted_broker.h"
+
+namespace sb::test {
+
+struct ProxiedBench : ConsoleBench
+{
+    ProxiedBench()
+    {
+        const console::ConnectionProfile profile =
+            store().save({.name = QStringLiteral("By proxy"), .server = proxy.server.url()});
+        store().setLastUsedId(profile.id);
+    }
+
+    SpoilingProxy proxy{QUrl(broker.application->url())};
+};
+
+} // namespace sb::test

@@ -1,0 +1,660 @@
+// Table models with filtering, sorting and export.
+#include "console/audit/audit_event_columns.h"
+#include "console/audit/audit_event_text.h"
+#include "console/dashboard/dashboard_figures.h"
+#include "console/identity/known_values.h"
+#include "console/pages/records.h"
+#include "console/requests/considered_policy_columns.h"
+#include "console/requests/request_columns.h"
+#include "console/requests/rollout_columns.h"
+#include "console/session/profile_store.h"
+#include "console/tables/table_text.h"
+#include "console/tables/table_view.h"
+#include "console/texts/audit_action_text.h"
+
+#include <algorithm>
+
+#include <QAbstractItemModelTester>
+#include <QDirIterator>
+#include <QHeaderView>
+#include <QJsonDocument>
+#include <QRegularExpression>
+#include <QScrollBar>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using namespace sb::console;
+
+namespace {
+
+api::AccessRequest aRequest(const QString &ref, const QString &status = u"pending"_s)
+{
+    return {.id = QUuid::createUuidV5(QUuid(), ref),
+            .requesterName = u"dora"_s,
+            .status = api::Word<api::RequestStatus>::fromText(status),
+            .targetProviderType = u"vault"_s,
+            .targetKeys = {u"K"_s},
+            .effectiveRef = ref,
+            .requiredApprovals = 2,
+            .source = {{u"id"_s, ref}}};
+}
+
+api::AuditEvent anEvent(int number)
+{
+    return {.id = QUuid(static_cast<uint>(number), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
+            .actor = u"user:%1"_s.arg(number % 97),
+            .actorDisplay = u"person%1@example.org"_s.arg(number % 97),
+            .action = number % 3 == 0 ? u"request.approve"_s : u"wrap.retrieve"_s,
+            .resource = u"request:%1"_s.arg(number),
+            .occurredAt = {number * 1'000'000LL}};
+}
+
+api::Agent anAgent(const QString &name)
+{
+    return {.id = QUuid::createUuidV5(QUuid(), name), .name = name};
+}
+
+std::vector<Column<api::Agent>> columnsOfAgents()
+{
+    Session session;
+    NameDirectory names(session);
+    return agents(session, names).columns;
+}
+
+/// Types of the rows that `live` was called with.
+QStringList lived;
+
+/// Applies every kind of change to a model while QAbstractItemModelTester checks it.
+template <typename Row>
+void live(const std::vector<Column<Row>> &columns, const std::vector<Row> &rows)
+{
+    RowTableModel<Row> model(columns);
+    const QAbstractItemModelTester tester(&model,
+                                          QAbstractItemModelTester::FailureReportingMode::Fatal);
+    TableFilterModel filter(model);
+    const QAbstractItemModelTester filterTester(
+        &filter, QAbstractItemModelTester::FailureReportingMode::Fatal);
+    lived.append(QString::fromLatin1(QMetaType::fromType<Row>().name()).section(u':', -1));
+    model.beginLoading();
+    QCOMPARE(model.state(), TableModel::State::Loading);
+    model.setRows(rows);
+    QCOMPARE(model.rowCount(), static_cast<int>(rows.size()));
+    int names = 0;
+    for (int column = 0; column < model.columnCount(); ++column) {
+        names += model.isNameColumn(column) && !model.isHiddenAtFirst(column) ? 1 : 0;
+        filter.sort(column, Qt::DescendingOrder);
+        for (int row = 0; row < model.rowCount(); ++row) {
+            for (const int role : {int(Qt::DisplayRole), int(Qt::DecorationRole),
+                                   int(Qt::ToolTipRole), int(TableModel::ExactRole)})
+                Q_UNUSED(model.index(row, column).data(role))
+        }
+        QVERIFY(!model.columnId(column).isEmpty());
+        QVERIFY(!model.headerData(column, Qt::Horizontal).toString().isEmpty());
+    }
+    QVERIFY2(names == 1, qPrintable(lived.last() + u" needs one column that names the row"_s));
+    model.setRows({rows.begin() + 1, rows.end()});
+    model.appendRows({rows.front()});
+    QCOMPARE(model.rowCount(), static_cast<int>(rows.size()));
+    model.appendRows(rows);
+    QCOMPARE(model.rowCount(), static_cast<int>(rows.size()));
+    filter.setQuickFilter(u"nothing matches this"_s);
+    QCOMPARE(filter.rowCount(), 0);
+    model.fail(u"away"_s);
+    QCOMPARE(model.rowCount(), static_cast<int>(rows.size()));
+    model.setRows({});
+    QCOMPARE(model.state(), TableModel::State::Empty);
+}
+
+void liveOfRequests()
+{
+    live<api::AccessRequest>(requestColumns(),
+                             {aRequest(u"a"_s), aRequest(u"b"_s, u"executed"_s), aRequest(u"c"_s)});
+    live<api::Agent>(columnsOfAgents(), {anAgent(u"one"_s), anAgent(u"two"_s)});
+    live<api::AuditEvent>(auditEventColumns(), {anEvent(1), anEvent(2)});
+    live<api::ConsideredPolicy>(
+        consideredPolicyColumns(),
+        {{.policyId = QUuid::createUuid(), .name = u"p"_s, .outcome = api::PolicyOutcome::Matched},
+         {.policyId = QUuid::createUuid(),
+          .name = u"q"_s,
+          .outcome = api::PolicyOutcome::Mismatch,
+          .mismatches = {{u"environment"_s, u"prod"_s, {}}}}});
+}
+
+void liveOfAdministrators()
+{
+    const QUuid one = QUuid::createUuid();
+    const QUuid two = QUuid::createUuid();
+    const NameOf nameOf = [](const QUuid &id) { return id.toString(); };
+    Session session;
+    NameDirectory names(session);
+    live<api::Role>(roles(session, names).columns,
+                    {{.id = one, .name = u"admin"_s, .permissions = {u"a.b"_s}, .isSystem = true},
+                     {.id = two, .name = u"own"_s}});
+    live<api::UserRole>(userRoles(session, names).columns,
+                        {{.id = one, .userId = one, .roleId = two},
+                         {.id = two, .userId = one, .scope = {{u"environment"_s, u"prod"_s}}}});
+    live<api::GroupRole>(
+        groupRoles(session, names).columns,
+        {{.id = one, .group = u"shop-leads"_s, .roleId = two},
+         {.id = two, .group = u"ops"_s, .scope = {{u"environment"_s, u"prod"_s}}}});
+    live<api::UserSession>(
+        sessions(session, {}, {}).columns,
+        {{.id = one, .program = u"sbctl"_s, .host = u"laptop-7"_s, .isCurrent = true},
+         {.id = two, .method = api::LoginMethod::Password}});
+    const QTemporaryDir settings;
+    ProfileStore store(settings.filePath(u"console.ini"_s));
+    live<api::User>(
+        users({session, store}, names).columns,
+        {{.id = one, .email = u"a@b"_s, .enabled = true},
+         {.id = two, .email = u"c@d"_s, .kind = api::UserKind::Service, .enabled = false}});
+    live<KnownSecret>(knownSecretColumns(),
+                      {{.id = one, .request = aRequest(u"a/b"_s), .revealed = {u"K"_s}},
+                       {.id = two, .request = aRequest(u"c"_s), .written = {u"K"_s, u"L"_s}}});
+    live<api::ApiToken>(tokens(session, {}).columns,
+                        {{.id = one, .name = u"ci"_s, .hasAllPermissions = true},
+                         {.id = two, .name = u"old"_s, .permissions = {u"a.b"_s}}});
+    live<api::Workflow>(workflows(session, names).columns,
+                        {{.id = one, .name = u"standard"_s},
+                         {.id = two, .name = u"two"_s, .minApprovers = 2, .approverRoleId = one}});
+    live<api::Project>(projects(session).columns,
+                       {{.id = one, .name = u"shop"_s, .status = api::ProjectStatus::Active},
+                        {.id = two, .name = u"old"_s, .status = api::ProjectStatus::Archived}});
+    live<api::Environment>(
+        environments(session, {}).columns,
+        {{.id = one, .name = u"prod"_s, .targets = {{u"vault"_s, u"eu"_s, {}, u"shop/"_s}}},
+         {.id = two, .name = u"dev"_s}});
+    live<api::DiscoveredSecret>(
+        secretColumns(nameOf),
+        {{.id = one, .secretRef = u"a/b"_s, .status = api::SecretStatus::Present},
+         {.id = two, .secretRef = u"c"_s, .status = api::SecretStatus::Missing}});
+    live<api::Job>(jobColumns(nameOf),
+                   {{.id = one, .type = api::JobType::Read, .status = api::JobStatus::Queued},
+                    {.id = two, .type = api::JobType::Discover, .status = api::JobStatus::Failed}});
+    live<PolicyRow>(policyColumns(nameOf),
+                    {{{.id = one, .name = u"all"_s}},
+                     {{.id = two, .name = u"prod"_s, .enabled = false},
+                      {{.code = api::LintCode::Shadowed, .detail = u"never reached"_s}}}});
+}
+
+void liveOfIntegrations()
+{
+    const QUuid one = QUuid::createUuid();
+    const QUuid two = QUuid::createUuid();
+    Session session;
+    live<api::ArgocdEndpoint>(
+        endpoints(session).columns,
+        {{.id = one, .name = u"eu"_s, .baseUrl = u"https://argo.example.org"_s, .enabled = true},
+         {.id = two, .name = u"us"_s, .healthError = u"away"_s}});
+    live<api::ArgocdApplication>(
+        applicationColumns([](const api::ArgocdApplication &) { return QString(); }),
+        {{.name = u"shop"_s, .healthStatus = u"Healthy"_s, .syncStatus = u"Synced"_s},
+         {.name = u"mail"_s, .healthStatus = u"Degraded"_s}});
+    live<api::GitopsAppMapping>(
+        mappingColumns([](const QUuid &id) { return id.toString(); }),
+        {{.id = one, .endpointId = one, .applicationName = u"shop"_s, .enabled = true},
+         {.id = two, .endpointId = one, .applicationName = u"mail"_s}});
+    live<api::GitopsObservation>(
+        rolloutColumns(),
+        {{.id = one, .applicationName = u"shop"_s, .state = api::PollingState::Applied},
+         {.id = two, .applicationName = u"mail"_s, .state = api::PollingState::Queued}});
+}
+
+} // namespace
+
+class TestTableModels : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void everyModelKeepsQtsRules()
+    {
+        liveOfRequests();
+        liveOfAdministrators();
+        liveOfIntegrations();
+        QStringList existing;
+        static const QRegularExpression columns(
+            u"<Column<(?:api::)?(\\w{2,})>>\\s+\\w+Columns\\("_s);
+        QDirIterator sources(qEnvironmentVariable("SB_SOURCE_DIR") + u"/console"_s, {u"*.cpp"_s},
+                             QDir::Files, QDirIterator::Subdirectories);
+        while (sources.hasNext()) {
+            QFile file(sources.next());
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            auto found = columns.globalMatch(QString::fromUtf8(file.readAll()));
+            while (found.hasNext())
+                existing.append(found.next().captured(1));
+        }
+        existing.removeDuplicates();
+        QVERIFY(!existing.isEmpty());
+        lived.sort();
+        existing.sort();
+        QCOMPARE(lived, existing);
+    }
+
+    void aRefreshLeavesTheSelectionAlone()
+    {
+        RowTableModel<api::AccessRequest> model(requestColumns());
+        TableFilterModel filter(model);
+        TableView view;
+        view.setTable(filter);
+        model.setRows({aRequest(u"a"_s), aRequest(u"b"_s), aRequest(u"c"_s)});
+        view.selectSourceRow(1);
+        const QSignalSpy resets(&model, &QAbstractItemModel::modelReset);
+        model.setRows({aRequest(u"new"_s), aRequest(u"b"_s, u"approved"_s), aRequest(u"c"_s)});
+        QCOMPARE(resets.count(), 0);
+        QCOMPARE(view.currentSourceRow(), 1);
+        QCOMPARE(model.at(view.currentSourceRow()).effectiveRef, u"b"_s);
+        QCOMPARE(model.at(1).status.text(), u"approved"_s);
+    }
+
+    void wordsOfAFilterMayStandAnywhere()
+    {
+        RowTableModel<api::AccessRequest> model(requestColumns());
+        model.setRows({aRequest(u"shop/db"_s), aRequest(u"shop/mail"_s), aRequest(u"web"_s)});
+        TableFilterModel filter(model);
+        filter.setQuickFilter(u"DORA shop"_s);
+        QCOMPARE(filter.rowCount(), 2);
+        filter.setQuickFilter(u"dora mail"_s);
+        QCOMPARE(filter.rowCount(), 1);
+        filter.setQuickFilter({});
+        filter.setColumnFilter(1, u"web"_s);
+        QCOMPARE(filter.rowCount(), 1);
+    }
+
+    void spareWidthGoesToCutTexts()
+    {
+        const std::vector<ColumnNeed> needs{{.usual = 100, .whole = 300, .isName = true},
+                                            {.least = 60, .usual = 100, .whole = 400},
+                                            {.usual = 100, .whole = 50}};
+        const auto widths = [&](int room) { return sharedWidths(needs, room); };
+        // The short text is whole, and the name gets more of the rest.
+        QCOMPARE(widths(300), (std::vector<int>{150, 100, 50}));
+        QCOMPARE(widths(590), (std::vector<int>{300, 240, 50}));
+        // Headings and the usual width of a name are never cut.
+        QCOMPARE(widths(240), (std::vector<int>{114, 76, 50}));
+        QCOMPARE(widths(100), (std::vector<int>{100, 60, 50}));
+        QCOMPARE(widths(750), (std::vector<int>{300, 400, 50}));
+        QCOMPARE(widths(1000), (std::vector<int>{300, 400, 300}));
+        const std::vector<ColumnNeed> fixed{{.usual = 80, .whole = 300, .isFixed = true},
+                                            {.usual = 100, .whole = 100}};
+        QCOMPARE(sharedWidths(fixed, 500), (std::vector<int>{80, 420}));
+    }
+
+    void aWidthThatTheUserSetStays()
+    {
+        RowTableModel<api::Agent> model(columnsOfAgents());
+        TableFilterModel filter(model);
+        TableView view;
+        view.setTable(filter);
+        model.setRows({anAgent(QString(50, u'x')), anAgent(u"b"_s)});
+        view.resize(1200, 200);
+        view.show();
+        QTRY_VERIFY(view.columnWidth(0) >= view.widthOfTexts(0));
+        const auto fillsTheTable = [](const TableView &each) {
+            return each.horizontalHeader()->length() == each.viewport()->width();
+        };
+        QVERIFY(fillsTheTable(view));
+        view.setColumnWidth(0, 120);
+        QVERIFY(fillsTheTable(view));
+        view.resize(1500, 200);
+        QCOMPARE(view.columnWidth(0), 120);
+        TableView next;
+        TableFilterModel nextFilter(model);
+        next.setTable(nextFilter);
+        next.restoreLayout(view.saveLayout());
+        next.resize(1300, 200);
+        next.show();
+        QTRY_VERIFY(fillsTheTable(next));
+        QCOMPARE(next.columnWidth(0), 120);
+    }
+
+    void aNarrowTableLeavesOutColumns()
+    {
+        RowTableModel<api::AccessRequest> model(requestColumns(RequestList::Inbox));
+        TableFilterModel filter(model);
+        TableView view;
+        view.setTable(filter);
+        model.setRows({aRequest(u"shop/database"_s)});
+        const std::vector<int> all = view.shownColumns();
+        view.resize(400, 200);
+        view.show();
+        QTRY_VERIFY(view.shownColumns().size() < all.size());
+        QCOMPARE(view.shownColumns().front(), all.front());
+        QCOMPARE(view.horizontalScrollBar()->maximum(), 0);
+        // A wider window shows them again, also after a restart.
+        TableView next;
+        TableFilterModel nextFilter(model);
+        next.setTable(nextFilter);
+        next.restoreLayout(view.saveLayout());
+        next.resize(1600, 200);
+        next.show();
+        QTRY_COMPARE(next.shownColumns(), all);
+        view.resize(1600, 200);
+        QTRY_COMPARE(view.shownColumns(), all);
+        view.showColumn(all.back(), false);
+        view.resize(1700, 200);
+        QVERIFY(view.isColumnHidden(all.back()));
+    }
+
+    void ownRequestsNeedNoRequester()
+    {
+        const RowTableModel<api::AccessRequest> all(requestColumns());
+        const RowTableModel<api::AccessRequest> own(requestColumns(RequestList::Own));
+        QCOMPARE(own.columnId(7), u"requester"_s);
+        QVERIFY(own.isHiddenAtFirst(7) && !all.isHiddenAtFirst(7));
+    }
+
+    void theInboxBeginsWithWhatExpiresFirst()
+    {
+        RowTableModel<api::AccessRequest> model(requestColumns(RequestList::Inbox));
+        TableFilterModel filter(model);
+        TableView view;
+        view.setTable(filter);
+        api::AccessRequest late = aRequest(u"late"_s);
+        late.expiresAt = {2'000'000};
+        api::AccessRequest soon = aRequest(u"soon"_s);
+        soon.expiresAt = {1'000'000};
+        model.setRows({late, soon});
+        QCOMPARE(filter.index(0, 1).data().toString(), u"soon"_s);
+        // A layout from before this order existed has none.
+        view.horizontalHeader()->setSortIndicator(-1, Qt::AscendingOrder);
+        TableView older;
+        TableFilterModel olderFilter(model);
+        older.setTable(olderFilter);
+        older.restoreLayout(view.saveLayout());
+        QCOMPARE(olderFilter.index(0, 1).data().toString(), u"soon"_s);
+        // Layouts of users keep their order.
+        TableView kept;
+        TableFilterModel keptFilter(model);
+        kept.setTable(keptFilter);
+        view.sortByColumn(1, Qt::AscendingOrder);
+        kept.restoreLayout(view.saveLayout());
+        QCOMPARE(keptFilter.index(0, 1).data().toString(), u"late"_s);
+    }
+
+    void aWorkflowWithoutApprovalsHasNoDeadline()
+    {
+        Session session;
+        NameDirectory names(session);
+        RowTableModel<api::Workflow> model(workflows(session, names).columns);
+        model.setRows({{.id = QUuid::createUuid(), .name = u"careful"_s, .requestTtlSeconds = 60},
+                       {.id = QUuid::createUuid(), .name = u"at once"_s, .minApprovers = 0}});
+        const int deadline = 4;
+        QCOMPARE(model.columnId(deadline), u"deadline"_s);
+        QCOMPARE(model.index(0, deadline).data(TableModel::ExactRole).toString(), u"60"_s);
+        QCOMPARE(model.index(1, deadline).data(TableModel::ExactRole).toString(), QString());
+        TableFilterModel filter(model);
+        filter.sort(deadline);
+        QCOMPARE(filter.index(0, 0).data().toString(), u"at once"_s);
+    }
+
+    void aMappingWithoutNamespaceMeansThatOfArgocd()
+    {
+        const api::ArgocdApplication own{.name = u"shop"_s, .applicationNamespace = u"argocd"_s};
+        const api::ArgocdApplication other{.name = u"shop"_s, .applicationNamespace = u"team-b"_s};
+        const api::GitopsAppMapping mapping{.applicationName = u"shop"_s};
+        QVERIFY(isMapped(own, mapping, {own, other}));
+        QVERIFY(!isMapped(other, mapping, {own, other}));
+        // ArgoCD can have another namespace.
+        QVERIFY(isMapped(other, mapping, {other}));
+    }
+
+    void auditEventsNameTheirObjects_data()
+    {
+        QTest::addColumn<QString>("action");
+        QTest::addColumn<QString>("resource");
+        QTest::addColumn<QByteArray>("metadata");
+        QTest::addColumn<QString>("object");
+        QTest::addColumn<QString>("details");
+        const QString known = u"00000001-0000-0000-0000-000000000000"_s;
+        const QString other = u"00000002-0000-0000-0000-000000000000"_s;
+        QTest::newRow("vote") << u"request.approve"_s << u"request:"_s + known
+                              << R"({"approves":1,"required":2,"became_approved":false})"_ba
+                              << u"request shop/database"_s << u"Approvals: 1 of 2"_s;
+        QTest::newRow("last vote")
+            << u"request.approve"_s << u"request:"_s + other
+            << R"({"approves":2,"required":2,"became_approved":true})"_ba << u"request 00000002"_s
+            << u"Approvals: 2 of 2, Status: approved"_s;
+        QTest::newRow("own name")
+            << u"role.create"_s << u"role:"_s + other
+            << R"({"name":"lead","before":{},"after":{"permissions":["audit.read"]}})"_ba
+            << u"role lead"_s << u"Name: lead, Permissions: audit.read"_s;
+        QTest::newRow("edit")
+            << u"policy.update"_s << u"policy:"_s + other
+            << R"({"name":"prod","before":{"priority":100},"after":{"priority":70}})"_ba
+            << u"policy prod"_s << u"Name: prod, Priority: 100 → 70"_s;
+        QTest::newRow("grant")
+            << u"user_role.grant"_s << u"user_role:"_s + other
+            << R"({"user_id":"00000001-0000-0000-0000-000000000000","role":"approver","scope":{}})"_ba
+            << u"role approver of shop/database"_s << u"Role: approver, User: shop/database"_s;
+        QTest::newRow("value") << u"wrap.retrieve"_s << u"wrap:"_s + other
+                               << R"({"key_name":"PASSWORD"})"_ba
+                               << u"value PASSWORD of shop/database"_s << u"Key: PASSWORD"_s;
+        QTest::newRow("login") << u"auth.login"_s << u"auth:login"_s << "{}"_ba << u"sign-in"_s
+                               << QString();
+        QTest::newRow("denied login")
+            << u"auth.login"_s << u"auth:login"_s
+            << R"({"email_length":16,"error_kind":"wrong_password","user_id":"00000001-0000-0000-0000-000000000000"})"_ba
+            << u"sign-in"_s << u"Reason: wrong password, User: shop/database"_s;
+        QTest::newRow("times")
+            << u"workflow.create"_s << u"workflow:"_s + other
+            << R"({"name":"two","before":{},"after":{"fresh_login_seconds":0,"is_default":false,"request_ttl_seconds":1209600}})"_ba
+            << u"workflow two"_s
+            << u"Name: two, Maximum age of the sign-in: none, Default: no, Requests expire after: 14 days"_s;
+    }
+
+    void auditEventsNameTheirObjects()
+    {
+        QFETCH(QString, action);
+        QFETCH(QString, resource);
+        QFETCH(QByteArray, metadata);
+        const QUuid known(1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        const NameOf nameOf = [&](const QUuid &id) {
+            return id == known ? u"shop/database"_s : id.toString(QUuid::WithoutBraces);
+        };
+        const api::AuditEvent event{.action = action,
+                                    .resource = resource,
+                                    .correlationId = known,
+                                    .metadata = QJsonDocument::fromJson(metadata).object()};
+        QTEST(auditObjectText(event, nameOf), "object");
+        QStringList details;
+        for (const auto &[label, text] : auditFacts(event, nameOf))
+            details.append(u"%1: %2"_s.arg(label, text));
+        QTEST(details.join(u", "_s), "details");
+    }
+
+    void aPathKeepsItsTellingEnd()
+    {
+        const QString start = u"a/very/long/beginning/"_s.repeated(4);
+        for (const Qt::TextElideMode cut : {Qt::ElideLeft, Qt::ElideRight}) {
+            RowTableModel<QString> model(
+                {{.id = u"path"_s,
+                  .title = u"Path"_s,
+                  .text = [](const QString &row) { return row; },
+                  .cut = cut}},
+                [](const QString &row) { return row; }, nullptr);
+            model.setRows({start + u"one"_s, start + u"two"_s});
+            TableFilterModel filter(model);
+            TableView view;
+            view.setTable(filter);
+            view.resize(300, 200);
+            view.show();
+            view.setColumnWidth(0, 200);
+            const auto picture = [&](int row) {
+                return view.viewport()->grab(view.visualRect(filter.index(row, 0))).toImage();
+            };
+            QCOMPARE(picture(0) == picture(1), cut == Qt::ElideRight);
+        }
+    }
+
+    void csvQuotesAndDisarms()
+    {
+        RowTableModel<api::Agent> model(columnsOfAgents());
+        model.setRows({anAgent(u"=HYPERLINK(\"x\")"_s), anAgent(u"a,\nb"_s), anAgent(u"＝1"_s)});
+        const TableFilterModel filter(model);
+        const TableWriter writer(filter, TableWriter::Format::Csv, {0});
+        const QList<QByteArray> lines = (writer.heading() + writer.rows(0, 10)).split('\r');
+        // The byte order mark makes Excel read the file as UTF-8.
+        QCOMPARE(lines.at(0), "\xef\xbb\xbfName"_ba);
+        QCOMPARE(lines.at(1), "\n\"'=HYPERLINK(\"\"x\"\")\""_ba);
+        QCOMPARE(lines.at(2), "\n\"a,\nb\""_ba);
+        QCOMPARE(lines.at(3), "\n'＝1"_ba);
+    }
+
+    void rowsAreCopiedAsSentByTheServer()
+    {
+        RowTableModel<api::AccessRequest> model(requestColumns());
+        model.setRows({aRequest(u"a"_s)});
+        const TableFilterModel filter(model);
+        QVERIFY(rowAsJson(filter, 0).contains(u"\"id\": \"a\""_s));
+        const TableWriter writer(filter, TableWriter::Format::Ndjson, {});
+        QCOMPARE(writer.heading() + writer.rows(0, 10), "{\"id\":\"a\"}\n"_ba);
+        QCOMPARE(rowAsText(filter, 0, {2, 7}), u"patch\tdora"_s);
+    }
+
+    void aLongListIsPreparedForFiltersWhileNobodyTypes()
+    {
+        constexpr int count = 3000;
+        int read = 0;
+        RowTableModel<api::AuditEvent> model({{.text = [&](const api::AuditEvent &event) {
+            ++read;
+            return event.actorDisplay + u' ' + event.action;
+        }}});
+        TableFilterModel filter(model);
+        std::vector<api::AuditEvent> events(count);
+        std::generate(events.begin(), events.end(), [at = 0]() mutable { return anEvent(at++); });
+        model.setRows(std::move(events));
+        QCoreApplication::processEvents();
+        QVERIFY2(read < count, "the window has to handle events in between");
+        QTRY_COMPARE(read, count);
+        filter.setQuickFilter(u"person42 approve"_s);
+        QCOMPARE(filter.rowCount(), 11);
+        QCOMPARE(read, count);
+    }
+
+    void anOverviewIsCountedFromLists()
+    {
+        const auto now = core::Timestamp::fromSeconds(1'780'000'000);
+        const auto made = [&](const QString &status, std::int64_t age, std::int64_t took) {
+            api::AccessRequest request = aRequest(u"r"_s, status);
+            request.createdAt = now.plusSeconds(-age);
+            request.updatedAt = request.createdAt.plusSeconds(took);
+            return request;
+        };
+        api::Agent stale = anAgent(u"b"_s);
+        stale.status = api::AgentStatus::Stale;
+        const api::Overview overview =
+            overviewFrom({.pending = {made(u"pending"_s, 60, 0), made(u"pending"_s, 900'000, 0)},
+                          .recent = {made(u"pending"_s, 60, 0), made(u"executed"_s, 60, 299),
+                                     made(u"failed"_s, 86'400, 300), made(u"expired"_s, 86'400, 50),
+                                     made(u"executed"_s, 3 * 86'400, 1)},
+                          .agents = {{anAgent(u"a"_s), stale}}},
+                         2, QTimeZone::utc(), now);
+        QCOMPARE(overview.pending.count, 2);
+        QCOMPARE(overview.pending.oldestAt, now.plusSeconds(-900'000));
+        QCOMPARE(overview.days.size(), std::size_t(2));
+        QCOMPARE(overview.days[0].failed, 1);
+        QCOMPARE(overview.days[0].expired, 1);
+        QCOMPARE(overview.days[1].pending, 1);
+        QCOMPARE(overview.days[1].executed, 1);
+        QCOMPARE(overview.durations[0].count, 1);
+        QCOMPARE(overview.durations[1].count, 1);
+        QCOMPARE(overview.agents, (api::AgentFigures{.active = 1, .stale = 1}));
+    }
+
+    void theDashboardNamesWhatNeedsAction()
+    {
+        const auto now = core::Timestamp::fromSeconds(1'780'000'000);
+        api::Overview overview{
+            .pending = {.count = 71, .oldestAt = now.plusSeconds(-3 * 86'400)},
+            .days = std::vector<api::DayFigures>(14, {.day = u"2026-05-30"_s, .failed = 1}),
+            .agents = api::AgentFigures{.active = 5, .stale = 35, .revoked = 3}};
+        const auto textsOf = [&] {
+            QStringList texts;
+            for (const DashboardTask &task : tasksOf(overview, now))
+                texts.append(task.text);
+            return texts;
+        };
+        QCOMPARE(textsOf(), (QStringList{u"35 of 40 agents offline"_s, u"71 pending requests"_s,
+                                         u"7 failed requests"_s}));
+        overview = {.days = {{.day = u"2026-05-30"_s}}, .agents = api::AgentFigures{.active = 40}};
+        QCOMPARE(textsOf(), (QStringList{u"No agents offline"_s, u"No pending requests"_s,
+                                         u"No failed requests"_s}));
+        for (const DashboardTask &task : tasksOf(overview, now))
+            QCOMPARE(task.tone, Tone::Good);
+        overview.agents.reset();
+        QCOMPARE(textsOf().size(), 2);
+    }
+
+    void everyActionOfTheServerHasAName()
+    {
+        static const QRegularExpression action(u"u\"([a-z_]+\\.[a-z_.]+[a-z])\"_s"_s);
+        QStringList unnamed;
+        int found = 0;
+        QDirIterator files(qEnvironmentVariable("SB_SOURCE_DIR") + u"/server/services"_s,
+                           {u"*.cpp"_s});
+        while (files.hasNext()) {
+            QFile file(files.next());
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            auto each = action.globalMatch(QString::fromUtf8(file.readAll()));
+            while (each.hasNext()) {
+                const QString name = each.next().captured(1);
+                ++found;
+                if (auditActionText(name) == name)
+                    unnamed.append(name);
+            }
+        }
+        QVERIFY(found > 50);
+        QVERIFY2(unnamed.isEmpty(), qPrintable(unnamed.join(u' ')));
+        // A person has seen the value, or an agent has taken it to the store.
+        QCOMPARE(auditActionText(u"wrap.retrieve"_s, u"user:1"_s), u"Reveal value"_s);
+        QCOMPARE(auditActionText(u"wrap.retrieve"_s, u"agent:1"_s), u"Fetch value"_s);
+        // The filter has one entry for both, which is found by either name.
+        for (const QString &actor : {u"user:1"_s, u"agent:1"_s})
+            QVERIFY(auditActionText(u"wrap.retrieve"_s)
+                        .contains(auditActionText(u"wrap.retrieve"_s, actor), Qt::CaseInsensitive));
+    }
+
+    void namesOfAnyKindFitACell()
+    {
+        RowTableModel<api::AccessRequest> model(requestColumns());
+        api::AccessRequest odd = aRequest(QString(4000, u'x'));
+        odd.requesterName = u"\u202Eevil\u2066\n\u05d3\u05d5\u05e8\u05d4"_s;
+        model.setRows({odd});
+        const QString shown = model.index(0, 7).data().toString();
+        QVERIFY(!shown.contains(QChar(0x202e)) && !shown.contains(u'\n'));
+        QVERIFY(shown.contains(u"\u05d3\u05d5\u05e8\u05d4"_s));
+        QVERIFY(model.index(0, 1).data().toString().size() <= 400);
+        QVERIFY(model.index(0, 1).data(TableModel::ExactRole).toString().size() == 4000);
+    }
+
+    void aLayoutComesBack()
+    {
+        RowTableModel<api::Agent> model(columnsOfAgents());
+        TableFilterModel filter(model);
+        TableView view;
+        view.setTable(filter);
+        view.setColumnHidden(2, true);
+        view.sortByColumn(0, Qt::DescendingOrder);
+        const QByteArray layout = view.saveLayout();
+        TableView other;
+        TableFilterModel otherFilter(model);
+        other.setTable(otherFilter);
+        other.restoreLayout(layout);
+        QCOMPARE(other.shownColumns(), view.shownColumns());
+        QVERIFY(other.isColumnHidden(2));
+        RowTableModel<api::AccessRequest> requests(requestColumns());
+        TableFilterModel requestFilter(requests);
+        TableView third;
+        third.setTable(requestFilter);
+        const auto before = third.shownColumns();
+        third.restoreLayout(layout);
+        QCOMPARE(third.shownColumns(), before);
+    }
+};
+
+QTEST_MAIN(TestTableModels)
+#include "tst_table_models.moc"

@@ -1,0 +1,208 @@
+// Sentences that tell what a policy, a workflow or an environment's secrets cause.
+#include "console/style/permission_text.h"
+#include "console/texts/rule_effect.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/permission.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using namespace sb::console;
+
+namespace {
+
+const QUuid shop = QUuid::createUuidV5(QUuid(), u"shop"_s);
+
+QString nameOf(const QUuid &id)
+{
+    return id == shop ? u"shop"_s : u"somebody"_s;
+}
+
+api::Workflow workflow(int approvals)
+{
+    return {.name = u"w"_s, .minApprovers = approvals};
+}
+
+} // namespace
+
+class TestRuleEffect : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void aPolicySaysWhichRequestsItAppliesTo_data()
+    {
+        QTest::addColumn<api::Selector>("selector");
+        QTest::addColumn<QString>("text");
+        QTest::newRow("all") << api::Selector() << u"Applies to every request."_s;
+        QTest::newRow("reads") << api::Selector{{u"type"_s, u"read"_s}}
+                               << u"Applies to every request to read."_s;
+        QTest::newRow("place") << api::Selector{{u"type"_s, u"patch"_s},
+                                                {u"environment"_s, u"prod"_s},
+                                                {u"project_id"_s, core::toText(shop)},
+                                                {u"secret_ref_prefix"_s, u"web/"_s}}
+                               << u"Applies to requests to write for secrets that start with "
+                                  u"“web/” in the environment "
+                                  "“prod” of the project “shop”."_s;
+        QTest::newRow("stage") << api::Selector{{u"environment_type"_s, u"prod"_s}}
+                               << u"Applies to requests in the stage “Production”."_s;
+        QTest::newRow("no folder")
+            << api::Selector{{u"secret_ref_prefix"_s, u"web"_s}}
+            << u"Applies to requests for secrets that start with “web”. “web” also covers longer "
+               "names, such as “web-2”. End a folder with “/”."_s;
+        QTest::newRow("key of a newer server")
+            << api::Selector{{u"team"_s, u"a"_s}} << u"Applies to requests with team “a”."_s;
+    }
+
+    void aPolicySaysWhichRequestsItAppliesTo()
+    {
+        QFETCH(api::Selector, selector);
+        QFETCH(QString, text);
+        const RuleEffect effect = policyEffect({.selector = selector}, {}, nameOf);
+        QCOMPARE(effect.text, text + u" Choose a workflow to see who must approve."_s);
+    }
+
+    void aPolicySaysWhoMustApprove_data()
+    {
+        QTest::addColumn<api::Selector>("selector");
+        QTest::addColumn<api::Workflow>("workflow");
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<bool>("isWarning");
+        const auto row = [](const char *name, const QString &type, const api::Workflow &workflow,
+                            const QString &text, bool isWarning) {
+            QTest::newRow(name) << (type.isEmpty() ? api::Selector()
+                                                   : api::Selector{{u"type"_s, type}})
+                                << workflow << text << isWarning;
+        };
+        row("nobody", {}, workflow(0),
+            u"0 approvals: values are written and revealed without anybody looking."_s, true);
+        row("nobody for writes", u"patch"_s, workflow(0),
+            u"0 approvals: values are written without anybody looking."_s, true);
+        row("others", {}, workflow(2),
+            u"2 approvals are needed. Requesters cannot approve their own requests."_s, false);
+        api::Workflow own = workflow(1);
+        own.allowSelfApproval = true;
+        row("oneself", {}, own,
+            u"1 approval is needed. Approvers can approve their own requests, so nobody else has "
+            u"to "
+            "look."_s,
+            true);
+        api::Workflow role = workflow(1);
+        role.approverRoleId = shop;
+        row("a role", {}, role,
+            u"1 approval is needed from the role “shop”. Requesters cannot approve their own "
+            "requests."_s,
+            false);
+        api::Workflow disabled = workflow(1);
+        disabled.enabled = false;
+        row("a disabled workflow", {}, disabled,
+            u"But its workflow “w” is disabled, so the next matching policy decides."_s, true);
+    }
+
+    void aPolicySaysWhoMustApprove()
+    {
+        QFETCH(api::Selector, selector);
+        QFETCH(api::Workflow, workflow);
+        QFETCH(QString, text);
+        QFETCH(bool, isWarning);
+        const RuleEffect effect = policyEffect({.selector = selector}, workflow, nameOf);
+        QVERIFY2(effect.text.endsWith(text), qPrintable(effect.text));
+        QCOMPARE(effect.tone, isWarning ? Tone::Warning : Tone::Info);
+    }
+
+    void aDisabledPolicyHasNoEffect()
+    {
+        const RuleEffect effect = policyEffect({.enabled = false}, workflow(0), nameOf);
+        QVERIFY2(effect.text.startsWith(u"Disabled: has no effect until you enable it."_s),
+                 qPrintable(effect.text));
+        QCOMPARE(effect.tone, Tone::Info);
+    }
+
+    void aWorkflowSaysWhenRequestsExpire()
+    {
+        QCOMPARE(workflowEffect(workflow(1), nameOf).text,
+                 u"This workflow applies to the policies that use it. 1 approval is needed. "
+                 "Requesters cannot "
+                 "approve their own requests. Undecided requests expire after 14 days, or "
+                 "after 7 days if they write values."_s);
+    }
+
+    void aWorkflowSaysThatItNeedsARecentSignIn()
+    {
+        api::Workflow careful = workflow(1);
+        careful.freshLoginSeconds = 900;
+        const QString needed =
+            u"Deciding and revealing need a sign-in that is at most 15 minutes old."_s;
+        QVERIFY(workflowEffect(careful, nameOf).text.contains(needed));
+        QVERIFY(policyEffect({}, careful, nameOf).text.endsWith(needed));
+        // Written values are not revealed, and without approvals nobody decides.
+        const api::Policy writes{.selector = {{u"type"_s, u"patch"_s}}};
+        QVERIFY(policyEffect(writes, careful, nameOf).text.contains(u" Deciding needs a "_s));
+        careful.minApprovers = 0;
+        QVERIFY(workflowEffect(careful, nameOf).text.contains(u" Revealing needs a "_s));
+        QVERIFY(!policyEffect(writes, careful, nameOf).text.contains(u"sign-in"_s));
+    }
+
+    void aGrantSaysWhatItsRoleAllowsAndWhere_data()
+    {
+        QTest::addColumn<QStringList>("permissions");
+        QTest::addColumn<api::Scope>("scope");
+        QTest::addColumn<QString>("text");
+        const api::Scope project{{u"project_id"_s, core::toText(shop)}};
+        const QStringList developer{u"secret.request"_s, u"secret.list"_s, u"agent.list"_s};
+        QTest::newRow("everywhere")
+            << developer << api::Scope()
+            << u"Nina can request access, see the names of secrets and see agents, everywhere."_s;
+        QTest::newRow("one project")
+            << developer << project
+            << u"Nina can request access and see the names of secrets, only for secrets of the "
+               "project “shop”. The permission to see agents has no effect in this scope."_s;
+        QTest::newRow("no folder")
+            << QStringList{u"secret.approve"_s} << api::Scope{{u"secret_ref_prefix"_s, u"shop"_s}}
+            << u"Nina can approve requests, only for secrets that start with “shop”. “shop” also "
+               "covers longer names, such as “shop-2”. End a folder with “/”."_s;
+        QTest::newRow("no effect in a scope")
+            << QStringList{u"audit.read"_s} << project
+            << u"The permissions of “r” have no effect in this scope."_s;
+        QTest::newRow("no effect for a stage")
+            << QStringList{u"project.edit"_s} << api::Scope{{u"environment_type"_s, u"prod"_s}}
+            << u"The permissions of “r” have no effect in this scope."_s;
+        QTest::newRow("no permissions")
+            << QStringList() << project << u"The role “r” has no permissions."_s;
+        QTest::newRow("all") << model::allPermissions() << api::Scope()
+                             << u"Nina can do everything, everywhere."_s;
+        QTest::newRow("permission of a newer server")
+            << QStringList{u"x.y"_s} << api::Scope() << u"Nina can use “x.y”, everywhere."_s;
+    }
+
+    void aGrantSaysWhatItsRoleAllowsAndWhere()
+    {
+        QFETCH(QStringList, permissions);
+        QFETCH(api::Scope, scope);
+        QFETCH(QString, text);
+        const api::Role role{.name = u"r"_s, .permissions = permissions};
+        QCOMPARE(grantEffect(u"Nina"_s, role, scope, nameOf).text, text);
+    }
+
+    void everyPermissionHasWords()
+    {
+        for (const QString &key : model::allPermissions())
+            QVERIFY2(!abilityOf(key).contains(key), qPrintable(key));
+    }
+
+    void anEnvironmentWithoutSecretsIsAWarning()
+    {
+        api::Environment environment{.name = u"prod"_s};
+        QCOMPARE(targetsEffect(environment).tone, Tone::Warning);
+        environment.targets = {{.providerType = u"vault"_s, .secretRefPrefix = u"shop/"_s}};
+        const RuleEffect effect = targetsEffect(environment);
+        QCOMPARE(effect.tone, Tone::Info);
+        QCOMPARE(effect.text, u"Every request for these secrets belongs to “prod”, even if the "
+                              "requester does not name it."_s);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestRuleEffect)
+#include "tst_rule_effect.moc"

@@ -1,0 +1,81 @@
+// Limits of dry runs. tst_dry_run_routes covers their results.
+#include "server/app/dry_run_handler.h"
+#include "server/platform/http/refusal.h"
+#include "shared/contract/routes.h"
+#include "tests/support/services/request_fixture.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::RequestBench;
+
+class TestDryRunHandler : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    /// Edits by others wait for a dry run, so a long list of calls ends early.
+    void endsInTime()
+    {
+        RequestBench bench;
+        const services::DryRun dryRun(bench.db.database, bench.auditLog);
+        const services::PolicyAdmin policies(bench.unitOfWork);
+        const http::RouteTable table{
+            {.method = http::Method::Post, .path = contract::routes::roles}};
+        const http::Request request{.body =
+                                        R"({"calls":[{"method":"POST","path":"/api/v1/roles"}]})",
+                                    .call = bench.as(bench.addUser(u"Ada"_s, {u"admin"_s}))};
+        const auto answerWithin = [&](std::chrono::milliseconds longest) {
+            handlers::DryRunHandler handler(dryRun, policies, longest);
+            handler.open(
+                table, [](const http::Request &) { return std::nullopt; },
+                [](http::Request &) { return http::Response::noContent(); });
+            return handler.perform(request).body;
+        };
+        QCOMPARE(answerWithin(std::chrono::minutes(1)),
+                 R"({"answers":[{"status":204}],"findings":[]})"_ba);
+        QCOMPARE(answerWithin(std::chrono::milliseconds(0)), R"({"answers":[]})"_ba);
+    }
+
+    /// A dry run that can change nothing waits for no other, and no other waits for it.
+    void refusedCallsTakeNoPlace()
+    {
+        RequestBench bench;
+        const services::DryRun dryRun(bench.db.database, bench.auditLog);
+        const services::PolicyAdmin policies(bench.unitOfWork);
+        const http::RouteTable table{
+            {.method = http::Method::Post, .path = contract::routes::roles}};
+        handlers::DryRunHandler handler(dryRun, policies);
+        handler.open(
+            table, [](const http::Request &) { return http::Response::json("{}", 403); },
+            [](http::Request &) -> http::Response { qFatal("must not run"); });
+        const http::Request request{.body =
+                                        R"({"calls":[{"method":"POST","path":"/api/v1/roles"}]})",
+                                    .call = bench.as(bench.addUser(u"Ada"_s))};
+        QByteArray answer;
+        QVERIFY(dryRun.perform(request.call, [&] { answer = handler.perform(request).body; }));
+        QCOMPARE(answer, R"({"answers":[{"status":403}]})"_ba);
+    }
+
+    void oneForEachCaller()
+    {
+        RequestBench bench;
+        const services::DryRun dryRun(bench.db.database, bench.auditLog);
+        const auto ada = bench.as(bench.addUser(u"Ada"_s));
+        bool hasRun = false;
+        const auto outer = dryRun.perform(ada, [&] {
+            const auto second = dryRun.perform(ada, [] { QFAIL("must not run"); });
+            QVERIFY(!second);
+            QCOMPARE(second.error().code, core::ErrorCode::Unavailable);
+            QVERIFY(second.error().retryAfterSeconds > 0);
+            hasRun = true;
+        });
+        QVERIFY(outer && hasRun);
+        QVERIFY(dryRun.perform(ada, [] {}));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestDryRunHandler)
+#include "tst_dry_run_handler.moc"

@@ -1,0 +1,292 @@
+// How often each call waits for the database. A round trip costs a call more than most statements,
+// so a change that adds one fails here. Change a number only on purpose.
+#include "server/platform/http/router.h"
+#include "tests/support/broker/broker_fixture.h"
+#include "tests/support/broker/executed_change.h"
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <set>
+#include <vector>
+
+#include <QDeadlineTimer>
+#include <QJsonObject>
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+using namespace sb;
+using test::BrokerBench;
+using test::Reply;
+
+namespace {
+
+/// Keeps everything quiet that reads the database without a call.
+void withoutBackgroundWork(config::ServerConfig &config)
+{
+    config.gitops.enabled = true;
+    config.gitops.pollInterval = config.gitops.timeoutInterval = 24h;
+    // Sharing the count of calls between servers is a write of its own, about once a second.
+    config.requestsPerMinute = 0;
+}
+
+/// Other threads of the server may wait at the same time: each sweeper of GitOps runs once soon
+/// after the start. The lowest of several counts is the call's own. While it is too high, it is
+/// counted again.
+constexpr int rounds = 3;
+constexpr std::chrono::seconds patience{30};
+
+struct CountedRead
+{
+    const char *path;
+    /// Kind of the object in the path.
+    const char *id;
+    int trips;
+};
+
+const std::vector<CountedRead> &countedReads()
+{
+    static const std::vector<CountedRead> table{
+        {"/api/v1/users/me", "", 1},
+        {"/api/v1/auth/second-factor", "", 2},
+        {"/api/v1/permissions", "", 1},
+        {"/api/v1/requests/{id}", "request", 7},
+        {"/api/v1/roles/{id}", "role", 4},
+        {"/api/v1/workflows/{id}", "workflow", 2},
+        {"/api/v1/policies/{id}", "policy", 2},
+        {"/api/v1/policies/{id}/approvers", "policy", 8},
+        {"/api/v1/projects/{id}", "project", 2},
+        {"/api/v1/environments/{id}", "environment", 2},
+        {"/api/v1/agents/{id}", "agent", 2},
+        {"/api/v1/argocd-endpoints/{id}", "endpoint", 2},
+        {"/api/v1/users/{id}", "user", 5},
+        {"/api/v1/jobs/{id}", "job", 5},
+        {"/api/v1/secrets/{id}", "secret", 5},
+        {"/api/v1/requests/{id}/explain", "request", 9},
+        {"/api/v1/requests/{id}/timeline", "request", 5},
+        {"/api/v1/requests/{id}/comments", "request", 5},
+        {"/api/v1/requests/{id}/undo", "executed", 5},
+        {"/api/v1/wanted-values", "", 2},
+        {"/api/v1/requests/{id}/wraps", "request", 5},
+        {"/api/v1/requests/{id}/gitops", "request", 5},
+        {"/api/v1/users/{id}/sessions", "user", 4},
+        {"/api/v1/users/{id}/tokens", "user", 5},
+        {"/api/v1/users/{id}/roles", "user", 5},
+        {"/api/v1/projects/{id}/environments", "project", 2},
+        {"/api/v1/requests", "", 7},
+        {"/api/v1/auth/methods", "", 0},
+        {"/api/v1/group-roles", "", 4},
+        {"/api/v1/scim-tokens", "", 4},
+        {"/api/v1/roles", "", 4},
+        {"/api/v1/user-roles", "", 5},
+        {"/api/v1/workflows", "", 2},
+        {"/api/v1/policies", "", 2},
+        {"/api/v1/policies/lint", "", 9},
+        {"/api/v1/projects", "", 2},
+        {"/api/v1/environments", "", 2},
+        {"/api/v1/agents", "", 2},
+        {"/api/v1/argocd-endpoints", "", 2},
+        {"/api/v1/gitops-app-mappings", "", 2},
+        {"/api/v1/users", "", 6},
+        {"/api/v1/jobs", "", 6},
+        {"/api/v1/secrets", "", 7},
+        {"/api/v1/audit-events", "", 5},
+        {"/api/v1/audit-events/actors", "", 5},
+        {"/api/v1/overview", "", 8},
+    };
+    return table;
+}
+
+} // namespace
+
+class TestRoundTrips : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase();
+    void reads_data();
+    void reads();
+    void oneRequestInEachState();
+    void everyReadIsCounted();
+    void writes();
+
+    void cleanupTestCase() { m_bench.reset(); }
+
+private:
+    int waits();
+
+    /// Returns how often the call waited.
+    template <typename Call> int during(const Call &call)
+    {
+        const int before = waits();
+        call();
+        return waits() - before;
+    }
+
+    /// Returns how often the call waits when nothing else does.
+    template <typename Call> int lowestDuring(int expected, const Call &call)
+    {
+        const QDeadlineTimer end(patience);
+        int lowest = during(call);
+        for (int round = 1; round < rounds || (lowest > expected && !end.hasExpired()); ++round)
+            lowest = std::min(lowest, during(call));
+        return lowest;
+    }
+
+    std::unique_ptr<BrokerBench> m_bench;
+    QHash<QByteArray, QString> m_ids;
+};
+
+int TestRoundTrips::waits()
+{
+    static const QRegularExpression line(u"^sb_database_round_trips_total (\\d+)"_s,
+                                         QRegularExpression::MultilineOption);
+    const Reply metrics = m_bench->http->send({.method = "GET", .path = u"/metrics"_s});
+    return line.match(QString::fromUtf8(metrics.body)).captured(1).toInt();
+}
+
+void TestRoundTrips::initTestCase()
+{
+    m_bench = std::make_unique<BrokerBench>(withoutBackgroundWork);
+    BrokerBench &bench = *m_bench;
+    m_ids["project"] = bench.value("INSERT INTO projects (name) VALUES ('shop') RETURNING id");
+    m_ids["environment"] =
+        bench.value("INSERT INTO environments (project_id, name, type) SELECT id, 'prod', 'prod' "
+                    "FROM projects RETURNING id");
+    m_ids["workflow"] = bench.value("SELECT id FROM workflow_definitions LIMIT 1");
+    m_ids["policy"] = bench.value(
+        "INSERT INTO policy_rules (name, selector, workflow_id, priority) SELECT 'all', "
+        "'{}', id, 1 FROM workflow_definitions LIMIT 1 RETURNING id");
+    m_ids["role"] = bench.value("SELECT id FROM roles WHERE name = 'admin'");
+    m_ids["user"] = bench.idOf(u"developer"_s).toString(QUuid::WithoutBraces);
+    m_ids["agent"] = bench.mintAgent().id;
+    m_ids["secret"] = bench.value("INSERT INTO secrets (cluster_name, provider_type, secret_ref) "
+                                  "VALUES ('eu', 'vault', 'a') RETURNING id");
+    m_ids["endpoint"] =
+        bench.value("INSERT INTO argocd_endpoints (id, name, base_url, token_ciphertext, "
+                    "token_kms_key_id, enabled) VALUES (gen_random_uuid(), 'a', "
+                    "'https://argocd.example.org', '', '', false) RETURNING id");
+    m_ids["request"] = bench.submitPatch();
+    m_ids["approved"] = bench.submitPatch();
+    bench.approve(m_ids["approved"]);
+    m_ids["job"] = bench.value("SELECT id FROM sync_jobs LIMIT 1");
+    m_ids["wrap"] = bench.value("SELECT id FROM secret_wraps LIMIT 1");
+    m_ids["executed"] = bench.submitPatch();
+    test::executeInVault(bench, m_ids["executed"]);
+    // Logs both in.
+    for (const QString &who : {u"admin"_s, u"developer"_s})
+        QCOMPARE(bench.get(u"/api/v1/users/me"_s, who).status, 200);
+}
+
+void TestRoundTrips::reads_data()
+{
+    QTest::addColumn<QByteArray>("id");
+    QTest::addColumn<int>("trips");
+    for (const CountedRead &read : countedReads())
+        QTest::newRow(read.path) << QByteArray(read.id) << read.trips;
+}
+
+void TestRoundTrips::reads()
+{
+    QFETCH(QByteArray, id);
+    QFETCH(int, trips);
+    QString path = QString::fromLatin1(QTest::currentDataTag());
+    path.replace(u"{id}"_s, m_ids.value(id));
+    // Only the owner may list these.
+    const bool isOwn =
+        path.endsWith("/wraps"_L1) || path.endsWith("/gitops"_L1) || path.endsWith("/tokens"_L1);
+    const QString who = isOwn ? u"developer"_s : u"admin"_s;
+    const int waited = lowestDuring(trips, [&] {
+        const Reply reply = m_bench->get(path, who);
+        QVERIFY2(reply.status == 200, reply.body.constData());
+    });
+    QCOMPARE(waited, trips);
+}
+
+void TestRoundTrips::oneRequestInEachState()
+{
+    const Reply submitted = m_bench->post(
+        u"/api/v1/requests/read"_s, u"developer"_s,
+        R"({"target_provider_type":"file","target_secret_ref":"a","justification":"test"})");
+    QVERIFY2(submitted.status == 201, submitted.body.constData());
+    const auto expect = [&](const QString &id, const QString &who, int trips) {
+        const int waited = lowestDuring(
+            trips, [&] { QCOMPARE(m_bench->get(u"/api/v1/requests/"_s + id, who).status, 200); });
+        QCOMPARE(waited, trips);
+    };
+    const QString pending = submitted.object().value("id"_L1).toString();
+    expect(pending, u"developer"_s, 2);
+    // Who may decide gets the history, too.
+    expect(pending, u"admin"_s, 3);
+    expect(m_ids["approved"], u"admin"_s, 7);
+}
+
+void TestRoundTrips::everyReadIsCounted()
+{
+    // These need no database, call another service, do not end, or reveal a value.
+    std::set<QByteArray> known{"/healthz",
+                               "/readyz",
+                               "/routez",
+                               "/metrics",
+                               "/security-key",
+                               "/api/v1/openapi.json",
+                               "/api/v1/events",
+                               "/api/v1/kms",
+                               "/api/v1/auth/second-factor/security-keys/challenge",
+                               "/api/v1/auth/oidc/start",
+                               "/api/v1/auth/oidc/callback",
+                               "/api/v1/auth/oidc/result",
+                               "/api/v1/auth/oidc/end-session",
+                               "/api/v1/users/{id}/identity",
+                               "/api/v1/argocd-endpoints/{id}/discovered-apps",
+                               "/api/v1/requests/{id}/wraps/{wrap_id}",
+                               "/api/v1/agents/{id}/wraps/{wrap_id}"};
+    for (const CountedRead &read : countedReads())
+        known.insert(read.path);
+    for (const http::Route &route : m_bench->application->routes()) {
+        // Identity providers call rarely, and each call checks the token first.
+        if (route.method == http::Method::Get && route.auth != http::AuthClass::Scim)
+            QVERIFY2(known.contains(route.path), route.path.constData());
+    }
+}
+
+void TestRoundTrips::writes()
+{
+    BrokerBench &bench = *m_bench;
+    const auto agent = bench.mintAgent();
+    const auto asAgent = [&](const QString &path, const QByteArray &body = {}) {
+        const Reply reply = bench.asAgent(agent, "POST", path, body);
+        return reply.status < 300 ? reply.object().value("id"_L1).toString() : u"failed"_s;
+    };
+    QCOMPARE(asAgent(u"/heartbeat"_s), QString());
+
+    // With GitOps, a completed job also looks for the applications that use the secret.
+    const std::map<QByteArray, int> expected{{"submit", 13},  {"submit 3 values", 13},
+                                             {"approve", 15}, {"heartbeat", 4},
+                                             {"claim", 6},    {"complete", 10}};
+    std::map<QByteArray, int> waited;
+    const auto count = [&](const char *what, const auto &call) {
+        const int trips = during(call);
+        const auto known = waited.emplace(what, trips).first;
+        known->second = std::min(known->second, trips);
+    };
+    const QDeadlineTimer end(patience);
+    for (int round = 0; round < rounds || (waited != expected && !end.hasExpired()); ++round) {
+        QString request;
+        QString job;
+        count("submit", [&] { request = bench.submitPatch(R"({"A":"1"})"); });
+        count("submit 3 values", [&] { (void)bench.submitPatch(R"({"A":"1","B":"2","C":"3"})"); });
+        count("approve", [&] { bench.approve(request); });
+        count("heartbeat", [&] { QCOMPARE(asAgent(u"/heartbeat"_s), QString()); });
+        count("claim", [&] { job = asAgent(u"/jobs/claim"_s); });
+        const QString done = u"/jobs/%1/complete"_s.arg(job);
+        count("complete", [&] { QCOMPARE(asAgent(done, R"({"status":"succeeded"})"), QString()); });
+    }
+    QCOMPARE(waited, expected);
+}
+
+QTEST_GUILESS_MAIN(TestRoundTrips)
+#include "tst_round_trips.moc"

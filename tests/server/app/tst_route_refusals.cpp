@@ -1,0 +1,366 @@
+// Errors that all routes have in common: body size, rate limit, malformed headers and reused
+// idempotency keys. Also tests all routes with an unreachable and a broken database.
+#include "server/openapi/api_description.h"
+#include "server/platform/http/router.h"
+#include "server/platform/transactions/idempotency_key_repository.h"
+#include "tests/server/app/route_bodies.h"
+#include "tests/support/broker/broker_fixture.h"
+#include "tests/support/broker/response_check.h"
+#include "tests/support/services/own_cluster.h"
+
+#include <algorithm>
+
+#include <QJsonDocument>
+#include <QRegularExpression>
+#include <QTcpSocket>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::BrokerBench;
+using test::PostgresFixture;
+using test::Reply;
+
+namespace {
+
+QByteArray titleOf(const http::Route &route)
+{
+    return http::nameOf(route.method) + " " + route.path;
+}
+
+/// Returns a call by `admin`, or by `agent` on agent routes. No id in the path exists except the
+/// agent's.
+test::Call callOf(BrokerBench &bench, const http::Route &route,
+                  const BrokerBench::BenchAgent &agent)
+{
+    const bool isAgents = route.auth == http::AuthClass::Agent;
+    QString path = QString::fromLatin1(route.path);
+    if (isAgents)
+        path.replace(u"{id}"_s, agent.id);
+    path.replace(QRegularExpression(u"\\{[a-z_]+\\}"_s), u"00000000-0000-4000-8000-00000000000a"_s);
+    test::Call call{.method = http::nameOf(route.method), .path = path};
+    if (isAgents)
+        call.headers = {{"X-Agent-Secret"_ba, agent.secret}};
+    else if (route.auth == http::AuthClass::Scim)
+        call.headers = test::bearer(bench.scimToken());
+    else if (route.auth != http::AuthClass::Public)
+        call.headers = test::bearer(bench.tokenOf(u"admin"_s));
+    else
+        call.headers = {{"X-Secret-Broker"_ba, "1"_ba}};
+    return call;
+}
+
+QByteArray linkBodyFor(const http::Route &route)
+{
+    return route.path.endsWith("open") ? R"({"token":"t"})"_ba : R"({"token":"t","value":"v"})"_ba;
+}
+
+/// Returns the headers that the route reads according to its description.
+QStringList headersOf(const http::Route &route)
+{
+    const openapi::Operation &operation =
+        openapi::embeddedDescription().operations.at(titleOf(route));
+    QStringList names = operation.headers;
+    if (operation.takesIfMatch)
+        names.append(u"If-Match"_s);
+    if (route.idempotency != http::Idempotency::None)
+        names.append(u"Idempotency-Key"_s);
+    return names;
+}
+
+QByteArray toldBy(const http::Route &route, const Reply &reply)
+{
+    return titleOf(route) + ": " + QByteArray::number(reply.status) + " " + reply.body;
+}
+
+QByteArray bytesOf(const test::Call &call)
+{
+    QByteArray text = call.method + ' ' + call.path.toLatin1() + " HTTP/1.1\r\nHost: a\r\n";
+    for (const auto &[name, value] : call.headers)
+        text += name + ": " + value + "\r\n";
+    return text + "\r\n" + call.body;
+}
+
+Reply replyFrom(const QByteArray &answer)
+{
+    const qsizetype headEnd = answer.indexOf("\r\n\r\n");
+    Reply reply{.status = answer.mid(9, 3).toInt(), .body = answer.mid(headEnd + 4)};
+    for (const QByteArray &line :
+         answer.first(std::max(headEnd, qsizetype(0))).split('\n').sliced(1)) {
+        const qsizetype colon = line.indexOf(':');
+        reply.headers.emplace_back(line.first(colon).toLower(), line.mid(colon + 1).trimmed());
+    }
+    return reply;
+}
+
+/// Sends each call unchanged on its own connection, and uses the servers in turn. Returns the
+/// responses after the servers have closed the connections.
+std::vector<Reply> sendRaw(const std::vector<const app::Application *> &servers,
+                           const std::vector<test::Call> &calls)
+{
+    std::vector<std::unique_ptr<QTcpSocket>> sockets;
+    for (const test::Call &call : calls) {
+        const QUrl server(servers[sockets.size() % servers.size()]->url());
+        auto &socket = sockets.emplace_back(std::make_unique<QTcpSocket>());
+        socket->connectToHost(server.host(), static_cast<quint16>(server.port()));
+        socket->write(bytesOf(call));
+    }
+    const auto isOver = [](const auto &socket) {
+        return socket->state() == QAbstractSocket::UnconnectedState;
+    };
+    (void)QTest::qWaitFor([&] { return std::all_of(sockets.begin(), sockets.end(), isOver); },
+                          20'000);
+    const test::AnswerCheck check(servers.front()->routes());
+    std::vector<Reply> replies;
+    for (std::size_t at = 0; at < calls.size(); ++at) {
+        replies.push_back(replyFrom(sockets[at]->readAll()));
+        check(calls[at], replies.back());
+    }
+    return replies;
+}
+
+/// A public route that asks the database.
+const QByteArray enrollPath = "/api/v1/agents/enroll";
+const QByteArray enrollment = R"({"token":"sbe_x","secret_sha256":")" + QByteArray(64, 'a') + "\"}";
+
+} // namespace
+
+class TestRouteRefusals : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void tooLargeBodies();
+    void promisedBodiesKeepOutNobodyElse();
+    void tooManyCalls();
+    void anotherBodyUnderAUsedKey();
+    void theSameCallStillRunning();
+    void malformedHeaders();
+    void withoutADatabase();
+    void withABrokenDatabase();
+
+private:
+    static void gitopsOn(config::ServerConfig &config) { config.gitops.enabled = true; }
+};
+
+/// The server rejects the body by its Content-Length, before the client sends any of it.
+void TestRouteRefusals::tooLargeBodies()
+{
+    BrokerBench bench(gitopsOn);
+    for (const http::Route &route : bench.application->routes()) {
+        test::Call call = callOf(bench, route, {.id = u"00000000-0000-4000-8000-00000000000a"_s});
+        call.headers = {{"Content-Length"_ba, QByteArray::number(route.bodyLimit + 1)}};
+        const Reply reply = sendRaw({bench.application.get()}, {call}).front();
+        QVERIFY2(reply.status == 413, toldBy(route, reply).constData());
+        QCOMPARE(reply.error(), u"payload_too_large"_s);
+    }
+}
+
+/// One user announces large bodies on several connections, with a token for each, and sends none of
+/// them.
+void TestRouteRefusals::promisedBodiesKeepOutNobodyElse()
+{
+    BrokerBench bench;
+    bench.addUser(u"greedy"_s, {u"developer"_s});
+    const QUrl server(bench.application->url());
+    std::vector<std::unique_ptr<QTcpSocket>> promises;
+    for (int i = 0; i < 8; ++i) {
+        promises.push_back(std::make_unique<QTcpSocket>());
+        promises.back()->connectToHost(server.host(), static_cast<quint16>(server.port()));
+        promises.back()->write(
+            "POST /api/v1/requests HTTP/1.1\r\nHost: a\r\nContent-Length: 4194304"
+            "\r\nAuthorization: Bearer " +
+            bench.makeToken(u"greedy"_s) + "\r\n\r\n");
+    }
+    QTRY_VERIFY(bench.get(u"/metrics"_s, {}).body.contains("in_flight 4194304\n"));
+    // Waits until the server has read all of these requests.
+    QTest::qWait(300);
+    const QByteArray value(256 * 1024, 'v');
+    const Reply reply = bench.post(
+        u"/api/v1/requests"_s, u"developer"_s,
+        R"({"target_provider_type":"file","target_secret_ref":"x","justification":"y","key_values":{"K":")" +
+            value + R"("}})");
+    QVERIFY2(reply.status == 201, reply.body.constData());
+    QVERIFY(bench.get(u"/metrics"_s, {}).body.contains("in_flight 4194304\n"));
+}
+
+void TestRouteRefusals::tooManyCalls()
+{
+    BrokerBench bench([](config::ServerConfig &config) {
+        gitopsOn(config);
+        config.requestsPerMinute = 1;
+    });
+    int refused = 0;
+    for (const http::Route &route : bench.application->routes()) {
+        // Agents get no 429, and public routes have other limits.
+        if (route.auth == http::AuthClass::Agent || route.auth == http::AuthClass::Public)
+            continue;
+        // Uses up the quota that has returned since the last call.
+        (void)bench.get(u"/api/v1/users/me"_s, u"admin"_s);
+        (void)bench.asScim("GET", u"/Schemas"_s);
+        const Reply reply = bench.http->send(callOf(bench, route, {}));
+        QVERIFY2(reply.status == 429, toldBy(route, reply).constData());
+        QVERIFY2(reply.header("retry-after").toInt() >= 1, titleOf(route).constData());
+        ++refused;
+    }
+    QVERIFY(refused > 50);
+}
+
+void TestRouteRefusals::anotherBodyUnderAUsedKey()
+{
+    BrokerBench bench(gitopsOn);
+    const client::HttpHeaders key{{"Idempotency-Key"_ba, "used"_ba}};
+    QCOMPARE(bench.post(u"/api/v1/projects"_s, u"admin"_s, R"({"name":"shop"})", key).status, 201);
+    int refused = 0;
+    for (const http::Route &route : bench.application->routes()) {
+        if (route.idempotency == http::Idempotency::None ||
+            route.idempotency == http::Idempotency::Handler)
+            continue;
+        test::Call call = callOf(bench, route, {});
+        call.headers.push_back(key.front());
+        call.body = "{}";
+        // Stores the key for this route, too, as if the first call had used it.
+        bench.sql("INSERT INTO idempotency_keys SELECT identity, '" + call.method + "', '" +
+                  call.path.toLatin1() +
+                  "', key, fingerprint, status, answer, resource_id, expires_at FROM "
+                  "idempotency_keys WHERE path = '/api/v1/projects' ON CONFLICT DO NOTHING");
+        const Reply reply = bench.http->send(call);
+        QVERIFY2(reply.status == 422, toldBy(route, reply).constData());
+        QCOMPARE(reply.error(), u"idempotency_mismatch"_s);
+        ++refused;
+    }
+    QVERIFY(refused > 15);
+}
+
+/// Each call waits for the first one until a timeout, so all are sent at the same time.
+void TestRouteRefusals::theSameCallStillRunning()
+{
+    BrokerBench bench(gitopsOn);
+    const auto second = bench.startAnother();
+    const auto third = bench.startAnother();
+    const QString identity = u"user:"_s + bench.idOf(u"admin"_s).toString(QUuid::WithoutBraces);
+    // Holds the locks of the keys, as running calls do.
+    storage::Transaction first(bench.db.database.connection());
+    std::vector<test::Call> calls;
+    for (const http::Route &route : bench.application->routes()) {
+        if (route.idempotency == http::Idempotency::None ||
+            route.idempotency == http::Idempotency::Handler)
+            continue;
+        test::Call call = callOf(bench, route, {});
+        QVERIFY(
+            storage::IdempotencyKeyRepository().lock(first,
+                                                     {.identity = identity,
+                                                      .method = QString::fromLatin1(call.method),
+                                                      .path = call.path,
+                                                      .key = u"slow"_s},
+                                                     0));
+        call.headers.insert(call.headers.end(), {{"Idempotency-Key"_ba, "slow"_ba},
+                                                 {"Content-Length"_ba, "2"_ba},
+                                                 {"Connection"_ba, "close"_ba}});
+        call.body = "{}";
+        calls.push_back(call);
+    }
+    QVERIFY(calls.size() > 15);
+    for (const Reply &reply :
+         sendRaw({bench.application.get(), second.get(), third.get()}, calls)) {
+        QVERIFY2(reply.status == 409, reply.body.constData());
+        QCOMPARE(reply.error(), u"in_progress"_s);
+    }
+}
+
+void TestRouteRefusals::malformedHeaders()
+{
+    BrokerBench bench(gitopsOn);
+    const auto agent = bench.mintAgent();
+    const std::vector<std::pair<QString, QByteArray>> malformed{
+        {u"Idempotency-Key"_s, "two words"_ba},
+        {u"If-Match"_s, "no tag"_ba},
+        {u"X-Claim-Id"_s, "no id"_ba},
+    };
+    int refused = 0;
+    for (const http::Route &route : bench.application->routes()) {
+        const QStringList taken = headersOf(route);
+        for (const auto &[name, value] : malformed) {
+            if (!taken.contains(name))
+                continue;
+            test::Call call = callOf(bench, route, agent);
+            call.headers.emplace_back(name.toLatin1(), value);
+            const auto body = test::bodies().find(titleOf(route));
+            if (body != test::bodies().end())
+                call.body = QJsonDocument(body->second.valid).toJson();
+            const Reply reply = bench.http->send(call);
+            QVERIFY2(reply.status == 400, toldBy(route, reply).constData());
+            QCOMPARE(reply.error(), u"invalid_header"_s);
+            ++refused;
+        }
+    }
+    QVERIFY(refused > 30);
+}
+
+void TestRouteRefusals::withoutADatabase()
+{
+    test::useOwnCluster();
+    BrokerBench bench(gitopsOn);
+    const auto agent = bench.mintAgent();
+    std::vector<std::pair<const http::Route *, test::Call>> calls;
+    for (const http::Route &route : bench.application->routes()) {
+        if (route.auth != http::AuthClass::Public)
+            calls.emplace_back(&route, callOf(bench, route, agent));
+        if (route.path.startsWith("/api/v1/links/")) {
+            calls.emplace_back(&route, callOf(bench, route, agent));
+            calls.back().second.body = linkBodyFor(route);
+        }
+        if (route.path != enrollPath && route.path != "/api/v1/auth/browser-login")
+            continue;
+        calls.emplace_back(&route, callOf(bench, route, agent));
+        calls.back().second.body = route.path == enrollPath
+                                       ? QByteArray(enrollment)
+                                       : R"({"email":"a@b.c","password":"x"})"_ba;
+    }
+    QVERIFY(calls.size() > 60);
+    PostgresFixture::instance().stop();
+    QStringList others;
+    for (const auto &[route, call] : calls) {
+        const Reply reply = bench.http->send(call);
+        if (reply.status != 503 || reply.header("retry-after").toInt() < 1)
+            others.append(QString::fromUtf8(toldBy(*route, reply)));
+    }
+    PostgresFixture::instance().start();
+    QCOMPARE(others, QStringList());
+}
+
+/// The response to an internal error has no details.
+void TestRouteRefusals::withABrokenDatabase()
+{
+    BrokerBench bench(gitopsOn);
+    const auto agent = bench.mintAgent();
+    bench.tokenOf(u"admin"_s);
+    (void)bench.scimToken();
+    bench.sql("ALTER TABLE users RENAME TO people; ALTER TABLE agents RENAME TO machines;"
+              "ALTER TABLE scim_tokens RENAME TO badges");
+    int failed = 0;
+    for (const http::Route &route : bench.application->routes()) {
+        // Without an identity provider or security key, their routes do not ask the database.
+        if (route.auth == http::AuthClass::Public &&
+            (route.method == http::Method::Get || route.path.contains("/oidc/") ||
+             route.path.contains("/security-key")))
+            continue;
+        test::Call call = callOf(bench, route, agent);
+        if (route.path.endsWith("login") && route.auth == http::AuthClass::Public)
+            call.body = R"({"email":"admin@example.org","password":"x"})";
+        if (route.path == enrollPath)
+            call.body = enrollment;
+        if (route.path.startsWith("/api/v1/links/"))
+            call.body = linkBodyFor(route);
+        const Reply reply = bench.http->send(call);
+        QVERIFY2(reply.status == 500, toldBy(route, reply).constData());
+        QCOMPARE(reply.error(), u"internal_error"_s);
+        QCOMPARE(reply.object().value("detail"_L1).toString(),
+                 u"The server failed. Its log has the cause under this correlation ID."_s);
+        ++failed;
+    }
+    QVERIFY(failed > 60);
+}
+
+QTEST_GUILESS_MAIN(TestRouteRefusals)
+#include "tst_route_refusals.moc"

@@ -1,1 +1,0 @@
-sb_add_test(tst_private_cluster LIBS sb_cluster sb_test_support)

@@ -1,0 +1,240 @@
+// Problems around a server that does not start: its database, its port and its systemd unit. Each
+// message names the setting and the next step, and contains no password.
+#include "server/commands/service_state.h"
+#include "tests/support/fakes/fake_vault.h"
+#include "tests/support/fakes/test_authority.h"
+#include "tests/support/programs/program_fixture.h"
+#include "tests/support/programs/server_command.h"
+#include "tests/support/services/postgres_fixture.h"
+
+#include <unistd.h>
+
+#include <QFile>
+#include <QProcess>
+#include <QTcpServer>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using namespace sb::test;
+using app::ServiceState;
+
+namespace {
+
+Settings complete(const QString &databaseUrl, const QString &address = u"127.0.0.1:0"_s)
+{
+    return {{u"DATABASE_URL"_s, databaseUrl},
+            {u"SB_ENV"_s, u"dev"_s},
+            {u"API_ADDR"_s, address},
+            {u"SB_JWT_SECRET"_s, u"0123456789abcdef0123456789abcdef"_s},
+            {u"SB_WRAP_MASTER_KEY"_s, u"AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8="_s}};
+}
+
+} // namespace
+
+class TestSurroundings : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void databaseFaultsNameTheSetting_data();
+    void databaseFaultsNameTheSetting();
+    void anotherProgramsDatabaseIsLeftAlone();
+    void aRoleWithoutAccessIsNamed();
+    void checkConfigTriesWhatServeNeeds();
+    void checkConfigTakesTheServicesSettings();
+    void onlyDoctorRefusesARootToken();
+    void aTakenPortHasAName();
+    void portsBelow1024AreExplained();
+    void tooFewFilesAreToldAtOnce();
+    void systemdsWordsAreRead_data();
+    void systemdsWordsAreRead();
+};
+
+void TestSurroundings::databaseFaultsNameTheSetting_data()
+{
+    QTest::addColumn<QString>("url");
+    QTest::addColumn<QByteArray>("told");
+    QTest::newRow("nobody there") << u"postgresql://u:pass@127.0.0.1:1/db"_s << "refused"_ba;
+    QTest::newRow("@ as it is") << u"postgresql://u:my@pass@127.0.0.1:1/db"_s << "%40"_ba;
+    QTest::newRow("/ as it is") << u"postgresql://u:my/pass@127.0.0.1:1/db"_s << "%2F"_ba;
+    QTest::newRow("% as it is") << u"postgresql://u:my%pass@127.0.0.1:1/db"_s << "%25"_ba;
+    QTest::newRow("pairs") << u"host=127.0.0.1 port=1 password='my@pass'"_s << "refused"_ba;
+}
+
+void TestSurroundings::databaseFaultsNameTheSetting()
+{
+    QFETCH(QString, url);
+    QFETCH(QByteArray, told);
+    for (const QString &command : {u"serve"_s, u"migrate"_s, u"check-config"_s, u"doctor"_s}) {
+        const Ended ended = runServer({command}, complete(url));
+        const QByteArray said = ended.out + ended.error;
+        QVERIFY(ended.exitCode == 1 || ended.exitCode == 2);
+        QVERIFY2(said.contains("DATABASE_URL") && said.contains(told), said.constData());
+        QVERIFY2(!said.contains("pass@") && !said.contains("my") && !said.contains("\n\n"),
+                 said.constData());
+    }
+}
+
+void TestSurroundings::anotherProgramsDatabaseIsLeftAlone()
+{
+    const QString url = PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
+    runSql(url, "SET client_min_messages = warning; DROP SCHEMA public CASCADE; "
+                "CREATE SCHEMA public; CREATE TABLE schema_migrations (version text)");
+    for (const QString &command : {u"serve"_s, u"migrate"_s, u"check-config"_s}) {
+        const Ended ended = runServer({command}, complete(url));
+        QCOMPARE(ended.exitCode, 1);
+        QVERIFY2((ended.out + ended.error).contains("belongs to another program"),
+                 (ended.out + ended.error).constData());
+    }
+    QCOMPARE(sqlValue(url, "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"), u"1"_s);
+}
+
+/// The usual mistake after `migrate` without --app-role.
+void TestSurroundings::aRoleWithoutAccessIsNamed()
+{
+    const QString url = PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
+    runSql(url, "DROP ROLE IF EXISTS sb_new; CREATE ROLE sb_new LOGIN");
+    for (const QString &command : {u"serve"_s, u"migrate"_s, u"check-config"_s}) {
+        const Ended ended =
+            runServer({command}, complete(QString(url).replace(u"sb_owner"_s, u"sb_new"_s)));
+        QCOMPARE(ended.exitCode, 1);
+        QVERIFY2((ended.out + ended.error).contains("sb-server migrate --app-role sb_new"),
+                 (ended.out + ended.error).constData());
+    }
+}
+
+void TestSurroundings::checkConfigTriesWhatServeNeeds()
+{
+    const Ended good =
+        runServer({u"check-config"_s}, complete(PostgresFixture::instance().freshDatabase()));
+    QVERIFY2(good.exitCode == 0, (good.out + good.error).constData());
+    for (const char *tried : {"The settings are complete", "ok    database", "ok    schema",
+                              "ok    kms", "ok    listener"})
+        QVERIFY2(good.out.contains(tried), good.out.constData());
+}
+
+void TestSurroundings::onlyDoctorRefusesARootToken()
+{
+    FakeVault vault;
+    Settings settings = complete(PostgresFixture::instance().freshDatabase());
+    settings.merge(Settings{{u"SB_KMS_BACKEND"_s, u"vault-transit"_s},
+                            {u"SB_KMS_VAULT_ADDR"_s, vault.url().toString()},
+                            {u"SB_KMS_VAULT_TOKEN"_s, u"s.token"_s},
+                            {u"SB_KMS_VAULT_KEY"_s, u"broker"_s}});
+    const Ended limited = runServer({u"doctor"_s}, settings);
+    QVERIFY2(limited.exitCode == 0, limited.out.constData());
+    vault.isRoot = true;
+    const Ended root = runServer({u"doctor"_s}, settings);
+    QCOMPARE(root.exitCode, 1);
+    QVERIFY2(root.out.contains("SB_KMS_VAULT_TOKEN has the policy “root”"), root.out.constData());
+    QCOMPARE(runServer({u"check-config"_s}, settings).exitCode, 0);
+}
+
+/// Like doctor, check-config reads the service's settings if the environment names no database.
+void TestSurroundings::checkConfigTakesTheServicesSettings()
+{
+    const QTemporaryDir folder;
+    QByteArray content = "export LOG_LEVEL=debug\n";
+    for (const auto &[name, value] : complete(PostgresFixture::instance().freshDatabase()))
+        content += name.toUtf8() + '=' + value.toUtf8() + '\n';
+    const QString file = writeFile(folder.path(), u"server.env"_s, content);
+    const QStringList options{u"--env-file"_s, file, u"--service-user"_s, u"root"_s};
+    const Ended ended = runServer(QStringList{u"check-config"_s} + options, {});
+    QVERIFY2(ended.exitCode == 0, (ended.out + ended.error).constData());
+    QVERIFY2(ended.out.contains(file.toUtf8()), ended.out.constData());
+    // `export` is shell syntax. systemd ignores the line.
+    const Ended doctor = runServer(QStringList{u"doctor"_s} + options, {});
+    QCOMPARE(doctor.exitCode, 1);
+    QVERIFY2(doctor.out.contains("“export LOG_LEVEL=…”"), doctor.out.constData());
+    // Nor does it read a line behind a byte order mark.
+    (void)writeFile(folder.path(), u"server.env"_s, "\xef\xbb\xbfLOG_LEVEL=debug\n" + content);
+    const Ended marked = runServer(QStringList{u"doctor"_s} + options, {});
+    QVERIFY2(marked.out.contains("begins with a byte order mark"), marked.out.constData());
+}
+
+void TestSurroundings::aTakenPortHasAName()
+{
+    QTcpServer other;
+    QVERIFY(other.listen(QHostAddress::LocalHost));
+    const QString address = u"127.0.0.1:%1"_s.arg(other.serverPort());
+    const QString database = PostgresFixture::instance().freshDatabase();
+    for (const QString &command : {u"doctor"_s, u"check-config"_s}) {
+        const Ended ended = runServer({command}, complete(database, address));
+        QCOMPARE(ended.exitCode, 1);
+        QVERIFY2(ended.out.contains("API_ADDR " + address.toUtf8() + " is used by tst_surr") &&
+                     ended.out.contains(QByteArray::number(::getpid())),
+                 ended.out.constData());
+    }
+}
+
+void TestSurroundings::portsBelow1024AreExplained()
+{
+    QFile first(u"/proc/sys/net/ipv4/ip_unprivileged_port_start"_s);
+    if (::geteuid() != 0 || !first.open(QIODevice::ReadOnly) || first.readAll().toInt() <= 443)
+        QSKIP("needs root, and a machine that keeps its ports below 1024");
+    const QTemporaryDir folder;
+    QByteArray content;
+    for (const auto &[name, value] :
+         complete(PostgresFixture::instance().freshDatabase(), u"127.0.0.1:443"_s))
+        content += name.toUtf8() + '=' + value.toUtf8() + '\n';
+    const Ended ended =
+        runServer({u"doctor"_s, u"--env-file"_s, writeFile(folder.path(), u"server.env"_s, content),
+                   u"--service-user"_s, u"nobody"_s},
+                  {});
+    QCOMPARE(ended.exitCode, 1);
+    QVERIFY2(ended.out.contains("below 1024"), ended.out.constData());
+}
+
+void TestSurroundings::tooFewFilesAreToldAtOnce()
+{
+    const QTemporaryDir folder;
+    QProcess process;
+    process.start(u"prlimit"_s, {u"--nofile=64:64"_s, programPath(u"sb-server"_s), u"dev"_s,
+                                 u"--data-dir"_s, folder.filePath(u"data"_s)});
+    QVERIFY(process.waitForFinished());
+    QCOMPARE(process.exitCode(), 1);
+    QVERIFY(process.readAllStandardError().contains("ulimit -n"));
+}
+
+void TestSurroundings::systemdsWordsAreRead_data()
+{
+    QTest::addColumn<QByteArray>("shown");
+    QTest::addColumn<ServiceState::Kind>("kind");
+    QTest::addColumn<QString>("told");
+    const auto row = [](const char *name, const QByteArray &shown, ServiceState::Kind kind,
+                        const QString &told) {
+        QTest::newRow(name) << "LoadState=loaded\nStateChangeTimestamp=Mon 09:00\n" + shown << kind
+                            << told;
+    };
+    using Kind = ServiceState::Kind;
+    row("runs", "ActiveState=active\nSubState=running\nMainPID=7\nNRestarts=3", Kind::Running,
+        u"Mon 09:00"_s);
+    row("exit code 2", "ActiveState=failed\nSubState=failed\nResult=exit-code\nExecMainStatus=2",
+        Kind::Down, u"exit code 2). Last line of its log: no port"_s);
+    row("dies every five seconds",
+        "ActiveState=activating\nSubState=auto-restart\nNRestarts=12\nUnitFileState=enabled",
+        Kind::Down, u"12 restarts). Last line of its log: no port"_s);
+    row("stopped", "ActiveState=inactive\nSubState=dead\nUnitFileState=enabled", Kind::Waiting,
+        u"systemctl start sb-server"_s);
+    row("never started", "ActiveState=inactive\nSubState=dead\nUnitFileState=disabled",
+        Kind::Waiting, u"systemctl enable --now sb-server"_s);
+    row("starts", "ActiveState=activating\nSubState=start\nNRestarts=0", Kind::Waiting,
+        u"activating"_s);
+}
+
+void TestSurroundings::systemdsWordsAreRead()
+{
+    QFETCH(QByteArray, shown);
+    QFETCH(ServiceState::Kind, kind);
+    QFETCH(QString, told);
+    const auto state = app::serviceStateFrom(shown, u"no port"_s);
+    QVERIFY(state);
+    QCOMPARE(state->kind, kind);
+    QVERIFY2(state->text.contains(told), qPrintable(state->text));
+    QVERIFY(!app::serviceStateFrom("LoadState=not-found\nActiveState=inactive\n", {}));
+}
+
+QTEST_GUILESS_MAIN(TestSurroundings)
+#include "tst_dependency_checks.moc"

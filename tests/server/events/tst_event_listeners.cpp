@@ -1,0 +1,98 @@
+// GET /events with many listeners: no thread per listener, bounded memory, heartbeats, and the end
+// of revoked sessions.
+#include "tests/support/broker/broker_fixture.h"
+#include "tests/support/broker/event_reader.h"
+#include "tests/support/long_run.h"
+#include "tests/support/programs/process_memory.h"
+#include "tests/support/services/own_cluster.h"
+
+#include <sys/resource.h>
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::BrokerBench;
+using test::EventReader;
+
+namespace {
+const int listeners = test::isLongRun() ? 1000 : 250;
+// Sanitizers keep freed memory and need shadow memory for all of it.
+#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+constexpr qint64 mostKibEach = 1024;
+#else
+constexpr qint64 mostKibEach = 100;
+#endif
+} // namespace
+
+class TestEventListeners : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        // Events wait for open transactions of the whole cluster.
+        test::useOwnCluster();
+        rlimit files{};
+        QCOMPARE(::getrlimit(RLIMIT_NOFILE, &files), 0);
+        files.rlim_cur = std::max<rlim_t>(files.rlim_cur, std::min<rlim_t>(files.rlim_max, 4096));
+        QCOMPARE(::setrlimit(RLIMIT_NOFILE, &files), 0);
+        QVERIFY(files.rlim_cur > static_cast<rlim_t>(2 * listeners + 200));
+    }
+
+    void manyListenersHoldNoThread()
+    {
+        // All listeners are the same user here, so only the limit per user must be raised.
+        BrokerBench bench(
+            [](config::ServerConfig &config) { config.listenersPerUser = listeners; });
+        const QByteArray token = bench.tokenOf(u"developer"_s);
+        const int threads = test::threadCount();
+        const qint64 memory = test::residentKib();
+        std::vector<std::unique_ptr<EventReader>> readers;
+        for (int i = 0; i < listeners; ++i) {
+            readers.push_back(std::make_unique<EventReader>(bench.application->url(), token));
+            QVERIFY(readers.back()->isOpen());
+        }
+        QCOMPARE(test::threadCount(), threads);
+        // The memory includes both ends of each connection, because they are in this process.
+        const qint64 grown = test::residentKib() - memory;
+        qInfo("%d listeners: %lld KiB, both ends", listeners, static_cast<long long>(grown));
+        QVERIFY2(grown < listeners * mostKibEach, QByteArray::number(grown).constData());
+        // Other requests still work, and every listener receives the event.
+        QElapsedTimer timer;
+        timer.start();
+        const QString id = bench.submitRead(R"(["K"])");
+        qInfo("a submit among them took %lld ms", static_cast<long long>(timer.elapsed()));
+        timer.restart();
+        for (const auto &reader : readers) {
+            const auto event = reader->next(30'000);
+            QVERIFY(event);
+            QCOMPARE(event->data.value("request_id"_L1).toString(), id);
+        }
+        qInfo("all had heard after %lld ms", static_cast<long long>(timer.elapsed()));
+        QCOMPARE(test::threadCount(), threads);
+    }
+
+    void silenceIsBrokenInTime()
+    {
+        BrokerBench bench;
+        EventReader listener(bench.application->url(), bench.tokenOf(u"developer"_s));
+        EventReader revoked(bench.application->url(), bench.tokenOf(u"nobody"_s));
+        QVERIFY(listener.isOpen() && revoked.isOpen());
+        bench.sql("UPDATE sessions SET revoked_at = now() WHERE user_id = (SELECT id FROM users "
+                  "WHERE email LIKE 'nobody@%')");
+        QElapsedTimer timer;
+        timer.start();
+        // Without any event, one listener gets a heartbeat and the revoked one is disconnected.
+        QVERIFY(revoked.hasEnded(16'000));
+        while (listener.heartbeats() == 0 && timer.elapsed() < 16'000)
+            QVERIFY(!listener.next(100));
+        QVERIFY(listener.heartbeats() > 0);
+        QVERIFY2(timer.elapsed() <= 15'500, QByteArray::number(timer.elapsed()).constData());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestEventListeners)
+#include "tst_event_listeners.moc"

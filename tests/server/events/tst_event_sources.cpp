@@ -1,0 +1,149 @@
+// Sources of GET /events: changes by other servers, without delay, and all kinds of rows in the
+// audit trail.
+#include "tests/support/broker/broker_fixture.h"
+#include "tests/support/broker/event_reader.h"
+#include "tests/support/services/own_cluster.h"
+
+#include <algorithm>
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::BrokerBench;
+using test::EventReader;
+
+namespace {
+
+/// Listeners also poll every 2 s. Notifications between servers take milliseconds.
+constexpr qint64 muchSoonerThanALook = 1000;
+
+/// Connections over which servers notify each other of changes.
+const QByteArray channels = "pg_stat_activity WHERE application_name = 'sb-server' AND datname = "
+                            "current_database() AND (query LIKE '%sb_changes' OR query = 'SELECT "
+                            "1')";
+
+/// Returns the median time in milliseconds from an event on one server to a listener on another.
+/// Returns -1 if an event is missing. Each event is written right after the previous one arrived.
+/// Without notifications, each would take almost 2 s.
+qint64 usualDelay(BrokerBench &bench, EventReader &elsewhere)
+{
+    std::vector<qint64> delays;
+    for (int i = 0; i < 7; ++i) {
+        const QString id = bench.submitRead(R"(["K"])");
+        QElapsedTimer timer;
+        timer.start();
+        const auto event = elsewhere.next();
+        if (!event || event->data.value("request_id"_L1).toString() != id)
+            return -1;
+        delays.push_back(timer.elapsed());
+    }
+    const auto middle = delays.begin() + std::ssize(delays) / 2;
+    std::nth_element(delays.begin(), middle, delays.end());
+    return *middle;
+}
+
+} // namespace
+
+class TestEventSources : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    /// Events wait for open transactions of the whole cluster.
+    void initTestCase() { test::useOwnCluster(); }
+
+    void otherServersTellAtOnce()
+    {
+        BrokerBench bench;
+        const auto another = bench.startAnother();
+        EventReader reader(another->url(), bench.tokenOf(u"developer"_s));
+        QVERIFY(reader.isOpen());
+        QTRY_COMPARE_WITH_TIMEOUT(bench.count(channels), 2, 20'000);
+        qint64 delay = usualDelay(bench, reader);
+        QVERIFY2(delay >= 0 && delay < muchSoonerThanALook, QByteArray::number(delay).constData());
+
+        // The servers reopen a closed notification connection.
+        QCOMPARE(bench.value("SELECT count(pg_terminate_backend(pid)) FROM " + channels), u"2"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(bench.count(channels), 0, 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(bench.count(channels), 2, 20'000);
+        delay = usualDelay(bench, reader);
+        QVERIFY2(delay >= 0 && delay < muchSoonerThanALook, QByteArray::number(delay).constData());
+    }
+
+    void theInventoryIsToldToThoseWhoListIt()
+    {
+        BrokerBench bench;
+        const auto agent = bench.mintAgent();
+        EventReader lists(bench.application->url(), bench.tokenOf(u"developer"_s));
+        EventReader nobody(bench.application->url(), bench.tokenOf(u"nobody"_s));
+        QVERIFY(lists.isOpen() && nobody.isOpen());
+        QCOMPARE(bench
+                     .asAgent(agent, "POST", u"/secrets/bulk"_s,
+                              R"({"cluster_name":"eu","provider_type":"vault",)"
+                              R"("items":[{"secret_ref":"a"}]})")
+                     .status,
+                 200);
+        const auto event = lists.next();
+        QVERIFY(event);
+        QCOMPARE(event->type, "discovery.upsert"_ba);
+        QCOMPARE(event->data.value("resource"_L1).toString(), u"cluster:eu"_s);
+        QVERIFY(!nobody.next(700));
+    }
+
+    /// Rows can come from a restore, an administrator or a later version.
+    void whoeverActedTheTrailCanBeRead()
+    {
+        BrokerBench bench;
+        const QString id = bench.submitPatch();
+        EventReader reader(bench.application->url(), bench.tokenOf(u"admin"_s));
+        QVERIFY(reader.isOpen());
+        const QStringList actors{u"user:somebody"_s, u"agent:x"_s, u"user:"_s, u"robot"_s};
+        for (const QString &actor : actors)
+            bench.sql(
+                "INSERT INTO audit_events (actor, action, resource, status, correlation_id) VALUES "
+                "('" +
+                actor.toLatin1() + "', 'test.odd', 'request:" + id.toLatin1() + "', 'success', '" +
+                id.toLatin1() + "')");
+        for (const QString &actor : actors) {
+            const auto event = reader.next();
+            QVERIFY2(event, qPrintable(actor));
+            QCOMPARE(event->data.value("actor"_L1).toString(), actor);
+        }
+        const auto exported =
+            bench.call("GET", u"/api/v1/audit-events?action=test.odd"_s, u"admin"_s, {},
+                       {{"Accept"_ba, "application/x-ndjson"_ba}});
+        QCOMPARE(exported.status, 200);
+        QCOMPARE(exported.body.count('\n'), actors.size());
+        const auto timeline = bench.get(u"/api/v1/requests/"_s + id + u"/timeline"_s, u"admin"_s);
+        QCOMPARE(timeline.status, 200);
+        QCOMPARE(timeline.body.count("test.odd"), actors.size());
+    }
+
+    void scimTokensHaveTheirName()
+    {
+        BrokerBench bench;
+        const QByteArray id = bench.submitPatch().toLatin1();
+        (void)bench.scimToken();
+        EventReader reader(bench.application->url(), bench.tokenOf(u"admin"_s));
+        QVERIFY(reader.isOpen());
+        bench.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id) "
+                  "SELECT 'scim_token:' || id, 'test.scim', 'request:" +
+                  id + "', 'success', '" + id + "' FROM scim_tokens");
+        const auto event = reader.next();
+        QVERIFY(event);
+        QCOMPARE(event->data.value("actor_display"_L1).toString(), u"directory"_s);
+        const QByteArray named = R"("actor_display":"directory")";
+        const auto exported =
+            bench.call("GET", u"/api/v1/audit-events?action=test.scim"_s, u"admin"_s, {},
+                       {{"Accept"_ba, "application/x-ndjson"_ba}});
+        QVERIFY2(exported.body.contains(named), exported.body.constData());
+        const auto timeline = bench.get(
+            u"/api/v1/requests/"_s + QString::fromLatin1(id) + u"/timeline"_s, u"admin"_s);
+        QVERIFY2(timeline.body.contains(named), timeline.body.constData());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestEventSources)
+#include "tst_event_sources.moc"

@@ -1,0 +1,234 @@
+// Changes of one secret are written in the order in which they become due (invariant S2).
+#include "shared/core/clock.h"
+#include "tests/support/services/job_fixture.h"
+
+#include <QJsonArray>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using services::Submission;
+using test::JobBench;
+using test::quoted;
+
+namespace {
+
+Submission vaultPatch(const QString &store = {}, const QString &mount = {})
+{
+    Submission submission = JobBench::aPatch();
+    submission.targetProviderType = u"vault"_s;
+    if (!store.isEmpty())
+        submission.clusterName = store;
+    if (!mount.isEmpty())
+        submission.targetProviderConfig.insert(u"kvMount"_s, mount);
+    return submission;
+}
+
+Submission patchAt(core::Timestamp time)
+{
+    Submission submission = vaultPatch();
+    submission.notBefore = time;
+    return submission;
+}
+
+core::Timestamp inHours(qint64 hours)
+{
+    return core::SystemClock().now().plusSeconds(hours * 3600);
+}
+
+} // namespace
+
+class TestChangeOrder : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<JobBench> m_bench;
+    QUuid m_agent;
+
+    QUuid approve(const QUuid &id)
+    {
+        return m_bench->decision.approve(m_bench->as(m_bench->abe), id, {}).value().id;
+    }
+
+    QUuid approved(const Submission &submission)
+    {
+        return approve(m_bench->submitted(m_bench->dora, submission));
+    }
+
+    /// Returns the request whose job an agent with these Vaults gets. An empty name is none.
+    QUuid next(const QStringList &names = {QString()})
+    {
+        QJsonArray stores;
+        for (const QString &name : names) {
+            QJsonObject store{{u"provider_type"_s, u"vault"_s}};
+            if (!name.isEmpty())
+                store.insert(u"cluster_name"_s, name);
+            stores.append(store);
+        }
+        if (!m_bench->lifecycle.heartbeat(JobBench::asAgent(m_agent), {.stores = stores}))
+            qFatal("the heartbeat has failed");
+        const auto job = m_bench->queue.claim(JobBench::asAgent(m_agent), {.stores = stores});
+        return job.value() ? (*job)->requestId.value() : QUuid();
+    }
+
+    /// The named times have come.
+    void makeDue()
+    {
+        m_bench->sql("UPDATE sync_jobs SET not_before = now(), created_at = now() "
+                     "WHERE not_before IS NOT NULL");
+    }
+
+private Q_SLOTS:
+
+    void init()
+    {
+        m_bench = std::make_unique<JobBench>();
+        m_agent = m_bench->mint();
+    }
+
+    void cleanup() { m_bench.reset(); }
+
+    void aClaimDoesNotPassAnOlderChangeThatAnotherAgentIsClaiming()
+    {
+        const QUuid older = approved(vaultPatch());
+        approved(vaultPatch());
+        static const QString lockJob = u"SELECT FROM sync_jobs WHERE request_id = ? FOR UPDATE"_s;
+        const storage::Database other({.url = m_bench->db.url, .applicationName = u"other"_s});
+        {
+            storage::Transaction tx(other.connection());
+            QVERIFY(tx.queryRow(lockJob, {older}));
+            QVERIFY(next().isNull());
+        }
+        QCOMPARE(next(), older);
+    }
+
+    void changesForOneTimeGoByTheirApproval()
+    {
+        const core::Timestamp time = inHours(1);
+        QList<QUuid> ids;
+        for (int count = 0; count < 8; ++count)
+            ids.prepend(m_bench->submitted(m_bench->dora, patchAt(time)));
+        for (const QUuid &id : ids)
+            approve(id);
+        makeDue();
+        for (const QUuid &id : ids) {
+            QCOMPARE(next(), id);
+            QVERIFY(next().isNull());
+            m_bench->complete(id);
+        }
+    }
+
+    void aChangeWhoseTimeHasNotComeHoldsUpNoOther()
+    {
+        const QUuid later = approved(patchAt(inHours(1)));
+        const QUuid now = approved(vaultPatch());
+        QCOMPARE(next(), now);
+        m_bench->complete(now);
+        QVERIFY(next().isNull());
+        // It is due before this one is approved.
+        makeDue();
+        approved(vaultPatch());
+        QCOMPARE(next(), later);
+    }
+
+    void spellingsOfOneSecretShareAQueue_data()
+    {
+        QTest::addColumn<QStringList>("stores");
+        QTest::addColumn<QString>("older");
+        QTest::addColumn<QString>("newer");
+        QTest::addColumn<bool>("waits");
+        const auto row = [](const char *what, const QStringList &stores, const char *older,
+                            const char *newer, bool waits) {
+            QTest::newRow(what) << stores << QString::fromLatin1(older)
+                                << QString::fromLatin1(newer) << waits;
+        };
+        const QStringList eu{u"eu"_s};
+        row("with and without the mount", eu, "eu:kv", "eu:", true);
+        row("two mounts", eu, "eu:kv", "eu:other", false);
+        row("before and after the store had a name", eu, ":", "eu:", true);
+        row("two names for the store without one", {QString()}, "eu:", "us:", true);
+        row("two stores", {u"eu"_s, u"us"_s}, "eu:", "us:", false);
+        row("a store without a name beside a named one", {QString(), u"eu"_s}, ":", "eu:", false);
+    }
+
+    void spellingsOfOneSecretShareAQueue()
+    {
+        QFETCH(QStringList, stores);
+        QFETCH(QString, older);
+        QFETCH(QString, newer);
+        QFETCH(bool, waits);
+        const QUuid first = approved(vaultPatch(older.section(u':', 0, 0), older.section(u':', 1)));
+        const QUuid second =
+            approved(vaultPatch(newer.section(u':', 0, 0), newer.section(u':', 1)));
+        QCOMPARE(next(stores), first);
+        QCOMPARE(next(stores), waits ? QUuid() : second);
+        m_bench->complete(first);
+        QCOMPARE(next(stores), waits ? second : QUuid());
+    }
+
+    /// Otherwise it would overwrite the newer value as soon as the two stores get one name.
+    void aChangeThatWaitsForTheNameOfItsStoreKeepsItsTurn()
+    {
+        const QUuid older = approved(vaultPatch());
+        approved(vaultPatch(u"eu"_s));
+        QVERIFY(next({u"eu"_s, u"us"_s}).isNull());
+        QCOMPARE(next({u"eu"_s}), older);
+    }
+
+    void aChangeThatIsHeldUpSaysWhy()
+    {
+        const QUuid older = approved(vaultPatch());
+        const QUuid newer = approved(vaultPatch());
+        const auto isHeld = [&](const QUuid &id) {
+            return m_bench->query.get(m_bench->as(m_bench->dora), id)
+                ->warnings.contains(u"earlier_change_waits"_s);
+        };
+        QVERIFY(!isHeld(newer));
+        m_bench->sql("UPDATE sync_jobs SET created_at = created_at - interval '1 hour'");
+        QVERIFY(isHeld(newer));
+        QVERIFY(!isHeld(older));
+    }
+
+    /// The statistics do not know of the burst yet. Counts rows, because times depend on the
+    /// machine.
+    void aClaimInABurstReadsFewJobs()
+    {
+        const QUuid first = approved(vaultPatch());
+        m_bench->sql(R"(
+            CREATE TEMP TABLE ids AS SELECT gen_random_uuid() AS id, n FROM generate_series(1, 1000) n;
+            INSERT INTO access_requests SELECT (jsonb_populate_record(r, jsonb_build_object('id', ids.id, 'job_id', NULL))).*
+            FROM access_requests r, ids;
+            INSERT INTO sync_jobs SELECT (jsonb_populate_record(j, jsonb_build_object('id', ids.id, 'request_id', ids.id,
+                'location', j.location || n, 'created_at', now()))).*
+            FROM sync_jobs j, ids)");
+        static const QString countRows = uR"(
+            SELECT seq_tup_read + idx_tup_fetch AS how_many FROM pg_stat_xact_user_tables WHERE relname = 'sync_jobs')"_s;
+        storage::Transaction tx(m_bench->db.database.connection());
+        const qint64 before = tx.queryRow(countRows).value().integer("how_many"_L1);
+        const auto claimed = storage::SyncJobRepository().claim(
+            tx, {.agentId = m_agent, .newClaimId = QUuid::createUuid()});
+        QCOMPARE(claimed.value().job.requestId, first);
+        const qint64 read = tx.queryRow(countRows).value().integer("how_many"_L1) - before;
+        QVERIFY2(read > 0 && read < 5000, qPrintable(QString::number(read)));
+    }
+
+    void withoutApproversAChangeCannotOutlastTheGrant()
+    {
+        const QUuid guest = m_bench->addUser(u"Gil"_s);
+        m_bench->sql("INSERT INTO ending_roles (user_id, role_id, scope, ends_at) SELECT " +
+                     quoted(guest) +
+                     ", id, '{}', now() + interval '2 hours' FROM roles WHERE name = 'developer'");
+        const auto tried = [&](qint64 hours) {
+            return test::codeOf(
+                m_bench->submission.submit(m_bench->as(guest), patchAt(inHours(hours))));
+        };
+        QCOMPARE(tried(3), u"none"_s);
+        m_bench->setWorkflow("min_approvers = 0");
+        QCOMPARE(tried(1), u"none"_s);
+        QCOMPARE(tried(3), u"invalid_value"_s);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestChangeOrder)
+#include "tst_change_order.moc"

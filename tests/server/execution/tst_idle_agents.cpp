@@ -1,0 +1,61 @@
+// An agent that asks for work again and again without a pause must not keep the server busy.
+#include "server/execution/idle_agents.h"
+#include "tests/support/broker/broker_fixture.h"
+
+#include <QElapsedTimer>
+#include <QJsonObject>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::BrokerBench;
+
+class TestIdleAgents : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void whoComesBackAtOnceWaits()
+    {
+        BrokerBench bench;
+        const auto agent = bench.mintAgent();
+        const auto other = bench.mintAgent();
+        const auto claim = [&](const BrokerBench::BenchAgent &asking) {
+            return bench.asAgent(asking, "POST", u"/jobs/claim"_s).status;
+        };
+        QCOMPARE(claim(agent), 204);
+        QElapsedTimer timer;
+        timer.start();
+        // Others are not slowed down.
+        QCOMPARE(claim(other), 204);
+        QVERIFY(std::chrono::milliseconds(timer.elapsed()) < services::IdleAgents::soon);
+        timer.restart();
+        QCOMPARE(claim(agent), 204);
+        QVERIFY(std::chrono::milliseconds(timer.elapsed()) >= services::IdleAgents::soon);
+        // Work never waits.
+        bench.approve(bench.submitPatch());
+        timer.restart();
+        QCOMPARE(claim(agent), 200);
+        QVERIFY(std::chrono::milliseconds(timer.elapsed()) < services::IdleAgents::soon);
+    }
+
+    void manyInAHurryWaitLonger()
+    {
+        using std::chrono::milliseconds;
+        services::IdleAgents idle;
+        const auto start = services::IdleAgents::Clock::now();
+        std::vector<QUuid> agents(600);
+        for (QUuid &agent : agents) {
+            agent = QUuid::createUuid();
+            QCOMPARE(idle.pauseFor(agent, start), milliseconds(0));
+        }
+        QCOMPARE(idle.pauseFor(agents[0], start + milliseconds(10)), milliseconds(3'000));
+        // The others have stopped asking.
+        QCOMPARE(idle.pauseFor(agents[0], start + milliseconds(3'020)), milliseconds(1'000));
+        QCOMPARE(idle.pauseFor(agents[0], start + milliseconds(9'000)), milliseconds(0));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestIdleAgents)
+#include "tst_idle_agents.moc"

@@ -1,0 +1,316 @@
+// Which store a request is for, and which agents get its job when there are several stores.
+#include "server/requests/values/timed_access.h"
+#include "shared/core/wording.h"
+#include "tests/support/services/job_fixture.h"
+
+#include <QJsonArray>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using services::Submission;
+using test::JobBench;
+using test::quoted;
+
+namespace {
+
+/// Reads `eu+us`, the file stores of an agent. `-` has no name, and `old` sends no stores. As in
+/// sb-agent, the first store also serves the agent's scope.
+std::optional<QJsonArray> fileStores(const QString &names)
+{
+    if (names == u"old")
+        return std::nullopt;
+    QJsonArray stores;
+    for (const QString &name : names.split(u'+')) {
+        QJsonObject store{{u"provider_type"_s, u"file"_s}};
+        if (name != u"-")
+            store.insert(u"cluster_name"_s, name);
+        if (name != u"-" && stores.isEmpty())
+            store.insert(u"serves_scope"_s, true);
+        stores.append(store);
+    }
+    return stores;
+}
+
+Submission inStore(Submission submission, const QString &name)
+{
+    submission.clusterName = name.isEmpty() ? std::nullopt : std::optional(name);
+    return submission;
+}
+
+} // namespace
+
+class TestStoreRouting : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<JobBench> m_bench;
+
+    /// `agent` is `STORES` or `STORES@SCOPE`, such as `eu@eu+us`.
+    QUuid started(const QString &agent)
+    {
+        QJsonObject scope;
+        if (agent.contains(u'@'))
+            scope.insert(u"clusters"_s,
+                         QJsonArray::fromStringList(agent.section(u'@', 1).split(u'+')));
+        const QUuid id = m_bench->mint(scope);
+        const storage::Heartbeat beat{.stores = fileStores(agent.section(u'@', 0, 0))};
+        if (!m_bench->lifecycle.heartbeat(JobBench::asAgent(id), beat))
+            qFatal("the heartbeat has failed");
+        return id;
+    }
+
+    bool gets(const QUuid &id, const QString &agent)
+    {
+        return m_bench->queue
+            .claim(JobBench::asAgent(id), {.stores = fileStores(agent.section(u'@', 0, 0))})
+            .value()
+            .has_value();
+    }
+
+    auto submit(const Submission &submission)
+    {
+        return m_bench->submission.submit(m_bench->as(m_bench->dora), submission);
+    }
+
+    QUuid approved(const Submission &submission)
+    {
+        const QUuid id = submit(submission).value().id;
+        (void)m_bench->decision.approve(m_bench->as(m_bench->abe), id, {}).value();
+        return id;
+    }
+
+    QStringList warningsOf(const QUuid &id)
+    {
+        return m_bench->query.get(m_bench->as(m_bench->dora), id).value().warnings;
+    }
+
+    void found(const QByteArray &store)
+    {
+        m_bench->sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES ('" +
+                     store + "', 'file', 'app/db')");
+    }
+
+private Q_SLOTS:
+
+    void init() { m_bench = std::make_unique<JobBench>(); }
+
+    void cleanup() { m_bench.reset(); }
+
+    void aJobGoesOnlyToItsStore_data()
+    {
+        QTest::addColumn<QString>("named");
+        QTest::addColumn<QString>("agents");
+        QTest::addColumn<QString>("takers");
+        const auto row = [](const char *what, const char *named, const char *agents,
+                            const char *takers) {
+            QTest::newRow(what) << QString::fromLatin1(named) << QString::fromLatin1(agents)
+                                << QString::fromLatin1(takers);
+        };
+        row("its own name", "eu", "eu us eu@eu", "eu eu@eu");
+        row("nobody stands in for a reported name", "eu", "eu - us@eu+us -@eu", "eu");
+        row("an unreported name", "ap", "eu - us@ap+us -@ap -@eu", "- us@ap+us -@ap");
+        row("a misspelt name", "ue", "eu us", "");
+        row("an agent without stores", "eu", "eu old old@us", "eu old");
+        row("no name, one store", "", "eu eu@eu", "eu eu@eu");
+        row("no name, and an agent without stores", "", "eu old", "old");
+        row("no name, several stores", "", "eu us", "");
+        row("no name, and a store without one", "", "eu - old", "- old");
+        row("no name, and stores that only scopes name", "", "-@eu -@us", "");
+    }
+
+    void aJobGoesOnlyToItsStore()
+    {
+        QFETCH(QString, named);
+        QFETCH(QString, agents);
+        approved(inStore(JobBench::aPatch(), named));
+        std::vector<std::pair<QUuid, QString>> all;
+        for (const QString &agent : agents.split(u' '))
+            all.emplace_back(started(agent), agent);
+        QStringList takers;
+        for (const auto &[id, agent] : all) {
+            if (gets(id, agent))
+                takers.append(agent);
+            m_bench->sql("UPDATE sync_jobs SET status = 'queued', claimed_by = NULL, claim_id = "
+                         "NULL, claim_expires_at = NULL");
+        }
+        QTEST(takers.join(u' '), "takers");
+    }
+
+    void aNameStaysTakenUntilItsAgentIsRevoked()
+    {
+        const QUuid eu = started(u"eu"_s);
+        m_bench->sql(
+            "UPDATE agents SET status = 'stale', last_seen_at = now() - interval '1 year'");
+        const QUuid other = started(u"-"_s);
+        const QUuid id = approved(inStore(JobBench::aRead(), u"eu"_s));
+        QVERIFY(!gets(other, u"-"_s));
+        QCOMPARE(warningsOf(id), QStringList{u"no_live_agent"_s});
+        m_bench->sql("UPDATE agents SET status = 'revoked' WHERE id = " + quoted(eu));
+        QVERIFY(gets(other, u"-"_s));
+    }
+
+    /// sb-agent sends such claims after a proxy or an old server has refused its list.
+    void aClaimWithoutStoresHasThoseOfTheHeartbeat()
+    {
+        const QUuid us = started(u"us"_s);
+        approved(inStore(JobBench::aRead(), u"eu"_s));
+        QVERIFY(m_bench->claim(us).id.isNull());
+    }
+
+    /// Its report names the store that the agent has listed.
+    void aDiscoveryNeedsNoName()
+    {
+        const QUuid eu = started(u"eu"_s);
+        started(u"us"_s);
+        m_bench->discover({{u"provider"_s, u"file"_s}, {u"cluster_name"_s, u"us"_s}});
+        QVERIFY(!gets(eu, u"eu"_s));
+        m_bench->discover({{u"provider"_s, u"file"_s}});
+        QVERIFY(gets(eu, u"eu"_s));
+    }
+
+    void aRequestWithoutAStoreGetsOne_data()
+    {
+        QTest::addColumn<QString>("agents");
+        QTest::addColumn<QByteArray>("foundIn");
+        QTest::addColumn<QString>("result");
+        const auto row = [](const char *what, const char *agents, const char *foundIn,
+                            const char *result) {
+            QTest::newRow(what) << QString::fromLatin1(agents) << QByteArray(foundIn)
+                                << QString::fromLatin1(result);
+        };
+        row("none is known", "", "", "none");
+        row("where it was found", "eu us -", "us", "us");
+        row("found in two", "eu us -", "eu us", "cluster_ambiguous");
+        row("the one without a name", "eu -", "", "none");
+        row("the only one", "eu eu", "", "eu");
+        row("several", "eu us", "", "cluster_ambiguous");
+        row("several of one agent", "eu+us", "", "cluster_ambiguous");
+        row("an agent without stores keeps its requests", "eu old", "", "none");
+        row("a name that the scope excludes", "local@eu", "", "eu");
+        row("a store that the scope excludes", "eu+us@eu", "", "eu");
+        row("stores that only scopes name", "-@eu -@us", "", "cluster_ambiguous");
+        row("one store for a whole scope", "-@eu+us", "", "none");
+    }
+
+    void aRequestWithoutAStoreGetsOne()
+    {
+        QFETCH(QString, agents);
+        QFETCH(QByteArray, foundIn);
+        for (const QString &agent : agents.split(u' ', Qt::SkipEmptyParts))
+            started(agent);
+        for (const QByteArray &store : foundIn.split(' ')) {
+            if (!store.isEmpty())
+                found(store);
+        }
+        const auto made = submit(JobBench::aRead());
+        QTEST(made ? made->clusterName.value_or(u"none"_s) : test::codeOf(made), "result");
+        // Some agent can carry out every request that is accepted.
+        if (made)
+            QCOMPARE(made->warnings.contains(u"no_live_agent"_s), agents.isEmpty());
+    }
+
+    void theRefusalNamesTheStores()
+    {
+        started(u"us"_s);
+        started(u"eu"_s);
+        QCOMPARE(core::textOf(submit(JobBench::aRead()).error()),
+                 u"There are several stores of this type. Name the cluster: eu or us."_s);
+        const QUuid limited = m_bench->addUser(u"Lim"_s);
+        m_bench->grant(limited, u"developer"_s, R"({"cluster_name":"eu"})");
+        const auto asLimited = [&] {
+            return test::codeOf(
+                m_bench->submission.submit(m_bench->as(limited), JobBench::aRead()));
+        };
+        QCOMPARE(asLimited(), u"cluster_ambiguous"_s);
+        m_bench->revokeGrants(limited);
+        m_bench->grant(limited, u"developer"_s, R"({"cluster_name":"ap"})");
+        QCOMPARE(asLimited(), u"missing_permission"_s);
+    }
+
+    void leavingOutTheNameAvoidsNoPolicy()
+    {
+        started(u"prod"_s);
+        m_bench->sql("INSERT INTO workflow_definitions (name, min_approvers) VALUES ('strict', 2);"
+                     "INSERT INTO policy_rules (name, selector, workflow_id, priority) "
+                     "SELECT 'prod', '{\"cluster_name\":\"prod\"}', id, 100 "
+                     "FROM workflow_definitions WHERE name = 'strict'");
+        QCOMPARE(submit(JobBench::aRead())->requiredApprovals, 2);
+    }
+
+    void aRequestThatNoAgentMayTakeSaysSo()
+    {
+        const QString code = u"no_agent_for_store"_s;
+        const QUuid unnamed = approved(JobBench::aRead());
+        QVERIFY(!warningsOf(unnamed).contains(code));
+        started(u"eu"_s);
+        QCOMPARE(warningsOf(unnamed), QStringList());
+        started(u"us"_s);
+        QVERIFY(warningsOf(unnamed).contains(code));
+        const auto misspelt = submit(inStore(JobBench::aRead(), u"ue"_s)).value();
+        QVERIFY(misspelt.warnings.contains(code));
+        QVERIFY(warningsOf(misspelt.id).contains(code));
+    }
+
+    void aCorrectionKeepsTheStoreOfItsValues()
+    {
+        const auto corrected = [&](const QUuid &id) {
+            Submission correction = JobBench::aPatch({});
+            correction.correctsId = id;
+            correction.values.push_back({.keyName = u"K"_s, .isKept = true});
+            return submit(correction).value();
+        };
+        const QUuid before = submit(JobBench::aPatch()).value().id;
+        started(u"eu"_s);
+        const auto after = submit(JobBench::aPatch()).value();
+        QVERIFY(after.warnings.contains(u"other_request_waits"_s));
+        QCOMPARE(corrected(before).clusterName, std::nullopt);
+        started(u"us"_s);
+        QCOMPARE(corrected(after.id).clusterName, u"eu"_s);
+    }
+
+    void anUndoStaysWithTheStoreWithoutAName()
+    {
+        Submission undo = JobBench::aPatch({});
+        undo.undoesId = QUuid::createUuid();
+        undo.targetKeys = QStringList{u"K"_s};
+        started(u"eu"_s);
+        QCOMPARE(submit(undo).value().clusterName, u"eu"_s);
+        started(u"us"_s);
+        QVERIFY(core::textOf(submit(undo).error()).contains(u"It cannot be undone."));
+        started(u"-"_s);
+        found("eu");
+        QCOMPARE(submit(undo).value().clusterName, std::nullopt);
+    }
+
+    void anAccessOutlastsTheNamingOfItsStore()
+    {
+        m_bench->setWorkflow("max_access_seconds = 3600");
+        Submission forAnHour = JobBench::aRead({u"K"_s});
+        forAnHour.accessSeconds = 3600;
+        const QUuid id = approved(forAnHour);
+        const QUuid wrap = m_bench->postWrap(id, u"K"_s, "k");
+        m_bench->complete(id);
+        QVERIFY(m_bench->reveal.reveal(m_bench->as(m_bench->dora), id, wrap));
+        started(u"eu"_s);
+
+        const services::RequestAccess access(m_bench->unitOfWork, m_bench->submission,
+                                             m_bench->query);
+        const auto again = access.revealAgain(m_bench->as(m_bench->dora), id);
+        QCOMPARE(test::codeOf(again), u"none"_s);
+        QCOMPARE(again->clusterName, std::nullopt);
+        const auto plain = submit(JobBench::aRead({u"K"_s})).value();
+        QCOMPARE(plain.accessRequestId, id);
+        QCOMPARE(plain.clusterName, std::nullopt);
+        // Nobody has approved a store that the requester names now.
+        QVERIFY(submit(inStore(JobBench::aRead({u"K"_s}), u"eu"_s))->isPending());
+        // No agent could take a look without a name now.
+        started(u"us"_s);
+        found("eu");
+        QVERIFY(submit(JobBench::aRead({u"K"_s}))->isPending());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestStoreRouting)
+#include "tst_store_routing.moc"

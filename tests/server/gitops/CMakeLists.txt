@@ -1,1 +1,0 @@
-sb_add_test(tst_argocd_client LIBS sb_gitops sb_test_peers)

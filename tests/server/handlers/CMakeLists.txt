@@ -1,3 +1,0 @@
-sb_add_test(tst_request_handler LIBS sb_handlers sb_test_support)
-sb_add_test(tst_entity_tag LIBS sb_handlers)
-sb_add_test(tst_dry_run_handler LIBS sb_handlers sb_test_support)

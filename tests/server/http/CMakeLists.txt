@@ -1,7 +1,0 @@
-sb_add_test(tst_body_budget LIBS sb_http)
-sb_add_test(tst_head_parser LIBS sb_http)
-sb_add_test(tst_http_abuse LIBS sb_http sb_config sb_test_peers LABELS slow threads)
-sb_add_test(tst_http_load LIBS sb_http sb_config sb_test_peers LABELS threads)
-sb_add_test(tst_http_server LIBS sb_http sb_config sb_test_peers LABELS threads)
-sb_add_test(tst_tls_server LIBS sb_http sb_config sb_test_peers)
-sb_add_test(tst_http_stream LIBS sb_http sb_config sb_test_peers LABELS threads)

@@ -1,0 +1,359 @@
+// Some calls need a recent proof of identity: votes, revealed values and acts of administrators.
+#include "server/platform/http/router.h"
+#include "tests/support/broker/provider_fixture.h"
+#include "tests/support/fakes/authenticator_app.h"
+
+#include <QDateTime>
+#include <QJsonDocument>
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using namespace sb::test;
+
+namespace {
+
+const QString proofPath = u"/api/v1/auth/fresh-login"_s;
+const QString workflowPath = u"/api/v1/workflows/5b000000-0000-4000-8000-000000000011"_s;
+
+QByteArray proofBody(const QByteArray &password = BrokerBench::password,
+                     const QByteArray &code = {})
+{
+    const QByteArray more = code.isEmpty() ? QByteArray() : R"(,"code":")" + code + "\"";
+    return R"({"password":")" + password + "\"" + more + "}";
+}
+
+/// Lets the last proof of everybody be 20 minutes old.
+void age(const BrokerBench &bench)
+{
+    bench.sql("UPDATE sessions SET proven_at = proven_at - interval '20 minutes'");
+}
+
+void requireFreshVotes(const BrokerBench &bench)
+{
+    bench.sql("UPDATE workflow_definitions SET fresh_login_seconds = 900");
+}
+
+void freshAdministrators(config::ServerConfig &config)
+{
+    config.adminFreshLogin = std::chrono::minutes(15);
+}
+
+bool asksForProof(const Reply &reply)
+{
+    return reply.status == 401 && reply.error() == u"fresh_login_required" &&
+           reply.header("www-authenticate") ==
+               "Bearer realm=\"secret-broker\", error=\"insufficient_user_authentication\", "
+               "max_age=900";
+}
+
+} // namespace
+
+class TestFreshLogin : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void votesNeedOne();
+    void revealsNeedOne();
+    void tokensNeverHaveOne();
+    void olderProgramsKeepTheRule();
+    void administratorsNeedOne();
+    void proofsAreChecked();
+    void oneProofAtATime();
+    void secondFactorIsAPartOfIt();
+    void identityProviderProves();
+    void proofsOfTheProviderAreChecked();
+    void passwordProvesNoLoginOfTheProvider();
+};
+
+void TestFreshLogin::votesNeedOne()
+{
+    BrokerBench bench;
+    requireFreshVotes(bench);
+    const QString one = u"/api/v1/requests/"_s + bench.submitPatch();
+    const QString other = u"/api/v1/requests/"_s + bench.submitPatch();
+    const QByteArray reason = R"({"reason":"no"})";
+    bench.approve(one.section(u'/', -1));
+    age(bench);
+    const Reply refused = bench.post(other + u"/approve"_s, u"approver"_s);
+    QVERIFY2(asksForProof(refused), refused.body.constData());
+    QVERIFY(asksForProof(bench.post(other + u"/reject"_s, u"approver"_s, reason)));
+    QCOMPARE(bench.statusOf(other.section(u'/', -1)), u"pending"_s);
+    QCOMPARE(bench.count("approvals"), 1);
+    // Everything else goes on.
+    QCOMPARE(bench.get(other, u"approver"_s).status, 200);
+    QCOMPARE(bench.post(proofPath, u"approver"_s, proofBody()).status, 204);
+    QCOMPARE(bench.post(other + u"/reject"_s, u"approver"_s, reason).status, 200);
+    // A request keeps the rules of its submission.
+    bench.sql("UPDATE workflow_definitions SET fresh_login_seconds = 0");
+    const QString third = bench.submitPatch();
+    age(bench);
+    bench.approve(third);
+}
+
+void TestFreshLogin::revealsNeedOne()
+{
+    BrokerBench bench;
+    requireFreshVotes(bench);
+    const auto agent = bench.mintAgent();
+    const QString id = bench.submitRead(R"(["K"])");
+    bench.approve(id);
+    const Reply job = bench.asAgent(agent, "POST", u"/jobs/claim"_s);
+    const Reply stored = bench.asAgent(agent, "POST", u"/wraps"_s,
+                                       R"({"request_id":")" + id.toLatin1() +
+                                           R"(","value":"c2VjcmV0","key_name":"K"})");
+    const QString done = u"/jobs/%1/complete"_s.arg(job.object().value("id"_L1).toString());
+    QCOMPARE(bench.asAgent(agent, "POST", done, R"({"status":"succeeded"})").status, 204);
+    age(bench);
+    const QString wrap =
+        u"/api/v1/requests/"_s + id + u"/wraps/"_s + stored.object().value("wrap_id"_L1).toString();
+    QVERIFY(asksForProof(bench.get(wrap, u"developer"_s)));
+    QVERIFY(asksForProof(bench.post(wrap + u"/consume"_s, u"developer"_s)));
+    // Clients of earlier versions use this path.
+    QCOMPARE(bench.post(u"/api/v1/auth/proof"_s, u"developer"_s, proofBody()).status, 204);
+    const Reply revealed = bench.post(wrap + u"/consume"_s, u"developer"_s);
+    QCOMPARE(revealed.status, 200);
+    QVERIFY(revealed.body.contains("c2VjcmV0"));
+}
+
+void TestFreshLogin::tokensNeverHaveOne()
+{
+    BrokerBench bench(freshAdministrators);
+    requireFreshVotes(bench);
+    const QString request = u"/api/v1/requests/"_s + bench.submitPatch();
+    const auto with = [&](const QByteArray &token, const QString &path, const QByteArray &body) {
+        return bench.http->send(
+            {.method = "POST", .path = path, .body = body, .headers = bearer(token)});
+    };
+    const QByteArray voter = bench.makeToken(u"approver"_s);
+    QVERIFY(asksForProof(with(voter, request + u"/approve"_s, "{}")));
+    const QByteArray admin = bench.makeToken(u"admin"_s);
+    QVERIFY(asksForProof(with(admin, u"/api/v1/roles"_s, R"({"name":"writer"})")));
+    QCOMPARE(with(admin, u"/api/v1/projects"_s, R"({"name":"shop"})").status, 201);
+}
+
+/// The console of an older version sends a workflow without the member that it does not know.
+void TestFreshLogin::olderProgramsKeepTheRule()
+{
+    BrokerBench bench;
+    QJsonObject workflow = bench.get(workflowPath, u"admin"_s).object();
+    QCOMPARE(workflow.value("fresh_login_seconds"_L1), QJsonValue(0));
+    const auto put = [&] {
+        return bench.call("PUT", workflowPath, u"admin"_s, QJsonDocument(workflow).toJson()).status;
+    };
+    for (const int seconds : {59, 2678401, -1}) {
+        workflow.insert(u"fresh_login_seconds"_s, seconds);
+        QCOMPARE(put(), 422);
+    }
+    workflow.insert(u"fresh_login_seconds"_s, 900);
+    QCOMPARE(put(), 204);
+    workflow.remove(u"fresh_login_seconds"_s);
+    workflow.insert(u"description"_s, u"edited"_s);
+    QCOMPARE(put(), 204);
+    QCOMPARE(bench.get(workflowPath, u"admin"_s).object().value("fresh_login_seconds"_L1),
+             QJsonValue(900));
+}
+
+void TestFreshLogin::administratorsNeedOne()
+{
+    BrokerBench bench(freshAdministrators);
+    bench.tokenOf(u"admin"_s);
+    age(bench);
+    int refused = 0;
+    for (const http::Route &route : bench.application->routes()) {
+        if (route.auth == http::AuthClass::Public || route.auth == http::AuthClass::Agent ||
+            route.path == "/api/v1/auth/logout" || route.path == "/api/v1/events")
+            continue;
+        QString path = QString::fromLatin1(route.path);
+        path.replace(QRegularExpression(u"\\{[a-z_]+\\}"_s),
+                     u"00000000-0000-4000-8000-000000000001"_s);
+        const Reply reply = bench.call(http::nameOf(route.method), path, u"admin"_s,
+                                       route.method == http::Method::Get ? "" : "[]");
+        QVERIFY2(asksForProof(reply) == route.needsFreshLogin,
+                 (route.path + reply.body).constData());
+        refused += route.needsFreshLogin ? 1 : 0;
+    }
+    QVERIFY2(refused > 20, qPrintable(QString::number(refused)));
+    // The locations of an environment decide which policy a request gets.
+    const QString environments = u"/api/v1/environments"_s;
+    const QString one = environments + u"/00000000-0000-4000-8000-000000000001"_s;
+    QVERIFY(asksForProof(bench.post(environments, u"admin"_s)));
+    QVERIFY(asksForProof(bench.call("DELETE", one, u"admin"_s)));
+    QVERIFY(asksForProof(bench.call("PUT", one + u"/targets"_s, u"admin"_s, "[]")));
+    QVERIFY(asksForProof(bench.call("PUT", one + u"/type"_s, u"admin"_s, "{}")));
+    // A dry run changes nothing.
+    const QByteArray dryRun =
+        R"({"calls":[{"method":"POST","path":"/api/v1/roles","body":{"name":"writer"}}]})";
+    const Reply tried = bench.post(u"/api/v1/dry-run"_s, u"admin"_s, dryRun);
+    QVERIFY2(tried.status == 200 && tried.body.contains("201"), tried.body.constData());
+    const QByteArray role = R"({"name":"writer"})";
+    QVERIFY(asksForProof(bench.post(u"/api/v1/roles"_s, u"admin"_s, role)));
+    QCOMPARE(bench.post(proofPath, u"admin"_s, proofBody()).status, 204);
+    QCOMPARE(bench.post(u"/api/v1/roles"_s, u"admin"_s, role).status, 201);
+    // A clock that has jumped back makes no proof last longer.
+    bench.sql("UPDATE sessions SET proven_at = now() + interval '1 hour'");
+    QVERIFY(asksForProof(bench.post(u"/api/v1/roles"_s, u"admin"_s, role)));
+}
+
+void TestFreshLogin::proofsAreChecked()
+{
+    BrokerBench bench;
+    const QString developer = u"developer"_s;
+    bench.tokenOf(developer);
+    age(bench);
+    for (int attempt = 1; attempt <= 5; ++attempt)
+        QCOMPARE(bench.post(proofPath, developer, proofBody("wrong")).error(),
+                 u"invalid_credentials"_s);
+    QCOMPARE(bench.post(proofPath, developer, proofBody()).error(), u"locked_out"_s);
+    QCOMPARE(bench.count("sessions WHERE proven_at > now() - interval '10 minutes'"), 0);
+    QVERIFY(bench.count("audit_events WHERE action = 'auth.prove' AND status = 'denied'") >= 1);
+    QCOMPARE(bench.post(u"/api/v1/auth/second-factor"_s, developer, proofBody()).error(),
+             u"locked_out"_s);
+    QCOMPARE(
+        bench.post(u"/api/v1/auth/oidc/fresh-login"_s, u"admin"_s, R"({"code":"x","verifier":"y"})")
+            .error(),
+        u"not_found"_s);
+}
+
+/// Checking a password is slow. The proofs of one account must not keep others from logging in.
+void TestFreshLogin::oneProofAtATime()
+{
+    BrokerBench bench;
+    const test::Call proof{.method = "POST",
+                           .path = u"/api/v1/auth/proof"_s,
+                           .body = R"({"password":")" + BrokerBench::password + "\"}",
+                           .headers = test::bearer(bench.tokenOf(u"developer"_s))};
+    // The passwords of tests are checked so fast that six calls do not always meet.
+    int refused = 0;
+    for (int round = 0; round < 50 && refused == 0; ++round) {
+        for (const Reply &reply : bench.http->sendAll(std::vector<test::Call>(6, proof))) {
+            if (reply.status == 204)
+                continue;
+            ++refused;
+            QCOMPARE(reply.status, 503);
+            QCOMPARE(reply.header("retry-after"), "1"_ba);
+        }
+    }
+    QVERIFY(refused >= 1 && refused < 6);
+    QCOMPARE(bench.http->send(proof).status, 204);
+}
+
+void TestFreshLogin::secondFactorIsAPartOfIt()
+{
+    BrokerBench bench;
+    const QString developer = u"developer"_s;
+    const QString factor = u"/api/v1/auth/second-factor"_s;
+    const AuthenticatorApp app(
+        bench.post(factor, developer, proofBody()).object().value("secret"_L1).toString());
+    const QByteArray first = R"({"code":")" + app.code() + "\"}";
+    QCOMPARE(bench.post(factor + u"/confirm"_s, developer, first).status, 200);
+    // A missing code is no failure, so it does not lock the session.
+    for (int attempt = 1; attempt <= 6; ++attempt)
+        QCOMPARE(bench.post(proofPath, developer, proofBody()).error(),
+                 u"second_factor_required"_s);
+    const QByteArray empty = R"({"password":"a good long password","code":""})";
+    QCOMPARE(bench.post(factor + u"/disable"_s, developer, empty).error(),
+             u"second_factor_required"_s);
+    QCOMPARE(bench.post(proofPath, developer, proofBody(BrokerBench::password, "000000")).status,
+             401);
+    const QByteArray right = proofBody(BrokerBench::password, app.code(1));
+    QCOMPARE(bench.post(proofPath, developer, right).status, 204);
+    QCOMPARE(bench.post(proofPath, developer, right).error(), u"invalid_credentials"_s);
+}
+
+void TestFreshLogin::identityProviderProves()
+{
+    ProviderBench bench;
+    BrokerBench &broker = bench.broker();
+    requireFreshVotes(broker);
+    const qint64 now = QDateTime::currentSecsSinceEpoch();
+    QJsonObject ada{{u"sub"_s, u"ada-1"_s}, {u"email"_s, u"ada@corp.example"_s}};
+    const Reply session = bench.sessionOf(ada);
+    broker.grant(QUuid(session.object().value("user"_L1)[u"id"].toString()), u"approver"_s, "{}");
+    const client::HttpHeaders adas =
+        bearer(session.object().value("token"_L1).toString().toLatin1());
+    const QString approve = u"/api/v1/requests/%1/approve"_s.arg(broker.submitPatch());
+    const auto post = [&](const QString &path, const QByteArray &body) {
+        return broker.http->send({.method = "POST", .path = path, .body = body, .headers = adas});
+    };
+    // The provider did not tell when she logged in there.
+    QVERIFY(asksForProof(post(approve, "{}")));
+    QCOMPARE(post(proofPath, proofBody()).error(), u"wrong_state"_s);
+
+    const auto logInAgain = [&](const QJsonObject &person, const QJsonObject &userInfo = {}) {
+        bench.provider.behave({.person = person, .userInfo = userInfo});
+        const QByteArray page = bench.begin(ProviderBench::listening + u"&max_age=900"_s);
+        if (valueIn(page, u"max_age"_s) != u"900" || !valueIn(page, u"claims"_s).contains(u"auth"))
+            qFatal("the provider is not asked for the time: %s", page.constData());
+        return bench.comeBack(bench.passProvider(page)).header("location");
+    };
+    const auto prove = [&](const QJsonObject &person, const QJsonObject &userInfo = {}) {
+        const QByteArray code = valueIn(logInAgain(person, userInfo), u"code"_s).toLatin1();
+        const QByteArray body =
+            R"({"code":")" + code + R"(","verifier":")" + ProviderBench::verifier + "\"}";
+        return post(u"/api/v1/auth/oidc/fresh-login"_s, body);
+    };
+    QCOMPARE(prove(ada).error(), u"invalid_credentials"_s);
+    // The user info is not signed.
+    QCOMPARE(prove(ada, {{u"sub"_s, u"ada-1"_s}, {u"auth_time"_s, now}}).error(),
+             u"invalid_credentials"_s);
+    // Not all providers ask for the password again.
+    ada.insert(u"auth_time"_s, now - 1000);
+    QCOMPARE(valueIn(logInAgain(ada), u"error"_s), u"old_login"_s);
+    QCOMPARE(
+        prove({{u"sub"_s, u"bob-1"_s}, {u"email"_s, u"bob@corp.example"_s}, {u"auth_time"_s, now}})
+            .error(),
+        u"invalid_credentials"_s);
+    QVERIFY(asksForProof(post(approve, "{}")));
+    ada.insert(u"auth_time"_s, now);
+    QCOMPARE(prove(ada).status, 204);
+    QCOMPARE(post(approve, "{}").status, 200);
+    // A login can bring the time along, too.
+    const Reply fresh = bench.sessionOf(ada);
+    QCOMPARE(broker.count("sessions WHERE method = 'identity_provider' AND proven_at > now() - "
+                          "interval '5 minutes'"),
+             2);
+    QCOMPARE(fresh.status, 200);
+}
+
+void TestFreshLogin::proofsOfTheProviderAreChecked()
+{
+    ProviderBench bench;
+    // This identity is not linked to the account yet.
+    bench.provider.behave(
+        {.person = {{u"sub"_s, u"dev-1"_s}, {u"email"_s, u"developer@example.org"_s}}});
+    const QString code = valueIn(bench.logIn(), u"code"_s);
+    const QByteArray body =
+        R"({"code":")" + code.toLatin1() + R"(","verifier":")" + ProviderBench::verifier + "\"}";
+    const QString path = u"/api/v1/auth/oidc/fresh-login"_s;
+    QCOMPARE(bench.broker().post(path, u"developer"_s, body).error(), u"conflict"_s);
+    const QByteArray wrong = R"({"code":"x","verifier":"y"})";
+    QCOMPARE(bench.broker().post(path, u"developer"_s, wrong).error(), u"invalid_credentials"_s);
+}
+
+/// The provider may have asked for more than a password.
+void TestFreshLogin::passwordProvesNoLoginOfTheProvider()
+{
+    ProviderBench bench;
+    bench.provider.behave(
+        {.person = {{u"sub"_s, u"dev-1"_s}, {u"email"_s, u"developer@example.org"_s}}});
+    const QString code = valueIn(bench.logIn(), u"code"_s);
+    const Reply session = bench.exchange(code, ProviderBench::verifier, BrokerBench::password);
+    QCOMPARE(session.status, 200);
+    // The account keeps its password.
+    QVERIFY(!bench.broker().login(u"developer"_s).isEmpty());
+    const Reply proof = bench.broker().http->send(
+        {.method = "POST",
+         .path = proofPath,
+         .body = proofBody(),
+         .headers = bearer(session.object().value("token"_L1).toString().toLatin1())});
+    QCOMPARE(proof.error(), u"wrong_state"_s);
+    QCOMPARE(bench.broker().count("sessions WHERE method = 'identity_provider' AND proven_at IS "
+                                  "NOT NULL"),
+             0);
+}
+
+QTEST_GUILESS_MAIN(TestFreshLogin)
+#include "tst_reauthentication.moc"

@@ -1,0 +1,171 @@
+// PUT /users/{id}: the name and the e-mail address of users.
+#include "shared/contract/routes.h"
+#include "tests/support/broker/provider_fixture.h"
+
+#include <QJsonArray>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::BrokerBench;
+using test::ProviderBench;
+using test::Reply;
+namespace routes = contract::routes;
+
+namespace {
+
+Reply edit(BrokerBench &bench, const QString &who, const QUuid &user, const QByteArray &body)
+{
+    return bench.call("PUT", contract::pathOf(routes::user, user), who, body);
+}
+
+int statusOfLogin(BrokerBench &bench, const QByteArray &email)
+{
+    return bench
+        .post(QString::fromLatin1(routes::login), {},
+              R"({"email":")" + email + R"(","password":")" + BrokerBench::password + "\"}")
+        .status;
+}
+
+} // namespace
+
+class TestUserDetails : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void afterAMarriage();
+    void refusals();
+    void anAddressBecomesFree();
+    void ownAddressNeedsAFreshLogin();
+    void theProviderKnowsBetter();
+    void accountsForEmergenciesStayReachable();
+};
+
+void TestUserDetails::afterAMarriage()
+{
+    BrokerBench bench;
+    const QUuid user = bench.idOf(u"developer"_s);
+    const QString path = contract::pathOf(routes::user, user);
+    QCOMPARE(bench.get(u"/api/v1/users/me"_s, u"developer"_s).status, 200);
+    QCOMPARE(edit(bench, u"admin"_s, user,
+                  R"({"email":" Ada.King@Example.org ","display_name":"Ada King"})")
+                 .status,
+             204);
+    const QJsonObject shown = bench.get(path, u"admin"_s).object();
+    QCOMPARE(shown.value("email"_L1), QJsonValue(u"ada.king@example.org"_s));
+    QCOMPARE(shown.value("display_name"_L1), QJsonValue(u"Ada King"_s));
+    QCOMPARE(bench.value("SELECT metadata->'before' || (metadata->'after') FROM audit_events WHERE "
+                         "action = 'user.update'"),
+             u"{\"email\": \"ada.king@example.org\", \"display_name\": \"Ada King\"}"_s);
+    // The person stays logged in, and uses the new address from now on.
+    QCOMPARE(bench.get(u"/api/v1/users/me"_s, u"developer"_s).object().value("email"_L1),
+             QJsonValue(u"ada.king@example.org"_s));
+    QCOMPARE(statusOfLogin(bench, "ada.king@example.org"), 200);
+    QCOMPARE(statusOfLogin(bench, "developer@example.org"), 401);
+    // A client can send back what it read. Absent members stay.
+    QCOMPARE(bench.call("PUT", path, u"admin"_s, bench.get(path, u"admin"_s).body).status, 204);
+    QCOMPARE(edit(bench, u"admin"_s, user, R"({"display_name":""})").status, 204);
+    QVERIFY(!bench.get(path, u"admin"_s).object().contains("display_name"_L1));
+    QCOMPARE(bench.count("users WHERE email = 'ada.king@example.org'"), 1);
+    QCOMPARE(bench.count("audit_events WHERE action = 'user.update'"), 2);
+}
+
+void TestUserDetails::refusals()
+{
+    BrokerBench bench;
+    const QUuid user = bench.idOf(u"developer"_s);
+    const auto refused = [&](const QByteArray &body, const QString &code, const QString &pointer) {
+        const Reply reply = edit(bench, u"admin"_s, user, body);
+        QVERIFY2(reply.error() == code, (body + reply.body).constData());
+        const QString place =
+            reply.object().value("errors"_L1).toArray().at(0)[u"pointer"].toString();
+        QVERIFY2(place == pointer, (body + reply.body).constData());
+    };
+    refused(R"({"email":"nobody"})", u"invalid_value"_s, u"/email"_s);
+    refused(R"({"email":"Approver@example.org"})", u"conflict"_s, u"/email"_s);
+    refused(R"({"display_name":"x\u0007"})", u"invalid_value"_s, u"/display_name"_s);
+    refused(R"({"mail":"a@example.org"})", u"invalid_value"_s, {});
+    QCOMPARE(edit(bench, u"admin"_s, QUuid::createUuid(), R"({"display_name":"x"})").status, 404);
+    // A new address can open an account, for example to another person of the identity provider.
+    bench.sql("INSERT INTO roles (name, permissions) VALUES ('clerk', '[\"user.edit\"]')");
+    bench.addUser(u"clerk"_s, {u"clerk"_s});
+    QCOMPARE(edit(bench, u"clerk"_s, user, R"({"email":"x@example.org"})").error(),
+             u"escalation"_s);
+    QCOMPARE(edit(bench, u"clerk"_s, user, R"({"display_name":"Ada"})").status, 204);
+    QCOMPARE(
+        edit(bench, u"clerk"_s, bench.idOf(u"nobody"_s), R"({"email":"x@example.org"})").status,
+        204);
+}
+
+/// A new colleague gets the address of somebody who has left.
+void TestUserDetails::anAddressBecomesFree()
+{
+    BrokerBench bench;
+    const QByteArray colleague = R"({"email":"developer@example.org"})";
+    bench.sql("UPDATE users SET enabled = false WHERE email = 'developer@example.org'");
+    const Reply taken = bench.post(u"/api/v1/users"_s, u"admin"_s, colleague);
+    QCOMPARE(taken.error(), u"conflict"_s);
+    QVERIFY2(taken.body.contains("sbctl user update"), taken.body.constData());
+    QCOMPARE(edit(bench, u"admin"_s, bench.idOf(u"developer"_s),
+                  R"({"email":"developer.left@example.org"})")
+                 .status,
+             204);
+    QCOMPARE(bench.post(u"/api/v1/users"_s, u"admin"_s, colleague).status, 201);
+    QCOMPARE(bench.count("user_roles WHERE user_id = (SELECT id FROM users WHERE email = "
+                         "'developer@example.org')"),
+             0);
+}
+
+void TestUserDetails::ownAddressNeedsAFreshLogin()
+{
+    BrokerBench bench;
+    const QUuid admin = bench.idOf(u"admin"_s);
+    const QByteArray address = R"({"email":"root@example.org"})";
+    (void)bench.tokenOf(u"admin"_s);
+    bench.sql("UPDATE sessions SET proven_at = now() - interval '1 hour'");
+    QCOMPARE(edit(bench, u"admin"_s, admin, address).error(), u"fresh_login_required"_s);
+    QCOMPARE(edit(bench, u"admin"_s, admin, R"({"display_name":"Root"})").status, 204);
+    QCOMPARE(bench
+                 .post(QString::fromLatin1(routes::proof), u"admin"_s,
+                       R"({"password":")" + BrokerBench::password + "\"}")
+                 .status,
+             204);
+    QCOMPARE(edit(bench, u"admin"_s, admin, address).status, 204);
+}
+
+/// The next login would undo the change.
+void TestUserDetails::theProviderKnowsBetter()
+{
+    ProviderBench bench;
+    BrokerBench &broker = bench.broker();
+    const QUuid user = broker.addUser(u"linked"_s);
+    QCOMPARE(broker
+                 .call("PUT", contract::pathOf(routes::userIdentity, user), u"admin"_s,
+                       R"({"subject":"linked-1"})")
+                 .status,
+             204);
+    const QByteArray address = R"({"email":"linked.left@example.org"})";
+    const Reply refused = edit(broker, u"admin"_s, user, address);
+    QCOMPARE(refused.error(), u"wrong_state"_s);
+    QVERIFY(refused.body.contains("Change them there"));
+    broker.sql("UPDATE users SET enabled = false WHERE email = 'linked@example.org'");
+    QCOMPARE(edit(broker, u"admin"_s, user, address).status, 204);
+}
+
+void TestUserDetails::accountsForEmergenciesStayReachable()
+{
+    BrokerBench bench([](config::ServerConfig &config) {
+        config.passwordLoginOnlyFor = QStringList{u"admin@example.org"_s, u"nobody@example.org"_s,
+                                                  u"emergency@example.org"_s};
+    });
+    const QUuid user = bench.idOf(u"nobody"_s);
+    const Reply refused = edit(bench, u"admin"_s, user, R"({"email":"other@example.org"})");
+    QCOMPARE(refused.error(), u"wrong_state"_s);
+    QVERIFY(refused.body.contains("SB_PASSWORD_LOGIN_USERS"));
+    QCOMPARE(edit(bench, u"admin"_s, user, R"({"email":"emergency@example.org"})").status, 204);
+    QCOMPARE(statusOfLogin(bench, "emergency@example.org"), 200);
+}
+
+QTEST_GUILESS_MAIN(TestUserDetails)
+#include "tst_user_details.moc"

@@ -1,5 +1,0 @@
-sb_add_test(tst_aws_kms LIBS sb_kms sb_test_peers)
-sb_add_test(tst_aws_credentials LIBS sb_kms sb_test_peers)
-sb_add_test(tst_vault_transit_kms LIBS sb_kms sb_test_peers)
-sb_add_test(tst_pkcs11_kms LIBS sb_kms sb_test_peers LABELS threads)
-sb_add_test(tst_kms_settings LIBS sb_config sb_test_peers)

@@ -1,1 +1,0 @@
-sb_add_test(tst_client_address LIBS sb_middleware)

@@ -1,0 +1,38 @@
+// The rate limit of a user across all servers.
+#include "server/middleware/call_rates.h"
+#include "tests/support/services/request_fixture.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::RequestBench;
+
+class TestCallRates : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    /// Otherwise a client that calls slightly too often would never be admitted again.
+    void refusedCallsUseUpNothing()
+    {
+        constexpr int perMinute = 60;
+        RequestBench bench;
+        services::CallRates one(bench.unitOfWork, perMinute);
+        services::CallRates other(bench.unitOfWork, perMinute);
+        const domain::CallContext call = bench.as(bench.addUser(u"Dora"_s, {u"developer"_s}));
+        for (int used = 0; used < perMinute; ++used)
+            QVERIFY(one.take(call).isAdmitted);
+        // The other server has seen none of these calls and must read the shared count.
+        int refused = 0;
+        for (int tries = 0; tries < 5; ++tries)
+            refused += other.take(call).isAdmitted ? 0 : 1;
+        QVERIFY2(refused >= 4, qPrintable(QString::number(refused)));
+        QCOMPARE(bench.value("SELECT full_at <= now() + interval '60 seconds' FROM call_rates"),
+                 u"t"_s);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestCallRates)
+#include "tst_call_rates.moc"

@@ -1,0 +1,256 @@
+// Notification receivers that are slow, unreachable or return errors. They do not delay others, and
+// the log has each attempt.
+#include "server/notifications/notification_delivery.h"
+#include "server/platform/sweepers/sweeper_runner.h"
+#include "tests/support/broker/notified_workflows.h"
+#include "tests/support/fakes/smtp_server.h"
+
+#include <mutex>
+#include <thread>
+
+#include <QElapsedTimer>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+using namespace sb;
+using test::allowReceivers;
+using test::always;
+using test::BrokerBench;
+using test::hookAt;
+using test::neverAnswers;
+using test::receiverIdentity;
+using test::ScriptedHttpServer;
+using test::setChannels;
+
+namespace {
+
+/// Collects all log messages while the object exists.
+class LoggedText
+{
+public:
+    LoggedText() : m_before(qInstallMessageHandler(keep)) {}
+
+    LoggedText(const LoggedText &) = delete;
+    LoggedText &operator=(const LoggedText &) = delete;
+
+    ~LoggedText() { qInstallMessageHandler(m_before); }
+
+    [[nodiscard]] static QStringList linesWith(const QString &text)
+    {
+        const std::lock_guard lock(mutex);
+        return lines.filter(text);
+    }
+
+private:
+    static void keep(QtMsgType, const QMessageLogContext &, const QString &text)
+    {
+        const std::lock_guard lock(mutex);
+        lines.append(text);
+    }
+
+    static inline std::mutex mutex;
+    static inline QStringList lines;
+
+    QtMessageHandler m_before;
+};
+
+} // namespace
+
+class TestNotificationReceivers : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void manyForOneWhoIsAwayHoldUpNobody();
+    void eachAttemptIsLogged();
+    void slacksLastingErrorsAreNotRetried();
+    void aSlowReceiverHoldsUpNobody();
+    void aLostOutcomeConcernsItsMessageAlone();
+    void theQuickAreKeptBeforeTheSlowHaveEnded();
+    void aServerThatEndsLeavesItsMailToTheNext();
+    void anEndBetweenTwoRunsReleasesTheClaims();
+};
+
+void TestNotificationReceivers::manyForOneWhoIsAwayHoldUpNobody()
+{
+    ScriptedHttpServer silent(neverAnswers(), receiverIdentity().configuration);
+    ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
+    BrokerBench bench(allowReceivers);
+    setChannels(bench, hookAt(silent));
+    for (int i = 0; i < 40; ++i)
+        (void)bench.submitRead(R"(["K"])");
+    setChannels(bench, hookAt(receiver));
+    (void)bench.submitRead(R"(["K"])");
+    // An attempt at the silent receiver takes 10 s.
+    QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(1), 8'000);
+    QVERIFY(!silent.requests().empty());
+}
+
+void TestNotificationReceivers::eachAttemptIsLogged()
+{
+    ScriptedHttpServer failing(always(500), receiverIdentity().configuration);
+    ScriptedHttpServer gone(always(410), receiverIdentity().configuration);
+    ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
+    BrokerBench bench(allowReceivers);
+    const LoggedText log;
+    setChannels(bench, {hookAt(failing), hookAt(gone, u"slack"_s), hookAt(receiver)});
+    (void)bench.submitPatch();
+    const QString address = u"https://localhost/…, attempt 1: "_s;
+    QTRY_COMPARE_WITH_TIMEOUT(
+        log.linesWith(u"to webhook:"_s + address +
+                      u"the receiver responded with the status 500; again in "_s)
+            .size(),
+        1, 60'000);
+    QTRY_COMPARE_WITH_TIMEOUT(
+        log.linesWith(u"to slack:"_s + address +
+                      u"the receiver responded with the status 410; given up"_s)
+            .size(),
+        1, 60'000);
+    QTRY_COMPARE_WITH_TIMEOUT(log.linesWith(u"to webhook:"_s + address + u"delivered"_s).size(), 1,
+                              60'000);
+    // The path is a secret: every client that has it can post to the channel.
+    QVERIFY(log.linesWith(u"/hook"_s).isEmpty());
+}
+
+void TestNotificationReceivers::slacksLastingErrorsAreNotRetried()
+{
+    ScriptedHttpServer slack(
+        [](const test::ScriptedRequest &request) -> test::ScriptedAnswer {
+            if (request.target == "/hook/deleted")
+                return {.status = 404, .body = "channel_not_found"};
+            if (request.target == "/hook/forbidden")
+                return {.status = 403, .body = "action_prohibited"};
+            if (request.target == "/hook/busy")
+                return {.status = 500, .body = "rollup_error"};
+            return {.status = 404, .body = "A proxy has no route for " + request.target};
+        },
+        receiverIdentity().configuration);
+    BrokerBench bench(allowReceivers);
+    const LoggedText log;
+    const QString hook = hookAt(slack, u"slack"_s);
+    setChannels(bench, {hook + u"/deleted"_s, hook + u"/forbidden"_s, hook + u"/busy"_s, hook});
+    (void)bench.submitPatch();
+    for (const QString &line :
+         {u"404 (channel_not_found); given up"_s, u"403 (action_prohibited); given up"_s,
+          u"500 (rollup_error); again in"_s, u"404; again in"_s})
+        QTRY_VERIFY2_WITH_TIMEOUT(!log.linesWith(line).isEmpty(), qPrintable(line), 60'000);
+    QCOMPARE(bench.value("SELECT string_agg(channel, ' ') FROM gone_channels"),
+             hook + u"/deleted"_s);
+    QVERIFY(log.linesWith(u"/hook"_s).isEmpty());
+}
+
+void TestNotificationReceivers::aSlowReceiverHoldsUpNobody()
+{
+    ScriptedHttpServer silent(neverAnswers(), receiverIdentity().configuration);
+    ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
+    auto bench = std::make_unique<BrokerBench>(allowReceivers);
+    setChannels(*bench, {hookAt(silent), hookAt(receiver)});
+    (void)bench->submitPatch();
+    QTRY_COMPARE_WITH_TIMEOUT(silent.requests().size(), std::size_t(1), 60'000);
+    QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(1), 5000);
+    // The silent receiver does not delay the shutdown, either.
+    QElapsedTimer timer;
+    timer.start();
+    bench.reset();
+    QVERIFY2(timer.elapsed() < 8000, QByteArray::number(timer.elapsed()).constData());
+}
+
+void TestNotificationReceivers::aLostOutcomeConcernsItsMessageAlone()
+{
+    ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
+    BrokerBench bench([](config::ServerConfig &config) {
+        allowReceivers(config);
+        config.notifications.interval = 2s;
+    });
+    setChannels(bench, hookAt(receiver));
+    // The server cannot store the result of one of the messages.
+    bench.sql("CREATE FUNCTION name_first() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
+              "IF NOT EXISTS (SELECT FROM notification_outbox) THEN "
+              "NEW.id := '00000000-0000-4000-8000-00000000000a'; END IF; RETURN NEW; END $$;"
+              "CREATE TRIGGER test_name BEFORE INSERT ON notification_outbox FOR EACH ROW EXECUTE "
+              "FUNCTION name_first();"
+              "CREATE FUNCTION lose() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
+              "RAISE EXCEPTION 'lost'; END $$;"
+              "CREATE TRIGGER test_lose BEFORE UPDATE ON notification_outbox FOR EACH ROW "
+              "WHEN (NEW.finished_at IS NOT NULL AND OLD.id = "
+              "'00000000-0000-4000-8000-00000000000a') EXECUTE FUNCTION lose()");
+    for (int i = 0; i < 6; ++i)
+        (void)bench.submitPatch();
+    QTRY_COMPARE_WITH_TIMEOUT(bench.count("notification_outbox WHERE finished_at IS NOT NULL"), 5,
+                              20'000);
+    QTRY_COMPARE(receiver.requests().size(), std::size_t(6));
+}
+
+void TestNotificationReceivers::theQuickAreKeptBeforeTheSlowHaveEnded()
+{
+    ScriptedHttpServer silent(neverAnswers(), receiverIdentity().configuration);
+    ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
+    BrokerBench bench([](config::ServerConfig &config) {
+        allowReceivers(config);
+        config.notifications.interval = 1s;
+    });
+    setChannels(bench, {hookAt(silent), hookAt(receiver)});
+    (void)bench.submitPatch();
+    QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(1), 60'000);
+    QTRY_COMPARE_WITH_TIMEOUT(bench.count("notification_outbox WHERE finished_at IS NOT NULL"), 1,
+                              4'000);
+}
+
+void TestNotificationReceivers::aServerThatEndsLeavesItsMailToTheNext()
+{
+    test::SmtpServer mail(receiverIdentity().configuration);
+    mail.thinkingTime = 1min;
+    BrokerBench bench([&](config::ServerConfig &config) {
+        allowReceivers(config);
+        config.notifications.mail.url = QUrl(u"smtp://localhost:%1"_s.arg(mail.port()));
+        config.notifications.mail.from = u"sb@example.org"_s;
+    });
+    setChannels(bench, u"email:ops@example.org"_s);
+    (void)bench.submitPatch();
+    QTRY_COMPARE_WITH_TIMEOUT(mail.mails().size(), std::size_t(1), 60'000);
+    mail.thinkingTime = 0ms;
+    const auto next = bench.startAnother();
+    QElapsedTimer timer;
+    timer.start();
+    bench.application.reset();
+    QVERIFY2(timer.elapsed() < 8000, QByteArray::number(timer.elapsed()).constData());
+    QTRY_COMPARE_WITH_TIMEOUT(bench.count("notification_outbox WHERE finished_at IS NOT NULL"), 1,
+                              60'000);
+    QCOMPARE(mail.mails().size(), std::size_t(2));
+}
+
+void TestNotificationReceivers::anEndBetweenTwoRunsReleasesTheClaims()
+{
+    ScriptedHttpServer silent(neverAnswers(), receiverIdentity().configuration);
+    BrokerBench bench;
+    setChannels(bench, hookAt(silent));
+    (void)bench.submitPatch();
+
+    config::ServerConfig config;
+    allowReceivers(config);
+    const notify::Notifier notifier({.networks = {.allowed = config.outboundAllow},
+                                     .webhookSecret = config.notifications.webhookSecret.clone(),
+                                     .caPem = config.notifications.caPem});
+    const services::AuditLog auditLog;
+    const services::UnitOfWork unitOfWork(bench.db.database, auditLog);
+    const services::NotificationOutbox outbox(unitOfWork, 1h);
+    std::stop_source end;
+    std::vector<std::unique_ptr<sweepers::Sweeper>> all;
+    all.push_back(
+        std::make_unique<sweepers::NotificationDelivery>(outbox, notifier, 10ms, end.get_token()));
+    sweepers::SweeperRunner runner(bench.db.database, std::move(all), [&](const auto &) {
+        if (silent.requests().empty())
+            return;
+        end.request_stop();
+        // Lets the test stop the runner before the next run.
+        std::this_thread::sleep_for(500ms);
+    });
+    runner.start();
+    QTRY_VERIFY_WITH_TIMEOUT(end.stop_requested(), 60'000);
+    runner.stop();
+    QCOMPARE(bench.count("notification_outbox WHERE next_attempt_at <= now()"), 1);
+}
+
+QTEST_GUILESS_MAIN(TestNotificationReceivers)
+#include "tst_notification_receivers.moc"

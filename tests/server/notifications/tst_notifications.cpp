@@ -1,0 +1,379 @@
+// Each notification of a workflow reaches its channels once, despite errors and restarts.
+#include "server/notifications/webhook_signature.h"
+#include "tests/support/broker/notified_workflows.h"
+#include "tests/support/fakes/smtp_server.h"
+
+#include <QElapsedTimer>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+using namespace sb;
+using test::allowReceivers;
+using test::always;
+using test::BrokerBench;
+using test::hookAt;
+using test::receiverIdentity;
+using test::ScriptedAnswer;
+using test::ScriptedHttpServer;
+using test::ScriptedRequest;
+using test::setChannels;
+using test::SmtpServer;
+
+namespace {
+
+/// Makes all waiting messages due for their next attempt.
+void hurry(const BrokerBench &bench)
+{
+    bench.sql("UPDATE notification_outbox SET next_attempt_at = now() WHERE finished_at IS NULL");
+}
+
+QStringList typesOf(const std::vector<ScriptedRequest> &requests)
+{
+    QStringList types;
+    for (const ScriptedRequest &request : requests)
+        types.append(QJsonDocument::fromJson(request.body).object().value("type"_L1).toString());
+    return types;
+}
+
+} // namespace
+
+class TestNotifications : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aLifeIsToldByWebhook();
+    void everyEndIsTold();
+    void aFailureIsTriedAgain();
+    void whoAsksForAPauseIsLeftAlone();
+    void bothSecretsSignWhileOneIsRotatedOut();
+    void eachIsToldOnceBySeveralServers();
+    void whoDiedIsFollowedUp();
+    void theOldAndTheGoneAreGivenUp();
+    void theGoneAreLeftOutUntilSomebodyMeansThem();
+    void privateAddressesAreNotCalled();
+    void chatsAndMailAreServed();
+    void nothingIsToldOfWhatDidNotHappen();
+};
+
+void TestNotifications::aLifeIsToldByWebhook()
+{
+    ScriptedHttpServer receiver(always(204), receiverIdentity().configuration);
+    BrokerBench bench(allowReceivers);
+    setChannels(bench, hookAt(receiver));
+    const QString id = bench.submitPatch(R"({"K":"canary-value"})");
+    bench.approve(id);
+    const auto agent = bench.mintAgent();
+    const QString job =
+        bench.asAgent(agent, "POST", u"/jobs/claim"_s).object().value("id"_L1).toString();
+    QCOMPARE(
+        bench
+            .asAgent(agent, "POST", u"/jobs/"_s + job + u"/complete"_s, R"({"status":"succeeded"})")
+            .status,
+        204);
+    QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(3), 60'000);
+    // Messages arrive one after the other, in the order of the events.
+    QCOMPARE(typesOf(receiver.requests()),
+             (QStringList{u"request.submitted"_s, u"request.approved"_s, u"request.executed"_s}));
+    QSet<QByteArray> ids;
+    const core::SecretBytes secret = notify::receiverSecret(
+        core::SecretBytes::copyOf(test::webhookSecret), hookAt(receiver).section(u':', 1));
+    for (const ScriptedRequest &request : receiver.requests()) {
+        QCOMPARE(request.method, "POST"_ba);
+        QCOMPARE(request.target, "/hook"_ba);
+        const QByteArray messageId = request.header("webhook-id");
+        const QByteArray timestamp = request.header("webhook-timestamp");
+        ids.insert(messageId);
+        QVERIFY(std::abs(timestamp.toLongLong() - QDateTime::currentSecsSinceEpoch()) < 60);
+        QCOMPARE(request.header("webhook-signature"),
+                 notify::webhookSignature(secret, messageId, timestamp, request.body));
+        QVERIFY(request.body.contains(id.toLatin1()));
+        QVERIFY(!request.body.contains("canary-value"));
+        QVERIFY(!request.body.contains("because"));
+    }
+    QCOMPARE(ids.size(), 3);
+    QTRY_COMPARE(bench.count("notification_outbox WHERE finished_at IS NULL"), 0);
+    QCOMPARE(bench.count("notification_outbox WHERE fault IS NOT NULL"), 0);
+    // Notifications add no rows to the audit trail.
+    QCOMPARE(bench.count("audit_events WHERE action LIKE '%notif%' OR action LIKE '%outbox%'"), 0);
+}
+
+void TestNotifications::everyEndIsTold()
+{
+    ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
+    BrokerBench bench(allowReceivers);
+    setChannels(bench, hookAt(receiver));
+    const QString rejected = bench.submitPatch();
+    QCOMPARE(bench
+                 .post(u"/api/v1/requests/"_s + rejected + u"/reject"_s, u"approver"_s,
+                       R"({"reason":"no"})")
+                 .status,
+             200);
+    const QString failed = bench.submitPatch();
+    bench.approve(failed);
+    const auto agent = bench.mintAgent();
+    const QString job =
+        bench.asAgent(agent, "POST", u"/jobs/claim"_s).object().value("id"_L1).toString();
+    QCOMPARE(bench
+                 .asAgent(agent, "POST", u"/jobs/"_s + job + u"/complete"_s,
+                          R"({"status":"failed","error":"broken"})")
+                 .status,
+             204);
+    QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(5), 60'000);
+    QStringList types = typesOf(receiver.requests());
+    types.sort();
+    QCOMPARE(types, (QStringList{u"request.approved"_s, u"request.failed"_s, u"request.rejected"_s,
+                                 u"request.submitted"_s, u"request.submitted"_s}));
+}
+
+void TestNotifications::aFailureIsTriedAgain()
+{
+    std::atomic<int> calls = 0;
+    ScriptedHttpServer receiver(
+        [&](const ScriptedRequest &) {
+            switch (++calls) {
+            case 1:
+                return ScriptedAnswer{.status = 500};
+            case 2:
+                return ScriptedAnswer{.cut = true};
+            case 3:
+                return ScriptedAnswer{.status = 302, .headers = {{"Location", "https://[::1]/"}}};
+            default:
+                return ScriptedAnswer{.status = 200};
+            }
+        },
+        receiverIdentity().configuration);
+    BrokerBench bench(allowReceivers);
+    setChannels(bench, hookAt(receiver));
+    (void)bench.submitPatch();
+    for (int attempt = 1; attempt <= 3; ++attempt) {
+        QTRY_COMPARE_WITH_TIMEOUT(
+            bench.count("notification_outbox WHERE fault IS NOT NULL AND attempts = " +
+                        QByteArray::number(attempt)),
+            1, 60'000);
+        // Without hurry(), the next attempt is at least 5 s after the last one.
+        QVERIFY(bench.count("notification_outbox WHERE next_attempt_at > now() + interval '2 s'"));
+        hurry(bench);
+    }
+    QTRY_COMPARE_WITH_TIMEOUT(bench.count("notification_outbox WHERE finished_at IS NOT NULL"), 1,
+                              60'000);
+    QCOMPARE(calls.load(), 4);
+    const auto requests = receiver.requests();
+    for (const ScriptedRequest &request : requests) {
+        QCOMPARE(request.header("webhook-id"), requests[0].header("webhook-id"));
+        QCOMPARE(request.body, requests[0].body);
+    }
+}
+
+/// Slack responds like this after a burst. The server sends nothing to the channel until
+/// Retry-After has passed.
+void TestNotifications::whoAsksForAPauseIsLeftAlone()
+{
+    std::atomic<int> calls = 0;
+    QElapsedTimer since;
+    ScriptedHttpServer receiver(
+        [&](const ScriptedRequest &) {
+            // On a busy machine, the test's own thread notices the call later.
+            if (calls == 0)
+                since.start();
+            return ++calls == 1 ? ScriptedAnswer{.status = 429, .headers = {{"Retry-After", "2"}}}
+                                : ScriptedAnswer{.status = 200};
+        },
+        receiverIdentity().configuration);
+    BrokerBench bench(allowReceivers);
+    setChannels(bench, hookAt(receiver, u"slack"_s));
+    for (int i = 0; i < 5; ++i)
+        (void)bench.submitRead(R"(["K"])");
+    QTRY_VERIFY_WITH_TIMEOUT(calls > 0, 60'000);
+    QTRY_VERIFY_WITH_TIMEOUT(calls > 1, 60'000);
+    QVERIFY2(since.elapsed() > 1500, QByteArray::number(since.elapsed()).constData());
+    QTRY_COMPARE_WITH_TIMEOUT(calls.load(), 6, 60'000);
+    QTRY_COMPARE(bench.count("notification_outbox WHERE finished_at IS NULL"), 0);
+}
+
+void TestNotifications::bothSecretsSignWhileOneIsRotatedOut()
+{
+    ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
+    constexpr std::string_view old = "the secret until yesterday";
+    BrokerBench bench([&](config::ServerConfig &config) {
+        allowReceivers(config);
+        config.notifications.previousWebhookSecret = core::SecretBytes::copyOf(old);
+    });
+    setChannels(bench, hookAt(receiver));
+    (void)bench.submitPatch();
+    QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(1), 60'000);
+    const ScriptedRequest request = receiver.requests()[0];
+    const auto signatureBy = [&](std::string_view secret) {
+        return notify::webhookSignature(notify::receiverSecret(core::SecretBytes::copyOf(secret),
+                                                               hookAt(receiver).section(u':', 1)),
+                                        request.header("webhook-id"),
+                                        request.header("webhook-timestamp"), request.body);
+    };
+    QCOMPARE(request.header("webhook-signature"),
+             signatureBy(test::webhookSecret) + ' ' + signatureBy(old));
+}
+
+void TestNotifications::eachIsToldOnceBySeveralServers()
+{
+    ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
+    BrokerBench bench(allowReceivers);
+    setChannels(bench, hookAt(receiver));
+    const auto second = bench.startAnother();
+    const auto third = bench.startAnother();
+    constexpr std::size_t requests = 40;
+    for (std::size_t i = 0; i < requests; ++i)
+        (void)bench.submitRead(R"(["K"])");
+    QTRY_COMPARE_WITH_TIMEOUT(bench.count("notification_outbox WHERE finished_at IS NULL"), 0,
+                              30'000);
+    QCOMPARE(receiver.requests().size(), requests);
+    QSet<QByteArray> ids;
+    for (const ScriptedRequest &request : receiver.requests())
+        ids.insert(request.header("webhook-id"));
+    QCOMPARE(std::size_t(ids.size()), requests);
+}
+
+void TestNotifications::whoDiedIsFollowedUp()
+{
+    ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
+    BrokerBench bench(allowReceivers);
+    setChannels(bench, hookAt(receiver));
+    // State of a message whose server was killed during the delivery.
+    bench.sql("CREATE FUNCTION claim_at_once() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
+              "NEW.claim_id := gen_random_uuid(); NEW.attempts := 1; "
+              "NEW.next_attempt_at := now() + interval '3 s'; RETURN NEW; END $$;"
+              "CREATE TRIGGER test_claim BEFORE INSERT ON notification_outbox FOR EACH ROW "
+              "EXECUTE FUNCTION claim_at_once()");
+    (void)bench.submitPatch();
+    QTest::qWait(1000);
+    QVERIFY(receiver.requests().empty());
+    QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(1), 60'000);
+    QTRY_COMPARE(bench.count("notification_outbox WHERE finished_at IS NOT NULL AND attempts = 2"),
+                 1);
+}
+
+void TestNotifications::theOldAndTheGoneAreGivenUp()
+{
+    ScriptedHttpServer failing(always(500), receiverIdentity().configuration);
+    ScriptedHttpServer gone(always(410), receiverIdentity().configuration);
+    BrokerBench bench([](config::ServerConfig &config) {
+        allowReceivers(config);
+        config.notifications.mostAge = 5s;
+    });
+    setChannels(bench, {hookAt(failing), hookAt(gone)});
+    (void)bench.submitPatch();
+    QTRY_COMPARE_WITH_TIMEOUT(
+        bench.count("notification_outbox WHERE finished_at IS NOT NULL AND attempts = 1 AND fault "
+                    "LIKE '%410'"),
+        1, 60'000);
+    bench.sql("UPDATE notification_outbox SET created_at = now() - interval '1 minute'");
+    hurry(bench);
+    QTRY_COMPARE_WITH_TIMEOUT(
+        bench.count("notification_outbox WHERE finished_at IS NOT NULL AND fault LIKE '%500'"), 1,
+        60'000);
+    const std::size_t attempts = failing.requests().size();
+    hurry(bench);
+    QTest::qWait(1000);
+    QCOMPARE(failing.requests().size(), attempts);
+    QCOMPARE(gone.requests().size(), std::size_t(1));
+}
+
+void TestNotifications::theGoneAreLeftOutUntilSomebodyMeansThem()
+{
+    std::atomic<int> status = 410;
+    ScriptedHttpServer receiver(
+        [&](const ScriptedRequest &) { return ScriptedAnswer{.status = status}; },
+        receiverIdentity().configuration);
+    BrokerBench bench(allowReceivers);
+    setChannels(bench, hookAt(receiver));
+    (void)bench.submitPatch();
+    QTRY_COMPARE_WITH_TIMEOUT(bench.count("gone_channels"), 1, 60'000);
+    (void)bench.submitPatch();
+    QCOMPARE(bench.count("notification_outbox"), 1);
+    status = 200;
+    const QString place =
+        u"/api/v1/workflows/"_s + bench.value("SELECT id FROM workflow_definitions LIMIT 1");
+    const auto saved = bench.call("PUT", place, u"admin"_s, bench.get(place, u"admin"_s).body,
+                                  {{"Prefer", "return=representation"}});
+    QVERIFY2(saved.status == 200 &&
+                 saved.body.contains("received no notifications since it answered 410"),
+             saved.body.constData());
+    (void)bench.submitPatch();
+    QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(2), 60'000);
+}
+
+void TestNotifications::privateAddressesAreNotCalled()
+{
+    ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
+    BrokerBench bench([](config::ServerConfig &config) {
+        allowReceivers(config);
+        config.outboundAllow.clear();
+    });
+    setChannels(bench, hookAt(receiver));
+    (void)bench.submitPatch();
+    QTRY_COMPARE_WITH_TIMEOUT(
+        bench.count("notification_outbox WHERE fault LIKE '%SB_OUTBOUND_ALLOW%'"), 1, 60'000);
+    QVERIFY(receiver.requests().empty());
+}
+
+void TestNotifications::chatsAndMailAreServed()
+{
+    ScriptedHttpServer slack(always(200), receiverIdentity().configuration);
+    ScriptedHttpServer teams(always(202), receiverIdentity().configuration);
+    SmtpServer mail(receiverIdentity().configuration);
+    BrokerBench bench([&](config::ServerConfig &config) {
+        allowReceivers(config);
+        config.pagesUrl = u"https://sb.example.org"_s;
+        config.notifications.mail.url = QUrl(u"smtp://localhost:%1"_s.arg(mail.port()));
+        config.notifications.mail.from = u"sb@example.org"_s;
+    });
+    setChannels(bench,
+                {hookAt(slack, u"slack"_s), hookAt(teams, u"teams"_s), u"email:ops@example.org"_s});
+    const QString id = bench.submitPatch();
+    QTRY_COMPARE_WITH_TIMEOUT(slack.requests().size(), std::size_t(1), 60'000);
+    const QJsonObject body = QJsonDocument::fromJson(slack.requests()[0].body).object();
+    QVERIFY(body.value("text"_L1).toString().contains(u"needs approval"_s));
+    QTRY_COMPARE_WITH_TIMEOUT(mail.mails().size(), std::size_t(1), 60'000);
+    const test::ReceivedMail letter = mail.mails()[0];
+    QVERIFY(letter.wasEncrypted);
+    QCOMPARE(letter.to, "<ops@example.org>"_ba);
+    QVERIFY(letter.content.contains("Subject: Request to change file app/db needs approval"));
+    const QByteArray link = "https://sb.example.org/requests/" + id.toLatin1();
+    QVERIFY(letter.part("text/plain").contains(link));
+    QVERIFY(letter.part("text/plain").contains("Keys: K\r\n"));
+    QVERIFY(letter.part("text/html").contains(link));
+    QTRY_COMPARE_WITH_TIMEOUT(teams.requests().size(), std::size_t(1), 60'000);
+    QVERIFY(teams.requests()[0].body.contains("application/vnd.microsoft.card.adaptive"));
+    QVERIFY(teams.requests()[0].body.contains(link));
+    QTRY_COMPARE(bench.count("notification_outbox WHERE finished_at IS NULL"), 0);
+    // The server does not retry an address that the mail server reports as unknown.
+    mail.recipientReply = "550 5.1.1 nobody";
+    (void)bench.submitPatch();
+    QTRY_COMPARE_WITH_TIMEOUT(
+        bench.count("notification_outbox WHERE finished_at IS NOT NULL AND fault IS NOT NULL"), 1,
+        60'000);
+}
+
+void TestNotifications::nothingIsToldOfWhatDidNotHappen()
+{
+    ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
+    BrokerBench bench(allowReceivers);
+    setChannels(bench, hookAt(receiver));
+    bench.sql("CREATE FUNCTION refuse_audit() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE "
+              "EXCEPTION 'no'; END $$;"
+              "CREATE TRIGGER test_refuse BEFORE INSERT ON audit_events FOR EACH ROW WHEN "
+              "(NEW.action = 'request.submit') EXECUTE FUNCTION refuse_audit()");
+    const auto reply = bench.post(
+        u"/api/v1/requests/read"_s, u"developer"_s,
+        R"({"target_provider_type":"file","target_secret_ref":"app/db","justification":"because"})");
+    QCOMPARE(reply.status, 500);
+    QCOMPARE(bench.count("access_requests"), 0);
+    QCOMPARE(bench.count("notification_outbox"), 0);
+    QTest::qWait(500);
+    QVERIFY(receiver.requests().empty());
+}
+
+QTEST_GUILESS_MAIN(TestNotifications)
+#include "tst_notifications.moc"

@@ -1,0 +1,246 @@
+// Channels such as `email:approvers`: each user that an event concerns gets one message.
+#include "server/notifications/notification_outbox_repository.h"
+#include "server/requests/request_expiry.h"
+#include "tests/support/broker/notified_workflows.h"
+#include "tests/support/fakes/smtp_server.h"
+
+#include <atomic>
+#include <thread>
+
+#include <QJsonArray>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+using namespace sb;
+using test::BrokerBench;
+using test::SmtpServer;
+
+namespace {
+
+/// Returns the messages so far as `to: subject`, in alphabetical order.
+QStringList lettersOf(const SmtpServer &mail)
+{
+    QStringList letters;
+    for (const test::ReceivedMail &letter : mail.mails()) {
+        const qsizetype from = letter.content.indexOf("Subject: ") + 9;
+        const QByteArray subject =
+            letter.content.mid(from, letter.content.indexOf("\r\n", from) - from);
+        letters.append(QString::fromLatin1(letter.to + ": " + subject));
+    }
+    letters.sort();
+    return letters;
+}
+
+QString letter(const QString &name, const QString &happened)
+{
+    return u"<%1@example.org>: Request to change file app/db %2"_s.arg(name, happened);
+}
+
+} // namespace
+
+class TestNotifiedPeople : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void mailsNameTheGroupsAndTheirPeople()
+    {
+        SmtpServer mail(test::receiverIdentity().configuration);
+        BrokerBench bench([&](config::ServerConfig &config) {
+            test::allowReceivers(config);
+            config.notifications.mail.url = QUrl(u"smtp://localhost:%1"_s.arg(mail.port()));
+            config.notifications.mail.from = u"sb@example.org"_s;
+        });
+        bench.sql(
+            R"(INSERT INTO roles (name, permissions) VALUES ('security', '["secret.approve"]');
+            UPDATE workflow_definitions SET approver_role_id = (SELECT id FROM roles WHERE name = 'approver'),
+                further_groups = (SELECT jsonb_build_array(jsonb_build_object('role_id', id, 'role_name', name, 'min_approvers', 1))
+                                  FROM roles WHERE name = 'security'))");
+        bench.addUser(u"sam"_s, {u"security"_s});
+        test::setChannels(bench, {u"email:approvers"_s});
+        (void)bench.submitPatch();
+        const QStringList expected{letter(u"approver"_s, u"needs approval"_s),
+                                   letter(u"sam"_s, u"needs approval"_s)};
+        QTRY_COMPARE_WITH_TIMEOUT(lettersOf(mail), expected, 60'000);
+        const QString text = QString::fromUtf8(mail.mails().front().part("text/plain"));
+        QVERIFY2(text.contains(u"Approvals: 1 from “security”: open. Can approve: sam"_s),
+                 qPrintable(text));
+    }
+
+    void eachIsToldWhatConcernsThem()
+    {
+        SmtpServer mail(test::receiverIdentity().configuration);
+        BrokerBench bench([&](config::ServerConfig &config) {
+            test::allowReceivers(config);
+            config.notifications.mail.url = QUrl(u"smtp://localhost:%1"_s.arg(mail.port()));
+            config.notifications.mail.from = u"sb@example.org"_s;
+            config.sweeps.requestsExpired = 200ms;
+        });
+        // Users whose votes would not count get no message.
+        bench.grant(bench.addUser(u"elsewhere"_s), u"approver"_s, R"({"secret_ref_prefix":"x/"})");
+        (void)bench.addServiceAccount(u"robot"_s, {u"approver"_s});
+        bench.addUser(u"gone"_s, {u"approver"_s});
+        bench.sql("UPDATE users SET enabled = false WHERE email LIKE 'gone@%'");
+        // A user who is named twice gets one message.
+        test::setChannels(bench, {u"email:requester"_s, u"email:approvers"_s,
+                                  u"email:developer@example.org"_s, u"email:admin@example.org"_s});
+
+        const QString decided = bench.submitPatch();
+        const QString awaits = u"needs approval"_s;
+        QStringList expected{letter(u"admin"_s, awaits), letter(u"approver"_s, awaits),
+                             letter(u"developer"_s, awaits)};
+        QTRY_COMPARE_WITH_TIMEOUT(lettersOf(mail), expected, 60'000);
+
+        bench.sql("UPDATE access_requests SET notification_channels = '[\"email:requester\", "
+                  "\"email:approvers\"]'");
+        bench.approve(decided);
+        expected.append(letter(u"developer"_s, u"was approved"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(lettersOf(mail), expected, 60'000);
+
+        // The approved patch expires before an agent executes it.
+        bench.sql("UPDATE access_requests SET expires_at = now() - interval '1 second'");
+        expected.insert(2, letter(u"developer"_s, u"expired"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(lettersOf(mail), expected, 60'000);
+        QTRY_COMPARE(bench.count("notification_outbox WHERE finished_at IS NULL"), 0);
+    }
+
+    void whoWasAskedHearsOfAWithdrawal()
+    {
+        BrokerBench bench;
+        test::setChannels(bench, {u"email:requester"_s, u"email:approvers"_s,
+                                  u"email:ops@example.org"_s, u"webhook:https://a.example/path"_s});
+        const QString id = bench.submitPatch();
+        QCOMPARE(bench.post(u"/api/v1/requests/"_s + id + u"/cancel"_s, u"developer"_s).status,
+                 200);
+        QCOMPARE(
+            bench.value("SELECT string_agg(channel || ' ' || event, ', ' ORDER BY channel) FROM "
+                        "notification_outbox WHERE topic = 'cancelled'"),
+            // Servers of version 0.2.0 know this event.
+            u"email:admin@example.org rejected, email:approver@example.org rejected, "
+            "email:ops@example.org rejected"_s);
+        bench.sql("UPDATE notification_outbox SET finished_at = now() WHERE topic IS NULL");
+        storage::Transaction tx(bench.db.database.connection());
+        const auto claimed = storage::NotificationOutboxRepository().claimDue(
+            tx, QUuid::createUuid(), {.overall = 100, .each = 100},
+            {.call = std::chrono::minutes(1), .mail = std::chrono::minutes(1)});
+        QCOMPARE(claimed.size(), std::size_t(3));
+        for (const domain::Notification &notification : claimed)
+            QCOMPARE(notification.event, domain::NotificationEvent::Cancelled);
+    }
+
+    /// Also with several servers.
+    void valuesAreRecalledOnceAndInTime()
+    {
+        BrokerBench bench;
+        test::setChannels(bench, {u"email:requester"_s, u"email:approvers"_s,
+                                  u"webhook:https://a.example/path"_s});
+        const QString id = bench.submitRead(R"(["K","L"])");
+        bench.sql("UPDATE access_requests SET status = 'executed'; INSERT INTO secret_wraps (id, "
+                  "request_id, key_name, encrypted_value, kms_key_id, byte_length, expires_at) "
+                  "SELECT gen_random_uuid(), id, key, '', 'k', 0, now() + interval '1 day' FROM "
+                  "access_requests, (VALUES ('K'), ('L')) AS named (key)");
+        const services::AuditLog log;
+        const services::UnitOfWork unitOfWork(bench.db.database, log);
+        const services::RequestExpiry expiry(unitOfWork);
+        const domain::CallContext system{.actor = {.kind = domain::IdentityKind::System},
+                                         .correlationId = QUuid::createUuid()};
+        const auto age = [&](const QByteArray &hours) {
+            bench.sql("UPDATE secret_wraps SET created_at = now() - interval '" + hours +
+                      " hours', expires_at = now() - interval '" + hours +
+                      " hours' + interval '1 day'");
+        };
+        age("17");
+        QCOMPARE(expiry.remindOfValues(system, 100), 0);
+        age("19");
+        std::vector<std::thread> servers;
+        std::atomic<int> reminded = 0;
+        for (int server = 0; server < 4; ++server)
+            servers.emplace_back([&] {
+                reminded += expiry.remindOfValues(system, 1) + expiry.remindOfValues(system, 1);
+                bench.db.database.closeThreadConnection();
+            });
+        for (std::thread &server : servers)
+            server.join();
+        reminded += expiry.remindOfValues(system, 100);
+        QCOMPARE(reminded.load(), 2);
+        QCOMPARE(bench.value("SELECT string_agg(channel || ' ' || topic, ', ') FROM "
+                             "notification_outbox WHERE topic IS NOT NULL"),
+                 u"email:developer@example.org expiring"_s);
+    }
+
+    void workflowsMayNameThem()
+    {
+        BrokerBench bench;
+        const auto reply = bench.post(
+            u"/api/v1/workflows"_s, u"admin"_s,
+            R"({"name":"told","notification_channels":["email:requester","email:approvers"]})");
+        QCOMPARE(reply.status, 201);
+        QCOMPARE(bench.value("SELECT notification_channels FROM workflow_definitions WHERE name = "
+                             "'told'"),
+                 uR"(["email:requester", "email:approvers"])"_s);
+    }
+
+    /// The response to a new workflow names the channels that the server cannot serve.
+    void channelsThatAreNotServedAreNamed()
+    {
+        const QByteArray channels =
+            R"("notification_channels":["email:requester","webhook:https://a.example/path"])";
+        const auto warningsOf = [](const test::Reply &reply) {
+            QStringList warnings;
+            for (const QJsonValue &warning : reply.object().value("warnings"_L1).toArray()) {
+                if (warning["code"_L1].toString() == u"channel_not_served"_s)
+                    warnings.append(warning["detail"_L1].toString());
+            }
+            return warnings;
+        };
+        const auto made = [&](BrokerBench &bench) {
+            return bench.post(u"/api/v1/workflows"_s, u"admin"_s,
+                              R"({"name":"told",)" + channels + "}");
+        };
+        BrokerBench silent;
+        const test::Reply reply = made(silent);
+        QCOMPARE(reply.status, 201);
+        const QStringList warnings = warningsOf(reply);
+        QCOMPARE(warnings.size(), 2);
+        QVERIFY(warnings[0].startsWith(u"email:requester"_s) &&
+                warnings[0].contains(u"SB_SMTP_URL"_s));
+        QVERIFY(warnings[1].startsWith(u"webhook:https://a.example/…"_s) &&
+                warnings[1].contains(u"SB_WEBHOOK_SECRET"_s));
+        BrokerBench complete([](config::ServerConfig &config) {
+            test::allowReceivers(config);
+            config.notifications.mail.url = QUrl(u"smtp://localhost:25"_s);
+            config.notifications.mail.from = u"sb@example.org"_s;
+        });
+        const test::Reply served = made(complete);
+        QCOMPARE(served.status, 201);
+        QCOMPARE(warningsOf(served), QStringList());
+    }
+
+    void aCrowdIsNotToldAsAWhole()
+    {
+        BrokerBench bench;
+        bench.sql("INSERT INTO users (email) SELECT 'crowd' || n || '@example.org' FROM "
+                  "generate_series(1, 200) n;"
+                  "INSERT INTO user_roles (user_id, role_id) SELECT u.id, r.id FROM users u, roles "
+                  "r WHERE u.email LIKE 'crowd%' AND r.name = 'approver'");
+        test::setChannels(bench, u"email:approvers"_s);
+        const auto toldOf = [&](const QString &id) {
+            return bench.value("SELECT string_agg(channel, ' ' ORDER BY channel) FROM "
+                               "notification_outbox WHERE request_id = '" +
+                               id.toLatin1() + "'");
+        };
+        const QString first = toldOf(bench.submitPatch());
+        const QString second = toldOf(bench.submitPatch());
+        QCOMPARE(first.count(u"email:"_s), 50);
+        QCOMPARE(second.count(u"email:"_s), 50);
+        QVERIFY(first != second);
+        // Requests without a required approval notify no approvers.
+        bench.sql("UPDATE workflow_definitions SET min_approvers = 0");
+        QCOMPARE(toldOf(bench.submitPatch()), QString());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestNotifiedPeople)
+#include "tst_notified_people.moc"

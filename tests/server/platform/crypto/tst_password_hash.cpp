@@ -1,0 +1,142 @@
+#include "server/platform/crypto/password_hash.h"
+
+#include <algorithm>
+#include <array>
+#include <ctime>
+#include <sodium.h>
+#include <vector>
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+
+namespace {
+
+core::SecretBytes aPassword()
+{
+    return core::SecretBytes::copyOf("correct horse battery staple");
+}
+
+/// CPU time of this thread. Other programs do not add to it, so the test can run with others.
+qint64 threadNanoseconds()
+{
+    timespec time{};
+    if (::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time) != 0)
+        qFatal("no CPU time");
+    return time.tv_sec * qint64(1'000'000'000) + time.tv_nsec;
+}
+
+} // namespace
+
+class TestPasswordHash : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void form();
+    void verifies();
+    void eachUnicodeFormIsRight();
+    void lengths();
+    void foreignHashes_data();
+    void foreignHashes();
+    void nobodyCostsTheSame();
+};
+
+void TestPasswordHash::form()
+{
+    const QString one = crypto::hashPassword(aPassword());
+    QVERIFY(one.startsWith(u"$argon2id$v=19$m=65536,t=3,p=1$"_s));
+    QVERIFY(!one.contains(u"horse"_s));
+    QVERIFY(one != crypto::hashPassword(aPassword()));
+}
+
+void TestPasswordHash::verifies()
+{
+    const QString hash = crypto::hashPassword(aPassword());
+    QVERIFY(crypto::verifyPassword(hash, aPassword()));
+    QVERIFY(!crypto::verifyPassword(hash, core::SecretBytes::copyOf("correct horse")));
+    QVERIFY(!crypto::verifyPassword(hash, core::SecretBytes()));
+    QVERIFY(!crypto::verifyPassword(QString(), aPassword()));
+    QVERIFY(!crypto::verifyPassword(QString(), core::SecretBytes()));
+}
+
+void TestPasswordHash::eachUnicodeFormIsRight()
+{
+    const auto composed = core::SecretBytes::copyOf("caf\u00e9 na\u00efve r\u00e9sum\u00e9");
+    const auto decomposed = core::SecretBytes::copyOf("cafe\u0301 nai\u0308ve re\u0301sume\u0301");
+    // As older versions have stored them.
+    const auto storedAsTyped = [](const core::SecretBytes &password) {
+        std::array<char, crypto_pwhash_STRBYTES> text{};
+        if (crypto_pwhash_str(text.data(), password.view().data(), password.size(),
+                              crypto_pwhash_OPSLIMIT_MIN, crypto_pwhash_MEMLIMIT_MIN) != 0)
+            qFatal("no hash");
+        return QString::fromLatin1(text.data());
+    };
+    for (const QString &hash : {crypto::hashPassword(composed), crypto::hashPassword(decomposed),
+                                storedAsTyped(composed), storedAsTyped(decomposed)}) {
+        QVERIFY(crypto::verifyPassword(hash, composed));
+        QVERIFY(crypto::verifyPassword(hash, decomposed));
+        QVERIFY(!crypto::verifyPassword(hash, core::SecretBytes::copyOf("cafe naive resume")));
+    }
+    const auto noText = core::SecretBytes::copyOf("\xff\xfe twelve bytes");
+    QVERIFY(crypto::verifyPassword(crypto::hashPassword(noText), noText));
+}
+
+/// Every byte counts, including those after byte 72, which bcrypt ignores, and after a NUL.
+void TestPasswordHash::lengths()
+{
+    const std::string head(100, 'x');
+    const QString longHash = crypto::hashPassword(core::SecretBytes::copyOf(head + "a"));
+    QVERIFY(crypto::verifyPassword(longHash, core::SecretBytes::copyOf(head + "a")));
+    QVERIFY(!crypto::verifyPassword(longHash, core::SecretBytes::copyOf(head + "b")));
+    const QString nulHash = crypto::hashPassword(core::SecretBytes::copyOf(std::string("a\0b", 3)));
+    const QString emptyHash = crypto::hashPassword({});
+    QVERIFY(crypto::verifyPassword(emptyHash, {}));
+    QVERIFY(!crypto::verifyPassword(emptyHash, core::SecretBytes::copyOf("a")));
+    QVERIFY(!crypto::verifyPassword(nulHash, core::SecretBytes::copyOf(std::string("a\0c", 3))));
+}
+
+void TestPasswordHash::foreignHashes_data()
+{
+    QTest::addColumn<QString>("hash");
+    const QString good = crypto::hashPassword(aPassword());
+    QTest::newRow("not a hash") << u"correct horse battery staple"_s;
+    QTest::newRow("bcrypt") << u"$2a$12$R9h/cIPz0gi.URNNX3kh2OPST9/PgBkqquzi.Ss7KIUgO2t0jWMUW"_s;
+    QTest::newRow("cut short") << good.chopped(1);
+    QTest::newRow("without digest") << good.left(good.lastIndexOf(u'$') + 1);
+    QString changed = good;
+    const auto at = changed.size() - 5;
+    changed[at] = changed.at(at) == u'A' ? u'B' : u'A';
+    QTest::newRow("digest changed") << changed;
+    QTest::newRow("too long") << good + QString(500, u'A');
+}
+
+void TestPasswordHash::foreignHashes()
+{
+    QFETCH(QString, hash);
+    QVERIFY(!crypto::verifyPassword(hash, aPassword()));
+}
+
+/// S10: an unknown account costs as much time as a known one, from the first call on. The fastest
+/// of five calls counts, so that other load on the machine does not matter.
+void TestPasswordHash::nobodyCostsTheSame()
+{
+    const QString hash = crypto::hashPassword(aPassword());
+    const auto fastest = [](const QString &of) {
+        std::vector<qint64> times;
+        for (int turn = 0; turn < 5; ++turn) {
+            const qint64 before = threadNanoseconds();
+            (void)crypto::verifyPassword(of, core::SecretBytes::copyOf("wrong password"));
+            times.push_back(threadNanoseconds() - before);
+        }
+        return static_cast<double>(*std::min_element(times.begin(), times.end()));
+    };
+    const double nobody = fastest({});
+    const double somebody = fastest(hash);
+    qInfo("nobody %.1f ms, somebody %.1f ms", nobody / 1e6, somebody / 1e6);
+    QVERIFY(nobody > somebody * 0.5 && nobody < somebody * 2);
+}
+
+QTEST_APPLESS_MAIN(TestPasswordHash)
+#include "tst_password_hash.moc"

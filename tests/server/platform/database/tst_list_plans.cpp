@@ -1,0 +1,424 @@
+// A page of a list costs the same whatever the length of the list. With tens of thousands of rows,
+// each list and filter reads about as many rows as it returns, through an index. The test reads
+// PostgreSQL's own counters of the real statements. EXPLAIN would show plans for other parameter
+// values.
+#include "server/agents/agent_repository.h"
+#include "server/agents/job_repository.h"
+#include "server/identity/roles/user_role_repository.h"
+#include "server/identity/users/user_repository.h"
+#include "server/inventory/secret_repository.h"
+#include "server/maintenance/metrics_repository.h"
+#include "server/platform/transactions/audit_event_repository.h"
+#include "server/requests/access_request_repository.h"
+#include "server/requests/query/request_search.h"
+#include "tests/support/services/postgres_fixture.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using domain::PageCursor;
+using domain::PageRequest;
+using storage::AuditFilter;
+using storage::JobFilter;
+using storage::RequestFilter;
+using storage::RequestViewer;
+using storage::Transaction;
+using test::PostgresFixture;
+
+namespace {
+
+constexpr int requests = 60'000;
+constexpr int auditRows = 120'000;
+/// Limit for a page of 100, counted over the large tables. It covers the page, its joined votes and
+/// jobs, and the rows that a filter skips.
+constexpr std::int64_t mostRowsRead = 3'000;
+
+const QUuid manyRequester(u"0a000000-0000-4000-8000-000000000001"_s);
+const QUuid fewRequester(u"0a000000-0000-4000-8000-000000000002"_s);
+const QUuid approver(u"0a000000-0000-4000-8000-000000000003"_s);
+const QUuid project(u"0a000000-0000-4000-8000-00000000000b"_s);
+const QUuid busyAgent(u"0a000000-0000-4000-8000-0000000000a1"_s);
+
+/// One year of requests by two users. One in 500 is pending. Each request has a job and two audit
+/// rows.
+QByteArray seed()
+{
+    return R"(
+        INSERT INTO users (id, email) VALUES ('0a000000-0000-4000-8000-000000000001', 'many@example.org'),
+                                             ('0a000000-0000-4000-8000-000000000002', 'few@example.org'),
+                                             ('0a000000-0000-4000-8000-000000000003', 'approver@example.org');
+        INSERT INTO user_roles (user_id, role_id, scope)
+        VALUES ('0a000000-0000-4000-8000-000000000003', '5b000000-0000-4000-8000-000000000002', '{}'),
+               ('0a000000-0000-4000-8000-000000000001', '5b000000-0000-4000-8000-000000000002', '{}');
+        INSERT INTO agents (id, name, secret_hash)
+        VALUES ('0a000000-0000-4000-8000-0000000000a1', 'busy', decode(repeat('00', 32), 'hex')),
+               ('0a000000-0000-4000-8000-0000000000a2', 'idle', decode(repeat('00', 32), 'hex'));
+        INSERT INTO access_requests (id, requester_id, type, status, target_provider_type, target_secret_ref, effective_ref,
+            cluster_name, project_id, environment, workflow_id, workflow_name, min_approvers, allow_self_approval,
+            require_justification, wrap_ttl_created_seconds, wrap_ttl_approved_seconds, wrap_ttl_claimed_seconds,
+            request_ttl_seconds, expires_at, created_at)
+        SELECT gen_random_uuid(),
+               CASE WHEN n % 2000 = 0 THEN '0a000000-0000-4000-8000-000000000002' ELSE '0a000000-0000-4000-8000-000000000001' END::uuid,
+               CASE WHEN n % 1000 = 7 THEN 'read' ELSE 'patch' END,
+               CASE WHEN n % 500 = 0 THEN 'pending' WHEN n % 700 = 1 THEN 'failed' ELSE 'executed' END,
+               'vault', 'team/' || n, 'team/' || n, 'eu',
+               CASE WHEN n % 900 = 3 THEN '0a000000-0000-4000-8000-00000000000b' END::uuid,
+               CASE WHEN n % 900 = 3 THEN 'prod' END,
+               gen_random_uuid(), 'standard', 1, false, true, 60, 60, 60, 60, now() + interval '1 day',
+               now() - n * interval '8 minutes'
+        FROM generate_series(1, )" +
+           QByteArray::number(requests) + R"() n;
+        INSERT INTO sync_jobs (job_type, status, request_id, correlation_id, claimed_by, created_at)
+        SELECT type, CASE status WHEN 'pending' THEN 'queued' WHEN 'failed' THEN 'failed' ELSE 'succeeded' END, id, id,
+               CASE WHEN status = 'failed' THEN '0a000000-0000-4000-8000-0000000000a2' ELSE '0a000000-0000-4000-8000-0000000000a1' END::uuid,
+               created_at FROM access_requests;
+        INSERT INTO audit_events (actor, action, resource, status, correlation_id, occurred_at)
+        SELECT CASE WHEN n % 3000 = 0 THEN 'user:0a000000-0000-4000-8000-000000000002' ELSE 'user:0a000000-0000-4000-8000-000000000001' END,
+               CASE WHEN n % 2500 = 0 THEN 'role.edit' ELSE 'request.submit' END, 'request:' || n, 'success', gen_random_uuid(),
+               now() - n * interval '4 minutes'
+        FROM generate_series(1, )" +
+           QByteArray::number(auditRows) + R"() n;
+        INSERT INTO secrets (cluster_name, provider_type, secret_ref, labels)
+        SELECT CASE WHEN n % 3 = 0 THEN 'us' ELSE 'eu' END, 'vault', 'team/' || n || '/db', jsonb_build_object('team', 't' || n % 5000)
+        FROM generate_series(1, 30000) n;
+        INSERT INTO users (email, created_at) SELECT 'staff' || n || '@example.org', now() - n * interval '1 minute' FROM generate_series(1, 20000) n;
+        INSERT INTO user_roles (user_id, role_id, scope, granted_at)
+        SELECT id, '5b000000-0000-4000-8000-000000000003', '{"secret_ref_prefix": "staff/"}', created_at FROM users WHERE email LIKE 'staff%';
+        INSERT INTO projects (id, name) VALUES ('0a000000-0000-4000-8000-00000000000b', 'shop');
+        INSERT INTO environments (id, project_id, name)
+        VALUES ('0a000000-0000-4000-8000-0000000000e1', '0a000000-0000-4000-8000-00000000000b', 'prod'),
+               ('0a000000-0000-4000-8000-0000000000e2', '0a000000-0000-4000-8000-00000000000b', 'dev');
+        INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix)
+        SELECT CASE WHEN n = 88 THEN '0a000000-0000-4000-8000-0000000000e1' ELSE '0a000000-0000-4000-8000-0000000000e2' END::uuid, 'vault', 'team/' || n
+        FROM generate_series(10, 99) n;
+        VACUUM ANALYZE;)";
+}
+
+RequestViewer seeingAll()
+{
+    return {.userId = manyRequester,
+            .readAll = true,
+            .approveScopes = {QJsonObject()},
+            .canVote = true};
+}
+
+} // namespace
+
+class TestListPlans : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<test::TestDatabase> m_db;
+    QString m_owner;
+
+    std::int64_t rowsReadSoFar() const
+    {
+        return test::sqlValue(
+                   m_owner,
+                   "SELECT sum(seq_tup_read + coalesce(idx_tup_fetch, 0)) FROM pg_stat_user_tables "
+                   "WHERE relname IN ('access_requests', 'sync_jobs', 'audit_events', 'approvals', "
+                   "'secrets', 'users', 'user_roles')")
+            .toLongLong();
+    }
+
+    /// Returns the number of full scans of the tables that grow without limit.
+    std::int64_t wholeScansSoFar() const
+    {
+        return test::sqlValue(m_owner,
+                              "SELECT sum(seq_scan) FROM pg_stat_user_tables WHERE relname IN "
+                              "('access_requests', 'sync_jobs', 'audit_events')")
+            .toLongLong();
+    }
+
+    /// Returns the use count of each index of the large tables as one text.
+    QString indexUseSoFar() const
+    {
+        return test::sqlValue(
+            m_owner,
+            "SELECT string_agg(indexrelname || ' ' || idx_scan, ', ' ORDER BY indexrelname) "
+            "FROM pg_stat_user_indexes WHERE relname IN ('access_requests', 'sync_jobs', "
+            "'audit_events', 'secrets', 'users', 'user_roles')");
+    }
+
+    /// Returns the number of rows of the large tables that one query reads.
+    std::int64_t rowsRead(const std::function<void(Transaction &)> &look) const
+    {
+        const std::int64_t before = rowsReadSoFar();
+        {
+            Transaction tx(m_db->database.connection(), storage::Access::ReadOnly);
+            look(tx);
+            tx.query(u"SELECT pg_stat_force_next_flush()"_s);
+            tx.commit();
+        }
+        // PostgreSQL publishes the counters after it has answered, and before its next statement.
+        Transaction(m_db->database.connection(), storage::Access::ReadOnly).query(u"SELECT 1"_s);
+        return rowsReadSoFar() - before;
+    }
+
+    /// Measures the first and the seventh run. After five runs PostgreSQL may switch to a generic
+    /// plan, which must be as good.
+    void checkFew(const char *name, std::size_t leastRows,
+                  const std::function<std::size_t(Transaction &)> &look)
+    {
+        for (int time = 0; time < 7; ++time) {
+            if (time > 0 && time < 6) {
+                Transaction tx(m_db->database.connection(), storage::Access::ReadOnly);
+                look(tx);
+                continue;
+            }
+            std::size_t shown = 0;
+            const std::int64_t scansBefore = wholeScansSoFar();
+            const QString useBefore = indexUseSoFar();
+            const std::int64_t read = rowsRead([&](Transaction &tx) { shown = look(tx); });
+            QVERIFY2(shown >= leastRows,
+                     qPrintable(u"%1 shows %2"_s.arg(QLatin1StringView(name)).arg(shown)));
+            QVERIFY2(read <= mostRowsRead,
+                     qPrintable(u"%1 (time %2) reads %3 rows"_s.arg(QLatin1StringView(name))
+                                    .arg(time)
+                                    .arg(read)));
+            const std::int64_t scans = wholeScansSoFar() - scansBefore;
+            QVERIFY2(
+                scans == 0,
+                qPrintable(
+                    u"%1 (time %2) reads a whole table"_s.arg(QLatin1StringView(name)).arg(time)));
+            QVERIFY2(indexUseSoFar() != useBefore, name);
+        }
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_db = std::make_unique<test::TestDatabase>();
+        m_owner = PostgresFixture::ownerUrl(m_db->url);
+        // VACUUM cannot run in a transaction, so each statement runs alone.
+        for (const QByteArray &statement : seed().split(';')) {
+            if (!statement.trimmed().isEmpty())
+                test::runSql(m_owner, statement);
+        }
+    }
+
+    void theCountersWork()
+    {
+        const std::int64_t scansBefore = wholeScansSoFar();
+        const QString useBefore = indexUseSoFar();
+        const std::int64_t read = rowsRead([](Transaction &tx) {
+            tx.query(u"SELECT count(*) FROM access_requests WHERE justification = 'none'"_s);
+        });
+        QVERIFY2(read >= requests, qPrintable(QString::number(read)));
+        QCOMPARE(wholeScansSoFar(), scansBefore + 1);
+        QCOMPARE(indexUseSoFar(), useBefore);
+    }
+
+    /// The search for an inbox calls these functions for each pending request. PostgreSQL lists a
+    /// plan only if it keeps it.
+    void rulesForVotersKeepTheirPlans()
+    {
+        const QByteArray voter = approver.toByteArray(QUuid::WithoutBraces);
+        QCOMPARE(test::sqlValue(
+                     m_owner,
+                     "SET LOCAL plan_cache_mode = force_custom_plan;"
+                     "SELECT sb_may_vote(r, '" +
+                         voter + "'), sb_may_review(r, '" + voter +
+                         "') "
+                         "FROM access_requests r WHERE status = 'pending' LIMIT 1;"
+                         "SELECT count(*) FROM pg_backend_memory_contexts "
+                         "WHERE name = 'CachedPlan' AND ident ~ 'FROM (held_roles|emergencies)'"),
+                 u"2"_s);
+    }
+
+    void requestLists()
+    {
+        const storage::AccessRequestRepository repository;
+        const auto few = [&](const char *name, std::size_t least, const RequestViewer &viewer,
+                             const RequestFilter &filter, const PageRequest &page = {}) {
+            checkFew(name, least, [&](Transaction &tx) {
+                return repository.list(tx, viewer, filter, page).items.size();
+            });
+        };
+        const core::Timestamp monthsAgo{QDateTime::currentMSecsSinceEpoch() * 1000 -
+                                        90LL * 86'400'000'000};
+        few("requests", 100, seeingAll(), {});
+        few("beginning of an id", 1, seeingAll(), {.ids = core::uuidsBeginningWith(u"d68")});
+        few("far behind", 100, seeingAll(), {},
+            {.after = PageCursor{.time = monthsAgo, .id = QUuid::createUuid()}});
+        few("status", 100, seeingAll(), {.status = u"pending"_s});
+        few("status failed", 80, seeingAll(), {.status = u"failed"_s});
+        few("type", 60, seeingAll(), {.type = u"read"_s});
+        few("requester", 30, seeingAll(), {.requesterId = fewRequester});
+        few("requester and status", 50, seeingAll(),
+            {.requesterId = manyRequester, .status = u"failed"_s}, {.limit = 50});
+        few("project", 60, seeingAll(), {.projectId = project});
+        few("environment", 60, seeingAll(), {.environment = u"prod"_s});
+        few("time", 100, seeingAll(), {.until = monthsAgo});
+        few("may decide", 30, seeingAll(), {.mayDecide = true});
+        few("never together", 0, seeingAll(), {.projectId = project, .environment = u"dev"_s});
+        few("own", 30, {.userId = fewRequester}, {});
+        few("own with status", 30, {.userId = fewRequester}, {.status = u"pending"_s});
+    }
+
+    /// An approver of one team with almost no own requests.
+    void requestListsOfAnApprover()
+    {
+        const storage::AccessRequestRepository repository;
+        const auto few = [&](const char *name, std::size_t least, const QJsonArray &scopes,
+                             const RequestFilter &filter = {}) {
+            const RequestViewer viewer{
+                .userId = approver, .approveScopes = scopes, .canVote = true};
+            checkFew(name, least, [&](Transaction &tx) {
+                return repository.list(tx, viewer, filter, {}).items.size();
+            });
+        };
+        const QJsonObject team{{u"secret_ref_prefix"_s, u"team/599"_s}};
+        const QJsonObject nothing{{u"secret_ref_prefix"_s, u"other/"_s}};
+        const QJsonObject prod{{u"project_id"_s, project.toString(QUuid::WithoutBraces)},
+                               {u"environment"_s, u"prod"_s}};
+        // Half of all rows match this scope. The query reads them from the newest on.
+        few("a cluster", 100, {QJsonObject{{u"cluster_name"_s, u"eu"_s}}});
+        few("a team", 100, {team});
+        few("nothing", 0, {nothing});
+        few("an environment", 60, {prod});
+        few("several", 100, {team, nothing, prod});
+        few("what the team waits for", 0, {team}, {.mayDecide = true});
+        few("status", 0, {team, prod}, {.status = u"pending"_s});
+    }
+
+    void auditLists()
+    {
+        const storage::AuditEventRepository repository;
+        const auto few = [&](const char *name, std::size_t least, const AuditFilter &filter,
+                             const PageRequest &page = {}) {
+            checkFew(name, least, [&](Transaction &tx) {
+                return repository.list(tx, filter, page).items.size();
+            });
+        };
+        const core::Timestamp monthsAgo{QDateTime::currentMSecsSinceEpoch() * 1000 -
+                                        90LL * 86'400'000'000};
+        few("audit", 100, {});
+        few("far behind", 100, {},
+            {.after = PageCursor{.time = monthsAgo, .id = QUuid::createUuid()}});
+        few("actor", 40, {.actor = u"user:0a000000-0000-4000-8000-000000000002"_s});
+        few("nobody", 0, {.actor = u"user:nobody"_s});
+        few("action", 40, {.action = u"role.edit"_s});
+        few("resource", 1, {.resource = u"request:77"_s});
+        few("correlation", 0, {.correlationId = QUuid::createUuid()});
+        few("until", 100, {.until = monthsAgo});
+        few("since", 100, {.since = monthsAgo});
+        few("actor and action", 8,
+            {.actor = u"user:0a000000-0000-4000-8000-000000000002"_s, .action = u"role.edit"_s});
+        checkFew("actors", 2, [&](Transaction &tx) {
+            return repository.listActors(tx, {.limit = 1000}).items.size();
+        });
+    }
+
+    void requestFigures()
+    {
+        const core::Timestamp daysAgo{QDateTime::currentMSecsSinceEpoch() * 1000 -
+                                      2LL * 86'400'000'000};
+        const auto few = [&](const char *name, const RequestViewer &viewer,
+                             const RequestFilter &filter, core::Timestamp since) {
+            checkFew(name, 1, [&](Transaction &tx) {
+                return storage::countRequests(tx, viewer, filter, {.periodStarts = {since}}).size();
+            });
+        };
+        few("pending", seeingAll(), {.status = u"pending"_s}, {});
+        few("two days", seeingAll(), {.since = daysAgo}, daysAgo);
+        few("own", {.userId = manyRequester}, {.since = daysAgo}, daysAgo);
+    }
+
+    void jobLists()
+    {
+        const storage::SyncJobRepository repository;
+        const auto few = [&](const char *name, std::size_t least, const JobFilter &filter) {
+            checkFew(name, least,
+                     [&](Transaction &tx) { return repository.list(tx, filter, {}).items.size(); });
+        };
+        few("jobs", 100, {});
+        few("beginning of an id", 1, {.ids = core::uuidsBeginningWith(u"d68")});
+        few("status", 100, {.status = u"queued"_s});
+        few("type", 60, {.jobType = u"read"_s});
+        few("agent", 100, {.agentId = busyAgent});
+        few("idle agent", 80, {.agentId = QUuid(u"0a000000-0000-4000-8000-0000000000a2"_s)});
+        few("request", 0, {.requestId = QUuid::createUuid()});
+    }
+
+    /// The list returns its total, so only selective filters are cheap.
+    void secretLists()
+    {
+        const storage::SecretRepository repository;
+        const auto few = [&](const char *name, std::size_t least,
+                             const storage::SecretFilter &filter) {
+            checkFew(name, least, [&](Transaction &tx) {
+                return repository.list(tx, {.all = true}, filter, {}).items.size();
+            });
+        };
+        few("label", 6, {.labels = {{u"team"_s, u"t77"_s}}});
+        few("prefix", 1, {.refPrefix = u"team/777/"_s});
+        few("nothing", 0, {.clusterName = u"ap"_s});
+    }
+
+    /// A user whose permission to list secrets has a scope.
+    void secretListsOfATeam()
+    {
+        const storage::SecretRepository repository;
+        const auto few = [&](const char *name, std::size_t least, const QJsonArray &scopes) {
+            checkFew(name, least, [&](Transaction &tx) {
+                return repository.list(tx, {.scopes = scopes}, {}, {}).items.size();
+            });
+        };
+        const QJsonObject team{{u"secret_ref_prefix"_s, u"team/77"_s}};
+        const QJsonObject prod{{u"project_id"_s, project.toString(QUuid::WithoutBraces)},
+                               {u"environment"_s, u"prod"_s}};
+        few("a team", 100, {team});
+        few("an environment", 100, {prod});
+        few("both", 100, {team, prod});
+    }
+
+    void identityLists()
+    {
+        const storage::UserRepository users;
+        const storage::UserRoleRepository grants;
+        const core::Timestamp daysAgo{QDateTime::currentMSecsSinceEpoch() * 1000 -
+                                      7LL * 86'400'000'000};
+        const PageRequest behind{.after = PageCursor{.time = daysAgo, .id = QUuid::createUuid()}};
+        for (const PageRequest &page : {PageRequest(), behind}) {
+            checkFew("users", 100,
+                     [&](Transaction &tx) { return users.list(tx, page).items.size(); });
+            checkFew("grants", 100, [&](Transaction &tx) {
+                return grants.list(tx, std::nullopt, page).items.size();
+            });
+        }
+        checkFew("grants of one", 1,
+                 [&](Transaction &tx) { return grants.list(tx, approver, {}).items.size(); });
+    }
+
+    /// PostgreSQL counts one scan for each process that takes part.
+    void metricsCountWithOneProcess()
+    {
+        const QByteArray scans = "SELECT seq_scan + idx_scan FROM pg_stat_user_tables "
+                                 "WHERE relname = 'access_requests'";
+        const int before = test::sqlValue(m_owner, scans).toInt();
+        rowsRead([](Transaction &tx) {
+            // It plans as for a much larger table.
+            tx.query(u"SELECT set_config('parallel_setup_cost', '0', true)"_s);
+            QVERIFY(!storage::MetricsRepository().read(tx).requests.empty());
+        });
+        QCOMPARE(test::sqlValue(m_owner, scans).toInt(), before + 1);
+    }
+
+    /// PostgreSQL plans the queries in a function of the language SQL again for every statement.
+    void functionsKeepTheirPlans()
+    {
+        QCOMPARE(test::sqlValue(m_owner,
+                                "SELECT string_agg(p.proname, ', ') FROM pg_proc p "
+                                "JOIN pg_language l ON l.oid = p.prolang "
+                                "WHERE p.proname LIKE 'sb@_%' ESCAPE '@' "
+                                "AND l.lanname = 'sql' AND p.prosrc ~* 'FROM [a-z_]+ [a-z]\\M'"),
+                 QString());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestListPlans)
+#include "tst_list_plans.moc"

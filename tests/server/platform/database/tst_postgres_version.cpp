@@ -1,0 +1,31 @@
+#include "server/platform/database/provisioning.h"
+#include "tests/support/services/postgres_fixture.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+
+class TestPostgresVersion : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void oldVersionsAreNamed()
+    {
+        QCOMPARE(storage::faultOfVersion(140'010),
+                 u"PostgreSQL 14 is too old. Use version 15 or newer. Nothing was changed."_s);
+        QCOMPARE(storage::faultOfVersion(150'000), QString());
+        QCOMPARE(storage::faultOfVersion(170'002), QString());
+    }
+
+    void thisOneIsFit()
+    {
+        test::TestDatabase db;
+        QCOMPARE(storage::faultOfVersion(db.database), QString());
+    }
+};
+
+QTEST_GUILESS_MAIN(TestPostgresVersion)
+#include "tst_postgres_version.moc"

@@ -1,0 +1,347 @@
+// Behaviour when workers, the queue or the memory for bodies are exhausted.
+#include "tests/server/platform/http/http_fixture.h"
+
+#include <QElapsedTimer>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QSignalSpy>
+#include <QTest>
+
+using namespace sb;
+using namespace sb::test;
+
+namespace {
+
+QByteArray head(const QByteArray &line, qint64 bodySize, const QByteArray &more = {})
+{
+    return line + " HTTP/1.1\r\nHost: a\r\nContent-Length: " + QByteArray::number(bodySize) +
+           "\r\n" + more + "\r\n";
+}
+
+const QByteArray good = "Authorization: good\r\n"_ba;
+constexpr qint64 mebibyte = 1024 * 1024;
+
+QByteArray goodAs(const QByteArray &name)
+{
+    return "Authorization: good " + name + "\r\n";
+}
+
+std::vector<std::unique_ptr<QTcpSocket>> sending(const HttpBench &bench, int count,
+                                                 const QByteArray &bytes)
+{
+    std::vector<std::unique_ptr<QTcpSocket>> sockets;
+    for (int i = 0; i < count; ++i) {
+        sockets.push_back(connected(bench));
+        sockets.back()->write(bytes);
+    }
+    return sockets;
+}
+
+/// Occupies the only worker until `released`.
+std::unique_ptr<QTcpSocket> occupyWorker(const HttpBench &bench)
+{
+    auto socket = connected(bench);
+    socket->write("GET /hang/0 HTTP/1.1\r\nHost: a\r\n\r\n");
+    if (!QTest::qWaitFor([&] { return bench.hanging.load() == 1; }))
+        qFatal("the worker is not occupied");
+    return socket;
+}
+
+} // namespace
+
+class TestHttpLoad : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void strangersTakeNoRoom();
+    void usersLeaveRoomForAgents();
+    void nobodyTakesTheRoomOfOthers_data();
+    void nobodyTakesTheRoomOfOthers();
+    void largeReportsKeepOutNoOthers();
+    void whoFindsNoRoomWaits();
+    void waitingForRoomEnds();
+    void hangingWorkersHoldNobody();
+    void agentsAlwaysFindAPlace();
+    void peopleComeBeforeAgentsThatAsk();
+    void agentsThatAskGetTheirTurn();
+    void aPauseTakesNoWorker();
+    void oneWorkerServesCallsInARow();
+    void theGoneAreNotServed();
+    void drainParksNothing();
+    void busyAnswerNamesTheRequest();
+};
+
+/// An unauthenticated client cannot reserve memory by announcing a large body.
+void TestHttpLoad::strangersTakeNoRoom()
+{
+    HttpBench bench;
+    const auto strangers = sending(bench, 100, head("POST /reserved", 4 * mebibyte));
+    const auto small = sending(bench, 100, head("POST /api/v1/echo/1", 64 * 1024) + "x");
+    for (const auto &socket : strangers)
+        QVERIFY(receive(*socket, "}").startsWith("HTTP/1.1 401"));
+    QCOMPARE(bench.server->figures().bodyBytesInFlight, 0);
+    const QByteArray body(3 * mebibyte, 'b');
+    QVERIFY(ask(bench, head("POST /reserved", body.size(), good) + body, "reserved")
+                .endsWith(QByteArray::number(body.size()) + " reserved"));
+    QVERIFY(ask(bench, head("POST /api/v1/echo/2", 2) + "{}").endsWith("2|{}"));
+}
+
+void TestHttpLoad::usersLeaveRoomForAgents()
+{
+    HttpBench bench;
+    std::vector<std::unique_ptr<QTcpSocket>> users;
+    for (int i = 0; i < 30; ++i) {
+        users.push_back(connected(bench));
+        users.back()->write(
+            head("POST /api/v1/echo/1", 4 * mebibyte, goodAs(QByteArray::number(i))));
+    }
+    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, 16 * mebibyte);
+    const QByteArray body(mebibyte, 'b');
+    QVERIFY(ask(bench, head("POST /reserved", body.size(), good) + body, "reserved")
+                .startsWith("HTTP/1.1 200"));
+    // Small bodies do not count.
+    QVERIFY(ask(bench, head("POST /api/v1/echo/2", 2) + "{}").endsWith("2|{}"));
+}
+
+void TestHttpLoad::nobodyTakesTheRoomOfOthers_data()
+{
+    QTest::addColumn<QByteArray>("line");
+    QTest::addColumn<qint64>("size");
+    QTest::newRow("user") << "POST /api/v1/echo/1"_ba << 4 * mebibyte;
+    QTest::newRow("agent") << "POST /reserved"_ba << 4 * mebibyte;
+    QTest::newRow("report") << "POST /report"_ba << 4 * mebibyte;
+    QTest::newRow("user, in small pieces") << "POST /api/v1/echo/1"_ba << mebibyte / 2;
+}
+
+/// An account with many slow connections does not delay uploads of other accounts that come later.
+void TestHttpLoad::nobodyTakesTheRoomOfOthers()
+{
+    QFETCH(QByteArray, line);
+    QFETCH(qint64, size);
+    HttpBench bench;
+    // The first upload must have its memory before the others start, because the order of sockets
+    // is random.
+    const auto first = sending(bench, 1, head(line, size, goodAs("greedy")));
+    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, size);
+    const auto greedy = sending(bench, 59, head(line, size, goodAs("greedy")));
+    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, 4 * mebibyte);
+    const QByteArray body(4 * mebibyte, 'b');
+    const QByteArray answer = ask(bench, head(line, body.size(), goodAs("other")) + body, "\r\n");
+    QVERIFY2(answer.startsWith("HTTP/1.1 200"), answer.constData());
+    // Other uploads of the same account wait for their turn and get it.
+    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, 4 * mebibyte);
+    first.front()->write(QByteArray(size, 'g'));
+    QVERIFY(receive(*first.front(), "\r\n").startsWith("HTTP/1.1 200"));
+    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, 4 * mebibyte);
+}
+
+/// The memory holds only one report of the largest size.
+void TestHttpLoad::largeReportsKeepOutNoOthers()
+{
+    HttpBench bench;
+    const auto large = sending(bench, 2, head("POST /report", 32 * mebibyte, goodAs("large")));
+    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, 32 * mebibyte);
+    const QByteArray body(4 * mebibyte, 'b');
+    const QByteArray answer =
+        ask(bench, head("POST /report", body.size(), goodAs("other")) + body, "\r\n");
+    QVERIFY2(answer.startsWith("HTTP/1.1 200"), answer.constData());
+}
+
+void TestHttpLoad::whoFindsNoRoomWaits()
+{
+    http::Limits limits;
+    limits.agentBodyBytes = 4 * mebibyte;
+    HttpBench bench(limits);
+    const auto first = connected(bench);
+    first->write(head("POST /reserved", 4 * mebibyte, good));
+    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, 4 * mebibyte);
+    const QByteArray body(mebibyte, 'b');
+    const auto others = sending(bench, 5, head("POST /reserved", body.size(), good) + body);
+    QTest::qWait(300);
+    for (const auto &socket : others)
+        QCOMPARE(socket->bytesAvailable(), 0);
+    first->write(QByteArray(4 * mebibyte, 'f'));
+    QVERIFY(receive(*first, "reserved").startsWith("HTTP/1.1 200"));
+    for (const auto &socket : others)
+        QVERIFY(receive(*socket, "reserved").startsWith("HTTP/1.1 200"));
+    QCOMPARE(bench.server->figures().bodyBytesInFlight, 0);
+}
+
+void TestHttpLoad::waitingForRoomEnds()
+{
+    http::Limits limits;
+    limits.agentBodyBytes = 4 * mebibyte;
+    limits.bodyRoom = Milliseconds(300);
+    limits.sweep = Milliseconds(50);
+    HttpBench bench(limits);
+    const auto first = connected(bench);
+    first->write(head("POST /reserved", 4 * mebibyte, good));
+    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, 4 * mebibyte);
+    const auto gone = connected(bench);
+    gone->write(head("POST /reserved", mebibyte, good));
+    const auto second = connected(bench);
+    second->write(head("POST /reserved", mebibyte, good));
+    gone->flush();
+    gone->abort();
+    const QByteArray answer = receive(*second, "}");
+    QVERIFY2(answer.startsWith("HTTP/1.1 503"), answer.constData());
+    QVERIFY(hasHeader(answer, "Retry-After: 1"));
+    // Neither closed connection stays in the queue.
+    first->abort();
+    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, 0);
+    const QByteArray body(4 * mebibyte, 'b');
+    QVERIFY(ask(bench, head("POST /reserved", body.size(), good) + body, "reserved")
+                .startsWith("HTTP/1.1 200"));
+}
+
+/// When the database hangs, no worker returns to reject queued calls. The server must do it anyway.
+void TestHttpLoad::hangingWorkersHoldNobody()
+{
+    http::WorkerSettings workers;
+    workers.workers = 1;
+    workers.longestWait = Milliseconds(400);
+    HttpBench bench({}, workers);
+    const auto hanging = occupyWorker(bench);
+    for (const char *path : {"/none", "/reserved"}) {
+        const QByteArray answer =
+            ask(bench, QByteArray("GET ") + path + " HTTP/1.1\r\nHost: a\r\n\r\n");
+        QVERIFY2(answer.startsWith("HTTP/1.1 503"), answer.constData());
+    }
+    QCOMPARE(bench.hanging.load(), 1);
+    bench.released = true;
+    QVERIFY(receive(*hanging, "\r\n\r\n").startsWith("HTTP/1.1 204"));
+}
+
+/// The reserved queue has room for one call of every agent connection.
+void TestHttpLoad::agentsAlwaysFindAPlace()
+{
+    http::WorkerSettings workers;
+    workers.workers = 1;
+    HttpBench bench({}, workers);
+    const auto hanging = occupyWorker(bench);
+    const auto agents = sending(bench, 400, "GET /reserved HTTP/1.1\r\nHost: a\r\n\r\n");
+    QTRY_COMPARE(bench.server->figures().queuedReserved, 400);
+    bench.released = true;
+    for (const auto &socket : agents)
+        QVERIFY(receive(*socket, "\"reserved\"").startsWith("HTTP/1.1 200"));
+}
+
+/// More agents ask for work than the queue for people has places.
+void TestHttpLoad::peopleComeBeforeAgentsThatAsk()
+{
+    http::WorkerSettings workers;
+    workers.workers = 1;
+    HttpBench bench({}, workers);
+    const auto hanging = occupyWorker(bench);
+    const auto agents = sending(bench, 400, "GET /ask HTTP/1.1\r\nHost: a\r\n\r\n");
+    QTRY_COMPARE(bench.server->figures().queuedAsking, 400);
+    const auto person = connected(bench);
+    person->write("GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
+    QTRY_COMPARE(bench.server->figures().queuedNormal, 1);
+    bench.released = true;
+    QTRY_COMPARE(bench.slowRunning.load(), 1);
+    QCOMPARE(bench.asked.load(), 0);
+    QVERIFY(receive(*person, "slow\"").startsWith("HTTP/1.1 200"));
+    QTRY_COMPARE(bench.asked.load(), 400);
+}
+
+/// Approved changes are carried out even if people keep all workers busy.
+void TestHttpLoad::agentsThatAskGetTheirTurn()
+{
+    http::WorkerSettings workers;
+    workers.workers = 1;
+    HttpBench bench({}, workers);
+    const auto hanging = occupyWorker(bench);
+    const auto people = sending(bench, 12, "GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
+    QTRY_COMPARE(bench.server->figures().queuedNormal, 12);
+    const auto agent = connected(bench);
+    agent->write("GET /ask HTTP/1.1\r\nHost: a\r\n\r\n");
+    QTRY_COMPARE(bench.server->figures().queuedAsking, 1);
+    bench.released = true;
+    QTRY_COMPARE(bench.asked.load(), 1);
+    QVERIFY(bench.server->figures().queuedNormal > 0);
+}
+
+void TestHttpLoad::aPauseTakesNoWorker()
+{
+    http::WorkerSettings workers;
+    workers.workers = 1;
+    HttpBench bench({}, workers);
+    QElapsedTimer timer;
+    timer.start();
+    const auto paused = sending(bench, 20, "GET /pause HTTP/1.1\r\nHost: a\r\n\r\n");
+    for (const auto &socket : paused)
+        QVERIFY(receive(*socket, "\r\n\r\n").startsWith("HTTP/1.1 204"));
+    QVERIFY(timer.elapsed() >= 300);
+    QVERIFY(timer.elapsed() < 20 * 300);
+}
+
+/// Each worker that serves a call opens a connection to the database.
+void TestHttpLoad::oneWorkerServesCallsInARow()
+{
+    const HttpBench bench;
+    const auto socket = connected(bench);
+    QList<QByteArray> workers;
+    for (int call = 0; call < 20; ++call) {
+        socket->write("GET /worker HTTP/1.1\r\nHost: a\r\n\r\n");
+        const QByteArray answer = receive(*socket, "]");
+        QVERIFY(answer.startsWith("HTTP/1.1 200"));
+        workers.append(answer.sliced(answer.lastIndexOf('[')));
+    }
+    // A worker whose thread starts late takes over, but none gets a second turn.
+    workers.erase(std::unique(workers.begin(), workers.end()), workers.end());
+    QVERIFY(workers.size() <= http::WorkerSettings().workers);
+}
+
+/// A job claimed for a closed connection would be leased without an agent.
+void TestHttpLoad::theGoneAreNotServed()
+{
+    http::WorkerSettings workers;
+    workers.workers = 1;
+    HttpBench bench({}, workers);
+    const auto hanging = occupyWorker(bench);
+    const int before = bench.handled;
+    auto leaving = sending(bench, 5, "GET /none HTTP/1.1\r\nHost: a\r\n\r\n");
+    QTRY_COMPARE(bench.server->figures().queuedNormal, 5);
+    for (const auto &socket : leaving)
+        socket->abort();
+    // The server must notice the closed connections before the worker returns.
+    QTest::qWait(200);
+    bench.released = true;
+    QTRY_COMPARE(bench.server->figures().connections, 1);
+    QCOMPARE(bench.handled.load(), before);
+}
+
+void TestHttpLoad::drainParksNothing()
+{
+    HttpBench bench;
+    QSignalSpy drained(bench.server.get(), &http::Server::drained);
+    const auto claiming = connected(bench);
+    claiming->write("GET /hang/30 HTTP/1.1\r\nHost: a\r\n\r\n");
+    QTRY_COMPARE(bench.hanging.load(), 1);
+    bench.server->beginDrain(Milliseconds(60'000));
+    bench.released = true;
+    QVERIFY(receive(*claiming, "\r\n\r\n", 15'000).startsWith("HTTP/1.1 204"));
+    claiming->abort();
+    QTRY_COMPARE(drained.count(), 1);
+}
+
+void TestHttpLoad::busyAnswerNamesTheRequest()
+{
+    http::WorkerSettings workers;
+    workers.workers = 1;
+    workers.normalQueue = 0;
+    HttpBench bench({}, workers);
+    const QByteArray answer =
+        ask(bench, "GET /none HTTP/1.1\r\nHost: a\r\nX-Request-Id: find-me\r\n\r\n");
+    QVERIFY(answer.startsWith("HTTP/1.1 503"));
+    QVERIFY(hasHeader(answer, "X-Request-Id: find-me"));
+    const QJsonObject problem =
+        QJsonDocument::fromJson(answer.sliced(answer.indexOf("\r\n\r\n") + 4)).object();
+    QCOMPARE(problem[u"correlation_id"].toString(), u"find-me"_s);
+    QCOMPARE(problem[u"instance"].toString(), u"urn:sb:request-id:find-me"_s);
+}
+
+QTEST_GUILESS_MAIN(TestHttpLoad)
+#include "tst_http_load.moc"

@@ -1,0 +1,337 @@
+#include "tests/server/platform/http/http_fixture.h"
+
+#include <QSignalSpy>
+#include <QTest>
+
+using namespace sb;
+using namespace sb::test;
+
+class TestHttpServer : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void answers();
+    void escapedNamesAreSentBackThroughProxies();
+    void head();
+    void notFoundAndNotAllowed();
+    void refusalsCanBeTraced_data();
+    void refusalsCanBeTraced();
+    void chunkedBody();
+    void continueOnlyForGoodCredentials();
+    void tooLargeIsRefusedAtOnce();
+    void bodies_data();
+    void bodies();
+    void onlyTheFirstOfAPipelineRuns();
+    void webSocketsAreRefused();
+    void noContentHasNoBody();
+    void exceptionTellsNothing();
+    void waitsAndWakes();
+    void fullQueueAnswers503();
+    void reservedLaneIsServedFirst();
+    void drains();
+};
+
+void TestHttpServer::answers()
+{
+    const HttpBench bench;
+    const QByteArray answer =
+        ask(bench, "POST //api/v1//echo/x%20y HTTP/1.1\r\nHost: a\r\nX-Request-Id: abc\r\n"
+                   "Content-Length: 4\r\n\r\n{12}");
+    QVERIFY2(answer.startsWith("HTTP/1.1 200 OK\r\n"), answer.constData());
+    QVERIFY(answer.endsWith("x y|{12}"));
+    QVERIFY(hasHeader(answer, "X-Request-Id: abc"));
+    QVERIFY(hasHeader(answer, "Cache-Control: no-store"));
+}
+
+/// Access rules of a proxy match the path as written. An escaped path could bypass them, so the
+/// server redirects to the plain form.
+void TestHttpServer::escapedNamesAreSentBackThroughProxies()
+{
+    const HttpBench bench;
+    const auto answerTo = [&](const QByteArray &path, const QByteArray &header,
+                              const QByteArray &until) {
+        return ask(bench,
+                   "POST " + path + " HTTP/1.1\r\nHost: a\r\n" + header +
+                       "Content-Length: 0\r\n\r\n",
+                   until);
+    };
+    const QByteArray proxy = "Via: 1.1 proxy\r\n";
+    const QByteArray direct = answerTo("/%61pi/v1/echo/x%20y", {}, "y|");
+    QVERIFY2(direct.endsWith("x y|"), direct.constData());
+    QVERIFY(hasHeader(direct, "Cache-Control: no-store"));
+    const QByteArray proxied = answerTo("/%61pi/v1/%65cho/x%20y?a=%62", proxy, "=%62\n");
+    QVERIFY2(proxied.startsWith("HTTP/1.1 308"), proxied.constData());
+    QVERIFY(hasHeader(proxied, "Location: /api/v1/echo/x%20y?a=%62"));
+    // Escapes in the values of path parameters are allowed.
+    QVERIFY(answerTo("/api/v1/echo/%78%20y", proxy, "y|").endsWith("x y|"));
+}
+
+void TestHttpServer::head()
+{
+    const HttpBench bench;
+    const auto socket = connected(bench);
+    socket->write("HEAD /static HTTP/1.1\r\nHost: a\r\n\r\n");
+    const QByteArray head = receive(*socket, "\r\n\r\n");
+    QVERIFY2(head.startsWith("HTTP/1.1 200 OK\r\n"), head.constData());
+    QVERIFY(hasHeader(head, "Content-Length: 12"));
+    // A body would come before the next response.
+    socket->write("GET /static HTTP/1.1\r\nHost: a\r\n\r\n");
+    const QByteArray next = receive(*socket, "}");
+    QVERIFY2(next.startsWith("HTTP/1.1 200 OK\r\n"), next.constData());
+    QVERIFY(next.endsWith("{\"static\":1}"));
+}
+
+void TestHttpServer::notFoundAndNotAllowed()
+{
+    const HttpBench bench;
+    QVERIFY(ask(bench, "GET /nothing HTTP/1.1\r\nHost: a\r\n\r\n")
+                .startsWith("HTTP/1.1 404 Not Found\r\n"));
+    QVERIFY(ask(bench, "GET /static/ HTTP/1.1\r\nHost: a\r\n\r\n").startsWith("HTTP/1.1 404"));
+    QVERIFY(ask(bench, "GET /Static HTTP/1.1\r\nHost: a\r\n\r\n").startsWith("HTTP/1.1 404"));
+    const QByteArray answer = ask(bench, "TRACE /static HTTP/1.1\r\nHost: a\r\n\r\n");
+    QVERIFY(answer.startsWith("HTTP/1.1 405 Method Not Allowed\r\n"));
+    QVERIFY(hasHeader(answer, "Allow: GET, HEAD"));
+    QVERIFY(answer.contains("\"error\":\"method_not_allowed\""));
+}
+
+void TestHttpServer::refusalsCanBeTraced_data()
+{
+    QTest::addColumn<QByteArray>("bytes");
+    QTest::newRow("malformed") << "GET /static HTTP/1.1\r\nB@d: x\r\n\r\n"_ba;
+    QTest::newRow("no head at all") << QByteArray(40'000, 'x');
+    QTest::newRow("no such path") << "GET /nothing HTTP/1.1\r\nHost: a\r\n\r\n"_ba;
+}
+
+void TestHttpServer::refusalsCanBeTraced()
+{
+    QFETCH(QByteArray, bytes);
+    const HttpBench bench;
+    const QByteArray answer = ask(bench, bytes);
+    QVERIFY2(answer.startsWith("HTTP/1.1 4"), answer.constData());
+    QCOMPARE(bench.log.size(), std::size_t(1));
+    const domain::CallContext &call = bench.log.front().call;
+    QCOMPARE(call.requestId.size(), 32);
+    QCOMPARE(call.peerAddress, u"127.0.0.1"_s);
+    const QByteArray id = call.requestId.toLatin1();
+    QVERIFY2(hasHeader(answer, "X-Request-Id: " + id), answer.constData());
+    QVERIFY2(answer.contains("\"correlation_id\":\"" + id + "\""), answer.constData());
+}
+
+void TestHttpServer::chunkedBody()
+{
+    const HttpBench bench;
+    const auto socket = connected(bench);
+    for (const char c :
+         "POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\nAuthorization: good\r\n"
+         "Transfer-Encoding: chunked\r\n\r\n3;ext=1\r\n{ab\r\n2\r\nc}\r\n0\r\n\r\n"_ba) {
+        socket->write(&c, 1);
+        socket->flush();
+        QCoreApplication::processEvents();
+    }
+    QVERIFY(receive(*socket, "}").endsWith("1|{abc}"));
+}
+
+void TestHttpServer::continueOnlyForGoodCredentials()
+{
+    const HttpBench bench;
+    const QByteArray head = "POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\n"
+                            "Content-Length: 2\r\n";
+    const auto good = connected(bench);
+    good->write(head + "Authorization: good\r\n\r\n");
+    QVERIFY(receive(*good, "\r\n\r\n").startsWith("HTTP/1.1 100 Continue\r\n\r\n"));
+    good->write("{}");
+    QVERIFY(receive(*good, "}").endsWith("1|{}"));
+    const QByteArray refused = ask(bench, head + "\r\n", "never");
+    // From 6.8 on, Qt asks for the body before the credential is checked.
+    QVERIFY(refused.startsWith("HTTP/1.1 401") ||
+            (http::ApiServer::sendsContinue && refused.contains("\r\n\r\nHTTP/1.1 401")));
+    QVERIFY(hasHeader(refused, "WWW-Authenticate"));
+}
+
+void TestHttpServer::tooLargeIsRefusedAtOnce()
+{
+    const HttpBench bench;
+    // The server rejects a large body without a valid credential before the client sends it.
+    const QByteArray answer = ask(bench,
+                                  "POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\n"
+                                  "Content-Length: 100000\r\n\r\n",
+                                  "never");
+    QVERIFY(answer.startsWith("HTTP/1.1 401"));
+    QCOMPARE(bench.handled.load(), 0);
+}
+
+void TestHttpServer::bodies_data()
+{
+    QTest::addColumn<bool>("isTls");
+    QTest::addColumn<bool>("isChunked");
+    for (const bool isTls : {false, true}) {
+        for (const bool isChunked : {false, true})
+            QTest::addRow("%s, %s", isTls ? "TLS" : "plain", isChunked ? "chunked" : "with length")
+                << isTls << isChunked;
+    }
+}
+
+/// Bodies of all sizes on one connection, in one piece and in several. Larger ones wait for the
+/// check of the credential.
+void TestHttpServer::bodies()
+{
+    QFETCH(bool, isTls);
+    QFETCH(bool, isChunked);
+    const HttpBench bench({}, {},
+                          isTls ? std::optional(tlsOf(authority().issueLocal())) : std::nullopt);
+    const auto socket = connected(bench);
+    for (const int size : {1, 5, 30'000, 33'000, 65'536, 65'537, 250'000, 3'000'000, 0}) {
+        for (const int pieces : {1, 3}) {
+            QByteArray body(size, 'b');
+            if (isChunked)
+                body = (size > 0 ? QByteArray::number(size, 16) + "\r\n" + body + "\r\n"
+                                 : QByteArray()) +
+                       "0\r\n\r\n";
+            socket->write("POST /report HTTP/1.1\r\nHost: a\r\nAuthorization: good\r\n" +
+                          (isChunked ? "Transfer-Encoding: chunked"_ba
+                                     : "Content-Length: " + QByteArray::number(body.size())) +
+                          "\r\n\r\n");
+            for (int piece = 0; piece < pieces; ++piece) {
+                if (piece > 0)
+                    QTest::qWait(20);
+                const qsizetype from = body.size() * piece / pieces;
+                socket->write(body.mid(from, body.size() * (piece + 1) / pieces - from));
+            }
+            const QByteArray answer = receive(*socket, "reported");
+            QVERIFY2(answer.endsWith("\r\n\r\n" + QByteArray::number(size) + " reported"),
+                     qPrintable(u"%1 bytes in %2 pieces: "_s.arg(size).arg(pieces) +
+                                QString::fromLatin1(answer)));
+        }
+    }
+}
+
+/// The others belong to nobody, and the client repeats them on another connection.
+void TestHttpServer::onlyTheFirstOfAPipelineRuns()
+{
+    const HttpBench bench;
+    const QByteArray get = "GET /slow HTTP/1.1\r\nHost: a\r\n\r\n";
+    const QByteArray together = ask(bench, get.repeated(5), "never");
+    QCOMPARE(together.count("HTTP/1.1 200 OK"), 1);
+    QVERIFY(together.endsWith("\"slow\""));
+    const auto socket = connected(bench);
+    socket->write(get);
+    QTRY_COMPARE(bench.slowRunning.load(), 1);
+    socket->write(get);
+    const QByteArray apart = receive(*socket, "never");
+    QCOMPARE(apart.count("HTTP/1.1 200 OK"), 1);
+    QVERIFY(hasHeader(apart, "Connection: close"));
+    QCOMPARE(bench.handled.load(), 2);
+}
+
+void TestHttpServer::webSocketsAreRefused()
+{
+    const HttpBench bench;
+    const QByteArray answer =
+        ask(bench, "GET /static HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\n"
+                   "Upgrade: websocket\r\n\r\n");
+    QVERIFY2(answer.startsWith("HTTP/1.1 501 Not Implemented\r\n"), answer.constData());
+    QCOMPARE(bench.handled.load(), 0);
+}
+
+void TestHttpServer::noContentHasNoBody()
+{
+    const HttpBench bench;
+    const QByteArray answer = ask(bench, "GET /none HTTP/1.1\r\nHost: a\r\n\r\n", "\r\n\r\n");
+    QVERIFY(answer.startsWith("HTTP/1.1 204 "));
+    QVERIFY(!hasHeader(answer, "Content-Length"));
+    QVERIFY(!hasHeader(answer, "Content-Type"));
+    QVERIFY(answer.endsWith("\r\n\r\n"));
+}
+
+void TestHttpServer::exceptionTellsNothing()
+{
+    const HttpBench bench;
+    const QByteArray answer = ask(bench, "GET /throw HTTP/1.1\r\nHost: a\r\n\r\n");
+    QVERIFY(answer.startsWith("HTTP/1.1 500"));
+    QVERIFY(!answer.contains("inside text"));
+    QVERIFY(!answer.contains("boom"));
+}
+
+void TestHttpServer::waitsAndWakes()
+{
+    const HttpBench polling({}, {.parkedRetry = Milliseconds(50)});
+    QElapsedTimer timer;
+    timer.start();
+    QVERIFY(
+        ask(polling, "GET /wait/300 HTTP/1.1\r\nHost: a\r\n\r\n", "\r\n\r\n").contains(" 204 "));
+    QVERIFY(timer.elapsed() >= 300);
+    HttpBench bench({}, {.parkedRetry = never});
+    const auto socket = connected(bench);
+    socket->write("GET /wait/600000 HTTP/1.1\r\nHost: a\r\n\r\n");
+    QVERIFY(QTest::qWaitFor([&] { return bench.server->figures().parked == 1; }));
+    bench.workArrived = true;
+    bench.server->wake();
+    QVERIFY(receive(*socket, "work").contains("\"work\""));
+}
+
+void TestHttpServer::fullQueueAnswers503()
+{
+    http::WorkerSettings workers;
+    workers.workers = 1;
+    workers.normalQueue = 2;
+    HttpBench bench({}, workers);
+    std::vector<std::unique_ptr<QTcpSocket>> sockets;
+    for (int i = 0; i < 8; ++i) {
+        sockets.push_back(connected(bench));
+        sockets.back()->write("GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
+    }
+    int served = 0;
+    int busy = 0;
+    for (const auto &socket : sockets) {
+        const QByteArray answer = receive(*socket, "\r\n\r\n");
+        served += answer.startsWith("HTTP/1.1 200") ? 1 : 0;
+        if (answer.startsWith("HTTP/1.1 503")) {
+            ++busy;
+            QVERIFY(hasHeader(answer, "Retry-After: 1"));
+        }
+    }
+    QCOMPARE(served + busy, 8);
+    QVERIFY(served >= 2 && busy >= 4);
+}
+
+void TestHttpServer::reservedLaneIsServedFirst()
+{
+    HttpBench bench({}, {.workers = 1, .longestWait = never});
+    std::vector<std::unique_ptr<QTcpSocket>> sockets;
+    const auto get = [&](const QByteArray &path) {
+        sockets.push_back(connected(bench));
+        sockets.back()->write("GET " + path + " HTTP/1.1\r\nHost: a\r\n\r\n");
+    };
+    get("/hang/0");
+    QTRY_COMPARE(bench.hanging.load(), 1);
+    for (int i = 0; i < 10; ++i)
+        get("/none");
+    QTRY_COMPARE(bench.server->figures().queuedNormal, 10);
+    get("/reserved");
+    QTRY_COMPARE(bench.server->figures().queuedReserved, 1);
+    bench.released = true;
+    QTRY_COMPARE(bench.log.size(), 12U);
+    QCOMPARE(bench.log[1].route, "/reserved"_ba);
+    QCOMPARE(bench.log[1].status, 200);
+}
+
+void TestHttpServer::drains()
+{
+    HttpBench bench;
+    QSignalSpy drained(bench.server.get(), &http::Server::drained);
+    const auto idle = connected(bench);
+    const auto busy = connected(bench);
+    busy->write("GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
+    QTRY_COMPARE(bench.slowRunning.load(), 1);
+    bench.server->beginDrain(Milliseconds(5000));
+    const QByteArray answer = receive(*busy, "slow\"");
+    QVERIFY(answer.contains("\"slow\""));
+    QVERIFY(hasHeader(answer, "Connection: close"));
+    QTRY_COMPARE(idle->state(), QAbstractSocket::UnconnectedState);
+    busy->abort();
+    QTRY_COMPARE(drained.count(), 1);
+}
+
+QTEST_GUILESS_MAIN(TestHttpServer)
+#include "tst_http_server.moc"

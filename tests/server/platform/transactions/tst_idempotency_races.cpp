@@ -1,0 +1,94 @@
+// Concurrent calls with the same Idempotency-Key, where a second effect would do most harm: votes
+// and new secrets.
+#include "tests/support/broker/broker_fixture.h"
+
+#include <set>
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::BrokerBench;
+using test::Reply;
+
+namespace {
+
+constexpr int rounds = 10;
+constexpr int racers = 6;
+
+std::vector<Reply> race(BrokerBench &bench, const QString &who, const QString &path,
+                        const QByteArray &body, int round)
+{
+    client::HttpHeaders headers = test::bearer(bench.tokenOf(who));
+    headers.emplace_back("Idempotency-Key", "race-" + QByteArray::number(round));
+    return bench.http->sendAll(std::vector<test::Call>(
+        racers, {.method = "POST", .path = path, .body = body, .headers = headers}));
+}
+
+} // namespace
+
+class TestIdempotencyRaces : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void oneVote();
+    void oneSecret_data();
+    void oneSecret();
+};
+
+void TestIdempotencyRaces::oneVote()
+{
+    BrokerBench bench;
+    for (int round = 0; round < rounds; ++round) {
+        const QString path = u"/api/v1/requests/%1/approve"_s.arg(bench.submitPatch());
+        std::set<QByteArray> answers;
+        int fresh = 0;
+        for (const Reply &reply : race(bench, u"approver"_s, path, "{}", round)) {
+            QVERIFY2(reply.status == 200, reply.body.constData());
+            answers.insert(reply.body);
+            fresh += reply.header("idempotency-replayed").isEmpty() ? 1 : 0;
+        }
+        QCOMPARE(answers.size(), std::size_t(1));
+        QCOMPARE(fresh, 1);
+    }
+    QCOMPARE(bench.count("approvals"), rounds);
+    QCOMPARE(bench.count("sync_jobs"), rounds);
+    QCOMPARE(bench.count("audit_events WHERE action = 'request.approve'"), rounds);
+}
+
+void TestIdempotencyRaces::oneSecret_data()
+{
+    QTest::addColumn<QString>("path");
+    QTest::addColumn<QByteArray>("body");
+    QTest::addColumn<QByteArray>("table");
+    QTest::newRow("agent") << u"/api/v1/agents"_s << R"({"name":"edge%1"})"_ba
+                           << "agents"_ba;
+    QTest::newRow("token") << u"/api/v1/users/%1/tokens"_s
+                           << R"({"name":"ci%1","expires_in_seconds":60})"_ba
+                           << "api_tokens"_ba;
+}
+
+/// One call gets the secret. The others get 409 `already_done`.
+void TestIdempotencyRaces::oneSecret()
+{
+    QFETCH(QString, path);
+    QFETCH(QByteArray, body);
+    QFETCH(QByteArray, table);
+    BrokerBench bench;
+    path.replace(u"%1"_s, bench.idOf(u"admin"_s).toString(QUuid::WithoutBraces));
+    for (int round = 0; round < rounds; ++round) {
+        int given = 0;
+        const QByteArray named = QByteArray(body).replace("%1", QByteArray::number(round));
+        for (const Reply &reply : race(bench, u"admin"_s, path, named, round)) {
+            given += reply.status == 201 ? 1 : 0;
+            if (reply.status != 201)
+                QCOMPARE(reply.error(), u"already_done"_s);
+        }
+        QCOMPARE(given, 1);
+        QCOMPARE(bench.count(table), round + 1);
+    }
+}
+
+QTEST_GUILESS_MAIN(TestIdempotencyRaces)
+#include "tst_idempotency_races.moc"

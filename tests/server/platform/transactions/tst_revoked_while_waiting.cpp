@@ -1,0 +1,384 @@
+// A change may have to wait for a lock. If its caller's account is disabled meanwhile, nothing is
+// changed (invariants S7 and S9). Tries every route that changes something for a user.
+#include "server/platform/http/router.h"
+#include "shared/core/uuid_text.h"
+#include "tests/server/app/route_bodies.h"
+#include "tests/support/broker/broker_fixture.h"
+#include "tests/support/fakes/authenticator_app.h"
+
+#include <thread>
+
+#include <QJsonDocument>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::BrokerBench;
+using test::Reply;
+
+namespace {
+
+/// Calls that wait at the same time. The client has as many connections.
+constexpr std::size_t together = 6;
+/// Calls that hash a password have two workers. A third one would wait for them, not for a lock.
+constexpr std::size_t togetherWithPassword = 2;
+
+/// Tables that a call writes before its own work, or for its refusal.
+const QByteArray freeTables = "'sessions', 'call_rates', 'audit_events', 'idempotency_keys'";
+
+/// Routes that change nothing in the database, or only what everybody may end or prove at any time.
+const std::set<QByteArray> &excused()
+{
+    static const std::set<QByteArray> routes{
+        "POST /api/v1/auth/logout",
+        "POST /api/v1/auth/fresh-login",
+        "POST /api/v1/auth/oidc/fresh-login",
+        "POST /api/v1/auth/second-factor",
+        "POST /api/v1/auth/second-factor/disable",
+        "POST /api/v1/auth/second-factor/security-keys",
+        "POST /api/v1/policies/simulate",
+        "POST /api/v1/dry-run",
+        // Has nothing to do in this test.
+        "POST /api/v1/kms/rewrap",
+        // Disabling ends the access, which is a change. See tst_timed_access.
+        "POST /api/v1/requests/{id}/reveal-again",
+        // Needs an identity provider.
+        "PUT /api/v1/users/{id}/identity",
+    };
+    return routes;
+}
+
+void allFeaturesOn(config::ServerConfig &config)
+{
+    config.gitops.enabled = true;
+    config.pagesUrl = u"https://sb.example.org"_s;
+}
+
+QByteArray jsonOf(const QJsonObject &object)
+{
+    return QJsonDocument(object).toJson(QJsonDocument::Compact);
+}
+
+} // namespace
+
+class TestRevokedWhileWaiting : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void nothingHappens();
+
+private:
+    /// Adds a call with the body that tests/server/app/route_bodies.h has for the route.
+    /// `members` replace some of it.
+    void add(const QByteArray &method, const QByteArray &route, const QStringList &ids = {},
+             const QJsonObject &members = {});
+    void addAccounts();
+    void addRules();
+    void addPlaces();
+    void addAgents();
+    void addRequests();
+    void addFollowUps();
+    [[nodiscard]] QString made(const QString &path, const QJsonObject &body);
+    void sendWhileDisabling(const std::vector<test::Call> &calls);
+    [[nodiscard]] QString state() const;
+
+    std::unique_ptr<BrokerBench> m_bench;
+    std::map<http::Lane, std::vector<test::Call>> m_calls;
+    std::set<QByteArray> m_routes;
+};
+
+void TestRevokedWhileWaiting::add(const QByteArray &method, const QByteArray &route,
+                                  const QStringList &ids, const QJsonObject &members)
+{
+    const QByteArray title = method + " " + route;
+    m_routes.insert(title);
+    QStringList segments = QString::fromLatin1(route).split(u'/');
+    QStringList left = ids;
+    for (QString &segment : segments) {
+        if (segment.startsWith(u'{'))
+            segment = left.takeFirst();
+    }
+    const auto known = test::bodies().find(title);
+    QJsonObject body = known == test::bodies().end() ? QJsonObject() : known->second.valid;
+    for (auto at = members.begin(); at != members.end(); ++at)
+        body.insert(at.key(), at.value());
+    const http::RouteTable &routes = m_bench->application->routes();
+    const auto served = std::ranges::find_if(routes, [&](const http::Route &each) {
+        return http::nameOf(each.method) + " " + each.path == title;
+    });
+    QVERIFY2(served != routes.end(), title.constData());
+    m_calls[served->lane].push_back({.method = method,
+                                     .path = segments.join(u'/'),
+                                     .body = method == "DELETE" ? QByteArray() : jsonOf(body),
+                                     .headers = test::bearer(m_bench->tokenOf(u"boss"_s))});
+}
+
+QString TestRevokedWhileWaiting::made(const QString &path, const QJsonObject &body)
+{
+    const Reply reply = m_bench->post(path, u"boss"_s, jsonOf(body));
+    if (reply.status != 201)
+        qFatal("%s: %d %s", qPrintable(path), reply.status, reply.body.constData());
+    return reply.object().value("id"_L1).toString();
+}
+
+void TestRevokedWhileWaiting::addAccounts()
+{
+    const auto idOf = [&](const QString &name) { return core::toText(m_bench->idOf(name)); };
+    const QString boss = idOf(u"boss"_s);
+    const QString developer = idOf(u"developer"_s);
+    const QString role = made(u"/api/v1/roles"_s, {{u"name"_s, u"spare"_s}});
+    const QJsonObject token{{u"name"_s, u"ci"_s}, {u"expires_in_seconds"_s, 3600}};
+
+    const Reply begun =
+        m_bench->post(u"/api/v1/auth/second-factor"_s, u"boss"_s,
+                      jsonOf({{u"password"_s, QString::fromLatin1(BrokerBench::password)}}));
+    const test::AuthenticatorApp app(begun.object().value("secret"_L1).toString());
+    // The first call, because the code expires.
+    add("POST", "/api/v1/auth/second-factor/confirm", {},
+        {{u"code"_s, QString::fromLatin1(app.code())}});
+    add("POST", "/api/v1/auth/password", {},
+        {{u"current_password"_s, QString::fromLatin1(BrokerBench::password)}});
+    add("POST", "/api/v1/users");
+    add("PUT", "/api/v1/users/{id}", {developer});
+    add("PUT", "/api/v1/users/{id}/enabled", {developer}, {{u"enabled"_s, false}});
+    add("PUT", "/api/v1/users/{id}/password", {developer});
+    // A later login would unlock the account, so this is one that makes no calls.
+    const QByteArray wrong = R"({"email":"nobody@example.org","password":"wrong"})";
+    QCOMPARE(m_bench->post(u"/api/v1/auth/login"_s, {}, wrong).status, 401);
+    add("POST", "/api/v1/users/{id}/unlock", {idOf(u"nobody"_s)});
+    add("DELETE", "/api/v1/users/{id}/identity", {developer});
+    add("DELETE", "/api/v1/users/{id}/second-factor", {developer});
+    add("DELETE", "/api/v1/users/{id}/sessions", {developer});
+    add("DELETE", "/api/v1/users/{id}/sessions/{session_id}",
+        {developer, m_bench->value("SELECT id FROM sessions LIMIT 1")});
+    const QString tokens = u"/api/v1/users/"_s + boss + u"/tokens"_s;
+    add("DELETE", "/api/v1/users/{id}/tokens/{token_id}", {boss, made(tokens, token)});
+    add("POST", "/api/v1/users/{id}/tokens", {boss}, token);
+    add("DELETE", "/api/v1/users/{id}/tokens", {boss});
+    add("POST", "/api/v1/roles");
+    add("PUT", "/api/v1/roles/{id}/permissions", {role},
+        {{u"permissions"_s, QJsonArray{u"audit.read"_s}}});
+    add("DELETE", "/api/v1/roles/{id}", {role});
+    add("POST", "/api/v1/user-roles", {},
+        {{u"user_id"_s, idOf(u"nobody"_s)}, {u"role_id"_s, role}});
+    add("DELETE", "/api/v1/user-roles/{id}",
+        {m_bench->value("SELECT id FROM user_roles WHERE user_id = '" + developer.toLatin1() +
+                        "'")});
+    add("POST", "/api/v1/group-roles", {}, {{u"role_id"_s, role}});
+    add("DELETE", "/api/v1/group-roles/{id}",
+        {made(u"/api/v1/group-roles"_s, {{u"group_name"_s, u"ops"_s}, {u"role_id"_s, role}})});
+    add("POST", "/api/v1/scim-tokens");
+    add("DELETE", "/api/v1/scim-tokens/{id}",
+        {made(u"/api/v1/scim-tokens"_s, {{u"name"_s, u"old"_s}})});
+}
+
+void TestRevokedWhileWaiting::addRules()
+{
+    const QString workflow = made(u"/api/v1/workflows"_s, {{u"name"_s, u"used"_s}});
+    const QJsonObject usesIt{{u"workflow_id"_s, workflow}};
+    const QString policy =
+        made(u"/api/v1/policies"_s, {{u"name"_s, u"old"_s}, {u"workflow_id"_s, workflow}});
+    add("POST", "/api/v1/workflows");
+    add("PUT", "/api/v1/workflows/{id}", {workflow});
+    add("DELETE", "/api/v1/workflows/{id}",
+        {made(u"/api/v1/workflows"_s, {{u"name"_s, u"unused"_s}})});
+    add("POST", "/api/v1/policies", {}, usesIt);
+    add("PUT", "/api/v1/policies/{id}", {policy}, usesIt);
+    add("DELETE", "/api/v1/policies/{id}", {policy});
+}
+
+void TestRevokedWhileWaiting::addPlaces()
+{
+    const QString project = made(u"/api/v1/projects"_s, {{u"name"_s, u"used"_s}});
+    const QJsonObject inIt{{u"project_id"_s, project}};
+    const QString environment =
+        made(u"/api/v1/environments"_s, {{u"project_id"_s, project}, {u"name"_s, u"old"_s}});
+    const QJsonObject target{{u"provider_type"_s, u"file"_s}, {u"secret_ref_prefix"_s, u"x/"_s}};
+    add("POST", "/api/v1/projects");
+    add("PUT", "/api/v1/projects/{id}/status", {project}, {{u"status"_s, u"archived"_s}});
+    add("POST", "/api/v1/environments", {}, inIt);
+    add("PUT", "/api/v1/environments/{id}/targets", {environment},
+        {{u"targets"_s, QJsonArray{target}}});
+    add("PUT", "/api/v1/environments/{id}/type", {environment}, {{u"type"_s, u"uat"_s}});
+    add("DELETE", "/api/v1/environments/{id}", {environment});
+    const QString endpoints = u"/api/v1/argocd-endpoints"_s;
+    const QString mappings = u"/api/v1/gitops-app-mappings"_s;
+    QJsonObject argocd = test::bodies().at("POST /api/v1/argocd-endpoints").valid;
+    argocd.insert(u"name"_s, u"old"_s);
+    const QString endpoint = made(endpoints, argocd);
+    QJsonObject mapping = test::bodies().at("POST /api/v1/gitops-app-mappings").valid;
+    mapping.insert(u"argocd_endpoint_id"_s, endpoint);
+    mapping.insert(u"application_name"_s, u"old"_s);
+    add("POST", "/api/v1/argocd-endpoints");
+    add("PUT", "/api/v1/argocd-endpoints/{id}/enabled", {endpoint}, {{u"enabled"_s, false}});
+    add("DELETE", "/api/v1/argocd-endpoints/{id}", {endpoint});
+    add("POST", "/api/v1/gitops-app-mappings", {}, {{u"argocd_endpoint_id"_s, endpoint}});
+    add("DELETE", "/api/v1/gitops-app-mappings/{id}", {made(mappings, mapping)});
+}
+
+void TestRevokedWhileWaiting::addAgents()
+{
+    const QString agent = m_bench->mintAgent().id;
+    add("POST", "/api/v1/agents");
+    add("POST", "/api/v1/agents/enrollments");
+    add("POST", "/api/v1/agents/{id}/rotate", {agent});
+    add("POST", "/api/v1/agents/{id}/revoke", {agent});
+    add("POST", "/api/v1/jobs");
+}
+
+void TestRevokedWhileWaiting::addRequests()
+{
+    const QJsonObject read{{u"target_provider_type"_s, u"file"_s},
+                           {u"target_secret_ref"_s, u"app/db"_s},
+                           {u"justification"_s, u"because"_s},
+                           {u"target_keys"_s, QJsonArray{u"K"_s}}};
+    const QString own = made(u"/api/v1/requests/read"_s, read);
+    m_bench->approve(own);
+    const auto agent = m_bench->mintAgent();
+    const Reply job = m_bench->asAgent(agent, "POST", u"/jobs/claim"_s);
+    const Reply stored = m_bench->asAgent(
+        agent, "POST", u"/wraps"_s,
+        jsonOf({{u"request_id"_s, own}, {u"value"_s, u"c2VjcmV0"_s}, {u"key_name"_s, u"K"_s}}));
+    const QString done = u"/jobs/%1/complete"_s.arg(job.object().value("id"_L1).toString());
+    QCOMPARE(m_bench->asAgent(agent, "POST", done, R"({"status":"succeeded"})").status, 204);
+    add("POST", "/api/v1/requests/{id}/wraps/{wrap_id}/consume",
+        {own, stored.object().value("wrap_id"_L1).toString()});
+    add("POST", "/api/v1/requests");
+    add("POST", "/api/v1/requests/read");
+    add("POST", "/api/v1/requests/{id}/approve", {m_bench->submitPatch()});
+    add("POST", "/api/v1/requests/{id}/reject", {m_bench->submitPatch()});
+    add("POST", "/api/v1/requests/{id}/cancel", {made(u"/api/v1/requests/read"_s, read)});
+}
+
+/// Calls that need a request in a certain state.
+void TestRevokedWhileWaiting::addFollowUps()
+{
+    // `$id` in the statement is the request.
+    const auto prepared = [&](const QString &id, QByteArray statement) {
+        m_bench->sql(statement.replace("$id", "'" + id.toLatin1() + "'"));
+        return QStringList{id};
+    };
+    add("POST", "/api/v1/requests/{id}/comments", {m_bench->submitPatch()});
+    add("POST", "/api/v1/requests/{id}/redact", {m_bench->submitPatch()});
+    add("POST", "/api/v1/requests/{id}/decline",
+        {m_bench->submitPatch(R"({"K":{"ask":{"email":"boss@example.org"}}})")});
+    add("POST", "/api/v1/requests/{id}/end-access",
+        prepared(
+            m_bench->submitRead(),
+            "UPDATE access_requests SET status = 'executed', access_seconds = 3600 WHERE id = $id; "
+            "INSERT INTO request_accesses VALUES ($id, now(), now() + interval '1 hour')"));
+    add("POST", "/api/v1/requests/{id}/undo",
+        prepared(m_bench->submitPatch(),
+                 "UPDATE access_requests SET status = 'executed', finished_at = now(), "
+                 "target_provider_type = 'vault', "
+                 "version_before = '1', version_after = '2' WHERE id = $id"),
+        {{u"justification"_s, u"back"_s}});
+    add("POST", "/api/v1/requests/{id}/emergency",
+        prepared(m_bench->submitPatch(), "UPDATE access_requests SET emergency_role_id = (SELECT "
+                                         "id FROM roles WHERE name = 'admin') WHERE id = $id"));
+    add("POST", "/api/v1/requests/{id}/review",
+        prepared(
+            m_bench->submitPatch(),
+            "UPDATE access_requests SET status = 'executed', is_emergency = true WHERE id = $id; "
+            "INSERT INTO emergencies (request_id, user_id, reason) SELECT id, requester_id, 'down' "
+            "FROM access_requests WHERE id = $id"));
+    add("POST", "/api/v1/requests/{id}/values",
+        {m_bench->submitPatch(R"({"K":{"ask":{"email":"boss@example.org"}}})")});
+    QJsonObject byLink = test::bodies().at("POST /api/v1/requests").valid;
+    byLink.insert(u"key_values"_s,
+                  QJsonDocument::fromJson(R"({"K":{"ask":{"link":true}}})").object());
+    add("POST", "/api/v1/requests/{id}/links", {made(u"/api/v1/requests"_s, byLink)});
+}
+
+/// Returns a text that differs after any change by one of the calls.
+QString TestRevokedWhileWaiting::state() const
+{
+    return m_bench->value(
+        "SELECT md5(string_agg(table_to_xml(c.oid, true, false, '')::text, '' ORDER BY c.relname)) "
+        "|| (SELECT md5(string_agg(concat(id, enabled, password_hash, second_factor), '' ORDER BY "
+        "id)) FROM users WHERE email NOT LIKE 'boss@%') || (SELECT md5(string_agg(concat(id, "
+        "revoked_at), '' ORDER BY id)) FROM sessions) "
+        "FROM pg_class c WHERE c.relkind = 'r' AND c.relnamespace = 'public'::regnamespace "
+        // The server writes the last two on its own.
+        "AND c.relname NOT IN ('users', 'login_counters', 'failed_attempts', 'signing_secrets', " +
+        freeTables + ")");
+}
+
+/// Another transaction holds all locks, and disables the account once all calls wait.
+void TestRevokedWhileWaiting::sendWhileDisabling(const std::vector<test::Call> &calls)
+{
+    const QByteArray isWaiting = "SELECT count(*) FROM pg_stat_activity WHERE datname = "
+                                 "current_database() AND wait_event_type = 'Lock'";
+    std::thread blocker([&] {
+        m_bench->sql(
+            "DO $$ BEGIN"
+            "  PERFORM pg_advisory_xact_lock(hashtextextended('secret-broker: who may do what', "
+            "0));"
+            "  EXECUTE (SELECT 'LOCK TABLE ' || string_agg(quote_ident(tablename), ', ') ||"
+            "           ' IN EXCLUSIVE MODE' FROM pg_tables WHERE schemaname = 'public'"
+            "           AND tablename NOT IN (" +
+            freeTables +
+            "));"
+            "  PERFORM pg_advisory_lock(1);"
+            "  FOR look IN 1..350 LOOP"
+            "    PERFORM pg_sleep(0.02), pg_stat_clear_snapshot();"
+            "    EXIT WHEN (" +
+            isWaiting + ") >= " + QByteArray::number(calls.size()) +
+            ";"
+            "  END LOOP;"
+            "  IF (" +
+            isWaiting + ") < " + QByteArray::number(calls.size()) +
+            " THEN RAISE EXCEPTION 'not all calls wait'; END IF;"
+            "  UPDATE users SET enabled = false WHERE email LIKE 'boss@%';"
+            "END $$");
+    });
+    while (m_bench->value("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objid = 1 "
+                          "AND database = (SELECT oid FROM pg_database WHERE datname = "
+                          "current_database())") == u"0"_s)
+        QTest::qWait(5);
+    const auto replies = m_bench->http->sendAll(calls);
+    blocker.join();
+    // A vote of somebody without an account is refused with 403, and their request takes no link.
+    for (std::size_t at = 0; at < calls.size(); ++at)
+        QVERIFY2(replies[at].status == 401 || replies[at].error() == u"not_eligible"_s ||
+                     (calls[at].path.endsWith(u"/links"_s) && replies[at].status == 409),
+                 qPrintable(QString::fromLatin1(calls[at].method) + u' ' + calls[at].path +
+                            u": "_s + QString::number(replies[at].status) +
+                            QString::fromUtf8(replies[at].body)));
+}
+
+void TestRevokedWhileWaiting::nothingHappens()
+{
+    m_bench = std::make_unique<BrokerBench>(allFeaturesOn);
+    m_bench->addUser(u"boss"_s, {u"admin"_s});
+    addAccounts();
+    addRules();
+    addPlaces();
+    addAgents();
+    addRequests();
+    addFollowUps();
+    for (const http::Route &route : m_bench->application->routes()) {
+        const QByteArray title = http::nameOf(route.method) + " " + route.path;
+        const bool isOfUsers =
+            route.auth == http::AuthClass::Bearer || route.auth == http::AuthClass::Session;
+        if (isOfUsers && route.method != http::Method::Get && !excused().contains(title))
+            QVERIFY2(m_routes.contains(title), title.constData());
+    }
+    const QString before = state();
+    for (const auto &[lane, calls] : m_calls) {
+        const std::size_t step = lane == http::Lane::Password ? togetherWithPassword : together;
+        for (std::size_t at = 0; at < calls.size(); at += step) {
+            const auto end = std::min(at + step, calls.size());
+            sendWhileDisabling({calls.begin() + static_cast<std::ptrdiff_t>(at),
+                                calls.begin() + static_cast<std::ptrdiff_t>(end)});
+            if (QTest::currentTestFailed())
+                return;
+            m_bench->sql("UPDATE users SET enabled = true");
+            QCOMPARE(state(), before);
+        }
+    }
+}
+
+QTEST_GUILESS_MAIN(TestRevokedWhileWaiting)
+#include "tst_revoked_while_waiting.moc"

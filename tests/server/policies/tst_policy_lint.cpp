@@ -1,0 +1,411 @@
+#include "server/policies/policy_lint.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb::api;
+using namespace sb::domain;
+
+namespace {
+
+QUuid idOf(int number)
+{
+    return QUuid(u"00000000-0000-4000-8000-%1"_s.arg(number, 12, 10, QLatin1Char('0')));
+}
+
+const QUuid strict = idOf(1);
+const QUuid lax = idOf(2);
+const QUuid off = idOf(3);
+const QUuid many = idOf(4);
+const QUuid ofRole = idOf(5);
+const QUuid fresh = idOf(6);
+const QUuid lessFresh = idOf(7);
+const QUuid project = idOf(10);
+const QUuid leadRole = idOf(20);
+
+/// Ids and creation times follow the order of `number`.
+Policy rule(int number, const Selector &selector, const QUuid &workflow, int priority = 100)
+{
+    return {.id = idOf(100 + number),
+            .name = u"rule %1"_s.arg(number),
+            .selector = selector,
+            .workflowId = workflow,
+            .priority = priority,
+            .createdAt = {number}};
+}
+
+PossibleVoter voter(int number, const Scope &scope = {}, const QUuid &role = idOf(21),
+                    const QStringList &permissions = {u"secret.approve"_s})
+{
+    return {.userId = idOf(200 + number),
+            .grants = {{.roleId = role, .permissions = permissions, .scope = scope}}};
+}
+
+LintInput world(std::vector<Policy> policies)
+{
+    return {.policies = std::move(policies),
+            .workflows = {{.id = strict, .minApprovers = 2},
+                          {.id = lax, .minApprovers = 1},
+                          {.id = off, .enabled = false},
+                          {.id = many, .minApprovers = 4},
+                          {.id = ofRole, .minApprovers = 1, .approverRoleId = leadRole},
+                          {.id = fresh, .freshLoginSeconds = 900},
+                          {.id = lessFresh, .freshLoginSeconds = 86400}},
+            .projects = {{.id = project, .name = u"shop"_s}},
+            .environments = {{.projectId = project, .name = u"dev"_s},
+                             {.projectId = project, .name = u"prod"_s}},
+            .voters = {voter(1), voter(2), voter(3)}};
+}
+
+/// Its environments have types, production has a target, and `lax` is the default workflow.
+LintInput typedWorld(std::vector<Policy> policies)
+{
+    LintInput input = world(std::move(policies));
+    input.workflows[1].isDefault = true;
+    input.environments[0].type = EnvironmentType::Dev;
+    input.environments[1].type = EnvironmentType::Prod;
+    input.environments[1].targets = {{.providerType = u"vault"_s, .secretRefPrefix = u"prod/"_s}};
+    return input;
+}
+
+/// Returns `code:number` or `code:number>other` per finding.
+QStringList found(const LintInput &input)
+{
+    QStringList words;
+    for (const LintFinding &finding : lintPolicies(input)) {
+        QString word = finding.code.text() + u':' + finding.policyName.mid(5);
+        if (finding.otherPolicyId) {
+            for (const Policy &policy : input.policies) {
+                if (policy.id == *finding.otherPolicyId)
+                    word += u'>' + policy.name.mid(5);
+            }
+        }
+        words.append(word);
+    }
+    return words;
+}
+
+const Selector vault{{u"provider_type"_s, u"vault"_s}};
+const Selector dev{{u"environment"_s, u"dev"_s}};
+const Selector prod{{u"environment"_s, u"prod"_s}};
+const Selector reads{{u"type"_s, u"read"_s}};
+const Selector patches{{u"type"_s, u"patch"_s}};
+const Selector app{{u"secret_ref_prefix"_s, u"app/"_s}};
+
+} // namespace
+
+Q_DECLARE_METATYPE(LintInput)
+
+class TestPolicyLint : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void finds_data()
+    {
+        QTest::addColumn<LintInput>("input");
+        QTest::addColumn<QStringList>("expected");
+        const auto row = [](const char *what, const LintInput &input, const QStringList &expected) {
+            QTest::newRow(what) << input << expected;
+        };
+        row("nothing", world({}), {});
+        row("the seeds", world({rule(1, {}, lax, 0)}), {});
+        row("sound rules", world({rule(1, app, strict), rule(2, {}, lax, 0)}), {});
+
+        row("workflow off", world({rule(1, app, off)}), {u"never_matches:1"_s});
+        row("workflow unknown", world({rule(1, app, idOf(99))}), {u"never_matches:1"_s});
+        row("unknown environment", world({rule(1, {{u"environment"_s, u"Prod"_s}}, strict)}),
+            {u"never_matches:1"_s});
+        const auto prefixed = [](const QString &prefix, const QString &provider) {
+            return Selector{{u"secret_ref_prefix"_s, prefix}, {u"provider_type"_s, provider}};
+        };
+        row("impossible prefix", world({rule(1, {{u"secret_ref_prefix"_s, u"//app/"_s}}, strict)}),
+            {u"never_matches:1"_s});
+        row("prefix with a slash that only AWS has",
+            world({rule(1, prefixed(u"/app/"_s, u"vault"_s), strict)}), {u"never_matches:1"_s});
+        row("prefix with a slash in AWS",
+            world({rule(1, prefixed(u"/app/"_s, u"aws-sm"_s), strict)}), {});
+        Policy disabled = rule(1, {{u"environment"_s, u"Prod"_s}}, off);
+        disabled.enabled = false;
+        row("disabled rules are left alone", world({disabled}), {});
+
+        row("shadowed by all", world({rule(1, {}, strict, 200), rule(2, app, strict)}),
+            {u"shadowed:2>1"_s});
+        row("shadowed by an older of the same priority",
+            world({rule(1, vault, strict), rule(2, vault, strict)}), {u"shadowed:2>1"_s});
+        row("shadowed by several",
+            world({rule(1, reads, strict), rule(2, patches, strict), rule(3, app, strict)}),
+            {u"shadowed:3>1"_s});
+        row("shadowed by one per provider",
+            world({rule(1, {{u"provider_type"_s, u"vault"_s}}, strict),
+                   rule(2, {{u"provider_type"_s, u"file"_s}}, strict),
+                   rule(3, {{u"provider_type"_s, u"aws-sm"_s}}, strict),
+                   rule(4, {{u"provider_type"_s, u"kubernetes"_s}}, strict), rule(5, {}, strict)}),
+            {u"shadowed:5>2"_s});
+        row("half shadowed", world({rule(1, reads, strict), rule(2, app, strict)}), {});
+        row("not by what is off", world({rule(1, {}, off, 200), rule(2, app, strict)}),
+            {u"never_matches:1"_s});
+        row("not by lower ones", world({rule(1, app, strict), rule(2, {}, strict, 50)}), {});
+
+        row("too many votes", world({rule(1, app, many)}), {u"quorum_too_large:1"_s});
+        LintInput elsewhere = world({rule(1, app, strict)});
+        elsewhere.voters = {voter(1), voter(2, {{u"secret_ref_prefix"_s, u"bank/"_s}})};
+        row("voters elsewhere", elsewhere, {u"quorum_too_large:1"_s});
+        elsewhere.voters = {voter(1), voter(2, {{u"secret_ref_prefix"_s, u"app/db/"_s}})};
+        row("voters for a part", elsewhere, {});
+        LintInput roles = world({rule(1, app, ofRole)});
+        row("nobody has the role", roles, {u"quorum_too_large:1"_s});
+        roles.voters.push_back(voter(4, {}, leadRole, {u"agent.list"_s}));
+        row("who has the role may not approve", roles, {u"quorum_too_large:1"_s});
+        roles.voters.push_back(voter(5, {}, leadRole));
+        row("somebody has both", roles, {});
+        roles.workflows[4].remindAfterSeconds = 3600;
+        row("only one person has both", roles, {u"quorum_too_large:1"_s});
+        roles.voters.push_back(voter(6, {}, leadRole));
+        row("two people have both", roles, {});
+        LintInput urgent = world({rule(1, app, strict)});
+        urgent.workflows[0].emergencyRoleId = leadRole;
+        urgent.voters.push_back(voter(4, {{u"secret_ref_prefix"_s, u"bank/"_s}}, leadRole, {}));
+        row("the emergency role is held elsewhere", urgent, {u"quorum_too_large:1"_s});
+        urgent.voters.push_back(voter(5, app, leadRole, {}));
+        row("the emergency role is held", urgent, {});
+
+        row("open prefix", world({rule(1, {{u"secret_ref_prefix"_s, u"app"_s}}, strict)}),
+            {u"prefix_without_slash:1"_s});
+
+        row("lax by environment", world({rule(1, dev, lax), rule(2, {}, strict, 0)}),
+            {u"lax_by_environment:1>2"_s});
+        row("lax by environment and type",
+            world({rule(1, {{u"environment"_s, u"dev"_s}, {u"type"_s, u"read"_s}}, lax),
+                   rule(2, {}, strict, 0)}),
+            {u"lax_by_environment:1>2"_s});
+        row("not of the same kind",
+            world({rule(1, {{u"environment"_s, u"dev"_s}, {u"type"_s, u"read"_s}}, lax),
+                   rule(2, patches, strict, 0)}),
+            {});
+        row("lax against another environment",
+            world({rule(1, prod, strict, 200), rule(2, dev, lax)}), {u"lax_by_environment:2>1"_s});
+        LintInput claimed = world({rule(1, prod, strict, 200), rule(2, dev, lax)});
+        claimed.environments[1].targets = {
+            {.providerType = u"vault"_s, .secretRefPrefix = u"prod/"_s}};
+        row("the other environment claims its locations", claimed, {});
+        row("bound by prefix too",
+            world(
+                {rule(1, {{u"environment"_s, u"dev"_s}, {u"secret_ref_prefix"_s, u"dev/"_s}}, lax),
+                 rule(2, {}, strict, 0)}),
+            {});
+        row("caught before by a stricter one",
+            world({rule(1, app, strict, 200), rule(2, dev, lax)}), {});
+        row("stricter by environment", world({rule(1, prod, strict), rule(2, {}, lax, 0)}), {});
+        const Selector ofShop{{u"project_id"_s, project.toString(QUuid::WithoutBraces)}};
+        row("lax by project", world({rule(1, ofShop, lax), rule(2, {}, strict, 0)}),
+            {u"lax_by_environment:1>2"_s});
+        LintInput allClaimed = world({rule(1, ofShop, strict, 200), rule(2, dev, lax)});
+        row("strict by project", allClaimed, {u"lax_by_environment:2>1"_s});
+        for (Environment &environment : allClaimed.environments)
+            environment.targets = {
+                {.providerType = u"vault"_s, .secretRefPrefix = environment.name + u'/'}};
+        row("the project's environments claim their locations", allClaimed, {});
+        row("lax by environment against a mount",
+            world({rule(1, {{u"environment"_s, u"dev"_s}, {u"provider_type"_s, u"vault"_s}}, lax),
+                   rule(2, {{u"kv_mount"_s, u"kv"_s}}, strict, 0)}),
+            {u"lax_by_environment:1>2"_s});
+        row("laxer for want of a role", world({rule(1, dev, lax), rule(2, {}, ofRole, 0)}),
+            {u"lax_by_environment:1>2"_s, u"quorum_too_large:2"_s});
+        const QStringList laxer{u"lax_by_environment:1>2"_s};
+        row("any login", world({rule(1, dev, lax), rule(2, {}, fresh, 0)}), laxer);
+        row("older logins", world({rule(1, dev, lessFresh), rule(2, {}, fresh, 0)}), laxer);
+        row("later logins", world({rule(1, dev, fresh), rule(2, {}, lessFresh, 0)}), {});
+        LintInput alike = world({rule(1, dev, lax), rule(2, {}, strict, 0)});
+        Workflow &ofAll = alike.workflows[0];
+        Workflow &ofDev = alike.workflows[1];
+        ofAll.minApprovers = 1;
+        ofDev.maxAccessSeconds = 7200;
+        row("longer access", alike, laxer);
+        ofAll.maxAccessSeconds = 7200;
+        row("access as long", alike, {});
+        alike.voters.push_back(voter(4, {}, leadRole, {}));
+        ofDev.emergencyRoleId = leadRole;
+        row("an emergency role", alike, laxer);
+        ofAll.emergencyRoleId = leadRole;
+        row("the same emergency role", alike, {});
+        ofAll = {.id = strict, .minApprovers = 0};
+        row("nobody approves the others", alike, {});
+    }
+
+    /// Rules for a cluster or mount do not match a request that leaves the cluster or mount out.
+    void waysOut_data()
+    {
+        QTest::addColumn<LintInput>("input");
+        QTest::addColumn<QStringList>("expected");
+        const auto row = [](const char *what, const LintInput &input, const QStringList &expected) {
+            QTest::newRow(what) << input << expected;
+        };
+        const Selector inEu{{u"cluster_name"_s, u"eu"_s}, {u"secret_ref_prefix"_s, u"shop/"_s}};
+        const Selector onKv{{u"kv_mount"_s, u"kv"_s}};
+        const Selector both{{u"cluster_name"_s, u"eu"_s}, {u"kv_mount"_s, u"kv"_s}};
+        const QStringList found{u"lax_when_left_out:1>2"_s};
+        row("to a laxer rule", world({rule(1, inEu, strict), rule(2, {}, lax, 0)}), found);
+        row("by the mount", world({rule(1, onKv, strict), rule(2, vault, lax, 0)}), found);
+        row("by either", world({rule(1, both, strict), rule(2, onKv, lax, 0)}), found);
+        row("laxer itself", world({rule(1, inEu, lax), rule(2, {}, strict, 0)}), {});
+        row("rule that cannot catch it",
+            world({rule(1, inEu, strict), rule(2, {{u"secret_ref_prefix"_s, u"pay/"_s}}, lax, 0)}),
+            {});
+        row("mounts are vault's",
+            world({rule(1, onKv, strict), rule(2, {{u"provider_type"_s, u"file"_s}}, lax, 0)}), {});
+        row("rule of another cluster",
+            world({rule(1, inEu, strict), rule(2, {{u"cluster_name"_s, u"us"_s}}, lax, 0)}), {});
+        row("caught by a strict one",
+            world({rule(1, inEu, strict),
+                   rule(3, {{u"secret_ref_prefix"_s, u"shop/"_s}}, strict, 50),
+                   rule(2, {}, lax, 0)}),
+            {});
+        row("laxer anyhow",
+            world({rule(2, reads, lax, 200), rule(1, inEu, strict), rule(3, {}, strict, 0)}), {});
+        LintInput fallback = world({rule(1, inEu, strict)});
+        fallback.workflows[1].isDefault = true;
+        row("to the default workflow", fallback, {u"lax_when_left_out:1"_s});
+        LintInput claimed = world({rule(1, inEu, strict), rule(2, {}, lax, 0)});
+        claimed.environments[1].targets = {
+            {.providerType = u"vault"_s, .clusterName = u"eu"_s, .secretRefPrefix = u"shop/"_s}};
+        row("claimed with the cluster, so it must be named", claimed, {});
+        claimed.environments[1].targets = {
+            {.providerType = u"vault"_s, .secretRefPrefix = u"shop/"_s}};
+        row("claimed without the cluster", claimed, found);
+    }
+
+    void waysOut() { finds(); }
+
+    void types_data()
+    {
+        QTest::addColumn<LintInput>("input");
+        QTest::addColumn<QStringList>("expected");
+        const auto row = [](const char *what, const LintInput &input, const QStringList &expected) {
+            QTest::newRow(what) << input << expected;
+        };
+        const Selector production{{u"environment_type"_s, u"prod"_s}};
+        const Selector development{{u"environment_type"_s, u"dev"_s}};
+        const Policy all = rule(9, {}, lax, 0);
+        const QStringList bare{u"lax_by_environment:9"_s};
+        row("only the default", typedWorld({all}), bare);
+        row("no policy at all", typedWorld({}), {u"lax_by_environment:"_s});
+        row("by type", typedWorld({rule(1, production, strict), all}), {});
+        row("by name", typedWorld({rule(1, prod, strict), all}), {});
+        row("the default on purpose", typedWorld({rule(1, production, lax), all}), {});
+        row("all get another workflow", typedWorld({rule(9, {}, strict, 0)}), {});
+        row("for other secrets", typedWorld({rule(1, app, strict), all}), bare);
+        row("for other environments", typedWorld({rule(1, development, strict), all}),
+            QStringList{u"lax_when_left_out:1>9"_s} + bare);
+        row("behind the default", typedWorld({rule(1, production, strict, -1), all}),
+            QStringList{u"shadowed:1>9"_s} + bare);
+        LintInput longer = typedWorld({rule(1, production, strict), all});
+        longer.workflows[0].maxAccessSeconds = 3600;
+        row("only its own secrets get the access of production", longer, {});
+        LintInput archived = typedWorld({all});
+        archived.projects[0].status = ProjectStatus::Archived;
+        row("archived", archived, {});
+        row("no environment has the type", world({rule(1, production, strict)}),
+            {u"never_matches:1"_s});
+        row("a name within the type",
+            typedWorld({rule(1, production, strict, 200), rule(2, prod, strict)}),
+            {u"shadowed:2>1"_s});
+        const Selector shop{{u"project_id"_s, project.toString(QUuid::WithoutBraces)}};
+        const QStringList hidden{u"shadowed:2>1"_s};
+        row("an older one for the project",
+            typedWorld({rule(1, shop, lax), rule(2, production, strict)}), hidden);
+        row("a higher one for all reads",
+            typedWorld({rule(1, reads, lax, 200), rule(2, production, strict)}), hidden);
+        row("production comes first",
+            typedWorld({rule(1, shop, lax), rule(2, production, strict, 200)}), {});
+        row("the older one is as strict",
+            typedWorld({rule(1, shop, strict), rule(2, production, strict)}), {});
+        row("the older one is for other secrets",
+            typedWorld({rule(1, app, lax), rule(2, production, strict)}), {});
+        const Selector productionReads{{u"environment_type"_s, u"prod"_s}, {u"type"_s, u"read"_s}};
+        row("an exception on purpose",
+            typedWorld({rule(1, productionReads, lax, 200), rule(2, production, strict)}), {});
+        row("an exception by age alone",
+            typedWorld({rule(1, productionReads, lax), rule(2, production, strict)}), hidden);
+        row("another has taken the common requests",
+            typedWorld({rule(3, productionReads, strict, 300), rule(1, reads, lax, 200),
+                        rule(2, production, strict)}),
+            {});
+        LintInput unclaimed = typedWorld({rule(1, production, strict), rule(2, development, lax)});
+        row("production has targets", unclaimed, {});
+        unclaimed.environments[1].targets.clear();
+        row("requesters choose the type", unclaimed,
+            {u"lax_when_left_out:1"_s, u"lax_by_environment:2>1"_s});
+        unclaimed.policies = {rule(1, production, strict), all};
+        row("requesters leave out the environment", unclaimed, {u"lax_when_left_out:1>9"_s});
+        unclaimed.policies = {rule(1, production, strict), rule(9, {}, strict, 0)};
+        row("and gain nothing", unclaimed, {});
+        LintInput voters = typedWorld({rule(1, prod, strict)});
+        voters.voters = {voter(1), voter(2, production)};
+        row("a voter for the type", voters, {});
+        voters.voters = {voter(1), voter(2, development)};
+        row("a voter for another type", voters, {u"quorum_too_large:1"_s});
+        voters.policies = {rule(1, production, strict)};
+        voters.voters = {voter(1), voter(2, dev)};
+        row("a voter for an environment of another type", voters, {u"quorum_too_large:1"_s});
+    }
+
+    void types() { finds(); }
+
+    void bareProductionIsNamed()
+    {
+        LintInput input = typedWorld({});
+        for (int number = 10; number < 31; ++number)
+            input.environments.push_back({.projectId = project,
+                                          .name = u"live%1"_s.arg(number),
+                                          .type = EnvironmentType::Prod});
+        const QString detail = lintPolicies(input).at(0).detail;
+        QVERIFY2(detail.contains(u"in “shop/live10”, “shop/live11”, "_s), qPrintable(detail));
+        QVERIFY2(detail.contains(u"“shop/live29” and 2 more,"_s), qPrintable(detail));
+    }
+
+    void productionWithoutTargetsIsNamed()
+    {
+        LintInput input = typedWorld({rule(1, {{u"environment_type"_s, u"prod"_s}}, strict)});
+        input.environments.push_back(
+            {.projectId = project, .name = u"eu"_s, .type = EnvironmentType::Prod});
+        const QString detail = lintPolicies(input).at(0).detail;
+        QVERIFY2(detail.contains(u"secrets of “shop/eu” get"_s), qPrintable(detail));
+    }
+
+    void productionThatALaxerPolicyTakesIsNamed()
+    {
+        const LintInput input = typedWorld(
+            {rule(1, reads, lax), rule(2, {{u"environment_type"_s, u"prod"_s}}, strict)});
+        const std::vector<LintFinding> findings = lintPolicies(input);
+        QCOMPARE(findings.size(), 1U);
+        const QString detail = findings.front().detail;
+        QVERIFY2(detail.contains(u"“shop/prod”"_s) && detail.contains(u"above 100"_s),
+                 qPrintable(detail));
+    }
+
+    void finds()
+    {
+        QFETCH(const LintInput, input);
+        QFETCH(const QStringList, expected);
+        QCOMPARE(found(input), expected);
+        for (const LintFinding &finding : lintPolicies(input))
+            QVERIFY(!finding.detail.isEmpty());
+    }
+
+    /// The findings do not depend on the order of the policies.
+    void orderOfInput()
+    {
+        LintInput input = world({rule(1, {}, strict, 200), rule(2, app, strict),
+                                 rule(3, {{u"secret_ref_prefix"_s, u"x"_s}}, many, 300)});
+        const QStringList expected = found(input);
+        std::reverse(input.policies.begin(), input.policies.end());
+        QCOMPARE(found(input), expected);
+        QCOMPARE(expected, (QStringList{u"prefix_without_slash:3"_s, u"quorum_too_large:3"_s,
+                                        u"shadowed:2>1"_s}));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestPolicyLint)
+#include "tst_policy_lint.moc"

@@ -1,0 +1,103 @@
+#include "server/policies/policy_voters.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb::api;
+using namespace sb::domain;
+
+Q_DECLARE_METATYPE(std::vector<Grant>)
+Q_DECLARE_METATYPE(std::optional<QUuid>)
+Q_DECLARE_METATYPE(VoterReach)
+
+namespace {
+
+const QUuid leadRole = QUuid(u"00000000-0000-4000-8000-000000000001"_s);
+
+Grant approver(const Scope &scope = {})
+{
+    return {.roleName = u"approver"_s, .permissions = {u"secret.approve"_s}, .scope = scope};
+}
+
+Grant lead(const Scope &scope = {})
+{
+    return {.roleId = leadRole, .roleName = u"lead"_s, .scope = scope};
+}
+
+} // namespace
+
+class TestPolicyVoters : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void reach_data()
+    {
+        QTest::addColumn<std::vector<Grant>>("grants");
+        QTest::addColumn<std::optional<QUuid>>("role");
+        QTest::addColumn<VoterReach>("reach");
+        const auto row = [](const char *what, const std::vector<Grant> &grants, VoterReach reach,
+                            const std::optional<QUuid> &role = std::nullopt) {
+            QTest::newRow(what) << grants << role << reach;
+        };
+        const Scope files{{u"provider_type"_s, u"file"_s}};
+        const Scope prod{{u"environment"_s, u"prod"_s}};
+        const Scope dev{{u"environment"_s, u"dev"_s}};
+        const Scope shop{{u"secret_ref_prefix"_s, u"shop/"_s}};
+        using enum VoterReach;
+        row("no grant", {}, None);
+        row("a role without the permission", {lead()}, None);
+        row("everywhere", {approver()}, All);
+        row("the same environment", {approver(prod)}, All);
+        row("another environment", {approver(dev)}, None);
+        row("another provider", {approver({{u"provider_type"_s, u"vault"_s}})}, None);
+        row("some secrets", {approver(shop)}, Some);
+        row("the widest grant counts", {approver(shop), approver(files)}, All);
+        row("without the role", {approver()}, None, leadRole);
+        row("with the role", {approver(), lead()}, All, leadRole);
+        row("the role for some secrets", {approver(), lead(shop)}, Some, leadRole);
+        row("the role elsewhere", {approver(), lead(dev)}, None, leadRole);
+    }
+
+    void reach()
+    {
+        QFETCH(const std::vector<Grant>, grants);
+        QFETCH(const std::optional<QUuid>, role);
+        QFETCH(const VoterReach, reach);
+        const Selector selector{{u"provider_type"_s, u"file"_s}, {u"environment"_s, u"prod"_s}};
+        QCOMPARE(reachOf({.grants = grants}, selector, role, {}), reach);
+    }
+
+    /// A grant for an environment covers requests that name a mount only for secrets that the
+    /// environment claims. If it claims any, it takes no other requests.
+    void mountsNeedAClaim()
+    {
+        const Scope prod{{u"environment"_s, u"prod"_s}};
+        const PossibleVoter voter{.grants = {approver(prod)}};
+        std::vector<Environment> environments{{.name = u"prod"_s}};
+        QCOMPARE(reachOf(voter, prod, std::nullopt, environments), VoterReach::Some);
+        environments[0].targets = {{.providerType = u"vault"_s, .secretRefPrefix = u"prod/"_s}};
+        QCOMPARE(reachOf(voter, prod, std::nullopt, environments), VoterReach::All);
+        const PossibleVoter vaults{.grants = {approver({{u"provider_type"_s, u"vault"_s}})}};
+        const Selector both{{u"environment"_s, u"prod"_s}, {u"provider_type"_s, u"vault"_s}};
+        QCOMPARE(reachOf(vaults, both, std::nullopt, environments), VoterReach::Some);
+    }
+
+    void approversStandByNameWithTheRoleThatLetsThem()
+    {
+        const std::vector<PossibleVoter> voters{
+            {.userId = QUuid::createUuid(), .name = u"Zoe"_s, .grants = {approver(), lead()}},
+            {.userId = QUuid::createUuid(), .name = u"Dora"_s, .grants = {lead()}},
+            {.userId = QUuid::createUuid(),
+             .name = u"Abe"_s,
+             .grants = {approver({{u"environment"_s, u"prod"_s}})}}};
+        const std::vector<PolicyApprover> found = approversOf({}, {}, voters, {});
+        QCOMPARE(found.size(), std::size_t{2});
+        QCOMPARE(found[0], (PolicyApprover{voters[2].userId, u"Abe"_s, u"approver"_s, false}));
+        QCOMPARE(found[1], (PolicyApprover{voters[0].userId, u"Zoe"_s, u"approver"_s, true}));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestPolicyVoters)
+#include "tst_policy_voters.moc"

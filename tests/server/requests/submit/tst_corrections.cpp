@@ -1,0 +1,334 @@
+// Corrections replace a request in one step, and later changes wait for their time (invariant S13).
+#include "server/maintenance/metrics_repository.h"
+#include "server/platform/crypto/storage_envelope.h"
+#include "shared/core/clock.h"
+#include "tests/support/services/job_fixture.h"
+#include "tests/support/services/race.h"
+
+#include <atomic>
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using services::Submission;
+using test::codeOf;
+using test::JobBench;
+using test::quoted;
+
+namespace {
+
+constexpr qint64 hour = 3600;
+constexpr qint64 day = 24 * hour;
+
+/// Returns a correction that keeps the value of `key`.
+Submission keeping(const QUuid &corrected, const QString &key = u"K"_s)
+{
+    Submission submission = JobBench::aPatch({});
+    submission.correctsId = corrected;
+    submission.values.push_back({.keyName = key, .isKept = true});
+    return submission;
+}
+
+Submission patchIn(qint64 seconds)
+{
+    Submission submission = JobBench::aPatch();
+    submission.notBefore = core::SystemClock().now().plusSeconds(seconds);
+    return submission;
+}
+
+} // namespace
+
+class TestCorrections : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<JobBench> m_bench;
+
+    QString tried(const Submission &submission, const QUuid &who = {})
+    {
+        return codeOf(m_bench->submission.submit(m_bench->as(who.isNull() ? m_bench->dora : who),
+                                                 submission));
+    }
+
+    QByteArray storedValue(const QUuid &request, const QByteArray &key)
+    {
+        storage::Transaction tx(m_bench->db.database.connection());
+        const auto wrap =
+            storage::SecretWrapRepository().find(tx, m_bench->wrapOf(request, key)).value();
+        const auto value = crypto::openFromStorage(
+            m_bench->kms, {.wrapId = wrap.id, .requestId = request, .keyName = wrap.keyName},
+            {wrap.encryptedValue, wrap.nonce, wrap.dataKeyCiphertext, wrap.kmsKeyId});
+        return QByteArray::fromStdString(std::string(value.value().view()));
+    }
+
+    /// Returns the minutes from the named time until the request expires, and until its values do.
+    QString minutesAfterItsTime(const QUuid &id)
+    {
+        return m_bench->value(
+            "SELECT round(extract(epoch FROM r.expires_at - r.not_before) / 60) || ' ' || "
+            "round(extract(epoch FROM w.expires_at - r.not_before) / 60) FROM access_requests r "
+            "JOIN secret_wraps w ON w.request_id = r.id WHERE r.id = " +
+            quoted(id));
+    }
+
+    /// Makes the workflow need one approver and one from security. Two of the five are in security.
+    std::vector<domain::CallContext> votersOfTwoGroups()
+    {
+        const QUuid security = m_bench->addRole(u"security"_s, {u"secret.approve"_s});
+        m_bench->setWorkflow(R"(further_groups = '[{"role_id":")" +
+                             security.toByteArray(QUuid::WithoutBraces) +
+                             R"(","role_name":"security","min_approvers":1}]')");
+        std::vector<domain::CallContext> voters;
+        for (const QString &name : {u"Guard1"_s, u"Guard2"_s})
+            voters.push_back(m_bench->as(m_bench->addUser(name, {u"security"_s})));
+        for (const QString &name : {u"Mate1"_s, u"Mate2"_s, u"Mate3"_s})
+            voters.push_back(m_bench->as(m_bench->addUser(name, {u"approver"_s})));
+        return voters;
+    }
+
+private Q_SLOTS:
+
+    void initTestCase() { m_bench = std::make_unique<JobBench>(); }
+
+    void cleanupTestCase() { m_bench.reset(); }
+
+    void init()
+    {
+        m_bench->sql("DELETE FROM access_requests");
+        m_bench->setWorkflow("min_approvers = 1, further_groups = '[]'");
+        m_bench->kms.available = true;
+    }
+
+    void valuesStayAndVotesDoNot()
+    {
+        JobBench &bench = *m_bench;
+        bench.setWorkflow("min_approvers = 2");
+        const QUuid first = bench.submitted(
+            bench.dora, JobBench::aPatch({{u"K"_s, "kept"}, {u"L"_s, "typo"}, {u"M"_s, "gone"}}));
+        QVERIFY(bench.decision.approve(bench.as(bench.abe), first, {}));
+        bench.setWorkflow("min_approvers = 1");
+        Submission better = JobBench::aPatch({{u"L"_s, "right"}});
+        better.correctsId = first;
+        better.values.push_back({.keyName = u"K"_s, .isKept = true});
+        const auto second = bench.submission.submit(bench.as(bench.dora), better).value();
+
+        QVERIFY(second.isPending() && second.correctsId == first);
+        QCOMPARE(std::pair(second.approveCount, second.requiredApprovals), std::pair(0, 1));
+        QVERIFY(!second.warnings.contains(u"other_request_waits"_s));
+        QCOMPARE(storedValue(second.id, "K") + storedValue(second.id, "L"), "keptright"_ba);
+        QCOMPARE(bench.count("secret_wraps WHERE shredded_at IS NULL"), 2);
+        QCOMPARE(bench.statusOf(first), u"cancelled"_s);
+        QVERIFY(bench.stored(first)->correctedById == second.id);
+        QCOMPARE(bench.value("SELECT metadata ->> 'kept_keys' FROM audit_events WHERE action = "
+                             "'request.cancel' AND correlation_id = " +
+                             quoted(first)),
+                 uR"(["K"])"_s);
+        QCOMPARE(tried(keeping(first)), u"not_pending"_s);
+        const auto late = bench.decision.approve(bench.as(bench.admin), first, {});
+        QVERIFY(!late && late.error().message.contains(second.id.toString(QUuid::WithoutBraces)));
+    }
+
+    void aRefusedCorrectionLeavesTheRequestAsItWas()
+    {
+        JobBench &bench = *m_bench;
+        Submission asked = JobBench::aPatch();
+        asked.values.push_back({.keyName = u"RANDOM"_s, .generate = api::GeneratedValue()});
+        const QUuid first = bench.submitted(bench.dora, asked);
+        const std::vector<std::function<void(Submission &)>> moves{
+            [](Submission &to) { to.targetSecretRef = u"app/mine"_s; },
+            [](Submission &to) { to.targetProviderType = u"vault"_s; },
+            [](Submission &to) { to.clusterName = u"dev"_s; },
+            [](Submission &to) { to.values[0].keyName = u"OTHER"_s; },
+            [](Submission &to) { to.values[0].keyName = u"RANDOM"_s; },
+            [](Submission &to) { to.correctsId.reset(); },
+            [](Submission &to) { to.justification.clear(); }};
+        for (const auto &move : moves) {
+            Submission moved = keeping(first);
+            move(moved);
+            QCOMPARE(tried(moved), u"invalid_value"_s);
+        }
+        QCOMPARE(tried(keeping(first), bench.admin), u"forbidden"_s);
+        QCOMPARE(tried(keeping(first), bench.addUser(u"Nosy"_s, {u"developer"_s})), u"not_found"_s);
+        bench.kms.available = false;
+        QCOMPARE(tried(keeping(first)), u"unavailable"_s);
+        bench.kms.available = true;
+        QCOMPARE(bench.count("access_requests"), 1);
+        QCOMPARE(bench.statusOf(first), u"pending"_s);
+        QCOMPARE(storedValue(first, "K"), "v"_ba);
+    }
+
+    void keptValuesCountForTheLimitOfTheStore()
+    {
+        constexpr qsizetype half = qsizetype{32} * 1024;
+        const auto inAws = [](const QString &key, qsizetype size) {
+            Submission submission = JobBench::aPatch({{key, QByteArray(size, 'x')}});
+            submission.targetProviderType = u"aws-sm"_s;
+            return submission;
+        };
+        const QUuid first = m_bench->submitted(m_bench->dora, inAws(u"K"_s, half));
+        const auto adding = [&](qsizetype size) {
+            Submission submission = inAws(u"L"_s, size);
+            submission.correctsId = first;
+            submission.values.push_back({.keyName = u"K"_s, .isKept = true});
+            return tried(submission);
+        };
+        QCOMPARE(adding(half + 1), u"invalid_value"_s);
+        QCOMPARE(adding(half), u"none"_s);
+    }
+
+    /// Otherwise a requester could copy a value without revealing it.
+    void whatAnAgentHasReadCannotBeKept()
+    {
+        const QUuid read = m_bench->approvedRead();
+        (void)m_bench->postWrap(read, u"K"_s, "from the store");
+        QCOMPARE(tried(keeping(read)), u"invalid_value"_s);
+    }
+
+    void anApprovedChangeIsCorrectedUntilAnAgentHasAValue()
+    {
+        JobBench &bench = *m_bench;
+        const QUuid first = bench.approvedPatch();
+        const QUuid second = bench.submitted(bench.dora, keeping(first));
+        QCOMPARE(bench.jobStatus(bench.jobOf(first)), u"expired"_s);
+        QVERIFY(bench.decision.approve(bench.as(bench.abe), second, {}));
+        const QUuid agent = bench.mint();
+        const api::Job job = bench.claimed(agent);
+        QVERIFY(bench.exchange.fetch(JobBench::asAgent(agent), bench.wrapOf(second), job.claimId));
+        QCOMPARE(tried(keeping(second)), u"not_pending"_s);
+        QCOMPARE(bench.statusOf(second), u"approved"_s);
+    }
+
+    /// An approval ends nothing: a correction or a rejection may still follow it.
+    void votesCorrectionsAndExpiryHaveOneWinner()
+    {
+        JobBench &bench = *m_bench;
+        const auto voters = votersOfTwoGroups();
+        const auto dora = bench.as(bench.dora);
+        const auto abe = bench.as(bench.abe);
+        std::vector<QUuid> requests;
+        for (int round = 0; round < test::rounds; ++round) {
+            requests.push_back(bench.submitted(bench.dora, JobBench::aPatch()));
+            // In every second round, one vote from security is enough.
+            QVERIFY(round % 2 == 0 || bench.decision.approve(voters.back(), requests.back(), {}));
+        }
+        std::vector<std::atomic<int>> winners(requests.size());
+        std::atomic<int> corrections = 0;
+        std::atomic<int> strange = 0;
+        test::race(bench, [&](int racer, int round) {
+            const QUuid id = requests[static_cast<std::size_t>(round)];
+            QString code;
+            // In every third round, nobody is against the corrections.
+            const int part = racer % (round % 3 == 0 ? 2 : 4);
+            if (part == 0) {
+                code = codeOf(bench.submission.submit(dora, keeping(id)));
+                corrections += code == u"none"_s ? 1 : 0;
+            } else if (part == 1) {
+                const auto &voter = voters[static_cast<std::size_t>(racer) % voters.size()];
+                (void)bench.decision.approve(voter, id, {});
+                return;
+            } else if (part == 2) {
+                code = codeOf(bench.decision.reject(abe, id, u"no"_s));
+            } else {
+                storage::Transaction tx(bench.db.database.connection());
+                tx.execute(
+                    u"UPDATE access_requests SET expires_at = now() - interval '1 hour' WHERE id = ?"_s,
+                    {id});
+                tx.commit();
+                code = bench.expiry.expireOverdue(JobBench::asSystem(), 1) == 1 ? u"none"_s
+                                                                                : u"not_pending"_s;
+            }
+            if (code == u"none"_s)
+                ++winners[static_cast<std::size_t>(round)];
+            else if (code != u"not_pending"_s)
+                ++strange;
+        });
+        QCOMPARE(strange.load(), 0);
+        for (const auto &count : winners)
+            QCOMPARE(count.load(), 1);
+        QVERIFY(corrections > 0);
+        QCOMPARE(bench.count("access_requests WHERE status IN ('pending', 'approved')"),
+                 corrections.load());
+        QCOMPARE(bench.count("access_requests n JOIN access_requests o ON o.id = n.corrects_id AND "
+                             "o.corrected_by_id = n.id "
+                             "WHERE o.status = 'cancelled'"),
+                 corrections.load());
+        QCOMPARE(bench.count("secret_wraps WHERE shredded_at IS NULL"), corrections.load());
+        QCOMPARE(bench.count("sync_jobs WHERE status = 'queued'"), 0);
+        // Exactly the requests whose groups were complete in time have had a job, and only one.
+        QCOMPARE(bench.count(R"(access_requests r
+            WHERE (SELECT count(*) FROM sync_jobs j WHERE j.request_id = r.id) <> (
+                SELECT (count(*) >= 2 AND count(*) FILTER (WHERE u.display_name LIKE 'Guard%') >= 1)::int
+                FROM approvals a JOIN users u ON u.id = a.approver_id WHERE a.request_id = r.id AND a.decision = 'approve'))"),
+                 0);
+    }
+
+    void aTimeLiesWithinThirtyDays()
+    {
+        QCOMPARE(tried(patchIn(-1)), u"invalid_value"_s);
+        QCOMPARE(tried(patchIn(30 * day + hour)), u"invalid_value"_s);
+        QCOMPARE(tried(patchIn(30 * day)), u"none"_s);
+        Submission read = JobBench::aRead();
+        read.notBefore = patchIn(hour).notBefore;
+        QCOMPARE(tried(read), u"invalid_value"_s);
+    }
+
+    void aLaterChangeWaitsAndHoldsUpNoOther()
+    {
+        JobBench &bench = *m_bench;
+        const QUuid agent = bench.mint();
+        const QUuid later = bench.submitted(bench.dora, patchIn(20 * day));
+        QCOMPARE(minutesAfterItsTime(later), u"10080 10080"_s);
+        QVERIFY(bench.decision.approve(bench.as(bench.abe), later, {}));
+        QCOMPARE(minutesAfterItsTime(later), u"60 60"_s);
+        QVERIFY(bench.claim(agent).id.isNull());
+        const QUuid urgent = bench.approvedPatch();
+        QCOMPARE(bench.claim(agent).id, bench.jobOf(urgent));
+        {
+            storage::Transaction tx(bench.db.database.connection());
+            QCOMPARE(storage::MetricsRepository().read(tx).oldestJobs.at(0).count, 0);
+        }
+        QVERIFY(bench.decision.cancel(bench.as(bench.dora), later));
+        QCOMPARE(bench.jobStatus(bench.jobOf(later)), u"expired"_s);
+    }
+
+    void aChangeWithoutApproversWaitsToo()
+    {
+        m_bench->setWorkflow("min_approvers = 0");
+        const QUuid later = m_bench->submitted(m_bench->dora, patchIn(day));
+        QCOMPARE(minutesAfterItsTime(later), u"60 60"_s);
+        QVERIFY(m_bench->claim(m_bench->mint()).id.isNull());
+    }
+
+    /// The statements of such a server know nothing of the time.
+    void theVoteAtAnOlderServerKeepsTheTime()
+    {
+        JobBench &bench = *m_bench;
+        const QUuid later = bench.submitted(bench.dora, patchIn(day));
+        bench.sql("BEGIN; INSERT INTO approvals (request_id, approver_id, decision) VALUES (" +
+                  quoted(later) + ", " + quoted(bench.abe) +
+                  ", 'approve'); UPDATE access_requests SET status = 'approved', expires_at = "
+                  "now() + interval '1 hour';"
+                  "INSERT INTO sync_jobs (job_type, request_id, correlation_id) SELECT 'patch', "
+                  "id, id FROM access_requests;"
+                  "UPDATE secret_wraps SET expires_at = now() + interval '1 hour'; COMMIT");
+        QCOMPARE(bench.count("sync_jobs j JOIN access_requests r ON r.not_before = j.not_before "
+                             "AND r.not_before = j.created_at"),
+                 1);
+        QCOMPARE(minutesAfterItsTime(later), u"60 60"_s);
+    }
+
+    void anApprovalAfterTheTimeWritesAtOnce()
+    {
+        JobBench &bench = *m_bench;
+        const QUuid later = bench.submitted(bench.dora, patchIn(hour));
+        bench.sql("UPDATE access_requests SET not_before = now() - interval '2 hours'");
+        QVERIFY(bench.decision.approve(bench.as(bench.abe), later, {}));
+        QCOMPARE(minutesAfterItsTime(later), u"180 180"_s);
+        QCOMPARE(bench.claim(bench.mint()).id, bench.jobOf(later));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestCorrections)
+#include "tst_corrections.moc"

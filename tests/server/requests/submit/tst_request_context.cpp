@@ -1,0 +1,170 @@
+// What a request tells about its surroundings: the type of its environment, its link, and what came
+// before it.
+#include "tests/support/broker/broker_fixture.h"
+
+#include <QJsonArray>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::BrokerBench;
+using test::Reply;
+
+class TestRequestContext : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase();
+
+    void cleanupTestCase() { m_bench.reset(); }
+
+    void everyAnswerHasTypeAndLink();
+    void requestOfAnOlderServerGetsTheType();
+    void firstRequestForAProjectIsNamed();
+    void nobodyIsNewAfterAThousandRequests();
+    void lastChangeIsTheLastThatEnded();
+    void onlyThoseWhoDecideGetTheHistory();
+
+private:
+    /// Submits a patch in the project and returns the answer.
+    QJsonObject submit(const QString &who, const QByteArray &ref, bool namesProject = true)
+    {
+        const QByteArray place =
+            namesProject ? R"("environment":"live","project_id":")" + m_project + "\"," : "";
+        const Reply reply =
+            m_bench->post(u"/api/v1/requests"_s, who,
+                          "{" + place + R"("target_provider_type":"file","target_secret_ref":")" +
+                              ref + R"(","justification":"test","key_values":{"K":"v"}})");
+        if (reply.status != 201)
+            qFatal("submit: %s", reply.body.constData());
+        return reply.object();
+    }
+
+    static QByteArray idOf(const QJsonObject &request)
+    {
+        return request[u"id"].toString().toUtf8();
+    }
+
+    static QString pathOf(const QJsonObject &request)
+    {
+        return u"/api/v1/requests/"_s + request[u"id"].toString();
+    }
+
+    QJsonValue historyOf(const QJsonObject &request, const QString &reader = u"approver"_s)
+    {
+        return m_bench->get(pathOf(request), reader).object().value("history"_L1);
+    }
+
+    bool isFirst(const QJsonObject &request)
+    {
+        return historyOf(request)[u"is_first_for_project"].toBool();
+    }
+
+    /// Stores copies of a request in which `changes`, a jsonb expression, replaces some columns.
+    void copy(const QJsonObject &request, const QByteArray &changes, int count = 1)
+    {
+        m_bench->sql("INSERT INTO access_requests SELECT made.* FROM access_requests r, "
+                     "generate_series(1, " +
+                     QByteArray::number(count) +
+                     ") AS n, jsonb_populate_record(r, jsonb_build_object('id', "
+                     "md5(r.id::text || n)::uuid) || " +
+                     changes + ") AS made WHERE r.id = '" + idOf(request) + "'");
+    }
+
+    std::unique_ptr<BrokerBench> m_bench;
+    QByteArray m_project;
+};
+
+void TestRequestContext::initTestCase()
+{
+    m_bench = std::make_unique<BrokerBench>(
+        [](config::ServerConfig &config) { config.pagesUrl = u"https://sb.example.org/x"_s; });
+    const Reply project = m_bench->post(u"/api/v1/projects"_s, u"admin"_s, R"({"name":"shop"})");
+    m_project = idOf(project.object());
+    const Reply environment =
+        m_bench->post(u"/api/v1/environments"_s, u"admin"_s,
+                      R"({"name":"live","type":"prod","project_id":")" + m_project + "\"}");
+    QCOMPARE(environment.status, 201);
+}
+
+void TestRequestContext::everyAnswerHasTypeAndLink()
+{
+    const QJsonObject submitted = submit(u"developer"_s, "a");
+    const QString path = pathOf(submitted);
+    const std::vector<QJsonValue> answers{
+        submitted, m_bench->get(path, u"developer"_s).json(),
+        m_bench->get(u"/api/v1/requests"_s, u"approver"_s).json()[0],
+        m_bench->post(path + u"/approve"_s, u"approver"_s).json()};
+    for (const QJsonValue &answer : answers) {
+        QCOMPARE(answer[u"target_scope"][u"environment_type"].toString(), u"prod"_s);
+        QCOMPARE(answer[u"url"].toString(),
+                 u"https://sb.example.org/x/requests/"_s + submitted[u"id"].toString());
+    }
+    const QJsonValue explained = m_bench->get(path + u"/explain"_s, u"developer"_s).json();
+    QCOMPARE(explained[u"target_scope"][u"environment_type"].toString(), u"prod"_s);
+    const QJsonValue nowhere = submit(u"developer"_s, "a", false);
+    QVERIFY(nowhere[u"target_scope"][u"environment_type"].isUndefined());
+}
+
+void TestRequestContext::requestOfAnOlderServerGetsTheType()
+{
+    copy(submit(u"developer"_s, "old"), R"('{"environment_type": null}')");
+    QCOMPARE(
+        m_bench->count("access_requests WHERE effective_ref = 'old' AND environment_type = 'prod'"),
+        2);
+}
+
+void TestRequestContext::firstRequestForAProjectIsNamed()
+{
+    m_bench->addUser(u"sven"_s, {u"developer"_s});
+    QVERIFY(!isFirst(submit(u"sven"_s, "b", false)));
+    const QJsonObject withdrawn = submit(u"sven"_s, "b");
+    QCOMPARE(m_bench->post(pathOf(withdrawn) + u"/cancel"_s, u"sven"_s).status, 200);
+    const QJsonObject first = submit(u"sven"_s, "b");
+    const QJsonObject second = submit(u"sven"_s, "c");
+    QVERIFY(isFirst(first));
+    QVERIFY(!isFirst(second));
+}
+
+void TestRequestContext::nobodyIsNewAfterAThousandRequests()
+{
+    m_bench->addUser(u"busy"_s, {u"developer"_s});
+    (void)submit(u"busy"_s, "d");
+    copy(submit(u"busy"_s, "d", false), "'{}'", 1000);
+    QVERIFY(!isFirst(submit(u"busy"_s, "d")));
+}
+
+void TestRequestContext::lastChangeIsTheLastThatEnded()
+{
+    m_bench->addUser(u"marta"_s, {u"developer"_s});
+    const auto execute = [&](const QJsonObject &request, const QByteArray &columns) {
+        m_bench->sql("UPDATE access_requests SET status = 'executed', " + columns +
+                     " WHERE id = '" + idOf(request) + "'");
+    };
+    const QJsonObject asked = submit(u"developer"_s, "e");
+    m_bench->sql("UPDATE access_requests SET cluster_name = 'eu' WHERE id = '" + idOf(asked) + "'");
+    QVERIFY(historyOf(asked)[u"last_change_at"].isUndefined());
+    const QJsonObject last = submit(u"marta"_s, "e");
+    execute(last, "finished_at = '2026-03-02T00:00:00Z'");
+    execute(submit(u"developer"_s, "e"), "finished_at = '2026-03-01T00:00:00Z'");
+    execute(submit(u"developer"_s, "e"), "finished_at = now(), cluster_name = 'other'");
+    execute(submit(u"developer"_s, "e"), "finished_at = now(), type = 'read'");
+    const QJsonValue history = historyOf(asked);
+    QCOMPARE(history[u"last_change_at"].toString(), u"2026-03-02T00:00:00Z"_s);
+    QCOMPARE(history[u"last_change_by"], last[u"requester_name"]);
+}
+
+void TestRequestContext::onlyThoseWhoDecideGetTheHistory()
+{
+    const QJsonObject request = submit(u"admin"_s, "f");
+    m_bench->sql("UPDATE access_requests SET allow_self_approval = true WHERE id = '" +
+                 idOf(request) + "'");
+    QVERIFY(historyOf(request).isObject());
+    QVERIFY(historyOf(request, u"admin"_s).isUndefined());
+    m_bench->approve(request[u"id"].toString());
+    QVERIFY(historyOf(request).isUndefined());
+}
+
+QTEST_GUILESS_MAIN(TestRequestContext)
+#include "tst_request_context.moc"

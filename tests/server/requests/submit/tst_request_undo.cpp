@@ -1,0 +1,353 @@
+// Requests that remove keys or undo a change, and the agents that get their jobs.
+#include "server/maintenance/archive_repository.h"
+#include "tests/support/broker/broker_fixture.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::BrokerBench;
+using test::Reply;
+
+class TestRequestUndo : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<BrokerBench> m_bench;
+    BrokerBench::BenchAgent m_agent;
+    const QByteArray m_old = R"({"abilities":["versions","generate"]})";
+    const QByteArray m_removing = R"({"abilities":["versions","generate","remove"]})";
+    const QByteArray m_able = R"({"abilities":["versions","generate","remove","undo"]})";
+
+    static QString pathOf(const QString &id) { return u"/api/v1/requests/"_s + id; }
+
+    static QString idOf(const Reply &reply) { return reply.object()[u"id"].toString(); }
+
+    Reply submit(const QByteArray &values, const QByteArray &provider = "vault")
+    {
+        return m_bench->post(
+            u"/api/v1/requests"_s, u"developer"_s,
+            R"({"target_provider_type":")" + provider +
+                R"(","target_secret_ref":"app/db","justification":"x","key_values":)" + values +
+                '}');
+    }
+
+    Reply claim(const QByteArray &wish)
+    {
+        return m_bench->asAgent(m_agent, "POST", u"/jobs/claim"_s, wish);
+    }
+
+    /// Returns the id of a change that an agent has reported with these versions.
+    QString executed(const QString &before, const QString &after,
+                     const QByteArray &provider = "vault",
+                     const QByteArray &values = R"({"A":"v","B":{"remove":true}})")
+    {
+        QString id = idOf(submit(values, provider));
+        m_bench->approve(id);
+        const QJsonObject job = claim(m_able).object();
+        const QJsonObject end{{u"status"_s, u"succeeded"_s},
+                              {u"version_before"_s, before},
+                              {u"version_after"_s, after}};
+        const Reply done = m_bench->asAgent(
+            m_agent, "POST", u"/jobs/%1/complete"_s.arg(job[u"id"].toString()),
+            QJsonDocument(end).toJson(), {{"X-Claim-Id", job[u"claim_id"].toString().toLatin1()}});
+        if (done.status != 204)
+            qFatal("%s", done.body.constData());
+        return id;
+    }
+
+    Reply undo(const QString &id, const QString &who = u"developer"_s, const QByteArray &more = {})
+    {
+        return m_bench->post(pathOf(id) + u"/undo"_s, who,
+                             R"({"justification":"back")" + more + '}');
+    }
+
+    bool warns(const QString &path, const QString &code, const QString &who = u"approver"_s)
+    {
+        return m_bench->get(path, who).object()[u"warnings"].toArray().contains(code);
+    }
+
+    void beat(const QByteArray &body)
+    {
+        QCOMPARE(m_bench->asAgent(m_agent, "POST", u"/heartbeat"_s, body).status, 204);
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_bench = std::make_unique<BrokerBench>();
+        m_bench->addUser(u"neighbour"_s, {u"developer"_s});
+        m_bench->grant(m_bench->addUser(u"elsewhere"_s, {u"auditor"_s}), u"developer"_s,
+                       R"({"secret_ref_prefix":"other/"})");
+        m_agent = m_bench->mintAgent();
+    }
+
+    void cleanupTestCase() { m_bench.reset(); }
+
+    void init()
+    {
+        m_bench->sql("DELETE FROM access_requests; DELETE FROM sync_jobs; DELETE FROM secrets");
+    }
+
+    void aRemovalIsExactlyThat()
+    {
+        for (const char *entry :
+             {R"({"remove":false})", R"({"remove":"true"})", R"({"remove":true,"generate":{}})"}) {
+            const Reply refused = submit("{\"K\":"_ba + entry + '}');
+            QCOMPARE(refused.status, 400);
+            QVERIFY2(refused.body.contains("must be exactly"), refused.body.constData());
+        }
+        const QJsonObject made = submit(R"({"A":"v","B":{"remove":true}})").object();
+        QCOMPARE(made[u"target_keys"], QJsonValue(QJsonArray{u"A"_s, u"B"_s}));
+        QCOMPARE(made[u"removed_keys"], QJsonValue(QJsonArray{u"B"_s}));
+        QCOMPARE(m_bench->count("secret_wraps"), 1);
+    }
+
+    void onlyAbleAgentsGetARemoval()
+    {
+        const QString id = idOf(submit(R"({"A":"v","B":{"remove":true}})"));
+        beat(m_old);
+        QVERIFY(warns(pathOf(id), u"removes_keys"_s));
+        QVERIFY(warns(pathOf(id), u"no_removing_agent"_s));
+        beat(m_removing);
+        QVERIFY(!warns(pathOf(id), u"no_removing_agent"_s));
+        m_bench->approve(id);
+        // A newer change of the secret does not pass it.
+        m_bench->approve(idOf(submit(R"({"B":"again"})")));
+        for (const QByteArray &wish : {"{}"_ba, m_old, R"({"abilities":["remove"]})"_ba})
+            QCOMPARE(claim(wish).status, 204);
+        const QJsonValue payload = claim(m_removing).object()[u"payload"];
+        QCOMPARE(payload[u"remove"], QJsonValue(QJsonArray{u"B"_s}));
+        QCOMPARE(payload[u"wraps"].toArray().size(), 1);
+    }
+
+    /// The statements are what version 0.2.0 inserts after the last vote, and asks of a job.
+    void anOlderServerQueuesTheWholeJobAndNeverHandsItOut()
+    {
+        const QString removal = idOf(submit(R"({"A":"v","B":{"remove":true}})", "file"));
+        const QString back = idOf(undo(executed(u"3"_s, u"4"_s)));
+        for (const auto &[id, member] : {std::pair(removal, "remove"), std::pair(back, "undo")}) {
+            const QByteArray request = '\'' + id.toLatin1() + '\'';
+            m_bench->sql("INSERT INTO sync_jobs (id, job_type, agent_scope, payload, request_id, "
+                         "correlation_id, location, generates) VALUES (gen_random_uuid(), 'patch', "
+                         "'{}', '{\"wraps\":[]}', " +
+                         request + ", " + request + ", 'x', false)");
+            const QByteArray job = "sync_jobs c, agents me WHERE c.request_id = " + request;
+            QCOMPARE(m_bench->count(job + " AND jsonb_exists(c.payload, '" + member + "')"), 1);
+            QCOMPARE(m_bench->count(job + " AND (c.scope_agent IS NULL OR c.scope_agent = me.id)"),
+                     0);
+        }
+    }
+
+    void anUndoAsksForTheSameKeysAndNeedsApproval()
+    {
+        const QString id = executed(u"3"_s, u"4"_s);
+        QVERIFY(m_bench->get(pathOf(id), u"developer"_s).object()[u"may_undo"].toBool());
+        beat(m_removing);
+        const Reply made = undo(id);
+        QCOMPARE(made.status, 201);
+        const QJsonObject request = made.object();
+        QCOMPARE(request[u"status"], u"pending"_s);
+        QCOMPARE(request[u"undoes_id"], id);
+        QCOMPARE(request[u"warnings"], QJsonValue(QJsonArray{u"no_undoing_agent"_s}));
+        QVERIFY(warns(pathOf(idOf(made)), u"undoes_a_change"_s));
+        const Reply corrected =
+            undo(id, u"developer"_s, R"(,"corrects_id":")" + idOf(made).toLatin1() + '"');
+        QCOMPARE(corrected.object()[u"undoes_id"], id);
+        QCOMPARE(m_bench->statusOf(idOf(made)), u"cancelled"_s);
+        QCOMPARE(claim(m_able).status, 204);
+        m_bench->approve(idOf(corrected));
+        QCOMPARE(claim(m_removing).status, 204);
+        const QJsonValue payload = claim(m_able).object()[u"payload"];
+        QCOMPARE(payload[u"target_secret_ref"], u"app/db"_s);
+        QCOMPARE(payload[u"target_keys"], QJsonValue(QJsonArray{u"A"_s, u"B"_s}));
+        QCOMPARE(payload[u"undo"][u"version_before"], u"3"_s);
+        QCOMPARE(payload[u"undo"][u"version_after"], u"4"_s);
+        QVERIFY(payload[u"remove"].isUndefined());
+    }
+
+    void onlyAnUndoWithAWarningMayOverwriteNewerValues()
+    {
+        const QString id = executed(u"3"_s, u"4"_s);
+        const auto failWith = [&](const QString &error, bool keepsNewer) {
+            const QString back = idOf(undo(id));
+            QCOMPARE(warns(pathOf(back), u"changed_since"_s), !keepsNewer);
+            m_bench->approve(back);
+            const QJsonObject job = claim(m_able).object();
+            QCOMPARE(job[u"payload"][u"keep_newer"].toBool(), keepsNewer);
+            const QJsonObject end{
+                {u"status"_s, u"failed"_s}, {u"error"_s, error}, {u"wrote_nothing"_s, true}};
+            QCOMPARE(m_bench
+                         ->asAgent(m_agent, "POST",
+                                   u"/jobs/%1/complete"_s.arg(job[u"id"].toString()),
+                                   QJsonDocument(end).toJson(),
+                                   {{"X-Claim-Id", job[u"claim_id"].toString().toLatin1()}})
+                         .status,
+                     204);
+        };
+        failWith(u"Vault denies it."_s, true);
+        failWith(u"The undo would overwrite newer values: “A”."_s, true);
+        QVERIFY(warns(pathOf(id) + u"/undo"_s, u"changed_since"_s, u"developer"_s));
+        failWith(u"Vault denies it."_s, false);
+    }
+
+    void aWholeValueTouchesEveryKeyAndIsNeverRead()
+    {
+        const QByteArray whole = R"(,"target_provider_config":{"wholeValue":true})";
+        const QString other = idOf(submit(R"({"A":"v"})", "aws-sm"));
+        const QString id = idOf(submit(R"({"value":"v"})" + whole, "aws-sm"));
+        QVERIFY(warns(pathOf(id), u"replaces_whole_secret"_s));
+        QVERIFY(warns(pathOf(id), u"other_request_waits"_s));
+        QVERIFY(warns(pathOf(other), u"other_request_waits"_s));
+        const Reply read = m_bench->post(
+            u"/api/v1/requests/read"_s, u"developer"_s,
+            R"({"target_provider_type":"aws-sm","target_secret_ref":"app/db","justification":"x",
+                "target_keys":["value"])" +
+                whole + '}');
+        QVERIFY2(read.body.contains("is only for changes"), read.body.constData());
+    }
+
+    void theCallerChoosesNeitherPlaceNorVersion()
+    {
+        const QString id = executed(u"3"_s, u"4"_s);
+        QCOMPARE(undo(id, u"neighbour"_s).status, 404);
+        QCOMPARE(undo(id, u"elsewhere"_s).error(), u"missing_permission"_s);
+        QCOMPARE(m_bench->get(pathOf(id) + u"/undo"_s, u"elsewhere"_s).status, 403);
+        QVERIFY(!m_bench->get(pathOf(id), u"elsewhere"_s).object()[u"may_undo"].toBool());
+        const QByteArray version = R"(,"undone":{"version_before":"1"})";
+        for (const QByteArray &more : {R"(,"target_secret_ref":"other")"_ba, version})
+            QCOMPARE(undo(id, u"developer"_s, more).status, 400);
+        for (const QByteArray &more :
+             {version, QByteArray(R"(,"undoes_id":")" + id.toLatin1() + '"')})
+            QCOMPARE(submit(R"({"A":"v"})" + more).status, 400);
+        QCOMPARE(m_bench->count("access_requests"), 1);
+    }
+
+    void aRefusalSaysWhy()
+    {
+        const QByteArray whole = R"({"value":"v"},"target_provider_config":{"wholeValue":true})";
+        const std::pair<QString, const char *> cases[] = {
+            {executed(u"1"_s, u"2"_s, "file"), "keeps no earlier versions"},
+            {executed({}, {}), "recorded no version"},
+            {executed({}, u"2"_s), "recorded no version"},
+            {executed(u"2"_s, u"2"_s), "changed nothing"},
+            {executed({}, u"2"_s, "aws-sm", whole), "created the secret"},
+            {m_bench->submitRead(), "reads values"},
+            {idOf(submit(R"({"A":"v"})")), "Only an executed change"}};
+        for (const auto &[id, why] : cases) {
+            const Reply refused = undo(id);
+            QCOMPARE(refused.error(), u"wrong_state"_s);
+            QVERIFY2(refused.body.contains(why), refused.body.constData());
+            QCOMPARE(m_bench->get(pathOf(id) + u"/undo"_s, u"developer"_s).error(),
+                     u"wrong_state"_s);
+            QVERIFY(!m_bench->get(pathOf(id), u"developer"_s).object()[u"may_undo"].toBool());
+        }
+    }
+
+    void laterChangesAreWarnedAbout()
+    {
+        const QString id = executed(u"3"_s, u"4"_s);
+        const QString back = idOf(undo(id));
+        const auto expect = [&](bool isChanged) {
+            QCOMPARE(warns(pathOf(back), u"changed_since"_s), isChanged);
+            QCOMPARE(warns(pathOf(id) + u"/undo"_s, u"changed_since"_s, u"developer"_s), isChanged);
+        };
+        expect(false);
+        m_bench->sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref, version) "
+                     "VALUES ('eu', 'vault', 'app/db', '4')");
+        expect(false);
+        m_bench->sql("UPDATE secrets SET version = '5'");
+        expect(true);
+        m_bench->sql("UPDATE secrets SET version = '3', last_seen_at = now() - interval '1 hour'");
+        expect(false);
+        m_bench->sql("DELETE FROM secrets");
+        executed(u"4"_s, u"4"_s);
+        expect(false);
+        executed(u"4"_s, u"5"_s);
+        expect(true);
+    }
+
+    void laterChangesOfOtherKeysAreNotWarnedAbout()
+    {
+        const QString undoPath = pathOf(executed(u"3"_s, u"4"_s)) + u"/undo"_s;
+        const auto isWarned = [&] { return warns(undoPath, u"changed_since"_s, u"developer"_s); };
+        const auto changeOtherKey = [&](const QString &before, const QString &after) {
+            m_bench->sql(R"(UPDATE access_requests SET target_keys = '["C"]' WHERE id = ')" +
+                         executed(before, after).toLatin1() + '\'');
+        };
+        changeOtherKey(u"4"_s, u"5"_s);
+        changeOtherKey(u"5"_s, u"6"_s);
+        QVERIFY(!isWarned());
+        m_bench->sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref, version) "
+                     "VALUES ('eu', 'vault', 'app/db', '6')");
+        QVERIFY(!isWarned());
+        // No request has written version 7, so nobody knows which keys it has changed.
+        changeOtherKey(u"7"_s, u"8"_s);
+        QVERIFY(isWarned());
+    }
+
+    void aChangeIsNotArchivedWhileItsUndoWaits()
+    {
+        const QString back = idOf(undo(executed(u"3"_s, u"4"_s)));
+        const auto old = [&] {
+            storage::Transaction tx(m_bench->db.database.connection());
+            return storage::ArchiveRepository(QDate::currentDate().addDays(2))
+                .list(tx, domain::ArchiveKind::Request, {}, 10)
+                .size();
+        };
+        QCOMPARE(old(), 0U);
+        QCOMPARE(m_bench->post(pathOf(back) + u"/cancel"_s, u"developer"_s).status, 200);
+        QCOMPARE(old(), 2U);
+    }
+
+    /// Comes last, because it spoils the rules of the server.
+    void anUndoIsRefusedLikeAnyChange()
+    {
+        const QString id = executed(u"3"_s, u"4"_s);
+        const auto refusal = [&](const QByteArray &more = {}, const QString &who = u"developer"_s) {
+            return undo(id, who, more).error();
+        };
+        const QByteArray waiting = idOf(submit(R"({"A":"v"})")).toLatin1();
+        QCOMPARE(refusal(R"(,"requester_id":")" + waiting + '"'), u"identity_mismatch"_s);
+        QCOMPARE(refusal(R"(,"not_before":"2020-01-01T00:00:00Z")"), u"invalid_value"_s);
+        QCOMPARE(refusal(R"(,"corrects_id":")" + waiting + '"', u"admin"_s), u"forbidden"_s);
+        QCOMPARE(refusal(R"(,"corrects_id":")" + id.toLatin1() + '"'), u"not_pending"_s);
+
+        // Each fault is found before those above it.
+        const std::pair<const char *, QString> faults[] = {
+            // As if the role were deleted while the server evaluates the request.
+            {"ALTER TABLE workflow_definitions DROP CONSTRAINT "
+             "workflow_definitions_approver_role_id_fkey;"
+             "UPDATE workflow_definitions SET approver_role_id = gen_random_uuid()",
+             u"conflict"_s},
+            {"UPDATE workflow_definitions SET approver_role_id = NULL, enabled = false",
+             u"no_workflow"_s},
+            // As if the environment got its target between the server's first look and its write.
+            {"INSERT INTO projects (name) VALUES ('shop');"
+             "INSERT INTO environments (project_id, name) SELECT id, 'prod' FROM projects;"
+             "INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
+             "SELECT id, 'vault', 'shop/' FROM environments;"
+             "UPDATE access_requests SET project_id = (SELECT id FROM projects), environment = "
+             "'prod';"
+             "ALTER TABLE environment_targets ENABLE ROW LEVEL SECURITY;"
+             "CREATE POLICY late ON environment_targets USING "
+             "(current_setting('transaction_read_only') = 'off')",
+             u"environment_mismatch"_s},
+            {"INSERT INTO secrets (cluster_name, provider_type, secret_ref) "
+             "VALUES ('eu', 'vault', 'app/db'), ('us', 'vault', 'app/db')",
+             u"cluster_ambiguous"_s},
+            {"UPDATE access_requests SET target_secret_ref = '../app'", u"invalid_target"_s}};
+        for (const auto &[fault, code] : faults) {
+            m_bench->sql(fault);
+            QCOMPARE(refusal(), code);
+        }
+        QCOMPARE(m_bench->count("access_requests"), 2);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestRequestUndo)
+#include "tst_request_undo.moc"

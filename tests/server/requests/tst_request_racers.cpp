@@ -1,0 +1,245 @@
+// 64 threads compete for one value and for one deciding vote, in rounds (invariants S1, S3). The
+// database lets exactly one win. SB_RACER_ROUNDS sets the number of rounds, SB_RACERS the number of
+// threads.
+#include "server/requests/decide/request_emergency.h"
+#include "tests/support/services/race.h"
+#include "tests/support/services/request_fixture.h"
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using core::ErrorCode;
+using test::quoted;
+using test::race;
+using test::racers;
+using test::RequestBench;
+using test::rounds;
+
+namespace {
+
+std::vector<QUuid> ids(const RequestBench &bench, const QByteArray &query)
+{
+    std::vector<QUuid> list;
+    for (const QString &id :
+         bench.value("SELECT string_agg(id::text, ',') FROM (" + query + ") q").split(u','))
+        list.push_back(QUuid(id));
+    return list;
+}
+
+/// Creates `rounds` copies of a request with new ids.
+void multiply(RequestBench &bench, const QUuid &request)
+{
+    bench.sql(
+        "CREATE TEMP TABLE copies AS SELECT * FROM access_requests WHERE id = " + quoted(request) +
+        "; INSERT INTO access_requests SELECT (jsonb_populate_record(c, jsonb_build_object('id', "
+        "gen_random_uuid()))).* "
+        "FROM copies c, generate_series(2, " +
+        QByteArray::number(rounds) + ")");
+}
+
+} // namespace
+
+class TestRequestRacers : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void oneRevealWins();
+    void oneKeyWins();
+    void oneVoteDecides();
+    void oneVoteCompletesTheGroups();
+    void oneEmergencyOrVoteWinsAndOneReview();
+};
+
+void TestRequestRacers::oneRevealWins()
+{
+    RequestBench bench;
+    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid request = bench.submitted(dora, RequestBench::aRead());
+    std::vector<QUuid> wraps;
+    for (int round = 0; round < rounds; ++round)
+        wraps.push_back(bench.postWrap(request, u"K%1"_s.arg(round), "value"));
+    bench.complete(request);
+
+    const auto call = bench.as(dora);
+    std::vector<std::atomic<int>> winners(static_cast<std::size_t>(rounds));
+    std::atomic<int> strange = 0;
+    race(bench, [&](int, int round) {
+        const auto at = static_cast<std::size_t>(round);
+        const auto revealed = bench.reveal.reveal(call, request, wraps[at]);
+        if (revealed && revealed->value.view() == "value")
+            ++winners[at];
+        else if (revealed || revealed.error().code != ErrorCode::WrapConsumed)
+            ++strange;
+    });
+    QCOMPARE(strange.load(), 0);
+    for (const auto &count : winners)
+        QCOMPARE(count.load(), 1);
+    QCOMPARE(bench.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'success'"),
+             rounds);
+    // The audit trail gets 120 rows a minute for refused calls of one caller.
+    const int refused = rounds * (racers - 1);
+    const int told =
+        bench.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'denied'");
+    QVERIFY(told >= std::min(120, refused) && told <= refused);
+    QCOMPARE(bench.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
+}
+
+/// Half of the racers repeat one call, the other half another one.
+void TestRequestRacers::oneKeyWins()
+{
+    RequestBench bench;
+    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid request = bench.submitted(dora, RequestBench::aRead());
+    std::vector<QUuid> wraps;
+    for (int round = 0; round < rounds; ++round)
+        wraps.push_back(bench.postWrap(request, u"K%1"_s.arg(round), "value"));
+    bench.complete(request);
+
+    const auto call = bench.loggedIn(dora);
+    std::vector<std::array<std::atomic<int>, 2>> winners(static_cast<std::size_t>(rounds));
+    std::atomic<int> strange = 0;
+    race(bench, [&](int racer, int round) {
+        const auto at = static_cast<std::size_t>(round);
+        const auto key = static_cast<std::size_t>(racer % 2);
+        const auto revealed =
+            bench.reveal.reveal(call, request, wraps[at], QByteArray::number(racer % 2));
+        if (revealed && revealed->value.view() == "value")
+            ++winners[at][key];
+        else if (revealed || revealed.error().code != ErrorCode::WrapConsumed)
+            ++strange;
+    });
+    QCOMPARE(strange.load(), 0);
+    for (const auto &[first, second] : winners) {
+        QVERIFY(first.load() == 0 || second.load() == 0);
+        QVERIFY(first.load() + second.load() >= racers / 2);
+    }
+    QCOMPARE(bench.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'success'"),
+             rounds);
+}
+
+void TestRequestRacers::oneVoteDecides()
+{
+    RequestBench bench;
+    bench.setWorkflow("min_approvers = 2");
+    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
+    std::vector<domain::CallContext> voters;
+    for (int racer = 0; racer < racers; ++racer)
+        voters.push_back(bench.as(bench.addUser(u"Voter%1"_s.arg(racer), {u"approver"_s})));
+    multiply(bench, bench.submitted(dora, RequestBench::aRead()));
+    const std::vector<QUuid> requests = ids(bench, "SELECT id FROM access_requests");
+
+    std::vector<std::atomic<int>> voted(static_cast<std::size_t>(rounds));
+    std::vector<std::atomic<int>> decided(static_cast<std::size_t>(rounds));
+    std::atomic<int> strange = 0;
+    race(bench, [&](int racer, int round) {
+        const auto at = static_cast<std::size_t>(round);
+        const auto vote =
+            bench.decision.approve(voters[static_cast<std::size_t>(racer)], requests[at], {});
+        if (vote) {
+            ++voted[at];
+            decided[at] += vote->status == domain::RequestStatus::Approved;
+        } else if (vote.error().code != ErrorCode::NotPending) {
+            ++strange;
+        }
+    });
+    QCOMPARE(strange.load(), 0);
+    for (std::size_t at = 0; at < requests.size(); ++at) {
+        QCOMPARE(voted[at].load(), 2);
+        QCOMPARE(decided[at].load(), 1);
+    }
+    QCOMPARE(bench.count("sync_jobs"), rounds);
+    QCOMPARE(bench.value("SELECT count(DISTINCT request_id) FROM sync_jobs").toInt(), rounds);
+    QCOMPARE(bench.count("approvals"), 2 * rounds);
+    QCOMPARE(bench.count("audit_events WHERE metadata->>'became_approved' = 'true'"), rounds);
+}
+
+/// Most voters are in the first group only, so their votes must not be enough.
+void TestRequestRacers::oneVoteCompletesTheGroups()
+{
+    RequestBench bench;
+    const QByteArray security = bench.addRole(u"security"_s, {}).toByteArray(QUuid::WithoutBraces);
+    bench.setWorkflow(R"(further_groups = '[{"role_id":")" + security +
+                      R"(","role_name":"security","min_approvers":2}]')");
+    std::vector<domain::CallContext> voters;
+    for (int racer = 0; racer < racers; ++racer) {
+        const QUuid voter = bench.addUser(u"Voter%1"_s.arg(racer), {u"approver"_s});
+        if (racer % 3 == 0)
+            bench.grant(voter, u"security"_s);
+        voters.push_back(bench.as(voter));
+    }
+    multiply(bench,
+             bench.submitted(bench.addUser(u"Dora"_s, {u"developer"_s}), RequestBench::aRead()));
+    const std::vector<QUuid> requests = ids(bench, "SELECT id FROM access_requests");
+
+    // Such a round has more votes than the others, and takes longer.
+    const int used = (rounds + 2) / 3;
+    std::vector<std::atomic<int>> decided(static_cast<std::size_t>(used));
+    std::atomic<int> strange = 0;
+    race(bench, [&](int racer, int round) {
+        if (round >= used)
+            return;
+        const auto at = static_cast<std::size_t>(round);
+        const auto vote =
+            bench.decision.approve(voters[static_cast<std::size_t>(racer)], requests[at], {});
+        if (vote)
+            decided[at] += vote->status == domain::RequestStatus::Approved;
+        else if (vote.error().code != ErrorCode::NotPending)
+            ++strange;
+    });
+    QCOMPARE(strange.load(), 0);
+    for (const auto &count : decided)
+        QCOMPARE(count.load(), 1);
+    QCOMPARE(bench.count("sync_jobs"), used);
+    // Each request has just enough votes: without the last one, a place would be empty.
+    QCOMPARE(
+        bench.count(
+            "(SELECT count(*) AS votes, count(*) FILTER (WHERE counted_for = 3) AS of_security "
+            "FROM approvals GROUP BY request_id) q "
+            "WHERE votes >= 3 AND (of_security = 2 OR (of_security = 3 AND votes = 3))"),
+        used);
+}
+
+void TestRequestRacers::oneEmergencyOrVoteWinsAndOneReview()
+{
+    RequestBench bench;
+    const services::RequestEmergency emergency(bench.unitOfWork, bench.query);
+    bench.setWorkflow("min_approvers = 2, emergency_role_id = " +
+                      quoted(bench.addRole(u"oncall"_s, {})));
+    std::vector<domain::CallContext> people;
+    for (int racer = 0; racer < racers; ++racer) {
+        people.push_back(
+            bench.as(bench.addUser(u"P%1"_s.arg(racer), {u"approver"_s, u"oncall"_s})));
+        people.back().actor.provenAt = people.back().startedAt;
+    }
+    multiply(bench,
+             bench.submitted(bench.addUser(u"Dora"_s, {u"developer"_s}), RequestBench::aRead()));
+    const std::vector<QUuid> requests = ids(bench, "SELECT id FROM access_requests");
+
+    const int used = (rounds + 5) / 6;
+    std::atomic<int> decided = 0;
+    std::atomic<int> reviewed = 0;
+    race(bench, [&](int racer, int round) {
+        if (round >= used)
+            return;
+        const domain::CallContext &person = people[static_cast<std::size_t>(racer)];
+        const QUuid &id = requests[static_cast<std::size_t>(round)];
+        const auto done = racer % 2 == 0 ? emergency.approve(person, id, u"down"_s)
+                                         : bench.decision.approve(person, id, {});
+        decided += done && !done->isPending();
+        if (racer % 4 == 0)
+            reviewed += emergency.closeReview(person, id, u"fine"_s).has_value();
+    });
+    QCOMPARE(decided.load(), used);
+    QCOMPARE(bench.count("sync_jobs"), used);
+    QCOMPARE(bench.count("emergencies"), reviewed.load());
+    QCOMPARE(bench.count("access_requests WHERE is_emergency"), reviewed.load());
+}
+
+QTEST_GUILESS_MAIN(TestRequestRacers)
+#include "tst_request_racers.moc"

@@ -1,0 +1,332 @@
+// One approval allows further looks, for the approved time and no longer (invariant S14).
+#include "server/maintenance/archive_repository.h"
+#include "server/requests/values/timed_access.h"
+#include "shared/api/access_text.h"
+#include "tests/support/services/job_fixture.h"
+#include "tests/support/services/race.h"
+
+#include <atomic>
+#include <latch>
+#include <mutex>
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using services::Submission;
+using test::codeOf;
+using test::JobBench;
+using test::quoted;
+
+class TestAccessForHours : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<JobBench> m_bench;
+    std::unique_ptr<services::RequestAccess> m_access;
+
+    static Submission readFor(std::optional<std::int64_t> seconds,
+                              const QStringList &keys = {u"K"_s, u"L"_s})
+    {
+        Submission submission = JobBench::aRead(keys);
+        submission.accessSeconds = seconds;
+        return submission;
+    }
+
+    QUuid executed(const QUuid &id)
+    {
+        m_bench->postWrap(id, u"K"_s, "k");
+        m_bench->postWrap(id, u"L"_s, "l");
+        m_bench->complete(id);
+        m_bench->sql(
+            "UPDATE secret_wraps SET expires_at = now() + interval '1 day' WHERE request_id = " +
+            quoted(id));
+        return id;
+    }
+
+    QUuid readyToReveal()
+    {
+        const QUuid id = m_bench->submitted(m_bench->dora, readFor(3600));
+        (void)m_bench->decision.approve(m_bench->as(m_bench->abe), id, {}).value();
+        return executed(id);
+    }
+
+    QString reveal(const QUuid &id, const QByteArray &key = "K")
+    {
+        return codeOf(
+            m_bench->reveal.reveal(m_bench->as(m_bench->dora), id, m_bench->wrapOf(id, key)));
+    }
+
+    /// Its value L is not revealed yet.
+    QUuid running()
+    {
+        const QUuid id = readyToReveal();
+        if (reveal(id) != u"none"_s)
+            qFatal("the first reveal has failed");
+        return id;
+    }
+
+    auto again(const QUuid &id) { return m_access->revealAgain(m_bench->as(m_bench->dora), id); }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_bench = std::make_unique<JobBench>();
+        m_access = std::make_unique<services::RequestAccess>(m_bench->unitOfWork,
+                                                             m_bench->submission, m_bench->query);
+    }
+
+    void cleanupTestCase() { m_bench.reset(); }
+
+    void init()
+    {
+        m_bench->sql("DELETE FROM access_requests; UPDATE users SET enabled = true");
+        m_bench->setWorkflow(
+            "max_access_seconds = 14400, fresh_login_seconds = 0, notification_channels = '[]'");
+    }
+
+    void lengthsAreNeverRounded()
+    {
+        QCOMPARE(api::accessLengthText(5400), u"1 hour 30 minutes"_s);
+        QCOMPARE(api::accessLengthText(172'861), u"2 days 1 minute 1 second"_s);
+    }
+
+    void theFirstRevealStartsTheClock()
+    {
+        const QUuid id = readyToReveal();
+        QCOMPARE(codeOf(again(id)), u"wrong_state"_s);
+        // This is how version 0.2.0 reveals.
+        m_bench->sql(
+            "UPDATE secret_wraps SET consumed_at = clock_timestamp(), consumed_by_user = " +
+            quoted(m_bench->dora) +
+            ", encrypted_value = NULL, shredded_at = now() WHERE key_name = 'K'");
+        QCOMPARE(m_bench->count(
+                     "request_accesses a JOIN secret_wraps w USING (request_id) WHERE w.expires_at "
+                     "= a.ends_at AND "
+                     "a.ends_at = (SELECT min(consumed_at) + interval '1 hour' FROM secret_wraps)"),
+                 2);
+        const auto end = m_bench->stored(id)->accessEndsAt;
+        QCOMPARE(reveal(id, "L"), u"none"_s);
+        QCOMPARE(reveal(executed(again(id).value().id)), u"none"_s);
+        QVERIFY(end && m_bench->stored(id)->accessEndsAt == end);
+        QCOMPARE(m_bench->count("request_accesses"), 1);
+    }
+
+    void anOlderServerTakesNoApproval()
+    {
+        const auto vote = [&](const QUuid &id) {
+            storage::Transaction tx(m_bench->db.database.connection());
+            tx.execute(
+                u"INSERT INTO approvals (request_id, approver_id, decision) VALUES (?, ?, 'approve')"_s,
+                {id, m_bench->abe});
+        };
+        vote(m_bench->submitted(m_bench->dora, readFor({})));
+        const QUuid lasting = m_bench->submitted(m_bench->dora, readFor(3600));
+        QVERIFY_THROWS_EXCEPTION(storage::StorageError, vote(lasting));
+    }
+
+    void withoutARevealItNeverStarts()
+    {
+        const QUuid id = readyToReveal();
+        m_bench->sql("UPDATE secret_wraps SET expires_at = now()");
+        QCOMPARE(reveal(id), u"wrap_expired"_s);
+        QCOMPARE(m_bench->count("request_accesses"), 0);
+    }
+
+    void aFurtherLookIsARequestOfItsOwn()
+    {
+        m_bench->setWorkflow(
+            R"(notification_channels = '["email:approvers", "email:ops@example.org", "webhook:https://localhost/x"]')");
+        const QUuid first = running();
+        m_bench->setWorkflow("max_access_seconds = 0");
+        const auto look =
+            m_bench->submission.submit(m_bench->as(m_bench->dora), readFor(3600)).value();
+        QVERIFY(look.accessRequestId == first && !look.accessSeconds &&
+                look.status == api::RequestStatus::Approved);
+        QCOMPARE(reveal(executed(look.id)), u"none"_s);
+        QCOMPARE(reveal(look.id), u"wrap_consumed"_s);
+        QCOMPARE(m_bench->value("SELECT string_agg(DISTINCT channel, ' ') FROM notification_outbox "
+                                "WHERE request_id = " +
+                                quoted(look.id)),
+                 u"webhook:https://localhost/x"_s);
+        QCOMPARE(m_bench->count(
+                     "audit_events WHERE action = 'request.reveal_again' AND correlation_id = " +
+                     quoted(first)),
+                 1);
+    }
+
+    void aPlainReadUsesTheAccessAfterTheWorkflowHasLostIt()
+    {
+        running();
+        m_bench->setWorkflow("max_access_seconds = 0");
+        QCOMPARE(m_bench->statusOf(m_bench->submitted(m_bench->dora, readFor({}))), u"approved"_s);
+    }
+
+    void aRefusalNamesTheOtherWayToStopAnAccess()
+    {
+        const QUuid id = readyToReveal();
+        const auto abe = m_bench->as(m_bench->abe);
+        const QString early = m_access->end(abe, id).error().message;
+        QVERIFY2(early.contains(u"reject or withdraw"_s), qPrintable(early));
+        QCOMPARE(reveal(id), u"none"_s);
+        const QString late = m_bench->decision.reject(abe, id, u"no"_s).error().message;
+        QVERIFY2(late.contains(u"end the access"_s), qPrintable(late));
+    }
+
+    void anythingMoreAsksTheApprovers()
+    {
+        running();
+        Submission elsewhere = readFor({});
+        elsewhere.targetSecretRef = u"app/other"_s;
+        Submission otherCluster = readFor({});
+        otherCluster.clusterName = u"west"_s;
+        const auto statusOf = [&](const QUuid &user, const Submission &wish) {
+            return m_bench->statusOf(m_bench->submitted(user, wish));
+        };
+        const QUuid dora = m_bench->dora;
+        QCOMPARE(statusOf(dora, readFor({}, {u"L"_s})), u"approved"_s);
+        for (const QString &status :
+             {statusOf(dora, readFor(3601)), statusOf(dora, readFor(1800)),
+              statusOf(dora, readFor({}, {})), statusOf(dora, readFor({}, {u"K"_s, u"M"_s})),
+              statusOf(dora, elsewhere), statusOf(dora, otherCluster),
+              statusOf(dora, JobBench::aPatch()), statusOf(m_bench->admin, readFor({}))})
+            QCOMPARE(status, u"pending"_s);
+    }
+
+    void theDatabaseApprovesOnlyWhatTheAccessCovers_data()
+    {
+        QTest::addColumn<QByteArray>("change");
+        QTest::addColumn<QString>("status");
+        QTest::newRow("the same") << "type = 'read'"_ba << u"approved"_s;
+        for (const char *change :
+             {"type = 'patch'", "target_keys = '[]'", "target_keys = '[\"M\"]'",
+              "effective_ref = 'x'", "kv_mount = 'x'", "cluster_name = 'x'", "environment = 'x'",
+              "access_seconds = 60", "access_request_id = id",
+              "requester_id = (SELECT approver_id FROM approvals)"})
+            QTest::newRow(change) << QByteArray(change) << u"pending"_s;
+    }
+
+    void theDatabaseApprovesOnlyWhatTheAccessCovers()
+    {
+        QFETCH(QByteArray, change);
+        const QUuid look = again(running()).value().id;
+        const QByteArray where = " WHERE id = " + quoted(look);
+        m_bench->sql("UPDATE access_requests SET status = 'pending', " + change + where);
+        m_bench->sql("UPDATE access_requests SET status = 'approved'" + where);
+        QTEST(m_bench->statusOf(look), "status");
+    }
+
+    void aLookNeedsPermissionAndAFreshLogin()
+    {
+        const QUuid first = running();
+        m_bench->revokeGrants(m_bench->dora);
+        QCOMPARE(codeOf(again(first)), u"missing_permission"_s);
+        m_bench->grant(m_bench->dora, u"developer"_s);
+        m_bench->sql("UPDATE access_requests SET fresh_login_seconds = 60");
+        QCOMPARE(codeOf(again(first)), u"fresh_login_required"_s);
+    }
+
+    void endingStopsLooksAndShredsValues()
+    {
+        const QUuid first = running();
+        const QUuid unrevealed = executed(again(first).value().id);
+        const QUuid halfRevealed = executed(again(first).value().id);
+        QCOMPARE(reveal(halfRevealed), u"none"_s);
+        const QUuid queued = again(first).value().id;
+        QVERIFY(m_access->end(m_bench->as(m_bench->dora), first));
+        QCOMPARE(m_bench->count("secret_wraps WHERE shredded_at IS NULL"), 0);
+        QCOMPARE(m_bench->statusOf(unrevealed) + m_bench->statusOf(queued),
+                 u"cancelledcancelled"_s);
+        QCOMPARE(m_bench->statusOf(first) + m_bench->statusOf(halfRevealed), u"executedexecuted"_s);
+        QCOMPARE(m_bench->jobStatus(m_bench->jobOf(queued)), u"expired"_s);
+        QCOMPARE(codeOf(again(first)), u"wrong_state"_s);
+        QCOMPARE(m_bench->statusOf(m_bench->submitted(m_bench->dora, readFor(3600))), u"pending"_s);
+    }
+
+    void noValueOpensAfterItsTime()
+    {
+        const QUuid first = running();
+        const QUuid look = executed(again(first).value().id);
+        QCOMPARE(
+            m_bench->count("secret_wraps w, request_accesses a WHERE w.expires_at > a.ends_at"), 0);
+        m_bench->sql("UPDATE request_accesses SET ends_at = now()");
+        QCOMPARE(reveal(first, "L") + reveal(look), u"wrap_expiredwrap_expired"_s);
+        QCOMPARE(codeOf(again(first)), u"wrong_state"_s);
+    }
+
+    void disablingTheRequesterEndsIt()
+    {
+        const QUuid first = running();
+        {
+            storage::Transaction tx(m_bench->db.database.connection());
+            const auto stopped = services::endRequestsOfDisabled(tx, m_bench->dora);
+            QCOMPARE(stopped.events.at(0).action, u"request.end_access"_s);
+        }
+        // That was rolled back. Version 0.2.0 changes only the user.
+        QVERIFY(m_bench->stored(first)->accessIsRunning == true);
+        m_bench->sql("UPDATE users SET enabled = false WHERE id = " + quoted(m_bench->dora));
+        m_bench->sql("UPDATE users SET enabled = true");
+        QCOMPARE(codeOf(again(first)) + reveal(first, "L"), u"wrong_statewrap_expired"_s);
+    }
+
+    void runningAccessIsNotArchived()
+    {
+        QCOMPARE(reveal(running(), "L"), u"none"_s);
+        const auto old = [&] {
+            storage::Transaction tx(m_bench->db.database.connection());
+            return storage::ArchiveRepository(QDate::currentDate().addDays(2))
+                .list(tx, domain::ArchiveKind::Request, {}, 10)
+                .size();
+        };
+        QCOMPARE(old(), 0U);
+        m_bench->sql("UPDATE request_accesses SET ends_at = now()");
+        QCOMPARE(old(), 1U);
+    }
+
+    void nothingOutlivesAnEndThatRacesWithLooks()
+    {
+        std::vector<QUuid> firsts;
+        for (int round = 0; round < test::rounds; ++round) {
+            // Otherwise the next request would be a further look.
+            m_bench->sql("UPDATE request_accesses SET is_stopped = true");
+            firsts.push_back(running());
+        }
+        m_bench->sql("UPDATE request_accesses SET is_stopped = false");
+        const auto dora = m_bench->as(m_bench->dora);
+        const auto abe = m_bench->as(m_bench->abe);
+        std::atomic<int> ends = 0;
+        std::atomic<int> looks = 0;
+        std::atomic<int> surprises = 0;
+        std::mutex connecting;
+        std::latch connected(test::racers);
+        test::race(*m_bench, [&](int racer, int round) {
+            // On a busy machine, connections time out while other racers work already.
+            if (round == 0) {
+                {
+                    const std::scoped_lock turn(connecting);
+                    (void)m_bench->stored(firsts.front());
+                }
+                connected.arrive_and_wait();
+            }
+            const QUuid &id = firsts[static_cast<std::size_t>(round)];
+            const bool isEnder = racer % 16 == 15;
+            const QString code = codeOf(isEnder ? m_access->end(racer < 32 ? dora : abe, id)
+                                                : m_access->revealAgain(dora, id));
+            if (code == u"none"_s)
+                ++(isEnder ? ends : looks);
+            else if (code != u"wrong_state"_s)
+                ++surprises;
+        });
+        QCOMPARE(std::pair(ends.load(), surprises.load()), std::pair(test::rounds, 0));
+        QCOMPARE(m_bench->count("access_requests WHERE status IN ('cancelled', 'rejected')"),
+                 looks.load());
+        QCOMPARE(m_bench->count("access_requests WHERE status IN ('pending', 'approved')"), 0);
+        QCOMPARE(m_bench->count("secret_wraps WHERE shredded_at IS NULL"), 0);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestAccessForHours)
+
+#include "tst_timed_access.moc"

@@ -1,2 +1,0 @@
-sb_add_test(tst_sweepers LIBS sb_sweepers sb_test_support LABELS threads)
-sb_add_test(tst_discovery_sweepers LIBS sb_sweepers sb_test_support)

@@ -1,0 +1,194 @@
+#include "tests/support/broker/response_check.h"
+
+#include "server/openapi/api_description.h"
+#include "server/openapi/operation_errors.h"
+#include "server/platform/http/target.h"
+#include "shared/contract/former_routes.h"
+#include "tests/support/broker/seen_responses.h"
+
+#include <map>
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QTest>
+
+namespace sb::test {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qsizetype mostValues = 20'000'000;
+
+/// Clients ignore unknown members. These tests reject them, so that every member is documented.
+QJsonValue closed(const QJsonValue &value)
+{
+    if (value.isArray()) {
+        QJsonArray items;
+        for (const QJsonValue item : value.toArray())
+            items.append(closed(item));
+        return items;
+    }
+    if (!value.isObject())
+        return value;
+    QJsonObject object = value.toObject();
+    for (const QString &name : object.keys())
+        object.insert(name, closed(object.value(name)));
+    // A member can have the name `properties`. In a schema, `properties` is an object.
+    if (object.value("properties"_L1).isObject() && !object.contains("additionalProperties"_L1))
+        object.insert(u"additionalProperties"_s, false);
+    return object;
+}
+
+http::Method methodOf(const QByteArray &name)
+{
+    for (const http::Method method : {http::Method::Get, http::Method::Post, http::Method::Put,
+                                      http::Method::Delete, http::Method::Patch}) {
+        if (http::nameOf(method) == name)
+            return method;
+    }
+    return http::Method::Other;
+}
+
+const codec::JsonSchema &schemaOf(const QString &name)
+{
+    static std::map<QString, std::unique_ptr<const codec::JsonSchema>> compiled;
+    auto known = compiled.find(name);
+    if (known == compiled.end()) {
+        const QJsonObject document = openapi::schemaDocument(openapi::embeddedDescription(), name);
+        known = compiled
+                    .emplace(name, std::make_unique<const codec::JsonSchema>(
+                                       QJsonDocument(closed(document).toObject()).toJson()))
+                    .first;
+    }
+    return *known->second;
+}
+
+QString bodyFault(const QByteArray &body, const QString &schema)
+{
+    const auto document = codec::JsonDocument::parse(body, mostValues);
+    if (!document)
+        return document.error().message;
+    const auto fit = schemaOf(schema).check(document->root());
+    if (fit)
+        return {};
+    QString places;
+    for (const core::ErrorDetail &detail : fit.error().details)
+        places += u' ' + detail.pointer;
+    return u"is no %1 at%2"_s.arg(schema, places);
+}
+
+/// Errors of SCIM routes have another format.
+bool isError(const Reply &reply)
+{
+    const QByteArray media = reply.header("content-type");
+    return media == "application/problem+json" ||
+           (media == "application/scim+json" && reply.status >= 400);
+}
+
+QString problemFault(const std::map<int, QStringList> &expected, const Reply &reply,
+                     bool isScim = false)
+{
+    const auto codes = expected.find(reply.status);
+    if (codes == expected.end() || !codes->second.contains(reply.error()))
+        return u"this error is not documented here"_s;
+    if (reply.header("content-type") !=
+        (isScim ? "application/scim+json"_ba : "application/problem+json"_ba))
+        return u"an error has another format"_s;
+    return bodyFault(reply.body, isScim ? u"ScimError"_s : u"Problem"_s);
+}
+
+/// Each line must be one item of the documented list, with its position in the stream.
+QString linesFault(const QByteArray &body, const QString &schema)
+{
+    for (const QByteArray &line : body.split('\n')) {
+        if (line.isEmpty())
+            continue;
+        const QString fault = bodyFault(line, schema.chopped(2));
+        if (!fault.isEmpty())
+            return fault;
+        if (!QJsonDocument::fromJson(line).object().contains("position"_L1))
+            return u"a line has no position"_s;
+    }
+    return {};
+}
+
+QString successFault(const openapi::Operation &operation, const QString &schema, bool isHead,
+                     const Reply &reply)
+{
+    const QString media = QString::fromLatin1(reply.header("content-type"));
+    for (const auto &[other, about] : operation.otherMedia) {
+        if (media.startsWith(other))
+            return media == "application/x-ndjson"_L1 ? linesFault(reply.body, schema) : QString();
+    }
+    if (schema.isEmpty())
+        return reply.body.isEmpty() ? QString() : u"there is a body"_s;
+    if (media != "application/json"_L1)
+        return u"this media type is not documented here"_s;
+    return isHead ? QString() : bodyFault(reply.body, schema);
+}
+
+/// The description has only the current paths.
+QByteArray currentPath(const QByteArray &path)
+{
+    for (const auto &[now, former] : contract::routes::formerPaths) {
+        if (path == former)
+            return now;
+    }
+    return path;
+}
+
+} // namespace
+
+QString AnswerCheck::faultOf(const Call &call, const Reply &reply) const
+{
+    const auto target = http::parseTarget(currentPath(call.path.toLatin1()));
+    const bool isHead = call.method == "HEAD";
+    // An error answer to HEAD has no body and therefore no error code.
+    if (reply.status == 0 || !target || (isHead && reply.status >= 400))
+        return {};
+    // The server redirects paths with double slashes that come from a proxy (http::movedTo).
+    if (reply.status == 308)
+        return target->hadDoubleSlashes ? QString() : u"there is nothing to mend"_s;
+    const http::Method method = methodOf(isHead ? "GET"_ba : call.method);
+    const http::Match match = m_router.find(method, *target);
+    auto edge = openapi::edgeErrors();
+    if (!match.route)
+        return problemFault(edge, reply);
+    // From here on only the route's own 404 and 405 answers are allowed.
+    for (const int found : {404, 405})
+        edge.erase(found);
+    const openapi::Operation &operation = openapi::embeddedDescription().operations.at(
+        http::nameOf(match.route->method) + ' ' + match.route->path);
+    const auto answer = operation.answers.find(reply.status);
+    const bool isScim = match.route->auth == http::AuthClass::Scim;
+    if (answer != operation.answers.end() && !isError(reply))
+        return successFault(operation, answer->second, isHead, reply);
+    const QString fault = problemFault(openapi::errorsOf(*match.route, operation), reply, isScim);
+    return fault.isEmpty() || problemFault(edge, reply, isScim).isEmpty() ? QString() : fault;
+}
+
+void AnswerCheck::note(const Call &call, const Reply &reply) const
+{
+    const auto target = http::parseTarget(call.path.toLatin1());
+    if (reply.status == 0 || !target)
+        return;
+    const http::Match match = m_router.find(methodOf(call.method), *target);
+    if (!match.route)
+        return;
+    noteAnswer(answerName(call.method, match.route->path, reply.status,
+                          isError(reply) ? reply.error() : QString()));
+}
+
+void AnswerCheck::operator()(const Call &call, const Reply &reply) const
+{
+    const QString fault = faultOf(call, reply);
+    if (fault.isEmpty())
+        return note(call, reply);
+    const QString told = u"%1 %2: %3: %4 %5"_s.arg(QString::fromLatin1(call.method), call.path,
+                                                   fault, QString::number(reply.status),
+                                                   QString::fromUtf8(reply.body.left(1000)));
+    QTest::qFail(qPrintable(told), __FILE__, __LINE__);
+}
+
+} // namespace sb::test

@@ -1,0 +1,32 @@
+#include "tests/support/fakes/event_thread.h"
+
+#include <future>
+
+#include <QEventLoop>
+
+namespace sb::test {
+
+EventThread::EventThread()
+{
+    std::promise<QEventLoop *> made;
+    std::future<QEventLoop *> loop = made.get_future();
+    m_thread = std::thread([made = std::move(made)]() mutable {
+        QEventLoop events;
+        made.set_value(&events);
+        events.exec();
+    });
+    m_loop = loop.get();
+}
+
+EventThread::~EventThread()
+{
+    QMetaObject::invokeMethod(m_loop, &QEventLoop::quit, Qt::QueuedConnection);
+    m_thread.join();
+}
+
+void EventThread::run(const std::function<void()> &task) const
+{
+    QMetaObject::invokeMethod(m_loop, task, Qt::BlockingQueuedConnection);
+}
+
+} // namespace sb::test

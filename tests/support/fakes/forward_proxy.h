@@ -1,0 +1,74 @@
+// Debian's tinyproxy on 127.0.0.1, as a company's proxy that needs a password.
+#pragma once
+
+#include "tests/support/fakes/test_authority.h"
+#include "tests/support/programs/serve_process.h"
+
+#include <QFile>
+#include <QProcess>
+#include <QRegularExpression>
+#include <QTemporaryDir>
+#include <QTest>
+
+namespace sb::test {
+
+class ForwardProxy
+{
+public:
+    static constexpr char password[] = "canary-of-the-proxy";
+
+    /// `more` has further lines for the configuration.
+    explicit ForwardProxy(const QByteArray &more = {})
+    {
+        const QByteArray settings = "Listen 127.0.0.1\nPort " + QByteArray::number(m_port) +
+                                    "\nLogLevel Info\nLogFile \"" + logFile().toUtf8() +
+                                    "\"\nTimeout 60\nBasicAuth broker " + password + '\n' + more;
+        m_process.start(QStringLiteral("tinyproxy"),
+                        {QStringLiteral("-d"), QStringLiteral("-c"),
+                         writeFile(m_dir.path(), QStringLiteral("tinyproxy.conf"), settings)});
+        if (!QTest::qWaitFor([this] { return log().contains(u"Accepting connections"); }, 30'000))
+            qFatal("tinyproxy does not start: %s", m_process.readAllStandardError().constData());
+    }
+
+    ForwardProxy(const ForwardProxy &) = delete;
+    ForwardProxy &operator=(const ForwardProxy &) = delete;
+
+    ~ForwardProxy()
+    {
+        m_process.kill();
+        m_process.waitForFinished();
+    }
+
+    /// Returns a value for SB_OUTBOUND_PROXY.
+    [[nodiscard]] QString url(const char *withPassword = password) const
+    {
+        return QStringLiteral("http://broker:%1@127.0.0.1:%2")
+            .arg(QString::fromLatin1(withPassword), QString::number(m_port));
+    }
+
+    /// Returns each `HOST:PORT` to which a client has asked for a tunnel, once.
+    [[nodiscard]] QStringList tunnels() const
+    {
+        static const QRegularExpression request(QStringLiteral(": CONNECT (\\S+) HTTP/"));
+        QStringList found;
+        for (const QRegularExpressionMatch &match : request.globalMatch(log()))
+            found.append(match.captured(1));
+        found.removeDuplicates();
+        return found;
+    }
+
+private:
+    [[nodiscard]] QString logFile() const { return m_dir.filePath(QStringLiteral("log")); }
+
+    [[nodiscard]] QString log() const
+    {
+        QFile file(logFile());
+        return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+    }
+
+    QTemporaryDir m_dir;
+    quint16 m_port = freePort();
+    QProcess m_process;
+};
+
+} // namespace sb::test

@@ -1,0 +1,177 @@
+#include "tests/web/web_fixture.h"
+
+#include "tests/architecture/source_tree.h"
+#include "tests/support/broker/notified_workflows.h"
+#include "tests/support/programs/serve_process.h"
+
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QRegularExpression>
+#include <QTest>
+
+namespace sb::test {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+void writeWithFolder(const QString &path, const QByteArray &content)
+{
+    QDir().mkpath(QFileInfo(path).path());
+    QFile file(path);
+    if (!file.open(QIODevice::WriteOnly) || file.write(content) != content.size())
+        qFatal("cannot write %s", qPrintable(path));
+}
+
+QString idOfNew(const Reply &reply)
+{
+    if (reply.status != 201)
+        qFatal("%d %s", reply.status, reply.body.constData());
+    return reply.object().value("id"_L1).toString();
+}
+
+} // namespace
+
+WebBench::WebBench() : mail(receiverIdentity().configuration)
+{
+    const quint16 proxyPort = freePort();
+    publicUrl = u"http://localhost:%1/broker"_s.arg(proxyPort);
+    broker =
+        std::make_unique<BrokerBench>([this](config::ServerConfig &config) { configure(config); });
+    directUrl = u"http://localhost:%1"_s.arg(QUrl(broker->application->url()).port());
+    broker->sql(
+        "UPDATE users SET display_name = CASE display_name WHEN 'developer' THEN 'Sven Okafor' "
+        "WHEN 'approver' THEN 'Marta Lindqvist' ELSE display_name END");
+    startProxy(proxyPort);
+    addProject();
+    startAgent();
+}
+
+WebBench::~WebBench()
+{
+    m_proxy.kill();
+    m_proxy.waitForFinished();
+}
+
+void WebBench::configure(config::ServerConfig &config) const
+{
+    if (m_strictPort != 0) {
+        config.listen.port = m_strictPort;
+        config.publicUrl = u"http://localhost:%1"_s.arg(m_strictPort);
+        config.requiresSecondFactor = true;
+        return;
+    }
+    allowReceivers(config);
+    config.publicUrl = config.pagesUrl = publicUrl;
+    config.notifications.mail.url = QUrl(u"smtp://localhost:%1"_s.arg(mail.port()));
+    config.notifications.mail.from = u"sb@example.org"_s;
+    config.providerLogin.client = {
+        .issuer = provider.issuer(),
+        .clientId = ScriptedProvider::clientId,
+        .clientSecret = core::SecretBytes::copyOf(ScriptedProvider::clientSecret.toStdString())};
+    config.providerLogin.name = u"Example Corp"_s;
+    config.providerLogin.scopes = u"openid email"_s;
+}
+
+QString WebBench::startStrictServer()
+{
+    m_strictPort = freePort();
+    m_strict = broker->startAnother();
+    return u"http://localhost:%1"_s.arg(m_strictPort);
+}
+
+void WebBench::startProxy(quint16 port)
+{
+    const QStringList rules = sourceText(u"docs/operations.md"_s)
+                                  .split(u'\n')
+                                  .filter(QRegularExpression(u"^ +http-request .*/broker"_s));
+    const QString file = m_folder.filePath(u"haproxy.cfg"_s);
+    writeWithFolder(
+        file,
+        u"global\n maxconn 100\nlisten pages\n mode http\n timeout connect 1m\n timeout client 1m\n"
+        " timeout server 1m\n bind 127.0.0.1:%1\n server one 127.0.0.1:%2\n%3\n"_s.arg(port)
+            .arg(QUrl(directUrl).port())
+            .arg(rules.join(u'\n'))
+            .toUtf8());
+    m_proxy.start(u"/usr/sbin/haproxy"_s, {u"-f"_s, file});
+    HttpCaller probe(QUrl(u"http://127.0.0.1:%1"_s.arg(port)));
+    if (!QTest::qWaitFor([&] { return probe.send({.path = u"/broker/healthz"_s}).status == 200; },
+                         30'000))
+        qFatal("haproxy does not forward: %s", m_proxy.readAllStandardError().constData());
+}
+
+void WebBench::addProject()
+{
+    m_project = idOfNew(broker->post(u"/api/v1/projects"_s, u"admin"_s, R"({"name":"shop"})"));
+    for (const QString &name : {u"prod"_s, u"staging"_s}) {
+        const QJsonObject environment{
+            {u"name"_s, name}, {u"type"_s, name}, {u"project_id"_s, m_project}};
+        idOfNew(broker->post(u"/api/v1/environments"_s, u"admin"_s,
+                             QJsonDocument(environment).toJson()));
+    }
+}
+
+void WebBench::startAgent()
+{
+    for (const QString &ref : {u"shop/prod/db"_s, u"shop/staging/db"_s, u"shop/staging/mailer"_s})
+        writeSecret(ref, R"({"USER":"shop","PASSWORD":"<b>hunter2</b> & \"co\""})");
+    const auto minted = broker->mintAgent(R"({"cluster":"eu-1"})");
+    m_agent = std::make_unique<AgentProcess>(
+        std::map<QString, QString>{{u"SB_CP_ENDPOINT"_s, broker->application->url()},
+                                   {u"SB_INSECURE_TRANSPORT"_s, u"true"_s},
+                                   {u"SB_AGENT_ID"_s, minted.id},
+                                   {u"SB_AGENT_SECRET"_s, QString::fromLatin1(minted.secret)},
+                                   {u"SB_CLUSTER_NAME"_s, u"eu-1"_s},
+                                   {u"SB_FILE_ROOT"_s, m_folder.filePath(u"secrets"_s)},
+                                   {u"SB_LOCAL_ADDR"_s, u"127.0.0.1:0"_s},
+                                   {u"SB_CLAIM_INTERVAL"_s, u"50ms"_s}});
+    idOfNew(broker->post(u"/api/v1/jobs"_s, u"admin"_s,
+                         R"({"job_type":"discover","agent_scope":{"cluster_name":"eu-1"},)"
+                         R"("payload":{"target_provider_type":"file"}})"));
+    if (!QTest::qWaitFor([&] { return broker->count("secrets") == 3; }, 60'000))
+        qFatal("the agent finds no secrets: %s", m_agent->output().constData());
+}
+
+QString WebBench::submit(const QString &who, const QString &ref, const QJsonValue &keys,
+                         const QString &justification)
+{
+    const QJsonObject body{{u"target_provider_type"_s, u"file"_s},
+                           {u"target_secret_ref"_s, ref},
+                           {u"cluster_name"_s, u"eu-1"_s},
+                           {u"project_id"_s, m_project},
+                           {u"environment"_s, ref.section(u'/', 1, 1)},
+                           {u"justification"_s, justification},
+                           {keys.isArray() ? u"target_keys"_s : u"key_values"_s, keys}};
+    return idOfNew(broker->post(keys.isArray() ? u"/api/v1/requests/read"_s : u"/api/v1/requests"_s,
+                                who, QJsonDocument(body).toJson()));
+}
+
+QString WebBench::linkInMailTo(const QByteArray &name) const
+{
+    static const QRegularExpression textPart(u"text/plain.*?\r\n\r\n([^-]*)"_s,
+                                             QRegularExpression::DotMatchesEverythingOption);
+    static const QRegularExpression link(u"http\\S+/requests/\\S+|(?<=Open request: )\\S+"_s);
+    QString found;
+    for (const ReceivedMail &each : mail.mails()) {
+        const QString encoded = textPart.match(QString::fromLatin1(each.content)).captured(1);
+        if (each.to.contains(name + '@'))
+            found = link.match(QString::fromUtf8(QByteArray::fromBase64(encoded.toLatin1())))
+                        .captured();
+    }
+    return found;
+}
+
+void WebBench::writeSecret(const QString &ref, const QByteArray &content) const
+{
+    writeWithFolder(m_folder.filePath(u"secrets/%1.json"_s.arg(ref)), content);
+}
+
+QJsonObject WebBench::secret(const QString &ref) const
+{
+    QFile file(m_folder.filePath(u"secrets/%1.json"_s.arg(ref)));
+    return file.open(QIODevice::ReadOnly) ? QJsonDocument::fromJson(file.readAll()).object()
+                                          : QJsonObject();
+}
+
+} // namespace sb::test

@@ -1,0 +1,54 @@
+// Everything around the pages: a server with an identity provider and a mail server, an agent with
+// files, and haproxy, which publishes the server below a path as docs/operations.md describes.
+#pragma once
+
+#include "tests/support/broker/broker_fixture.h"
+#include "tests/support/fakes/scripted_provider.h"
+#include "tests/support/fakes/smtp_server.h"
+#include "tests/support/programs/agent_process.h"
+
+#include <QTemporaryDir>
+
+namespace sb::test {
+
+class WebBench
+{
+public:
+    WebBench();
+    ~WebBench();
+
+    /// Starts a second server, which requires a second factor and has no provider. Returns its
+    /// address.
+    [[nodiscard]] QString startStrictServer();
+    /// Submits a request for a secret of the project “shop”, and returns its ID. A list of keys is
+    /// a read, and an object is a patch.
+    QString submit(const QString &who, const QString &ref, const QJsonValue &keys,
+                   const QString &justification = QStringLiteral("OPS-812: quarterly rotation"));
+    /// Returns the link in the text of the newest mail to this user, or nothing.
+    [[nodiscard]] QString linkInMailTo(const QByteArray &name) const;
+    void writeSecret(const QString &ref, const QByteArray &content) const;
+    [[nodiscard]] QJsonObject secret(const QString &ref) const;
+
+    ScriptedProvider provider;
+    SmtpServer mail;
+    /// SB_PUBLIC_URL, which leads through the proxy.
+    QString publicUrl;
+    /// The server itself, without a path.
+    QString directUrl;
+    std::unique_ptr<BrokerBench> broker;
+
+private:
+    void configure(config::ServerConfig &config) const;
+    void startProxy(quint16 port);
+    void startAgent();
+    void addProject();
+
+    QTemporaryDir m_folder;
+    QProcess m_proxy;
+    quint16 m_strictPort = 0;
+    std::unique_ptr<app::Application> m_strict;
+    std::unique_ptr<AgentProcess> m_agent;
+    QString m_project;
+};
+
+} // namespace sb::test
