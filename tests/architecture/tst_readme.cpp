@@ -26,6 +26,16 @@ QStringList captures(const QString &text, const QString &pattern)
     return all;
 }
 
+/// Returns the anchors that GitHub gives to the headings of a page.
+QStringList anchorsOf(const QString &page)
+{
+    static const QRegularExpression punctuation(u"[^\\w -]"_s);
+    QStringList anchors;
+    for (const QString &heading : captures(sourceText(page), u"^#+ (.+)$"_s))
+        anchors.append(heading.toLower().remove(punctuation).replace(u' ', u'-'));
+    return anchors;
+}
+
 } // namespace
 
 class TestReadme : public QObject
@@ -52,6 +62,18 @@ private Q_SLOTS:
         for (const QString &link : captures(sourceText(page), u"\\]\\(([^)#]+)"_s)) {
             if (!link.contains("://"_L1))
                 QVERIFY2(exists(folder + u'/' + link), qPrintable(page + u" → "_s + link));
+        }
+    }
+
+    void anchorsLeadToHeadings_data() { linksLeadSomewhere_data(); }
+
+    void anchorsLeadToHeadings()
+    {
+        QFETCH(QString, page);
+        for (const QString &link : captures(sourceText(page), u"\\]\\(([^):#]*#[^)]+)\\)"_s)) {
+            const QString file = link.section(u'#', 0, 0);
+            const QString target = file.isEmpty() ? page : QFileInfo(page).path() + u'/' + file;
+            QVERIFY2(anchorsOf(target).contains(link.section(u'#', 1)), qPrintable(link));
         }
     }
 
