@@ -11,8 +11,8 @@ namespace sb::agent {
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
-using client::Answer;
 using client::ApiError;
+using client::ApiResult;
 using client::ClaimedJob;
 using process::LogLevel;
 using process::logLine;
@@ -115,23 +115,26 @@ void Agent::takeNewCertificate()
 void Agent::announceKey()
 {
     takeNewCertificate();
-    m_api.putPublicKey(m_keys.publicKey, m_callContext.get(), [this](const Answer<void> &answer) {
-        if (answer) {
-            keepSecret();
-            logLine(LogLevel::Info, u"sb.agent", u"The server has the public key of this agent.");
-            m_isReady = true;
-            m_beat.start(m_config.heartbeatInterval);
-            beat();
-            claim();
-            return;
-        }
-        tryOtherSecret(answer.error());
-        noteAnswer(u"public-key"_s, u"The server has not accepted the public key of this agent."_s,
-                   answer.error());
-        const int retryAfter = answer.error().error.retryAfterSeconds;
-        QTimer::singleShot(m_keyBackoff.next(retryAfter), m_callContext.get(),
-                           [this] { announceKey(); });
-    });
+    m_api.putPublicKey(
+        m_keys.publicKey, m_callContext.get(), [this](const ApiResult<void> &answer) {
+            if (answer) {
+                keepSecret();
+                logLine(LogLevel::Info, u"sb.agent",
+                        u"The server has the public key of this agent.");
+                m_isReady = true;
+                m_beat.start(m_config.heartbeatInterval);
+                beat();
+                claim();
+                return;
+            }
+            tryOtherSecret(answer.error());
+            noteResponse(u"public-key"_s,
+                         u"The server has not accepted the public key of this agent."_s,
+                         answer.error());
+            const int retryAfter = answer.error().error.retryAfterSeconds;
+            QTimer::singleShot(m_keyBackoff.next(retryAfter), m_callContext.get(),
+                               [this] { announceKey(); });
+        });
 }
 
 void Agent::renewSecret()
@@ -144,13 +147,15 @@ void Agent::renewSecret()
                 u"The secret of this agent cannot be renewed. "_s + next.error().message);
         return;
     }
-    m_api.renewSecret(hashOfSecret(*next), m_callContext.get(), [this](const Answer<void> &answer) {
-        if (answer)
-            adoptSecret();
-        else
-            noteAnswer(u"secret"_s, u"The server has not accepted the new secret of this agent."_s,
-                       answer.error());
-    });
+    m_api.renewSecret(
+        hashOfSecret(*next), m_callContext.get(), [this](const ApiResult<void> &answer) {
+            if (answer)
+                adoptSecret();
+            else
+                noteResponse(u"secret"_s,
+                             u"The server has not accepted the new secret of this agent."_s,
+                             answer.error());
+        });
 }
 
 /// The server has the next secret. Running jobs continue with the old one, which is valid for a
@@ -191,7 +196,7 @@ void Agent::beat()
     takeNewCertificate();
     renewSecret();
     m_api.heartbeat(core::versionWord(), m_watch.served(), m_callContext.get(),
-                    [this](const Answer<std::optional<std::chrono::seconds>> &answer) {
+                    [this](const ApiResult<std::optional<std::chrono::seconds>> &answer) {
                         if (answer)
                             keepSecret();
                         else
@@ -203,9 +208,9 @@ void Agent::beat()
                         if (answer || answer.error().status == 401)
                             m_isReady = answer.has_value();
                         if (!answer)
-                            noteAnswer(u"heartbeat"_s,
-                                       u"The server has not received the heartbeat."_s,
-                                       answer.error());
+                            noteResponse(u"heartbeat"_s,
+                                         u"The server has not received the heartbeat."_s,
+                                         answer.error());
                         else
                             m_beat.start(*answer ? std::chrono::milliseconds(**answer)
                                                  : m_config.heartbeatInterval);
@@ -271,14 +276,14 @@ void Agent::claim()
             leftOut.append(name);
     }
     m_api.claim(m_watch.isAnyFaulty() ? shortClaimWait : claimWait, wish, m_callContext.get(),
-                [this, leftOut, since](const Answer<std::optional<ClaimedJob>> &answer) {
+                [this, leftOut, since](const ApiResult<std::optional<ClaimedJob>> &answer) {
                     m_isClaiming = false;
                     handleClaim(answer, leftOut, std::chrono::milliseconds(since.elapsed()));
                 });
 }
 
-void Agent::handleClaim(const Answer<std::optional<ClaimedJob>> &answer, const QStringList &leftOut,
-                        std::chrono::milliseconds took)
+void Agent::handleClaim(const ApiResult<std::optional<ClaimedJob>> &answer,
+                        const QStringList &leftOut, std::chrono::milliseconds took)
 {
     if (!answer) {
         m_metrics.countClaim(u"error"_s);
@@ -288,8 +293,8 @@ void Agent::handleClaim(const Answer<std::optional<ClaimedJob>> &answer, const Q
             m_isPlain = true;
             noteOldServer();
         }
-        noteAnswer(u"claim"_s, u"The server has not answered the call for new jobs."_s,
-                   answer.error());
+        noteResponse(u"claim"_s, u"The server has not answered the call for new jobs."_s,
+                     answer.error());
         claimAfter(m_claimBackoff.next(answer.error().error.retryAfterSeconds));
         return;
     }
@@ -366,7 +371,7 @@ void Agent::abandonAll()
         running->abandon();
 }
 
-void Agent::noteAnswer(const QString &call, const QString &message, const ApiError &error)
+void Agent::noteResponse(const QString &call, const QString &message, const ApiError &error)
 {
     logLine(LogLevel::Warning, u"sb.agent", message, [&](codec::JsonWriter &line) {
         line.field(u"call", call)

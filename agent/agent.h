@@ -60,7 +60,7 @@ private:
     void beat();
     void claim();
     void claimAfter(std::chrono::milliseconds pause);
-    void handleClaim(const client::Answer<std::optional<client::ClaimedJob>> &answer,
+    void handleClaim(const client::ApiResult<std::optional<client::ClaimedJob>> &answer,
                      const QStringList &leftOut, std::chrono::milliseconds took);
     /// Returns the name of the store that a job is for. Empty if this agent does not have it.
     [[nodiscard]] QString storeOf(const client::ClaimedJob &job) const;
@@ -69,7 +69,7 @@ private:
     void run(const client::ClaimedJob &job);
     void finish(RunningJob *running, JobOutcome outcome, const QString &error);
     void abandonAll();
-    void noteAnswer(const QString &call, const QString &message, const client::ApiError &error);
+    void noteResponse(const QString &call, const QString &message, const client::ApiError &error);
 
     const AgentConfig &m_config;
     const crypto::X25519KeyPair &m_keys;
@@ -80,7 +80,7 @@ private:
     /// Set if the agent has made its identity itself.
     std::optional<OwnIdentity> m_identity;
     core::SecretBytes m_secret;
-    JobSurroundings m_surroundings;
+    JobContext m_surroundings;
     client::HttpClient m_http;
     client::AgentApi m_api;
     client::Backoff m_keyBackoff;

@@ -46,7 +46,7 @@ void readClientCertificate(SettingSource &settings, AgentConfig &config)
     config.transport.clientCertificates = certificatesFrom(settings, u"SB_AGENT_TLS_CERT_FILE"_s);
     auto key = client::privateKeyFrom(*keyPath);
     if (!key)
-        settings.addProblem(u"SB_AGENT_TLS_KEY_FILE"_s, faultOfFile(key.error()));
+        settings.addProblem(u"SB_AGENT_TLS_KEY_FILE"_s, validateFile(key.error()));
     else
         config.transport.clientKey = std::move(*key);
 }
@@ -71,7 +71,7 @@ std::optional<core::SecretBytes> agentSecretIn(const core::SecretBytes &given)
 }
 
 /// Reads the agent's id and secret into `config`. Returns the fault, or an empty text.
-QString faultOfIdentity(const core::SecretBytes &content, AgentConfig &config)
+QString validateIdentity(const core::SecretBytes &content, AgentConfig &config)
 {
     const auto text =
         codec::fileTextFrom(QByteArrayView(content.data(), static_cast<qsizetype>(content.size())));
@@ -100,7 +100,7 @@ void readIdentityFile(SettingSource &settings, const QString &path, AgentConfig 
         settings.addProblem(u"SB_IDENTITY_FILE"_s, u"cannot be used. "_s + content.error().message);
         return;
     }
-    if (const QString fault = faultOfIdentity(*content, config); !fault.isEmpty())
+    if (const QString fault = validateIdentity(*content, config); !fault.isEmpty())
         settings.addProblem(
             u"SB_IDENTITY_FILE"_s,
             u"must name a file from “sbctl agent create --identity-file”. %1 is not one: %2"_s.arg(

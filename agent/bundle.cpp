@@ -111,7 +111,7 @@ codec::ObjectMember Bundle::memberFor(const QString &key, const SecretBytes &val
 Result<Bundle::Change> Bundle::set(const QString &key, const SecretBytes &value)
 {
     const QString fault =
-        m_values == ValueForm::Text ? api::faultOfJsonValue(key, value) : QString();
+        m_values == ValueForm::Text ? api::validateJsonValue(key, value) : QString();
     if (!fault.isEmpty())
         return failure(ErrorCode::InvalidValue, fault);
     if (holds(key, value))
@@ -171,7 +171,7 @@ bool Bundle::holds(const QString &key, const SecretBytes &value) const
 {
     const auto known = memberNamed(m_members, key);
     const bool isStorable =
-        m_values == ValueForm::Base64 || api::faultOfJsonValue(key, value).isEmpty();
+        m_values == ValueForm::Base64 || api::validateJsonValue(key, value).isEmpty();
     if (known == m_members.end() || !isStorable)
         return false;
     return isSameValue(*known, memberFor(key, value, &*known));

@@ -16,7 +16,7 @@ using core::Result;
 namespace {
 
 /// nginx accepts 1 MiB by default. The difference is room for the rest of the body.
-constexpr qsizetype mostPartBytes = 900 * 1024;
+constexpr qsizetype maxPartBytes = 900 * 1024;
 
 struct Wanted
 {
@@ -90,7 +90,7 @@ std::vector<client::SeenSecrets> partsOf(const Wanted &wanted, const QByteArrayL
     std::vector parts{empty};
     qsizetype bytes = 0;
     const auto partWithRoom = [&](qsizetype size) -> client::SeenSecrets & {
-        if (bytes > 0 && bytes + size > mostPartBytes) {
+        if (bytes > 0 && bytes + size > maxPartBytes) {
             parts.push_back(empty);
             bytes = 0;
         }

@@ -22,12 +22,13 @@ using core::Result;
 namespace {
 
 /// Retries per value after the server reports its data key as spent.
-constexpr int mostSpentKeys = 3;
+constexpr int maxSpentKeys = 3;
 
 /// Posts one value. Each attempt uses a fresh data key, because each key works once and a lost
 /// answer may have spent it. An answer that a key was spent does not prove that the value arrived.
-client::Answer<void> postValue(const JobTools &tools, const ClaimedJob &job, const QUuid &requestId,
-                               const Bundle::Value &value, const std::stop_token &stop)
+client::ApiResult<void> postValue(const JobTools &tools, const ClaimedJob &job,
+                                  const QUuid &requestId, const Bundle::Value &value,
+                                  const std::stop_token &stop)
 {
     client::Backoff backoff(tools.random, {});
     for (int spent = 0;;) {
@@ -52,7 +53,7 @@ client::Answer<void> postValue(const JobTools &tools, const ClaimedJob &job, con
             return posted;
         const bool isSpent = posted.error().error.code == ErrorCode::DekSpent;
         spent += isSpent ? 1 : 0;
-        const bool mayTryAgain = isSpent ? spent <= mostSpentKeys : posted.error().isTransient();
+        const bool mayTryAgain = isSpent ? spent <= maxSpentKeys : posted.error().isTransient();
         if (!mayTryAgain ||
             !client::pauseFor(backoff.next(posted.error().error.retryAfterSeconds), stop))
             return posted;
@@ -61,7 +62,7 @@ client::Answer<void> postValue(const JobTools &tools, const ClaimedJob &job, con
 
 /// Returns the server's objection to the key's name. Empty if it rejected the value for another
 /// reason.
-QString faultOfName(const client::ApiError &error)
+QString validateName(const client::ApiError &error)
 {
     for (const core::ErrorDetail &detail : error.error.details) {
         if (error.status == 400 && detail.pointer == "/key_name"_L1)
@@ -79,7 +80,7 @@ Result<QString> postAll(const JobTools &tools, const ClaimedJob &job, const Work
     std::size_t posted = 0;
     for (const Bundle::Value &value : values) {
         const auto done = postValue(tools, job, work.requestId, value, stop);
-        const QString fault = done ? QString() : faultOfName(done.error());
+        const QString fault = done ? QString() : validateName(done.error());
         if (!fault.isEmpty() && work.keys.isEmpty()) {
             leftOut.append(core::quoted(value.key) + u" ("_s + fault + u')');
             continue;
@@ -116,12 +117,12 @@ Result<JobResult> read(const JobTools &tools, const ClaimedJob &job, const std::
     const std::vector<Bundle::Value> values = bundle->values(work->keys);
     if (values.empty())
         return failure(ErrorCode::NotFound, u"The secret has none of the requested keys."_s);
-    if (values.size() > contract::mostKeysOfRead)
+    if (values.size() > contract::maxKeysOfRead)
         return failure(
             ErrorCode::InvalidValue,
             u"The secret has %L1 keys, but a request can read at most %L2. Request only the keys "
             "that you need."_s.arg(values.size())
-                .arg(contract::mostKeysOfRead));
+                .arg(contract::maxKeysOfRead));
     auto note = postAll(tools, job, *work, values, stop);
     if (!note)
         return failure(note);
@@ -150,12 +151,12 @@ core::Failure explained(const QString &what, const core::Error &error)
 
 QString noteOf(const QString &what, const QStringList &parts)
 {
-    constexpr qsizetype mostNamed = 10;
+    constexpr qsizetype maxNamed = 10;
     if (parts.isEmpty())
         return {};
-    QString note = what + u": "_s + parts.first(std::min(parts.size(), mostNamed)).join(u", "_s);
-    if (parts.size() > mostNamed)
-        note += u" and %1 more"_s.arg(parts.size() - mostNamed);
+    QString note = what + u": "_s + parts.first(std::min(parts.size(), maxNamed)).join(u", "_s);
+    if (parts.size() > maxNamed)
+        note += u" and %1 more"_s.arg(parts.size() - maxNamed);
     return note;
 }
 

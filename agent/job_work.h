@@ -31,7 +31,7 @@ struct Work
 
 /// Keeps the code ClaimLost, after which this agent must not report the job's outcome.
 template <typename T>
-core::Failure serverRefusal(const QString &what, const client::Answer<T> &failed)
+core::Failure serverRefusal(const QString &what, const client::ApiResult<T> &failed)
 {
     const client::ApiError &error = failed.error();
     const bool isLost = error.error.code == core::ErrorCode::ClaimLost;

@@ -14,8 +14,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qsizetype largestHead = 8 * 1024;
-constexpr qsizetype mostConnections = 16;
-constexpr std::chrono::seconds longestStay(5);
+constexpr qsizetype maxConnections = 16;
+constexpr std::chrono::seconds maxStay(5);
 
 QByteArray httpAnswer(const QByteArray &status, const QByteArray &type, const QByteArray &body)
 {
@@ -66,13 +66,13 @@ void LocalServer::greet()
 {
     while (QTcpSocket *socket = m_server.nextPendingConnection()) {
         // Close the oldest connection, so that idle connections cannot block a probe.
-        if (m_sockets.size() >= mostConnections)
+        if (m_sockets.size() >= maxConnections)
             drop(m_sockets.first());
         m_sockets.append(socket);
         socket->setReadBufferSize(largestHead + 1);
         connect(socket, &QTcpSocket::readyRead, this, [this, socket] { serve(socket); });
         connect(socket, &QTcpSocket::disconnected, this, [this, socket] { drop(socket); });
-        QTimer::singleShot(longestStay, socket, [this, socket] { drop(socket); });
+        QTimer::singleShot(maxStay, socket, [this, socket] { drop(socket); });
     }
 }
 

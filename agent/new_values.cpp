@@ -28,7 +28,7 @@ namespace {
 /// Attempts to fetch a value that was sealed to another key.
 constexpr int keyAttempts = 3;
 /// The limits of the server.
-constexpr int longestGenerated = 1024;
+constexpr int maxGeneratedLength = 1024;
 
 /// Opens a sealed value. A plaintext value is rejected as a downgrade. Returns Conflict if the
 /// value was sealed to another key.
@@ -84,7 +84,7 @@ Result<std::vector<NewValue>> generatedValuesFor(const JobTools &tools, const Cl
     for (auto value = wanted.begin(); value != wanted.end(); ++value) {
         const int length = value->toObject().value("length"_L1).toInt();
         const QString alphabet = value->toObject().value("alphabet"_L1).toString();
-        if (length < 1 || length > longestGenerated || alphabet.isEmpty() ||
+        if (length < 1 || length > maxGeneratedLength || alphabet.isEmpty() ||
             alphabet.size() > 256 || QString::fromLatin1(alphabet.toLatin1()) != alphabet)
             return failure(ErrorCode::InvalidValue,
                            u"The job is not valid: the value of the key %1 cannot be made."_s.arg(
@@ -126,7 +126,7 @@ Result<std::vector<NewValue>> earlierValuesFor(const JobTools &tools, const QJso
 
 /// Applications often ask a password for a character of each kind. A text of 12 letters and digits
 /// lacks one in one case of eight. Shorter texts would have to be drawn too often.
-constexpr int shortestOfAllKinds = 8;
+constexpr int minOfAllKinds = 8;
 
 /// Returns a bit for each kind of characters in the text: capital, small letter, digit, other.
 unsigned kindsIn(std::string_view text)
@@ -157,10 +157,10 @@ QString markFor(const JobTools &tools, const QUuid &jobId,
     if (values.empty())
         return {};
     // A buffer that grows would leave copies of the secrets behind.
-    constexpr qsizetype longestSize = 24;
-    qsizetype most = longestSize + viewOf(tools.privateKey).size();
+    constexpr qsizetype maxSizeLength = 24;
+    qsizetype most = maxSizeLength + viewOf(tools.privateKey).size();
     for (const auto &[key, bytes] : values)
-        most += 2 * longestSize + key.toUtf8().size() + viewOf(bytes).size();
+        most += 2 * maxSizeLength + key.toUtf8().size() + viewOf(bytes).size();
     QByteArray input;
     input.reserve(most);
     addSized(input, viewOf(tools.privateKey));
@@ -195,7 +195,7 @@ core::SecretBytes randomText(crypto::RandomSource &random, int length, const QBy
                         alphabet[static_cast<qsizetype>(byte % characters)]);
             }
         }
-    } while (length >= shortestOfAllKinds && kindsIn(text.view()) != wanted);
+    } while (length >= minOfAllKinds && kindsIn(text.view()) != wanted);
     return text;
 }
 

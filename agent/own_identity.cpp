@@ -32,7 +32,7 @@ SecretBytes makeOwnSecret(crypto::RandomSource &random)
 }
 
 /// The agent has no probes yet, so only the log shows why it waits.
-void noteWaiting(const client::Answer<QUuid> &answer)
+void noteWaiting(const client::ApiResult<QUuid> &answer)
 {
     if (!answer && answer.error().isTransient())
         process::logLine(
@@ -153,7 +153,7 @@ Result<void> OwnIdentity::enroll(AgentConfig &config, crypto::RandomSource &rand
         random, {}, [&](QObject *context, client::ApiCallback<QUuid> callback) {
             client::AgentApi::enroll(
                 http, config.endpoint, config.enrollmentToken, hashOfSecret(identity->m_secret),
-                context, [callback = std::move(callback)](client::Answer<QUuid> answer) {
+                context, [callback = std::move(callback)](client::ApiResult<QUuid> answer) {
                     noteWaiting(answer);
                     callback(std::move(answer));
                 });

@@ -16,8 +16,8 @@ namespace sb::agent {
 /// Awaits `start(context, callback)`. Retries transient errors until `stop` is requested. Only for
 /// idempotent calls.
 template <typename T, typename Start>
-client::Answer<T> callWithRetry(crypto::RandomSource &random, const std::stop_token &stop,
-                                Start start)
+client::ApiResult<T> callWithRetry(crypto::RandomSource &random, const std::stop_token &stop,
+                                   Start start)
 {
     client::Backoff backoff(
         random, {.first = std::chrono::milliseconds(200), .most = std::chrono::seconds(10)});
@@ -31,16 +31,16 @@ client::Answer<T> callWithRetry(crypto::RandomSource &random, const std::stop_to
 
 /// Longest time for retries of a provider call. After it the job is released, so that its slot is
 /// free for other jobs.
-constexpr std::chrono::seconds longestRetry{5};
+constexpr std::chrono::seconds maxRetry{5};
 /// The same for a page of a listing. Without it, the whole listing would begin again.
-constexpr std::chrono::seconds longestPageRetry{30};
+constexpr std::chrono::seconds maxPageRetry{30};
 
 /// Calls a provider and retries Unavailable until `stop` is requested. After `longest` the error
 /// becomes placeTrouble(), so that an approved job is released and not failed. T may be void.
 template <typename T>
 core::Result<T> retryProvider(crypto::RandomSource &random, const std::stop_token &stop,
                               const std::function<core::Result<T>()> &ask,
-                              std::chrono::seconds longest = longestRetry)
+                              std::chrono::seconds longest = maxRetry)
 {
     client::Backoff backoff(
         random, {.first = std::chrono::milliseconds(250), .most = std::chrono::seconds(8)});

@@ -9,15 +9,15 @@ namespace sb::agent {
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
-using client::Answer;
 using client::ApiCallback;
+using client::ApiResult;
 
 namespace {
 
 /// The server accepts a completion after the end of the lease until another agent claims the job.
 /// The agent retries for this long.
 constexpr auto completionGrace = 60s;
-constexpr auto shortestRenewal = 200ms;
+constexpr auto minRenewal = 200ms;
 
 } // namespace
 
@@ -36,7 +36,7 @@ QString toWord(JobOutcome outcome)
     return u"lost"_s;
 }
 
-RunningJob::RunningJob(const JobSurroundings &surroundings, const client::AgentApi &api,
+RunningJob::RunningJob(const JobContext &surroundings, const client::AgentApi &api,
                        client::ClaimedJob job)
     : m_surroundings(surroundings), m_transport(surroundings.transport),
       m_agentSecret(surroundings.agentSecret.clone()), m_api(api), m_job(std::move(job)),
@@ -62,24 +62,25 @@ void RunningJob::setLease(BootClock::time_point since, std::chrono::milliseconds
     m_leaseEndsAt = since + lease;
     const auto left = std::max<std::chrono::milliseconds>(
         std::chrono::floor<std::chrono::milliseconds>(since + lease - BootClock::now()), 0ms);
-    m_renewal.start(std::max<std::chrono::milliseconds>(left / 3, shortestRenewal));
+    m_renewal.start(std::max<std::chrono::milliseconds>(left / 3, minRenewal));
     m_leaseEnd.start(left);
 }
 
 void RunningJob::renew()
 {
     const auto asked = BootClock::now();
-    m_api.renew(m_job.claim, this, [this, asked](const Answer<std::chrono::milliseconds> &lease) {
-        // Counted from the question: a frozen agent may read the answer long after the server has
-        // sent it.
-        if (lease)
-            setLease(asked, *lease);
-        else if (lease.error().codeName == "claim_lost"_L1)
-            loseLease();
-        else // the lease is still valid, so try again before it ends
-            m_renewal.start(
-                std::max<std::chrono::milliseconds>(m_job.leaseLeft / 6, shortestRenewal));
-    });
+    m_api.renew(m_job.claim, this,
+                [this, asked](const ApiResult<std::chrono::milliseconds> &lease) {
+                    // Counted from the question: a frozen agent may read the answer long after the
+                    // server has sent it.
+                    if (lease)
+                        setLease(asked, *lease);
+                    else if (lease.error().codeName == "claim_lost"_L1)
+                        loseLease();
+                    else // the lease is still valid, so try again before it ends
+                        m_renewal.start(
+                            std::max<std::chrono::milliseconds>(m_job.leaseLeft / 6, minRenewal));
+                });
 }
 
 /// Another agent may now work on the same target, so this job must not write any more.

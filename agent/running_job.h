@@ -26,7 +26,7 @@ enum class JobOutcome {
 };
 
 /// Shared by all jobs of an agent. Must outlive them.
-struct JobSurroundings
+struct JobContext
 {
     const AgentConfig &config;
     /// Belongs to the agent's thread too.
@@ -44,8 +44,7 @@ class RunningJob : public QObject
 
 public:
     /// Starts the job at once. `api` belongs to the calling thread, which renews the lease.
-    RunningJob(const JobSurroundings &surroundings, const client::AgentApi &api,
-               client::ClaimedJob job);
+    RunningJob(const JobContext &surroundings, const client::AgentApi &api, client::ClaimedJob job);
     /// Waits for the thread to end.
     ~RunningJob() override;
 
@@ -73,7 +72,7 @@ private:
     [[nodiscard]] JobOutcome release(const client::AgentApi &api, const QString &storeTrouble,
                                      const std::stop_token &stop) const;
 
-    const JobSurroundings &m_surroundings;
+    const JobContext &m_surroundings;
     const client::TransportSettings m_transport;
     const core::SecretBytes m_agentSecret;
     const client::AgentApi &m_api;

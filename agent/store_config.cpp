@@ -16,7 +16,7 @@ using process::SettingSource;
 
 namespace {
 
-constexpr qsizetype longestClusterName = 253;
+constexpr qsizetype maxClusterNameLength = 253;
 
 /// Reads the login for Vault, which must use exactly one method.
 void readVaultLogin(SettingSource &settings, bool isNeeded, vault::Credentials &login)
@@ -178,7 +178,7 @@ QUrl endpointFrom(SettingSource &settings, const QString &name, bool isRequired,
     return url;
 }
 
-QString faultOfFile(const core::Error &error)
+QString validateFile(const core::Error &error)
 {
     return error.message.front().isLower() ? error.message : u"cannot be used. "_s + error.message;
 }
@@ -190,7 +190,7 @@ QList<QSslCertificate> certificatesFrom(SettingSource &settings, const QString &
         return {};
     auto certificates = client::caCertificatesFrom(*path);
     if (!certificates) {
-        settings.addProblem(name, faultOfFile(certificates.error()));
+        settings.addProblem(name, validateFile(certificates.error()));
         return {};
     }
     return std::move(*certificates);
@@ -199,11 +199,12 @@ QList<QSslCertificate> certificatesFrom(SettingSource &settings, const QString &
 void readStores(SettingSource &settings, bool mayBePlain, StoreSettings &stores)
 {
     stores.clusterName = settings.text(u"SB_CLUSTER_NAME"_s).value_or(QString());
-    if (!stores.clusterName.isEmpty() && (stores.clusterName.toUtf8().size() > longestClusterName ||
-                                          !isListable(stores.clusterName)))
+    if (!stores.clusterName.isEmpty() &&
+        (stores.clusterName.toUtf8().size() > maxClusterNameLength ||
+         !isListable(stores.clusterName)))
         settings.addProblem(
             u"SB_CLUSTER_NAME"_s,
-            u"must have 1 to %1 bytes and no control characters"_s.arg(longestClusterName));
+            u"must have 1 to %1 bytes and no control characters"_s.arg(maxClusterNameLength));
     readFileRoot(settings, stores.fileRoot);
     readVault(settings, mayBePlain, stores.vault);
     readAws(settings, mayBePlain, stores.aws);

@@ -51,7 +51,7 @@ struct StoreSettings
 [[nodiscard]] QList<QSslCertificate> certificatesFrom(process::SettingSource &settings,
                                                       const QString &name);
 /// A rule for the file, such as `must have a certificate`, continues the name of the setting.
-[[nodiscard]] QString faultOfFile(const core::Error &error);
+[[nodiscard]] QString validateFile(const core::Error &error);
 
 /// Reads the variables of stores into `stores`.
 void readStores(process::SettingSource &settings, bool mayBePlain, StoreSettings &stores);

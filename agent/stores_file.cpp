@@ -15,7 +15,7 @@ using process::SettingSource;
 namespace {
 
 const QString storesFile = u"SB_STORES_FILE"_s;
-constexpr std::size_t mostStores = 100;
+constexpr std::size_t maxStores = 100;
 
 /// One entry of the file. Its settings have the names of the variables.
 struct StoreEntry
@@ -35,7 +35,7 @@ std::vector<StoreEntry> entriesIn(const std::string &text, QString &fault)
     const YAML::Node root = YAML::Load(text);
     const YAML::Node list = root.IsMap() ? root["stores"] : YAML::Node();
     std::vector<StoreEntry> entries;
-    if (!list.IsDefined() || !list.IsSequence() || list.size() == 0 || list.size() > mostStores) {
+    if (!list.IsDefined() || !list.IsSequence() || list.size() == 0 || list.size() > maxStores) {
         fault = u"must have a list “stores” with 1 to 100 entries"_s;
         return entries;
     }

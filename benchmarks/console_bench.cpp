@@ -20,7 +20,7 @@ using namespace sb;
 
 namespace {
 
-constexpr int patienceMillis = 120'000;
+constexpr int timeoutMillis = 120'000;
 
 double monotonicMillis()
 {
@@ -34,7 +34,7 @@ bool waitFor(const std::function<bool()> &condition)
     QElapsedTimer clock;
     clock.start();
     while (!condition()) {
-        if (clock.elapsed() > patienceMillis)
+        if (clock.elapsed() > timeoutMillis)
             return false;
         QApplication::processEvents(QEventLoop::WaitForMoreEvents, 5);
     }
@@ -52,7 +52,7 @@ public:
         m_timer.start(1);
     }
 
-    qint64 longestGap()
+    qint64 maxGap()
     {
         beat();
         return m_longest;
@@ -133,7 +133,7 @@ int filter(int rows)
     const double back = timed([&] { panel.quickFilter().clear(); });
     const double sorted = timed([&] { panel.view().sortByColumn(1, Qt::AscendingOrder); });
     std::printf("%.1f %.1f %.1f %.1f %lld\n", first, further, back, sorted,
-                static_cast<long long>(heartbeat.longestGap()));
+                static_cast<long long>(heartbeat.maxGap()));
     return 0;
 }
 

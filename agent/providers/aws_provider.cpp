@@ -29,7 +29,7 @@ namespace {
 constexpr std::chrono::seconds cleaningTimeout{5};
 /// Room for 64 KiB in which JSON escapes each byte, and for one page of a listing.
 constexpr qint64 largestAwsAnswer = 4 * 1024 * 1024;
-constexpr qsizetype mostAwsValues = 1'000'000;
+constexpr qsizetype maxAwsValues = 1'000'000;
 constexpr int awsPageSize = 100;
 
 const QString currentLabel = u"AWSCURRENT"_s;
@@ -129,7 +129,7 @@ Result<void> checkAwsTarget(const Target &target)
     if (target.secretRef.startsWith("arn:"_L1, Qt::CaseInsensitive))
         return failure(ErrorCode::InvalidValue,
                        u"The secret must be given by its name, not by its ARN."_s);
-    const QString fault = api::faultOfStoreName(u"aws-sm", target.secretRef);
+    const QString fault = api::validateStoreName(u"aws-sm", target.secretRef);
     return fault.isEmpty() ? Result<void>() : failure(ErrorCode::InvalidValue, fault);
 }
 
@@ -208,7 +208,7 @@ Result<JsonDocument> AwsProvider::call(const QByteArray &operation, QByteArray b
         return awsRefusal(
             *answer,
             {.operation = operation, .region = m_region, .now = QDateTime::currentDateTimeUtc()});
-    auto document = JsonDocument::parseObject(answer->body, mostAwsValues);
+    auto document = JsonDocument::parseObject(answer->body, maxAwsValues);
     core::wipe(answer->body);
     return document ? std::move(document) : awsNonsense();
 }
@@ -525,7 +525,7 @@ Result<std::vector<ListedSecret>> AwsProvider::list(const ListTarget &target,
         const auto page = retryProvider<JsonDocument>(
             m_random, stop,
             [&] { return call("ListSecrets", awsPageBody(prefix, tags, next), stop); },
-            longestPageRetry);
+            maxPageRetry);
         if (!page)
             return failure(page);
         const JsonNode answer = page->root();

@@ -14,7 +14,7 @@ namespace sb::agent {
 using namespace Qt::StringLiterals;
 using core::ErrorCode;
 using core::failure;
-using outbound::HttpsAnswer;
+using outbound::HttpsResponse;
 
 namespace {
 
@@ -22,9 +22,9 @@ constexpr int tooLarge = 413;
 constexpr int awsTooManyCalls = 429;
 constexpr int awsFirstServerFault = 500;
 /// AWS accepts signatures within five minutes of its own time.
-constexpr qint64 mostSkewSeconds = 270;
+constexpr qint64 maxSkewSeconds = 270;
 
-QString awsMessageOf(const HttpsAnswer &answer)
+QString awsMessageOf(const HttpsResponse &answer)
 {
     const auto body = codec::JsonDocument::parseObject(answer.body);
     if (!body)
@@ -34,7 +34,7 @@ QString awsMessageOf(const HttpsAnswer &answer)
 }
 
 /// Returns by how many seconds this machine's clock is ahead of AWS. Empty without a Date header.
-std::optional<qint64> skewOf(const HttpsAnswer &answer, const QDateTime &now)
+std::optional<qint64> skewOf(const HttpsResponse &answer, const QDateTime &now)
 {
     const auto date = answer.header("date");
     if (!date)
@@ -121,9 +121,9 @@ core::Failure awsDeletion()
                    "restore-secret”, then request the change again."_s);
 }
 
-core::Failure awsRefusal(const HttpsAnswer &answer, const AwsCall &call)
+core::Failure awsRefusal(const HttpsResponse &answer, const AwsCall &call)
 {
-    const QString fault = aws::faultOf(answer);
+    const QString fault = aws::errorTextOf(answer);
     if (answer.status == awsTooManyCalls)
         return failure(ErrorCode::Unavailable, u"AWS limits the rate of calls (%1)."_s.arg(fault));
     if (answer.status >= awsFirstServerFault)
@@ -136,7 +136,7 @@ core::Failure awsRefusal(const HttpsAnswer &answer, const AwsCall &call)
     const QString message = awsMessageOf(answer);
     const auto skew = skewOf(answer, call.now);
     const bool isOfTime = fault == "RequestExpired"_L1 || fault == "InvalidSignatureException"_L1;
-    if (isOfTime && skew && std::abs(*skew) > mostSkewSeconds)
+    if (isOfTime && skew && std::abs(*skew) > maxSkewSeconds)
         return clockTrouble(*skew);
     if (const auto trouble = credentialsTrouble(fault, message, call))
         return *trouble;

@@ -214,7 +214,7 @@ Result<AwsValue> awsValueOf(const Target &target, const StoredSecret &before,
         return value;
     if (value->bytes.isEmpty())
         return failure(ErrorCode::InvalidValue, u"AWS does not accept an empty value."_s);
-    const std::size_t most = api::mostBytesOfSecret(u"aws-sm").value();
+    const std::size_t most = api::maxBytesOfSecret(u"aws-sm").value();
     // The size would tell the requester the length of values that they may not see.
     if (value->bytes.size() > most)
         return failure(

@@ -29,7 +29,7 @@ using core::SecretBytes;
 namespace {
 
 constexpr off_t largestBundle = 64 * 1024 * 1024;
-constexpr std::chrono::seconds longestLockWait(10);
+constexpr std::chrono::seconds maxLockWait(10);
 constexpr std::chrono::milliseconds lockPause(10);
 constexpr const char *lockName = ".lock";
 /// Size of an ordinary secret.
@@ -136,7 +136,7 @@ Result<Place> placeOf(const QString &root, const Target &target, Missing missing
                 "slashes."_s);
     }
     const QString file = segments.takeLast();
-    if (const QString fault = api::faultOfStoreName(u"file", target.secretRef); !fault.isEmpty())
+    if (const QString fault = api::validateStoreName(u"file", target.secretRef); !fault.isEmpty())
         return failure(ErrorCode::InvalidValue, fault);
     auto top = openRoot(root);
     if (!top)
@@ -198,7 +198,7 @@ Result<StoredSecret> readAt(const Place &place)
                         .shownVersion = QString::number(changeTimeOf(facts))};
 }
 
-/// Serialises all writers of a root, in this and other processes. Gives up after `longestLockWait`
+/// Serialises all writers of a root, in this and other processes. Gives up after `maxLockWait`
 /// or on `stop`, so that a held lock blocks neither the job nor the agent's shutdown.
 Result<Descriptor> lockRoot(const QString &root, const std::stop_token &stop)
 {
@@ -206,7 +206,7 @@ Result<Descriptor> lockRoot(const QString &root, const std::stop_token &stop)
                            O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600));
     if (!lock.isOpen())
         return writeTrouble(rootFault(root));
-    const auto until = std::chrono::steady_clock::now() + longestLockWait;
+    const auto until = std::chrono::steady_clock::now() + maxLockWait;
     while (::flock(lock.number(), LOCK_EX | LOCK_NB) != 0) {
         if (errno != EWOULDBLOCK && errno != EINTR)
             return systemFailure(u"SB_FILE_ROOT cannot be locked"_s);

@@ -13,14 +13,14 @@ namespace {
 
 constexpr const char *accessList = "system.posix_acl_access";
 /// Larger than any realistic access list.
-constexpr std::size_t longestList = 8192;
+constexpr std::size_t maxList = 8192;
 
 constexpr uid_t unchanged = static_cast<uid_t>(-1);
 
 /// Returns the size of the copied list, 0 if there is none, or -1 with errno.
 ssize_t copyAccessList(int from, int to)
 {
-    std::array<char, longestList> list{};
+    std::array<char, maxList> list{};
     const ssize_t size = ::fgetxattr(from, accessList, list.data(), list.size());
     if (size < 0)
         return errno == ENODATA || errno == ENOTSUP ? 0 : -1;

@@ -17,7 +17,7 @@ using core::SecretBytes;
 
 namespace {
 
-constexpr auto longestRun = 30s;
+constexpr auto maxRun = 30s;
 constexpr auto stopCheck = 100ms;
 /// A new pass is fetched this long before the old one expires.
 constexpr qint64 renewSeconds = 60;
@@ -25,7 +25,7 @@ constexpr qint64 renewSeconds = 60;
 /// Returns false if the program does not end in time or if `stop` is requested.
 bool awaitEnd(QProcess &process, const std::stop_token &stop)
 {
-    const auto end = std::chrono::steady_clock::now() + longestRun;
+    const auto end = std::chrono::steady_clock::now() + maxRun;
     while (
         !process.waitForFinished(static_cast<int>(std::chrono::milliseconds(stopCheck).count()))) {
         if (process.state() == QProcess::NotRunning)

@@ -27,13 +27,13 @@ using core::SecretBytes;
 
 namespace {
 
-constexpr qsizetype mostListedValues = 2'000'000;
+constexpr qsizetype maxListedValues = 2'000'000;
 /// Annotation with the job that wrote the Secret last.
 const QString jobNote = u"secret-broker/job"_s;
 /// Annotation with the latest writes of agents, newest first: the version that each replaced, a
 /// colon, and its job.
 const QString writesNote = u"secret-broker/writes"_s;
-constexpr qsizetype mostWritesNoted = 20;
+constexpr qsizetype maxWritesNoted = 20;
 /// Stands in the version of a StoredSecret if another client may have written after this agent.
 const QString othersWrote = u"others"_s;
 
@@ -48,7 +48,7 @@ Result<SecretPlace> secretPlaceOf(const Target &target)
 {
     if (const auto known = checkOptionNames(u"kubernetes"_s, target.config); !known)
         return failure(known);
-    const QString fault = api::faultOfStoreName(u"kubernetes", target.secretRef);
+    const QString fault = api::validateStoreName(u"kubernetes", target.secretRef);
     if (!fault.isEmpty())
         return failure(ErrorCode::InvalidValue, fault);
     return SecretPlace{.nameSpace = target.secretRef.section(u'/', 0, 0),
@@ -155,7 +155,7 @@ QJsonObject notesAfter(const QUuid &jobId, const StoredSecret &before)
     QStringList writes = notedWrites(before);
     writes.prepend(versionIn(before) + u':' + core::toText(jobId));
     return {{jobNote, core::toText(jobId)},
-            {writesNote, writes.first(std::min(writes.size(), mostWritesNoted)).join(u' ')}};
+            {writesNote, writes.first(std::min(writes.size(), maxWritesNoted)).join(u' ')}};
 }
 
 Result<void> checkKeys(const SecretBytes &changes)
@@ -164,7 +164,7 @@ Result<void> checkKeys(const SecretBytes &changes)
     if (!members)
         return failure(members);
     for (const ObjectMember &member : *members) {
-        const QString fault = api::faultOfStoreKey(u"kubernetes", member.name);
+        const QString fault = api::validateStoreKey(u"kubernetes", member.name);
         if (!fault.isEmpty())
             return failure(ErrorCode::InvalidValue, fault);
     }
@@ -183,7 +183,7 @@ Result<void> checkSize(const SecretBytes &content)
         const std::size_t end = text.find_last_not_of('=');
         bytes += end == std::string_view::npos ? 0 : (end + 1) * 3 / 4;
     }
-    const std::size_t most = api::mostBytesOfSecret(u"kubernetes").value();
+    const std::size_t most = api::maxBytesOfSecret(u"kubernetes").value();
     if (bytes <= most)
         return {};
     // The size would tell the requester the length of values that they may not see.
@@ -266,7 +266,7 @@ ListedSecret listedSecretFrom(const JsonNode &metadata)
 Result<QString> addPage(const HttpResponse &response, const QString &prefix,
                         std::vector<ListedSecret> &listed)
 {
-    const auto page = JsonDocument::parseObject(response.text(), mostListedValues);
+    const auto page = JsonDocument::parseObject(response.text(), maxListedValues);
     if (!page || !page->root().member(u"items"))
         return kubernetesNonsense();
     for (const JsonNode &item : elementsIn(page->root(), u"items")) {
@@ -407,7 +407,7 @@ Result<void> KubernetesProvider::listNamespace(KubernetesChannel &channel, const
                              *page, u"list the Secrets of the namespace "_s + name))
                        : std::move(page);
         };
-        const auto response = retryProvider<HttpResponse>(m_random, stop, ask, longestPageRetry);
+        const auto response = retryProvider<HttpResponse>(m_random, stop, ask, maxPageRetry);
         if (!response)
             return failure(response);
         auto following = addPage(*response, prefix, listed);

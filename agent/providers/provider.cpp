@@ -108,24 +108,24 @@ core::Result<void> addListed(std::vector<ListedSecret> &listed, std::optional<Li
 {
     if (!found)
         return {};
-    if (listed.size() == mostListed)
+    if (listed.size() == maxListed)
         return core::failure(
             core::ErrorCode::InvalidValue,
-            u"There are more than %1 secrets. Limit the job with a scope."_s.arg(mostListed));
+            u"There are more than %1 secrets. Limit the job with a scope."_s.arg(maxListed));
     listed.push_back(std::move(*found));
     return {};
 }
 
 bool isListable(const QString &secretRef)
 {
-    constexpr qsizetype longestRef = 1024;
+    constexpr qsizetype maxRefLength = 1024;
     // The server has the same rule: no control characters (C0, DEL, C1), no line or paragraph
     // separators, and no characters that reorder text.
     const auto isHidden = [](QChar c) {
         return c.category() == QChar::Other_Control || c.category() == QChar::Separator_Line ||
                c.category() == QChar::Separator_Paragraph || c.category() == QChar::Other_Format;
     };
-    return !secretRef.trimmed().isEmpty() && secretRef.toUtf8().size() <= longestRef &&
+    return !secretRef.trimmed().isEmpty() && secretRef.toUtf8().size() <= maxRefLength &&
            std::none_of(secretRef.begin(), secretRef.end(), isHidden);
 }
 

@@ -150,9 +150,9 @@ struct ListedSecret
                                                   const QJsonObject &config);
 
 /// A longer listing fails. A partial report would mark the unreported secrets as missing.
-inline constexpr std::size_t mostListed = 200'000;
+inline constexpr std::size_t maxListed = 200'000;
 inline constexpr int deepestListed = 32;
-/// Appends `found` if it is set. Returns InvalidValue beyond `mostListed`.
+/// Appends `found` if it is set. Returns InvalidValue beyond `maxListed`.
 [[nodiscard]] core::Result<void> addListed(std::vector<ListedSecret> &listed,
                                            std::optional<ListedSecret> found);
 
@@ -241,7 +241,7 @@ public:
     [[nodiscard]] virtual core::Result<Settled>
     settle(const Target &target, const QString &version, const StoredSecret &now,
            const std::function<Holds(const StoredSecret &)> &holds, const std::stop_token &stop);
-    /// Returns names and metadata of all secrets of the target, at most `mostListed`. Returns
+    /// Returns names and metadata of all secrets of the target, at most `maxListed`. Returns
     /// InvalidValue for more.
     [[nodiscard]] virtual core::Result<std::vector<ListedSecret>>
     list(const ListTarget &target, const std::stop_token &stop) = 0;

@@ -28,7 +28,7 @@ constexpr std::chrono::seconds callTimeout(15);
 /// Vault returns all names of a folder in one answer.
 constexpr qint64 largestListing = 32 * 1024 * 1024;
 
-Result<HttpResponse> resultOf(client::Answer<HttpResponse> answer)
+Result<HttpResponse> resultOf(client::ApiResult<HttpResponse> answer)
 {
     if (answer)
         return std::move(*answer);
@@ -93,7 +93,7 @@ std::vector<Result<HttpResponse>> VaultChannel::sendAll(const std::vector<VaultC
         [&](QObject *context, const auto &done) {
             for (std::size_t at = 0; at < calls.size(); ++at) {
                 m_http.send(requestFor(calls[at], token), context,
-                            [&answers, &open, at, done](client::Answer<HttpResponse> answer) {
+                            [&answers, &open, at, done](client::ApiResult<HttpResponse> answer) {
                                 answers[at] = resultOf(std::move(answer));
                                 if (--open == 0)
                                     done({});
@@ -107,12 +107,12 @@ std::vector<Result<HttpResponse>> VaultChannel::sendAll(const std::vector<VaultC
 vault::Send VaultChannel::sender()
 {
     return [this](const vault::Call &call, const SecretBytes &token,
-                  const std::stop_token &stop) -> Result<vault::Answer> {
+                  const std::stop_token &stop) -> Result<vault::Response> {
         auto response = send(
             {.method = call.method, .path = u"/v1/"_s + call.path, .body = call.body}, token, stop);
         if (!response)
             return failure(response);
-        return vault::Answer{.status = response->status, .body = std::move(response->body)};
+        return vault::Response{.status = response->status, .body = std::move(response->body)};
     };
 }
 

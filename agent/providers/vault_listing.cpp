@@ -20,7 +20,7 @@ using core::Result;
 namespace {
 
 /// Limit for the JSON values in one folder's listing, with room for the surrounding members.
-constexpr qsizetype mostNames = static_cast<qsizetype>(mostListed) + 1000;
+constexpr qsizetype maxNames = static_cast<qsizetype>(maxListed) + 1000;
 constexpr int forbidden = 403;
 
 QJsonObject labelsOf(const JsonNode &data)
@@ -64,16 +64,16 @@ core::Failure tooManyNames()
     return failure(
         ErrorCode::InvalidValue,
         u"A folder has more than %1 names. Limit the job with a scope that excludes it."_s.arg(
-            mostListed));
+            maxListed));
 }
 
 Result<QStringList> namesFrom(const HttpResponse &response)
 {
     if (response.status == 404)
         return QStringList();
-    const auto body = codec::JsonDocument::parseObject(response.text(), mostNames);
+    const auto body = codec::JsonDocument::parseObject(response.text(), maxNames);
     // Only a listing with too many names has that many commas.
-    if (!body && response.text().count(',') >= mostNames)
+    if (!body && response.text().count(',') >= maxNames)
         return tooManyNames();
     const auto data = body ? objectIn(body->root(), u"data") : std::nullopt;
     const auto keys = data ? data->member(u"keys") : std::nullopt;

@@ -211,7 +211,7 @@ Result<std::vector<HttpResponse>> VaultProvider::callAll(VaultChannel &channel,
 {
     const vault::Send send = channel.sender();
     const auto token = retryProvider<SecretBytes>(
-        m_random, stop, [&] { return m_session.token(send, stop); }, longestPageRetry);
+        m_random, stop, [&] { return m_session.token(send, stop); }, maxPageRetry);
     if (!token)
         return failure(token);
     std::vector<HttpResponse> answers;
@@ -229,7 +229,7 @@ Result<std::vector<HttpResponse>> VaultProvider::callAll(VaultChannel &channel,
             return response && response->status == 403 ? std::move(response)
                                                        : found(std::move(response));
         };
-        auto answer = retryProvider<HttpResponse>(m_random, stop, ask, longestPageRetry);
+        auto answer = retryProvider<HttpResponse>(m_random, stop, ask, maxPageRetry);
         if (!answer)
             return failure(answer);
         answers.push_back(std::move(*answer));

@@ -21,7 +21,7 @@ namespace names = contract::query_names;
 namespace {
 
 /// The server sends rows without pauses, except while it scans for matches.
-constexpr std::chrono::seconds longestSilence{60};
+constexpr std::chrono::seconds maxSilence{60};
 
 client::HttpRequest requestFor(const Session &session, const client::Query &filters,
                                const core::SecretBytes &token)
@@ -74,7 +74,7 @@ int exportAudit(Session &session, const Invocation &given)
             filters.emplace_back(name, given.value(option));
     }
     const std::unique_ptr<HttpStream> stream(
-        session.http().open(requestFor(session, filters, token), longestSilence));
+        session.http().open(requestFor(session, filters, token), maxSilence));
     QEventLoop loop;
     ExportedLines lines;
     QObject::connect(stream.get(), &HttpStream::received, &loop, [&](const QByteArray &bytes) {

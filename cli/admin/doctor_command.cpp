@@ -23,7 +23,7 @@
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
-using client::Answer;
+using client::ApiResult;
 using client::HttpResponse;
 namespace routes = contract::routes;
 
@@ -75,7 +75,7 @@ private:
     bool m_isGood = true;
 };
 
-Answer<HttpResponse> ask(const Session &session, client::HttpClient &http, const char *route)
+ApiResult<HttpResponse> ask(const Session &session, client::HttpClient &http, const char *route)
 {
     QUrl url = session.server();
     url.setPath(url.path() + QString::fromLatin1(route));
@@ -124,7 +124,7 @@ void checkCertificate(Report &report, const Session &session)
 }
 
 /// Prints one line for each readiness check that failed on the server.
-void checkReadiness(Report &report, const Answer<HttpResponse> &answer)
+void checkReadiness(Report &report, const ApiResult<HttpResponse> &answer)
 {
     if (answer && answer->status == 200) {
         report.good(u"readiness"_s, u"Database, schema, audit trail and key service work"_s);
@@ -181,7 +181,7 @@ void checkSweepers(Report &report, const std::map<QByteArray, double> &runs)
         report.good(u"sweepers"_s, u"%1 periodic tasks work"_s.arg(working.size()));
 }
 
-void checkMetrics(Report &report, const Answer<HttpResponse> &answer)
+void checkMetrics(Report &report, const ApiResult<HttpResponse> &answer)
 {
     if (!answer || answer->status != 200) {
         report.pass(

@@ -40,7 +40,7 @@ std::vector<Column> keyColumns()
 }
 
 /// The server skips rows that are in use. A later pass finds them free.
-constexpr int mostPasses = 5;
+constexpr int maxPasses = 5;
 constexpr std::chrono::seconds pause{1};
 
 struct Moved
@@ -130,7 +130,7 @@ int rewrap(Session &session, const Invocation &)
     Moved moved;
     for (int pass = 1;; ++pass) {
         passOnce(session, moved);
-        if (moved.remaining <= moved.failed || pass == mostPasses)
+        if (moved.remaining <= moved.failed || pass == maxPasses)
             break;
         std::this_thread::sleep_for(pause);
     }

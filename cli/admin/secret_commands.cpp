@@ -75,7 +75,7 @@ QJsonValue endedDiscovery(Session &session, const QString &id)
 {
     constexpr std::chrono::milliseconds lookInterval(500);
     // An agent that is online and has no other work takes a job at once.
-    const QDeadlineTimer patience(std::chrono::seconds(3));
+    const QDeadlineTimer timeout(std::chrono::seconds(3));
     const QString path = contract::pathOf(routes::job, {id});
     for (QString said;;) {
         QJsonValue job = session.get(path).value;
@@ -86,7 +86,7 @@ QJsonValue endedDiscovery(Session &session, const QString &id)
         if (why.isEmpty())
             why = u"No agent has taken it yet. “sbctl agent list” shows the agents and their "
                   u"stores."_s;
-        if (isQueued && patience.hasExpired() && why != said) {
+        if (isQueued && timeout.hasExpired() && why != said) {
             printNote(u"The discovery waits. %1 Ctrl+C leaves it in the queue."_s.arg(why));
             said = why;
         }

@@ -178,7 +178,7 @@ QString completionText(const Completion &completion)
 {
     if (completion.wantsFiles)
         return u":files\n"_s;
-    constexpr qsizetype longestDescription = 60;
+    constexpr qsizetype maxDescriptionLength = 60;
     QString text;
     for (const auto &[value, about] : completion.candidates) {
         // A shell would insert the escaped text, which is not the name.
@@ -186,8 +186,8 @@ QString completionText(const Completion &completion)
             continue;
         text += value;
         if (!about.isEmpty())
-            text += u'\t' + (about.size() > longestDescription
-                                 ? harmless(about.first(longestDescription - 1)) + u'…'
+            text += u'\t' + (about.size() > maxDescriptionLength
+                                 ? harmless(about.first(maxDescriptionLength - 1)) + u'…'
                                  : harmless(about));
         text += u'\n';
     }

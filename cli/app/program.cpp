@@ -26,7 +26,7 @@ Result<QString> settingOf(const QString &name, const QProcessEnvironment &enviro
                           const QString &fallback = {})
 {
     const QString value = environment.value(name, fallback).trimmed();
-    const QString quotes = core::faultOfQuotes(name, value);
+    const QString quotes = core::validateQuotes(name, value);
     return quotes.isEmpty() ? Result<QString>(value) : failure(ErrorCode::InvalidValue, quotes);
 }
 

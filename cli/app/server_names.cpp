@@ -13,7 +13,7 @@
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
-using client::JsonAnswer;
+using client::JsonResponse;
 using client::PeopleCallback;
 using client::Query;
 namespace routes = contract::routes;
@@ -22,7 +22,7 @@ namespace names = contract::query_names;
 namespace {
 
 /// A user who presses Tab does not wait longer.
-constexpr std::chrono::milliseconds longestWait{1500};
+constexpr std::chrono::milliseconds maxWait{1500};
 /// Enough to tell the objects of a list apart. A complete id would fill the line.
 constexpr qsizetype shortId = 8;
 
@@ -143,9 +143,9 @@ private:
         QTimer timer;
         timer.setSingleShot(true);
         QObject::connect(&timer, &QTimer::timeout, [&giveUp] { giveUp.request_stop(); });
-        timer.start(longestWait);
-        const auto answer = client::await<JsonAnswer>(
-            [&](QObject *context, PeopleCallback<JsonAnswer> callback) {
+        timer.start(maxWait);
+        const auto answer = client::await<JsonResponse>(
+            [&](QObject *context, PeopleCallback<JsonResponse> callback) {
                 m_session.api().get(path, query, context, std::move(callback));
             },
             giveUp.get_token());

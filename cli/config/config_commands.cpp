@@ -91,14 +91,14 @@ Proposal propose(Session &session, const Invocation &given)
 /// Prints one line for each reason, with the first few steps that it concerns.
 void showDenied(const Proposal &proposal)
 {
-    constexpr qsizetype mostNamed = 5;
+    constexpr qsizetype maxNamed = 5;
     std::map<QString, QStringList> titles;
     for (const auto &[at, denial] : proposal.review.denied)
         titles[denial.reason].append(titleOf(proposal.steps[at].object, proposal.steps[at].name));
     for (const auto &[reason, denied] : titles) {
-        QString named = denied.mid(0, mostNamed).join(u", "_s);
-        if (denied.size() > mostNamed)
-            named += u" and %1 more"_s.arg(denied.size() - mostNamed);
+        QString named = denied.mid(0, maxNamed).join(u", "_s);
+        if (denied.size() > maxNamed)
+            named += u" and %1 more"_s.arg(denied.size() - maxNamed);
         printLine(u"Not allowed: %1. %2"_s.arg(named, reason));
     }
     if (proposal.lacksGrants)

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// The server accepts 4 MiB.
-constexpr qsizetype mostBytes = 3 * 1024 * 1024;
+constexpr qsizetype maxBytes = 3 * 1024 * 1024;
 
 /// The calls of the steps as the body of one request. Objects that do not exist yet have made-up
 /// ids.
@@ -25,7 +25,7 @@ public:
     /// Returns false if there is no room left.
     bool add(std::size_t index, const ConfigStep &step)
     {
-        if (m_bytes > mostBytes)
+        if (m_bytes > maxBytes)
             return false;
         if (step.kind != StepKind::Create) {
             addCall(index, changeOf(m_state, step));
@@ -78,8 +78,8 @@ Trial trySteps(Session &session, const ConfigState &state, const std::vector<Con
                                .path = contract::pathOf(contract::routes::dryRun),
                                .body = script.body()};
     // Nothing is changed, so the call can be repeated.
-    auto answer = session.waitWithRetry<client::DocumentAnswer>(
-        [&](QObject *context, client::PeopleCallback<client::DocumentAnswer> callback) {
+    auto answer = session.waitWithRetry<client::DocumentResponse>(
+        [&](QObject *context, client::PeopleCallback<client::DocumentResponse> callback) {
             session.api().exchange(call, context, std::move(callback));
         });
     if (!answer && answer.error().status == 404)

@@ -6,17 +6,17 @@
 
 namespace sb::cli {
 
-struct StepAnswer
+struct StepResponse
 {
     /// Index of the step.
     std::size_t step = 0;
-    api::DryRunAnswer answer = {};
+    api::DryRunResponse answer = {};
 };
 
 struct Trial
 {
     /// In the order of the steps. A step can have several answers.
-    std::vector<StepAnswer> answers = {};
+    std::vector<StepResponse> answers = {};
     /// Number of steps that were tried. The server does not complete very long plans.
     std::size_t steps = 0;
     /// What the policy lint would report afterwards. Absent if the caller may not run it.

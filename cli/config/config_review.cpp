@@ -53,7 +53,7 @@ public:
         if (!m_plan.steps.empty()) {
             const auto trial = trySteps(m_session, m_state, m_plan.steps);
             m_review.checkedSteps = trial.steps;
-            for (const StepAnswer &each : trial.answers)
+            for (const StepResponse &each : trial.answers)
                 addAnswer(each);
             addFindings(trial.findings);
         }
@@ -132,7 +132,7 @@ private:
         return permissions;
     }
 
-    void addAnswer(const StepAnswer &given)
+    void addAnswer(const StepResponse &given)
     {
         const ConfigStep &step = m_plan.steps[given.step];
         const QJsonObject &body = given.answer.body;

@@ -150,9 +150,9 @@ QString nounOf(StepObject object)
 QString noSuch(const QString &noun, const QString &name, const QStringList &known)
 {
     // The comparison with very many names would take long.
-    constexpr qsizetype mostCompared = 5'000;
+    constexpr qsizetype maxCompared = 5'000;
     return u"There is no %1 %2."_s.arg(noun, core::quoted(name)) +
-           (known.size() > mostCompared ? QString() : didYouMean(name, known));
+           (known.size() > maxCompared ? QString() : didYouMean(name, known));
 }
 
 QStringList linesOf(const ConfigStep &step)

@@ -18,7 +18,7 @@ const QString runOption = u"--run"_s;
 const QString providerOption = u"--provider"_s;
 const QString testSecretOption = u"--secret"_s;
 const QString noDiscovery = u"--no-discovery"_s;
-const QString patienceOption = u"--patience"_s;
+const QString timeoutOption = u"--patience"_s;
 
 std::optional<conformance::ExaminationSettings> settingsFrom(const Invocation &given)
 {
@@ -32,14 +32,14 @@ std::optional<conformance::ExaminationSettings> settingsFrom(const Invocation &g
         settings.provider = given.value(providerOption);
     if (given.has(testSecretOption))
         settings.secretRef = given.value(testSecretOption);
-    if (given.has(patienceOption)) {
-        const auto patience = core::durationFromText(given.value(patienceOption));
-        if (!patience || *patience <= std::chrono::milliseconds(0)) {
+    if (given.has(timeoutOption)) {
+        const auto timeout = core::durationFromText(given.value(timeoutOption));
+        if (!timeout || *timeout <= std::chrono::milliseconds(0)) {
             printError(u"“%1” is not a duration. Use a value such as 30s."_s.arg(
-                harmless(given.value(patienceOption))));
+                harmless(given.value(timeoutOption))));
             return std::nullopt;
         }
-        settings.patience = std::chrono::duration_cast<std::chrono::milliseconds>(*patience);
+        settings.timeout = std::chrono::duration_cast<std::chrono::milliseconds>(*timeout);
     }
     return settings;
 }
@@ -87,7 +87,7 @@ std::vector<Command> conformanceCommands()
                      {testSecretOption, u"REF"_s,
                       u"Secret that the test may overwrite (default: conformance/one)"_s},
                      {noDiscovery, {}, u"Skip the discovery of secrets"_s},
-                     {patienceOption, u"DURATION"_s, u"Longest time for a job (default: 30s)"_s}},
+                     {timeoutOption, u"DURATION"_s, u"Longest time for a job (default: 30s)"_s}},
          .help = u"Test whether an agent conforms to the agent protocol\n\nThe command starts the "
                  u"agent with a simulated server and needs no login."_s,
          .examples = {u"sbctl agent conformance --run ./my-agent"_s},

@@ -59,12 +59,12 @@ QByteArray randomBytes(std::size_t size)
     return bytesOf(random.bytes(size));
 }
 
-PlainAnswer busy()
+PlainResponse busy()
 {
     return {.status = 503, .body = {{u"error"_s, u"unavailable"_s}}, .retryAfterSeconds = 1};
 }
 
-PlainAnswer claimLost()
+PlainResponse claimLost()
 {
     return {.status = 409, .body = {{u"error"_s, u"claim_lost"_s}}};
 }
@@ -137,14 +137,14 @@ QUuid ControlPlane::addJob(const QString &type, QJsonObject payload)
     return m_jobs.emplace(job.id, job).first->first;
 }
 
-PlainAnswer ControlPlane::fault(int status, const QString &code, const QString &what)
+PlainResponse ControlPlane::fault(int status, const QString &code, const QString &what)
 {
     if (!m_faults.contains(what))
         m_faults.append(what);
     return {.status = status, .body = {{u"error"_s, code}, {u"message"_s, what}}};
 }
 
-PlainAnswer ControlPlane::answer(const PlainRequest &request)
+PlainResponse ControlPlane::answer(const PlainRequest &request)
 {
     if (request.method.isEmpty())
         return fault(400, u"bad_request"_s,
@@ -188,7 +188,7 @@ PlainAnswer ControlPlane::answer(const PlainRequest &request)
     return fault(404, u"not_found"_s, named + u" is not a route for agents"_s);
 }
 
-PlainAnswer ControlPlane::setKey(const PlainRequest &request)
+PlainResponse ControlPlane::setKey(const PlainRequest &request)
 {
     const QJsonObject body = objectOf(request);
     const QByteArray key = decoded(body, u"public_key"_s);
@@ -201,7 +201,7 @@ PlainAnswer ControlPlane::setKey(const PlainRequest &request)
     return {.status = 204};
 }
 
-PlainAnswer ControlPlane::claim(const PlainRequest &request)
+PlainResponse ControlPlane::claim(const PlainRequest &request)
 {
     if (m_busyClaims > 0) {
         --m_busyClaims;
@@ -226,18 +226,18 @@ PlainAnswer ControlPlane::claim(const PlainRequest &request)
     m_queue.erase(next);
     job.claimId = QUuid::createUuid();
     job.isClaimed = true;
-    PlainAnswer answer{.body = {{u"id"_s, core::toText(job.id)},
-                                {u"job_type"_s, job.type},
-                                {u"payload"_s, job.payload},
-                                {u"correlation_id"_s, core::toText(job.requestId)},
-                                {u"claim_id"_s, core::toText(job.claimId)},
-                                {u"claim_expires_at"_s, leaseEnd()}}};
+    PlainResponse answer{.body = {{u"id"_s, core::toText(job.id)},
+                                  {u"job_type"_s, job.type},
+                                  {u"payload"_s, job.payload},
+                                  {u"correlation_id"_s, core::toText(job.requestId)},
+                                  {u"claim_id"_s, core::toText(job.claimId)},
+                                  {u"claim_expires_at"_s, leaseEnd()}}};
     if (job.earlierVersion)
         answer.body.insert(u"earlier_write"_s, QJsonObject{{u"version"_s, *job.earlierVersion}});
     return answer;
 }
 
-PlainAnswer ControlPlane::record(const PlainRequest &request, const QUuid &id)
+PlainResponse ControlPlane::record(const PlainRequest &request, const QUuid &id)
 {
     const auto found = m_jobs.find(id);
     const QJsonValue version = objectOf(request).value(u"version"_s);
@@ -264,7 +264,7 @@ bool ControlPlane::isLive(const Job &job, const PlainRequest &request) const
            (claimId.isEmpty() || claimId == core::toText(job.claimId).toLatin1());
 }
 
-PlainAnswer ControlPlane::complete(const PlainRequest &request, const QUuid &id)
+PlainResponse ControlPlane::complete(const PlainRequest &request, const QUuid &id)
 {
     if (m_lostCompletions > 0) {
         --m_lostCompletions;
@@ -290,7 +290,8 @@ PlainAnswer ControlPlane::complete(const PlainRequest &request, const QUuid &id)
     return {.status = 204};
 }
 
-PlainAnswer ControlPlane::renewOrRelease(const PlainRequest &request, const QUuid &id, bool renews)
+PlainResponse ControlPlane::renewOrRelease(const PlainRequest &request, const QUuid &id,
+                                           bool renews)
 {
     const auto found = m_jobs.find(id);
     if (found != m_jobs.end() && found->second.isLost)
@@ -308,7 +309,7 @@ PlainAnswer ControlPlane::renewOrRelease(const PlainRequest &request, const QUui
     return {.status = 204};
 }
 
-PlainAnswer ControlPlane::wrap(const PlainRequest &request, const QUuid &id)
+PlainResponse ControlPlane::wrap(const PlainRequest &request, const QUuid &id)
 {
     const auto found = m_wraps.find(id);
     if (found == m_wraps.end() || !isLive(m_jobs.at(found->second.job), request))
@@ -326,7 +327,7 @@ PlainAnswer ControlPlane::wrap(const PlainRequest &request, const QUuid &id)
                      u"wraps: a value was fetched twice without X-Claim-Id"_s);
     const QByteArray hashed =
         wrap.given.trick == Trick::WrongHash ? wrap.given.value + "another" : wrap.given.value;
-    PlainAnswer answer{
+    PlainResponse answer{
         .body = {{u"wrap_id"_s, core::toText(id)},
                  {u"key_name"_s, wrap.given.key},
                  {u"byte_length"_s, wrap.given.value.size()},
@@ -350,7 +351,7 @@ PlainAnswer ControlPlane::wrap(const PlainRequest &request, const QUuid &id)
     return answer;
 }
 
-PlainAnswer ControlPlane::dek()
+PlainResponse ControlPlane::dek()
 {
     const QByteArray key = randomBytes(32);
     const QByteArray wrapped = randomBytes(60);
@@ -362,7 +363,7 @@ PlainAnswer ControlPlane::dek()
                      {u"kms_key_id"_s, kmsKeyId}}};
 }
 
-PlainAnswer ControlPlane::post(const PlainRequest &request)
+PlainResponse ControlPlane::post(const PlainRequest &request)
 {
     const QJsonObject body = objectOf(request);
     const QString requestId = body.value(u"request_id"_s).toString();
@@ -400,7 +401,7 @@ PlainAnswer ControlPlane::post(const PlainRequest &request)
                  {u"expires_at"_s, leaseEnd()}}};
 }
 
-PlainAnswer ControlPlane::bulk(const PlainRequest &request)
+PlainResponse ControlPlane::bulk(const PlainRequest &request)
 {
     const QJsonObject body = objectOf(request);
     const QJsonArray items = body.value(u"items"_s).toArray();

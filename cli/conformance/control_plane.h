@@ -98,17 +98,17 @@ public:
     [[nodiscard]] const QStringList &faults() const { return m_faults; }
 
 private:
-    PlainAnswer answer(const PlainRequest &request);
-    PlainAnswer setKey(const PlainRequest &request);
-    PlainAnswer claim(const PlainRequest &request);
-    PlainAnswer complete(const PlainRequest &request, const QUuid &id);
-    PlainAnswer record(const PlainRequest &request, const QUuid &id);
-    PlainAnswer renewOrRelease(const PlainRequest &request, const QUuid &id, bool renews);
-    PlainAnswer wrap(const PlainRequest &request, const QUuid &id);
-    PlainAnswer dek();
-    PlainAnswer post(const PlainRequest &request);
-    PlainAnswer bulk(const PlainRequest &request);
-    PlainAnswer fault(int status, const QString &code, const QString &what);
+    PlainResponse answer(const PlainRequest &request);
+    PlainResponse setKey(const PlainRequest &request);
+    PlainResponse claim(const PlainRequest &request);
+    PlainResponse complete(const PlainRequest &request, const QUuid &id);
+    PlainResponse record(const PlainRequest &request, const QUuid &id);
+    PlainResponse renewOrRelease(const PlainRequest &request, const QUuid &id, bool renews);
+    PlainResponse wrap(const PlainRequest &request, const QUuid &id);
+    PlainResponse dek();
+    PlainResponse post(const PlainRequest &request);
+    PlainResponse bulk(const PlainRequest &request);
+    PlainResponse fault(int status, const QString &code, const QString &what);
     [[nodiscard]] bool isLive(const Job &job, const PlainRequest &request) const;
 
     const QUuid m_agentId;

@@ -26,7 +26,7 @@ const QByteArray second = canary + " second"_ba;
 const QByteArray third = canary + " third"_ba;
 const QByteArray neverWritten = canary + " never"_ba;
 constexpr int stopMillis = 15'000;
-constexpr qsizetype mostLines = 20;
+constexpr qsizetype maxLines = 20;
 
 QString said(const Job &job)
 {
@@ -320,7 +320,7 @@ void Examination::examineTrouble()
 void Examination::examineStore()
 {
     constexpr int awayMillis = 2000;
-    constexpr int mostAwayMillis = 10'000;
+    constexpr int maxAwayMillis = 10'000;
     // A file in place of the root blocks every access, even for an agent that runs as root.
     const QString root = m_root.path();
     const QString away = root + u".away"_s;
@@ -333,7 +333,7 @@ void Examination::examineStore()
     // Restore the store only after the agent's attempt has ended. Otherwise the attempt could fail
     // before and be checked after the restoration.
     const QDeadlineTimer shortest(awayMillis);
-    const QDeadlineTimer longest(mostAwayMillis);
+    const QDeadlineTimer longest(maxAwayMillis);
     (void)waitFor([&] {
         const Job &job = m_plane.job(id);
         return !job.status.isEmpty() || (shortest.hasExpired() && !job.isClaimed) ||
@@ -399,7 +399,7 @@ bool Examination::waitFor(const std::function<bool()> &condition) const
             loop.quit();
     });
     look.start(20);
-    QTimer::singleShot(m_settings.patience, &loop, &QEventLoop::quit);
+    QTimer::singleShot(m_settings.timeout, &loop, &QEventLoop::quit);
     loop.exec();
     return condition();
 }
@@ -427,7 +427,7 @@ QStringList Examination::lastLines()
         else if (!line.trimmed().isEmpty())
             lines.append(QString::fromUtf8(line));
     }
-    return lines.last(std::min(mostLines, lines.size()));
+    return lines.last(std::min(maxLines, lines.size()));
 }
 
 bool Examination::isTelling(const QByteArray &output) const

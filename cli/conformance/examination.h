@@ -20,7 +20,7 @@ struct ExaminationSettings
     QString secretRef = QStringLiteral("conformance/one");
     bool withDiscovery = true;
     /// Timeout of each job.
-    std::chrono::milliseconds patience{30'000};
+    std::chrono::milliseconds timeout{30'000};
 };
 
 struct Check

@@ -101,7 +101,7 @@ Taken takeRequest(QByteArray &buffer, PlainRequest &request)
     return Taken::Whole;
 }
 
-QByteArray wireFormOf(const PlainAnswer &answer)
+QByteArray wireFormOf(const PlainResponse &answer)
 {
     QByteArray text = "HTTP/1.1 " + QByteArray::number(answer.status) + " Answer\r\n";
     if (answer.retryAfterSeconds > 0)
@@ -148,7 +148,7 @@ void HttpListener::serve(QTcpSocket *socket)
         const Taken taken = takeRequest(buffer, request);
         if (taken == Taken::Unfinished)
             break;
-        const PlainAnswer answer = m_handler(request);
+        const PlainResponse answer = m_handler(request);
         if (answer.isCut) {
             socket->abort();
             return;

@@ -26,7 +26,7 @@ struct PlainRequest
     [[nodiscard]] QByteArray header(QByteArrayView lowerCaseName) const;
 };
 
-struct PlainAnswer
+struct PlainResponse
 {
     int status = 200;
     /// Not sent with status 204.
@@ -41,7 +41,7 @@ struct PlainAnswer
 class HttpListener : public QObject
 {
 public:
-    using Handler = std::function<PlainAnswer(const PlainRequest &)>;
+    using Handler = std::function<PlainResponse(const PlainRequest &)>;
 
     explicit HttpListener(Handler handler);
 

@@ -113,8 +113,8 @@ QString groupHelp(const CommandGroup &group)
     QStringList examples;
     for (const Command *command : commands)
         examples += command->examples.mid(0, 1);
-    constexpr qsizetype mostExamples = 4;
-    examples = examples.mid(0, mostExamples);
+    constexpr qsizetype maxExamples = 4;
+    examples = examples.mid(0, maxExamples);
     const QString alone =
         group.alone.isEmpty() ? QString() : u'\n' + paragraph(group.alone, 0) + u'\n';
     return group.help + u".\n"_s + alone + u"\nCommands:\n"_s + commandLines(commands) +

@@ -15,7 +15,7 @@ std::vector<Option> withPaging(std::vector<Option> options)
     return options;
 }
 
-void printHowToContinue(const client::JsonAnswer &page)
+void printHowToContinue(const client::JsonResponse &page)
 {
     if (!page.nextCursor.isEmpty())
         printNote(u"There are more rows. Continue with --cursor "_s + page.nextCursor);

@@ -12,7 +12,7 @@ namespace sb::cli {
 [[nodiscard]] std::vector<Option> withPaging(std::vector<Option> options);
 
 /// Prints on standard error how to get the next page, if there is one.
-void printHowToContinue(const client::JsonAnswer &page);
+void printHowToContinue(const client::JsonResponse &page);
 
 /// Shows one page of `path`. Prints on standard error how to get the next one. Returns the exit
 /// code.

@@ -22,7 +22,7 @@ QByteArray textOf(const QJsonObject &object)
     return QJsonDocument(object).toJson(QJsonDocument::Compact);
 }
 
-QJsonObject objectOf(const client::DocumentAnswer &answer)
+QJsonObject objectOf(const client::DocumentResponse &answer)
 {
     return answer.document ? answer.document->root().toQJson().toObject() : QJsonObject();
 }
@@ -39,9 +39,9 @@ void addMatch(client::ApiCall &call, const QByteArray &entityTag)
 }
 
 /// Shorter beginnings are more likely a mistyped name.
-constexpr qsizetype shortestIdPart = 4;
+constexpr qsizetype minIdPartLength = 4;
 /// Number of objects that an error lists.
-constexpr qsizetype mostListed = 5;
+constexpr qsizetype maxListed = 5;
 
 /// The server also treats names with the same composed form (Unicode NFC) as equal.
 QString composed(const QString &name)
@@ -110,7 +110,7 @@ QString theOnlyOne(const Objects &found, const ObjectRoutes &routes, const QStri
     if (found.size() == 1)
         return idOf(found.front());
     printError(problem);
-    for (std::size_t at = 0; at < std::min<std::size_t>(found.size(), mostListed); ++at) {
+    for (std::size_t at = 0; at < std::min<std::size_t>(found.size(), maxListed); ++at) {
         QStringList facts{idOf(found[at])};
         for (const QString &member : routes.description)
             facts.append(plainText(memberOf(found[at], member)));
@@ -164,11 +164,11 @@ QString lookUpIdIn(Session &session, const QString &path, const ObjectRoutes &ro
     const QString text = given.trimmed();
     if (core::uuidFromText(text))
         return text;
-    const bool isIdPart = text.size() >= shortestIdPart && core::uuidsBeginningWith(text);
+    const bool isIdPart = text.size() >= minIdPartLength && core::uuidsBeginningWith(text);
     const bool hasNames = !routes.nameMember.isEmpty();
     if (!hasNames && !isIdPart)
         stop(u"“%1” is not the ID of a %2. Type at least its first %3 characters."_s.arg(
-            harmless(text), routes.noun, QString::number(shortestIdPart)));
+            harmless(text), routes.noun, QString::number(minIdPartLength)));
     const QString nouns = pluralOf(routes.noun);
     if (hasNames) {
         const auto found = namedSo(session, path, routes, text);
@@ -210,7 +210,7 @@ QString lookUpEnvironment(Session &session, const QString &text)
     if (slash <= 0) {
         ObjectRoutes nameless = environmentRoutes;
         nameless.nameMember.clear();
-        if (text.size() < shortestIdPart || !core::uuidsBeginningWith(text))
+        if (text.size() < minIdPartLength || !core::uuidsBeginningWith(text))
             stop(u"“%1” is not an environment. Write it as project/environment."_s.arg(
                 harmless(text)));
         return lookUpId(session, nameless, text);

@@ -129,10 +129,10 @@ void printForPeople(Session &session, const QJsonArray &list, std::vector<Column
 /// Aligns all lines of a longer text, so that none can pass for another field.
 QString indented(const QString &text, int column, int width)
 {
-    constexpr int leastRoom = 20;
+    constexpr int minRoom = 20;
     QStringList lines;
     for (const QString &line : text.split(u'\n'))
-        lines += wrapped(harmless(line), std::max(width - column, leastRoom));
+        lines += wrapped(harmless(line), std::max(width - column, minRoom));
     return lines.join(u'\n' + QString(column, u' '));
 }
 

@@ -15,15 +15,15 @@ namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
-using client::Answer;
-using client::JsonAnswer;
+using client::ApiResult;
+using client::JsonResponse;
 
 namespace {
 
 /// One call is sent at most this often.
-constexpr int mostAttempts = 4;
+constexpr int maxAttempts = 4;
 /// If the server requests a longer pause, sbctl fails and the user retries.
-constexpr int longestRetryAfterSeconds = 10;
+constexpr int maxRetryAfterSeconds = 10;
 
 /// Returns the text of the error. A message about a query parameter begins with the name of the
 /// parameter, which users know as an option.
@@ -45,8 +45,8 @@ bool RetryPolicy::allowsRetryAfter(const client::ApiError &error)
     // InProgress: the first attempt lost its answer and may still be running.
     const bool isPassing = error.isTransient() || error.error.code == core::ErrorCode::InProgress;
     const int retryAfter = error.error.retryAfterSeconds;
-    if (!isPassing || !error.refusedCertificate.isEmpty() ||
-        retryAfter > longestRetryAfterSeconds || m_attempts == mostAttempts)
+    if (!isPassing || !error.refusedCertificate.isEmpty() || retryAfter > maxRetryAfterSeconds ||
+        m_attempts == maxAttempts)
         return false;
     ++m_attempts;
     return client::pauseFor(m_backoff.next(retryAfter), {});
@@ -102,25 +102,26 @@ void Session::confirmLogin()
     (void)get(contract::pathOf(contract::routes::me));
 }
 
-Answer<JsonAnswer> Session::tryGet(const QString &path, const client::Query &query)
+ApiResult<JsonResponse> Session::tryGet(const QString &path, const client::Query &query)
 {
-    return waitWithRetry<JsonAnswer>(
-        [&](QObject *context, client::PeopleCallback<JsonAnswer> callback) {
+    return waitWithRetry<JsonResponse>(
+        [&](QObject *context, client::PeopleCallback<JsonResponse> callback) {
             m_api.get(path, query, context, std::move(callback));
         });
 }
 
-Answer<JsonAnswer> Session::tryPost(const QString &path, const QByteArray &body,
-                                    const QString &idempotencyKey)
+ApiResult<JsonResponse> Session::tryPost(const QString &path, const QByteArray &body,
+                                         const QString &idempotencyKey)
 {
-    const auto start = [&](QObject *context, client::PeopleCallback<JsonAnswer> callback) {
+    const auto start = [&](QObject *context, client::PeopleCallback<JsonResponse> callback) {
         m_api.post(path, body, idempotencyKey, context, std::move(callback));
     };
-    return idempotencyKey.isEmpty() ? wait<JsonAnswer>(start) : waitWithRetry<JsonAnswer>(start);
+    return idempotencyKey.isEmpty() ? wait<JsonResponse>(start)
+                                    : waitWithRetry<JsonResponse>(start);
 }
 
-client::DocumentAnswer Session::send(const QByteArray &method, const QString &path,
-                                     const QByteArray &body, const QString &idempotencyKey)
+client::DocumentResponse Session::send(const QByteArray &method, const QString &path,
+                                       const QByteArray &body, const QString &idempotencyKey)
 {
     client::ApiCall call{.method = method, .path = path, .body = body};
     if (!idempotencyKey.isEmpty())
@@ -128,17 +129,17 @@ client::DocumentAnswer Session::send(const QByteArray &method, const QString &pa
     return exchange(std::move(call));
 }
 
-client::DocumentAnswer Session::exchange(client::ApiCall call)
+client::DocumentResponse Session::exchange(client::ApiCall call)
 {
-    using client::DocumentAnswer;
-    const auto start = [&](QObject *context, client::PeopleCallback<DocumentAnswer> callback) {
+    using client::DocumentResponse;
+    const auto start = [&](QObject *context, client::PeopleCallback<DocumentResponse> callback) {
         m_api.exchange(call, context, std::move(callback));
     };
     const bool hasKey = std::any_of(call.headers.begin(), call.headers.end(), [](const auto &each) {
         return each.first == "Idempotency-Key";
     });
-    auto answer = hasKey || call.method == "GET" ? waitWithRetry<DocumentAnswer>(start)
-                                                 : wait<DocumentAnswer>(start);
+    auto answer = hasKey || call.method == "GET" ? waitWithRetry<DocumentResponse>(start)
+                                                 : wait<DocumentResponse>(start);
     // The body may contain a secret.
     core::wipe(call.body);
     return orStop(std::move(answer));
@@ -146,9 +147,9 @@ client::DocumentAnswer Session::exchange(client::ApiCall call)
 
 QString Session::loginCommand() const
 {
-    using client::DocumentAnswer;
-    const auto methods = client::await<DocumentAnswer>(
-        [&](QObject *context, client::PeopleCallback<DocumentAnswer> callback) {
+    using client::DocumentResponse;
+    const auto methods = client::await<DocumentResponse>(
+        [&](QObject *context, client::PeopleCallback<DocumentResponse> callback) {
             m_api.exchange({.path = contract::pathOf(contract::routes::authMethods), .timeout = 3s},
                            context, std::move(callback));
         });

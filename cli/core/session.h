@@ -98,9 +98,10 @@ public:
     void confirmLogin();
 
     /// Runs `start(context, callback)` and waits for the result. `start` may run twice.
-    template <typename T, typename Start> [[nodiscard]] client::Answer<T> wait(Start &&start) const
+    template <typename T, typename Start>
+    [[nodiscard]] client::ApiResult<T> wait(Start &&start) const
     {
-        client::Answer<T> answer = client::await<T>(start);
+        client::ApiResult<T> answer = client::await<T>(start);
         // The server has changed nothing yet, so the same call can follow.
         if (!answer && provesAgain(answer.error()))
             return client::await<T>(start);
@@ -113,17 +114,17 @@ public:
     /// The same with a few retries while the server is unavailable or busy. Only for idempotent
     /// calls, such as those with an Idempotency-Key.
     template <typename T, typename Start>
-    [[nodiscard]] client::Answer<T> waitWithRetry(const Start &start) const
+    [[nodiscard]] client::ApiResult<T> waitWithRetry(const Start &start) const
     {
         for (RetryPolicy policy;;) {
-            client::Answer<T> answer = wait<T>(start);
+            client::ApiResult<T> answer = wait<T>(start);
             if (answer || !policy.allowsRetryAfter(answer.error()))
                 return answer;
         }
     }
 
     /// Returns the answer. Without one, prints why and ends the command.
-    template <typename T> T orStop(client::Answer<T> answer) const
+    template <typename T> T orStop(client::ApiResult<T> answer) const
     {
         if (!answer)
             throw Stop{complain(answer.error())};
@@ -144,26 +145,26 @@ public:
 
     /// Send a call, or end the command if it fails. A GET, and a call with an Idempotency-Key, is
     /// retried.
-    [[nodiscard]] client::JsonAnswer get(const QString &path, const client::Query &query = {})
+    [[nodiscard]] client::JsonResponse get(const QString &path, const client::Query &query = {})
     {
         return orStop(tryGet(path, query));
     }
 
-    client::JsonAnswer post(const QString &path, const QByteArray &body = {},
-                            const QString &idempotencyKey = {})
+    client::JsonResponse post(const QString &path, const QByteArray &body = {},
+                              const QString &idempotencyKey = {})
     {
         return orStop(tryPost(path, body, idempotencyKey));
     }
 
     /// For answers that may contain a secret.
-    client::DocumentAnswer send(const QByteArray &method, const QString &path,
-                                const QByteArray &body = {}, const QString &idempotencyKey = {});
-    client::DocumentAnswer exchange(client::ApiCall call);
+    client::DocumentResponse send(const QByteArray &method, const QString &path,
+                                  const QByteArray &body = {}, const QString &idempotencyKey = {});
+    client::DocumentResponse exchange(client::ApiCall call);
 
     /// The same for commands that can go on without the answer.
-    [[nodiscard]] client::Answer<client::JsonAnswer> tryGet(const QString &path,
-                                                            const client::Query &query = {});
-    [[nodiscard]] client::Answer<client::JsonAnswer>
+    [[nodiscard]] client::ApiResult<client::JsonResponse> tryGet(const QString &path,
+                                                                 const client::Query &query = {});
+    [[nodiscard]] client::ApiResult<client::JsonResponse>
     tryPost(const QString &path, const QByteArray &body = {}, const QString &idempotencyKey = {});
 
     /// Returns the command that logs in to this server.

@@ -22,7 +22,7 @@ using core::Result;
 
 namespace {
 
-constexpr int mostValues = 100'000;
+constexpr int maxValues = 100'000;
 const std::string standardTag = "tag:yaml.org,2002:";
 
 /// An error in a document that is well-formed YAML.
@@ -62,7 +62,7 @@ public:
     /// Notes the line of the value at `pointer`, unless that of its key is known.
     QJsonValue read(const YAML::Node &node, const QString &pointer)
     {
-        if (++m_values > mostValues)
+        if (++m_values > maxValues)
             throw Misfit(node, "The file has more than 100,000 values.");
         if (m_depth >= codec::maxJsonDepth)
             throw Misfit(node, "There are more than 32 levels. An anchor may contain itself.");
@@ -289,10 +289,10 @@ Result<FileContent> contentFrom(const QByteArray &bytes)
     const auto begin = text.find_first_not_of(" \t\n");
     if (begin == std::string_view::npos || (text[begin] != '{' && text[begin] != '['))
         return contentOfYaml(utf8);
-    if (const auto json = codec::JsonDocument::parse(utf8, mostValues); json)
+    if (const auto json = codec::JsonDocument::parse(utf8, maxValues); json)
         return FileContent{.value = json->root().toQJson(), .lines = linesOfJson(text)};
     auto yaml = contentOfYaml(utf8);
-    const QString fault = yaml || !looksLikeJson(text) ? QString() : codec::faultOfJson(text);
+    const QString fault = yaml || !looksLikeJson(text) ? QString() : codec::validateJson(text);
     return fault.isEmpty() ? yaml : failure(ErrorCode::InvalidValue, fault);
 }
 

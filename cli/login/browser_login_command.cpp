@@ -13,7 +13,7 @@ namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 using client::BrowserLogin;
-using client::JsonAnswer;
+using client::JsonResponse;
 using client::LoginSession;
 using client::PeopleCallback;
 
@@ -21,7 +21,7 @@ namespace {
 
 const QString withoutBrowser = u"--no-browser"_s;
 /// The server forgets a login after this time.
-constexpr std::chrono::minutes loginPatience(10);
+constexpr std::chrono::minutes loginTimeout(10);
 
 /// Waits for the browser. Returns an empty code after printing why there is none.
 QString codeFromBrowser(BrowserLogin &login)
@@ -37,7 +37,7 @@ QString codeFromBrowser(BrowserLogin &login)
         fault = reason;
         loop.quit();
     });
-    QTimer::singleShot(loginPatience, &loop, [&] {
+    QTimer::singleShot(loginTimeout, &loop, [&] {
         fault = u"Nobody finished the login in the browser within 10 minutes. Start it again."_s;
         loop.quit();
     });
@@ -73,8 +73,8 @@ QString codeOf(BrowserLogin &login, bool isTyped)
     return codeFromBrowser(login);
 }
 
-client::Answer<LoginSession> exchanged(Session &session, const BrowserLogin &login,
-                                       const QString &code, const core::SecretBytes &password)
+client::ApiResult<LoginSession> exchanged(Session &session, const BrowserLogin &login,
+                                          const QString &code, const core::SecretBytes &password)
 {
     return session.wait<LoginSession>([&](QObject *context, PeopleCallback<LoginSession> callback) {
         login.exchange(session.api(), code, password, context, std::move(callback));
@@ -86,7 +86,7 @@ client::Answer<LoginSession> exchanged(Session &session, const BrowserLogin &log
 bool proveWithBrowser(const Session &session, int maxAgeSeconds)
 {
     const auto methods =
-        client::await<JsonAnswer>([&](QObject *context, PeopleCallback<JsonAnswer> callback) {
+        client::await<JsonResponse>([&](QObject *context, PeopleCallback<JsonResponse> callback) {
             session.api().get(contract::pathOf(contract::routes::authMethods), {}, context,
                               std::move(callback));
         });

@@ -9,7 +9,7 @@
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
-using client::JsonAnswer;
+using client::JsonResponse;
 using client::PeopleCallback;
 using core::SecretBytes;
 
@@ -17,8 +17,8 @@ namespace {
 
 const QString newLogin = QStringLiteral("“sbctl login” first");
 
-client::Answer<void> proveWith(const client::PeopleApi &api, const SecretBytes &password,
-                               const SecretBytes &code)
+client::ApiResult<void> proveWith(const client::PeopleApi &api, const SecretBytes &password,
+                                  const SecretBytes &code)
 {
     return client::await<void>([&](QObject *context, PeopleCallback<void> callback) {
         api.prove(password, code, context, std::move(callback));
@@ -33,9 +33,8 @@ bool proveWithPassword(const Session &session, const QString &email)
         return false;
     }
     auto proven = proveWith(session.api(), *password, {});
-    constexpr int mostCodes = 3;
-    for (int codes = 0; codes < mostCodes && !proven && client::needsCode(proven.error());
-         ++codes) {
+    constexpr int maxCodes = 3;
+    for (int codes = 0; codes < maxCodes && !proven && client::needsCode(proven.error()); ++codes) {
         if (codes > 0)
             printError(harmless(proven.error().error.message));
         const auto code = promptCode(newLogin, proven.error().error);
@@ -55,7 +54,7 @@ bool Session::provesAgain(const client::ApiError &error) const
     if (error.error.code != core::ErrorCode::FreshLoginRequired || hasTokenFile())
         return false;
     const auto me =
-        client::await<JsonAnswer>([&](QObject *context, PeopleCallback<JsonAnswer> callback) {
+        client::await<JsonResponse>([&](QObject *context, PeopleCallback<JsonResponse> callback) {
             m_api.get(contract::pathOf(contract::routes::me), {}, context, std::move(callback));
         });
     if (!me)

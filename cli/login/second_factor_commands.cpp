@@ -108,7 +108,7 @@ int showEnabled(const Session &session, const EnabledSecondFactor &enabled)
 /// Asks for the first code until it is right.
 int confirmKey(Session &session)
 {
-    constexpr int mostTries = 5;
+    constexpr int maxTries = 5;
     for (int tries = 1;; ++tries) {
         const auto code =
             orStop(promptSecret(u"Code that the app shows"_s, overTheApi), exit_codes::refused);
@@ -119,7 +119,7 @@ int confirmKey(Session &session)
         if (enabled)
             return showEnabled(session, *enabled);
         const int exitCode = session.complain(enabled.error());
-        if (enabled.error().error.code != core::ErrorCode::InvalidValue || tries == mostTries)
+        if (enabled.error().error.code != core::ErrorCode::InvalidValue || tries == maxTries)
             return exitCode;
     }
 }

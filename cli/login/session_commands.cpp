@@ -85,8 +85,8 @@ TypedLogin askLogin(const Invocation &given, const QString &email)
     return typed;
 }
 
-client::Answer<LoginSession> logInWith(Session &session, const QString &email,
-                                       const TypedLogin &typed)
+client::ApiResult<LoginSession> logInWith(Session &session, const QString &email,
+                                          const TypedLogin &typed)
 {
     return session.wait<LoginSession>([&](QObject *context, PeopleCallback<LoginSession> callback) {
         session.api().login(email, typed.password, typed.code, context, std::move(callback));
@@ -108,8 +108,8 @@ int login(Session &session, const Invocation &given)
     const bool hasCode = !typed.code.isEmpty();
     auto opened = logInWith(session, email, typed);
     // A code can expire while it is typed.
-    constexpr int mostCodes = 3;
-    for (int codes = 0; codes < mostCodes && !opened && !hasCode; ++codes) {
+    constexpr int maxCodes = 3;
+    for (int codes = 0; codes < maxCodes && !opened && !hasCode; ++codes) {
         if (!client::needsCode(opened.error()))
             break;
         if (codes > 0)

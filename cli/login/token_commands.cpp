@@ -22,7 +22,7 @@ const QString tokenName = u"token"_s;
 const ObjectRoutes tokenRoutes{
     .all = routes::userTokens, .one = routes::userToken, .noun = u"token"_s};
 const QString validOption = u"--valid"_s;
-constexpr std::chrono::seconds longestLifetime = std::chrono::days(365);
+constexpr std::chrono::seconds maxLifetime = std::chrono::days(365);
 constexpr std::chrono::seconds usualLifetime = std::chrono::days(90);
 
 std::chrono::seconds lifetimeFrom(const Invocation &given)
@@ -30,7 +30,7 @@ std::chrono::seconds lifetimeFrom(const Invocation &given)
     if (!given.has(validOption))
         return usualLifetime;
     const auto lifetime = durationOfOption(validOption, given.value(validOption));
-    if (lifetime && lifetime->count() > 0 && *lifetime <= longestLifetime)
+    if (lifetime && lifetime->count() > 0 && *lifetime <= maxLifetime)
         return *lifetime;
     stop(validOption + u" needs a duration of up to 365 days, such as 12h or 30d."_s);
 }

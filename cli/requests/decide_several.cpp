@@ -39,8 +39,8 @@ AccessRequest readWhole(Session &session, const QUuid &id)
 RequestSet namedRequests(Session &session, const Invocation &given)
 {
     const QStringList names = QStringList{given.argument(u"request"_s)} + given.further;
-    if (names.size() > api::mostAtOnce)
-        stop(u"You can decide at most %1 requests at once."_s.arg(api::mostAtOnce));
+    if (names.size() > api::maxAtOnce)
+        stop(u"You can decide at most %1 requests at once."_s.arg(api::maxAtOnce));
     RequestSet named;
     for (const QString &name : names) {
         const QUuid id(lookUpId(session, requestRoutes, name));
@@ -140,8 +140,8 @@ void confirmVotes(Session &session, const Invocation &given, const RequestSet &r
         stop(u"Nothing was decided."_s, exit_codes::refused);
 }
 
-client::Answer<AccessRequest> sendVote(Session &session, const AccessRequest &request,
-                                       bool isApproval, const QString &text)
+client::ApiResult<AccessRequest> sendVote(Session &session, const AccessRequest &request,
+                                          bool isApproval, const QString &text)
 {
     const client::RequestApi requests(session.api());
     const QString key = client::makeIdempotencyKey();

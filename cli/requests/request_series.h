@@ -14,7 +14,7 @@ namespace sb::cli {
 class RequestSeries
 {
 public:
-    using Call = std::function<client::Answer<api::AccessRequest>()>;
+    using Call = std::function<client::ApiResult<api::AccessRequest>()>;
 
     /// `done` is the result of a call that succeeds: `approved`.
     RequestSeries(Session &session, QString done) : m_session(session), m_done(std::move(done)) {}

@@ -243,7 +243,7 @@ QString proposeRequest(Session &session)
 void tellIfOverdue(QObject *context)
 {
     const QString end =
-        QTime::currentTime().addSecs(int(client::revealPatience.count())).toString(u"HH:mm:ss"_s);
+        QTime::currentTime().addSecs(int(client::revealTimeout.count())).toString(u"HH:mm:ss"_s);
     QTimer::singleShot(std::chrono::seconds(2), context, [end] {
         printError(u"The server does not answer. sbctl tries again until %1."_s.arg(end));
     });

@@ -39,7 +39,7 @@ public:
         const client::InventoryApi inventory(m_session.api());
         auto page = m_session.wait<SecretPage>(
             [&](QObject *context, client::PeopleCallback<SecretPage> callback) {
-                inventory.secrets({.search = words, .status = u"present"_s}, {.limit = mostRows},
+                inventory.secrets({.search = words, .status = u"present"_s}, {.limit = maxRows},
                                   context, std::move(callback));
             });
         m_found = page ? std::move(page->items) : std::vector<api::DiscoveredSecret>();
@@ -68,7 +68,7 @@ public:
 private:
     using SecretPage = client::Page<api::DiscoveredSecret>;
     /// A user narrows a longer list by typing.
-    static constexpr int mostRows = 100;
+    static constexpr int maxRows = 100;
     inline static const QString mountOption = u"kvMount"_s;
 
     static QString mountOf(const api::DiscoveredSecret &secret)

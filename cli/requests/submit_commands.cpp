@@ -22,7 +22,7 @@ namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 using api::AccessRequest;
-using client::Answer;
+using client::ApiResult;
 using client::RequestApi;
 using client::RequestDraft;
 
@@ -104,8 +104,8 @@ void applyOptions(Session &session, const Invocation &given, RequestDraft &draft
 /// Logs in.
 RequestDraft draftFrom(Session &session, const Invocation &given)
 {
-    if (given.options.value(alsoOption).size() >= api::mostAtOnce)
-        stop(u"You can request at most %1 secrets at once."_s.arg(api::mostAtOnce));
+    if (given.options.value(alsoOption).size() >= api::maxAtOnce)
+        stop(u"You can request at most %1 secrets at once."_s.arg(api::maxAtOnce));
     session.requireLogin();
     RequestDraft draft{{.targetProviderType = given.argument(u"provider"_s),
                         .targetSecretRef = given.argument(u"secret"_s)},
@@ -231,7 +231,7 @@ PatchValues valuesFrom(const Invocation &given)
 
 /// Makes one request for each secret that the command names.
 int submitEach(Session &session, const Invocation &given, RequestDraft draft,
-               const std::function<Answer<AccessRequest>(const RequestDraft &)> &send)
+               const std::function<ApiResult<AccessRequest>(const RequestDraft &)> &send)
 {
     if (!given.has(alsoOption))
         return showSubmitted(session, session.orStop(send(draft)).source);
@@ -299,8 +299,8 @@ QStringList keysThatStay(const Invocation &given, const AccessRequest &earlier)
     return keys;
 }
 
-Answer<AccessRequest> correctPatch(Session &session, const Invocation &given,
-                                   const RequestDraft &draft)
+ApiResult<AccessRequest> correctPatch(Session &session, const Invocation &given,
+                                      const RequestDraft &draft)
 {
     if (given.has(forOption))
         stop(forOption + u" is for reads, and this request changes values."_s);
@@ -322,8 +322,8 @@ Answer<AccessRequest> correctPatch(Session &session, const Invocation &given,
     return sendPatch(session, draft, values);
 }
 
-Answer<AccessRequest> correctRead(Session &session, const Invocation &given,
-                                  const RequestDraft &draft)
+ApiResult<AccessRequest> correctRead(Session &session, const Invocation &given,
+                                     const RequestDraft &draft)
 {
     for (const QString &option :
          {valueFile, valueStdin, envFile, wholeValueFlag, generateOption, removeKeyOption,
@@ -459,7 +459,7 @@ Command correctCommand(std::vector<Option> options)
         }};
 }
 
-template <typename Start> Answer<AccessRequest> sendRequest(Session &session, const Start &start)
+template <typename Start> ApiResult<AccessRequest> sendRequest(Session &session, const Start &start)
 {
     auto answer = session.waitWithRetry<AccessRequest>(start);
     if (!answer)
@@ -469,8 +469,8 @@ template <typename Start> Answer<AccessRequest> sendRequest(Session &session, co
 
 } // namespace
 
-Answer<AccessRequest> sendPatch(Session &session, const RequestDraft &draft,
-                                const PatchValues &values)
+ApiResult<AccessRequest> sendPatch(Session &session, const RequestDraft &draft,
+                                   const PatchValues &values)
 {
     const QString key = client::makeIdempotencyKey();
     return sendRequest(session, [&](QObject *context, auto callback) {
@@ -478,7 +478,8 @@ Answer<AccessRequest> sendPatch(Session &session, const RequestDraft &draft,
     });
 }
 
-Answer<AccessRequest> sendRead(Session &session, const RequestDraft &draft, const QStringList &keys)
+ApiResult<AccessRequest> sendRead(Session &session, const RequestDraft &draft,
+                                  const QStringList &keys)
 {
     const QString key = client::makeIdempotencyKey();
     return sendRequest(session, [&](QObject *context, auto callback) {

@@ -8,10 +8,10 @@
 namespace sb::cli {
 
 /// Send the request. Several attempts of one call create one request.
-[[nodiscard]] client::Answer<api::AccessRequest>
+[[nodiscard]] client::ApiResult<api::AccessRequest>
 sendPatch(Session &session, const client::RequestDraft &draft, const PatchValues &values);
 /// Without keys, the request covers the whole secret.
-[[nodiscard]] client::Answer<api::AccessRequest>
+[[nodiscard]] client::ApiResult<api::AccessRequest>
 sendRead(Session &session, const client::RequestDraft &draft, const QStringList &keys);
 
 } // namespace sb::cli

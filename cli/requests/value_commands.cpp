@@ -27,7 +27,7 @@ const QString enteredStdinOption = u"--stdin"_s;
 const QString tooOldToAsk = u"This server is too old to ask others for a value."_s;
 
 /// The list has no other reason for a 404.
-template <typename T> T wantedOrStop(const Session &session, client::Answer<T> answer)
+template <typename T> T wantedOrStop(const Session &session, client::ApiResult<T> answer)
 {
     if (!answer && answer.error().status == 404)
         stop(tooOldToAsk, exit_codes::refused);

@@ -178,12 +178,12 @@ private:
 
     [[nodiscard]] static std::size_t visibleRows()
     {
-        constexpr int mostRows = 10;
+        constexpr int maxRows = 10;
         // The question, the titles, the typed text and the line below the list.
         constexpr int otherLines = 4;
         const int rows = process::terminalSize().rows;
-        return static_cast<std::size_t>(rows > 0 ? std::clamp(rows - otherLines, 1, mostRows)
-                                                 : mostRows);
+        return static_cast<std::size_t>(rows > 0 ? std::clamp(rows - otherLines, 1, maxRows)
+                                                 : maxRows);
     }
 
     QStringList lines(int width)

@@ -20,7 +20,7 @@ using core::SecretBytes;
 namespace {
 
 /// The server accepts values of up to 1 MiB. Two bytes are room for a line break.
-constexpr std::size_t longestSecret = 1024 * 1024 + 2;
+constexpr std::size_t maxSecretLength = 1024 * 1024 + 2;
 
 core::Failure systemFailure(const QString &what)
 {
@@ -38,7 +38,7 @@ core::Failure tooLarge()
 /// memory.
 Result<SecretBytes> readAll(int descriptor)
 {
-    SecretBytes room(longestSecret + 1);
+    SecretBytes room(maxSecretLength + 1);
     std::size_t size = 0;
     while (size < room.size()) {
         const auto got = process::readSome(descriptor, room.span().subspan(size));

@@ -42,9 +42,9 @@ QString nearestWord(const QString &typed, const QStringList &known)
 {
     constexpr qsizetype lettersPerMistake = 4;
     // A longer text is no mistyped word, and the comparison would take long.
-    constexpr qsizetype longestWord = 200;
+    constexpr qsizetype maxWordLength = 200;
     const QString wanted = typed.toLower();
-    if (wanted.isEmpty() || wanted.size() > longestWord)
+    if (wanted.isEmpty() || wanted.size() > maxWordLength)
         return {};
     QString nearest;
     qsizetype least = std::max<qsizetype>(1, wanted.size() / lettersPerMistake) + 1;

@@ -188,7 +188,7 @@ Record<Agent> agents(Session &session, NameDirectory & /*names*/)
                            .text = tr("&Create agent…"),
                            .what = tr("Shows its token and its configuration"),
                            .dialog = [&](const Agent &, QWidget *parent) {
-                               return new MintAgentDialog(session, parent);
+                               return new CreateAgentDialog(session, parent);
                            }};
     return record;
 }

@@ -15,11 +15,11 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-using client::Answer;
+using client::ApiResult;
 
 namespace {
 
-constexpr std::chrono::hours longestTokenTime(24 * 7);
+constexpr std::chrono::hours maxTokenTime(24 * 7);
 
 /// Enough to open a connection to the agent's machine and an editor. The token works only once.
 constexpr std::chrono::minutes configurationOnClipboard(5);
@@ -49,7 +49,7 @@ StoreField storeFieldOf(const api::ProviderType &type)
 
 } // namespace
 
-MintAgentDialog::MintAgentDialog(Session &session, QWidget *parent)
+CreateAgentDialog::CreateAgentDialog(Session &session, QWidget *parent)
     : FormFields(session, tr("Create agent"), tr("&Create agent"), parent),
       m_snippet(new QPlainTextEdit(this)),
       m_saveIdentity(new QPushButton(icon(u"save"_s), tr("Save &identity file…"), this))
@@ -71,7 +71,7 @@ MintAgentDialog::MintAgentDialog(Session &session, QWidget *parent)
     DurationField *valid =
         duration(u"valid_seconds"_s, tr("Token &valid for"), &NewAgent::validSeconds,
                  {.tip = tr("The agent must start for the first time within this time")});
-    valid->setRange(std::chrono::minutes(1), longestTokenTime);
+    valid->setRange(std::chrono::minutes(1), maxTokenTime);
     onlyIf(&NewAgent::hasToken);
     tellEffect([this](const NewAgent &agent) { return RuleEffect{preparations(agent)}; });
     fillFields({});
@@ -79,7 +79,7 @@ MintAgentDialog::MintAgentDialog(Session &session, QWidget *parent)
     setMinimumWidth(640);
 }
 
-void MintAgentDialog::addStores()
+void CreateAgentDialog::addStores()
 {
     std::vector<TickList::Choice> providers;
     providers.reserve(api::providerTypes.size());
@@ -115,12 +115,12 @@ void MintAgentDialog::addStores()
     }
 }
 
-QString MintAgentDialog::preparations(const NewAgent &agent)
+QString CreateAgentDialog::preparations(const NewAgent &agent)
 {
     return preparationsFor(agent, !session().profile().caFile.isEmpty());
 }
 
-void MintAgentDialog::makeTools()
+void CreateAgentDialog::makeTools()
 {
     m_snippet->setObjectName(u"snippet"_s);
     m_snippet->setReadOnly(true);
@@ -131,12 +131,12 @@ void MintAgentDialog::makeTools()
     m_saveIdentity->setObjectName(u"saveIdentity"_s);
     m_saveIdentity->setAutoDefault(false);
     m_saveIdentity->setToolTip(tr("File with ID and secret for the agent. Only you can read it"));
-    connect(m_saveIdentity, &QPushButton::clicked, this, &MintAgentDialog::saveIdentity);
+    connect(m_saveIdentity, &QPushButton::clicked, this, &CreateAgentDialog::saveIdentity);
     auto *copy = new QPushButton(icon(u"copy"_s), tr("Copy con&figuration"), this);
     copy->setObjectName(u"copyConfiguration"_s);
     copy->setAutoDefault(false);
     copy->setToolTip(tr("Ready to paste into the file that its first line names"));
-    connect(copy, &QPushButton::clicked, this, &MintAgentDialog::copyConfiguration);
+    connect(copy, &QPushButton::clicked, this, &CreateAgentDialog::copyConfiguration);
     // In the line of the title, so that the whole dialog fits on a laptop at 150 %.
     auto *head = new QWidget(this);
     auto *row = new QHBoxLayout(head);
@@ -149,7 +149,7 @@ void MintAgentDialog::makeTools()
     addTool(m_snippet);
 }
 
-void MintAgentDialog::send()
+void CreateAgentDialog::send()
 {
     if (!isValid())
         return;
@@ -161,7 +161,7 @@ void MintAgentDialog::send()
     if (!agent.hasToken)
         return session().agents().mint(
             agent.name, agent.providers, clustersOf(agent), key().text(), context,
-            call().ending<client::MintedAgent>([this](Answer<client::MintedAgent> answer) {
+            call().ending<client::MintedAgent>([this](ApiResult<client::MintedAgent> answer) {
                 if (!answer)
                     return fail(answer.error());
                 showIdentity(std::move(*answer));
@@ -169,7 +169,7 @@ void MintAgentDialog::send()
     session().agents().invite(
         agent.name, agent.providers, clustersOf(agent), std::chrono::seconds(agent.validSeconds),
         key().text(), context,
-        call().ending<client::InvitedAgent>([this](Answer<client::InvitedAgent> answer) {
+        call().ending<client::InvitedAgent>([this](ApiResult<client::InvitedAgent> answer) {
             if (!answer && (answer.error().status == 404 || answer.error().status == 405))
                 return showFault(u"/login"_s,
                                  tr("This server is too old for tokens. Choose a secret."));
@@ -179,7 +179,7 @@ void MintAgentDialog::send()
         }));
 }
 
-void MintAgentDialog::showToken(client::InvitedAgent agent)
+void CreateAgentDialog::showToken(client::InvitedAgent agent)
 {
     Q_EMIT made(agent.id);
     showConfiguration(true);
@@ -192,7 +192,7 @@ void MintAgentDialog::showToken(client::InvitedAgent agent)
                std::move(agent.token));
 }
 
-void MintAgentDialog::showIdentity(client::MintedAgent agent)
+void CreateAgentDialog::showIdentity(client::MintedAgent agent)
 {
     Q_EMIT made(agent.id);
     m_id = agent.id;
@@ -204,7 +204,7 @@ void MintAgentDialog::showIdentity(client::MintedAgent agent)
                std::move(agent.secret));
 }
 
-void MintAgentDialog::showConfiguration(bool hasToken)
+void CreateAgentDialog::showConfiguration(bool hasToken)
 {
     setHeading(tr("Agent created"));
     m_saveIdentity->setVisible(!hasToken);
@@ -213,7 +213,7 @@ void MintAgentDialog::showConfiguration(bool hasToken)
         QFontMetrics(m_snippet->font()).lineSpacing() * m_snippet->blockCount() + spacing::four);
 }
 
-void MintAgentDialog::copyConfiguration()
+void CreateAgentDialog::copyConfiguration()
 {
     QByteArray text = m_snippet->toPlainText().toUtf8() + '\n';
     const qsizetype line = text.indexOf(enrollmentSetting);
@@ -224,7 +224,7 @@ void MintAgentDialog::copyConfiguration()
     secret().copyText(core::SecretBytes::takeFrom(text), configurationOnClipboard);
 }
 
-void MintAgentDialog::saveIdentity()
+void CreateAgentDialog::saveIdentity()
 {
     // The secret view owns the file dialog, which closes when the secret is cleared.
     auto *dialog = new QFileDialog(&secret(), tr("Save identity file"));

@@ -10,13 +10,13 @@
 
 namespace sb::console {
 
-class MintAgentDialog final : public FormFields<NewAgent, OnceDialog>
+class CreateAgentDialog final : public FormFields<NewAgent, OnceDialog>
 {
     Q_OBJECT
 
 public:
     /// `session` outlives this.
-    explicit MintAgentDialog(Session &session, QWidget *parent = nullptr);
+    explicit CreateAgentDialog(Session &session, QWidget *parent = nullptr);
 
 protected:
     void send() override;

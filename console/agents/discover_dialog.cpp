@@ -32,12 +32,12 @@ DiscoverDialog::DiscoverDialog(Session &session, QWidget *parent)
 
 void DiscoverDialog::chooseServedProvider()
 {
-    constexpr int mostAgents = 1000;
+    constexpr int maxAgents = 1000;
     QObject *context = m_agents.start();
     m_session.agents().list(
-        {.limit = mostAgents}, context,
+        {.limit = maxAgents}, context,
         m_agents.ending<client::Page<api::Agent>>(
-            [this](const client::Answer<client::Page<api::Agent>> &agents) {
+            [this](const client::ApiResult<client::Page<api::Agent>> &agents) {
                 // Without an answer, the user chooses.
                 if (!agents)
                     return;
@@ -63,7 +63,7 @@ void DiscoverDialog::send()
     QObject *context = call().start();
     m_session.apis().inventory.discover(m_provider->currentData().toString(),
                                         m_cluster->text().trimmed(), key().text(), context,
-                                        call().ending<QUuid>([this](client::Answer<QUuid> job) {
+                                        call().ending<QUuid>([this](client::ApiResult<QUuid> job) {
                                             if (!job)
                                                 return fail(job.error());
                                             Q_EMIT queued(*job);

@@ -14,7 +14,7 @@ using api::JobStatus;
 namespace {
 
 constexpr std::chrono::milliseconds firstPause(500);
-constexpr std::chrono::milliseconds longestPause(10'000);
+constexpr std::chrono::milliseconds maxPause(10'000);
 /// An agent that is online starts a job within seconds.
 constexpr std::chrono::seconds startTime(15);
 
@@ -43,7 +43,7 @@ void DiscoveryWatch::follow(const QUuid &job)
         return m_page.tell({.text = tr("Discovery queued. An agent starts it.")});
     m_page.tell({.text = tr("Searching…"), .tone = Tone::Info});
     m_job = job;
-    m_patience = QDeadlineTimer(startTime);
+    m_timeout = QDeadlineTimer(startTime);
     m_pause.setInterval(firstPause);
     m_pause.start();
 }
@@ -54,12 +54,12 @@ void DiscoveryWatch::look()
         return;
     QObject *context = m_call.start();
     m_session.apis().inventory.job(
-        m_job, context, m_call.ending<api::Job>([this](const client::Answer<api::Job> &answer) {
+        m_job, context, m_call.ending<api::Job>([this](const client::ApiResult<api::Job> &answer) {
             if (answer)
                 return judge(*answer);
             // The server may come back.
             if (answer.error().isServerAway())
-                return m_pause.start(longestPause);
+                return m_pause.start(maxPause);
             m_page.tell({.text = problemText(answer.error()), .tone = Tone::Bad});
         }));
 }
@@ -68,15 +68,15 @@ void DiscoveryWatch::judge(const api::Job &job)
 {
     const QString message = jobMessage(job);
     if (job.status == JobStatus::Queued || job.status == JobStatus::Claimed) {
-        if (job.status == JobStatus::Queued && m_patience.hasExpired()) {
-            m_patience = QDeadlineTimer(QDeadlineTimer::Forever);
+        if (job.status == JobStatus::Queued && m_timeout.hasExpired()) {
+            m_timeout = QDeadlineTimer(QDeadlineTimer::Forever);
             m_page.tell({.text = message.isEmpty()
                                      ? tr("No agent has started the discovery yet. It waits for "
                                           "one that is online and serves this provider.")
                                      : tr("The discovery waits: %1").arg(message),
                          .tone = Tone::Warning});
         }
-        return m_pause.start(std::min(m_pause.intervalAsDuration() * 2, longestPause));
+        return m_pause.start(std::min(m_pause.intervalAsDuration() * 2, maxPause));
     }
     m_page.refresh();
     if (job.status == JobStatus::Succeeded)

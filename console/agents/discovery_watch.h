@@ -31,7 +31,7 @@ private:
     QTimer m_pause;
     QUuid m_job;
     /// Time for an agent to start the job.
-    QDeadlineTimer m_patience;
+    QDeadlineTimer m_timeout;
 };
 
 /// Returns the main action of a page that shows what a discovery finds.

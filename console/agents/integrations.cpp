@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 using api::ArgocdApplication;
 using api::ArgocdEndpoint;
 using api::GitopsAppMapping;
-using client::Answer;
+using client::ApiResult;
 using client::GitopsApi;
 using client::PeopleCallback;
 
@@ -208,7 +208,7 @@ public:
         record.list = [this](const client::PageRequest &page, QObject *caller,
                              const PeopleCallback<client::Page<ArgocdEndpoint>> &done) {
             session().apis().gitops.endpoints(
-                page, caller, [this, done](Answer<client::Page<ArgocdEndpoint>> answer) {
+                page, caller, [this, done](ApiResult<client::Page<ArgocdEndpoint>> answer) {
                     if (answer)
                         learn(Support::Yes);
                     else if (answer.error().status == 404)
@@ -314,7 +314,7 @@ private:
     {
         session().apis().gitops.mappings(
             {.limit = largestPage, .cursor = cursor}, context,
-            [=, this](Answer<client::Page<GitopsAppMapping>> answer) {
+            [=, this](ApiResult<client::Page<GitopsAppMapping>> answer) {
                 if (!answer)
                     return done(std::move(answer));
                 std::vector<GitopsAppMapping> all = before;
@@ -410,7 +410,7 @@ Record<ArgocdApplication> IntegrationsPage::applications()
     const auto list = [this](const client::PageRequest &, QObject *context,
                              const PeopleCallback<client::Page<ArgocdApplication>> &done) {
         session().apis().gitops.applications(
-            m_shown, context, [this, done](Answer<client::Page<ArgocdApplication>> answer) {
+            m_shown, context, [this, done](ApiResult<client::Page<ArgocdApplication>> answer) {
                 done(std::move(answer));
                 // The call has updated the endpoint's health.
                 refresh();
@@ -574,7 +574,7 @@ QDialog *newMapping(Session &session, NameDirectory &names, const GitopsAppMappi
                 .placeholder = tr("Any project")});
     // Must stay the last field: its empty pointer matches every error that no other field shows.
     // The call sends the rules as they are typed, so the mapping need not have them.
-    BoundsEditor *rules = form->bounds(
+    ScopeEditor *rules = form->bounds(
         {}, tr("&Uses secrets"), {api::rulesOf, [](GitopsAppMapping &, const api::Scope &) {}},
         {u"provider_type"_s, u"secret_ref_prefix"_s, u"environment"_s, u"project_id"_s,
          u"cluster_name"_s},

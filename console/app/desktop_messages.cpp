@@ -14,8 +14,8 @@ namespace {
 /// Notices that arrive within this time are shown together.
 constexpr std::chrono::milliseconds gathering(600);
 /// Above this number, open messages are merged into one.
-constexpr std::size_t mostMessages = 3;
-constexpr std::size_t mostNamed = 4;
+constexpr std::size_t maxMessages = 3;
+constexpr std::size_t maxNamed = 4;
 
 } // namespace
 
@@ -26,9 +26,9 @@ DesktopNotice summaryOf(const std::vector<DesktopNotice> &notices)
     DesktopNotice summary{.title = counted(static_cast<int>(notices.size()), tr("new notification"),
                                            tr("new notifications"))};
     QStringList lines;
-    for (std::size_t at = 0; at < std::min(mostNamed, notices.size()); ++at)
+    for (std::size_t at = 0; at < std::min(maxNamed, notices.size()); ++at)
         lines.append(notices[notices.size() - 1 - at].title);
-    if (notices.size() > mostNamed)
+    if (notices.size() > maxNamed)
         lines.append(u"…"_s);
     summary.text = lines.join(u'\n');
     return summary;
@@ -64,7 +64,7 @@ void DesktopMessages::tellDue()
     connectBus();
     if (!m_isConnected)
         return Q_EMIT untold(summaryOf(due));
-    if (m_open.size() + due.size() <= mostMessages) {
+    if (m_open.size() + due.size() <= maxMessages) {
         for (DesktopNotice &notice : due)
             show({.notices = {std::move(notice)}});
         return;

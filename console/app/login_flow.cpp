@@ -108,7 +108,7 @@ void LoginFlow::resumeKept()
     if (!profile || !profile->isLoginRemembered)
         return ask();
     m_credentials.read(keychainKeyOf(*profile), this,
-                       [this, kept = *profile](KeychainAnswer answer) {
+                       [this, kept = *profile](KeychainResponse answer) {
                            // The user may have signed in by hand while the keychain was still
                            // locked.
                            if (m_form || m_session.state() != Session::State::SignedOut)
@@ -200,7 +200,7 @@ void LoginFlow::secondFactorAsked()
 void LoginFlow::askForProof()
 {
     QWidget *above = QApplication::activeModalWidget();
-    auto *dialog = new FreshLoginDialog(m_session, above ? above : m_cover.window());
+    auto *dialog = new ReauthenticationDialog(m_session, above ? above : m_cover.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->open();
 }
@@ -214,7 +214,7 @@ void LoginFlow::signOut(const QString &why)
 
 void LoginFlow::forgetToken()
 {
-    m_credentials.erase(keychainKeyOf(m_session.profile()), this, [](const KeychainAnswer &) {});
+    m_credentials.erase(keychainKeyOf(m_session.profile()), this, [](const KeychainResponse &) {});
 }
 
 void LoginFlow::forgetEndedLogin()
@@ -232,7 +232,7 @@ void LoginFlow::keepLogin()
     if (!profile.isLoginRemembered)
         return forgetToken();
     m_credentials.write(keychainKeyOf(profile), m_session.token(), this,
-                        [this, profile](const KeychainAnswer &answer) {
+                        [this, profile](const KeychainResponse &answer) {
                             if (answer.state == KeychainState::Available)
                                 return;
                             ConnectionProfile forgotten = profile;

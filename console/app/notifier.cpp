@@ -16,16 +16,16 @@ using api::RequestStatus;
 namespace {
 
 /// Limit of the backlog. Further events are dropped.
-constexpr std::size_t mostDue = 50;
-constexpr qsizetype mostTold = 10'000;
-constexpr qsizetype longestName = 120;
+constexpr std::size_t maxDue = 50;
+constexpr qsizetype maxTold = 10'000;
+constexpr qsizetype maxNameLength = 120;
 
 /// Returns one line without characters that a desktop could interpret as markup.
 QString plain(const QString &text)
 {
-    QString made = oneLine(text.left(longestName));
+    QString made = oneLine(text.left(maxNameLength));
     made.replace(u'<', u'‹').replace(u'>', u'›').replace(u'&', u'+');
-    return text.size() > longestName ? made + u'…' : made;
+    return text.size() > maxNameLength ? made + u'…' : made;
 }
 
 QString placeOf(const api::AccessRequest &request)
@@ -101,7 +101,7 @@ void Notifier::consider(const client::ChangeNotice &notice)
     const auto id = core::uuidFromText(notice.requestId());
     const bool isMine = notice.content.value("actor"_L1).toString() ==
                         u"user:"_s + core::toText(m_session.user().id);
-    if (!id || isMine || m_due.size() >= mostDue)
+    if (!id || isMine || m_due.size() >= maxDue)
         return;
     if (notice.type == "request.comment"_L1)
         m_commenters.insert(*id, notice.content);
@@ -122,7 +122,7 @@ void Notifier::fetchNext()
     m_due.pop_front();
     const bool hasChanged = m_changed.remove(id);
     m_session.requests().get(id, m_call,
-                             [this, hasChanged](client::Answer<api::AccessRequest> answer) {
+                             [this, hasChanged](client::ApiResult<api::AccessRequest> answer) {
                                  std::exchange(m_call, nullptr)->deleteLater();
                                  // Errors are ignored: the user may no longer see the request, and
                                  // pages report other errors.
@@ -153,7 +153,7 @@ void Notifier::judge(const api::AccessRequest &request, bool hasChanged)
     const QString state = request.mayReview.value_or(false) ? u"review"_s : request.status.text();
     if (!notice || m_told.value(request.id) == state)
         return;
-    if (m_told.size() >= mostTold)
+    if (m_told.size() >= maxTold)
         m_told.clear();
     m_told.insert(request.id, state);
     Q_EMIT told(*notice);

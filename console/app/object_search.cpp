@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int mostOfOneKind = 8;
+constexpr int maxOfOneKind = 8;
 /// The server cannot search requests. The page Requests finds older ones.
 constexpr int newestRequests = 500;
 constexpr std::chrono::milliseconds searchPause(150);
@@ -77,7 +77,7 @@ void ObjectSearch::fetchLists()
     QObject *context = m_requestCall.start();
     m_session.requests().list(
         {}, {.limit = newestRequests}, context,
-        m_requestCall.ending<Requests>([this](client::Answer<Requests> answer) {
+        m_requestCall.ending<Requests>([this](client::ApiResult<Requests> answer) {
             if (answer)
                 m_requests = std::move(answer->items);
             else
@@ -91,8 +91,8 @@ void ObjectSearch::fetchSecrets()
     using Secrets = client::Page<api::DiscoveredSecret>;
     QObject *context = m_secretCall.start();
     m_session.apis().inventory.secrets(
-        {.search = m_palette.words()}, {.limit = mostOfOneKind}, context,
-        m_secretCall.ending<Secrets>([this](client::Answer<Secrets> answer) {
+        {.search = m_palette.words()}, {.limit = maxOfOneKind}, context,
+        m_secretCall.ending<Secrets>([this](client::ApiResult<Secrets> answer) {
             if (answer)
                 m_secrets = std::move(answer->items);
             else
@@ -119,7 +119,7 @@ void ObjectSearch::collect(const QString &pageId, const Objects &objects, Title 
                          .run = [&window = m_window, pageId, argument = argumentOf(object)] {
                              window.showPage(pageId, argument);
                          }});
-        if (++count == mostOfOneKind)
+        if (++count == maxOfOneKind)
             return;
     }
 }

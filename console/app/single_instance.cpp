@@ -16,9 +16,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qint64 longestMessage = 1024;
+constexpr qint64 maxMessageSize = 1024;
 /// On Windows, a message is lost if its sender leaves before a busy instance has read it.
-constexpr std::chrono::seconds patience(10);
+constexpr std::chrono::seconds timeout(10);
 constexpr std::chrono::seconds timeToFillLock(1);
 constexpr int attemptMilliseconds = 300;
 constexpr char received = '+';
@@ -54,7 +54,7 @@ SingleInstance::~SingleInstance() = default;
 
 SingleInstance::Role SingleInstance::begin(const QString &message)
 {
-    const QDeadlineTimer end(patience);
+    const QDeadlineTimer end(timeout);
     const QDeadlineTimer filled(timeToFillLock);
     do {
         if (m_lock.tryLock(0) || m_lock.error() != QLockFile::LockFailedError) {
@@ -90,7 +90,7 @@ bool SingleInstance::handOver(const QString &message) const
     socket.write(message.toUtf8().replace('\n', ' ') + '\n');
     char answer = 0;
     while (socket.bytesAvailable() == 0) {
-        if (!socket.waitForReadyRead(static_cast<int>(std::chrono::milliseconds(patience).count())))
+        if (!socket.waitForReadyRead(static_cast<int>(std::chrono::milliseconds(timeout).count())))
             return false;
     }
     return socket.getChar(&answer) && answer == received;
@@ -101,7 +101,7 @@ void SingleInstance::take()
     while (QLocalSocket *socket = m_server.nextPendingConnection()) {
         connect(socket, &QLocalSocket::disconnected, socket, &QObject::deleteLater);
         const auto read = [this, socket] {
-            if (socket->bytesAvailable() > longestMessage)
+            if (socket->bytesAvailable() > maxMessageSize)
                 return socket->abort();
             if (!socket->canReadLine())
                 return;

@@ -13,7 +13,7 @@ namespace sb::console {
 namespace {
 
 /// Longer than the usual pause between two keys, so that typing causes few events.
-constexpr std::chrono::milliseconds shortestIdleTime(5000);
+constexpr std::chrono::milliseconds minIdleTime(5000);
 
 } // namespace
 
@@ -41,7 +41,7 @@ std::optional<std::chrono::milliseconds> WaylandInput::idleTime()
         connectDisplay();
     if (!m_events)
         return std::nullopt;
-    return m_idle.isValid() ? std::chrono::milliseconds(m_idle.elapsed()) + shortestIdleTime
+    return m_idle.isValid() ? std::chrono::milliseconds(m_idle.elapsed()) + minIdleTime
                             : std::chrono::milliseconds(0);
 }
 
@@ -74,7 +74,7 @@ void WaylandInput::connectDisplay()
     if (!m_notifier || !m_seat)
         return disconnectDisplay();
     m_notification = ext_idle_notifier_v1_get_idle_notification(
-        m_notifier, static_cast<std::uint32_t>(shortestIdleTime.count()), m_seat);
+        m_notifier, static_cast<std::uint32_t>(minIdleTime.count()), m_seat);
     ext_idle_notification_v1_add_listener(m_notification, &changes, this);
     wl_display_flush(m_display);
     m_events =

@@ -214,7 +214,7 @@ void AuditPage::fetchActors(const QString &cursor)
     QObject *context = m_actorCall.start();
     session().audit().actors(
         {.limit = largestPage, .cursor = cursor}, context,
-        m_actorCall.ending<Actors>([this](client::Answer<Actors> answer) {
+        m_actorCall.ending<Actors>([this](client::ApiResult<Actors> answer) {
             if (!answer) {
                 // The next refresh tries again, except at a server without this list.
                 m_areActorsKnown = answer.error().status == 404;

@@ -15,7 +15,7 @@ namespace {
 /// Largest page that the server returns.
 constexpr int eventsPerCall = 1000;
 /// Enough retries to outlast a server restart.
-constexpr int mostTries = 8;
+constexpr int maxTries = 8;
 constexpr client::BackoffLimits pauses{.first = std::chrono::seconds(1),
                                        .most = std::chrono::seconds(30)};
 
@@ -38,7 +38,7 @@ void AuditExport::fetch(const QString &cursor)
 {
     using Events = client::Page<api::AuditEvent>;
     m_session.audit().list(m_filter, {.limit = eventsPerCall, .cursor = cursor}, this,
-                           [this, cursor](client::Answer<Events> answer) {
+                           [this, cursor](client::ApiResult<Events> answer) {
                                if (!answer)
                                    return tryAgain(cursor, answer.error());
                                m_tries = 0;
@@ -54,7 +54,7 @@ void AuditExport::fetch(const QString &cursor)
 
 void AuditExport::tryAgain(const QString &cursor, const client::ApiError &error)
 {
-    if (!error.isTransient() || ++m_tries == mostTries)
+    if (!error.isTransient() || ++m_tries == maxTries)
         return finish(problemText(error));
     QTimer::singleShot(m_backoff.next(error.error.retryAfterSeconds), this,
                        [this, cursor] { fetch(cursor); });

@@ -79,7 +79,7 @@ void AuditNames::fetchRequests()
     using Requests = client::Page<api::AccessRequest>;
     QObject *context = m_call.start();
     m_session.requests().list({}, {.limit = searchedRequests}, context,
-                              m_call.ending<Requests>([this](client::Answer<Requests> answer) {
+                              m_call.ending<Requests>([this](client::ApiResult<Requests> answer) {
                                   // Without names, the events show IDs.
                                   if (!answer)
                                       return;

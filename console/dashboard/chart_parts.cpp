@@ -40,9 +40,9 @@ int scaleHeight(const DashboardFigure &figure)
 std::vector<int> namedDays(const DashboardFigure &figure)
 {
     // More names would overlap in a narrow window.
-    constexpr int mostSteps = 4;
+    constexpr int maxSteps = 4;
     const int last = static_cast<int>(figure.counts.size()) - 1;
-    const int step = std::max(1, (last + mostSteps - 1) / mostSteps);
+    const int step = std::max(1, (last + maxSteps - 1) / maxSteps);
     std::vector<int> days;
     for (int day = last % step; day <= last; day += step)
         days.push_back(day);

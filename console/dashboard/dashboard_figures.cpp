@@ -13,7 +13,7 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-using api::DayFigures;
+using api::DayStats;
 using api::RequestStatus;
 
 namespace {
@@ -23,7 +23,7 @@ constexpr std::int64_t secondsOfDay = 86'400;
 /// Opens a list without the filters that it has from before.
 const QString anyStatus = u"status="_s;
 
-DashboardTask agentTask(const api::AgentFigures &agents)
+DashboardTask agentTask(const api::AgentStats &agents)
 {
     const int all = agents.active + agents.stale;
     DashboardTask task{.id = u"agents"_s,
@@ -53,7 +53,7 @@ DashboardTask agentTask(const api::AgentFigures &agents)
     return task;
 }
 
-DashboardTask pendingTask(const api::PendingFigures &pending, core::Timestamp now)
+DashboardTask pendingTask(const api::PendingStats &pending, core::Timestamp now)
 {
     DashboardTask task{.id = u"pending"_s,
                        .icon = u"done"_s,
@@ -75,11 +75,11 @@ DashboardTask pendingTask(const api::PendingFigures &pending, core::Timestamp no
     return task;
 }
 
-DashboardTask failedTask(const std::vector<DayFigures> &days)
+DashboardTask failedTask(const std::vector<DayStats> &days)
 {
     const auto first = days.end() - std::min<std::ptrdiff_t>(daysOfFailures, std::ssize(days));
     const int failed = std::accumulate(
-        first, days.end(), 0, [](int sum, const DayFigures &day) { return sum + day.failed; });
+        first, days.end(), 0, [](int sum, const DayStats &day) { return sum + day.failed; });
     const QString period = tr("In the last %1 days").arg(daysOfFailures);
     if (failed == 0)
         return {.id = u"failed"_s,
@@ -98,11 +98,11 @@ DashboardTask failedTask(const std::vector<DayFigures> &days)
             .argument = u"status=failed&days=%1"_s.arg(daysOfFailures)};
 }
 
-DashboardFigure curve(const std::vector<DayFigures> &days, const QString &id, const QString &title,
-                      const QString &icon, Tone tone, int (*countOf)(const DayFigures &))
+DashboardFigure curve(const std::vector<DayStats> &days, const QString &id, const QString &title,
+                      const QString &icon, Tone tone, int (*countOf)(const DayStats &))
 {
     DashboardFigure figure{.id = id, .title = title, .icon = icon, .tone = tone, .isByDay = true};
-    for (const DayFigures &day : days)
+    for (const DayStats &day : days)
         figure.counts.emplace_back(
             QLocale().toString(QDate::fromString(day.day, Qt::ISODate), u"d MMM"_s), countOf(day));
     return figure;
@@ -140,25 +140,25 @@ std::vector<DashboardTask> tasksOf(const api::Overview &overview, core::Timestam
 
 std::vector<DashboardFigure> figuresOf(const api::Overview &overview)
 {
-    const std::vector<DayFigures> &days = overview.days;
+    const std::vector<DayStats> &days = overview.days;
     std::vector<DashboardFigure> figures{
         curve(days, u"created"_s, tr("Created"), u"submit"_s, Tone::Info,
-              [](const DayFigures &day) {
+              [](const DayStats &day) {
                   return day.pending + day.approved + day.executed + day.failed + day.rejected +
                          day.expired + day.cancelled;
               }),
         curve(days, u"executed"_s, tr("Executed"), u"done"_s, Tone::Good,
-              [](const DayFigures &day) { return day.executed; }),
+              [](const DayStats &day) { return day.executed; }),
         curve(days, u"failed"_s, tr("Failed"), u"error"_s, Tone::Bad,
-              [](const DayFigures &day) { return day.failed; }),
+              [](const DayStats &day) { return day.failed; }),
         curve(days, u"declined"_s, tr("Rejected, expired or withdrawn"), u"reject"_s, Tone::Muted,
-              [](const DayFigures &day) { return day.rejected + day.expired + day.cancelled; })};
+              [](const DayStats &day) { return day.rejected + day.expired + day.cancelled; })};
     DashboardFigure times{.id = u"time"_s,
                           .title = tr("Requests by time to completion"),
                           .icon = u"clock"_s,
                           .tone = Tone::Info};
     std::optional<int> above;
-    for (const api::DurationFigures &each : overview.durations) {
+    for (const api::DurationStats &each : overview.durations) {
         times.counts.emplace_back(durationName(above, each.belowSeconds), each.count);
         above = each.belowSeconds;
     }
@@ -192,7 +192,7 @@ api::Overview overviewFrom(const OverviewLists &lists, int days, const QTimeZone
             request.status != RequestStatus::Rejected)
             continue;
         const std::int64_t took = request.updatedAt.seconds() - request.createdAt.seconds();
-        for (api::DurationFigures &each : overview.durations) {
+        for (api::DurationStats &each : overview.durations) {
             if (!each.belowSeconds || took < *each.belowSeconds) {
                 ++each.count;
                 break;

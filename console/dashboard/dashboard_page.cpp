@@ -16,7 +16,7 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-using client::Answer;
+using client::ApiResult;
 
 namespace {
 
@@ -131,7 +131,7 @@ void DashboardPage::fetchOverview()
     QObject *context = m_call.start();
     m_session.requests().overview(
         shownDays, m_zone, context,
-        m_call.ending<api::Overview>([this](Answer<api::Overview> answer) {
+        m_call.ending<api::Overview>([this](ApiResult<api::Overview> answer) {
             if (answer) {
                 fetchReviews();
                 return show(*answer);
@@ -153,19 +153,20 @@ void DashboardPage::fetchReviews()
 {
     using Requests = client::Page<api::AccessRequest>;
     QObject *context = m_reviewCall.start();
-    m_session.requests().list({.toReview = true}, {.limit = largestPage}, context,
-                              m_reviewCall.ending<Requests>([this](const Answer<Requests> &answer) {
-                                  // A server without emergencies does not know the filter.
-                                  if (!answer && answer.error().status != 400)
-                                      return fail(answer.error());
-                                  if (!answer || answer->items.empty())
-                                      return m_reviews->hide();
-                                  m_reviews->show(Tone::Bad,
-                                                  counted(static_cast<int>(answer->items.size()),
-                                                          tr("emergency waits for its review."),
-                                                          tr("emergencies wait for their review.")),
-                                                  tr("Show emergencies"));
-                              }));
+    m_session.requests().list(
+        {.toReview = true}, {.limit = largestPage}, context,
+        m_reviewCall.ending<Requests>([this](const ApiResult<Requests> &answer) {
+            // A server without emergencies does not know the filter.
+            if (!answer && answer.error().status != 400)
+                return fail(answer.error());
+            if (!answer || answer->items.empty())
+                return m_reviews->hide();
+            m_reviews->show(Tone::Bad,
+                            counted(static_cast<int>(answer->items.size()),
+                                    tr("emergency waits for its review."),
+                                    tr("emergencies wait for their review.")),
+                            tr("Show emergencies"));
+        }));
 }
 
 void DashboardPage::fetchPending()
@@ -174,7 +175,7 @@ void DashboardPage::fetchPending()
     QObject *context = m_call.start();
     m_session.requests().list({.status = api::toWord(api::RequestStatus::Pending)},
                               {.limit = largestPage}, context,
-                              m_call.ending<Requests>([this](Answer<Requests> answer) {
+                              m_call.ending<Requests>([this](ApiResult<Requests> answer) {
                                   if (!answer)
                                       return fail(answer.error());
                                   m_lists.pending = std::move(answer->items);
@@ -189,7 +190,8 @@ void DashboardPage::fetchRecent()
     QObject *context = m_call.start();
     m_session.requests().list(
         {.since = core::Timestamp::fromSeconds(first.startOfDay().toSecsSinceEpoch())},
-        {.limit = largestPage}, context, m_call.ending<Requests>([this](Answer<Requests> answer) {
+        {.limit = largestPage}, context,
+        m_call.ending<Requests>([this](ApiResult<Requests> answer) {
             if (!answer)
                 return fail(answer.error());
             m_lists.recent = std::move(answer->items);
@@ -205,7 +207,7 @@ void DashboardPage::fetchAgents()
     using Agents = client::Page<api::Agent>;
     QObject *context = m_call.start();
     m_session.agents().list({.limit = largestPage}, context,
-                            m_call.ending<Agents>([this](Answer<Agents> answer) {
+                            m_call.ending<Agents>([this](ApiResult<Agents> answer) {
                                 if (!answer)
                                     return fail(answer.error());
                                 m_lists.agents = std::move(answer->items);

@@ -93,7 +93,7 @@ protected:
         if (!value)
             return;
         QObject *context = call().start();
-        auto done = call().template ending<void>([this](client::Answer<void> answer) {
+        auto done = call().template ending<void>([this](client::ApiResult<void> answer) {
             if (answer)
                 return accept();
             if (answer.error().status == 412)
@@ -110,26 +110,28 @@ private:
     void load()
     {
         QObject *context = call().start();
-        fetch(context, call().template ending<Versioned>([this](client::Answer<Versioned> answer) {
-            if (!answer)
-                return fail(answer.error());
-            m_base = std::move(*answer);
-            setReady(true);
-            fill(m_base.value);
-            ensureFocus();
-        }));
+        fetch(context,
+              call().template ending<Versioned>([this](client::ApiResult<Versioned> answer) {
+                  if (!answer)
+                      return fail(answer.error());
+                  m_base = std::move(*answer);
+                  setReady(true);
+                  fill(m_base.value);
+                  ensureFocus();
+              }));
     }
 
     /// Fetches the other user's version and shows its changes. The form stays as it is.
     void lookAgain()
     {
         QObject *context = call().start();
-        fetch(context, call().template ending<Versioned>([this](client::Answer<Versioned> answer) {
-            if (!answer)
-                return fail(answer.error());
-            showConflict(differencesOf(describe(m_base.value), describe(answer->value)));
-            m_base = std::move(*answer);
-        }));
+        fetch(context,
+              call().template ending<Versioned>([this](client::ApiResult<Versioned> answer) {
+                  if (!answer)
+                      return fail(answer.error());
+                  showConflict(differencesOf(describe(m_base.value), describe(answer->value)));
+                  m_base = std::move(*answer);
+              }));
     }
 
     Versioned m_base;

@@ -65,7 +65,7 @@ protected:
     /// success.
     template <typename T> client::PeopleCallback<T> closing()
     {
-        return m_call.ending<T>([this](const client::Answer<T> &answer) {
+        return m_call.ending<T>([this](const client::ApiResult<T> &answer) {
             if (!answer)
                 return fail(answer.error());
             if constexpr (requires { T::id; })

@@ -299,10 +299,10 @@ public:
     }
 
     /// The scope of a grant, or the selector of a policy.
-    BoundsEditor *bounds(const QString &key, const QString &label, const Part<T, api::Scope> &part,
-                         const QStringList &keys, NameDirectory &names, const FieldText &text = {})
+    ScopeEditor *bounds(const QString &key, const QString &label, const Part<T, api::Scope> &part,
+                        const QStringList &keys, NameDirectory &names, const FieldText &text = {})
     {
-        auto *editor = new BoundsEditor(keys, this);
+        auto *editor = new ScopeEditor(keys, this);
         const auto offer = [=, this, &names] {
             offerPlaces(*editor, names);
             showEffect();
@@ -313,7 +313,7 @@ public:
         const auto tell = [=, &names](const T &object) {
             return boundsText(part.get(object), std::cref(names));
         };
-        add(key, label, editor, &BoundsEditor::edited, text,
+        add(key, label, editor, &ScopeEditor::edited, text,
             {.fill = [=](const T &object) { editor->setValue(part.get(object)); },
              .read = [=](T &object) { part.set(object, editor->value()); },
              .tell = tell,

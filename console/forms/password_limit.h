@@ -5,6 +5,6 @@
 
 namespace sb::console {
 
-inline constexpr qsizetype leastPasswordCharacters = 12;
+inline constexpr qsizetype minPasswordCharacters = 12;
 
 } // namespace sb::console

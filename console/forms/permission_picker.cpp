@@ -53,9 +53,9 @@ PermissionPicker::PermissionPicker(const QStringList &held, int otherHeight, QWi
     const int rows = static_cast<int>(model::permissionCatalogue().size()) + topLevelItemCount();
     // With the header and the frame.
     const int whole = (rows + 1) * (fontMetrics().height() + spacing::one) + spacing::two;
-    constexpr int leastHeight = 160;
+    constexpr int minHeight = 160;
     setMinimumHeight(
-        std::clamp(screen()->availableGeometry().height() - otherHeight, leastHeight, whole));
+        std::clamp(screen()->availableGeometry().height() - otherHeight, minHeight, whole));
     header()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
     // A heading, so that a stray Space selects no permission and none looks selected.
     setCurrentItem(topLevelItem(0), 0, QItemSelectionModel::NoUpdate);

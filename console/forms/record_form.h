@@ -64,19 +64,20 @@ protected:
         QObject *context = this->call().start();
         m_calls.doubt(
             object, context,
-            this->call().template ending<Doubt<T>>([this, object](client::Answer<Doubt<T>> answer) {
-                if (!answer)
-                    return this->showRefusal(answer.error());
-                if (answer->text.isEmpty())
-                    return EditDialog<T>::send();
-                m_doubted = object;
-                m_remedy = answer->remedy;
-                m_doubtBanner->show(
-                    Tone::Warning,
-                    tr("%1\nNothing is saved yet. Press “%2” again to save it as it is.")
-                        .arg(answer->text, this->sendButton().text().remove(u'&')),
-                    answer->action);
-            }));
+            this->call().template ending<Doubt<T>>(
+                [this, object](client::ApiResult<Doubt<T>> answer) {
+                    if (!answer)
+                        return this->showRefusal(answer.error());
+                    if (answer->text.isEmpty())
+                        return EditDialog<T>::send();
+                    m_doubted = object;
+                    m_remedy = answer->remedy;
+                    m_doubtBanner->show(
+                        Tone::Warning,
+                        tr("%1\nNothing is saved yet. Press “%2” again to save it as it is.")
+                            .arg(answer->text, this->sendButton().text().remove(u'&')),
+                        answer->action);
+                }));
     }
 
     void fetch(QObject *context, client::PeopleCallback<Versioned> callback) override
@@ -99,7 +100,7 @@ protected:
     void create(const T &object, QObject *context, client::PeopleCallback<void> done) override
     {
         m_calls.create(object, this->key().text(), context,
-                       [this, done = std::move(done)](client::Answer<T> answer) {
+                       [this, done = std::move(done)](client::ApiResult<T> answer) {
                            if (!answer)
                                return done(client::noAnswer(answer));
                            Q_EMIT this->made(answer->id);

@@ -6,7 +6,7 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-void offerPlaces(BoundsEditor &editor, const NameDirectory &names)
+void offerPlaces(ScopeEditor &editor, const NameDirectory &names)
 {
     std::vector<std::pair<QString, QString>> projects;
     for (const auto &[id, name] : names.entries(NameDirectory::Kind::Projects))

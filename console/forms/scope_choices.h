@@ -7,6 +7,6 @@
 namespace sb::console {
 
 /// Suggests the known projects and environments. Call it again after NameDirectory::changed.
-void offerPlaces(BoundsEditor &editor, const NameDirectory &names);
+void offerPlaces(ScopeEditor &editor, const NameDirectory &names);
 
 } // namespace sb::console

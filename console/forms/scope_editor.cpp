@@ -70,18 +70,18 @@ void showArrow(QComboBox &field)
 
 } // namespace
 
-QStringList BoundsEditor::scopeKeys()
+QStringList ScopeEditor::scopeKeys()
 {
     return {u"environment_type"_s,  u"project_id"_s,   u"environment"_s, u"provider_type"_s,
             u"secret_ref_prefix"_s, u"cluster_name"_s, u"kv_mount"_s};
 }
 
-QStringList BoundsEditor::selectorKeys()
+QStringList ScopeEditor::selectorKeys()
 {
     return scopeKeys() << u"type"_s;
 }
 
-BoundsEditor::BoundsEditor(const QStringList &keys, QWidget *parent)
+ScopeEditor::ScopeEditor(const QStringList &keys, QWidget *parent)
     : QWidget(parent), m_form(new QFormLayout(this))
 {
     m_form->setContentsMargins(0, 0, 0, 0);
@@ -99,12 +99,12 @@ BoundsEditor::BoundsEditor(const QStringList &keys, QWidget *parent)
     setChoices(u"environment_type"_s, stages());
     setChoices(u"type"_s, {{tr("Write"), u"patch"_s}, {tr("Read"), u"read"_s}});
     m_isOfGrant = keys == scopeKeys();
-    connect(this, &BoundsEditor::edited, this, &BoundsEditor::explainMount);
+    connect(this, &ScopeEditor::edited, this, &ScopeEditor::explainMount);
     if (!m_lines.empty())
         setFocusProxy(m_lines.front().field);
 }
 
-void BoundsEditor::addLine(const QString &key)
+void ScopeEditor::addLine(const QString &key)
 {
     auto *field = new QComboBox(this);
     field->setObjectName(key);
@@ -120,13 +120,13 @@ void BoundsEditor::addLine(const QString &key)
     const QString example = exampleOf(key);
     explain(*field,
             example.isEmpty() ? withoutBound(key) : u"%1, %2"_s.arg(withoutBound(key), example));
-    connect(field, &QComboBox::editTextChanged, this, &BoundsEditor::edited);
+    connect(field, &QComboBox::editTextChanged, this, &ScopeEditor::edited);
     showArrow(*field);
     insertField(m_form->rowCount(), wordOfBound(key), field);
     m_lines.push_back({.key = key, .field = field});
 }
 
-void BoundsEditor::insertField(int row, const QString &label, QWidget *field)
+void ScopeEditor::insertField(int row, const QString &label, QWidget *field)
 {
     auto *name = new QLabel(label, this);
     name->setBuddy(field);
@@ -137,19 +137,19 @@ void BoundsEditor::insertField(int row, const QString &label, QWidget *field)
     m_form->insertRow(row, name, field);
 }
 
-void BoundsEditor::explain(QComboBox &field, const QString &whenEmpty)
+void ScopeEditor::explain(QComboBox &field, const QString &whenEmpty)
 {
     field.setAccessibleDescription(tr("Optional. If empty: %1").arg(whenEmpty));
     field.lineEdit()->setPlaceholderText(whenEmpty);
 }
 
-void BoundsEditor::setWhenEmpty(const QString &key, const QString &text)
+void ScopeEditor::setWhenEmpty(const QString &key, const QString &text)
 {
     if (QComboBox *known = field(key))
         explain(*known, text);
 }
 
-void BoundsEditor::explainMount()
+void ScopeEditor::explainMount()
 {
     QComboBox *mount = field(u"kv_mount"_s);
     if (!m_isOfGrant || !mount)
@@ -165,8 +165,8 @@ void BoundsEditor::explainMount()
                         : tr("Only requests that name no KV mount"));
 }
 
-void BoundsEditor::setChoices(const QString &key,
-                              const std::vector<std::pair<QString, QString>> &choices)
+void ScopeEditor::setChoices(const QString &key,
+                             const std::vector<std::pair<QString, QString>> &choices)
 {
     QComboBox *combo = field(key);
     if (!combo)
@@ -183,7 +183,7 @@ void BoundsEditor::setChoices(const QString &key,
     showArrow(*combo);
 }
 
-void BoundsEditor::setValue(const api::Scope &bounds)
+void ScopeEditor::setValue(const api::Scope &bounds)
 {
     // Keys that this version does not support get a field too, so that they stay visible and are
     // kept.
@@ -201,7 +201,7 @@ void BoundsEditor::setValue(const api::Scope &bounds)
     }
 }
 
-api::Scope BoundsEditor::value() const
+api::Scope ScopeEditor::value() const
 {
     api::Scope bounds;
     for (const Line &line : m_lines) {
@@ -211,7 +211,7 @@ api::Scope BoundsEditor::value() const
     return bounds;
 }
 
-QString BoundsEditor::problem() const
+QString ScopeEditor::problem() const
 {
     for (const Line &line : m_lines) {
         const QString value = valueIn(*line.field, line.key);
@@ -224,7 +224,7 @@ QString BoundsEditor::problem() const
     return {};
 }
 
-QComboBox *BoundsEditor::field(const QString &key) const
+QComboBox *ScopeEditor::field(const QString &key) const
 {
     for (const Line &line : m_lines) {
         if (line.key == key)

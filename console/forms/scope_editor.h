@@ -13,12 +13,12 @@
 
 namespace sb::console {
 
-class BoundsEditor : public QWidget
+class ScopeEditor : public QWidget
 {
     Q_OBJECT
 
 public:
-    explicit BoundsEditor(const QStringList &keys, QWidget *parent = nullptr);
+    explicit ScopeEditor(const QStringList &keys, QWidget *parent = nullptr);
 
     /// Keys of a grant's scope: all selector keys except the request type.
     [[nodiscard]] static QStringList scopeKeys();

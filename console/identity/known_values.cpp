@@ -41,7 +41,7 @@ private:
         m_session.audit().list(
             {.actor = u"user:"_s + m_user, .action = action, .since = m_since},
             {.limit = listedAtOnce, .cursor = cursor}, this,
-            [this, action](const client::Answer<client::Page<api::AuditEvent>> &answer) {
+            [this, action](const client::ApiResult<client::Page<api::AuditEvent>> &answer) {
                 if (!answer)
                     return m_done(client::noAnswer(answer));
                 for (const api::AuditEvent &event : answer->items) {
@@ -58,7 +58,7 @@ private:
     {
         m_session.requests().list(
             {.requesterId = m_user, .since = m_since}, {.limit = listedAtOnce, .cursor = cursor},
-            this, [this](const client::Answer<client::Page<AccessRequest>> &answer) {
+            this, [this](const client::ApiResult<client::Page<AccessRequest>> &answer) {
                 if (!answer)
                     return m_done(client::noAnswer(answer));
                 for (const AccessRequest &request : answer->items)
@@ -73,7 +73,7 @@ private:
         if (m_events.empty())
             return finish();
         m_session.requests().get(m_events.begin()->first, this,
-                                 [this](const client::Answer<AccessRequest> &answer) {
+                                 [this](const client::ApiResult<AccessRequest> &answer) {
                                      if (!answer)
                                          return m_done(client::noAnswer(answer));
                                      take(*answer);
@@ -229,7 +229,7 @@ QWidget *knownValuesNote(const PageContext &context, const api::User &user, QWid
     }
     note->show(Tone::Info, tr("The console looks for values that %1 knows…").arg(name));
     new KnownValueSearch(
-        context.session, user.id, note, [=](const client::Answer<KnownSecrets> &answer) {
+        context.session, user.id, note, [=](const client::ApiResult<KnownSecrets> &answer) {
             if (!answer)
                 return note->show(Tone::Bad,
                                   tr("The search for values that %1 knows has failed. %2")

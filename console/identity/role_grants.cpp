@@ -303,7 +303,7 @@ QDialog *grantRole(Session &session, NameDirectory &names, const NameDirectory::
                              {.tip = tr("Choose a role or type a part of its name"),
                               .placeholder = tr("Role name"),
                               .whenEmpty = tr("No role has this name. Choose one from the list.")});
-    form->bounds(u"scope"_s, tr("S&cope"), &UserRole::scope, BoundsEditor::scopeKeys(), names);
+    form->bounds(u"scope"_s, tr("S&cope"), &UserRole::scope, ScopeEditor::scopeKeys(), names);
     addGrantEnd(*form,
                 {.tip = tr("The last day, a time or a duration, by your clock"),
                  .placeholder = tr("Optional: 2027-01-10 or 14d. Leave empty to set no end")});
@@ -362,7 +362,7 @@ QDialog *grantGroupRole(Session &session, NameDirectory &names, QWidget *parent)
                     {.tip = tr("The text below the form says what it allows"),
                      .placeholder = tr("Choose a role"),
                      .whenEmpty = tr("Choose a role.")});
-    form->bounds(u"scope"_s, tr("S&cope"), &GroupRole::scope, BoundsEditor::scopeKeys(), names);
+    form->bounds(u"scope"_s, tr("S&cope"), &GroupRole::scope, ScopeEditor::scopeKeys(), names);
     form->tellEffect([&names](const GroupRole &typed) {
         RuleEffect effect = grantEffect(tr("Everybody in the group"), names.role(typed.roleId),
                                         typed.scope, std::cref(names));

@@ -85,7 +85,7 @@ Record<UserSession> sessions(Session &session, const QUuid &userId, const QStrin
                                          PeopleCallback<client::Page<UserSession>> done) {
         session.apis().userSessions.list(
             userId, page, context,
-            [done = std::move(done)](client::Answer<client::Page<UserSession>> answer) {
+            [done = std::move(done)](client::ApiResult<client::Page<UserSession>> answer) {
                 if (answer)
                     putInOrder(answer->items);
                 done(std::move(answer));

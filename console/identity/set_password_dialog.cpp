@@ -24,7 +24,7 @@ SetPasswordDialog::SetPasswordDialog(Session &session, const api::User &user, QW
     m_again->setObjectName(u"again"_s);
     addField(
         u"/password"_s, tr("&Password"), m_password,
-        tr("At least %1 characters. Not the user's e-mail address.").arg(leastPasswordCharacters));
+        tr("At least %1 characters. Not the user's e-mail address.").arg(minPasswordCharacters));
     addField(u"/again"_s, tr("&Repeat password"), m_again);
     m_again->setToolTip(tr("Detects typing errors"));
     setTone(sendButton(), u"danger"_s);
@@ -35,9 +35,9 @@ SetPasswordDialog::SetPasswordDialog(Session &session, const api::User &user, QW
 void SetPasswordDialog::send()
 {
     // A password that is too short stays in the field, so that the user can complete it.
-    if (m_password->text().size() < leastPasswordCharacters)
+    if (m_password->text().size() < minPasswordCharacters)
         return showFault(u"/password"_s,
-                         tr("Enter at least %1 characters.").arg(leastPasswordCharacters));
+                         tr("Enter at least %1 characters.").arg(minPasswordCharacters));
     const core::SecretBytes password = m_password->take();
     const core::SecretBytes again = m_again->take();
     if (password.view() != again.view())

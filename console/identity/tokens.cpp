@@ -85,7 +85,7 @@ protected:
         QObject *context = call().start();
         session().apis().users.makeToken(
             m_userId, wanted, key().text(), context,
-            call().ending<client::NewToken>([this](client::Answer<client::NewToken> answer) {
+            call().ending<client::NewToken>([this](client::ApiResult<client::NewToken> answer) {
                 if (!answer)
                     return fail(answer.error());
                 Q_EMIT made(answer->token.id);

@@ -31,7 +31,7 @@ ChangePasswordDialog::ChangePasswordDialog(Session &session, QWidget *parent)
     m_againField->setToolTip(tr("Detects typing errors"));
     addRow(tr("&New password"), m_wantedField,
            tr("At least %1 characters. Not your e-mail address or current password.")
-               .arg(leastPasswordCharacters));
+               .arg(minPasswordCharacters));
     addRow(tr("&Repeat new password"), m_againField);
     setMinimumWidth(520);
     connect(&m_session, &Session::stateChanged, this, &ChangePasswordDialog::follow);
@@ -61,9 +61,8 @@ QString ChangePasswordDialog::problemOfInput() const
 {
     if (m_currentField->text().isEmpty())
         return tr("Enter your current password.");
-    if (m_wantedField->text().size() < leastPasswordCharacters)
-        return tr("The new password must have at least %1 characters.")
-            .arg(leastPasswordCharacters);
+    if (m_wantedField->text().size() < minPasswordCharacters)
+        return tr("The new password must have at least %1 characters.").arg(minPasswordCharacters);
     if (m_wantedField->text() != m_againField->text())
         return tr("The new passwords differ. Enter both again.");
     if (m_wantedField->text() == m_currentField->text())
@@ -85,7 +84,7 @@ void ChangePasswordDialog::send()
     m_session.expectEnd(context);
     m_session.people().changePassword(
         m_current, m_wanted, context,
-        call().ending<void>([this, wasUnclear](const client::Answer<void> &answer) {
+        call().ending<void>([this, wasUnclear](const client::ApiResult<void> &answer) {
             if (!answer)
                 return refused(answer.error(), wasUnclear);
             m_isUnclear = false;

@@ -300,7 +300,7 @@ void LoginDialog::removeServer()
                     "yet. Nothing changes on the server."),
          .action = tr("&Remove server")},
         [this, profile](QObject *, const client::PeopleCallback<void> &done) {
-            m_credentials.erase(keychainKeyOf(profile), this, [](const KeychainAnswer &) {});
+            m_credentials.erase(keychainKeyOf(profile), this, [](const KeychainResponse &) {});
             m_store.remove(profile.id);
             done({});
         },
@@ -315,7 +315,7 @@ void LoginDialog::removeServer()
 
 void LoginDialog::askKeychain()
 {
-    m_credentials.read(u"probe"_s, this, [this](const KeychainAnswer &answer) {
+    m_credentials.read(u"probe"_s, this, [this](const KeychainResponse &answer) {
         if (answer.state == KeychainState::Available)
             return;
         m_remember->setChecked(false);
@@ -365,7 +365,7 @@ void LoginDialog::searchServer(bool hasScheme)
 {
     QObject *context = call().start();
     findServer(m_candidate, hasScheme, context,
-               call().ending<QUrl>([this](const client::Answer<QUrl> &answer) {
+               call().ending<QUrl>([this](const client::ApiResult<QUrl> &answer) {
                    if (answer)
                        return serverFound(*answer);
                    if (!answer.error().refusedCertificate.isEmpty())
@@ -414,13 +414,13 @@ void LoginDialog::signIn()
     m_candidate.isLoginRemembered = m_remember->isChecked();
     // A token is valid only for the server that issued it.
     if (m_candidate.server != before.server)
-        m_credentials.erase(keychainKeyOf(before), this, [](const KeychainAnswer &) {});
+        m_credentials.erase(keychainKeyOf(before), this, [](const KeychainResponse &) {});
     // Shows progress only. The session makes the call.
     Q_UNUSED(call().start())
     if (m_provider.wantsPassword())
         return m_provider.link(
             m_password->take(),
-            [this](client::Answer<client::LoginSession> answer) { providerAnswered(answer); });
+            [this](client::ApiResult<client::LoginSession> answer) { providerAnswered(answer); });
     m_session.signIn(m_candidate, email, m_password->take());
 }
 
@@ -454,7 +454,7 @@ void LoginDialog::signInWithProvider()
     m_candidate = *read;
     m_candidate.isLoginRemembered = m_remember->isChecked();
     go(Step::Browser);
-    m_provider.start(m_candidate, [this](client::Answer<client::LoginSession> answer) {
+    m_provider.start(m_candidate, [this](client::ApiResult<client::LoginSession> answer) {
         providerAnswered(answer);
     });
 }
@@ -465,7 +465,7 @@ void LoginDialog::openBrowserAgain()
         showProblem(tr("No browser could be opened on this computer."));
 }
 
-void LoginDialog::providerAnswered(const client::Answer<client::LoginSession> &answer)
+void LoginDialog::providerAnswered(const client::ApiResult<client::LoginSession> &answer)
 {
     if (!answer) {
         refused(answer.error());

@@ -69,7 +69,7 @@ private:
     void signInWithProvider();
     void openBrowserAgain();
     /// Continues with a session from the identity provider, or shows why there is none.
-    void providerAnswered(const client::Answer<client::LoginSession> &answer);
+    void providerAnswered(const client::ApiResult<client::LoginSession> &answer);
     void refused(const client::ApiError &error);
     void askAboutCertificate(const QByteArray &certificate);
     void showFieldFault(const FieldFault &fault);

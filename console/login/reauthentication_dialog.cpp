@@ -20,7 +20,7 @@ QString whyFreshLogin(int maxAgeSeconds)
 
 } // namespace
 
-FreshLoginDialog::FreshLoginDialog(Session &session, QWidget *parent)
+ReauthenticationDialog::ReauthenticationDialog(Session &session, QWidget *parent)
     : FormDialog(tr("Sign in again to continue"), tr("&Continue"), Enter::Sends, parent),
       m_session(session), m_password(new PasswordField(this)), m_code(new CodeField(this)),
       m_securityKey(new SecurityKeyOffer(this)), m_provider(session, this)
@@ -53,7 +53,7 @@ FreshLoginDialog::FreshLoginDialog(Session &session, QWidget *parent)
     connect(&session.proofs(), &ProofQueue::ended, this, [this] { done(Rejected); });
 }
 
-FreshLoginDialog::~FreshLoginDialog()
+ReauthenticationDialog::~ReauthenticationDialog()
 {
     if (m_isDone)
         return;
@@ -62,7 +62,7 @@ FreshLoginDialog::~FreshLoginDialog()
     m_session.proofs().end(false);
 }
 
-void FreshLoginDialog::makePasswordRows()
+void ReauthenticationDialog::makePasswordRows()
 {
     m_password->setObjectName(u"password"_s);
     m_password->setToolTip(tr("The password that you sign in with"));
@@ -74,7 +74,7 @@ void FreshLoginDialog::makePasswordRows()
     connect(m_securityKey, &SecurityKeyOffer::opened, m_code, qOverload<>(&QWidget::setFocus));
 }
 
-void FreshLoginDialog::send()
+void ReauthenticationDialog::send()
 {
     if (m_session.user().hasPasswordLogin)
         proveWithPassword();
@@ -82,7 +82,7 @@ void FreshLoginDialog::send()
         proveWithBrowser();
 }
 
-void FreshLoginDialog::proveWithPassword()
+void ReauthenticationDialog::proveWithPassword()
 {
     if (m_asksForCode && m_code->text().trimmed().isEmpty())
         return showFault(u"/code"_s, tr("Enter a code."));
@@ -93,17 +93,17 @@ void FreshLoginDialog::proveWithPassword()
     QObject *context = call().start();
     m_session.people().prove(
         m_typed, m_code->take(), context,
-        call().ending<void>([this](const client::Answer<void> &answer) { answered(answer); }));
+        call().ending<void>([this](const client::ApiResult<void> &answer) { answered(answer); }));
 }
 
-void FreshLoginDialog::proveWithBrowser()
+void ReauthenticationDialog::proveWithBrowser()
 {
     m_provider.start(m_session.proofs().maxAgeSeconds(),
-                     [this](const client::Answer<void> &answer) { answered(answer); });
+                     [this](const client::ApiResult<void> &answer) { answered(answer); });
     sendButton().setText(tr("&Open the browser again"));
 }
 
-void FreshLoginDialog::answered(const client::Answer<void> &answer)
+void ReauthenticationDialog::answered(const client::ApiResult<void> &answer)
 {
     if (answer)
         return done(Accepted);
@@ -121,7 +121,7 @@ void FreshLoginDialog::answered(const client::Answer<void> &answer)
         showRefusal(error);
 }
 
-void FreshLoginDialog::askForCode(bool asksForCode)
+void ReauthenticationDialog::askForCode(bool asksForCode)
 {
     m_asksForCode = asksForCode;
     setFieldVisible(*m_password, !asksForCode);
@@ -131,7 +131,7 @@ void FreshLoginDialog::askForCode(bool asksForCode)
     fit();
 }
 
-void FreshLoginDialog::done(int result)
+void ReauthenticationDialog::done(int result)
 {
     m_isDone = true;
     m_session.proofs().disconnect(this);

@@ -9,14 +9,14 @@
 
 namespace sb::console {
 
-class FreshLoginDialog final : public FormDialog
+class ReauthenticationDialog final : public FormDialog
 {
     Q_OBJECT
 
 public:
     /// `session` must outlive the dialog.
-    explicit FreshLoginDialog(Session &session, QWidget *parent = nullptr);
-    ~FreshLoginDialog() override;
+    explicit ReauthenticationDialog(Session &session, QWidget *parent = nullptr);
+    ~ReauthenticationDialog() override;
 
 protected:
     void send() override;
@@ -26,7 +26,7 @@ private:
     void makePasswordRows();
     void proveWithPassword();
     void proveWithBrowser();
-    void answered(const client::Answer<void> &answer);
+    void answered(const client::ApiResult<void> &answer);
     /// Shows the field for the code, or that for the password.
     void askForCode(bool asksForCode);
 

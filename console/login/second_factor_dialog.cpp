@@ -6,7 +6,7 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-using client::Answer;
+using client::ApiResult;
 
 namespace {
 
@@ -106,7 +106,8 @@ void SecondFactorDialog::fetch()
     go(Step::Status, tr("Loading…"));
     QObject *context = call().start();
     session().apis().secondFactor.get(
-        context, call().ending<api::SecondFactor>([this](const Answer<api::SecondFactor> &answer) {
+        context,
+        call().ending<api::SecondFactor>([this](const ApiResult<api::SecondFactor> &answer) {
             if (answer)
                 return showStatus(*answer);
             m_text->clear();
@@ -174,7 +175,7 @@ void SecondFactorDialog::begin(const core::SecretBytes &password)
     QObject *context = call().start();
     session().apis().secondFactor.begin(
         password, context,
-        call().ending<client::NewSecondFactor>([this](Answer<client::NewSecondFactor> answer) {
+        call().ending<client::NewSecondFactor>([this](ApiResult<client::NewSecondFactor> answer) {
             if (!answer)
                 return refused(answer.error());
             // The window was locked since the call.
@@ -191,15 +192,16 @@ void SecondFactorDialog::begin(const core::SecretBytes &password)
 void SecondFactorDialog::confirm()
 {
     QObject *context = call().start();
-    session().apis().secondFactor.confirm(m_code->take(), context,
-                                          call().ending<client::EnabledSecondFactor>(
-                                              [this](Answer<client::EnabledSecondFactor> answer) {
-                                                  if (!answer)
-                                                      return refused(answer.error());
-                                                  m_isSetUp = true;
-                                                  offerRevocation(answer->tokens);
-                                                  showCodes(answer->recoveryCodes);
-                                              }));
+    session().apis().secondFactor.confirm(
+        m_code->take(), context,
+        call().ending<client::EnabledSecondFactor>(
+            [this](ApiResult<client::EnabledSecondFactor> answer) {
+                if (!answer)
+                    return refused(answer.error());
+                m_isSetUp = true;
+                offerRevocation(answer->tokens);
+                showCodes(answer->recoveryCodes);
+            }));
 }
 
 void SecondFactorDialog::showCodes(const client::RecoveryCodes &codes)
@@ -236,12 +238,12 @@ void SecondFactorDialog::revokeTokens()
 {
     // The session knows its user only after the sign-in, which may have to wait for this dialog.
     QObject *context = call().start();
-    session().apis().users.me(
-        context, call().ending<api::SignedInUser>([this](const Answer<api::SignedInUser> &answer) {
-            if (!answer)
-                return showProblem(problemText(answer.error()));
-            revokeTokensOf(answer->id);
-        }));
+    session().apis().users.me(context, call().ending<api::SignedInUser>(
+                                           [this](const ApiResult<api::SignedInUser> &answer) {
+                                               if (!answer)
+                                                   return showProblem(problemText(answer.error()));
+                                               revokeTokensOf(answer->id);
+                                           }));
 }
 
 void SecondFactorDialog::revokeTokensOf(const QUuid &userId)
@@ -249,7 +251,7 @@ void SecondFactorDialog::revokeTokensOf(const QUuid &userId)
     QObject *context = call().start();
     session().apis().users.revokeTokens(
         userId, context,
-        call().ending<api::RevokedTokens>([this](const Answer<api::RevokedTokens> &answer) {
+        call().ending<api::RevokedTokens>([this](const ApiResult<api::RevokedTokens> &answer) {
             if (!answer)
                 return showProblem(problemText(answer.error()));
             clearProblem();
@@ -263,7 +265,7 @@ void SecondFactorDialog::disable()
     const auto typed = std::make_shared<core::SecretBytes>(m_password->take());
     QObject *context = call().start();
     session().apis().secondFactor.disable(
-        *typed, m_code->take(), context, call().ending<void>([this, typed](Answer<void> answer) {
+        *typed, m_code->take(), context, call().ending<void>([this, typed](ApiResult<void> answer) {
             if (!answer && answer.error().error.code == core::ErrorCode::SecondFactorRequired)
                 return askForCode(answer.error(), *typed);
             if (!answer)

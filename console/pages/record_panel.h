@@ -67,7 +67,7 @@ public:
         QObject *context = m_call.start();
         m_record.list(
             {.limit = 1000}, context,
-            m_call.ending<client::Page<T>>([this](client::Answer<client::Page<T>> answer) {
+            m_call.ending<client::Page<T>>([this](client::ApiResult<client::Page<T>> answer) {
                 if (!answer)
                     return rows().fail(problemText(answer.error()));
                 rows().setRows(std::move(answer->items));

@@ -150,7 +150,7 @@ int TablePage::limitFor(int rows)
 
 void TablePage::fetchAgain(int rows)
 {
-    rows = std::max(rows, leastRows());
+    rows = std::max(rows, minRows());
     m_rest.stop();
     if (rows > largestPage)
         m_rest.start(restPerPage * (rows / largestPage));
@@ -189,10 +189,10 @@ void TablePage::fail(const client::ApiError &error)
     // the server's own code may concern this list only.
     const bool isToldElsewhere =
         (error.isServerAway() && error.codeName.isEmpty()) || error.status == 401;
-    const std::chrono::seconds patience(error.error.retryAfterSeconds);
-    if (patience.count() > 0 && !isToldElsewhere && !m_session.offlineSince()) {
+    const std::chrono::seconds timeout(error.error.retryAfterSeconds);
+    if (timeout.count() > 0 && !isToldElsewhere && !m_session.offlineSince()) {
         m_isAskedAgain = true;
-        m_rest.start(patience * ++m_refusals);
+        m_rest.start(timeout * ++m_refusals);
     }
     if (m_model->rowCount() > 0 && !isToldElsewhere && problem != m_lastProblem)
         Q_EMIT noticeRaised(problem);

@@ -75,7 +75,7 @@ protected:
     {
         const bool isFurther = m_isFurther;
         return m_call.ending<client::Page<Row>>([this, &model, isFurther, isFirst](
-                                                    client::Answer<client::Page<Row>> answer) {
+                                                    client::ApiResult<client::Page<Row>> answer) {
             if (!answer)
                 return fail(answer.error());
             forgetProblem();
@@ -104,7 +104,7 @@ protected:
     virtual void received() {}
 
     /// Minimum number of rows to fetch, even if fewer are visible.
-    [[nodiscard]] virtual int leastRows() const { return 0; }
+    [[nodiscard]] virtual int minRows() const { return 0; }
 
     /// Cancels the running call and fetches all loaded rows again.
     void reload();

@@ -112,7 +112,7 @@ std::optional<api::LintFinding> findingAbout(const QUuid &id, const api::DryRun 
 void doubtPolicy(const client::RuleApi &rules, const Policy &policy, QObject *context,
                  const client::PeopleCallback<Doubt<Policy>> &done)
 {
-    rules.tryPolicy(policy, context, [=, &rules](client::Answer<api::DryRun> trial) {
+    rules.tryPolicy(policy, context, [=, &rules](client::ApiResult<api::DryRun> trial) {
         // Older servers have no dry run.
         if (!trial && trial.error().status != 404)
             return done(client::noAnswer(trial));
@@ -128,7 +128,8 @@ void doubtPolicy(const client::RuleApi &rules, const Policy &policy, QObject *co
         if (!finding || !finding->otherPolicyId)
             return done(Doubt<Policy>{.text = finding ? finding->detail : QString()});
         rules.policy(
-            *finding->otherPolicyId, context, [=](client::Answer<client::Versioned<Policy>> other) {
+            *finding->otherPolicyId, context,
+            [=](client::ApiResult<client::Versioned<Policy>> other) {
                 if (!other)
                     return done(client::noAnswer(other));
                 const int higher = other->value.priority + 1;
@@ -219,7 +220,7 @@ private:
                    const client::PeopleCallback<client::Page<PolicyRow>> &done)
     {
         session().apis().rules.policies(
-            page, context, [this, done](client::Answer<client::Page<Policy>> answer) {
+            page, context, [this, done](client::ApiResult<client::Page<Policy>> answer) {
                 if (!answer)
                     return done(client::noAnswer(answer));
                 client::Page<PolicyRow> rows{.nextCursor = answer->nextCursor};
@@ -262,7 +263,7 @@ private:
         using Findings = client::Page<api::LintFinding>;
         QObject *context = m_lint.start();
         session().apis().rules.lint(
-            context, m_lint.ending<Findings>([this](client::Answer<Findings> answer) {
+            context, m_lint.ending<Findings>([this](client::ApiResult<Findings> answer) {
                 // The list itself reports connection errors.
                 if (!answer)
                     return;
@@ -283,7 +284,7 @@ private:
         QObject *context = m_approversCall.start();
         session().apis().rules.approvers(
             id, context,
-            m_approversCall.ending<Approvers>([this, id](client::Answer<Approvers> answer) {
+            m_approversCall.ending<Approvers>([this, id](client::ApiResult<Approvers> answer) {
                 // Older servers do not have this list.
                 m_approversOf = id;
                 m_approvers = answer ? std::optional(std::move(answer->items)) : std::nullopt;
@@ -303,7 +304,7 @@ private:
             const client::RuleApi &rules = session().apis().rules;
             rules.policy(id, context,
                          [&rules, context, change, done = std::move(done)](
-                             client::Answer<client::Versioned<Policy>> answer) {
+                             client::ApiResult<client::Versioned<Policy>> answer) {
                              if (!answer)
                                  return done(client::noAnswer(answer));
                              change(answer->value);
@@ -365,7 +366,7 @@ private:
         const auto set =
             changing(next.policyId, [next](Policy &now) { now.priority = next.priority; });
         set(context, [this, changes = std::move(changes), context,
-                      done = std::move(done)](client::Answer<void> answer) {
+                      done = std::move(done)](client::ApiResult<void> answer) {
             if (!answer || changes.empty())
                 return done(std::move(answer));
             applyPriorities(changes, context, done);
@@ -398,8 +399,8 @@ private:
         using Secrets = client::Page<api::DiscoveredSecret>;
         QObject *context = m_search.start();
         session().apis().inventory.secrets(
-            {.search = words}, {.limit = SecretPicker::mostSuggested}, context,
-            m_search.ending<Secrets>([this](client::Answer<Secrets> answer) {
+            {.search = words}, {.limit = SecretPicker::maxSuggested}, context,
+            m_search.ending<Secrets>([this](client::ApiResult<Secrets> answer) {
                 // Without suggestions, the path can still be typed.
                 if (answer)
                     m_simulator->secret().suggest(std::move(answer->items), std::cref(names()));
@@ -414,7 +415,8 @@ private:
         QObject *context = m_simulation.start();
         session().apis().rules.simulate(
             draft, context,
-            m_simulation.ending<api::Explanation>([this](client::Answer<api::Explanation> answer) {
+            m_simulation.ending<api::Explanation>([this](
+                                                      client::ApiResult<api::Explanation> answer) {
                 if (!answer) {
                     forgetTest();
                     return m_simulator->showRefusal(answer.error(), problemText(answer.error()));
@@ -603,7 +605,7 @@ QDialog *editPolicy(Session &session, NameDirectory &names, const Policy &policy
     form->line(u"name"_s, tr("&Name"), &Policy::name,
                {.tip = tr("Requests show it as the reason for their approvals"),
                 .whenEmpty = tr("Enter a name.")});
-    form->bounds(u"selector"_s, tr("&Applies to"), &Policy::selector, BoundsEditor::selectorKeys(),
+    form->bounds(u"selector"_s, tr("&Applies to"), &Policy::selector, ScopeEditor::selectorKeys(),
                  names, {.hint = tr("A request must match every field that you fill in.")});
     const auto approvals = [&names](const NameDirectory::Entry &entry) {
         const api::Workflow workflow = names.workflow(entry.first).value_or(api::Workflow());

@@ -30,9 +30,9 @@ PolicySimulator::PolicySimulator(QWidget *parent)
     : QWidget(parent), m_heading(makeLabel(TextRole::Heading, tr("Test a request"), this)),
       m_forms(new QBoxLayout(QBoxLayout::LeftToRight)), m_left(new QVBoxLayout),
       m_outcome(new QVBoxLayout), m_secret(new SecretPicker(this)), m_action(new QComboBox(this)),
-      m_provider(new QComboBox(this)), m_request(new BoundsEditor({}, this)),
-      m_place(new BoundsEditor(
-          {u"kv_mount"_s, u"cluster_name"_s, u"project_id"_s, u"environment"_s}, this)),
+      m_provider(new QComboBox(this)), m_request(new ScopeEditor({}, this)),
+      m_place(new ScopeEditor({u"kv_mount"_s, u"cluster_name"_s, u"project_id"_s, u"environment"_s},
+                              this)),
       m_ask(new QPushButton(icon(u"search"_s), tr("&Test request"), this)),
       m_verdict(new TextBlock(tr("Result"), this)), m_facts(new FactList(this))
 {
@@ -66,7 +66,7 @@ PolicySimulator::PolicySimulator(QWidget *parent)
     m_forms->addLayout(m_left, 1);
     m_forms->addWidget(m_place, 1);
     // Both halves have the same width, whatever they contain.
-    for (BoundsEditor *half : {m_request, m_place})
+    for (ScopeEditor *half : {m_request, m_place})
         half->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     auto *result = new QVBoxLayout;
     result->setSpacing(spacing::one);
@@ -92,7 +92,7 @@ PolicySimulator::PolicySimulator(QWidget *parent)
     connect(m_secret, &QLineEdit::returnPressed, this, &PolicySimulator::ask);
     connect(m_secret, &SecretPicker::secretChosen, this, &PolicySimulator::fillFrom);
     connect(m_secret, &QLineEdit::textChanged, this, &PolicySimulator::forgetResult);
-    connect(m_place, &BoundsEditor::edited, this, &PolicySimulator::forgetResult);
+    connect(m_place, &ScopeEditor::edited, this, &PolicySimulator::forgetResult);
     for (const QComboBox *list : {m_action, m_provider})
         connect(list, &QComboBox::currentIndexChanged, this, &PolicySimulator::forgetResult);
     m_place->setValue({});

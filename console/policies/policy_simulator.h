@@ -26,7 +26,7 @@ public:
     [[nodiscard]] QComboBox &provider() { return *m_provider; }
 
     /// Optional fields: KV mount, cluster, project and environment.
-    [[nodiscard]] BoundsEditor &place() { return *m_place; }
+    [[nodiscard]] ScopeEditor &place() { return *m_place; }
 
     void show(const api::Explanation &explanation);
     /// `text` describes the error. The fields that it is about are marked.
@@ -58,8 +58,8 @@ private:
     SecretPicker *m_secret;
     QComboBox *m_action;
     QComboBox *m_provider;
-    BoundsEditor *m_request;
-    BoundsEditor *m_place;
+    ScopeEditor *m_request;
+    ScopeEditor *m_place;
     QPushButton *m_ask;
     TextBlock *m_verdict;
     FactList *m_facts;

@@ -325,7 +325,7 @@ QDialog *editStage(Session &session, const Project &project, const Environment &
                                     QObject *context, client::PeopleCallback<void> done) {
         session.apis().projects.setEnvironmentType(
             changed.id, changed.type, tag, context,
-            [done = std::move(done)](client::Answer<void> answer) {
+            [done = std::move(done)](client::ApiResult<void> answer) {
                 if (answer || answer.error().status != 404)
                     return done(std::move(answer));
                 answer.error().error.message =
@@ -357,7 +357,7 @@ QDialog *editTargets(Session &session, const Project &project, const Environment
                                              QObject *context, client::PeopleCallback<void> done) {
         session.apis().projects.setTargets(
             changed.id, changed.targets, tag, context,
-            [targets, done = std::move(done)](client::Answer<void> answer) {
+            [targets, done = std::move(done)](client::ApiResult<void> answer) {
                 if (answer)
                     return done(std::move(answer));
                 client::ApiError error = answer.error();

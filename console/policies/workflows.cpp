@@ -110,7 +110,7 @@ Choices freshLogins(const QVariant &chosen)
     return choices;
 }
 
-Choices longestAccesses(const QVariant &chosen)
+Choices maxAccessChoices(const QVariant &chosen)
 {
     Choices choices;
     for (const qint64 seconds : accessLengths(chosen.toLongLong()))
@@ -128,7 +128,7 @@ void addLongestAccess(RecordForm<Workflow> &form)
          [](Workflow &each, const QVariant &seconds) {
              each.maxAccessSeconds = seconds.toLongLong();
          }},
-        longestAccesses,
+        maxAccessChoices,
         {.tip = tr(
              "For how long one approval can let the requester of a read reveal the values again")});
 }

@@ -63,7 +63,7 @@ void WantedValuesBanner::reload()
     using Wanted = client::Page<api::WantedValue>;
     QObject *context = m_call.start();
     m_session.requests().wantedValues(
-        context, m_call.ending<Wanted>([this](client::Answer<Wanted> answer) {
+        context, m_call.ending<Wanted>([this](client::ApiResult<Wanted> answer) {
             // After other errors, the next refresh asks again.
             m_isServerTooOld = !answer && answer.error().status == 404;
             if (answer)

@@ -88,13 +88,13 @@ QString noticeOfSubmissions(const std::vector<AccessRequest> &requests)
 
 QString someSecretsText(const QStringList &paths)
 {
-    constexpr qsizetype mostNamed = 3;
-    QStringList named = paths.mid(0, mostNamed);
+    constexpr qsizetype maxNamed = 3;
+    QStringList named = paths.mid(0, maxNamed);
     for (QString &path : named)
         path = oneLine(path.right(60));
-    return paths.size() > mostNamed
+    return paths.size() > maxNamed
                ? tr("%1 and %2 more")
-                     .arg(named.join(u", "_s), QString::number(paths.size() - mostNamed))
+                     .arg(named.join(u", "_s), QString::number(paths.size() - maxNamed))
                : named.join(u", "_s);
 }
 

@@ -85,7 +85,7 @@ void InboxPage::decideAlike(api::Decision decision)
     const std::vector<api::AccessRequest> requests = alike();
     if (requests.size() < 2 || isDeciding())
         return;
-    auto *dialog = new DecideSeveralDialog(session(), requests, decision, projectName(), window());
+    auto *dialog = new DecideBatchDialog(session(), requests, decision, projectName(), window());
     connect(dialog, &QDialog::finished, this, [this, dialog] {
         if (const auto voted = dialog->decided(); !voted.empty()) {
             // The new list begins with its first request.
@@ -112,7 +112,7 @@ void InboxPage::fetch(const client::PageRequest &page)
     const auto take = receiving(model(), &api::AccessRequest::isToReview);
     session().requests().list(
         filter(), page, context,
-        [this, page, take](client::Answer<client::Page<api::AccessRequest>> answer) {
+        [this, page, take](client::ApiResult<client::Page<api::AccessRequest>> answer) {
             if (!answer && answer.error().status == 400 && std::exchange(m_asksForReviews, false))
                 return fetch(page);
             take(std::move(answer));
@@ -165,7 +165,7 @@ bool InboxPage::selectNext()
 
 void InboxPage::tellWhyGone(const QUuid &id)
 {
-    const auto tellOutcome = [this](const client::Answer<api::AccessRequest> &answer) {
+    const auto tellOutcome = [this](const client::ApiResult<api::AccessRequest> &answer) {
         if (!answer)
             return tell(
                 {.text = tr("The selected request has left your inbox."), .tone = Tone::Info});

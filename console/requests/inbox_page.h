@@ -24,7 +24,7 @@ protected:
     void decided(const api::AccessRequest &request) override;
 
     /// A full page, so that the counter includes all waiting requests.
-    [[nodiscard]] int leastRows() const override { return largestPage; }
+    [[nodiscard]] int minRows() const override { return largestPage; }
 
 private:
     void notePlace();

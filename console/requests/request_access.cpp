@@ -12,7 +12,7 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-RequestAccess::RequestAccess(Session &session, QWidget *parent)
+TimedAccess::TimedAccess(Session &session, QWidget *parent)
     : QWidget(parent), m_session(session), m_text(makeLabel(TextRole::Body, {}, this)),
       m_first(new QPushButton(tr("Show first request"), this)),
       m_end(new QPushButton(tr("End access…"), this))
@@ -40,10 +40,10 @@ RequestAccess::RequestAccess(Session &session, QWidget *parent)
     }
     connect(m_first, &QPushButton::clicked, this,
             [this] { Q_EMIT firstWanted(m_request.accessRequestId.value_or(QUuid())); });
-    connect(m_end, &QPushButton::clicked, this, &RequestAccess::confirmEnd);
+    connect(m_end, &QPushButton::clicked, this, &TimedAccess::confirmEnd);
 }
 
-void RequestAccess::follow(const api::AccessRequest &request)
+void TimedAccess::follow(const api::AccessRequest &request)
 {
     m_request = request;
     m_text->setText(api::accessText(request, currentTime()));
@@ -54,12 +54,12 @@ void RequestAccess::follow(const api::AccessRequest &request)
     m_end->setEnabled(m_session.isSignedIn() && !m_session.offlineSince());
 }
 
-void RequestAccess::confirmEnd()
+void TimedAccess::confirmEnd()
 {
     const auto action = [this, id = m_request.id, key = client::makeIdempotencyKey()](
                             QObject *context, const client::PeopleCallback<void> &done) {
         m_session.requests().endAccess(id, key, context,
-                                       [done](const client::Answer<api::AccessRequest> &answer) {
+                                       [done](const client::ApiResult<api::AccessRequest> &answer) {
                                            if (!answer)
                                                return done(client::noAnswer(answer));
                                            done({});
@@ -77,7 +77,7 @@ void RequestAccess::confirmEnd()
         action, window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     // It may have succeeded even if its reply was lost.
-    connect(dialog, &QDialog::finished, this, &RequestAccess::changed);
+    connect(dialog, &QDialog::finished, this, &TimedAccess::changed);
     dialog->open();
 }
 

@@ -8,13 +8,13 @@
 
 namespace sb::console {
 
-class RequestAccess : public QWidget
+class TimedAccess : public QWidget
 {
     Q_OBJECT
 
 public:
     /// `session` must outlive the widget.
-    RequestAccess(Session &session, QWidget *parent);
+    TimedAccess(Session &session, QWidget *parent);
 
     /// Hides the line for a request without access.
     void follow(const api::AccessRequest &request);

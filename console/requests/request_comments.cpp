@@ -40,7 +40,7 @@ void RequestComments::follow(const api::AccessRequest &request)
     m_session.requests().comments(
         m_requestId, context,
         m_call.ending<client::Page<api::Comment>>(
-            [this](const client::Answer<client::Page<api::Comment>> &answer) {
+            [this](const client::ApiResult<client::Page<api::Comment>> &answer) {
                 show();
                 m_heading->setText(
                     answer

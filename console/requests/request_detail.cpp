@@ -27,7 +27,7 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-using client::Answer;
+using client::ApiResult;
 
 namespace {
 
@@ -128,8 +128,8 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
     m_later->setWordWrap(true);
     column->addWidget(m_later);
     column->addWidget(m_access);
-    connect(m_access, &RequestAccess::changed, this, &RequestDetail::refresh);
-    connect(m_access, &RequestAccess::firstWanted, this, &RequestDetail::otherWanted);
+    connect(m_access, &TimedAccess::changed, this, &RequestDetail::refresh);
+    connect(m_access, &TimedAccess::firstWanted, this, &RequestDetail::otherWanted);
     column->addWidget(m_history);
     column->addWidget(m_outcome);
     m_valueLink = new ValueLinkBanner(session, this);
@@ -348,7 +348,7 @@ void RequestDetail::fetch()
     QObject *context = m_get.start();
     m_session.requests().get(
         m_request.id, context,
-        m_get.ending<api::AccessRequest>([this](Answer<api::AccessRequest> answer) {
+        m_get.ending<api::AccessRequest>([this](ApiResult<api::AccessRequest> answer) {
             if (answer)
                 take(*answer);
             if (std::exchange(m_isAskedAgain, false))
@@ -365,7 +365,7 @@ void RequestDetail::fetchRest()
     QObject *timeline = m_timelineCall.start();
     m_session.requests().timeline(m_request.id, timeline,
                                   m_timelineCall.ending<client::Page<api::TimelineEvent>>(
-                                      [this](Answer<client::Page<api::TimelineEvent>> answer) {
+                                      [this](ApiResult<client::Page<api::TimelineEvent>> answer) {
                                           if (!answer)
                                               return;
                                           m_events = std::move(answer->items);
@@ -375,7 +375,7 @@ void RequestDetail::fetchRest()
     QObject *explain = m_explainCall.start();
     m_session.requests().explain(
         m_request.id, explain,
-        m_explainCall.ending<api::Explanation>([this](Answer<api::Explanation> answer) {
+        m_explainCall.ending<api::Explanation>([this](ApiResult<api::Explanation> answer) {
             if (answer)
                 renderExplanation(std::move(*answer));
         }));

@@ -23,7 +23,7 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-using client::Answer;
+using client::ApiResult;
 
 namespace {
 
@@ -102,9 +102,9 @@ void RequestListPage::fillMenu(QMenu &menu, const api::AccessRequest &request)
     menu.addAction(icon(u"copy"_s), tr("Copy link"), this,
                    [this, request] { m_detail->copyLink(request); });
     // The keyboard cannot reach the links in the details.
-    constexpr std::size_t mostLinks = 5;
+    constexpr std::size_t maxLinks = 5;
     std::vector<TextLink> links = linksIn(request.justification);
-    links.resize(std::min(links.size(), mostLinks));
+    links.resize(std::min(links.size(), maxLinks));
     for (const TextLink &link : links) {
         const QString host = link.url.host(QUrl::FullyEncoded);
         menu.addAction(tr("Open link to %1").arg(host), this,
@@ -234,7 +234,7 @@ void RequestListPage::withdraw(const api::AccessRequest &request)
     const auto action = [this, id = request.id, key = client::makeIdempotencyKey()](
                             QObject *context, const client::PeopleCallback<void> &done) {
         session().requests().cancel(id, key, context,
-                                    [this, done](const Answer<api::AccessRequest> &answer) {
+                                    [this, done](const ApiResult<api::AccessRequest> &answer) {
                                         if (!answer)
                                             return done(client::noAnswer(answer));
                                         m_detail->take(*answer);
@@ -435,7 +435,7 @@ void RequestListPage::revealAgain(const api::AccessRequest &request)
     QObject *context = m_lookCall.start();
     session().requests().revealAgain(
         request.id, {}, client::makeIdempotencyKey(), context,
-        m_lookCall.ending<api::AccessRequest>([this](const Answer<api::AccessRequest> &look) {
+        m_lookCall.ending<api::AccessRequest>([this](const ApiResult<api::AccessRequest> &look) {
             if (!look) {
                 tell({.text = problemText(look.error()), .tone = Tone::Bad});
                 return m_detail->refresh();

@@ -47,7 +47,7 @@ void RequestRollout::show(const api::AccessRequest &request)
     m_session.apis().gitops.observations(
         request.id, context,
         m_call.ending<client::Page<api::GitopsObservation>>(
-            [this](client::Answer<client::Page<api::GitopsObservation>> answer) {
+            [this](client::ApiResult<client::Page<api::GitopsObservation>> answer) {
                 if (!answer && answer.error().status == 404) {
                     m_isSwitchedOff = true;
                     return clear();

@@ -9,7 +9,7 @@ namespace sb::console {
 namespace {
 
 /// Without events, each refresh fetches all of them.
-constexpr std::size_t mostFollowed = 50;
+constexpr std::size_t maxFollowed = 50;
 
 bool hasMoved(const api::AccessRequest &before, const api::AccessRequest &now)
 {
@@ -44,7 +44,7 @@ void RequestWatch::follow(const api::AccessRequest &request)
     std::erase_if(m_followed, [&](const Followed &each) { return each.known.id == request.id; });
     if (!isGoingOn(request))
         return;
-    if (m_followed.size() == mostFollowed)
+    if (m_followed.size() == maxFollowed)
         m_followed.erase(m_followed.begin());
     // It is due, because an agent may have been faster than the server's answer.
     m_followed.push_back({.known = request});
@@ -69,13 +69,13 @@ void RequestWatch::fetchNext()
     QObject *context = m_call.start();
     m_session.requests().get(id, context,
                              m_call.ending<api::AccessRequest>(
-                                 [this, id](const client::Answer<api::AccessRequest> &answer) {
+                                 [this, id](const client::ApiResult<api::AccessRequest> &answer) {
                                      take(id, answer);
                                      fetchNext();
                                  }));
 }
 
-void RequestWatch::take(const QUuid &id, const client::Answer<api::AccessRequest> &answer)
+void RequestWatch::take(const QUuid &id, const client::ApiResult<api::AccessRequest> &answer)
 {
     const auto followed = std::find_if(m_followed.begin(), m_followed.end(),
                                        [&id](const Followed &each) { return each.known.id == id; });

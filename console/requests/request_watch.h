@@ -36,7 +36,7 @@ private:
     /// Fetches the request with that id again. A null id means all.
     void look(const QUuid &id);
     void fetchNext();
-    void take(const QUuid &id, const client::Answer<api::AccessRequest> &answer);
+    void take(const QUuid &id, const client::ApiResult<api::AccessRequest> &answer);
 
     Session &m_session;
     std::vector<Followed> m_followed;

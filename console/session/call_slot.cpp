@@ -10,9 +10,9 @@ constexpr std::chrono::milliseconds noticeable(300);
 
 CallSlot::CallSlot(QObject *parent) : QObject(parent)
 {
-    m_patience.setSingleShot(true);
-    m_patience.setInterval(noticeable);
-    connect(&m_patience, &QTimer::timeout, this, [this] {
+    m_timeout.setSingleShot(true);
+    m_timeout.setInterval(noticeable);
+    connect(&m_timeout, &QTimer::timeout, this, [this] {
         m_isSlow = true;
         Q_EMIT slowChanged(true);
     });
@@ -25,7 +25,7 @@ QObject *CallSlot::start()
     const bool wasRunning = m_context != nullptr;
     delete std::exchange(m_context, new QObject(this));
     if (!wasRunning) {
-        m_patience.start();
+        m_timeout.start();
         Q_EMIT runningChanged(true);
     }
     return m_context;
@@ -41,7 +41,7 @@ void CallSlot::finish()
 {
     // Deleted later, because the callback may be running in this context now.
     std::exchange(m_context, nullptr)->deleteLater();
-    m_patience.stop();
+    m_timeout.stop();
     if (std::exchange(m_isSlow, false))
         Q_EMIT slowChanged(false);
     Q_EMIT runningChanged(false);

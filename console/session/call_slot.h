@@ -30,14 +30,14 @@ public:
     /// callback runs.
     template <typename T> client::PeopleCallback<T> ending(client::PeopleCallback<T> callback)
     {
-        return
-            [this, context = m_context, callback = std::move(callback)](client::Answer<T> answer) {
-                // Reply to a cancelled call.
-                if (context != m_context)
-                    return;
-                finish();
-                callback(std::move(answer));
-            };
+        return [this, context = m_context,
+                callback = std::move(callback)](client::ApiResult<T> answer) {
+            // Reply to a cancelled call.
+            if (context != m_context)
+                return;
+            finish();
+            callback(std::move(answer));
+        };
     }
 
 Q_SIGNALS:
@@ -49,7 +49,7 @@ private:
     void finish();
 
     QObject *m_context = nullptr;
-    QTimer m_patience;
+    QTimer m_timeout;
     bool m_isSlow = false;
 };
 

@@ -12,7 +12,7 @@ namespace {
 
 const QString service = u"secret-broker-console"_s;
 
-KeychainAnswer answerOf(const QKeychain::Job &job)
+KeychainResponse answerOf(const QKeychain::Job &job)
 {
     switch (job.error()) {
     case QKeychain::NoError:
@@ -58,7 +58,7 @@ void CredentialStore::read(const QString &key, QObject *context, Callback callba
     connect(job, &QKeychain::Job::finished, job, [job] { wipeAfter(*job, job->binaryData()); });
     connect(job, &QKeychain::Job::finished, context,
             [job, callback = std::move(callback)](QKeychain::Job *) {
-                KeychainAnswer answer = answerOf(*job);
+                KeychainResponse answer = answerOf(*job);
                 if (job->error() == QKeychain::NoError) {
                     const QByteArray data = job->binaryData();
                     answer.secret = core::SecretBytes::copyOf(

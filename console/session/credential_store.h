@@ -21,7 +21,7 @@ enum class KeychainState {
     Refused,
 };
 
-struct KeychainAnswer
+struct KeychainResponse
 {
     KeychainState state = KeychainState::Available;
     std::optional<core::SecretBytes> secret = {};
@@ -34,7 +34,7 @@ class CredentialStore : public QObject
     Q_OBJECT
 
 public:
-    using Callback = std::function<void(KeychainAnswer)>;
+    using Callback = std::function<void(KeychainResponse)>;
 
     explicit CredentialStore(QObject *parent = nullptr);
     ~CredentialStore() override;

@@ -11,7 +11,7 @@ namespace {
 
 /// Timers stop while the machine sleeps. This is therefore the longest delay before the lock after
 /// wake-up.
-constexpr std::chrono::milliseconds longestWait = std::chrono::seconds(5);
+constexpr std::chrono::milliseconds maxWait = std::chrono::seconds(5);
 
 } // namespace
 
@@ -42,7 +42,7 @@ bool IdleLock::check()
         Q_EMIT idled();
         return false;
     }
-    m_timer.start(std::min(left, longestWait));
+    m_timer.start(std::min(left, maxWait));
     return true;
 }
 

@@ -82,7 +82,7 @@ template <typename T, typename Name>
 auto NameDirectory::receiving(Kind kind, Name name, std::function<void(client::PageRequest)> next)
 {
     return slotOf(kind).ending<client::Page<T>>([this, kind, name, next = std::move(next)](
-                                                    client::Answer<client::Page<T>> answer) {
+                                                    client::ApiResult<client::Page<T>> answer) {
         // Views show ids instead of names after an error. The list itself reports the error.
         if (!answer)
             return;

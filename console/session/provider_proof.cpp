@@ -8,12 +8,12 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 using client::ApiError;
-using client::JsonAnswer;
+using client::JsonResponse;
 using client::PeopleCallback;
 
 namespace {
 
-client::Answer<void> noProof(const core::Error &why)
+client::ApiResult<void> noProof(const core::Error &why)
 {
     return client::noAnswer(ApiError{.kind = ApiError::Kind::Refused, .error = why});
 }
@@ -31,8 +31,8 @@ void ProviderProof::start(int maxAgeSeconds, PeopleCallback<void> callback)
     QObject *context = m_call.start();
     m_session.people().get(
         contract::pathOf(contract::routes::authMethods), {}, context,
-        m_call.ending<JsonAnswer>([this, maxAgeSeconds, callback = std::move(callback)](
-                                      const client::Answer<JsonAnswer> &methods) {
+        m_call.ending<JsonResponse>([this, maxAgeSeconds, callback = std::move(callback)](
+                                        const client::ApiResult<JsonResponse> &methods) {
             if (!methods)
                 return callback(client::noAnswer(methods));
             openBrowser(client::browserServer(methods->value, m_session.profile().server),

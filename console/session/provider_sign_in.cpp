@@ -18,7 +18,7 @@ using client::PeopleCallback;
 namespace {
 
 /// The server forgets a login after this time.
-constexpr std::chrono::minutes loginPatience(10);
+constexpr std::chrono::minutes loginTimeout(10);
 
 } // namespace
 
@@ -45,9 +45,9 @@ struct ProviderSignIn::Attempt
 
 ProviderSignIn::ProviderSignIn(QObject *parent) : QObject(parent)
 {
-    m_patience.setObjectName(u"browserPatience"_s);
-    m_patience.setSingleShot(true);
-    m_patience.setInterval(loginPatience);
+    m_timeout.setObjectName(u"browserPatience"_s);
+    m_timeout.setSingleShot(true);
+    m_timeout.setInterval(loginTimeout);
 }
 
 ProviderSignIn::~ProviderSignIn() = default;
@@ -65,7 +65,7 @@ void ProviderSignIn::ask(const ConnectionProfile &profile)
     client::lookUpProxies(profile.server, &m_question->context, [this, server = profile.server] {
         m_question->apis.people.get(
             contract::pathOf(contract::routes::authMethods), {}, &m_question->context,
-            [this, server](const client::Answer<client::JsonAnswer> &answer) {
+            [this, server](const client::ApiResult<client::JsonResponse> &answer) {
                 // Older servers do not know this route. Others report errors at the sign-in.
                 if (!answer)
                     return;
@@ -100,18 +100,18 @@ void ProviderSignIn::start(const ConnectionProfile &profile, PeopleCallback<Logi
                               .error = {.code = core::ErrorCode::BadRequest, .message = reason}}));
     };
     connect(&login, &client::BrowserLogin::arrived, this, [this, callback](const QString &code) {
-        m_patience.stop();
+        m_timeout.stop();
         Q_EMIT browserReturned();
         exchange(code, {}, callback);
     });
     connect(&login, &client::BrowserLogin::refused, this, [this, fail](const QString &reason) {
-        m_patience.stop();
+        m_timeout.stop();
         fail(reason);
     });
-    connect(&m_patience, &QTimer::timeout, &m_attempt->context, [this, fail] {
+    connect(&m_timeout, &QTimer::timeout, &m_attempt->context, [this, fail] {
         const QString reason = tr("Nobody signed in with the browser within %1 minutes. To try "
                                   "again, choose “Sign in with %2”.")
-                                   .arg(QString::number(loginPatience.count()), m_provider);
+                                   .arg(QString::number(loginTimeout.count()), m_provider);
         cancel();
         fail(reason);
     });
@@ -122,7 +122,7 @@ void ProviderSignIn::start(const ConnectionProfile &profile, PeopleCallback<Logi
 
 bool ProviderSignIn::openBrowser()
 {
-    m_patience.start();
+    m_timeout.start();
     return m_attempt && QDesktopServices::openUrl(m_attempt->login.address());
 }
 
@@ -136,7 +136,7 @@ void ProviderSignIn::exchange(const QString &code, const core::SecretBytes &pass
 {
     m_attempt->login.exchange(
         m_attempt->apis.people, code, password, &m_attempt->context,
-        [this, code, callback = std::move(callback)](client::Answer<LoginSession> answer) {
+        [this, code, callback = std::move(callback)](client::ApiResult<LoginSession> answer) {
             // An error with details is about the code, which no password can mend.
             const bool isWrongPassword =
                 !answer && !m_code.isEmpty() && answer.error().error.details.empty() &&
@@ -151,7 +151,7 @@ void ProviderSignIn::exchange(const QString &code, const core::SecretBytes &pass
 
 void ProviderSignIn::cancel()
 {
-    m_patience.stop();
+    m_timeout.stop();
     m_attempt.reset();
     m_code.clear();
 }

@@ -68,7 +68,7 @@ private:
     std::unique_ptr<Question> m_question;
     std::unique_ptr<Attempt> m_attempt;
     /// Time for the user to sign in with the browser.
-    QTimer m_patience{this};
+    QTimer m_timeout{this};
 };
 
 } // namespace sb::console

@@ -24,7 +24,7 @@ struct Probe final : QObject
 
 /// True when the reply comes from a Secret Broker. Without a token, it rejects the call with an
 /// error code of its own.
-bool isBroker(const client::Answer<api::SignedInUser> &answer)
+bool isBroker(const client::ApiResult<api::SignedInUser> &answer)
 {
     return answer || !answer.error().codeName.isEmpty();
 }
@@ -49,7 +49,7 @@ void findServer(const ConnectionProfile &profile, bool hasScheme, QObject *conte
             client::noAnswer({.kind = ApiError::Kind::Refused, .error = settings.error()}));
     auto *probe = new Probe(*settings, tried.server, context);
     const auto decide = [=, callback = std::move(callback)](
-                            const client::Answer<api::SignedInUser> &answer) {
+                            const client::ApiResult<api::SignedInUser> &answer) {
         if (isBroker(answer))
             return callback(tried.server);
         if (tried.server != profile.server)

@@ -9,8 +9,8 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-using client::Answer;
 using client::ApiError;
+using client::ApiResult;
 
 namespace {
 
@@ -77,7 +77,7 @@ void Session::signIn(const ConnectionProfile &profile, const QString &email,
     const auto typed = std::make_shared<const core::SecretBytes>(std::move(code));
     client::lookUpProxies(profile.server, m_signIn, [this, email, typed] {
         m_apis->people.login(email, m_password, *typed, m_signIn,
-                             [this](Answer<client::LoginSession> answer) {
+                             [this](ApiResult<client::LoginSession> answer) {
                                  if (!answer)
                                      return failSignIn(answer.error());
                                  adopt(std::move(answer->token));
@@ -146,7 +146,7 @@ void Session::adopt(core::SecretBytes token)
 
 void Session::fetchUser()
 {
-    m_apis->users.me(m_signIn, [this](Answer<api::SignedInUser> answer) {
+    m_apis->users.me(m_signIn, [this](ApiResult<api::SignedInUser> answer) {
         if (!answer)
             return failSignIn(answer.error());
         enter(*answer);
@@ -187,7 +187,7 @@ void Session::checkPermissions()
 {
     if (!isSignedIn() || m_offlineSince)
         return;
-    m_apis->users.me(this, [this](const Answer<api::SignedInUser> &answer) {
+    m_apis->users.me(this, [this](const ApiResult<api::SignedInUser> &answer) {
         if (!answer || !isSignedIn() || answer->id != m_user.id)
             return;
         const bool mayTheSame = areSame(answer->permissions, m_user.permissions);
@@ -238,7 +238,7 @@ void Session::signOut()
 {
     // The reply is ignored, because the token is dropped in any case.
     if (!m_token.isEmpty())
-        m_apis->people.logout(this, [](const Answer<void> &) {});
+        m_apis->people.logout(this, [](const ApiResult<void> &) {});
     dropToken();
     m_user = {};
     setState(State::SignedOut);
@@ -250,7 +250,7 @@ void Session::lock()
     if (m_state == State::SignedOut || m_state == State::SigningIn || m_state == State::Locked)
         return;
     if (!m_token.isEmpty())
-        m_apis->people.logout(this, [](const Answer<void> &) {});
+        m_apis->people.logout(this, [](const ApiResult<void> &) {});
     dropToken();
     setState(State::Locked);
 }
@@ -365,7 +365,7 @@ void Session::askWhetherItIsThere()
     // Success is handled in observe(), which receives the reports of all calls.
     QObject *context = m_question.start();
     auto callback =
-        m_question.ending<api::SignedInUser>([this](const Answer<api::SignedInUser> &answer) {
+        m_question.ending<api::SignedInUser>([this](const ApiResult<api::SignedInUser> &answer) {
             if (!answer && answer.error().isServerAway() && isSignedIn())
                 goOffline(answer.error());
         });

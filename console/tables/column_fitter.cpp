@@ -13,7 +13,7 @@ namespace sb::console {
 namespace {
 
 /// Least width of a column, whose heading is never cut.
-int leastWidth(const ColumnNeed &column, bool isCrowded)
+int minWidth(const ColumnNeed &column, bool isCrowded)
 {
     // Cutting the last letters of a short text saves little, so a crowded table does it last. It
     // cuts a long text rather than leave out the column.
@@ -55,7 +55,7 @@ std::vector<int> sharedWidths(const std::vector<ColumnNeed> &columns, int room)
     for (const bool isCrowded : {false, true}) {
         least.clear();
         for (const ColumnNeed &column : columns)
-            least.push_back(leastWidth(column, isCrowded));
+            least.push_back(minWidth(column, isCrowded));
         if (sumOf(widthsAt(0, columns, least)) <= room)
             break;
     }
@@ -87,7 +87,7 @@ std::set<std::size_t> columnsWithoutRoom(const std::vector<ColumnNeed> &columns,
     std::vector<std::size_t> order;
     for (std::size_t at = columns.size(); at-- > 0;) {
         const ColumnNeed &column = columns[at];
-        needed += column.isFixed ? column.usual : leastWidth(column, true);
+        needed += column.isFixed ? column.usual : minWidth(column, true);
         if (!column.isFixed && !column.isName)
             order.push_back(at);
     }
@@ -99,7 +99,7 @@ std::set<std::size_t> columnsWithoutRoom(const std::vector<ColumnNeed> &columns,
         if (needed <= room || columns.size() - leftOut.size() <= fewest)
             break;
         leftOut.insert(at);
-        needed -= leastWidth(columns[at], true);
+        needed -= minWidth(columns[at], true);
     }
     return leftOut;
 }

@@ -16,7 +16,7 @@ constexpr int keptRows = 6;
 /// A list that has lost fewer rows keeps its height, so that the buttons below it do not move with
 /// every decision.
 constexpr int toleratedRows = 4;
-constexpr int fewestRows = 3;
+constexpr int minRows = 3;
 
 } // namespace
 
@@ -79,7 +79,7 @@ void DetailSplitter::measure()
     if (std::exchange(m_width, m_detail->width()) != m_detail->width())
         m_needed = 0;
     m_needed = std::max(m_needed, m_detail->sizeHint().height());
-    const int rows = std::max(fewestRows, m_list->filter().table().rowCount());
+    const int rows = std::max(minRows, m_list->filter().table().rowCount());
     if (rows > m_rows || rows <= m_rows - toleratedRows)
         m_rows = rows;
     fit();

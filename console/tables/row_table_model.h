@@ -128,7 +128,7 @@ public:
         const Column<Row> &column = columnAt(index.column());
         switch (role) {
         case Qt::DisplayRole:
-            return oneLine(column.text(row).left(longestShown));
+            return oneLine(column.text(row).left(maxShown));
         case Qt::ToolTipRole:
             return unhidden(column.toolTip ? column.toolTip(row) : column.text(row))
                 .toHtmlEscaped();
@@ -227,7 +227,7 @@ public:
 
 private:
     /// Longest text of a cell. Tool tips and exported files contain the whole text.
-    static constexpr int longestShown = 400;
+    static constexpr int maxShown = 400;
 
     const Column<Row> &columnAt(int column) const
     {
@@ -272,7 +272,7 @@ private:
     /// Otherwise returns false and changes nothing.
     bool updateInPlace(std::vector<Row> &wanted)
     {
-        constexpr std::size_t mostSingleSteps = 64;
+        constexpr std::size_t maxSingleSteps = 64;
         if (m_rows.empty())
             return false;
         QHash<QString, std::size_t> places;
@@ -289,7 +289,7 @@ private:
             last = *place;
             ++kept;
         }
-        if (kept == 0 || m_rows.size() + wanted.size() - 2 * kept > mostSingleSteps ||
+        if (kept == 0 || m_rows.size() + wanted.size() - 2 * kept > maxSingleSteps ||
             static_cast<std::size_t>(places.size()) != wanted.size())
             return false;
         for (int row = rowCount() - 1; row >= 0; --row) {

@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int mostLines = 26;
+constexpr int maxLines = 26;
 
 } // namespace
 
@@ -36,7 +36,7 @@ FactArea::FactArea(const QString &accessibleName, QWidget *parent)
 
 int FactArea::heightForWidth(int width) const
 {
-    return std::min(m_facts->heightForWidth(width), fontMetrics().height() * mostLines);
+    return std::min(m_facts->heightForWidth(width), fontMetrics().height() * maxLines);
 }
 
 QSize FactArea::sizeHint() const

@@ -65,9 +65,9 @@ void FactList::makeValue(Line &line, bool isMono)
 bool FactList::fitsBeside(const Line &line, int room) const
 {
     // A longer text does not fit anyway.
-    constexpr qsizetype mostMeasured = 200;
+    constexpr qsizetype maxMeasured = 200;
     const QFontMetrics metrics = line.value->fontMetrics();
-    const QStringList lines = line.value->toPlainText().left(mostMeasured).split(u'\n');
+    const QStringList lines = line.value->toPlainText().left(maxMeasured).split(u'\n');
     return std::all_of(lines.begin(), lines.end(), [&](const QString &text) {
         return metrics.horizontalAdvance(text) <= room;
     });

@@ -24,7 +24,7 @@ namespace {
 
 constexpr int dots = 12;
 /// A longer value scrolls. All recovery codes fit.
-constexpr std::size_t mostLinesOfValue = 10;
+constexpr std::size_t maxLinesOfValue = 10;
 
 /// Estimates the width of a character in columns from its first UTF-8 byte. East Asian characters
 /// are twice as wide as Latin ones, and emoji are wider.
@@ -70,7 +70,7 @@ void SecretLines::setShown(bool isShown)
 int SecretLines::heightNeeded() const
 {
     const auto lines =
-        static_cast<int>(std::clamp(m_lines.size(), std::size_t{1}, mostLinesOfValue));
+        static_cast<int>(std::clamp(m_lines.size(), std::size_t{1}, maxLinesOfValue));
     return fontMetrics().height() * lines + spacing::one;
 }
 

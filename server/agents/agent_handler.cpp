@@ -16,11 +16,11 @@ using http::Response;
 
 namespace {
 
-constexpr qsizetype longestVersion = 100;
+constexpr qsizetype maxVersionLength = 100;
 constexpr std::int64_t usualGraceSeconds = 3600;
-constexpr std::int64_t longestGraceSeconds = 7 * 24 * 3600;
+constexpr std::int64_t maxGraceSeconds = 7 * 24 * 3600;
 constexpr std::int64_t usualTokenSeconds = 3600;
-constexpr std::int64_t shortestTokenSeconds = 60;
+constexpr std::int64_t minTokenSeconds = 60;
 
 /// `x25519` is the only algorithm of keys, so its name is checked but not stored.
 void checkAlgorithm(ObjectReader &reader)
@@ -84,9 +84,9 @@ Response AgentHandler::invite(const Request &request) const
     reader.require(u"name");
     const std::int64_t valid = reader.integer(u"valid_seconds").value_or(usualTokenSeconds);
     orRefuse(reader.finish());
-    if (valid < shortestTokenSeconds || valid > longestGraceSeconds)
+    if (valid < minTokenSeconds || valid > maxGraceSeconds)
         http::refuse(core::ErrorCode::InvalidValue,
-                     u"must be from 60 to %1 seconds (7 days)"_s.arg(longestGraceSeconds),
+                     u"must be from 60 to %1 seconds (7 days)"_s.arg(maxGraceSeconds),
                      u"/valid_seconds"_s);
     const auto invited =
         orRefuse(m_enrollment.invite(request.call, agent, static_cast<int>(valid)));
@@ -129,12 +129,12 @@ Response AgentHandler::renewSecret(const Request &request) const
 
 Response AgentHandler::list(const Request &request) const
 {
-    return answerWithPage(request, orRefuse(m_lifecycle.list(orRefuse(pageRequestOf(request)))));
+    return respondWithPage(request, orRefuse(m_lifecycle.list(orRefuse(pageRequestOf(request)))));
 }
 
 Response AgentHandler::get(const Request &request) const
 {
-    return answerWith(orRefuse(m_lifecycle.get(idOf(request))));
+    return respondWith(orRefuse(m_lifecycle.get(idOf(request))));
 }
 
 Response AgentHandler::revoke(const Request &request) const
@@ -154,9 +154,9 @@ Response AgentHandler::rotate(const Request &request) const
     readOptionalBody(request, Strictness::Strict, [&](ObjectReader &body) {
         grace = body.integer(u"grace_seconds").value_or(grace);
     });
-    if (grace < 0 || grace > longestGraceSeconds)
+    if (grace < 0 || grace > maxGraceSeconds)
         http::refuse(core::ErrorCode::InvalidValue,
-                     u"must be from 0 to %1 seconds (7 days)"_s.arg(longestGraceSeconds),
+                     u"must be from 0 to %1 seconds (7 days)"_s.arg(maxGraceSeconds),
                      u"/grace_seconds"_s);
     const auto rotated = orRefuse(m_enrollment.rotate(request.call, id, static_cast<int>(grace)));
     JsonWriter json;
@@ -189,7 +189,7 @@ Response AgentHandler::heartbeat(const Request &request) const
     storage::Heartbeat beat;
     readOptionalBody(request, Strictness::Lenient, [&](ObjectReader &body) {
         beat.version = body.text(u"agent_version");
-        if (beat.version && beat.version->size() > longestVersion)
+        if (beat.version && beat.version->size() > maxVersionLength)
             body.fault(body.pointerTo(u"agent_version"), u"must have at most 100 characters"_s);
         beat.stores = storesFrom(body);
         beat.abilities = abilitiesFrom(body);

@@ -121,7 +121,7 @@ std::vector<AuditEvent> AgentLifecycle::freeJobs(Transaction &tx, const QUuid &a
         if (!job || job->status != api::JobStatus::Claimed || job->claimedBy != agentId)
             continue;
         m_jobs.requeue(tx, job->id, job->attempts, job->idleClaims,
-                       storage::SyncJobRepository::Claim::Forget);
+                       storage::JobRepository::Claim::Forget);
         events.push_back({.action = u"job.release"_s,
                           .resource = jobResource(job->id),
                           .metadata = {{u"because"_s, u"agent revoked"_s}},

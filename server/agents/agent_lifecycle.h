@@ -42,7 +42,7 @@ private:
 
     const UnitOfWork &m_unitOfWork;
     storage::AgentRepository m_agents;
-    storage::SyncJobRepository m_jobs;
+    storage::JobRepository m_jobs;
 };
 
 } // namespace sb::services

@@ -15,8 +15,8 @@ using codec::Strictness;
 
 namespace {
 
-constexpr qsizetype mostStores = 200;
-constexpr qsizetype longestType = 64;
+constexpr qsizetype maxStores = 200;
+constexpr qsizetype maxTypeLength = 64;
 
 QJsonObject storeFrom(ObjectReader &outer, const JsonNode &node)
 {
@@ -26,9 +26,9 @@ QJsonObject storeFrom(ObjectReader &outer, const JsonNode &node)
     const QString paused = reader.text(u"paused").value_or(QString());
     const QString trouble = domain::failureReason(reader.text(u"trouble").value_or(QString()));
     const bool servesScope = reader.boolean(u"serves_scope").value_or(false);
-    if (type.size() > longestType)
+    if (type.size() > maxTypeLength)
         reader.fault(reader.pointerTo(u"provider_type"), u"must have at most 64 characters"_s);
-    if (const QString fault = cluster.isEmpty() ? QString() : domain::faultOfClusterName(cluster);
+    if (const QString fault = cluster.isEmpty() ? QString() : domain::validateClusterName(cluster);
         !fault.isEmpty())
         reader.fault(reader.pointerTo(u"cluster_name"), fault);
     if (const auto read = reader.finish(); !read)
@@ -55,7 +55,7 @@ std::optional<QJsonArray> storesFrom(ObjectReader &reader)
     QJsonArray stores;
     for (const JsonNode &node : list->elements())
         stores.append(storeFrom(reader, node));
-    if (stores.size() > mostStores)
+    if (stores.size() > maxStores)
         reader.fault(reader.pointerTo(u"stores"), u"must have at most 200 entries"_s);
     return stores;
 }

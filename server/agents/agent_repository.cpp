@@ -228,14 +228,14 @@ QStringList AgentRepository::storeNames(Transaction &tx, const QString &provider
     return names;
 }
 
-api::AgentFigures AgentRepository::countByStatus(Transaction &tx) const
+api::AgentStats AgentRepository::countByStatus(Transaction &tx) const
 {
     static const QString countAgents = uR"(
         SELECT count(*) FILTER (WHERE status = 'active') AS active,
                count(*) FILTER (WHERE status = 'stale') AS stale,
                count(*) FILTER (WHERE status = 'revoked') AS revoked
         FROM agents)"_s;
-    return objectFrom<api::AgentFigures>(tx.queryRow(countAgents).value());
+    return objectFrom<api::AgentStats>(tx.queryRow(countAgents).value());
 }
 
 std::vector<QUuid> AgentRepository::revokeUnenrolled(Transaction &tx) const

@@ -144,7 +144,7 @@ public:
                                              const std::optional<QString> &cluster) const;
     /// Returns the names of the stores of this type, sorted. The empty name is a store without one.
     [[nodiscard]] QStringList storeNames(Transaction &tx, const QString &provider) const;
-    [[nodiscard]] api::AgentFigures countByStatus(Transaction &tx) const;
+    [[nodiscard]] api::AgentStats countByStatus(Transaction &tx) const;
     /// Marks active agents as stale that were last seen, or created and never seen, more than
     /// `seconds` ago. Returns their ids.
     [[nodiscard]] std::vector<QUuid> markStale(Transaction &tx, int seconds) const;

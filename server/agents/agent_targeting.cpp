@@ -94,7 +94,7 @@ core::Result<AgentScope> normaliseAgentScope(const QJsonObject &scope)
         }
         // Requests cannot contain invisible characters, so such an entry would never match.
         for (const QString &entry : *list) {
-            if (const QString fault = faultOfInvisible(entry); !fault.isEmpty())
+            if (const QString fault = validateVisible(entry); !fault.isEmpty())
                 faults.push_back({pointer, fault});
         }
     }

@@ -138,7 +138,7 @@ QString claimStatement()
 
 } // namespace
 
-void SyncJobRepository::insert(Transaction &tx, const api::Job &job) const
+void JobRepository::insert(Transaction &tx, const api::Job &job) const
 {
     static const QString insertJob = uR"(
         INSERT INTO sync_jobs (id, job_type, agent_scope, scope_provider, scope_cluster, scope_agent, payload,
@@ -150,8 +150,8 @@ void SyncJobRepository::insert(Transaction &tx, const api::Job &job) const
                            job.correlationId, job.location, job.generates});
 }
 
-bool SyncJobRepository::insertScheduled(Transaction &tx, const api::Job &job, const QString &target,
-                                        std::chrono::milliseconds recent) const
+bool JobRepository::insertScheduled(Transaction &tx, const api::Job &job, const QString &target,
+                                    std::chrono::milliseconds recent) const
 {
     static const QString insertScheduledJob = uR"(
         INSERT INTO sync_jobs (id, job_type, agent_scope, scope_provider, scope_cluster, payload, correlation_id,
@@ -169,28 +169,28 @@ bool SyncJobRepository::insertScheduled(Transaction &tx, const api::Job &job, co
                        recent.count()}) == 1;
 }
 
-std::optional<api::Job> SyncJobRepository::find(Transaction &tx, const QUuid &id) const
+std::optional<api::Job> JobRepository::find(Transaction &tx, const QUuid &id) const
 {
     static const QString findJob = selectJob + u"WHERE j.id = ?"_s;
     return objectFrom<api::Job>(tx.queryRow(findJob, {id}));
 }
 
-std::optional<api::Job> SyncJobRepository::findForUpdate(Transaction &tx, const QUuid &id) const
+std::optional<api::Job> JobRepository::findForUpdate(Transaction &tx, const QUuid &id) const
 {
     static const QString lockJob = selectJob + u"WHERE j.id = ? FOR UPDATE"_s;
     return objectFrom<api::Job>(tx.queryRow(lockJob, {id}));
 }
 
-std::optional<api::Job> SyncJobRepository::findLiveByRequestForUpdate(Transaction &tx,
-                                                                      const QUuid &requestId) const
+std::optional<api::Job> JobRepository::findLiveByRequestForUpdate(Transaction &tx,
+                                                                  const QUuid &requestId) const
 {
     static const QString lockLiveJob =
         selectJob + u"WHERE j.request_id = ? AND j.status IN ('queued', 'claimed') FOR UPDATE"_s;
     return objectFrom<api::Job>(tx.queryRow(lockLiveJob, {requestId}));
 }
 
-domain::Page<api::Job> SyncJobRepository::list(Transaction &tx, const JobFilter &filter,
-                                               const domain::PageRequest &page) const
+domain::Page<api::Job> JobRepository::list(Transaction &tx, const JobFilter &filter,
+                                           const domain::PageRequest &page) const
 {
     // Reads one row more than requested, to detect a next page.
     static const QString listJobs = selectJob + uR"(
@@ -216,7 +216,7 @@ domain::Page<api::Job> SyncJobRepository::list(Transaction &tx, const JobFilter 
     return pageOf<api::Job>(rows, page.limit, &api::Job::createdAt);
 }
 
-std::optional<ClaimedJob> SyncJobRepository::claim(Transaction &tx, const Claimer &claimer) const
+std::optional<ClaimedJob> JobRepository::claim(Transaction &tx, const Claimer &claimer) const
 {
     static const QString claimOldest = claimStatement();
 
@@ -233,26 +233,25 @@ std::optional<ClaimedJob> SyncJobRepository::claim(Transaction &tx, const Claime
 }
 
 std::optional<api::Job>
-SyncJobRepository::findLeasedByRequestForUpdate(Transaction &tx, const QUuid &requestId,
-                                                const QUuid &agentId,
-                                                const std::optional<QUuid> &claimId) const
+JobRepository::findLeasedByRequestForUpdate(Transaction &tx, const QUuid &requestId,
+                                            const QUuid &agentId,
+                                            const std::optional<QUuid> &claimId) const
 {
     static const QString lockLeasedJob = selectLeasedJob + u" FOR UPDATE"_s;
     return objectFrom<api::Job>(tx.queryRow(lockLeasedJob, {requestId, agentId, claimId, claimId}));
 }
 
 std::optional<api::Job>
-SyncJobRepository::findLeasedByRequest(Transaction &tx, const QUuid &requestId,
-                                       const QUuid &agentId,
-                                       const std::optional<QUuid> &claimId) const
+JobRepository::findLeasedByRequest(Transaction &tx, const QUuid &requestId, const QUuid &agentId,
+                                   const std::optional<QUuid> &claimId) const
 {
     return objectFrom<api::Job>(
         tx.queryRow(selectLeasedJob, {requestId, agentId, claimId, claimId}));
 }
 
-std::optional<core::Timestamp> SyncJobRepository::renew(Transaction &tx, const QUuid &jobId,
-                                                        const QUuid &agentId, const QUuid &claimId,
-                                                        int leaseSeconds, int longestSeconds) const
+std::optional<core::Timestamp> JobRepository::renew(Transaction &tx, const QUuid &jobId,
+                                                    const QUuid &agentId, const QUuid &claimId,
+                                                    int leaseSeconds, int maxSeconds) const
 {
     static const QString renewLease = uR"(
         UPDATE sync_jobs
@@ -260,12 +259,11 @@ std::optional<core::Timestamp> SyncJobRepository::renew(Transaction &tx, const Q
                                                                 claimed_at + ? * interval '1 second'))
         WHERE id = ? AND status = 'claimed' AND claimed_by = ? AND claim_id = ? AND claim_expires_at > now()
         RETURNING sb_us(claim_expires_at) AS claim_expires_at)"_s;
-    const auto row =
-        tx.queryRow(renewLease, {leaseSeconds, longestSeconds, jobId, agentId, claimId});
+    const auto row = tx.queryRow(renewLease, {leaseSeconds, maxSeconds, jobId, agentId, claimId});
     return row ? std::optional(row->time("claim_expires_at"_L1)) : std::nullopt;
 }
 
-void SyncJobRepository::markUsed(Transaction &tx, const QUuid &jobId) const
+void JobRepository::markUsed(Transaction &tx, const QUuid &jobId) const
 {
     static const QString useClaim = uR"(
         UPDATE sync_jobs
@@ -275,10 +273,9 @@ void SyncJobRepository::markUsed(Transaction &tx, const QUuid &jobId) const
     tx.execute(useClaim, {jobId});
 }
 
-SyncJobRepository::Recorded SyncJobRepository::recordWrite(Transaction &tx, const QUuid &jobId,
-                                                           const QUuid &agentId,
-                                                           const QUuid &claimId,
-                                                           const WriteRecord &record) const
+JobRepository::Recorded JobRepository::recordWrite(Transaction &tx, const QUuid &jobId,
+                                                   const QUuid &agentId, const QUuid &claimId,
+                                                   const WriteRecord &record) const
 {
     static const QString keepRecord = uR"(
         UPDATE sync_jobs
@@ -297,15 +294,14 @@ SyncJobRepository::Recorded SyncJobRepository::recordWrite(Transaction &tx, cons
     return creates && row->flag("found_secret"_L1) ? Recorded::Deleted : Recorded::Yes;
 }
 
-void SyncJobRepository::settleWrite(Transaction &tx, const QUuid &jobId) const
+void JobRepository::settleWrite(Transaction &tx, const QUuid &jobId) const
 {
     static const QString settle = uR"(
         UPDATE sync_jobs SET write_version = NULL, write_mark = NULL, handed_out = unrecorded WHERE id = ?)"_s;
     tx.execute(settle, {jobId});
 }
 
-std::optional<QString> SyncJobRepository::versionIfWritten(Transaction &tx,
-                                                           const QUuid &jobId) const
+std::optional<QString> JobRepository::versionIfWritten(Transaction &tx, const QUuid &jobId) const
 {
     static const QString findHandedOut = uR"(
         SELECT CASE WHEN unrecorded THEN '' ELSE coalesce(write_version, '') END AS version_before
@@ -314,8 +310,8 @@ std::optional<QString> SyncJobRepository::versionIfWritten(Transaction &tx,
     return row ? std::optional(row->text("version_before"_L1)) : std::nullopt;
 }
 
-void SyncJobRepository::requeue(Transaction &tx, const QUuid &jobId, int attempts, int idleClaims,
-                                Claim claim) const
+void JobRepository::requeue(Transaction &tx, const QUuid &jobId, int attempts, int idleClaims,
+                            Claim claim) const
 {
     static const QString requeueJob = uR"(
         UPDATE sync_jobs
@@ -327,8 +323,8 @@ void SyncJobRepository::requeue(Transaction &tx, const QUuid &jobId, int attempt
     tx.execute(requeueJob, {attempts, idleClaims, keep, keep, jobId});
 }
 
-void SyncJobRepository::postpone(Transaction &tx, const QUuid &jobId, int pauseSeconds,
-                                 const QString &note) const
+void JobRepository::postpone(Transaction &tx, const QUuid &jobId, int pauseSeconds,
+                             const QString &note) const
 {
     static const QString postponeJob = uR"(
         UPDATE sync_jobs
@@ -337,8 +333,8 @@ void SyncJobRepository::postpone(Transaction &tx, const QUuid &jobId, int pauseS
     tx.execute(postponeJob, {pauseSeconds, note, jobId});
 }
 
-bool SyncJobRepository::finish(Transaction &tx, const QUuid &jobId, api::JobStatus status,
-                               const QString &text) const
+bool JobRepository::finish(Transaction &tx, const QUuid &jobId, api::JobStatus status,
+                           const QString &text) const
 {
     static const QString finishJob = uR"(
         UPDATE sync_jobs
@@ -350,7 +346,7 @@ bool SyncJobRepository::finish(Transaction &tx, const QUuid &jobId, api::JobStat
                                   hasFailed ? none : text, jobId}) == 1;
 }
 
-bool SyncJobRepository::expireByRequest(Transaction &tx, const QUuid &requestId) const
+bool JobRepository::expireByRequest(Transaction &tx, const QUuid &requestId) const
 {
     static const QString expireLiveJob = uR"(
         UPDATE sync_jobs SET status = 'expired', finished_at = now(), claim_expires_at = NULL
@@ -358,7 +354,7 @@ bool SyncJobRepository::expireByRequest(Transaction &tx, const QUuid &requestId)
     return tx.execute(expireLiveJob, {requestId}) > 0;
 }
 
-std::vector<QUuid> SyncJobRepository::listLapsed(Transaction &tx, int limit) const
+std::vector<QUuid> JobRepository::listLapsed(Transaction &tx, int limit) const
 {
     static const QString lapsedJobs = uR"(
         SELECT id FROM sync_jobs WHERE status = 'claimed' AND claim_expires_at <= now()
@@ -369,14 +365,14 @@ std::vector<QUuid> SyncJobRepository::listLapsed(Transaction &tx, int limit) con
     return ids;
 }
 
-bool SyncJobRepository::leaseHasLapsed(Transaction &tx, const QUuid &jobId) const
+bool JobRepository::leaseHasLapsed(Transaction &tx, const QUuid &jobId) const
 {
     static const QString findLapsed =
         u"SELECT FROM sync_jobs WHERE id = ? AND status = 'claimed' AND claim_expires_at <= now()"_s;
     return tx.queryRow(findLapsed, {jobId}).has_value();
 }
 
-std::vector<api::Job> SyncJobRepository::listClaimedBy(Transaction &tx, const QUuid &agentId) const
+std::vector<api::Job> JobRepository::listClaimedBy(Transaction &tx, const QUuid &agentId) const
 {
     static const QString heldJobs =
         selectJob +

@@ -82,7 +82,7 @@ struct JobFilter
     std::optional<QUuid> requestId = {};
 };
 
-class SyncJobRepository
+class JobRepository
 {
 public:
     /// Inserts a queued job with the id, type, scopes, payload, request, correlation id and
@@ -124,11 +124,11 @@ public:
     [[nodiscard]] std::optional<api::Job>
     findLeasedByRequest(Transaction &tx, const QUuid &requestId, const QUuid &agentId,
                         const std::optional<QUuid> &claimId) const;
-    /// Extends a live lease to now + `leaseSeconds`, but at most to `longestSeconds` after the
+    /// Extends a live lease to now + `leaseSeconds`, but at most to `maxSeconds` after the
     /// claim. Returns the new end, or nullopt if the claim is not live or cannot be extended.
     [[nodiscard]] std::optional<core::Timestamp> renew(Transaction &tx, const QUuid &jobId,
                                                        const QUuid &agentId, const QUuid &claimId,
-                                                       int leaseSeconds, int longestSeconds) const;
+                                                       int leaseSeconds, int maxSeconds) const;
     /// Counts the claim as an attempt, and notes that an agent may write the values of a patch.
     /// Called when the claim is first used to fetch or post a value.
     void markUsed(Transaction &tx, const QUuid &jobId) const;

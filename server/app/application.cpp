@@ -41,10 +41,10 @@ namespace {
 /// Database connections outside the request workers: two for password hashing, two for streams, and
 /// one each for sweepers, deliveries, the change channel, metrics and the start.
 constexpr int otherConnections = 9;
-constexpr int mostWorkers = 16;
+constexpr int maxWorkers = 16;
 constexpr std::chrono::minutes housekeepingInterval{10};
 /// Between two searches for sessions that are due for a check.
-constexpr std::chrono::minutes longestCheckPause{1};
+constexpr std::chrono::minutes maxCheckPause{1};
 
 storage::DatabaseOptions databaseOptions(const config::ServerConfig &config)
 {
@@ -90,7 +90,7 @@ Application::Application(config::ServerConfig config)
       m_migrator(m_database, storage::embeddedMigrations()), m_changes(databaseOptions(m_config)),
       m_unitOfWork(m_database, m_auditLog, &m_changes), m_users(m_unitOfWork),
       m_figures(m_database, m_metrics, m_config.metricsRefresh),
-      m_notifier(notifierSettings(m_config)), m_outbox(m_unitOfWork, m_config.notifications.mostAge)
+      m_notifier(notifierSettings(m_config)), m_outbox(m_unitOfWork, m_config.notifications.maxAge)
 {}
 
 Application::~Application()
@@ -111,7 +111,7 @@ Application::~Application()
     m_changes.stop();
     if (m_services)
         m_services->gitops.discovery.stop();
-    m_tlsKeeper.reset();
+    m_tlsReloader.reset();
     m_metricsServer.reset();
     m_server.reset();
     m_sweepers.reset();
@@ -192,8 +192,8 @@ Result<void> Application::loadTls()
 {
     if (!m_config.tls)
         return {};
-    m_tlsKeeper = std::make_unique<TlsKeeper>(*m_config.tls, m_metrics);
-    auto tls = m_tlsKeeper->load();
+    m_tlsReloader = std::make_unique<TlsReloader>(*m_config.tls, m_metrics);
+    auto tls = m_tlsReloader->load();
     // File errors can be temporary, so a restart may help.
     if (!tls)
         return failure(ErrorCode::Unavailable, tls.error().message);
@@ -203,8 +203,8 @@ Result<void> Application::loadTls()
 
 void Application::reloadTls()
 {
-    if (m_tlsKeeper)
-        m_tlsKeeper->reload();
+    if (m_tlsReloader)
+        m_tlsReloader->reload();
 }
 
 Result<void> Application::makeFirstAdmin()
@@ -240,7 +240,7 @@ http::ServerOptions Application::serverOptions(const process::ListenAddress &add
     options.workers.workers = std::clamp(m_config.databaseMaxConnections - otherConnections -
                                              (m_config.gitops.enabled ? 1 : 0) -
                                              (m_services->providerLogin.logins.isOn() ? 1 : 0),
-                                         1, mostWorkers);
+                                         1, maxWorkers);
     options.pipeline = [&pipeline = m_services->pipeline](http::Request &request) {
         return pipeline.handle(request);
     };
@@ -286,8 +286,8 @@ Result<void> Application::listen()
     };
     options.tls = m_tls;
     m_server = std::make_unique<http::Server>(std::move(options), m_servedRoutes);
-    if (m_tlsKeeper)
-        m_tlsKeeper->keep(*m_server);
+    if (m_tlsReloader)
+        m_tlsReloader->keep(*m_server);
     connect(m_server.get(), &http::Server::drained, this, &Application::stopped);
     if (const auto port = m_server->listen(); !port)
         return failure(
@@ -310,7 +310,7 @@ Result<void> Application::listenForMetrics()
     const bool isTls = own.tls.has_value();
     m_metricsServer = std::make_unique<http::Server>(std::move(own), m_metricsRoutes);
     if (isTls)
-        m_tlsKeeper->keep(*m_metricsServer);
+        m_tlsReloader->keep(*m_metricsServer);
     if (const auto port = m_metricsServer->listen(); !port)
         return failure(ErrorCode::Unavailable, u"SB_METRICS_ADDR "_s +
                                                    m_config.metricsListen->toText() + u": "_s +
@@ -355,7 +355,7 @@ void Application::startSweepers()
     all.push_back(
         std::make_unique<StaleSecrets>(m_unitOfWork, times.secretsStaleAfter, times.secretsStale));
     if (!m_config.discoverTargets.empty())
-        all.push_back(std::make_unique<DiscoverSchedule>(set.jobBoard, m_config.discoverTargets,
+        all.push_back(std::make_unique<DiscoverSchedule>(set.jobAdmin, m_config.discoverTargets,
                                                          times.discover));
     all.push_back(std::make_unique<Housekeeping>(m_unitOfWork, housekeepingInterval));
     all.push_back(std::make_unique<SigningSecretWatch>(
@@ -382,13 +382,13 @@ void Application::startGitopsSweepers()
 
 void Application::startSessionChecks()
 {
-    const ProviderLoginServices &login = m_services->providerLogin;
+    const OidcServices &login = m_services->providerLogin;
     if (!login.logins.isOn() || m_config.providerLogin.sessionCheck.count() == 0)
         return;
     std::vector<std::unique_ptr<sweepers::Sweeper>> all;
     all.push_back(std::make_unique<sweepers::BatchSweeper>(
         u"provider-sessions"_s,
-        std::min<std::chrono::milliseconds>(m_config.providerLogin.sessionCheck, longestCheckPause),
+        std::min<std::chrono::milliseconds>(m_config.providerLogin.sessionCheck, maxCheckPause),
         [&login](const auto &system, int most) { return login.renewal.renewDue(system, most); }));
     m_sessionChecks = std::make_unique<sweepers::SweeperRunner>(
         m_database, std::move(all),
@@ -435,8 +435,8 @@ void Application::drain()
 
 QByteArray Application::metricsText()
 {
-    const http::ServerFigures edge = m_server->figures();
-    const storage::ConnectionFigures pool = m_database.figures();
+    const http::ServerStats edge = m_server->figures();
+    const storage::ConnectionStats pool = m_database.figures();
     return m_metrics.text({.connections = edge.connections,
                            .queuedNormal = edge.queuedNormal,
                            .queuedAsking = edge.queuedAsking,

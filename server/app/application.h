@@ -80,13 +80,13 @@ private:
     /// The same routes, also at their paths of earlier versions.
     http::RouteTable m_servedRoutes;
     http::RouteTable m_metricsRoutes;
-    FiguresCollector m_figures;
+    MetricsCollector m_figures;
     std::unique_ptr<sweepers::SweeperRunner> m_sweepers;
     /// Has its own thread, because it waits for other servers. Null when GitOps is off.
     std::unique_ptr<sweepers::SweeperRunner> m_gitopsSweepers;
     /// The same for the identity provider. Null without one.
     std::unique_ptr<sweepers::SweeperRunner> m_sessionChecks;
-    std::unique_ptr<TlsKeeper> m_tlsKeeper;
+    std::unique_ptr<TlsReloader> m_tlsReloader;
     std::optional<QSslConfiguration> m_tls;
     notify::Notifier m_notifier;
     services::NotificationOutbox m_outbox;

@@ -28,7 +28,7 @@ void addPages(http::RouteTable &table)
                          .path = path,
                          .auth = http::AuthClass::Public,
                          .handler = std::move(handler),
-                         .lane = http::Lane::Loop,
+                         .lane = http::WorkerPool::Loop,
                          .bodyLimit = 0,
                          // Mail programs add parameters of their own to links.
                          .anyQuery = true,

@@ -24,7 +24,7 @@ namespace routes = contract::routes;
 namespace {
 
 /// Enough for a thousand changes of a configuration.
-constexpr qsizetype mostDryRunValues = 200'000;
+constexpr qsizetype maxDryRunValues = 200'000;
 
 /// These routes have no effect outside the database.
 bool allowsDryRun(const http::Route &route)
@@ -97,14 +97,14 @@ DryRunCall withRealIds(DryRunCall call, const NewIds &ids)
     return call;
 }
 
-api::DryRunAnswer answerFrom(const Response &response)
+api::DryRunResponse answerFrom(const Response &response)
 {
     return {.status = response.status, .body = QJsonDocument::fromJson(response.body).object()};
 }
 
 std::vector<DryRunCall> callsFrom(const Request &request)
 {
-    const auto body = orRefuse(codec::JsonDocument::parseObject(request.body, mostDryRunValues));
+    const auto body = orRefuse(codec::JsonDocument::parseObject(request.body, maxDryRunValues));
     auto input = orRefuse(api::newObjectFrom<api::DryRunInput>(body.root()));
     orRefuse(checkBodySchema(request, body));
     return std::move(input.calls);
@@ -133,7 +133,7 @@ Response DryRunHandler::perform(const Request &request) const
         addFindings(request, result);
     else
         orRefuse(m_dryRun.perform(request.call, [&] { result = answersTo(request, calls); }));
-    return answerWith(result);
+    return respondWith(result);
 }
 
 void DryRunHandler::addFindings(const Request &outer, api::DryRun &result) const

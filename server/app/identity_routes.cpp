@@ -12,8 +12,8 @@ namespace sb::app {
 
 using http::AuthClass;
 using http::Idempotency;
-using http::Lane;
 using http::Method;
+using http::WorkerPool;
 namespace routes = contract::routes;
 namespace names = contract::query_names;
 namespace permissions = model::permissions;
@@ -27,7 +27,7 @@ void addIdentity(http::RouteTable &table, const Handlers &all)
                      .path = routes::login,
                      .auth = AuthClass::Public,
                      .handler = to(all.auth, &Auth::login),
-                     .lane = Lane::Password,
+                     .lane = WorkerPool::Password,
                      // An unauthenticated client can send this body, which only holds two short
                      // strings.
                      .bodyLimit = 64 * 1024});
@@ -35,7 +35,7 @@ void addIdentity(http::RouteTable &table, const Handlers &all)
                      .path = routes::freshLogin,
                      .auth = AuthClass::Session,
                      .handler = to(all.auth, &Auth::prove),
-                     .lane = Lane::Password,
+                     .lane = WorkerPool::Password,
                      .bodyLimit = 64 * 1024});
     table.push_back({.method = Method::Post,
                      .path = routes::logout,
@@ -47,7 +47,7 @@ void addIdentity(http::RouteTable &table, const Handlers &all)
                      .path = routes::password,
                      .auth = AuthClass::Session,
                      .handler = to(all.auth, &Auth::changePassword),
-                     .lane = Lane::Password,
+                     .lane = WorkerPool::Password,
                      .bodyLimit = 64 * 1024,
                      .duringPasswordChange = true,
                      .duringSecondFactorSetup = true});
@@ -84,7 +84,7 @@ void addSecondFactors(http::RouteTable &table, const Handlers &all)
                      .auth = AuthClass::Session,
                      .handler = to(all.secondFactors, &Factors::get),
                      .duringSecondFactorSetup = true});
-    const auto post = [&](const char *path, auto method, Lane lane) {
+    const auto post = [&](const char *path, auto method, WorkerPool lane) {
         table.push_back({.method = Method::Post,
                          .path = path,
                          .auth = AuthClass::Session,
@@ -93,9 +93,9 @@ void addSecondFactors(http::RouteTable &table, const Handlers &all)
                          .bodyLimit = 64 * 1024,
                          .duringSecondFactorSetup = true});
     };
-    post(routes::secondFactor, &Factors::begin, Lane::Password);
-    post(routes::secondFactorConfirm, &Factors::confirm, Lane::Normal);
-    post(routes::secondFactorDisable, &Factors::disable, Lane::Password);
+    post(routes::secondFactor, &Factors::begin, WorkerPool::Password);
+    post(routes::secondFactorConfirm, &Factors::confirm, WorkerPool::Normal);
+    post(routes::secondFactorDisable, &Factors::disable, WorkerPool::Password);
     // Like setting a password, this helps to log in as the user.
     table.push_back({.method = Method::Delete,
                      .path = routes::userSecondFactor,
@@ -118,7 +118,7 @@ void addSecurityKeys(http::RouteTable &table, const Handlers &all)
                      .path = routes::securityKeys,
                      .auth = AuthClass::Session,
                      .handler = to(all.securityKeys, &Keys::begin),
-                     .lane = Lane::Password,
+                     .lane = WorkerPool::Password,
                      .bodyLimit = 64 * 1024});
     // The challenge from the call above stands for the person.
     table.push_back({.method = Method::Post,
@@ -141,7 +141,7 @@ void addSecurityKeys(http::RouteTable &table, const Handlers &all)
 /// The browser opens the GET routes.
 void addProviderLogin(http::RouteTable &table, const Handlers &all)
 {
-    using Logins = handlers::ProviderLoginHandler;
+    using Logins = handlers::OidcHandler;
     table.push_back({.method = Method::Get,
                      .path = routes::authMethods,
                      .auth = AuthClass::Public,
@@ -174,7 +174,7 @@ void addProviderLogin(http::RouteTable &table, const Handlers &all)
                      .path = routes::oidcToken,
                      .auth = AuthClass::Public,
                      .handler = to(all.providerLogin, &Logins::token),
-                     .lane = Lane::Password,
+                     .lane = WorkerPool::Password,
                      .bodyLimit = 64 * 1024});
     table.push_back({.method = Method::Post,
                      .path = routes::oidcFreshLogin,
@@ -202,12 +202,11 @@ void addBrowserLogins(http::RouteTable &table, const Handlers &all)
                          .path = path,
                          .auth = AuthClass::Public,
                          .handler = std::move(handler),
-                         .lane = Lane::Password,
+                         .lane = WorkerPool::Password,
                          .bodyLimit = 64 * 1024});
     };
     post(routes::browserLogin, to(all.auth, &handlers::AuthHandler::browserLogin));
-    post(routes::oidcBrowserLogin,
-         to(all.providerLogin, &handlers::ProviderLoginHandler::browserLogin));
+    post(routes::oidcBrowserLogin, to(all.providerLogin, &handlers::OidcHandler::browserLogin));
 }
 
 void addUsers(http::RouteTable &table, const Handlers &all)
@@ -226,7 +225,7 @@ void addUsers(http::RouteTable &table, const Handlers &all)
                      .path = routes::users,
                      .permission = permissions::userEdit,
                      .handler = to(all.users, &Users::create),
-                     .lane = Lane::Password,
+                     .lane = WorkerPool::Password,
                      .idempotency = Idempotency::Secret});
     // Like setting a password, a new address can help to log in as the user.
     table.push_back({.method = Method::Put,
@@ -244,7 +243,7 @@ void addUsers(http::RouteTable &table, const Handlers &all)
                      .auth = AuthClass::Session,
                      .permission = permissions::userEdit,
                      .handler = to(all.users, &Users::setPassword),
-                     .lane = Lane::Password,
+                     .lane = WorkerPool::Password,
                      .bodyLimit = 64 * 1024});
     table.push_back({.method = Method::Post,
                      .path = routes::userUnlock,

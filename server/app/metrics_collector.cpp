@@ -18,18 +18,18 @@ metrics::Counts countsOf(const std::vector<storage::WordCount> &rows)
 
 } // namespace
 
-FiguresCollector::~FiguresCollector()
+MetricsCollector::~MetricsCollector()
 {
     stop();
 }
 
-void FiguresCollector::start(std::function<std::map<QString, QString>()> readiness)
+void MetricsCollector::start(std::function<std::map<QString, QString>()> readiness)
 {
     m_readiness = std::move(readiness);
     m_thread = std::thread([this] { run(); });
 }
 
-void FiguresCollector::stop()
+void MetricsCollector::stop()
 {
     {
         const std::lock_guard lock(m_mutex);
@@ -40,7 +40,7 @@ void FiguresCollector::stop()
         m_thread.join();
 }
 
-void FiguresCollector::run()
+void MetricsCollector::run()
 {
     std::unique_lock lock(m_mutex);
     while (!m_stopping) {
@@ -53,13 +53,13 @@ void FiguresCollector::run()
     m_database.closeThreadConnection();
 }
 
-void FiguresCollector::collect() const
+void MetricsCollector::collect() const
 {
     try {
         storage::Transaction tx(m_database.connection(), storage::Access::ReadOnly);
         const storage::DatabaseMetrics figures = storage::MetricsRepository().read(tx);
         tx.commit();
-        m_metrics.setDatabaseFigures(
+        m_metrics.setDatabaseStats(
             {.requests = countsOf(figures.requests),
              .jobs = countsOf(figures.jobs),
              .oldestJobs = countsOf(figures.oldestJobs),

@@ -16,18 +16,18 @@
 
 namespace sb::app {
 
-class FiguresCollector
+class MetricsCollector
 {
 public:
     /// Both must outlive this object.
-    FiguresCollector(const storage::Database &database, metrics::Metrics &metrics,
+    MetricsCollector(const storage::Database &database, metrics::Metrics &metrics,
                      std::chrono::milliseconds interval)
         : m_database(database), m_metrics(metrics), m_interval(interval)
     {}
 
-    FiguresCollector(const FiguresCollector &) = delete;
-    FiguresCollector &operator=(const FiguresCollector &) = delete;
-    ~FiguresCollector();
+    MetricsCollector(const MetricsCollector &) = delete;
+    MetricsCollector &operator=(const MetricsCollector &) = delete;
+    ~MetricsCollector();
 
     /// Collects for the first time immediately. `readiness` returns the failed checks. It runs at
     /// every interval, so that an alert lasts as long as its cause even if no client calls /readyz.

@@ -21,7 +21,7 @@ services::AccountRules accountRulesFrom(const config::ServerConfig &config)
 
 namespace {
 
-services::ProviderLoginRules rulesFrom(const config::ServerConfig &config)
+services::OidcLoginRules rulesFrom(const config::ServerConfig &config)
 {
     const config::ProviderLoginSettings &settings = config.providerLogin;
     return {.callbackUrl = callbackUrlFrom(config),
@@ -33,7 +33,7 @@ services::ProviderLoginRules rulesFrom(const config::ServerConfig &config)
 
 } // namespace
 
-ProviderLoginServices::ProviderLoginServices(const ProviderLoginBase &base)
+OidcServices::OidcServices(const OidcBase &base)
     : provider(base.config.providerLogin.client.clone()), logins({.unitOfWork = base.unitOfWork,
                                                                   .fingerprints = base.fingerprints,
                                                                   .throttle = base.throttle,
@@ -45,7 +45,7 @@ ProviderLoginServices::ProviderLoginServices(const ProviderLoginBase &base)
       logouts(base.unitOfWork, provider, base.clock),
       renewal(base.unitOfWork, base.fingerprints, provider, base.config.providerLogin.sessionCheck),
       sessions(base.unitOfWork, base.jwt, base.clock,
-               std::min(base.config.tokenLifetime, base.config.providerLogin.longestSession)),
+               std::min(base.config.tokenLifetime, base.config.providerLogin.maxSessionAge)),
       identities(base.unitOfWork, provider.settings().issuer), groupRoles(base.unitOfWork),
       handler(logins, logouts, sessions,
               {.providerName = base.config.providerLogin.name,

@@ -16,7 +16,7 @@ namespace sb::app {
 [[nodiscard]] services::AccountRules accountRulesFrom(const config::ServerConfig &config);
 
 /// Dependencies. All must outlive the services.
-struct ProviderLoginBase
+struct OidcBase
 {
     const config::ServerConfig &config;
     const services::UnitOfWork &unitOfWork;
@@ -29,22 +29,22 @@ struct ProviderLoginBase
 };
 
 /// Members are constructed in this order, and later ones use earlier ones.
-struct ProviderLoginServices
+struct OidcServices
 {
-    explicit ProviderLoginServices(const ProviderLoginBase &base);
-    ProviderLoginServices(const ProviderLoginServices &) = delete;
-    ProviderLoginServices &operator=(const ProviderLoginServices &) = delete;
+    explicit OidcServices(const OidcBase &base);
+    OidcServices(const OidcServices &) = delete;
+    OidcServices &operator=(const OidcServices &) = delete;
 
     oidc::Provider provider;
-    services::ProviderLogin logins;
-    services::ProviderLogout logouts;
-    services::ProviderRenewal renewal;
+    services::OidcLogin logins;
+    services::OidcLogout logouts;
+    services::OidcRenewal renewal;
     /// Differs from that of other logins only in the lifetime.
     services::SessionService sessions;
     services::IdentityAdmin identities;
     services::GroupRoleAdmin groupRoles;
 
-    handlers::ProviderLoginHandler handler;
+    handlers::OidcHandler handler;
     handlers::UserIdentityHandler identityHandler;
     handlers::GroupRoleHandler groupRoleHandler;
 };

@@ -12,10 +12,10 @@ namespace sb::app {
 
 using http::AuthClass;
 using http::Idempotency;
-using http::Lane;
 using http::Method;
 using http::OverRate;
 using http::Route;
+using http::WorkerPool;
 namespace routes = contract::routes;
 namespace names = contract::query_names;
 namespace permissions = model::permissions;
@@ -31,7 +31,7 @@ Route metricsRoute(const handlers::HealthHandler &health)
             .path = routes::metrics,
             .auth = AuthClass::Public,
             .handler = to(health, &handlers::HealthHandler::metrics),
-            .lane = Lane::Loop,
+            .lane = WorkerPool::Loop,
             .bodyLimit = 0,
             .anyQuery = true};
 }
@@ -43,7 +43,7 @@ void addProbes(http::RouteTable &table, const Handlers &all)
                      .path = routes::healthz,
                      .auth = AuthClass::Public,
                      .handler = to(all.health, &Health::healthz),
-                     .lane = Lane::Loop,
+                     .lane = WorkerPool::Loop,
                      .bodyLimit = 0,
                      .anyQuery = true});
     for (const auto &[path, probe] :
@@ -54,7 +54,7 @@ void addProbes(http::RouteTable &table, const Handlers &all)
                          .handler = to(all.health, probe),
                          // Readiness does not wait in the request queue, because a busy server is
                          // not down.
-                         .lane = Lane::Stream,
+                         .lane = WorkerPool::Stream,
                          .bodyLimit = 0,
                          .anyQuery = true});
 }
@@ -65,7 +65,7 @@ void addDescription(http::RouteTable &table, const Handlers &all)
                      .path = routes::openApi,
                      .auth = AuthClass::Public,
                      .handler = to(all.openApi, &handlers::OpenApiHandler::get),
-                     .lane = Lane::Loop,
+                     .lane = WorkerPool::Loop,
                      .bodyLimit = 0,
                      // Clients may cache the document but must revalidate it with its ETag.
                      .cacheControl = "no-cache"});
@@ -116,7 +116,7 @@ void addRequests(http::RouteTable &table, const Handlers &all)
     decide(routes::requestApprove, &Requests::approve);
     decide(routes::requestReject, &Requests::reject);
     decide(routes::requestCancel, &Requests::cancel);
-    using Access = handlers::RequestAccessHandler;
+    using Access = handlers::TimedAccessHandler;
     const auto onAccess = [&](const char *path, auto method) {
         table.push_back({.method = Method::Post,
                          .path = path,
@@ -387,7 +387,7 @@ void addSecrets(http::RouteTable &table, const Handlers &all)
 
 void addAgentSide(http::RouteTable &table, const Handlers &all)
 {
-    const auto add = [&](Method method, const char *path, Lane lane, http::Handler handler) {
+    const auto add = [&](Method method, const char *path, WorkerPool lane, http::Handler handler) {
         table.push_back({.method = method,
                          .path = path,
                          .auth = AuthClass::Agent,
@@ -402,7 +402,7 @@ void addAgentSide(http::RouteTable &table, const Handlers &all)
                          .path = path,
                          .auth = AuthClass::Agent,
                          .handler = std::move(handler),
-                         .lane = Lane::Asking,
+                         .lane = WorkerPool::Asking,
                          .overRate = OverRate::NoContent});
     };
     using Agents = handlers::AgentHandler;
@@ -410,21 +410,25 @@ void addAgentSide(http::RouteTable &table, const Handlers &all)
     using Wraps = handlers::AgentWrapHandler;
     // Some agents exit when they cannot register their key, so this call has a reserved share of
     // the queue.
-    add(Method::Put, routes::agentPublicKey, Lane::Reserved, to(all.agents, &Agents::setPublicKey));
-    add(Method::Put, routes::agentSecret, Lane::Reserved, to(all.agents, &Agents::renewSecret));
+    add(Method::Put, routes::agentPublicKey, WorkerPool::Reserved,
+        to(all.agents, &Agents::setPublicKey));
+    add(Method::Put, routes::agentSecret, WorkerPool::Reserved,
+        to(all.agents, &Agents::renewSecret));
     addQuiet(routes::agentHeartbeat, to(all.agents, &Agents::heartbeat));
     addQuiet(routes::agentClaim, to(all.agentJobs, &AgentJobs::claim));
     // These calls belong to running jobs, so they have a reserved share of the queue.
-    add(Method::Post, routes::agentJobRenew, Lane::Reserved, to(all.agentJobs, &AgentJobs::renew));
-    add(Method::Post, routes::agentJobWrite, Lane::Reserved, to(all.agentJobs, &AgentJobs::write));
-    add(Method::Post, routes::agentJobRelease, Lane::Reserved,
+    add(Method::Post, routes::agentJobRenew, WorkerPool::Reserved,
+        to(all.agentJobs, &AgentJobs::renew));
+    add(Method::Post, routes::agentJobWrite, WorkerPool::Reserved,
+        to(all.agentJobs, &AgentJobs::write));
+    add(Method::Post, routes::agentJobRelease, WorkerPool::Reserved,
         to(all.agentJobs, &AgentJobs::release));
-    add(Method::Post, routes::agentJobComplete, Lane::Reserved,
+    add(Method::Post, routes::agentJobComplete, WorkerPool::Reserved,
         to(all.agentJobs, &AgentJobs::complete));
-    add(Method::Post, routes::agentDek, Lane::Reserved, to(all.agentWraps, &Wraps::issueDek));
-    add(Method::Post, routes::agentWraps, Lane::Reserved, to(all.agentWraps, &Wraps::post));
-    add(Method::Get, routes::agentWrap, Lane::Reserved, to(all.agentWraps, &Wraps::fetch));
-    add(Method::Post, routes::agentSecretsBulk, Lane::Reserved,
+    add(Method::Post, routes::agentDek, WorkerPool::Reserved, to(all.agentWraps, &Wraps::issueDek));
+    add(Method::Post, routes::agentWraps, WorkerPool::Reserved, to(all.agentWraps, &Wraps::post));
+    add(Method::Get, routes::agentWrap, WorkerPool::Reserved, to(all.agentWraps, &Wraps::fetch));
+    add(Method::Post, routes::agentSecretsBulk, WorkerPool::Reserved,
         to(all.agentSecrets, &handlers::AgentSecretHandler::report));
     table.back().bodyLimit = bulkBodyLimit;
 }

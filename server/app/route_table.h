@@ -52,7 +52,7 @@ struct Handlers
 {
     const handlers::HealthHandler &health;
     const handlers::AuthHandler &auth;
-    const handlers::ProviderLoginHandler &providerLogin;
+    const handlers::OidcHandler &providerLogin;
     const handlers::SecondFactorHandler &secondFactors;
     const handlers::SecurityKeyHandler &securityKeys;
     const handlers::UserHandler &users;
@@ -70,7 +70,7 @@ struct Handlers
     const handlers::EmergencyHandler &emergencies;
     const handlers::RequestHandler &requests;
     const handlers::RequestCommentHandler &requestComments;
-    const handlers::RequestAccessHandler &requestAccess;
+    const handlers::TimedAccessHandler &requestAccess;
     const handlers::RequestUndoHandler &requestUndo;
     const handlers::RequestWrapHandler &requestWraps;
     const handlers::ValueSupplyHandler &valueSupply;

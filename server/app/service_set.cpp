@@ -60,20 +60,20 @@ services::SecondFactorRules secondFactorRulesFrom(const config::ServerConfig &co
             .issuer = host.isEmpty() ? name : QStringLiteral("%1 (%2)").arg(name, host)};
 }
 
-domain::ChannelMeans channelMeansFrom(const config::NotificationSettings &settings)
+domain::ChannelCapabilities channelCapabilitiesFrom(const config::NotificationSettings &settings)
 {
     return {.hasWebhookSecret = !settings.webhookSecret.isEmpty(),
             .hasMailServer = !settings.mail.url.isEmpty()};
 }
 
-services::AskMeans askMeansFrom(const config::ServerConfig &config)
+services::AskCapabilities askCapabilitiesFrom(const config::ServerConfig &config)
 {
-    return {.hasMailServer = channelMeansFrom(config.notifications).hasMailServer,
+    return {.hasMailServer = channelCapabilitiesFrom(config.notifications).hasMailServer,
             .pagesUrl = config.pagesUrl};
 }
 
 /// Event streams may use at most 3/4 of the connections. The rest stays free for other requests.
-services::Places listenerPlaces(const config::ServerConfig &config)
+services::ConcurrencyLimit listenerPlaces(const config::ServerConfig &config)
 {
     return {std::max(1, config.maxConnections * 3 / 4), config.listenersPerUser};
 }
@@ -128,16 +128,17 @@ ServiceSet::ServiceSet(const Foundation &base, services::FingerprintKey fingerpr
       sessionUses(base.unitOfWork), roleAdmin(base.unitOfWork), grantAdmin(base.unitOfWork),
       auditQuery(base.unitOfWork), eventFeed(base.unitOfWork), requestQuery(base.unitOfWork),
       overviewQuery(base.unitOfWork, clock),
-      submission(base.unitOfWork, base.kms, requestQuery, askMeansFrom(base.config)),
+      submission(base.unitOfWork, base.kms, requestQuery, askCapabilitiesFrom(base.config)),
       undo(base.unitOfWork, submission), decision(base.unitOfWork, requestQuery),
       emergency(base.unitOfWork, requestQuery), explainer(base.unitOfWork, requestQuery),
-      timeline(base.unitOfWork), comments(base.unitOfWork, askMeansFrom(base.config).hasMailServer),
+      timeline(base.unitOfWork),
+      comments(base.unitOfWork, askCapabilitiesFrom(base.config).hasMailServer),
       requestAccess(base.unitOfWork, submission, requestQuery), expiry(base.unitOfWork),
       reveal(base.unitOfWork, base.kms),
-      valueSupply(base.unitOfWork, base.kms, base.random, askMeansFrom(base.config)),
-      workflowAdmin(base.unitOfWork, channelMeansFrom(base.config.notifications)),
+      valueSupply(base.unitOfWork, base.kms, base.random, askCapabilitiesFrom(base.config)),
+      workflowAdmin(base.unitOfWork, channelCapabilitiesFrom(base.config.notifications)),
       policyAdmin(base.unitOfWork), policySimulation(base.unitOfWork, submission),
-      projectAdmin(base.unitOfWork), environmentAdmin(base.unitOfWork), jobBoard(base.unitOfWork),
+      projectAdmin(base.unitOfWork), environmentAdmin(base.unitOfWork), jobAdmin(base.unitOfWork),
       gitops(base.config, base.unitOfWork, base.kms),
       jobQueue(base.unitOfWork, jobLimitsFrom(base.config), gitops.fanOutIfEnabled()),
       wrapExchange(base.unitOfWork, base.kms, fingerprints), kmsRewrap(base.unitOfWork, base.kms),
@@ -177,7 +178,7 @@ ServiceSet::ServiceSet(const Foundation &base, services::FingerprintKey fingerpr
       requestAccessHandler(requestAccess, base.config.pagesUrl),
       requestUndoHandler(undo, base.config.pagesUrl), requestWrapHandler(reveal),
       overviewHandler(overviewQuery), workflowHandler(workflowAdmin), policyHandler(policyAdmin),
-      projectHandler(projectAdmin), environmentHandler(environmentAdmin), jobHandler(jobBoard),
+      projectHandler(projectAdmin), environmentHandler(environmentAdmin), jobHandler(jobAdmin),
       agentHandler(enrollment, agents), kmsHandler(kmsRewrap), agentJobHandler(jobQueue),
       agentWrapHandler(wrapExchange), agentSecretHandler(secretInventory),
       secretHandler(secretInventory), dryRunHandler(dryRun, policyAdmin)

@@ -69,7 +69,7 @@ struct ServiceSet
     services::SecondFactorAdmin secondFactors;
     services::SecurityKeys securityKeys;
     services::SessionService sessions;
-    ProviderLoginServices providerLogin;
+    OidcServices providerLogin;
     ScimServices scim;
     services::UserAdmin userAdmin;
     services::UserDetailsAdmin userDetailsAdmin;
@@ -89,7 +89,7 @@ struct ServiceSet
     services::RequestExplainer explainer;
     services::RequestTimeline timeline;
     services::RequestComments comments;
-    services::RequestAccess requestAccess;
+    services::TimedAccess requestAccess;
     services::RequestExpiry expiry;
     services::WrapReveal reveal;
     services::ValueSupply valueSupply;
@@ -98,7 +98,7 @@ struct ServiceSet
     services::PolicySimulation policySimulation;
     services::ProjectAdmin projectAdmin;
     services::EnvironmentAdmin environmentAdmin;
-    services::JobBoard jobBoard;
+    services::JobAdmin jobAdmin;
     GitopsServices gitops;
     services::JobQueue jobQueue;
     services::WrapExchange wrapExchange;
@@ -129,7 +129,7 @@ struct ServiceSet
     handlers::EmergencyHandler emergencyHandler;
     handlers::RequestHandler requestHandler;
     handlers::RequestCommentHandler requestCommentHandler{comments};
-    handlers::RequestAccessHandler requestAccessHandler;
+    handlers::TimedAccessHandler requestAccessHandler;
     handlers::RequestUndoHandler requestUndoHandler;
     handlers::RequestWrapHandler requestWrapHandler;
     handlers::ValueSupplyHandler valueSupplyHandler{valueSupply};

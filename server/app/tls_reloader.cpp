@@ -28,15 +28,15 @@ QString stampOf(const QString &path)
 
 } // namespace
 
-TlsKeeper::TlsKeeper(const config::TlsSettings &settings, metrics::Metrics &metrics,
-                     std::chrono::milliseconds interval)
+TlsReloader::TlsReloader(const config::TlsSettings &settings, metrics::Metrics &metrics,
+                         std::chrono::milliseconds interval)
     : m_settings(settings), m_metrics(metrics)
 {
-    connect(&m_timer, &QTimer::timeout, this, &TlsKeeper::look);
+    connect(&m_timer, &QTimer::timeout, this, &TlsReloader::look);
     m_timer.start(interval);
 }
 
-core::Result<QSslConfiguration> TlsKeeper::load()
+core::Result<QSslConfiguration> TlsReloader::load()
 {
     m_stamps = stamps();
     const auto loaded = config::loadTls(m_settings);
@@ -46,7 +46,7 @@ core::Result<QSslConfiguration> TlsKeeper::load()
     return loaded->configuration;
 }
 
-void TlsKeeper::reload()
+void TlsReloader::reload()
 {
     const auto tls = load();
     m_isFailing = !tls;
@@ -61,14 +61,14 @@ void TlsKeeper::reload()
     qCInfo(tlsLog, "The certificate and its key were loaded again.");
 }
 
-void TlsKeeper::look()
+void TlsReloader::look()
 {
     // Retry without a file change: a certificate that was not valid yet becomes valid with time.
     if (stamps() != m_stamps || (m_isFailing && config::loadTls(m_settings)))
         reload();
 }
 
-QStringList TlsKeeper::stamps() const
+QStringList TlsReloader::stamps() const
 {
     return {stampOf(m_settings.certificateFile), stampOf(m_settings.keyFile),
             stampOf(m_settings.agentIssuersFile)};

@@ -16,14 +16,14 @@
 
 namespace sb::app {
 
-class TlsKeeper : public QObject
+class TlsReloader : public QObject
 {
     Q_OBJECT
 
 public:
     /// `metrics` must outlive this object. The files are checked for changes every `interval`.
-    TlsKeeper(const config::TlsSettings &settings, metrics::Metrics &metrics,
-              std::chrono::milliseconds interval = std::chrono::seconds(5));
+    TlsReloader(const config::TlsSettings &settings, metrics::Metrics &metrics,
+                std::chrono::milliseconds interval = std::chrono::seconds(5));
 
     /// Returns the TLS configuration for new listeners. Pass the listeners to keep() for later
     /// updates.

@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString placeOf(const storage::ReachGain &gain)
+QString placeOf(const storage::WidenedGrants &gain)
 {
     QStringList parts;
     if (!gain.project.isEmpty())
@@ -24,10 +24,10 @@ QString placeOf(const storage::ReachGain &gain)
 QStringList grantsThatGainReach(const storage::Database &database)
 {
     storage::Transaction tx(database.connection(), storage::Access::ReadOnly);
-    const std::vector<storage::ReachGain> gains = storage::listReachGains(tx);
+    const std::vector<storage::WidenedGrants> gains = storage::listReachGains(tx);
     tx.commit();
     QStringList lines;
-    for (const storage::ReachGain &gain : gains)
+    for (const storage::WidenedGrants &gain : gains)
         lines.append(u"%1%2: role %3, %4"_s.arg(gain.isGroup ? u"group "_s : QString(),
                                                 core::quoted(gain.holder), core::quoted(gain.role),
                                                 placeOf(gain)));

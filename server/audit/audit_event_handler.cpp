@@ -82,14 +82,14 @@ Response AuditEventHandler::list(const Request &request) const
     const auto filter = auditFilterFrom(request);
     if (wantsLines(request))
         return exportLines(request, filter);
-    return answerWithPage(request,
-                          orRefuse(m_query.list(filter, orRefuse(pageRequestOf(request)))));
+    return respondWithPage(request,
+                           orRefuse(m_query.list(filter, orRefuse(pageRequestOf(request)))));
 }
 
 Response AuditEventHandler::listActors(const Request &request) const
 {
     const auto page = orRefuse(keyPageRequestOf(request, {domain::KeyKind::Text}));
-    return answerWithPage(request, orRefuse(m_query.listActors(page)));
+    return respondWithPage(request, orRefuse(m_query.listActors(page)));
 }
 
 Response AuditEventHandler::exportLines(const Request &request,

@@ -24,7 +24,7 @@ class AuditExport
 public:
     /// All references must outlive this object.
     AuditExport(const UnitOfWork &unitOfWork, const Authentication &authentication,
-                domain::Identity reader, ExportRequest request)
+                domain::Caller reader, ExportRequest request)
         : m_unitOfWork(unitOfWork), m_authentication(authentication), m_reader(std::move(reader)),
           m_request(std::move(request)),
           m_position(m_request.after.value_or(domain::EventPosition{}))
@@ -48,7 +48,7 @@ private:
 
     const UnitOfWork &m_unitOfWork;
     const Authentication &m_authentication;
-    domain::Identity m_reader;
+    domain::Caller m_reader;
     ExportRequest m_request;
     domain::EventPosition m_position;
     std::optional<domain::EventPosition> m_end;

@@ -111,7 +111,7 @@ int runArchive(const CommandLine &line)
     const services::UnitOfWork unitOfWork(*database, auditLog);
     try {
         const auto archived =
-            services::OldData(unitOfWork, before).moveTo(sweepers::systemCall(), line.archiveFile);
+            services::Archiver(unitOfWork, before).moveTo(sweepers::systemCall(), line.archiveFile);
         if (!archived) {
             complain(archived.error().message);
             return archived.error().code == core::ErrorCode::InvalidValue ? exit_codes::usage

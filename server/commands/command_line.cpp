@@ -122,7 +122,7 @@ QStringList commandNames()
     return names;
 }
 
-QString faultOfOption(const Syntax &syntax, const QString &name)
+QString validateOption(const Syntax &syntax, const QString &name)
 {
     QStringList known;
     for (const auto &[option, member] : syntax.options)
@@ -191,7 +191,7 @@ Result<CommandLine> commandLineFrom(const QStringList &arguments)
         }
         const auto option = syntax->options.find(name);
         if (option == syntax->options.end())
-            return failure(ErrorCode::InvalidValue, faultOfOption(*syntax, name));
+            return failure(ErrorCode::InvalidValue, validateOption(*syntax, name));
         if (!hasValue && at + 1 == arguments.size())
             return failure(ErrorCode::InvalidValue, u"The option %1 needs a value."_s.arg(name));
         line.*option->second = hasValue ? arguments[at].section(u'=', 1) : arguments[++at];

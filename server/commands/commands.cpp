@@ -27,7 +27,7 @@ namespace {
 /// Time for the steps after the last request: sweepers, deliveries and database connections end.
 constexpr std::chrono::seconds lastStepsTime{30};
 /// Longer than the longest valid password.
-constexpr qint64 longestPasswordLine = 4096;
+constexpr qint64 maxPasswordLineLength = 4096;
 
 /// Returns whether the settings themselves caused the error, so that a restart cannot help. Other
 /// errors can be temporary, such as an unreachable database.
@@ -44,7 +44,7 @@ core::SecretBytes passwordFromStdin()
     QFile input;
     QByteArray line;
     if (input.open(stdin, QIODevice::ReadOnly))
-        line = input.readLine(longestPasswordLine);
+        line = input.readLine(maxPasswordLineLength);
     while (line.endsWith('\n') || line.endsWith('\r'))
         line.chop(1);
     return core::SecretBytes::takeFrom(line);
@@ -111,7 +111,7 @@ bool hasDatabase(const config::ServerConfig &config)
         complain(u"DATABASE_URL must be set."_s);
         return false;
     }
-    const QString fault = storage::faultOfConninfo(config.databaseUrl);
+    const QString fault = storage::validateConninfo(config.databaseUrl);
     if (!fault.isEmpty())
         complain(u"DATABASE_URL "_s + fault);
     return fault.isEmpty();

@@ -31,8 +31,8 @@ namespace {
 
 constexpr qint64 soonDays = 14;
 /// Mode of the settings file in the packages. `init` uses a stricter one.
-constexpr int mostSettingsMode = 0640;
-constexpr double leastFreePart = 0.05;
+constexpr int maxSettingsMode = 0640;
+constexpr double minFreePart = 0.05;
 constexpr std::chrono::minutes sweeperTolerance{10};
 /// Default for STATE_DIRECTORY, as in the systemd unit of the packages.
 const QString stateDirectory = QStringLiteral("/var/lib/secret-broker");
@@ -191,7 +191,7 @@ void checkDisks(CheckReport &report, const QString &databaseFiles)
         const QString text = u"%1: %2 % of the space and %3 % of the files are free"_s.arg(place)
                                  .arg(space * 100, 0, 'f', 0)
                                  .arg(files * 100, 0, 'f', 0);
-        if (std::min(space, files) < leastFreePart)
+        if (std::min(space, files) < minFreePart)
             report.warn(u"disk"_s, text);
         else
             report.good(u"disk"_s, text);
@@ -206,7 +206,7 @@ void checkSettingsFile(CheckReport &report, const QString &path)
     if (::stat(QFile::encodeName(path).constData(), &facts) != 0)
         return;
     const int mode = static_cast<int>(facts.st_mode & 07777);
-    if ((mode & ~mostSettingsMode) != 0)
+    if ((mode & ~maxSettingsMode) != 0)
         report.bad(u"settings"_s, u"%1 has secrets, but its mode is %2. Run: chmod 0640 %1"_s.arg(
                                       path, u'0' + QString::number(mode, 8)));
     else
@@ -248,7 +248,7 @@ bool checkConfiguration(CheckReport &report, const config::EnvironmentReading &r
     if (problems.isEmpty())
         problems = config::refusalsToServe(reading.config);
     if (!reading.config.databaseUrl.isEmpty()) {
-        const QString fault = storage::faultOfConninfo(reading.config.databaseUrl);
+        const QString fault = storage::validateConninfo(reading.config.databaseUrl);
         if (!fault.isEmpty())
             problems << u"DATABASE_URL "_s + fault;
     }

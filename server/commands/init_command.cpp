@@ -37,7 +37,7 @@ using core::SecretBytes;
 namespace {
 
 constexpr std::size_t jwtSecretBytes = 48;
-constexpr qint64 longestAnswer = 4096;
+constexpr qint64 maxResponseSize = 4096;
 
 const QString startOfTrial =
     u"To start an earlier trial: systemctl enable --now sb-server sb-agent"_s;
@@ -55,7 +55,7 @@ QString askForEmail()
     std::fflush(stdout);
     QFile input;
     return input.open(stdin, QIODevice::ReadOnly)
-               ? QString::fromUtf8(input.readLine(longestAnswer)).trimmed()
+               ? QString::fromUtf8(input.readLine(maxResponseSize)).trimmed()
                : QString();
 }
 
@@ -198,7 +198,7 @@ Result<void> checkCluster(const QString &maintenanceUrl, const CommandLine &line
     const PeerUser administrator(maintenanceUrl);
     const storage::Database maintenance(
         {.url = maintenanceUrl, .applicationName = u"sb-server init"_s});
-    if (const QString fault = storage::faultOfVersion(maintenance); !fault.isEmpty())
+    if (const QString fault = storage::validateVersion(maintenance); !fault.isEmpty())
         return failure(ErrorCode::Unavailable, fault);
     if (storage::unfinishedTrialOf(maintenance, line.appRole) == line.databaseName) {
         if (line.trialEmail.isEmpty())
@@ -247,13 +247,13 @@ Result<QString> findServersWay(const QString &maintenanceUrl, const CommandLine 
             changes.emplace_back(place, value);
     }
     const QString same = storage::conninfoWith(maintenanceUrl, changes);
-    const QString fault = storage::faultOfLogin(same);
+    const QString fault = storage::loginErrorOf(same);
     if (fault.isEmpty())
         return same;
     QStringList faults{fault};
     if (isLocalSocket(maintenanceUrl)) {
         const QString network = storage::conninfoWith(same, {{u"host"_s, u"127.0.0.1"_s}});
-        faults << storage::faultOfLogin(network);
+        faults << storage::loginErrorOf(network);
         if (faults.last().isEmpty())
             return network;
     }
@@ -454,7 +454,7 @@ int runInit(const CommandLine &given)
         return checked;
     if (line.maintenanceUrl.isEmpty())
         line.maintenanceUrl = u"postgresql:///postgres"_s;
-    if (const QString fault = storage::faultOfConninfo(line.maintenanceUrl); !fault.isEmpty()) {
+    if (const QString fault = storage::validateConninfo(line.maintenanceUrl); !fault.isEmpty()) {
         complain(u"--database-url "_s + fault);
         return exit_codes::usage;
     }

@@ -32,11 +32,11 @@ namespace {
 /// The child process has the cluster directory open under this descriptor.
 constexpr int childDescriptor = 64;
 /// A socket path may have 107 bytes, and the socket's file name needs 16.
-constexpr qsizetype longestSocketDirectory = 88;
+constexpr qsizetype maxSocketDirectoryLength = 88;
 constexpr auto startDeadline = 60s;
 constexpr auto restartPause = 1s;
 /// PostgreSQL reserves some files for itself and needs about 48 for tables.
-constexpr rlim_t fewestFiles = 128;
+constexpr rlim_t minFiles = 128;
 
 Q_LOGGING_CATEGORY(clusterLog, "sb.cluster")
 
@@ -66,10 +66,10 @@ const QString &PrivateCluster::owner()
 void PrivateCluster::start()
 {
     rlimit files = {};
-    if (::getrlimit(RLIMIT_NOFILE, &files) == 0 && files.rlim_cur < fewestFiles)
+    if (::getrlimit(RLIMIT_NOFILE, &files) == 0 && files.rlim_cur < minFiles)
         throw ClusterError(
-            u"PostgreSQL needs %1 open files, but the limit is %2 (ulimit -n)."_s.arg(fewestFiles)
-                .arg(files.rlim_cur));
+            u"PostgreSQL needs %1 open files, but the limit is %2 (ulimit -n)."_s.arg(minFiles).arg(
+                files.rlim_cur));
     prepareDirectory();
     if (!QFile::exists(m_directory + u"/data/PG_VERSION"_s))
         initialise();
@@ -195,7 +195,7 @@ void PrivateCluster::chooseSocketPath()
 {
     m_socketPath = m_directory + u"/socket"_s;
     // libpq treats a comma as a separator between hosts.
-    if (QFile::encodeName(m_socketPath).size() <= longestSocketDirectory &&
+    if (QFile::encodeName(m_socketPath).size() <= maxSocketDirectoryLength &&
         !m_socketPath.contains(u','))
         return;
     const QString link = m_link.filePath(u"s"_s);

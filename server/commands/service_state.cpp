@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString serverUnit = QStringLiteral("sb-server.service");
-constexpr int patienceMilliseconds = 5'000;
+constexpr int timeoutMilliseconds = 5'000;
 
 /// Returns the standard output of the program, or nothing when it is missing or runs longer than 5
 /// s.
@@ -20,7 +20,7 @@ QByteArray told(const QString &program, const QStringList &arguments)
 {
     QProcess process;
     process.start(program, arguments, QIODevice::ReadOnly);
-    if (!process.waitForFinished(patienceMilliseconds)) {
+    if (!process.waitForFinished(timeoutMilliseconds)) {
         process.kill();
         process.waitForFinished();
         return {};

@@ -22,8 +22,8 @@ using process::SettingSource;
 
 namespace {
 
-constexpr std::size_t leastJwtSecret = 32;
-constexpr std::size_t leastWebhookSecret = 24;
+constexpr std::size_t minJwtSecret = 32;
+constexpr std::size_t minWebhookSecret = 24;
 constexpr std::size_t masterKeySize = 32;
 
 /// Adds the optional base64 padding.
@@ -43,11 +43,11 @@ core::SecretBytes jwtSecret(SettingSource &settings, const QString &name)
     if (text.isEmpty())
         return text;
     if (auto decoded = core::bytesFromBase64(withPadding(text).view());
-        decoded && decoded->size() >= leastJwtSecret)
+        decoded && decoded->size() >= minJwtSecret)
         return std::move(*decoded);
-    if (text.size() < leastJwtSecret) {
+    if (text.size() < minJwtSecret) {
         settings.addProblem(
-            name, u"must have at least %1 bytes, as text or in base64"_s.arg(leastJwtSecret));
+            name, u"must have at least %1 bytes, as text or in base64"_s.arg(minJwtSecret));
         return {};
     }
     return text;
@@ -245,8 +245,8 @@ core::SecretBytes webhookSecret(SettingSource &settings, const QString &name)
         if (!decoded)
             settings.addProblem(name, u"must have base64 after “whsec_”"_s);
     }
-    if (!text.isEmpty() && text.size() < leastWebhookSecret) {
-        settings.addProblem(name, u"must have at least %1 bytes"_s.arg(leastWebhookSecret));
+    if (!text.isEmpty() && text.size() < minWebhookSecret) {
+        settings.addProblem(name, u"must have at least %1 bytes"_s.arg(minWebhookSecret));
         return {};
     }
     return text;
@@ -295,8 +295,8 @@ void readNotifications(SettingSource &settings, NotificationSettings &notificati
     notifications.caPem = settings.certificates(u"SB_OUTBOUND_CA_FILE"_s);
     notifications.interval =
         settings.duration(u"SB_WORKER_NOTIFICATIONS_INTERVAL"_s, notifications.interval, 100ms, 1h);
-    notifications.mostAge = std::chrono::duration_cast<std::chrono::seconds>(
-        settings.duration(u"SB_NOTIFICATIONS_MAX_AGE"_s, notifications.mostAge, 1s, 24h * 30));
+    notifications.maxAge = std::chrono::duration_cast<std::chrono::seconds>(
+        settings.duration(u"SB_NOTIFICATIONS_MAX_AGE"_s, notifications.maxAge, 1s, 24h * 30));
 }
 
 void readWork(SettingSource &settings, ServerConfig &config)

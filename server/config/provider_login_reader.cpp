@@ -68,8 +68,8 @@ ProviderLoginSettings readProviderLoginSettings(SettingSource &settings, bool ha
     login.createsUsers = settings.flag(u"SB_OIDC_CREATE_USERS"_s, login.createsUsers);
     login.linksVerifiedEmail =
         settings.flag(u"SB_OIDC_LINK_VERIFIED_EMAIL"_s, login.linksVerifiedEmail);
-    login.longestSession = std::chrono::duration_cast<std::chrono::seconds>(
-        settings.duration(u"SB_OIDC_SESSION_MAX"_s, login.longestSession, 1min, 24h * 31));
+    login.maxSessionAge = std::chrono::duration_cast<std::chrono::seconds>(
+        settings.duration(u"SB_OIDC_SESSION_MAX"_s, login.maxSessionAge, 1min, 24h * 31));
     login.sessionCheck = std::chrono::ceil<std::chrono::seconds>(
         settings.duration(u"SB_OIDC_SESSION_CHECK"_s, login.sessionCheck, 0s, 1h));
 

@@ -100,7 +100,7 @@ struct NotificationSettings
     QByteArray caPem = {};
     std::chrono::milliseconds interval{2'000};
     /// The server gives up on messages older than this.
-    std::chrono::seconds mostAge{72 * 3600};
+    std::chrono::seconds maxAge{72 * 3600};
 };
 
 /// Logins with the company's identity provider. Off without an issuer.
@@ -120,7 +120,7 @@ struct ProviderLoginSettings
     /// Links an account with the same e-mail address if the provider has verified the address.
     bool linksVerifiedEmail = false;
     /// Lifetime of these sessions, unless that of all sessions is shorter.
-    std::chrono::seconds longestSession{31 * 24 * 3600};
+    std::chrono::seconds maxSessionAge{31 * 24 * 3600};
     /// How often the server asks whether a person may still log in there. 0: never.
     std::chrono::seconds sessionCheck{300};
 };

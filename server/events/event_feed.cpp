@@ -12,10 +12,10 @@ using storage::Transaction;
 namespace {
 
 constexpr int pageOfRefresh = 1000;
-constexpr int mostPages = 4;
-constexpr std::size_t mostInMemory = mostPages * pageOfRefresh;
+constexpr int maxPages = 4;
+constexpr std::size_t maxInMemory = maxPages * pageOfRefresh;
 /// A client that missed more events than this must reload its data instead of resuming.
-constexpr int longestBacklog = 10'000;
+constexpr int maxBacklog = 10'000;
 /// Shortest time between two reads when no change was reported. Listeners poll every 2 s.
 constexpr std::chrono::milliseconds freshness{1000};
 
@@ -37,7 +37,7 @@ void EventFeed::refresh()
         return;
     const auto began = Clock::now();
     bool isBehind = !isFirst;
-    for (int page = 0; isBehind && page < mostPages; ++page)
+    for (int page = 0; isBehind && page < maxPages; ++page)
         isBehind = readPage();
     if (isFirst || isBehind)
         beginAnew();
@@ -62,7 +62,7 @@ bool EventFeed::readPage()
     // A full page can end before the horizon.
     if (!isFull)
         m_end = std::max(m_end, horizon);
-    while (m_events.size() > mostInMemory) {
+    while (m_events.size() > maxInMemory) {
         m_begin = m_events.front()->position;
         m_events.pop_front();
     }
@@ -134,7 +134,7 @@ bool EventFeed::canResume(EventPosition position)
         // The dump of a moved or restored database may lack changes that the client has seen.
         return position >= m_rows.origin(tx) &&
                (position.seq == 0 || m_rows.hasRowAt(tx, position)) &&
-               m_rows.countBehind(tx, position, longestBacklog + 1) <= longestBacklog &&
+               m_rows.countBehind(tx, position, maxBacklog + 1) <= maxBacklog &&
                !storage::ArchiveRepository::hasGapAfter(tx, position);
     });
 }

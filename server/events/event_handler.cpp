@@ -54,7 +54,7 @@ class EventStream final : public http::StreamSource
 public:
     /// `place` is released when the stream ends for any reason. `mustReset`: the server cannot
     /// resume at the position that the client requested.
-    EventStream(services::EventListener listener, services::Place place, bool mustReset);
+    EventStream(services::EventListener listener, services::Slot place, bool mustReset);
 
     [[nodiscard]] http::Piece next() override;
 
@@ -62,13 +62,13 @@ private:
     [[nodiscard]] QByteArray opening() const;
 
     services::EventListener m_listener;
-    services::Place m_place;
+    services::Slot m_place;
     bool m_mustReset;
     bool m_isOpen = false;
     std::chrono::steady_clock::time_point m_spoke;
 };
 
-EventStream::EventStream(services::EventListener listener, services::Place place, bool mustReset)
+EventStream::EventStream(services::EventListener listener, services::Slot place, bool mustReset)
     : m_listener(std::move(listener)), m_place(std::move(place)), m_mustReset(mustReset)
 {}
 
@@ -112,7 +112,7 @@ http::Piece EventStream::next()
     if (!piece.bytes.isEmpty())
         m_spoke = now;
     else if (!m_listener.isBehind())
-        piece.patience = std::chrono::ceil<std::chrono::milliseconds>(heartbeat - silence);
+        piece.timeout = std::chrono::ceil<std::chrono::milliseconds>(heartbeat - silence);
     return piece;
 }
 
@@ -120,7 +120,7 @@ http::Piece EventStream::next()
 
 http::Response EventHandler::stream(const http::Request &request) const
 {
-    services::Place place = m_places.take(request.call.actor.id);
+    services::Slot place = m_places.take(request.call.actor.id);
     if (!place)
         throw http::Refusal(core::Error{
             .code = core::ErrorCode::RateLimited,

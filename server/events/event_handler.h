@@ -12,7 +12,7 @@ class EventHandler
 {
 public:
     /// `places` limits the number of listeners, because each of them holds a connection.
-    EventHandler(services::ListenerParts parts, services::Places places)
+    EventHandler(services::ListenerParts parts, services::ConcurrencyLimit places)
         : m_parts(parts), m_places(std::move(places))
     {}
 
@@ -21,7 +21,7 @@ public:
 
 private:
     services::ListenerParts m_parts;
-    services::Places m_places;
+    services::ConcurrencyLimit m_places;
 };
 
 } // namespace sb::handlers

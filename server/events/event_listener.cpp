@@ -19,7 +19,7 @@ constexpr std::chrono::seconds checkInterval{12};
 
 } // namespace
 
-EventListener::EventListener(ListenerParts parts, domain::Identity identity,
+EventListener::EventListener(ListenerParts parts, domain::Caller identity,
                              std::optional<domain::EventPosition> after)
     : m_parts(parts), m_identity(std::move(identity)),
       m_position(after ? *after : m_parts.feed.newest())

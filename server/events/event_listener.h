@@ -25,7 +25,7 @@ class EventListener
 {
 public:
     /// Starts after the given position, or with new events when there is none.
-    EventListener(ListenerParts parts, domain::Identity identity,
+    EventListener(ListenerParts parts, domain::Caller identity,
                   std::optional<domain::EventPosition> after);
 
     /// Returns the new events that the client may see, oldest first. The list can be empty. Every
@@ -45,7 +45,7 @@ private:
                                            const storage::RequestViewer &viewer) const;
 
     ListenerParts m_parts;
-    domain::Identity m_identity;
+    domain::Caller m_identity;
     domain::EventPosition m_position;
     bool m_isBehind = false;
     std::chrono::steady_clock::time_point m_checked = std::chrono::steady_clock::now();

@@ -18,12 +18,12 @@ using http::Response;
 
 namespace {
 
-constexpr qsizetype mostExceptions = 100;
-constexpr qsizetype longestVersionText = 200;
+constexpr qsizetype maxExceptions = 100;
+constexpr qsizetype maxVersionTextLength = 200;
 
 /// Agents choose among their stores by the cluster in the payload. Some jobs name it only in their
 /// scope. Agents that report no stores have just one, under whose name they list secrets.
-QJsonObject payloadFor(const services::ClaimWish &wish, const api::Job &job)
+QJsonObject payloadFor(const services::ClaimFilter &wish, const api::Job &job)
 {
     QJsonObject payload = job.payload;
     if (wish.stores && job.scopeCluster && !payload.contains("cluster_name"_L1))
@@ -31,7 +31,7 @@ QJsonObject payloadFor(const services::ClaimWish &wish, const api::Job &job)
     return payload;
 }
 
-QByteArray claimJson(const services::ClaimWish &wish, const api::Job &job)
+QByteArray claimJson(const services::ClaimFilter &wish, const api::Job &job)
 {
     JsonWriter json;
     json.beginObject()
@@ -72,7 +72,7 @@ services::JobOutcome outcomeFrom(const Request &request)
 QStringList exceptionsAt(ObjectReader &reader, QStringView member)
 {
     const auto providers = reader.textList(member);
-    if (providers && providers->size() > mostExceptions)
+    if (providers && providers->size() > maxExceptions)
         reader.fault(reader.pointerTo(member), u"must have at most 100 entries"_s);
     return providers.value_or(QStringList());
 }
@@ -81,7 +81,7 @@ QStringList exceptionsAt(ObjectReader &reader, QStringView member)
 
 Response AgentJobHandler::claim(const Request &request) const
 {
-    services::ClaimWish wish;
+    services::ClaimFilter wish;
     readOptionalBody(request, Strictness::Lenient, [&](ObjectReader &body) {
         wish.exceptProviders = exceptionsAt(body, u"except_providers");
         wish.exceptPatchesOf = exceptionsAt(body, u"except_patches_of");
@@ -92,8 +92,8 @@ Response AgentJobHandler::claim(const Request &request) const
     if (job)
         return Response::json(claimJson(wish, *job));
     Response idle = Response::noContent();
-    idle.wait.patience = waitPreferenceOf(request);
-    if (idle.wait.patience.count() == 0)
+    idle.wait.timeout = waitPreferenceOf(request);
+    if (idle.wait.timeout.count() == 0)
         idle.pause = m_idle.pauseFor(request.call.actor.id);
     return idle;
 }
@@ -122,7 +122,7 @@ Response AgentJobHandler::write(const Request &request) const
     reader.require(u"version");
     for (const auto &[member, text] :
          {std::pair(u"version"_s, record.version), std::pair(u"mark"_s, record.mark)}) {
-        if (text.size() > longestVersionText || domain::containsControlCharacter(text))
+        if (text.size() > maxVersionTextLength || domain::containsControlCharacter(text))
             reader.fault(reader.pointerTo(member),
                          u"must have at most 200 characters and no control characters"_s);
     }

@@ -10,7 +10,7 @@ namespace sb::handlers {
 using namespace Qt::StringLiterals;
 
 namespace {
-constexpr int longestWaitSeconds = 30;
+constexpr int maxWaitSeconds = 30;
 } // namespace
 
 core::Result<std::optional<QUuid>> claimIdOf(const http::Request &request)
@@ -40,7 +40,7 @@ std::chrono::seconds waitPreferenceOf(const http::Request &request)
     bool isNumber = false;
     const int seconds = wait ? wait->toInt(&isNumber) : 0;
     if (isNumber && seconds >= 0)
-        return std::chrono::seconds(std::min(seconds, longestWaitSeconds));
+        return std::chrono::seconds(std::min(seconds, maxWaitSeconds));
     return std::chrono::seconds(0);
 }
 

@@ -12,7 +12,7 @@ namespace sb::sweepers {
 class DiscoverSchedule final : public Sweeper
 {
 public:
-    DiscoverSchedule(const services::JobBoard &jobs, std::vector<domain::DiscoverTarget> targets,
+    DiscoverSchedule(const services::JobAdmin &jobs, std::vector<domain::DiscoverTarget> targets,
                      std::chrono::milliseconds interval)
         : m_jobs(jobs), m_targets(std::move(targets)), m_interval(interval)
     {}
@@ -24,7 +24,7 @@ public:
     [[nodiscard]] Swept sweep() override;
 
 private:
-    const services::JobBoard &m_jobs;
+    const services::JobAdmin &m_jobs;
     std::vector<domain::DiscoverTarget> m_targets;
     std::chrono::milliseconds m_interval;
 };

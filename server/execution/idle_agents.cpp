@@ -16,8 +16,8 @@ std::chrono::milliseconds IdleAgents::pauseFor(const QUuid &agentId, Clock::time
         m_answered.insert(agentId, now);
         return {};
     }
-    const std::chrono::milliseconds fair = soon * m_answered.size() / mostAnswersPerSecond;
-    const auto pause = std::clamp(fair, soon, longestPause);
+    const std::chrono::milliseconds fair = soon * m_answered.size() / maxAnswersPerSecond;
+    const auto pause = std::clamp(fair, soon, maxPause);
     // A paused answer leaves later.
     m_answered.insert(agentId, now + pause);
     return pause;

@@ -18,8 +18,8 @@ public:
     /// An agent that asks again within this time is in a hurry.
     static constexpr std::chrono::milliseconds soon{1'000};
     /// Limit for the answers to all agents in a hurry together.
-    static constexpr int mostAnswersPerSecond = 200;
-    static constexpr std::chrono::milliseconds longestPause{5'000};
+    static constexpr int maxAnswersPerSecond = 200;
+    static constexpr std::chrono::milliseconds maxPause{5'000};
 
     /// Notes that there is no work for the agent. Returns how long the answer must wait. Safe from
     /// any thread.

@@ -14,7 +14,7 @@ using core::failure;
 using core::Result;
 using storage::Transaction;
 
-Result<api::Job> JobBoard::enqueue(const domain::CallContext &call, const DiscoverJob &wanted) const
+Result<api::Job> JobAdmin::enqueue(const domain::CallContext &call, const DiscoverJob &wanted) const
 {
     const auto target = domain::jobTargetFrom(wanted.agentScope);
     if (!target)
@@ -40,7 +40,7 @@ Result<api::Job> JobBoard::enqueue(const domain::CallContext &call, const Discov
     });
 }
 
-Result<bool> JobBoard::enqueueScheduled(const domain::CallContext &call,
+Result<bool> JobAdmin::enqueueScheduled(const domain::CallContext &call,
                                         const domain::DiscoverTarget &target,
                                         std::chrono::milliseconds recent) const
 {
@@ -63,7 +63,7 @@ Result<bool> JobBoard::enqueueScheduled(const domain::CallContext &call,
     });
 }
 
-Result<api::Job> JobBoard::get(const domain::CallContext &call, const QUuid &id) const
+Result<api::Job> JobAdmin::get(const domain::CallContext &call, const QUuid &id) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<api::Job> {
         auto job = m_jobs.find(tx, id);
@@ -75,7 +75,7 @@ Result<api::Job> JobBoard::get(const domain::CallContext &call, const QUuid &id)
     });
 }
 
-Result<domain::Page<api::Job>> JobBoard::list(const domain::CallContext &call,
+Result<domain::Page<api::Job>> JobAdmin::list(const domain::CallContext &call,
                                               const storage::JobFilter &filter,
                                               const domain::PageRequest &page) const
 {
@@ -86,7 +86,7 @@ Result<domain::Page<api::Job>> JobBoard::list(const domain::CallContext &call,
     });
 }
 
-void JobBoard::addSubjects(Transaction &tx, const domain::CallContext &call,
+void JobAdmin::addSubjects(Transaction &tx, const domain::CallContext &call,
                            std::vector<api::Job> &jobs) const
 {
     QSet<QUuid> ids;

@@ -22,10 +22,10 @@ struct DiscoverJob
     std::optional<QUuid> correlationId = {};
 };
 
-class JobBoard
+class JobAdmin
 {
 public:
-    explicit JobBoard(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
+    explicit JobAdmin(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
     /// Queues a discovery job. Returns InvalidValue with a JSON pointer when no agent could use the
     /// scope or payload.
@@ -48,7 +48,7 @@ private:
                      std::vector<api::Job> &jobs) const;
 
     const UnitOfWork &m_unitOfWork;
-    storage::SyncJobRepository m_jobs;
+    storage::JobRepository m_jobs;
     storage::AccessRequestRepository m_requests;
 };
 

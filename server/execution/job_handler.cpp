@@ -67,13 +67,13 @@ Response JobHandler::enqueue(const Request &request) const
 Response JobHandler::list(const Request &request) const
 {
     const auto page = orRefuse(pageRequestOf(request));
-    return answerWithPage(request,
-                          orRefuse(m_jobs.list(request.call, jobFilterFrom(request), page)));
+    return respondWithPage(request,
+                           orRefuse(m_jobs.list(request.call, jobFilterFrom(request), page)));
 }
 
 Response JobHandler::get(const Request &request) const
 {
-    return answerWith(orRefuse(m_jobs.get(request.call, idOf(request))));
+    return respondWith(orRefuse(m_jobs.get(request.call, idOf(request))));
 }
 
 } // namespace sb::handlers

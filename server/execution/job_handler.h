@@ -10,14 +10,14 @@ namespace sb::handlers {
 class JobHandler
 {
 public:
-    explicit JobHandler(const services::JobBoard &jobs) : m_jobs(jobs) {}
+    explicit JobHandler(const services::JobAdmin &jobs) : m_jobs(jobs) {}
 
     [[nodiscard]] http::Response enqueue(const http::Request &request) const;
     [[nodiscard]] http::Response list(const http::Request &request) const;
     [[nodiscard]] http::Response get(const http::Request &request) const;
 
 private:
-    const services::JobBoard &m_jobs;
+    const services::JobAdmin &m_jobs;
 };
 
 } // namespace sb::handlers

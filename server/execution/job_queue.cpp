@@ -80,7 +80,7 @@ std::optional<JobQueue::Locked> JobQueue::lock(Transaction &tx, const QUuid &job
 }
 
 Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
-                                                const ClaimWish &wish) const
+                                                const ClaimFilter &wish) const
 {
     const auto claimOnce = [&] {
         return m_unitOfWork.write(
@@ -128,7 +128,7 @@ Result<Lease> JobQueue::renew(const domain::CallContext &call, const QUuid &jobI
         if (!job)
             return notFound(u"job");
         const auto until = m_jobs.renew(tx, jobId, call.actor.id, claimId, m_limits.leaseSeconds,
-                                        m_limits.longestLeaseSeconds);
+                                        m_limits.maxLeaseSeconds);
         if (!until)
             return claimLost(*job, u"job.renew"_s);
         if (job->requestId) {
@@ -149,11 +149,11 @@ Result<void> JobQueue::recordWrite(const domain::CallContext &call, const QUuid 
             return notFound(u"job");
         switch (
             m_jobs.recordWrite(tx, jobId, call.actor.id, claimId, withExistence(*job, record))) {
-        case storage::SyncJobRepository::Recorded::Yes:
+        case storage::JobRepository::Recorded::Yes:
             break;
-        case storage::SyncJobRepository::Recorded::ClaimLost:
+        case storage::JobRepository::Recorded::ClaimLost:
             return claimLost(*job, u"job.write"_s);
-        case storage::SyncJobRepository::Recorded::Deleted:
+        case storage::JobRepository::Recorded::Deleted:
             // With the new keys alone, it would lack all others.
             return refused(*job, u"job.write"_s,
                            {.code = ErrorCode::WrongState,
@@ -188,7 +188,7 @@ Result<void> JobQueue::release(const domain::CallContext &call, const QUuid &job
         auto events = giveBack(tx, *locked,
                                storeTrouble ? domain::afterStoreTrouble(job)
                                             : domain::afterRelease(job, claimLimits()),
-                               std::move(event), storage::SyncJobRepository::Claim::Forget);
+                               std::move(event), storage::JobRepository::Claim::Forget);
         if (!events)
             return failure(events);
         if (storeTrouble)
@@ -307,7 +307,7 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const Locked &loc
 Result<std::vector<AuditEvent>> JobQueue::giveBack(Transaction &tx, const Locked &locked,
                                                    const domain::LapseVerdict &verdict,
                                                    AuditEvent event,
-                                                   storage::SyncJobRepository::Claim claim) const
+                                                   storage::JobRepository::Claim claim) const
 {
     event.metadata.insert(u"attempts"_s, verdict.attempts);
     event.metadata.insert(u"idle_claims"_s, verdict.idleClaims);
@@ -319,7 +319,7 @@ Result<std::vector<AuditEvent>> JobQueue::giveBack(Transaction &tx, const Locked
     // Clear the claimer first. Otherwise a late `complete` would count as a repeat of an accepted
     // one.
     m_jobs.requeue(tx, locked.job.id, verdict.attempts, verdict.idleClaims,
-                   storage::SyncJobRepository::Claim::Forget);
+                   storage::JobRepository::Claim::Forget);
     auto ended = end(tx, locked, {.error = *verdict.failureReason});
     if (!ended)
         return ended;
@@ -355,7 +355,7 @@ Result<bool> JobQueue::recover(const domain::CallContext &system, const QUuid &j
             return MaybeAudited<bool>{};
         auto events = giveBack(tx, *locked, domain::afterLapse(locked->job, claimLimits()),
                                eventFor(locked->job, u"job.lapse"_s),
-                               storage::SyncJobRepository::Claim::KeepClaimer);
+                               storage::JobRepository::Claim::KeepClaimer);
         if (!events)
             return failure(events);
         return MaybeAudited<bool>{.value = true, .events = std::move(*events)};

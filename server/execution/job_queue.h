@@ -23,7 +23,7 @@ struct JobLimits
     /// Limit for claims in which the agent neither fetched nor posted a value.
     int maxIdleClaims = 10;
     /// Longest total duration of one claim, including all renewals.
-    int longestLeaseSeconds = 900;
+    int maxLeaseSeconds = 900;
 };
 
 struct Lease
@@ -33,7 +33,7 @@ struct Lease
 };
 
 /// Which jobs an agent wants.
-struct ClaimWish
+struct ClaimFilter
 {
     /// Providers whose jobs the agent does not want.
     QStringList exceptProviders = {};
@@ -83,7 +83,7 @@ public:
     /// is left. Extends the expiry of the request's values to the time that its workflow allows for
     /// claimed jobs.
     [[nodiscard]] core::Result<std::optional<api::Job>> claim(const domain::CallContext &call,
-                                                              const ClaimWish &wish = {}) const;
+                                                              const ClaimFilter &wish = {}) const;
 
     /// Extends the caller's lease. Returns ClaimLost when the caller no longer holds the claim.
     [[nodiscard]] core::Result<Lease> renew(const domain::CallContext &call, const QUuid &jobId,
@@ -127,14 +127,14 @@ private:
                                                      const JobOutcome &outcome) const;
     [[nodiscard]] core::Result<std::vector<AuditEvent>>
     giveBack(storage::Transaction &tx, const Locked &locked, const domain::LapseVerdict &verdict,
-             AuditEvent event, storage::SyncJobRepository::Claim claim) const;
+             AuditEvent event, storage::JobRepository::Claim claim) const;
     [[nodiscard]] core::Result<bool> recover(const domain::CallContext &system,
                                              const QUuid &jobId) const;
 
     const UnitOfWork &m_unitOfWork;
     JobLimits m_limits;
     const GitopsFanOut *m_fanOut;
-    storage::SyncJobRepository m_jobs;
+    storage::JobRepository m_jobs;
     storage::AccessRequestRepository m_requests;
     storage::SecretWrapRepository m_wraps;
 };

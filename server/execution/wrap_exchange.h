@@ -114,7 +114,7 @@ private:
     crypto::Kms &m_kms;
     const FingerprintKey &m_fingerprintKey;
     storage::AgentRepository m_agents;
-    storage::SyncJobRepository m_jobs;
+    storage::JobRepository m_jobs;
     storage::AccessRequestRepository m_requests;
     storage::SecretWrapRepository m_wraps;
 };

@@ -67,7 +67,7 @@ ApplicationDiscovery::discover(const domain::CallContext &call, const QUuid &end
     const auto opened = open(endpointId);
     if (!opened)
         return failure(opened);
-    const Place place = m_places.take();
+    const ScopeTarget place = m_places.take();
     if (!place)
         return failure(
             core::Error{.code = ErrorCode::Unavailable,

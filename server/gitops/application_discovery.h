@@ -16,13 +16,13 @@ class ApplicationDiscovery
 {
 public:
     /// Limit for concurrent calls, so that a slow ArgoCD does not block the other request workers.
-    static constexpr int mostAtOnce = 2;
+    static constexpr int maxAtOnce = 2;
 
     /// All arguments must outlive this object.
     ApplicationDiscovery(const UnitOfWork &unitOfWork, crypto::Kms &kms,
                          const gitops::ReadOnlyTransport &transport)
         : m_unitOfWork(unitOfWork), m_kms(kms), m_transport(transport),
-          m_places(mostAtOnce, mostAtOnce)
+          m_places(maxAtOnce, maxAtOnce)
     {}
 
     /// Returns the applications of one ArgoCD project, or all when `project` is empty. Returns
@@ -52,7 +52,7 @@ private:
     crypto::Kms &m_kms;
     const gitops::ReadOnlyTransport &m_transport;
     storage::ArgocdEndpointRepository m_endpoints;
-    Places m_places;
+    ConcurrencyLimit m_places;
     std::stop_source m_stop;
 };
 

@@ -19,10 +19,10 @@ using core::Result;
 namespace {
 
 /// Health messages of pods can be several pages long.
-constexpr qsizetype longestText = 500;
+constexpr qsizetype maxTextLength = 500;
 /// Large lists and resource trees contain some hundred thousand values. The transport limits the
 /// size in bytes.
-constexpr qsizetype mostValues = 1'000'000;
+constexpr qsizetype maxValues = 1'000'000;
 
 core::Failure notUnderstood()
 {
@@ -47,7 +47,7 @@ QString textAt(const JsonNode &root, std::initializer_list<QStringView> path)
     const auto node = nodeAt(root, path);
     if (!node || !node->isString())
         return {};
-    QString text = node->toText().left(longestText);
+    QString text = node->toText().left(maxTextLength);
     // Truncation may have split a surrogate pair.
     if (!text.isEmpty() && text.back().isHighSurrogate())
         text.chop(1);
@@ -80,12 +80,12 @@ QString revisionAt(const JsonNode &root)
     for (const JsonNode &revision : list->elements())
         all.append(textAt(revision, {}));
     // Shortens each revision by the same amount, so that a change of any one stays visible.
-    if (const qsizetype most = longestText / std::max<qsizetype>(all.size(), 1) - 1;
-        all.join(u',').size() > longestText) {
+    if (const qsizetype most = maxTextLength / std::max<qsizetype>(all.size(), 1) - 1;
+        all.join(u',').size() > maxTextLength) {
         for (QString &revision : all)
             revision.truncate(std::max<qsizetype>(most, 1));
     }
-    return all.join(u',').left(longestText);
+    return all.join(u',').left(maxTextLength);
 }
 
 ArgocdApplication applicationFrom(const JsonNode &node)
@@ -123,7 +123,7 @@ domain::RolloutResource resourceFrom(const JsonNode &node)
 
 Result<ArgocdApplication> applicationFromJson(const QByteArray &json)
 {
-    const auto document = JsonDocument::parseObject(json, mostValues);
+    const auto document = JsonDocument::parseObject(json, maxValues);
     if (!document)
         return notUnderstood();
     ArgocdApplication application = applicationFrom(document->root());
@@ -134,7 +134,7 @@ Result<ArgocdApplication> applicationFromJson(const QByteArray &json)
 
 Result<std::vector<ArgocdApplication>> applicationsFromJson(const QByteArray &json)
 {
-    const auto document = JsonDocument::parseObject(json, mostValues);
+    const auto document = JsonDocument::parseObject(json, maxValues);
     if (!document)
         return notUnderstood();
     std::vector<ArgocdApplication> applications;
@@ -148,7 +148,7 @@ Result<std::vector<ArgocdApplication>> applicationsFromJson(const QByteArray &js
 
 Result<std::vector<domain::RolloutResource>> resourcesFromJson(const QByteArray &json)
 {
-    const auto document = JsonDocument::parseObject(json, mostValues);
+    const auto document = JsonDocument::parseObject(json, maxValues);
     if (!document)
         return notUnderstood();
     std::vector<domain::RolloutResource> resources;

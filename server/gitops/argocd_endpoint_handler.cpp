@@ -20,17 +20,17 @@ Response ArgocdEndpointHandler::create(const Request &request) const
     const auto token = reader.base64(u"token_b64");
     reader.require(u"token_b64");
     orRefuse(reader.finish());
-    return answerWith(orRefuse(m_endpoints.create(request.call, wanted, *token)), 201);
+    return respondWith(orRefuse(m_endpoints.create(request.call, wanted, *token)), 201);
 }
 
 Response ArgocdEndpointHandler::list(const Request &request) const
 {
-    return answerWithPage(request, orRefuse(m_endpoints.list(orRefuse(pageRequestOf(request)))));
+    return respondWithPage(request, orRefuse(m_endpoints.list(orRefuse(pageRequestOf(request)))));
 }
 
 Response ArgocdEndpointHandler::get(const Request &request) const
 {
-    return answerWith(orRefuse(m_endpoints.get(idOf(request))));
+    return respondWith(orRefuse(m_endpoints.get(idOf(request))));
 }
 
 Response ArgocdEndpointHandler::setEnabled(const Request &request) const
@@ -59,7 +59,7 @@ Response ArgocdEndpointHandler::discover(const Request &request) const
             core::ErrorCode::InvalidQuery,
             u"must be the name of an ArgoCD project: the characters a-z, 0-9, “-” and “.”"_s,
             names::project);
-    return answerWith(orRefuse(m_discovery.discover(request.call, id, project)));
+    return respondWith(orRefuse(m_discovery.discover(request.call, id, project)));
 }
 
 } // namespace sb::handlers

@@ -14,9 +14,9 @@ using core::failure;
 
 namespace {
 
-constexpr qsizetype longestUrl = 2048;
-constexpr qsizetype longestHostName = 253;
-constexpr std::size_t longestToken = 4096;
+constexpr qsizetype maxUrlLength = 2048;
+constexpr qsizetype maxHostNameLength = 253;
+constexpr std::size_t maxTokenLength = 4096;
 
 } // namespace
 
@@ -26,7 +26,7 @@ core::Result<QString> checkBaseUrl(const QString &url, const QString &pointer)
         return failure(ErrorCode::InvalidValue, why, pointer);
     };
     const QUrl parsed(url, QUrl::StrictMode);
-    if (url.size() > longestUrl)
+    if (url.size() > maxUrlLength)
         return refused(u"must have at most 2,048 characters"_s);
     if (!parsed.isValid() || parsed.scheme() != "https"_L1 || parsed.host().isEmpty())
         return refused(u"must be a URL such as https://argocd.example.org"_s);
@@ -47,7 +47,7 @@ core::Result<void> checkTlsServerName(const QString &name, const QString &pointe
 {
     static const QRegularExpression form(
         u"\\A[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?(\\.[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?)*\\z"_s);
-    if (name.isEmpty() || (name.size() <= longestHostName && form.match(name).hasMatch()))
+    if (name.isEmpty() || (name.size() <= maxHostNameLength && form.match(name).hasMatch()))
         return {};
     return failure(ErrorCode::InvalidValue, u"must be a host name such as argocd.example.org"_s,
                    pointer);
@@ -57,7 +57,7 @@ core::Result<void> checkBearerToken(std::string_view token, const QString &point
 {
     const bool isVisible =
         std::all_of(token.begin(), token.end(), [](char c) { return c > 0x20 && c < 0x7f; });
-    if (!token.empty() && token.size() <= longestToken && isVisible)
+    if (!token.empty() && token.size() <= maxTokenLength && isVisible)
         return {};
     return failure(
         ErrorCode::InvalidValue,

@@ -14,7 +14,7 @@ namespace sb::domain {
 
 namespace {
 
-constexpr qsizetype longestPrefix = 1024;
+constexpr qsizetype maxPrefixLength = 1024;
 
 void checkApplication(const api::GitopsAppMapping &mapping, std::vector<core::ErrorDetail> &faults)
 {
@@ -53,7 +53,7 @@ bool isKubernetesName(const QString &name, qsizetype longest)
     return name.size() <= longest && form.match(name).hasMatch();
 }
 
-bool mappingMatches(const api::GitopsAppMapping &mapping, const Place &place)
+bool mappingMatches(const api::GitopsAppMapping &mapping, const ScopeTarget &place)
 {
     const Scope rules = api::rulesOf(mapping);
     return mapping.enabled && !rules.empty() &&
@@ -66,7 +66,7 @@ core::Result<void> checkMapping(const api::GitopsAppMapping &mapping)
 {
     core::Error error{.code = core::ErrorCode::InvalidValue};
     checkApplication(mapping, error.details);
-    checkText(u"/secret_ref_prefix"_s, mapping.secretRefPrefix, longestPrefix, error.details);
+    checkText(u"/secret_ref_prefix"_s, mapping.secretRefPrefix, maxPrefixLength, error.details);
     checkText(u"/cluster_name"_s, mapping.clusterName, 200, error.details);
     checkText(u"/environment"_s, mapping.environment, 200, error.details);
     if (mapping.providerType && !api::providerTypeNames().contains(*mapping.providerType))

@@ -26,7 +26,7 @@ bool isKubernetesName(const QString &name, qsizetype longest = 253);
 
 /// Returns whether the place matches all present rules. A disabled mapping and a mapping without
 /// rules match nothing.
-bool mappingMatches(const api::GitopsAppMapping &mapping, const Place &place);
+bool mappingMatches(const api::GitopsAppMapping &mapping, const ScopeTarget &place);
 
 /// Fails with 422 invalid_value and one detail per error: no rule at all, a rule that can never
 /// match, or an invalid Kubernetes name.

@@ -11,12 +11,12 @@ using http::Response;
 Response GitopsAppMappingHandler::create(const Request &request) const
 {
     const auto wanted = newObjectFrom<api::WrittenGitopsAppMapping>(request);
-    return answerWith(orRefuse(m_mappings.create(request.call, wanted)), 201);
+    return respondWith(orRefuse(m_mappings.create(request.call, wanted)), 201);
 }
 
 Response GitopsAppMappingHandler::list(const Request &request) const
 {
-    return answerWithPage(request, orRefuse(m_mappings.list(orRefuse(pageRequestOf(request)))));
+    return respondWithPage(request, orRefuse(m_mappings.list(orRefuse(pageRequestOf(request)))));
 }
 
 Response GitopsAppMappingHandler::remove(const Request &request) const

@@ -22,7 +22,7 @@ std::vector<AuditEvent> GitopsFanOut::start(storage::Transaction &tx,
 {
     if (request.type != domain::RequestType::Patch)
         return {};
-    const domain::Place place = domain::placeOf(request);
+    const domain::ScopeTarget place = domain::placeOf(request);
     QJsonArray applications;
     core::Timestamp timeoutAt;
     for (const api::GitopsAppMapping &mapping :

@@ -191,11 +191,11 @@ void GitopsPolling::look(Group &group) const
     // A single application can cause one error, but two in a row mean that the server is
     // unavailable. The rest of the batch is then skipped. For a server that was unavailable before,
     // one error is enough.
-    const int mostFaultsInRow = group.endpoint->healthError.isEmpty() ? 2 : 1;
+    const int maxFaultsInRow = group.endpoint->healthError.isEmpty() ? 2 : 1;
     int faultsInRow = 0;
     QString lastFault;
     for (Look &each : group.looks) {
-        if (faultsInRow == mostFaultsInRow) {
+        if (faultsInRow == maxFaultsInRow) {
             each.isDone = true;
             each.isPassedOver = true;
             each.error = lastFault;

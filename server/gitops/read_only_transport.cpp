@@ -11,7 +11,7 @@ namespace {
 
 /// Enough for several thousand applications in a list, or resources in a tree.
 constexpr qint64 largestAnswer = 8 * 1024 * 1024;
-constexpr qsizetype longestReason = 300;
+constexpr qsizetype maxReasonLength = 300;
 
 /// Uses only the status. The body of an error response is never shown.
 core::Failure refusal(int status)
@@ -39,7 +39,7 @@ core::Failure wayFault(const core::Error &error)
 {
     if (error.code == ErrorCode::PayloadTooLarge)
         return failure(ErrorCode::PayloadTooLarge, u"The response of ArgoCD is too large."_s);
-    QString reason = error.message.left(longestReason);
+    QString reason = error.message.left(maxReasonLength);
     for (QChar &character : reason) {
         if (character.category() == QChar::Other_Control)
             character = u' ';

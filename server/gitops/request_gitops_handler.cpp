@@ -14,7 +14,7 @@ http::Response RequestGitopsHandler::list(const http::Request &request) const
     const QUuid id = idOf(request);
     orRefuse(
         checkClaimedIdentity(request.call.actor, request.queryText(names::userId), names::userId));
-    return answerWith(orRefuse(m_status.list(request.call, id)));
+    return respondWith(orRefuse(m_status.list(request.call, id)));
 }
 
 } // namespace sb::handlers

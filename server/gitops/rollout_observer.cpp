@@ -12,7 +12,7 @@ using core::Result;
 
 namespace {
 
-constexpr std::size_t mostResources = 200;
+constexpr std::size_t maxResources = 200;
 
 /// Sorts unhealthy resources first and resources without a health status last.
 int rankOf(const domain::RolloutResource &resource)
@@ -61,7 +61,7 @@ QJsonObject observedStateJson(const domain::RolloutState &state)
     std::stable_sort(shown.begin(), shown.end(), [](const auto &left, const auto &right) {
         return rankOf(left) < rankOf(right);
     });
-    shown.resize(std::min(shown.size(), mostResources));
+    shown.resize(std::min(shown.size(), maxResources));
     QJsonArray resources;
     for (const domain::RolloutResource &resource : shown)
         resources.append(resourceJson(resource));

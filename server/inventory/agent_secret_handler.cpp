@@ -21,11 +21,11 @@ namespace {
 
 // Limits in bytes of UTF-8. The three columns share a unique index, so their sum must stay below
 // PostgreSQL's limit for an index row (2,704 bytes).
-constexpr qsizetype longestCluster = 253;
-constexpr qsizetype longestProviderType = 64;
-constexpr qsizetype longestRef = 1024;
+constexpr qsizetype maxClusterLength = 253;
+constexpr qsizetype maxProviderTypeLength = 64;
+constexpr qsizetype maxRefLength = 1024;
 /// Enough for 50,000 secrets with 40 values each. The parsed document stays below 100 MiB.
-constexpr qsizetype mostValues = 2'000'000;
+constexpr qsizetype maxValues = 2'000'000;
 
 bool isName(const QString &text, qsizetype longest)
 {
@@ -50,8 +50,8 @@ QStringList notListedFrom(ObjectReader &reader)
 {
     QStringList refs = reader.textList(u"not_listed").value_or(QStringList());
     if (!std::all_of(refs.begin(), refs.end(),
-                     [](const QString &ref) { return isName(ref, longestRef); }))
-        reader.fault(reader.pointerTo(u"not_listed"), nameRule(longestRef));
+                     [](const QString &ref) { return isName(ref, maxRefLength); }))
+        reader.fault(reader.pointerTo(u"not_listed"), nameRule(maxRefLength));
     return refs;
 }
 
@@ -74,7 +74,7 @@ domain::SecretSighting sightingFrom(const JsonNode &node)
 {
     ObjectReader reader(node, Strictness::Lenient);
     domain::SecretSighting sighting;
-    sighting.secretRef = nameFrom(reader, u"secret_ref", longestRef);
+    sighting.secretRef = nameFrom(reader, u"secret_ref", maxRefLength);
     sighting.labels = labelsFrom(reader);
     sighting.version = reader.text(u"version").value_or(QString());
     sighting.checksum = reader.text(u"checksum").value_or(QString());
@@ -88,8 +88,8 @@ domain::DiscoveryReport reportFrom(const JsonNode &root)
 {
     ObjectReader reader(root, Strictness::Lenient);
     domain::DiscoveryReport report;
-    report.clusterName = nameFrom(reader, u"cluster_name", longestCluster);
-    report.providerType = nameFrom(reader, u"provider_type", longestProviderType);
+    report.clusterName = nameFrom(reader, u"cluster_name", maxClusterLength);
+    report.providerType = nameFrom(reader, u"provider_type", maxProviderTypeLength);
     const auto config = reader.object(u"provider_config");
     const auto items = reader.array(u"items");
     report.notListed = notListedFrom(reader);
@@ -108,7 +108,7 @@ domain::DiscoveryReport reportFrom(const JsonNode &root)
 
 Response AgentSecretHandler::report(const Request &request) const
 {
-    const auto body = orRefuse(codec::JsonDocument::parseObject(request.body, mostValues));
+    const auto body = orRefuse(codec::JsonDocument::parseObject(request.body, maxValues));
     const auto report = reportFrom(body.root());
     orRefuse(checkBodySchema(request, body));
     const auto ids = orRefuse(m_inventory.report(request.call, report));

@@ -20,11 +20,12 @@ bool isTextMap(const QJsonValue &value)
 
 } // namespace
 
-Place placeOf(const api::DiscoveredSecret &secret, const std::vector<EnvironmentClaim> &claims)
+ScopeTarget placeOf(const api::DiscoveredSecret &secret,
+                    const std::vector<EnvironmentClaim> &claims)
 {
-    Place place{.location = {.providerType = secret.providerType,
-                             .clusterName = secret.clusterName,
-                             .effectiveRef = secret.secretRef}};
+    ScopeTarget place{.location = {.providerType = secret.providerType,
+                                   .clusterName = secret.clusterName,
+                                   .effectiveRef = secret.secretRef}};
     const QString mount = secret.providerConfig.value("kvMount"_L1).toString();
     if (!mount.isEmpty())
         place.location.kvMount = mount;

@@ -20,7 +20,8 @@ namespace sb::domain {
 /// configuration. Project and environment come from the claim that covers the location, if any. So
 /// a grant lists exactly the secrets that it lets a user request.
 /// The SQL in storage/secret_repository applies the same rule. A test compares the two.
-Place placeOf(const api::DiscoveredSecret &secret, const std::vector<EnvironmentClaim> &claims);
+ScopeTarget placeOf(const api::DiscoveredSecret &secret,
+                    const std::vector<EnvironmentClaim> &claims);
 
 /// A secret as reported by an agent.
 struct SecretSighting

@@ -13,12 +13,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype longestText = 1024;
+constexpr qsizetype maxTextLength = 1024;
 
 bool isPlainText(const QJsonValue &value)
 {
     const QString text = value.toString();
-    return value.isString() && !text.isEmpty() && text.size() <= longestText &&
+    return value.isString() && !text.isEmpty() && text.size() <= maxTextLength &&
            !containsControlCharacter(text);
 }
 
@@ -45,7 +45,7 @@ bool isProviderConfig(const QString &providerType, const QJsonValue &value)
     return true;
 }
 
-QString faultOfConfig(const QString &providerType)
+QString validateConfig(const QString &providerType)
 {
     const QString names = api::providerOptionNames(providerType, u", "_s);
     return names.isEmpty() ? u"must be empty: this provider type has no options"_s
@@ -127,7 +127,7 @@ core::Result<void> checkDiscoveryPayload(const QJsonObject &payload)
                 fault(member.key(), u"must be an object with strings only"_s);
         } else if (member.key() == "target_provider_config"_L1) {
             if (isKnownType && !isProviderConfig(providerType, member.value()))
-                fault(member.key(), faultOfConfig(providerType));
+                fault(member.key(), validateConfig(providerType));
         } else {
             fault(member.key(),
                   core::unknownWord(u"key", member.key(),

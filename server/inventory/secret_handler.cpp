@@ -90,7 +90,7 @@ Response SecretHandler::list(const Request &request) const
 Response SecretHandler::get(const Request &request) const
 {
     const QUuid id = orRefuse(request.pathUuid(contract::path_names::id));
-    return answerWith(orRefuse(m_inventory.get(request.call, id)));
+    return respondWith(orRefuse(m_inventory.get(request.call, id)));
 }
 
 } // namespace sb::handlers

@@ -18,7 +18,7 @@ using storage::Transaction;
 
 namespace {
 
-Result<void> checkAgentScope(const domain::Identity &agent, const domain::DiscoveryReport &report)
+Result<void> checkAgentScope(const domain::Caller &agent, const domain::DiscoveryReport &report)
 {
     const auto scope = domain::agentScopeFromStored(
         QJsonDocument::fromJson(agent.agentScopeJson.toUtf8()).object());
@@ -51,7 +51,7 @@ bool canCover(const domain::Scope &scope)
 
 } // namespace
 
-storage::SecretViewer secretViewerOf(const domain::Identity &identity)
+storage::SecretViewer secretViewerOf(const domain::Caller &identity)
 {
     using model::permissions::secretList;
     storage::SecretViewer viewer{.all = identity.holdsGlobally(secretList)};
@@ -130,7 +130,7 @@ void SecretInventory::addBelongings(Transaction &tx,
         refs.append(secret.secretRef);
     const auto claims = m_environments.listClaimsOn(tx, refs);
     for (api::DiscoveredSecret &secret : secrets) {
-        const domain::Place place = domain::placeOf(secret, claims);
+        const domain::ScopeTarget place = domain::placeOf(secret, claims);
         secret.projectId = place.projectId;
         secret.environment = place.environment;
     }

@@ -10,7 +10,7 @@
 namespace sb::services {
 
 /// Returns which secrets the identity may list, limited by its token.
-[[nodiscard]] storage::SecretViewer secretViewerOf(const domain::Identity &identity);
+[[nodiscard]] storage::SecretViewer secretViewerOf(const domain::Caller &identity);
 
 class SecretInventory
 {

@@ -13,7 +13,7 @@ using core::failure;
 using core::Result;
 using core::SecretBytes;
 using crypto::DataKey;
-using outbound::HttpsAnswer;
+using outbound::HttpsResponse;
 
 namespace {
 
@@ -56,8 +56,8 @@ QString AwsKms::currentKeyId() const
     return awsIdPrefix + m_region + u':' + m_keyId;
 }
 
-Result<HttpsAnswer> AwsKms::call(const QByteArray &operation, const QString &region,
-                                 const QByteArray &body)
+Result<HttpsResponse> AwsKms::call(const QByteArray &operation, const QString &region,
+                                   const QByteArray &body)
 {
     return m_channel.call([&](std::chrono::milliseconds timeout) {
         return m_aws.send(
@@ -73,7 +73,7 @@ Result<DataKey> AwsKms::generateDataKey()
     if (!answer)
         return failure(answer);
     if (answer->status != 200)
-        return unavailable(u"AWS KMS did not create a data key: "_s + aws::faultOf(*answer));
+        return unavailable(u"AWS KMS did not create a data key: "_s + aws::errorTextOf(*answer));
     const auto json = codec::JsonDocument::parseObject(answer->body);
     core::wipe(answer->body);
     if (!json)
@@ -105,7 +105,7 @@ Result<SecretBytes> AwsKms::decryptDataKey(const QByteArray &wrapped, const QStr
     if (!answer)
         return failure(answer);
     if (answer->status != 200) {
-        const QString fault = aws::faultOf(*answer);
+        const QString fault = aws::errorTextOf(*answer);
         if (fault == "InvalidCiphertextException"_L1 || fault == "IncorrectKeyException"_L1)
             return notOurs();
         return unavailable(u"AWS KMS did not decrypt the data key: "_s + fault);

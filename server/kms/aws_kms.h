@@ -26,7 +26,7 @@ public:
     [[nodiscard]] QString currentKeyId() const override;
 
 private:
-    [[nodiscard]] core::Result<outbound::HttpsAnswer>
+    [[nodiscard]] core::Result<outbound::HttpsResponse>
     call(const QByteArray &operation, const QString &region, const QByteArray &body);
 
     QString m_region;

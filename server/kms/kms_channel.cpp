@@ -11,7 +11,7 @@ namespace sb::kms {
 using namespace Qt::StringLiterals;
 using core::ErrorCode;
 using core::Result;
-using outbound::HttpsAnswer;
+using outbound::HttpsResponse;
 using std::chrono::milliseconds;
 
 namespace {
@@ -20,14 +20,14 @@ Q_LOGGING_CATEGORY(kmsLog, "sb.kms")
 
 constexpr int tooManyRequests = 429;
 
-bool isFinal(const Result<HttpsAnswer> &answer)
+bool isFinal(const Result<HttpsResponse> &answer)
 {
     if (answer)
         return answer->status < 500 && answer->status != tooManyRequests;
     return answer.error().code != ErrorCode::Unavailable;
 }
 
-QString reasonOf(const Result<HttpsAnswer> &answer)
+QString reasonOf(const Result<HttpsResponse> &answer)
 {
     return answer ? u"status %1"_s.arg(answer->status) : answer.error().message;
 }
@@ -49,7 +49,7 @@ core::Failure notOurs()
                          u"This data key belongs to another key service."_s);
 }
 
-Result<HttpsAnswer> KmsChannel::call(const Attempt &attempt)
+Result<HttpsResponse> KmsChannel::call(const Attempt &attempt)
 {
     if (Clock::now().time_since_epoch().count() < m_restUntil.load())
         return unavailable(u"the key service failed a moment ago"_s);

@@ -29,13 +29,13 @@ class KmsChannel
 {
 public:
     using Clock = std::chrono::steady_clock;
-    using Attempt = std::function<core::Result<outbound::HttpsAnswer>(std::chrono::milliseconds)>;
+    using Attempt = std::function<core::Result<outbound::HttpsResponse>(std::chrono::milliseconds)>;
 
     explicit KmsChannel(CallTimes times = {}) : m_times(times) {}
 
     /// Repeats `attempt` until it returns a status below 500 other than 429. Fails with Unavailable
     /// if none does before the deadline. The reason is only logged. Thread-safe.
-    [[nodiscard]] core::Result<outbound::HttpsAnswer> call(const Attempt &attempt);
+    [[nodiscard]] core::Result<outbound::HttpsResponse> call(const Attempt &attempt);
 
 private:
     void failed();

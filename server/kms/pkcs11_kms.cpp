@@ -28,15 +28,15 @@ constexpr qsizetype wrappedBytes =
 class Pkcs11Kms::TokenKeeper
 {
 public:
-    /// `closingPatience` limits how long a call waits until other calls have left a faulty token.
-    TokenKeeper(config::Pkcs11Settings settings, std::chrono::milliseconds closingPatience)
-        : m_settings(std::move(settings)), m_closingPatience(closingPatience),
+    /// `closingTimeout` limits how long a call waits until other calls have left a faulty token.
+    TokenKeeper(config::Pkcs11Settings settings, std::chrono::milliseconds closingTimeout)
+        : m_settings(std::move(settings)), m_closingTimeout(closingTimeout),
           m_module(std::make_shared<Pkcs11Module>(m_settings.module))
     {}
 
     /// Replaces a keeper in which a call hangs. That call may hold the old keeper's lock forever.
     explicit TokenKeeper(std::shared_ptr<TokenKeeper> before)
-        : m_settings(before->m_settings.clone()), m_closingPatience(before->m_closingPatience),
+        : m_settings(before->m_settings.clone()), m_closingTimeout(before->m_closingTimeout),
           m_module(before->m_module), m_before(std::move(before))
     {}
 
@@ -52,7 +52,7 @@ private:
     void leave(bool isFaulty);
 
     config::Pkcs11Settings m_settings;
-    std::chrono::milliseconds m_closingPatience;
+    std::chrono::milliseconds m_closingTimeout;
     std::shared_ptr<Pkcs11Module> m_module;
     std::mutex m_mutex;
     /// The replaced keeper. The first call in the new one releases it. That may close a token,
@@ -72,7 +72,7 @@ Result<Pkcs11Token *> Pkcs11Kms::TokenKeeper::enter()
     m_before.reset();
     // A hanging call prevents the token from being closed. After the wait, other calls use it as it
     // is.
-    if (!m_closed.wait_for(lock, m_closingPatience, [this] { return !m_isFaulty; }))
+    if (!m_closed.wait_for(lock, m_closingTimeout, [this] { return !m_isFaulty; }))
         m_isFaulty = false;
     if (!m_token) {
         auto opened = Pkcs11Token::open(m_settings, m_module);
@@ -167,7 +167,7 @@ auto Pkcs11Kms::withToken(const QString &keyLabel, Use use)
                        {.whenGivenUp = replace});
 }
 
-Result<void> Pkcs11Kms::checkPin(std::chrono::milliseconds patience)
+Result<void> Pkcs11Kms::checkPin(std::chrono::milliseconds timeout)
 {
     return m_calls.run(
         [keeper = m_keeper, label = m_keyLabel]() -> Result<void> {
@@ -176,7 +176,7 @@ Result<void> Pkcs11Kms::checkPin(std::chrono::milliseconds patience)
             const bool isRefused = !loggedIn && loggedIn.error().code == ErrorCode::Forbidden;
             return isRefused ? loggedIn : Result<void>();
         },
-        {.deadline = patience});
+        {.deadline = timeout});
 }
 
 Result<DataKey> Pkcs11Kms::generateDataKey()

@@ -28,11 +28,11 @@ public:
 
     /// Fails with Forbidden if the token rejects the PIN. A rejected PIN is not tried again,
     /// because tokens lock after a few wrong attempts.
-    /// Fails with Unavailable if the token does not respond within `patience`. The first use of an
+    /// Fails with Unavailable if the token does not respond within `timeout`. The first use of an
     /// HSM may take far longer than later calls. Other errors are ignored here; later calls report
     /// them.
     [[nodiscard]] core::Result<void>
-    checkPin(std::chrono::milliseconds patience = std::chrono::minutes(1));
+    checkPin(std::chrono::milliseconds timeout = std::chrono::minutes(1));
 
     /// The wrapped form is the IV (12 bytes), the ciphertext and the tag (16 bytes).
     [[nodiscard]] core::Result<crypto::DataKey> generateDataKey() override;

@@ -18,7 +18,7 @@ namespace {
 constexpr CK_ULONG gcmTagBits = 128;
 constexpr CK_ULONG gcmTagBytes = gcmTagBits / 8;
 constexpr CK_ULONG aesKeyBytes = 32;
-constexpr std::size_t mostIdle = 16;
+constexpr std::size_t maxIdle = 16;
 
 core::Failure fault(const char *call, CK_RV code)
 {
@@ -166,7 +166,7 @@ Result<unsigned long> Pkcs11Token::takeSession()
 void Pkcs11Token::putBack(unsigned long session, bool isGood)
 {
     const std::lock_guard lock(m_mutex);
-    if (isGood && m_idle.size() < mostIdle) {
+    if (isGood && m_idle.size() < maxIdle) {
         m_idle.push_back(session);
         return;
     }

@@ -12,13 +12,13 @@ using core::failure;
 using core::Result;
 using core::SecretBytes;
 using crypto::DataKey;
-using outbound::HttpsAnswer;
+using outbound::HttpsResponse;
 
 namespace {
 
 const QString transitIdPrefix = u"vault-transit:"_s;
 const QByteArray wrappedPrefix = "vault:"_ba;
-constexpr qsizetype shortestWrapped = 9;
+constexpr qsizetype minWrappedLength = 9;
 constexpr qint64 largestTransitAnswer = 256 * 1024;
 
 struct TransitKey
@@ -41,7 +41,7 @@ std::optional<TransitKey> transitKeyOf(const QString &keyId)
 
 /// Passes the member `data` of Vault's response to `take` and returns the result.
 template <typename Take>
-auto dataOf(HttpsAnswer &answer, Take &&take)
+auto dataOf(HttpsResponse &answer, Take &&take)
     -> decltype(take(std::declval<codec::ObjectReader &>()))
 {
     const auto body = codec::JsonDocument::parseObject(answer.body);
@@ -113,7 +113,7 @@ outbound::HttpsRequest VaultTransitKms::requestFor(const QString &path,
 vault::Send VaultTransitKms::sender() const
 {
     return [this](const vault::Call &call, const SecretBytes &token,
-                  const std::stop_token &stop) -> Result<vault::Answer> {
+                  const std::stop_token &stop) -> Result<vault::Response> {
         auto request = requestFor(call.path, token);
         request.timeout = m_oneTry;
         request.stop = stop;
@@ -121,11 +121,12 @@ vault::Send VaultTransitKms::sender() const
             call.method == "GET" ? m_client.get(request) : m_client.post(request, call.body);
         if (!answer)
             return failure(answer);
-        return vault::Answer{.status = answer->status, .body = SecretBytes::takeFrom(answer->body)};
+        return vault::Response{.status = answer->status,
+                               .body = SecretBytes::takeFrom(answer->body)};
     };
 }
 
-Result<HttpsAnswer> VaultTransitKms::put(const QString &path, const QByteArray &body)
+Result<HttpsResponse> VaultTransitKms::put(const QString &path, const QByteArray &body)
 {
     const vault::Send send = sender();
     const auto once = [&](const SecretBytes &token) {
@@ -169,7 +170,7 @@ Result<DataKey> VaultTransitKms::generateDataKey()
         auto plaintext = data.base64(u"plaintext");
         const QByteArray wrapped = data.text(u"ciphertext").value_or(QString()).toLatin1();
         if (!plaintext || plaintext->size() != crypto::dataKeyBytes ||
-            !wrapped.startsWith(wrappedPrefix) || wrapped.size() < shortestWrapped)
+            !wrapped.startsWith(wrappedPrefix) || wrapped.size() < minWrappedLength)
             return unavailable(u"The data key in the response of Vault is not valid"_s);
         return DataKey{
             .plaintext = std::move(*plaintext), .wrapped = wrapped, .keyId = currentKeyId()};
@@ -179,7 +180,7 @@ Result<DataKey> VaultTransitKms::generateDataKey()
 Result<SecretBytes> VaultTransitKms::decryptDataKey(const QByteArray &wrapped, const QString &keyId)
 {
     const auto place = transitKeyOf(keyId);
-    if (!place || !wrapped.startsWith(wrappedPrefix) || wrapped.size() < shortestWrapped)
+    if (!place || !wrapped.startsWith(wrappedPrefix) || wrapped.size() < minWrappedLength)
         return notOurs();
     codec::JsonWriter body;
     body.beginObject().field(u"ciphertext", QString::fromLatin1(wrapped)).endObject();

@@ -34,8 +34,8 @@ private:
                                                     const core::SecretBytes &token) const;
     [[nodiscard]] vault::Send sender() const;
     /// Fails with Unavailable and the cause if Vault accepts no token of this server.
-    [[nodiscard]] core::Result<outbound::HttpsAnswer> put(const QString &path,
-                                                          const QByteArray &body);
+    [[nodiscard]] core::Result<outbound::HttpsResponse> put(const QString &path,
+                                                            const QByteArray &body);
 
     config::VaultTransitSettings m_settings;
     outbound::HttpsClient m_client;

@@ -18,7 +18,7 @@ using domain::ArchiveKind;
 namespace {
 
 /// Far more than a request with all its parts can have. Other files may have no line breaks at all.
-constexpr qint64 longestArchiveLine = 64 * 1024 * 1024;
+constexpr qint64 maxArchiveLineLength = 64 * 1024 * 1024;
 
 const QByteArray archiveOpening = R"({"type":"archive","format":1,"before":")";
 
@@ -55,7 +55,7 @@ QByteArray nextArchiveLine(QFile &file)
     // QIODevice reserves the whole limit for each call.
     constexpr qint64 piece = 16 * 1024;
     QByteArray line;
-    while (!line.endsWith('\n') && line.size() < longestArchiveLine) {
+    while (!line.endsWith('\n') && line.size() < maxArchiveLineLength) {
         const QByteArray more = file.readLine(piece);
         if (more.isEmpty())
             break;

@@ -32,7 +32,7 @@ AuditEvent eventOfArchive(const ArchiveFacts &facts, const QString &path,
 
 } // namespace
 
-Result<Archived> OldData::moveTo(const domain::CallContext &call, const QString &path) const
+Result<Archived> Archiver::moveTo(const domain::CallContext &call, const QString &path) const
 {
     // QFile::rename() would copy through a link that leads nowhere, with the rights of root.
     const QFileInfo place(path);
@@ -65,7 +65,7 @@ Result<Archived> OldData::moveTo(const domain::CallContext &call, const QString 
     return archived;
 }
 
-Result<bool> OldData::write(Transaction &tx, const QString &path) const
+Result<bool> Archiver::write(Transaction &tx, const QString &path) const
 {
     ArchiveWriter writer(path);
     if (const auto begun = writer.begin(m_before); !begun)
@@ -86,9 +86,9 @@ Result<bool> OldData::write(Transaction &tx, const QString &path) const
     return writer.finish().map([] { return true; });
 }
 
-Result<void> OldData::remove(const domain::CallContext &call, const AuditEvent &event,
-                             domain::ArchiveKind kind, const QByteArrayList &lines,
-                             Archived &archived) const
+Result<void> Archiver::remove(const domain::CallContext &call, const AuditEvent &event,
+                              domain::ArchiveKind kind, const QByteArrayList &lines,
+                              Archived &archived) const
 {
     qint64 kept = 0;
     const auto deleted =

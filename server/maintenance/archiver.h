@@ -22,11 +22,11 @@ struct Archived
     qint64 kept = 0;
 };
 
-class OldData
+class Archiver
 {
 public:
     /// `unitOfWork` must connect as the owner of the tables.
-    OldData(const UnitOfWork &unitOfWork, QDate before)
+    Archiver(const UnitOfWork &unitOfWork, QDate before)
         : m_unitOfWork(unitOfWork), m_before(before), m_rows(before)
     {}
 

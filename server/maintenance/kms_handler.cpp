@@ -18,7 +18,7 @@ constexpr std::int64_t largestBatch = 200;
 
 Response KmsHandler::status(const Request &) const
 {
-    return answerWith(orRefuse(m_rewrap.status()));
+    return respondWith(orRefuse(m_rewrap.status()));
 }
 
 Response KmsHandler::rewrap(const Request &request) const
@@ -32,7 +32,7 @@ Response KmsHandler::rewrap(const Request &request) const
             body.fault(body.pointerTo(u"limit"),
                        u"must be a whole number from 1 to %1"_s.arg(largestBatch));
     });
-    return answerWith(orRefuse(m_rewrap.rewrap(request.call, after, static_cast<int>(limit))));
+    return respondWith(orRefuse(m_rewrap.rewrap(request.call, after, static_cast<int>(limit))));
 }
 
 } // namespace sb::handlers

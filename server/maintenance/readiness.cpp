@@ -17,7 +17,7 @@ Q_LOGGING_CATEGORY(readinessLog, "sb.readiness")
 
 constexpr std::chrono::seconds lookLasts{1};
 /// A check that runs longer than this is reported as hanging.
-constexpr std::chrono::seconds longestLook{5};
+constexpr std::chrono::seconds maxLook{5};
 
 QString reasonOf(const storage::StorageError &error)
 {
@@ -52,10 +52,9 @@ Readiness::Failures Readiness::checked(Probe &probe)
         return {{u"manual_gate"_s, u"draining"_s}};
     {
         std::unique_lock lock(m_mutex);
-        m_lookEnded.wait_for(lock, longestLook,
-                             [&] { return probe.lookedAt || !probe.looksSince; });
+        m_lookEnded.wait_for(lock, maxLook, [&] { return probe.lookedAt || !probe.looksSince; });
         const auto now = Clock::now();
-        if (probe.looksSince && now - *probe.looksSince >= longestLook)
+        if (probe.looksSince && now - *probe.looksSince >= maxLook)
             return {{probe.looksAt, u"does not answer"_s}};
         if (probe.looksSince || (probe.lookedAt && now - *probe.lookedAt < lookLasts))
             return probe.last;

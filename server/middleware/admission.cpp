@@ -24,7 +24,7 @@ Q_LOGGING_CATEGORY(admissionLog, "sb.login")
 
 Result<void> checkKind(const http::Request &request)
 {
-    const domain::Identity &actor = request.call.actor;
+    const domain::Caller &actor = request.call.actor;
     if (request.route->auth == http::AuthClass::Session && !actor.sessionId)
         return failure(ErrorCode::Forbidden,
                        u"Only a person who is logged in can do this, not an API token."_s);
@@ -43,7 +43,7 @@ Result<void> checkPermission(const http::Request &request)
     const QString &wanted = request.route->permission;
     if (wanted.isEmpty())
         return {};
-    if (domain::opensGate(request.call.actor, wanted))
+    if (domain::hasRoutePermission(request.call.actor, wanted))
         return {};
     const model::Permission *permission = model::findPermission(wanted);
     const bool isScopable = permission && permission->scopable;
@@ -52,7 +52,7 @@ Result<void> checkPermission(const http::Request &request)
     return failure(ErrorCode::MissingPermission, u"You need the permission %1."_s.arg(wanted));
 }
 
-QString faultOfParameter(const QStringList &known, const QString &name)
+QString validateParameter(const QStringList &known, const QString &name)
 {
     return known.isEmpty() ? u"This route has no query parameters."_s
                            : core::unknownWord(u"query parameter", name, known);
@@ -64,7 +64,7 @@ Result<void> checkQuery(const http::Request &request)
         return {};
     for (const auto &[name, value] : request.query) {
         if (!request.route->query.contains(name))
-            return failure(ErrorCode::InvalidQuery, faultOfParameter(request.route->query, name),
+            return failure(ErrorCode::InvalidQuery, validateParameter(request.route->query, name),
                            name);
     }
     return {};
@@ -81,7 +81,7 @@ Result<void> Admission::checkActor(const http::Request &request)
 
 Result<void> Admission::admit(http::Request &request) const
 {
-    if (const auto admitted = admitDryRun(request); !admitted)
+    if (const auto admitted = authenticate(request); !admitted)
         return admitted;
     return checkFreshLogin(request);
 }
@@ -108,7 +108,7 @@ Result<void> Admission::checkFreshLogin(const http::Request &request) const
                : Result<void>();
 }
 
-Result<void> Admission::admitDryRun(http::Request &request) const
+Result<void> Admission::authenticate(http::Request &request) const
 {
     request.call.startedAt = m_authentication.now();
     warnOfUnknownProxy(request);
@@ -124,7 +124,7 @@ Result<void> Admission::admitDryRun(http::Request &request) const
     return checkQuery(request);
 }
 
-Result<domain::Identity> Admission::identify(const http::Request &request) const
+Result<domain::Caller> Admission::identify(const http::Request &request) const
 {
     switch (request.route->auth) {
     case http::AuthClass::Agent:
@@ -136,7 +136,7 @@ Result<domain::Identity> Admission::identify(const http::Request &request) const
     }
 }
 
-Result<domain::Identity> Admission::identifyAgent(const http::Request &request) const
+Result<domain::Caller> Admission::identifyAgent(const http::Request &request) const
 {
     const auto agentId = core::uuidFromText(request.pathText(contract::path_names::id));
     if (!agentId)
@@ -163,7 +163,7 @@ bool Admission::hasFittingCertificate(const http::Request &request, const QUuid 
     return shown->isVerified && shown->names.contains(wanted, Qt::CaseInsensitive);
 }
 
-Result<domain::Identity> Admission::identifyUser(const http::Request &request) const
+Result<domain::Caller> Admission::identifyUser(const http::Request &request) const
 {
     if (!request.header("authorization") && m_rules.allowUserId && request.route->takesUserId) {
         const auto claimed = request.queryText(contract::query_names::userId);
@@ -185,7 +185,7 @@ Result<domain::Identity> Admission::identifyUser(const http::Request &request) c
     return m_authentication.bearer(request.call, *token);
 }
 
-Result<domain::Identity> Admission::identifyScim(const http::Request &request) const
+Result<domain::Caller> Admission::identifyScim(const http::Request &request) const
 {
     // Okta sends what the administrator has typed, which may be the token alone.
     const QByteArray typed = request.header("authorization").value_or(QByteArray());

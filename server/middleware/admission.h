@@ -40,7 +40,7 @@ public:
     /// not use the route. Does not need the body.
     [[nodiscard]] core::Result<void> admit(http::Request &request) const;
     /// The same for a call that changes nothing in the end, and so needs no fresh login.
-    [[nodiscard]] core::Result<void> admitDryRun(http::Request &request) const;
+    [[nodiscard]] core::Result<void> authenticate(http::Request &request) const;
     /// Checks whether the caller that `request.call` already names may use the route.
     [[nodiscard]] static core::Result<void> checkActor(const http::Request &request);
 
@@ -49,10 +49,10 @@ private:
     [[nodiscard]] core::Result<void> checkFreshLogin(const http::Request &request) const;
     [[nodiscard]] bool hasFittingCertificate(const http::Request &request,
                                              const QUuid &agentId) const;
-    [[nodiscard]] core::Result<domain::Identity> identify(const http::Request &request) const;
-    [[nodiscard]] core::Result<domain::Identity> identifyAgent(const http::Request &request) const;
-    [[nodiscard]] core::Result<domain::Identity> identifyUser(const http::Request &request) const;
-    [[nodiscard]] core::Result<domain::Identity> identifyScim(const http::Request &request) const;
+    [[nodiscard]] core::Result<domain::Caller> identify(const http::Request &request) const;
+    [[nodiscard]] core::Result<domain::Caller> identifyAgent(const http::Request &request) const;
+    [[nodiscard]] core::Result<domain::Caller> identifyUser(const http::Request &request) const;
+    [[nodiscard]] core::Result<domain::Caller> identifyScim(const http::Request &request) const;
 
     const services::Authentication &m_authentication;
     const services::ScimTokens &m_scimTokens;

@@ -17,13 +17,13 @@ using http::Response;
 
 namespace {
 
-constexpr qsizetype longestKey = 255;
+constexpr qsizetype maxKeyLength = 255;
 constexpr char entityTagHeader[] = "ETag";
 constexpr std::chrono::milliseconds pauseOfPasswords{500};
 
 bool isKey(const QByteArray &text)
 {
-    return !text.isEmpty() && text.size() <= longestKey &&
+    return !text.isEmpty() && text.size() <= maxKeyLength &&
            std::all_of(text.begin(), text.end(), [](char c) { return c > 0x20 && c < 0x7f; });
 }
 
@@ -35,7 +35,7 @@ QString entityTagOf(const Response &response)
     return found == response.headers.end() ? QString() : QString::fromLatin1(found->second);
 }
 
-Response responseOf(const services::CallAnswer &answer)
+Response responseOf(const services::CallResponse &answer)
 {
     Response response = Response::json(answer.body, answer.status);
     response.resourceId = answer.resourceId;
@@ -83,7 +83,7 @@ Response Pipeline::handle(http::Request &request) const
 
 Response Pipeline::handleInner(http::Request &request) const
 {
-    if (const auto admitted = m_parts.admission.admitDryRun(request); !admitted)
+    if (const auto admitted = m_parts.admission.authenticate(request); !admitted)
         return http::problem(admitted.error(), request);
     auto answered = answerOf(request);
     return answered ? std::move(*answered) : http::problem(answered.error(), request);
@@ -116,7 +116,7 @@ Response Pipeline::answer(http::Request &request) const
     // This lane is short. Clients that repeat their calls at once would fill it for everybody.
     const bool isBusy =
         error.code == ErrorCode::Unavailable || error.code == ErrorCode::RateLimited;
-    if (request.route->lane == http::Lane::Password && isBusy)
+    if (request.route->lane == http::WorkerPool::Password && isBusy)
         response.pause = pauseOfPasswords;
     return response;
 }
@@ -158,17 +158,17 @@ Result<Response> Pipeline::runOnce(const http::Request &request, const QByteArra
                                         .body = request.body,
                                         .isSecret = request.route->idempotency ==
                                                     http::Idempotency::Secret};
-    const auto answer =
-        m_parts.idempotentCalls.perform(request.call, call, [&]() -> Result<services::CallAnswer> {
+    const auto answer = m_parts.idempotentCalls.perform(
+        request.call, call, [&]() -> Result<services::CallResponse> {
             auto answered = answerOf(request);
             if (!answered)
                 return failure(answered);
             fresh = std::move(*answered);
-            return services::CallAnswer{.status = fresh.status,
-                                        // A response that is not stored needs no copy.
-                                        .body = call.isSecret ? QByteArray() : fresh.body,
-                                        .resourceId = fresh.resourceId,
-                                        .entityTag = entityTagOf(fresh)};
+            return services::CallResponse{.status = fresh.status,
+                                          // A response that is not stored needs no copy.
+                                          .body = call.isSecret ? QByteArray() : fresh.body,
+                                          .resourceId = fresh.resourceId,
+                                          .entityTag = entityTagOf(fresh)};
         });
     if (!answer)
         return failure(answer);

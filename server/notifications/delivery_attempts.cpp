@@ -6,7 +6,7 @@ namespace sb::sweepers {
 
 void DeliveryAttempts::start(const QUuid &claimId, const domain::Notification &notification)
 {
-    const Place place = m_running.insert(
+    const ScopeTarget place = m_running.insert(
         m_running.end(), DeliveryAttempt{.claimId = claimId, .notification = notification});
     auto forget = qScopeGuard([&] { m_running.erase(place); });
     place->outcome = std::async(std::launch::async, [this, place] {
@@ -20,16 +20,16 @@ void DeliveryAttempts::start(const QUuid &claimId, const domain::Notification &n
     forget.dismiss();
 }
 
-std::vector<DeliveryAttempt> DeliveryAttempts::takeEnded(std::chrono::milliseconds patience)
+std::vector<DeliveryAttempt> DeliveryAttempts::takeEnded(std::chrono::milliseconds timeout)
 {
-    std::vector<Place> ended;
+    std::vector<ScopeTarget> ended;
     {
         std::unique_lock lock(m_mutex);
-        m_come.wait_for(lock, patience, [this] { return !m_ended.empty(); });
+        m_come.wait_for(lock, timeout, [this] { return !m_ended.empty(); });
         ended.swap(m_ended);
     }
     std::vector<DeliveryAttempt> attempts;
-    for (const Place place : ended) {
+    for (const ScopeTarget place : ended) {
         attempts.push_back(std::move(*place));
         m_running.erase(place);
     }

@@ -34,9 +34,9 @@ public:
     explicit DeliveryAttempts(Deliver deliver) : m_deliver(std::move(deliver)) {}
 
     void start(const QUuid &claimId, const domain::Notification &notification);
-    /// Returns the ended attempts in the order in which they ended. Waits up to `patience` for the
+    /// Returns the ended attempts in the order in which they ended. Waits up to `timeout` for the
     /// first one.
-    [[nodiscard]] std::vector<DeliveryAttempt> takeEnded(std::chrono::milliseconds patience);
+    [[nodiscard]] std::vector<DeliveryAttempt> takeEnded(std::chrono::milliseconds timeout);
 
     [[nodiscard]] int count() const { return static_cast<int>(m_running.size()); }
 
@@ -44,12 +44,12 @@ public:
     [[nodiscard]] QStringList channels() const;
 
 private:
-    using Place = std::list<DeliveryAttempt>::iterator;
+    using ScopeTarget = std::list<DeliveryAttempt>::iterator;
 
     Deliver m_deliver;
     std::mutex m_mutex;
     std::condition_variable m_come;
-    std::vector<Place> m_ended;
+    std::vector<ScopeTarget> m_ended;
     /// Declared last, so that it is destroyed first: its threads use the members above.
     std::list<DeliveryAttempt> m_running;
 };

@@ -24,7 +24,7 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 constexpr qsizetype lineLength = 76;
-constexpr qsizetype longestReason = 300;
+constexpr qsizetype maxReasonLength = 300;
 
 /// State of one mail, shared with the libcurl callbacks.
 struct Upload
@@ -125,9 +125,9 @@ QByteArray encodedWords(const QByteArray &utf8, qsizetype begun)
 QByteArray headerField(const QByteArray &name, const QString &text)
 {
     /// A plain word cannot be folded, and RFC 5322 limits a line to 998 characters.
-    constexpr qsizetype longestPlain = 900;
+    constexpr qsizetype maxPlainLength = 900;
     const QString clean = text.simplified();
-    const bool isPlain = clean.size() <= longestPlain && !clean.contains("=?"_L1) &&
+    const bool isPlain = clean.size() <= maxPlainLength && !clean.contains("=?"_L1) &&
                          std::all_of(clean.begin(), clean.end(),
                                      [](QChar c) { return c >= u' ' && c < QChar(0x7f); });
     return name + (isPlain ? foldedText(clean.toLatin1(), name.size())
@@ -144,12 +144,12 @@ bool isAboutRecipient(const QByteArray &refusal)
            (refusal.startsWith('5') && codes.contains(refusal.mid(4).split(' ').first()));
 }
 
-core::Failure faultOf(CURLcode code, const char *detail, const QByteArray &verdict)
+core::Failure errorTextOf(CURLcode code, const char *detail, const QByteArray &verdict)
 {
     QString reason = QString::fromUtf8(*detail ? detail : curl_easy_strerror(code));
     // The reply to a login may quote the credentials.
     if (!verdict.isEmpty() && code != CURLE_LOGIN_DENIED)
-        reason += u" ("_s + QString::fromUtf8(verdict).left(longestReason) + u')';
+        reason += u" ("_s + QString::fromUtf8(verdict).left(maxReasonLength) + u')';
     std::replace_if(
         reason.begin(), reason.end(),
         [](QChar character) { return character.category() == QChar::Other_Control; }, u' ');
@@ -165,9 +165,8 @@ void boundTimes(CURL *curl, const MailSettings &settings)
                      static_cast<long>(settings.connectTimeout.count()));
     curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, static_cast<long>(settings.timeout.count()));
     // libcurl's default is two minutes.
-    const auto longestReply = std::chrono::ceil<std::chrono::seconds>(settings.timeout);
-    curl_easy_setopt(curl, CURLOPT_SERVER_RESPONSE_TIMEOUT,
-                     static_cast<long>(longestReply.count()));
+    const auto maxReply = std::chrono::ceil<std::chrono::seconds>(settings.timeout);
+    curl_easy_setopt(curl, CURLOPT_SERVER_RESPONSE_TIMEOUT, static_cast<long>(maxReply.count()));
     // A reusable connection would be closed during cleanup, where no timeout limits the wait for
     // the server's reply to QUIT.
     curl_easy_setopt(curl, CURLOPT_FORBID_REUSE, 1L);
@@ -266,7 +265,7 @@ std::optional<Result<void>> MailClient::sendWith(const char *methods, const Mail
         return Result<void>();
     if (code == CURLE_LOGIN_DENIED && upload.verdict.isEmpty())
         return std::nullopt;
-    return faultOf(code, detail.data(), upload.verdict);
+    return errorTextOf(code, detail.data(), upload.verdict);
 }
 
 } // namespace sb::notify

@@ -8,10 +8,10 @@ namespace sb::domain {
 namespace {
 
 constexpr double firstPause = 5;
-constexpr double longestPause = 3600;
-constexpr int mostDoublings = 10;
+constexpr double maxPause = 3600;
+constexpr int maxDoublings = 10;
 /// Number of attempts for which a receiver's Retry-After replaces the computed delay.
-constexpr int mostBelieved = 10;
+constexpr int maxBelieved = 10;
 
 } // namespace
 
@@ -42,15 +42,15 @@ bool isOutdated(const Notification &notification)
 }
 
 std::optional<std::chrono::seconds> retryPause(int attempts, double draw, std::chrono::seconds age,
-                                               std::chrono::seconds mostAge,
+                                               std::chrono::seconds maxAge,
                                                std::chrono::seconds asked)
 {
-    const int doublings = std::clamp(attempts - 1, 0, mostDoublings);
-    const double pause = std::min(firstPause * (1 << doublings), longestPause);
+    const int doublings = std::clamp(attempts - 1, 0, maxDoublings);
+    const double pause = std::min(firstPause * (1 << doublings), maxPause);
     auto drawn = std::chrono::seconds(std::llround(pause * (0.8 + 0.4 * draw)));
     if (asked.count() > 0)
-        drawn = attempts <= mostBelieved ? asked : std::max(asked, drawn);
-    if (age + drawn >= mostAge)
+        drawn = attempts <= maxBelieved ? asked : std::max(asked, drawn);
+    if (age + drawn >= maxAge)
         return std::nullopt;
     return drawn;
 }

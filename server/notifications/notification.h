@@ -115,9 +115,9 @@ bool isOutdated(const Notification &notification);
 /// to one hour. `draw` (0 to 1) varies it by up to 20 %.
 /// `asked` is the receiver's Retry-After. It replaces the delay for the first attempts, and later
 /// is its minimum.
-/// Returns nullopt when the message would then be `mostAge` old or older: the server gives up.
+/// Returns nullopt when the message would then be `maxAge` old or older: the server gives up.
 std::optional<std::chrono::seconds> retryPause(int attempts, double draw, std::chrono::seconds age,
-                                               std::chrono::seconds mostAge,
+                                               std::chrono::seconds maxAge,
                                                std::chrono::seconds asked = {});
 
 } // namespace sb::domain

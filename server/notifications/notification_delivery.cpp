@@ -13,8 +13,8 @@ Q_LOGGING_CATEGORY(notificationsLog, "sb.notifications")
 
 /// Limits for concurrent attempts, in total and per receiver. The second one keeps a slow receiver
 /// from blocking the others.
-constexpr int mostAtOnce = 32;
-constexpr int mostPerReceiver = 4;
+constexpr int maxAtOnce = 32;
+constexpr int maxPerReceiver = 4;
 
 /// Start of each log line about an attempt. The channel is redacted, because a reader of the log
 /// could post to the full URL.
@@ -79,10 +79,10 @@ QStringList NotificationDelivery::busyChannels()
 /// round only claims for channels without a running attempt.
 void NotificationDelivery::startDue()
 {
-    for (bool isNew = true; isNew && m_attempts.count() < mostAtOnce;) {
+    for (bool isNew = true; isNew && m_attempts.count() < maxAtOnce;) {
         const auto claimed =
-            m_outbox.claimDue(systemCall(), {.overall = mostAtOnce - m_attempts.count(),
-                                             .each = mostPerReceiver,
+            m_outbox.claimDue(systemCall(), {.overall = maxAtOnce - m_attempts.count(),
+                                             .each = maxPerReceiver,
                                              .running = m_attempts.countByReceiver(),
                                              .busyChannels = busyChannels(),
                                              .lackingKinds = m_lackingKinds});

@@ -77,7 +77,7 @@ NotificationOutbox::markFailed(const domain::CallContext &system, const QUuid &c
             ? std::nullopt
             : domain::retryPause(notification.attempts,
                                  QRandomGenerator::global()->generateDouble(), notification.age,
-                                 m_mostAge, std::chrono::seconds(fault.retryAfterSeconds));
+                                 m_maxAge, std::chrono::seconds(fault.retryAfterSeconds));
     (void)m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<bool>> {
         const bool isKept =
             pause ? m_outbox.postpone(tx, notification.id, claimId, *pause, fault.message)

@@ -19,9 +19,9 @@ struct ClaimedNotifications
 class NotificationOutbox
 {
 public:
-    /// Messages older than `mostAge` are discarded after a failed attempt.
-    NotificationOutbox(const UnitOfWork &unitOfWork, std::chrono::seconds mostAge)
-        : m_unitOfWork(unitOfWork), m_mostAge(mostAge)
+    /// Messages older than `maxAge` are discarded after a failed attempt.
+    NotificationOutbox(const UnitOfWork &unitOfWork, std::chrono::seconds maxAge)
+        : m_unitOfWork(unitOfWork), m_maxAge(maxAge)
     {}
 
     /// Queues the reminders of up to `limit` requests, and returns the number of these requests.
@@ -53,7 +53,7 @@ private:
                  const storage::DeliveryRoom &room) const;
 
     const UnitOfWork &m_unitOfWork;
-    std::chrono::seconds m_mostAge;
+    std::chrono::seconds m_maxAge;
     storage::NotificationOutboxRepository m_outbox;
     storage::ReminderRepository m_reminders;
 };

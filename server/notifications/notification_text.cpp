@@ -138,16 +138,16 @@ QString idOf(const Notification &notification)
 }
 
 /// Longest secret name in a mail subject, in characters.
-constexpr qsizetype longestName = 60;
+constexpr qsizetype maxNameLength = 60;
 
 /// Keeps both ends, because they identify a secret better than its beginning alone:
 /// `team/…/db-password`.
 QString shortened(const QString &name)
 {
-    if (name.size() <= longestName)
+    if (name.size() <= maxNameLength)
         return name;
-    qsizetype head = longestName / 2;
-    qsizetype tail = longestName - head - 1;
+    qsizetype head = maxNameLength / 2;
+    qsizetype tail = maxNameLength - head - 1;
     // A surrogate pair stays whole.
     head -= name[head - 1].isHighSurrogate() ? 1 : 0;
     tail -= name[name.size() - tail].isLowSurrogate() ? 1 : 0;

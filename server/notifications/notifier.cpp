@@ -26,12 +26,12 @@ constexpr int forbidden = 403;
 constexpr int notFound = 404;
 constexpr int gone = 410;
 /// Timeout of a call. Standard Webhooks recommends 15 to 30 s.
-constexpr std::chrono::seconds patience{20};
-constexpr int longestRetryAfter = 24 * 3600;
+constexpr std::chrono::seconds timeout{20};
+constexpr int maxRetryAfter = 24 * 3600;
 
 /// Returns the seconds that the Retry-After header asks for (RFC 9110: a number or a date), or 0
 /// without one.
-int retryAfterOf(const outbound::HttpsAnswer &answer)
+int retryAfterOf(const outbound::HttpsResponse &answer)
 {
     const auto said = answer.header("retry-after");
     if (!said)
@@ -44,7 +44,7 @@ int retryAfterOf(const outbound::HttpsAnswer &answer)
         time.setTimeSpec(Qt::UTC);
         seconds = time.isValid() ? QDateTime::currentDateTimeUtc().secsTo(time) : 0;
     }
-    return static_cast<int>(std::clamp<qint64>(seconds, 0, longestRetryAfter));
+    return static_cast<int>(std::clamp<qint64>(seconds, 0, maxRetryAfter));
 }
 
 /// Returns Slack's word for an error, such as `channel_not_found`. Other bodies may come from a
@@ -55,7 +55,7 @@ QString slacksReasonIn(const QByteArray &body)
     return word.match(QString::fromLatin1(body.trimmed())).captured();
 }
 
-Result<void> judged(const Result<outbound::HttpsAnswer> &answer)
+Result<void> judged(const Result<outbound::HttpsResponse> &answer)
 {
     if (!answer) {
         // Retry even when the address was refused: an administrator can still allow its network.
@@ -157,7 +157,7 @@ Result<void> Notifier::callWebhook(const Notification &notification, const QStri
                                             {"webhook-signature", signatures}},
                                 .caPem = m_caPem,
                                 .caSetting = u"SB_OUTBOUND_CA_FILE"_s,
-                                .timeout = patience,
+                                .timeout = timeout,
                                 .wantsBody = false,
                                 .stop = stop},
                                body));
@@ -171,7 +171,7 @@ Result<void> Notifier::callChat(const QByteArray &message,
                                 .headers = {{"Content-Type", "application/json"}},
                                 .caPem = m_caPem,
                                 .caSetting = u"SB_OUTBOUND_CA_FILE"_s,
-                                .timeout = patience,
+                                .timeout = timeout,
                                 .wantsBody = channel.kind == ChannelKind::Slack,
                                 .stop = stop},
                                message));

@@ -67,7 +67,7 @@ QJsonObject objectSchemas()
         {u"CreatedUser"_s, answerSchema<api::User>()},
         {u"DiscoveredSecret"_s, answerSchema<api::DiscoveredSecret>()},
         {u"DryRun"_s, answerSchema<api::DryRun>()},
-        {u"DryRunAnswer"_s, answerSchema<api::DryRunAnswer>()},
+        {u"DryRunAnswer"_s, answerSchema<api::DryRunResponse>()},
         {u"DryRunCall"_s, creationSchema<api::DryRunCall>()},
         {u"DryRunInput"_s, creationSchema<api::DryRunInput>()},
         {u"Enabled"_s, changeSchema<api::User>()},

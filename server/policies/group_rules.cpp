@@ -25,8 +25,8 @@ QString peopleText(QStringList names)
     if (names.isEmpty())
         return u"nobody"_s;
     names.sort();
-    if (const qsizetype more = names.size() - mostNamedOfGroup; more > 0) {
-        names.resize(mostNamedOfGroup);
+    if (const qsizetype more = names.size() - maxNamedOfGroup; more > 0) {
+        names.resize(maxNamedOfGroup);
         names.append(u"%1 more"_s.arg(more));
     }
     return u"only "_s + core::enumeration(names);
@@ -83,8 +83,8 @@ api::Quorum quorumOf(const QuorumCount &count, bool isPending)
                                  .roleId = one.group.roleId,
                                  .roleName = one.group.roleName,
                                  .isOpen = (count.open & flag) != 0,
-                                 .approvers = one.people.mid(0, mostNamedOfGroup),
-                                 .hasMoreApprovers = one.people.size() > mostNamedOfGroup});
+                                 .approvers = one.people.mid(0, maxNamedOfGroup),
+                                 .hasMoreApprovers = one.people.size() > maxNamedOfGroup});
         flag <<= 1U;
     }
     if (isPending && count.missing > 0) {

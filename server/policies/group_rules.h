@@ -10,7 +10,7 @@ namespace sb::domain {
 using GroupSet = unsigned;
 
 /// Most names that an answer has for one group.
-inline constexpr int mostNamedOfGroup = 8;
+inline constexpr int maxNamedOfGroup = 8;
 
 /// A group of a request, as the database sees it.
 struct GroupCount

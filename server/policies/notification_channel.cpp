@@ -28,7 +28,7 @@ constexpr WordTable<ChannelKind, 4> channelKindWords{{{ChannelKind::Webhook, u"w
                                                       {ChannelKind::Email, u"email"}}};
 
 /// Returns the error in a webhook URL. Empty: no error.
-QString faultOfUrl(const QString &text)
+QString validateUrl(const QString &text)
 {
     if (text.toUtf8().size() > maxUrlBytes)
         return u"must have at most %1 bytes"_s.arg(maxUrlBytes);
@@ -81,7 +81,7 @@ core::Result<NotificationChannel> notificationChannelFrom(const QString &text,
                 pointer);
         return NotificationChannel{.kind = *kind, .address = *email};
     }
-    if (const QString fault = faultOfUrl(address); !fault.isEmpty())
+    if (const QString fault = validateUrl(address); !fault.isEmpty())
         return core::failure(core::ErrorCode::InvalidValue, fault, pointer);
     return NotificationChannel{.kind = *kind, .address = address};
 }
@@ -111,7 +111,7 @@ core::Result<std::vector<NotificationChannel>> notificationChannelsFrom(const QS
     return channels;
 }
 
-QStringList faultsOfChannels(const QStringList &texts, const ChannelMeans &means)
+QStringList validateChannels(const QStringList &texts, const ChannelCapabilities &means)
 {
     QStringList faults;
     for (const QString &text : texts) {

@@ -39,14 +39,14 @@ core::Result<std::vector<NotificationChannel>> notificationChannelsFrom(const QS
                                                                         const QString &pointer);
 
 /// The delivery methods that the server is configured for.
-struct ChannelMeans
+struct ChannelCapabilities
 {
     bool hasWebhookSecret = true;
     bool hasMailServer = true;
 };
 
 /// Returns one sentence for each channel that the server cannot deliver to. URLs are redacted.
-QStringList faultsOfChannels(const QStringList &texts, const ChannelMeans &means);
+QStringList validateChannels(const QStringList &texts, const ChannelCapabilities &means);
 
 /// Returns the channel as `<kind>:<address>`.
 QString textOf(const NotificationChannel &channel);

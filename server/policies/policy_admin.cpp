@@ -44,7 +44,7 @@ Result<Policy> checkPolicy(const Policy &draft, const Policy &kept = {})
     if (!selector)
         keep(selector.error());
     else
-        keep({.details = domain::faultsOfSight(*selector, kept.selector, u"/selector"_s)});
+        keep({.details = domain::validateVisibleScope(*selector, kept.selector, u"/selector"_s)});
     if (draft.priority < -priorityBound || draft.priority > priorityBound)
         error.details.push_back({u"/priority"_s, u"must be from -%1 to %1"_s.arg(priorityBound)});
     if (!error.details.empty())

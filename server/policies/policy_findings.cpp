@@ -55,7 +55,7 @@ std::vector<LintFinding> PolicyFindings::ofWorkflow(Transaction &tx, const QUuid
     if (workflow == rules.workflows.end())
         return findings;
     const QString unheld =
-        domain::faultOfEmergencyRole({}, *workflow, rules.voters, rules.environments);
+        domain::validateEmergencyRole({}, *workflow, rules.voters, rules.environments);
     if (!unheld.isEmpty() &&
         std::ranges::find(findings, unheld, &LintFinding::detail) == findings.end())
         findings.push_back({.code = api::LintCode::QuorumTooLarge, .detail = unheld});

@@ -19,18 +19,18 @@ const std::vector<domain::KeyKind> policySortKeys{domain::KeyKind::Integer,
 Response PolicyHandler::create(const Request &request) const
 {
     const auto policy = newObjectFrom<WrittenPolicy>(request);
-    return answerWith(orRefuse(m_policies.create(request.call, policy)), 201);
+    return respondWith(orRefuse(m_policies.create(request.call, policy)), 201);
 }
 
 Response PolicyHandler::list(const Request &request) const
 {
     const auto page = orRefuse(keyPageRequestOf(request, policySortKeys));
-    return answerWithPage(request, orRefuse(m_policies.list(request.call, page)));
+    return respondWithPage(request, orRefuse(m_policies.list(request.call, page)));
 }
 
 Response PolicyHandler::get(const Request &request) const
 {
-    return answerWith(orRefuse(m_policies.get(request.call, idOf(request))));
+    return respondWith(orRefuse(m_policies.get(request.call, idOf(request))));
 }
 
 Response PolicyHandler::replace(const Request &request) const
@@ -38,7 +38,7 @@ Response PolicyHandler::replace(const Request &request) const
     const QUuid id = idOf(request);
     const auto match = orRefuse(ifMatchOf(request));
     const auto policy = replacementFrom<WrittenPolicy>(request);
-    return answerReplaced(request, orRefuse(m_policies.update(request.call, id, policy, match)));
+    return respondReplaced(request, orRefuse(m_policies.update(request.call, id, policy, match)));
 }
 
 Response PolicyHandler::remove(const Request &request) const
@@ -48,12 +48,12 @@ Response PolicyHandler::remove(const Request &request) const
 
 Response PolicyHandler::lint(const Request &) const
 {
-    return answerWith(orRefuse(m_policies.lint()));
+    return respondWith(orRefuse(m_policies.lint()));
 }
 
 Response PolicyHandler::approvers(const Request &request) const
 {
-    return answerWith(orRefuse(m_policies.approvers(idOf(request))));
+    return respondWith(orRefuse(m_policies.approvers(idOf(request))));
 }
 
 } // namespace sb::handlers

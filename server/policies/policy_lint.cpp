@@ -100,7 +100,7 @@ public:
         for (std::size_t at = 0; at < m_rules.size(); ++at) {
             const LiveRule &rule = m_rules[at];
             lookAtPrefix(rule);
-            const QString dead = faultOfReach(rule);
+            const QString dead = validateReach(rule);
             if (!dead.isEmpty()) {
                 report(LintCode::NeverMatches, rule, u"This policy matches no request. "_s + dead);
                 continue;
@@ -144,11 +144,11 @@ private:
     }
 
     /// Returns why no request can match the rule. Empty: some request can.
-    [[nodiscard]] QString faultOfReach(const LiveRule &rule) const
+    [[nodiscard]] QString validateReach(const LiveRule &rule) const
     {
         if (!rule.workflow)
             return u"Its workflow is disabled."_s;
-        return faultOfSelector(rule.policy->selector, m_input.projects, m_input.environments);
+        return validateSelector(rule.policy->selector, m_input.projects, m_input.environments);
     }
 
     /// Returns the first rule before `at` that matches everything the selector matches.
@@ -273,8 +273,8 @@ private:
         for (const QString &text :
              isNew &&shortage.isEmpty() ? lonelyApprovers(groups, people) : QStringList())
             report(LintCode::QuorumTooLarge, rule, text);
-        const QString unheld = faultOfEmergencyRole(rule.policy->selector, *rule.workflow,
-                                                    m_input.voters, m_input.environments);
+        const QString unheld = validateEmergencyRole(rule.policy->selector, *rule.workflow,
+                                                     m_input.voters, m_input.environments);
         if (!unheld.isEmpty())
             report(LintCode::QuorumTooLarge, rule, unheld);
     }
@@ -397,7 +397,7 @@ private:
     /// Returns `“shop/live”, “shop/prod”` for the wanted environments of active projects.
     template <typename Wanted> [[nodiscard]] QString listEnvironments(const Wanted &isWanted) const
     {
-        constexpr qsizetype mostNames = 20;
+        constexpr qsizetype maxNames = 20;
         QStringList names;
         for (const api::Environment &environment : m_input.environments) {
             if (!isWanted(environment))
@@ -409,9 +409,9 @@ private:
                 names.append(core::quoted(QString(project->name + u'/' + environment.name)));
         }
         names.sort();
-        QString listed = names.mid(0, mostNames).join(u", "_s);
-        if (names.size() > mostNames)
-            listed += u" and %1 more"_s.arg(names.size() - mostNames);
+        QString listed = names.mid(0, maxNames).join(u", "_s);
+        if (names.size() > maxNames)
+            listed += u" and %1 more"_s.arg(names.size() - maxNames);
         return listed;
     }
 

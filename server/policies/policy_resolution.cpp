@@ -19,7 +19,7 @@ using api::Workflow;
 
 namespace {
 
-std::vector<SelectorMismatch> mismatchesOf(const Selector &selector, const Place &place,
+std::vector<SelectorMismatch> mismatchesOf(const Selector &selector, const ScopeTarget &place,
                                            api::RequestType type)
 {
     std::vector<SelectorMismatch> mismatches;
@@ -52,7 +52,7 @@ const Workflow *defaultWorkflow(const std::vector<Workflow> &workflows)
 }
 
 /// Returns the error in one rule of a selector. Empty: no error.
-QString faultOfRule(const QString &key, const QString &rule)
+QString validateRule(const QString &key, const QString &rule)
 {
     if (key == typeKey && !fromWord<api::RequestType>(rule))
         return api::unknownWord<api::RequestType>(u"type", rule);
@@ -83,7 +83,7 @@ core::Result<Selector> checkSelector(const Selector &selector, const QString &po
     if (type)
         checked.emplace(typeKey, type.mapped());
     for (const auto &[key, rule] : checked) {
-        if (const QString fault = faultOfRule(key, rule); !fault.isEmpty())
+        if (const QString fault = validateRule(key, rule); !fault.isEmpty())
             error.details.push_back({core::jsonPointer(pointer, key), fault});
     }
     if (!error.details.empty())
@@ -98,7 +98,7 @@ bool ranksBefore(const Policy &left, const Policy &right)
 }
 
 Resolution resolvePolicy(std::vector<Policy> policies, const std::vector<Workflow> &workflows,
-                         const Place &place, api::RequestType type)
+                         const ScopeTarget &place, api::RequestType type)
 {
     std::sort(policies.begin(), policies.end(), ranksBefore);
     Resolution resolution;

@@ -43,7 +43,7 @@ bool ranksBefore(const api::Policy &left, const api::Policy &right);
 
 /// `policies` may be in any order.
 Resolution resolvePolicy(std::vector<api::Policy> policies,
-                         const std::vector<api::Workflow> &workflows, const Place &place,
+                         const std::vector<api::Workflow> &workflows, const ScopeTarget &place,
                          api::RequestType type);
 
 /// Returns the part of the resolution that the request stores. Fails with 422 no_workflow if there

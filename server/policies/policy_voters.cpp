@@ -74,9 +74,9 @@ GroupSet groupsReached(const PossibleVoter &voter, const api::Selector &selector
     return reached;
 }
 
-QString faultOfEmergencyRole(const api::Selector &selector, const api::Workflow &workflow,
-                             const std::vector<PossibleVoter> &voters,
-                             const std::vector<api::Environment> &environments)
+QString validateEmergencyRole(const api::Selector &selector, const api::Workflow &workflow,
+                              const std::vector<PossibleVoter> &voters,
+                              const std::vector<api::Environment> &environments)
 {
     const auto holdsIt = [&](const PossibleVoter &voter) {
         return std::ranges::any_of(voter.grants, [&](const Grant &grant) {

@@ -42,9 +42,9 @@ GroupSet groupsReached(const PossibleVoter &voter, const api::Selector &selector
 
 /// Returns a warning if the workflow has an emergency role that nobody holds for these requests.
 /// Otherwise it is empty.
-QString faultOfEmergencyRole(const api::Selector &selector, const api::Workflow &workflow,
-                             const std::vector<PossibleVoter> &voters,
-                             const std::vector<api::Environment> &environments);
+QString validateEmergencyRole(const api::Selector &selector, const api::Workflow &workflow,
+                              const std::vector<PossibleVoter> &voters,
+                              const std::vector<api::Environment> &environments);
 
 /// Returns everyone who can approve at least some of the requests, ordered by name.
 std::vector<api::PolicyApprover> approversOf(const api::Selector &selector,

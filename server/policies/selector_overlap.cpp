@@ -125,8 +125,8 @@ bool ownsSome(const Selector &selector, const std::vector<Environment> &environm
     });
 }
 
-QString faultOfBelonging(const Selector &selector, const std::vector<Project> &projects,
-                         const std::vector<Environment> &environments)
+QString validateProjectEnvironment(const Selector &selector, const std::vector<Project> &projects,
+                                   const std::vector<Environment> &environments)
 {
     const Rules rules(selector);
     const auto isActive = [&](const auto &isMeant) {
@@ -198,7 +198,7 @@ QStringList providersInUse(const Selector &selector, const std::vector<Environme
     return claimed;
 }
 
-QString faultOfClaims(const Selector &selector, const std::vector<Environment> &environments)
+QString validateClaims(const Selector &selector, const std::vector<Environment> &environments)
 {
     const Environment *owner = nullptr;
     for (const QString &provider : providersInUse(selector, environments)) {
@@ -299,8 +299,8 @@ bool meetsAll(const Selector &scope, const Selector &selector,
                               : selector));
 }
 
-QString faultOfSelector(const Selector &selector, const std::vector<Project> &projects,
-                        const std::vector<Environment> &environments)
+QString validateSelector(const Selector &selector, const std::vector<Project> &projects,
+                         const std::vector<Environment> &environments)
 {
     for (const auto &[key, value] : selector) {
         if (!selectorKeys().contains(key))
@@ -312,12 +312,12 @@ QString faultOfSelector(const Selector &selector, const std::vector<Project> &pr
         return u"Only the provider type vault has a kv_mount."_s;
     if (const QString *prefix = ruleOf(selector, refPrefixKey)) {
         const QString *provider = providerOf(selector);
-        const QString fault = faultOfRefPrefix(*prefix, provider ? *provider : QString());
+        const QString fault = validateRefPrefix(*prefix, provider ? *provider : QString());
         if (!fault.isEmpty())
             return u"The secret_ref_prefix %1 %2."_s.arg(core::quoted(*prefix), fault);
     }
-    const QString fault = faultOfBelonging(selector, projects, environments);
-    return fault.isEmpty() ? faultOfClaims(selector, environments) : fault;
+    const QString fault = validateProjectEnvironment(selector, projects, environments);
+    return fault.isEmpty() ? validateClaims(selector, environments) : fault;
 }
 
 bool claimsLocations(const Selector &selector, const std::vector<Environment> &environments)

@@ -33,8 +33,8 @@ bool meetsAll(const api::Selector &scope, const api::Selector &selector,
 
 /// Returns why no request can match the selector. Empty: some request can. If environments claim
 /// locations, a provider type that none of them claims counts as unused.
-QString faultOfSelector(const api::Selector &selector, const std::vector<api::Project> &projects,
-                        const std::vector<api::Environment> &environments);
+QString validateSelector(const api::Selector &selector, const std::vector<api::Project> &projects,
+                         const std::vector<api::Environment> &environments);
 
 /// Returns whether the selector names at least one environment, directly or by its project or type,
 /// and all of these claim locations.

@@ -79,7 +79,7 @@ Workflow edited(const Workflow &current, const WorkflowEdit &edit)
     return workflow;
 }
 
-QStringList faultsOfMails(const Workflow &workflow, const domain::ChannelMeans &means)
+QStringList validateMails(const Workflow &workflow, const domain::ChannelCapabilities &means)
 {
     QStringList faults;
     if (workflow.remindAfterSeconds >=
@@ -142,9 +142,9 @@ Result<void> WorkflowAdmin::checkReferences(Transaction &tx, const Workflow &wor
 WrittenWorkflow WorkflowAdmin::written(Transaction &tx, const QUuid &id) const
 {
     WrittenWorkflow written{m_workflows.find(tx, id).value(), m_findings.ofWorkflow(tx, id)};
-    for (const QString &fault : domain::faultsOfChannels(written.notificationChannels, m_means))
+    for (const QString &fault : domain::validateChannels(written.notificationChannels, m_means))
         written.warnings.push_back({.code = api::LintCode::ChannelNotServed, .detail = fault});
-    for (const QString &fault : faultsOfMails(written, m_means))
+    for (const QString &fault : validateMails(written, m_means))
         written.warnings.push_back({.code = api::LintCode::ChannelNotServed, .detail = fault});
     for (const QString &channel : m_workflows.resumeChannels(tx, written.notificationChannels))
         written.warnings.push_back(

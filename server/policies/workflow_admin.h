@@ -25,7 +25,7 @@ class WorkflowAdmin
 {
 public:
     /// `means` lists the kinds of notifications that this server can send.
-    WorkflowAdmin(const UnitOfWork &unitOfWork, const domain::ChannelMeans &means)
+    WorkflowAdmin(const UnitOfWork &unitOfWork, const domain::ChannelCapabilities &means)
         : m_unitOfWork(unitOfWork), m_means(means)
     {}
 
@@ -57,7 +57,7 @@ private:
     [[nodiscard]] api::WrittenWorkflow written(storage::Transaction &tx, const QUuid &id) const;
 
     const UnitOfWork &m_unitOfWork;
-    domain::ChannelMeans m_means;
+    domain::ChannelCapabilities m_means;
     storage::WorkflowRepository m_workflows;
     storage::PolicyRuleRepository m_policies;
     storage::RoleRepository m_roles;

@@ -17,7 +17,7 @@ const std::vector<domain::KeyKind> workflowSortKeys{domain::KeyKind::Text, domai
 
 /// Returns the workflow as the caller may see it. The full address of a channel allows posting to
 /// it, so only callers who may edit workflows get it.
-template <typename Workflow> Workflow shownTo(const domain::Identity &caller, Workflow workflow)
+template <typename Workflow> Workflow shownTo(const domain::Caller &caller, Workflow workflow)
 {
     workflow.revealTtlSeconds = api::revealTtlOf(workflow);
     if (caller.holdsGlobally(model::permissions::workflowEdit))
@@ -50,7 +50,7 @@ Response WorkflowHandler::create(const Request &request) const
 {
     const auto workflow = newObjectFrom<WrittenWorkflow>(request);
     const auto written = orRefuse(m_workflows.create(request.call, workflow));
-    return answerWith(shownTo(request.call.actor, written), 201);
+    return respondWith(shownTo(request.call.actor, written), 201);
 }
 
 Response WorkflowHandler::list(const Request &request) const
@@ -59,12 +59,12 @@ Response WorkflowHandler::list(const Request &request) const
         orRefuse(m_workflows.list(orRefuse(keyPageRequestOf(request, workflowSortKeys))));
     for (api::Workflow &workflow : workflows.items)
         workflow = shownTo(request.call.actor, std::move(workflow));
-    return answerWithPage(request, workflows);
+    return respondWithPage(request, workflows);
 }
 
 Response WorkflowHandler::get(const Request &request) const
 {
-    return answerWith(shownTo(request.call.actor, orRefuse(m_workflows.get(idOf(request)))));
+    return respondWith(shownTo(request.call.actor, orRefuse(m_workflows.get(idOf(request)))));
 }
 
 Response WorkflowHandler::replace(const Request &request) const
@@ -72,7 +72,7 @@ Response WorkflowHandler::replace(const Request &request) const
     const QUuid id = idOf(request);
     const auto match = orRefuse(ifMatchOf(request));
     const auto written = orRefuse(m_workflows.update(request.call, id, editFrom(request), match));
-    return answerReplaced(request, shownTo(request.call.actor, written));
+    return respondReplaced(request, shownTo(request.call.actor, written));
 }
 
 Response WorkflowHandler::remove(const Request &request) const

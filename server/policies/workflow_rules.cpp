@@ -14,17 +14,17 @@ namespace {
 
 constexpr qsizetype maxWorkflowDescription = 4000;
 /// With less, people could not finish what they confirm.
-constexpr std::int64_t leastFreshLoginSeconds = 60;
+constexpr std::int64_t minFreshLoginSeconds = 60;
 /// With less, the reminder would arrive together with the first message.
-constexpr std::int64_t leastRemindSeconds = 60;
+constexpr std::int64_t minRemindSeconds = 60;
 
 bool isFreshLoginTime(std::int64_t seconds)
 {
     return seconds == 0 ||
-           (seconds >= leastFreshLoginSeconds && seconds <= api::maxFreshLoginSeconds);
+           (seconds >= minFreshLoginSeconds && seconds <= api::maxFreshLoginSeconds);
 }
 
-std::vector<core::ErrorDetail> faultsOfGroups(const Workflow &workflow)
+std::vector<core::ErrorDetail> validateGroups(const Workflow &workflow)
 {
     const api::ApproverGroups &groups = workflow.furtherGroups;
     if (groups.size() > api::maxFurtherGroups)
@@ -77,7 +77,7 @@ core::Result<Workflow> checkWorkflow(const Workflow &workflow, const QString &ke
           u"must have at most %1 characters"_s.arg(maxWorkflowDescription));
     judge(u"/min_approvers"_s, workflow.minApprovers >= 0 && workflow.minApprovers <= maxApprovers,
           u"must be from 0 to %1"_s.arg(maxApprovers));
-    for (core::ErrorDetail &fault : faultsOfGroups(workflow))
+    for (core::ErrorDetail &fault : validateGroups(workflow))
         error.details.push_back(std::move(fault));
     for (const auto &[pointer, seconds] :
          {std::pair(u"/wrap_ttl_created_seconds"_s, workflow.wrapTtlCreatedSeconds),
@@ -88,17 +88,17 @@ core::Result<Workflow> checkWorkflow(const Workflow &workflow, const QString &ke
         judge(pointer, seconds >= 1 && seconds <= api::maxTtlSeconds,
               u"must be from 1 to %1 seconds (100 years)"_s.arg(api::maxTtlSeconds));
     judge(u"/fresh_login_seconds"_s, isFreshLoginTime(workflow.freshLoginSeconds),
-          u"must be 0, or from %1 to %2 seconds (31 days)"_s.arg(leastFreshLoginSeconds)
+          u"must be 0, or from %1 to %2 seconds (31 days)"_s.arg(minFreshLoginSeconds)
               .arg(api::maxFreshLoginSeconds));
     const std::int64_t access = workflow.maxAccessSeconds;
     judge(u"/max_access_seconds"_s,
-          access == 0 || (access >= api::leastAccessSeconds && access <= api::mostAccessSeconds),
-          u"must be 0, or from %1 to %2 seconds (7 days)"_s.arg(api::leastAccessSeconds)
-              .arg(api::mostAccessSeconds));
+          access == 0 || (access >= api::minAccessSeconds && access <= api::maxAccessSecondsLimit),
+          u"must be 0, or from %1 to %2 seconds (7 days)"_s.arg(api::minAccessSeconds)
+              .arg(api::maxAccessSecondsLimit));
     judge(u"/remind_after_seconds"_s,
-          workflow.remindAfterSeconds == 0 || (workflow.remindAfterSeconds >= leastRemindSeconds &&
+          workflow.remindAfterSeconds == 0 || (workflow.remindAfterSeconds >= minRemindSeconds &&
                                                workflow.remindAfterSeconds <= api::maxTtlSeconds),
-          u"must be 0, or from %1 to %2 seconds (100 years)"_s.arg(leastRemindSeconds)
+          u"must be 0, or from %1 to %2 seconds (100 years)"_s.arg(minRemindSeconds)
               .arg(api::maxTtlSeconds));
     if (workflow.emergencyRoleId == QUuid())
         checked.emergencyRoleId.reset();

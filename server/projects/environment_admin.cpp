@@ -68,7 +68,7 @@ Result<void> checkSight(const EnvironmentTarget &target, const QString &pointer)
          {std::pair(u"cluster_name"_s, target.clusterName.value_or(QString())),
           std::pair(u"kv_mount"_s, target.kvMount.value_or(QString())),
           std::pair(u"secret_ref_prefix"_s, target.secretRefPrefix)}) {
-        if (const QString fault = domain::faultOfInvisible(text); !fault.isEmpty())
+        if (const QString fault = domain::validateVisible(text); !fault.isEmpty())
             return failure(ErrorCode::InvalidValue, fault, core::jsonPointer(pointer, member));
     }
     return {};

@@ -33,14 +33,14 @@ Response EnvironmentHandler::create(const Request &request) const
     if (environment.type.text().isEmpty())
         environment.type = api::EnvironmentType::Other;
     orRefuse(checkType(environment.type));
-    return answerWith(orRefuse(m_environments.create(request.call, environment)), 201);
+    return respondWith(orRefuse(m_environments.create(request.call, environment)), 201);
 }
 
 Response EnvironmentHandler::listOf(const Request &request,
                                     const std::optional<QUuid> &projectId) const
 {
     const auto page = orRefuse(keyPageRequestOf(request, environmentSortKeys));
-    return answerWithPage(request, orRefuse(m_environments.list(request.call, projectId, page)));
+    return respondWithPage(request, orRefuse(m_environments.list(request.call, projectId, page)));
 }
 
 Response EnvironmentHandler::list(const Request &request) const
@@ -55,7 +55,7 @@ Response EnvironmentHandler::listOfProject(const Request &request) const
 
 Response EnvironmentHandler::get(const Request &request) const
 {
-    return answerWith(orRefuse(m_environments.get(request.call, idOf(request))));
+    return respondWith(orRefuse(m_environments.get(request.call, idOf(request))));
 }
 
 Response EnvironmentHandler::remove(const Request &request) const
@@ -68,8 +68,8 @@ Response EnvironmentHandler::setTargets(const Request &request) const
     const QUuid id = idOf(request);
     const auto match = orRefuse(ifMatchOf(request));
     const auto targets = changeFrom<api::Environment>(request).targets;
-    return answerReplaced(request,
-                          orRefuse(m_environments.setTargets(request.call, id, targets, match)));
+    return respondReplaced(request,
+                           orRefuse(m_environments.setTargets(request.call, id, targets, match)));
 }
 
 Response EnvironmentHandler::setType(const Request &request) const
@@ -78,7 +78,8 @@ Response EnvironmentHandler::setType(const Request &request) const
     const auto match = orRefuse(ifMatchOf(request));
     const auto type = changeFrom<api::EnvironmentTypeEdit>(request).type;
     orRefuse(checkType(type));
-    return answerReplaced(request, orRefuse(m_environments.setType(request.call, id, type, match)));
+    return respondReplaced(request,
+                           orRefuse(m_environments.setType(request.call, id, type, match)));
 }
 
 } // namespace sb::handlers

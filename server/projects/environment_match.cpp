@@ -90,8 +90,9 @@ const EnvironmentClaim *winningClaim(const std::vector<EnvironmentClaim> &claims
     return winner;
 }
 
-core::Result<Belonging> completeBelonging(const Belonging &sent, const Location &location,
-                                          const std::vector<EnvironmentClaim> &claims)
+core::Result<ProjectEnvironment> completeBelonging(const ProjectEnvironment &sent,
+                                                   const Location &location,
+                                                   const std::vector<EnvironmentClaim> &claims)
 {
     if (const auto open = claimsLeftOpen(claims, location); !open.empty())
         return notNamed(open, location);
@@ -111,25 +112,25 @@ core::Result<Belonging> completeBelonging(const Belonging &sent, const Location 
              "one."_s});
     if (!error.details.empty())
         return core::failure(std::move(error));
-    return Belonging{.projectId = claim->projectId, .environment = claim->environment};
+    return ProjectEnvironment{.projectId = claim->projectId, .environment = claim->environment};
 }
 
-std::vector<Place> placesMeant(const Belonging &sent, const Location &location,
-                               const std::vector<EnvironmentClaim> &claims)
+std::vector<ScopeTarget> placesMeant(const ProjectEnvironment &sent, const Location &location,
+                                     const std::vector<EnvironmentClaim> &claims)
 {
     const auto placeOf = [](const EnvironmentClaim &claim, const Location &where) {
-        return Place{.projectId = claim.projectId,
-                     .environment = claim.environment,
-                     .location = where,
-                     .isOwned = true,
-                     .environmentType = claim.environmentType};
+        return ScopeTarget{.projectId = claim.projectId,
+                           .environment = claim.environment,
+                           .location = where,
+                           .isOwned = true,
+                           .environmentType = claim.environmentType};
     };
     const EnvironmentClaim *winner = winningClaim(claims, location);
-    std::vector<Place> places{winner ? placeOf(*winner, location)
-                                     : Place{.projectId = sent.projectId,
-                                             .environment = sent.environment,
-                                             .location = location,
-                                             .environmentType = sent.environmentType}};
+    std::vector<ScopeTarget> places{winner ? placeOf(*winner, location)
+                                           : ScopeTarget{.projectId = sent.projectId,
+                                                         .environment = sent.environment,
+                                                         .location = location,
+                                                         .environmentType = sent.environmentType}};
     for (const EnvironmentClaim *claim : claimsLeftOpen(claims, location))
         places.push_back(placeOf(*claim, namedAs(claim->target, location)));
     return places;
@@ -147,7 +148,7 @@ QString spelledAsStored(const QString &sent, const QStringList &environments)
     return sent;
 }
 
-core::Result<void> checkBelonging(const Belonging &belonging,
+core::Result<void> checkBelonging(const ProjectEnvironment &belonging,
                                   const std::optional<api::Project> &project,
                                   const QStringList &environments)
 {

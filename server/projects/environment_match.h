@@ -27,7 +27,7 @@ struct EnvironmentClaim
     bool operator==(const EnvironmentClaim &) const = default;
 };
 
-using api::Belonging;
+using api::ProjectEnvironment;
 
 /// A target that names a cluster or mount does not match a location without one.
 bool targetMatches(const api::EnvironmentTarget &target, const Location &location);
@@ -45,13 +45,14 @@ const EnvironmentClaim *winningClaim(const std::vector<EnvironmentClaim> &claims
 /// Fails with 422 cluster_ambiguous when another claim would win if the request named its cluster
 /// or mount. An agent fills in an absent cluster or mount, so leaving it out must not lead to a
 /// weaker rule.
-core::Result<Belonging> completeBelonging(const Belonging &sent, const Location &location,
-                                          const std::vector<EnvironmentClaim> &claims);
+core::Result<ProjectEnvironment> completeBelonging(const ProjectEnvironment &sent,
+                                                   const Location &location,
+                                                   const std::vector<EnvironmentClaim> &claims);
 
 /// Returns every place that the request may refer to while it leaves out a cluster or mount that
 /// claims name. Never empty.
-std::vector<Place> placesMeant(const Belonging &sent, const Location &location,
-                               const std::vector<EnvironmentClaim> &claims);
+std::vector<ScopeTarget> placesMeant(const ProjectEnvironment &sent, const Location &location,
+                                     const std::vector<EnvironmentClaim> &claims);
 
 /// Returns the stored spelling of the environment's name. Composed and decomposed accents are
 /// treated as equal. Returns `sent` if no name matches.
@@ -62,7 +63,7 @@ QString spelledAsStored(const QString &sent, const QStringList &environments);
 /// - an unknown or archived project
 /// - an environment that the project does not have
 /// - an environment without a project
-core::Result<void> checkBelonging(const Belonging &belonging,
+core::Result<void> checkBelonging(const ProjectEnvironment &belonging,
                                   const std::optional<api::Project> &project,
                                   const QStringList &environments);
 

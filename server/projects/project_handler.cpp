@@ -27,18 +27,18 @@ Response ProjectHandler::create(const Request &request) const
 {
     const auto project = newObjectFrom<api::Project>(request);
     orRefuse(checkStatus(project));
-    return answerWith(orRefuse(m_projects.create(request.call, project)), 201);
+    return respondWith(orRefuse(m_projects.create(request.call, project)), 201);
 }
 
 Response ProjectHandler::list(const Request &request) const
 {
     const auto page = orRefuse(pageRequestOf(request));
-    return answerWithPage(request, orRefuse(m_projects.list(request.call, page)));
+    return respondWithPage(request, orRefuse(m_projects.list(request.call, page)));
 }
 
 Response ProjectHandler::get(const Request &request) const
 {
-    return answerWith(orRefuse(m_projects.get(request.call, idOf(request))));
+    return respondWith(orRefuse(m_projects.get(request.call, idOf(request))));
 }
 
 Response ProjectHandler::setStatus(const Request &request) const

@@ -38,7 +38,7 @@ core::Failure notCovered(const QString &what)
 
 /// Returns the scopes of all project.edit grants. Empty if the API token does not include
 /// project.edit.
-std::vector<Scope> editScopes(const Identity &identity)
+std::vector<Scope> editScopes(const Caller &identity)
 {
     const QString &edit = model::permissions::projectEdit;
     std::vector<Scope> scopes;
@@ -67,7 +67,7 @@ bool editsEnvironment(const Scope &scope, const QUuid &projectId, const QString 
 
 /// Returns the place of the target. Its prefix stands for all refs that begin with it. The
 /// environment does not own it before it claims it.
-Place placeOf(const EnvironmentClaim &claim)
+ScopeTarget placeOf(const EnvironmentClaim &claim)
 {
     return {.projectId = claim.projectId,
             .environment = claim.environment,
@@ -90,14 +90,14 @@ bool drawsFrom(const EnvironmentTarget &wanted, const EnvironmentTarget &claimed
            wanted.secretRefPrefix.startsWith(claimed.secretRefPrefix);
 }
 
-QString faultOfMount(const EnvironmentTarget &target)
+QString validateMount(const EnvironmentTarget &target)
 {
     if (target.providerType != "vault"_L1)
         return u"must be left out: only the provider type vault has mounts"_s;
-    return faultOfMountPath(*target.kvMount);
+    return validateMountPath(*target.kvMount);
 }
 
-QString faultOfPrefix(const EnvironmentTarget &target)
+QString validatePrefix(const EnvironmentTarget &target)
 {
     // A target may claim a whole cluster or mount. Without either, an empty prefix would claim all
     // secrets of a provider type, probably by mistake.
@@ -105,12 +105,12 @@ QString faultOfPrefix(const EnvironmentTarget &target)
         return target.clusterName || target.kvMount
                    ? QString()
                    : u"must not be empty unless cluster_name or kv_mount is set"_s;
-    return faultOfRefPrefix(target.secretRefPrefix, target.providerType);
+    return validateRefPrefix(target.secretRefPrefix, target.providerType);
 }
 
 } // namespace
 
-std::vector<Scope> scopesOf(const Identity &identity)
+std::vector<Scope> scopesOf(const Caller &identity)
 {
     std::vector<Scope> scopes;
     for (const Grant &grant : identity.grants) {
@@ -141,7 +141,7 @@ bool maySeeEnvironment(const std::vector<Scope> &scopes, const QUuid &projectId,
     });
 }
 
-core::Result<void> checkMayEditProject(const Identity &identity, const QUuid &projectId)
+core::Result<void> checkMayEditProject(const Caller &identity, const QUuid &projectId)
 {
     for (const Scope &scope : editScopes(identity)) {
         if (isWithin(scope, {projectKey}) && leavesRoom(scope, projectKey, idText(projectId)))
@@ -150,7 +150,7 @@ core::Result<void> checkMayEditProject(const Identity &identity, const QUuid &pr
     return notCovered(u"project"_s);
 }
 
-core::Result<void> checkMayEditEnvironment(const Identity &identity, const QUuid &projectId,
+core::Result<void> checkMayEditEnvironment(const Caller &identity, const QUuid &projectId,
                                            const QString &name)
 {
     for (const Scope &scope : editScopes(identity)) {
@@ -160,7 +160,7 @@ core::Result<void> checkMayEditEnvironment(const Identity &identity, const QUuid
     return notCovered(u"environment"_s);
 }
 
-core::Result<void> checkMayChangeType(const Identity &identity, api::EnvironmentType from,
+core::Result<void> checkMayChangeType(const Caller &identity, api::EnvironmentType from,
                                       api::EnvironmentType to)
 {
     if (from != api::EnvironmentType::Prod || to == from ||
@@ -190,10 +190,10 @@ core::Result<void> checkTargets(const std::vector<EnvironmentTarget> &targets,
             judge(u"provider_type"_s, core::unknownWord(u"provider type", target.providerType,
                                                         api::providerTypeNames()));
         if (target.clusterName)
-            judge(u"cluster_name"_s, faultOfClusterName(*target.clusterName));
+            judge(u"cluster_name"_s, validateClusterName(*target.clusterName));
         if (target.kvMount)
-            judge(u"kv_mount"_s, faultOfMount(target));
-        judge(u"secret_ref_prefix"_s, faultOfPrefix(target));
+            judge(u"kv_mount"_s, validateMount(target));
+        judge(u"secret_ref_prefix"_s, validatePrefix(target));
     }
     if (!error.details.empty())
         return core::failure(std::move(error));
@@ -206,11 +206,11 @@ core::Result<void> checkTargets(const std::vector<EnvironmentTarget> &targets,
     return {};
 }
 
-core::Result<void> checkMayClaim(const Identity &identity, const EnvironmentClaim &wanted,
+core::Result<void> checkMayClaim(const Caller &identity, const EnvironmentClaim &wanted,
                                  const std::vector<EnvironmentClaim> &claims)
 {
     const std::vector<Scope> scopes = editScopes(identity);
-    const Place place = placeOf(wanted);
+    const ScopeTarget place = placeOf(wanted);
     // A claim brings secrets to everybody with a role for the environment. Without a mount, it is
     // for those in all mounts, which no limited grant covers.
     const bool isForAllMounts =

@@ -16,7 +16,7 @@ namespace sb::domain {
 
 /// Returns the scopes of all grants that apply to the identity. A user whose grants are all limited
 /// to some projects or environments sees only those.
-std::vector<Scope> scopesOf(const Identity &identity);
+std::vector<Scope> scopesOf(const Caller &identity);
 
 /// Return whether one of the scopes applies to the project or environment.
 bool maySeeProject(const std::vector<Scope> &scopes, const QUuid &projectId);
@@ -25,13 +25,13 @@ bool maySeeEnvironment(const std::vector<Scope> &scopes, const QUuid &projectId,
 
 /// Fails with 403 missing_permission unless the identity holds project.edit globally or for exactly
 /// this project.
-core::Result<void> checkMayEditProject(const Identity &identity, const QUuid &projectId);
+core::Result<void> checkMayEditProject(const Caller &identity, const QUuid &projectId);
 /// Same as above, but a project.edit for this environment is enough.
-core::Result<void> checkMayEditEnvironment(const Identity &identity, const QUuid &projectId,
+core::Result<void> checkMayEditEnvironment(const Caller &identity, const QUuid &projectId,
                                            const QString &name);
 /// Fails with 403 missing_permission if an environment would leave production, and so its rules,
 /// and the identity may not edit policies.
-core::Result<void> checkMayChangeType(const Identity &identity, api::EnvironmentType from,
+core::Result<void> checkMayChangeType(const Caller &identity, api::EnvironmentType from,
                                       api::EnvironmentType to);
 
 /// Checks the targets of an environment; at most 1,000 are allowed. Fails with 422 invalid_value
@@ -47,7 +47,7 @@ core::Result<void> checkTargets(const std::vector<api::EnvironmentTarget> &targe
 /// - The target lies within an existing claim, and the user may edit every environment that it
 /// takes locations from.
 /// `claims` are the existing claims of all environments.
-core::Result<void> checkMayClaim(const Identity &identity, const EnvironmentClaim &wanted,
+core::Result<void> checkMayClaim(const Caller &identity, const EnvironmentClaim &wanted,
                                  const std::vector<EnvironmentClaim> &claims);
 
 } // namespace sb::domain

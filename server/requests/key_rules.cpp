@@ -76,7 +76,7 @@ core::Result<api::GeneratedValue> checkGenerated(const api::GeneratedValue &want
 {
     constexpr int shortest = 8;
     constexpr int longest = 1024;
-    constexpr qsizetype leastCharacters = 10;
+    constexpr qsizetype minCharacters = 10;
     const auto refuseMember = [&](const QString &member, const QString &why) {
         return refuse(why, pointer + u"/generate/"_s + member);
     };
@@ -95,7 +95,7 @@ core::Result<api::GeneratedValue> checkGenerated(const api::GeneratedValue &want
     const QSet<QChar> different(alphabet.begin(), alphabet.end());
     if (different.size() != alphabet.size())
         return refuseMember(u"alphabet"_s, u"must not have the same character twice"_s);
-    if (alphabet.size() < leastCharacters)
+    if (alphabet.size() < minCharacters)
         return refuseMember(u"alphabet"_s, u"must have at least 10 characters"_s);
     return checked;
 }

@@ -12,7 +12,7 @@ namespace sb::storage {
 /// tells whether there are others.
 inline const QString quorumColumn =
     QStringLiteral("CASE WHEN r.further_groups <> '[]' THEN sb_quorum(r, %1) END AS quorum")
-        .arg(domain::mostNamedOfGroup + 1);
+        .arg(domain::maxNamedOfGroup + 1);
 
 /// Reads that column. Returns nothing for a request with one group.
 [[nodiscard]] std::optional<api::Quorum> quorumFrom(const Row &row, bool isPending);

@@ -30,7 +30,7 @@ private:
 
     const UnitOfWork &m_unitOfWork;
     storage::AccessRequestRepository m_requests;
-    storage::SyncJobRepository m_jobs;
+    storage::JobRepository m_jobs;
     storage::SecretWrapRepository m_wraps;
 };
 

@@ -84,7 +84,7 @@ Response RequestHandler::answerWithoutApprovals(domain::AccessRequest request, i
 {
     request.approvals.reset();
     request.url = api::requestUrl(m_pagesUrl, request.id);
-    return answerWith(request, status);
+    return respondWith(request, status);
 }
 
 Response RequestHandler::submit(const Request &request, domain::RequestType type) const
@@ -116,14 +116,14 @@ Response RequestHandler::list(const Request &request) const
     auto found = orRefuse(m_services.query.list(request.call, filter, page));
     for (api::AccessRequest &item : found.items)
         item.url = api::requestUrl(m_pagesUrl, item.id);
-    return answerWithPage(request, found);
+    return respondWithPage(request, found);
 }
 
 Response RequestHandler::get(const Request &request) const
 {
     auto found = orRefuse(m_services.query.get(request.call, idOf(request)));
     found.url = api::requestUrl(m_pagesUrl, found.id);
-    return answerWith(found);
+    return respondWith(found);
 }
 
 Response RequestHandler::approve(const Request &request) const
@@ -166,7 +166,7 @@ Response RequestHandler::cancel(const Request &request) const
 
 Response RequestHandler::explain(const Request &request) const
 {
-    return answerWith(orRefuse(m_services.explainer.explain(request.call, idOf(request))));
+    return respondWith(orRefuse(m_services.explainer.explain(request.call, idOf(request))));
 }
 
 Response RequestHandler::timeline(const Request &request) const
@@ -176,7 +176,7 @@ Response RequestHandler::timeline(const Request &request) const
         orRefuse(keyPageRequestOf(request, {domain::KeyKind::Integer, domain::KeyKind::Integer}));
     // Almost every request's timeline fits one page of the largest size.
     if (!request.queryText(names::limit))
-        page.limit = longestPage;
+        page.limit = maxPageSize;
     return pageResponse(request, orRefuse(m_services.timeline.page(request.call, id, page)),
                         writeEvent);
 }

@@ -7,13 +7,13 @@ using namespace Qt::StringLiterals;
 
 namespace sb::domain {
 
-bool seesOwnRequests(const Identity &user)
+bool seesOwnRequests(const Caller &user)
 {
     return user.mayUse(model::permissions::secretRequest) ||
            user.mayUse(model::permissions::secretApprove);
 }
 
-bool maySee(const Identity &user, const AccessRequest &request)
+bool maySee(const Caller &user, const AccessRequest &request)
 {
     const bool isUser = user.kind == IdentityKind::Person || user.kind == IdentityKind::Service;
     return isUser &&
@@ -24,7 +24,7 @@ bool maySee(const Identity &user, const AccessRequest &request)
              holdsEmergencyRole(user, request)));
 }
 
-core::Result<void> checkMayRequest(const Identity &user, const Place &place)
+core::Result<void> checkMayRequest(const Caller &user, const ScopeTarget &place)
 {
     if (!holdsFor(user, model::permissions::secretRequest, place))
         return core::failure(core::ErrorCode::MissingPermission,
@@ -32,7 +32,7 @@ core::Result<void> checkMayRequest(const Identity &user, const Place &place)
     return {};
 }
 
-core::Result<void> checkActsAsRequester(const Identity &user)
+core::Result<void> checkActsAsRequester(const Caller &user)
 {
     if (!user.mayUse(model::permissions::secretRequest))
         return core::failure(core::ErrorCode::MissingPermission,
@@ -40,7 +40,7 @@ core::Result<void> checkActsAsRequester(const Identity &user)
     return {};
 }
 
-bool maySeeRollout(const Identity &user, const QUuid &requesterId)
+bool maySeeRollout(const Caller &user, const QUuid &requesterId)
 {
     return user.id == requesterId && checkActsAsRequester(user);
 }

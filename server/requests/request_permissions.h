@@ -9,22 +9,22 @@
 namespace sb::domain {
 
 /// False for an API token whose permissions have nothing to do with requests.
-bool seesOwnRequests(const Identity &user);
+bool seesOwnRequests(const Caller &user);
 
 /// Returns whether the user may see the request. The requester may. So may a holder of
 /// request.read_all, or of a secret.approve that covers the request. A holder of its emergency role
 /// may while it is pending, or after using it. Routes return 404 for all others.
-bool maySee(const Identity &user, const AccessRequest &request);
+bool maySee(const Caller &user, const AccessRequest &request);
 
 /// Fails with 403 missing_permission unless a secret.request grant of the user covers the place.
-core::Result<void> checkMayRequest(const Identity &user, const Place &place);
+core::Result<void> checkMayRequest(const Caller &user, const ScopeTarget &place);
 
 /// Checks that an API token includes secret.request. Without it, the token may not use the
 /// requester's rights on existing requests. Fails with 403 missing_permission.
-core::Result<void> checkActsAsRequester(const Identity &user);
+core::Result<void> checkActsAsRequester(const Caller &user);
 
 /// Returns whether the user may see the rollout of a patch. Only the requester may. Every route
 /// that returns rollouts uses this rule.
-bool maySeeRollout(const Identity &user, const QUuid &requesterId);
+bool maySeeRollout(const Caller &user, const QUuid &requesterId);
 
 } // namespace sb::domain

@@ -70,7 +70,7 @@ core::Result<void> checkCanBeEnded(const AccessRequest &request, const ValueTrac
     return {};
 }
 
-core::Result<void> checkMayCancel(const AccessRequest &request, const Identity &actor)
+core::Result<void> checkMayCancel(const AccessRequest &request, const Caller &actor)
 {
     const bool isUser = actor.kind == IdentityKind::Person || actor.kind == IdentityKind::Service;
     if (!isUser || actor.id != request.requesterId)

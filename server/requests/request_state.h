@@ -20,6 +20,6 @@ bool mayTransition(RequestType type, RequestStatus from, RequestStatus to);
 core::Result<void> checkCanBeEnded(const AccessRequest &request, const ValueTraces &values);
 
 /// Fails with 403 forbidden unless the caller is the requester.
-core::Result<void> checkMayCancel(const AccessRequest &request, const Identity &actor);
+core::Result<void> checkMayCancel(const AccessRequest &request, const Caller &actor);
 
 } // namespace sb::domain

@@ -76,7 +76,8 @@ EndedRequests endRequestsOfDisabled(Transaction &tx, const QUuid &userId)
     EndedRequests ended;
     std::vector<AuditEvent> accessEvents;
     const auto endAccesses = [&] {
-        for (const QUuid &id : storage::AccessRepository().listRunning(tx, userId, std::nullopt)) {
+        for (const QUuid &id :
+             storage::TimedAccessRepository().listRunning(tx, userId, std::nullopt)) {
             for (AuditEvent &event : RequestStop().endAccess(
                      tx, storage::AccessRequestRepository().find(tx, id).value(),
                      AccessEnder::Disabling))

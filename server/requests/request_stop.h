@@ -45,9 +45,9 @@ public:
     endAccess(storage::Transaction &tx, const domain::AccessRequest &first, AccessEnder by) const;
 
 private:
-    storage::AccessRepository m_accesses;
+    storage::TimedAccessRepository m_accesses;
     storage::AccessRequestRepository m_requests;
-    storage::SyncJobRepository m_jobs;
+    storage::JobRepository m_jobs;
     storage::SecretWrapRepository m_wraps;
 };
 

@@ -8,7 +8,7 @@
 
 namespace sb::services {
 
-storage::RequestViewer viewerOf(const domain::Identity &identity)
+storage::RequestViewer viewerOf(const domain::Caller &identity)
 {
     using namespace model::permissions;
     storage::RequestViewer viewer{.userId =
@@ -29,14 +29,14 @@ storage::RequestViewer viewerOf(const domain::Identity &identity)
 }
 
 core::Result<domain::AccessRequest> ifVisible(std::optional<domain::AccessRequest> request,
-                                              const domain::Identity &viewer)
+                                              const domain::Caller &viewer)
 {
     if (!request || !domain::maySee(viewer, *request))
         return notVisible(u"request");
     return std::move(*request);
 }
 
-storage::RequestViewer rolloutViewerOf(const domain::Identity &identity)
+storage::RequestViewer rolloutViewerOf(const domain::Caller &identity)
 {
     // The null ID matches no requester.
     return {.userId = domain::checkActsAsRequester(identity) ? identity.id : QUuid()};

@@ -9,13 +9,13 @@ namespace sb::services {
 
 /// Returns what the identity may see and vote on, limited by its token. Service accounts cannot
 /// vote.
-storage::RequestViewer viewerOf(const domain::Identity &identity);
+storage::RequestViewer viewerOf(const domain::Caller &identity);
 
 /// Returns the request, or NotFound if there is none or the viewer may not see it.
 core::Result<domain::AccessRequest> ifVisible(std::optional<domain::AccessRequest> request,
-                                              const domain::Identity &viewer);
+                                              const domain::Caller &viewer);
 
 /// Selects the requests whose rollout the identity may see (domain::maySeeRollout).
-storage::RequestViewer rolloutViewerOf(const domain::Identity &identity);
+storage::RequestViewer rolloutViewerOf(const domain::Caller &identity);
 
 } // namespace sb::services

@@ -63,7 +63,7 @@ std::vector<AccessRequest> alikeRequests(const AccessRequest &chosen,
         }
     }
     std::stable_sort(found.begin(), found.end(), isOlder);
-    found.resize(std::min<std::size_t>(found.size(), mostAtOnce - 1));
+    found.resize(std::min<std::size_t>(found.size(), maxAtOnce - 1));
     found.insert(std::lower_bound(found.begin(), found.end(), &chosen, isOlder), &chosen);
     std::vector<AccessRequest> alike;
     alike.reserve(found.size());

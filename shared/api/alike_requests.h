@@ -9,7 +9,7 @@
 namespace sb::api {
 
 /// Nobody reads a longer list before confirming it.
-inline constexpr int mostAtOnce = 50;
+inline constexpr int maxAtOnce = 50;
 
 /// Returns one sentence with the reason why `request` cannot be decided together with `first`.
 /// Empty if it can. `first` must pass this check with itself, too.

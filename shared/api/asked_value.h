@@ -5,7 +5,7 @@
 
 namespace sb::api {
 
-inline constexpr qsizetype longestAskNote = 500;
+inline constexpr qsizetype maxAskNoteLength = 500;
 
 /// Whom a requester asks for a value.
 struct ValueAsk

@@ -47,7 +47,7 @@ struct DryRunInput
 };
 
 /// The response that a call would get.
-struct DryRunAnswer
+struct DryRunResponse
 {
     static constexpr QLatin1StringView schemaName{"DryRunAnswer"};
 
@@ -56,15 +56,15 @@ struct DryRunAnswer
 
     static constexpr auto fields()
     {
-        return FieldList{field("status", &DryRunAnswer::status).readable(),
-                         field("body", &DryRunAnswer::body).readableIfSet()};
+        return FieldList{field("status", &DryRunResponse::status).readable(),
+                         field("body", &DryRunResponse::body).readableIfSet()};
     }
 };
 
 struct DryRun
 {
     /// In the order of the calls. Shorter than their list if the time was not sufficient.
-    std::vector<DryRunAnswer> answers = {};
+    std::vector<DryRunResponse> answers = {};
     /// Everything that the policy lint would report after the calls. Absent if the caller may not
     /// run the lint, or if a call has no answer.
     std::optional<std::vector<LintFinding>> findings = {};

@@ -169,7 +169,7 @@ struct AgentCount
 struct Explanation
 {
     Location location = {};
-    Belonging targetScope = {};
+    ProjectEnvironment targetScope = {};
     /// nullopt: the default workflow applies.
     std::optional<AppliedPolicy> policy = {};
     /// nullopt: no workflow applies, and the server would reject the request.

@@ -41,20 +41,21 @@ constexpr WordTable<EnvironmentType, 5> wordsOf(EnvironmentType)
 }
 
 /// The project and environment that a secret belongs to.
-struct Belonging
+struct ProjectEnvironment
 {
     std::optional<QUuid> projectId = {};
     std::optional<QString> environment = {};
     /// Only servers set it.
     std::optional<Word<EnvironmentType>> environmentType = {};
 
-    bool operator==(const Belonging &) const = default;
+    bool operator==(const ProjectEnvironment &) const = default;
 
     static constexpr auto fields()
     {
-        return FieldList{field("project_id", &Belonging::projectId).readable(),
-                         field("environment", &Belonging::environment).readable(),
-                         field("environment_type", &Belonging::environmentType).readableIfSet()};
+        return FieldList{
+            field("project_id", &ProjectEnvironment::projectId).readable(),
+            field("environment", &ProjectEnvironment::environment).readable(),
+            field("environment_type", &ProjectEnvironment::environmentType).readableIfSet()};
     }
 };
 

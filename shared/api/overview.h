@@ -6,23 +6,23 @@
 namespace sb::api {
 
 /// Requests that wait for a decision.
-struct PendingFigures
+struct PendingStats
 {
     int count = 0;
     /// When the oldest one was submitted. Absent if there is none.
     std::optional<core::Timestamp> oldestAt = {};
 
-    bool operator==(const PendingFigures &) const = default;
+    bool operator==(const PendingStats &) const = default;
 
     static constexpr auto fields()
     {
-        return FieldList{field("count", &PendingFigures::count).readable(),
-                         field("oldest_at", &PendingFigures::oldestAt).readableIfSet()};
+        return FieldList{field("count", &PendingStats::count).readable(),
+                         field("oldest_at", &PendingStats::oldestAt).readableIfSet()};
     }
 };
 
 /// Number of requests that were submitted on one day, by their current status.
-struct DayFigures
+struct DayStats
 {
     /// `2026-05-30`
     QString day = {};
@@ -34,7 +34,7 @@ struct DayFigures
     int expired = 0;
     int cancelled = 0;
 
-    bool operator==(const DayFigures &) const = default;
+    bool operator==(const DayStats &) const = default;
 
     [[nodiscard]] int &operator[](RequestStatus status)
     {
@@ -59,7 +59,7 @@ struct DayFigures
 
     static constexpr auto fields()
     {
-        using D = DayFigures;
+        using D = DayStats;
         return FieldList{field("day", &D::day).readable(),
                          field("pending", &D::pending).readable(),
                          field("approved", &D::approved).readable(),
@@ -72,49 +72,49 @@ struct DayFigures
 };
 
 /// Number of requests that took a similar time.
-struct DurationFigures
+struct DurationStats
 {
     /// Upper limit, exclusive. The lower limit is that of the previous element. Absent for the
     /// longest durations.
     std::optional<int> belowSeconds = {};
     int count = 0;
 
-    bool operator==(const DurationFigures &) const = default;
+    bool operator==(const DurationStats &) const = default;
 
     static constexpr auto fields()
     {
-        return FieldList{field("count", &DurationFigures::count).readable(),
-                         field("below_seconds", &DurationFigures::belowSeconds).readableIfSet()};
+        return FieldList{field("count", &DurationStats::count).readable(),
+                         field("below_seconds", &DurationStats::belowSeconds).readableIfSet()};
     }
 };
 
 /// Number of agents by status.
-struct AgentFigures
+struct AgentStats
 {
     int active = 0;
     int stale = 0;
     int revoked = 0;
 
-    bool operator==(const AgentFigures &) const = default;
+    bool operator==(const AgentStats &) const = default;
 
     static constexpr auto fields()
     {
-        return FieldList{field("active", &AgentFigures::active).readable(),
-                         field("stale", &AgentFigures::stale).readable(),
-                         field("revoked", &AgentFigures::revoked).readable()};
+        return FieldList{field("active", &AgentStats::active).readable(),
+                         field("stale", &AgentStats::stale).readable(),
+                         field("revoked", &AgentStats::revoked).readable()};
     }
 };
 
 struct Overview
 {
-    PendingFigures pending = {};
+    PendingStats pending = {};
     /// Oldest first. The last one is today.
-    std::vector<DayFigures> days = {};
+    std::vector<DayStats> days = {};
     /// Time from submission to the end, of the days' requests that were executed, failed or were
     /// rejected. Shortest first.
-    std::vector<DurationFigures> durations = {};
+    std::vector<DurationStats> durations = {};
     /// Absent for callers who may not list agents.
-    std::optional<AgentFigures> agents = {};
+    std::optional<AgentStats> agents = {};
 
     bool operator==(const Overview &) const = default;
 

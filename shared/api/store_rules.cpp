@@ -38,7 +38,7 @@ bool isKubernetesNamespace(const QString &name)
     return form.match(name).hasMatch();
 }
 
-QString faultOfStoreName(QStringView providerType, const QString &name)
+QString validateStoreName(QStringView providerType, const QString &name)
 {
     if (providerType == u"kubernetes") {
         if (!isKubernetesNamespace(name.section(u'/', 0, 0)) ||
@@ -59,7 +59,7 @@ QString faultOfStoreName(QStringView providerType, const QString &name)
     return {};
 }
 
-QString faultOfStoreKey(QStringView providerType, const QString &key)
+QString validateStoreKey(QStringView providerType, const QString &key)
 {
     static const QRegularExpression form(u"\\A(?!\\.\\.|\\.\\z)[A-Za-z0-9._-]{1,253}\\z"_s);
     if (providerType != u"kubernetes" || form.match(key).hasMatch())
@@ -68,7 +68,7 @@ QString faultOfStoreKey(QStringView providerType, const QString &key)
            "“_”."_s.arg(core::quoted(key));
 }
 
-QString faultOfJsonValue(const QString &key, const core::SecretBytes &value)
+QString validateJsonValue(const QString &key, const core::SecretBytes &value)
 {
     QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
     QString text = decoder(core::viewOf(value));
@@ -80,15 +80,15 @@ QString faultOfJsonValue(const QString &key, const core::SecretBytes &value)
                     "JSON. Encode a binary file in base64."_s.arg(core::quoted(key));
 }
 
-QString faultOfStoreValue(QStringView providerType, const QString &key,
-                          const core::SecretBytes &value, qsizetype keyCount)
+QString validateStoreValue(QStringView providerType, const QString &key,
+                           const core::SecretBytes &value, qsizetype keyCount)
 {
     const bool mayBeBytes = providerType == u"kubernetes" ||
                             (providerType == u"aws-sm" && key == keyOfPlainSecret && keyCount == 1);
-    return mayBeBytes ? QString() : faultOfJsonValue(key, value);
+    return mayBeBytes ? QString() : validateJsonValue(key, value);
 }
 
-std::optional<std::size_t> mostBytesOfSecret(QStringView providerType)
+std::optional<std::size_t> maxBytesOfSecret(QStringView providerType)
 {
     if (providerType == u"kubernetes")
         return std::size_t{1024} * 1024;

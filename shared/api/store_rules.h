@@ -32,20 +32,20 @@ inline constexpr QStringView typeWithWholeValues = u"aws-sm";
 [[nodiscard]] bool isKubernetesNamespace(const QString &name);
 
 /// Returns why the store cannot have a secret with this name. Empty: it can.
-[[nodiscard]] QString faultOfStoreName(QStringView providerType, const QString &name);
+[[nodiscard]] QString validateStoreName(QStringView providerType, const QString &name);
 
 /// Returns why no secret of the store can have this key. Empty: one can.
-[[nodiscard]] QString faultOfStoreKey(QStringView providerType, const QString &key);
+[[nodiscard]] QString validateStoreKey(QStringView providerType, const QString &key);
 
 /// Returns why a secret that is stored as JSON cannot have this value. Empty: it can.
-[[nodiscard]] QString faultOfJsonValue(const QString &key, const core::SecretBytes &value);
+[[nodiscard]] QString validateJsonValue(const QString &key, const core::SecretBytes &value);
 
 /// The same for a store, whose secrets need not all be JSON. The patch changes `keyCount` keys.
-[[nodiscard]] QString faultOfStoreValue(QStringView providerType, const QString &key,
-                                        const core::SecretBytes &value, qsizetype keyCount);
+[[nodiscard]] QString validateStoreValue(QStringView providerType, const QString &key,
+                                         const core::SecretBytes &value, qsizetype keyCount);
 
 /// Returns how many bytes all values of one secret can have. nullopt: the store's settings say it.
-[[nodiscard]] std::optional<std::size_t> mostBytesOfSecret(QStringView providerType);
+[[nodiscard]] std::optional<std::size_t> maxBytesOfSecret(QStringView providerType);
 
 /// True if the store keeps earlier versions of a secret, from which a change can be undone.
 [[nodiscard]] bool keepsVersions(QStringView providerType);

@@ -12,8 +12,8 @@ inline constexpr std::int64_t maxFreshLoginSeconds = 2'678'400;
 inline constexpr std::int64_t maxTtlSeconds = 3'153'600'000;
 inline constexpr std::int64_t usualApprovedTtlSeconds = 3'600;
 /// An access lasts from a minute to 7 days.
-inline constexpr std::int64_t leastAccessSeconds = 60;
-inline constexpr std::int64_t mostAccessSeconds = 604'800;
+inline constexpr std::int64_t minAccessSeconds = 60;
+inline constexpr std::int64_t maxAccessSecondsLimit = 604'800;
 
 struct Workflow
 {
@@ -128,7 +128,7 @@ struct Workflow
                 .readable()
                 .creatable()
                 .optionalToChange()
-                .between(0, mostAccessSeconds),
+                .between(0, maxAccessSecondsLimit),
             field("notification_channels", &Workflow::notificationChannels)
                 .readable()
                 .creatable()

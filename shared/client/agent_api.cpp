@@ -65,7 +65,7 @@ std::chrono::milliseconds leaseLeft(const HttpResponse &response, core::Timestam
     return std::max(left - std::chrono::seconds(1), std::chrono::milliseconds(0));
 }
 
-Answer<std::optional<std::chrono::seconds>> nextBeat(const HttpResponse &response)
+ApiResult<std::optional<std::chrono::seconds>> nextBeat(const HttpResponse &response)
 {
     const auto body = JsonDocument::parseObject(response.text());
     if (!body)
@@ -76,7 +76,7 @@ Answer<std::optional<std::chrono::seconds>> nextBeat(const HttpResponse &respons
     return std::chrono::seconds(std::min<std::int64_t>(seconds->toInteger(), 3600));
 }
 
-Answer<std::optional<ClaimedJob>> claimedJob(const HttpResponse &response)
+ApiResult<std::optional<ClaimedJob>> claimedJob(const HttpResponse &response)
 {
     if (response.status == 204)
         return std::nullopt;
@@ -105,7 +105,7 @@ Answer<std::optional<ClaimedJob>> claimedJob(const HttpResponse &response)
     return job;
 }
 
-Answer<QUuid> enrolledId(const HttpResponse &response)
+ApiResult<QUuid> enrolledId(const HttpResponse &response)
 {
     const auto body = JsonDocument::parseObject(response.text());
     if (!body)
@@ -117,7 +117,7 @@ Answer<QUuid> enrolledId(const HttpResponse &response)
     return id;
 }
 
-Answer<std::chrono::milliseconds> renewedLease(const HttpResponse &response)
+ApiResult<std::chrono::milliseconds> renewedLease(const HttpResponse &response)
 {
     const auto body = JsonDocument::parseObject(response.text());
     if (!body)
@@ -129,7 +129,7 @@ Answer<std::chrono::milliseconds> renewedLease(const HttpResponse &response)
     return expiresAt ? leaseLeft(response, *expiresAt) : std::chrono::milliseconds(unknownLease);
 }
 
-Answer<IssuedDek> issuedDek(const HttpResponse &response)
+ApiResult<IssuedDek> issuedDek(const HttpResponse &response)
 {
     const auto body = JsonDocument::parseObject(response.text());
     if (!body)
@@ -165,7 +165,7 @@ std::optional<crypto::SealedEnvelope> sealedFrom(const codec::JsonNode &node, Ob
                                   .ephemeralPublicKey = bytesOf(ephemeral)};
 }
 
-Answer<FetchedWrap> fetchedWrap(const HttpResponse &response)
+ApiResult<FetchedWrap> fetchedWrap(const HttpResponse &response)
 {
     const auto body = JsonDocument::parseObject(response.text());
     if (!body)
@@ -236,7 +236,7 @@ void AgentApi::send(ApiCall call, QObject *context, ApiCallback<T> callback, Rea
         "X-Agent-Secret"_ba,
         QByteArray(m_secret.view().data(), static_cast<qsizetype>(m_secret.size())));
     m_channel.call(call, context,
-                   [callback = std::move(callback), read](Answer<HttpResponse> answer) {
+                   [callback = std::move(callback), read](ApiResult<HttpResponse> answer) {
                        if (answer)
                            callback(read(*answer));
                        else
@@ -263,8 +263,8 @@ void AgentApi::enroll(HttpClient &client, const QUrl &server, const core::Secret
                .path = contract::pathOf(routes::agentEnroll),
                .body = json.take(),
                .timeout = shortCall},
-              context, [callback = std::move(callback)](Answer<HttpResponse> answer) {
-                  callback(answer ? enrolledId(*answer) : Answer<QUuid>(noAnswer(answer)));
+              context, [callback = std::move(callback)](ApiResult<HttpResponse> answer) {
+                  callback(answer ? enrolledId(*answer) : ApiResult<QUuid>(noAnswer(answer)));
               });
 }
 

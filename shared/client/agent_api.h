@@ -142,7 +142,7 @@ struct SeenSecrets
     QStringList notListed = {};
 };
 
-template <typename T> using ApiCallback = std::function<void(Answer<T>)>;
+template <typename T> using ApiCallback = std::function<void(ApiResult<T>)>;
 
 class AgentApi
 {

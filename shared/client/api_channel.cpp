@@ -29,19 +29,19 @@ void ApiChannel::call(const ApiCall &call, QObject *context, HttpCallback callba
                         .largestAnswer = largestAnswer};
     request.headers.emplace_back("X-Request-Id"_ba, requestId.toLatin1());
     request.headers.emplace_back("Accept"_ba, "application/json"_ba);
-    m_client.send(
-        request, context, [requestId, callback = std::move(callback)](Answer<HttpResponse> answer) {
-            if (answer && (answer->status < 200 || answer->status >= 300)) {
-                answer =
-                    noAnswer(answer->status >= 400
-                                 ? refusalOf(*answer)
-                                 : ApiError::malformed(u"The server sent an unexpected response."_s,
-                                                       answer->status));
-            }
-            if (!answer && answer.error().correlationId.isEmpty())
-                answer.error().correlationId = requestId;
-            callback(std::move(answer));
-        });
+    m_client.send(request, context,
+                  [requestId, callback = std::move(callback)](ApiResult<HttpResponse> answer) {
+                      if (answer && (answer->status < 200 || answer->status >= 300)) {
+                          answer = noAnswer(answer->status >= 400
+                                                ? refusalOf(*answer)
+                                                : ApiError::malformed(
+                                                      u"The server sent an unexpected response."_s,
+                                                      answer->status));
+                      }
+                      if (!answer && answer.error().correlationId.isEmpty())
+                          answer.error().correlationId = requestId;
+                      callback(std::move(answer));
+                  });
 }
 
 } // namespace sb::client

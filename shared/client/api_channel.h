@@ -17,7 +17,7 @@ struct ApiCall
 };
 
 /// Reads an answer whose body does not matter.
-[[nodiscard]] inline Answer<void> noContent(const HttpResponse &)
+[[nodiscard]] inline ApiResult<void> noContent(const HttpResponse &)
 {
     return {};
 }

@@ -10,7 +10,7 @@ using core::ErrorCode;
 
 namespace {
 
-constexpr qsizetype longestQuotedText = 500;
+constexpr qsizetype maxQuotedTextLength = 500;
 
 ErrorCode codeOfStatus(int status)
 {
@@ -71,7 +71,8 @@ void readProblem(const HttpResponse &response, ApiError &refusal)
     const codec::JsonNode root = document->root();
     const auto textOf = [](const codec::JsonNode &object, QStringView name) {
         const auto member = object.member(name);
-        return member && member->isString() ? member->toText().left(longestQuotedText) : QString();
+        return member && member->isString() ? member->toText().left(maxQuotedTextLength)
+                                            : QString();
     };
     refusal.codeName = textOf(root, u"error");
     if (const auto code = core::errorCodeFromName(refusal.codeName))

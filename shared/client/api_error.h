@@ -56,13 +56,13 @@ struct ApiError
 [[nodiscard]] ApiError refusalOf(const HttpResponse &response);
 
 /// A value or an ApiError. Code that ignores an Answer does not compile.
-template <typename T> class [[nodiscard]] Answer : public tl::expected<T, ApiError>
+template <typename T> class [[nodiscard]] ApiResult : public tl::expected<T, ApiError>
 {
 public:
     using Base = tl::expected<T, ApiError>;
     using Base::Base;
 
-    Answer(Base base) : Base(std::move(base)) {}
+    ApiResult(Base base) : Base(std::move(base)) {}
 };
 
 [[nodiscard]] inline tl::unexpected<ApiError> noAnswer(ApiError error)
@@ -71,7 +71,7 @@ public:
 }
 
 /// Forwards the error of a failed Answer, whatever its value type.
-template <typename T> [[nodiscard]] tl::unexpected<ApiError> noAnswer(const Answer<T> &failed)
+template <typename T> [[nodiscard]] tl::unexpected<ApiError> noAnswer(const ApiResult<T> &failed)
 {
     return tl::unexpected<ApiError>(failed.error());
 }

@@ -16,12 +16,12 @@ namespace sb::client {
 /// Calls `start(context, callback)` and runs a local event loop until the callback has run. A stop
 /// request through `stop` ends the call and returns Kind::Cancelled. T is the value's type.
 template <typename T, typename Start>
-Answer<T> await(Start &&start, const std::stop_token &stop = {})
+ApiResult<T> await(Start &&start, const std::stop_token &stop = {})
 {
     QEventLoop loop;
-    std::optional<Answer<T>> answer;
+    std::optional<ApiResult<T>> answer;
     QObject context;
-    std::forward<Start>(start)(&context, [&](Answer<T> given) {
+    std::forward<Start>(start)(&context, [&](ApiResult<T> given) {
         answer.emplace(std::move(given));
         loop.quit();
     });

@@ -20,8 +20,8 @@ namespace names = contract::query_names;
 namespace {
 
 constexpr std::size_t secretBytes = 32;
-constexpr qsizetype longestHead = 16 * 1024;
-constexpr qsizetype longestHostName = 100;
+constexpr qsizetype maxHeadLength = 16 * 1024;
+constexpr qsizetype maxHostNameLength = 100;
 
 QByteArray randomWord()
 {
@@ -71,7 +71,7 @@ QUrl BrowserLogin::address() const
     if (m_maxAge)
         query.emplace_back(names::maxAge, QString::number(*m_maxAge));
     query.emplace_back(names::program, m_program);
-    query.emplace_back(names::host, QSysInfo::machineHostName().left(longestHostName));
+    query.emplace_back(names::host, QSysInfo::machineHostName().left(maxHostNameLength));
     return QUrl(m_base + contract::pathOf(routes::oidcStart) + queryText(query), QUrl::StrictMode);
 }
 
@@ -95,8 +95,8 @@ void BrowserLogin::prove(const PeopleApi &api, const QString &code, QObject *con
 void BrowserLogin::read(QTcpSocket *socket)
 {
     QByteArray &head = m_heads[socket];
-    head += socket->read(longestHead - head.size());
-    if (!head.contains("\r\n\r\n") && head.size() < longestHead)
+    head += socket->read(maxHeadLength - head.size());
+    if (!head.contains("\r\n\r\n") && head.size() < maxHeadLength)
         return;
     const Arrival arrival = arrivalIn(head);
     // A program that ends after the signal must not take the page from the browser.

@@ -14,13 +14,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype longestName = 100;
-constexpr qsizetype mostNames = 5;
+constexpr qsizetype maxNameLength = 100;
+constexpr qsizetype maxNames = 5;
 
 QString shortened(const QString &name)
 {
     QString shown;
-    for (const QChar &letter : name.left(longestName)) {
+    for (const QChar &letter : name.left(maxNameLength)) {
         if (letter.isPrint())
             shown += letter;
     }
@@ -35,13 +35,13 @@ QString namesOf(const QSslCertificate &certificate)
         names.append(shortened(name));
     if (names.isEmpty())
         names.append(shortened(certificate.subjectDisplayName()));
-    if (names.size() > mostNames)
-        names = names.first(mostNames) << u"…"_s;
+    if (names.size() > maxNames)
+        names = names.first(maxNames) << u"…"_s;
     return names.join(u", "_s);
 }
 
 /// Describes a certificate of the chain that is expired or not yet valid. Empty if there is none.
-QString faultOfTime(const QSslCertificate &shown, const QSslError &error)
+QString validateTime(const QSslCertificate &shown, const QSslError &error)
 {
     const bool isOver = error.error() == QSslError::CertificateExpired;
     if (!isOver && error.error() != QSslError::CertificateNotYetValid)
@@ -66,7 +66,7 @@ QString certificateFault(const QSslCertificate &shown, const QList<QSslError> &e
                            [wanted](const QSslError &error) { return error.error() == wanted; });
     };
     for (const QSslError &error : errors) {
-        if (const QString fault = faultOfTime(shown, error); !fault.isEmpty())
+        if (const QString fault = validateTime(shown, error); !fault.isEmpty())
             return fault;
     }
     const bool isForAnother = has(QSslError::HostNameMismatch);

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// The server sends at least one line every 15 s.
-constexpr std::chrono::seconds longestSilence{45};
+constexpr std::chrono::seconds maxSilence{45};
 
 QUrl eventsOf(const QUrl &server)
 {
@@ -80,7 +80,7 @@ void EventStream::open()
         "Bearer " + QByteArray(m_token.view().data(), static_cast<qsizetype>(m_token.size())));
     if (!m_lastId.isEmpty())
         request.headers.emplace_back("Last-Event-ID"_ba, m_lastId.toUtf8());
-    m_stream = m_client.open(request, longestSilence);
+    m_stream = m_client.open(request, maxSilence);
     m_stream->setParent(this);
     connect(m_stream, &HttpStream::opened, this, [this] {
         m_isConnected = true;

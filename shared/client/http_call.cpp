@@ -150,7 +150,7 @@ void HttpCall::finish()
         end(response());
 }
 
-void HttpCall::end(Answer<HttpResponse> answer)
+void HttpCall::end(ApiResult<HttpResponse> answer)
 {
     m_deadline.stop();
     m_reply->disconnect(this);

@@ -30,7 +30,7 @@ inline constexpr char placeProperty[] = "sb_place";
 /// Returns an error if the reply failed because of its certificate.
 [[nodiscard]] std::optional<ApiError> certificateErrorOf(const QNetworkReply &reply);
 
-using HttpCallback = std::function<void(Answer<HttpResponse>)>;
+using HttpCallback = std::function<void(ApiResult<HttpResponse>)>;
 
 /// Deletes itself when the call is over. Lives in the thread of its client.
 class HttpCall : public QObject
@@ -52,7 +52,7 @@ private:
     void expire();
     void finish();
     void abandon();
-    void end(Answer<HttpResponse> answer);
+    void end(ApiResult<HttpResponse> answer);
     [[nodiscard]] HttpResponse response();
     [[nodiscard]] ApiError failure() const;
 

@@ -9,7 +9,7 @@ namespace sb::client {
 
 namespace {
 
-constexpr int longestRetryAfter = 3600;
+constexpr int maxRetryAfter = 3600;
 constexpr qint64 microsPerMillisecond = 1000;
 constexpr qint64 microsPerSecond = 1'000'000;
 
@@ -43,7 +43,7 @@ int HttpResponse::retryAfterSeconds() const
     bool isNumber = false;
     const qint64 seconds = value->trimmed().toLongLong(&isNumber);
     if (isNumber)
-        return static_cast<int>(std::clamp<qint64>(seconds, 0, longestRetryAfter));
+        return static_cast<int>(std::clamp<qint64>(seconds, 0, maxRetryAfter));
     const auto time = timeFrom(*value);
     if (!time)
         return 0;
@@ -51,7 +51,7 @@ int HttpResponse::retryAfterSeconds() const
     const auto now = serverTime().value_or(
         core::Timestamp{QDateTime::currentMSecsSinceEpoch() * microsPerMillisecond});
     const qint64 left = (time->micros - now.micros + microsPerSecond - 1) / microsPerSecond;
-    return static_cast<int>(std::clamp<qint64>(left, 0, longestRetryAfter));
+    return static_cast<int>(std::clamp<qint64>(left, 0, maxRetryAfter));
 }
 
 std::optional<core::Timestamp> HttpResponse::serverTime() const

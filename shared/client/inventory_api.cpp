@@ -97,7 +97,7 @@ void InventoryApi::secrets(const SecretFilter &filter, const PageRequest &page, 
         query.emplace_back(names::label, label);
     m_people.exchange(pageOf(contract::pathOf(routes::secrets), page, filters(query)), context,
                       [this, filter, page, context,
-                       callback = std::move(callback)](const Answer<DocumentAnswer> &answer) {
+                       callback = std::move(callback)](const ApiResult<DocumentResponse> &answer) {
                           if (!answer && isUnknownQuery(answer.error(), names::search))
                               return secrets(withoutSearch(filter), page, context, callback);
                           auto found = objectIn(answer, itemsFrom);

@@ -30,7 +30,7 @@ constexpr std::chrono::seconds passwordTimeout(60);
 
 /// Limit for JSON values in an answer. A page of 1,000 requests has tens of thousands. HttpClient
 /// limits the bytes.
-constexpr qsizetype mostValues = 2'000'000;
+constexpr qsizetype maxValues = 2'000'000;
 
 tl::unexpected<ApiError> malformed(const HttpResponse &response, const core::Error &why)
 {
@@ -48,34 +48,34 @@ QString nextCursorOf(const HttpResponse &response)
     return QUrlQuery(QUrl(link.sliced(1, end - 1))).queryItemValue(u"cursor"_s);
 }
 
-Answer<JsonAnswer> jsonAnswer(const HttpResponse &response)
+ApiResult<JsonResponse> jsonAnswer(const HttpResponse &response)
 {
-    JsonAnswer answer{.nextCursor = nextCursorOf(response),
-                      .isReplayed = response.header("idempotency-replayed") == "true"_ba};
+    JsonResponse answer{.nextCursor = nextCursorOf(response),
+                        .isReplayed = response.header("idempotency-replayed") == "true"_ba};
     if (response.status == 204)
         return answer;
-    const auto body = JsonDocument::parse(response.text(), mostValues);
+    const auto body = JsonDocument::parse(response.text(), maxValues);
     if (!body)
         return malformed(response, body.error());
     answer.value = body->root().toQJson();
     return answer;
 }
 
-Answer<DocumentAnswer> documentAnswer(const HttpResponse &response)
+ApiResult<DocumentResponse> documentAnswer(const HttpResponse &response)
 {
-    DocumentAnswer answer{.status = response.status,
-                          .nextCursor = nextCursorOf(response),
-                          .entityTag = response.header("etag").value_or(QByteArray())};
+    DocumentResponse answer{.status = response.status,
+                            .nextCursor = nextCursorOf(response),
+                            .entityTag = response.header("etag").value_or(QByteArray())};
     if (response.status == 204)
         return answer;
-    auto body = JsonDocument::parse(response.text(), mostValues);
+    auto body = JsonDocument::parse(response.text(), maxValues);
     if (!body)
         return malformed(response, body.error());
     answer.document = std::move(*body);
     return answer;
 }
 
-Answer<LoginSession> loginSession(const HttpResponse &response)
+ApiResult<LoginSession> loginSession(const HttpResponse &response)
 {
     const auto body = JsonDocument::parseObject(response.text());
     if (!body)
@@ -99,7 +99,7 @@ Answer<LoginSession> loginSession(const HttpResponse &response)
     return session;
 }
 
-Answer<RevealedValue> revealedValue(const HttpResponse &response)
+ApiResult<RevealedValue> revealedValue(const HttpResponse &response)
 {
     const auto body = JsonDocument::parseObject(response.text());
     if (!body)
@@ -164,7 +164,7 @@ void PeopleApi::callWithProof(const ApiCall &call, QObject *context, HttpCallbac
         call, context,
         [kept = std::make_shared<const KeptCall>(call), channel = m_channel,
          caller = QPointer<QObject>(context), request = m_proofRequest,
-         callback = std::move(callback)](Answer<HttpResponse> answer) {
+         callback = std::move(callback)](ApiResult<HttpResponse> answer) {
             if (answer || answer.error().error.code != core::ErrorCode::FreshLoginRequired)
                 return callback(std::move(answer));
             (*request)(answer.error(),
@@ -182,15 +182,15 @@ void PeopleApi::send(ApiCall call, QObject *context, PeopleCallback<T> callback,
 {
     if (!m_token.isEmpty())
         call.headers.emplace_back("Authorization"_ba, "Bearer " + viewOf(m_token).toByteArray());
-    callWithProof(
-        call, context,
-        [callback = std::move(callback), read, observer = m_observer](Answer<HttpResponse> answer) {
-            Answer<T> outcome = answer ? read(*answer) : noAnswer(answer);
-            if (*observer)
-                (*observer)({.error = outcome ? nullptr : &outcome.error(),
-                             .serverTime = answer ? answer->serverTime() : std::nullopt});
-            callback(std::move(outcome));
-        });
+    callWithProof(call, context,
+                  [callback = std::move(callback), read,
+                   observer = m_observer](ApiResult<HttpResponse> answer) {
+                      ApiResult<T> outcome = answer ? read(*answer) : noAnswer(answer);
+                      if (*observer)
+                          (*observer)({.error = outcome ? nullptr : &outcome.error(),
+                                       .serverTime = answer ? answer->serverTime() : std::nullopt});
+                      callback(std::move(outcome));
+                  });
     // `call.body` may hold secret values. It is shared with the transport, which wipes it after
     // sending.
 }
@@ -280,24 +280,24 @@ void PeopleApi::changePassword(const core::SecretBytes &current, const core::Sec
 }
 
 void PeopleApi::get(const QString &path, const Query &query, QObject *context,
-                    PeopleCallback<JsonAnswer> callback) const
+                    PeopleCallback<JsonResponse> callback) const
 {
-    send<JsonAnswer>({.path = path + queryText(query)}, context, std::move(callback), jsonAnswer);
+    send<JsonResponse>({.path = path + queryText(query)}, context, std::move(callback), jsonAnswer);
 }
 
 void PeopleApi::post(const QString &path, const QByteArray &body, const QString &idempotencyKey,
-                     QObject *context, PeopleCallback<JsonAnswer> callback) const
+                     QObject *context, PeopleCallback<JsonResponse> callback) const
 {
     ApiCall call{.method = "POST"_ba, .path = path, .body = body};
     if (!idempotencyKey.isEmpty())
         call.headers.emplace_back("Idempotency-Key"_ba, idempotencyKey.toLatin1());
-    send<JsonAnswer>(std::move(call), context, std::move(callback), jsonAnswer);
+    send<JsonResponse>(std::move(call), context, std::move(callback), jsonAnswer);
 }
 
 void PeopleApi::exchange(ApiCall call, QObject *context,
-                         PeopleCallback<DocumentAnswer> callback) const
+                         PeopleCallback<DocumentResponse> callback) const
 {
-    send<DocumentAnswer>(std::move(call), context, std::move(callback), documentAnswer);
+    send<DocumentResponse>(std::move(call), context, std::move(callback), documentAnswer);
 }
 
 void PeopleApi::reveal(const QUuid &requestId, const QUuid &wrapId, QObject *context,
@@ -309,15 +309,15 @@ void PeopleApi::reveal(const QUuid &requestId, const QUuid &wrapId, QObject *con
                        .path = contract::pathOf(routes::requestWrapConsume, requestId, wrapId),
                        .headers = {{"Connection"_ba, "close"_ba},
                                    {"Idempotency-Key"_ba, makeIdempotencyKey().toLatin1()}}};
-    revealUntil(QDeadlineTimer(revealPatience), 250ms, call, context, std::move(callback));
+    revealUntil(QDeadlineTimer(revealTimeout), 250ms, call, context, std::move(callback));
 }
 
 void PeopleApi::revealUntil(const QDeadlineTimer &end, std::chrono::milliseconds pause,
                             const ApiCall &call, QObject *context,
                             PeopleCallback<RevealedValue> callback) const
 {
-    auto take = [=, this, callback = std::move(callback)](Answer<RevealedValue> answer) {
-        constexpr std::chrono::milliseconds longestPause(4'000);
+    auto take = [=, this, callback = std::move(callback)](ApiResult<RevealedValue> answer) {
+        constexpr std::chrono::milliseconds maxPause(4'000);
         constexpr int badGateway = 502;
         constexpr int gatewayTimeout = 504;
         // In these cases, the server may have revealed the value.
@@ -328,7 +328,7 @@ void PeopleApi::revealUntil(const QDeadlineTimer &end, std::chrono::milliseconds
         if (!isLost || end.remainingTime() < pause.count())
             return callback(std::move(answer));
         QTimer::singleShot(pause, context, [=, this] {
-            revealUntil(end, std::min(pause * 2, longestPause), call, context, callback);
+            revealUntil(end, std::min(pause * 2, maxPause), call, context, callback);
         });
     };
     send<RevealedValue>(call, context, std::move(take), revealedValue);

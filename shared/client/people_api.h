@@ -28,7 +28,7 @@ struct LoginSession
     QString email = {};
 };
 
-struct JsonAnswer
+struct JsonResponse
 {
     QJsonValue value = {};
     /// Cursor of the next page. Empty on the last page.
@@ -38,7 +38,7 @@ struct JsonAnswer
 };
 
 /// A parsed answer for the typed clients, such as RequestApi.
-struct DocumentAnswer
+struct DocumentResponse
 {
     int status = 0;
     /// Empty for 204.
@@ -81,7 +81,7 @@ struct RequestDraft : api::AccessRequest
 
 using Query = std::vector<std::pair<QString, QString>>;
 
-template <typename T> using PeopleCallback = std::function<void(Answer<T>)>;
+template <typename T> using PeopleCallback = std::function<void(ApiResult<T>)>;
 
 /// Outcome of one call, for the observer of all calls.
 struct CallReport
@@ -93,7 +93,7 @@ struct CallReport
 };
 
 /// For this time, PeopleApi::reveal repeats a call that the server does not answer.
-inline constexpr std::chrono::seconds revealPatience{50};
+inline constexpr std::chrono::seconds revealTimeout{50};
 
 /// Asks the person to prove their identity again. Calls `done` at most once, with whether they did.
 using ProofRequest = std::function<void(const ApiError &why, std::function<void(bool)> done)>;
@@ -141,14 +141,14 @@ public:
 
     /// Sends a GET that returns JSON. `path` is an output of contract::pathOf.
     void get(const QString &path, const Query &query, QObject *context,
-             PeopleCallback<JsonAnswer> callback) const;
+             PeopleCallback<JsonResponse> callback) const;
     /// Sends a POST that returns JSON or nothing. `idempotencyKey` makes a retry safe. It is empty
     /// for routes that do not support it.
     void post(const QString &path, const QByteArray &body, const QString &idempotencyKey,
-              QObject *context, PeopleCallback<JsonAnswer> callback) const;
+              QObject *context, PeopleCallback<JsonResponse> callback) const;
 
     /// Sends any call that returns JSON or nothing. Adds the bearer token.
-    void exchange(ApiCall call, QObject *context, PeopleCallback<DocumentAnswer> callback) const;
+    void exchange(ApiCall call, QObject *context, PeopleCallback<DocumentResponse> callback) const;
 
     /// Works once per value: the server deletes the value afterwards. If the connection breaks, the
     /// call is repeated, because the server gives the same value again for a minute.

@@ -10,7 +10,7 @@ namespace routes = contract::routes;
 namespace {
 /// The environments of a project are shown together. This is the largest page that the server
 /// returns.
-constexpr int mostEnvironments = 1000;
+constexpr int maxEnvironments = 1000;
 } // namespace
 
 ProjectApi::ProjectApi(const PeopleApi &people)
@@ -25,7 +25,7 @@ ProjectApi::ProjectApi(const PeopleApi &people)
       environments(people,
                    [](const QUuid &projectId) {
                        return pageOf(contract::pathOf(routes::projectEnvironments, projectId),
-                                     {.limit = mostEnvironments});
+                                     {.limit = maxEnvironments});
                    }),
       allEnvironments(people, PagesAt{routes::environments}),
       environment(people, callAt(routes::environment)),

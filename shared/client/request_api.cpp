@@ -287,7 +287,7 @@ void RequestApi::goOnWithTimeline(const QUuid &id, Page<api::TimelineEvent> soFa
     const ApiCall call = pageOf(contract::pathOf(routes::requestTimeline, id),
                                 {.limit = 1000, .cursor = soFar.nextCursor});
     auto take = [this, id, context, soFar = std::move(soFar),
-                 callback = std::move(callback)](Answer<Page<api::TimelineEvent>> page) mutable {
+                 callback = std::move(callback)](ApiResult<Page<api::TimelineEvent>> page) mutable {
         if (!page)
             return callback(std::move(page));
         soFar.items.insert(soFar.items.end(), std::make_move_iterator(page->items.begin()),
@@ -309,7 +309,7 @@ void RequestApi::approve(const QUuid &id, const ApprovalVote &vote, const KeyTex
         json.field(seenApprovalsMember, *vote.seenApprovals);
     json.endObject();
     auto take = [this, id, vote, key, context,
-                 callback = std::move(callback)](Answer<api::AccessRequest> answer) {
+                 callback = std::move(callback)](ApiResult<api::AccessRequest> answer) {
         if (answer || !vote.seenApprovals || !isUnknownMember(answer.error(), seenApprovalsMember))
             return callback(std::move(answer));
         approve(id, {.comment = vote.comment}, key, context, callback);

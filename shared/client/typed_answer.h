@@ -59,7 +59,7 @@ private:
 /// Adapts a callback that needs no value.
 template <typename T> PeopleCallback<T> withoutValue(PeopleCallback<void> callback)
 {
-    return [callback = std::move(callback)](Answer<T> answer) {
+    return [callback = std::move(callback)](ApiResult<T> answer) {
         if (!answer)
             return callback(noAnswer(answer));
         callback({});

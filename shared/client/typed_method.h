@@ -19,7 +19,8 @@ namespace sb::client {
 template <typename T> using ReadObject = core::Result<T> (*)(const codec::JsonNode &);
 
 /// Converts the JSON object of an answer.
-template <typename T> Answer<T> objectIn(const Answer<DocumentAnswer> &answer, ReadObject<T> read)
+template <typename T>
+ApiResult<T> objectIn(const ApiResult<DocumentResponse> &answer, ReadObject<T> read)
 {
     if (!answer)
         return noAnswer(answer);
@@ -35,7 +36,7 @@ template <typename T> Answer<T> objectIn(const Answer<DocumentAnswer> &answer, R
 /// Converts an answer to the value that a method returns.
 template <typename T> struct Conversion
 {
-    static Answer<T> of(const Answer<DocumentAnswer> &answer)
+    static ApiResult<T> of(const ApiResult<DocumentResponse> &answer)
     {
         return objectIn<T>(answer, api::objectFrom<T>);
     }
@@ -43,15 +44,15 @@ template <typename T> struct Conversion
 
 template <> struct Conversion<void>
 {
-    static Answer<void> of(const Answer<DocumentAnswer> &answer)
+    static ApiResult<void> of(const ApiResult<DocumentResponse> &answer)
     {
-        return answer ? Answer<void>() : noAnswer(answer);
+        return answer ? ApiResult<void>() : noAnswer(answer);
     }
 };
 
 template <typename T> struct Conversion<Versioned<T>>
 {
-    static Answer<Versioned<T>> of(const Answer<DocumentAnswer> &answer)
+    static ApiResult<Versioned<T>> of(const ApiResult<DocumentResponse> &answer)
     {
         auto value = Conversion<T>::of(answer);
         if (!value)
@@ -62,7 +63,7 @@ template <typename T> struct Conversion<Versioned<T>>
 
 template <typename T> struct Conversion<Page<T>>
 {
-    static Answer<Page<T>> of(const Answer<DocumentAnswer> &answer)
+    static ApiResult<Page<T>> of(const ApiResult<DocumentResponse> &answer)
     {
         if (!answer)
             return noAnswer(answer);
@@ -81,17 +82,17 @@ template <typename T> struct Conversion<Page<T>>
 };
 
 /// Return a callback that converts the answer for `callback`.
-template <typename T> PeopleCallback<DocumentAnswer> converted(PeopleCallback<T> callback)
+template <typename T> PeopleCallback<DocumentResponse> converted(PeopleCallback<T> callback)
 {
-    return [callback = std::move(callback)](const Answer<DocumentAnswer> &answer) {
+    return [callback = std::move(callback)](const ApiResult<DocumentResponse> &answer) {
         callback(Conversion<T>::of(answer));
     };
 }
 
 template <typename T>
-PeopleCallback<DocumentAnswer> converted(PeopleCallback<T> callback, ReadObject<T> read)
+PeopleCallback<DocumentResponse> converted(PeopleCallback<T> callback, ReadObject<T> read)
 {
-    return [callback = std::move(callback), read](const Answer<DocumentAnswer> &answer) {
+    return [callback = std::move(callback), read](const ApiResult<DocumentResponse> &answer) {
         callback(objectIn<T>(answer, read));
     };
 }

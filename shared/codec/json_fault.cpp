@@ -8,7 +8,7 @@
 
 namespace sb::codec {
 
-QString faultOfJson(std::string_view utf8)
+QString validateJson(std::string_view utf8)
 {
     constexpr unsigned flags = rapidjson::kParseValidateEncodingFlag |
                                rapidjson::kParseNumbersAsStringsFlag |

@@ -8,6 +8,6 @@
 namespace sb::codec {
 
 /// Returns the first error as `line 3, column 5: …`, or an empty text. Never quotes the file.
-[[nodiscard]] QString faultOfJson(std::string_view utf8);
+[[nodiscard]] QString validateJson(std::string_view utf8);
 
 } // namespace sb::codec

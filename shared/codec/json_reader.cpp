@@ -93,7 +93,7 @@ const char *faultIn(std::string_view text)
     return nullptr;
 }
 
-/// Finds such strings and duplicate names in a tree. faultOfShape() has limited its depth.
+/// Finds such strings and duplicate names in a tree. validateShape() has limited its depth.
 const char *faultIn(const Value &value)
 {
     if (value.IsString())
@@ -136,7 +136,7 @@ JsonDocument::~JsonDocument() = default;
 
 Result<JsonDocument> JsonDocument::parse(QByteArrayView utf8, qsizetype maxValues)
 {
-    if (const char *fault = faultOfShape(utf8, maxValues))
+    if (const char *fault = validateShape(utf8, maxValues))
         return invalidJson(fault);
     auto tree = std::make_unique<Tree>();
     if (const auto parsed = tree->parse(utf8); parsed.IsError()) {

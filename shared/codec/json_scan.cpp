@@ -2,7 +2,7 @@
 
 namespace sb::codec {
 
-const char *faultOfShape(QByteArrayView utf8, qsizetype maxValues)
+const char *validateShape(QByteArrayView utf8, qsizetype maxValues)
 {
     // rapidjson skips a byte order mark, and even parts of one.
     if (!utf8.isEmpty() && static_cast<unsigned char>(utf8.front()) >= 0x80)

@@ -13,6 +13,6 @@ inline constexpr qsizetype maxJsonValues = 20'000;
 
 /// Returns the error, or nullptr: a byte order mark, a NUL byte, too many levels or too many
 /// values.
-[[nodiscard]] const char *faultOfShape(QByteArrayView utf8, qsizetype maxValues = maxJsonValues);
+[[nodiscard]] const char *validateShape(QByteArrayView utf8, qsizetype maxValues = maxJsonValues);
 
 } // namespace sb::codec

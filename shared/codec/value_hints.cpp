@@ -53,7 +53,7 @@ bool isPlainText(std::string_view bytes)
 
 bool hasBlankEdge(std::string_view utf8)
 {
-    constexpr std::size_t longestCharacter = 4;
+    constexpr std::size_t maxCharacterLength = 4;
     const auto isBlank = [](std::string_view part, bool isFront) {
         QString text = textFromUtf8(part);
         const QChar edge = text.isEmpty() ? QChar() : isFront ? text.front() : text.back();
@@ -61,8 +61,8 @@ bool hasBlankEdge(std::string_view utf8)
         return (edge.isSpace() && edge != u'\n' && edge != u'\r') || edge == QChar::ByteOrderMark;
     };
     // A character that is cut in two reads as U+FFFD, which is not white space.
-    const std::size_t last = utf8.size() - std::min(utf8.size(), longestCharacter);
-    return isBlank(utf8.substr(0, longestCharacter), true) || isBlank(utf8.substr(last), false);
+    const std::size_t last = utf8.size() - std::min(utf8.size(), maxCharacterLength);
+    return isBlank(utf8.substr(0, maxCharacterLength), true) || isBlank(utf8.substr(last), false);
 }
 
 QStringList valueHints(const core::SecretBytes &value)

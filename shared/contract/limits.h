@@ -6,6 +6,6 @@
 namespace sb::contract {
 
 /// Largest number of keys that a read request may return if it names none.
-inline constexpr std::size_t mostKeysOfRead = 1000;
+inline constexpr std::size_t maxKeysOfRead = 1000;
 
 } // namespace sb::contract

@@ -6,17 +6,17 @@ using namespace Qt::StringLiterals;
 
 QString personText(const QString &name, const QString &email)
 {
-    constexpr qsizetype longestName = 60;
+    constexpr qsizetype maxNameLength = 60;
     if (email.isEmpty())
         return name;
     // A name with an address could pass for somebody else's.
     if (name.isEmpty() || name.contains(u'@'))
         return email;
-    if (name.size() <= longestName)
+    if (name.size() <= maxNameLength)
         return u"%1 (%2)"_s.arg(name, email);
     // A surrogate pair stays whole.
-    const bool splitsPair = name[longestName - 1].isHighSurrogate();
-    return u"%1… (%2)"_s.arg(name.first(longestName - (splitsPair ? 1 : 0)), email);
+    const bool splitsPair = name[maxNameLength - 1].isHighSurrogate();
+    return u"%1… (%2)"_s.arg(name.first(maxNameLength - (splitsPair ? 1 : 0)), email);
 }
 
 } // namespace sb::core

@@ -4,7 +4,7 @@ using namespace Qt::StringLiterals;
 
 namespace sb::core {
 
-QString faultOfQuotes(const QString &name, const QString &value)
+QString validateQuotes(const QString &name, const QString &value)
 {
     const QString text = value.trimmed();
     const bool isQuoted = text.size() > 1 && text.front() == text.back() &&

@@ -7,6 +7,6 @@ namespace sb::core {
 
 /// Returns a message that names the setting and the quotes. Returns an empty text for a value
 /// without them.
-[[nodiscard]] QString faultOfQuotes(const QString &name, const QString &value);
+[[nodiscard]] QString validateQuotes(const QString &name, const QString &value);
 
 } // namespace sb::core

@@ -8,9 +8,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype longestQuote = 100;
+constexpr qsizetype maxQuoteLength = 100;
 /// A body can have thousands of invalid members. The answer lists them all in `errors`.
-constexpr std::size_t mostSentences = 5;
+constexpr std::size_t maxSentences = 5;
 
 /// Returns the member as JavaScript and jq write it: `targets[0].kv_mount`. The name of a query
 /// parameter or header stays as it is.
@@ -47,9 +47,9 @@ QString sentenceOf(const ErrorDetail &detail)
 QString quoted(QStringView text)
 {
     QString shown;
-    for (const char32_t character : text.first(std::min(text.size(), longestQuote)).toUcs4())
+    for (const char32_t character : text.first(std::min(text.size(), maxQuoteLength)).toUcs4())
         shown += QChar::isPrint(character) ? QString::fromUcs4(&character, 1) : u"\uFFFD"_s;
-    return u'“' + shown + (text.size() > longestQuote ? u"…”"_s : u"”"_s);
+    return u'“' + shown + (text.size() > maxQuoteLength ? u"…”"_s : u"”"_s);
 }
 
 QString alternatives(const QStringList &words)
@@ -80,9 +80,9 @@ QString sentencesOf(const std::vector<ErrorDetail> &details)
         if (!sentences.contains(sentence))
             sentences.append(sentence);
     }
-    const auto left = sentences.size() - qsizetype(mostSentences);
+    const auto left = sentences.size() - qsizetype(maxSentences);
     if (left > 1)
-        sentences = sentences.first(qsizetype(mostSentences))
+        sentences = sentences.first(qsizetype(maxSentences))
                     << u"%1 more members are invalid."_s.arg(left);
     return sentences.join(u' ');
 }

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// OpenSSL takes sizes as int.
-constexpr auto longestText =
+constexpr auto maxTextLength =
     static_cast<std::size_t>(std::numeric_limits<int>::max()) - aesGcmTagBytes;
 
 struct FreeCipher
@@ -46,7 +46,7 @@ bool haveRightSizes(std::span<const unsigned char> key, QByteArrayView nonce,
                     QByteArrayView associatedData)
 {
     return key.size() == aesGcmKeyBytes && nonce.size() == aesGcmNonceBytes &&
-           static_cast<std::size_t>(associatedData.size()) <= longestText;
+           static_cast<std::size_t>(associatedData.size()) <= maxTextLength;
 }
 
 core::Failure unreadable()
@@ -67,7 +67,7 @@ core::Result<QByteArray> aesGcmSeal(std::span<const unsigned char> key, QByteArr
                                     QByteArrayView associatedData,
                                     std::span<const unsigned char> plaintext)
 {
-    if (!haveRightSizes(key, nonce, associatedData) || plaintext.size() > longestText)
+    if (!haveRightSizes(key, nonce, associatedData) || plaintext.size() > maxTextLength)
         return core::failure(core::ErrorCode::InvalidValue,
                              u"key, nonce or value has a size that AES-256-GCM does not take"_s);
     const Cipher cipher(EVP_CIPHER_CTX_new());
@@ -92,7 +92,7 @@ core::Result<core::SecretBytes> aesGcmOpen(std::span<const unsigned char> key, Q
                                            QByteArrayView associatedData, QByteArrayView ciphertext)
 {
     if (!haveRightSizes(key, nonce, associatedData) || ciphertext.size() < aesGcmTagBytes ||
-        static_cast<std::size_t>(ciphertext.size()) > longestText)
+        static_cast<std::size_t>(ciphertext.size()) > maxTextLength)
         return unreadable();
     const Cipher cipher(EVP_CIPHER_CTX_new());
     const int size = static_cast<int>(ciphertext.size() - aesGcmTagBytes);

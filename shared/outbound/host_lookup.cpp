@@ -13,7 +13,7 @@ namespace sb::outbound {
 
 namespace {
 
-constexpr std::chrono::seconds longestLookup{2};
+constexpr std::chrono::seconds maxLookup{2};
 constexpr std::chrono::seconds lookupLasts{30};
 
 struct Lookup
@@ -61,7 +61,7 @@ Lookup lookupOf(const QString &name)
 QList<QHostAddress> addressesOf(const QString &name)
 {
     const Lookup lookup = lookupOf(name);
-    const auto state = lookup.addresses.wait_until(lookup.since + longestLookup);
+    const auto state = lookup.addresses.wait_until(lookup.since + maxLookup);
     return state == std::future_status::ready ? lookup.addresses.get() : QList<QHostAddress>();
 }
 

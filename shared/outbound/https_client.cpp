@@ -32,7 +32,7 @@ struct Exchange
     const HttpsRequest &request;
     /// The socket leads to the proxy. The rules have been applied to the tunnel's target.
     bool isTunnel = false;
-    HttpsAnswer answer = {};
+    HttpsResponse answer = {};
     qsizetype headSize = 0;
     bool isTooLarge = false;
     /// A host name can resolve to several addresses. The rules may refuse some while others fail to
@@ -200,7 +200,7 @@ QString tunnelFault(CURL *curl, const Way &way, const QString &reason)
            "there, or add it to SB_OUTBOUND_NO_PROXY"_s.arg(way.target, QString::number(status));
 }
 
-core::Failure faultOf(CURL *curl, const Exchange &exchange, const Way &way, QString reason)
+core::Failure errorTextOf(CURL *curl, const Exchange &exchange, const Way &way, QString reason)
 {
     if (exchange.isRefused && !exchange.isAllowed)
         return notPublic();
@@ -216,7 +216,7 @@ core::Failure faultOf(CURL *curl, const Exchange &exchange, const Way &way, QStr
 
 } // namespace
 
-std::optional<QByteArray> HttpsAnswer::header(QByteArrayView lowerCaseName) const
+std::optional<QByteArray> HttpsResponse::header(QByteArrayView lowerCaseName) const
 {
     for (const auto &[name, value] : headers) {
         if (name == lowerCaseName)
@@ -256,11 +256,11 @@ struct HttpsClient::Pool
     void putBack(CurlHandle handle)
     {
         const std::lock_guard lock(mutex);
-        if (idle.size() < mostIdle)
+        if (idle.size() < maxIdle)
             idle.push_back(std::move(handle));
     }
 
-    static constexpr std::size_t mostIdle = 16;
+    static constexpr std::size_t maxIdle = 16;
     std::mutex mutex;
     std::vector<CurlHandle> idle;
 };
@@ -270,23 +270,23 @@ HttpsClient::HttpsClient(NetworkRules rules, Connections connections)
       m_pool(connections == Connections::Kept ? std::make_shared<Pool>() : nullptr)
 {}
 
-Result<HttpsAnswer> HttpsClient::get(const HttpsRequest &request) const
+Result<HttpsResponse> HttpsClient::get(const HttpsRequest &request) const
 {
     return send("GET", request, nullptr);
 }
 
-Result<HttpsAnswer> HttpsClient::post(const HttpsRequest &request, const QByteArray &body) const
+Result<HttpsResponse> HttpsClient::post(const HttpsRequest &request, const QByteArray &body) const
 {
     return send("POST", request, &body);
 }
 
-Result<HttpsAnswer> HttpsClient::put(const HttpsRequest &request, const QByteArray &body) const
+Result<HttpsResponse> HttpsClient::put(const HttpsRequest &request, const QByteArray &body) const
 {
     return send("PUT", request, &body);
 }
 
-Result<HttpsAnswer> HttpsClient::send(const char *method, const HttpsRequest &request,
-                                      const QByteArray *body) const
+Result<HttpsResponse> HttpsClient::send(const char *method, const HttpsRequest &request,
+                                        const QByteArray *body) const
 {
     const bool isPlain = request.mayBePlain && request.url.scheme() == "http"_L1;
     if (const auto fit = checkHttpsUrl(request.url); !isPlain && !fit)
@@ -338,8 +338,8 @@ Result<HttpsAnswer> HttpsClient::send(const char *method, const HttpsRequest &re
     constexpr long firstFinalStatus = 200;
     const bool isHeadEnough = !request.wantsBody && status >= firstFinalStatus;
     if (code != CURLE_OK && !isHeadEnough)
-        return faultOf(curl, exchange, way,
-                       QString::fromUtf8(detail[0] ? detail.data() : curl_easy_strerror(code)));
+        return errorTextOf(curl, exchange, way,
+                           QString::fromUtf8(detail[0] ? detail.data() : curl_easy_strerror(code)));
     if (m_pool && code == CURLE_OK)
         m_pool->putBack(std::move(handle));
     exchange.answer.status = static_cast<int>(status);

@@ -44,7 +44,7 @@ struct HttpsRequest
     bool isDirect = false;
 };
 
-struct HttpsAnswer
+struct HttpsResponse
 {
     int status = 0;
     /// Header names are in lower case.
@@ -67,17 +67,17 @@ public:
     /// InvalidValue for a URL or an address that is not allowed, and PayloadTooLarge for a response
     /// that is too large. Returns Unavailable with the reason for DNS, connection, TLS and timeout
     /// errors.
-    [[nodiscard]] core::Result<HttpsAnswer> get(const HttpsRequest &request) const;
-    [[nodiscard]] core::Result<HttpsAnswer> post(const HttpsRequest &request,
-                                                 const QByteArray &body) const;
-    [[nodiscard]] core::Result<HttpsAnswer> put(const HttpsRequest &request,
-                                                const QByteArray &body) const;
+    [[nodiscard]] core::Result<HttpsResponse> get(const HttpsRequest &request) const;
+    [[nodiscard]] core::Result<HttpsResponse> post(const HttpsRequest &request,
+                                                   const QByteArray &body) const;
+    [[nodiscard]] core::Result<HttpsResponse> put(const HttpsRequest &request,
+                                                  const QByteArray &body) const;
 
 private:
     struct Pool;
 
-    [[nodiscard]] core::Result<HttpsAnswer> send(const char *method, const HttpsRequest &request,
-                                                 const QByteArray *body) const;
+    [[nodiscard]] core::Result<HttpsResponse> send(const char *method, const HttpsRequest &request,
+                                                   const QByteArray *body) const;
 
     NetworkRules m_rules;
     /// Idle handles with their open connections. Null when connections are not kept.

@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-std::atomic<LogLevel> leastLevel = LogLevel::Info;
+std::atomic<LogLevel> minLevel = LogLevel::Info;
 
 LogLevel levelOf(QtMsgType type)
 {
@@ -62,8 +62,8 @@ QByteArray gapLine(std::uint64_t missing)
 LogStream &standardError()
 {
     static LogStream *const stream = [] {
-        constexpr std::size_t mostWaiting = 1024 * 1024;
-        auto *const made = new LogStream(STDERR_FILENO, mostWaiting, gapLine);
+        constexpr std::size_t maxWaiting = 1024 * 1024;
+        auto *const made = new LogStream(STDERR_FILENO, maxWaiting, gapLine);
         std::atexit([] { flushLog(); });
         return made;
     }();
@@ -83,8 +83,8 @@ void handleMessage(QtMsgType type, const QMessageLogContext &context, const QStr
 
 void installJsonLog(LogLevel least)
 {
-    leastLevel = least;
-    // Enable every category here. Only `leastLevel` filters.
+    minLevel = least;
+    // Enable every category here. Only `minLevel` filters.
     QLoggingCategory::setFilterRules(u"sb.*.debug=true"_s);
     qInstallMessageHandler(handleMessage);
 }
@@ -92,7 +92,7 @@ void installJsonLog(LogLevel least)
 void logLine(LogLevel level, QStringView category, QStringView message,
              const std::function<void(codec::JsonWriter &)> &more)
 {
-    if (level < leastLevel)
+    if (level < minLevel)
         return;
     standardError().write(lineOf(level, category, message, more));
 }

@@ -69,12 +69,12 @@ Piece firstOf(const std::deque<QByteArray> &lines)
 
 struct LogStream::State
 {
-    State(int descriptor_, std::size_t mostWaiting_, GapLine gapLine_)
-        : descriptor(descriptor_), mostWaiting(mostWaiting_), gapLine(std::move(gapLine_))
+    State(int descriptor_, std::size_t maxWaiting_, GapLine gapLine_)
+        : descriptor(descriptor_), maxWaiting(maxWaiting_), gapLine(std::move(gapLine_))
     {}
 
     int descriptor;
-    std::size_t mostWaiting;
+    std::size_t maxWaiting;
     GapLine gapLine;
     std::mutex mutex = {};
     std::condition_variable come = {};
@@ -90,8 +90,8 @@ struct LogStream::State
     bool isAwake = false;
 };
 
-LogStream::LogStream(int descriptor, std::size_t mostWaiting, GapLine gapLine)
-    : m_state(std::make_shared<State>(descriptor, mostWaiting, std::move(gapLine)))
+LogStream::LogStream(int descriptor, std::size_t maxWaiting, GapLine gapLine)
+    : m_state(std::make_shared<State>(descriptor, maxWaiting, std::move(gapLine)))
 {
     // Signals must go to the program's other threads. SIGPIPE from a closed log must not end the
     // process.
@@ -153,7 +153,7 @@ bool LogStream::write(QByteArray line)
 {
     const std::lock_guard lock(m_state->mutex);
     const auto size = static_cast<std::size_t>(line.size());
-    if (m_state->waiting + size > m_state->mostWaiting) {
+    if (m_state->waiting + size > m_state->maxWaiting) {
         ++m_state->dropped;
         return false;
     }
@@ -164,10 +164,10 @@ bool LogStream::write(QByteArray line)
     return true;
 }
 
-bool LogStream::flush(std::chrono::milliseconds patience)
+bool LogStream::flush(std::chrono::milliseconds timeout)
 {
     std::unique_lock lock(m_state->mutex);
-    return m_state->gone.wait_for(lock, patience, [this] { return m_state->lines.empty(); });
+    return m_state->gone.wait_for(lock, timeout, [this] { return m_state->lines.empty(); });
 }
 
 std::uint64_t LogStream::dropped() const

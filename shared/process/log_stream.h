@@ -18,9 +18,9 @@ public:
     using GapLine = std::function<QByteArray(std::uint64_t)>;
 
     /// Writes in a thread of its own. The caller keeps ownership of `descriptor` and must keep it
-    /// open. Up to `mostWaiting` bytes of lines are buffered. After lost lines, `gapLine` is
+    /// open. Up to `maxWaiting` bytes of lines are buffered. After lost lines, `gapLine` is
     /// written once the buffer is empty.
-    explicit LogStream(int descriptor, std::size_t mostWaiting = 1024 * 1024, GapLine gapLine = {});
+    explicit LogStream(int descriptor, std::size_t maxWaiting = 1024 * 1024, GapLine gapLine = {});
     LogStream(const LogStream &) = delete;
     LogStream &operator=(const LogStream &) = delete;
     /// Waits up to 1 s for buffered lines. A thread that still blocks in a write is abandoned.
@@ -28,8 +28,8 @@ public:
 
     /// Thread-safe. Returns false if the line is dropped because the buffer is full.
     bool write(QByteArray line);
-    /// Waits until every buffered line is written, or for `patience`. Returns false on timeout.
-    bool flush(std::chrono::milliseconds patience);
+    /// Waits until every buffered line is written, or for `timeout`. Returns false on timeout.
+    bool flush(std::chrono::milliseconds timeout);
 
     /// Number of lines that were not written completely: the buffer was full, or the descriptor
     /// failed.

@@ -19,7 +19,7 @@ namespace {
 
 /// Linux silently drops everything beyond 4,095 bytes of a typed line. A line of that length may be
 /// incomplete.
-constexpr std::size_t longestLine = 4094;
+constexpr std::size_t maxLineLength = 4094;
 
 core::Failure terminalFailure(const QString &what)
 {
@@ -32,7 +32,7 @@ core::Failure terminalFailure(const QString &what)
 /// the line.
 Result<SecretBytes> readTypedLine(int terminal)
 {
-    SecretBytes room(longestLine + 1);
+    SecretBytes room(maxLineLength + 1);
     for (std::size_t size = 0; size < room.size();) {
         const auto got = readSome(terminal, room.span().subspan(size, 1));
         if (!got)
@@ -52,10 +52,10 @@ Result<SecretBytes> readLine(int terminal, const QString &otherWay)
     auto line = readTypedLine(terminal);
     if (!line)
         return line;
-    if (line->size() > longestLine)
+    if (line->size() > maxLineLength)
         return failure(
             ErrorCode::PayloadTooLarge,
-            u"The line is too long: a terminal passes on %1 bytes. Use %2."_s.arg(longestLine)
+            u"The line is too long: a terminal passes on %1 bytes. Use %2."_s.arg(maxLineLength)
                 .arg(otherWay));
     if (hasMoreLines(terminal))
         return failure(

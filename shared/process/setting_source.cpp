@@ -219,7 +219,7 @@ core::SecretBytes SettingSource::earlierSecret(const QString &name) const
 
 void SettingSource::addProblem(const QString &name, const QString &what)
 {
-    const QString quotes = core::faultOfQuotes(name, m_environment.value(name));
+    const QString quotes = core::validateQuotes(name, m_environment.value(name));
     m_problems.append(quotes.isEmpty() ? name + u' ' + what + (what.endsWith(u'.') ? u""_s : u"."_s)
                                        : quotes);
     m_hasProblemInFile = m_hasProblemInFile || m_inFiles.contains(name);
@@ -229,7 +229,7 @@ QStringList SettingSource::quoteWarnings() const
 {
     QStringList warnings;
     for (const QString &name : m_environment.keys()) {
-        const QString quotes = core::faultOfQuotes(name, m_environment.value(name));
+        const QString quotes = core::validateQuotes(name, m_environment.value(name));
         if (m_known.contains(name) && !quotes.isEmpty() && !m_problems.contains(quotes))
             warnings.append(quotes);
     }

@@ -12,9 +12,9 @@
 
 namespace sb::test {
 
-struct AgentBench
+struct AgentFixture
 {
-    AgentBench()
+    AgentFixture()
         : variables{
               {QStringLiteral("SB_CP_ENDPOINT"), plane.url().toString()},
               {QStringLiteral("SB_INSECURE_TRANSPORT"), QStringLiteral("true")},

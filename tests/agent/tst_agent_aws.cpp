@@ -14,7 +14,7 @@ class TestAgentAws : public QObject
 
 private:
     AwsSecretsServer m_aws;
-    AgentBench m_bench;
+    AgentFixture m_fixture;
     const QJsonObject m_whole{{u"wholeValue"_s, true}};
     const QByteArray m_oldFile = "{\n  \"private_key\": \"old\",\n  \"id\": 1\n}\n";
     const QByteArray m_newFile = "{\n  \"private_key\": \"new\"\n}\n";
@@ -23,8 +23,8 @@ private:
 
     JobEnd patch(const QString &name, const QByteArray &value, const QJsonObject &config = {})
     {
-        return m_bench.endOf(m_bench.plane.addPatch(u"aws-sm"_s, name,
-                                                    {{.key = u"value"_s, .value = value}}, config));
+        return m_fixture.endOf(m_fixture.plane.addPatch(
+            u"aws-sm"_s, name, {{.key = u"value"_s, .value = value}}, config));
     }
 
     static bool advisesWholeValue(const QString &text)
@@ -34,7 +34,7 @@ private:
 
     JobEnd undoWhole(const QString &name, const JobEnd &change)
     {
-        return m_bench.endOf(m_bench.plane.addJob(
+        return m_fixture.endOf(m_fixture.plane.addJob(
             u"patch"_s, {{u"target_provider_type"_s, u"aws-sm"_s},
                          {u"target_provider_config"_s, m_whole},
                          {u"target_secret_ref"_s, name},
@@ -48,15 +48,15 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench.variables.insert({{u"SB_AWS_REGION"_s, u"eu-central-1"_s},
-                                  {u"SB_AWS_ENDPOINT"_s, m_aws.url().toString()},
-                                  {u"AWS_ACCESS_KEY_ID"_s, AwsSecretsServer::accessKey()},
-                                  {u"AWS_SECRET_ACCESS_KEY"_s, u"a secret"_s},
-                                  {u"AWS_EC2_METADATA_DISABLED"_s, u"true"_s}});
-        m_bench.start();
+        m_fixture.variables.insert({{u"SB_AWS_REGION"_s, u"eu-central-1"_s},
+                                    {u"SB_AWS_ENDPOINT"_s, m_aws.url().toString()},
+                                    {u"AWS_ACCESS_KEY_ID"_s, AwsSecretsServer::accessKey()},
+                                    {u"AWS_SECRET_ACCESS_KEY"_s, u"a secret"_s},
+                                    {u"AWS_EC2_METADATA_DISABLED"_s, u"true"_s}});
+        m_fixture.start();
     }
 
-    void cleanupTestCase() { m_bench.agent.reset(); }
+    void cleanupTestCase() { m_fixture.agent.reset(); }
 
     void aFileIsNotPutBesideTheOldOne_data()
     {
@@ -123,7 +123,7 @@ private Q_SLOTS:
     {
         const QString name = u"further"_s;
         m_aws.put(name, R"({"private_key":"old","value":"{}"})");
-        const JobEnd end = m_bench.endOf(m_bench.plane.addPatch(
+        const JobEnd end = m_fixture.endOf(m_fixture.plane.addPatch(
             u"aws-sm"_s, name,
             {{.key = u"id"_s, .value = "2"}, {.key = u"value"_s, .value = m_newFile}}));
         QVERIFY2(advisesWholeValue(end.note), qPrintable(end.note + end.error));
@@ -195,11 +195,11 @@ private Q_SLOTS:
     void aReadNeverGetsTheWholeValue()
     {
         m_aws.put(u"read"_s, m_oldFile);
-        const JobEnd end = m_bench.endOf(
-            m_bench.plane.addJob(u"read"_s, {{u"target_provider_type"_s, u"aws-sm"_s},
-                                             {u"target_provider_config"_s, m_whole},
-                                             {u"target_secret_ref"_s, u"read"_s},
-                                             {u"target_keys"_s, QJsonArray{u"value"_s}}}));
+        const JobEnd end = m_fixture.endOf(
+            m_fixture.plane.addJob(u"read"_s, {{u"target_provider_type"_s, u"aws-sm"_s},
+                                               {u"target_provider_config"_s, m_whole},
+                                               {u"target_secret_ref"_s, u"read"_s},
+                                               {u"target_keys"_s, QJsonArray{u"value"_s}}}));
         QVERIFY2(end.error.contains("Unknown option"_L1), qPrintable(end.error));
     }
 

@@ -40,28 +40,28 @@ class TestAgentDiscovery : public QObject
 
 private:
     std::unique_ptr<Kv2Server> m_vault;
-    std::unique_ptr<AgentBench> m_bench;
+    std::unique_ptr<AgentFixture> m_fixture;
 
     void writeFile(const QString &ref, const QByteArray &content = R"({"K":"canary-of-content"})")
     {
-        QDir(m_bench->root.path()).mkpath(QFileInfo(ref).path());
-        m_bench->writeSecret(ref, content);
+        QDir(m_fixture->root.path()).mkpath(QFileInfo(ref).path());
+        m_fixture->writeSecret(ref, content);
     }
 
     QUuid addDiscovery(const QJsonObject &payload)
     {
-        return m_bench->plane.addJob(u"discover"_s, payload);
+        return m_fixture->plane.addJob(u"discover"_s, payload);
     }
 
     /// Returns the single report of the job, or an empty object when the job failed.
     QJsonObject discovered(const QJsonObject &payload)
     {
-        const std::size_t before = m_bench->plane.reports().size();
+        const std::size_t before = m_fixture->plane.reports().size();
         const QUuid job = addDiscovery(payload);
-        if (!m_bench->agent)
-            m_bench->start();
-        const JobEnd end = m_bench->endOf(job);
-        const auto reports = m_bench->plane.reports();
+        if (!m_fixture->agent)
+            m_fixture->start();
+        const JobEnd end = m_fixture->endOf(job);
+        const auto reports = m_fixture->plane.reports();
         if (end.status != u"succeeded"_s || reports.size() != before + 1)
             qWarning("%s: %s", qPrintable(end.status), qPrintable(end.error));
         return end.status == u"succeeded"_s && reports.size() == before + 1 ? reports.back()
@@ -73,15 +73,15 @@ private Q_SLOTS:
     void init()
     {
         m_vault = std::make_unique<Kv2Server>();
-        m_bench = std::make_unique<AgentBench>();
-        m_bench->variables[u"SB_CLUSTER_NAME"_s] = u"prod-eu"_s;
-        m_bench->variables[u"SB_VAULT_ADDR"_s] = m_vault->url().toString();
-        m_bench->variables[u"SB_VAULT_TOKEN"_s] = QString::fromLatin1(m_vault->token());
+        m_fixture = std::make_unique<AgentFixture>();
+        m_fixture->variables[u"SB_CLUSTER_NAME"_s] = u"prod-eu"_s;
+        m_fixture->variables[u"SB_VAULT_ADDR"_s] = m_vault->url().toString();
+        m_fixture->variables[u"SB_VAULT_TOKEN"_s] = QString::fromLatin1(m_vault->token());
     }
 
     void cleanup()
     {
-        m_bench.reset();
+        m_fixture.reset();
         m_vault.reset();
     }
 
@@ -92,14 +92,14 @@ private Q_SLOTS:
         writeFile(u"pay/deep/er/queue"_s);
         writeFile(u"payroll/x"_s);
         // None of these files is a secret.
-        QFile(m_bench->root.filePath(u".lock"_s)).open(QIODevice::WriteOnly);
-        QFile(m_bench->root.filePath(u"pay/.db.json.new"_s)).open(QIODevice::WriteOnly);
-        QFile(m_bench->root.filePath(u"pay/notes.txt"_s)).open(QIODevice::WriteOnly);
+        QFile(m_fixture->root.filePath(u".lock"_s)).open(QIODevice::WriteOnly);
+        QFile(m_fixture->root.filePath(u"pay/.db.json.new"_s)).open(QIODevice::WriteOnly);
+        QFile(m_fixture->root.filePath(u"pay/notes.txt"_s)).open(QIODevice::WriteOnly);
         QTemporaryDir outside;
         QFile(outside.filePath(u"leak.json"_s)).open(QIODevice::WriteOnly);
-        QVERIFY(QFile::link(outside.path(), m_bench->root.filePath(u"linked"_s)));
-        QVERIFY(
-            QFile::link(outside.filePath(u"leak.json"_s), m_bench->root.filePath(u"link.json"_s)));
+        QVERIFY(QFile::link(outside.path(), m_fixture->root.filePath(u"linked"_s)));
+        QVERIFY(QFile::link(outside.filePath(u"leak.json"_s),
+                            m_fixture->root.filePath(u"link.json"_s)));
 
         const QJsonObject all = discovered({{u"target_provider_type"_s, u"file"_s}});
         QCOMPARE(all.value(u"cluster_name"_s).toString(), u"prod-eu"_s);
@@ -107,7 +107,7 @@ private Q_SLOTS:
         QCOMPARE(refsOf(all),
                  (QStringList{u"pay/db"_s, u"pay/deep/er/queue"_s, u"payroll/x"_s, u"web"_s}));
         QTRY_VERIFY(
-            m_bench->agent->probe(u"/metrics"_s)
+            m_fixture->agent->probe(u"/metrics"_s)
                 .second.contains("sb_agent_jobs_total{outcome=\"succeeded\",type=\"discover\"} 1"));
         const QJsonObject web = itemsOf(all).at(u"web"_s);
         const QDateTime changed =
@@ -126,7 +126,7 @@ private Q_SLOTS:
             refsOf(discovered({{u"target_provider_type"_s, u"file"_s}, {u"scope"_s, u"pay/"_s}})),
             (QStringList{u"pay/db"_s, u"pay/deep/er/queue"_s}));
         // Reports contain no content.
-        for (const ScriptedRequest &request : m_bench->plane.server().requests())
+        for (const ScriptedRequest &request : m_fixture->plane.server().requests())
             QVERIFY(!request.body.contains("canary-of-content"));
     }
 
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QCOMPARE(
             refsOf(discovered({{u"target_provider_type"_s, u"vault"_s}, {u"scope"_s, u"none/"_s}})),
             QStringList());
-        for (const ScriptedRequest &request : m_bench->plane.server().requests())
+        for (const ScriptedRequest &request : m_fixture->plane.server().requests())
             QVERIFY(!request.body.contains("canary-of-content"));
     }
 
@@ -186,7 +186,7 @@ private Q_SLOTS:
     {
         m_vault->put("kv/data/team/pay/db", "{}");
         m_vault->put("kv/data/elsewhere", "{}");
-        m_bench->variables[u"SB_VAULT_KV_PREFIX"_s] = u"team"_s;
+        m_fixture->variables[u"SB_VAULT_KV_PREFIX"_s] = u"team"_s;
         QCOMPARE(refsOf(discovered({{u"target_provider_type"_s, u"vault"_s}})),
                  QStringList{u"pay/db"_s});
         QCOMPARE(
@@ -229,24 +229,24 @@ private Q_SLOTS:
         QFETCH(QJsonObject, payload);
         QFETCH(QString, words);
         // A newer server sends no job for a store that the agent lacks.
-        m_bench->plane.beOld();
+        m_fixture->plane.beOld();
         const QUuid job = addDiscovery(payload);
-        m_bench->start();
-        const JobEnd end = m_bench->endOf(job);
+        m_fixture->start();
+        const JobEnd end = m_fixture->endOf(job);
         QCOMPARE(end.status, u"failed"_s);
         QVERIFY2(end.error.contains(words), qPrintable(end.error));
-        QVERIFY(m_bench->plane.reports().empty());
+        QVERIFY(m_fixture->plane.reports().empty());
     }
 
     void withoutAClusterNameNothingIsReported()
     {
-        m_bench->variables.erase(u"SB_CLUSTER_NAME"_s);
+        m_fixture->variables.erase(u"SB_CLUSTER_NAME"_s);
         const QUuid job = addDiscovery({{u"target_provider_type"_s, u"file"_s}});
-        m_bench->start();
-        const JobEnd end = m_bench->endOf(job);
+        m_fixture->start();
+        const JobEnd end = m_fixture->endOf(job);
         QCOMPARE(end.status, u"failed"_s);
         QVERIFY2(end.error.contains(u"SB_CLUSTER_NAME"_s), qPrintable(end.error));
-        QVERIFY(m_bench->plane.reports().empty());
+        QVERIFY(m_fixture->plane.reports().empty());
     }
 
     /// Missing secrets count as deleted, unless the report names their directory as inaccessible.
@@ -255,15 +255,15 @@ private Q_SLOTS:
         m_vault->put("kv/data/open/a", "{}");
         m_vault->put("kv/data/shut/b", "{}");
         m_vault->intercept([](const ScriptedRequest &request) {
-            return request.target.contains("/shut") ? std::optional(ScriptedAnswer{.status = 403})
+            return request.target.contains("/shut") ? std::optional(ScriptedResponse{.status = 403})
                                                     : std::nullopt;
         });
         const QUuid job = addDiscovery({{u"target_provider_type"_s, u"vault"_s}});
-        m_bench->start();
-        const JobEnd end = m_bench->endOf(job);
+        m_fixture->start();
+        const JobEnd end = m_fixture->endOf(job);
         QCOMPARE(end.status, u"succeeded"_s);
         QCOMPARE(end.note, u"1 secret found. Not listed: shut/ (403)"_s);
-        const QJsonObject report = m_bench->plane.reports().back();
+        const QJsonObject report = m_fixture->plane.reports().back();
         QCOMPARE(refsOf(report), QStringList{u"open/a"_s});
         QCOMPARE(report.value(u"not_listed"_s).toArray(), QJsonArray{u"shut/"_s});
     }
@@ -273,7 +273,7 @@ private Q_SLOTS:
         m_vault->put("kv/data/a", "{}");
         const auto calls = std::make_shared<std::atomic<int>>(0);
         m_vault->intercept([calls](const ScriptedRequest &) {
-            return ++*calls <= 2 ? std::optional(ScriptedAnswer{.status = 503}) : std::nullopt;
+            return ++*calls <= 2 ? std::optional(ScriptedResponse{.status = 503}) : std::nullopt;
         });
         QCOMPARE(refsOf(discovered({{u"target_provider_type"_s, u"vault"_s}})),
                  QStringList{u"a"_s});
@@ -283,9 +283,9 @@ private Q_SLOTS:
     {
         writeFile(u"web"_s);
         const auto calls = std::make_shared<std::atomic<int>>(0);
-        m_bench->plane.intercept([calls](const ScriptedRequest &request) {
+        m_fixture->plane.intercept([calls](const ScriptedRequest &request) {
             return request.target.endsWith("/secrets/bulk") && ++*calls <= 2
-                       ? std::optional(ScriptedAnswer{.status = 503})
+                       ? std::optional(ScriptedResponse{.status = 503})
                        : std::nullopt;
         });
         QCOMPARE(refsOf(discovered({{u"target_provider_type"_s, u"file"_s}})),
@@ -295,37 +295,38 @@ private Q_SLOTS:
 
     void aSlowVaultCostsNoLease()
     {
-        m_bench->plane.setLease(3s);
+        m_fixture->plane.setLease(3s);
         m_vault->put("kv/data/a", "{}");
         m_vault->intercept([](const ScriptedRequest &request) {
             return request.method == "LIST"
                        ? std::optional(
-                             ScriptedAnswer{.body = R"({"data":{"keys":["a"]}})", .delay = 5s})
+                             ScriptedResponse{.body = R"({"data":{"keys":["a"]}})", .delay = 5s})
                        : std::nullopt;
         });
         QCOMPARE(refsOf(discovered({{u"target_provider_type"_s, u"vault"_s}})),
                  QStringList{u"a"_s});
-        QVERIFY(m_bench->plane.count("/renew") >= 2);
+        QVERIFY(m_fixture->plane.count("/renew") >= 2);
     }
 
     void aLostClaimReportsNothing()
     {
-        m_bench->plane.setLease(2s);
+        m_fixture->plane.setLease(2s);
         m_vault->put("kv/data/a", "{}");
         const auto isListed = std::make_shared<std::atomic<bool>>(false);
         m_vault->intercept([isListed](const ScriptedRequest &request) {
             if (request.method != "LIST")
-                return std::optional<ScriptedAnswer>();
+                return std::optional<ScriptedResponse>();
             *isListed = true;
-            return std::optional(ScriptedAnswer{.body = R"({"data":{"keys":["a"]}})", .delay = 4s});
+            return std::optional(
+                ScriptedResponse{.body = R"({"data":{"keys":["a"]}})", .delay = 4s});
         });
         const QUuid job = addDiscovery({{u"target_provider_type"_s, u"vault"_s}});
-        m_bench->start();
+        m_fixture->start();
         QVERIFY(QTest::qWaitFor([&] { return isListed->load(); }, 20'000));
-        m_bench->plane.takeAway(job);
+        m_fixture->plane.takeAway(job);
         QTest::qWait(6'000);
-        QVERIFY(m_bench->plane.reports().empty());
-        QVERIFY(!m_bench->plane.endOf(job));
+        QVERIFY(m_fixture->plane.reports().empty());
+        QVERIFY(!m_fixture->plane.endOf(job));
     }
 
     /// Each part passes a proxy that accepts 1 MiB.
@@ -338,20 +339,20 @@ private Q_SLOTS:
         const QByteArray big(90'000, 'x');
         m_vault->intercept([names, big](const ScriptedRequest &request) {
             if (!request.target.contains("/metadata/"))
-                return std::optional<ScriptedAnswer>();
-            return std::optional(ScriptedAnswer{
+                return std::optional<ScriptedResponse>();
+            return std::optional(ScriptedResponse{
                 .body = request.method == "LIST"
                             ? R"({"data":{"keys":[)" + names.join(',') + "]}}"
                             : R"({"data":{"current_version":1,"custom_metadata":{"k":")" + big +
                                   R"("}}})"});
         });
         const QUuid job = addDiscovery({{u"target_provider_type"_s, u"vault"_s}});
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
-        const auto reports = m_bench->plane.reports();
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
+        const auto reports = m_fixture->plane.reports();
         QCOMPARE(reports.size(), std::size_t(2));
         QCOMPARE(itemsOf(reports[0]).size() + itemsOf(reports[1]).size(), std::size_t(count));
-        for (const ScriptedRequest &request : m_bench->plane.server().requests())
+        for (const ScriptedRequest &request : m_fixture->plane.server().requests())
             QVERIFY(request.body.size() <= 1024 * 1024);
     }
 };

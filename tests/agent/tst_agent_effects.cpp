@@ -67,13 +67,13 @@ public:
     {
         for (const QString &ref : refs)
             FaultyVault::put(ref, {{othersKey, u"0"_s}});
-        m_vault.intercept([this, refs](const ScriptedRequest &) -> std::optional<ScriptedAnswer> {
+        m_vault.intercept([this, refs](const ScriptedRequest &) -> std::optional<ScriptedResponse> {
             if (happens(10))
                 writeAsOther(refs[static_cast<qsizetype>(m_random()) % refs.size()]);
             if (happens(4))
-                return ScriptedAnswer{.status = 503, .body = "{}"};
+                return ScriptedResponse{.status = 503, .body = "{}"};
             if (happens(4))
-                return ScriptedAnswer{.cut = true};
+                return ScriptedResponse{.cut = true};
             return std::nullopt;
         });
         m_vault.loseAnswers([this] { return happens(10); });
@@ -238,11 +238,11 @@ QStringList changesBetween(const QJsonObject &before, const QJsonObject &after)
     return changed;
 }
 
-void useStore(AgentBench &bench, FaultyStore &store, int jobsAtOnce)
+void useStore(AgentFixture &fixture, FaultyStore &store, int jobsAtOnce)
 {
-    bench.variables.erase(u"SB_FILE_ROOT"_s);
-    bench.variables.merge(store.settings());
-    bench.variables[u"SB_CLAIM_CONCURRENCY"_s] = QString::number(jobsAtOnce);
+    fixture.variables.erase(u"SB_FILE_ROOT"_s);
+    fixture.variables.merge(store.settings());
+    fixture.variables[u"SB_CLAIM_CONCURRENCY"_s] = QString::number(jobsAtOnce);
 }
 
 std::unique_ptr<FaultyStore> storeOf(const QString &provider, unsigned seed,
@@ -307,18 +307,18 @@ private Q_SLOTS:
         const QStringList refs{u"shop/a"_s, u"shop/b"_s, u"shop/c"_s, u"shop/d"_s,
                                u"shop/e"_s, u"shop/f"_s, u"shop/g"_s, u"shop/h"_s};
         const std::unique_ptr<FaultyStore> store = storeOf(provider, seed, refs);
-        AgentBench bench;
-        useStore(bench, *store, 24);
+        AgentFixture fixture;
+        useStore(fixture, *store, 24);
         std::map<QString, QUuid> jobOfKey;
         for (int job = 0; job < jobs; ++job) {
             const QString key = u"key%1"_s.arg(job);
-            jobOfKey[key] = bench.plane.addPatch(provider, refs[job % refs.size()],
-                                                 {{.key = key, .value = "new"}});
+            jobOfKey[key] = fixture.plane.addPatch(provider, refs[job % refs.size()],
+                                                   {{.key = key, .value = "new"}});
         }
-        bench.start();
+        fixture.start();
         QStringList uncertain;
         for (const auto &[key, job] : jobOfKey) {
-            const JobEnd end = bench.endOf(job);
+            const JobEnd end = fixture.endOf(job);
             // Two other changes after a lost answer hide in AWS whether the patch took effect.
             if (provider == "aws-sm"_L1 && end.error.contains("may have written"_L1))
                 uncertain.append(key);
@@ -349,9 +349,9 @@ private Q_SLOTS:
             refs.append(u"shop/s%1"_s.arg(job));
         const std::unique_ptr<FaultyStore> store = storeOf(provider, seed, refs);
         const QTemporaryDir keys;
-        AgentBench bench;
-        useStore(bench, *store, 16);
-        bench.variables[u"SB_AGENT_PRIVATE_KEY_FILE"_s] = keys.filePath(u"agent.key"_s);
+        AgentFixture fixture;
+        useStore(fixture, *store, 16);
+        fixture.variables[u"SB_AGENT_PRIVATE_KEY_FILE"_s] = keys.filePath(u"agent.key"_s);
         std::map<QString, QUuid> jobOfRef;
         for (const QString &ref : refs) {
             store->put(ref, {{othersKey, u"0"_s}, {u"set"_s, u"old"_s}});
@@ -367,21 +367,21 @@ private Q_SLOTS:
             } else {
                 payload[u"undo"] = QJsonObject{{u"version_before"_s, before}};
             }
-            jobOfRef[ref] = bench.plane.addJob(u"patch"_s, payload);
+            jobOfRef[ref] = fixture.plane.addJob(u"patch"_s, payload);
         }
         std::mt19937 random(seed);
         for (int kill = 0; kill < 3; ++kill) {
-            bench.start();
-            (void)bench.agent->probes();
+            fixture.start();
+            (void)fixture.agent->probes();
             QTest::qWait(static_cast<int>(random() % 200));
-            ::kill(static_cast<pid_t>(bench.agent->pid()), SIGKILL);
-            QCOMPARE(bench.agent->exitCode(), -1);
-            bench.plane.lapse();
+            ::kill(static_cast<pid_t>(fixture.agent->pid()), SIGKILL);
+            QCOMPARE(fixture.agent->exitCode(), -1);
+            fixture.plane.lapse();
         }
-        bench.start();
+        fixture.start();
         int succeeded = 0;
         for (const auto &[ref, job] : jobOfRef) {
-            const JobEnd end = bench.endOf(job);
+            const JobEnd end = fixture.endOf(job);
             const std::vector<QJsonObject> history = store->history(ref);
             int writes = 0;
             // The test has made the first three versions.
@@ -414,34 +414,34 @@ private Q_SLOTS:
         const QStringList refs{u"shop/a"_s, u"shop/b"_s, u"shop/c"_s, u"shop/d"_s};
         const std::unique_ptr<FaultyStore> store = storeOf(provider, seed, refs);
         const QTemporaryDir keys;
-        AgentBench bench;
-        useStore(bench, *store, 8);
-        bench.variables[u"SB_AGENT_PRIVATE_KEY_FILE"_s] = keys.filePath(u"agent.key"_s);
+        AgentFixture fixture;
+        useStore(fixture, *store, 8);
+        fixture.variables[u"SB_AGENT_PRIVATE_KEY_FILE"_s] = keys.filePath(u"agent.key"_s);
         std::map<QString, QUuid> jobOfKey;
         for (int job = 0; job < jobs; ++job) {
             const QString key = u"key%1"_s.arg(job);
             const QString &ref = refs[job % refs.size()];
             const QJsonObject wanted{{u"length"_s, 20}, {u"alphabet"_s, u"0123456789abcdef"_s}};
             jobOfKey[key] =
-                job % 2 == 0
-                    ? bench.plane.addPatch(provider, ref, {{.key = key, .value = "new"}})
-                    : bench.plane.addJob(u"patch"_s, {{u"target_provider_type"_s, provider},
-                                                      {u"target_secret_ref"_s, ref},
-                                                      {u"generate"_s, QJsonObject{{key, wanted}}}});
+                job % 2 == 0 ? fixture.plane.addPatch(provider, ref, {{.key = key, .value = "new"}})
+                             : fixture.plane.addJob(u"patch"_s,
+                                                    {{u"target_provider_type"_s, provider},
+                                                     {u"target_secret_ref"_s, ref},
+                                                     {u"generate"_s, QJsonObject{{key, wanted}}}});
         }
         std::mt19937 random(seed);
         for (int kill = 0; kill < kills; ++kill) {
-            bench.start();
-            (void)bench.agent->probes();
+            fixture.start();
+            (void)fixture.agent->probes();
             QTest::qWait(static_cast<int>(random() % 300));
-            ::kill(static_cast<pid_t>(bench.agent->pid()), SIGKILL);
-            QCOMPARE(bench.agent->exitCode(), -1);
-            bench.plane.lapse();
+            ::kill(static_cast<pid_t>(fixture.agent->pid()), SIGKILL);
+            QCOMPARE(fixture.agent->exitCode(), -1);
+            fixture.plane.lapse();
         }
-        bench.start();
+        fixture.start();
         std::map<QString, JobEnd> ends;
         for (const auto &[key, job] : jobOfKey)
-            ends[key] = bench.endOf(job);
+            ends[key] = fixture.endOf(job);
         const QMap<QString, int> effects = effectsIn(*store, refs);
         QStringList unknown;
         for (const auto &[key, end] : ends) {

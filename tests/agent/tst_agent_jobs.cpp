@@ -15,9 +15,9 @@ const QByteArray canary = "canary-4f1d-\"quoted\"-\xc3\xa4";
 
 const QByteArray canaryAsJson = "\"canary-4f1d-\\\"quoted\\\"-\xc3\xa4\"";
 
-ScriptedRequest requestTo(const AgentBench &bench, const QByteArray &suffix)
+ScriptedRequest requestTo(const AgentFixture &fixture, const QByteArray &suffix)
 {
-    auto &plane = const_cast<ScriptedControlPlane &>(bench.plane);
+    auto &plane = const_cast<ScriptedControlPlane &>(fixture.plane);
     for (const ScriptedRequest &request : plane.server().requests()) {
         if (request.target.endsWith(suffix))
             return request;
@@ -32,60 +32,61 @@ class TestAgentJobs : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<AgentBench> m_bench;
+    std::unique_ptr<AgentFixture> m_fixture;
 
 private Q_SLOTS:
 
-    void init() { m_bench = std::make_unique<AgentBench>(); }
+    void init() { m_fixture = std::make_unique<AgentFixture>(); }
 
     void cleanup()
     {
         // No test may leak a value outside the provider (invariant S4).
-        const QByteArray output = m_bench->agent ? m_bench->agent->output() : QByteArray();
+        const QByteArray output = m_fixture->agent ? m_fixture->agent->output() : QByteArray();
         QVERIFY2(!output.contains("canary-4f1d"), output.constData());
-        m_bench.reset();
+        m_fixture.reset();
     }
 
     void aPatchKeepsTheOtherKeysToTheDigit()
     {
-        m_bench->writeSecret(u"app"_s, R"({"n": 1.50e3, "A":"old", "o":{"x":[1,null]},"b":true})");
-        const QFile::Permissions rights = QFile::permissions(m_bench->pathOf(u"app"_s));
-        const QUuid job = m_bench->plane.addPatch(
+        m_fixture->writeSecret(u"app"_s,
+                               R"({"n": 1.50e3, "A":"old", "o":{"x":[1,null]},"b":true})");
+        const QFile::Permissions rights = QFile::permissions(m_fixture->pathOf(u"app"_s));
+        const QUuid job = m_fixture->plane.addPatch(
             u"file"_s, u"app"_s, {{.key = u"A"_s, .value = canary}, {.key = u"B"_s, .value = ""}});
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
-        QCOMPARE(m_bench->secret(u"app"_s), R"({"n": 1.50e3, "A":)" + canaryAsJson +
-                                                R"(, "o":{"x":[1,null]},"b":true,"B":""})");
-        QCOMPARE(QFile::permissions(m_bench->pathOf(u"app"_s)), rights);
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->secret(u"app"_s), R"({"n": 1.50e3, "A":)" + canaryAsJson +
+                                                  R"(, "o":{"x":[1,null]},"b":true,"B":""})");
+        QCOMPARE(QFile::permissions(m_fixture->pathOf(u"app"_s)), rights);
 
-        const ScriptedRequest claim = requestTo(*m_bench, "/jobs/claim");
+        const ScriptedRequest claim = requestTo(*m_fixture, "/jobs/claim");
         QCOMPARE(claim.header("prefer"), "wait=12"_ba);
-        const ScriptedRequest complete = requestTo(*m_bench, "/complete");
+        const ScriptedRequest complete = requestTo(*m_fixture, "/complete");
         QVERIFY(!complete.header("x-claim-id").isEmpty());
         QVERIFY2(complete.body.startsWith(
                      R"({"status":"succeeded","note":"Added, because the secret had )"
                      R"(no such key: “B”.","version_before":")"),
                  complete.body.constData());
         QTRY_VERIFY(
-            m_bench->agent->probe(u"/metrics"_s)
+            m_fixture->agent->probe(u"/metrics"_s)
                 .second.contains(R"(sb_agent_jobs_total{outcome="succeeded",type="patch"} 1)"));
-        QVERIFY(!m_bench->agent->probe(u"/metrics"_s).second.contains("canary"));
+        QVERIFY(!m_fixture->agent->probe(u"/metrics"_s).second.contains("canary"));
         const QByteArray jobLog =
             "\"job_id\":\"" + sb::core::toText(job).toLatin1() + "\",\"job_type\":\"patch\"";
-        QTRY_VERIFY(m_bench->agent->output().contains(jobLog));
+        QTRY_VERIFY(m_fixture->agent->output().contains(jobLog));
     }
 
     /// A single invalid key must not fail a read that was approved for all keys.
     void aKeyThatCannotBeReadIsLeftOutByName()
     {
-        m_bench->writeSecret(u"app"_s, R"({"A":"1","":"nameless","B":"2"})");
-        const QUuid job = m_bench->plane.addRead(u"file"_s, u"app"_s, {});
-        m_bench->start();
-        const JobEnd end = m_bench->endOf(job);
+        m_fixture->writeSecret(u"app"_s, R"({"A":"1","":"nameless","B":"2"})");
+        const QUuid job = m_fixture->plane.addRead(u"file"_s, u"app"_s, {});
+        m_fixture->start();
+        const JobEnd end = m_fixture->endOf(job);
         QCOMPARE(end.status, u"succeeded"_s);
         QCOMPARE(end.note, u"Skipped because of their names: “” (a key must not be empty)"_s);
         const std::map<QString, QByteArray> expected{{u"A"_s, "1"}, {u"B"_s, "2"}};
-        QCOMPARE(m_bench->plane.postedFor(job), expected);
+        QCOMPARE(m_fixture->plane.postedFor(job), expected);
     }
 
     void aReadOfTooManyKeysPostsNone()
@@ -94,46 +95,46 @@ private Q_SLOTS:
         for (int key = 0; key < 1001; ++key)
             bundle += "\"K" + QByteArray::number(key) + "\":\"\",";
         bundle.chop(1);
-        m_bench->writeSecret(u"app"_s, bundle + '}');
-        const QUuid job = m_bench->plane.addRead(u"file"_s, u"app"_s, {});
-        m_bench->start();
-        const JobEnd end = m_bench->endOf(job);
+        m_fixture->writeSecret(u"app"_s, bundle + '}');
+        const QUuid job = m_fixture->plane.addRead(u"file"_s, u"app"_s, {});
+        m_fixture->start();
+        const JobEnd end = m_fixture->endOf(job);
         QCOMPARE(end.status, u"failed"_s);
         QCOMPARE(
             end.error,
             u"The secret has 1,001 keys, but a request can read at most 1,000. Request only the "
             "keys that you need."_s);
-        QVERIFY(m_bench->plane.postedFor(job).empty());
+        QVERIFY(m_fixture->plane.postedFor(job).empty());
     }
 
     void aSecretThatIsMissingIsMade()
     {
         const QUuid job =
-            m_bench->plane.addPatch(u"file"_s, u"team/app"_s, {{.key = u"K"_s, .value = "v"}});
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
-        QCOMPARE(m_bench->secret(u"team/app"_s), R"({"K":"v"})"_ba);
+            m_fixture->plane.addPatch(u"file"_s, u"team/app"_s, {{.key = u"K"_s, .value = "v"}});
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->secret(u"team/app"_s), R"({"K":"v"})"_ba);
     }
 
     void valuesThatAreThereAreNotWritten()
     {
         // The formatting differs from the agent's own. Only an untouched file keeps it.
         const QByteArray before = R"( { "K" : "\u0076" , "n" : 1 } )";
-        m_bench->writeSecret(u"app"_s, before);
+        m_fixture->writeSecret(u"app"_s, before);
         const QUuid job =
-            m_bench->plane.addPatch(u"file"_s, u"app"_s, {{.key = u"K"_s, .value = "v"}});
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
-        QCOMPARE(m_bench->secret(u"app"_s), before);
+            m_fixture->plane.addPatch(u"file"_s, u"app"_s, {{.key = u"K"_s, .value = "v"}});
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->secret(u"app"_s), before);
     }
 
     void theVectorsEnvelopeIsOpened()
     {
         const QJsonObject vector =
             cryptoVectors(u"sealed_envelope"_s).value(u"cases"_s).toArray().first().toObject();
-        m_bench->variables[u"SB_AGENT_PRIVATE_KEY"_s] =
+        m_fixture->variables[u"SB_AGENT_PRIVATE_KEY"_s] =
             vector.value(u"agent_private_key"_s).toString();
-        const QUuid job = m_bench->plane.addPatch(
+        const QUuid job = m_fixture->plane.addPatch(
             u"file"_s, u"app"_s,
             {{.key = u"K"_s,
               .value = fromBase64(vector, u"plaintext"_s),
@@ -141,10 +142,10 @@ private Q_SLOTS:
                   .ciphertext = fromBase64(vector, u"ciphertext"_s),
                   .nonce = fromBase64(vector, u"nonce"_s),
                   .ephemeralPublicKey = fromBase64(vector, u"ephemeral_public_key"_s)}}});
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
-        QCOMPARE(m_bench->secret(u"app"_s), R"({"K":"s3cr3t-value"})"_ba);
-        QVERIFY(requestTo(*m_bench, "/public-key")
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->secret(u"app"_s), R"({"K":"s3cr3t-value"})"_ba);
+        QVERIFY(requestTo(*m_fixture, "/public-key")
                     .body.contains(vector.value(u"agent_public_key"_s).toString().toLatin1()));
     }
 
@@ -197,14 +198,14 @@ private Q_SLOTS:
         QFETCH(QString, ref);
         QFETCH(ScriptedWrap, wrap);
         QFETCH(QString, error);
-        m_bench->writeSecret(u"app"_s, before);
-        const QUuid job = m_bench->plane.addPatch(u"file"_s, ref, {wrap});
-        m_bench->start();
-        const JobEnd end = m_bench->endOf(job);
+        m_fixture->writeSecret(u"app"_s, before);
+        const QUuid job = m_fixture->plane.addPatch(u"file"_s, ref, {wrap});
+        m_fixture->start();
+        const JobEnd end = m_fixture->endOf(job);
         QCOMPARE(end.status, u"failed"_s);
         QVERIFY2(end.error.contains(error), qPrintable(end.error));
         QVERIFY2(!end.error.contains("canary"_L1), qPrintable(end.error));
-        QCOMPARE(m_bench->secret(u"app"_s), before);
+        QCOMPARE(m_fixture->secret(u"app"_s), before);
     }
 
     void aReadPostsTheChosenKeys_data()
@@ -220,18 +221,18 @@ private Q_SLOTS:
     {
         QFETCH(QStringList, keys);
         QFETCH(QStringList, posted);
-        m_bench->writeSecret(u"app"_s,
-                             R"({"A":)" + canaryAsJson + R"(,"N":1.50,"O":{"a": [true]},"E":""})");
+        m_fixture->writeSecret(u"app"_s, R"({"A":)" + canaryAsJson +
+                                             R"(,"N":1.50,"O":{"a": [true]},"E":""})");
         const std::map<QString, QByteArray> values{
             {u"A"_s, canary}, {u"N"_s, "1.50"}, {u"O"_s, R"({"a":[true]})"}, {u"E"_s, ""}};
-        const QUuid job = m_bench->plane.addRead(u"file"_s, u"app"_s, keys);
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
+        const QUuid job = m_fixture->plane.addRead(u"file"_s, u"app"_s, keys);
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
         std::map<QString, QByteArray> expected;
         for (const QString &key : posted)
             expected[key] = values.at(key);
-        QCOMPARE(m_bench->plane.postedFor(job), expected);
-        QCOMPARE(m_bench->plane.count("/dek"), static_cast<int>(posted.size()));
+        QCOMPARE(m_fixture->plane.postedFor(job), expected);
+        QCOMPARE(m_fixture->plane.count("/dek"), static_cast<int>(posted.size()));
     }
 
     void aReadThatFindsNothingFails_data()
@@ -248,12 +249,12 @@ private Q_SLOTS:
     {
         QFETCH(QString, ref);
         QFETCH(QStringList, keys);
-        m_bench->writeSecret(u"app"_s, R"({"A":"v"})");
-        m_bench->writeSecret(u"empty"_s, "{}");
-        const QUuid job = m_bench->plane.addRead(u"file"_s, ref, keys);
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(job).status, u"failed"_s);
-        QVERIFY(m_bench->plane.postedFor(job).empty());
+        m_fixture->writeSecret(u"app"_s, R"({"A":"v"})");
+        m_fixture->writeSecret(u"empty"_s, "{}");
+        const QUuid job = m_fixture->plane.addRead(u"file"_s, ref, keys);
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"failed"_s);
+        QVERIFY(m_fixture->plane.postedFor(job).empty());
     }
 
     void whatThisAgentDoesNotDoFails_data()
@@ -281,10 +282,10 @@ private Q_SLOTS:
         QFETCH(QJsonObject, payload);
         QFETCH(QString, error);
         // A newer server sends no job for a store that the agent lacks.
-        m_bench->plane.beOld();
-        const QUuid job = m_bench->plane.addJob(type, payload);
-        m_bench->start();
-        const JobEnd end = m_bench->endOf(job);
+        m_fixture->plane.beOld();
+        const QUuid job = m_fixture->plane.addJob(type, payload);
+        m_fixture->start();
+        const JobEnd end = m_fixture->endOf(job);
         QCOMPARE(end.status, u"failed"_s);
         QVERIFY2(end.error.contains(error), qPrintable(end.error));
     }

@@ -25,14 +25,14 @@ class TestAgentKubernetes : public QObject
 
 private:
     std::unique_ptr<KubernetesServer> m_cluster;
-    std::unique_ptr<AgentBench> m_bench;
+    std::unique_ptr<AgentFixture> m_fixture;
     QTemporaryFile m_config;
     QTemporaryFile m_program;
 
     [[nodiscard]] JobEnd endOfPatch(const QByteArray &value = "new") const
     {
-        return m_bench->endOf(
-            m_bench->plane.addPatch(u"kubernetes"_s, app, {{.key = u"K"_s, .value = value}}));
+        return m_fixture->endOf(
+            m_fixture->plane.addPatch(u"kubernetes"_s, app, {{.key = u"K"_s, .value = value}}));
     }
 
 private Q_SLOTS:
@@ -51,16 +51,16 @@ private Q_SLOTS:
             "\"}}]\nusers: [{name: u, user: {exec: {command: sh, args: [\"" +
             m_program.fileName().toUtf8() + "\"]}}}]\n";
         QVERIFY(m_config.open() && m_config.write(text) == text.size() && m_config.flush());
-        m_bench = std::make_unique<AgentBench>();
-        m_bench->variables[u"SB_KUBERNETES_CONFIG"_s] = m_config.fileName();
-        m_bench->variables[u"SB_CLUSTER_NAME"_s] = u"day"_s;
-        m_bench->variables[u"AWS_SECRET_ACCESS_KEY"_s] = QString::fromLatin1(m_cluster->token());
-        m_bench->start();
+        m_fixture = std::make_unique<AgentFixture>();
+        m_fixture->variables[u"SB_KUBERNETES_CONFIG"_s] = m_config.fileName();
+        m_fixture->variables[u"SB_CLUSTER_NAME"_s] = u"day"_s;
+        m_fixture->variables[u"AWS_SECRET_ACCESS_KEY"_s] = QString::fromLatin1(m_cluster->token());
+        m_fixture->start();
     }
 
     void cleanupTestCase()
     {
-        m_bench.reset();
+        m_fixture.reset();
         m_cluster.reset();
     }
 
@@ -79,9 +79,9 @@ private Q_SLOTS:
         QCOMPARE(end.note, u"Added, because the secret had no such key: “K”."_s);
         QCOMPARE(m_cluster->values(app),
                  (QMap<QString, QByteArray>{{u"K"_s, bytes}, {u"other"_s, bytes}}));
-        const QUuid read = m_bench->plane.addRead(u"kubernetes"_s, app, {u"K"_s});
-        QCOMPARE(m_bench->endOf(read).status, u"succeeded"_s);
-        QCOMPARE(m_bench->plane.postedFor(read).at(u"K"_s), bytes);
+        const QUuid read = m_fixture->plane.addRead(u"kubernetes"_s, app, {u"K"_s});
+        QCOMPARE(m_fixture->endOf(read).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->plane.postedFor(read).at(u"K"_s), bytes);
     }
 
     void anotherToolIsNamedWithTheJob()
@@ -126,8 +126,8 @@ private Q_SLOTS:
         QVERIFY2(end.error.contains(u"ExternalSecret “db”"_s), qPrintable(end.error));
         QCOMPARE(m_cluster->values(app).value(u"K"_s), "old"_ba);
         // Reading is possible.
-        const QUuid read = m_bench->plane.addRead(u"kubernetes"_s, app, {});
-        QCOMPARE(m_bench->endOf(read).status, u"succeeded"_s);
+        const QUuid read = m_fixture->plane.addRead(u"kubernetes"_s, app, {});
+        QCOMPARE(m_fixture->endOf(read).status, u"succeeded"_s);
     }
 
     /// A busy server has not begun with the call, so the other change is no riddle.
@@ -154,12 +154,12 @@ private Q_SLOTS:
         const QByteArray text = "stores: [{cluster_name: night, SB_KUBERNETES_CONFIG: \"" +
                                 m_config.fileName().toUtf8() + "\"}]\n";
         QVERIFY(stores.open() && stores.write(text) == text.size() && stores.flush());
-        AgentBench bench;
-        bench.variables[u"SB_STORES_FILE"_s] = stores.fileName();
-        bench.variables[u"AWS_SECRET_ACCESS_KEY"_s] = QString::fromLatin1(m_cluster->token());
-        bench.start();
-        const JobEnd end = bench.endOf(
-            bench.plane.addPatch(u"kubernetes"_s, app, {{.key = u"K"_s, .value = "new"}}));
+        AgentFixture fixture;
+        fixture.variables[u"SB_STORES_FILE"_s] = stores.fileName();
+        fixture.variables[u"AWS_SECRET_ACCESS_KEY"_s] = QString::fromLatin1(m_cluster->token());
+        fixture.start();
+        const JobEnd end = fixture.endOf(
+            fixture.plane.addPatch(u"kubernetes"_s, app, {{.key = u"K"_s, .value = "new"}}));
         QVERIFY2(end.status == "succeeded"_L1, qPrintable(end.error));
     }
 
@@ -167,12 +167,12 @@ private Q_SLOTS:
     {
         m_cluster->put(app, {{u"K"_s, "s3cr3t"}});
         const QUuid job =
-            m_bench->plane.addJob(u"discover"_s, {{u"target_provider_type"_s, u"kubernetes"_s}});
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
-        const QJsonObject report = m_bench->plane.reports().back();
+            m_fixture->plane.addJob(u"discover"_s, {{u"target_provider_type"_s, u"kubernetes"_s}});
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
+        const QJsonObject report = m_fixture->plane.reports().back();
         QCOMPARE(report["items"_L1][0]["secret_ref"_L1].toString(), app);
-        QVERIFY(m_bench->agent->output().contains("sb-agent"));
-        QVERIFY(!m_bench->agent->output().contains("s3cr3t"));
+        QVERIFY(m_fixture->agent->output().contains("sb-agent"));
+        QVERIFY(!m_fixture->agent->output().contains("s3cr3t"));
     }
 };
 

@@ -14,7 +14,7 @@ using namespace sb::test;
 
 namespace {
 
-const ScriptedAnswer unavailable{.status = 503, .body = R"({"error":"unavailable"})"};
+const ScriptedResponse unavailable{.status = 503, .body = R"({"error":"unavailable"})"};
 
 } // namespace
 
@@ -23,25 +23,25 @@ class TestAgentLife : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<AgentBench> m_bench;
+    std::unique_ptr<AgentFixture> m_fixture;
 
     QUuid addPatch(const QByteArray &value = "v")
     {
-        return m_bench->plane.addPatch(u"file"_s, u"app"_s, {{.key = u"K"_s, .value = value}});
+        return m_fixture->plane.addPatch(u"file"_s, u"app"_s, {{.key = u"K"_s, .value = value}});
     }
 
     /// While `isOn` is true, calls whose path contains `part` receive `answer`.
-    void answerWith(const QByteArray &part, const ScriptedAnswer &answer,
-                    const std::shared_ptr<std::atomic<bool>> &isOn)
+    void respondWith(const QByteArray &part, const ScriptedResponse &answer,
+                     const std::shared_ptr<std::atomic<bool>> &isOn)
     {
-        m_bench->plane.intercept([part, answer, isOn](const ScriptedRequest &request) {
+        m_fixture->plane.intercept([part, answer, isOn](const ScriptedRequest &request) {
             return *isOn && request.target.contains(part) ? std::optional(answer) : std::nullopt;
         });
     }
 
     [[nodiscard]] bool hasAskedFor(const QByteArray &part) const
     {
-        const auto requests = m_bench->plane.server().requests();
+        const auto requests = m_fixture->plane.server().requests();
         return std::any_of(requests.begin(), requests.end(), [&](const ScriptedRequest &request) {
             return request.target.contains(part);
         });
@@ -50,46 +50,46 @@ private:
     /// A claim on the server does not prove that the agent has received it.
     [[nodiscard]] bool runsJobs(int count) const
     {
-        return m_bench->agent->probe(u"/metrics"_s)
+        return m_fixture->agent->probe(u"/metrics"_s)
             .second.contains("sb_agent_running_jobs " + QByteArray::number(count));
     }
 
 private Q_SLOTS:
 
-    void init() { m_bench = std::make_unique<AgentBench>(); }
+    void init() { m_fixture = std::make_unique<AgentFixture>(); }
 
-    void cleanup() { m_bench.reset(); }
+    void cleanup() { m_fixture.reset(); }
 
     void theLeaseIsRenewedWhileAJobWorks()
     {
         // A lease of 3 s is renewed after 1 s. The job takes longer than two leases.
-        m_bench->plane.setLease(3s);
+        m_fixture->plane.setLease(3s);
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
-        answerWith("/wraps/", unavailable, isHeld);
+        respondWith("/wraps/", unavailable, isHeld);
         const QUuid job = addPatch();
-        m_bench->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_bench->plane.count("/renew") >= 7, 20'000);
+        m_fixture->start();
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.count("/renew") >= 7, 20'000);
         *isHeld = false;
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
-        QCOMPARE(m_bench->secret(u"app"_s), R"({"K":"v"})"_ba);
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->secret(u"app"_s), R"({"K":"v"})"_ba);
     }
 
     void aClaimThatIsTakenAwayStopsTheWork()
     {
-        m_bench->plane.setLease(3s);
+        m_fixture->plane.setLease(3s);
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
-        answerWith("/wraps/", unavailable, isHeld);
+        respondWith("/wraps/", unavailable, isHeld);
         const QUuid job = addPatch();
-        m_bench->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_bench->plane.count("/renew") >= 1, 20'000);
-        m_bench->plane.takeAway(job);
+        m_fixture->start();
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.count("/renew") >= 1, 20'000);
+        m_fixture->plane.takeAway(job);
         QTRY_VERIFY_WITH_TIMEOUT(
-            m_bench->agent->probe(u"/metrics"_s)
+            m_fixture->agent->probe(u"/metrics"_s)
                 .second.contains(R"(sb_agent_jobs_total{outcome="lost",type="patch"} 1)"),
             20'000);
-        QCOMPARE(m_bench->plane.count("/complete"), 0);
-        QCOMPARE(m_bench->plane.count("/release"), 0);
-        QCOMPARE(m_bench->secret(u"app"_s), ""_ba);
+        QCOMPARE(m_fixture->plane.count("/complete"), 0);
+        QCOMPARE(m_fixture->plane.count("/release"), 0);
+        QCOMPARE(m_fixture->secret(u"app"_s), ""_ba);
     }
 
     void aRefusedClaimIsNoFailure_data()
@@ -105,71 +105,71 @@ private Q_SLOTS:
         // After a lost claim, the agent must not report `failed`. The server would accept that
         // until another agent claims the job, and `failed` is final.
         QFETCH(QByteArray, part);
-        answerWith(part, {.status = 409, .body = R"({"error":"claim_lost"})"},
-                   std::make_shared<std::atomic<bool>>(true));
-        m_bench->writeSecret(u"app"_s, R"({"K":"v"})");
+        respondWith(part, {.status = 409, .body = R"({"error":"claim_lost"})"},
+                    std::make_shared<std::atomic<bool>>(true));
+        m_fixture->writeSecret(u"app"_s, R"({"K":"v"})");
         if (part.endsWith('/'))
             addPatch("w");
         else
-            m_bench->plane.addRead(u"file"_s, u"app"_s, {});
-        m_bench->start();
+            m_fixture->plane.addRead(u"file"_s, u"app"_s, {});
+        m_fixture->start();
         QTRY_VERIFY_WITH_TIMEOUT(
-            m_bench->agent->probe(u"/metrics"_s).second.contains(R"({outcome="lost",)"), 20'000);
-        QCOMPARE(m_bench->plane.count("/complete"), 0);
-        QCOMPARE(m_bench->secret(u"app"_s), R"({"K":"v"})"_ba);
+            m_fixture->agent->probe(u"/metrics"_s).second.contains(R"({outcome="lost",)"), 20'000);
+        QCOMPARE(m_fixture->plane.count("/complete"), 0);
+        QCOMPARE(m_fixture->secret(u"app"_s), R"({"K":"v"})"_ba);
     }
 
     void twoProcessesMayShareAnIdentity()
     {
         // Each process has its own key. The server seals values for the latest one.
-        m_bench->start();
-        QTRY_COMPARE_WITH_TIMEOUT(m_bench->plane.count("/public-key"), 1, 20'000);
-        AgentProcess second(m_bench->variables);
-        QTRY_COMPARE_WITH_TIMEOUT(m_bench->plane.count("/public-key"), 2, 20'000);
+        m_fixture->start();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->plane.count("/public-key"), 1, 20'000);
+        AgentProcess second(m_fixture->variables);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->plane.count("/public-key"), 2, 20'000);
         second.terminate();
         QCOMPARE(second.exitCode(), 0);
-        QCOMPARE(m_bench->endOf(addPatch()).status, u"succeeded"_s);
-        QCOMPARE(m_bench->plane.count("/public-key"), 3);
+        QCOMPARE(m_fixture->endOf(addPatch()).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->plane.count("/public-key"), 3);
     }
 
     void aLeaseThatRunsOutStopsTheWork()
     {
         // The lease cannot be renewed and the wrap arrives late. Another agent may have the job by
         // then.
-        m_bench->plane.setLease(3s);
-        m_bench->plane.intercept([](const ScriptedRequest &request) {
-            std::optional<ScriptedAnswer> answer;
+        m_fixture->plane.setLease(3s);
+        m_fixture->plane.intercept([](const ScriptedRequest &request) {
+            std::optional<ScriptedResponse> answer;
             if (request.target.endsWith("/renew") || request.target.contains("/wraps/"))
                 answer = unavailable;
             return answer;
         });
         addPatch();
-        m_bench->start();
+        m_fixture->start();
         QTRY_VERIFY_WITH_TIMEOUT(
-            m_bench->agent->probe(u"/metrics"_s)
+            m_fixture->agent->probe(u"/metrics"_s)
                 .second.contains(R"(sb_agent_jobs_total{outcome="lost",type="patch"} 1)"),
             20'000);
-        QCOMPARE(m_bench->plane.count("/complete"), 0);
-        QCOMPARE(m_bench->secret(u"app"_s), ""_ba);
+        QCOMPARE(m_fixture->plane.count("/complete"), 0);
+        QCOMPARE(m_fixture->secret(u"app"_s), ""_ba);
     }
 
     void aCompletionIsRepeatedUntilItIsAnswered()
     {
         const auto attempts = std::make_shared<std::atomic<int>>(0);
-        m_bench->plane.intercept([attempts](const ScriptedRequest &request) {
-            std::optional<ScriptedAnswer> answer;
+        m_fixture->plane.intercept([attempts](const ScriptedRequest &request) {
+            std::optional<ScriptedResponse> answer;
             if (!request.target.endsWith("/complete"))
                 return answer;
             const int attempt = ++*attempts;
             if (attempt <= 2)
                 answer = unavailable;
             else if (attempt <= 4)
-                answer = ScriptedAnswer{.cut = true};
+                answer = ScriptedResponse{.cut = true};
             return answer;
         });
         const QUuid job = addPatch();
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
         QVERIFY(attempts->load() >= 4);
     }
 
@@ -177,12 +177,12 @@ private Q_SLOTS:
     {
         // The work ended within the lease, only its report is late. The server accepts it until
         // another agent claims the job.
-        m_bench->plane.setLease(2s);
+        m_fixture->plane.setLease(2s);
         QElapsedTimer since;
-        m_bench->plane.intercept([&since](const ScriptedRequest &request) {
-            std::optional<ScriptedAnswer> answer;
+        m_fixture->plane.intercept([&since](const ScriptedRequest &request) {
+            std::optional<ScriptedResponse> answer;
             if (request.target.endsWith("/renew"))
-                answer = ScriptedAnswer{.status = 409, .body = R"({"error":"claim_lost"})"};
+                answer = ScriptedResponse{.status = 409, .body = R"({"error":"claim_lost"})"};
             if (!request.target.endsWith("/complete"))
                 return answer;
             if (!since.isValid())
@@ -192,27 +192,27 @@ private Q_SLOTS:
             return answer;
         });
         const QUuid job = addPatch();
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
     }
 
     void aWrapAndAPostAreAskedForAgain()
     {
         const auto seen = std::make_shared<std::map<QByteArray, int>>();
-        m_bench->plane.intercept([seen](const ScriptedRequest &request) {
-            std::optional<ScriptedAnswer> answer;
+        m_fixture->plane.intercept([seen](const ScriptedRequest &request) {
+            std::optional<ScriptedResponse> answer;
             const bool isValue =
                 request.target.contains("/wraps") || request.target.endsWith("/dek");
             if (isValue && ++(*seen)[request.method + request.target] == 1)
-                answer = ScriptedAnswer{.cut = true};
+                answer = ScriptedResponse{.cut = true};
             return answer;
         });
         const QUuid patched = addPatch();
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(patched).status, u"succeeded"_s);
-        const QUuid read = m_bench->plane.addRead(u"file"_s, u"app"_s, {});
-        QCOMPARE(m_bench->endOf(read).status, u"succeeded"_s);
-        QCOMPARE(m_bench->plane.postedFor(read).at(u"K"_s), "v"_ba);
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(patched).status, u"succeeded"_s);
+        const QUuid read = m_fixture->plane.addRead(u"file"_s, u"app"_s, {});
+        QCOMPARE(m_fixture->endOf(read).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->plane.postedFor(read).at(u"K"_s), "v"_ba);
     }
 
     void aPostWhoseAnswerIsLostTakesAFreshKey()
@@ -220,22 +220,22 @@ private Q_SLOTS:
         // The server accepts a data key only once. A repeated post therefore needs a new key,
         // whether the agent or Qt's network code repeats it.
         const auto posts = std::make_shared<std::vector<QByteArray>>();
-        m_bench->plane.intercept([posts](const ScriptedRequest &request) {
-            std::optional<ScriptedAnswer> answer;
+        m_fixture->plane.intercept([posts](const ScriptedRequest &request) {
+            std::optional<ScriptedResponse> answer;
             if (request.method != "POST" || !request.target.endsWith("/wraps"))
                 return answer;
             posts->push_back(request.body);
             if (posts->size() == 1)
-                answer = ScriptedAnswer{.cut = true};
+                answer = ScriptedResponse{.cut = true};
             else if (request.body == posts->front())
-                answer = ScriptedAnswer{.status = 409, .body = R"({"error":"dek_spent"})"};
+                answer = ScriptedResponse{.status = 409, .body = R"({"error":"dek_spent"})"};
             return answer;
         });
-        m_bench->writeSecret(u"app"_s, R"({"K":"v"})");
-        const QUuid read = m_bench->plane.addRead(u"file"_s, u"app"_s, {});
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(read).status, u"succeeded"_s);
-        QCOMPARE(m_bench->plane.postedFor(read).at(u"K"_s), "v"_ba);
+        m_fixture->writeSecret(u"app"_s, R"({"K":"v"})");
+        const QUuid read = m_fixture->plane.addRead(u"file"_s, u"app"_s, {});
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(read).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->plane.postedFor(read).at(u"K"_s), "v"_ba);
         QVERIFY(posts->front() != posts->back());
     }
 
@@ -243,8 +243,8 @@ private Q_SLOTS:
     {
         // No wrap is delivered before both jobs have requested theirs.
         const auto asked = std::make_shared<std::map<QByteArray, bool>>();
-        m_bench->plane.intercept([asked](const ScriptedRequest &request) {
-            std::optional<ScriptedAnswer> answer;
+        m_fixture->plane.intercept([asked](const ScriptedRequest &request) {
+            std::optional<ScriptedResponse> answer;
             if (request.target.contains("/wraps/")) {
                 (*asked)[request.header("x-claim-id")] = true;
                 if (asked->size() < 2)
@@ -254,155 +254,155 @@ private Q_SLOTS:
         });
         const QUuid first = addPatch();
         const QUuid second =
-            m_bench->plane.addPatch(u"file"_s, u"other"_s, {{.key = u"K"_s, .value = "w"}});
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(first).status, u"succeeded"_s);
-        QCOMPARE(m_bench->endOf(second).status, u"succeeded"_s);
+            m_fixture->plane.addPatch(u"file"_s, u"other"_s, {{.key = u"K"_s, .value = "w"}});
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(first).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->endOf(second).status, u"succeeded"_s);
     }
 
     void noMoreJobsAreClaimedThanMayRun()
     {
-        m_bench->variables[u"SB_CLAIM_CONCURRENCY"_s] = u"1"_s;
+        m_fixture->variables[u"SB_CLAIM_CONCURRENCY"_s] = u"1"_s;
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
-        answerWith("/wraps/", unavailable, isHeld);
+        respondWith("/wraps/", unavailable, isHeld);
         const QUuid first = addPatch();
         const QUuid second = addPatch();
-        m_bench->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_bench->plane.isClaimed(first), 20'000);
+        m_fixture->start();
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.isClaimed(first), 20'000);
         QTRY_VERIFY_WITH_TIMEOUT(runsJobs(1), 20'000);
-        const int beats = m_bench->plane.count("/heartbeat");
-        QTRY_VERIFY_WITH_TIMEOUT(m_bench->plane.count("/heartbeat") > beats + 3, 20'000);
-        QVERIFY(!m_bench->plane.isClaimed(second));
+        const int beats = m_fixture->plane.count("/heartbeat");
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.count("/heartbeat") > beats + 3, 20'000);
+        QVERIFY(!m_fixture->plane.isClaimed(second));
         *isHeld = false;
-        QCOMPARE(m_bench->endOf(second).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->endOf(second).status, u"succeeded"_s);
     }
 
     void aStopFinishesWhatRuns()
     {
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
-        answerWith("/wraps/", unavailable, isHeld);
+        respondWith("/wraps/", unavailable, isHeld);
         const QUuid job = addPatch();
-        m_bench->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_bench->plane.isClaimed(job), 20'000);
+        m_fixture->start();
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.isClaimed(job), 20'000);
         const QUuid next = addPatch();
-        QTRY_VERIFY_WITH_TIMEOUT(m_bench->plane.isClaimed(next), 20'000);
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.isClaimed(next), 20'000);
         QTRY_VERIFY_WITH_TIMEOUT(runsJobs(2), 20'000);
         const QUuid left = [&] {
-            m_bench->agent->terminate();
+            m_fixture->agent->terminate();
             const bool isKnown = QTest::qWaitFor(
-                [&] { return m_bench->agent->probe(u"/readyz"_s).first == 503; }, 20'000);
+                [&] { return m_fixture->agent->probe(u"/readyz"_s).first == 503; }, 20'000);
             return isKnown ? addPatch() : QUuid();
         }();
         QVERIFY(!left.isNull());
         *isHeld = false;
-        QCOMPARE(m_bench->agent->exitCode(), 0);
-        QCOMPARE(m_bench->plane.endOf(job)->status, u"succeeded"_s);
-        QCOMPARE(m_bench->plane.endOf(next)->status, u"succeeded"_s);
-        QVERIFY(!m_bench->plane.isClaimed(left));
+        QCOMPARE(m_fixture->agent->exitCode(), 0);
+        QCOMPARE(m_fixture->plane.endOf(job)->status, u"succeeded"_s);
+        QCOMPARE(m_fixture->plane.endOf(next)->status, u"succeeded"_s);
+        QVERIFY(!m_fixture->plane.isClaimed(left));
     }
 
     void aStopReleasesWhatIsNotDoneInTime()
     {
-        m_bench->variables[u"SB_SHUTDOWN_GRACE"_s] = u"300ms"_s;
+        m_fixture->variables[u"SB_SHUTDOWN_GRACE"_s] = u"300ms"_s;
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
-        answerWith("/wraps/", ScriptedAnswer{.silent = true}, isHeld);
+        respondWith("/wraps/", ScriptedResponse{.silent = true}, isHeld);
         const QUuid job = addPatch();
-        m_bench->start();
+        m_fixture->start();
         // A claim on the server does not prove that the agent has received it. The first fetch
         // does.
         QTRY_VERIFY_WITH_TIMEOUT(hasAskedFor("/wraps/"), 20'000);
-        m_bench->agent->terminate();
-        QCOMPARE(m_bench->agent->exitCode(), 0);
-        QCOMPARE(m_bench->plane.count("/release"), 1);
-        QVERIFY(!m_bench->plane.isClaimed(job));
-        QCOMPARE(m_bench->plane.count("/complete"), 0);
-        QCOMPARE(m_bench->secret(u"app"_s), ""_ba);
+        m_fixture->agent->terminate();
+        QCOMPARE(m_fixture->agent->exitCode(), 0);
+        QCOMPARE(m_fixture->plane.count("/release"), 1);
+        QVERIFY(!m_fixture->plane.isClaimed(job));
+        QCOMPARE(m_fixture->plane.count("/complete"), 0);
+        QCOMPARE(m_fixture->secret(u"app"_s), ""_ba);
     }
 
     void aSecondStopDoesNotWait()
     {
-        m_bench->variables[u"SB_SHUTDOWN_GRACE"_s] = u"1h"_s;
+        m_fixture->variables[u"SB_SHUTDOWN_GRACE"_s] = u"1h"_s;
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
-        answerWith("/wraps/", unavailable, isHeld);
+        respondWith("/wraps/", unavailable, isHeld);
         const QUuid job = addPatch();
-        m_bench->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_bench->plane.isClaimed(job), 20'000);
+        m_fixture->start();
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.isClaimed(job), 20'000);
         QTRY_VERIFY_WITH_TIMEOUT(runsJobs(1), 20'000);
-        m_bench->agent->terminate();
-        QTRY_COMPARE_WITH_TIMEOUT(m_bench->agent->probe(u"/readyz"_s).first, 503, 20'000);
-        m_bench->agent->terminate();
-        QCOMPARE(m_bench->agent->exitCode(), 0);
-        QCOMPARE(m_bench->plane.count("/release"), 1);
+        m_fixture->agent->terminate();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->agent->probe(u"/readyz"_s).first, 503, 20'000);
+        m_fixture->agent->terminate();
+        QCOMPARE(m_fixture->agent->exitCode(), 0);
+        QCOMPARE(m_fixture->plane.count("/release"), 1);
     }
 
     void anIdleStopIsImmediate()
     {
-        m_bench->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_bench->plane.count("/jobs/claim") > 0, 20'000);
-        m_bench->agent->terminate();
-        QCOMPARE(m_bench->agent->exitCode(), 0);
+        m_fixture->start();
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.count("/jobs/claim") > 0, 20'000);
+        m_fixture->agent->terminate();
+        QCOMPARE(m_fixture->agent->exitCode(), 0);
     }
 
     void aServerThatIsAwayIsWaitedFor()
     {
-        m_bench->plane.server().goAway();
-        m_bench->start();
-        QCOMPARE(m_bench->agent->probe(u"/healthz"_s).first, 200);
-        QCOMPARE(m_bench->agent->probe(u"/readyz"_s).first, 503);
-        m_bench->plane.server().comeBack();
-        QTRY_COMPARE_WITH_TIMEOUT(m_bench->agent->probe(u"/readyz"_s).first, 200, 30'000);
-        QCOMPARE(m_bench->endOf(addPatch()).status, u"succeeded"_s);
+        m_fixture->plane.server().goAway();
+        m_fixture->start();
+        QCOMPARE(m_fixture->agent->probe(u"/healthz"_s).first, 200);
+        QCOMPARE(m_fixture->agent->probe(u"/readyz"_s).first, 503);
+        m_fixture->plane.server().comeBack();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->agent->probe(u"/readyz"_s).first, 200, 30'000);
+        QCOMPARE(m_fixture->endOf(addPatch()).status, u"succeeded"_s);
 
-        m_bench->plane.server().goAway();
+        m_fixture->plane.server().goAway();
         const QUuid job = addPatch("w");
-        QTRY_VERIFY_WITH_TIMEOUT(m_bench->agent->probe(u"/metrics"_s)
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->agent->probe(u"/metrics"_s)
                                      .second.contains(R"(sb_agent_claims_total{outcome="error"})"),
                                  20'000);
-        m_bench->plane.server().comeBack();
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
-        QCOMPARE(m_bench->secret(u"app"_s), R"({"K":"w"})"_ba);
+        m_fixture->plane.server().comeBack();
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->secret(u"app"_s), R"({"K":"w"})"_ba);
     }
 
     void aServerThatRestartsInTheMiddleOfAJobGetsItsEnd()
     {
         const auto isHeld = std::make_shared<std::atomic<bool>>(true);
-        answerWith("/complete", ScriptedAnswer{.silent = true}, isHeld);
+        respondWith("/complete", ScriptedResponse{.silent = true}, isHeld);
         const QUuid job = addPatch();
-        m_bench->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_bench->plane.count("/complete") > 0, 20'000);
-        m_bench->plane.server().goAway();
+        m_fixture->start();
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.count("/complete") > 0, 20'000);
+        m_fixture->plane.server().goAway();
         *isHeld = false;
-        m_bench->plane.server().comeBack();
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
+        m_fixture->plane.server().comeBack();
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
     }
 
     void aSecretThatIsRefusedIsTriedAgain()
     {
-        m_bench->start();
-        QTRY_COMPARE_WITH_TIMEOUT(m_bench->agent->probe(u"/readyz"_s).first, 200, 20'000);
+        m_fixture->start();
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->agent->probe(u"/readyz"_s).first, 200, 20'000);
         const auto isOn = std::make_shared<std::atomic<bool>>(true);
-        answerWith("/api/", ScriptedAnswer{.status = 401, .body = "{}"}, isOn);
-        QTRY_COMPARE_WITH_TIMEOUT(m_bench->agent->probe(u"/readyz"_s).first, 503, 20'000);
+        respondWith("/api/", ScriptedResponse{.status = 401, .body = "{}"}, isOn);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->agent->probe(u"/readyz"_s).first, 503, 20'000);
         // An error 503 does not mean that the server accepts the secret again.
-        answerWith("/api/", unavailable, isOn);
-        const int beats = m_bench->plane.count("/heartbeat");
-        QTRY_VERIFY_WITH_TIMEOUT(m_bench->plane.count("/heartbeat") > beats + 2, 20'000);
-        QCOMPARE(m_bench->agent->probe(u"/readyz"_s).first, 503);
+        respondWith("/api/", unavailable, isOn);
+        const int beats = m_fixture->plane.count("/heartbeat");
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.count("/heartbeat") > beats + 2, 20'000);
+        QCOMPARE(m_fixture->agent->probe(u"/readyz"_s).first, 503);
         *isOn = false;
-        QTRY_COMPARE_WITH_TIMEOUT(m_bench->agent->probe(u"/readyz"_s).first, 200, 20'000);
-        QCOMPARE(m_bench->endOf(addPatch()).status, u"succeeded"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(m_fixture->agent->probe(u"/readyz"_s).first, 200, 20'000);
+        QCOMPARE(m_fixture->endOf(addPatch()).status, u"succeeded"_s);
     }
 
     void theServerNamesTheNextBeat()
     {
-        m_bench->variables[u"SB_HEARTBEAT_INTERVAL"_s] = u"10m"_s;
-        m_bench->plane.intercept([](const ScriptedRequest &request) {
+        m_fixture->variables[u"SB_HEARTBEAT_INTERVAL"_s] = u"10m"_s;
+        m_fixture->plane.intercept([](const ScriptedRequest &request) {
             return request.target.endsWith("/heartbeat")
-                       ? std::optional(ScriptedAnswer{.body = R"({"next_heartbeat_seconds":1})"})
+                       ? std::optional(ScriptedResponse{.body = R"({"next_heartbeat_seconds":1})"})
                        : std::nullopt;
         });
-        m_bench->start();
-        QTRY_VERIFY_WITH_TIMEOUT(m_bench->plane.count("/heartbeat") >= 3, 20'000);
+        m_fixture->start();
+        QTRY_VERIFY_WITH_TIMEOUT(m_fixture->plane.count("/heartbeat") >= 3, 20'000);
     }
 };
 

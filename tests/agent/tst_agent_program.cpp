@@ -26,11 +26,11 @@ void write(const QString &path, const QByteArray &content, QFile::Permissions ri
     file.setPermissions(rights);
 }
 
-QByteArray keyThatWasPut(AgentBench &bench)
+QByteArray keyThatWasPut(AgentFixture &fixture)
 {
-    if (!QTest::qWaitFor([&] { return bench.plane.count("/public-key") > 0; }, 20'000))
+    if (!QTest::qWaitFor([&] { return fixture.plane.count("/public-key") > 0; }, 20'000))
         return {};
-    return bench.plane.server().requests().at(0).body;
+    return fixture.plane.server().requests().at(0).body;
 }
 
 } // namespace
@@ -70,13 +70,13 @@ private Q_SLOTS:
     {
         QFETCH(QString, variable);
         QFETCH(QString, value);
-        AgentBench bench;
-        bench.variables[variable] = value;
-        bench.start();
-        QCOMPARE(bench.agent->exitCode(), 2);
-        QVERIFY2(bench.agent->output().contains(variable.toLatin1()),
-                 bench.agent->output().constData());
-        QVERIFY(!bench.agent->output().contains(bench.plane.agentSecret()));
+        AgentFixture fixture;
+        fixture.variables[variable] = value;
+        fixture.start();
+        QCOMPARE(fixture.agent->exitCode(), 2);
+        QVERIFY2(fixture.agent->output().contains(variable.toLatin1()),
+                 fixture.agent->output().constData());
+        QVERIFY(!fixture.agent->output().contains(fixture.plane.agentSecret()));
     }
 
     void everyWrongSettingIsNamedAtOnce()
@@ -107,63 +107,63 @@ private Q_SLOTS:
 
     void aFlagWinsOverItsVariable()
     {
-        AgentBench bench;
-        bench.variables[u"SB_CP_ENDPOINT"_s] = u"https://elsewhere.invalid"_s;
-        bench.agent = std::make_unique<AgentProcess>(
-            bench.variables, QStringList{u"--cp-endpoint"_s, bench.plane.url().toString(),
-                                         u"--shutdown-grace=1s"_s});
-        QVERIFY(!keyThatWasPut(bench).isEmpty());
+        AgentFixture fixture;
+        fixture.variables[u"SB_CP_ENDPOINT"_s] = u"https://elsewhere.invalid"_s;
+        fixture.agent = std::make_unique<AgentProcess>(
+            fixture.variables, QStringList{u"--cp-endpoint"_s, fixture.plane.url().toString(),
+                                           u"--shutdown-grace=1s"_s});
+        QVERIFY(!keyThatWasPut(fixture).isEmpty());
     }
 
     void plainHttpNeedsAWord()
     {
-        AgentBench bench;
-        bench.variables.erase(u"SB_INSECURE_TRANSPORT"_s);
-        bench.start();
-        QCOMPARE(bench.agent->exitCode(), 2);
-        QVERIFY(bench.agent->output().contains("https"));
+        AgentFixture fixture;
+        fixture.variables.erase(u"SB_INSECURE_TRANSPORT"_s);
+        fixture.start();
+        QCOMPARE(fixture.agent->exitCode(), 2);
+        QVERIFY(fixture.agent->output().contains("https"));
     }
 
     void theIdentityMayComeFromAFile()
     {
-        AgentBench bench;
-        const QString path = bench.root.path() + u"/identity"_s;
+        AgentFixture fixture;
+        const QString path = fixture.root.path() + u"/identity"_s;
         // This moc version fails to parse raw strings here.
         write(path,
               // Text file format of Windows.
               "\xef\xbb\xbf{\"agent_id\":\"" +
-                  bench.plane.agentId().toByteArray(QUuid::WithoutBraces) +
-                  "\",\"agent_secret\":\"" + bench.plane.agentSecret() + "\"}\r\n",
+                  fixture.plane.agentId().toByteArray(QUuid::WithoutBraces) +
+                  "\",\"agent_secret\":\"" + fixture.plane.agentSecret() + "\"}\r\n",
               ownersAlone);
-        bench.variables.erase(u"SB_AGENT_ID"_s);
-        bench.variables.erase(u"SB_AGENT_SECRET"_s);
-        bench.variables[u"SB_IDENTITY_FILE"_s] = path;
-        bench.start();
-        QTRY_COMPARE_WITH_TIMEOUT(bench.agent->probe(u"/readyz"_s).first, 200, 20'000);
+        fixture.variables.erase(u"SB_AGENT_ID"_s);
+        fixture.variables.erase(u"SB_AGENT_SECRET"_s);
+        fixture.variables[u"SB_IDENTITY_FILE"_s] = path;
+        fixture.start();
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.agent->probe(u"/readyz"_s).first, 200, 20'000);
 
         QFile::setPermissions(path, ownersAlone | QFile::ReadOther);
-        bench.start();
-        QCOMPARE(bench.agent->exitCode(), 2);
-        QVERIFY(bench.agent->output().contains("SB_IDENTITY_FILE"));
+        fixture.start();
+        QCOMPARE(fixture.agent->exitCode(), 2);
+        QVERIFY(fixture.agent->output().contains("SB_IDENTITY_FILE"));
     }
 
     void theKeyFileIsMadeOnceAndKept()
     {
-        AgentBench bench;
-        const QString path = bench.root.path() + u"/agent.key"_s;
-        bench.variables[u"SB_AGENT_PRIVATE_KEY_FILE"_s] = path;
-        bench.start();
-        const QByteArray first = keyThatWasPut(bench);
+        AgentFixture fixture;
+        const QString path = fixture.root.path() + u"/agent.key"_s;
+        fixture.variables[u"SB_AGENT_PRIVATE_KEY_FILE"_s] = path;
+        fixture.start();
+        const QByteArray first = keyThatWasPut(fixture);
         QVERIFY(!first.isEmpty());
         QCOMPARE(rightsOf(path), QFile::Permissions(ownersAlone));
         QCOMPARE(QFileInfo(path).size(), 32);
-        bench.start();
-        QTRY_COMPARE_WITH_TIMEOUT(bench.plane.count("/public-key"), 2, 20'000);
-        for (const ScriptedRequest &request : bench.plane.server().requests()) {
+        fixture.start();
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.plane.count("/public-key"), 2, 20'000);
+        for (const ScriptedRequest &request : fixture.plane.server().requests()) {
             if (request.target.endsWith("/public-key"))
                 QCOMPARE(request.body, first);
         }
-        QCOMPARE(bench.agent->probe(u"/healthz"_s).first, 200);
+        QCOMPARE(fixture.agent->probe(u"/healthz"_s).first, 200);
     }
 
     void aKeyFileThatIsWrongIsRefused_data()
@@ -180,32 +180,32 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, content);
         QFETCH(QFile::Permissions, rights);
-        AgentBench bench;
-        const QString path = bench.root.path() + u"/agent.key"_s;
+        AgentFixture fixture;
+        const QString path = fixture.root.path() + u"/agent.key"_s;
         write(path, content, rights);
-        bench.variables[u"SB_AGENT_PRIVATE_KEY_FILE"_s] = path;
-        bench.start();
-        QCOMPARE(bench.agent->exitCode(), 2);
-        QVERIFY(bench.agent->output().contains("agent.key"));
-        QCOMPARE(bench.plane.count("/public-key"), 0);
+        fixture.variables[u"SB_AGENT_PRIVATE_KEY_FILE"_s] = path;
+        fixture.start();
+        QCOMPARE(fixture.agent->exitCode(), 2);
+        QVERIFY(fixture.agent->output().contains("agent.key"));
+        QCOMPARE(fixture.plane.count("/public-key"), 0);
     }
 
     void itsMemoryIsNotDumped()
     {
-        AgentBench bench;
-        bench.start();
-        QVERIFY(!bench.agent->probes().isEmpty());
+        AgentFixture fixture;
+        fixture.start();
+        QVERIFY(!fixture.agent->probes().isEmpty());
         // The kernel assigns the files of a non-dumpable process to root.
-        const QString path = u"/proc/%1/environ"_s.arg(bench.agent->pid());
+        const QString path = u"/proc/%1/environ"_s.arg(fixture.agent->pid());
         QCOMPARE(QFileInfo(path).ownerId(), 0U);
     }
 
     void aProbeThatIsNoneIsNotFound()
     {
-        AgentBench bench;
-        bench.start();
-        QCOMPARE(bench.agent->probe(u"/secrets"_s).first, 404);
-        const QByteArray metrics = bench.agent->probe(u"/metrics"_s).second;
+        AgentFixture fixture;
+        fixture.start();
+        QCOMPARE(fixture.agent->probe(u"/secrets"_s).first, 404);
+        const QByteArray metrics = fixture.agent->probe(u"/metrics"_s).second;
         QVERIFY(metrics.contains("sb_agent_build_info{version="));
         QVERIFY(metrics.contains("sb_agent_running_jobs 0"));
     }
@@ -215,11 +215,11 @@ private Q_SLOTS:
         QTcpServer other;
         QVERIFY(other.listen(QHostAddress::LocalHost));
         const quint16 port = other.serverPort();
-        AgentBench bench;
-        bench.variables[u"SB_AGENT_METRICS_ADDR"_s] = u"127.0.0.1:%1"_s.arg(port);
+        AgentFixture fixture;
+        fixture.variables[u"SB_AGENT_METRICS_ADDR"_s] = u"127.0.0.1:%1"_s.arg(port);
         other.close();
-        bench.start();
-        QCOMPARE(bench.agent->probe(u"/healthz"_s).first, 200);
+        fixture.start();
+        QCOMPARE(fixture.agent->probe(u"/healthz"_s).first, 200);
         const auto answerTo = [&](const QByteArray &path) {
             QTcpSocket socket;
             socket.connectToHost(QHostAddress::LocalHost, port);
@@ -248,9 +248,9 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, sent);
         QFETCH(QByteArray, answer);
-        AgentBench bench;
-        bench.start();
-        const QUrl probes = bench.agent->probes();
+        AgentFixture fixture;
+        fixture.start();
+        const QUrl probes = fixture.agent->probes();
         QTcpSocket socket;
         socket.connectToHost(probes.host(), static_cast<quint16>(probes.port()));
         QVERIFY(socket.waitForConnected());
@@ -264,16 +264,16 @@ private Q_SLOTS:
 
     void nobodyKeepsAProbeOut()
     {
-        AgentBench bench;
-        bench.start();
-        const QUrl probes = bench.agent->probes();
+        AgentFixture fixture;
+        fixture.start();
+        const QUrl probes = fixture.agent->probes();
         std::vector<std::unique_ptr<QTcpSocket>> held;
         for (int count = 0; count < 60; ++count) {
             held.push_back(std::make_unique<QTcpSocket>());
             held.back()->connectToHost(probes.host(), static_cast<quint16>(probes.port()));
             QVERIFY(held.back()->waitForConnected());
         }
-        QCOMPARE(bench.agent->probe(u"/healthz"_s).first, 200);
+        QCOMPARE(fixture.agent->probe(u"/healthz"_s).first, 200);
         // Every connection is closed, by a newer connection or by the timeout.
         for (const auto &socket : held)
             QTRY_COMPARE_WITH_TIMEOUT(socket->state(), QTcpSocket::UnconnectedState, 20'000);

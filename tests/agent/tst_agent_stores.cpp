@@ -12,7 +12,7 @@ using namespace sb::test;
 
 namespace {
 
-const ScriptedAnswer sealedAnswer{.status = 503, .body = "{\"errors\":[\"Vault is sealed\"]}"};
+const ScriptedResponse sealedAnswer{.status = 503, .body = "{\"errors\":[\"Vault is sealed\"]}"};
 
 const QByteArray notReady = "\"status\":\"not_ready\"";
 const QByteArray fileTrouble = "\"file\":\"SB_FILE_ROOT";
@@ -27,29 +27,29 @@ class TestAgentStores : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<AgentBench> m_bench;
+    std::unique_ptr<AgentFixture> m_fixture;
 
     /// A missing root blocks writing even for the root user.
     void takeRootAway() const
     {
-        if (!QDir().rename(m_bench->root.path(), m_bench->root.path() + u".away"_s))
+        if (!QDir().rename(m_fixture->root.path(), m_fixture->root.path() + u".away"_s))
             qFatal("cannot move the root");
     }
 
     void bringRootBack() const
     {
-        if (!QDir().rename(m_bench->root.path() + u".away"_s, m_bench->root.path()))
+        if (!QDir().rename(m_fixture->root.path() + u".away"_s, m_fixture->root.path()))
             qFatal("cannot move the root back");
     }
 
     [[nodiscard]] QUuid addPatch(const QString &provider) const
     {
-        return m_bench->plane.addPatch(provider, u"app"_s, {{.key = u"K"_s, .value = "v"}});
+        return m_fixture->plane.addPatch(provider, u"app"_s, {{.key = u"K"_s, .value = "v"}});
     }
 
     [[nodiscard]] std::pair<int, QByteArray> readiness() const
     {
-        return m_bench->agent->probe(u"/readyz"_s);
+        return m_fixture->agent->probe(u"/readyz"_s);
     }
 
     static void addServers()
@@ -67,47 +67,47 @@ private:
         QFETCH(bool, isOldServer);
         QFETCH(bool, isStrictServer);
         if (isOldServer)
-            m_bench->plane.beOld();
-        m_bench->plane.intercept([isStrictServer](const ScriptedRequest &request) {
+            m_fixture->plane.beOld();
+        m_fixture->plane.intercept([isStrictServer](const ScriptedRequest &request) {
             const bool isWish = request.target.endsWith("/jobs/claim") && !request.body.isEmpty();
-            return isStrictServer && isWish ? std::optional(ScriptedAnswer{.status = 400})
+            return isStrictServer && isWish ? std::optional(ScriptedResponse{.status = 400})
                                             : std::nullopt;
         });
     }
 
 private Q_SLOTS:
 
-    void init() { m_bench = std::make_unique<AgentBench>(); }
+    void init() { m_fixture = std::make_unique<AgentFixture>(); }
 
-    void cleanup() { m_bench.reset(); }
+    void cleanup() { m_fixture.reset(); }
 
     void workWaitsForARootThatIsAway()
     {
-        m_bench->start();
+        m_fixture->start();
         QTRY_COMPARE_WITH_TIMEOUT(readiness().first, 200, 20'000);
         takeRootAway();
         const QUuid job = addPatch(u"file"_s);
         QTRY_COMPARE_WITH_TIMEOUT(readiness().first, 503, 20'000);
         const QByteArray said = readiness().second;
         QVERIFY2(said.contains(notReady) && said.contains(fileTrouble), said.constData());
-        QVERIFY(m_bench->agent->probe(u"/metrics"_s).second.contains(fileGauge + '0'));
-        QTRY_VERIFY_WITH_TIMEOUT(!m_bench->plane.storeTroubles().empty(), 20'000);
+        QVERIFY(m_fixture->agent->probe(u"/metrics"_s).second.contains(fileGauge + '0'));
+        QTRY_VERIFY_WITH_TIMEOUT(!m_fixture->plane.storeTroubles().empty(), 20'000);
         // A claim that was already on its way may get the job once more.
         QTest::qWait(1500);
-        const auto troubles = m_bench->plane.storeTroubles().size();
+        const auto troubles = m_fixture->plane.storeTroubles().size();
         QVERIFY(troubles <= 2);
         // The agent claims no further job for the store, and no value has left the server.
         QTest::qWait(1500);
-        QCOMPARE(m_bench->plane.storeTroubles().size(), troubles);
-        QVERIFY(!m_bench->plane.endOf(job));
-        for (const ScriptedRequest &request : m_bench->plane.server().requests())
+        QCOMPARE(m_fixture->plane.storeTroubles().size(), troubles);
+        QVERIFY(!m_fixture->plane.endOf(job));
+        for (const ScriptedRequest &request : m_fixture->plane.server().requests())
             QVERIFY(!request.target.contains("/wraps/"));
 
         bringRootBack();
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
         QCOMPARE(readiness().first, 200);
-        QVERIFY(m_bench->agent->probe(u"/metrics"_s).second.contains(fileGauge + '1'));
-        QCOMPARE(m_bench->secret(u"app"_s), writtenBundle);
+        QVERIFY(m_fixture->agent->probe(u"/metrics"_s).second.contains(fileGauge + '1'));
+        QCOMPARE(m_fixture->secret(u"app"_s), writtenBundle);
     }
 
     void aRootThatIsReadOnlyServesReads_data() { addServers(); }
@@ -115,26 +115,26 @@ private Q_SLOTS:
     /// A read-only mount can be intended. Only patches wait, and only they cause a report.
     void aRootThatIsReadOnlyServesReads()
     {
-        m_bench->variables[u"SB_CLUSTER_NAME"_s] = u"eu"_s;
-        m_bench->writeSecret(u"db"_s, writtenBundle);
+        m_fixture->variables[u"SB_CLUSTER_NAME"_s] = u"eu"_s;
+        m_fixture->writeSecret(u"db"_s, writtenBundle);
         // A directory in place of the lock file blocks writing, even for the root user.
-        QVERIFY(QDir(m_bench->root.path()).mkdir(u".lock"_s));
+        QVERIFY(QDir(m_fixture->root.path()).mkdir(u".lock"_s));
         beServer();
-        m_bench->start();
+        m_fixture->start();
         const auto readAll = [this] {
-            const QUuid read = m_bench->plane.addRead(u"file"_s, u"db"_s, {});
+            const QUuid read = m_fixture->plane.addRead(u"file"_s, u"db"_s, {});
             const QUuid discovery =
-                m_bench->plane.addJob(u"discover"_s, {{u"target_provider_type"_s, u"file"_s}});
-            return m_bench->endOf(read).error + m_bench->endOf(discovery).error;
+                m_fixture->plane.addJob(u"discover"_s, {{u"target_provider_type"_s, u"file"_s}});
+            return m_fixture->endOf(read).error + m_fixture->endOf(discovery).error;
         };
         QCOMPARE(readAll(), QString());
         QCOMPARE(readiness().first, 200);
-        QVERIFY(m_bench->agent->probe(u"/metrics"_s).second.contains(fileGauge + '1'));
+        QVERIFY(m_fixture->agent->probe(u"/metrics"_s).second.contains(fileGauge + '1'));
 
         const QUuid patch = addPatch(u"file"_s);
         QTRY_COMPARE_WITH_TIMEOUT(readiness().first, 503, 20'000);
         QVERIFY(readiness().second.contains(fileTrouble));
-        QVERIFY(m_bench->agent->probe(u"/metrics"_s).second.contains(fileGauge + '0'));
+        QVERIFY(m_fixture->agent->probe(u"/metrics"_s).second.contains(fileGauge + '0'));
         QCOMPARE(readAll(), QString());
         // Still true after the next check.
         QTest::qWait(700);
@@ -143,20 +143,20 @@ private Q_SLOTS:
         QFETCH(bool, isOldServer);
         // A claim that was already on its way may get the job once more.
         if (!isOldServer)
-            QVERIFY(m_bench->plane.storeTroubles().size() <= 2);
+            QVERIFY(m_fixture->plane.storeTroubles().size() <= 2);
 
-        QVERIFY(QDir(m_bench->root.path()).rmdir(u".lock"_s));
-        QCOMPARE(m_bench->endOf(patch).status, u"succeeded"_s);
+        QVERIFY(QDir(m_fixture->root.path()).rmdir(u".lock"_s));
+        QCOMPARE(m_fixture->endOf(patch).status, u"succeeded"_s);
         QTRY_COMPARE_WITH_TIMEOUT(readiness().first, 200, 20'000);
     }
 
     /// Otherwise the server would tell users for a while that no agent is online.
     void heartbeatsTellAChangeAtOnce()
     {
-        m_bench->variables[u"SB_HEARTBEAT_INTERVAL"_s] = u"10m"_s;
+        m_fixture->variables[u"SB_HEARTBEAT_INTERVAL"_s] = u"10m"_s;
         const auto lastBeat = [this] {
             QByteArray last;
-            for (const ScriptedRequest &request : m_bench->plane.server().requests()) {
+            for (const ScriptedRequest &request : m_fixture->plane.server().requests()) {
                 if (request.target.endsWith("/heartbeat"))
                     last = request.body;
             }
@@ -166,7 +166,7 @@ private Q_SLOTS:
             const QByteArray beat = lastBeat();
             return !beat.isEmpty() && !beat.contains("trouble");
         };
-        m_bench->start();
+        m_fixture->start();
         QTRY_VERIFY_WITH_TIMEOUT(isWell(), 30'000);
         takeRootAway();
         const QUuid job = addPatch(u"file"_s);
@@ -175,7 +175,7 @@ private Q_SLOTS:
         QVERIFY(!lastBeat().contains("paused"));
         bringRootBack();
         QTRY_VERIFY_WITH_TIMEOUT(isWell(), 30'000);
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
     }
 
     void otherStoresAreServedMeanwhile_data() { addServers(); }
@@ -185,10 +185,10 @@ private Q_SLOTS:
     {
         QFETCH(bool, isOldServer);
         Kv2Server vault;
-        m_bench->variables[u"SB_VAULT_ADDR"_s] = vault.url().toString();
-        m_bench->variables[u"SB_VAULT_TOKEN"_s] = QString::fromLatin1(vault.token());
+        m_fixture->variables[u"SB_VAULT_ADDR"_s] = vault.url().toString();
+        m_fixture->variables[u"SB_VAULT_TOKEN"_s] = QString::fromLatin1(vault.token());
         beServer();
-        m_bench->start();
+        m_fixture->start();
         QTRY_COMPARE_WITH_TIMEOUT(readiness().first, 200, 20'000);
         const auto isSealed = std::make_shared<std::atomic<bool>>(true);
         vault.intercept([isSealed](const ScriptedRequest &) {
@@ -198,13 +198,13 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(readiness().second.contains(vaultTrouble), 60'000);
         const QUuid open = addPatch(u"file"_s);
         if (!isOldServer)
-            QCOMPARE(m_bench->endOf(open).status, u"succeeded"_s);
-        QVERIFY(!m_bench->plane.endOf(sealed));
+            QCOMPARE(m_fixture->endOf(open).status, u"succeeded"_s);
+        QVERIFY(!m_fixture->plane.endOf(sealed));
         QCOMPARE(readiness().first, 503);
-        QVERIFY(m_bench->plane.storeTroubles().size() <= 2);
+        QVERIFY(m_fixture->plane.storeTroubles().size() <= 2);
         *isSealed = false;
-        QCOMPARE(m_bench->endOf(sealed).status, u"succeeded"_s);
-        QCOMPARE(m_bench->endOf(open).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->endOf(sealed).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->endOf(open).status, u"succeeded"_s);
         QTRY_COMPARE_WITH_TIMEOUT(readiness().first, 200, 20'000);
     }
 };

@@ -16,13 +16,13 @@ class TestAgentUndo : public QObject
 private:
     Kv2Server m_vault;
     AwsSecretsServer m_aws;
-    AgentBench m_bench;
+    AgentFixture m_fixture;
 
     JobEnd run(const QString &provider, const QString &ref, QJsonObject payload)
     {
         payload.insert(u"target_provider_type"_s, provider);
         payload.insert(u"target_secret_ref"_s, ref);
-        return m_bench.endOf(m_bench.plane.addJob(u"patch"_s, payload));
+        return m_fixture.endOf(m_fixture.plane.addJob(u"patch"_s, payload));
     }
 
     JobEnd remove(const QString &provider, const QString &ref, const QStringList &keys)
@@ -54,17 +54,17 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench.variables.insert({{u"SB_VAULT_ADDR"_s, m_vault.url().toString()},
-                                  {u"SB_VAULT_TOKEN"_s, QString::fromLatin1(m_vault.token())},
-                                  {u"SB_AWS_REGION"_s, u"eu-central-1"_s},
-                                  {u"SB_AWS_ENDPOINT"_s, m_aws.url().toString()},
-                                  {u"AWS_ACCESS_KEY_ID"_s, AwsSecretsServer::accessKey()},
-                                  {u"AWS_SECRET_ACCESS_KEY"_s, u"a secret"_s},
-                                  {u"AWS_EC2_METADATA_DISABLED"_s, u"true"_s}});
-        m_bench.start();
+        m_fixture.variables.insert({{u"SB_VAULT_ADDR"_s, m_vault.url().toString()},
+                                    {u"SB_VAULT_TOKEN"_s, QString::fromLatin1(m_vault.token())},
+                                    {u"SB_AWS_REGION"_s, u"eu-central-1"_s},
+                                    {u"SB_AWS_ENDPOINT"_s, m_aws.url().toString()},
+                                    {u"AWS_ACCESS_KEY_ID"_s, AwsSecretsServer::accessKey()},
+                                    {u"AWS_SECRET_ACCESS_KEY"_s, u"a secret"_s},
+                                    {u"AWS_EC2_METADATA_DISABLED"_s, u"true"_s}});
+        m_fixture.start();
     }
 
-    void cleanupTestCase() { m_bench.agent.reset(); }
+    void cleanupTestCase() { m_fixture.agent.reset(); }
 
     void aFileKeepsItsLayout_data()
     {
@@ -80,9 +80,9 @@ private Q_SLOTS:
     {
         QFETCH(QStringList, keys);
         QFETCH(QByteArray, left);
-        m_bench.writeSecret(u"app"_s, "{\n  \"a\": 1,\n  \"b\": 2,\n  \"c\": \"3\"\n}\n");
+        m_fixture.writeSecret(u"app"_s, "{\n  \"a\": 1,\n  \"b\": 2,\n  \"c\": \"3\"\n}\n");
         QCOMPARE(remove(u"file"_s, u"app"_s, keys).status, u"succeeded"_s);
-        QCOMPARE(m_bench.secret(u"app"_s), left);
+        QCOMPARE(m_fixture.secret(u"app"_s), left);
     }
 
     void aKeyThatIsNotThereIsNoted()
@@ -107,7 +107,7 @@ private Q_SLOTS:
         m_vault.put("kv/data/deleted", "{}");
         m_vault.remove("kv/data/deleted");
         expectRefusal(undo(u"vault"_s, u"deleted"_s, u"0"_s, u"1"_s), "does not exist");
-        QVERIFY(m_bench.secret(u"none"_s).isEmpty() && m_aws.content(u"none"_s).isEmpty());
+        QVERIFY(m_fixture.secret(u"none"_s).isEmpty() && m_aws.content(u"none"_s).isEmpty());
         QCOMPARE(m_vault.version("kv/data/none"), 0);
     }
 
@@ -184,15 +184,15 @@ private Q_SLOTS:
     {
         m_vault.put("kv/data/pushed", R"({"N":"new"})");
         m_vault.put("kv/data/pushed", R"({"N":"old"})");
-        m_bench.agent.reset();
-        const QUuid job = m_bench.plane.addJob(
+        m_fixture.agent.reset();
+        const QUuid job = m_fixture.plane.addJob(
             u"patch"_s, {{u"target_provider_type"_s, u"vault"_s},
                          {u"target_secret_ref"_s, u"pushed"_s},
                          {u"target_keys"_s, QJsonArray{u"N"_s}},
                          {u"undo"_s, QJsonObject{{u"version_before"_s, u"7"_s}}}});
-        m_bench.plane.setRecord(job, {{u"version"_s, u"1"_s}});
-        m_bench.start();
-        const JobEnd end = m_bench.endOf(job);
+        m_fixture.plane.setRecord(job, {{u"version"_s, u"1"_s}});
+        m_fixture.start();
+        const JobEnd end = m_fixture.endOf(job);
         QVERIFY2(end.error.contains(u"may have written the undo already"_s), qPrintable(end.error));
         QVERIFY(!end.wroteNothing);
         QCOMPARE(m_vault.version("kv/data/pushed"), 2);
@@ -219,14 +219,14 @@ private Q_SLOTS:
             const QByteArray body = R"({"data":{"data":null,"metadata":{)"_ba + facts + "}}}";
             m_vault.intercept([body](const ScriptedRequest &request) {
                 return request.target.contains("?version=")
-                           ? std::optional(ScriptedAnswer{.status = 404, .body = body})
+                           ? std::optional(ScriptedResponse{.status = 404, .body = body})
                            : std::nullopt;
             });
             expectRefusal(back(u"1"_s), why);
         }
         m_vault.intercept({});
         QCOMPARE(m_vault.version("kv/data/lost"), 2);
-        m_bench.writeSecret(u"app"_s, R"({"N":"new"})");
+        m_fixture.writeSecret(u"app"_s, R"({"N":"new"})");
         expectRefusal(undo(u"file"_s, u"app"_s, {}, u"2"_s), "keeps no earlier versions");
     }
 };

@@ -26,12 +26,12 @@ class TestAgentVault : public QObject
 
 private:
     std::unique_ptr<Kv2Server> m_vault;
-    std::unique_ptr<AgentBench> m_bench;
+    std::unique_ptr<AgentFixture> m_fixture;
 
     QUuid addPatch(const QByteArray &value = "v")
     {
-        return m_bench->plane.addPatch(u"vault"_s, u"app"_s, {{.key = u"K"_s, .value = value}},
-                                       {{u"kvPrefix"_s, u"apps"_s}});
+        return m_fixture->plane.addPatch(u"vault"_s, u"app"_s, {{.key = u"K"_s, .value = value}},
+                                         {{u"kvPrefix"_s, u"apps"_s}});
     }
 
 private Q_SLOTS:
@@ -39,14 +39,14 @@ private Q_SLOTS:
     void init()
     {
         m_vault = std::make_unique<Kv2Server>();
-        m_bench = std::make_unique<AgentBench>();
-        m_bench->variables[u"SB_VAULT_ADDR"_s] = m_vault->url().toString();
-        m_bench->variables[u"SB_VAULT_TOKEN"_s] = QString::fromLatin1(m_vault->token());
+        m_fixture = std::make_unique<AgentFixture>();
+        m_fixture->variables[u"SB_VAULT_ADDR"_s] = m_vault->url().toString();
+        m_fixture->variables[u"SB_VAULT_TOKEN"_s] = QString::fromLatin1(m_vault->token());
     }
 
     void cleanup()
     {
-        m_bench.reset();
+        m_fixture.reset();
         m_vault.reset();
     }
 
@@ -55,13 +55,13 @@ private Q_SLOTS:
         m_vault->put(path, R"({"n":1.50,"K":"old"})");
         const QUuid first = addPatch();
         const QUuid again = addPatch();
-        m_bench->variables[u"SB_CLAIM_CONCURRENCY"_s] = u"1"_s;
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(first).status, u"succeeded"_s);
-        QCOMPARE(m_bench->endOf(again).status, u"succeeded"_s);
+        m_fixture->variables[u"SB_CLAIM_CONCURRENCY"_s] = u"1"_s;
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(first).status, u"succeeded"_s);
+        QCOMPARE(m_fixture->endOf(again).status, u"succeeded"_s);
         QCOMPARE(m_vault->content(path), R"({"n":1.50,"K":"v"})"_ba);
         QCOMPARE(m_vault->version(path), 2);
-        QVERIFY(!m_bench->agent->output().contains("hvs."));
+        QVERIFY(!m_fixture->agent->output().contains("hvs."));
     }
 
     void aLostRaceIsRunAgainOnFreshData()
@@ -72,11 +72,11 @@ private Q_SLOTS:
             // Another client writes between the agent's read and write, repeatedly.
             if (request.method == "POST" && ++*writes <= 12)
                 m_vault->put(path, "{\"K\":\"old\",\"other\":" + QByteArray::number(*writes) + "}");
-            return std::optional<ScriptedAnswer>();
+            return std::optional<ScriptedResponse>();
         });
         const QUuid job = addPatch();
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
         QCOMPARE(m_vault->content(path), R"({"K":"v","other":12})"_ba);
         QCOMPARE(writes->load(), 13);
     }
@@ -88,11 +88,11 @@ private Q_SLOTS:
         m_vault->intercept([this, writes](const ScriptedRequest &request) {
             if (request.method == "POST")
                 m_vault->put(path, "{\"other\":" + QByteArray::number(++*writes) + "}");
-            return std::optional<ScriptedAnswer>();
+            return std::optional<ScriptedResponse>();
         });
         const QUuid job = addPatch();
-        m_bench->start();
-        const JobEnd end = m_bench->endOf(job);
+        m_fixture->start();
+        const JobEnd end = m_fixture->endOf(job);
         QCOMPARE(end.status, u"failed"_s);
         QVERIFY2(end.error.contains("nothing was written"_L1), qPrintable(end.error));
         QVERIFY(!m_vault->content(path).contains("\"K\""));
@@ -103,16 +103,16 @@ private Q_SLOTS:
         m_vault->put(path, "{}");
         const auto isLost = std::make_shared<std::atomic<bool>>(false);
         m_vault->intercept([this, isLost](const ScriptedRequest &request) {
-            std::optional<ScriptedAnswer> answer;
+            std::optional<ScriptedResponse> answer;
             if (request.method == "POST" && !isLost->exchange(true)) {
                 m_vault->put(path, R"({"K":"v"})");
-                answer = ScriptedAnswer{.cut = true};
+                answer = ScriptedResponse{.cut = true};
             }
             return answer;
         });
         const QUuid job = addPatch();
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
         QCOMPARE(m_vault->version(path), 2);
     }
 
@@ -126,12 +126,12 @@ private Q_SLOTS:
                 m_vault->put(path, R"({"K":"v"})");
                 m_vault->put(path, R"({"K":"later"})");
             }
-            return std::optional<ScriptedAnswer>();
+            return std::optional<ScriptedResponse>();
         });
         const QUuid job = addPatch();
-        m_bench->plane.setRecord(job, {{u"version"_s, u"1"_s}});
-        m_bench->start();
-        const JobEnd end = m_bench->endOf(job);
+        m_fixture->plane.setRecord(job, {{u"version"_s, u"1"_s}});
+        m_fixture->start();
+        const JobEnd end = m_fixture->endOf(job);
         QVERIFY2(end.status == "succeeded"_L1, qPrintable(end.error));
         QCOMPARE(end.versionAfter, u"2"_s);
         QCOMPARE(m_vault->content(path), R"({"K":"later"})"_ba);
@@ -149,24 +149,24 @@ private Q_SLOTS:
         const auto isFrozen = std::make_shared<std::atomic<bool>>(false);
         m_vault->intercept([=](const ScriptedRequest &request) {
             if (request.method != "POST" || ++*writes > 1)
-                return std::optional<ScriptedAnswer>();
+                return std::optional<ScriptedResponse>();
             ::kill(*agent, SIGSTOP);
             // The signal needs a moment, and the answer must not be faster.
             siginfo_t stopped;
             ::waitid(P_PID, static_cast<id_t>(agent->load()), &stopped, WSTOPPED | __WALL);
             *isFrozen = true;
-            return std::optional(ScriptedAnswer{.status = 503, .body = "{}"});
+            return std::optional(ScriptedResponse{.status = 503, .body = "{}"});
         });
-        m_bench->plane.setLease(lease);
-        m_bench->start();
-        *agent = static_cast<pid_t>(m_bench->agent->pid());
+        m_fixture->plane.setLease(lease);
+        m_fixture->start();
+        *agent = static_cast<pid_t>(m_fixture->agent->pid());
         const QUuid job = addPatch();
         QTRY_VERIFY_WITH_TIMEOUT(isFrozen->load(), 30'000);
-        m_bench->plane.takeAway(job);
+        m_fixture->plane.takeAway(job);
         QTest::qWait(std::chrono::milliseconds(lease).count());
         ::kill(*agent, SIGCONT);
         QTRY_VERIFY_WITH_TIMEOUT(
-            m_bench->agent->probe(u"/metrics"_s)
+            m_fixture->agent->probe(u"/metrics"_s)
                 .second.contains(R"(sb_agent_jobs_total{outcome="lost",type="patch"} 1)"),
             30'000);
         QCOMPARE(writes->load(), 1);
@@ -179,67 +179,69 @@ private Q_SLOTS:
         m_vault->put(path, "{}");
         const auto calls = std::make_shared<std::atomic<int>>(0);
         m_vault->intercept([calls](const ScriptedRequest &) {
-            return ++*calls <= 6 ? std::optional(ScriptedAnswer{.status = 503}) : std::nullopt;
+            return ++*calls <= 6 ? std::optional(ScriptedResponse{.status = 503}) : std::nullopt;
         });
         const QUuid job = addPatch();
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
         QCOMPARE(m_vault->content(path), R"({"K":"v"})"_ba);
     }
 
     void aVaultThatStaysAwayCostsTheLeaseNotTheJob()
     {
-        m_bench->plane.setLease(3s);
-        m_bench->plane.intercept([](const ScriptedRequest &request) {
+        m_fixture->plane.setLease(3s);
+        m_fixture->plane.intercept([](const ScriptedRequest &request) {
             return request.target.endsWith("/renew")
-                       ? std::optional(ScriptedAnswer{.status = 503, .body = "{}"})
+                       ? std::optional(ScriptedResponse{.status = 503, .body = "{}"})
                        : std::nullopt;
         });
         m_vault->intercept([](const ScriptedRequest &request) {
-            return request.target.contains("/data/") ? std::optional(ScriptedAnswer{.status = 503})
-                                                     : std::nullopt;
+            return request.target.contains("/data/")
+                       ? std::optional(ScriptedResponse{.status = 503})
+                       : std::nullopt;
         });
         addPatch();
-        m_bench->start();
+        m_fixture->start();
         QTRY_VERIFY_WITH_TIMEOUT(
-            m_bench->agent->probe(u"/metrics"_s)
+            m_fixture->agent->probe(u"/metrics"_s)
                 .second.contains(R"(sb_agent_jobs_total{outcome="lost",type="patch"} 1)"),
             20'000);
-        QCOMPARE(m_bench->plane.count("/complete"), 0);
-        QVERIFY(m_bench->agent->output().contains("The secret store does not respond"));
+        QCOMPARE(m_fixture->plane.count("/complete"), 0);
+        QVERIFY(m_fixture->agent->output().contains("The secret store does not respond"));
     }
 
     void aDenialFailsTheJobAtOnce()
     {
         m_vault->intercept([](const ScriptedRequest &request) {
-            return request.target.contains("/data/") ? std::optional(ScriptedAnswer{.status = 403})
-                                                     : std::nullopt;
+            return request.target.contains("/data/")
+                       ? std::optional(ScriptedResponse{.status = 403})
+                       : std::nullopt;
         });
         const QUuid job = addPatch();
-        m_bench->start();
-        const JobEnd end = m_bench->endOf(job);
+        m_fixture->start();
+        const JobEnd end = m_fixture->endOf(job);
         QCOMPARE(end.status, u"failed"_s);
         QVERIFY2(end.error.contains("403"_L1), qPrintable(end.error));
         // The agent retries once after it has confirmed that the token is valid.
         QCOMPARE(m_vault->requests("/data/").size(), 2U);
-        QVERIFY(!m_bench->agent->output().contains("hvs."));
+        QVERIFY(!m_fixture->agent->output().contains("hvs."));
     }
 
     void aSlowVaultCostsNoLease()
     {
-        m_bench->plane.setLease(3s);
+        m_fixture->plane.setLease(3s);
         m_vault->put(path, "{}");
         m_vault->intercept([](const ScriptedRequest &request) {
             return request.method == "GET"
-                       ? std::optional(ScriptedAnswer{
+                       ? std::optional(ScriptedResponse{
                              .body = R"({"data":{"data":{},"metadata":{"version":1}}})",
                              .delay = 5s})
                        : std::nullopt;
         });
         const QUuid job = addPatch();
-        m_bench->start();
-        QCOMPARE(m_bench->endOf(job).status, u"succeeded"_s);
-        QVERIFY(m_bench->plane.count("/renew") >= 2);
+        m_fixture->start();
+        QCOMPARE(m_fixture->endOf(job).status, u"succeeded"_s);
+        QVERIFY(m_fixture->plane.count("/renew") >= 2);
         QCOMPARE(m_vault->content(path), R"({"K":"v"})"_ba);
     }
 };

@@ -57,7 +57,7 @@ private:
     }
 
     /// Returns the error of a call with these settings. Empty if it succeeds.
-    QString faultOf(const KubernetesSettings &settings)
+    QString errorTextOf(const KubernetesSettings &settings)
     {
         KubernetesProvider provider(settings, m_random);
         const auto probed = provider.probe({});
@@ -70,12 +70,12 @@ private Q_SLOTS:
 
     void aTokenOfEachKind()
     {
-        QCOMPARE(faultOf(configFor("{token: " + m_cluster->token() + "}")), QString());
+        QCOMPARE(errorTextOf(configFor("{token: " + m_cluster->token() + "}")), QString());
         write(u"token"_s, m_cluster->token() + "\n", QFile::ReadOther);
-        QCOMPARE(faultOf(configFor("{tokenFile: token}")), QString());
+        QCOMPARE(errorTextOf(configFor("{tokenFile: token}")), QString());
         writePass(m_cluster->token());
-        QCOMPARE(faultOf(configFor("{exec: {command: cat, args: [\"" +
-                                   m_dir.filePath(u"plugin"_s).toUtf8() + "\"]}}")),
+        QCOMPARE(errorTextOf(configFor("{exec: {command: cat, args: [\"" +
+                                       m_dir.filePath(u"plugin"_s).toUtf8() + "\"]}}")),
                  QString());
     }
 
@@ -108,7 +108,7 @@ private Q_SLOTS:
         QVERIFY(log.open());
         const int before = ::dup(STDERR_FILENO);
         QVERIFY(before >= 0 && ::dup2(log.handle(), STDERR_FILENO) >= 0);
-        const QString fault = faultOf(
+        const QString fault = errorTextOf(
             configFor("{exec: {command: sh, args: [\"-c\", \"echo no login >&2; exit 7\"]}}"));
         ::dup2(before, STDERR_FILENO);
         ::close(before);
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, user);
         QFETCH(QByteArray, cluster);
         QFETCH(QString, words);
-        const QString fault = faultOf(configFor(user, cluster));
+        const QString fault = errorTextOf(configFor(user, cluster));
         QVERIFY2(fault.contains(words), qPrintable(fault));
         QVERIFY(!fault.contains("s3cr3t"_L1));
     }
@@ -187,14 +187,14 @@ private Q_SLOTS:
     {
         KubernetesSettings settings = configFor("{token: x}");
         settings.context = u"night"_s;
-        QVERIFY(faultOf(settings).contains(u"“night”"_s));
+        QVERIFY(errorTextOf(settings).contains(u"“night”"_s));
         settings.context.clear();
-        QVERIFY(faultOf(settings).contains(u"“gone”"_s));
+        QVERIFY(errorTextOf(settings).contains(u"“gone”"_s));
         QFile::setPermissions(settings.config, QFile::ReadOwner | QFile::ReadOther);
-        QVERIFY(faultOf(settings).contains("chmod"_L1));
+        QVERIFY(errorTextOf(settings).contains("chmod"_L1));
         const TlsIdentity other = makeTlsIdentity(u"kube.example"_s);
         m_cluster = std::make_unique<KubernetesServer>(other.configuration);
-        QVERIFY(faultOf(configFor("{token: x}")).contains("certificate-authority"_L1));
+        QVERIFY(errorTextOf(configFor("{token: x}")).contains("certificate-authority"_L1));
     }
 };
 

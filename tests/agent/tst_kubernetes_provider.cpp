@@ -434,7 +434,7 @@ private Q_SLOTS:
     void largeAnnotationsFitIntoPages()
     {
         constexpr int secrets = 70;
-        constexpr int mostInPage = 16 * 1024 / 256;
+        constexpr int maxInPage = 16 * 1024 / 256;
         for (int at = 0; at < secrets; ++at)
             m_cluster->put(u"shop/s%1"_s.arg(at), {});
         const auto listed = m_provider->list({.scope = u"shop/"_s}, {});
@@ -444,7 +444,7 @@ private Q_SLOTS:
         QCOMPARE(requests.size(), 2U);
         const QUrlQuery query(QUrl(QString::fromLatin1(requests.front().target)));
         const int limit = query.queryItemValue(u"limit"_s).toInt();
-        QVERIFY(limit > 0 && limit < mostInPage);
+        QVERIFY(limit > 0 && limit < maxInPage);
     }
 
     void anExpiredPageIsRenewed()

@@ -108,9 +108,9 @@ private Q_SLOTS:
         std::atomic<int> writes = 0;
         vault.intercept([&](const ScriptedRequest &request) {
             if (request.method != "POST")
-                return std::optional<ScriptedAnswer>();
+                return std::optional<ScriptedResponse>();
             m_holdsClaim = false;
-            return ++writes == 1 ? std::optional(ScriptedAnswer{.status = 503, .body = "{}"})
+            return ++writes == 1 ? std::optional(ScriptedResponse{.status = 503, .body = "{}"})
                                  : std::nullopt;
         });
         serve(u"vault"_s, std::make_unique<agent::VaultProvider>(settingsFor(vault), m_random));
@@ -191,9 +191,9 @@ private Q_SLOTS:
         QByteArray told;
         m_plane->intercept([&](const ScriptedRequest &request) {
             if (!request.target.endsWith("/write"))
-                return std::optional<ScriptedAnswer>();
+                return std::optional<ScriptedResponse>();
             told = request.body;
-            return std::optional(ScriptedAnswer{
+            return std::optional(ScriptedResponse{
                 .status = 409, .body = R"({"error":"wrong_state","message":"It was deleted."})"});
         });
         m_plane->addPatch(u"kubernetes"_s, u"shop/db"_s, {{.key = u"K"_s, .value = "new"}});

@@ -16,8 +16,8 @@ using agent::ListedSecret;
 using agent::VaultProvider;
 using core::ErrorCode;
 using test::Kv2Server;
-using test::ScriptedAnswer;
 using test::ScriptedRequest;
+using test::ScriptedResponse;
 using test::settingsFor;
 
 namespace {
@@ -55,10 +55,10 @@ private Q_SLOTS:
         vault.put("kv/data/app", "{}");
         vault.intercept([](const ScriptedRequest &request) {
             if (request.method != "LIST")
-                return std::optional<ScriptedAnswer>();
+                return std::optional<ScriptedResponse>();
             return std::optional(
-                ScriptedAnswer{.body = R"({"data":{"keys":["app"]},"warnings":[")" +
-                                       QByteArray(6 * 1024 * 1024, 'x') + R"("]})"});
+                ScriptedResponse{.body = R"({"data":{"keys":["app"]},"warnings":[")" +
+                                         QByteArray(6 * 1024 * 1024, 'x') + R"("]})"});
         });
         VaultProvider provider(settingsFor(vault), m_random);
         QCOMPARE(refsOf(provider.list({}, {})), QStringList{u"app"_s});
@@ -88,7 +88,7 @@ private Q_SLOTS:
         vault.intercept([calls](const ScriptedRequest &request) {
             const bool isTurnedAway = request.method == "GET" &&
                                       request.target.contains("/metadata/") && ++*calls % 4 == 0;
-            return isTurnedAway ? std::optional(ScriptedAnswer{.status = 503}) : std::nullopt;
+            return isTurnedAway ? std::optional(ScriptedResponse{.status = 503}) : std::nullopt;
         });
         VaultProvider provider(settingsFor(vault), m_random);
         QCOMPARE(refsOf(provider.list({}, {})), refs);
@@ -106,7 +106,7 @@ private Q_SLOTS:
         vault.intercept([isBusy](const ScriptedRequest &request) {
             return request.method == "LIST" && isBusy->exchange(false)
                        ? std::optional(
-                             ScriptedAnswer{.status = 429, .headers = {{"Retry-After", "2"}}})
+                             ScriptedResponse{.status = 429, .headers = {{"Retry-After", "2"}}})
                        : std::nullopt;
         });
         VaultProvider provider(settingsFor(vault), m_random);
@@ -123,8 +123,8 @@ private Q_SLOTS:
             vault.put(QByteArray("kv/data/") + letter, "{}");
         vault.intercept([](const ScriptedRequest &request) {
             return request.method == "GET" && request.target.contains("/metadata/")
-                       ? std::optional(ScriptedAnswer{.body = "{\"data\":{\"current_version\":1}}",
-                                                      .delay = 2s})
+                       ? std::optional(ScriptedResponse{
+                             .body = "{\"data\":{\"current_version\":1}}", .delay = 2s})
                        : std::nullopt;
         });
         VaultProvider provider(settingsFor(vault), m_random);
@@ -151,9 +151,9 @@ private Q_SLOTS:
         Kv2Server vault;
         vault.intercept([](const ScriptedRequest &request) {
             if (request.target.contains("/sys/"))
-                return std::optional(ScriptedAnswer{.status = 403});
+                return std::optional(ScriptedResponse{.status = 403});
             return request.target.contains("/metadata/")
-                       ? std::optional(ScriptedAnswer{.status = 404, .body = noSuchMount})
+                       ? std::optional(ScriptedResponse{.status = 404, .body = noSuchMount})
                        : std::nullopt;
         });
         VaultProvider provider(settingsFor(vault), m_random);
@@ -173,7 +173,7 @@ private Q_SLOTS:
         vault.intercept([](const ScriptedRequest &request) {
             const bool isClosed = request.target == "/v1/kv/metadata/hr/" ||
                                   request.target == "/v1/kv/metadata/shop/key";
-            return isClosed ? std::optional(ScriptedAnswer{.status = 403}) : std::nullopt;
+            return isClosed ? std::optional(ScriptedResponse{.status = 403}) : std::nullopt;
         });
         VaultProvider provider(settingsFor(vault), m_random);
         QStringList leftOut;
@@ -204,7 +204,7 @@ private Q_SLOTS:
         vault.put("kv/data/top", "{}");
         vault.intercept([method](const ScriptedRequest &request) {
             return request.method == method && request.target.contains("/metadata/")
-                       ? std::optional(ScriptedAnswer{.status = 403})
+                       ? std::optional(ScriptedResponse{.status = 403})
                        : std::nullopt;
         });
         VaultProvider provider(settingsFor(vault), m_random);

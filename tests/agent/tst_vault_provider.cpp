@@ -18,8 +18,8 @@ using agent::VaultSettings;
 using core::ErrorCode;
 using core::SecretBytes;
 using test::Kv2Server;
-using test::ScriptedAnswer;
 using test::ScriptedRequest;
+using test::ScriptedResponse;
 using test::settingsFor;
 
 namespace {
@@ -114,7 +114,7 @@ private Q_SLOTS:
         Kv2Server vault;
         vault.makeVersion1("kv");
         vault.intercept([](const ScriptedRequest &request) {
-            return request.target.contains("/sys/") ? std::optional(ScriptedAnswer{.status = 403})
+            return request.target.contains("/sys/") ? std::optional(ScriptedResponse{.status = 403})
                                                     : std::nullopt;
         });
         VaultProvider provider(settingsFor(vault), m_random);
@@ -183,9 +183,9 @@ private Q_SLOTS:
 
     void aTroubledVaultIsTold_data()
     {
-        QTest::addColumn<ScriptedAnswer>("answer");
+        QTest::addColumn<ScriptedResponse>("answer");
         QTest::addColumn<ErrorCode>("code");
-        const auto row = [](const char *name, const ScriptedAnswer &answer, ErrorCode code) {
+        const auto row = [](const char *name, const ScriptedResponse &answer, ErrorCode code) {
             QTest::newRow(name) << answer << code;
         };
         constexpr ErrorCode mayPass = ErrorCode::Unavailable;
@@ -214,7 +214,7 @@ private Q_SLOTS:
 
     void aTroubledVaultIsTold()
     {
-        QFETCH(ScriptedAnswer, answer);
+        QFETCH(ScriptedResponse, answer);
         QFETCH(ErrorCode, code);
         Kv2Server vault;
         vault.intercept([answer](const ScriptedRequest &) { return std::optional(answer); });
@@ -231,8 +231,9 @@ private Q_SLOTS:
     {
         Kv2Server vault;
         vault.intercept([](const ScriptedRequest &request) {
-            return request.target.contains("/data/") ? std::optional(ScriptedAnswer{.status = 403})
-                                                     : std::nullopt;
+            return request.target.contains("/data/")
+                       ? std::optional(ScriptedResponse{.status = 403})
+                       : std::nullopt;
         });
         VaultProvider provider(settingsFor(vault), m_random);
         const auto read = provider.read(app, {});
@@ -256,8 +257,9 @@ private Q_SLOTS:
     void aSilentVaultDoesNotHoldUpAStop()
     {
         Kv2Server vault;
-        vault.intercept(
-            [](const ScriptedRequest &) { return std::optional(ScriptedAnswer{.silent = true}); });
+        vault.intercept([](const ScriptedRequest &) {
+            return std::optional(ScriptedResponse{.silent = true});
+        });
         VaultProvider provider(settingsFor(vault), m_random);
         std::stop_source stop;
         const std::jthread stopper([&] {
@@ -302,8 +304,9 @@ private Q_SLOTS:
         Kv2Server vault;
         vault.allowLogin("kubernetes", u"broker"_s, u"jwt"_s);
         vault.intercept([](const ScriptedRequest &request) {
-            return request.target.contains("/data/") ? std::optional(ScriptedAnswer{.status = 403})
-                                                     : std::nullopt;
+            return request.target.contains("/data/")
+                       ? std::optional(ScriptedResponse{.status = 403})
+                       : std::nullopt;
         });
         QTemporaryFile jwt;
         QVERIFY(jwt.open());
@@ -322,7 +325,7 @@ private Q_SLOTS:
     {
         Kv2Server vault;
         vault.intercept(
-            [](const ScriptedRequest &) { return std::optional(ScriptedAnswer{.status = 503}); });
+            [](const ScriptedRequest &) { return std::optional(ScriptedResponse{.status = 503}); });
         QTemporaryFile jwt;
         QVERIFY(jwt.open());
         VaultSettings settings;

@@ -14,8 +14,8 @@ using agent::VaultSettings;
 using core::ErrorCode;
 using core::SecretBytes;
 using test::Kv2Server;
-using test::ScriptedAnswer;
 using test::ScriptedRequest;
+using test::ScriptedResponse;
 using test::settingsFor;
 
 namespace {
@@ -52,13 +52,13 @@ private Q_SLOTS:
     {
         Kv2Server vault;
         vault.intercept([](const ScriptedRequest &request) {
-            std::optional<ScriptedAnswer> answer;
+            std::optional<ScriptedResponse> answer;
             if (request.target.endsWith("/lookup-self"))
-                answer = ScriptedAnswer{
+                answer = ScriptedResponse{
                     .body = R"({"data":{"ttl":3600,"creation_ttl":7200,"renewable":true}})"};
             else if (request.target.endsWith("/renew-self"))
-                answer =
-                    ScriptedAnswer{.body = R"({"auth":{"lease_duration":3600,"renewable":true}})"};
+                answer = ScriptedResponse{
+                    .body = R"({"auth":{"lease_duration":3600,"renewable":true}})"};
             return answer;
         });
         const VaultProvider provider(settingsFor(vault), m_random);
@@ -82,7 +82,7 @@ private Q_SLOTS:
         vault.put("kv/data/app", "{}");
         vault.intercept([](const ScriptedRequest &request) {
             return request.target.contains("/auth/token/")
-                       ? std::optional(ScriptedAnswer{.status = 403})
+                       ? std::optional(ScriptedResponse{.status = 403})
                        : std::nullopt;
         });
         VaultProvider provider(settingsFor(vault), m_random);

@@ -13,8 +13,8 @@ using agent::VaultProvider;
 using core::ErrorCode;
 using core::SecretBytes;
 using test::Kv2Server;
-using test::ScriptedAnswer;
 using test::ScriptedRequest;
+using test::ScriptedResponse;
 using test::settingsFor;
 
 namespace {
@@ -107,7 +107,7 @@ private Q_SLOTS:
         const QByteArray large = "\"K\":\"" + QByteArray(5000, 'x') + "\"";
         vault.put(path, "{" + large + "}");
         vault.intercept([status](const ScriptedRequest &request) {
-            return request.method == "PATCH" ? std::optional(ScriptedAnswer{.status = status})
+            return request.method == "PATCH" ? std::optional(ScriptedResponse{.status = status})
                                              : std::nullopt;
         });
         VaultProvider provider(settingsFor(vault), m_random);
@@ -132,7 +132,7 @@ private Q_SLOTS:
         vault.intercept([](const ScriptedRequest &request) {
             return request.method == "GET"
                        ? std::nullopt
-                       : std::optional(ScriptedAnswer{
+                       : std::optional(ScriptedResponse{
                              .status = 500,
                              .body =
                                  R"({"errors":["1 error occurred:\n\t* put failed due to value )"

@@ -94,7 +94,7 @@ bool isAllowed(const QString &from, const QString &to)
 }
 
 /// Returns the forbidden includes of one file, one per line.
-QStringList faultsOf(const QString &path, const QString &text)
+QStringList errorTextsOf(const QString &path, const QString &text)
 {
     static const QRegularExpression include(u"^\\s*#\\s*include\\s*\"([^\"]+)\""_s,
                                             QRegularExpression::MultilineOption);
@@ -131,7 +131,7 @@ private Q_SLOTS:
         QVERIFY(paths.size() > 50);
         QStringList faults;
         for (const QString &path : paths)
-            faults += faultsOf(path, sourceText(path));
+            faults += errorTextsOf(path, sourceText(path));
         QVERIFY2(faults.isEmpty(), qPrintable(u'\n' + faults.join(u'\n')));
     }
 
@@ -182,7 +182,7 @@ private Q_SLOTS:
         QFETCH(QString, line);
         QFETCH(bool, isForbidden);
         const QString text = u"// a comment\n"_s + line + u'\n';
-        QCOMPARE(!faultsOf(path, text).isEmpty(), isForbidden);
+        QCOMPARE(!errorTextsOf(path, text).isEmpty(), isForbidden);
     }
 };
 

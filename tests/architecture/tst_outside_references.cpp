@@ -23,7 +23,7 @@ bool isExcused(const QString &path)
 
 /// Returns the references to a document that has no name: a contract, or a section with a number
 /// that follows no RFC or standard. plantedReferenceIsFound_data has examples.
-QStringList faultsOf(const QString &path, const QString &text)
+QStringList errorTextsOf(const QString &path, const QString &text)
 {
     // A reference may continue in the next line, after the characters that begin a comment.
     static const QString gap = u"[\\s/*#-]+"_s;
@@ -64,7 +64,7 @@ private Q_SLOTS:
         QStringList faults;
         for (const QString &path : paths) {
             if (!isExcused(path))
-                faults += faultsOf(path, sourceText(path));
+                faults += errorTextsOf(path, sourceText(path));
         }
         QVERIFY2(faults.isEmpty(),
                  qPrintable(u"write the rule itself instead of:\n"_s + faults.join(u'\n')));
@@ -104,7 +104,7 @@ private Q_SLOTS:
         QFETCH(QString, word);
         QFETCH(QString, text);
         QFETCH(bool, isFault);
-        QCOMPARE(!faultsOf(u"x.cpp"_s, text.arg(word)).isEmpty(), isFault);
+        QCOMPARE(!errorTextsOf(u"x.cpp"_s, text.arg(word)).isEmpty(), isFault);
     }
 
     void onlyOldMigrationsAreExcused()

@@ -15,23 +15,23 @@ QJsonValue SbctlRun::json() const
     return document.isArray() ? QJsonValue(document.array()) : QJsonValue(document.object());
 }
 
-SbctlBench::SbctlBench()
+SbctlFixture::SbctlFixture()
 {
     start();
 }
 
-SbctlBench::SbctlBench(const ProgramBench::Environment &environment) : programs(environment)
+SbctlFixture::SbctlFixture(const ProgramFixture::Environment &environment) : programs(environment)
 {
     start();
 }
 
-void SbctlBench::start()
+void SbctlFixture::start()
 {
     programs.startServer();
     server = programs.url().toString();
 }
 
-QString SbctlBench::runtimeDirectory(const QString &person) const
+QString SbctlFixture::runtimeDirectory(const QString &person) const
 {
     const QString path = m_dir.filePath(person);
     QDir().mkpath(path);
@@ -39,7 +39,7 @@ QString SbctlBench::runtimeDirectory(const QString &person) const
     return path;
 }
 
-QProcessEnvironment SbctlBench::environmentOf(const QString &person) const
+QProcessEnvironment SbctlFixture::environmentOf(const QString &person) const
 {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(u"SB_SERVER"_s, server);
@@ -49,8 +49,8 @@ QProcessEnvironment SbctlBench::environmentOf(const QString &person) const
     return environment;
 }
 
-SbctlRun SbctlBench::run(const QString &person, const QStringList &arguments,
-                         const QByteArray &input)
+SbctlRun SbctlFixture::run(const QString &person, const QStringList &arguments,
+                           const QByteArray &input)
 {
     QProcess process;
     process.setProcessEnvironment(environmentOf(person));
@@ -64,13 +64,13 @@ SbctlRun SbctlBench::run(const QString &person, const QStringList &arguments,
             .error = process.readAllStandardError()};
 }
 
-QString SbctlBench::passwordOf(const QString &role) const
+QString SbctlFixture::passwordOf(const QString &role) const
 {
     QFile file(programs.directory() + u"/server/keys/password-"_s + role);
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 
-void SbctlBench::login(const QString &role)
+void SbctlFixture::login(const QString &role)
 {
     const SbctlRun done =
         run(role, {u"login"_s, role + u"@secret-broker.dev"_s, u"--password-stdin"_s},

@@ -17,12 +17,12 @@ struct SbctlRun
     [[nodiscard]] QJsonValue json() const;
 };
 
-class SbctlBench
+class SbctlFixture
 {
 public:
-    SbctlBench();
+    SbctlFixture();
     /// Starts the server with other settings than those of `programs`.
-    explicit SbctlBench(const ProgramBench::Environment &environment);
+    explicit SbctlFixture(const ProgramFixture::Environment &environment);
 
     /// Runs sbctl as that user with `input` on standard input. The user's directory stays for later
     /// runs.
@@ -33,7 +33,7 @@ public:
     [[nodiscard]] QString runtimeDirectory(const QString &person) const;
     [[nodiscard]] QProcessEnvironment environmentOf(const QString &person) const;
 
-    ProgramBench programs{ProgramBench::Environment{
+    ProgramFixture programs{ProgramFixture::Environment{
         {QStringLiteral("SB_CLAIM_INTERVAL"), QStringLiteral("100ms")},
         {QStringLiteral("SB_CLUSTER_NAME"), QStringLiteral("cli-site")},
         {QStringLiteral("SB_GITOPS_ENABLED"), QStringLiteral("true")},

@@ -19,7 +19,7 @@ using namespace sb::test;
 
 namespace {
 
-constexpr int patience = 30'000;
+constexpr int timeout = 30'000;
 
 /// What the server got of a call before the agent was killed.
 enum class Reached { Nothing, Call, CallLongAgo };
@@ -31,7 +31,7 @@ class TestAgentIdentity : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     std::unique_ptr<QTemporaryDir> m_home;
     std::unique_ptr<AgentProcess> m_agent;
     std::map<QString, QString> m_variables;
@@ -61,15 +61,15 @@ private:
         m_agent = std::make_unique<AgentProcess>(m_variables);
     }
 
-    void start() { start(QUrl(m_bench->application->url())); }
+    void start() { start(QUrl(m_fixture->application->url())); }
 
     /// Starts the agent with a server that never answers `path`, and kills it during that call.
     /// Returns the call.
     ScriptedRequest killDuring(const QByteArray &path)
     {
         ScriptedHttpServer deaf([path](const ScriptedRequest &request) {
-            return request.target.endsWith(path) ? ScriptedAnswer{.silent = true}
-                                                 : ScriptedAnswer{.status = 204};
+            return request.target.endsWith(path) ? ScriptedResponse{.silent = true}
+                                                 : ScriptedResponse{.status = 204};
         });
         start(deaf.url());
         ScriptedRequest call;
@@ -81,7 +81,7 @@ private:
                 }
                 return !call.target.isEmpty();
             },
-            patience);
+            timeout);
         if (!isCalled)
             qWarning("%s", m_agent->output().constData());
         // Sends SIGKILL.
@@ -92,17 +92,17 @@ private:
     /// Returns the status of a new request after the agent had time for it.
     [[nodiscard]] QString statusOfPatch() const
     {
-        const QString id = m_bench->submitPatch();
-        m_bench->approve(id);
-        if (!QTest::qWaitFor([&] { return m_bench->statusOf(id) == "executed"_L1; }, patience))
+        const QString id = m_fixture->submitPatch();
+        m_fixture->approve(id);
+        if (!QTest::qWaitFor([&] { return m_fixture->statusOf(id) == "executed"_L1; }, timeout))
             qWarning("%s", m_agent->output().constData());
-        return m_bench->statusOf(id);
+        return m_fixture->statusOf(id);
     }
 
     [[nodiscard]] int audited(const QByteArray &action) const
     {
-        return m_bench->count("audit_events WHERE status = 'success' AND action = '" + action +
-                              "'");
+        return m_fixture->count("audit_events WHERE status = 'success' AND action = '" + action +
+                                "'");
     }
 
     static void addReached()
@@ -117,13 +117,13 @@ private Q_SLOTS:
 
     void init()
     {
-        m_bench = std::make_unique<BrokerBench>();
+        m_fixture = std::make_unique<BrokerFixture>();
         m_home = std::make_unique<QTemporaryDir>();
         const QString files = m_home->filePath(u"files"_s);
         QVERIFY(QDir().mkdir(files));
         const Reply invited =
-            m_bench->post(u"/api/v1/agents/enrollments"_s, u"admin"_s,
-                          "{\"name\":\"edge\",\"scope\":{\"provider\":\"file\"}}");
+            m_fixture->post(u"/api/v1/agents/enrollments"_s, u"admin"_s,
+                            "{\"name\":\"edge\",\"scope\":{\"provider\":\"file\"}}");
         QCOMPARE(invited.status, 201);
         m_token = invited.object().value(u"token"_s).toString().toLatin1();
         m_variables = {{u"SB_INSECURE_TRANSPORT"_s, u"true"_s},
@@ -136,7 +136,7 @@ private Q_SLOTS:
     void cleanup()
     {
         m_agent.reset();
-        m_bench.reset();
+        m_fixture.reset();
         m_home.reset();
     }
 
@@ -147,7 +147,7 @@ private Q_SLOTS:
         QVERIFY(QFile::exists(m_home->filePath(u"files/app/db.json"_s)));
         const QJsonObject first = identity();
         QCOMPARE(first.value(u"agent_id"_s).toString(),
-                 m_bench->value("SELECT id::text FROM agents"));
+                 m_fixture->value("SELECT id::text FROM agents"));
         const QByteArray secret = first.value(u"agent_secret"_s).toString().toLatin1();
         QCOMPARE(secret.size(), 43);
         QVERIFY(!m_agent->output().contains(m_token) && !m_agent->output().contains(secret));
@@ -157,13 +157,13 @@ private Q_SLOTS:
         m_variables.erase(u"SB_ENROLLMENT_TOKEN"_s);
         age();
         start();
-        QTRY_COMPARE_WITH_TIMEOUT(audited("agent.rotate"), 1, patience);
-        QTRY_VERIFY_WITH_TIMEOUT(!identity().contains(u"next_agent_secret"_s), patience);
+        QTRY_COMPARE_WITH_TIMEOUT(audited("agent.rotate"), 1, timeout);
+        QTRY_VERIFY_WITH_TIMEOUT(!identity().contains(u"next_agent_secret"_s), timeout);
         QVERIFY(identity().value(u"agent_secret"_s) != first.value(u"agent_secret"_s));
         QCOMPARE(statusOfPatch(), u"executed"_s);
 
         m_agent.reset();
-        m_bench->sql("UPDATE agents SET previous_secret_until = now()");
+        m_fixture->sql("UPDATE agents SET previous_secret_until = now()");
         start();
         QCOMPARE(statusOfPatch(), u"executed"_s);
         QCOMPARE(audited("agent.enroll"), 1);
@@ -179,9 +179,9 @@ private Q_SLOTS:
         QVERIFY(!identity().contains(u"agent_id"_s));
         const QJsonValue secret = identity().value(u"agent_secret"_s);
         if (reached != Reached::Nothing)
-            QCOMPARE(m_bench->post(u"/api/v1/agents/enroll"_s, {}, call.body).status, 200);
+            QCOMPARE(m_fixture->post(u"/api/v1/agents/enroll"_s, {}, call.body).status, 200);
         if (reached == Reached::CallLongAgo)
-            m_bench->sql("UPDATE agents SET enrollment_until = now()");
+            m_fixture->sql("UPDATE agents SET enrollment_until = now()");
         start();
         QCOMPARE(statusOfPatch(), u"executed"_s);
         QCOMPARE(identity().value(u"agent_secret"_s), secret);
@@ -194,22 +194,22 @@ private Q_SLOTS:
     {
         QFETCH(Reached, reached);
         start();
-        QTRY_VERIFY_WITH_TIMEOUT(identity().contains(u"agent_id"_s), patience);
+        QTRY_VERIFY_WITH_TIMEOUT(identity().contains(u"agent_id"_s), timeout);
         m_agent.reset();
         age();
         const ScriptedRequest call = killDuring("/secret");
         const QJsonObject between = identity();
         QVERIFY(between.contains(u"next_agent_secret"_s));
-        const BrokerBench::BenchAgent old{
+        const BrokerFixture::BenchAgent old{
             .id = between.value(u"agent_id"_s).toString(),
             .secret = between.value(u"agent_secret"_s).toString().toLatin1()};
         if (reached != Reached::Nothing)
-            QCOMPARE(m_bench->asAgent(old, "PUT", u"/secret"_s, call.body).status, 204);
+            QCOMPARE(m_fixture->asAgent(old, "PUT", u"/secret"_s, call.body).status, 204);
         if (reached == Reached::CallLongAgo)
-            m_bench->sql("UPDATE agents SET previous_secret_until = now()");
+            m_fixture->sql("UPDATE agents SET previous_secret_until = now()");
         start();
         QCOMPARE(statusOfPatch(), u"executed"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(!identity().contains(u"next_agent_secret"_s), patience);
+        QTRY_VERIFY_WITH_TIMEOUT(!identity().contains(u"next_agent_secret"_s), timeout);
         QCOMPARE(identity().value(u"agent_secret"_s), between.value(u"next_agent_secret"_s));
         QCOMPARE(audited("agent.rotate"), 1);
     }
@@ -218,22 +218,21 @@ private Q_SLOTS:
     {
         const QByteArray body =
             "{\"token\":\"" + m_token + "\",\"secret_sha256\":\"" + QByteArray(64, 'a') + "\"}";
-        QCOMPARE(m_bench->post(u"/api/v1/agents/enroll"_s, {}, body).status, 200);
+        QCOMPARE(m_fixture->post(u"/api/v1/agents/enroll"_s, {}, body).status, 200);
         start();
         // The server needs the events of this thread.
         QTRY_VERIFY_WITH_TIMEOUT(
-            m_agent->output().contains("SB_ENROLLMENT_TOKEN is unknown, used or expired"),
-            patience);
+            m_agent->output().contains("SB_ENROLLMENT_TOKEN is unknown, used or expired"), timeout);
         QCOMPARE(m_agent->exitCode(), 2);
     }
 
     void theLogSaysWhyItWaits()
     {
         ScriptedHttpServer busy(
-            [](const ScriptedRequest &) { return ScriptedAnswer{.status = 503}; });
+            [](const ScriptedRequest &) { return ScriptedResponse{.status = 503}; });
         start(busy.url());
         QTRY_VERIFY_WITH_TIMEOUT(m_agent->output().contains("has not enrolled this agent yet"),
-                                 patience);
+                                 timeout);
         QVERIFY(!m_agent->output().contains(m_token));
     }
 };

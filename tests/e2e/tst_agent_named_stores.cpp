@@ -14,7 +14,7 @@ using namespace sb::test;
 
 namespace {
 
-constexpr int patience = 60'000;
+constexpr int timeout = 60'000;
 const QByteArray placeInVault = "kv/data/app/db";
 
 QByteArray entryOf(const QByteArray &cluster, const Kv2Server &vault)
@@ -31,7 +31,7 @@ class TestAgentNamedStores : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     std::unique_ptr<QTemporaryDir> m_home;
     std::unique_ptr<AgentProcess> m_agent;
 
@@ -40,9 +40,9 @@ private:
     {
         const QString file = m_home->filePath(u"stores.yaml"_s);
         QVERIFY(core::writePrivateFile(file, "stores:\n" + entries));
-        const BrokerBench::BenchAgent minted = m_bench->mintAgent(scope);
+        const BrokerFixture::BenchAgent minted = m_fixture->mintAgent(scope);
         std::map<QString, QString> variables{
-            {u"SB_CP_ENDPOINT"_s, m_bench->application->url()},
+            {u"SB_CP_ENDPOINT"_s, m_fixture->application->url()},
             {u"SB_INSECURE_TRANSPORT"_s, u"true"_s},
             {u"SB_AGENT_ID"_s, minted.id},
             {u"SB_AGENT_SECRET"_s, QString::fromLatin1(minted.secret)},
@@ -56,34 +56,34 @@ private:
     [[nodiscard]] QString patch(const QByteArray &cluster) const
     {
         const Reply made =
-            m_bench->post(u"/api/v1/requests"_s, u"developer"_s,
-                          "{\"target_provider_type\":\"vault\",\"target_secret_ref\":\"app/db\","
-                          "\"justification\":\"j\",\"cluster_name\":\"" +
-                              cluster + "\",\"key_values\":{\"K\":\"" + cluster + "\"}}");
+            m_fixture->post(u"/api/v1/requests"_s, u"developer"_s,
+                            "{\"target_provider_type\":\"vault\",\"target_secret_ref\":\"app/db\","
+                            "\"justification\":\"j\",\"cluster_name\":\"" +
+                                cluster + "\",\"key_values\":{\"K\":\"" + cluster + "\"}}");
         if (made.status != 201)
             qFatal("submit: %d %s", made.status, made.body.constData());
         const QString id = made.object().value(u"id"_s).toString();
-        m_bench->approve(id);
+        m_fixture->approve(id);
         return id;
     }
 
     [[nodiscard]] bool isExecuted(const QString &id) const
     {
-        return m_bench->statusOf(id) == "executed"_L1;
+        return m_fixture->statusOf(id) == "executed"_L1;
     }
 
 private Q_SLOTS:
 
     void init()
     {
-        m_bench = std::make_unique<BrokerBench>();
+        m_fixture = std::make_unique<BrokerFixture>();
         m_home = std::make_unique<QTemporaryDir>();
     }
 
     void cleanup()
     {
         m_agent.reset();
-        m_bench.reset();
+        m_fixture.reset();
         m_home.reset();
     }
 
@@ -94,17 +94,17 @@ private Q_SLOTS:
         us.server().goAway();
         start(entryOf("eu", eu) + entryOf("us", us));
         QTRY_VERIFY_WITH_TIMEOUT(m_agent->probe(u"/readyz"_s).second.contains("\"vault/us\":"),
-                                 patience);
+                                 timeout);
         const QString waiting = patch("us");
         for (int count = 1; count <= 3; ++count) {
             const QString served = patch("eu");
-            QTRY_VERIFY_WITH_TIMEOUT(isExecuted(served), patience);
+            QTRY_VERIFY_WITH_TIMEOUT(isExecuted(served), timeout);
         }
         QCOMPARE(eu.content(placeInVault), "{\"K\":\"eu\"}"_ba);
-        QCOMPARE(m_bench->statusOf(waiting), u"approved"_s);
+        QCOMPARE(m_fixture->statusOf(waiting), u"approved"_s);
 
         us.server().comeBack();
-        QTRY_VERIFY_WITH_TIMEOUT(isExecuted(waiting), patience);
+        QTRY_VERIFY_WITH_TIMEOUT(isExecuted(waiting), timeout);
         QCOMPARE(us.content(placeInVault), "{\"K\":\"us\"}"_ba);
         QCOMPARE(us.version(placeInVault), 1);
         // The values were there already, so only the first of the three patches wrote.
@@ -122,7 +122,7 @@ private Q_SLOTS:
               R"({"clusters":["eu","us","ap"]})");
         for (const QByteArray &cluster : {"us"_ba, "eu"_ba, "ap"_ba}) {
             const QString id = patch(cluster);
-            QTRY_VERIFY_WITH_TIMEOUT(isExecuted(id), patience);
+            QTRY_VERIFY_WITH_TIMEOUT(isExecuted(id), timeout);
             const Kv2Server &vault = cluster == "us" ? us : eu;
             QCOMPARE(vault.content(placeInVault), "{\"K\":\"" + cluster + "\"}");
         }

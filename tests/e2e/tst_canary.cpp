@@ -18,7 +18,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using test::CanarySearch;
-using test::ProgramBench;
+using test::ProgramFixture;
 using test::Reply;
 
 namespace {
@@ -104,7 +104,7 @@ private Q_SLOTS:
     void filesAndLogs();
     void noCoreDump();
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
 private:
     /// Sends a call that must fail, and searches its answer too.
@@ -114,11 +114,11 @@ private:
 
     [[nodiscard]] QByteArray ownerDump() const
     {
-        QString url = m_bench->databaseUrl();
+        QString url = m_fixture->databaseUrl();
         return dumpOf(url.replace(u"sb_app"_s, u"sb_owner"_s));
     }
 
-    std::unique_ptr<ProgramBench> m_bench;
+    std::unique_ptr<ProgramFixture> m_fixture;
     CanarySearch m_search;
     QByteArray m_errors;
     int m_refusals = 0;
@@ -126,27 +126,27 @@ private:
 
 void TestCanary::initTestCase()
 {
-    m_bench = std::make_unique<ProgramBench>(
-        ProgramBench::Environment{{u"SB_CLAIM_INTERVAL"_s, u"100ms"_s},
-                                  {u"LOG_LEVEL"_s, u"debug"_s},
-                                  {u"SB_PUBLIC_URL"_s, u"https://broker.example.org"_s},
-                                  {u"SB_DEV_SEED_PASSWORD"_s, u"canary-of-a-seed-password-71"_s}});
-    m_bench->startServer();
-    m_bench->startAgent();
+    m_fixture = std::make_unique<ProgramFixture>(ProgramFixture::Environment{
+        {u"SB_CLAIM_INTERVAL"_s, u"100ms"_s},
+        {u"LOG_LEVEL"_s, u"debug"_s},
+        {u"SB_PUBLIC_URL"_s, u"https://broker.example.org"_s},
+        {u"SB_DEV_SEED_PASSWORD"_s, u"canary-of-a-seed-password-71"_s}});
+    m_fixture->startServer();
+    m_fixture->startAgent();
     m_search.watch(u"seed password"_s, "canary-of-a-seed-password-71");
 }
 
 QString TestCanary::carryOut(const QString &path, const QByteArray &body, const QString &end)
 {
-    const Reply made = m_bench->call(
+    const Reply made = m_fixture->call(
         "POST", requests + path, u"developer"_s, body,
         {{"Idempotency-Key"_ba, "canary-" + path.toLatin1() + body.right(8).toHex()}});
     const QString id = made.object().value("id"_L1).toString();
     const Reply approved =
-        m_bench->call("POST", requests + u'/' + id + u"/approve"_s, u"approver"_s, "{}");
+        m_fixture->call("POST", requests + u'/' + id + u"/approve"_s, u"approver"_s, "{}");
     if (approved.status != 200)
         qFatal("%d %s", approved.status, approved.body.constData());
-    if (const QString status = m_bench->waitForStatus(id, {u"executed"_s, u"failed"_s});
+    if (const QString status = m_fixture->waitForStatus(id, {u"executed"_s, u"failed"_s});
         status != end)
         qFatal("%d %s: %s", made.status, made.body.constData(), qPrintable(status));
     return id;
@@ -165,13 +165,13 @@ void TestCanary::flows()
                                    jsonText(longValue) + R"(},"key_values_b64":{"B":")" +
                                    canary("binary").toBase64() + "\"}"),
              u"executed"_s);
-    QFile arrived(m_bench->filePath(u"c/patch"_s));
+    QFile arrived(m_fixture->filePath(u"c/patch"_s));
     QVERIFY(arrived.open(QIODevice::ReadOnly));
     QCOMPARE(QJsonDocument::fromJson(arrived.readAll()).object().value("A"_L1).toString().toUtf8(),
              canary("patch"));
 
     // The read returns only the requested key. The other value must not leave the provider.
-    QFile stored(m_bench->filePath(u"c/read"_s));
+    QFile stored(m_fixture->filePath(u"c/read"_s));
     QVERIFY(stored.open(QIODevice::WriteOnly));
     stored.write(R"({"R":)" + jsonText(canary("read")) + R"(,"U":)" + jsonText(canary("unread")) +
                  "}");
@@ -182,17 +182,17 @@ void TestCanary::flows()
         carryOut(u"/read"_s, target("c/read", R"(,"target_keys":["R"])"), u"executed"_s);
     const QString wraps = requests + u'/' + id + u"/wraps"_s;
     const QString wrap =
-        m_bench->call("GET", wraps, u"developer"_s).json().toArray().at(0)[u"id"].toString();
+        m_fixture->call("GET", wraps, u"developer"_s).json().toArray().at(0)[u"id"].toString();
     const Reply revealed =
-        m_bench->call("POST", wraps + u'/' + wrap + u"/consume"_s, u"developer"_s, "{}",
-                      {{"Idempotency-Key"_ba, "reveal-1"_ba}});
+        m_fixture->call("POST", wraps + u'/' + wrap + u"/consume"_s, u"developer"_s, "{}",
+                        {{"Idempotency-Key"_ba, "reveal-1"_ba}});
     QCOMPARE(QByteArray::fromBase64(revealed.object().value("value"_L1).toString().toLatin1()),
              canary("read"));
     refuse("POST", wraps + u'/' + wrap + u"/consume"_s, u"developer"_s, "{}",
            {{"Idempotency-Key"_ba, "reveal-2"_ba}});
 
     // The agent must not report the content of a file that it cannot use.
-    QFile broken(m_bench->filePath(u"c/broken"_s));
+    QFile broken(m_fixture->filePath(u"c/broken"_s));
     QVERIFY(broken.open(QIODevice::WriteOnly));
     broken.write("[" + jsonText(canary("broken")) + "]");
     broken.close();
@@ -204,32 +204,33 @@ void TestCanary::flows()
     // Values of a pending, a rejected and a cancelled request.
     for (const char *word : {"waiting", "reject", "cancel"}) {
         m_search.watch(QString::fromLatin1(word), canary(word));
-        const Reply made = m_bench->call(
+        const Reply made = m_fixture->call(
             "POST", requests, u"developer"_s,
             target("c/left", R"(,"key_values":{"A":)" + jsonText(canary(word)) + "}"));
         QCOMPARE(made.status, 201);
         const QString path = requests + u'/' + made.object().value("id"_L1).toString() + u'/';
         if (word == "reject"_ba)
-            QCOMPARE(m_bench->call("POST", path + u"reject"_s, u"approver"_s, R"({"reason":"no"})")
-                         .status,
-                     200);
+            QCOMPARE(
+                m_fixture->call("POST", path + u"reject"_s, u"approver"_s, R"({"reason":"no"})")
+                    .status,
+                200);
         if (word == "cancel"_ba)
-            QCOMPARE(m_bench->call("POST", path + u"cancel"_s, u"developer"_s, "{}").status, 200);
+            QCOMPARE(m_fixture->call("POST", path + u"cancel"_s, u"developer"_s, "{}").status, 200);
     }
 
     // Credentials: an agent's secret, its data key, a login token and a new password.
     const Reply minted =
-        m_bench->call("POST", u"/api/v1/agents"_s, u"admin"_s, R"({"name":"second"})",
-                      {{"Idempotency-Key"_ba, "mint-1"_ba}});
+        m_fixture->call("POST", u"/api/v1/agents"_s, u"admin"_s, R"({"name":"second"})",
+                        {{"Idempotency-Key"_ba, "mint-1"_ba}});
     const QByteArray secret = minted.object().value("agent_secret"_L1).toString().toLatin1();
     m_search.watch(u"agent secret"_s, secret);
     const QString agent = u"/api/v1/agents/"_s + minted.object().value("id"_L1).toString();
     const Reply dek =
-        m_bench->call("POST", agent + u"/dek"_s, {}, {}, {{"X-Agent-Secret"_ba, secret}});
+        m_fixture->call("POST", agent + u"/dek"_s, {}, {}, {{"X-Agent-Secret"_ba, secret}});
     QCOMPARE(dek.status, 201);
     m_search.watch(u"data key"_s, QByteArray::fromBase64(
                                       dek.object().value("plaintext"_L1).toString().toLatin1()));
-    const Reply login = m_bench->call(
+    const Reply login = m_fixture->call(
         "POST", u"/api/v1/auth/login"_s, {},
         R"({"email":"developer@secret-broker.dev","password":"canary-of-a-seed-password-71"})");
     QCOMPARE(login.status, 200);
@@ -238,7 +239,7 @@ void TestCanary::flows()
 
 void TestCanary::askedValues()
 {
-    const Reply made = m_bench->call(
+    const Reply made = m_fixture->call(
         "POST", requests, u"developer"_s,
         target(
             "c/asked",
@@ -247,7 +248,7 @@ void TestCanary::askedValues()
     const QString path = requests + u'/' + id;
     const client::HttpHeaders once{{"Idempotency-Key"_ba, "asked-1"_ba}};
     const Reply link =
-        m_bench->call("POST", path + u"/links"_s, u"developer"_s, R"({"key_name":"A"})", once);
+        m_fixture->call("POST", path + u"/links"_s, u"developer"_s, R"({"key_name":"A"})", once);
     QCOMPARE(link.status, 201);
     const QByteArray token = link.object().value("url"_L1).toString().section(u'#', 1).toLatin1();
     m_search.watch(u"secret of a link"_s, token);
@@ -256,14 +257,14 @@ void TestCanary::askedValues()
     refuse("POST", path + u"/links"_s, u"developer"_s, R"({"key_name":"A"})", once);
     const QByteArray byLink =
         R"({"token":")" + token + R"(","value":)" + jsonText(canary("vendor")) + '}';
-    QCOMPARE(m_bench->call("POST", u"/api/v1/links/enter"_s, {}, byLink, once).status, 204);
+    QCOMPARE(m_fixture->call("POST", u"/api/v1/links/enter"_s, {}, byLink, once).status, 204);
     refuse("POST", u"/api/v1/links/enter"_s, {}, byLink);
     const QByteArray typed = R"({"key_name":"B","value":)" + jsonText(canary("colleague")) + '}';
-    QCOMPARE(m_bench->call("POST", path + u"/values"_s, u"admin"_s, typed, once).status, 204);
+    QCOMPARE(m_fixture->call("POST", path + u"/values"_s, u"admin"_s, typed, once).status, 204);
     refuse("POST", path + u"/values"_s, u"admin"_s, typed);
-    QCOMPARE(m_bench->call("POST", path + u"/approve"_s, u"approver"_s, "{}").status, 200);
-    QCOMPARE(m_bench->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
-    QFile arrived(m_bench->filePath(u"c/asked"_s));
+    QCOMPARE(m_fixture->call("POST", path + u"/approve"_s, u"approver"_s, "{}").status, 200);
+    QCOMPARE(m_fixture->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
+    QFile arrived(m_fixture->filePath(u"c/asked"_s));
     QVERIFY(arrived.open(QIODevice::ReadOnly));
     const QJsonObject values = QJsonDocument::fromJson(arrived.readAll()).object();
     QCOMPARE(values.value("A"_L1).toString().toUtf8(), canary("vendor"));
@@ -273,7 +274,7 @@ void TestCanary::askedValues()
 void TestCanary::refuse(const QByteArray &method, const QString &path, const QString &role,
                         const QByteArray &body, client::HttpHeaders headers)
 {
-    const Reply reply = m_bench->call(method, path, role, body, std::move(headers));
+    const Reply reply = m_fixture->call(method, path, role, body, std::move(headers));
     QVERIFY2(reply.status >= 400, body.left(200).constData());
     m_errors += reply.body;
     for (const auto &[name, text] : reply.headers)
@@ -313,7 +314,8 @@ void TestCanary::refusals()
                   R"(,"key_values":{"A":")" + QByteArray(1024 * 1024, 'x') + text.sliced(1) + "}"));
     // The same idempotency key with another body.
     QCOMPARE(
-        m_bench->call("POST", requests, u"developer"_s, good, {{"Idempotency-Key"_ba, "twice"_ba}})
+        m_fixture
+            ->call("POST", requests, u"developer"_s, good, {{"Idempotency-Key"_ba, "twice"_ba}})
             .status,
         201);
     refuse("POST", requests, u"developer"_s,
@@ -340,12 +342,12 @@ void TestCanary::refusals()
 void TestCanary::answersAndMetrics()
 {
     QCOMPARE(m_search.in(u"error answers"_s, m_errors), QStringList());
-    const Reply metrics = m_bench->call("GET", u"/metrics"_s, {});
+    const Reply metrics = m_fixture->call("GET", u"/metrics"_s, {});
     QVERIFY(metrics.body.contains("http"));
     QCOMPARE(m_search.in(u"metrics"_s, metrics.body), QStringList());
     for (const QString &path : {u"/api/v1/audit-events?limit=1000"_s, u"/api/v1/jobs?limit=1000"_s,
                                 u"/api/v1/requests?limit=1000"_s, u"/api/v1/agents"_s}) {
-        const Reply reply = m_bench->call("GET", path, u"admin"_s);
+        const Reply reply = m_fixture->call("GET", path, u"admin"_s);
         QCOMPARE(reply.status, 200);
         QVERIFY(reply.body.size() > 200);
         QCOMPARE(m_search.in(path, reply.body), QStringList());
@@ -373,7 +375,7 @@ void TestCanary::plantedIsFound()
     for (int offset = 0; offset < 3; ++offset)
         QVERIFY(
             !search.in(u"text"_s, (QByteArray(offset, 'x') + value + "yz").toBase64()).isEmpty());
-    QString owner = m_bench->databaseUrl();
+    QString owner = m_fixture->databaseUrl();
     owner.replace(u"sb_app"_s, u"sb_owner"_s);
     test::runSql(owner, "CREATE TABLE planted (t text, b bytea, j jsonb);"
                         "INSERT INTO planted (t) VALUES ('" +
@@ -387,33 +389,33 @@ void TestCanary::plantedIsFound()
     // After the table is dropped, the value is still in the write-ahead log.
     test::runSql(owner, "DROP TABLE planted; CHECKPOINT");
     QVERIFY(search.in(u"dump"_s, ownerDump()).isEmpty());
-    const QString cluster = m_bench->directory() + u"/server/postgres"_s;
+    const QString cluster = m_fixture->directory() + u"/server/postgres"_s;
     QVERIFY(search.below(cluster).join(u' ').contains(u"pg_wal"_s));
     // A value in a log file.
-    QFile log(m_bench->directory() + u"/server.log"_s);
+    QFile log(m_fixture->directory() + u"/server.log"_s);
     QVERIFY(log.open(QIODevice::Append));
     log.write(R"({"message":")" + value + "\"}\n");
     log.close();
-    QVERIFY(!search.below(m_bench->directory(), {u"/server/"_s}).isEmpty());
+    QVERIFY(!search.below(m_fixture->directory(), {u"/server/"_s}).isEmpty());
 }
 
 void TestCanary::filesAndLogs()
 {
-    m_bench->stopAgent();
-    m_bench->stopServer();
-    QVERIFY(m_bench->logs().contains("request"));
+    m_fixture->stopAgent();
+    m_fixture->stopServer();
+    QVERIFY(m_fixture->logs().contains("request"));
     // These files may contain secrets: generated passwords are stored in `keys`, the ready file and
     // the first terminal output. The provider's files contain the values themselves.
     const QStringList rightPlaces{u"/server/keys/"_s, u"/files/"_s, u"/ready.json"_s,
                                   u"/server.out"_s};
-    QCOMPARE(m_search.below(m_bench->directory(), rightPlaces), QStringList());
+    QCOMPARE(m_search.below(m_fixture->directory(), rightPlaces), QStringList());
 }
 
 /// Core dumps are disabled in these programs, whatever the system's limits allow.
 void TestCanary::noCoreDump()
 {
-    const QByteArray data = QFile::encodeName(m_bench->directory() + u"/server"_s);
-    const QByteArray files = QFile::encodeName(m_bench->directory() + u"/files"_s);
+    const QByteArray data = QFile::encodeName(m_fixture->directory() + u"/server"_s);
+    const QByteArray files = QFile::encodeName(m_fixture->directory() + u"/files"_s);
     const std::vector<std::pair<QString, QByteArrayList>> programs{
         {u"sb-server"_s, {"dev", "--data-dir", data, "--listen", "127.0.0.1:0"}},
         {u"sb-agent"_s, {}},

@@ -33,7 +33,7 @@ private:
                 named.toEncoded() + "\", certificate-authority-data: \"" +
                 identity.certificatePem.toBase64() + "\"}}]\nusers: [{name: u, user: {token: \"" +
                 cluster.token() + "\"}}]\n";
-            bench.variables.merge(Settings{
+            fixture.variables.merge(Settings{
                 {u"SB_VAULT_ADDR"_s, vault.url().toString()},
                 {u"SB_VAULT_TOKEN"_s, QString::fromLatin1(vault.token())},
                 {u"SB_KUBERNETES_CONFIG"_s, writeFile(dir.path(), u"kubeconfig"_s, kubeconfig)},
@@ -46,8 +46,8 @@ private:
 
         [[nodiscard]] JobEnd patch(const QString &provider)
         {
-            return bench.endOf(
-                bench.plane.addPatch(provider, u"shop/db"_s, {{.key = u"K"_s, .value = "v"}}));
+            return fixture.endOf(
+                fixture.plane.addPatch(provider, u"shop/db"_s, {{.key = u"K"_s, .value = "v"}}));
         }
 
         QTemporaryDir dir;
@@ -55,7 +55,7 @@ private:
         Kv2Server vault;
         KubernetesServer cluster{identity.configuration};
         AwsSecretsServer aws;
-        AgentBench bench;
+        AgentFixture fixture;
     };
 
     static QString placeOf(const QUrl &url) { return u"127.0.0.1:%1"_s.arg(url.port()); }
@@ -123,9 +123,9 @@ private Q_SLOTS:
     {
         const ForwardProxy proxy;
         Stores stores;
-        stores.bench.variables[u"SB_OUTBOUND_PROXY"_s] = proxy.url();
-        stores.bench.variables[u"LOG_LEVEL"_s] = u"debug"_s;
-        stores.bench.start();
+        stores.fixture.variables[u"SB_OUTBOUND_PROXY"_s] = proxy.url();
+        stores.fixture.variables[u"LOG_LEVEL"_s] = u"debug"_s;
+        stores.fixture.start();
         for (const QString &provider : {u"vault"_s, u"kubernetes"_s, u"aws-sm"_s}) {
             const JobEnd end = stores.patch(provider);
             QVERIFY2(end.status == u"succeeded"_s, qPrintable(provider + u' ' + end.error));
@@ -134,16 +134,16 @@ private Q_SLOTS:
         QCOMPARE(QSet<QString>(tunnels.begin(), tunnels.end()),
                  (QSet<QString>{placeOf(stores.vault.url()), placeOf(stores.cluster.url()),
                                 placeOf(stores.aws.url())}));
-        QVERIFY(!stores.bench.agent->output().contains("canary"));
+        QVERIFY(!stores.fixture.agent->output().contains("canary"));
     }
 
     void theAgentKeepsToTheExceptions()
     {
         const ForwardProxy proxy;
         Stores stores;
-        stores.bench.variables[u"SB_OUTBOUND_PROXY"_s] = proxy.url();
-        stores.bench.variables[u"SB_OUTBOUND_NO_PROXY"_s] = u"localhost"_s;
-        stores.bench.start();
+        stores.fixture.variables[u"SB_OUTBOUND_PROXY"_s] = proxy.url();
+        stores.fixture.variables[u"SB_OUTBOUND_NO_PROXY"_s] = u"localhost"_s;
+        stores.fixture.start();
         QCOMPARE(stores.patch(u"kubernetes"_s).status, u"succeeded"_s);
         QCOMPARE(stores.patch(u"vault"_s).status, u"succeeded"_s);
         QVERIFY(proxy.tunnels().contains(placeOf(stores.vault.url())));
@@ -164,9 +164,9 @@ private Q_SLOTS:
         QFETCH(QByteArray, password);
         const ForwardProxy proxy(rule);
         Stores stores;
-        stores.bench.variables[u"SB_OUTBOUND_PROXY"_s] = proxy.url(password.constData());
-        stores.bench.start();
-        AgentProcess &agent = *stores.bench.agent;
+        stores.fixture.variables[u"SB_OUTBOUND_PROXY"_s] = proxy.url(password.constData());
+        stores.fixture.start();
+        AgentProcess &agent = *stores.fixture.agent;
         QTRY_VERIFY2_WITH_TIMEOUT(agent.probe(u"/readyz"_s).second.count("SB_OUTBOUND_PROXY") == 3,
                                   agent.output().constData(), 30'000);
         QCOMPARE(agent.probe(u"/readyz"_s).second.count("the rules of the proxy"), 2);

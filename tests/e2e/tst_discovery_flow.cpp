@@ -16,11 +16,11 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using namespace sb;
 using test::AgentProcess;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Kv2Server;
 using test::Reply;
-using test::ScriptedAnswer;
 using test::ScriptedRequest;
+using test::ScriptedResponse;
 
 namespace {
 
@@ -32,10 +32,10 @@ QByteArray scopeOf(const QString &cluster)
 /// An agent in a cluster with its own file directory and optionally a Vault.
 struct Site
 {
-    Site(BrokerBench &bench, const QString &cluster, Kv2Server *vault = nullptr)
-        : minted(bench.mintAgent(scopeOf(cluster)))
+    Site(BrokerFixture &fixture, const QString &cluster, Kv2Server *vault = nullptr)
+        : minted(fixture.mintAgent(scopeOf(cluster)))
     {
-        variables = {{u"SB_CP_ENDPOINT"_s, bench.application->url()},
+        variables = {{u"SB_CP_ENDPOINT"_s, fixture.application->url()},
                      {u"SB_INSECURE_TRANSPORT"_s, u"true"_s},
                      {u"SB_AGENT_ID"_s, minted.id},
                      {u"SB_AGENT_SECRET"_s, QString::fromLatin1(minted.secret)},
@@ -63,18 +63,18 @@ struct Site
             qFatal("cannot write %s", qPrintable(path));
     }
 
-    BrokerBench::BenchAgent minted;
+    BrokerFixture::BenchAgent minted;
     QTemporaryDir root;
     std::map<QString, QString> variables;
     std::unique_ptr<AgentProcess> agent;
 };
 
-QString endOf(BrokerBench &bench, const QString &job)
+QString endOf(BrokerFixture &fixture, const QString &job)
 {
     QString status;
     const bool isOver = QTest::qWaitFor(
         [&] {
-            status = bench.get(u"/api/v1/jobs/"_s + job, u"admin"_s)
+            status = fixture.get(u"/api/v1/jobs/"_s + job, u"admin"_s)
                          .object()
                          .value(u"status"_s)
                          .toString();
@@ -82,24 +82,24 @@ QString endOf(BrokerBench &bench, const QString &job)
         },
         40'000);
     if (!isOver || status == u"failed"_s)
-        qWarning() << bench.get(u"/api/v1/jobs/"_s + job, u"admin"_s).body;
+        qWarning() << fixture.get(u"/api/v1/jobs/"_s + job, u"admin"_s).body;
     return status;
 }
 
 /// Starts a discovery in a cluster, waits for its end and returns the job's status.
-QString discover(BrokerBench &bench, const QString &cluster, const QByteArray &provider)
+QString discover(BrokerFixture &fixture, const QString &cluster, const QByteArray &provider)
 {
-    const Reply made =
-        bench.post(u"/api/v1/jobs"_s, u"admin"_s,
-                   R"({"job_type":"discover","agent_scope":{"cluster_name":")" + cluster.toUtf8() +
-                       R"("},"payload":{"target_provider_type":")" + provider + R"("}})");
+    const Reply made = fixture.post(
+        u"/api/v1/jobs"_s, u"admin"_s,
+        R"({"job_type":"discover","agent_scope":{"cluster_name":")" + cluster.toUtf8() +
+            R"("},"payload":{"target_provider_type":")" + provider + R"("}})");
     const QString id = made.object().value(u"id"_s).toString();
-    return endOf(bench, id);
+    return endOf(fixture, id);
 }
 
-Reply ask(BrokerBench &bench, const QByteArray &ref, const QByteArray &more = {})
+Reply ask(BrokerFixture &fixture, const QByteArray &ref, const QByteArray &more = {})
 {
-    return bench.post(
+    return fixture.post(
         u"/api/v1/requests/read"_s, u"developer"_s,
         R"({"target_provider_type":"file","justification":"j","target_secret_ref":")" + ref + "\"" +
             more + "}");
@@ -128,77 +128,78 @@ private Q_SLOTS:
 
 void TestDiscoveryFlow::aRequestGoesWhereTheSecretWasSeen()
 {
-    BrokerBench bench;
-    const Site eu(bench, u"prod-eu"_s);
-    const Site us(bench, u"prod-us"_s);
+    BrokerFixture fixture;
+    const Site eu(fixture, u"prod-eu"_s);
+    const Site us(fixture, u"prod-us"_s);
     eu.write(u"pay/db"_s, R"({"K":"of-eu"})");
     eu.write(u"both"_s, "{}");
     us.write(u"both"_s, R"({"K":"of-us"})");
 
     // Before the first discovery the cluster stays unset.
-    const Reply early = ask(bench, "pay/db");
+    const Reply early = ask(fixture, "pay/db");
     QCOMPARE(early.status, 201);
     QVERIFY(!early.object().contains(u"cluster_name"_s));
 
-    QCOMPARE(discover(bench, u"prod-eu"_s, "file"), u"succeeded"_s);
-    QCOMPARE(discover(bench, u"prod-us"_s, "file"), u"succeeded"_s);
+    QCOMPARE(discover(fixture, u"prod-eu"_s, "file"), u"succeeded"_s);
+    QCOMPARE(discover(fixture, u"prod-us"_s, "file"), u"succeeded"_s);
     const QJsonObject listed =
-        bench.get(u"/api/v1/secrets?cluster_name=prod-eu"_s, u"developer"_s).object();
+        fixture.get(u"/api/v1/secrets?cluster_name=prod-eu"_s, u"developer"_s).object();
     QCOMPARE(listed.value(u"total"_s).toInt(), 2);
 
     // Only one cluster has the secret, so the request gets this cluster and its agent executes it.
-    const Reply made = ask(bench, "pay/db");
+    const Reply made = ask(fixture, "pay/db");
     QCOMPARE(made.status, 201);
     QCOMPARE(made.object().value(u"cluster_name"_s).toString(), u"prod-eu"_s);
     const QString id = made.object().value(u"id"_s).toString();
-    bench.approve(id);
-    QVERIFY(QTest::qWaitFor([&] { return bench.statusOf(id) == u"executed"_s; }, 20'000));
-    QCOMPARE(bench.value("SELECT claimed_by::text FROM sync_jobs WHERE request_id = '" +
-                         id.toLatin1() + "'"),
+    fixture.approve(id);
+    QVERIFY(QTest::qWaitFor([&] { return fixture.statusOf(id) == u"executed"_s; }, 20'000));
+    QCOMPARE(fixture.value("SELECT claimed_by::text FROM sync_jobs WHERE request_id = '" +
+                           id.toLatin1() + "'"),
              eu.minted.id);
 
     // Both clusters have the secret, so the requester must name one.
-    const Reply ambiguous = ask(bench, "both");
+    const Reply ambiguous = ask(fixture, "both");
     QCOMPARE(ambiguous.status, 422);
     QCOMPARE(ambiguous.error(), u"cluster_ambiguous"_s);
     QVERIFY2(!ambiguous.body.contains("prod-us"), "whoever may not list is not told where");
-    const Reply named = ask(bench, "both", R"(,"cluster_name":"prod-us")");
+    const Reply named = ask(fixture, "both", R"(,"cluster_name":"prod-us")");
     QCOMPARE(named.status, 201);
     QCOMPARE(named.object().value(u"cluster_name"_s).toString(), u"prod-us"_s);
 
     // One cluster no longer has the secret, so the choice is clear again. Earlier requests do not
     // change.
-    bench.sql("UPDATE secrets SET status = 'missing' WHERE cluster_name = 'prod-eu' AND secret_ref "
-              "= 'both'");
-    QCOMPARE(ask(bench, "both").object().value(u"cluster_name"_s).toString(), u"prod-us"_s);
+    fixture.sql(
+        "UPDATE secrets SET status = 'missing' WHERE cluster_name = 'prod-eu' AND secret_ref "
+        "= 'both'");
+    QCOMPARE(ask(fixture, "both").object().value(u"cluster_name"_s).toString(), u"prod-us"_s);
     const QString first = early.object().value(u"id"_s).toString();
-    QVERIFY(!bench.get(u"/api/v1/requests/"_s + first, u"developer"_s)
+    QVERIFY(!fixture.get(u"/api/v1/requests/"_s + first, u"developer"_s)
                  .object()
                  .contains(u"cluster_name"_s));
     // The secret is found again.
-    QCOMPARE(discover(bench, u"prod-eu"_s, "file"), u"succeeded"_s);
-    QCOMPARE(ask(bench, "both").error(), u"cluster_ambiguous"_s);
+    QCOMPARE(discover(fixture, u"prod-eu"_s, "file"), u"succeeded"_s);
+    QCOMPARE(ask(fixture, "both").error(), u"cluster_ambiguous"_s);
 }
 
 /// Targets of environments also match the cluster that discovery filled in.
 void TestDiscoveryFlow::whatIsClaimedForAnEnvironmentBelongsToIt()
 {
-    BrokerBench bench;
-    const Site eu(bench, u"prod-eu"_s);
+    BrokerFixture fixture;
+    const Site eu(fixture, u"prod-eu"_s);
     eu.write(u"pay/db"_s, "{}");
-    bench.sql(R"(
+    fixture.sql(R"(
         INSERT INTO projects (id, name) VALUES ('0a000000-0000-4000-8000-00000000000b', 'pay');
         INSERT INTO environments (id, project_id, name)
         VALUES ('0a000000-0000-4000-8000-00000000000c', '0a000000-0000-4000-8000-00000000000b', 'prod');
         INSERT INTO environment_targets (environment_id, provider_type, cluster_name, secret_ref_prefix)
         VALUES ('0a000000-0000-4000-8000-00000000000c', 'file', 'prod-eu', 'pay/'))");
     // The cluster is still unknown, and the agent of prod-eu could claim the job.
-    QCOMPARE(ask(bench, "pay/db").error(), u"cluster_ambiguous"_s);
-    QCOMPARE(discover(bench, u"prod-eu"_s, "file"), u"succeeded"_s);
-    const Reply made = ask(bench, "pay/db");
+    QCOMPARE(ask(fixture, "pay/db").error(), u"cluster_ambiguous"_s);
+    QCOMPARE(discover(fixture, u"prod-eu"_s, "file"), u"succeeded"_s);
+    const Reply made = ask(fixture, "pay/db");
     QCOMPARE(made.object().value(u"cluster_name"_s).toString(), u"prod-eu"_s);
     QCOMPARE(environmentOf(made), u"prod"_s);
-    QCOMPARE(ask(bench, "pay/db",
+    QCOMPARE(ask(fixture, "pay/db",
                  R"(,"project_id":"0a000000-0000-4000-8000-00000000000b","environment":"dev")")
                  .error(),
              u"environment_mismatch"_s);
@@ -206,21 +207,21 @@ void TestDiscoveryFlow::whatIsClaimedForAnEnvironmentBelongsToIt()
 
 void TestDiscoveryFlow::scheduledDiscoveries()
 {
-    BrokerBench bench([](config::ServerConfig &config) {
+    BrokerFixture fixture([](config::ServerConfig &config) {
         config.hasPeriodicWork = true;
         config.sweeps.discover = 300ms;
         config.discoverTargets = {
             {.name = u"eu"_s, .cluster = u"prod-eu"_s, .providerType = u"file"_s}};
     });
-    QVERIFY(QTest::qWaitFor([&] { return bench.count("sync_jobs") > 0; }, 10'000));
+    QVERIFY(QTest::qWaitFor([&] { return fixture.count("sync_jobs") > 0; }, 10'000));
     // No agent claims the job, so no second one is created.
     QTest::qWait(1'500);
-    QCOMPARE(bench.count("sync_jobs"), 1);
-    const Site eu(bench, u"prod-eu"_s);
+    QCOMPARE(fixture.count("sync_jobs"), 1);
+    const Site eu(fixture, u"prod-eu"_s);
     eu.write(u"pay/db"_s, "{}");
-    QVERIFY(QTest::qWaitFor([&] { return bench.count("secrets") == 1; }, 20'000));
+    QVERIFY(QTest::qWaitFor([&] { return fixture.count("secrets") == 1; }, 20'000));
     QVERIFY(QTest::qWaitFor(
-        [&] { return bench.count("sync_jobs WHERE status = 'succeeded'") >= 2; }, 20'000));
+        [&] { return fixture.count("sync_jobs WHERE status = 'succeeded'") >= 2; }, 20'000));
 }
 
 void TestDiscoveryFlow::aKilledAgentsDiscoveryIsDoneByTheNext()
@@ -231,29 +232,29 @@ void TestDiscoveryFlow::aKilledAgentsDiscoveryIsDoneByTheNext()
     vault.intercept([isAsked](const ScriptedRequest &request) {
         // The first listing never ends.
         return request.method == "LIST" && !isAsked->exchange(true)
-                   ? std::optional(ScriptedAnswer{.silent = true})
+                   ? std::optional(ScriptedResponse{.silent = true})
                    : std::nullopt;
     });
-    BrokerBench bench([](config::ServerConfig &config) {
+    BrokerFixture fixture([](config::ServerConfig &config) {
         config.jobLease = 3s;
         config.hasPeriodicWork = true;
         config.sweeps.jobsRecovery = 500ms;
     });
-    Site site(bench, u"prod-eu"_s, &vault);
+    Site site(fixture, u"prod-eu"_s, &vault);
     const Reply made =
-        bench.post(u"/api/v1/jobs"_s, u"admin"_s,
-                   R"({"job_type":"discover","payload":{"target_provider_type":"vault"}})");
+        fixture.post(u"/api/v1/jobs"_s, u"admin"_s,
+                     R"({"job_type":"discover","payload":{"target_provider_type":"vault"}})");
     QVERIFY(QTest::qWaitFor([&] { return isAsked->load(); }, 20'000));
     // The agent renews the lease while the provider is slow.
-    const QString lease = bench.value("SELECT claim_expires_at FROM sync_jobs");
+    const QString lease = fixture.value("SELECT claim_expires_at FROM sync_jobs");
     QVERIFY(QTest::qWaitFor(
-        [&] { return bench.value("SELECT claim_expires_at FROM sync_jobs") != lease; }, 10'000));
+        [&] { return fixture.value("SELECT claim_expires_at FROM sync_jobs") != lease; }, 10'000));
     site.kill();
-    QCOMPARE(bench.count("secrets"), 0);
+    QCOMPARE(fixture.count("secrets"), 0);
     site.start();
-    QCOMPARE(endOf(bench, made.object().value(u"id"_s).toString()), u"succeeded"_s);
-    QCOMPARE(bench.count("secrets"), 1);
-    QCOMPARE(bench.count("audit_events WHERE action = 'job.claim'"), 2);
+    QCOMPARE(endOf(fixture, made.object().value(u"id"_s).toString()), u"succeeded"_s);
+    QCOMPARE(fixture.count("secrets"), 1);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'job.claim'"), 2);
 }
 
 QTEST_GUILESS_MAIN(TestDiscoveryFlow)

@@ -56,7 +56,7 @@ void TestExpiredCertificate::init()
     tls.setLocalCertificate(QSslCertificate(issued.certificate));
     tls.setPrivateKey(QSslKey(issued.key, QSsl::Ec));
     m_server = std::make_unique<ScriptedHttpServer>(
-        [](const ScriptedRequest &) -> ScriptedAnswer { return {.status = 401}; }, tls);
+        [](const ScriptedRequest &) -> ScriptedResponse { return {.status = 401}; }, tls);
 }
 
 void TestExpiredCertificate::agent()

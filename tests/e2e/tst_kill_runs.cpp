@@ -18,12 +18,12 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::ProgramBench;
+using test::ProgramFixture;
 using test::Reply;
 
 namespace {
 
-constexpr int patience = 60'000;
+constexpr int timeout = 60'000;
 const QByteArray marker = "kill-run-value-";
 
 enum class Victim { Server, Agent, Postgres };
@@ -84,10 +84,10 @@ private:
 
     [[nodiscard]] QString value(const QByteArray &sql) const
     {
-        return test::sqlValue(m_bench->databaseUrl(), sql);
+        return test::sqlValue(m_fixture->databaseUrl(), sql);
     }
 
-    std::unique_ptr<ProgramBench> m_bench;
+    std::unique_ptr<ProgramFixture> m_fixture;
     std::unique_ptr<test::FileChanges> m_changes;
     QTimer m_killer;
     bool m_isDead = false;
@@ -97,14 +97,14 @@ private:
 
 void TestKillRuns::initTestCase()
 {
-    m_bench = std::make_unique<ProgramBench>(
-        ProgramBench::Environment{{u"SB_JOB_LEASE"_s, u"2s"_s},
-                                  {u"SB_WORKER_JOBS_RECOVERY_INTERVAL"_s, u"1s"_s},
-                                  {u"SB_CLAIM_INTERVAL"_s, u"100ms"_s}});
-    m_changes = std::make_unique<test::FileChanges>(m_bench->directory() + u"/files"_s);
+    m_fixture = std::make_unique<ProgramFixture>(
+        ProgramFixture::Environment{{u"SB_JOB_LEASE"_s, u"2s"_s},
+                                    {u"SB_WORKER_JOBS_RECOVERY_INTERVAL"_s, u"1s"_s},
+                                    {u"SB_CLAIM_INTERVAL"_s, u"100ms"_s}});
+    m_changes = std::make_unique<test::FileChanges>(m_fixture->directory() + u"/files"_s);
     m_killer.setSingleShot(true);
-    m_bench->startServer();
-    m_bench->startAgent();
+    m_fixture->startServer();
+    m_fixture->startAgent();
 }
 
 void TestKillRuns::runs()
@@ -122,7 +122,7 @@ void TestKillRuns::runs()
         play(run);
         if (QTest::currentTestFailed()) {
             qWarning("SB_TEST_SEED=%u, %s\n%s", seed, run.told().constData(),
-                     m_bench->logs().right(4000).constData());
+                     m_fixture->logs().right(4000).constData());
             return;
         }
     }
@@ -141,13 +141,13 @@ void TestKillRuns::armKill(const Run &run)
         m_isDead = true;
         switch (run.victim) {
         case Victim::Server:
-            m_bench->killServer();
+            m_fixture->killServer();
             break;
         case Victim::Agent:
-            m_bench->killAgent();
+            m_fixture->killAgent();
             break;
         case Victim::Postgres:
-            m_bench->killPostgres();
+            m_fixture->killPostgres();
             break;
         }
     });
@@ -160,13 +160,13 @@ void TestKillRuns::reviveIfDead(const Run &run)
         return;
     QTest::qWait(run.restartAfter);
     if (run.victim == Victim::Agent) {
-        m_bench->startAgent();
+        m_fixture->startAgent();
         return;
     }
     // PostgreSQL is a child of the development server, so both restart together.
     if (run.victim == Victim::Postgres)
-        m_bench->killServer();
-    m_bench->startServer();
+        m_fixture->killServer();
+    m_fixture->startServer();
 }
 
 /// Retries with an idempotency key until there is an answer.
@@ -178,11 +178,11 @@ Reply TestKillRuns::insist(const Run &run, const QString &path, const QString &r
     since.start();
     Reply reply;
     do {
-        reply = m_bench->call("POST", path, role, body, {{"Idempotency-Key"_ba, key}});
+        reply = m_fixture->call("POST", path, role, body, {{"Idempotency-Key"_ba, key}});
         if (reply.status == expected)
             return reply;
         reviveIfDead(run);
-    } while (since.elapsed() < patience &&
+    } while (since.elapsed() < timeout &&
              (reply.status == 0 || reply.status >= 500 || reply.status == 401));
     qWarning("%s: %d %s", qPrintable(path), reply.status, reply.body.constData());
     return reply;
@@ -191,7 +191,7 @@ Reply TestKillRuns::insist(const Run &run, const QString &path, const QString &r
 void TestKillRuns::play(const Run &run)
 {
     if (!run.isPatch) {
-        QFile file(m_bench->filePath(run.ref()));
+        QFile file(m_fixture->filePath(run.ref()));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(R"({"K":")" + run.value() + R"("})");
     }
@@ -213,9 +213,9 @@ void TestKillRuns::play(const Run &run)
     QElapsedTimer since;
     since.start();
     do {
-        status = m_bench->waitForStatus(id, {u"executed"_s, u"failed"_s}, 100);
+        status = m_fixture->waitForStatus(id, {u"executed"_s, u"failed"_s}, 100);
         reviveIfDead(run);
-    } while (since.elapsed() < patience &&
+    } while (since.elapsed() < timeout &&
              (m_killer.isActive() || m_isDead || (status != u"executed" && status != u"failed")));
     check(run, id, status);
 }
@@ -244,7 +244,7 @@ void TestKillRuns::check(const Run &run, const QString &id, const QString &statu
         QCOMPARE(changes, 1);
     else
         QVERIFY2(changes <= 1, qPrintable(QString::number(changes)));
-    QFile file(m_bench->filePath(run.ref()));
+    QFile file(m_fixture->filePath(run.ref()));
     if (changes == 1) {
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(QJsonDocument::fromJson(file.readAll()).object(),
@@ -278,24 +278,24 @@ void TestKillRuns::check(const Run &run, const QString &id, const QString &statu
 void TestKillRuns::checkReveal(const Run &run, const QString &id)
 {
     const QString path = u"/api/v1/requests/"_s + id + u"/wraps"_s;
-    const QJsonArray wraps = m_bench->call("GET", path, u"developer"_s).json().toArray();
+    const QJsonArray wraps = m_fixture->call("GET", path, u"developer"_s).json().toArray();
     QCOMPARE(wraps.size(), 1);
     const QString wrap = path + u'/' + wraps.at(0)[u"id"].toString();
-    const Reply first = m_bench->call("GET", wrap, u"developer"_s);
+    const Reply first = m_fixture->call("GET", wrap, u"developer"_s);
     QCOMPARE(first.status, 200);
     QCOMPARE(QByteArray::fromBase64(first.object().value("value"_L1).toString().toLatin1()),
              run.value());
-    QCOMPARE(m_bench->call("GET", wrap, u"developer"_s).status, 410);
+    QCOMPARE(m_fixture->call("GET", wrap, u"developer"_s).status, 410);
 }
 
 /// S4: no value is in the tables, in the write-ahead log after the crashes, or in a log file.
 void TestKillRuns::nothingLeaked()
 {
-    m_bench->stopAgent();
-    m_bench->stopServer();
-    QVERIFY(!m_bench->logs().isEmpty());
-    QVERIFY(!m_bench->logs().contains(marker));
-    QDirIterator files(m_bench->directory() + u"/server"_s, QDir::Files,
+    m_fixture->stopAgent();
+    m_fixture->stopServer();
+    QVERIFY(!m_fixture->logs().isEmpty());
+    QVERIFY(!m_fixture->logs().contains(marker));
+    QDirIterator files(m_fixture->directory() + u"/server"_s, QDir::Files,
                        QDirIterator::Subdirectories);
     int searched = 0;
     while (files.hasNext()) {
@@ -310,7 +310,7 @@ void TestKillRuns::nothingLeaked()
 void TestKillRuns::cleanupTestCase()
 {
     m_changes.reset();
-    m_bench.reset();
+    m_fixture.reset();
 }
 
 QTEST_GUILESS_MAIN(TestKillRuns)

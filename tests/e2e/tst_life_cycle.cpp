@@ -11,7 +11,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::ProgramBench;
+using test::ProgramFixture;
 using test::Reply;
 
 class TestLifeCycle : public QObject
@@ -40,23 +40,23 @@ private:
 
     [[nodiscard]] QString value(const QByteArray &sql) const
     {
-        return test::sqlValue(m_bench->databaseUrl(), sql);
+        return test::sqlValue(m_fixture->databaseUrl(), sql);
     }
 
-    std::unique_ptr<ProgramBench> m_bench;
+    std::unique_ptr<ProgramFixture> m_fixture;
 };
 
 void TestLifeCycle::initTestCase()
 {
-    m_bench = std::make_unique<ProgramBench>(
-        ProgramBench::Environment{{u"SB_CLAIM_INTERVAL"_s, u"100ms"_s}});
-    m_bench->startServer();
-    m_bench->startAgent();
+    m_fixture = std::make_unique<ProgramFixture>(
+        ProgramFixture::Environment{{u"SB_CLAIM_INTERVAL"_s, u"100ms"_s}});
+    m_fixture->startServer();
+    m_fixture->startAgent();
 }
 
 QString TestLifeCycle::submit(const QString &ref, const QByteArray &more, const QString &path)
 {
-    const Reply made = m_bench->call(
+    const Reply made = m_fixture->call(
         "POST", u"/api/v1/requests"_s + path, u"developer"_s,
         R"({"target_provider_type":"file","justification":"test","target_secret_ref":")" +
             ref.toUtf8() + "\"" + more + "}");
@@ -68,19 +68,19 @@ QString TestLifeCycle::submit(const QString &ref, const QByteArray &more, const 
 void TestLifeCycle::decide(const QString &id, const QString &word, const QByteArray &body)
 {
     const QString who = word == u"cancel" ? u"developer"_s : u"approver"_s;
-    QCOMPARE(m_bench->call("POST", u"/api/v1/requests/"_s + id + u'/' + word, who, body).status,
+    QCOMPARE(m_fixture->call("POST", u"/api/v1/requests/"_s + id + u'/' + word, who, body).status,
              200);
 }
 
 QByteArray TestLifeCycle::bundle(const QString &ref) const
 {
-    QFile file(m_bench->filePath(ref));
+    QFile file(m_fixture->filePath(ref));
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
 void TestLifeCycle::store(const QString &ref, const QByteArray &content) const
 {
-    const QString path = m_bench->filePath(ref);
+    const QString path = m_fixture->filePath(ref);
     QDir().mkpath(QFileInfo(path).path());
     QFile file(path);
     QVERIFY(file.open(QIODevice::WriteOnly));
@@ -95,10 +95,10 @@ void TestLifeCycle::patchArrives()
     QTest::qWait(300);
     QVERIFY2(bundle(u"team/new"_s).isEmpty(), "nothing is carried out before somebody approves");
     decide(id, u"approve"_s);
-    QCOMPARE(m_bench->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
+    QCOMPARE(m_fixture->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
     QCOMPARE(QJsonDocument::fromJson(bundle(u"team/new"_s)).object(),
              (QJsonObject{{u"USER"_s, u"ada"_s}, {u"EMPTY"_s, u""_s}, {u"TEXT"_s, u"\u00fc"_s}}));
-    QCOMPARE(QFile::permissions(m_bench->filePath(u"team/new"_s)) &
+    QCOMPARE(QFile::permissions(m_fixture->filePath(u"team/new"_s)) &
                  (QFile::ReadGroup | QFile::ReadOther),
              QFile::Permissions());
     // The audit trail has all steps under the request's id, each with the right user.
@@ -119,7 +119,7 @@ void TestLifeCycle::patchKeepsWhatItDoesNotName()
     store(u"team/old"_s, R"({"N":1,"L":[true,null],"S":"x","A":"old"})");
     const QString id = submit(u"team/old"_s, R"(,"key_values":{"A":"new"})");
     decide(id, u"approve"_s);
-    QCOMPARE(m_bench->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
+    QCOMPARE(m_fixture->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
     QCOMPARE(QJsonDocument::fromJson(bundle(u"team/old"_s)).object(),
              QJsonDocument::fromJson(R"({"N":1,"L":[true,null],"S":"x","A":"new"})").object());
 }
@@ -127,10 +127,10 @@ void TestLifeCycle::patchKeepsWhatItDoesNotName()
 void TestLifeCycle::sameValuesAreNotWrittenAgain()
 {
     store(u"team/same"_s, R"({ "A" : "x" })");
-    test::FileChanges changes(m_bench->directory() + u"/files/team"_s);
+    test::FileChanges changes(m_fixture->directory() + u"/files/team"_s);
     const QString id = submit(u"team/same"_s, R"(,"key_values":{"A":"x"})");
     decide(id, u"approve"_s);
-    QCOMPARE(m_bench->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
+    QCOMPARE(m_fixture->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
     QCOMPARE(changes.of(u"same.json"_s), 0);
     QCOMPARE(bundle(u"team/same"_s), R"({ "A" : "x" })"_ba);
 }
@@ -140,10 +140,10 @@ void TestLifeCycle::patchOfWhatIsNoObjectFails()
     store(u"team/list"_s, R"(["not","an","object"])");
     const QString id = submit(u"team/list"_s, R"(,"key_values":{"A":"x"})");
     decide(id, u"approve"_s);
-    QCOMPARE(m_bench->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"failed"_s);
+    QCOMPARE(m_fixture->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"failed"_s);
     QCOMPARE(bundle(u"team/list"_s), R"(["not","an","object"])"_ba);
     const QJsonObject shown =
-        m_bench->call("GET", u"/api/v1/requests/"_s + id, u"developer"_s).object();
+        m_fixture->call("GET", u"/api/v1/requests/"_s + id, u"developer"_s).object();
     QVERIFY(!shown.value("failure_reason"_L1).toString().isEmpty());
 }
 
@@ -153,19 +153,19 @@ void TestLifeCycle::readIsRevealedOnce()
     const QString id = submit(u"team/read"_s, R"(,"target_keys":["A","N"])", u"/read"_s);
     const QString wraps = u"/api/v1/requests/"_s + id + u"/wraps"_s;
     decide(id, u"approve"_s);
-    QCOMPARE(m_bench->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
-    const QJsonArray list = m_bench->call("GET", wraps, u"developer"_s).json().toArray();
+    QCOMPARE(m_fixture->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
+    const QJsonArray list = m_fixture->call("GET", wraps, u"developer"_s).json().toArray();
     QCOMPARE(list.size(), 2);
     std::map<QString, QByteArray> revealed;
     for (const QJsonValue &wrap : list) {
         const QString path = wraps + u'/' + wrap[u"id"].toString();
-        QCOMPARE(m_bench->call("GET", path, u"approver"_s).status, 403);
-        const Reply reply = m_bench->call("GET", path, u"developer"_s);
+        QCOMPARE(m_fixture->call("GET", path, u"approver"_s).status, 403);
+        const Reply reply = m_fixture->call("GET", path, u"developer"_s);
         QCOMPARE(reply.status, 200);
         revealed.emplace(
             reply.object().value("key_name"_L1).toString(),
             QByteArray::fromBase64(reply.object().value("value"_L1).toString().toLatin1()));
-        QCOMPARE(m_bench->call("GET", path, u"developer"_s).status, 410);
+        QCOMPARE(m_fixture->call("GET", path, u"developer"_s).status, 410);
     }
     QCOMPARE(revealed, (std::map<QString, QByteArray>{{u"A"_s, "alpha"_ba}, {u"N"_s, "42"_ba}}));
     QCOMPARE(value("SELECT count(*) FROM secret_wraps WHERE encrypted_value IS NOT NULL AND "
@@ -179,10 +179,10 @@ void TestLifeCycle::readOfMissingKeysFails()
     store(u"team/few"_s, R"({"A":"alpha"})");
     const QString id = submit(u"team/few"_s, R"(,"target_keys":["MISSING"])", u"/read"_s);
     decide(id, u"approve"_s);
-    QCOMPARE(m_bench->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"failed"_s);
+    QCOMPARE(m_fixture->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"failed"_s);
     const QString absent = submit(u"team/absent"_s, {}, u"/read"_s);
     decide(absent, u"approve"_s);
-    QCOMPARE(m_bench->waitForStatus(absent, {u"executed"_s, u"failed"_s}), u"failed"_s);
+    QCOMPARE(m_fixture->waitForStatus(absent, {u"executed"_s, u"failed"_s}), u"failed"_s);
 }
 
 void TestLifeCycle::rejectedGoesNowhere()
@@ -203,9 +203,10 @@ void TestLifeCycle::cancelledGoesNowhere()
 {
     const QString id = submit(u"team/cancelled"_s, R"(,"key_values":{"A":"x"})");
     decide(id, u"cancel"_s);
-    QCOMPARE(m_bench->call("POST", u"/api/v1/requests/"_s + id + u"/approve"_s, u"approver"_s, "{}")
-                 .status,
-             409);
+    QCOMPARE(
+        m_fixture->call("POST", u"/api/v1/requests/"_s + id + u"/approve"_s, u"approver"_s, "{}")
+            .status,
+        409);
     QTest::qWait(400);
     QVERIFY(bundle(u"team/cancelled"_s).isEmpty());
 }
@@ -214,7 +215,7 @@ void TestLifeCycle::cancelledGoesNowhere()
 void TestLifeCycle::productionNeedsItsOwnWorkflow()
 {
     const auto create = [&](const QString &kind, const QByteArray &body) {
-        const Reply made = m_bench->call("POST", u"/api/v1/"_s + kind, u"admin"_s, body);
+        const Reply made = m_fixture->call("POST", u"/api/v1/"_s + kind, u"admin"_s, body);
         if (made.status != 201)
             qFatal("%d %s", made.status, made.body.constData());
         return made.object().value("id"_L1).toString().toLatin1();
@@ -226,7 +227,7 @@ void TestLifeCycle::productionNeedsItsOwnWorkflow()
     const QByteArray project = create(u"projects"_s, R"({"name":"shop"})");
     const QByteArray live = create(
         u"environments"_s, R"({"name":"live","type":"prod","project_id":")" + project + "\"}");
-    QVERIFY(m_bench
+    QVERIFY(m_fixture
                 ->call("PUT", u"/api/v1/environments/%1/targets"_s.arg(QLatin1StringView(live)),
                        u"admin"_s,
                        R"({"targets":[{"provider_type":"file","secret_ref_prefix":"shop/"}]})")
@@ -234,10 +235,10 @@ void TestLifeCycle::productionNeedsItsOwnWorkflow()
 
     const QString id = submit(u"shop/db"_s, R"(,"key_values":{"A":"x"})");
     const QString approval = u"/api/v1/requests/"_s + id + u"/approve"_s;
-    QCOMPARE(m_bench->call("POST", approval, u"approver"_s, "{}").object().value("status"_L1),
+    QCOMPARE(m_fixture->call("POST", approval, u"approver"_s, "{}").object().value("status"_L1),
              u"pending"_s);
-    QCOMPARE(m_bench->call("POST", approval, u"admin"_s, "{}").status, 200);
-    QCOMPARE(m_bench->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
+    QCOMPARE(m_fixture->call("POST", approval, u"admin"_s, "{}").status, 200);
+    QCOMPARE(m_fixture->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
     QCOMPARE(bundle(u"shop/db"_s), R"({"A":"x"})"_ba);
 }
 
@@ -245,21 +246,21 @@ void TestLifeCycle::productionNeedsItsOwnWorkflow()
 /// restart.
 void TestLifeCycle::restartsAreSurvived()
 {
-    m_bench->stopAgent();
+    m_fixture->stopAgent();
     const QString id = submit(u"team/later"_s, R"(,"key_values":{"A":"x"})");
     decide(id, u"approve"_s);
-    m_bench->stopServer();
-    m_bench->startAgent();
-    m_bench->startServer();
-    QCOMPARE(m_bench->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
+    m_fixture->stopServer();
+    m_fixture->startAgent();
+    m_fixture->startServer();
+    QCOMPARE(m_fixture->waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
     QCOMPARE(bundle(u"team/later"_s), R"({"A":"x"})"_ba);
 }
 
 void TestLifeCycle::cleanupTestCase()
 {
-    m_bench->stopAgent();
-    m_bench->stopServer();
-    m_bench.reset();
+    m_fixture->stopAgent();
+    m_fixture->stopServer();
+    m_fixture.reset();
 }
 
 QTEST_GUILESS_MAIN(TestLifeCycle)

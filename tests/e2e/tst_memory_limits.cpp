@@ -12,7 +12,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::ProgramBench;
+using test::ProgramFixture;
 using test::Reply;
 
 namespace {
@@ -68,23 +68,23 @@ private:
     /// Returns the time of the slowest of several normal calls.
     qint64 slowestGoodCall();
 
-    std::unique_ptr<ProgramBench> m_bench;
+    std::unique_ptr<ProgramFixture> m_fixture;
     QUrl m_server;
 };
 
 void TestMemoryLimits::initTestCase()
 {
     // With this setting, logins take the memory that real ones take.
-    m_bench = std::make_unique<ProgramBench>(
-        ProgramBench::Environment{{u"SB_DEV_SEED_PASSWORD"_s, u"a password of the tests"_s}});
-    m_bench->startServer();
-    m_server = m_bench->url();
+    m_fixture = std::make_unique<ProgramFixture>(
+        ProgramFixture::Environment{{u"SB_DEV_SEED_PASSWORD"_s, u"a password of the tests"_s}});
+    m_fixture->startServer();
+    m_server = m_fixture->url();
     qInfo("idle: %lld KiB", residentKib());
 }
 
 qint64 TestMemoryLimits::residentKib(const char *line) const
 {
-    QFile file(u"/proc/%1/status"_s.arg(m_bench->serverPid()));
+    QFile file(u"/proc/%1/status"_s.arg(m_fixture->serverPid()));
     if (!file.open(QIODevice::ReadOnly))
         return -1;
     for (const QByteArray &each : file.readAll().split('\n')) {
@@ -100,7 +100,7 @@ qint64 TestMemoryLimits::slowestGoodCall()
     for (int call = 0; call < 5; ++call) {
         QElapsedTimer since;
         since.start();
-        const Reply reply = m_bench->call("GET", u"/api/v1/users/me"_s, u"developer"_s);
+        const Reply reply = m_fixture->call("GET", u"/api/v1/users/me"_s, u"developer"_s);
         if (reply.status != 200)
             qWarning("%d %s", reply.status, reply.body.constData());
         slowest = reply.status == 200 ? qMax(slowest, since.elapsed()) : 1'000'000;
@@ -133,7 +133,7 @@ void TestMemoryLimits::strangersAnnounceMuch()
 /// reports.
 void TestMemoryLimits::strangersAnnounceWithinTheLimits()
 {
-    const QJsonObject agent = m_bench
+    const QJsonObject agent = m_fixture
                                   ->call("POST", u"/api/v1/agents"_s, u"admin"_s,
                                          R"({"name":"good","scope":{"providers":["file"]}})")
                                   .object();
@@ -151,19 +151,19 @@ void TestMemoryLimits::strangersAnnounceWithinTheLimits()
     QTest::qWait(500);
 
     // The first call of a role logs in.
-    QVERIFY(!m_bench->bearerOf(u"approver"_s).isEmpty());
+    QVERIFY(!m_fixture->bearerOf(u"approver"_s).isEmpty());
     const QByteArray value(200'000, 'v');
-    const Reply made = m_bench->call(
+    const Reply made = m_fixture->call(
         "POST", u"/api/v1/requests"_s, u"developer"_s,
         R"({"target_provider_type":"file","target_secret_ref":"g","justification":"j","key_values":{"K":")" +
             value + "\"}}");
     QCOMPARE(made.status, 201);
     const QString decided =
         u"/api/v1/requests/"_s + made.object()[u"id"].toString() + u"/approve"_s;
-    QCOMPARE(m_bench->call("POST", decided, u"approver"_s, "{}").status, 200);
+    QCOMPARE(m_fixture->call("POST", decided, u"approver"_s, "{}").status, 200);
     const auto asAgent = [&](const QString &path, const QByteArray &body) {
-        return m_bench->call("POST", QString::fromLatin1(agentPath) + path, {}, body,
-                             {{"X-Agent-Secret", agent[u"agent_secret"].toString().toLatin1()}});
+        return m_fixture->call("POST", QString::fromLatin1(agentPath) + path, {}, body,
+                               {{"X-Agent-Secret", agent[u"agent_secret"].toString().toLatin1()}});
     };
     const Reply job = asAgent(u"/jobs/claim"_s, {});
     QCOMPARE(job.status, 200);
@@ -208,9 +208,9 @@ void TestMemoryLimits::strangersSaySlowlyNothing()
 /// part.
 void TestMemoryLimits::friendsSendMuchAtOnce()
 {
-    const QByteArray token = m_bench->bearerOf(u"developer"_s);
+    const QByteArray token = m_fixture->bearerOf(u"developer"_s);
     const QString all = u"/api/v1/requests?limit=1000"_s;
-    const auto before = m_bench->call("GET", all, u"developer"_s).json().toArray().size();
+    const auto before = m_fixture->call("GET", all, u"developer"_s).json().toArray().size();
     const QByteArray value(1'000'000, 'v');
     QByteArray body =
         R"({"target_provider_type":"file","target_secret_ref":"big","justification":"j","key_values":{)";
@@ -252,15 +252,15 @@ void TestMemoryLimits::friendsSendMuchAtOnce()
     QVERIFY2(most < limitKib, qPrintable(QString::number(most)));
     QVERIFY(slowest < 15'000);
     // Each answer 201 stands for one complete request.
-    const Reply list = m_bench->call("GET", all, u"developer"_s);
+    const Reply list = m_fixture->call("GET", all, u"developer"_s);
     QCOMPARE(int(list.json().toArray().size() - before), answers["201"]);
     QVERIFY(slowestGoodCall() < 2'000);
 }
 
 void TestMemoryLimits::cleanupTestCase()
 {
-    m_bench->stopServer();
-    m_bench.reset();
+    m_fixture->stopServer();
+    m_fixture.reset();
 }
 
 QTEST_GUILESS_MAIN(TestMemoryLimits)

@@ -22,10 +22,10 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using namespace sb;
 using test::AgentProcess;
-using test::ProgramBench;
+using test::ProgramFixture;
 using test::Reply;
-using test::ScriptedAnswer;
 using test::ScriptedRequest;
+using test::ScriptedResponse;
 
 namespace {
 
@@ -33,20 +33,20 @@ enum class Mood { Well, Sealed, Slow, Full, Refusing, Away };
 constexpr int moods = 6;
 
 /// nullopt for a normal answer.
-std::optional<ScriptedAnswer> answerIn(Mood mood, const ScriptedRequest &request)
+std::optional<ScriptedResponse> answerIn(Mood mood, const ScriptedRequest &request)
 {
     switch (mood) {
     case Mood::Sealed:
-        return ScriptedAnswer{.status = 503, .body = "{\"errors\":[\"Vault is sealed\"]}"};
+        return ScriptedResponse{.status = 503, .body = "{\"errors\":[\"Vault is sealed\"]}"};
     case Mood::Full:
         // A store with a full disk still answers reads and health checks.
         if (request.method != "GET")
-            return ScriptedAnswer{.status = 500, .body = "{\"errors\":[\"no space left\"]}"};
+            return ScriptedResponse{.status = 500, .body = "{\"errors\":[\"no space left\"]}"};
         break;
     case Mood::Refusing:
-        return ScriptedAnswer{.status = 403, .body = "{\"errors\":[\"permission denied\"]}"};
+        return ScriptedResponse{.status = 403, .body = "{\"errors\":[\"permission denied\"]}"};
     case Mood::Away:
-        return ScriptedAnswer{.cut = true};
+        return ScriptedResponse{.cut = true};
     case Mood::Slow:
         QThread::msleep(100);
         break;
@@ -87,14 +87,14 @@ private Q_SLOTS:
     {
         m_vault.intercept(
             [this](const ScriptedRequest &request) { return answerIn(m_mood, request); });
-        m_bench.startServer();
+        m_fixture.startServer();
         m_changes = std::make_unique<test::FileChanges>(root());
         m_both = startAgent({{u"SB_FILE_ROOT"_s, root()}}, {u"file"_s, u"vault"_s});
         m_vaultOnly = startAgent({}, {u"vault"_s});
         // An agent without its file directory at the start would end. This test needs agents that
         // run already.
-        QTRY_COMPARE_WITH_TIMEOUT(m_both->probe(u"/readyz"_s).first, 200, patience);
-        QTRY_COMPARE_WITH_TIMEOUT(m_vaultOnly->probe(u"/readyz"_s).first, 200, patience);
+        QTRY_COMPARE_WITH_TIMEOUT(m_both->probe(u"/readyz"_s).first, 200, timeout);
+        QTRY_COMPARE_WITH_TIMEOUT(m_vaultOnly->probe(u"/readyz"_s).first, 200, timeout);
     }
 
     void everyRequestIsCarriedOutOnce()
@@ -114,15 +114,15 @@ private Q_SLOTS:
         setRootAway(false);
         for (const Asked &request : asked) {
             const QString status =
-                m_bench.waitForStatus(request.id, {u"executed"_s, u"failed"_s}, patience);
+                m_fixture.waitForStatus(request.id, {u"executed"_s, u"failed"_s}, timeout);
             if (status != "executed"_L1)
                 qWarning("%s", qPrintable(storyOf(request) + u'\n' + logs()));
             QVERIFY2(status == "executed"_L1,
                      qPrintable(u"SB_TEST_SEED=%1 %2 %3"_s.arg(seed).arg(request.ref, status)));
             QCOMPARE(timesWritten(request), 1);
         }
-        QTRY_COMPARE_WITH_TIMEOUT(m_both->probe(u"/readyz"_s).first, 200, patience);
-        QTRY_COMPARE_WITH_TIMEOUT(m_vaultOnly->probe(u"/readyz"_s).first, 200, patience);
+        QTRY_COMPARE_WITH_TIMEOUT(m_both->probe(u"/readyz"_s).first, 200, timeout);
+        QTRY_COMPARE_WITH_TIMEOUT(m_vaultOnly->probe(u"/readyz"_s).first, 200, timeout);
         qInfo("%s claims, %s given back for a store",
               qPrintable(value("SELECT count(*) FROM audit_events WHERE action = 'job.claim'")),
               qPrintable(value("SELECT sum(store_troubles) FROM sync_jobs")));
@@ -133,12 +133,12 @@ private Q_SLOTS:
         const QByteArray place = "kv/data/undone";
         const auto stored = [&] { return QJsonDocument::fromJson(m_vault.content(place)); };
         const auto carryOut = [&](const QString &path, const QByteArray &body) {
-            const Reply made = m_bench.call("POST", path, u"developer"_s, body);
+            const Reply made = m_fixture.call("POST", path, u"developer"_s, body);
             if (made.status != 201)
                 qFatal("%d %s", made.status, made.body.constData());
             QString id = made.object().value("id"_L1).toString();
             approve({.id = id});
-            m_bench.waitForStatus(id, {u"executed"_s, u"failed"_s}, patience);
+            m_fixture.waitForStatus(id, {u"executed"_s, u"failed"_s}, timeout);
             return id;
         };
         m_vault.put(place, R"({"K":"old","GONE":5432,"OTHER":"x"})");
@@ -156,7 +156,7 @@ private Q_SLOTS:
             change);
         const QString undo =
             carryOut(u"/api/v1/requests/%1/undo"_s.arg(change), R"({"justification":"back"})");
-        QVERIFY2(m_bench.waitForStatus(undo, {u"executed"_s, u"failed"_s}) == "executed"_L1,
+        QVERIFY2(m_fixture.waitForStatus(undo, {u"executed"_s, u"failed"_s}) == "executed"_L1,
                  qPrintable(storyOf({.id = undo})));
         QCOMPARE(stored(), before);
         QCOMPARE(m_vault.version(place), 3);
@@ -171,22 +171,22 @@ private Q_SLOTS:
                        request.id.toLatin1() + "' RETURNING id"),
                  request.id);
         approve(request);
-        QCOMPARE(
-            m_bench.waitForStatus(request.id, {u"expired"_s, u"executed"_s, u"failed"_s}, patience),
-            u"expired"_s);
+        QCOMPARE(m_fixture.waitForStatus(request.id, {u"expired"_s, u"executed"_s, u"failed"_s},
+                                         timeout),
+                 u"expired"_s);
         m_mood = Mood::Well;
-        QTRY_COMPARE_WITH_TIMEOUT(m_vaultOnly->probe(u"/readyz"_s).first, 200, patience);
+        QTRY_COMPARE_WITH_TIMEOUT(m_vaultOnly->probe(u"/readyz"_s).first, 200, timeout);
         QCOMPARE(timesWritten(request), 0);
     }
 
 private:
-    static constexpr int patience = 90'000;
+    static constexpr int timeout = 90'000;
 
-    [[nodiscard]] QString root() const { return m_bench.directory() + u"/files"_s; }
+    [[nodiscard]] QString root() const { return m_fixture.directory() + u"/files"_s; }
 
     [[nodiscard]] QString value(const QByteArray &sql) const
     {
-        return test::sqlValue(m_bench.databaseUrl(), sql);
+        return test::sqlValue(m_fixture.databaseUrl(), sql);
     }
 
     /// Returns the database rows of a request that ended wrongly.
@@ -213,7 +213,7 @@ private:
     void approve(const Asked &request)
     {
         const Reply approved =
-            m_bench.call("POST", u"/api/v1/requests/%1/approve"_s.arg(request.id), u"approver"_s);
+            m_fixture.call("POST", u"/api/v1/requests/%1/approve"_s.arg(request.id), u"approver"_s);
         QCOMPARE(approved.status, 200);
     }
 
@@ -234,7 +234,7 @@ private:
     test::Kv2Server m_vault;
     std::atomic<Mood> m_mood = Mood::Well;
     bool m_isRootAway = false;
-    ProgramBench m_bench{{{u"SB_WORKER_REQUESTS_EXPIRED_INTERVAL"_s, u"1s"_s}}};
+    ProgramFixture m_fixture{{{u"SB_WORKER_REQUESTS_EXPIRED_INTERVAL"_s, u"1s"_s}}};
     std::unique_ptr<test::FileChanges> m_changes;
     std::unique_ptr<AgentProcess> m_both;
     std::unique_ptr<AgentProcess> m_vaultOnly;
@@ -250,11 +250,11 @@ std::unique_ptr<AgentProcess> TestMoodyStores::startAgent(std::map<QString, QStr
                 {u"name"_s, u"moody "_s + providers.join(u' ')},
                 {u"scope"_s, QJsonObject{{u"providers"_s, QJsonArray::fromStringList(providers)}}}})
             .toJson();
-    const Reply minted = m_bench.call("POST", u"/api/v1/agents"_s, u"admin"_s, body);
+    const Reply minted = m_fixture.call("POST", u"/api/v1/agents"_s, u"admin"_s, body);
     if (minted.status != 201)
         qFatal("mint: %d %s", minted.status, minted.body.constData());
     const std::map<QString, QString> common{
-        {u"SB_CP_ENDPOINT"_s, m_bench.url().toString()},
+        {u"SB_CP_ENDPOINT"_s, m_fixture.url().toString()},
         {u"SB_INSECURE_TRANSPORT"_s, u"true"_s},
         {u"SB_AGENT_ID"_s, minted.object().value("id"_L1).toString()},
         {u"SB_AGENT_SECRET"_s, minted.object().value("agent_secret"_L1).toString()},
@@ -271,7 +271,7 @@ Asked TestMoodyStores::ask(const QString &ref, bool isOfVault)
                             QByteArray(isOfVault ? "vault" : "file") +
                             R"(","justification":"moody","target_secret_ref":")" + ref.toLatin1() +
                             R"(","key_values":{"K":")" + ref.toLatin1() + R"("}})";
-    const Reply made = m_bench.call("POST", u"/api/v1/requests"_s, u"developer"_s, body);
+    const Reply made = m_fixture.call("POST", u"/api/v1/requests"_s, u"developer"_s, body);
     if (made.status != 201)
         qFatal("submit: %d %s", made.status, made.body.constData());
     return {.id = made.object().value("id"_L1).toString(), .ref = ref, .isOfVault = isOfVault};

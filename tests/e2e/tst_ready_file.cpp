@@ -12,13 +12,13 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::ProgramBench;
+using test::ProgramFixture;
 
 namespace {
 
-QJsonObject readyOf(const ProgramBench &bench)
+QJsonObject readyOf(const ProgramFixture &fixture)
 {
-    QFile file(bench.directory() + u"/ready.json"_s);
+    QFile file(fixture.directory() + u"/ready.json"_s);
     return file.open(QIODevice::ReadOnly) ? QJsonDocument::fromJson(file.readAll()).object()
                                           : QJsonObject();
 }
@@ -44,11 +44,11 @@ private Q_SLOTS:
 
 void TestReadyFile::content()
 {
-    ProgramBench bench;
-    bench.startServer();
-    const QString path = bench.directory() + u"/ready.json"_s;
+    ProgramFixture fixture;
+    fixture.startServer();
+    const QString path = fixture.directory() + u"/ready.json"_s;
     QCOMPARE(modeOf(path), 0600);
-    const QJsonObject ready = readyOf(bench);
+    const QJsonObject ready = readyOf(fixture);
     QCOMPARE(ready.keys(), (QStringList{u"database_url"_s, u"url"_s, u"users"_s, u"version"_s}));
     QVERIFY(ready.value("url"_L1).toString().startsWith(u"http://127.0.0.1:"_s));
     QStringList roles;
@@ -65,27 +65,27 @@ void TestReadyFile::content()
     // PostgreSQL listens only on a unix socket.
     QCOMPARE(test::sqlValue(ready.value("database_url"_L1).toString(), "SHOW listen_addresses"),
              QString());
-    QCOMPARE(modeOf(bench.directory() + u"/server/keys"_s), 0700);
+    QCOMPARE(modeOf(fixture.directory() + u"/server/keys"_s), 0700);
     for (const QString &name : {u"jwt-secret"_s, u"wrap-master-key"_s, u"password-admin"_s})
-        QCOMPARE(modeOf(bench.directory() + u"/server/keys/"_s + name), 0600);
+        QCOMPARE(modeOf(fixture.directory() + u"/server/keys/"_s + name), 0600);
 }
 
 void TestReadyFile::tellsKnownPasswordsOnly()
 {
-    ProgramBench bench;
-    bench.startServer();
+    ProgramFixture fixture;
+    fixture.startServer();
     const QByteArray seeded =
-        readyOf(bench)[u"users"_s].toArray().at(2)[u"password"].toString().toLatin1();
-    QCOMPARE(bench
+        readyOf(fixture)[u"users"_s].toArray().at(2)[u"password"].toString().toLatin1();
+    QCOMPARE(fixture
                  .call("POST", u"/api/v1/auth/password"_s, u"developer"_s,
                        R"({"current_password":")" + seeded +
                            R"(","new_password":"nobody else knows this"})")
                  .status,
              204);
-    bench.stopServer();
-    bench.startServer();
+    fixture.stopServer();
+    fixture.startServer();
     QStringList told;
-    const QJsonArray users = readyOf(bench)[u"users"_s].toArray();
+    const QJsonArray users = readyOf(fixture)[u"users"_s].toArray();
     for (const QJsonValue &user : users) {
         QVERIFY(!user[u"id"].toString().isEmpty());
         if (user.toObject().contains("password"_L1))
@@ -98,18 +98,18 @@ void TestReadyFile::tellsKnownPasswordsOnly()
 /// A script that waits for the file must not get the address of a stopped server.
 void TestReadyFile::isThisRuns()
 {
-    ProgramBench bench;
-    bench.startServer();
-    const QString path = bench.directory() + u"/ready.json"_s;
+    ProgramFixture fixture;
+    fixture.startServer();
+    const QString path = fixture.directory() + u"/ready.json"_s;
     const auto startAgain = [&](const QString &listen) {
         return QProcess::execute(test::programPath(u"sb-server"_s),
-                                 {u"dev"_s, u"--data-dir"_s, bench.directory() + u"/server"_s,
+                                 {u"dev"_s, u"--data-dir"_s, fixture.directory() + u"/server"_s,
                                   u"--listen"_s, listen, u"--ready-file"_s, path});
     };
     // A second server fails and does not touch the file of the running one.
     QCOMPARE(startAgain(u"127.0.0.1:0"_s), 1);
     QVERIFY(QFile::exists(path));
-    bench.stopServer();
+    fixture.stopServer();
     QVERIFY(QFile::exists(path));
     QTcpServer taken;
     QVERIFY(taken.listen(QHostAddress::LocalHost));

@@ -14,7 +14,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using test::PostgresFixture;
-using test::ProgramBench;
+using test::ProgramFixture;
 using test::Reply;
 
 namespace {
@@ -91,63 +91,63 @@ private Q_SLOTS:
 
 void TestSbServer::dataOutlivesRestarts()
 {
-    ProgramBench bench;
-    bench.startServer();
-    const Reply made = bench.call(
+    ProgramFixture fixture;
+    fixture.startServer();
+    const Reply made = fixture.call(
         "POST", u"/api/v1/requests"_s, u"developer"_s,
         R"({"target_provider_type":"file","target_secret_ref":"a","justification":"j","key_values":{"K":"v"}})");
     QCOMPARE(made.status, 201);
     const QString path = u"/api/v1/requests/"_s + made.object().value("id"_L1).toString();
     const QJsonValue users =
-        QJsonDocument::fromJson(contentOf(bench.directory() + u"/ready.json"_s))
+        QJsonDocument::fromJson(contentOf(fixture.directory() + u"/ready.json"_s))
             .object()[u"users"_s];
 
-    bench.stopServer();
-    bench.startServer();
+    fixture.stopServer();
+    fixture.startServer();
     // The signing key is unchanged, so the token is still valid.
-    QCOMPARE(bench.call("GET", path, u"developer"_s).status, 200);
-    bench.killServer();
-    bench.startServer();
-    QCOMPARE(bench.call("GET", path, u"developer"_s).status, 200);
-    bench.killPostgres();
+    QCOMPARE(fixture.call("GET", path, u"developer"_s).status, 200);
+    fixture.killServer();
+    fixture.startServer();
+    QCOMPARE(fixture.call("GET", path, u"developer"_s).status, 200);
+    fixture.killPostgres();
     QElapsedTimer since;
     since.start();
     Reply away;
     do {
-        away = bench.call("GET", path, u"developer"_s);
+        away = fixture.call("GET", path, u"developer"_s);
     } while (away.status == 200 && since.elapsed() < 10'000);
     QCOMPARE(away.status, 503);
     QVERIFY(away.header("retry-after").toInt() >= 1);
-    bench.stopServer();
-    bench.startServer();
-    QCOMPARE(bench.call("GET", path, u"developer"_s).status, 200);
-    QCOMPARE(QJsonDocument::fromJson(contentOf(bench.directory() + u"/ready.json"_s))
+    fixture.stopServer();
+    fixture.startServer();
+    QCOMPARE(fixture.call("GET", path, u"developer"_s).status, 200);
+    QCOMPARE(QJsonDocument::fromJson(contentOf(fixture.directory() + u"/ready.json"_s))
                  .object()[u"users"_s],
              users);
     // Generated passwords are printed once, at the first start.
-    QCOMPARE(contentOf(bench.directory() + u"/server.out"_s).count(" password "), 3);
-    QVERIFY(!contentOf(bench.directory() + u"/server.log"_s)
+    QCOMPARE(contentOf(fixture.directory() + u"/server.out"_s).count(" password "), 3);
+    QVERIFY(!contentOf(fixture.directory() + u"/server.log"_s)
                  .contains(users.toArray().at(0)[u"password"].toString().toUtf8()));
 }
 
 void TestSbServer::secondServerIsRefused()
 {
-    ProgramBench bench;
-    bench.startServer();
-    const QString url = QJsonDocument::fromJson(contentOf(bench.directory() + u"/ready.json"_s))
+    ProgramFixture fixture;
+    fixture.startServer();
+    const QString url = QJsonDocument::fromJson(contentOf(fixture.directory() + u"/ready.json"_s))
                             .object()[u"url"_s]
                             .toString();
     const Ended sameDirectory =
-        serverRun({u"dev"_s, u"--data-dir"_s, bench.directory() + u"/server"_s, u"--listen"_s,
+        serverRun({u"dev"_s, u"--data-dir"_s, fixture.directory() + u"/server"_s, u"--listen"_s,
                    u"127.0.0.1:0"_s});
     QCOMPARE(sameDirectory.exitCode, 1);
     QVERIFY2(sameDirectory.error.contains("Another sb-server uses the directory"),
              sameDirectory.error.constData());
     const Ended samePort = serverRun(
-        {u"dev"_s, u"--data-dir"_s, bench.directory() + u"/other"_s, u"--listen"_s, url.mid(7)});
+        {u"dev"_s, u"--data-dir"_s, fixture.directory() + u"/other"_s, u"--listen"_s, url.mid(7)});
     QCOMPARE(samePort.exitCode, 1);
     QVERIFY2(samePort.error.contains(url.mid(7).toLatin1()), samePort.error.constData());
-    QCOMPARE(bench.call("GET", u"/readyz"_s, {}).status, 200);
+    QCOMPARE(fixture.call("GET", u"/readyz"_s, {}).status, 200);
 }
 
 void TestSbServer::stopsCleanly_data()
@@ -182,12 +182,13 @@ void TestSbServer::stopsCleanly()
 /// the running calls.
 void TestSbServer::drainFinishesWhatRuns()
 {
-    ProgramBench bench(ProgramBench::Environment{{u"SB_DRAIN_DELAY"_s, u"1s"_s}});
-    bench.startServer();
-    const QUrl url(QJsonDocument::fromJson(contentOf(bench.directory() + u"/ready.json"_s))
+    ProgramFixture fixture(ProgramFixture::Environment{{u"SB_DRAIN_DELAY"_s, u"1s"_s}});
+    fixture.startServer();
+    const QUrl url(QJsonDocument::fromJson(contentOf(fixture.directory() + u"/ready.json"_s))
                        .object()[u"url"_s]
                        .toString());
-    const Reply minted = bench.call("POST", u"/api/v1/agents"_s, u"admin"_s, R"({"name":"waits"})");
+    const Reply minted =
+        fixture.call("POST", u"/api/v1/agents"_s, u"admin"_s, R"({"name":"waits"})");
     QTcpSocket waiting;
     waiting.connectToHost(url.host(), quint16(url.port()));
     QVERIFY(waiting.waitForConnected());
@@ -197,21 +198,21 @@ void TestSbServer::drainFinishesWhatRuns()
                   "\r\nPrefer: wait=30\r\nContent-Length: 0\r\n\r\n");
     QVERIFY(waiting.waitForBytesWritten());
     QTest::qWait(300);
-    QCOMPARE(::kill(static_cast<pid_t>(bench.serverPid()), SIGTERM), 0);
+    QCOMPARE(::kill(static_cast<pid_t>(fixture.serverPid()), SIGTERM), 0);
     Reply probe;
     QVERIFY(QTest::qWaitFor(
         [&] {
-            probe = bench.call("GET", u"/readyz"_s, {});
+            probe = fixture.call("GET", u"/readyz"_s, {});
             return probe.status == 503;
         },
         5'000));
     QVERIFY2(probe.body.contains("draining"), probe.body.constData());
-    QCOMPARE(bench.call("GET", u"/routez"_s, {}).status, 503);
+    QCOMPARE(fixture.call("GET", u"/routez"_s, {}).status, 503);
     // The server still accepts calls, because the load balancer has not noticed yet.
-    QCOMPARE(bench.call("GET", u"/api/v1/users/me"_s, u"admin"_s).status, 200);
+    QCOMPARE(fixture.call("GET", u"/api/v1/users/me"_s, u"admin"_s).status, 200);
     QVERIFY(waiting.waitForReadyRead(10'000));
     QVERIFY(waiting.readAll().startsWith("HTTP/1.1 204"));
-    QVERIFY(QTest::qWaitFor([&] { return !bench.serverRuns(); }, 10'000));
+    QVERIFY(QTest::qWaitFor([&] { return !fixture.serverRuns(); }, 10'000));
 }
 
 void TestSbServer::needsNoWindow()

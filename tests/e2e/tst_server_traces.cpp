@@ -10,7 +10,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::ProgramBench;
+using test::ProgramFixture;
 using test::Reply;
 
 class TestServerTraces : public QObject
@@ -35,7 +35,7 @@ private:
     /// Returns the secret of the link.
     QByteArray enterByLink(const QByteArray &value);
 
-    std::unique_ptr<ProgramBench> m_bench;
+    std::unique_ptr<ProgramFixture> m_fixture;
     std::vector<std::unique_ptr<test::HttpCaller>> m_callers;
     QJsonObject m_agent;
     QString m_jobId;
@@ -43,10 +43,10 @@ private:
 
 void TestServerTraces::initTestCase()
 {
-    m_bench = std::make_unique<ProgramBench>(
-        ProgramBench::Environment{{u"SB_PUBLIC_URL"_s, u"https://broker.example.org"_s}});
-    m_bench->startServer();
-    m_agent = m_bench
+    m_fixture = std::make_unique<ProgramFixture>(
+        ProgramFixture::Environment{{u"SB_PUBLIC_URL"_s, u"https://broker.example.org"_s}});
+    m_fixture->startServer();
+    m_agent = m_fixture
                   ->call("POST", u"/api/v1/agents"_s, u"admin"_s,
                          R"({"name":"tracer","scope":{"providers":["file"]}})")
                   .object();
@@ -56,7 +56,7 @@ void TestServerTraces::initTestCase()
 std::vector<QJsonObject> TestServerTraces::linesOf(const QByteArray &requestId) const
 {
     std::vector<QJsonObject> lines;
-    for (const QByteArray &line : m_bench->logs().split('\n')) {
+    for (const QByteArray &line : m_fixture->logs().split('\n')) {
         const QJsonObject entry = QJsonDocument::fromJson(line).object();
         if (line.contains("sb.access") &&
             entry.value("request_id"_L1).toString().toLatin1() == requestId)
@@ -82,16 +82,16 @@ void TestServerTraces::oneLineForEachCall()
         {404, "/api/v1/nothing?x=canary-in-a-query", "", "developer"},
         {500, "/api/v1/requests?environment=canary-in-a-query", "/api/v1/requests", "developer"},
     };
-    (void)m_bench->bearerOf(u"developer"_s);
-    const QString owner = test::PostgresFixture::ownerUrl(m_bench->databaseUrl());
+    (void)m_fixture->bearerOf(u"developer"_s);
+    const QString owner = test::PostgresFixture::ownerUrl(m_fixture->databaseUrl());
     test::runSql(owner, "ALTER TABLE access_requests RENAME TO elsewhere");
     for (const Row &row : rows) {
         const QUuid id = QUuid::createUuid();
         const QByteArray requestId = id.toByteArray(QUuid::WithoutBraces);
         const QByteArray trace = "00-" + id.toByteArray(QUuid::Id128) + "-00f067aa0ba902b7-01";
         const Reply reply =
-            m_bench->call("GET", QString::fromLatin1(row.path), QString::fromLatin1(row.role), {},
-                          {{"X-Request-Id", requestId}, {"traceparent", trace}});
+            m_fixture->call("GET", QString::fromLatin1(row.path), QString::fromLatin1(row.role), {},
+                            {{"X-Request-Id", requestId}, {"traceparent", trace}});
         QCOMPARE(reply.status, row.status);
         QCOMPARE(reply.header("x-request-id"), requestId);
         QVERIFY(QTest::qWaitFor([&] { return !linesOf(requestId).empty(); }, 5'000));
@@ -106,26 +106,26 @@ void TestServerTraces::oneLineForEachCall()
         QCOMPARE(line[u"address"].toString(), u"127.0.0.1"_s);
     }
     test::runSql(owner, "ALTER TABLE elsewhere RENAME TO access_requests");
-    QVERIFY(!m_bench->logs().contains("canary-in-a-query"));
+    QVERIFY(!m_fixture->logs().contains("canary-in-a-query"));
 }
 
 /// Health checks and idle agents would fill the log.
 void TestServerTraces::noLineForRoutine()
 {
-    QCOMPARE(m_bench->call("GET", u"/healthz"_s, {}).status, 200);
-    QCOMPARE(m_bench->call("GET", u"/readyz"_s, {}).status, 200);
+    QCOMPARE(m_fixture->call("GET", u"/healthz"_s, {}).status, 200);
+    QCOMPARE(m_fixture->call("GET", u"/readyz"_s, {}).status, 200);
     QCOMPARE(asAgent("POST", u"/heartbeat"_s, "{}").status, 204);
     QCOMPARE(asAgent("POST", u"/jobs/claim"_s).status, 204);
     const QByteArray last = QUuid::createUuid().toByteArray(QUuid::WithoutBraces);
-    (void)m_bench->call("GET", u"/api/v1/openapi.json"_s, {}, {}, {{"X-Request-Id", last}});
+    (void)m_fixture->call("GET", u"/api/v1/openapi.json"_s, {}, {}, {{"X-Request-Id", last}});
     QVERIFY(QTest::qWaitFor([&] { return !linesOf(last).empty(); }, 5'000));
     for (const char *route : {"/healthz", "/readyz", "/heartbeat", "/jobs/claim"})
-        QVERIFY2(!m_bench->logs().contains(route), route);
+        QVERIFY2(!m_fixture->logs().contains(route), route);
 }
 
 Reply TestServerTraces::apart(const test::Call &call)
 {
-    m_callers.push_back(std::make_unique<test::HttpCaller>(m_bench->url()));
+    m_callers.push_back(std::make_unique<test::HttpCaller>(m_fixture->url()));
     return m_callers.back()->send(call);
 }
 
@@ -144,11 +144,11 @@ QString TestServerTraces::claimedRequest(const QString &path, const QByteArray &
     const QString id = apart({.method = "POST",
                               .path = path,
                               .body = body,
-                              .headers = test::bearer(m_bench->bearerOf(u"developer"_s))})
+                              .headers = test::bearer(m_fixture->bearerOf(u"developer"_s))})
                            .object()[u"id"]
                            .toString();
     const QString decided = u"/api/v1/requests/"_s + id + u"/approve"_s;
-    if (m_bench->call("POST", decided, u"approver"_s, "{}").status != 200)
+    if (m_fixture->call("POST", decided, u"approver"_s, "{}").status != 200)
         return {};
     m_jobId = asAgent("POST", u"/jobs/claim"_s).object()[u"id"].toString();
     return m_jobId.isEmpty() ? QString() : id;
@@ -160,7 +160,7 @@ QByteArray TestServerTraces::enterByLink(const QByteArray &value)
         return apart({.method = "POST",
                       .path = u"/api/v1/requests"_s + path,
                       .body = body,
-                      .headers = test::bearer(m_bench->bearerOf(u"developer"_s))})
+                      .headers = test::bearer(m_fixture->bearerOf(u"developer"_s))})
             .object();
     };
     const QJsonObject request = asDeveloper(
@@ -181,7 +181,7 @@ void TestServerTraces::bodiesAreWiped()
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
     QSKIP("a sanitizer maps terabytes of shadow, which nobody can search");
 #endif
-    if (test::copiesInMemory("sb", m_bench->serverPid()) < 0)
+    if (test::copiesInMemory("sb", m_fixture->serverPid()) < 0)
         QSKIP("only root may look into the memory of a program that forbids it");
     // The value is long, so that a reused buffer does not overwrite all of it by chance. Its length
     // is a multiple of 3, so that its base64 form is also part of any longer one.
@@ -195,7 +195,7 @@ void TestServerTraces::bodiesAreWiped()
         R"({"target_provider_type":"file","target_secret_ref":"a","justification":"j","key_values":{"K":")" +
             written + "\"}}");
     QVERIFY(!id.isEmpty());
-    const QString wrap = test::sqlValue(m_bench->databaseUrl(), "SELECT id FROM secret_wraps");
+    const QString wrap = test::sqlValue(m_fixture->databaseUrl(), "SELECT id FROM secret_wraps");
     const Reply fetched = asAgent("GET", u"/wraps/"_s + wrap);
     QCOMPARE(fetched.object()[u"value"].toString().toLatin1(), written.toBase64());
     const QByteArray done = R"({"status":"succeeded"})";
@@ -214,7 +214,7 @@ void TestServerTraces::bodiesAreWiped()
                                   .path = u"/api/v1/requests/"_s + id + u"/wraps/"_s +
                                           posted.object()[u"wrap_id"].toString() + u"/consume"_s,
                                   .body = "{}",
-                                  .headers = test::bearer(m_bench->bearerOf(u"developer"_s))});
+                                  .headers = test::bearer(m_fixture->bearerOf(u"developer"_s))});
     QCOMPARE(revealed.object()[u"value"].toString().toLatin1(), read.toBase64());
 
     const QByteArray entered =
@@ -231,7 +231,7 @@ void TestServerTraces::bodiesAreWiped()
         QVERIFY2(
             QTest::qWaitFor(
                 [&] {
-                    copies = test::copiesInMemory(masked, m_bench->serverPid());
+                    copies = test::copiesInMemory(masked, m_fixture->serverPid());
                     return copies == 0;
                 },
                 10'000),
@@ -242,8 +242,8 @@ void TestServerTraces::bodiesAreWiped()
 void TestServerTraces::cleanupTestCase()
 {
     m_callers.clear();
-    m_bench->stopServer();
-    m_bench.reset();
+    m_fixture->stopServer();
+    m_fixture.reset();
 }
 
 QTEST_GUILESS_MAIN(TestServerTraces)

@@ -25,7 +25,7 @@ using test::ServerGroup;
 namespace {
 
 const QByteArray marker = "several-servers-value-";
-constexpr int patience = 60'000;
+constexpr int timeout = 60'000;
 constexpr int drivers = 3;
 
 unsigned seedOfThisRun()
@@ -87,7 +87,7 @@ private:
 Reply Load::insist(People &people, const QString &path, const QString &role, const QByteArray &body,
                    int expected, const QByteArray &key)
 {
-    const QDeadlineTimer deadline(patience);
+    const QDeadlineTimer deadline(timeout);
     for (;;) {
         Reply reply = people.call("POST", path, role, body, {{"Idempotency-Key"_ba, key}});
         if (reply.status == expected)
@@ -131,7 +131,7 @@ void Load::drive(int driver)
             return;
         insist(people, u"/api/v1/requests/"_s + played.id + u"/approve"_s, u"approver"_s, "{}", 200,
                key + "-vote");
-        played.status = people.waitForStatus(played.id, {u"executed"_s, u"failed"_s}, patience);
+        played.status = people.waitForStatus(played.id, {u"executed"_s, u"failed"_s}, timeout);
         const std::lock_guard lock(m_mutex);
         m_played.push_back(played);
     }

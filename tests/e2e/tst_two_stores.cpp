@@ -32,18 +32,18 @@ private:
 
     const QStringList m_stores{u"staging"_s, u"prod"_s};
     const QStringList m_keys{u"A"_s, u"B"_s};
-    test::ProgramBench m_bench;
+    test::ProgramFixture m_fixture;
     std::vector<std::unique_ptr<test::AgentProcess>> m_agents;
 
     [[nodiscard]] QString rootOf(const QString &store) const
     {
-        return m_bench.directory() + u'/' + store;
+        return m_fixture.directory() + u'/' + store;
     }
 
     Reply post(const QString &path, const QString &role, const QJsonObject &body = {})
     {
         const Reply reply =
-            m_bench.call("POST", u"/api/v1/"_s + path, role, QJsonDocument(body).toJson());
+            m_fixture.call("POST", u"/api/v1/"_s + path, role, QJsonDocument(body).toJson());
         if (reply.status / 100 != 2)
             qFatal("%s: %d %s", qPrintable(path), reply.status, reply.body.constData());
         return reply;
@@ -56,7 +56,7 @@ private:
             post(u"agents"_s, u"admin"_s, {{u"name"_s, u"agent-%1"_s.arg(m_agents.size())}})
                 .object();
         m_agents.push_back(std::make_unique<test::AgentProcess>(
-            std::map<QString, QString>{{u"SB_CP_ENDPOINT"_s, m_bench.url().toString()},
+            std::map<QString, QString>{{u"SB_CP_ENDPOINT"_s, m_fixture.url().toString()},
                                        {u"SB_INSECURE_TRANSPORT"_s, u"true"_s},
                                        {u"SB_AGENT_ID"_s, minted[u"id"].toString()},
                                        {u"SB_AGENT_SECRET"_s, minted[u"agent_secret"].toString()},
@@ -87,9 +87,9 @@ private:
     QString revealed(const QString &id)
     {
         const QString wraps = u"/api/v1/requests/%1/wraps"_s.arg(id);
-        const QJsonArray list = m_bench.call("GET", wraps, u"developer"_s).json().toArray();
+        const QJsonArray list = m_fixture.call("GET", wraps, u"developer"_s).json().toArray();
         const Reply reply =
-            m_bench.call("GET", wraps + u'/' + list.first()[u"id"].toString(), u"developer"_s);
+            m_fixture.call("GET", wraps + u'/' + list.first()[u"id"].toString(), u"developer"_s);
         return QString::fromUtf8(
             QByteArray::fromBase64(reply.object()[u"value"].toString().toLatin1()));
     }
@@ -103,7 +103,7 @@ private:
                 expected[asked.store].insert(asked.key, asked.value);
         }
         for (const Asked &asked : burst) {
-            QCOMPARE(m_bench.waitForStatus(asked.id, {u"executed"_s, u"failed"_s}, 120'000),
+            QCOMPARE(m_fixture.waitForStatus(asked.id, {u"executed"_s, u"failed"_s}, 120'000),
                      u"executed"_s);
             if (asked.value.isEmpty())
                 QCOMPARE(revealed(asked.id).section(u' ', 0, 0), asked.store);
@@ -123,7 +123,7 @@ private Q_SLOTS:
         qInfo("SB_TEST_SEED=%u", seed);
         std::mt19937 random(seed);
         const auto oneOf = [&](const QStringList &two) { return random() % 2 ? two[0] : two[1]; };
-        m_bench.startServer();
+        m_fixture.startServer();
         std::vector<Asked> burst;
         for (const QString &store : m_stores) {
             startAgent(store);

@@ -47,7 +47,7 @@ void TestEventThread::nothingIsLeft()
     {
         const test::ScriptedHttpServer server([](const test::ScriptedRequest &) {
             thread_local const Leavings leavings;
-            return test::ScriptedAnswer{.status = leavings.isThere ? 204 : 500};
+            return test::ScriptedResponse{.status = leavings.isThere ? 204 : 500};
         });
         client::HttpClient caller({});
         const auto answer =

@@ -11,7 +11,7 @@ namespace sb::test {
 
 using namespace Qt::StringLiterals;
 
-void answerAndPostpone(Visitor &person, BrokerBench &broker, const QString &id)
+void answerAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id)
 {
     person.see(u"Comments"_s);
     QCOMPARE(broker
@@ -51,7 +51,7 @@ void answerAndPostpone(Visitor &person, BrokerBench &broker, const QString &id)
     person.see(u"The request was withdrawn."_s);
 }
 
-void askForHoursAndRevealAgain(Visitor &person, BrokerBench &broker)
+void askForHoursAndRevealAgain(Visitor &person, BrokerFixture &broker)
 {
     broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
     person.see(u"The workflow sets the limit."_s);
@@ -91,7 +91,7 @@ void askForHoursAndRevealAgain(Visitor &person, BrokerBench &broker)
     broker.sql("UPDATE workflow_definitions SET max_access_seconds = 0");
 }
 
-void removeAndUndo(Visitor &person, BrokerBench &broker)
+void removeAndUndo(Visitor &person, BrokerFixture &broker)
 {
     const auto newest = [&] {
         return broker.value("SELECT id FROM access_requests ORDER BY created_at DESC LIMIT 1");
@@ -128,7 +128,7 @@ void removeAndUndo(Visitor &person, BrokerBench &broker)
     broker.sql("DELETE FROM secrets WHERE provider_type = 'vault' AND version = '5'");
 }
 
-void useAndReviewEmergency(Visitor &person, BrokerBench &broker, const QString &other,
+void useAndReviewEmergency(Visitor &person, BrokerFixture &broker, const QString &other,
                            const QString &listUrl)
 {
     broker.sql("UPDATE sessions SET proven_at = now(); UPDATE access_requests SET "
@@ -194,15 +194,15 @@ static void askThroughALink(Visitor &person)
 }
 
 /// Begins at the start page of carla, who asks back and declines.
-static void askBackAndDecline(Visitor &person, WebBench &bench)
+static void askBackAndDecline(Visitor &person, WebFixture &fixture)
 {
-    BrokerBench &broker = *bench.broker;
-    const QString read = bench.submit(u"developer"_s, u"shop/prod/pay"_s, QJsonArray());
+    BrokerFixture &broker = *fixture.broker;
+    const QString read = fixture.submit(u"developer"_s, u"shop/prod/pay"_s, QJsonArray());
     broker.sql("UPDATE access_requests SET access_seconds = 3600 WHERE type = 'read'");
     broker.approve(read);
     const QJsonObject ask{{u"ask"_s, QJsonObject{{u"email"_s, u"carla@example.org"_s}}}};
     const QString id =
-        bench.submit(u"developer"_s, u"shop/prod/pay"_s, QJsonObject{{u"TAN"_s, ask}});
+        fixture.submit(u"developer"_s, u"shop/prod/pay"_s, QJsonObject{{u"TAN"_s, ask}});
     const auto comment = [&](const QString &who) {
         return broker.post(u"/api/v1/requests/%1/comments"_s.arg(id), who, R"({"text":"?"})")
             .status;
@@ -227,9 +227,9 @@ static void askBackAndDecline(Visitor &person, WebBench &bench)
     QCOMPARE(broker.statusOf(id), u"rejected"_s);
 }
 
-static void readWarningsOfARequest(Visitor &person, WebBench &bench, const Visit &visit)
+static void readWarningsOfARequest(Visitor &person, WebFixture &fixture, const Visit &visit)
 {
-    BrokerBench &broker = *bench.broker;
+    BrokerFixture &broker = *fixture.broker;
     person.startAfresh();
     visit(u"developer"_s,
           u"/new?ref=shop/staging/db&provider=file&key=K&justification=tulip-4711"_s);
@@ -245,7 +245,7 @@ static void readWarningsOfARequest(Visitor &person, WebBench &bench, const Visit
     person.miss(u"The justification contains"_s);
 
     const QString held =
-        bench.submit(u"developer"_s, u"shop/staging/held"_s, QJsonObject{{u"K"_s, u"v"_s}});
+        fixture.submit(u"developer"_s, u"shop/staging/held"_s, QJsonObject{{u"K"_s, u"v"_s}});
     broker.sql("UPDATE users SET enabled = false WHERE email = 'developer@example.org'");
     broker.approve(held);
     person.startAfresh();
@@ -254,11 +254,11 @@ static void readWarningsOfARequest(Visitor &person, WebBench &bench, const Visit
     broker.sql("UPDATE users SET enabled = true WHERE email = 'developer@example.org'");
 }
 
-void askOthers(Visitor &person, WebBench &bench, const Visit &visit)
+void askOthers(Visitor &person, WebFixture &fixture, const Visit &visit)
 {
     visit(u"developer"_s, u"/new?ref=shop/prod/pay&provider=file&key=CERT&justification=new"_s);
     askThroughALink(person);
-    BrokerBench &broker = *bench.broker;
+    BrokerFixture &broker = *fixture.broker;
     const QString id =
         broker.value("SELECT id FROM access_requests WHERE effective_ref = 'shop/prod/pay'");
     person.startAfresh();
@@ -266,14 +266,14 @@ void askOthers(Visitor &person, WebBench &bench, const Visit &visit)
     person.see(u"Anybody who had the link could have entered it"_s);
     person.look(u"value-from-link"_s);
     broker.approve(id);
-    QTRY_COMPARE(bench.secret(u"shop/prod/pay"_s)[u"CERT"].toString(),
+    QTRY_COMPARE(fixture.secret(u"shop/prod/pay"_s)[u"CERT"].toString(),
                  u"-----BEGIN-----\nabc\n-----END-----\n"_s);
 
     broker.addUser(u"carla"_s);
     const QJsonObject ask{{u"ask"_s, QJsonObject{{u"email"_s, u"carla@example.org"_s}}}};
     const QString second =
-        bench.submit(u"developer"_s, u"shop/prod/pay"_s, QJsonObject{{u"PIN"_s, ask}});
-    QTRY_COMPARE(bench.linkInMailTo("carla"), bench.publicUrl + u'/');
+        fixture.submit(u"developer"_s, u"shop/prod/pay"_s, QJsonObject{{u"PIN"_s, ask}});
+    QTRY_COMPARE(fixture.linkInMailTo("carla"), fixture.publicUrl + u'/');
     person.startAfresh();
     visit(u"carla"_s, u"/"_s);
     person.see(u"asks you for “PIN” of file shop/prod/pay, cluster “eu-1”, project “shop”"_s);
@@ -284,19 +284,19 @@ void askOthers(Visitor &person, WebBench &bench, const Visit &visit)
     person.press(u"Send value"_s);
     person.see(u"You have entered “PIN”."_s);
     broker.approve(second);
-    QTRY_COMPARE(bench.secret(u"shop/prod/pay"_s)[u"PIN"].toString(), u"4711"_s);
-    askBackAndDecline(person, bench);
-    readWarningsOfARequest(person, bench, visit);
+    QTRY_COMPARE(fixture.secret(u"shop/prod/pay"_s)[u"PIN"].toString(), u"4711"_s);
+    askBackAndDecline(person, fixture);
+    readWarningsOfARequest(person, fixture, visit);
 }
 
-void decideAlike(Visitor &person, WebBench &bench, const Visit &visit)
+void decideAlike(Visitor &person, WebFixture &fixture, const Visit &visit)
 {
-    BrokerBench &broker = *bench.broker;
+    BrokerFixture &broker = *fixture.broker;
     const QJsonObject oneValue{{u"PASSWORD"_s, u"new"_s}};
     QStringList ids;
     for (const char *ref :
          {"staging/a", "staging/b", "staging/c", "staging/c", "staging/d", "prod/a", "prod/b"})
-        ids.append(bench.submit(u"developer"_s, u"shop/"_s + QLatin1StringView(ref), oneValue));
+        ids.append(fixture.submit(u"developer"_s, u"shop/"_s + QLatin1StringView(ref), oneValue));
     visit(u"approver"_s, u"/"_s);
     person.see(u"Waiting for you (7)"_s);
     person.miss(u"are for “prod”"_s);
@@ -307,7 +307,7 @@ void decideAlike(Visitor &person, WebBench &bench, const Visit &visit)
     person.see(u"In total: 5 writes."_s);
     person.press(u"shop/staging/d"_s);
     person.see(u"In total: 4 writes."_s);
-    ids.append(bench.submit(u"developer"_s, u"shop/staging/late"_s, oneValue));
+    ids.append(fixture.submit(u"developer"_s, u"shop/staging/late"_s, oneValue));
     QCOMPARE(broker.post(u"/api/v1/requests/%1/cancel"_s.arg(ids[1]), u"developer"_s).status, 200);
     person.press(u"Approve 4 requests"_s);
     person.see(
@@ -323,14 +323,14 @@ void decideAlike(Visitor &person, WebBench &bench, const Visit &visit)
              u"rejectedrejectedpending"_s);
 }
 
-void approveAndSeeFailure(Visitor &person, WebBench &bench, const Visit &visit)
+void approveAndSeeFailure(Visitor &person, WebFixture &fixture, const Visit &visit)
 {
-    BrokerBench &broker = *bench.broker;
+    BrokerFixture &broker = *fixture.broker;
     broker.sql("UPDATE workflow_definitions SET min_approvers = 2");
-    bench.writeSecret(u"shop/staging/legacy"_s, "[]");
+    fixture.writeSecret(u"shop/staging/legacy"_s, "[]");
     const QString id =
-        bench.submit(u"developer"_s, u"shop/staging/legacy"_s, QJsonObject{{u"A"_s, u"v"_s}},
-                     u"a long reason\n"_s.repeated(30));
+        fixture.submit(u"developer"_s, u"shop/staging/legacy"_s, QJsonObject{{u"A"_s, u"v"_s}},
+                       u"a long reason\n"_s.repeated(30));
     visit(u"approver"_s, u"/requests/"_s + id);
     const QString readToTheEnd = u"(scroller.scrollTop = 9999, scroller.scrollTop > 300)"_s;
     person.expect(readToTheEnd);
@@ -348,7 +348,7 @@ void approveAndSeeFailure(Visitor &person, WebBench &bench, const Visit &visit)
     person.miss(u"Failed:"_s);
 }
 
-void followLinks(Visitor &person, WebBench &bench, const Visit &visit)
+void followLinks(Visitor &person, WebFixture &fixture, const Visit &visit)
 {
     const QString links = u"https://a.example/OPS-1 HTTP://a.example:81/A_(b)?c=ü#d"_s;
     const QString text =
@@ -356,8 +356,8 @@ void followLinks(Visitor &person, WebBench &bench, const Visit &visit)
         "javascript:a() xhttp://a.example https://a.example@b.example/ https://\u0430.example/ "
         "https://a.example\\@b.example/ https://... https://a.example:99999 https://a.example/"_s +
         QChar(0x200b) + u'b';
-    const QString id = bench.submit(u"developer"_s, u"shop/staging/db"_s, QJsonArray(), text);
-    QCOMPARE(bench.broker
+    const QString id = fixture.submit(u"developer"_s, u"shop/staging/db"_s, QJsonArray(), text);
+    QCOMPARE(fixture.broker
                  ->post(u"/api/v1/requests/%1/comments"_s.arg(id), u"developer"_s,
                         R"({"text":"Also https://b.example/2"})")
                  .status,
@@ -372,11 +372,11 @@ void followLinks(Visitor &person, WebBench &bench, const Visit &visit)
     person.look(u"links"_s);
 }
 
-void readEveryConfirmation(Visitor &person, WebBench &bench, const Visit &visit)
+void readEveryConfirmation(Visitor &person, WebFixture &fixture, const Visit &visit)
 {
-    BrokerBench &broker = *bench.broker;
-    bench.submit(u"developer"_s, u"shop/staging/read"_s, QJsonArray{u"PASSWORD"_s});
-    const QString change = bench.submit(
+    BrokerFixture &broker = *fixture.broker;
+    fixture.submit(u"developer"_s, u"shop/staging/read"_s, QJsonArray{u"PASSWORD"_s});
+    const QString change = fixture.submit(
         u"developer"_s, u"shop/staging/change"_s,
         QJsonDocument::fromJson(R"({"OLD":{"remove":true},"API_KEY":{"ask":{"link":true}}})")
             .object());
@@ -412,7 +412,7 @@ void readEveryConfirmation(Visitor &person, WebBench &bench, const Visit &visit)
     }
 }
 
-static void correctWithTags(Visitor &person, BrokerBench &broker, const QString &url)
+static void correctWithTags(Visitor &person, BrokerFixture &broker, const QString &url)
 {
     const Reply first = broker.post(
         u"/api/v1/requests/read"_s, u"developer"_s,
@@ -429,7 +429,7 @@ static void correctWithTags(Visitor &person, BrokerBench &broker, const QString 
              1);
 }
 
-static void replaceWholeSecret(Visitor &person, BrokerBench &broker, const QString &url)
+static void replaceWholeSecret(Visitor &person, BrokerFixture &broker, const QString &url)
 {
     const QString choice = u"Replace the whole secret with the value of the key “value”"_s;
     person.open(url + u"/new?ref=shop/key&provider=vault"_s);
@@ -448,21 +448,22 @@ static void replaceWholeSecret(Visitor &person, BrokerBench &broker, const QStri
              2);
 }
 
-void correctWithAlphabetAndTags(Visitor &person, WebBench &bench, const Visit &visit)
+void correctWithAlphabetAndTags(Visitor &person, WebFixture &fixture, const Visit &visit)
 {
     const QJsonObject digits{{u"length"_s, 8}, {u"alphabet"_s, u"0123456789"_s}};
-    const QString id = bench.submit(u"developer"_s, u"shop/staging/db"_s,
-                                    QJsonObject{{u"PIN"_s, QJsonObject{{u"generate"_s, digits}}}});
+    const QString id =
+        fixture.submit(u"developer"_s, u"shop/staging/db"_s,
+                       QJsonObject{{u"PIN"_s, QJsonObject{{u"generate"_s, digits}}}});
     visit(u"developer"_s, u"/requests/"_s + id);
     person.see(u"8 characters of “0123456789”"_s);
     person.press(u"Correct…"_s);
     person.see(u"creates the value from “0123456789”"_s);
     person.press(u"Correct request"_s);
     person.see(u"8 characters of “0123456789”"_s);
-    person.open(bench.directUrl + u"/new?ref=shop/prod/db&provider=vault&cluster=dev-1"_s);
+    person.open(fixture.directUrl + u"/new?ref=shop/prod/db&provider=vault&cluster=dev-1"_s);
     person.expect(u"front.querySelector('[name=cluster]').checkVisibility()"_s);
-    correctWithTags(person, *bench.broker, bench.directUrl);
-    replaceWholeSecret(person, *bench.broker, bench.directUrl);
+    correctWithTags(person, *fixture.broker, fixture.directUrl);
+    replaceWholeSecret(person, *fixture.broker, fixture.directUrl);
 }
 
 void readEnvFiles(Visitor &person, const QString &url)

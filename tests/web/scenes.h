@@ -9,46 +9,46 @@ namespace sb::test {
 
 /// The requester, who has the page of a pending change open, answers a question and corrects the
 /// request to a later time.
-void answerAndPostpone(Visitor &person, BrokerBench &broker, const QString &id);
+void answerAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id);
 
 /// Begins at the form for a read of `shop/prod/db`, with its justification.
-void askForHoursAndRevealAgain(Visitor &person, BrokerBench &broker);
+void askForHoursAndRevealAgain(Visitor &person, BrokerFixture &broker);
 
 /// The requester, who has the page of a pending change of one key open, corrects it to a removal.
 /// After its execution, they ask to undo it.
-void removeAndUndo(Visitor &person, BrokerBench &broker);
+void removeAndUndo(Visitor &person, BrokerFixture &broker);
 
 /// The approver, who has the page of a pending request open and holds its emergency role, approves
 /// it in an emergency. Then they review the emergency of the admin in the request `other`.
-void useAndReviewEmergency(Visitor &person, BrokerBench &broker, const QString &other,
+void useAndReviewEmergency(Visitor &person, BrokerFixture &broker, const QString &other,
                            const QString &listUrl);
 
 /// Signs a user in, and opens a path.
 using Visit = std::function<void(const QString &, const QString &)>;
 
 /// One value comes through a link, and one from a colleague who has a mail about it.
-void askOthers(Visitor &person, WebBench &bench, const Visit &visit);
+void askOthers(Visitor &person, WebFixture &fixture, const Visit &visit);
 
 /// Several requests get a vote each, while one is withdrawn and another arrives.
-void decideAlike(Visitor &person, WebBench &bench, const Visit &visit);
+void decideAlike(Visitor &person, WebFixture &fixture, const Visit &visit);
 
 /// A change fails while its approver looks at the end of its page.
-void approveAndSeeFailure(Visitor &person, WebBench &bench, const Visit &visit);
+void approveAndSeeFailure(Visitor &person, WebFixture &fixture, const Visit &visit);
 
 /// A justification and a comment have web addresses, and texts that only resemble them.
-void followLinks(Visitor &person, WebBench &bench, const Visit &visit);
+void followLinks(Visitor &person, WebFixture &fixture, const Visit &visit);
 
 /// Values come from files, in the form and on the page of a link.
-void loadFiles(Visitor &person, WebBench &bench, const Visit &visit);
+void loadFiles(Visitor &person, WebFixture &fixture, const Visit &visit);
 
 /// Revealed values are saved, and copied alone and as `.env`. Only what the clipboard has is wiped.
-void copyAndSaveValues(Visitor &person, WebBench &bench, const Visit &visit);
+void copyAndSaveValues(Visitor &person, WebFixture &fixture, const Visit &visit);
 
 /// The dialogs of a vote, of an emergency and of several votes name access, removals and warnings.
-void readEveryConfirmation(Visitor &person, WebBench &bench, const Visit &visit);
+void readEveryConfirmation(Visitor &person, WebFixture &fixture, const Visit &visit);
 
 /// A correction shows and keeps the alphabet of a random value, and the tags of a secret in AWS.
-void correctWithAlphabetAndTags(Visitor &person, WebBench &bench, const Visit &visit);
+void correctWithAlphabetAndTags(Visitor &person, WebFixture &fixture, const Visit &visit);
 
 /// Lets the page at `url` read texts of `.env` files.
 void readEnvFiles(Visitor &person, const QString &url);

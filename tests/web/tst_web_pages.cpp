@@ -14,7 +14,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 
 namespace {
 
@@ -72,7 +72,7 @@ private Q_SLOTS:
     void newcomerSetsUpPasswordAndSecondFactor();
 
 private:
-    BrokerBench &broker() { return *m_bench->broker; }
+    BrokerFixture &broker() { return *m_fixture->broker; }
 
     /// Opens a page of the server without the proxy, and signs in there.
     void visit(const QString &name, const QString &path);
@@ -83,13 +83,13 @@ private:
     /// Two taps that are faster than any answer, also if the gate has just covered the form.
     void submitTwice();
 
-    std::unique_ptr<test::WebBench> m_bench;
+    std::unique_ptr<test::WebFixture> m_fixture;
     std::unique_ptr<test::Visitor> m_person;
 };
 
 void TestWebPages::initTestCase()
 {
-    m_bench = std::make_unique<test::WebBench>();
+    m_fixture = std::make_unique<test::WebFixture>();
     m_person = std::make_unique<test::Visitor>();
 }
 
@@ -110,7 +110,7 @@ void TestWebPages::init()
 void TestWebPages::cleanupTestCase()
 {
     m_person.reset();
-    m_bench.reset();
+    m_fixture.reset();
 }
 
 void TestWebPages::enterPassword(const QString &name, const QString &typed)
@@ -122,7 +122,7 @@ void TestWebPages::enterPassword(const QString &name, const QString &typed)
 
 void TestWebPages::visit(const QString &name, const QString &path)
 {
-    m_person->open(m_bench->directUrl + path);
+    m_person->open(m_fixture->directUrl + path);
     m_person->press(u"Sign in with a password"_s);
     enterPassword(name);
     m_person->see(u"Account"_s);
@@ -154,17 +154,18 @@ void TestWebPages::mailLeadsThroughTheProviderToAnApproval()
     test::Visitor &person = *m_person;
     broker().addUser(u"marta"_s, {u"approver"_s});
     test::setChannels(broker(), {u"email:approvers"_s, u"email:requester"_s});
-    const QString id = m_bench->submit(u"developer"_s, u"shop/prod/db"_s, QJsonArray{u"PASSWORD"_s},
-                                       u"INC-2291: the replica refuses connections since 03:10."_s);
-    QTRY_VERIFY_WITH_TIMEOUT(!m_bench->linkInMailTo("marta").isEmpty(), 30'000);
-    const QString link = m_bench->linkInMailTo("marta");
-    m_bench->provider.behave({.error = u"access_denied"_s});
+    const QString id =
+        m_fixture->submit(u"developer"_s, u"shop/prod/db"_s, QJsonArray{u"PASSWORD"_s},
+                          u"INC-2291: the replica refuses connections since 03:10."_s);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_fixture->linkInMailTo("marta").isEmpty(), 30'000);
+    const QString link = m_fixture->linkInMailTo("marta");
+    m_fixture->provider.behave({.error = u"access_denied"_s});
     person.open(link);
     person.see(u"The request opens after you sign in."_s);
     person.look(u"login"_s);
     person.press(u"Sign in with Example Corp"_s);
     person.see(u"The identity provider did not log you in."_s);
-    m_bench->provider.behave({.person = personOf(u"marta"_s)});
+    m_fixture->provider.behave({.person = personOf(u"marta"_s)});
     person.press(u"Sign in with Example Corp"_s);
     person.see(u"Link your account"_s);
     person.type(u"Password"_s, password);
@@ -199,8 +200,8 @@ void TestWebPages::mailLeadsThroughTheProviderToAnApproval()
 void TestWebPages::valueIsHiddenAndNotLostUnasked()
 {
     test::Visitor &person = *m_person;
-    broker().approve(m_bench->submit(u"developer"_s, u"shop/staging/mailer"_s, QJsonArray()));
-    m_bench->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
+    broker().approve(m_fixture->submit(u"developer"_s, u"shop/staging/mailer"_s, QJsonArray()));
+    m_fixture->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
     visit(u"developer"_s, u"/"_s);
     person.expect(
         u"/ready to reveal[^]*23 hours left/.test(document.querySelector('.row').innerText)"_s);
@@ -254,9 +255,9 @@ void TestWebPages::listIsLiveAndKeepsItsPlace()
     visit(u"approver"_s, u"/login"_s);
     person.see(u"No request waits for your decision."_s);
     person.look(u"empty-list"_s);
-    m_bench->submit(u"developer"_s, u"shop/prod/payroll"_s, QJsonArray(), u"need it quickly"_s);
+    m_fixture->submit(u"developer"_s, u"shop/prod/payroll"_s, QJsonArray(), u"need it quickly"_s);
     for (int number = 1; number <= 11; ++number)
-        m_bench->submit(u"developer"_s, u"shop/staging/service-%1"_s.arg(number), oneValue);
+        m_fixture->submit(u"developer"_s, u"shop/staging/service-%1"_s.arg(number), oneValue);
     person.see(u"Waiting for you (12)"_s);
     // A stream that the server refuses would be listed here, and the page would poll.
     person.expect(
@@ -264,7 +265,7 @@ void TestWebPages::listIsLiveAndKeepsItsPlace()
     person.look(u"list"_s);
 
     // The agent fails on this file only after the approver has left the request.
-    m_bench->writeSecret(u"shop/staging/service-9"_s, "[]");
+    m_fixture->writeSecret(u"shop/staging/service-9"_s, "[]");
     person.press(u"shop/staging/service-9"_s);
     person.press(u"Approve…"_s);
     person.press(u"Approve"_s);
@@ -298,7 +299,7 @@ void TestWebPages::voteCountsOnceAndOnlyAsShown()
 {
     test::Visitor &person = *m_person;
     broker().sql("UPDATE workflow_definitions SET min_approvers = 2, fresh_login_seconds = 900");
-    const QString id = m_bench->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
+    const QString id = m_fixture->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
     visit(u"approver"_s, u"/requests/"_s + id);
     person.press(u"Approve…"_s, 2);
     person.see(u"This is approval 1 of 2."_s);
@@ -333,27 +334,27 @@ void TestWebPages::voteCountsOnceAndOnlyAsShown()
 
 void TestWebPages::alikeRequestsGetAVoteEach()
 {
-    test::decideAlike(*m_person, *m_bench, std::bind_front(&TestWebPages::visit, this));
+    test::decideAlike(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
 void TestWebPages::failureStaysInSight()
 {
-    test::approveAndSeeFailure(*m_person, *m_bench, std::bind_front(&TestWebPages::visit, this));
+    test::approveAndSeeFailure(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
 void TestWebPages::webAddressesAreLinks()
 {
-    test::followLinks(*m_person, *m_bench, std::bind_front(&TestWebPages::visit, this));
+    test::followLinks(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
 void TestWebPages::filesAreLoadedUnchanged()
 {
-    test::loadFiles(*m_person, *m_bench, std::bind_front(&TestWebPages::visit, this));
+    test::loadFiles(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
 void TestWebPages::valuesAreCopiedAndSaved()
 {
-    test::copyAndSaveValues(*m_person, *m_bench, std::bind_front(&TestWebPages::visit, this));
+    test::copyAndSaveValues(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
 void TestWebPages::openGroupIsNamedWithItsPeople()
@@ -364,7 +365,7 @@ void TestWebPages::openGroupIsNamedWithItsPeople()
                  "jsonb_build_array(jsonb_build_object("
                  "'role_id', id, 'role_name', name, 'min_approvers', 1)) FROM roles WHERE name = "
                  "'security')");
-    const QString id = m_bench->submit(u"developer"_s, u"shop/prod/db"_s, oneValue);
+    const QString id = m_fixture->submit(u"developer"_s, u"shop/prod/db"_s, oneValue);
     QCOMPARE(broker().post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status, 200);
     visit(u"approver"_s, u"/"_s);
     person.see(u"1 of 2 approvals, waits for “security”"_s);
@@ -373,7 +374,7 @@ void TestWebPages::openGroupIsNamedWithItsPeople()
     person.see(u"The request needs 1 from “security”, but nobody can approve for this group."_s);
     person.look(u"groups-nobody"_s);
     broker().addUser(u"sam"_s, {u"approver"_s, u"security"_s});
-    person.open(m_bench->directUrl + u"/requests/"_s + id);
+    person.open(m_fixture->directUrl + u"/requests/"_s + id);
     person.see(u"Open. Can approve: sam"_s);
     person.look(u"groups"_s);
     person.press(u"Approve…"_s);
@@ -387,8 +388,8 @@ void TestWebPages::textsOfUsersStayText()
     broker().addUser(u"marked"_s, {u"developer"_s});
     broker().sql("UPDATE users SET display_name = '<i>Eve</i>' WHERE email LIKE 'marked@%'");
     const QString ref = u"shop/staging/<u>"_s + QString(150, u'w');
-    m_bench->submit(u"marked"_s, ref, QJsonObject{{markup, markup}, {u"A\u200bB"_s, markup}},
-                    markup + u'\n' + QString(300, u'x'));
+    m_fixture->submit(u"marked"_s, ref, QJsonObject{{markup, markup}, {u"A\u200bB"_s, markup}},
+                      markup + u'\n' + QString(300, u'x'));
     visit(u"approver"_s, u"/"_s);
     person.see(u"<i>Eve</i> (marked@example.org)"_s);
     person.look(u"markup-list"_s);
@@ -401,17 +402,17 @@ void TestWebPages::textsOfUsersStayText()
     person.press(u"Reject"_s);
     person.see(u"Rejected: "_s + markup);
     person.expect(u"!document.querySelector('main :is(img, i, u)')"_s);
-    person.open(m_bench->directUrl + u"/requests/3f2504e0-4f89-41d3-9a0c-0305e82c3301"_s);
+    person.open(m_fixture->directUrl + u"/requests/3f2504e0-4f89-41d3-9a0c-0305e82c3301"_s);
     person.see(u"Request not found"_s);
 }
 
 void TestWebPages::anotherOriginCannotUseTheCookie()
 {
     test::Visitor &person = *m_person;
-    const QString id = m_bench->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
+    const QString id = m_fixture->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
     visit(u"approver"_s, u"/"_s);
     const test::ScriptedHttpServer other([](const test::ScriptedRequest &) {
-        return test::ScriptedAnswer{.headers = {{"Content-Type", "text/html"}}, .body = "<body>"};
+        return test::ScriptedResponse{.headers = {{"Content-Type", "text/html"}}, .body = "<body>"};
     });
     // Another port of the same host is the same site, so the browser does add the cookie.
     person.open(u"http://localhost:%1/"_s.arg(other.url().port()));
@@ -422,7 +423,7 @@ void TestWebPages::anotherOriginCannotUseTheCookie()
             {method: 'POST', credentials: 'include', body: '{}', ...options}).then((reply) => reply.type, () => 'refused');
         const headers = {'X-Secret-Broker': '1'};
         return Promise.all([vote({headers}), vote({}), vote({headers, mode: 'no-cors'})]).then(String);)"_s,
-                                                        {m_bench->directUrl, id});
+                                                        {m_fixture->directUrl, id});
     QCOMPARE(outcomes.toString(), u"refused,refused,opaque"_s);
     QCOMPARE(broker().statusOf(id), u"pending"_s);
 }
@@ -468,7 +469,7 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     person.see(u"Show the request that this corrects"_s);
     approveShown();
     person.see(u"An agent has written 3 values."_s);
-    const QJsonObject written = m_bench->secret(u"shop/staging/mailer"_s);
+    const QJsonObject written = m_fixture->secret(u"shop/staging/mailer"_s);
     QCOMPARE(written[u"CERTIFICATE"].toString(), u"first\n<second>"_s);
     QCOMPARE(written[u"TOKEN"].toString(), u"a b"_s);
     QCOMPARE(written[u"URL"].toString().size(), 32);
@@ -485,13 +486,13 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
 
 void TestWebPages::alphabetAndStoreAreNeverOutOfSight()
 {
-    test::correctWithAlphabetAndTags(*m_person, *m_bench,
+    test::correctWithAlphabetAndTags(*m_person, *m_fixture,
                                      std::bind_front(&TestWebPages::visit, this));
 }
 
 void TestWebPages::accessLastsForSomeHours()
 {
-    m_bench->writeSecret(u"shop/prod/db"_s, R"({"PASSWORD":"hunter2"})");
+    m_fixture->writeSecret(u"shop/prod/db"_s, R"({"PASSWORD":"hunter2"})");
     visit(u"developer"_s,
           u"/new?action=read&provider=file&ref=shop/prod/db&key=PASSWORD&justification=move"_s);
     test::askForHoursAndRevealAgain(*m_person, broker());
@@ -499,33 +500,33 @@ void TestWebPages::accessLastsForSomeHours()
 
 void TestWebPages::emergencyIsUsedAndReviewed()
 {
-    const auto ask = [&] { return m_bench->submit(u"developer"_s, u"shop/prod/db"_s, oneValue); };
+    const auto ask = [&] { return m_fixture->submit(u"developer"_s, u"shop/prod/db"_s, oneValue); };
     visit(u"approver"_s, u"/requests/"_s + ask());
-    test::useAndReviewEmergency(*m_person, broker(), ask(), m_bench->directUrl + u'/');
+    test::useAndReviewEmergency(*m_person, broker(), ask(), m_fixture->directUrl + u'/');
 }
 
 void TestWebPages::questionLeadsToALaterChange()
 {
-    const QString id = m_bench->submit(u"developer"_s, u"shop/prod/db"_s, oneValue);
+    const QString id = m_fixture->submit(u"developer"_s, u"shop/prod/db"_s, oneValue);
     visit(u"developer"_s, u"/requests/"_s + id);
     test::answerAndPostpone(*m_person, broker(), id);
 }
 
 void TestWebPages::removalIsUndone()
 {
-    const QString id = m_bench->submit(u"developer"_s, u"shop/prod/legacy"_s, oneValue);
+    const QString id = m_fixture->submit(u"developer"_s, u"shop/prod/legacy"_s, oneValue);
     visit(u"developer"_s, u"/requests/"_s + id);
     test::removeAndUndo(*m_person, broker());
 }
 
 void TestWebPages::othersEnterValues()
 {
-    test::askOthers(*m_person, *m_bench, std::bind_front(&TestWebPages::visit, this));
+    test::askOthers(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
 void TestWebPages::everyConfirmationShowsWhatIsAsked()
 {
-    test::readEveryConfirmation(*m_person, *m_bench, std::bind_front(&TestWebPages::visit, this));
+    test::readEveryConfirmation(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
 void TestWebPages::formOutlivesTheSession()
@@ -547,7 +548,7 @@ void TestWebPages::formOutlivesTheSession()
     person.see(u"1 approval is needed."_s);
     approveShown();
     person.see(u"An agent has written 1 value."_s);
-    QCOMPARE(m_bench->secret(u"shop/staging/db"_s)[u"PASSWORD"].toString(), u"half a val"_s);
+    QCOMPARE(m_fixture->secret(u"shop/staging/db"_s)[u"PASSWORD"].toString(), u"half a val"_s);
 
     // Somebody else who signs in here gets nothing of the form.
     person.press(u"Request again"_s);
@@ -562,9 +563,9 @@ void TestWebPages::providerSignsInAndProvesInAnotherTab()
 {
     test::Visitor &person = *m_person;
     broker().sql("UPDATE workflow_definitions SET fresh_login_seconds = 900");
-    const QString id = m_bench->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
-    const QString page = m_bench->publicUrl + u"/requests/"_s + id;
-    m_bench->provider.behave({.person = personOf(u"ada"_s)});
+    const QString id = m_fixture->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
+    const QString page = m_fixture->publicUrl + u"/requests/"_s + id;
+    m_fixture->provider.behave({.person = personOf(u"ada"_s)});
     person.open(page + u"#state=unknown&error_description=Call+me"_s);
     person.see(u"This sign-in began in another browser"_s);
     person.miss(u"Call me"_s);
@@ -578,11 +579,11 @@ void TestWebPages::providerSignsInAndProvesInAnotherTab()
     endSessionsOfBrowser();
     QJsonObject longAgo = personOf(u"ada"_s);
     longAgo.insert(u"auth_time"_s, QDateTime::currentSecsSinceEpoch() - 3600);
-    m_bench->provider.behave({.person = longAgo});
+    m_fixture->provider.behave({.person = longAgo});
     submitTwice();
     person.press(u"Sign in with Example Corp"_s);
     person.see(u"Confirm that it is you"_s);
-    m_bench->provider.behave({.person = personOf(u"ada"_s)});
+    m_fixture->provider.behave({.person = personOf(u"ada"_s)});
     person.press(u"Continue with Example Corp"_s);
     person.see(u"An agent has written 1 value."_s);
     person.see(u"kept all the way"_s);
@@ -593,9 +594,9 @@ void TestWebPages::tabsShareSignInAndSignOut()
 {
     test::Visitor &person = *m_person;
     const QString id =
-        m_bench->submit(u"developer"_s, u"shop/staging/db"_s, oneValue, u"for two tabs"_s);
+        m_fixture->submit(u"developer"_s, u"shop/staging/db"_s, oneValue, u"for two tabs"_s);
     endSessionsOfBrowser();
-    person.open(m_bench->directUrl + u"/requests/"_s + id);
+    person.open(m_fixture->directUrl + u"/requests/"_s + id);
     person.see(u"Sign in"_s);
     const QString first = person.openTab();
     visit(u"approver"_s, u"/"_s);
@@ -604,7 +605,7 @@ void TestWebPages::tabsShareSignInAndSignOut()
     person.see(u"for two tabs"_s);
     QCOMPARE(broker().count("sessions WHERE program = 'Chrome' AND revoked_at IS NULL"), 1);
 
-    person.open(m_bench->directUrl + u"/new"_s);
+    person.open(m_fixture->directUrl + u"/new"_s);
     person.press(u"Account"_s);
     person.press(u"Sign out"_s);
     person.see(u"You are signed out."_s);
@@ -619,7 +620,7 @@ void TestWebPages::tabsShareSignInAndSignOut()
 
 void TestWebPages::envFilesAreReadAsInTheConsole()
 {
-    test::readEnvFiles(*m_person, m_bench->directUrl);
+    test::readEnvFiles(*m_person, m_fixture->directUrl);
 }
 
 void TestWebPages::wordsAreThoseOfTheOtherPrograms()
@@ -641,7 +642,7 @@ void TestWebPages::wordsAreThoseOfTheOtherPrograms()
 void TestWebPages::newcomerSetsUpPasswordAndSecondFactor()
 {
     test::Visitor &person = *m_person;
-    const QString server = m_bench->startStrictServer();
+    const QString server = m_fixture->startStrictServer();
     const QString own = u"a password of my own"_s;
     broker().addUser(u"nina"_s, {u"developer"_s});
     broker().sql("UPDATE users SET must_change_password = true WHERE email LIKE 'nina@%'");

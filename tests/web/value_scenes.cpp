@@ -54,15 +54,15 @@ QByteArray contentOfDownload(const QString &path)
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-void loadThroughALink(Visitor &person, WebBench &bench, const QTemporaryDir &folder)
+void loadThroughALink(Visitor &person, WebFixture &fixture, const QTemporaryDir &folder)
 {
-    const Reply made = bench.broker->post(
+    const Reply made = fixture.broker->post(
         u"/api/v1/requests"_s, u"developer"_s,
         R"({"target_provider_type":"kubernetes","target_secret_ref":"shop/tls","justification":"j",
             "key_values":{"P12":{"ask":{"link":true}}}})");
     const Reply link =
-        bench.broker->post(u"/api/v1/requests/%1/links"_s.arg(made.object()["id"_L1].toString()),
-                           u"developer"_s, R"({"key_name":"P12"})");
+        fixture.broker->post(u"/api/v1/requests/%1/links"_s.arg(made.object()["id"_L1].toString()),
+                             u"developer"_s, R"({"key_name":"P12"})");
     const QString url = link.object()["url"_L1].toString();
     person.open(QString(url).replace(u'#', u"%23"_s));
     person.see(u"Ask the person who has sent it for a new link"_s);
@@ -81,7 +81,7 @@ void loadThroughALink(Visitor &person, WebBench &bench, const QTemporaryDir &fol
 
 } // namespace
 
-void loadFiles(Visitor &person, WebBench &bench, const Visit &visit)
+void loadFiles(Visitor &person, WebFixture &fixture, const Visit &visit)
 {
     const QTemporaryDir folder;
     const QByteArray certificate = "\xef\xbb\xbf-----BEGIN-----\r\nabc\r\n";
@@ -116,14 +116,14 @@ void loadFiles(Visitor &person, WebBench &bench, const Visit &visit)
     person.press(u"Create request"_s);
     person.see(u"1 approval is needed."_s);
     QVERIFY(!QTest::currentTestFailed());
-    bench.broker->approve(
+    fixture.broker->approve(
         person.browser.evaluate(u"return location.pathname.slice(-36)"_s).toString());
     person.see(u"An agent has written 3 values."_s);
-    const QJsonObject written = bench.secret(u"shop/staging/tls"_s);
+    const QJsonObject written = fixture.secret(u"shop/staging/tls"_s);
     QCOMPARE(written[u"CERT"].toString(), u"\ufeff-----BEGIN-----\r\nabc\r\n"_s);
     QCOMPARE(written[u"A"].toString() + written[u"B"].toString(), u"ütyped"_s);
 
-    person.open(bench.directUrl + u"/new?ref=shop/staging/tls&provider=file"_s);
+    person.open(fixture.directUrl + u"/new?ref=shop/staging/tls&provider=file"_s);
     for (const QString &key : {u"A"_s, u"B"_s, u"C"_s}) {
         person.press(u"Add key"_s);
         person.type(u"Key"_s, key);
@@ -133,18 +133,18 @@ void loadFiles(Visitor &person, WebBench &bench, const Visit &visit)
     person.press(u"Create request"_s);
     person.see(u"too large for one request"_s);
     person.startAfresh();
-    loadThroughALink(person, bench, folder);
+    loadThroughALink(person, fixture, folder);
 }
 
-void copyAndSaveValues(Visitor &person, WebBench &bench, const Visit &visit)
+void copyAndSaveValues(Visitor &person, WebFixture &fixture, const Visit &visit)
 {
     const QJsonObject values{
         {u"HOST"_s, u"db:5432"_s}, {u"NAME"_s, u"it's #1"_s},    {u"PEM"_s, u"a\n\"$b\""_s},
         {u"PRICE"_s, u"it's$5"_s}, {u"SHARE"_s, u"\\\\files"_s}, {u"URL"_s, u"x${y}z"_s},
         {u"WIN"_s, u"a\r\nb"_s},   {u"a b"_s, u"c"_s},           {u"shop.jks"_s, u"binary"_s}};
-    bench.writeSecret(u"shop/staging/odd"_s, QJsonDocument(values).toJson());
-    const QString id = bench.submit(u"developer"_s, u"shop/staging/odd"_s, QJsonArray());
-    bench.broker->approve(id);
+    fixture.writeSecret(u"shop/staging/odd"_s, QJsonDocument(values).toJson());
+    const QString id = fixture.submit(u"developer"_s, u"shop/staging/odd"_s, QJsonArray());
+    fixture.broker->approve(id);
     visit(u"developer"_s, u"/requests/"_s + id);
     // The store of the bench has only text.
     person.browser.evaluate(uR"(

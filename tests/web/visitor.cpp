@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int patienceMs = 30'000;
+constexpr int timeoutMs = 30'000;
 
 const QString prelude = uR"(
     const front = [...document.querySelectorAll('dialog[open]')].pop() ?? document.body;
@@ -83,7 +83,7 @@ QJsonValue Visitor::waitFor(const QString &script, const QString &argument, Wher
     if (QTest::currentTestFailed())
         return {};
     Reply reply;
-    for (const QDeadlineTimer end(patienceMs); !end.hasExpired(); QTest::qWait(30)) {
+    for (const QDeadlineTimer end(timeoutMs); !end.hasExpired(); QTest::qWait(30)) {
         reply = browser.attempt(u"/execute/sync"_s, scriptCall(script, argument));
         const QJsonValue value = reply.object().value("value"_L1);
         if (reply.status == 200 && (value.isObject() || value.toBool()))

@@ -33,12 +33,12 @@ QString idOfNew(const Reply &reply)
 
 } // namespace
 
-WebBench::WebBench() : mail(receiverIdentity().configuration)
+WebFixture::WebFixture() : mail(receiverIdentity().configuration)
 {
     const quint16 proxyPort = freePort();
     publicUrl = u"http://localhost:%1/broker"_s.arg(proxyPort);
-    broker =
-        std::make_unique<BrokerBench>([this](config::ServerConfig &config) { configure(config); });
+    broker = std::make_unique<BrokerFixture>(
+        [this](config::ServerConfig &config) { configure(config); });
     directUrl = u"http://localhost:%1"_s.arg(QUrl(broker->application->url()).port());
     broker->sql(
         "UPDATE users SET display_name = CASE display_name WHEN 'developer' THEN 'Sven Okafor' "
@@ -48,13 +48,13 @@ WebBench::WebBench() : mail(receiverIdentity().configuration)
     startAgent();
 }
 
-WebBench::~WebBench()
+WebFixture::~WebFixture()
 {
     m_proxy.kill();
     m_proxy.waitForFinished();
 }
 
-void WebBench::configure(config::ServerConfig &config) const
+void WebFixture::configure(config::ServerConfig &config) const
 {
     if (m_strictPort != 0) {
         config.listen.port = m_strictPort;
@@ -74,14 +74,14 @@ void WebBench::configure(config::ServerConfig &config) const
     config.providerLogin.scopes = u"openid email"_s;
 }
 
-QString WebBench::startStrictServer()
+QString WebFixture::startStrictServer()
 {
     m_strictPort = freePort();
     m_strict = broker->startAnother();
     return u"http://localhost:%1"_s.arg(m_strictPort);
 }
 
-void WebBench::startProxy(quint16 port)
+void WebFixture::startProxy(quint16 port)
 {
     const QStringList rules = sourceText(u"docs/operations.md"_s)
                                   .split(u'\n')
@@ -101,7 +101,7 @@ void WebBench::startProxy(quint16 port)
         qFatal("haproxy does not forward: %s", m_proxy.readAllStandardError().constData());
 }
 
-void WebBench::addProject()
+void WebFixture::addProject()
 {
     m_project = idOfNew(broker->post(u"/api/v1/projects"_s, u"admin"_s, R"({"name":"shop"})"));
     for (const QString &name : {u"prod"_s, u"staging"_s}) {
@@ -112,7 +112,7 @@ void WebBench::addProject()
     }
 }
 
-void WebBench::startAgent()
+void WebFixture::startAgent()
 {
     for (const QString &ref : {u"shop/prod/db"_s, u"shop/staging/db"_s, u"shop/staging/mailer"_s})
         writeSecret(ref, R"({"USER":"shop","PASSWORD":"<b>hunter2</b> & \"co\""})");
@@ -133,8 +133,8 @@ void WebBench::startAgent()
         qFatal("the agent finds no secrets: %s", m_agent->output().constData());
 }
 
-QString WebBench::submit(const QString &who, const QString &ref, const QJsonValue &keys,
-                         const QString &justification)
+QString WebFixture::submit(const QString &who, const QString &ref, const QJsonValue &keys,
+                           const QString &justification)
 {
     const QJsonObject body{{u"target_provider_type"_s, u"file"_s},
                            {u"target_secret_ref"_s, ref},
@@ -147,7 +147,7 @@ QString WebBench::submit(const QString &who, const QString &ref, const QJsonValu
                                 who, QJsonDocument(body).toJson()));
 }
 
-QString WebBench::linkInMailTo(const QByteArray &name) const
+QString WebFixture::linkInMailTo(const QByteArray &name) const
 {
     static const QRegularExpression textPart(u"text/plain.*?\r\n\r\n([^-]*)"_s,
                                              QRegularExpression::DotMatchesEverythingOption);
@@ -162,12 +162,12 @@ QString WebBench::linkInMailTo(const QByteArray &name) const
     return found;
 }
 
-void WebBench::writeSecret(const QString &ref, const QByteArray &content) const
+void WebFixture::writeSecret(const QString &ref, const QByteArray &content) const
 {
     writeWithFolder(m_folder.filePath(u"secrets/%1.json"_s.arg(ref)), content);
 }
 
-QJsonObject WebBench::secret(const QString &ref) const
+QJsonObject WebFixture::secret(const QString &ref) const
 {
     QFile file(m_folder.filePath(u"secrets/%1.json"_s.arg(ref)));
     return file.open(QIODevice::ReadOnly) ? QJsonDocument::fromJson(file.readAll()).object()

@@ -11,11 +11,11 @@
 
 namespace sb::test {
 
-class WebBench
+class WebFixture
 {
 public:
-    WebBench();
-    ~WebBench();
+    WebFixture();
+    ~WebFixture();
 
     /// Starts a second server, which requires a second factor and has no provider. Returns its
     /// address.
@@ -35,7 +35,7 @@ public:
     QString publicUrl;
     /// The server itself, without a path.
     QString directUrl;
-    std::unique_ptr<BrokerBench> broker;
+    std::unique_ptr<BrokerFixture> broker;
 
 private:
     void configure(config::ServerConfig &config) const;

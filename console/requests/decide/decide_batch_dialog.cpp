@@ -23,7 +23,7 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 using api::AccessRequest;
-using client::Answer;
+using client::ApiResult;
 
 namespace {
 
@@ -63,10 +63,9 @@ void showRemark(QLabel &label, const QString &text, const QString &tone)
 
 } // namespace
 
-DecideSeveralDialog::DecideSeveralDialog(Session &session,
-                                         const std::vector<AccessRequest> &requests,
-                                         api::Decision decision, const NameOf &projectName,
-                                         QWidget *parent)
+DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessRequest> &requests,
+                                     api::Decision decision, const NameOf &projectName,
+                                     QWidget *parent)
     : FormDialog(decision == api::Decision::Approve ? tr("Approve these requests?")
                                                     : tr("Reject these requests?"),
                  {}, Enter::DoesNothing, parent),
@@ -99,8 +98,8 @@ DecideSeveralDialog::DecideSeveralDialog(Session &session,
     else
         setTone(sendButton(), u"danger"_s);
     m_settling.setSingleShot(true);
-    connect(&m_settling, &QTimer::timeout, this, &DecideSeveralDialog::offerButton);
-    connect(&call(), &CallSlot::runningChanged, this, &DecideSeveralDialog::offerButton);
+    connect(&m_settling, &QTimer::timeout, this, &DecideBatchDialog::offerButton);
+    connect(&call(), &CallSlot::runningChanged, this, &DecideBatchDialog::offerButton);
     connect(&m_session, &Session::happened, this, [this](const client::ChangeNotice &notice) {
         for (Row &row : m_rows)
             row.isDue = row.isDue || core::toText(row.request.id) == notice.requestId();
@@ -112,7 +111,7 @@ DecideSeveralDialog::DecideSeveralDialog(Session &session,
     lookNext();
 }
 
-void DecideSeveralDialog::addRequest(const AccessRequest &request, QGridLayout &grid)
+void DecideBatchDialog::addRequest(const AccessRequest &request, QGridLayout &grid)
 {
     const QString id = core::toText(request.id);
     Row row{.request = request,
@@ -124,7 +123,7 @@ void DecideSeveralDialog::addRequest(const AccessRequest &request, QGridLayout &
     row.tick->setAccessibleName(oneLine(request.effectiveRef));
     row.tick->setToolTip(tr("Without the tick, this request gets no vote"));
     row.tick->setChecked(true);
-    connect(row.tick, &QCheckBox::clicked, this, &DecideSeveralDialog::showEffect);
+    connect(row.tick, &QCheckBox::clicked, this, &DecideBatchDialog::showEffect);
     auto *secret = new TextBlock(tr("Secret"), this);
     secret->setFont(fontOf(TextRole::Mono));
     secret->setIsName(true);
@@ -149,7 +148,7 @@ void DecideSeveralDialog::addRequest(const AccessRequest &request, QGridLayout &
     m_rows.push_back(std::move(row));
 }
 
-bool DecideSeveralDialog::showRequest(Row &row)
+bool DecideBatchDialog::showRequest(Row &row)
 {
     const AccessRequest &request = row.request;
     const QString change = api::changeText(request, api::Tense::Order);
@@ -188,7 +187,7 @@ bool DecideSeveralDialog::showRequest(Row &row)
     return row.tick->accessibleDescription() != before;
 }
 
-void DecideSeveralDialog::showCommon()
+void DecideBatchDialog::showCommon()
 {
     const AccessRequest &first = m_rows.front().request;
     m_common->show(
@@ -200,7 +199,7 @@ void DecideSeveralDialog::showCommon()
           .hasLinks = true}});
 }
 
-void DecideSeveralDialog::showEffect()
+void DecideBatchDialog::showEffect()
 {
     std::vector<AccessRequest> ticked;
     for (const Row &row : m_rows) {
@@ -218,13 +217,13 @@ void DecideSeveralDialog::showEffect()
     offerButton();
 }
 
-void DecideSeveralDialog::settle()
+void DecideBatchDialog::settle()
 {
     m_settling.start(std::chrono::milliseconds(500));
     offerButton();
 }
 
-void DecideSeveralDialog::offerButton()
+void DecideBatchDialog::offerButton()
 {
     const auto any = [this](auto isSo) { return std::any_of(m_rows.begin(), m_rows.end(), isSo); };
     const bool isPossible = !m_settling.isActive() && !call().isRunning() &&
@@ -238,14 +237,14 @@ void DecideSeveralDialog::offerButton()
         sendButton().setFocus();
 }
 
-void DecideSeveralDialog::showEvent(QShowEvent *event)
+void DecideBatchDialog::showEvent(QShowEvent *event)
 {
     FormDialog::showEvent(event);
     if (!event->spontaneous())
         settle();
 }
 
-void DecideSeveralDialog::lookNext()
+void DecideBatchDialog::lookNext()
 {
     const auto row = std::find_if(m_rows.begin(), m_rows.end(), [](const Row &each) {
         return each.isDue && each.state <= State::Open;
@@ -257,7 +256,7 @@ void DecideSeveralDialog::lookNext()
     QObject *context = m_look.start();
     m_session.requests().get(
         row->request.id, context,
-        m_look.ending<AccessRequest>([this, row](const Answer<AccessRequest> &answer) {
+        m_look.ending<AccessRequest>([this, row](const ApiResult<AccessRequest> &answer) {
             if (call().isRunning())
                 row->isDue = true;
             else if (answer)
@@ -273,7 +272,7 @@ void DecideSeveralDialog::lookNext()
         }));
 }
 
-void DecideSeveralDialog::follow(Row &row, const AccessRequest &request)
+void DecideBatchDialog::follow(Row &row, const AccessRequest &request)
 {
     const QString why = api::whyNotTogether(row.request, request);
     if (why.isEmpty()) {
@@ -296,7 +295,7 @@ void DecideSeveralDialog::follow(Row &row, const AccessRequest &request)
         showResults();
 }
 
-void DecideSeveralDialog::endRow(Row &row, State state, const QString &text)
+void DecideBatchDialog::endRow(Row &row, State state, const QString &text)
 {
     row.state = state;
     row.tick->setChecked(state == State::Voted);
@@ -305,7 +304,7 @@ void DecideSeveralDialog::endRow(Row &row, State state, const QString &text)
     showRemark(*row.result, text, state == State::Voted ? u"good"_s : u"bad"_s);
 }
 
-void DecideSeveralDialog::send()
+void DecideBatchDialog::send()
 {
     if (!isApproval() && m_text->toPlainText().trimmed().isEmpty())
         return showFault(u"/reason"_s, tr("Enter a reason."));
@@ -321,7 +320,7 @@ void DecideSeveralDialog::send()
     voteFrom(0);
 }
 
-void DecideSeveralDialog::voteFrom(std::size_t at)
+void DecideBatchDialog::voteFrom(std::size_t at)
 {
     while (at < m_rows.size() && !m_rows[at].isConfirmed)
         ++at;
@@ -337,7 +336,7 @@ void DecideSeveralDialog::voteFrom(std::size_t at)
     const QString text = m_text->toPlainText().trimmed();
     QObject *context = call().start();
     auto done = call().ending<AccessRequest>(
-        [this, at](const Answer<AccessRequest> &answer) { takeAnswer(at, answer); });
+        [this, at](const ApiResult<AccessRequest> &answer) { takeAnswer(at, answer); });
     if (isApproval())
         m_session.requests().approve(row.request.id,
                                      {.comment = text, .seenApprovals = row.request.approveCount},
@@ -346,7 +345,7 @@ void DecideSeveralDialog::voteFrom(std::size_t at)
         m_session.requests().reject(row.request.id, text, row.key.text(), context, std::move(done));
 }
 
-void DecideSeveralDialog::takeAnswer(std::size_t at, const Answer<AccessRequest> &answer)
+void DecideBatchDialog::takeAnswer(std::size_t at, const ApiResult<AccessRequest> &answer)
 {
     Row &row = m_rows[at];
     if (answer) {
@@ -360,7 +359,7 @@ void DecideSeveralDialog::takeAnswer(std::size_t at, const Answer<AccessRequest>
     voteFrom(!answer && client::endsSeries(answer.error()) ? m_rows.size() : at + 1);
 }
 
-void DecideSeveralDialog::showResults()
+void DecideBatchDialog::showResults()
 {
     QStringList missed;
     for (const Row &row : m_rows) {
@@ -379,7 +378,7 @@ void DecideSeveralDialog::showResults()
                     .arg(count, someSecretsText(missed)));
 }
 
-std::vector<AccessRequest> DecideSeveralDialog::decided() const
+std::vector<AccessRequest> DecideBatchDialog::decided() const
 {
     std::vector<AccessRequest> voted;
     for (const Row &row : m_rows) {
@@ -389,7 +388,7 @@ std::vector<AccessRequest> DecideSeveralDialog::decided() const
     return voted;
 }
 
-void DecideSeveralDialog::reject()
+void DecideBatchDialog::reject()
 {
     if (!asksToWait())
         FormDialog::reject();

@@ -13,15 +13,14 @@
 
 namespace sb::console {
 
-class DecideSeveralDialog final : public FormDialog
+class DecideBatchDialog final : public FormDialog
 {
     Q_OBJECT
 
 public:
     /// `session` outlives this. `requests` is not empty, and no other one is ever added.
-    DecideSeveralDialog(Session &session, const std::vector<api::AccessRequest> &requests,
-                        api::Decision decision, const NameOf &projectName,
-                        QWidget *parent = nullptr);
+    DecideBatchDialog(Session &session, const std::vector<api::AccessRequest> &requests,
+                      api::Decision decision, const NameOf &projectName, QWidget *parent = nullptr);
 
     /// Returns the requests that have got the user's vote, as the server returned them.
     [[nodiscard]] std::vector<api::AccessRequest> decided() const;
@@ -69,7 +68,7 @@ private:
     void follow(Row &row, const api::AccessRequest &request);
     /// Sends the first confirmed vote from that row on.
     void voteFrom(std::size_t at);
-    void takeAnswer(std::size_t at, const client::Answer<api::AccessRequest> &answer);
+    void takeAnswer(std::size_t at, const client::ApiResult<api::AccessRequest> &answer);
     void endRow(Row &row, State state, const QString &text);
     /// Closes the dialog if each confirmed request has its vote.
     void showResults();

@@ -14,7 +14,7 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-using client::Answer;
+using client::ApiResult;
 
 namespace {
 
@@ -169,7 +169,7 @@ void DecideRequestDialog::send()
     if (m_decision == Decision::Reject && text.isEmpty())
         return showFault(u"/reason"_s, tr("Enter a reason."));
     QObject *context = call().start();
-    auto done = call().ending<api::AccessRequest>([this](Answer<api::AccessRequest> answer) {
+    auto done = call().ending<api::AccessRequest>([this](ApiResult<api::AccessRequest> answer) {
         if (answer) {
             Q_EMIT decided(*answer);
             return accept();
@@ -202,7 +202,7 @@ void DecideRequestDialog::look()
     QObject *context = m_look.start();
     m_session.requests().get(
         m_request.id, context,
-        m_look.ending<api::AccessRequest>([this](Answer<api::AccessRequest> answer) {
+        m_look.ending<api::AccessRequest>([this](ApiResult<api::AccessRequest> answer) {
             if (answer && !call().isRunning())
                 follow(*answer);
             // Without an answer, the server still refuses to approve a request that has changed.

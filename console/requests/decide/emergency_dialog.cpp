@@ -54,13 +54,13 @@ void EmergencyDialog::showRequest(const api::AccessRequest &request)
 void EmergencyDialog::look()
 {
     QObject *context = m_look.start();
-    m_session.requests().get(
-        m_requestId, context,
-        m_look.ending<api::AccessRequest>([this](const client::Answer<api::AccessRequest> &answer) {
-            // Without an answer, the facts from the details stay.
-            if (answer)
-                showRequest(*answer);
-        }));
+    m_session.requests().get(m_requestId, context,
+                             m_look.ending<api::AccessRequest>(
+                                 [this](const client::ApiResult<api::AccessRequest> &answer) {
+                                     // Without an answer, the facts from the details stay.
+                                     if (answer)
+                                         showRequest(*answer);
+                                 }));
 }
 
 void EmergencyDialog::send()

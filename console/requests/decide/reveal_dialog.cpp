@@ -19,7 +19,7 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-using client::Answer;
+using client::ApiResult;
 
 RevealDialog::RevealDialog(Session &session, const api::AccessRequest &request, QWidget *parent)
     : PlainDialog(parent), m_session(session), m_request(request), m_problem(new Banner(this)),
@@ -126,7 +126,7 @@ void RevealDialog::list()
     QObject *context = m_listCall.start();
     m_session.requests().wraps(m_request.id, context,
                                m_listCall.ending<client::Page<api::WrapInfo>>(
-                                   [this](Answer<client::Page<api::WrapInfo>> answer) {
+                                   [this](ApiResult<client::Page<api::WrapInfo>> answer) {
                                        if (answer)
                                            showValues(answer->items);
                                        // Cancelled for a login. The values are listed again after

@@ -80,14 +80,14 @@ void RevealedValue::reveal()
         return;
     Q_EMIT revealStarted();
     QObject *context = m_call.start();
-    m_session.people().reveal(
-        m_requestId, m_wrap.id, context,
-        m_call.ending<client::RevealedValue>([this](client::Answer<client::RevealedValue> answer) {
-            if (answer)
-                open(std::move(answer->value));
-            else
-                Q_EMIT failed(problemText(answer.error()));
-        }));
+    m_session.people().reveal(m_requestId, m_wrap.id, context,
+                              m_call.ending<client::RevealedValue>(
+                                  [this](client::ApiResult<client::RevealedValue> answer) {
+                                      if (answer)
+                                          open(std::move(answer->value));
+                                      else
+                                          Q_EMIT failed(problemText(answer.error()));
+                                  }));
 }
 
 void RevealedValue::open(core::SecretBytes value)
@@ -98,8 +98,8 @@ void RevealedValue::open(core::SecretBytes value)
     m_secret->show(m_name, std::move(value));
     m_secret->setVisible(true);
     // A value must not stay on a screen that nobody looks at any more.
-    constexpr std::int64_t longestShown = 3'600;
-    m_left->setEnd(std::min(m_wrap.expiresAt, currentTime().plusSeconds(longestShown)));
+    constexpr std::int64_t maxShown = 3'600;
+    m_left->setEnd(std::min(m_wrap.expiresAt, currentTime().plusSeconds(maxShown)));
     showState();
     if (wasPressed)
         m_secret->lines().setFocus();

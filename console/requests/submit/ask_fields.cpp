@@ -16,7 +16,7 @@ AskFields::AskFields(QWidget *parent)
     m_email->setAccessibleName(tr("Colleague who enters the value"));
     m_email->setToolTip(tr("With a link, somebody without an account can enter the value, once"));
     m_note->setObjectName(u"askNote"_s);
-    m_note->setMaxLength(api::longestAskNote);
+    m_note->setMaxLength(api::maxAskNoteLength);
     m_note->setPlaceholderText(tr("Optional. What to enter, for that person."));
     m_note->setAccessibleName(tr("Note for the person who enters the value"));
     m_note->setToolTip(tr("That person does not see the justification"));

@@ -35,7 +35,7 @@ void ValueLinkDialog::send()
     QObject *context = call().start();
     session().requests().createLink(
         m_requestId, m_key->currentData().toString(), context,
-        call().ending<client::NewLink>([this](client::Answer<client::NewLink> answer) {
+        call().ending<client::NewLink>([this](client::ApiResult<client::NewLink> answer) {
             if (!answer)
                 return fail(answer.error());
             showSecret(tr("Link"),

@@ -10,7 +10,7 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-LaterField::LaterField(QWidget *parent)
+ScheduleField::ScheduleField(QWidget *parent)
     : QWidget(parent), m_input(new QLineEdit(this)), m_meaning(makeLabel(TextRole::Muted, {}, this))
 {
     m_input->setObjectName(u"notBefore"_s);
@@ -25,16 +25,16 @@ LaterField::LaterField(QWidget *parent)
     line->addWidget(m_input, 2);
     line->addWidget(m_meaning, 3);
     setFocusProxy(m_input);
-    connect(m_input, &QLineEdit::textChanged, this, &LaterField::read);
+    connect(m_input, &QLineEdit::textChanged, this, &ScheduleField::read);
     read();
 }
 
-void LaterField::setTime(const std::optional<core::Timestamp> &time)
+void ScheduleField::setTime(const std::optional<core::Timestamp> &time)
 {
     m_input->setText(time ? api::laterInput(*time) : QString());
 }
 
-void LaterField::read()
+void ScheduleField::read()
 {
     const QString text = m_input->text().trimmed();
     const auto time =

@@ -11,12 +11,12 @@
 
 namespace sb::console {
 
-class LaterField : public QWidget
+class ScheduleField : public QWidget
 {
     Q_OBJECT
 
 public:
-    explicit LaterField(QWidget *parent = nullptr);
+    explicit ScheduleField(QWidget *parent = nullptr);
 
     [[nodiscard]] QLineEdit &input() { return *m_input; }
 

@@ -48,7 +48,7 @@ bool SecretList::add(const RequestDraft &secret, const QString &placeText)
     if (std::any_of(m_entries.begin(), m_entries.end(),
                     [&](const Entry &each) { return secretIn(each.secret) == secretIn(secret); }))
         return true;
-    if (m_entries.size() == api::mostAtOnce)
+    if (m_entries.size() == api::maxAtOnce)
         return false;
     auto *row = new QWidget(this);
     auto *name = new TextBlock(tr("Secret"), row);
@@ -171,14 +171,14 @@ void SecretList::submitFrom(std::size_t at, const RequestDraft &form, const Subm
     QObject *context = m_call.start();
     submit(draft, m_entries[at].key.text(), context,
            m_call.ending<api::AccessRequest>(
-               [this, at, form, submit](const client::Answer<api::AccessRequest> &answer) {
+               [this, at, form, submit](const client::ApiResult<api::AccessRequest> &answer) {
                    takeAnswer(m_entries[at], answer);
                    const bool isOver = !answer && client::endsSeries(answer.error());
                    submitFrom(isOver ? m_entries.size() : at + 1, form, submit);
                }));
 }
 
-void SecretList::takeAnswer(Entry &entry, const client::Answer<api::AccessRequest> &answer)
+void SecretList::takeAnswer(Entry &entry, const client::ApiResult<api::AccessRequest> &answer)
 {
     setTone(*entry.result, answer ? u"good"_s : u"bad"_s);
     if (!answer) {

@@ -22,7 +22,7 @@ class SecretPicker final : public QLineEdit
 
 public:
     /// Number of secrets that are worth fetching.
-    static constexpr int mostSuggested = 50;
+    static constexpr int maxSuggested = 50;
 
     explicit SecretPicker(QWidget *parent = nullptr);
     ~SecretPicker() override;

@@ -42,7 +42,7 @@ bool SubmitRequestDialog::listSecret()
         return true;
     if (!m_several->add(draft(), placeParts().join(u" · "_s))) {
         showFault(u"/target_secret_ref"_s,
-                  tr("You can request at most %1 secrets at once.").arg(api::mostAtOnce));
+                  tr("You can request at most %1 secrets at once.").arg(api::maxAtOnce));
         return false;
     }
     m_secret->clear();

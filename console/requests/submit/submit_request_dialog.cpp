@@ -19,7 +19,7 @@
 namespace sb::console {
 
 using namespace Qt::StringLiterals;
-using client::Answer;
+using client::ApiResult;
 using client::RequestDraft;
 
 namespace {
@@ -325,7 +325,7 @@ void SubmitRequestDialog::followProject()
     m_session.apis().projects.environments(
         *project, context,
         m_environments.ending<client::Page<api::Environment>>(
-            [this](const Answer<client::Page<api::Environment>> &answer) {
+            [this](const ApiResult<client::Page<api::Environment>> &answer) {
                 // Without the list, the user can type a name.
                 if (!answer)
                     return;
@@ -344,7 +344,7 @@ void SubmitRequestDialog::offerServedProviders()
     m_session.agents().list(
         {.limit = 1000}, context,
         m_agents.ending<client::Page<api::Agent>>(
-            [this](const Answer<client::Page<api::Agent>> &answer) {
+            [this](const ApiResult<client::Page<api::Agent>> &answer) {
                 const QSet<QString> served =
                     answer ? servedProviders(answer->items) : QSet<QString>();
                 const QString chosen =
@@ -363,9 +363,9 @@ void SubmitRequestDialog::search(const QString &words)
         return;
     QObject *context = m_search.start();
     m_session.apis().inventory.secrets(
-        {.search = words, .status = u"present"_s}, {.limit = SecretPicker::mostSuggested}, context,
+        {.search = words, .status = u"present"_s}, {.limit = SecretPicker::maxSuggested}, context,
         m_search.ending<client::Page<api::DiscoveredSecret>>(
-            [this](Answer<client::Page<api::DiscoveredSecret>> answer) {
+            [this](ApiResult<client::Page<api::DiscoveredSecret>> answer) {
                 // Without suggestions, the user can type the path.
                 if (!answer)
                     return;
@@ -537,7 +537,7 @@ void SubmitRequestDialog::send()
 
 client::PeopleCallback<api::AccessRequest> SubmitRequestDialog::answered()
 {
-    return call().ending<api::AccessRequest>([this](Answer<api::AccessRequest> answer) {
+    return call().ending<api::AccessRequest>([this](ApiResult<api::AccessRequest> answer) {
         if (!answer) {
             // The user must see the field with the error.
             if (isAboutPlace(answer.error()))

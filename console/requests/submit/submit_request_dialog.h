@@ -139,7 +139,7 @@ private:
     QPlainTextEdit *m_names;
     SecretList *m_several = new SecretList(call(), this);
     QCheckBox *m_whole = new QCheckBox(this);
-    LaterField *m_later = new LaterField(this);
+    ScheduleField *m_later = new ScheduleField(this);
     AccessField *m_access = new AccessField(this);
     /// The request that this one replaces.
     std::optional<QUuid> m_corrected;

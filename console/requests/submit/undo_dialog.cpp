@@ -17,7 +17,7 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
       m_session(session),
       m_undoneId(start == Start::FromUndo ? request.undoesId.value() : request.id),
       m_warnings(new Banner(this)), m_justification(new QPlainTextEdit(this)),
-      m_later(new LaterField(this))
+      m_later(new ScheduleField(this))
 {
     setObjectName(u"undoDialog"_s);
     const bool isAgain = start == Start::FromUndo;
@@ -57,18 +57,19 @@ void UndoDialog::fetchWarnings()
     QObject *context = m_preview.start();
     m_session.requests().previewUndo(
         m_undoneId, context,
-        m_preview.ending<api::UndoPreview>([this](const client::Answer<api::UndoPreview> &answer) {
-            if (!answer)
-                return fail(withOwnMessage(client::namingServerWithoutUndo(answer.error())));
-            m_hasWarnings = true;
-            clearProblem();
-            QStringList texts;
-            for (const QString &code : answer->warnings)
-                texts.append(model::warningText(code));
-            if (!texts.isEmpty())
-                m_warnings->show(Tone::Bad, texts.join(u'\n'));
-            fit();
-        }));
+        m_preview.ending<api::UndoPreview>(
+            [this](const client::ApiResult<api::UndoPreview> &answer) {
+                if (!answer)
+                    return fail(withOwnMessage(client::namingServerWithoutUndo(answer.error())));
+                m_hasWarnings = true;
+                clearProblem();
+                QStringList texts;
+                for (const QString &code : answer->warnings)
+                    texts.append(model::warningText(code));
+                if (!texts.isEmpty())
+                    m_warnings->show(Tone::Bad, texts.join(u'\n'));
+                fit();
+            }));
 }
 
 void UndoDialog::send()
@@ -78,18 +79,18 @@ void UndoDialog::send()
     if (!m_later->time())
         return showFault(u"/not_before"_s, m_later->time().error().message);
     QObject *context = call().start();
-    m_session.requests().undo(
-        m_undoneId,
-        {.justification = m_justification->toPlainText().trimmed(),
-         .notBefore = *m_later->time(),
-         .correctsId = m_correctedId},
-        key().text(), context,
-        call().ending<api::AccessRequest>([this](const client::Answer<api::AccessRequest> &answer) {
-            if (!answer)
-                return fail(answer.error());
-            accept();
-            Q_EMIT submitted(*answer);
-        }));
+    m_session.requests().undo(m_undoneId,
+                              {.justification = m_justification->toPlainText().trimmed(),
+                               .notBefore = *m_later->time(),
+                               .correctsId = m_correctedId},
+                              key().text(), context,
+                              call().ending<api::AccessRequest>(
+                                  [this](const client::ApiResult<api::AccessRequest> &answer) {
+                                      if (!answer)
+                                          return fail(answer.error());
+                                      accept();
+                                      Q_EMIT submitted(*answer);
+                                  }));
 }
 
 } // namespace sb::console

@@ -43,7 +43,7 @@ private:
     CallSlot m_preview{this};
     Banner *m_warnings;
     QPlainTextEdit *m_justification;
-    LaterField *m_later;
+    ScheduleField *m_later;
 };
 
 } // namespace sb::console

@@ -13,7 +13,7 @@ using storage::Transaction;
 
 namespace {
 
-Result<domain::Identity> found(const std::optional<domain::Identity> &identity)
+Result<domain::Caller> found(const std::optional<domain::Caller> &identity)
 {
     if (!identity)
         return failure(ErrorCode::Unauthenticated,
@@ -34,9 +34,9 @@ bool isSecretOf(const QByteArray &hash, const QByteArray &current, const QByteAr
 
 } // namespace
 
-Result<domain::Identity> Authentication::session(const QUuid &sessionId, const QUuid &userId) const
+Result<domain::Caller> Authentication::session(const QUuid &sessionId, const QUuid &userId) const
 {
-    return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<domain::Identity> {
+    return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<domain::Caller> {
         auto identity = m_identities.findBySession(tx, sessionId, userId);
         if (identity && !m_requiresSecondFactor)
             identity->mustSetUpSecondFactor = false;
@@ -44,8 +44,8 @@ Result<domain::Identity> Authentication::session(const QUuid &sessionId, const Q
     });
 }
 
-Result<domain::Identity> Authentication::bearer(const domain::CallContext &call,
-                                                const QByteArray &credential) const
+Result<domain::Caller> Authentication::bearer(const domain::CallContext &call,
+                                              const QByteArray &credential) const
 {
     if (crypto::isApiToken(credential))
         return token(call, credential);
@@ -55,8 +55,8 @@ Result<domain::Identity> Authentication::bearer(const domain::CallContext &call,
     return claims->sessionId ? session(*claims->sessionId, claims->subject) : found(std::nullopt);
 }
 
-Result<domain::Identity> Authentication::token(const domain::CallContext &call,
-                                               const QByteArray &credential) const
+Result<domain::Caller> Authentication::token(const domain::CallContext &call,
+                                             const QByteArray &credential) const
 {
     const QByteArray hash = crypto::hashApiToken(credential);
     using Found = std::optional<storage::TokenIdentity>;
@@ -69,7 +69,7 @@ Result<domain::Identity> Authentication::token(const domain::CallContext &call,
                                 {.action = u"auth.token"_s, .resource = u"auth:token"_s});
         return found(std::nullopt);
     }
-    const domain::Identity &identity = (*known)->identity;
+    const domain::Caller &identity = (*known)->identity;
     if ((*known)->useIsDue) {
         const auto written =
             m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<bool>> {
@@ -82,7 +82,7 @@ Result<domain::Identity> Authentication::token(const domain::CallContext &call,
     return identity;
 }
 
-Result<domain::Identity> Authentication::renewed(const domain::Identity &identity) const
+Result<domain::Caller> Authentication::renewed(const domain::Caller &identity) const
 {
     if (identity.tokenId)
         return m_unitOfWork.readOnce([&](Transaction &tx) {
@@ -95,17 +95,17 @@ Result<domain::Identity> Authentication::renewed(const domain::Identity &identit
     return isHeldUp ? found(std::nullopt) : now;
 }
 
-Result<domain::Identity> Authentication::byUserId(const QUuid &userId) const
+Result<domain::Caller> Authentication::byUserId(const QUuid &userId) const
 {
     return m_unitOfWork.readOnce(
         [&](Transaction &tx) { return found(m_identities.findByUserId(tx, userId)); });
 }
 
-Result<domain::Identity> Authentication::agent(const domain::CallContext &call,
-                                               const QUuid &agentId, const QByteArray &secret) const
+Result<domain::Caller> Authentication::agent(const domain::CallContext &call, const QUuid &agentId,
+                                             const QByteArray &secret) const
 {
     const QByteArray hash = crypto::hashAgentSecret(secret);
-    // Like users, agents are looked up twice before they are refused (IdentityRepository). Those
+    // Like users, agents are looked up twice before they are refused (CallerRepository). Those
     // with a wrong secret too, so that the time does not tell who exists (invariant S10).
     for (int looks = 0; looks < 2; ++looks) {
         const auto known = findAgent(agentId).value_or(storage::AgentCredential());

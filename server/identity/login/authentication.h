@@ -21,18 +21,18 @@ public:
 
     /// Accepts a login token or an API token. Returns the same Unauthenticated error for every
     /// invalid credential.
-    [[nodiscard]] core::Result<domain::Identity> bearer(const domain::CallContext &call,
-                                                        const QByteArray &credential) const;
+    [[nodiscard]] core::Result<domain::Caller> bearer(const domain::CallContext &call,
+                                                      const QByteArray &credential) const;
     /// Reads the current state of an identity during long calls, by its session or token. Returns
     /// Unauthenticated when the credential is no longer valid, or when the password must be changed
     /// or a second factor set up first.
-    [[nodiscard]] core::Result<domain::Identity> renewed(const domain::Identity &identity) const;
+    [[nodiscard]] core::Result<domain::Caller> renewed(const domain::Caller &identity) const;
     /// Returns the user without any proof. Only for SB_ALLOW_USER_ID_PARAM, which requires
     /// SB_ENV=dev.
-    [[nodiscard]] core::Result<domain::Identity> byUserId(const QUuid &userId) const;
+    [[nodiscard]] core::Result<domain::Caller> byUserId(const QUuid &userId) const;
     /// Returns AgentAuthRejected for an unknown agent, a revoked agent and a wrong secret, with the
     /// same timing.
-    [[nodiscard]] core::Result<domain::Identity>
+    [[nodiscard]] core::Result<domain::Caller>
     agent(const domain::CallContext &call, const QUuid &agentId, const QByteArray &secret) const;
     /// Returns AgentAuthRejected and counts the call like one with a wrong secret.
     [[nodiscard]] core::Failure refuseAgent(const domain::CallContext &call,
@@ -41,10 +41,10 @@ public:
     [[nodiscard]] core::Timestamp now() const { return m_clock.now(); }
 
 private:
-    [[nodiscard]] core::Result<domain::Identity> session(const QUuid &sessionId,
-                                                         const QUuid &userId) const;
-    [[nodiscard]] core::Result<domain::Identity> token(const domain::CallContext &call,
-                                                       const QByteArray &credential) const;
+    [[nodiscard]] core::Result<domain::Caller> session(const QUuid &sessionId,
+                                                       const QUuid &userId) const;
+    [[nodiscard]] core::Result<domain::Caller> token(const domain::CallContext &call,
+                                                     const QByteArray &credential) const;
 
     [[nodiscard]] std::optional<storage::AgentCredential> findAgent(const QUuid &agentId) const;
 
@@ -53,7 +53,7 @@ private:
     const core::Clock &m_clock;
     const FailedAttempts &m_failedAttempts;
     bool m_requiresSecondFactor;
-    storage::IdentityRepository m_identities;
+    storage::CallerRepository m_identities;
     storage::ApiTokenRepository m_tokens;
 };
 

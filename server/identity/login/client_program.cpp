@@ -7,12 +7,12 @@ namespace sb::domain {
 
 namespace {
 
-constexpr qsizetype longestPart = 100;
+constexpr qsizetype maxPartLength = 100;
 
 /// Rejects the comments of browsers, such as `(X11; Linux x86_64)`.
 bool isHostName(QStringView text)
 {
-    return !text.isEmpty() && text.size() <= longestPart &&
+    return !text.isEmpty() && text.size() <= maxPartLength &&
            std::all_of(text.begin(), text.end(), [](QChar c) {
                return (c >= u'a' && c <= u'z') || (c >= u'A' && c <= u'Z') ||
                       (c >= u'0' && c <= u'9') || c == u'-' || c == u'.' || c == u'_';
@@ -46,7 +46,7 @@ ClientProgram clientProgramFrom(QStringView userAgent)
     const auto *const nameEnd =
         std::find_if(text.begin(), text.end(), [](QChar c) { return c == u'/' || c == u' '; });
     ClientProgram program{
-        .name = text.first(std::min<qsizetype>(nameEnd - text.begin(), longestPart)).toString()};
+        .name = text.first(std::min<qsizetype>(nameEnd - text.begin(), maxPartLength)).toString()};
     const qsizetype open = text.indexOf(u'(');
     if (open < 0 || !text.endsWith(u')'))
         return program;

@@ -29,10 +29,10 @@ struct GuardedLogin
 class LoginGuard
 {
 public:
-    /// `fingerprints` must outlive this object. `mostFailures` wrong passwords within an hour lock
+    /// `fingerprints` must outlive this object. `maxFailures` wrong passwords within an hour lock
     /// an e-mail for all addresses from which it has never logged in.
-    LoginGuard(const FingerprintKey &fingerprints, int mostFailures)
-        : m_fingerprints(fingerprints), m_everywhere{.attempts = mostFailures, .countSeconds = 3600}
+    LoginGuard(const FingerprintKey &fingerprints, int maxFailures)
+        : m_fingerprints(fingerprints), m_everywhere{.attempts = maxFailures, .countSeconds = 3600}
     {}
 
     /// Counts an attempt before the password is verified. It works the same for unknown accounts.

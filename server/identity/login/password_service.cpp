@@ -44,7 +44,7 @@ void recordLock(const UnitOfWork &unitOfWork, const domain::CallContext &call,
 
 /// Each session has its own counter. Failed attempts elsewhere, even in another stolen session,
 /// cannot block the owner's password change.
-storage::LoginPlace placeOf(const FingerprintKey &fingerprints, const domain::Identity &actor)
+storage::LoginPlace placeOf(const FingerprintKey &fingerprints, const domain::Caller &actor)
 {
     return {fingerprints.ofLoginSubject(actor.email),
             u"session:"_s + core::toText(actor.sessionId.value())};
@@ -270,7 +270,7 @@ Result<ProvenUser> PasswordService::proveAgain(const domain::CallContext &call,
     if (!call.actor.hasPasswordLogin)
         return failure(ErrorCode::WrongState,
                        u"You logged in with the identity provider, not with a password."_s);
-    const Place place = m_places.take(call.actor.id);
+    const ScopeTarget place = m_places.take(call.actor.id);
     if (!place)
         return isBusy();
     const auto attempt = countChange(call);
@@ -319,7 +319,7 @@ Result<void> PasswordService::change(const domain::CallContext &call,
     if (wanted.equals(current))
         return failure(ErrorCode::InvalidValue, u"must differ from the current password"_s,
                        u"/new_password"_s);
-    const Place place = m_places.take(call.actor.id);
+    const ScopeTarget place = m_places.take(call.actor.id);
     if (!place)
         return isBusy();
     const auto attempt = countChange(call);

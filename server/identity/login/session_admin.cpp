@@ -16,7 +16,7 @@ using storage::Transaction;
 
 namespace {
 
-Result<void> checkMayManageSessions(const domain::Identity &actor, const QUuid &userId)
+Result<void> checkMayManageSessions(const domain::Caller &actor, const QUuid &userId)
 {
     if (actor.holdsGlobally(model::permissions::userEdit))
         return {};

@@ -12,7 +12,7 @@ namespace {
 Q_LOGGING_CATEGORY(sessionUsesLog, "sb.login")
 
 constexpr auto notePause = 5min;
-constexpr qsizetype mostNoted = 10'000;
+constexpr qsizetype maxNoted = 10'000;
 
 } // namespace
 
@@ -23,9 +23,9 @@ bool SessionUses::isDue(const QUuid &sessionId)
     const auto known = m_noted.constFind(sessionId);
     if (known != m_noted.constEnd() && now - *known < notePause)
         return false;
-    if (m_noted.size() >= mostNoted)
+    if (m_noted.size() >= maxNoted)
         m_noted.removeIf([&](const auto &entry) { return now - entry.value() >= notePause; });
-    if (m_noted.size() >= mostNoted)
+    if (m_noted.size() >= maxNoted)
         m_noted.clear();
     m_noted.insert(sessionId, now);
     return true;

@@ -22,7 +22,7 @@ using storage::Transaction;
 
 namespace {
 
-constexpr qint64 longestLifetimeSeconds = 365LL * 24 * 3600;
+constexpr qint64 maxLifetimeSeconds = 365LL * 24 * 3600;
 
 AuditEvent eventOf(const QString &action, const ApiToken &token)
 {
@@ -42,7 +42,7 @@ core::Error onlyItself()
 
 } // namespace
 
-Result<api::User> TokenAdmin::findManaged(Transaction &tx, const domain::Identity &manager,
+Result<api::User> TokenAdmin::findManaged(Transaction &tx, const domain::Caller &manager,
                                           const QUuid &userId) const
 {
     const bool managesUsers = manager.holdsGlobally(model::permissions::userEdit);
@@ -54,7 +54,7 @@ Result<api::User> TokenAdmin::findManaged(Transaction &tx, const domain::Identit
     return user->user;
 }
 
-Result<QStringList> TokenAdmin::permissionsFor(Transaction &tx, const domain::Identity &maker,
+Result<QStringList> TokenAdmin::permissionsFor(Transaction &tx, const domain::Caller &maker,
                                                const api::User &owner,
                                                const api::NewApiToken &wanted) const
 {
@@ -83,7 +83,7 @@ Result<MadeToken> TokenAdmin::add(const domain::CallContext &call, const QUuid &
     const auto name = domain::checkName(wanted.name, u"/name"_s);
     if (!name)
         return failure(name);
-    if (wanted.lifetimeSeconds < 1 || wanted.lifetimeSeconds > longestLifetimeSeconds)
+    if (wanted.lifetimeSeconds < 1 || wanted.lifetimeSeconds > maxLifetimeSeconds)
         return failure(ErrorCode::InvalidValue, u"must be from 1 to 31536000 seconds (365 days)"_s,
                        u"/expires_in_seconds"_s);
     if (const auto known = domain::checkPermissionList(wanted.permissions.value_or(QStringList()),

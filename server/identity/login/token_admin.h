@@ -49,11 +49,10 @@ public:
                                               const QUuid &userId) const;
 
 private:
-    [[nodiscard]] core::Result<api::User> findManaged(storage::Transaction &tx,
-                                                      const domain::Identity &manager,
-                                                      const QUuid &userId) const;
+    [[nodiscard]] core::Result<api::User>
+    findManaged(storage::Transaction &tx, const domain::Caller &manager, const QUuid &userId) const;
     [[nodiscard]] core::Result<QStringList> permissionsFor(storage::Transaction &tx,
-                                                           const domain::Identity &maker,
+                                                           const domain::Caller &maker,
                                                            const api::User &owner,
                                                            const api::NewApiToken &wanted) const;
     /// Sets the permissions of a token without its own list, as older servers made them, to those

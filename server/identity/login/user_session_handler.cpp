@@ -13,13 +13,13 @@ Response UserSessionHandler::list(const Request &request) const
 {
     const QUuid userId = idOf(request);
     const auto page = orRefuse(pageRequestOf(request));
-    return answerWithPage(request, orRefuse(m_sessions.list(request.call, userId, page)));
+    return respondWithPage(request, orRefuse(m_sessions.list(request.call, userId, page)));
 }
 
 Response UserSessionHandler::endOthers(const Request &request) const
 {
     const int ended = orRefuse(m_sessions.endOthers(request.call, idOf(request)));
-    return answerWith(api::EndedSessions{.count = ended});
+    return respondWith(api::EndedSessions{.count = ended});
 }
 
 Response UserSessionHandler::end(const Request &request) const

@@ -12,7 +12,7 @@ Response UserTokenHandler::list(const Request &request) const
 {
     const QUuid userId = idOf(request);
     const auto page = orRefuse(pageRequestOf(request));
-    return answerWithPage(request, orRefuse(m_tokens.list(request.call, userId, page)));
+    return respondWithPage(request, orRefuse(m_tokens.list(request.call, userId, page)));
 }
 
 Response UserTokenHandler::create(const Request &request) const
@@ -34,7 +34,7 @@ Response UserTokenHandler::revoke(const Request &request) const
 Response UserTokenHandler::revokeAll(const Request &request) const
 {
     const int revoked = orRefuse(m_tokens.revokeAll(request.call, idOf(request)));
-    return answerWith(api::RevokedTokens{.count = revoked});
+    return respondWith(api::RevokedTokens{.count = revoked});
 }
 
 } // namespace sb::handlers

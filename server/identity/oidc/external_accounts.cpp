@@ -35,10 +35,10 @@ QString causeOf(LinkReason reason)
 /// can reach it, because the domain does not exist (RFC 2606).
 QString formerAddress(const api::User &leaver)
 {
-    constexpr qsizetype longestAddress = 254;
+    constexpr qsizetype maxAddressLength = 254;
     constexpr qsizetype shortId = 8;
     const QString ending = u".former-%1.invalid"_s.arg(core::toText(leaver.id).first(shortId));
-    return leaver.email.left(longestAddress - ending.size()) + ending;
+    return leaver.email.left(maxAddressLength - ending.size()) + ending;
 }
 
 core::Failure taken(const QString &why)

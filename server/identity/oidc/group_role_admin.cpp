@@ -20,7 +20,7 @@ using storage::Transaction;
 
 namespace {
 
-constexpr qsizetype longestGroup = 500;
+constexpr qsizetype maxGroupLength = 500;
 
 AuditEvent groupRoleEvent(const QString &action, const api::GroupRole &role)
 {
@@ -37,7 +37,7 @@ AuditEvent groupRoleEvent(const QString &action, const api::GroupRole &role)
 /// The names come from the provider, so they are compared exactly and need no other rules.
 Result<void> checkGroup(const QString &group)
 {
-    if (group.trimmed().isEmpty() || domain::characterCount(group) > longestGroup ||
+    if (group.trimmed().isEmpty() || domain::characterCount(group) > maxGroupLength ||
         domain::containsControlCharacter(group))
         return failure(ErrorCode::InvalidValue,
                        u"must have 1 to 500 characters, without control characters"_s,

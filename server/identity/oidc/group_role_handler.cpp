@@ -10,13 +10,13 @@ using http::Response;
 
 Response GroupRoleHandler::create(const Request &request) const
 {
-    return answerWith(
+    return respondWith(
         orRefuse(m_roles.add(request.call, newObjectFrom<api::WrittenGroupRole>(request))), 201);
 }
 
 Response GroupRoleHandler::list(const Request &request) const
 {
-    return answerWithPage(request, orRefuse(m_roles.list(orRefuse(pageRequestOf(request)))));
+    return respondWithPage(request, orRefuse(m_roles.list(orRefuse(pageRequestOf(request)))));
 }
 
 Response GroupRoleHandler::remove(const Request &request) const

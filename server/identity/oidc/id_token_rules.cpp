@@ -16,7 +16,7 @@ using core::Result;
 namespace {
 
 /// The limit of OpenID Connect Core 1.0.
-constexpr qsizetype longestSubject = 255;
+constexpr qsizetype maxSubjectLength = 255;
 /// The longest time that OpenID Connect Back-Channel Logout 1.0 recommends.
 constexpr std::int64_t logoutSeconds = 120;
 
@@ -147,7 +147,7 @@ Result<void> checkIdToken(const QJsonObject &claims, const ExpectedIdToken &expe
 
 bool isSubject(const QString &text)
 {
-    return !text.trimmed().isEmpty() && text.size() <= longestSubject;
+    return !text.trimmed().isEmpty() && text.size() <= maxSubjectLength;
 }
 
 Result<LoggedOut> loggedOutBy(const QJsonObject &claims, const ExpectedIdToken &expected)

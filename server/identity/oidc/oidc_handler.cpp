@@ -33,7 +33,7 @@ constexpr int browserCookieSeconds = 600;
 const QByteArray personCookie = "sb_login_person";
 constexpr int personCookieSeconds = 24 * 3600;
 /// Browsers ignore cookies of more than 4096 bytes.
-constexpr qsizetype longestCookie = 3800;
+constexpr qsizetype maxCookieLength = 3800;
 const QString loggedIn = QStringLiteral("ok");
 const QString showsCode = QStringLiteral("code");
 const QString loggedOut = QStringLiteral("logged_out");
@@ -122,14 +122,14 @@ void setCookie(Response &response, const QByteArray &name, const QByteArray &val
 
 } // namespace
 
-void ProviderLoginHandler::requireProvider() const
+void OidcHandler::requireProvider() const
 {
     if (!m_logins.isOn())
         throw http::Refusal({.code = ErrorCode::NotFound,
                              .message = u"This server has no login with an identity provider."_s});
 }
 
-Response ProviderLoginHandler::methods(const Request &) const
+Response OidcHandler::methods(const Request &) const
 {
     codec::JsonWriter json;
     json.beginObject().field(u"password", m_offer.hasPasswords);
@@ -140,7 +140,7 @@ Response ProviderLoginHandler::methods(const Request &) const
     return Response::json(json.take());
 }
 
-Response ProviderLoginHandler::start(const Request &request) const
+Response OidcHandler::start(const Request &request) const
 {
     requireProvider();
     const QByteArray browser = cookieIn(request, browserCookie).toLatin1();
@@ -151,7 +151,7 @@ Response ProviderLoginHandler::start(const Request &request) const
     return redirect(request, m_logins.begin(request.call, program, browser));
 }
 
-Response ProviderLoginHandler::callback(const Request &request) const
+Response OidcHandler::callback(const Request &request) const
 {
     requireProvider();
     const auto text = [&](QStringView name) { return request.queryText(name).value_or(QString()); };
@@ -165,7 +165,7 @@ Response ProviderLoginHandler::callback(const Request &request) const
     Response response = redirect(request, step);
     if (!step.idToken.isEmpty()) {
         // Otherwise, the token of the person before would stay.
-        const bool fits = step.idToken.size() <= longestCookie;
+        const bool fits = step.idToken.size() <= maxCookieLength;
         setCookie(response, personCookie, fits ? step.idToken : QByteArray(),
                   fits ? personCookieSeconds : 0,
                   QUrl(m_offer.publicUrl + QString::fromLatin1(routes::oidcEndSession)));
@@ -173,8 +173,7 @@ Response ProviderLoginHandler::callback(const Request &request) const
     return response;
 }
 
-Response ProviderLoginHandler::redirect(const Request &request,
-                                        const services::LoginStep &step) const
+Response OidcHandler::redirect(const Request &request, const services::LoginStep &step) const
 {
     if (!step.provider.isEmpty()) {
         Response response = redirectTo(step.provider.toString(QUrl::FullyEncoded));
@@ -196,8 +195,8 @@ Response ProviderLoginHandler::redirect(const Request &request,
     return redirectTo(u"http://127.0.0.1:%1/"_s.arg(*step.program->port), outcomeOf(request, step));
 }
 
-Response ProviderLoginHandler::redirectToResult(const Request &request,
-                                                const services::LoginStep &step) const
+Response OidcHandler::redirectToResult(const Request &request,
+                                       const services::LoginStep &step) const
 {
     const QString page = m_offer.publicUrl + QString::fromLatin1(routes::oidcResult);
     if (step.fault)
@@ -210,7 +209,7 @@ Response ProviderLoginHandler::redirectToResult(const Request &request,
     return response;
 }
 
-Response ProviderLoginHandler::result(const Request &request) const
+Response OidcHandler::result(const Request &request) const
 {
     const QString outcome = request.queryText(names::outcome).value_or(QString());
     if (const auto fault = domain::loginFaultFrom(outcome)) {
@@ -244,18 +243,18 @@ Response ProviderLoginHandler::result(const Request &request) const
          .code = code});
 }
 
-Response ProviderLoginHandler::token(const Request &request) const
+Response OidcHandler::token(const Request &request) const
 {
     return loginAnswer(open(request));
 }
 
-Response ProviderLoginHandler::browserLogin(const Request &request) const
+Response OidcHandler::browserLogin(const Request &request) const
 {
     requireOwnPage(m_offer.cookie, request);
     return cookieAnswer(m_offer.cookie, request, open(request));
 }
 
-services::OpenedSession ProviderLoginHandler::open(const Request &request) const
+services::OpenedSession OidcHandler::open(const Request &request) const
 {
     const auto body = orRefuse(request.jsonObject());
     codec::ObjectReader reader(body.root());
@@ -277,7 +276,7 @@ services::OpenedSession ProviderLoginHandler::open(const Request &request) const
     return orRefuse(std::move(session));
 }
 
-Response ProviderLoginHandler::prove(const Request &request) const
+Response OidcHandler::prove(const Request &request) const
 {
     const auto body = orRefuse(request.jsonObject());
     codec::ObjectReader reader(body.root());
@@ -298,7 +297,7 @@ Response ProviderLoginHandler::prove(const Request &request) const
     return Response::noContent();
 }
 
-Response ProviderLoginHandler::logout(const Request &request) const
+Response OidcHandler::logout(const Request &request) const
 {
     requireProvider();
     const QUrlQuery form(QString::fromUtf8(request.body));
@@ -308,7 +307,7 @@ Response ProviderLoginHandler::logout(const Request &request) const
     return {.status = 200, .contentType = {}};
 }
 
-Response ProviderLoginHandler::endSession(const Request &request) const
+Response OidcHandler::endSession(const Request &request) const
 {
     requireProvider();
     const QUrl page =

@@ -20,13 +20,12 @@ struct LoginOffer
     http::SessionCookie cookie = {};
 };
 
-class ProviderLoginHandler
+class OidcHandler
 {
 public:
     /// The references must outlive this object.
-    ProviderLoginHandler(const services::ProviderLogin &logins,
-                         const services::ProviderLogout &logouts,
-                         const services::SessionService &sessions, LoginOffer offer)
+    OidcHandler(const services::OidcLogin &logins, const services::OidcLogout &logouts,
+                const services::SessionService &sessions, LoginOffer offer)
         : m_logins(logins), m_logouts(logouts), m_sessions(sessions), m_offer(std::move(offer))
     {}
 
@@ -48,8 +47,8 @@ private:
     [[nodiscard]] http::Response redirectToResult(const http::Request &request,
                                                   const services::LoginStep &step) const;
 
-    const services::ProviderLogin &m_logins;
-    const services::ProviderLogout &m_logouts;
+    const services::OidcLogin &m_logins;
+    const services::OidcLogout &m_logouts;
     const services::SessionService &m_sessions;
     LoginOffer m_offer;
 };

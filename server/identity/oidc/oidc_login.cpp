@@ -31,7 +31,7 @@ constexpr int loginSeconds = 600;
 constexpr int codeSeconds = 60;
 /// Time for a person to type the code, or the password of the account that is linked.
 constexpr int typedCodeSeconds = 300;
-constexpr int mostProviderCalls = 3;
+constexpr int maxProviderCalls = 3;
 
 /// Writes why a login failed, for administrators.
 void logLoginFault(const domain::CallContext &call, const QString &reason)
@@ -68,18 +68,18 @@ core::Failure expiredCode()
 
 } // namespace
 
-ProviderLogin::ProviderLogin(const ProviderLoginParts &parts, ProviderLoginRules rules)
+OidcLogin::OidcLogin(const OidcLoginParts &parts, OidcLoginRules rules)
     : m_parts(parts), m_rules(std::move(rules)), m_accounts(m_rules.accounts),
-      m_places(mostProviderCalls, mostProviderCalls)
+      m_places(maxProviderCalls, maxProviderCalls)
 {}
 
-QByteArray ProviderLogin::randomText() const
+QByteArray OidcLogin::randomText() const
 {
     return core::toBase64Url(core::viewOf(m_parts.random.bytes(stateBytes)));
 }
 
-LoginStep ProviderLogin::begin(const domain::CallContext &call, const AskingProgram &program,
-                               const QByteArray &browser) const
+LoginStep OidcLogin::begin(const domain::CallContext &call, const AskingProgram &program,
+                           const QByteArray &browser) const
 {
     if (!m_parts.throttle.admit(call))
         return {.fault = LoginFault::Busy, .program = program};
@@ -114,7 +114,7 @@ LoginStep ProviderLogin::begin(const domain::CallContext &call, const AskingProg
     return {.provider = page, .program = program, .browser = secret};
 }
 
-LoginStep ProviderLogin::finish(const domain::CallContext &call, const ProviderAnswer &answer) const
+LoginStep OidcLogin::finish(const domain::CallContext &call, const ProviderResponse &answer) const
 {
     using Asked = std::optional<storage::BegunLogin>;
     const auto asked =
@@ -165,8 +165,8 @@ LoginStep ProviderLogin::finish(const domain::CallContext &call, const ProviderA
 }
 
 /// Exchanges the provider's code and checks everything that the provider says.
-Result<ProviderLogin::Identified> ProviderLogin::identify(const domain::CallContext &call,
-                                                          const ProviderAnswer &answer) const
+Result<OidcLogin::Identified> OidcLogin::identify(const domain::CallContext &call,
+                                                  const ProviderResponse &answer) const
 {
     const auto secrets = m_parts.fingerprints.ofProviderLogin(answer.state.toUtf8());
     auto tokens = m_parts.provider.exchange(
@@ -206,8 +206,8 @@ Result<ProviderLogin::Identified> ProviderLogin::identify(const domain::CallCont
 }
 
 /// Some providers tell only the subject in the ID token.
-Result<bool> ProviderLogin::addUserInfo(const domain::CallContext &call, QJsonObject &claims,
-                                        const core::SecretBytes &accessToken) const
+Result<bool> OidcLogin::addUserInfo(const domain::CallContext &call, QJsonObject &claims,
+                                    const core::SecretBytes &accessToken) const
 {
     const bool isKnown = claims.contains("email"_L1) && claims.contains(m_rules.externalIdClaim);
     if (isKnown && claims.contains(m_rules.groupsClaim))
@@ -230,10 +230,10 @@ Result<bool> ProviderLogin::addUserInfo(const domain::CallContext &call, QJsonOb
     return true;
 }
 
-std::optional<LoginFault> ProviderLogin::admit(const domain::CallContext &call,
-                                               const Identified &identified,
-                                               const AskingProgram &program,
-                                               const QByteArray &code) const
+std::optional<LoginFault> OidcLogin::admit(const domain::CallContext &call,
+                                           const Identified &identified,
+                                           const AskingProgram &program,
+                                           const QByteArray &code) const
 {
     const ExternalPerson &person = identified.person;
     const core::SecretBytes &refreshToken = identified.tokens.refreshToken;
@@ -283,9 +283,9 @@ std::optional<LoginFault> ProviderLogin::admit(const domain::CallContext &call,
     return fault;
 }
 
-Result<ProvenPerson> ProviderLogin::prove(const domain::CallContext &call, const QByteArray &code,
-                                          const QByteArray &verifier,
-                                          const std::optional<core::SecretBytes> &password) const
+Result<ProvenPerson> OidcLogin::prove(const domain::CallContext &call, const QByteArray &code,
+                                      const QByteArray &verifier,
+                                      const std::optional<core::SecretBytes> &password) const
 {
     const QByteArray codeHash = crypto::sha256(code);
     const auto found = m_parts.unitOfWork
@@ -321,8 +321,8 @@ Result<ProvenPerson> ProviderLogin::prove(const domain::CallContext &call, const
     return ProvenPerson{.user = std::move(user), .providerSession = found->providerSession};
 }
 
-Result<void> ProviderLogin::link(const domain::CallContext &call, const storage::LoginCode &code,
-                                 const core::SecretBytes &password) const
+Result<void> OidcLogin::link(const domain::CallContext &call, const storage::LoginCode &code,
+                             const core::SecretBytes &password) const
 {
     const auto user = m_parts.unitOfWork.read(
         [&](Transaction &tx) -> Result<std::optional<storage::UserWithPassword>> {
@@ -353,16 +353,16 @@ Result<void> ProviderLogin::link(const domain::CallContext &call, const storage:
     return linked ? Result<void>() : Result<void>(failure(linked));
 }
 
-std::optional<LastAdmin> ProviderLogin::lastAdminFor(Transaction &tx) const
+std::optional<LastAdmin> OidcLogin::lastAdminFor(Transaction &tx) const
 {
     if (!m_groupRoles.areUsed(tx) && !m_accounts.followScim(tx))
         return std::nullopt;
     return std::optional<LastAdmin>(std::in_place, tx);
 }
 
-std::vector<AuditEvent> ProviderLogin::followGroups(Transaction &tx, const QUuid &userId,
-                                                    const std::optional<QStringList> &groups,
-                                                    const std::optional<LastAdmin> &lastAdmin) const
+std::vector<AuditEvent> OidcLogin::followGroups(Transaction &tx, const QUuid &userId,
+                                                const std::optional<QStringList> &groups,
+                                                const std::optional<LastAdmin> &lastAdmin) const
 {
     if (groups)
         m_groupRoles.remember(tx, m_parts.provider.settings().issuer, userId, *groups);

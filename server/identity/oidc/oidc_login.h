@@ -21,7 +21,7 @@
 
 namespace sb::services {
 
-struct ProviderLoginRules
+struct OidcLoginRules
 {
     /// Address of this server's callback route, as registered at the provider.
     QString callbackUrl = {};
@@ -34,8 +34,8 @@ struct ProviderLoginRules
     AccountRules accounts = {};
 };
 
-/// Dependencies of ProviderLogin. All must outlive it.
-struct ProviderLoginParts
+/// Dependencies of OidcLogin. All must outlive it.
+struct OidcLoginParts
 {
     const UnitOfWork &unitOfWork;
     const FingerprintKey &fingerprints;
@@ -47,7 +47,7 @@ struct ProviderLoginParts
 };
 
 /// The provider's answer, from the query of the callback.
-struct ProviderAnswer
+struct ProviderResponse
 {
     QString state = {};
     QString code = {};
@@ -84,10 +84,10 @@ struct ProvenPerson
     QString providerSession = {};
 };
 
-class ProviderLogin
+class OidcLogin
 {
 public:
-    ProviderLogin(const ProviderLoginParts &parts, ProviderLoginRules rules);
+    OidcLogin(const OidcLoginParts &parts, OidcLoginRules rules);
 
     /// Whether an identity provider is configured.
     [[nodiscard]] bool isOn() const { return !m_parts.provider.settings().issuer.isEmpty(); }
@@ -99,7 +99,7 @@ public:
                                   const QByteArray &browser) const;
     /// Checks the provider's answer, and finds or creates the account.
     [[nodiscard]] LoginStep finish(const domain::CallContext &call,
-                                   const ProviderAnswer &answer) const;
+                                   const ProviderResponse &answer) const;
     /// Proves a user for SessionService::open. Returns InvalidCredentials for an unknown, expired
     /// or used code and for a wrong verifier.
     ///
@@ -118,7 +118,7 @@ private:
     };
 
     [[nodiscard]] core::Result<Identified> identify(const domain::CallContext &call,
-                                                    const ProviderAnswer &answer) const;
+                                                    const ProviderResponse &answer) const;
     /// Returns whether the provider has told everything.
     [[nodiscard]] core::Result<bool> addUserInfo(const domain::CallContext &call,
                                                  QJsonObject &claims,
@@ -140,13 +140,13 @@ private:
                  const std::optional<LastAdmin> &lastAdmin) const;
     [[nodiscard]] QByteArray randomText() const;
 
-    ProviderLoginParts m_parts;
-    ProviderLoginRules m_rules;
+    OidcLoginParts m_parts;
+    OidcLoginRules m_rules;
     ExternalAccounts m_accounts;
     GroupRoles m_groupRoles;
     /// Calls to the provider at the same time. A slow provider must not occupy all worker threads.
-    Places m_places;
-    storage::ProviderLoginRepository m_logins;
+    ConcurrencyLimit m_places;
+    storage::OidcLoginRepository m_logins;
     storage::UserRepository m_users;
     storage::UserIdentityRepository m_identities;
 };

@@ -7,8 +7,8 @@ namespace sb::storage {
 using namespace Qt::StringLiterals;
 using domain::AskingProgram;
 
-void ProviderLoginRepository::begin(Transaction &tx, const QByteArray &stateHash,
-                                    const BegunLogin &login, int lifetimeSeconds) const
+void OidcLoginRepository::begin(Transaction &tx, const QByteArray &stateHash,
+                                const BegunLogin &login, int lifetimeSeconds) const
 {
     // Each new login removes some that nobody has finished, so the table stays small.
     static const QString forgetLogins = uR"(
@@ -26,8 +26,8 @@ void ProviderLoginRepository::begin(Transaction &tx, const QByteArray &stateHash
                              program.returnTo, lifetimeSeconds});
 }
 
-std::optional<BegunLogin> ProviderLoginRepository::take(Transaction &tx,
-                                                        const QByteArray &stateHash) const
+std::optional<BegunLogin> OidcLoginRepository::take(Transaction &tx,
+                                                    const QByteArray &stateHash) const
 {
     static const QString takeLogin = uR"(
         DELETE FROM provider_logins WHERE state_hash = ? AND expires_at > now()
@@ -48,8 +48,8 @@ std::optional<BegunLogin> ProviderLoginRepository::take(Transaction &tx,
     return BegunLogin{.program = std::move(program), .browserHash = row->bytes("browser_hash"_L1)};
 }
 
-void ProviderLoginRepository::insertCode(Transaction &tx, const QByteArray &codeHash,
-                                         const LoginCode &code, int lifetimeSeconds) const
+void OidcLoginRepository::insertCode(Transaction &tx, const QByteArray &codeHash,
+                                     const LoginCode &code, int lifetimeSeconds) const
 {
     static const QString forgetCodes = uR"(
         DELETE FROM login_codes WHERE ctid IN (
@@ -66,8 +66,8 @@ void ProviderLoginRepository::insertCode(Transaction &tx, const QByteArray &code
                 groups, code.externalId, code.providerSession, code.refreshToken, lifetimeSeconds});
 }
 
-std::optional<LoginCode> ProviderLoginRepository::findCode(Transaction &tx,
-                                                           const QByteArray &codeHash) const
+std::optional<LoginCode> OidcLoginRepository::findCode(Transaction &tx,
+                                                       const QByteArray &codeHash) const
 {
     static const QString findLoginCode = uR"(
         SELECT challenge, user_id, issuer, subject, proven_at, groups, external_id, provider_session,
@@ -90,7 +90,7 @@ std::optional<LoginCode> ProviderLoginRepository::findCode(Transaction &tx,
     return code;
 }
 
-bool ProviderLoginRepository::useCode(Transaction &tx, const QByteArray &codeHash) const
+bool OidcLoginRepository::useCode(Transaction &tx, const QByteArray &codeHash) const
 {
     static const QString useLoginCode =
         u"DELETE FROM login_codes WHERE code_hash = ? AND expires_at > now()"_s;

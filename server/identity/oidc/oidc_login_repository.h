@@ -40,7 +40,7 @@ struct BegunLogin
     QByteArray browserHash = {};
 };
 
-class ProviderLoginRepository
+class OidcLoginRepository
 {
 public:
     void begin(Transaction &tx, const QByteArray &stateHash, const BegunLogin &login,

@@ -28,8 +28,7 @@ core::Failure refusedLogout(const domain::CallContext &call, const core::Error &
 
 } // namespace
 
-Result<void> ProviderLogout::end(const domain::CallContext &call,
-                                 const core::SecretBytes &token) const
+Result<void> OidcLogout::end(const domain::CallContext &call, const core::SecretBytes &token) const
 {
     const oidc::ClientSettings &client = m_provider.settings();
     const auto claims = signedClaims(m_provider, token);
@@ -57,8 +56,8 @@ Result<void> ProviderLogout::end(const domain::CallContext &call,
 }
 
 /// Returns the user of each session that has ended. It is always the same one.
-std::vector<QUuid> ProviderLogout::endSessions(storage::Transaction &tx,
-                                               const domain::LoggedOut &out) const
+std::vector<QUuid> OidcLogout::endSessions(storage::Transaction &tx,
+                                           const domain::LoggedOut &out) const
 {
     const auto userId = out.subject.isEmpty()
                             ? std::nullopt
@@ -74,7 +73,7 @@ std::vector<QUuid> ProviderLogout::endSessions(storage::Transaction &tx,
                               *userId);
 }
 
-QUrl ProviderLogout::page(const domain::CallContext &call, const QString &idToken) const
+QUrl OidcLogout::page(const domain::CallContext &call, const QString &idToken) const
 {
     const auto metadata = m_provider.metadata();
     if (!metadata) {

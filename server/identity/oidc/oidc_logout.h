@@ -11,12 +11,12 @@
 
 namespace sb::services {
 
-class ProviderLogout
+class OidcLogout
 {
 public:
     /// The references must outlive this object.
-    ProviderLogout(const UnitOfWork &unitOfWork, const oidc::Provider &provider,
-                   const core::Clock &clock)
+    OidcLogout(const UnitOfWork &unitOfWork, const oidc::Provider &provider,
+               const core::Clock &clock)
         : m_unitOfWork(unitOfWork), m_provider(provider), m_clock(clock)
     {}
 

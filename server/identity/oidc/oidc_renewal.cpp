@@ -11,7 +11,7 @@ using core::Result;
 using storage::RefreshToken;
 using storage::Transaction;
 
-int ProviderRenewal::renewDue(const domain::CallContext &system, int most) const
+int OidcRenewal::renewDue(const domain::CallContext &system, int most) const
 {
     using Due = std::optional<RefreshToken>;
     for (int done = 0; done < most; ++done) {
@@ -39,7 +39,7 @@ int ProviderRenewal::renewDue(const domain::CallContext &system, int most) const
     return most;
 }
 
-Result<QByteArray> ProviderRenewal::renewed(const RefreshToken &token) const
+Result<QByteArray> OidcRenewal::renewed(const RefreshToken &token) const
 {
     const auto old = m_fingerprints.openRefreshToken(token.userId, token.sealed);
     // Without a usable token, the person could stay for ever.
@@ -51,8 +51,8 @@ Result<QByteArray> ProviderRenewal::renewed(const RefreshToken &token) const
     return next->isEmpty() ? QByteArray() : m_fingerprints.sealRefreshToken(token.userId, *next);
 }
 
-void ProviderRenewal::end(const domain::CallContext &system, const RefreshToken &token,
-                          const QString &reason) const
+void OidcRenewal::end(const domain::CallContext &system, const RefreshToken &token,
+                      const QString &reason) const
 {
     (void)m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
         // The session may have ended meanwhile.

@@ -12,12 +12,12 @@
 
 namespace sb::services {
 
-class ProviderRenewal
+class OidcRenewal
 {
 public:
     /// The references must outlive this object. Each session is checked once in `pause`.
-    ProviderRenewal(const UnitOfWork &unitOfWork, const FingerprintKey &fingerprints,
-                    const oidc::Provider &provider, std::chrono::seconds pause)
+    OidcRenewal(const UnitOfWork &unitOfWork, const FingerprintKey &fingerprints,
+                const oidc::Provider &provider, std::chrono::seconds pause)
         : m_unitOfWork(unitOfWork), m_fingerprints(fingerprints), m_provider(provider),
           m_pause(pause)
     {}

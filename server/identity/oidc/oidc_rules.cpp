@@ -75,17 +75,17 @@ bool isBase64Url(QStringView text)
 
 bool isPageAddress(const QString &address)
 {
-    constexpr qsizetype longestAddress = 4000;
+    constexpr qsizetype maxAddressLength = 4000;
     static const QRegularExpression page(
         uR"(\A/(?:login|new|requests/[0-9A-Fa-f-]{36})?(?:\?[A-Za-z0-9%&=+*._~-]*)?\z)"_s);
-    return address.size() <= longestAddress && page.match(address).hasMatch();
+    return address.size() <= maxAddressLength && page.match(address).hasMatch();
 }
 
 Result<void> checkProgram(const AskingProgram &program)
 {
     constexpr qsizetype challengeSize = 43;
-    constexpr qsizetype longestState = 128;
-    constexpr qsizetype longestProgramName = 100;
+    constexpr qsizetype maxStateLength = 128;
+    constexpr qsizetype maxProgramNameLength = 100;
     constexpr int lastPort = 65'535;
     if (program.challenge.size() != challengeSize || !isBase64Url(program.challenge))
         return failure(ErrorCode::InvalidValue, u"must be the SHA-256 of a verifier in base64url"_s,
@@ -96,12 +96,12 @@ Result<void> checkProgram(const AskingProgram &program)
         return failure(ErrorCode::InvalidValue,
                        u"must be the path of a page of this server, and excludes a port"_s,
                        u"return_to"_s);
-    if (program.state.size() > longestState || !isBase64Url(program.state))
+    if (program.state.size() > maxStateLength || !isBase64Url(program.state))
         return failure(ErrorCode::InvalidValue,
                        u"must have at most 128 characters of the base64url alphabet"_s, u"state"_s);
     for (const auto &[name, value] :
          {std::pair(u"program"_s, program.name), std::pair(u"host"_s, program.host)}) {
-        if (value.size() > longestProgramName || containsControlCharacter(value))
+        if (value.size() > maxProgramNameLength || containsControlCharacter(value))
             return failure(ErrorCode::InvalidValue,
                            u"must have at most 100 characters, without control characters"_s, name);
     }

@@ -10,7 +10,7 @@ using http::Response;
 
 Response UserIdentityHandler::get(const Request &request) const
 {
-    return answerWith(orRefuse(m_identities.get(idOf(request))));
+    return respondWith(orRefuse(m_identities.get(idOf(request))));
 }
 
 Response UserIdentityHandler::link(const Request &request) const

@@ -23,7 +23,7 @@ using storage::Transaction;
 
 namespace {
 
-bool seesAll(const domain::Identity &viewer)
+bool seesAll(const domain::Caller &viewer)
 {
     return viewer.holdsGlobally(model::permissions::userRoleEdit) ||
            viewer.holdsGlobally(model::permissions::userEdit) ||

@@ -18,12 +18,12 @@ core::Result<api::Scope> grantedScope(const api::Scope &wanted)
     auto scope = domain::checkScope(wanted, u"/scope"_s);
     if (!scope)
         return failure(scope);
-    if (auto faults = domain::faultsOfSight(*scope, {}, u"/scope"_s); !faults.empty())
+    if (auto faults = domain::validateVisibleScope(*scope, {}, u"/scope"_s); !faults.empty())
         return failure(core::Error{.code = ErrorCode::InvalidValue, .details = std::move(faults)});
     return std::move(*scope);
 }
 
-core::Result<api::Role> grantedRole(storage::Transaction &tx, const domain::Identity &actor,
+core::Result<api::Role> grantedRole(storage::Transaction &tx, const domain::Caller &actor,
                                     const QUuid &roleId, const api::Scope &scope,
                                     const std::optional<core::Timestamp> &endsAt)
 {

@@ -14,7 +14,7 @@ namespace sb::services {
 /// exist, and Escalation if `actor` does not hold all its permissions and user_role.edit until
 /// `endsAt`, or for ever without it. An emergency role counts as secret.approve.
 [[nodiscard]] core::Result<api::Role>
-grantedRole(storage::Transaction &tx, const domain::Identity &actor, const QUuid &roleId,
+grantedRole(storage::Transaction &tx, const domain::Caller &actor, const QUuid &roleId,
             const api::Scope &scope, const std::optional<core::Timestamp> &endsAt = {});
 
 } // namespace sb::services

@@ -131,7 +131,7 @@ bool RoleAdmin::isGranted(Transaction &tx, const QUuid &id) const
     return !m_grants.listOfRole(tx, id).empty() || !m_groupRoles.listOfRole(tx, id).empty();
 }
 
-Result<void> RoleAdmin::checkTaking(Transaction &tx, const domain::Identity &actor, const QUuid &id,
+Result<void> RoleAdmin::checkTaking(Transaction &tx, const domain::Caller &actor, const QUuid &id,
                                     const QStringList &removed) const
 {
     return isGranted(tx, id) ? domain::checkMayWeaken(actor, removed) : Result<void>();

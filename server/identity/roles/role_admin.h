@@ -39,7 +39,7 @@ private:
     /// Returns Escalation if the role has users and the caller may not take these permissions from
     /// them (domain::checkMayWeaken).
     [[nodiscard]] core::Result<void> checkTaking(storage::Transaction &tx,
-                                                 const domain::Identity &actor, const QUuid &id,
+                                                 const domain::Caller &actor, const QUuid &id,
                                                  const QStringList &removed) const;
     /// Returns LastAdmin if no role has one of the removed permissions any more.
     [[nodiscard]] core::Result<void> checkNoneLost(storage::Transaction &tx,

@@ -10,17 +10,17 @@ using http::Response;
 
 Response RoleHandler::create(const Request &request) const
 {
-    return answerWith(orRefuse(m_roles.add(request.call, newObjectFrom<api::Role>(request))), 201);
+    return respondWith(orRefuse(m_roles.add(request.call, newObjectFrom<api::Role>(request))), 201);
 }
 
 Response RoleHandler::list(const Request &request) const
 {
-    return answerWithPage(request, orRefuse(m_roles.list(orRefuse(pageRequestOf(request)))));
+    return respondWithPage(request, orRefuse(m_roles.list(orRefuse(pageRequestOf(request)))));
 }
 
 Response RoleHandler::get(const Request &request) const
 {
-    return answerWith(orRefuse(m_roles.get(idOf(request))));
+    return respondWith(orRefuse(m_roles.get(idOf(request))));
 }
 
 Response RoleHandler::setPermissions(const Request &request) const

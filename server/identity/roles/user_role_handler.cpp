@@ -24,13 +24,13 @@ api::UserRole grantFrom(const Request &request)
 
 Response UserRoleHandler::create(const Request &request) const
 {
-    return answerWith(orRefuse(m_grants.add(request.call, grantFrom(request))), 201);
+    return respondWith(orRefuse(m_grants.add(request.call, grantFrom(request))), 201);
 }
 
 Response UserRoleHandler::listOf(const Request &request, const std::optional<QUuid> &userId) const
 {
     const auto page = orRefuse(pageRequestOf(request));
-    return answerWithPage(request, orRefuse(m_grants.list(request.call, userId, page)));
+    return respondWithPage(request, orRefuse(m_grants.list(request.call, userId, page)));
 }
 
 Response UserRoleHandler::list(const Request &request) const

@@ -25,7 +25,7 @@ const QString whatGains = uR"(
                        OR starts_with(t.secret_ref_prefix, held.scope ->> 'secret_ref_prefix'), true))
     ORDER BY held.holder, r.name, p.name, environment)"_s;
 
-void append(std::vector<ReachGain> &gains, const std::vector<Row> &rows, bool isGroup)
+void append(std::vector<WidenedGrants> &gains, const std::vector<Row> &rows, bool isGroup)
 {
     for (const Row &row : rows)
         gains.push_back({.holder = row.text("holder"_L1),
@@ -37,7 +37,7 @@ void append(std::vector<ReachGain> &gains, const std::vector<Row> &rows, bool is
 
 } // namespace
 
-std::vector<ReachGain> listReachGains(Transaction &tx)
+std::vector<WidenedGrants> listReachGains(Transaction &tx)
 {
     static const QString lookAround = uR"(
         SELECT to_regclass('group_roles') IS NOT NULL AS has_groups,
@@ -56,7 +56,7 @@ std::vector<ReachGain> listReachGains(Transaction &tx)
         u"WITH held AS (SELECT group_name AS holder, role_id, scope FROM group_roles)"_s +
         whatGains;
 
-    std::vector<ReachGain> gains;
+    std::vector<WidenedGrants> gains;
     const Row around = tx.queryRow(lookAround).value();
     if (!around.flag("is_before"_L1))
         return gains;

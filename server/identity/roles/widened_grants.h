@@ -10,7 +10,7 @@
 
 namespace sb::storage {
 
-struct ReachGain
+struct WidenedGrants
 {
     /// An e-mail address, or the name of a group of the identity provider.
     QString holder = {};
@@ -24,6 +24,6 @@ struct ReachGain
 
 /// Lists the grants, ordered by holder. The list is empty in a database that has the migration, and
 /// for a role that may not migrate. Reads only what the first version had, too.
-[[nodiscard]] std::vector<ReachGain> listReachGains(Transaction &tx);
+[[nodiscard]] std::vector<WidenedGrants> listReachGains(Transaction &tx);
 
 } // namespace sb::storage

@@ -86,7 +86,7 @@ QJsonObject scimServiceConfig()
         {u"patch"_s, supported(true)},
         {u"bulk"_s,
          QJsonObject{{u"supported"_s, false}, {u"maxOperations"_s, 0}, {u"maxPayloadSize"_s, 0}}},
-        {u"filter"_s, QJsonObject{{u"supported"_s, true}, {u"maxResults"_s, longestScimPage}}},
+        {u"filter"_s, QJsonObject{{u"supported"_s, true}, {u"maxResults"_s, maxScimPageSize}}},
         {u"changePassword"_s, supported(false)},
         {u"sort"_s, supported(false)},
         {u"etag"_s, supported(false)},

@@ -7,7 +7,7 @@
 namespace sb::handlers {
 
 /// Largest number of results in one answer.
-inline constexpr int longestScimPage = 200;
+inline constexpr int maxScimPageSize = 200;
 
 [[nodiscard]] QJsonObject scimServiceConfig();
 [[nodiscard]] QJsonArray scimResourceTypes();

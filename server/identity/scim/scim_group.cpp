@@ -16,13 +16,13 @@ using core::Result;
 namespace {
 
 /// The longest name that a group role can have.
-constexpr qsizetype longestGroupName = 500;
+constexpr qsizetype maxGroupNameLength = 500;
 
 Result<void> setGroupText(QString &member, const QString &name, const ScimOperation &operation)
 {
     const QString text = operation.value.toString();
     if (operation.action == ScimAction::Remove || text.trimmed().isEmpty() ||
-        text.size() > longestGroupName || containsControlCharacter(text))
+        text.size() > maxGroupNameLength || containsControlCharacter(text))
         return failure(
             ErrorCode::InvalidField,
             u"%1 must have 1 to 500 characters, without control characters."_s.arg(name));

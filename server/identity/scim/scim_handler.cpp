@@ -56,7 +56,7 @@ storage::ScimSlice sliceOf(const Request &request)
 {
     const qint64 count = numberIn(request, u"count"_s, 0, usualScimPage);
     return {.offset = numberIn(request, u"startIndex"_s, 1, 1) - 1,
-            .limit = static_cast<int>(std::min<qint64>(count, longestScimPage))};
+            .limit = static_cast<int>(std::min<qint64>(count, maxScimPageSize))};
 }
 
 std::optional<domain::ScimFilter> filterOf(const Request &request)

@@ -16,13 +16,13 @@ using core::Result;
 namespace {
 
 /// Each operation of a group needs the database, while all logins wait.
-constexpr qsizetype mostOperations = 1000;
+constexpr qsizetype maxOperations = 1000;
 
 /// Returns nothing for a long text, because the patterns would take much time.
 QString unlessLong(QStringView text)
 {
-    constexpr qsizetype longestPath = 1000;
-    return text.size() > longestPath ? QString() : text.toString();
+    constexpr qsizetype maxPathLength = 1000;
+    return text.size() > maxPathLength ? QString() : text.toString();
 }
 
 core::Failure malformedPath(QStringView text)
@@ -149,7 +149,7 @@ Result<std::vector<ScimOperation>> scimOperationsFrom(const QJsonObject &body)
     const QJsonValue operations = scimMember(body, u"Operations");
     if (!operations.isArray())
         return failure(ErrorCode::InvalidField, u"The body needs a list “Operations”."_s);
-    if (operations.toArray().size() > mostOperations)
+    if (operations.toArray().size() > maxOperations)
         return failure(ErrorCode::InvalidField,
                        u"The body has more than 1,000 operations. One operation can add or remove "
                        "many members."_s);

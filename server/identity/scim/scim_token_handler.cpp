@@ -17,7 +17,7 @@ Response ScimTokenHandler::create(const Request &request) const
 
 Response ScimTokenHandler::list(const Request &request) const
 {
-    return answerWithPage(request, orRefuse(m_tokens.list(orRefuse(pageRequestOf(request)))));
+    return respondWithPage(request, orRefuse(m_tokens.list(orRefuse(pageRequestOf(request)))));
 }
 
 Response ScimTokenHandler::revoke(const Request &request) const

@@ -74,8 +74,8 @@ Result<void> ScimTokens::revoke(const domain::CallContext &call, const QUuid &id
     return revoked ? Result<void>() : Result<void>(failure(revoked));
 }
 
-Result<domain::Identity> ScimTokens::identify(const domain::CallContext &call,
-                                              const QByteArray &credential) const
+Result<domain::Caller> ScimTokens::identify(const domain::CallContext &call,
+                                            const QByteArray &credential) const
 {
     if (!crypto::isScimToken(credential))
         return unknownScimToken();
@@ -100,7 +100,7 @@ Result<domain::Identity> ScimTokens::identify(const domain::CallContext &call,
         if (!written)
             return failure(written);
     }
-    return domain::Identity{.kind = domain::IdentityKind::Scim, .id = token.id, .name = token.name};
+    return domain::Caller{.kind = domain::IdentityKind::Scim, .id = token.id, .name = token.name};
 }
 
 Result<void> checkScimCaller(Transaction &tx, const domain::CallContext &call)

@@ -39,8 +39,8 @@ public:
 
     /// Returns the identity behind a credential, or the same Unauthenticated error for every
     /// invalid one.
-    [[nodiscard]] core::Result<domain::Identity> identify(const domain::CallContext &call,
-                                                          const QByteArray &credential) const;
+    [[nodiscard]] core::Result<domain::Caller> identify(const domain::CallContext &call,
+                                                        const QByteArray &credential) const;
 
 private:
     const UnitOfWork &m_unitOfWork;

@@ -17,7 +17,7 @@ using core::Result;
 
 namespace {
 
-constexpr qsizetype longestScimText = 500;
+constexpr qsizetype maxScimTextLength = 500;
 
 struct TextAttribute
 {
@@ -52,7 +52,7 @@ Result<void> setText(ScimUser &user, const TextAttribute &attribute, const ScimO
     const QString text = isRemoved ? QString() : operation.value.toString().trimmed();
     if (text.isEmpty() && !attribute.mayBeEmpty)
         return wrongValue(attribute.name, u"must not be empty");
-    if (text.size() > longestScimText || containsControlCharacter(text))
+    if (text.size() > maxScimTextLength || containsControlCharacter(text))
         return wrongValue(attribute.name,
                           u"must have at most 500 characters, without control characters");
     user.*attribute.member = text;

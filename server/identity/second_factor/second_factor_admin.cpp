@@ -24,7 +24,7 @@ namespace {
 using Tokens = std::vector<api::ApiToken>;
 
 /// So that programs can show their names in a sentence.
-constexpr int mostTokens = 20;
+constexpr int maxTokens = 20;
 
 core::Failure alreadyEnabled()
 {
@@ -53,7 +53,7 @@ core::Failure notEnabled()
 }
 
 /// Each key has its own count of attempts to confirm it.
-storage::LoginPlace placeOfKey(const FingerprintKey &fingerprints, const domain::Identity &owner,
+storage::LoginPlace placeOfKey(const FingerprintKey &fingerprints, const domain::Caller &owner,
                                const SealedTotpSecret &sealed)
 {
     return {fingerprints.ofLoginSubject(owner.email), u"key:"_s + core::toText(sealed.id)};
@@ -149,7 +149,7 @@ Result<std::int64_t> SecondFactorAdmin::stepOfFirstCode(const domain::CallContex
 std::vector<api::ApiToken> SecondFactorAdmin::liveTokensOf(Transaction &tx,
                                                            const QUuid &userId) const
 {
-    Tokens tokens = m_tokens.listLive(tx, userId, mostTokens);
+    Tokens tokens = m_tokens.listLive(tx, userId, maxTokens);
     for (api::ApiToken &token : tokens) {
         if (token.hasAllPermissions)
             token.permissions = m_grants.permissionsOf(tx, userId);

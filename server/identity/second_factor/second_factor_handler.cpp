@@ -30,7 +30,7 @@ void writeQrCode(codec::JsonWriter &json, const core::SecretBytes &text)
 
 Response SecondFactorHandler::get(const Request &request) const
 {
-    return answerWith(orRefuse(m_factors.get(request.call)));
+    return respondWith(orRefuse(m_factors.get(request.call)));
 }
 
 Response SecondFactorHandler::begin(const Request &request) const

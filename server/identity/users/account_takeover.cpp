@@ -6,7 +6,7 @@
 
 namespace sb::services {
 
-core::Result<void> checkMayTakeOver(storage::Transaction &tx, const domain::Identity &taker,
+core::Result<void> checkMayTakeOver(storage::Transaction &tx, const domain::Caller &taker,
                                     const QUuid &userId)
 {
     return domain::checkMayTakeOver(

@@ -10,7 +10,7 @@ namespace sb::services {
 
 /// Fails with Escalation. Call it after UserRoleRepository::lockChanges, so that the account cannot
 /// gain permissions before the change.
-[[nodiscard]] core::Result<void>
-checkMayTakeOver(storage::Transaction &tx, const domain::Identity &taker, const QUuid &userId);
+[[nodiscard]] core::Result<void> checkMayTakeOver(storage::Transaction &tx,
+                                                  const domain::Caller &taker, const QUuid &userId);
 
 } // namespace sb::services

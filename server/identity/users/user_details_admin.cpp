@@ -61,8 +61,8 @@ bool UserDetailsAdmin::followsProvider(Transaction &tx, const api::User &user) c
 }
 
 Result<void> UserDetailsAdmin::checkNewAddress(Transaction &tx, const domain::CallContext &call,
-                                               const domain::Identity &actor,
-                                               const api::User &before, const QString &email) const
+                                               const domain::Caller &actor, const api::User &before,
+                                               const QString &email) const
 {
     const auto may = before.id == actor.id ? domain::checkFreshLogin(call, ownAddressProofSeconds)
                                            : checkMayTakeOver(tx, actor, before.id);

@@ -30,7 +30,7 @@ private:
                                                             const api::UserEdit &edit) const;
     [[nodiscard]] core::Result<void> checkNewAddress(storage::Transaction &tx,
                                                      const domain::CallContext &call,
-                                                     const domain::Identity &actor,
+                                                     const domain::Caller &actor,
                                                      const api::User &before,
                                                      const QString &email) const;
     [[nodiscard]] bool followsProvider(storage::Transaction &tx, const api::User &user) const;

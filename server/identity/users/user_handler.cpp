@@ -15,12 +15,12 @@ using http::Response;
 namespace {
 
 /// Returns the permissions that open a route for the caller, in alphabetical order.
-QStringList permissionsOf(const domain::Identity &identity)
+QStringList permissionsOf(const domain::Caller &identity)
 {
     std::set<QString> held;
     for (const domain::Grant &grant : identity.grants) {
         for (const QString &permission : grant.permissions) {
-            if (domain::opensGate(identity, permission))
+            if (domain::hasRoutePermission(identity, permission))
                 held.insert(permission);
         }
     }
@@ -31,9 +31,9 @@ QStringList permissionsOf(const domain::Identity &identity)
 
 Response UserHandler::me(const Request &request) const
 {
-    const domain::Identity &caller = request.call.actor;
+    const domain::Caller &caller = request.call.actor;
     const bool isPerson = caller.kind == domain::IdentityKind::Person;
-    return answerWith(
+    return respondWith(
         api::SignedInUser{.id = caller.id,
                           .email = caller.email,
                           .displayName = caller.name,
@@ -50,12 +50,12 @@ Response UserHandler::list(const Request &request) const
 {
     const auto page = orRefuse(pageRequestOf(request));
     const auto email = request.queryText(contract::query_names::email);
-    return answerWithPage(request, orRefuse(m_users.list(page, email)));
+    return respondWithPage(request, orRefuse(m_users.list(page, email)));
 }
 
 Response UserHandler::get(const Request &request) const
 {
-    return answerWith(orRefuse(m_users.get(idOf(request))));
+    return respondWith(orRefuse(m_users.get(idOf(request))));
 }
 
 Response UserHandler::create(const Request &request) const

@@ -6,26 +6,26 @@ using namespace Qt::StringLiterals;
 
 namespace sb::domain {
 
-bool Identity::mayUse(const QString &permission) const
+bool Caller::mayUse(const QString &permission) const
 {
     return !tokenPermissions || tokenPermissions->contains(permission);
 }
 
-bool Identity::holdsGlobally(const QString &permission) const
+bool Caller::holdsGlobally(const QString &permission) const
 {
     return mayUse(permission) && std::any_of(grants.begin(), grants.end(), [&](const Grant &grant) {
                return grant.scope.empty() && grant.permissions.contains(permission);
            });
 }
 
-bool Identity::holdsSomewhere(const QString &permission) const
+bool Caller::holdsSomewhere(const QString &permission) const
 {
     return mayUse(permission) && std::any_of(grants.begin(), grants.end(), [&](const Grant &grant) {
                return grant.permissions.contains(permission);
            });
 }
 
-QString Identity::actor() const
+QString Caller::actor() const
 {
     switch (kind) {
     case IdentityKind::Person:

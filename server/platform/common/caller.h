@@ -23,7 +23,7 @@ using api::Grant;
 /// Scim is an identity provider that manages users.
 enum class IdentityKind { Anonymous, Person, Service, Agent, System, Scim };
 
-struct Identity
+struct Caller
 {
     IdentityKind kind = IdentityKind::Anonymous;
     /// The id of the user, agent or SCIM token. Null for anonymous and system.
@@ -64,7 +64,7 @@ struct Identity
 /// Context of a call. Every service receives it.
 struct CallContext
 {
-    Identity actor = {};
+    Caller actor = {};
     /// When the server began with the call.
     core::Timestamp startedAt = {};
     /// The X-Request-Id of the client, or a generated one.

@@ -10,15 +10,15 @@
 namespace sb::services {
 
 /// A reserved slot. It is released when its last copy is destroyed, on any thread.
-using Place = std::shared_ptr<void>;
+using Slot = std::shared_ptr<void>;
 
-class Places
+class ConcurrencyLimit
 {
 public:
-    Places(int overall, int each) : m_overall(overall), m_each(each) {}
+    ConcurrencyLimit(int overall, int each) : m_overall(overall), m_each(each) {}
 
     /// Returns null when the total limit or the limit of `who` is reached. Safe from any thread.
-    [[nodiscard]] Place take(const QUuid &who = {}) const;
+    [[nodiscard]] Slot take(const QUuid &who = {}) const;
 
     [[nodiscard]] int overall() const { return m_overall; }
 

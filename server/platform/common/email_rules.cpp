@@ -45,7 +45,7 @@ core::Result<QString> checkEmail(QStringView text, const QString &pointer)
     if (!isPlausible(email))
         return core::failure(core::ErrorCode::InvalidValue,
                              u"must be an e-mail address such as ada@example.org"_s, pointer);
-    if (const QString fault = faultOfInvisible(email); !fault.isEmpty())
+    if (const QString fault = validateVisible(email); !fault.isEmpty())
         return core::failure(core::ErrorCode::InvalidValue, fault, pointer);
     return email;
 }

@@ -24,7 +24,7 @@ constexpr qsizetype maxClusterBytes = 253;
 
 constexpr QChar unitSeparator(0x1F);
 
-QString faultOfSegments(const QStringList &segments)
+QString validateSegments(const QStringList &segments)
 {
     for (const QString &segment : segments) {
         if (segment.isEmpty())
@@ -35,7 +35,7 @@ QString faultOfSegments(const QStringList &segments)
     return {};
 }
 
-QString faultOfCharacters(const QString &path, qsizetype maxBytes)
+QString validateCharacters(const QString &path, qsizetype maxBytes)
 {
     if (path.isEmpty())
         return u"must not be empty"_s;
@@ -49,19 +49,19 @@ QString faultOfCharacters(const QString &path, qsizetype maxBytes)
 }
 
 /// Returns the error in a path of segments joined by slashes. Empty: no error.
-QString faultOfPath(const QString &path, qsizetype maxBytes)
+QString validatePath(const QString &path, qsizetype maxBytes)
 {
-    const QString fault = faultOfCharacters(path, maxBytes);
-    return fault.isEmpty() ? faultOfSegments(path.split(u'/')) : fault;
+    const QString fault = validateCharacters(path, maxBytes);
+    return fault.isEmpty() ? validateSegments(path.split(u'/')) : fault;
 }
 
 /// Names in AWS often begin with a slash, such as `/prod/db`.
-QString faultOfName(const QString &providerType, const QString &secretRef)
+QString validateName(const QString &providerType, const QString &secretRef)
 {
     const bool isRooted =
         providerType == u"aws-sm"_s && secretRef.size() > 1 && secretRef[0] == u'/';
-    const QString fault = faultOfCharacters(secretRef, maxRefBytes);
-    return fault.isEmpty() ? faultOfPath(secretRef.sliced(isRooted ? 1 : 0), maxRefBytes) : fault;
+    const QString fault = validateCharacters(secretRef, maxRefBytes);
+    return fault.isEmpty() ? validatePath(secretRef.sliced(isRooted ? 1 : 0), maxRefBytes) : fault;
 }
 
 /// AWS accepts an ARN in place of a name. Then one secret would have two refs, and access rules
@@ -71,7 +71,7 @@ bool isArn(const QString &providerType, const QString &secretRef)
     return providerType == u"aws-sm"_s && secretRef.startsWith(u"arn:"_s, Qt::CaseInsensitive);
 }
 
-QString faultOfTexts(const QJsonValue &value)
+QString validateTexts(const QJsonValue &value)
 {
     const QJsonObject texts = value.toObject();
     const bool isGood = value.isObject() && !texts.contains(QString()) &&
@@ -80,7 +80,7 @@ QString faultOfTexts(const QJsonValue &value)
     return isGood ? QString() : u"must be an object with strings only"_s;
 }
 
-QString faultOfUnknownOption(const QString &providerType, const QString &key)
+QString validateUnknownOption(const QString &providerType, const QString &key)
 {
     QStringList names;
     for (const api::ProviderOption &option : api::providerOptions(providerType))
@@ -89,7 +89,7 @@ QString faultOfUnknownOption(const QString &providerType, const QString &key)
                            : core::unknownWord(u"option", key, names);
 }
 
-QString faultOfOption(const QString &providerType, const QString &key, const QJsonValue &value)
+QString validateOption(const QString &providerType, const QString &key, const QJsonValue &value)
 {
     if (key == api::wholeValueOption && providerType != api::typeWithWholeValues)
         return u"Only in AWS can one value be the whole secret. Name the keys to change."_s;
@@ -97,41 +97,41 @@ QString faultOfOption(const QString &providerType, const QString &key, const QJs
         return value.toBool() ? QString() : u"must be true, or be left out"_s;
     const api::ProviderOption *option = api::findProviderOption(providerType, key);
     if (!option)
-        return faultOfUnknownOption(providerType, key);
+        return validateUnknownOption(providerType, key);
     if (option->form == api::OptionForm::Texts)
-        return faultOfTexts(value);
+        return validateTexts(value);
     if (!value.isString())
         return u"must be a string"_s;
-    return option->form == api::OptionForm::Mount ? faultOfMountPath(value.toString())
-                                                  : faultOfPath(value.toString(), maxRefBytes);
+    return option->form == api::OptionForm::Mount ? validateMountPath(value.toString())
+                                                  : validatePath(value.toString(), maxRefBytes);
 }
 
 /// An invisible character could make a location look like another one. Approvers would then approve
 /// the wrong location.
-QString faultOfSight(const QString &fault, const QString &text)
+QString validateVisibleText(const QString &fault, const QString &text)
 {
-    return fault.isEmpty() ? faultOfInvisible(text) : fault;
+    return fault.isEmpty() ? validateVisible(text) : fault;
 }
 
 } // namespace
 
-QString faultOfRefPrefix(const QString &prefix, const QString &providerType)
+QString validateRefPrefix(const QString &prefix, const QString &providerType)
 {
-    const QString fault = faultOfCharacters(prefix, maxRefBytes);
+    const QString fault = validateCharacters(prefix, maxRefBytes);
     if (!fault.isEmpty())
         return fault;
     const bool mayBeRooted = providerType.isEmpty() || providerType == u"aws-sm"_s;
     const QString path = prefix.sliced(mayBeRooted && prefix.startsWith(u'/') ? 1 : 0);
-    return faultOfSegments(path.split(u'/').sliced(0, path.count(u'/')));
+    return validateSegments(path.split(u'/').sliced(0, path.count(u'/')));
 }
 
-QString faultOfMountPath(const QString &mount)
+QString validateMountPath(const QString &mount)
 {
     // Path elements between mount and name in Vault's KV API. If a mount could contain one, a
     // secret would have a second location that access rules do not match.
     static const QStringList parts{u"data"_s,     u"metadata"_s, u"delete"_s,
                                    u"undelete"_s, u"destroy"_s,  u"subkeys"_s};
-    const QString fault = faultOfPath(mount, maxMountBytes);
+    const QString fault = validatePath(mount, maxMountBytes);
     if (!fault.isEmpty())
         return fault;
     const QStringList below = mount.split(u'/').sliced(1);
@@ -141,7 +141,7 @@ QString faultOfMountPath(const QString &mount)
                                : u"must be only the mount, without “/%1” after it"_s.arg(*part);
 }
 
-QString faultOfClusterName(const QString &cluster)
+QString validateClusterName(const QString &cluster)
 {
     if (cluster.trimmed().isEmpty())
         return u"must not be blank"_s;
@@ -167,16 +167,17 @@ core::Result<Location> locationOf(const Target &target)
     judge(u"/target_secret_ref"_s,
           isArn(target.providerType, target.secretRef)
               ? u"must be the name of the secret, not its ARN"_s
-              : faultOfSight(faultOfName(target.providerType, target.secretRef), target.secretRef));
+              : validateVisibleText(validateName(target.providerType, target.secretRef),
+                                    target.secretRef));
     if (target.clusterName)
         judge(u"/cluster_name"_s,
-              faultOfSight(faultOfClusterName(*target.clusterName), *target.clusterName));
+              validateVisibleText(validateClusterName(*target.clusterName), *target.clusterName));
     // The valid options depend on the provider type, so they are checked only if it is supported.
     for (auto option = target.providerConfig.begin();
          supported && option != target.providerConfig.end(); ++option)
         judge(core::jsonPointer(u"/target_provider_config"_s, option.key()),
-              faultOfSight(faultOfOption(target.providerType, option.key(), option.value()),
-                           option.value().toString()));
+              validateVisibleText(validateOption(target.providerType, option.key(), option.value()),
+                                  option.value().toString()));
 
     Location location{.providerType = target.providerType,
                       .clusterName = target.clusterName,
@@ -189,7 +190,7 @@ core::Result<Location> locationOf(const Target &target)
             location.effectiveRef = value.toString() + u'/' + target.secretRef;
     }
     if (faults.empty())
-        judge(u"/target_secret_ref"_s, faultOfName(target.providerType, location.effectiveRef));
+        judge(u"/target_secret_ref"_s, validateName(target.providerType, location.effectiveRef));
 
     if (!faults.empty())
         return core::failure(

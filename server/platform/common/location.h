@@ -25,9 +25,9 @@ struct Target
 
 /// Return the error in the text, or an empty string. The last segment of a ref prefix may be
 /// incomplete. It may begin with a slash if the provider type is `aws-sm` or open (empty).
-QString faultOfRefPrefix(const QString &prefix, const QString &providerType);
-QString faultOfMountPath(const QString &mount);
-QString faultOfClusterName(const QString &cluster);
+QString validateRefPrefix(const QString &prefix, const QString &providerType);
+QString validateMountPath(const QString &mount);
+QString validateClusterName(const QString &cluster);
 
 /// Fails with 422 invalid_target and one detail per error, with a JSON pointer into the submitted
 /// body. Paths are kept byte for byte. Invisible characters that no script needs are rejected,

@@ -50,7 +50,7 @@ core::Result<QString> checkName(QStringView name, const QString &pointer)
     if (containsControlCharacter(trimmed))
         return core::failure(core::ErrorCode::InvalidValue,
                              u"must not contain control characters"_s, pointer);
-    if (const QString fault = faultOfInvisible(trimmed); !fault.isEmpty())
+    if (const QString fault = validateVisible(trimmed); !fault.isEmpty())
         return core::failure(core::ErrorCode::InvalidValue, fault, pointer);
     return trimmed.toString();
 }

@@ -18,7 +18,7 @@ QString unknownPermission(const QString &permission)
     return core::unknownWord(u"permission", permission, model::allPermissions());
 }
 
-QStringList lackedBy(const Identity &user, const QStringList &permissions)
+QStringList lackedBy(const Caller &user, const QStringList &permissions)
 {
     QStringList missing;
     for (const QString &permission : permissions) {
@@ -29,7 +29,7 @@ QStringList lackedBy(const Identity &user, const QStringList &permissions)
     return missing;
 }
 
-core::Result<void> checkMayTakeOverNow(const Identity &taker, const AccountPower &account)
+core::Result<void> checkMayTakeOverNow(const Caller &taker, const AccountPower &account)
 {
     const QStringList permissions =
         account.followsGroups ? model::allPermissions() : account.permissions;
@@ -60,7 +60,7 @@ core::Result<void> checkMayTakeOverNow(const Identity &taker, const AccountPower
 
 } // namespace
 
-bool opensGate(const Identity &user, const QString &permission)
+bool hasRoutePermission(const Caller &user, const QString &permission)
 {
     const model::Permission *known = model::findPermission(permission);
     return known && known->scopable ? user.holdsSomewhere(permission)
@@ -89,7 +89,7 @@ core::Result<void> checkPermissionList(const QStringList &permissions, const QSt
     return {};
 }
 
-core::Result<void> checkNoEscalation(const Identity &granter, const QStringList &permissions)
+core::Result<void> checkNoEscalation(const Caller &granter, const QStringList &permissions)
 {
     const QStringList missing = lackedBy(granter, permissions);
     if (!missing.isEmpty())
@@ -99,10 +99,10 @@ core::Result<void> checkNoEscalation(const Identity &granter, const QStringList 
     return {};
 }
 
-core::Result<void> checkLasts(const Identity &user, const QStringList &permissions,
+core::Result<void> checkLasts(const Caller &user, const QStringList &permissions,
                               const std::optional<core::Timestamp> &until)
 {
-    Identity later = user;
+    Caller later = user;
     std::erase_if(later.grants, [&](const Grant &grant) {
         return grant.endsAt && (!until || *grant.endsAt < *until);
     });
@@ -117,14 +117,14 @@ core::Result<void> checkLasts(const Identity &user, const QStringList &permissio
             ending.size() > 3 ? u"these permissions"_s : ending.join(u", "_s)));
 }
 
-core::Result<void> checkHoldsAll(const Identity &user)
+core::Result<void> checkHoldsAll(const Caller &user)
 {
     if (auto held = checkNoEscalation(user, model::allPermissions()); !held)
         return held;
     return checkLasts(user, model::allPermissions());
 }
 
-core::Result<void> checkMayTakeOver(const Identity &taker, const AccountPower &account)
+core::Result<void> checkMayTakeOver(const Caller &taker, const AccountPower &account)
 {
     if (auto may = checkMayTakeOverNow(taker, account); !may)
         return may;
@@ -133,14 +133,14 @@ core::Result<void> checkMayTakeOver(const Identity &taker, const AccountPower &a
         !lasts)
         return lasts;
     // The account could be the second person in a request.
-    Identity later = taker;
+    Caller later = taker;
     std::erase_if(later.grants, [](const Grant &grant) { return grant.endsAt.has_value(); });
     return checkMayTakeOverNow(later, account)
                ? core::Result<void>()
                : checkLasts(taker, {model::permissions::userRoleEdit});
 }
 
-core::Result<void> checkMayWeaken(const Identity &taker, const QStringList &permissions)
+core::Result<void> checkMayWeaken(const Caller &taker, const QStringList &permissions)
 {
     if (checkMayTakeOverNow(taker, {.permissions = permissions}))
         return checkMayTakeOver(taker, {.permissions = permissions});

@@ -26,7 +26,7 @@ std::optional<QString> canonicalUuid(const QString &text)
 
 } // namespace
 
-Place placeOf(const api::AccessRequest &request)
+ScopeTarget placeOf(const api::AccessRequest &request)
 {
     return {.projectId = request.projectId,
             .environment = request.environment,
@@ -46,7 +46,7 @@ const QStringList &scopeKeys()
     return keys;
 }
 
-std::optional<QString> placeValue(const Place &place, const QString &key)
+std::optional<QString> placeValue(const ScopeTarget &place, const QString &key)
 {
     if (key == u"project_id"_s)
         return place.projectId ? std::optional(place.projectId->toString(QUuid::WithoutBraces))
@@ -66,7 +66,7 @@ std::optional<QString> placeValue(const Place &place, const QString &key)
     return std::nullopt;
 }
 
-bool ruleMatches(const Place &place, const QString &key, const QString &rule)
+bool ruleMatches(const ScopeTarget &place, const QString &key, const QString &rule)
 {
     const std::optional<QString> value = placeValue(place, key);
     if (!value || rule.isEmpty())
@@ -80,7 +80,7 @@ bool namesOwner(const Scope &scope)
            scope.contains(environmentTypeKey);
 }
 
-bool scopeCovers(const Scope &scope, const Place &place)
+bool scopeCovers(const Scope &scope, const ScopeTarget &place)
 {
     if (scope.empty())
         return true;
@@ -92,7 +92,7 @@ bool scopeCovers(const Scope &scope, const Place &place)
     });
 }
 
-bool holdsFor(const Identity &identity, const QString &permission, const Place &place)
+bool holdsFor(const Caller &identity, const QString &permission, const ScopeTarget &place)
 {
     if (!identity.mayUse(permission))
         return false;
@@ -133,8 +133,8 @@ core::Result<Scope> checkScope(const Scope &scope, const QString &pointer,
     return checked;
 }
 
-std::vector<core::ErrorDetail> faultsOfSight(const Scope &scope, const Scope &kept,
-                                             const QString &pointer)
+std::vector<core::ErrorDetail> validateVisibleScope(const Scope &scope, const Scope &kept,
+                                                    const QString &pointer)
 {
     std::vector<core::ErrorDetail> faults;
     for (const auto &[key, value] : scope) {
@@ -143,7 +143,7 @@ std::vector<core::ErrorDetail> faultsOfSight(const Scope &scope, const Scope &ke
         // same name.
         if (key == u"environment"_s || (old != kept.end() && old->second == value))
             continue;
-        if (const QString fault = faultOfInvisible(value); !fault.isEmpty())
+        if (const QString fault = validateVisible(value); !fault.isEmpty())
             faults.push_back({core::jsonPointer(pointer, key), fault});
     }
     return faults;

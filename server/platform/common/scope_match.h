@@ -18,7 +18,7 @@
 namespace sb::domain {
 
 /// The properties of a request that scopes can refer to.
-struct Place
+struct ScopeTarget
 {
     std::optional<QUuid> projectId = {};
     std::optional<QString> environment = {};
@@ -28,20 +28,20 @@ struct Place
     bool isOwned = false;
     std::optional<api::Word<api::EnvironmentType>> environmentType = {};
 
-    bool operator==(const Place &) const = default;
+    bool operator==(const ScopeTarget &) const = default;
 };
 
-Place placeOf(const api::AccessRequest &request);
+ScopeTarget placeOf(const api::AccessRequest &request);
 
 const QStringList &scopeKeys();
 
 /// Returns the place's value for a scope key. For secret_ref_prefix this is the effective ref.
 /// nullopt if the value is unset or the key is unknown.
-std::optional<QString> placeValue(const Place &place, const QString &key);
+std::optional<QString> placeValue(const ScopeTarget &place, const QString &key);
 
 /// Returns whether the place matches one rule: equal, or for secret_ref_prefix a prefix. An unset
 /// value, an unknown key and an empty rule never match.
-bool ruleMatches(const Place &place, const QString &key, const QString &rule);
+bool ruleMatches(const ScopeTarget &place, const QString &key, const QString &rule);
 
 /// Returns whether the scope names a project, an environment or a type of environments.
 bool namesOwner(const Scope &scope);
@@ -49,11 +49,11 @@ bool namesOwner(const Scope &scope);
 /// Returns whether a grant's scope covers the place. An empty scope covers everything. Any other
 /// scope without kv_mount covers places in a mount only if it names a project or environment that
 /// owns them.
-bool scopeCovers(const Scope &scope, const Place &place);
+bool scopeCovers(const Scope &scope, const ScopeTarget &place);
 
 /// Returns whether a grant of the identity has the permission and covers the place. An API token
 /// must include the permission.
-bool holdsFor(const Identity &identity, const QString &permission, const Place &place);
+bool holdsFor(const Caller &identity, const QString &permission, const ScopeTarget &place);
 
 /// Checks a submitted scope. Fails with 422 invalid_value and one detail per unknown key and per
 /// value that is empty or not a string. project_id must be a UUID and is converted to lower case.
@@ -63,8 +63,8 @@ core::Result<Scope> checkScope(const Scope &scope, const QString &pointer,
 
 /// Returns one detail per value with an invisible character that no script needs. No request can
 /// match such a value. Values that `kept` already contains are not checked.
-std::vector<core::ErrorDetail> faultsOfSight(const Scope &scope, const Scope &kept,
-                                             const QString &pointer);
+std::vector<core::ErrorDetail> validateVisibleScope(const Scope &scope, const Scope &kept,
+                                                    const QString &pointer);
 
 /// Reads a stored scope. A value that is not a string becomes an empty value, which never matches.
 /// So a damaged scope cannot widen a grant.

@@ -154,7 +154,7 @@ bool isVisible(QStringView text)
     });
 }
 
-QString faultOfInvisible(QStringView text)
+QString validateVisible(QStringView text)
 {
     const QList<uint> characters = text.toUcs4();
     char32_t base = 0;

@@ -14,6 +14,6 @@ bool isVisible(QStringView text);
 /// Returns an error that names the first invisible character without effect, or an empty string.
 /// Joiners in scripts and emoji that need them are allowed. So are variation selectors after
 /// characters that have variants.
-QString faultOfInvisible(QStringView text);
+QString validateVisible(QStringView text);
 
 } // namespace sb::domain

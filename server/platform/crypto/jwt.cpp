@@ -17,10 +17,10 @@ namespace {
 
 constexpr char header[] = "eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9";
 const QString issuer = u"secrets-bridge"_s;
-constexpr std::size_t shortestSecret = 32;
+constexpr std::size_t minSecretLength = 32;
 constexpr std::int64_t clockSkewSeconds = 60;
 /// The server never issues longer tokens.
-constexpr qsizetype longestToken = 4096;
+constexpr qsizetype maxTokenLength = 4096;
 
 core::Failure invalid(const QString &why)
 {
@@ -67,7 +67,7 @@ core::Result<JwtClaims> claimsFrom(QByteArrayView payload)
 core::Result<core::SecretBytes> jwtSecretFrom(const core::SecretBytes &configured)
 {
     const auto isLongEnough = [](const std::optional<core::SecretBytes> &decoded) {
-        return decoded && decoded->size() >= shortestSecret;
+        return decoded && decoded->size() >= minSecretLength;
     };
     if (auto decoded = core::bytesFromBase64(configured.view()); isLongEnough(decoded))
         return std::move(*decoded);
@@ -75,7 +75,7 @@ core::Result<core::SecretBytes> jwtSecretFrom(const core::SecretBytes &configure
         if (auto decoded = core::bytesFromBase64(padded(configured).view()); isLongEnough(decoded))
             return std::move(*decoded);
     }
-    if (configured.size() < shortestSecret)
+    if (configured.size() < minSecretLength)
         return failure(core::ErrorCode::InvalidValue, u"must have at least 32 bytes"_s);
     return configured.clone();
 }
@@ -102,7 +102,7 @@ QByteArray Jwt::issue(const JwtClaims &claims) const
 
 core::Result<JwtClaims> Jwt::verify(QByteArrayView token, core::Timestamp now) const
 {
-    if (token.size() > longestToken)
+    if (token.size() > maxTokenLength)
         return invalid(u"too long"_s);
     const QByteArrayView prefix(header);
     if (!token.startsWith(prefix) || token.size() <= prefix.size() || token[prefix.size()] != '.')

@@ -61,12 +61,12 @@ bool isTouchedFor(const QByteArray &host, const QByteArray &authenticatorData)
 std::optional<SecurityKey> keyIn(const QByteArray &authenticatorData, int algorithm)
 {
     // The limit of WebAuthn level 2.
-    constexpr std::size_t longestId = 1023;
+    constexpr std::size_t maxIdLength = 1023;
     const auto read = made<FidoCredential>(fido_cred_new());
     if (fido_cred_set_type(read.get(), algorithm) != FIDO_OK ||
         fido_cred_set_authdata_raw(read.get(), startOf(authenticatorData),
                                    sizeOf(authenticatorData)) != FIDO_OK ||
-        fido_cred_id_len(read.get()) > longestId)
+        fido_cred_id_len(read.get()) > maxIdLength)
         return std::nullopt;
     return SecurityKey{
         .id = copied(fido_cred_id_ptr(read.get()), fido_cred_id_len(read.get())),

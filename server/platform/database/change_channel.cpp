@@ -21,8 +21,8 @@ Q_LOGGING_CATEGORY(channelLog, "sb.storage.channel")
 constexpr int gatherMilliseconds = 5;
 /// Interval of the check that detects a dead connection.
 constexpr int aliveCheckMilliseconds = 15'000;
-constexpr int shortestPause = 200;
-constexpr int longestPause = 5'000;
+constexpr int minPause = 200;
+constexpr int maxPause = 5'000;
 
 } // namespace
 
@@ -82,16 +82,16 @@ bool ChangeChannel::waitFor(int socket, int milliseconds)
 
 void ChangeChannel::run()
 {
-    int pause = shortestPause;
+    int pause = minPause;
     while (!m_stopping) {
         try {
             serve();
-            pause = shortestPause;
+            pause = minPause;
         } catch (const StorageError &error) {
             // Until the channel is back, waiting calls check for changes every 2 s.
             qCWarning(channelLog, "change channel: %s", error.what());
             (void)waitFor(-1, pause);
-            pause = std::min(2 * pause, longestPause);
+            pause = std::min(2 * pause, maxPause);
         }
     }
 }

@@ -137,7 +137,7 @@ void Connection::open()
             const QString fault = m_database.lastError().databaseText();
             throw StorageError(
                 QString(),
-                faultOfConnecting(m_options.url, fault.isEmpty() ? u"no reason is told"_s : fault));
+                connectErrorOf(m_options.url, fault.isEmpty() ? u"no reason is told"_s : fault));
         }
         m_openedAt = std::chrono::steady_clock::now();
         m_isReadOnly = false;
@@ -193,7 +193,7 @@ QSqlQuery &Connection::prepared(const QString &sql)
     return m_prepared.emplace(sql, std::move(query)).first->second;
 }
 
-Answer Connection::run(const QString &sql, std::span<const SqlValue> values)
+QueryResult Connection::run(const QString &sql, std::span<const SqlValue> values)
 {
     QSqlQuery &query = prepared(sql);
     for (int place = 0; const SqlValue &value : values) {
@@ -206,7 +206,7 @@ Answer Connection::run(const QString &sql, std::span<const SqlValue> values)
     ++m_counters->roundTrips;
     if (!query.exec())
         throw errorOf(query.lastError());
-    Answer answer{.rows = rowsOf(query), .changed = query.numRowsAffected()};
+    QueryResult answer{.rows = rowsOf(query), .changed = query.numRowsAffected()};
     // Otherwise the query keeps its result and its values until it runs again.
     (void)query.nextResult();
     for (int place = 0; place < static_cast<int>(values.size()); ++place)
@@ -236,7 +236,7 @@ void Connection::begin(const QString &statement)
     onLiveConnection([&] { run(statement); });
 }
 
-Answer Connection::runAlone(const QString &sql, std::span<const SqlValue> values)
+QueryResult Connection::runAlone(const QString &sql, std::span<const SqlValue> values)
 {
     return onLiveConnection([&] { return run(sql, values); });
 }

@@ -39,7 +39,7 @@ public:
     /// Runs constant statements without values. Throws StorageError.
     void run(const QString &statements);
     /// Runs a statement with `?` placeholders. It is prepared on first use. Throws StorageError.
-    Answer run(const QString &sql, std::span<const SqlValue> values);
+    QueryResult run(const QString &sql, std::span<const SqlValue> values);
 
     // These connect if needed. A connection that was lost since its last use is replaced without an
     // error. They throw StorageError.
@@ -47,7 +47,7 @@ public:
     /// Begins a transaction with `statement`.
     void begin(const QString &statement);
     /// Runs a statement that changes nothing, outside a transaction.
-    Answer runAlone(const QString &sql, std::span<const SqlValue> values);
+    QueryResult runAlone(const QString &sql, std::span<const SqlValue> values);
 
     /// Ends the transaction. Throws StorageError.
     void commit();

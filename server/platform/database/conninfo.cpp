@@ -68,7 +68,7 @@ QString quoted(QString value)
 
 } // namespace
 
-QString faultOfConninfo(const QString &url)
+QString validateConninfo(const QString &url)
 {
     const Conninfo parsed = parse(url);
     if (!parsed)
@@ -85,7 +85,7 @@ QString faultOfConninfo(const QString &url)
     return {};
 }
 
-QString faultOfConnecting(const QString &url, const QString &said)
+QString connectErrorOf(const QString &url, const QString &said)
 {
     if (mayShowPassword(url))
         return u"cannot connect. The password seems to have an unescaped @ or /. "_s +
@@ -119,7 +119,7 @@ QByteArray sessionStatements(const DatabaseOptions &options)
 
 void applyConninfo(const DatabaseOptions &options, QSqlDatabase &database)
 {
-    if (const QString fault = faultOfConninfo(options.url); !fault.isEmpty())
+    if (const QString fault = validateConninfo(options.url); !fault.isEmpty())
         throw StorageError(QString(), fault);
     const Conninfo parsed = parse(options.url);
     QStringList rest;
@@ -166,7 +166,7 @@ QString conninfoValue(const QString &url, const QString &keyword)
 QString conninfoWith(const QString &url,
                      const std::vector<std::pair<QString, QString>> &replacements)
 {
-    if (const QString fault = faultOfConninfo(url); !fault.isEmpty())
+    if (const QString fault = validateConninfo(url); !fault.isEmpty())
         throw StorageError(QString(), fault);
     const Conninfo parsed = parse(url);
     QStringList parts;

@@ -13,11 +13,11 @@ namespace sb::storage {
 
 /// Returns the reason why `url` is no connection string, or an empty string. Never quotes the URL,
 /// because it may contain a password.
-[[nodiscard]] QString faultOfConninfo(const QString &url);
+[[nodiscard]] QString validateConninfo(const QString &url);
 
 /// Returns the reason for a failed connection in one line. `said` is libpq's message. It is left
 /// out if it may quote a part of the password that libpq read as host, port or database.
-[[nodiscard]] QString faultOfConnecting(const QString &url, const QString &said);
+[[nodiscard]] QString connectErrorOf(const QString &url, const QString &said);
 
 /// Returns the statements that give a new session its settings, such as UTC and the statement
 /// timeout. Leaves out settings that the URL's `options` contain. Poolers reject or silently drop

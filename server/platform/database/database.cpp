@@ -59,7 +59,7 @@ bool Database::isEnclosed() const
     return mine != connections.end() && mine->second->isEnclosed();
 }
 
-ConnectionFigures Database::figures() const
+ConnectionStats Database::figures() const
 {
     return {.open = m_counters->open,
             .busy = m_counters->busy,

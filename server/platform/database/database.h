@@ -24,7 +24,7 @@ struct DatabaseOptions
 };
 
 /// Connection counts of all threads.
-struct ConnectionFigures
+struct ConnectionStats
 {
     /// Connections open now, and those of them in a transaction.
     int open = 0;
@@ -68,7 +68,7 @@ public:
 
     [[nodiscard]] const DatabaseOptions &options() const { return m_options; }
 
-    [[nodiscard]] ConnectionFigures figures() const;
+    [[nodiscard]] ConnectionStats figures() const;
 
 private:
     DatabaseOptions m_options;

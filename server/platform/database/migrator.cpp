@@ -49,7 +49,7 @@ std::vector<Row> appliedIn(Transaction &tx)
 
 /// Returns why the table cannot be read, or an empty string. Other programs also use a table with
 /// this name, and a new role has no access yet.
-QString faultOfTable(Transaction &tx)
+QString validateTable(Transaction &tx)
 {
     static const QString findColumns = uR"(
         SELECT count(*) = 3 AS ours, current_database() AS database, current_user AS role,
@@ -156,7 +156,7 @@ SchemaState Migrator::stateIn(Transaction &tx) const
     };
     const auto known = static_cast<std::int64_t>(m_migrations.size());
     if (hasTable(tx, u"schema_migrations"_s)) {
-        if (const QString fault = faultOfTable(tx); !fault.isEmpty())
+        if (const QString fault = validateTable(tx); !fault.isEmpty())
             return foreign(fault);
         for (const Row &row : appliedIn(tx)) {
             const std::int64_t number = row.integer("number"_L1);
@@ -193,7 +193,7 @@ SchemaState Migrator::stateIn(Transaction &tx) const
         state.fit = SchemaFit::Current;
         return state;
     }
-    const QString oldVersion = faultOfVersion(versionOf(tx));
+    const QString oldVersion = validateVersion(versionOf(tx));
     return oldVersion.isEmpty() ? state : foreign(oldVersion);
 }
 
@@ -212,7 +212,7 @@ bool Migrator::mayMigrate() const
 
 int Migrator::apply(const std::function<void()> &onMoved) const
 {
-    constexpr std::chrono::seconds patience{60};
+    constexpr std::chrono::seconds timeout{60};
     constexpr std::chrono::milliseconds pause{200};
     using Clock = std::chrono::steady_clock;
     int applied = 0;
@@ -227,7 +227,7 @@ int Migrator::apply(const std::function<void()> &onMoved) const
                 onMoved();
             since = Clock::now();
         } catch (const StorageError &error) {
-            if (!hasGivenWay(error) || Clock::now() - since > patience)
+            if (!hasGivenWay(error) || Clock::now() - since > timeout)
                 throw;
             std::this_thread::sleep_for(pause);
         }

@@ -59,7 +59,7 @@ void provision(const Database &maintenance, const QString &databaseName, const Q
     makeUnlessThere(connection, findDatabase, databaseName, createDatabase);
 }
 
-QString faultOfVersion(std::int64_t number)
+QString validateVersion(std::int64_t number)
 {
     // The schema has unique constraints with NULLS NOT DISTINCT.
     constexpr int oldest = 15;
@@ -71,7 +71,7 @@ QString faultOfVersion(std::int64_t number)
                      .arg(oldest);
 }
 
-QString faultOfVersion(const Database &database)
+QString validateVersion(const Database &database)
 {
     static const QString look =
         u"SELECT current_setting('server_version_num')::integer AS number"_s;
@@ -79,7 +79,7 @@ QString faultOfVersion(const Database &database)
     Transaction tx(database.connection(), Access::ReadOnly);
     const Row row = tx.queryRow(look).value();
     tx.commit();
-    return faultOfVersion(row.integer("number"_L1));
+    return validateVersion(row.integer("number"_L1));
 }
 
 bool hasRole(const Database &maintenance, const QString &name)
@@ -140,7 +140,7 @@ ConnectedRole connectedRole(const Database &database)
     return {.name = row.text("name"_L1), .isOwner = row.flag("is_owner"_L1)};
 }
 
-QString faultOfLogin(const QString &url)
+QString loginErrorOf(const QString &url)
 {
     const Database database({.url = url, .applicationName = u"sb-server init"_s});
     try {

@@ -13,10 +13,10 @@ void provision(const Database &maintenance, const QString &databaseName, const Q
 
 /// Returns why this program cannot use PostgreSQL in the version `number` (150004 for 15.4), or an
 /// empty string.
-[[nodiscard]] QString faultOfVersion(std::int64_t number);
+[[nodiscard]] QString validateVersion(std::int64_t number);
 
 /// Same for the version of this cluster. Throws StorageError.
-[[nodiscard]] QString faultOfVersion(const Database &database);
+[[nodiscard]] QString validateVersion(const Database &database);
 
 /// Returns whether the role exists in the cluster. Throws StorageError.
 [[nodiscard]] bool hasRole(const Database &maintenance, const QString &name);
@@ -56,6 +56,6 @@ struct ConnectedRole
 [[nodiscard]] ConnectedRole connectedRole(const Database &database);
 
 /// Returns the reason why a login with `url` fails, or an empty string.
-[[nodiscard]] QString faultOfLogin(const QString &url);
+[[nodiscard]] QString loginErrorOf(const QString &url);
 
 } // namespace sb::storage

@@ -10,9 +10,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype mostRowsTogether = 8;
+constexpr qsizetype maxRowsTogether = 8;
 /// For a moment, the driver needs about ten times the size of a statement's values.
-constexpr qsizetype mostBytesTogether = 256 * 1024;
+constexpr qsizetype maxBytesTogether = 256 * 1024;
 
 qsizetype bytesIn(std::span<const SqlValue> values)
 {
@@ -29,7 +29,7 @@ qsizetype bytesIn(std::span<const SqlValue> values)
 RowInserts::RowInserts(const QString &into, const QString &row) : m_columns(row.count(u'?'))
 {
     QStringList rows;
-    while (rows.size() < mostRowsTogether) {
+    while (rows.size() < maxRowsTogether) {
         rows.append(row);
         m_statements.push_back(into + rows.join(u", "_s));
     }
@@ -40,7 +40,7 @@ void RowInserts::run(Transaction &tx, std::span<const SqlValue> values) const
     const auto columns = static_cast<std::size_t>(m_columns);
     while (!values.empty()) {
         std::size_t rows = std::min(values.size() / columns, m_statements.size());
-        while (rows > 1 && bytesIn(values.first(rows * columns)) > mostBytesTogether)
+        while (rows > 1 && bytesIn(values.first(rows * columns)) > maxBytesTogether)
             --rows;
         tx.execute(m_statements.at(rows - 1), values.first(rows * columns));
         values = values.subspan(rows * columns);

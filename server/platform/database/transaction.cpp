@@ -56,7 +56,7 @@ const domain::CallContext &Transaction::call() const
     return m_call ? *m_call : none;
 }
 
-Answer Transaction::run(const QString &sql, std::span<const SqlValue> values)
+QueryResult Transaction::run(const QString &sql, std::span<const SqlValue> values)
 {
     if (!m_isOpen)
         throw std::logic_error("a statement after the end of its transaction");

@@ -32,7 +32,7 @@ enum class Access {
     OneSelect
 };
 
-struct Answer
+struct QueryResult
 {
     std::vector<Row> rows = {};
     /// Number of changed rows.
@@ -84,7 +84,7 @@ public:
     [[nodiscard]] bool isJoined() const { return m_isJoined; }
 
 private:
-    Answer run(const QString &sql, std::span<const SqlValue> values);
+    QueryResult run(const QString &sql, std::span<const SqlValue> values);
 
     Connection &m_connection;
     Access m_access;

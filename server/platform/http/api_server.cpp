@@ -43,7 +43,7 @@ protected:
 
 bool ApiServer::handleRequest(const QHttpServerRequest &request, QHttpServerResponder &responder)
 {
-    Door::latest()->take(std::move(responder), request.body());
+    ClientConnection::latest()->take(std::move(responder), request.body());
     return true;
 }
 
@@ -62,7 +62,7 @@ void ApiServer::writeHead(QHttpServerResponder &responder, int status, const Hea
 
 bool ApiServer::handleRequest(const QHttpServerRequest &request, QTcpSocket *socket)
 {
-    Door::latest()->take(makeResponder(request, socket), request.body());
+    ClientConnection::latest()->take(makeResponder(request, socket), request.body());
     return true;
 }
 

@@ -7,8 +7,8 @@ namespace sb::http {
 namespace {
 
 /// Covers the chunk size and its extensions.
-constexpr qsizetype longestLine = 256;
-constexpr qsizetype longestSize = 8;
+constexpr qsizetype maxLineLength = 256;
+constexpr qsizetype maxSizeLength = 8;
 
 } // namespace
 
@@ -22,7 +22,7 @@ bool ChunkCheck::takeLine()
         return line.size() == 2;
     }
     const QByteArray size = line.chopped(2).split(';').first();
-    const bool isHex = !size.isEmpty() && size.size() <= longestSize &&
+    const bool isHex = !size.isEmpty() && size.size() <= maxSizeLength &&
                        std::all_of(size.begin(), size.end(), [](char c) {
                            return QByteArrayView("0123456789abcdefABCDEF").contains(c);
                        });
@@ -42,7 +42,7 @@ qsizetype ChunkCheck::read(QByteArrayView bytes)
             continue;
         }
         m_line += bytes[at++];
-        if (m_line.size() > longestLine || (m_line.endsWith('\n') && !takeLine()))
+        if (m_line.size() > maxLineLength || (m_line.endsWith('\n') && !takeLine()))
             return -1;
     }
     return at;

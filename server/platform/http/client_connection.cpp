@@ -23,9 +23,9 @@ using core::ErrorCode;
 namespace {
 
 /// Doors exist only in the thread of the event loop.
-Door *latestDoor = nullptr;
+ClientConnection *latestConnection = nullptr;
 
-constexpr qsizetype longestId = 128;
+constexpr qsizetype maxIdLength = 128;
 
 /// Returns a header's value if it consists of visible ASCII characters, otherwise an empty text.
 QString idIn(const Request &request, QByteArrayView header)
@@ -33,7 +33,7 @@ QString idIn(const Request &request, QByteArrayView header)
     const QByteArray value = request.header(header).value_or(QByteArray());
     const bool isVisible =
         std::all_of(value.begin(), value.end(), [](char c) { return c > 0x20 && c < 0x7f; });
-    return isVisible && value.size() <= longestId ? QString::fromLatin1(value) : QString();
+    return isVisible && value.size() <= maxIdLength ? QString::fromLatin1(value) : QString();
 }
 
 /// Returns the ids of a call, which it has before its caller is known. The correlation id is the
@@ -118,45 +118,45 @@ bool isTooSlow(qint64 received, Milliseconds age, const Limits &limits)
 
 } // namespace
 
-Door::Door(Server &server, QTcpSocket &socket)
+ClientConnection::ClientConnection(Server &server, QTcpSocket &socket)
     : QObject(&socket), m_server(server), m_socket(socket),
       m_peerAddress(addressText(socket.peerAddress()))
 {
     socket.setReadBufferSize(server.m_options.limits.headBytes);
     // Without it, the kernel would delay the last part of a long response.
     socket.setSocketOption(QAbstractSocket::LowDelayOption, 1);
-    connect(&socket, &QAbstractSocket::disconnected, this, &Door::end);
-    connect(&socket, &QIODevice::bytesWritten, this, &Door::written);
+    connect(&socket, &QAbstractSocket::disconnected, this, &ClientConnection::end);
+    connect(&socket, &QIODevice::bytesWritten, this, &ClientConnection::written);
     if (auto *tls = qobject_cast<QSslSocket *>(&socket))
-        connect(tls, &QSslSocket::encryptedBytesWritten, this, &Door::written);
+        connect(tls, &QSslSocket::encryptedBytesWritten, this, &ClientConnection::written);
 }
 
-Door::~Door()
+ClientConnection::~ClientConnection()
 {
-    if (latestDoor == this)
-        latestDoor = nullptr;
+    if (latestConnection == this)
+        latestConnection = nullptr;
 }
 
-Door *Door::latest()
+ClientConnection *ClientConnection::latest()
 {
-    return latestDoor;
+    return latestConnection;
 }
 
-void Door::enter(State state)
+void ClientConnection::enter(State state)
 {
     m_state = state;
     m_since = Clock::now();
 }
 
-void Door::open()
+void ClientConnection::open()
 {
     enter(State::Head);
-    connect(&m_socket, &QIODevice::readyRead, this, &Door::look);
+    connect(&m_socket, &QIODevice::readyRead, this, &ClientConnection::look);
 }
 
-void Door::look()
+void ClientConnection::look()
 {
-    latestDoor = this;
+    latestConnection = this;
     const qint64 fresh = m_socket.bytesAvailable();
     if (fresh == 0)
         return;
@@ -173,7 +173,7 @@ void Door::look()
     }
 }
 
-void Door::lookAtHead()
+void ClientConnection::lookAtHead()
 {
     const Limits &limits = m_server.m_options.limits;
     if (m_call.headSize == 0)
@@ -214,7 +214,7 @@ void Door::lookAtHead()
     if (m_state != State::Head)
         return;
     // Public routes accept only small bodies, so only authenticated callers reach the budget.
-    const bool needsCheck = !m_call.refusal && mostOfBody() > 0 &&
+    const bool needsCheck = !m_call.refusal && maxOfBody() > 0 &&
                             (isBodyLarge() || m_call.head.expectsContinue) &&
                             m_call.request->route->auth != AuthClass::Public;
     if (needsCheck && m_server.m_options.headCheck)
@@ -225,7 +225,7 @@ void Door::lookAtHead()
 
 /// Evaluates the head: target, route and announced body size. Returns the response to a request
 /// that no handler gets.
-std::optional<Response> Door::prepare()
+std::optional<Response> ClientConnection::prepare()
 {
     const Head &head = m_call.head;
     m_call.request = std::make_shared<Request>();
@@ -276,7 +276,7 @@ std::optional<Response> Door::prepare()
 }
 
 /// Returns whether the head contains a header that proxies add.
-bool Door::hasProxyHeader() const
+bool ClientConnection::hasProxyHeader() const
 {
     static constexpr std::array<QByteArrayView, 6> marks{"forwarded",         "via",
                                                          "x-forwarded-for",   "x-forwarded-host",
@@ -287,7 +287,7 @@ bool Door::hasProxyHeader() const
     });
 }
 
-void Door::refuse(const core::Error &error)
+void ClientConnection::refuse(const core::Error &error)
 {
     if (!m_call.request) {
         // No header of a malformed head is trusted. The refusal gets a new request id for the log.
@@ -297,7 +297,7 @@ void Door::refuse(const core::Error &error)
     refuse(problem(error, *m_call.request));
 }
 
-void Door::lookAtBody(qint64 fresh)
+void ClientConnection::lookAtBody(qint64 fresh)
 {
     const Head &head = m_call.head;
     const qint64 own =
@@ -307,27 +307,27 @@ void Door::lookAtBody(qint64 fresh)
     if (own < 0)
         refuse(
             {.code = ErrorCode::BadRequest, .message = u"The body is not valid chunked coding."_s});
-    else if (head.chunked && m_call.bodyReceived > chunkedSize(mostOfBody()))
-        refuse(tooLarge(mostOfBody()));
+    else if (head.chunked && m_call.bodyReceived > chunkedSize(maxOfBody()))
+        refuse(tooLarge(maxOfBody()));
     // The start of another request. See `look`.
     if (own < fresh)
         m_keepAlive = false;
 }
 
 /// Returns the largest size that the body can have. A chunked body counts with the route's limit.
-qint64 Door::mostOfBody() const
+qint64 ClientConnection::maxOfBody() const
 {
     return m_call.head.chunked ? m_call.request->route->bodyLimit : *m_call.head.contentLength;
 }
 
-bool Door::isBodyLarge() const
+bool ClientConnection::isBodyLarge() const
 {
-    return mostOfBody() > m_server.m_options.limits.uncheckedBodyBytes;
+    return maxOfBody() > m_server.m_options.limits.uncheckedBodyBytes;
 }
 
 /// Checks the credential from the head alone. Until then, Qt's server gets no more than fits into
 /// the buffer for a head.
-void Door::checkCredential()
+void ClientConnection::checkCredential()
 {
     enter(State::Checking);
     const auto identity = std::make_shared<QString>();
@@ -353,27 +353,27 @@ void Door::checkCredential()
 }
 
 /// Waits until the large bodies of other connections leave room for this one.
-void Door::makeRoom(const QString &identity)
+void ClientConnection::makeRoom(const QString &identity)
 {
     if (m_call.refusal || !isBodyLarge()) {
         letBodyIn();
         return;
     }
     enter(State::AwaitingRoom);
-    m_server.m_bodies.ask(this, identity, *m_call.request->route, mostOfBody(),
+    m_server.m_bodies.ask(this, identity, *m_call.request->route, maxOfBody(),
                           [this] { letBodyIn(); });
 }
 
 /// Qt keeps an unfinished request in the socket's buffer, so the size of this buffer decides how
 /// much the client can send.
-void Door::letBodyIn()
+void ClientConnection::letBodyIn()
 {
     enter(State::Body);
     if (m_call.isComplete) {
         handle();
         return;
     }
-    const qint64 most = m_call.refusal ? 0 : mostOfBody();
+    const qint64 most = m_call.refusal ? 0 : maxOfBody();
     if (most == 0)
         return;
     if (m_call.head.expectsContinue && !ApiServer::sendsContinue)
@@ -384,7 +384,7 @@ void Door::letBodyIn()
     (void)m_socket.peek(1);
 }
 
-void Door::take(QHttpServerResponder responder, const QByteArray &body)
+void ClientConnection::take(QHttpServerResponder responder, const QByteArray &body)
 {
     m_responder.emplace(std::move(responder));
     m_call.isComplete = true;
@@ -392,8 +392,8 @@ void Door::take(QHttpServerResponder responder, const QByteArray &body)
     // Takes the last block out of the socket's buffer, which would keep the body otherwise.
     m_socket.ungetChar('\0');
     (void)m_socket.read(1);
-    if (m_call.head.chunked && body.size() > mostOfBody())
-        m_call.refusal = problem(tooLarge(mostOfBody()), *m_call.request);
+    if (m_call.head.chunked && body.size() > maxOfBody())
+        m_call.refusal = problem(tooLarge(maxOfBody()), *m_call.request);
     if (!m_call.head.chunked && body.size() != m_call.head.contentLength) {
         // Qt's server understood the head in another way.
         m_keepAlive = false;
@@ -405,7 +405,7 @@ void Door::take(QHttpServerResponder responder, const QByteArray &body)
         handle();
 }
 
-void Door::handle()
+void ClientConnection::handle()
 {
     enter(State::Handling);
     if (m_call.refusal) {
@@ -418,7 +418,7 @@ void Door::handle()
         m_server.m_bodies.keep(this,
                                size > m_server.m_options.limits.uncheckedBodyBytes ? size : 0);
     const Pipeline &pipeline = m_server.m_options.pipeline;
-    if (m_call.request->route->lane == Lane::Loop)
+    if (m_call.request->route->lane == WorkerPool::Loop)
         respond(pipeline(*m_call.request));
     else
         dispatch(
@@ -427,13 +427,13 @@ void Door::handle()
             [this](Response response) { respond(std::move(response)); });
 }
 
-void Door::dispatch(Lane lane, Dispatcher::Work work, Dispatcher::Done done)
+void ClientConnection::dispatch(WorkerPool lane, Dispatcher::Work work, Dispatcher::Done done)
 {
     m_server.m_dispatcher.run(
         {.lane = lane,
          .work = std::move(work),
          .done =
-             [self = QPointer<Door>(this), done = std::move(done)](Response response) {
+             [self = QPointer<ClientConnection>(this), done = std::move(done)](Response response) {
                  if (self && self->m_state != State::Gone)
                      done(std::move(response));
              },
@@ -441,7 +441,7 @@ void Door::dispatch(Lane lane, Dispatcher::Work work, Dispatcher::Done done)
          .requestId = m_call.request->call.requestId});
 }
 
-void Door::checkDeadlines(Clock::time_point now)
+void ClientConnection::checkDeadlines(Clock::time_point now)
 {
     const Limits &limits = m_server.m_options.limits;
     const auto age = std::chrono::duration_cast<Milliseconds>(now - m_since);
@@ -469,7 +469,7 @@ void Door::checkDeadlines(Clock::time_point now)
 }
 
 /// Returns whether the client is sending the rest of a refused request, within the limits for that.
-bool Door::isStillSending(Clock::time_point now) const
+bool ClientConnection::isStillSending(Clock::time_point now) const
 {
     const Limits &limits = m_server.m_options.limits;
     // What Qt's server has read of a body stays in memory until the connection ends.
@@ -477,18 +477,18 @@ bool Door::isStillSending(Clock::time_point now) const
         m_server.m_isDraining)
         return false;
     const auto age = std::chrono::duration_cast<Milliseconds>(now - m_since);
-    return m_skipped > 0 && m_skipped <= limits.lingerBytes && age <= limits.longestLinger &&
+    return m_skipped > 0 && m_skipped <= limits.lingerBytes && age <= limits.maxLinger &&
            now - m_skippedAt <= limits.bodyGrace && !isTooSlow(m_skipped, age, limits);
 }
 
-void Door::giveUp()
+void ClientConnection::giveUp()
 {
     m_socket.abort();
     // `abort` emits `disconnected` only if the socket was still connected.
     end();
 }
 
-void Door::end()
+void ClientConnection::end()
 {
     const State before = m_state;
     if (before == State::Gone)

@@ -22,7 +22,7 @@ namespace sb::http {
 
 class Server;
 
-class Door final : public QObject
+class ClientConnection final : public QObject
 {
     Q_OBJECT
 
@@ -30,12 +30,12 @@ public:
     using Clock = std::chrono::steady_clock;
 
     /// Lives as long as the socket.
-    Door(Server &server, QTcpSocket &socket);
-    ~Door() override;
+    ClientConnection(Server &server, QTcpSocket &socket);
+    ~ClientConnection() override;
 
     /// Returns the door of the connection that Qt's server is reading. Qt does so within the signal
     /// that the door got just before.
-    [[nodiscard]] static Door *latest();
+    [[nodiscard]] static ClientConnection *latest();
 
     /// Reads requests from now on. Must be called before Qt's server gets the socket.
     void open();
@@ -95,13 +95,13 @@ private:
     void lookAtBody(qint64 fresh);
     [[nodiscard]] std::optional<Response> prepare();
     [[nodiscard]] bool hasProxyHeader() const;
-    [[nodiscard]] qint64 mostOfBody() const;
+    [[nodiscard]] qint64 maxOfBody() const;
     [[nodiscard]] bool isBodyLarge() const;
     void checkCredential();
     void makeRoom(const QString &identity);
     void letBodyIn();
     void handle();
-    void dispatch(Lane lane, Dispatcher::Work work, Dispatcher::Done done);
+    void dispatch(WorkerPool lane, Dispatcher::Work work, Dispatcher::Done done);
     void refuse(const core::Error &error);
     void refuse(const Response &response);
     void respond(Response response);

@@ -22,7 +22,7 @@ namespace {
 constexpr qint64 lowWater = 32 * 1024;
 /// The socket copies smaller responses into a block that it keeps. It shares larger ones, so that
 /// the memory of a secret is freed and overwritten once it is sent. JSON may end with blanks.
-constexpr qsizetype leastShared = 4096;
+constexpr qsizetype minShared = 4096;
 
 QByteArray cacheControlOf(const Response &response, const Request &request)
 {
@@ -78,7 +78,7 @@ void setResetOnClose(const QTcpSocket &socket, bool resets)
 } // namespace
 
 /// Answers a request that Qt's server has not read completely, and reads no more of it.
-void Door::refuse(const Response &response)
+void ClientConnection::refuse(const Response &response)
 {
     keepQtOut();
     m_keepAlive = false;
@@ -90,7 +90,7 @@ void Door::refuse(const Response &response)
     m_socket.write(bytes);
 }
 
-void Door::respond(Response response)
+void ClientConnection::respond(Response response)
 {
     const Request &request = *m_call.request;
     // HTTP/1.0 has no chunked coding. The end of the connection marks the end of the stream. But
@@ -120,7 +120,7 @@ void Door::respond(Response response)
         headers.emplace_back("Content-Length", QByteArray::number(response.body.size()));
     const qint64 before = m_socket.bytesToWrite();
     if (response.secretBody && !isHead) {
-        m_call.secret = response.body.leftJustified(leastShared, ' ');
+        m_call.secret = response.body.leftJustified(minShared, ' ');
         headers.emplace_back("Content-Length", QByteArray::number(m_call.secret.size()));
         ApiServer::writeHead(*m_responder, response.status, headers);
         m_socket.write(m_call.secret);
@@ -148,18 +148,18 @@ void Door::respond(Response response)
 
 /// Fetches the next piece when the client has received most of the previous ones. So a slow client
 /// holds a bounded number of bytes and no thread.
-void Door::pull()
+void ClientConnection::pull()
 {
     if (m_stream->isPulling || unsent() > lowWater)
         return;
     m_stream->isPulling = true;
     auto piece = std::make_shared<Piece>();
     dispatch(
-        Lane::Stream,
+        WorkerPool::Stream,
         [source = m_stream->stream.source, piece] {
             *piece = source->next();
             const bool waits = piece->bytes.isEmpty() && !piece->isLast && !piece->isBroken;
-            return Response{.wait = {waits ? piece->patience : Milliseconds(0)}};
+            return Response{.wait = {waits ? piece->timeout : Milliseconds(0)}};
         },
         [this, piece](const Response &response) {
             if (!m_stream)
@@ -172,7 +172,7 @@ void Door::pull()
         });
 }
 
-void Door::send(const Piece &piece)
+void ClientConnection::send(const Piece &piece)
 {
     m_stream->isPulling = false;
     // RFC 9112, section 7.1.
@@ -186,7 +186,7 @@ void Door::send(const Piece &piece)
         pull();
 }
 
-void Door::writeStream(const QByteArray &bytes)
+void ClientConnection::writeStream(const QByteArray &bytes)
 {
     if (unsent() == 0)
         m_since = Clock::now();
@@ -195,7 +195,7 @@ void Door::writeStream(const QByteArray &bytes)
 }
 
 /// Writes one access log entry for the whole stream.
-void Door::finishStream()
+void ClientConnection::finishStream()
 {
     if (m_stream->isChunked)
         writeStream("0\r\n\r\n");
@@ -206,13 +206,13 @@ void Door::finishStream()
 }
 
 /// Returns the number of bytes, encrypted or not, that have not reached the kernel.
-qint64 Door::unsent() const
+qint64 ClientConnection::unsent() const
 {
     const auto *tls = qobject_cast<const QSslSocket *>(&m_socket);
     return m_socket.bytesToWrite() + (tls ? tls->encryptedBytesToWrite() : 0);
 }
 
-void Door::written()
+void ClientConnection::written()
 {
     m_since = Clock::now();
     if (m_stream)
@@ -225,7 +225,7 @@ void Door::written()
         leave();
 }
 
-void Door::nextRequest()
+void ClientConnection::nextRequest()
 {
     m_server.m_bodies.leave(this);
     m_call = {};
@@ -239,7 +239,7 @@ void Door::nextRequest()
 
 /// From here on, Qt's server sees nothing of this connection. The rest is read and forgotten,
 /// because unread bytes would cost the client its response (TCP reset).
-void Door::keepQtOut()
+void ClientConnection::keepQtOut()
 {
     disconnect(&m_socket, &QIODevice::readyRead, nullptr, nullptr);
     connect(&m_socket, &QIODevice::readyRead, this, [this] {
@@ -254,7 +254,7 @@ void Door::keepQtOut()
     m_socket.setReadBufferSize(m_server.m_options.limits.headBytes);
 }
 
-void Door::leave()
+void ClientConnection::leave()
 {
     // The kernel has the whole response.
     setResetOnClose(m_socket, false);
@@ -268,7 +268,7 @@ void Door::leave()
         tls->disconnectFromHost();
 }
 
-void Door::closeWhenIdle()
+void ClientConnection::closeWhenIdle()
 {
     m_keepAlive = false;
     if (m_state == State::Handshake)
@@ -279,7 +279,7 @@ void Door::closeWhenIdle()
         finishStream();
 }
 
-void Door::log(int status, qint64 bytesOut) const
+void ClientConnection::log(int status, qint64 bytesOut) const
 {
     if (!m_server.m_options.accessLog)
         return;

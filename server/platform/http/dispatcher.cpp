@@ -18,7 +18,7 @@ constexpr Milliseconds streamWakeGathering{60};
 /// Number of checks for overdue calls within the longest wait.
 constexpr int shedLooks = 16;
 /// Users' calls that may come before an agent that asks for work.
-constexpr int mostPeopleInARow = 8;
+constexpr int maxPeopleInARow = 8;
 
 Response busy(const QString &requestId)
 {
@@ -42,7 +42,7 @@ Dispatcher::Dispatcher(WorkerSettings settings, ExceptionTranslator translate,
     });
     m_retry.start(m_settings.parkedRetry);
     connect(&m_shed, &QTimer::timeout, this, &Dispatcher::shedOverdue);
-    m_shed.start(m_settings.longestWait / shedLooks);
+    m_shed.start(m_settings.maxWait / shedLooks);
     m_streamWake.setSingleShot(true);
     connect(&m_streamWake, &QTimer::timeout, this, [this] { runParked(m_parkedStreams); });
     start(m_pool, m_settings.workers);
@@ -57,18 +57,18 @@ Dispatcher::~Dispatcher()
     stop(m_streamPool);
 }
 
-Dispatcher::Calls &Dispatcher::Pool::queueOf(Lane lane)
+Dispatcher::Calls &Dispatcher::Pool::queueOf(WorkerPool lane)
 {
-    if (lane == Lane::Reserved)
+    if (lane == WorkerPool::Reserved)
         return reserved;
-    return lane == Lane::Asking ? asking : normal;
+    return lane == WorkerPool::Asking ? asking : normal;
 }
 
 Dispatcher::Calls &Dispatcher::Pool::next()
 {
     if (!reserved.empty())
         return reserved;
-    const bool isAgentsTurn = normal.empty() || peopleInARow >= mostPeopleInARow;
+    const bool isAgentsTurn = normal.empty() || peopleInARow >= maxPeopleInARow;
     return isAgentsTurn && !asking.empty() ? asking : normal;
 }
 
@@ -90,14 +90,14 @@ void Dispatcher::stop(Pool &pool)
         thread.join();
 }
 
-Dispatcher::Pool &Dispatcher::poolOf(Lane lane) const
+Dispatcher::Pool &Dispatcher::poolOf(WorkerPool lane) const
 {
-    if (lane == Lane::Password)
+    if (lane == WorkerPool::Password)
         return m_passwordPool;
-    return lane == Lane::Stream ? m_streamPool : m_pool;
+    return lane == WorkerPool::Stream ? m_streamPool : m_pool;
 }
 
-qsizetype Dispatcher::queued(Lane lane) const
+qsizetype Dispatcher::queued(WorkerPool lane) const
 {
     Pool &pool = poolOf(lane);
     const std::lock_guard lock(pool.mutex);
@@ -106,11 +106,11 @@ qsizetype Dispatcher::queued(Lane lane) const
 
 bool Dispatcher::enqueue(const std::shared_ptr<Call> &call)
 {
-    const Lane lane = call->task.lane;
+    const WorkerPool lane = call->task.lane;
     // Each connection has at most one call in the other lanes, so the connection limit bounds them.
-    const qsizetype room = lane == Lane::Password ? m_settings.passwordQueue
-                           : lane == Lane::Normal ? m_settings.normalQueue
-                                                  : std::numeric_limits<qsizetype>::max();
+    const qsizetype room = lane == WorkerPool::Password ? m_settings.passwordQueue
+                           : lane == WorkerPool::Normal ? m_settings.normalQueue
+                                                        : std::numeric_limits<qsizetype>::max();
     Pool &pool = poolOf(lane);
     const std::lock_guard lock(pool.mutex);
     Calls &queue = pool.queueOf(lane);
@@ -177,8 +177,8 @@ void Dispatcher::takeFinished()
 /// A stream's call is never overdue. A long wait only slows the stream down.
 bool Dispatcher::isOverdue(const Call &call) const
 {
-    return call.task.lane != Lane::Stream &&
-           Milliseconds(call.queuedSince.elapsed()) > m_settings.longestWait;
+    return call.task.lane != WorkerPool::Stream &&
+           Milliseconds(call.queuedSince.elapsed()) > m_settings.maxWait;
 }
 
 /// A call that was parked keeps its last response. Any other call gets a 503.
@@ -230,8 +230,8 @@ void Dispatcher::shedOverdue()
 void Dispatcher::finish(const std::shared_ptr<Call> &call)
 {
     const auto now = std::chrono::steady_clock::now();
-    const bool isStream = call->task.lane == Lane::Stream;
-    const auto [wait, pause] = std::pair(call->response.wait.patience, call->response.pause);
+    const bool isStream = call->task.lane == WorkerPool::Stream;
+    const auto [wait, pause] = std::pair(call->response.wait.timeout, call->response.pause);
     if (wait > Milliseconds(0) && (isStream || !m_parksNoMore) && !call->task.isGone()) {
         if (!call->deadline)
             call->deadline = now + wait;

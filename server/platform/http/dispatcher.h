@@ -32,7 +32,7 @@ struct WorkerSettings
     qsizetype normalQueue = 256;
     qsizetype passwordQueue = 32;
     /// A call that waited longer than this gets a 503 and is not run.
-    Milliseconds longestWait{8'000};
+    Milliseconds maxWait{8'000};
     /// Interval at which parked calls run again without a wake-up.
     Milliseconds parkedRetry{2'000};
 };
@@ -51,7 +51,7 @@ public:
 
     struct Task
     {
-        Lane lane = Lane::Normal;
+        WorkerPool lane = WorkerPool::Normal;
         Work work = {};
         Done done = {};
         /// Returns whether the client has disconnected. Callable from any thread.
@@ -76,7 +76,7 @@ public:
     /// parked.
     void releaseParked();
 
-    [[nodiscard]] qsizetype queued(Lane lane) const;
+    [[nodiscard]] qsizetype queued(WorkerPool lane) const;
 
     [[nodiscard]] qsizetype parked() const
     {
@@ -110,13 +110,13 @@ private:
         /// Served before `normal`.
         Calls reserved;
         Calls normal;
-        /// Served after `normal`, but at the latest after `mostPeopleInARow` of its calls.
+        /// Served after `normal`, but at the latest after `maxPeopleInARow` of its calls.
         Calls asking;
         int peopleInARow = 0;
         bool stopping = false;
         std::vector<std::thread> threads;
 
-        [[nodiscard]] Calls &queueOf(Lane lane);
+        [[nodiscard]] Calls &queueOf(WorkerPool lane);
         /// Returns the queue with the next call. It is empty if no call waits.
         [[nodiscard]] Calls &next();
     };
@@ -128,7 +128,7 @@ private:
     [[nodiscard]] bool isOverdue(const Call &call) const;
     void shed(Call &call) const;
     void shedOverdue();
-    [[nodiscard]] Pool &poolOf(Lane lane) const;
+    [[nodiscard]] Pool &poolOf(WorkerPool lane) const;
     [[nodiscard]] bool enqueue(const std::shared_ptr<Call> &call);
     void takeFinished();
     void gatherWakes();

@@ -14,7 +14,7 @@ using core::Result;
 
 namespace {
 
-constexpr qint64 longestLengthDigits = 15;
+constexpr qint64 maxLengthDigits = 15;
 
 core::Failure malformed(const QString &why)
 {
@@ -70,7 +70,7 @@ Result<void> readFramingField(Head &head, const QByteArray &name, const QByteArr
             return malformed(u"The header Host is not valid."_s);
     } else if (name == "content-length") {
         const bool isNumber =
-            !value.isEmpty() && value.size() <= longestLengthDigits &&
+            !value.isEmpty() && value.size() <= maxLengthDigits &&
             std::all_of(value.begin(), value.end(), [](char c) { return c >= '0' && c <= '9'; });
         if (!isNumber || head.contentLength)
             return malformed(u"The header Content-Length is not valid."_s);

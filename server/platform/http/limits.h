@@ -46,7 +46,7 @@ struct Limits
     /// Many clients send their whole body before they read. While a client keeps the pace of a body
     /// and pauses for at most `bodyGrace`, it is read up to these limits. The time is that of the
     /// largest body at `bodyBytesPerSecond`.
-    Milliseconds longestLinger{512'000};
+    Milliseconds maxLinger{512'000};
     qint64 lingerBytes = 64LL * 1024 * 1024;
     /// Interval between deadline checks.
     Milliseconds sweep{500};

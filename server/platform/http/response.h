@@ -16,10 +16,10 @@ namespace sb::http {
 constexpr int clientClosed = 499;
 
 /// The handler has no result yet. It runs again when work may have appeared, at most until
-/// `patience` is over (`Prefer: wait`, RFC 7240).
+/// `timeout` is over (`Prefer: wait`, RFC 7240).
 struct Wait
 {
-    std::chrono::milliseconds patience{0};
+    std::chrono::milliseconds timeout{0};
 };
 
 struct Response

@@ -29,7 +29,7 @@ enum class AuthClass {
 };
 
 /// Queue in which a request runs. It decides which requests are rejected under load.
-enum class Lane {
+enum class WorkerPool {
     /// Runs on the event loop. Must never access the database.
     Loop,
     Normal,
@@ -94,7 +94,7 @@ struct Route
     Handler handler = {};
     /// Empty: errors are problem documents (RFC 9457).
     ErrorFormat errorFormat = {};
-    Lane lane = Lane::Normal;
+    WorkerPool lane = WorkerPool::Normal;
     OverRate overRate = OverRate::Refuse;
     Idempotency idempotency = Idempotency::None;
     /// Must still succeed before a stored response is replayed. Absent where `permission` decides

@@ -28,7 +28,7 @@ Server::Server(ServerOptions options, const RouteTable &routes)
 {
     connect(&m_sweep, &QTimer::timeout, this, [this] {
         const auto now = std::chrono::steady_clock::now();
-        for (Door *door : QSet<Door *>(m_doors))
+        for (ClientConnection *door : QSet<ClientConnection *>(m_connections))
             door->checkDeadlines(now);
     });
     m_sweep.start(m_options.limits.sweep);
@@ -36,7 +36,7 @@ Server::Server(ServerOptions options, const RouteTable &routes)
 
 Server::~Server()
 {
-    for (Door *door : QSet<Door *>(m_doors))
+    for (ClientConnection *door : QSet<ClientConnection *>(m_connections))
         door->giveUp();
 }
 
@@ -62,7 +62,7 @@ QString Server::url() const
 
 void Server::incomingConnection(qintptr descriptor)
 {
-    if (m_doors.size() >= m_options.limits.connections) {
+    if (m_connections.size() >= m_options.limits.connections) {
         ++m_refused;
         static constexpr char busy[] =
             "HTTP/1.1 503 Service Unavailable\r\nRetry-After: 1\r\nConnection: close\r\n"
@@ -78,8 +78,8 @@ void Server::incomingConnection(qintptr descriptor)
     auto *tls = m_options.tls ? new QSslSocket(this) : nullptr;
     QTcpSocket *socket = tls ? tls : new QTcpSocket(this);
     socket->setSocketDescriptor(descriptor);
-    auto *door = new Door(*this, *socket);
-    m_doors.insert(door);
+    auto *door = new ClientConnection(*this, *socket);
+    m_connections.insert(door);
     if (tls) {
         startHandshake(tls, door);
     } else {
@@ -88,7 +88,7 @@ void Server::incomingConnection(qintptr descriptor)
     }
 }
 
-void Server::startHandshake(QSslSocket *socket, Door *door)
+void Server::startHandshake(QSslSocket *socket, ClientConnection *door)
 {
     // A legitimate handshake takes milliseconds, so the oldest one is closed first.
     if (m_handshakes.size() >= m_options.limits.handshakes)
@@ -108,12 +108,12 @@ void Server::startHandshake(QSslSocket *socket, Door *door)
     }
 }
 
-void Server::forget(Door *door)
+void Server::forget(ClientConnection *door)
 {
-    m_doors.remove(door);
+    m_connections.remove(door);
     if (m_handshakes.removeOne(door))
         ++m_failedHandshakes;
-    if (m_isDraining && m_doors.isEmpty())
+    if (m_isDraining && m_connections.isEmpty())
         finishDrain();
 }
 
@@ -123,9 +123,9 @@ void Server::beginDrain(Milliseconds grace)
         return;
     close();
     m_dispatcher.releaseParked();
-    for (Door *door : QSet<Door *>(m_doors))
+    for (ClientConnection *door : QSet<ClientConnection *>(m_connections))
         door->closeWhenIdle();
-    if (m_doors.isEmpty())
+    if (m_connections.isEmpty())
         finishDrain();
     QTimer::singleShot(grace, this, &Server::finishDrain);
 }
@@ -136,13 +136,13 @@ void Server::finishDrain()
         QMetaObject::invokeMethod(this, &Server::drained, Qt::QueuedConnection);
 }
 
-ServerFigures Server::figures() const
+ServerStats Server::figures() const
 {
-    return {.connections = m_doors.size(),
-            .queuedNormal = m_dispatcher.queued(Lane::Normal),
-            .queuedAsking = m_dispatcher.queued(Lane::Asking),
-            .queuedReserved = m_dispatcher.queued(Lane::Reserved),
-            .queuedPassword = m_dispatcher.queued(Lane::Password),
+    return {.connections = m_connections.size(),
+            .queuedNormal = m_dispatcher.queued(WorkerPool::Normal),
+            .queuedAsking = m_dispatcher.queued(WorkerPool::Asking),
+            .queuedReserved = m_dispatcher.queued(WorkerPool::Reserved),
+            .queuedPassword = m_dispatcher.queued(WorkerPool::Password),
             .parked = m_dispatcher.parked(),
             .bodyBytesInFlight = m_bodies.taken(),
             .refusedConnections = m_refused,

@@ -21,7 +21,7 @@
 
 namespace sb::http {
 
-class Door;
+class ClientConnection;
 
 /// One entry of the access log, written when the final status is known. Contains no query and no
 /// body.
@@ -58,7 +58,7 @@ struct ServerOptions
     std::function<void()> onThreadEnd = {};
 };
 
-struct ServerFigures
+struct ServerStats
 {
     qsizetype connections = 0;
     qsizetype queuedNormal = 0;
@@ -99,7 +99,7 @@ public:
     void wake() { m_dispatcher.wake(); }
 
     /// Call only in the server's thread.
-    [[nodiscard]] ServerFigures figures() const;
+    [[nodiscard]] ServerStats figures() const;
 
 Q_SIGNALS:
     void drained();
@@ -108,19 +108,19 @@ protected:
     void incomingConnection(qintptr descriptor) override;
 
 private:
-    friend class Door;
+    friend class ClientConnection;
 
-    void startHandshake(QSslSocket *socket, Door *door);
-    void forget(Door *door);
+    void startHandshake(QSslSocket *socket, ClientConnection *door);
+    void forget(ClientConnection *door);
     void finishDrain();
 
     ServerOptions m_options;
     Router m_router;
     ApiServer m_qtServer;
     BodyBudget m_bodies;
-    QSet<Door *> m_doors;
+    QSet<ClientConnection *> m_connections;
     /// Doors of connections in their TLS handshake, oldest first.
-    QList<Door *> m_handshakes;
+    QList<ClientConnection *> m_handshakes;
     QTimer m_sweep;
     quint64 m_refused = 0;
     quint64 m_failedHandshakes = 0;

@@ -17,7 +17,7 @@ struct Piece
     bool isBroken = false;
     /// For a piece without bytes: `next` runs again when data may have appeared (Server::wake), at
     /// the latest after this time.
-    std::chrono::milliseconds patience{0};
+    std::chrono::milliseconds timeout{0};
 };
 
 class StreamSource

@@ -122,7 +122,7 @@ struct Metrics::Series
         gauge("process_virtual_memory_bytes", "Virtual memory size.");
     prometheus::Gauge &threads = gauge("process_threads", "Threads of the process.");
     prometheus::Gauge &openFiles = gauge("process_open_fds", "Open file descriptors.");
-    prometheus::Gauge &mostOpenFiles =
+    prometheus::Gauge &maxOpenFiles =
         gauge("process_max_fds", "Maximum number of open file descriptors.");
     prometheus::Gauge &startTime =
         gauge("process_start_time_seconds", "Start of the process as Unix time.");
@@ -266,7 +266,7 @@ void Metrics::setKmsAccessEnd(double unixTime)
     m_series->kmsAccessEnd.Add({}).Set(unixTime);
 }
 
-void Metrics::setDatabaseFigures(const DatabaseFigures &figures)
+void Metrics::setDatabaseStats(const DatabaseStats &figures)
 {
     m_database->set(figures);
 }
@@ -276,11 +276,11 @@ void Metrics::countFiguresFailure()
     m_database->failures.Increment();
 }
 
-QByteArray Metrics::text(const EdgeFigures &edge, const PoolFigures &pool)
+QByteArray Metrics::text(const EdgeStats &edge, const PoolStats &pool)
 {
     const std::lock_guard lock(m_series->scrape);
     Series &series = *m_series;
-    const ProcessFigures own = processFigures();
+    const ProcessStats own = processStats();
     // These values are totals kept elsewhere. A Prometheus counter can only be incremented, so the
     // difference is added.
     const auto raiseTo = [](prometheus::Counter &counter, double value) {
@@ -301,7 +301,7 @@ QByteArray Metrics::text(const EdgeFigures &edge, const PoolFigures &pool)
     series.virtualMemory.Set(static_cast<double>(own.virtualBytes));
     series.threads.Set(static_cast<double>(own.threads));
     series.openFiles.Set(static_cast<double>(own.openFiles));
-    series.mostOpenFiles.Set(static_cast<double>(own.mostOpenFiles));
+    series.maxOpenFiles.Set(static_cast<double>(own.maxOpenFiles));
     series.startTime.Set(own.startTime);
     series.connections.Set(static_cast<double>(edge.connections));
     series.queuedNormal.Set(static_cast<double>(edge.queuedNormal));

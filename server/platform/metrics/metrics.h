@@ -14,7 +14,7 @@
 namespace sb::metrics {
 
 /// Current load of the HTTP server.
-struct EdgeFigures
+struct EdgeStats
 {
     qint64 connections = 0;
     qint64 queuedNormal = 0;
@@ -29,7 +29,7 @@ struct EdgeFigures
 };
 
 /// Current connections to the database.
-struct PoolFigures
+struct PoolStats
 {
     int open = 0;
     int busy = 0;
@@ -43,7 +43,7 @@ struct PoolFigures
 using Counts = std::map<std::pair<std::string, std::string>, double>;
 
 /// Values read from the database. They are the same for all servers that share it.
-struct DatabaseFigures
+struct DatabaseStats
 {
     Counts requests = {};
     Counts jobs = {};
@@ -93,11 +93,11 @@ public:
     void setReadiness(const std::map<QString, QString> &failures);
 
     /// Replaces the previous values. Series that are missing in `figures` are set to 0.
-    void setDatabaseFigures(const DatabaseFigures &figures);
+    void setDatabaseStats(const DatabaseStats &figures);
     void countFiguresFailure();
 
     /// Returns the metrics in Prometheus text format 0.0.4. Thread-safe.
-    [[nodiscard]] QByteArray text(const EdgeFigures &edge, const PoolFigures &pool);
+    [[nodiscard]] QByteArray text(const EdgeStats &edge, const PoolStats &pool);
 
 private:
     struct Series;

@@ -34,7 +34,7 @@ double bootTime()
 
 } // namespace
 
-ProcessFigures processFigures()
+ProcessStats processStats()
 {
     // See proc(5). The process name is in parentheses and may contain any character. The first
     // field after it is field 3.
@@ -53,7 +53,7 @@ ProcessFigures processFigures()
         .threads = field(20),
         .openFiles =
             descriptors.entryList(QDir::AllEntries | QDir::System | QDir::NoDotAndDotDot).size(),
-        .mostOpenFiles = static_cast<std::int64_t>(files.rlim_cur),
+        .maxOpenFiles = static_cast<std::int64_t>(files.rlim_cur),
         .startTime = booted + static_cast<double>(field(22)) / ticks};
 }
 

@@ -5,18 +5,18 @@
 
 namespace sb::metrics {
 
-struct ProcessFigures
+struct ProcessStats
 {
     double cpuSeconds = 0;
     std::int64_t residentBytes = 0;
     std::int64_t virtualBytes = 0;
     std::int64_t threads = 0;
     std::int64_t openFiles = 0;
-    std::int64_t mostOpenFiles = 0;
+    std::int64_t maxOpenFiles = 0;
     /// Unix time.
     double startTime = 0;
 };
 
-[[nodiscard]] ProcessFigures processFigures();
+[[nodiscard]] ProcessStats processStats();
 
 } // namespace sb::metrics

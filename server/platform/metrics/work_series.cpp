@@ -99,10 +99,10 @@ Metrics::DatabaseSeries::DatabaseSeries(prometheus::Registry &registry)
                    .Add({}))
 {}
 
-void Metrics::DatabaseSeries::set(const DatabaseFigures &figures)
+void Metrics::DatabaseSeries::set(const DatabaseStats &figures)
 {
     const std::lock_guard lock(m_mutex);
-    DatabaseFigures now = figures;
+    DatabaseStats now = figures;
     now.requests = withZeros(now.requests, {"pending", "approved", "rejected", "cancelled",
                                             "executed", "failed", "expired"});
     now.oldestJobs = withZeros(now.oldestJobs, {"patch", "read", "discover"});

@@ -29,7 +29,7 @@ struct Metrics::DatabaseSeries
 {
     explicit DatabaseSeries(prometheus::Registry &registry);
 
-    void set(const DatabaseFigures &figures);
+    void set(const DatabaseStats &figures);
     /// Updates the age of the values read from the database.
     void tellAge();
 
@@ -48,7 +48,7 @@ struct Metrics::DatabaseSeries
 private:
     std::mutex m_mutex;
     std::chrono::steady_clock::time_point m_readAt = std::chrono::steady_clock::now();
-    DatabaseFigures m_told;
+    DatabaseStats m_told;
 };
 
 } // namespace sb::metrics

@@ -6,7 +6,7 @@ namespace sb::handlers {
 
 using namespace Qt::StringLiterals;
 
-core::Result<void> checkClaimedIdentity(const domain::Identity &caller,
+core::Result<void> checkClaimedIdentity(const domain::Caller &caller,
                                         const std::optional<QString> &claimed,
                                         const QString &pointer)
 {

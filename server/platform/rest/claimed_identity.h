@@ -13,7 +13,7 @@ namespace sb::handlers {
 
 /// Returns 403 identity_mismatch if `claimed` is not the caller's own id, compared as UUIDs.
 /// `pointer` is its position in the request.
-[[nodiscard]] core::Result<void> checkClaimedIdentity(const domain::Identity &caller,
+[[nodiscard]] core::Result<void> checkClaimedIdentity(const domain::Caller &caller,
                                                       const std::optional<QString> &claimed,
                                                       const QString &pointer);
 

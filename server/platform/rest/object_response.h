@@ -11,7 +11,7 @@
 namespace sb::handlers {
 
 /// Returns the object as JSON. Its revision becomes the ETag, where it has one.
-template <api::HasFields Object> http::Response answerWith(const Object &object, int status = 200)
+template <api::HasFields Object> http::Response respondWith(const Object &object, int status = 200)
 {
     codec::JsonWriter json;
     api::writeObject(json, object);
@@ -26,7 +26,7 @@ template <api::HasFields Object> http::Response answerWith(const Object &object,
 }
 
 /// Returns a whole list.
-template <api::HasFields Object> http::Response answerWith(const std::vector<Object> &objects)
+template <api::HasFields Object> http::Response respondWith(const std::vector<Object> &objects)
 {
     codec::JsonWriter json;
     api::writeValue(json, objects, {});
@@ -61,18 +61,18 @@ inline http::Response changedTo(std::int64_t revision)
 /// Answers a call that replaced the object: 204, or 200 with the object if the caller prefers
 /// `return=representation`.
 template <api::HasFields Object>
-http::Response answerReplaced(const http::Request &request, const Object &object)
+http::Response respondReplaced(const http::Request &request, const Object &object)
 {
     if (!wantsRepresentation(request))
         return changedTo(object.revision);
-    http::Response response = answerWith(object);
+    http::Response response = respondWith(object);
     response.headers.emplace_back("Preference-Applied", "return=representation");
     return response;
 }
 
 /// Returns one page of a list, with the link to the next.
 template <typename Page>
-http::Response answerWithPage(const http::Request &request, const Page &page)
+http::Response respondWithPage(const http::Request &request, const Page &page)
 {
     return pageResponse(request, page, [](codec::JsonWriter &json, const auto &item) {
         api::writeObject(json, item);

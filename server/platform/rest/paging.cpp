@@ -25,7 +25,7 @@ core::Result<int> limitOf(const http::Request &request)
         return ordinaryPage;
     bool isNumber = false;
     const int limit = text->toInt(&isNumber);
-    if (!isNumber || limit < 1 || limit > longestPage)
+    if (!isNumber || limit < 1 || limit > maxPageSize)
         return failure(ErrorCode::InvalidQuery, u"must be a whole number from 1 to 1000"_s,
                        query_names::limit);
     return limit;

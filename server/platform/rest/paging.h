@@ -12,7 +12,7 @@
 namespace sb::handlers {
 
 /// Largest value of `limit`.
-inline constexpr int longestPage = 1000;
+inline constexpr int maxPageSize = 1000;
 
 /// Returns 400 invalid_query for a limit outside 1–1,000 or an invalid cursor.
 [[nodiscard]] core::Result<domain::PageRequest> pageRequestOf(const http::Request &request);

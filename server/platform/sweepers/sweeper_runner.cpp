@@ -15,7 +15,7 @@ namespace {
 
 Q_LOGGING_CATEGORY(sweepersLog, "sb.sweepers")
 
-constexpr std::chrono::milliseconds longestFirstWait{5000};
+constexpr std::chrono::milliseconds maxFirstWait{5000};
 
 void finish(Sweeper &sweeper)
 {
@@ -47,7 +47,7 @@ void SweeperRunner::start()
         return;
     m_stopping = false;
     for (Entry &entry : m_entries) {
-        const auto first = std::min(entry.sweeper->interval(), longestFirstWait);
+        const auto first = std::min(entry.sweeper->interval(), maxFirstWait);
         entry.due = Clock::now() + first * QRandomGenerator::global()->bounded(100) / 100;
     }
     m_thread = std::thread([this] { run(); });

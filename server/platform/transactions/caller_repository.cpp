@@ -40,16 +40,16 @@ domain::Grant grantFrom(const Row &row)
 }
 
 /// The grants are in the order in which they were made.
-domain::Identity personFrom(std::vector<Row> rows)
+domain::Caller personFrom(std::vector<Row> rows)
 {
     const Row &first = rows.front();
     const auto kind = api::fromWord<api::UserKind>(first.text("kind"_L1)).value();
-    domain::Identity identity{.kind = kind == api::UserKind::Person ? domain::IdentityKind::Person
-                                                                    : domain::IdentityKind::Service,
-                              .id = first.uuid("id"_L1),
-                              .email = first.text("email"_L1),
-                              .name = first.text("display_name"_L1),
-                              .mustChangePassword = first.flag("must_change_password"_L1)};
+    domain::Caller identity{.kind = kind == api::UserKind::Person ? domain::IdentityKind::Person
+                                                                  : domain::IdentityKind::Service,
+                            .id = first.uuid("id"_L1),
+                            .email = first.text("email"_L1),
+                            .name = first.text("display_name"_L1),
+                            .mustChangePassword = first.flag("must_change_password"_L1)};
     if (first.isNull("grant_id"_L1))
         return identity;
     std::sort(rows.begin(), rows.end(), [](const Row &one, const Row &other) {
@@ -67,9 +67,9 @@ const QString fromLiveTokens =
     FROM api_tokens t JOIN users u ON u.id = t.user_id)"_s +
     joinGrants + u" WHERE t.revoked_at IS NULL AND t.expires_at > now() AND u.enabled"_s;
 
-domain::Identity tokenIdentityFrom(const std::vector<Row> &rows)
+domain::Caller tokenIdentityFrom(const std::vector<Row> &rows)
 {
-    domain::Identity identity = personFrom(rows);
+    domain::Caller identity = personFrom(rows);
     const Row &row = rows.front();
     identity.tokenId = row.uuid("token_id"_L1);
     identity.tokenName = row.text("token_name"_L1);
@@ -82,9 +82,8 @@ domain::Identity tokenIdentityFrom(const std::vector<Row> &rows)
 
 } // namespace
 
-std::optional<domain::Identity> IdentityRepository::findBySession(Transaction &tx,
-                                                                  const QUuid &sessionId,
-                                                                  const QUuid &userId) const
+std::optional<domain::Caller>
+CallerRepository::findBySession(Transaction &tx, const QUuid &sessionId, const QUuid &userId) const
 {
     static const QString findSession = selectPerson + uR"(, s.expires_at, s.proven_at,
                s.method IS DISTINCT FROM 'identity_provider' AS by_password,
@@ -97,7 +96,7 @@ std::optional<domain::Identity> IdentityRepository::findBySession(Transaction &t
     const auto rows = lookUp(tx, findSession, {sessionId, userId});
     if (rows.empty())
         return std::nullopt;
-    domain::Identity identity = personFrom(rows);
+    domain::Caller identity = personFrom(rows);
     identity.sessionId = sessionId;
     identity.sessionExpiresAt = rows.front().time("expires_at"_L1);
     identity.provenAt = rows.front().optionalTime("proven_at"_L1);
@@ -106,8 +105,8 @@ std::optional<domain::Identity> IdentityRepository::findBySession(Transaction &t
     return identity;
 }
 
-std::optional<domain::Identity> IdentityRepository::findByUserId(Transaction &tx,
-                                                                 const QUuid &userId) const
+std::optional<domain::Caller> CallerRepository::findByUserId(Transaction &tx,
+                                                             const QUuid &userId) const
 {
     static const QString findPerson = selectPerson + u" FROM users u"_s + joinGrants +
                                       u" WHERE u.id = ? AND u.enabled AND u.kind = 'person'"_s;
@@ -116,8 +115,8 @@ std::optional<domain::Identity> IdentityRepository::findByUserId(Transaction &tx
     return rows.empty() ? std::nullopt : std::optional(personFrom(rows));
 }
 
-std::optional<TokenIdentity> IdentityRepository::findByToken(Transaction &tx,
-                                                             const QByteArray &tokenHash) const
+std::optional<TokenIdentity> CallerRepository::findByToken(Transaction &tx,
+                                                           const QByteArray &tokenHash) const
 {
     static const QString findToken = selectPerson + fromLiveTokens + u" AND t.token_hash = ?"_s;
 
@@ -128,8 +127,8 @@ std::optional<TokenIdentity> IdentityRepository::findByToken(Transaction &tx,
                          .useIsDue = rows.front().flag("use_is_due"_L1)};
 }
 
-std::optional<domain::Identity> IdentityRepository::findByTokenId(Transaction &tx,
-                                                                  const QUuid &tokenId) const
+std::optional<domain::Caller> CallerRepository::findByTokenId(Transaction &tx,
+                                                              const QUuid &tokenId) const
 {
     static const QString findTokenById = selectPerson + fromLiveTokens + u" AND t.id = ?"_s;
 
@@ -137,8 +136,8 @@ std::optional<domain::Identity> IdentityRepository::findByTokenId(Transaction &t
     return rows.empty() ? std::nullopt : std::optional(tokenIdentityFrom(rows));
 }
 
-std::optional<AgentCredential> IdentityRepository::findAgent(Transaction &tx,
-                                                             const QUuid &agentId) const
+std::optional<AgentCredential> CallerRepository::findAgent(Transaction &tx,
+                                                           const QUuid &agentId) const
 {
     static const QString findLiveAgent = uR"(
         SELECT id, name, scope::text AS scope, secret_hash,

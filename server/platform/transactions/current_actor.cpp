@@ -14,14 +14,14 @@ namespace {
 
 /// Other callers have no login that could end: the system, clients that have yet to log in, and
 /// agents, whose rights end with their claims.
-bool hasLogin(const domain::Identity &actor)
+bool hasLogin(const domain::Caller &actor)
 {
     return actor.sessionId || actor.tokenId;
 }
 
-Result<domain::Identity> readAgain(storage::Transaction &tx, const domain::Identity &actor)
+Result<domain::Caller> readAgain(storage::Transaction &tx, const domain::Caller &actor)
 {
-    const storage::IdentityRepository identities;
+    const storage::CallerRepository identities;
     auto now = actor.tokenId ? identities.findByTokenId(tx, *actor.tokenId)
                              : identities.findBySession(tx, actor.sessionId.value(), actor.id);
     if (!now)
@@ -32,8 +32,8 @@ Result<domain::Identity> readAgain(storage::Transaction &tx, const domain::Ident
 
 } // namespace
 
-Result<domain::Identity> currentActor(storage::Transaction &tx, const domain::CallContext &call,
-                                      const QString &gate)
+Result<domain::Caller> currentActor(storage::Transaction &tx, const domain::CallContext &call,
+                                    const QString &gate)
 {
     tx.noteCallerRead();
     if (!hasLogin(call.actor))

@@ -14,7 +14,7 @@ namespace sb::services {
 ///
 /// `gate` names a permission that the caller must still hold globally. The system actor always
 /// passes. Returns Unauthenticated or MissingPermission.
-[[nodiscard]] core::Result<domain::Identity>
+[[nodiscard]] core::Result<domain::Caller>
 currentActor(storage::Transaction &tx, const domain::CallContext &call, const QString &gate = {});
 
 /// UnitOfWork runs this at the end of each audited change, unless the change has called

@@ -28,7 +28,7 @@ public:
 private:
     const storage::Database &m_database;
     const AuditLog &m_auditLog;
-    Places m_places{2, 1};
+    ConcurrencyLimit m_places{2, 1};
 };
 
 } // namespace sb::services

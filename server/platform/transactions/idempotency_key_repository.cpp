@@ -24,8 +24,8 @@ bool IdempotencyKeyRepository::lock(Transaction &tx, const IdempotencyKey &key,
     return true;
 }
 
-std::optional<KeptAnswer> IdempotencyKeyRepository::find(Transaction &tx,
-                                                         const IdempotencyKey &key) const
+std::optional<KeptResponse> IdempotencyKeyRepository::find(Transaction &tx,
+                                                           const IdempotencyKey &key) const
 {
     static const QString findAnswer = uR"(
         SELECT fingerprint, status, answer, resource_id, entity_tag FROM idempotency_keys
@@ -34,15 +34,15 @@ std::optional<KeptAnswer> IdempotencyKeyRepository::find(Transaction &tx,
     const auto row = tx.queryRow(findAnswer, {key.identity, key.method, key.path, key.key});
     if (!row)
         return std::nullopt;
-    return KeptAnswer{.fingerprint = row->bytes("fingerprint"_L1),
-                      .status = static_cast<int>(row->integer("status"_L1)),
-                      .body = row->optionalText("answer"_L1),
-                      .resourceId = row->text("resource_id"_L1),
-                      .entityTag = row->text("entity_tag"_L1)};
+    return KeptResponse{.fingerprint = row->bytes("fingerprint"_L1),
+                        .status = static_cast<int>(row->integer("status"_L1)),
+                        .body = row->optionalText("answer"_L1),
+                        .resourceId = row->text("resource_id"_L1),
+                        .entityTag = row->text("entity_tag"_L1)};
 }
 
 void IdempotencyKeyRepository::keep(Transaction &tx, const IdempotencyKey &key,
-                                    const KeptAnswer &answer, int seconds) const
+                                    const KeptResponse &answer, int seconds) const
 {
     // An expired row with the same key may still exist.
     static const QString keepAnswer = uR"(

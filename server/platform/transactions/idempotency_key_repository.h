@@ -19,7 +19,7 @@ struct IdempotencyKey
     QString key = {};
 };
 
-struct KeptAnswer
+struct KeptResponse
 {
     /// Keyed fingerprint of the request's body.
     QByteArray fingerprint = {};
@@ -37,8 +37,9 @@ public:
     /// Blocks other calls with the same key until the transaction ends. Returns false if another
     /// call held the lock for all of `waitMilliseconds`. The transaction is unusable then.
     [[nodiscard]] bool lock(Transaction &tx, const IdempotencyKey &key, int waitMilliseconds) const;
-    [[nodiscard]] std::optional<KeptAnswer> find(Transaction &tx, const IdempotencyKey &key) const;
-    void keep(Transaction &tx, const IdempotencyKey &key, const KeptAnswer &answer,
+    [[nodiscard]] std::optional<KeptResponse> find(Transaction &tx,
+                                                   const IdempotencyKey &key) const;
+    void keep(Transaction &tx, const IdempotencyKey &key, const KeptResponse &answer,
               int seconds) const;
 };
 

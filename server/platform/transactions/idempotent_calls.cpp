@@ -11,11 +11,11 @@ using core::Result;
 
 namespace {
 
-constexpr int longestWaitMilliseconds = 5'000;
+constexpr int maxWaitMilliseconds = 5'000;
 constexpr int keptSeconds = 24 * 3600;
 constexpr int attempts = 3;
 
-Result<CallAnswer> replay(const storage::KeptAnswer &kept, const QByteArray &fingerprint)
+Result<CallResponse> replay(const storage::KeptResponse &kept, const QByteArray &fingerprint)
 {
     if (kept.fingerprint != fingerprint)
         return failure(
@@ -27,18 +27,18 @@ Result<CallAnswer> replay(const storage::KeptAnswer &kept, const QByteArray &fin
             .message = u"This call already created %1. Its response had a secret and is not "
                        "repeated."_s.arg(kept.resourceId),
             .details = {{u"resource_id"_s, kept.resourceId}}});
-    return CallAnswer{.status = kept.status,
-                      .body = kept.body->toUtf8(),
-                      .resourceId = kept.resourceId,
-                      .entityTag = kept.entityTag,
-                      .isReplayed = true};
+    return CallResponse{.status = kept.status,
+                        .body = kept.body->toUtf8(),
+                        .resourceId = kept.resourceId,
+                        .entityTag = kept.entityTag,
+                        .isReplayed = true};
 }
 
 } // namespace
 
-Result<CallAnswer> IdempotentCalls::perform(const domain::CallContext &call,
-                                            const IdempotentCall &wanted,
-                                            const std::function<Result<CallAnswer>()> &run) const
+Result<CallResponse>
+IdempotentCalls::perform(const domain::CallContext &call, const IdempotentCall &wanted,
+                         const std::function<Result<CallResponse>()> &run) const
 {
     for (int attempt = 1;; ++attempt) {
         try {
@@ -55,9 +55,9 @@ Result<CallAnswer> IdempotentCalls::perform(const domain::CallContext &call,
     }
 }
 
-Result<CallAnswer>
+Result<CallResponse>
 IdempotentCalls::performOnce(const domain::CallContext &call, const IdempotentCall &wanted,
-                             const std::function<Result<CallAnswer>()> &run) const
+                             const std::function<Result<CallResponse>()> &run) const
 {
     const storage::IdempotencyKey key{.identity = call.actor.actor(),
                                       .method = wanted.method,
@@ -68,7 +68,7 @@ IdempotentCalls::performOnce(const domain::CallContext &call, const IdempotentCa
     storage::EnclosingTransaction whole(m_database.connection());
     storage::Transaction &tx = whole.transaction();
     m_auditLog.forget();
-    if (!m_keys.lock(tx, key, longestWaitMilliseconds))
+    if (!m_keys.lock(tx, key, maxWaitMilliseconds))
         return failure(core::Error{.code = ErrorCode::InProgress,
                                    .message = u"The same call is still running. Try again."_s,
                                    .retryAfterSeconds = 1});
@@ -77,10 +77,10 @@ IdempotentCalls::performOnce(const domain::CallContext &call, const IdempotentCa
     auto answer = run();
     if (!answer)
         return answer;
-    storage::KeptAnswer kept{.fingerprint = fingerprint,
-                             .status = answer->status,
-                             .resourceId = answer->resourceId,
-                             .entityTag = answer->entityTag};
+    storage::KeptResponse kept{.fingerprint = fingerprint,
+                               .status = answer->status,
+                               .resourceId = answer->resourceId,
+                               .entityTag = answer->entityTag};
     if (!wanted.isSecret)
         kept.body = QString::fromUtf8(answer->body);
     m_keys.keep(tx, key, kept, keptSeconds);

@@ -21,7 +21,7 @@ struct IdempotentCall
     bool isSecret = false;
 };
 
-struct CallAnswer
+struct CallResponse
 {
     int status = 0;
     QByteArray body = {};
@@ -48,14 +48,14 @@ public:
     /// Returns InProgress when the same call is still running after 5 s. Returns
     /// IdempotencyMismatch when the key was used with another body. Returns AlreadyDone when the
     /// stored call returned a secret.
-    [[nodiscard]] core::Result<CallAnswer>
+    [[nodiscard]] core::Result<CallResponse>
     perform(const domain::CallContext &call, const IdempotentCall &wanted,
-            const std::function<core::Result<CallAnswer>()> &run) const;
+            const std::function<core::Result<CallResponse>()> &run) const;
 
 private:
-    [[nodiscard]] core::Result<CallAnswer>
+    [[nodiscard]] core::Result<CallResponse>
     performOnce(const domain::CallContext &call, const IdempotentCall &wanted,
-                const std::function<core::Result<CallAnswer>()> &run) const;
+                const std::function<core::Result<CallResponse>()> &run) const;
 
     const storage::Database &m_database;
     const FingerprintKey &m_fingerprints;

@@ -161,7 +161,7 @@ private:
     template <typename Change> auto writeOnce(const domain::CallContext &call, Change &change) const
     {
         using Outcome = std::invoke_result_t<Change &, storage::Transaction &>;
-        using Answer = core::Result<decltype(std::declval<Outcome &>()->value)>;
+        using ApiResult = core::Result<decltype(std::declval<Outcome &>()->value)>;
         core::Error refusal;
         {
             storage::Transaction tx(m_database.connection());
@@ -181,15 +181,15 @@ private:
                 // Waiting calls only depend on audited changes.
                 if (m_observer && !tx.isJoined() && !eventsOf(*outcome).empty())
                     m_observer->committed();
-                return Answer(std::move(outcome->value));
+                return ApiResult(std::move(outcome->value));
             }
             refusal = outcome.error();
         } // rolled back here, so that the rejection is audited in its own transaction
         if (m_database.isEnclosed())
-            return Answer(core::failure(std::move(refusal)));
+            return ApiResult(core::failure(std::move(refusal)));
         m_auditLog.appendRefusal(m_database, call, refusal);
         refusal.audited = true;
-        return Answer(core::failure(std::move(refusal)));
+        return ApiResult(core::failure(std::move(refusal)));
     }
 
     const storage::Database &m_database;

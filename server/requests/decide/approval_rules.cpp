@@ -13,16 +13,16 @@ namespace sb::domain {
 namespace {
 
 /// A null role is that of everybody.
-bool holdsRole(const std::vector<Grant> &grants, const QUuid &roleId, const Place &place)
+bool holdsRole(const std::vector<Grant> &grants, const QUuid &roleId, const ScopeTarget &place)
 {
     return roleId.isNull() || std::any_of(grants.begin(), grants.end(), [&](const Grant &grant) {
                return grant.roleId == roleId && scopeCovers(grant.scope, place);
            });
 }
 
-core::Result<void> checkIsInGroup(const Identity &actor, const AccessRequest &request)
+core::Result<void> checkIsInGroup(const Caller &actor, const AccessRequest &request)
 {
-    const Place place = placeOf(request);
+    const ScopeTarget place = placeOf(request);
     QStringList roles;
     for (const api::ApproverGroup &group : api::groupsOf(request.snapshot)) {
         if (holdsRole(actor.grants, group.roleId, place))
@@ -41,7 +41,7 @@ bool isForbiddenSelf(const QUuid &voterId, const AccessRequest &request)
 
 } // namespace
 
-core::Result<void> checkMayVote(const Identity &actor, const AccessRequest &request)
+core::Result<void> checkMayVote(const Caller &actor, const AccessRequest &request)
 {
     if (request.correctedById)
         return core::failure(
@@ -56,7 +56,7 @@ core::Result<void> checkMayVote(const Identity &actor, const AccessRequest &requ
     return checkHasValues(request);
 }
 
-core::Result<void> checkIsVoter(const Identity &actor, const AccessRequest &request)
+core::Result<void> checkIsVoter(const Caller &actor, const AccessRequest &request)
 {
     using core::ErrorCode;
     if (actor.kind != IdentityKind::Person)
@@ -86,7 +86,7 @@ int countApprovals(const std::vector<Approval> &votes)
     }));
 }
 
-void markGroupsOf(const Identity &caller, const Place &place, api::Quorum &quorum)
+void markGroupsOf(const Caller &caller, const ScopeTarget &place, api::Quorum &quorum)
 {
     if (!holdsFor(caller, model::permissions::secretApprove, place))
         return;

@@ -13,11 +13,11 @@ namespace sb::domain {
 
 /// Checks that the caller is an eligible voter, whatever the status of the request. Fails with 403
 /// self_approval or 403 not_eligible. Respects the limits of an API token.
-core::Result<void> checkIsVoter(const Identity &actor, const AccessRequest &request);
+core::Result<void> checkIsVoter(const Caller &actor, const AccessRequest &request);
 
 /// Checks that the caller may vote now. Fails with 409 not_pending, or as `checkIsVoter`. Does not
 /// check for an earlier vote of the caller.
-core::Result<void> checkMayVote(const Identity &actor, const AccessRequest &request);
+core::Result<void> checkMayVote(const Caller &actor, const AccessRequest &request);
 
 /// Returns whether the request is approved at submit, without votes.
 bool approvesItself(const Snapshot &snapshot);
@@ -26,6 +26,6 @@ bool approvesItself(const Snapshot &snapshot);
 int countApprovals(const std::vector<Approval> &votes);
 
 /// Sets `includesCaller` in the quorum of a request for `place`.
-void markGroupsOf(const Identity &caller, const Place &place, api::Quorum &quorum);
+void markGroupsOf(const Caller &caller, const ScopeTarget &place, api::Quorum &quorum);
 
 } // namespace sb::domain

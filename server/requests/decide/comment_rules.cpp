@@ -24,7 +24,7 @@ bool hasEnded(const AccessRequest &request)
 } // namespace
 
 core::Result<void> checkMayRedact(const AccessRequest &request, const QUuid &authorId,
-                                  const Identity &actor)
+                                  const Caller &actor)
 {
     if (actor.id != request.requesterId || actor.id == authorId)
         return {};
@@ -33,7 +33,7 @@ core::Result<void> checkMayRedact(const AccessRequest &request, const QUuid &aut
         u"On your own request, you can only remove your own texts. Ask another administrator."_s);
 }
 
-core::Result<void> checkMayComment(const AccessRequest &request, const Identity &actor)
+core::Result<void> checkMayComment(const AccessRequest &request, const Caller &actor)
 {
     const bool isRequester = checkMayCancel(request, actor) && checkActsAsRequester(actor);
     if (!isRequester && !checkIsVoter(actor, request) && !actsAsSupplier(request, actor))
@@ -60,13 +60,13 @@ std::vector<api::Comment> commentsForSupplier(std::vector<api::Comment> comments
 bool showsValue(const QString &text, const core::SecretBytes &value)
 {
     // A shorter one is often an ordinary word, such as a user name.
-    constexpr qsizetype shortestSecret = 8;
+    constexpr qsizetype minSecretLength = 8;
     const QByteArrayView typed = QByteArrayView(value.view()).trimmed();
-    return typed.size() >= shortestSecret && text.toUtf8().contains(typed);
+    return typed.size() >= minSecretLength && text.toUtf8().contains(typed);
 }
 
 core::Result<void> checkMayCorrect(const AccessRequest &request, bool isOverdue,
-                                   const Identity &actor)
+                                   const Caller &actor)
 {
     if (!checkMayCancel(request, actor))
         return failure(ErrorCode::Forbidden, u"Only the requester can correct a request."_s);
@@ -103,17 +103,17 @@ core::Result<void> checkNotBefore(const api::AccessRequest &request, core::Times
         return refuse(u"Only a change can wait for a time."_s);
     if (*request.notBefore <= now)
         return refuse(u"This time has passed. Name a later one, or none."_s);
-    if (*request.notBefore > now.plusSeconds(mostDaysAhead * secondsOfDay))
+    if (*request.notBefore > now.plusSeconds(maxDaysAhead * secondsOfDay))
         return refuse(
-            u"A change can wait for at most %1 days. Name an earlier time."_s.arg(mostDaysAhead));
+            u"A change can wait for at most %1 days. Name an earlier time."_s.arg(maxDaysAhead));
     return {};
 }
 
-core::Result<void> checkRightLasts(const AccessRequest &request, const Identity &requester)
+core::Result<void> checkRightLasts(const AccessRequest &request, const Caller &requester)
 {
     if (!request.notBefore || !approvesItself(request.snapshot))
         return {};
-    Identity then = requester;
+    Caller then = requester;
     std::erase_if(then.grants, [&](const Grant &grant) {
         return grant.endsAt && *grant.endsAt <= *request.notBefore;
     });

@@ -10,9 +10,9 @@
 namespace sb::domain {
 
 /// For each person, so that nobody can use up the room for the other side's answer.
-constexpr int mostCommentsEach = 20;
+constexpr int maxCommentsEach = 20;
 /// The server stores the values until then.
-constexpr qint64 mostDaysAhead = 30;
+constexpr qint64 maxDaysAhead = 30;
 
 /// The texts of a request that an administrator can remove.
 enum class TextPart { Justification, Comment, Notes, Rejection, Emergency, Review };
@@ -30,11 +30,11 @@ constexpr WordTable<TextPart, 6> wordsOf(TextPart)
 /// The requester must not hide an objection from others, so they can only remove their own texts.
 /// Fails with 403 forbidden.
 core::Result<void> checkMayRedact(const AccessRequest &request, const QUuid &authorId,
-                                  const Identity &actor);
+                                  const Caller &actor);
 
 /// The requester, those who may vote and colleagues who supply a value can comment while the
 /// request is pending or approved. Fails with 403 forbidden or 409 not_pending.
-core::Result<void> checkMayComment(const AccessRequest &request, const Identity &actor);
+core::Result<void> checkMayComment(const AccessRequest &request, const Caller &actor);
 
 /// Returns what a colleague reads who may not see the request: their own comments, and those of the
 /// requester since the first of them. `comments` has the oldest first.
@@ -48,7 +48,7 @@ bool showsValue(const QString &text, const core::SecretBytes &value);
 /// Only the requester can correct a request, while it is pending or approved. Fails with 403, or
 /// with 409 not_pending. Does not check whether an agent has begun (checkCanBeEnded).
 core::Result<void> checkMayCorrect(const AccessRequest &request, bool isOverdue,
-                                   const Identity &actor);
+                                   const Caller &actor);
 
 /// A value stays only at its secret. Whoever holds the requester's login need not know the value,
 /// and could otherwise send it to a secret that they can read. Fails with 422 invalid_value at
@@ -61,6 +61,6 @@ core::Result<void> checkNotBefore(const api::AccessRequest &request, core::Times
 
 /// A change that nobody approves rests on the requester's grant alone, so its time must come before
 /// the grant ends. Fails with 422 invalid_value at `/not_before`.
-core::Result<void> checkRightLasts(const AccessRequest &request, const Identity &requester);
+core::Result<void> checkRightLasts(const AccessRequest &request, const Caller &requester);
 
 } // namespace sb::domain

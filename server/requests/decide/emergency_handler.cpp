@@ -22,7 +22,7 @@ http::Response EmergencyHandler::answer(api::AccessRequest request) const
 {
     request.approvals.reset();
     request.url = api::requestUrl(m_pagesUrl, request.id);
-    return answerWith(request);
+    return respondWith(request);
 }
 
 http::Response EmergencyHandler::approve(const http::Request &request) const

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 using core::ErrorCode;
 using core::failure;
 
-bool holdsEmergencyRole(const Identity &actor, const AccessRequest &request)
+bool holdsEmergencyRole(const Caller &actor, const AccessRequest &request)
 {
     return actor.kind == IdentityKind::Person && !actor.tokenId &&
            std::ranges::any_of(actor.grants, [&](const Grant &grant) {
@@ -22,7 +22,7 @@ bool holdsEmergencyRole(const Identity &actor, const AccessRequest &request)
            });
 }
 
-core::Result<void> checkMayUseEmergency(const Identity &actor, const AccessRequest &request)
+core::Result<void> checkMayUseEmergency(const Caller &actor, const AccessRequest &request)
 {
     if (!request.isPending())
         return failure(ErrorCode::NotPending,
@@ -48,7 +48,7 @@ std::int64_t emergencyLoginSeconds(const Snapshot &snapshot)
     return snapshot.freshLoginSeconds > 0 ? std::min(snapshot.freshLoginSeconds, oldest) : oldest;
 }
 
-core::Result<void> checkMayReview(const Identity &actor, const AccessRequest &request)
+core::Result<void> checkMayReview(const Caller &actor, const AccessRequest &request)
 {
     if (!request.isToReview())
         return failure(ErrorCode::WrongState,

@@ -9,10 +9,10 @@
 namespace sb::domain {
 
 /// Returns whether a person with a login has a grant of the emergency role that covers the request.
-[[nodiscard]] bool holdsEmergencyRole(const Identity &actor, const AccessRequest &request);
+[[nodiscard]] bool holdsEmergencyRole(const Caller &actor, const AccessRequest &request);
 
 /// Fails with NotEligible or NotPending.
-[[nodiscard]] core::Result<void> checkMayUseEmergency(const Identity &actor,
+[[nodiscard]] core::Result<void> checkMayUseEmergency(const Caller &actor,
                                                       const AccessRequest &request);
 
 /// Returns how old the login may be for an emergency, in seconds. Never 0.
@@ -20,7 +20,6 @@ namespace sb::domain {
 
 /// Fails with WrongState without an open review, with SelfApproval for the requester and for
 /// whoever has used the emergency, and with NotEligible for others who could not have voted.
-[[nodiscard]] core::Result<void> checkMayReview(const Identity &actor,
-                                                const AccessRequest &request);
+[[nodiscard]] core::Result<void> checkMayReview(const Caller &actor, const AccessRequest &request);
 
 } // namespace sb::domain

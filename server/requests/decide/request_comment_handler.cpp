@@ -10,12 +10,12 @@ http::Response RequestCommentHandler::add(const http::Request &request) const
 {
     const QUuid id = idOf(request);
     const auto comment = newObjectFrom<api::Comment>(request);
-    return answerWith(http::orRefuse(m_comments.add(request.call, id, comment.text)), 201);
+    return respondWith(http::orRefuse(m_comments.add(request.call, id, comment.text)), 201);
 }
 
 http::Response RequestCommentHandler::list(const http::Request &request) const
 {
-    return answerWith(http::orRefuse(m_comments.list(request.call, idOf(request))));
+    return respondWith(http::orRefuse(m_comments.list(request.call, idOf(request))));
 }
 
 http::Response RequestCommentHandler::redact(const http::Request &request) const

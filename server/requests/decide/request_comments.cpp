@@ -18,7 +18,7 @@ using storage::Transaction;
 namespace {
 
 Result<domain::AccessRequest> ifVisibleOrSupplied(std::optional<domain::AccessRequest> request,
-                                                  const domain::Identity &caller)
+                                                  const domain::Caller &caller)
 {
     if (request && domain::actsAsSupplier(*request, caller))
         return std::move(*request);
@@ -34,17 +34,17 @@ Result<api::Comment> RequestComments::add(const domain::CallContext &call, const
     if (const auto readable = domain::checkJustification(text, true, u"/text"_s); !readable)
         return failure(readable);
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::Comment>> {
-        const domain::Identity &author = call.actor;
+        const domain::Caller &author = call.actor;
         const auto request = ifVisibleOrSupplied(m_requests.findForUpdate(tx, requestId), author);
         if (!request)
             return failure(request);
         if (const auto may = domain::checkMayComment(*request, author); !may)
             return auditedRefusal(may.error(), action, requestResource(requestId), requestId);
-        if (m_comments.countOf(tx, requestId, author.id) >= domain::mostCommentsEach)
+        if (m_comments.countOf(tx, requestId, author.id) >= domain::maxCommentsEach)
             return failure(
                 core::ErrorCode::WrongState,
                 u"You have written %1 comments on this request, which is the limit."_s.arg(
-                    domain::mostCommentsEach));
+                    domain::maxCommentsEach));
         api::Comment comment{.id = QUuid::createUuid(),
                              .requestId = requestId,
                              .authorId = author.id,

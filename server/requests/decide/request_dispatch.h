@@ -24,9 +24,9 @@ public:
 
 private:
     storage::AccessRequestRepository m_requests;
-    storage::RequestStandingRepository m_standings;
+    storage::RequestWarningsRepository m_standings;
     storage::SecretWrapRepository m_wraps;
-    storage::SyncJobRepository m_jobs;
+    storage::JobRepository m_jobs;
 };
 
 } // namespace sb::services

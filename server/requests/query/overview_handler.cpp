@@ -16,14 +16,14 @@ namespace {
 
 constexpr int usualDays = 14;
 /// The time of a call grows with the number of requests in these days.
-constexpr int mostDays = 31;
+constexpr int maxDays = 31;
 
 int daysOf(const Request &request)
 {
     const int days = http::orRefuse(wholeNumberQuery(request, names::days)).value_or(usualDays);
-    if (days < 1 || days > mostDays)
-        http::refuse(ErrorCode::InvalidQuery,
-                     u"must be a whole number from 1 to %1"_s.arg(mostDays), names::days);
+    if (days < 1 || days > maxDays)
+        http::refuse(ErrorCode::InvalidQuery, u"must be a whole number from 1 to %1"_s.arg(maxDays),
+                     names::days);
     return days;
 }
 
@@ -42,7 +42,7 @@ QTimeZone zoneOf(const Request &request)
 Response OverviewHandler::get(const Request &request) const
 {
     const int days = daysOf(request);
-    return answerWith(http::orRefuse(m_query.read(request.call, days, zoneOf(request))));
+    return respondWith(http::orRefuse(m_query.read(request.call, days, zoneOf(request))));
 }
 
 } // namespace sb::handlers

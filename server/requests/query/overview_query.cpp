@@ -27,9 +27,9 @@ bool hasDuration(const RequestCount &each)
             each.status == RequestStatus::Rejected);
 }
 
-api::PendingFigures pendingOf(Transaction &tx, const storage::RequestViewer &viewer)
+api::PendingStats pendingOf(Transaction &tx, const storage::RequestViewer &viewer)
 {
-    api::PendingFigures pending;
+    api::PendingStats pending;
     for (const RequestCount &each :
          countRequests(tx, viewer, {.status = api::toWord(RequestStatus::Pending)},
                        {.periodStarts = {core::Timestamp()}})) {
@@ -63,7 +63,7 @@ core::Result<api::Overview> OverviewQuery::read(const domain::CallContext &call,
             if (hasDuration(each))
                 overview.durations.at(static_cast<std::size_t>(*each.duration)).count += each.count;
         }
-        if (domain::opensGate(call.actor, model::permissions::agentList))
+        if (domain::hasRoutePermission(call.actor, model::permissions::agentList))
             overview.agents = m_agents.countByStatus(tx);
         return overview;
     });

@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype mostKeysNamed = 5;
+constexpr qsizetype maxKeysNamed = 5;
 
 /// Returns `vault, cluster “eu”, mount “kv”`.
 QString storeText(const AccessRequest &request)
@@ -26,11 +26,11 @@ QString storeText(const AccessRequest &request)
 QString keysText(const QStringList &keys)
 {
     QStringList names;
-    for (const QString &key : keys.first(std::min(keys.size(), mostKeysNamed)))
+    for (const QString &key : keys.first(std::min(keys.size(), maxKeysNamed)))
         names.append(core::quoted(key));
     QString text = names.join(u", "_s);
-    if (keys.size() > mostKeysNamed)
-        text += u" and %1 more"_s.arg(keys.size() - mostKeysNamed);
+    if (keys.size() > maxKeysNamed)
+        text += u" and %1 more"_s.arg(keys.size() - maxKeysNamed);
     return text;
 }
 

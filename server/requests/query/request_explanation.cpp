@@ -42,7 +42,7 @@ QStringList quorumWarnings(int votesMissing, const std::vector<api::EligibleAppr
 api::Explanation explanationOf(const domain::AccessRequest &request,
                                const storage::AgentMatches &agents)
 {
-    const domain::Place place = domain::placeOf(request);
+    const domain::ScopeTarget place = domain::placeOf(request);
     const domain::Snapshot &rules = request.snapshot;
     api::Explanation explanation{.location = place.location,
                                  .targetScope = {.projectId = place.projectId,

@@ -33,7 +33,7 @@ bool isOpen(const AccessRequest &request)
     return request.isPending() || request.status == RequestStatus::Approved;
 }
 
-/// Whether its RequestStanding matters. Nobody can have used a value of a pending request, and
+/// Whether its RequestWarnings matters. Nobody can have used a value of a pending request, and
 /// nothing changes a final one.
 bool dependsOnOthers(const storage::OpenedRequest &opened)
 {
@@ -44,7 +44,7 @@ bool dependsOnOthers(const storage::OpenedRequest &opened)
 }
 
 /// As the condition of the same name for lists (storage/request_search.h).
-bool mayDecide(const domain::Identity &caller, const storage::OpenedRequest &opened)
+bool mayDecide(const domain::Caller &caller, const storage::OpenedRequest &opened)
 {
     const std::vector<Approval> &votes = *opened.request.approvals;
     const bool hasVoted = std::any_of(votes.begin(), votes.end(), [&](const Approval &vote) {
@@ -53,7 +53,7 @@ bool mayDecide(const domain::Identity &caller, const storage::OpenedRequest &ope
     return !opened.isOverdue && !hasVoted && domain::checkMayVote(caller, opened.request);
 }
 
-void markGroups(const domain::Identity &caller, api::AccessRequest &request)
+void markGroups(const domain::Caller &caller, api::AccessRequest &request)
 {
     if (request.quorum)
         domain::markGroupsOf(caller, domain::placeOf(request), *request.quorum);
@@ -116,7 +116,7 @@ Result<AccessRequest> RequestQuery::details(Transaction &tx, const domain::CallC
     opened->request.approvals =
         opened->hasVotes ? m_approvals.listByRequest(tx, id) : std::vector<Approval>();
     const auto standing =
-        dependsOnOthers(*opened) ? m_standings.find(tx, id) : storage::RequestStanding();
+        dependsOnOthers(*opened) ? m_standings.find(tx, id) : storage::RequestWarnings();
     return complete(std::move(*opened), call.actor, standing);
 }
 
@@ -147,8 +147,8 @@ AccessRequest RequestQuery::detailsOfNew(Transaction &tx, const domain::CallCont
     return details;
 }
 
-AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain::Identity &caller,
-                                     const storage::RequestStanding &standing)
+AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain::Caller &caller,
+                                     const storage::RequestWarnings &standing)
 {
     AccessRequest &request = opened.request;
     if (!request.quorum)
@@ -169,7 +169,7 @@ AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain
 }
 
 /// Adds what the caller can still do with the request.
-void RequestQuery::addActions(const domain::Identity &caller, storage::OpenedRequest &opened,
+void RequestQuery::addActions(const domain::Caller &caller, storage::OpenedRequest &opened,
                               const domain::ValueTraces &values)
 {
     AccessRequest &request = opened.request;
@@ -199,7 +199,7 @@ void RequestQuery::addActions(const domain::Identity &caller, storage::OpenedReq
 
 /// Adds the warnings for the request's voters.
 void RequestQuery::addWarnings(storage::OpenedRequest &opened,
-                               const storage::RequestStanding &standing)
+                               const storage::RequestWarnings &standing)
 {
     AccessRequest &request = opened.request;
     if (!isOpen(request))

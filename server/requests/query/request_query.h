@@ -37,17 +37,17 @@ private:
     [[nodiscard]] core::Result<api::AccessRequest> find(const domain::CallContext &call,
                                                         const QUuid &id) const;
     [[nodiscard]] static domain::AccessRequest complete(storage::OpenedRequest opened,
-                                                        const domain::Identity &caller,
-                                                        const storage::RequestStanding &standing);
-    static void addActions(const domain::Identity &caller, storage::OpenedRequest &opened,
+                                                        const domain::Caller &caller,
+                                                        const storage::RequestWarnings &standing);
+    static void addActions(const domain::Caller &caller, storage::OpenedRequest &opened,
                            const domain::ValueTraces &values);
     static void addWarnings(storage::OpenedRequest &opened,
-                            const storage::RequestStanding &standing);
+                            const storage::RequestWarnings &standing);
 
     const UnitOfWork &m_unitOfWork;
     storage::AccessRequestRepository m_requests;
     storage::ApprovalRepository m_approvals;
-    storage::RequestStandingRepository m_standings;
+    storage::RequestWarningsRepository m_standings;
     storage::VoterRepository m_voters;
 };
 

@@ -107,7 +107,7 @@ const QString foreignValues = uR"(
 const QString shared =
     QStringList{rival, generatingAgent, removalAndUndo, foreignValues, unseen}.join(u", "_s);
 
-RequestStanding sharedFrom(const Row &row)
+RequestWarnings sharedFrom(const Row &row)
 {
     return {.hasRival = row.flag("rival"_L1),
             .hasGeneratingAgent = row.flag("has_generating_agent"_L1),
@@ -123,9 +123,9 @@ const QString mayRequest = uR"(
             WHERE g.user_id = r.requester_id AND jsonb_exists(o.permissions, 'secret.request')
               AND sb_scope_covers(g.scope, r)) AS may_request)"_s;
 
-RequestStanding standingFrom(const Row &row)
+RequestWarnings standingFrom(const Row &row)
 {
-    RequestStanding standing = sharedFrom(row);
+    RequestWarnings standing = sharedFrom(row);
     standing.values = tracesFrom(row);
     standing.isProjectArchived = row.flag("project_archived"_L1);
     standing.isEnvironmentGone = row.flag("environment_gone"_L1);
@@ -139,7 +139,7 @@ RequestStanding standingFrom(const Row &row)
 
 } // namespace
 
-RequestStanding RequestStandingRepository::find(Transaction &tx, const QUuid &requestId) const
+RequestWarnings RequestWarningsRepository::find(Transaction &tx, const QUuid &requestId) const
 {
     static const QString findStanding =
         uR"(
@@ -160,7 +160,7 @@ RequestStanding RequestStandingRepository::find(Transaction &tx, const QUuid &re
     return standingFrom(tx.queryRow(findStanding, {requestId}).value());
 }
 
-NewRequest RequestStandingRepository::findNew(Transaction &tx, const QUuid &requestId) const
+NewRequest RequestWarningsRepository::findNew(Transaction &tx, const QUuid &requestId) const
 {
     static const QString findNewRequest =
         u"SELECT r.created_at, r.expires_at, "_s + agentColumns + u", "_s + shared + u", "_s +
@@ -176,7 +176,7 @@ NewRequest RequestStandingRepository::findNew(Transaction &tx, const QUuid &requ
             .standing = sharedFrom(row)};
 }
 
-api::RequestHistory RequestStandingRepository::findHistory(Transaction &tx,
+api::RequestHistory RequestWarningsRepository::findHistory(Transaction &tx,
                                                            const QUuid &requestId) const
 {
     // No index has both requester and project. So this reads at most the requester's last thousand
@@ -213,7 +213,7 @@ api::RequestHistory RequestStandingRepository::findHistory(Transaction &tx,
             .lastChangeBy = row->text("changed_by"_L1)};
 }
 
-bool RequestStandingRepository::hasChangedSince(Transaction &tx, const QUuid &requestId) const
+bool RequestWarningsRepository::hasChangedSince(Transaction &tx, const QUuid &requestId) const
 {
     static const QString findChange = uR"(
         SELECT r.id FROM access_requests r WHERE r.id = ? AND sb_changed_since(r, r.version_after, r.finished_at))"_s;

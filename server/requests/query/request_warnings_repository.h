@@ -13,7 +13,7 @@
 
 namespace sb::storage {
 
-struct RequestStanding
+struct RequestWarnings
 {
     domain::ValueTraces values = {};
     bool isProjectArchived = false;
@@ -57,13 +57,13 @@ struct NewRequest
     bool isAskedTwice = false;
     /// Enough people can vote.
     bool isQuorumReachable = true;
-    RequestStanding standing = {};
+    RequestWarnings standing = {};
 };
 
-class RequestStandingRepository
+class RequestWarningsRepository
 {
 public:
-    [[nodiscard]] RequestStanding find(Transaction &tx, const QUuid &requestId) const;
+    [[nodiscard]] RequestWarnings find(Transaction &tx, const QUuid &requestId) const;
     /// For a request that this transaction has stored.
     [[nodiscard]] NewRequest findNew(Transaction &tx, const QUuid &requestId) const;
     [[nodiscard]] api::RequestHistory findHistory(Transaction &tx, const QUuid &requestId) const;

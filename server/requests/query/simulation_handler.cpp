@@ -11,7 +11,7 @@ using http::Response;
 
 Response SimulationHandler::simulate(const Request &request) const
 {
-    return answerWith(orRefuse(m_simulation.simulate(request.call, simulationFrom(request))));
+    return respondWith(orRefuse(m_simulation.simulate(request.call, simulationFrom(request))));
 }
 
 } // namespace sb::handlers

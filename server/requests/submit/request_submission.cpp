@@ -32,7 +32,7 @@ using storage::Transaction;
 namespace {
 
 /// Limit for the clusters that are searched for a secret.
-constexpr int mostClusters = 1000;
+constexpr int maxClusters = 1000;
 
 QStringList keyNames(const Submission &submission)
 {
@@ -76,7 +76,7 @@ domain::Target targetOf(const Submission &submission)
             .clusterName = submission.clusterName};
 }
 
-domain::Belonging belongingOf(const Submission &submission)
+domain::ProjectEnvironment belongingOf(const Submission &submission)
 {
     return {.projectId = submission.projectId, .environment = submission.environment};
 }
@@ -88,7 +88,7 @@ Result<void> checkKeysToRead(const Submission &submission)
         return named;
     for (qsizetype i = 0; i < submission.targetKeys.size(); ++i) {
         const QString fault =
-            api::faultOfStoreKey(submission.targetProviderType, submission.targetKeys[i]);
+            api::validateStoreKey(submission.targetProviderType, submission.targetKeys[i]);
         if (!fault.isEmpty())
             return failure(ErrorCode::InvalidValue, fault,
                            core::jsonPointer(pointer, QString::number(i)));
@@ -99,7 +99,7 @@ Result<void> checkKeysToRead(const Submission &submission)
 /// Checks the size of all new values together.
 Result<void> checkTotalSize(const Submission &submission)
 {
-    const auto most = api::mostBytesOfSecret(submission.targetProviderType);
+    const auto most = api::maxBytesOfSecret(submission.targetProviderType);
     std::size_t bytes = 0;
     for (const SubmittedValue &value : submission.values)
         bytes +=
@@ -132,9 +132,9 @@ Result<void> checkValue(const Submission &submission, const SubmittedValue &valu
     if (auto sized = domain::checkValueSize(value.value.size(), value.pointer); !sized)
         return sized;
     const QString &store = submission.targetProviderType;
-    for (const QString &fault : {api::faultOfStoreKey(store, value.keyName),
-                                 api::faultOfStoreValue(store, value.keyName, value.value,
-                                                        std::ssize(submission.values))}) {
+    for (const QString &fault : {api::validateStoreKey(store, value.keyName),
+                                 api::validateStoreValue(store, value.keyName, value.value,
+                                                         std::ssize(submission.values))}) {
         if (!fault.isEmpty())
             return failure(ErrorCode::InvalidValue, fault, value.pointer);
     }
@@ -160,7 +160,7 @@ Result<void> checkWholeValue(const Submission &submission)
 Result<void> checkShape(const Submission &submission, const domain::Location &location)
 {
     const QString &store = submission.targetProviderType;
-    const QString misnamed = api::faultOfStoreName(store, location.effectiveRef);
+    const QString misnamed = api::validateStoreName(store, location.effectiveRef);
     if (!misnamed.isEmpty())
         return failure(ErrorCode::InvalidTarget, misnamed, u"/target_secret_ref"_s);
     const auto text =
@@ -251,16 +251,16 @@ QJsonObject submitMetadata(const AccessRequest &request, std::size_t keyCount)
 /// Returns e.g. `read the key “K” of the file secret “app/db”`.
 QString attemptText(const Submission &submission)
 {
-    constexpr qsizetype mostNamed = 10;
+    constexpr qsizetype maxNamed = 10;
     const QStringList keys = keyNames(submission);
     QStringList named;
-    for (const QString &key : keys.mid(0, mostNamed))
+    for (const QString &key : keys.mid(0, maxNamed))
         named.append(core::quoted(key));
     QString what = keys.isEmpty()     ? u"all keys"_s
                    : keys.size() == 1 ? u"the key "_s + named.front()
                                       : u"the keys "_s + named.join(u", "_s);
-    if (keys.size() > mostNamed)
-        what += u" and %1 more"_s.arg(keys.size() - mostNamed);
+    if (keys.size() > maxNamed)
+        what += u" and %1 more"_s.arg(keys.size() - maxNamed);
     return u"%1 %2 of the %3 secret “%4”"_s.arg(
         submission.type == RequestType::Read ? u"read"_s : u"write"_s, what,
         submission.targetProviderType, submission.targetSecretRef);
@@ -268,7 +268,7 @@ QString attemptText(const Submission &submission)
 
 } // namespace
 
-AccessRequest requestAt(const domain::Place &place, const Submission &submission,
+AccessRequest requestAt(const domain::ScopeTarget &place, const Submission &submission,
                         const QUuid &requesterId)
 {
     AccessRequest request{submission};
@@ -296,7 +296,7 @@ Result<AccessRequest> RequestSubmission::submit(const domain::CallContext &call,
         return failure(wraps);
 
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<AccessRequest>> {
-        const auto request = judge(tx, call, requestId, submission, *sent);
+        const auto request = authorizeAndResolve(tx, call, requestId, submission, *sent);
         if (!request)
             return failure(request);
         std::vector<AuditEvent> events;
@@ -368,7 +368,7 @@ domain::StoreCandidates RequestSubmission::storesFor(Transaction &tx,
                                                      const domain::Location &sent) const
 {
     domain::StoreCandidates stores{.holding = m_secrets.clustersHolding(
-                                       tx, sent.providerType, sent.effectiveRef, mostClusters)};
+                                       tx, sent.providerType, sent.effectiveRef, maxClusters)};
     if (stores.holding.isEmpty())
         stores.known = m_agents.storeNames(tx, sent.providerType);
     return stores;
@@ -461,7 +461,7 @@ bool RequestSubmission::mayMeanTheirOwn(Transaction &tx, const domain::CallConte
         }
     }
     const auto claims = m_environments.listClaims(tx, sent.providerType, sent.effectiveRef);
-    domain::Belonging named = belongingOf(submission);
+    domain::ProjectEnvironment named = belongingOf(submission);
     if (named.projectId && named.environment) {
         const auto types = m_environments.typesByName(tx, *named.projectId);
         if (const auto type = types.find(*named.environment); type != types.end())
@@ -469,15 +469,17 @@ bool RequestSubmission::mayMeanTheirOwn(Transaction &tx, const domain::CallConte
     }
     return std::any_of(locations.begin(), locations.end(), [&](const domain::Location &location) {
         const auto places = domain::placesMeant(named, location, claims);
-        return std::any_of(places.begin(), places.end(), [&](const domain::Place &place) {
+        return std::any_of(places.begin(), places.end(), [&](const domain::ScopeTarget &place) {
             return domain::holdsFor(call.actor, model::permissions::secretRequest, place);
         });
     });
 }
 
-Result<AccessRequest> RequestSubmission::judge(Transaction &tx, const domain::CallContext &call,
-                                               const QUuid &requestId, const Submission &submission,
-                                               const domain::Location &sent) const
+Result<AccessRequest> RequestSubmission::authorizeAndResolve(Transaction &tx,
+                                                             const domain::CallContext &call,
+                                                             const QUuid &requestId,
+                                                             const Submission &submission,
+                                                             const domain::Location &sent) const
 {
     const auto resolved = resolveAt(tx, submission, sent);
     const bool isAllowed =
@@ -573,7 +575,7 @@ std::vector<AuditEvent> RequestSubmission::store(Transaction &tx, const AccessRe
         if (request.accessRequestId) {
             approved.metadata.insert(u"access_request_id"_s,
                                      core::toText(*request.accessRequestId));
-            events.push_back(FurtherLooks::eventOf(request));
+            events.push_back(RepeatReveals::eventOf(request));
         }
         events.push_back(std::move(approved));
         events.push_back(*enqueued);

@@ -54,12 +54,12 @@ struct Submission : api::AccessRequest
 
 /// Returns the submitted request with the place that was found for it.
 [[nodiscard]] domain::AccessRequest
-requestAt(const domain::Place &place, const Submission &submission, const QUuid &requesterId);
+requestAt(const domain::ScopeTarget &place, const Submission &submission, const QUuid &requesterId);
 
 /// Location of a submission and the policy that applies to it.
 struct ResolvedSubmission
 {
-    domain::Place place = {};
+    domain::ScopeTarget place = {};
     domain::Resolution resolution = {};
 };
 
@@ -67,14 +67,14 @@ class RequestSubmission
 {
 public:
     RequestSubmission(const UnitOfWork &unitOfWork, crypto::Kms &kms, const RequestQuery &query,
-                      AskMeans means = {})
+                      AskCapabilities means = {})
         : m_unitOfWork(unitOfWork), m_kms(kms), m_query(query), m_asks(std::move(means))
     {}
 
     /// Returns the pending request. If the rules require no approval, the request is already
     /// approved and its job queued. With `correctsId`, the same transaction withdraws that request,
     /// and the errors of RequestCorrection are possible, too.
-    /// A read that a running access covers is a further look, with the errors of FurtherLooks.
+    /// A read that a running access covers is a further look, with the errors of RepeatReveals.
     ///
     /// Returns InvalidTarget, InvalidValue, EnvironmentMismatch, ClusterAmbiguous or NoWorkflow
     /// with JSON pointers into the body. Returns MissingPermission when no grant covers the
@@ -107,8 +107,9 @@ private:
                                        const Submission &submission,
                                        const domain::Location &sent) const;
     [[nodiscard]] core::Result<domain::AccessRequest>
-    judge(storage::Transaction &tx, const domain::CallContext &call, const QUuid &requestId,
-          const Submission &submission, const domain::Location &sent) const;
+    authorizeAndResolve(storage::Transaction &tx, const domain::CallContext &call,
+                        const QUuid &requestId, const Submission &submission,
+                        const domain::Location &sent) const;
     /// Checks that the values fit into the secret, and into what one requester may store.
     [[nodiscard]] core::Result<void> checkRoom(storage::Transaction &tx,
                                                const domain::AccessRequest &request,
@@ -122,7 +123,7 @@ private:
     const RequestQuery &m_query;
     RequestAsks m_asks;
     RequestCorrection m_correction{m_unitOfWork, m_kms};
-    FurtherLooks m_looks;
+    RepeatReveals m_looks;
     RequestDispatch m_dispatch;
     storage::AgentRepository m_agents;
     storage::AccessRequestRepository m_requests;

@@ -32,7 +32,7 @@ private:
     const UnitOfWork &m_unitOfWork;
     const RequestSubmission &m_submission;
     storage::AccessRequestRepository m_requests;
-    storage::RequestStandingRepository m_standings;
+    storage::RequestWarningsRepository m_standings;
 };
 
 } // namespace sb::services

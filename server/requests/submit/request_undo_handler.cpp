@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 http::Response RequestUndoHandler::preview(const http::Request &request) const
 {
-    return answerWith(http::orRefuse(m_undo.preview(request.call, idOf(request))));
+    return respondWith(http::orRefuse(m_undo.preview(request.call, idOf(request))));
 }
 
 http::Response RequestUndoHandler::submit(const http::Request &request) const
@@ -28,7 +28,7 @@ http::Response RequestUndoHandler::submit(const http::Request &request) const
     auto made = http::orRefuse(m_undo.submit(request.call, id, wanted));
     made.approvals.reset();
     made.url = api::requestUrl(m_pagesUrl, made.id);
-    return answerWith(made, 201);
+    return respondWith(made, 201);
 }
 
 } // namespace sb::handlers

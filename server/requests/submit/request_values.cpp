@@ -28,13 +28,13 @@ core::Result<domain::SecretWrap> sealValue(crypto::Kms &kms, const QUuid &reques
 
 bool hasRoomFor(storage::Transaction &tx, const QUuid &requesterId, qint64 bytes)
 {
-    constexpr qint64 mostBytesStored = 64LL * 1024 * 1024;
+    constexpr qint64 maxBytesStored = 64LL * 1024 * 1024;
     // Small requests have no limit, so that a script can rotate any number of usual secrets at
     // once.
     constexpr qint64 smallRequestBytes = 64LL * 1024;
     return bytes <= smallRequestBytes ||
            bytes + storage::SecretWrapRepository().bytesStoredFor(tx, requesterId) <=
-               mostBytesStored;
+               maxBytesStored;
 }
 
 AuditEvent wrapCreated(const domain::SecretWrap &wrap, qint64 ttlSeconds)

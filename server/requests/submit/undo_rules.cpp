@@ -38,7 +38,7 @@ QString whyNoUndo(const AccessRequest &request)
 
 } // namespace
 
-core::Result<void> checkMayUndo(const AccessRequest &request, const Identity &actor)
+core::Result<void> checkMayUndo(const AccessRequest &request, const Caller &actor)
 {
     if (const QString why = whyNoUndo(request); !why.isEmpty())
         return core::failure(core::ErrorCode::WrongState, why);

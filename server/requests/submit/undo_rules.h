@@ -9,7 +9,7 @@ namespace sb::domain {
 
 /// Returns MissingPermission if the actor may not request the secret, and WrongState with the
 /// reason if nobody can undo the request. The actor must be able to see it.
-[[nodiscard]] core::Result<void> checkMayUndo(const AccessRequest &request, const Identity &actor);
+[[nodiscard]] core::Result<void> checkMayUndo(const AccessRequest &request, const Caller &actor);
 
 /// Returns AccessRequest::undone for the undo of this request, which must allow one.
 [[nodiscard]] QJsonObject undoneOf(const AccessRequest &request);

@@ -19,11 +19,11 @@ core::Result<void> checkAsk(const api::ValueAsk &ask, const QString &pointer)
         return failure(ErrorCode::InvalidValue,
                        u"Name the colleague by their e-mail address, such as ana@example.org."_s,
                        pointer);
-    if (ask.note.size() > api::longestAskNote || !checkJustification(ask.note, false, pointer))
-        return failure(
-            ErrorCode::InvalidValue,
-            u"The note must be readable text of at most %1 characters."_s.arg(api::longestAskNote),
-            pointer);
+    if (ask.note.size() > api::maxAskNoteLength || !checkJustification(ask.note, false, pointer))
+        return failure(ErrorCode::InvalidValue,
+                       u"The note must be readable text of at most %1 characters."_s.arg(
+                           api::maxAskNoteLength),
+                       pointer);
     return {};
 }
 
@@ -34,7 +34,7 @@ bool isSupplier(const api::AccessRequest &request, const QUuid &userId)
         [&](const api::AskedValue &value) { return !value.isByLink() && value.userId == userId; });
 }
 
-bool actsAsSupplier(const api::AccessRequest &request, const Identity &actor)
+bool actsAsSupplier(const api::AccessRequest &request, const Caller &actor)
 {
     return isSupplier(request, actor.id) && checkActsAsRequester(actor);
 }
@@ -61,7 +61,7 @@ bool fitsStore(const api::AccessRequest &request, qint64 bytes)
 {
     for (const auto &random : request.generatedValues)
         bytes += random.toObject().value("length"_L1).toInt();
-    const auto most = api::mostBytesOfSecret(request.targetProviderType);
+    const auto most = api::maxBytesOfSecret(request.targetProviderType);
     return !most || bytes <= static_cast<qint64>(*most);
 }
 
@@ -76,7 +76,7 @@ core::Result<void> checkEntered(const api::AccessRequest &request, const QString
         return sized;
     const QString &store = request.targetProviderType;
     if (const QString fault =
-            api::faultOfStoreValue(store, keyName, value, request.targetKeys.size());
+            api::validateStoreValue(store, keyName, value, request.targetKeys.size());
         !fault.isEmpty())
         return failure(ErrorCode::InvalidValue, fault, pointer);
     // Numbers would tell the size of the other values.

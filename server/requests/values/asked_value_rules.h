@@ -18,7 +18,7 @@ inline constexpr qint64 linkSeconds = 3LL * 24 * 3600;
 [[nodiscard]] bool isSupplier(const api::AccessRequest &request, const QUuid &userId);
 /// The same for a caller whose API token, if any, could enter the value. Such a caller may comment
 /// on the request and decline it.
-[[nodiscard]] bool actsAsSupplier(const api::AccessRequest &request, const Identity &actor);
+[[nodiscard]] bool actsAsSupplier(const api::AccessRequest &request, const Caller &actor);
 
 /// Fails with WrongState while a value is missing.
 [[nodiscard]] core::Result<void> checkHasValues(const api::AccessRequest &request);

@@ -13,8 +13,8 @@ using namespace Qt::StringLiterals;
 using core::failure;
 using domain::AccessRequest;
 
-std::optional<AccessRequest> FurtherLooks::findCovering(storage::Transaction &tx,
-                                                        const AccessRequest &wanted) const
+std::optional<AccessRequest> RepeatReveals::findCovering(storage::Transaction &tx,
+                                                         const AccessRequest &wanted) const
 {
     if (wanted.isPatch() || wanted.correctsId)
         return std::nullopt;
@@ -27,9 +27,9 @@ std::optional<AccessRequest> FurtherLooks::findCovering(storage::Transaction &tx
     return std::nullopt;
 }
 
-core::Result<AccessRequest> FurtherLooks::underAccess(storage::Transaction &tx,
-                                                      const domain::CallContext &call,
-                                                      AccessRequest wanted) const
+core::Result<AccessRequest> RepeatReveals::underAccess(storage::Transaction &tx,
+                                                       const domain::CallContext &call,
+                                                       AccessRequest wanted) const
 {
     if (const auto first = findCovering(tx, wanted)) {
         // No agent reads values that the caller could not reveal.
@@ -47,8 +47,8 @@ core::Result<AccessRequest> FurtherLooks::underAccess(storage::Transaction &tx,
     return wanted;
 }
 
-void FurtherLooks::keepUnnamedStore(storage::Transaction &tx, const domain::CallContext &call,
-                                    AccessRequest &wanted) const
+void RepeatReveals::keepUnnamedStore(storage::Transaction &tx, const domain::CallContext &call,
+                                     AccessRequest &wanted) const
 {
     AccessRequest unnamed = wanted;
     unnamed.clusterName.reset();
@@ -58,7 +58,7 @@ void FurtherLooks::keepUnnamedStore(storage::Transaction &tx, const domain::Call
         wanted.clusterName.reset();
 }
 
-AuditEvent FurtherLooks::eventOf(const AccessRequest &look)
+AuditEvent RepeatReveals::eventOf(const AccessRequest &look)
 {
     return requestEvent(u"request.reveal_again"_s, look.accessRequestId.value(),
                         {{u"look_id"_s, core::toText(look.id)}});

@@ -9,7 +9,7 @@
 
 namespace sb::services {
 
-class FurtherLooks
+class RepeatReveals
 {
 public:
     /// Returns `wanted` as a further look if a running access covers it, and otherwise unchanged.
@@ -31,7 +31,7 @@ private:
     [[nodiscard]] std::optional<domain::AccessRequest>
     findCovering(storage::Transaction &tx, const domain::AccessRequest &wanted) const;
 
-    storage::AccessRepository m_accesses;
+    storage::TimedAccessRepository m_accesses;
     storage::AccessRequestRepository m_requests;
 };
 

@@ -16,7 +16,7 @@ using core::failure;
 using core::Result;
 using storage::Transaction;
 
-Result<void> checkHasLinks(const AskMeans &means, const QString &pointer)
+Result<void> checkHasLinks(const AskCapabilities &means, const QString &pointer)
 {
     if (!means.pagesUrl.isEmpty())
         return {};

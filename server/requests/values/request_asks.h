@@ -14,7 +14,7 @@ struct Submission;
 struct SubmittedValue;
 
 /// How this server reaches those who are asked.
-struct AskMeans
+struct AskCapabilities
 {
     bool hasMailServer = false;
     /// Empty: there is no page that a link could open.
@@ -22,12 +22,13 @@ struct AskMeans
 };
 
 /// Returns InvalidValue at `pointer` if this server cannot make links.
-[[nodiscard]] core::Result<void> checkHasLinks(const AskMeans &means, const QString &pointer);
+[[nodiscard]] core::Result<void> checkHasLinks(const AskCapabilities &means,
+                                               const QString &pointer);
 
 class RequestAsks
 {
 public:
-    explicit RequestAsks(AskMeans means) : m_means(std::move(means)) {}
+    explicit RequestAsks(AskCapabilities means) : m_means(std::move(means)) {}
 
     /// Returns who is asked, and who has entered the values that a correction keeps. Call it only
     /// for a caller who may make the request, because its error tells whether a user exists.
@@ -43,7 +44,7 @@ private:
                                                         const domain::AccessRequest &request,
                                                         const SubmittedValue &value) const;
 
-    AskMeans m_means;
+    AskCapabilities m_means;
     storage::AccessRequestRepository m_requests;
     storage::OutboxRepository m_outbox;
     storage::OpenAskRepository m_asks;

@@ -51,7 +51,7 @@ Response RequestWrapHandler::list(const Request &request) const
                          .keyName = wrap.keyName,
                          .consumed = wrap.consumedAt.has_value(),
                          .expiresAt = wrap.expiresAt});
-    return answerWith(wraps);
+    return respondWith(wraps);
 }
 
 Response RequestWrapHandler::get(const Request &request) const

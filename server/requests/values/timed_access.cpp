@@ -13,14 +13,14 @@ using core::Result;
 using domain::AccessRequest;
 using storage::Transaction;
 
-AccessRequest RequestAccess::firstOf(Transaction &tx, const AccessRequest &request) const
+AccessRequest TimedAccess::firstOf(Transaction &tx, const AccessRequest &request) const
 {
     return request.accessRequestId ? m_requests.find(tx, *request.accessRequestId).value_or(request)
                                    : request;
 }
 
-Result<Submission> RequestAccess::lookLike(Transaction &tx, const domain::CallContext &call,
-                                           const QUuid &id, const QStringList &keys) const
+Result<Submission> TimedAccess::lookLike(Transaction &tx, const domain::CallContext &call,
+                                         const QUuid &id, const QStringList &keys) const
 {
     const auto named = ifVisible(m_requests.find(tx, id), call.actor);
     if (!named)
@@ -51,8 +51,8 @@ Result<Submission> RequestAccess::lookLike(Transaction &tx, const domain::CallCo
     return look;
 }
 
-Result<AccessRequest> RequestAccess::revealAgain(const domain::CallContext &call, const QUuid &id,
-                                                 const QStringList &keys) const
+Result<AccessRequest> TimedAccess::revealAgain(const domain::CallContext &call, const QUuid &id,
+                                               const QStringList &keys) const
 {
     const auto look =
         m_unitOfWork.read(call, [&](Transaction &tx) { return lookLike(tx, call, id, keys); });
@@ -61,7 +61,7 @@ Result<AccessRequest> RequestAccess::revealAgain(const domain::CallContext &call
     return m_submission.submit(call, *look);
 }
 
-Result<AccessRequest> RequestAccess::end(const domain::CallContext &call, const QUuid &id) const
+Result<AccessRequest> TimedAccess::end(const domain::CallContext &call, const QUuid &id) const
 {
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<AccessRequest>> {
         const auto named = ifVisible(m_requests.find(tx, id), call.actor);

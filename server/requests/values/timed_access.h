@@ -6,11 +6,11 @@
 
 namespace sb::services {
 
-class RequestAccess
+class TimedAccess
 {
 public:
-    RequestAccess(const UnitOfWork &unitOfWork, const RequestSubmission &submission,
-                  const RequestQuery &query)
+    TimedAccess(const UnitOfWork &unitOfWork, const RequestSubmission &submission,
+                const RequestQuery &query)
         : m_unitOfWork(unitOfWork), m_submission(submission), m_query(query)
     {}
 

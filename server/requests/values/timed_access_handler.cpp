@@ -7,14 +7,14 @@ namespace sb::handlers {
 
 using namespace Qt::StringLiterals;
 
-http::Response RequestAccessHandler::answer(api::AccessRequest request, int status) const
+http::Response TimedAccessHandler::answer(api::AccessRequest request, int status) const
 {
     request.approvals.reset();
     request.url = api::requestUrl(m_pagesUrl, request.id);
-    return answerWith(request, status);
+    return respondWith(request, status);
 }
 
-http::Response RequestAccessHandler::revealAgain(const http::Request &request) const
+http::Response TimedAccessHandler::revealAgain(const http::Request &request) const
 {
     const QUuid id = idOf(request);
     QStringList keys;
@@ -24,7 +24,7 @@ http::Response RequestAccessHandler::revealAgain(const http::Request &request) c
     return answer(http::orRefuse(m_access.revealAgain(request.call, id, keys)), 201);
 }
 
-http::Response RequestAccessHandler::end(const http::Request &request) const
+http::Response TimedAccessHandler::end(const http::Request &request) const
 {
     return answer(http::orRefuse(m_access.end(request.call, idOf(request))), 200);
 }

@@ -6,11 +6,11 @@
 
 namespace sb::handlers {
 
-class RequestAccessHandler
+class TimedAccessHandler
 {
 public:
     /// Without `pagesUrl`, requests have no link.
-    RequestAccessHandler(const services::RequestAccess &access, QString pagesUrl)
+    TimedAccessHandler(const services::TimedAccess &access, QString pagesUrl)
         : m_access(access), m_pagesUrl(std::move(pagesUrl))
     {}
 
@@ -20,7 +20,7 @@ public:
 private:
     [[nodiscard]] http::Response answer(api::AccessRequest request, int status) const;
 
-    const services::RequestAccess &m_access;
+    const services::TimedAccess &m_access;
     QString m_pagesUrl;
 };
 

@@ -4,8 +4,9 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-std::vector<QUuid> AccessRepository::listRunning(Transaction &tx, const QUuid &requesterId,
-                                                 const std::optional<QString> &effectiveRef) const
+std::vector<QUuid>
+TimedAccessRepository::listRunning(Transaction &tx, const QUuid &requesterId,
+                                   const std::optional<QString> &effectiveRef) const
 {
     // Begins with the running accesses, which are few. A user can have any number of requests.
     static const QString listAccesses = uR"(
@@ -20,7 +21,7 @@ std::vector<QUuid> AccessRepository::listRunning(Transaction &tx, const QUuid &r
     return ids;
 }
 
-bool AccessRepository::stop(Transaction &tx, const QUuid &id) const
+bool TimedAccessRepository::stop(Transaction &tx, const QUuid &id) const
 {
     static const QString stopAccess = uR"(
         UPDATE running_accesses SET is_stopped = true, ends_at = clock_timestamp() WHERE request_id = ?)"_s;
@@ -28,7 +29,7 @@ bool AccessRepository::stop(Transaction &tx, const QUuid &id) const
     return tx.execute(stopAccess, {id}) == 1;
 }
 
-std::vector<QUuid> AccessRepository::lockOpenLooks(Transaction &tx, const QUuid &id) const
+std::vector<QUuid> TimedAccessRepository::lockOpenLooks(Transaction &tx, const QUuid &id) const
 {
     // Chooses the rows before it waits, so that it keeps a look that an agent finishes meanwhile.
     static const QString lockLooks = uR"(

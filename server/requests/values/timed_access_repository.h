@@ -11,7 +11,7 @@
 
 namespace sb::storage {
 
-class AccessRepository
+class TimedAccessRepository
 {
 public:
     /// Lists the running accesses of a user, the last to end first. With `effectiveRef`, only those

@@ -31,7 +31,7 @@ core::Result<void> checkAccessWish(const AccessRequest &request)
     if (*request.accessSeconds > most)
         return refuse(u"The workflow %1 allows access for at most %2. Ask for that or less."_s.arg(
             workflow, api::accessLengthText(most)));
-    if (*request.accessSeconds < api::leastAccessSeconds)
+    if (*request.accessSeconds < api::minAccessSeconds)
         return refuse(u"Access lasts at least 1 minute."_s);
     return {};
 }
@@ -81,7 +81,7 @@ core::Result<void> checkAccessRuns(const AccessRequest &request)
         u"This access has not started. It starts with the first reveal. To prevent that, reject or withdraw the request."_s);
 }
 
-core::Result<void> checkMayRevealAgain(const AccessRequest &request, const Identity &actor)
+core::Result<void> checkMayRevealAgain(const AccessRequest &request, const Caller &actor)
 {
     if (actor.id != request.requesterId)
         return core::failure(core::ErrorCode::Forbidden,
@@ -89,7 +89,7 @@ core::Result<void> checkMayRevealAgain(const AccessRequest &request, const Ident
     return checkMayRequest(actor, placeOf(request));
 }
 
-core::Result<void> checkMayEndAccess(const AccessRequest &request, const Identity &actor)
+core::Result<void> checkMayEndAccess(const AccessRequest &request, const Caller &actor)
 {
     if ((actor.id == request.requesterId && checkActsAsRequester(actor)) ||
         checkIsVoter(actor, request))

@@ -22,7 +22,7 @@ AccessRequest furtherLook(const AccessRequest &first, AccessRequest wanted);
 core::Result<void> checkAccessRuns(const AccessRequest &request);
 
 /// The next two fail with 403, and do not check whether the access runs.
-core::Result<void> checkMayRevealAgain(const AccessRequest &request, const Identity &actor);
-core::Result<void> checkMayEndAccess(const AccessRequest &request, const Identity &actor);
+core::Result<void> checkMayRevealAgain(const AccessRequest &request, const Caller &actor);
+core::Result<void> checkMayEndAccess(const AccessRequest &request, const Caller &actor);
 
 } // namespace sb::domain

@@ -22,7 +22,7 @@ public:
     static constexpr int linkCallsPerMinute = 30;
 
     ValueSupply(const UnitOfWork &unitOfWork, crypto::Kms &kms, crypto::RandomSource &random,
-                AskMeans means)
+                AskCapabilities means)
         : m_unitOfWork(unitOfWork), m_kms(kms), m_random(random), m_means(std::move(means))
     {}
 
@@ -75,7 +75,7 @@ private:
     const UnitOfWork &m_unitOfWork;
     crypto::Kms &m_kms;
     crypto::RandomSource &m_random;
-    AskMeans m_means;
+    AskCapabilities m_means;
     mutable TokenBuckets m_linkCalls{linkCallsPerMinute};
     RequestDispatch m_dispatch;
     storage::AccessRequestRepository m_requests;

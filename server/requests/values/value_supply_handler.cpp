@@ -36,7 +36,7 @@ core::SecretBytes enteredValueFrom(ObjectReader &reader)
 
 Response ValueSupplyHandler::listWanted(const Request &request) const
 {
-    return answerWith(orRefuse(m_supply.listWanted(request.call)));
+    return respondWith(orRefuse(m_supply.listWanted(request.call)));
 }
 
 Response ValueSupplyHandler::enter(const Request &request) const
@@ -63,7 +63,7 @@ Response ValueSupplyHandler::openLink(const Request &request) const
     ObjectReader reader(body.root());
     const auto token = linkTokenFrom(reader);
     orRefuse(reader.finish());
-    return answerWith(orRefuse(m_supply.openLink(request.call, token)));
+    return respondWith(orRefuse(m_supply.openLink(request.call, token)));
 }
 
 Response ValueSupplyHandler::enterByLink(const Request &request) const

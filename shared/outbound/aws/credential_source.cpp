@@ -18,8 +18,8 @@ using core::ErrorCode;
 using core::failure;
 using core::Result;
 using core::SecretBytes;
-using outbound::HttpsAnswer;
 using outbound::HttpsRequest;
+using outbound::HttpsResponse;
 
 namespace {
 
@@ -53,7 +53,7 @@ Result<QByteArray> tokenFrom(const QString &path)
 }
 
 /// Reads the response of the container endpoint or the instance metadata service.
-Result<Credentials> fromJson(HttpsAnswer &answer, QStringView sessionToken = u"Token")
+Result<Credentials> fromJson(HttpsResponse &answer, QStringView sessionToken = u"Token")
 {
     const auto body = codec::JsonDocument::parseObject(answer.body);
     core::wipe(answer.body);
@@ -72,7 +72,7 @@ Result<Credentials> fromJson(HttpsAnswer &answer, QStringView sessionToken = u"T
 }
 
 /// Reads the response of AssumeRoleWithWebIdentity.
-Result<Credentials> fromXml(HttpsAnswer &answer)
+Result<Credentials> fromXml(HttpsResponse &answer)
 {
     Credentials made;
     QXmlStreamReader xml(answer.body);
@@ -96,7 +96,7 @@ Result<Credentials> fromXml(HttpsAnswer &answer)
 
 const QString stsVersion = u"2011-06-15"_s;
 /// Most profiles that refer to each other.
-constexpr int mostProfiles = 8;
+constexpr int maxProfiles = 8;
 
 QByteArray formOf(const std::vector<std::pair<QByteArray, QString>> &fields)
 {
@@ -106,7 +106,7 @@ QByteArray formOf(const std::vector<std::pair<QByteArray, QString>> &fields)
     return pairs.join('&');
 }
 
-Result<Credentials> fromSts(Result<HttpsAnswer> answer)
+Result<Credentials> fromSts(Result<HttpsResponse> answer)
 {
     if (!answer)
         return noCredentials(u"STS: "_s + answer.error().message);
@@ -152,7 +152,7 @@ Result<Credentials> ofProgram(const QString &command, CredentialSource::Clock::t
         process.waitForFinished();
         return noCredentials(u"%1 failed (%2)"_s.arg(program, why));
     }
-    HttpsAnswer answer{.status = 200, .body = process.readAllStandardOutput()};
+    HttpsResponse answer{.status = 200, .body = process.readAllStandardOutput()};
     return fromJson(answer, u"SessionToken");
 }
 
@@ -365,7 +365,7 @@ Result<Credentials> CredentialSource::ofRole(const QString &name, const Profile 
             return ofMachine(until);
         if (source.isEmpty())
             return bad(u"has no source_profile and no usable credential_source for its role"_s);
-        if (depth == mostProfiles)
+        if (depth == maxProfiles)
             return bad(u"refers to too many other profiles"_s);
         auto other = this->profile(source);
         if (!other)

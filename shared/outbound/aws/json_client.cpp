@@ -9,24 +9,24 @@ namespace sb::aws {
 using namespace Qt::StringLiterals;
 using core::failure;
 using core::Result;
-using outbound::HttpsAnswer;
+using outbound::HttpsResponse;
 
 namespace {
 
 constexpr int tooManyRequests = 429;
 
-bool isRefusal(const HttpsAnswer &answer)
+bool isRefusal(const HttpsResponse &answer)
 {
     return answer.status >= 400 && answer.status < 500;
 }
 
 /// Returns whether AWS rejected the credentials because they expired or were revoked. The source
 /// may have new ones by now.
-bool refusesCredentials(const HttpsAnswer &answer)
+bool refusesCredentials(const HttpsResponse &answer)
 {
     static const QStringList faults{u"ExpiredTokenException"_s, u"UnrecognizedClientException"_s,
                                     u"InvalidClientTokenId"_s, u"InvalidSignatureException"_s};
-    return isRefusal(answer) && faults.contains(faultOf(answer));
+    return isRefusal(answer) && faults.contains(errorTextOf(answer));
 }
 
 } // namespace
@@ -37,7 +37,7 @@ JsonClient::JsonClient(Service service, Settings settings, Now now)
       m_credentials(m_settings, m_client), m_now(std::move(now))
 {}
 
-Result<HttpsAnswer> JsonClient::send(const Call &call)
+Result<HttpsResponse> JsonClient::send(const Call &call)
 {
     const auto until = Clock::now() + call.timeout;
     const auto credentials = m_credentials.get(until);
@@ -51,13 +51,13 @@ Result<HttpsAnswer> JsonClient::send(const Call &call)
         answer = sendOnce(call, *others, until);
     }
     // AWS reports throttling with status 400.
-    if (answer && isRefusal(*answer) && faultOf(*answer) == "ThrottlingException"_L1)
+    if (answer && isRefusal(*answer) && errorTextOf(*answer) == "ThrottlingException"_L1)
         answer->status = tooManyRequests;
     return answer;
 }
 
-Result<HttpsAnswer> JsonClient::sendOnce(const Call &call, const Credentials &credentials,
-                                         Clock::time_point until) const
+Result<HttpsResponse> JsonClient::sendOnce(const Call &call, const Credentials &credentials,
+                                           Clock::time_point until) const
 {
     const QString &region = call.region.isEmpty() ? m_settings.region : call.region;
     outbound::HttpsRequest request;
@@ -87,7 +87,7 @@ Result<HttpsAnswer> JsonClient::sendOnce(const Call &call, const Credentials &cr
     return m_client.post(request, call.body);
 }
 
-QString faultOf(const HttpsAnswer &answer)
+QString errorTextOf(const HttpsResponse &answer)
 {
     const auto body = codec::JsonDocument::parseObject(answer.body);
     const auto type = body ? body->root().member(u"__type") : std::nullopt;

@@ -41,12 +41,12 @@ public:
     /// Returns answers of every status, and 429 if AWS limits the rate. Returns Unavailable if
     /// there are no credentials or no answer. If AWS rejects the credentials and their source has
     /// different ones, the call is repeated once with these.
-    [[nodiscard]] core::Result<outbound::HttpsAnswer> send(const Call &call);
+    [[nodiscard]] core::Result<outbound::HttpsResponse> send(const Call &call);
 
 private:
     using Clock = CredentialSource::Clock;
 
-    [[nodiscard]] core::Result<outbound::HttpsAnswer>
+    [[nodiscard]] core::Result<outbound::HttpsResponse>
     sendOnce(const Call &call, const Credentials &credentials, Clock::time_point until) const;
 
     Service m_service;
@@ -57,6 +57,6 @@ private:
 };
 
 /// Returns AWS's error type, such as `InvalidCiphertextException`, or the status.
-[[nodiscard]] QString faultOf(const outbound::HttpsAnswer &answer);
+[[nodiscard]] QString errorTextOf(const outbound::HttpsResponse &answer);
 
 } // namespace sb::aws

@@ -17,7 +17,7 @@ using namespace std::chrono_literals;
 using core::ErrorCode;
 using core::failure;
 using core::Result;
-using outbound::HttpsAnswer;
+using outbound::HttpsResponse;
 
 namespace {
 
@@ -31,7 +31,7 @@ constexpr auto usableMetadataTime = 24h * 365;
 /// Pause after a failed attempt, and between two searches for an unknown key.
 constexpr auto retryPause = 30s;
 /// Callers that may wait for the provider's first answer at the same time.
-constexpr int mostWaiting = 3;
+constexpr int maxWaiting = 3;
 const QString googleIssuer = QStringLiteral("https://accounts.google.com");
 
 QString placeOf(const QUrl &url)
@@ -60,7 +60,7 @@ QByteArray formEncoded(QByteArrayView text)
 }
 
 /// Returns the error of the token endpoint (RFC 6749, section 5.2) for the log.
-core::Failure tokenFault(const QUrl &url, const HttpsAnswer &answer)
+core::Failure tokenFault(const QUrl &url, const HttpsResponse &answer)
 {
     const QJsonObject told = objectIn(url, answer.body).value_or(QJsonObject());
     const QString error = told.value("error"_L1).toString();
@@ -156,7 +156,7 @@ Result<T> Provider::renewed(Kept<T> &kept, std::chrono::seconds freshFor,
         if (isFresh || (old && isTooSoon))
             return *old;
         // Without an earlier answer, everybody would wait for a provider that is away.
-        if (!old && kept.waiting >= mostWaiting)
+        if (!old && kept.waiting >= maxWaiting)
             return failure(ErrorCode::Unavailable,
                            u"The identity provider has not answered yet."_s);
         kept.tried = started;

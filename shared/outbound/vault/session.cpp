@@ -27,12 +27,12 @@ namespace {
 Q_LOGGING_CATEGORY(vaultLog, "sb.vault")
 
 /// Longest time between two checks of a token, even if it expires much later.
-constexpr std::chrono::milliseconds longestPause = 1h;
+constexpr std::chrono::milliseconds maxPause = 1h;
 /// After a failed login, waiting callers get the same error for this long. They do not each repeat
 /// the login.
 constexpr std::chrono::seconds loginPause = 1s;
 
-core::Failure refused(const Answer &answer)
+core::Failure refused(const Response &answer)
 {
     const Refusal why =
         refusalOf(answer.status, QByteArrayView(answer.body.data(), qsizetype(answer.body.size())));
@@ -51,7 +51,7 @@ core::Failure nonsense()
 
 /// Applies `read` to an object member of the answer. Returns `without` if there is no such member.
 template <typename Found, typename Read>
-Found memberOf(const Answer &answer, QStringView name, Found without, Read read)
+Found memberOf(const Response &answer, QStringView name, Found without, Read read)
 {
     const auto body = JsonDocument::parseObject(
         QByteArrayView(answer.body.data(), qsizetype(answer.body.size())));
@@ -291,13 +291,13 @@ void Session::keepAlive(const std::stop_token &stop)
         const auto life = prolong(token, send, stop);
         if (stop.stop_requested())
             return;
-        std::chrono::milliseconds pause = longestPause;
+        std::chrono::milliseconds pause = maxPause;
         if (life) {
             tell(warningOf(*life, setting, core::SystemClock().now()));
             // Half of the remaining time leaves room for many failed attempts.
             if (life->left)
                 pause = std::clamp<std::chrono::milliseconds>(
-                    std::chrono::milliseconds(*life->left) / 2, 100ms, longestPause);
+                    std::chrono::milliseconds(*life->left) / 2, 100ms, maxPause);
         } else {
             const bool isDenied = life.error().code == ErrorCode::Forbidden;
             tell(

@@ -27,15 +27,15 @@ struct Call
     QByteArray body = {};
 };
 
-struct Answer
+struct Response
 {
     int status = 0;
     core::SecretBytes body = {};
 };
 
 /// Returns answers of every status as values. Returns Unavailable if no answer arrived.
-using Send = std::function<core::Result<Answer>(const Call &, const core::SecretBytes &token,
-                                                const std::stop_token &)>;
+using Send = std::function<core::Result<Response>(const Call &, const core::SecretBytes &token,
+                                                  const std::stop_token &)>;
 
 /// NotReady means that the operator must fix the settings or Vault. Its message names the cause and
 /// the setting. Unavailable means that the fault may pass within seconds. Thread-safe, if each

@@ -14,7 +14,7 @@ class TestSbctlDiscover : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<SbctlBench> m_bench;
+    std::unique_ptr<SbctlFixture> m_fixture;
 
     static QStringList discovery(const QStringList &more = {})
     {
@@ -22,7 +22,7 @@ private:
                more;
     }
 
-    SbctlRun admin(const QStringList &words) const { return m_bench->run(u"admin"_s, words); }
+    SbctlRun admin(const QStringList &words) const { return m_fixture->run(u"admin"_s, words); }
 
     static bool isOnlyAnId(const QByteArray &out)
     {
@@ -33,11 +33,11 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<SbctlBench>();
-        m_bench->login(u"admin"_s);
+        m_fixture = std::make_unique<SbctlFixture>();
+        m_fixture->login(u"admin"_s);
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     /// No agent runs yet, so a command that waits would not end.
     void aScriptDoesNotWait()
@@ -51,16 +51,17 @@ private Q_SLOTS:
 
     void aTerminalWaitsForAnAgent()
     {
-        Terminal terminal(programPath(u"sbctl"_s), discovery(), m_bench->environmentOf(u"admin"_s));
+        Terminal terminal(programPath(u"sbctl"_s), discovery(),
+                          m_fixture->environmentOf(u"admin"_s));
         QVERIFY2(terminal.has("The discovery waits"), terminal.shown());
-        m_bench->programs.startAgent();
+        m_fixture->programs.startAgent();
         QVERIFY2(terminal.has("0 secrets found."), terminal.shown());
         QCOMPARE(terminal.exitCode(), 0);
     }
 
     void aScriptWaitsOnRequest()
     {
-        QFile file(m_bench->programs.filePath(u"one"_s));
+        QFile file(m_fixture->programs.filePath(u"one"_s));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write("{}") == 2);
         file.close();
         const SbctlRun run = admin(discovery({u"--wait"_s}));
@@ -77,7 +78,7 @@ private Q_SLOTS:
         QCOMPARE(admin({u"agent"_s, u"create"_s, u"nameless"_s, u"--identity-file"_s, identity})
                      .exitCode,
                  0);
-        const AgentProcess agent({{u"SB_CP_ENDPOINT"_s, m_bench->server},
+        const AgentProcess agent({{u"SB_CP_ENDPOINT"_s, m_fixture->server},
                                   {u"SB_INSECURE_TRANSPORT"_s, u"true"_s},
                                   {u"SB_IDENTITY_FILE"_s, identity},
                                   {u"SB_FILE_ROOT"_s, directory.path()},
@@ -98,10 +99,11 @@ private Q_SLOTS:
                         u"job.create"_s, u"--token-file"_s, token})
                      .exitCode,
                  0);
-        m_bench->variables[u"SB_TOKEN_FILE"_s] = token;
+        m_fixture->variables[u"SB_TOKEN_FILE"_s] = token;
         const SbctlRun refused = admin(discovery({u"--wait"_s}));
-        Terminal terminal(programPath(u"sbctl"_s), discovery(), m_bench->environmentOf(u"admin"_s));
-        m_bench->variables.clear();
+        Terminal terminal(programPath(u"sbctl"_s), discovery(),
+                          m_fixture->environmentOf(u"admin"_s));
+        m_fixture->variables.clear();
         QCOMPARE(refused.exitCode, 4);
         QVERIFY2(refused.out.isEmpty() && refused.error.contains("agent.list"),
                  refused.error.constData());

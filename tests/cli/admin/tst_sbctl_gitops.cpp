@@ -10,7 +10,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using test::ArgocdServer;
-using test::SbctlBench;
+using test::SbctlFixture;
 using test::SbctlRun;
 
 class TestSbctlGitops : public QObject
@@ -23,12 +23,12 @@ private Q_SLOTS:
     void wrongThings();
     void fromThePatchToTheVerdict();
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
 private:
     SbctlRun admin(const QStringList &arguments, const QByteArray &input = {})
     {
-        return m_bench->run(u"admin"_s, arguments, input);
+        return m_fixture->run(u"admin"_s, arguments, input);
     }
 
     /// Adds the ArgoCD endpoint with its token from standard input. Returns the id.
@@ -47,12 +47,12 @@ private:
     void isAsReleased(const QString &person, const test::ReleasedTable &table)
     {
         const QJsonValue answer =
-            m_bench->run(person, table.command + QStringList{u"-o"_s, u"json"_s}).json();
+            m_fixture->run(person, table.command + QStringList{u"-o"_s, u"json"_s}).json();
         QVERIFY(!test::rowsOf(answer).isEmpty());
-        QCOMPARE(m_bench->run(person, table.command).out, test::releasedForm(table, answer));
+        QCOMPARE(m_fixture->run(person, table.command).out, test::releasedForm(table, answer));
     }
 
-    std::unique_ptr<SbctlBench> m_bench;
+    std::unique_ptr<SbctlFixture> m_fixture;
     ArgocdServer m_argocd;
     QTemporaryDir m_dir;
     QString m_caFile;
@@ -60,10 +60,10 @@ private:
 
 void TestSbctlGitops::initTestCase()
 {
-    m_bench = std::make_unique<SbctlBench>();
+    m_fixture = std::make_unique<SbctlFixture>();
     for (const QString &role : {u"admin"_s, u"approver"_s, u"developer"_s})
-        m_bench->login(role);
-    m_bench->programs.startAgent();
+        m_fixture->login(role);
+    m_fixture->programs.startAgent();
     m_caFile = m_dir.filePath(u"ca.pem"_s);
     QFile file(m_caFile);
     QVERIFY(file.open(QIODevice::WriteOnly));
@@ -116,7 +116,7 @@ void TestSbctlGitops::wrongThings()
                  .exitCode,
              2);
     QCOMPARE(admin({u"argocd"_s, u"show"_s, u"x"_s}).exitCode, 5);
-    QCOMPARE(m_bench
+    QCOMPARE(m_fixture
                  ->run(u"developer"_s,
                        {u"argocd"_s, u"add"_s, u"x"_s, m_argocd.url(), u"--token-file"_s, token})
                  .exitCode,
@@ -137,15 +137,15 @@ void TestSbctlGitops::fromThePatchToTheVerdict()
     QVERIFY(admin({u"mapping"_s, u"list"_s}).out.contains("gitops/"));
 
     const SbctlRun made =
-        m_bench->run(u"developer"_s,
-                     {u"request"_s, u"patch"_s, u"file"_s, u"gitops/one"_s, u"--value-stdin"_s,
-                      u"K"_s, u"--justification"_s, u"because"_s, u"-o"_s, u"json"_s},
-                     "value");
+        m_fixture->run(u"developer"_s,
+                       {u"request"_s, u"patch"_s, u"file"_s, u"gitops/one"_s, u"--value-stdin"_s,
+                        u"K"_s, u"--justification"_s, u"because"_s, u"-o"_s, u"json"_s},
+                       "value");
     const QString id = made.json().toObject().value("id"_L1).toString();
-    QCOMPARE(m_bench->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
-    QCOMPARE(m_bench->run(u"developer"_s, {u"request"_s, u"watch"_s, id}).exitCode, 0);
+    QCOMPARE(m_fixture->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"request"_s, u"watch"_s, id}).exitCode, 0);
     const auto state = [&] {
-        return m_bench->run(u"developer"_s, {u"request"_s, u"gitops"_s, id, u"-o"_s, u"json"_s})
+        return m_fixture->run(u"developer"_s, {u"request"_s, u"gitops"_s, id, u"-o"_s, u"json"_s})
             .json()
             .toArray()
             .at(0)
@@ -154,7 +154,8 @@ void TestSbctlGitops::fromThePatchToTheVerdict()
     QTRY_VERIFY_WITH_TIMEOUT(state().value("polls_count"_L1).toInt() > 0, 30'000);
     m_argocd.set(u"shop"_s, {.phase = u"Succeeded"_s, .finishedAt = u"2097-01-10T00:00:00Z"_s});
     QTRY_COMPARE_WITH_TIMEOUT(state().value("polling_state"_L1).toString(), u"applied"_s, 30'000);
-    const SbctlRun table = m_bench->run(u"developer"_s, {u"request"_s, u"gitops"_s, id.first(12)});
+    const SbctlRun table =
+        m_fixture->run(u"developer"_s, {u"request"_s, u"gitops"_s, id.first(12)});
     QVERIFY2(table.out.contains("operation_finished") && table.out.contains("Healthy"),
              table.out.constData());
     isAsReleased(u"developer"_s, {{u"request"_s, u"gitops"_s, id},
@@ -166,10 +167,10 @@ void TestSbctlGitops::fromThePatchToTheVerdict()
                                    {u"POLLS"_s, u"polls_count"_s},
                                    {u"LAST"_s, u"last_polled_at"_s},
                                    {u"TROUBLE"_s, u"last_error"_s}}});
-    QCOMPARE(m_bench->run(u"approver"_s, {u"request"_s, u"gitops"_s, id}).exitCode, 4);
+    QCOMPARE(m_fixture->run(u"approver"_s, {u"request"_s, u"gitops"_s, id}).exitCode, 4);
     QCOMPARE(admin({u"mapping"_s, u"delete"_s, u"shop"_s}).exitCode, 0);
     QCOMPARE(admin({u"mapping"_s, u"delete"_s, mapping}).exitCode, 5);
-    QVERIFY(!m_bench->programs.logs().contains(ArgocdServer::token));
+    QVERIFY(!m_fixture->programs.logs().contains(ArgocdServer::token));
 }
 
 QTEST_GUILESS_MAIN(TestSbctlGitops)

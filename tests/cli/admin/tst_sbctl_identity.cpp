@@ -8,7 +8,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::SbctlBench;
+using test::SbctlFixture;
 using test::SbctlRun;
 
 class TestSbctlIdentity : public QObject
@@ -27,24 +27,24 @@ private Q_SLOTS:
     void auditorsNameActors();
     void wrongUsage();
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
 private:
     SbctlRun admin(const QStringList &words, const QByteArray &input = {})
     {
-        return m_bench->run(u"admin"_s, words, input);
+        return m_fixture->run(u"admin"_s, words, input);
     }
 
     QJsonObject object(const SbctlRun &run) { return run.json().toObject(); }
 
-    std::unique_ptr<SbctlBench> m_bench;
+    std::unique_ptr<SbctlFixture> m_fixture;
 };
 
 void TestSbctlIdentity::initTestCase()
 {
-    m_bench = std::make_unique<SbctlBench>();
+    m_fixture = std::make_unique<SbctlFixture>();
     for (const QString &role : {u"admin"_s, u"developer"_s})
-        m_bench->login(role);
+        m_fixture->login(role);
 }
 
 void TestSbctlIdentity::users()
@@ -59,17 +59,17 @@ void TestSbctlIdentity::users()
     QVERIFY(listed.out.contains("ada@example.org"));
     QVERIFY(!listed.out.contains(password));
     const auto login = [&](const QByteArray &with) {
-        return m_bench
+        return m_fixture
             ->run(u"ada"_s, {u"login"_s, u"ada@example.org"_s, u"--password-stdin"_s}, with)
             .exitCode;
     };
-    const SbctlRun first =
-        m_bench->run(u"ada"_s, {u"login"_s, u"ada@example.org"_s, u"--password-stdin"_s}, password);
+    const SbctlRun first = m_fixture->run(
+        u"ada"_s, {u"login"_s, u"ada@example.org"_s, u"--password-stdin"_s}, password);
     QVERIFY2(first.exitCode == 0 && first.error.contains("sbctl passwd"), first.error.constData());
-    const SbctlRun early = m_bench->run(u"ada"_s, {u"request"_s, u"list"_s});
+    const SbctlRun early = m_fixture->run(u"ada"_s, {u"request"_s, u"list"_s});
     QVERIFY2(early.exitCode == 4 && early.error.contains("sbctl passwd"), early.error.constData());
     QCOMPARE(admin({u"user"_s, u"disable"_s, u"Ada@example.org"_s}).exitCode, 0);
-    QCOMPARE(m_bench->run(u"ada"_s, {u"whoami"_s}).exitCode, 3);
+    QCOMPARE(m_fixture->run(u"ada"_s, {u"whoami"_s}).exitCode, 3);
     QCOMPARE(login(password), 3);
     QCOMPARE(admin({u"user"_s, u"enable"_s, object(added).value("id"_L1).toString()}).exitCode, 0);
     QCOMPARE(login(password), 0);
@@ -81,7 +81,7 @@ void TestSbctlIdentity::users()
     QCOMPARE(admin({u"user"_s, u"unlock"_s, u"none@example.org"_s}).exitCode, 5);
     // The last administrator cannot be disabled.
     QCOMPARE(admin({u"user"_s, u"disable"_s, u"me"_s}).exitCode, 6);
-    QCOMPARE(m_bench->run(u"developer"_s, {u"user"_s, u"list"_s}).exitCode, 4);
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"user"_s, u"list"_s}).exitCode, 4);
 }
 
 void TestSbctlIdentity::passwords()
@@ -95,7 +95,7 @@ void TestSbctlIdentity::passwords()
                  .exitCode,
              0);
     const auto login = [&](const QByteArray &with) {
-        return m_bench
+        return m_fixture
             ->run(u"bob"_s, {u"login"_s, u"bob@example.org"_s, u"--password-stdin"_s}, with)
             .exitCode;
     };
@@ -155,7 +155,7 @@ void TestSbctlIdentity::grants()
              (QJsonObject{{u"environment"_s, u"dev"_s}, {u"secret_ref_prefix"_s, u"a=b/"_s}}));
     const QString id = object(made).value("id"_L1).toString();
     const auto own = [&] {
-        return m_bench
+        return m_fixture
             ->run(u"developer"_s, {u"grant"_s, u"list"_s, u"--user"_s, u"me"_s, u"-o"_s, u"json"_s})
             .json()
             .toArray()
@@ -174,7 +174,8 @@ void TestSbctlIdentity::grants()
     QCOMPARE(admin({u"grant"_s, u"add"_s, u"me"_s, u"approver"_s, u"--scope"_s, u"cluster=x"_s})
                  .exitCode,
              1);
-    QCOMPARE(m_bench->run(u"developer"_s, {u"grant"_s, u"add"_s, u"me"_s, u"admin"_s}).exitCode, 4);
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"grant"_s, u"add"_s, u"me"_s, u"admin"_s}).exitCode,
+             4);
     const SbctlRun open = admin(
         {u"grant"_s, u"add"_s, u"me"_s, u"approver"_s, u"--scope"_s, u"secret_ref_prefix=shop"_s});
     QCOMPARE(open.exitCode, 0);
@@ -216,12 +217,12 @@ void TestSbctlIdentity::tokens()
 
     // The user's own token is printed once.
     const SbctlRun own =
-        m_bench->run(u"developer"_s, {u"token"_s, u"create"_s, u"me"_s, u"laptop"_s});
+        m_fixture->run(u"developer"_s, {u"token"_s, u"create"_s, u"me"_s, u"laptop"_s});
     QVERIFY2(own.exitCode == 0, own.error.constData());
     QVERIFY(own.out.contains("sbt_"));
     QVERIFY(own.error.contains("once"));
     const QJsonObject shown =
-        m_bench->run(u"developer"_s, {u"token"_s, u"list"_s, u"me"_s, u"-o"_s, u"json"_s})
+        m_fixture->run(u"developer"_s, {u"token"_s, u"list"_s, u"me"_s, u"-o"_s, u"json"_s})
             .json()
             .toArray()
             .at(0)
@@ -231,11 +232,13 @@ void TestSbctlIdentity::tokens()
     QVERIFY(own.error.contains("secret.request"));
     QCOMPARE(admin({u"token"_s, u"list"_s, u"developer@secret-broker.dev"_s}).exitCode, 4);
     const auto revoke = [&](const QStringList &which) {
-        return m_bench->run(u"developer"_s, QStringList{u"token"_s, u"revoke"_s, u"me"_s} + which);
+        return m_fixture->run(u"developer"_s,
+                              QStringList{u"token"_s, u"revoke"_s, u"me"_s} + which);
     };
     QCOMPARE(revoke({}).exitCode, 2);
     QCOMPARE(revoke({u"--all"_s}).exitCode, 0);
-    QVERIFY(!m_bench->run(u"developer"_s, {u"token"_s, u"list"_s, u"me"_s}).out.contains("laptop"));
+    QVERIFY(
+        !m_fixture->run(u"developer"_s, {u"token"_s, u"list"_s, u"me"_s}).out.contains("laptop"));
 }
 
 void TestSbctlIdentity::scimTokens()
@@ -256,12 +259,14 @@ void TestSbctlIdentity::scimTokens()
     QVERIFY(admin({u"scim-token"_s, u"list"_s}).out.contains("Entra ID"));
     QCOMPARE(admin({u"scim-token"_s, u"revoke"_s, u"Entra ID"_s}).exitCode, 0);
     QVERIFY(!admin({u"scim-token"_s, u"list"_s}).out.contains("Entra ID"));
-    QCOMPARE(m_bench->run(u"developer"_s, {u"scim-token"_s, u"create"_s, u"mine"_s}).exitCode, 4);
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"scim-token"_s, u"create"_s, u"mine"_s}).exitCode, 4);
 }
 
 void TestSbctlIdentity::sessions()
 {
-    const auto run = [&](const QStringList &words) { return m_bench->run(u"developer"_s, words); };
+    const auto run = [&](const QStringList &words) {
+        return m_fixture->run(u"developer"_s, words);
+    };
     const auto list = [&] { return run({u"sessions"_s, u"-o"_s, u"json"_s}).json().toArray(); };
     QCOMPARE(run({u"session"_s, u"end"_s, u"--others"_s}).exitCode, 0);
     const QJsonArray own = list();
@@ -278,7 +283,7 @@ void TestSbctlIdentity::sessions()
     QVERIFY2(ended.exitCode == 0, ended.error.constData());
     QCOMPARE(object(ended), (QJsonObject{{u"id"_s, id}, {u"result"_s, u"ended"_s}}));
     QCOMPARE(run({u"whoami"_s}).exitCode, 3);
-    m_bench->login(u"developer"_s);
+    m_fixture->login(u"developer"_s);
 }
 
 /// An auditor may not list users, but sees them in the audit trail.
@@ -294,17 +299,17 @@ void TestSbctlIdentity::auditorsNameActors()
         const SbctlRun done = admin(words);
         QVERIFY2(done.exitCode == 0, done.error.constData());
     }
-    m_bench->variables[u"SB_TOKEN_FILE"_s] = token;
+    m_fixture->variables[u"SB_TOKEN_FILE"_s] = token;
     const auto audit = [&](const QString &option, const QString &value) {
-        return m_bench->run(u"auditor"_s,
-                            {u"audit"_s, option, value, u"--limit"_s, u"1"_s, u"-o"_s, u"json"_s});
+        return m_fixture->run(
+            u"auditor"_s, {u"audit"_s, option, value, u"--limit"_s, u"1"_s, u"-o"_s, u"json"_s});
     };
     const SbctlRun byMail = audit(u"--actor"_s, u"Admin@secret-broker.dev"_s);
     const SbctlRun bySuggestion = audit(u"--actor"_s, u"admn@secret-broker.dev"_s);
     const QString admin = byMail.json()[0][u"actor"].toString();
     const SbctlRun byId = audit(u"--actor"_s, admin.first(13));
     const SbctlRun resource = audit(u"--resource"_s, u"user:admin@secret-broker.dev"_s);
-    m_bench->variables.clear();
+    m_fixture->variables.clear();
     QVERIFY2(admin.startsWith(u"user:"_s), byMail.error.constData());
     QCOMPARE(byId.json()[0][u"actor"].toString(), admin);
     QCOMPARE(resource.json()[0][u"resource"].toString(), admin);
@@ -322,7 +327,7 @@ void TestSbctlIdentity::wrongUsage()
           // Secrets are not accepted as arguments.
           QStringList{u"user"_s, u"set-password"_s, u"me"_s, u"a new password"_s}})
         QCOMPARE(admin(words).exitCode, 2);
-    QCOMPARE(m_bench->run(u"stranger"_s, {u"role"_s, u"list"_s}).exitCode, 3);
+    QCOMPARE(m_fixture->run(u"stranger"_s, {u"role"_s, u"list"_s}).exitCode, 3);
 }
 
 QTEST_GUILESS_MAIN(TestSbctlIdentity)

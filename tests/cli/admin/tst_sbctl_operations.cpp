@@ -11,7 +11,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::SbctlBench;
+using test::SbctlFixture;
 using test::SbctlRun;
 
 class TestSbctlOperations : public QObject
@@ -30,26 +30,26 @@ private Q_SLOTS:
     void rotate();
     void doctorFindsTheServerAway();
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
 private:
-    std::unique_ptr<SbctlBench> m_bench;
+    std::unique_ptr<SbctlFixture> m_fixture;
 };
 
 void TestSbctlOperations::initTestCase()
 {
-    m_bench = std::make_unique<SbctlBench>();
-    m_bench->login(u"admin"_s);
+    m_fixture = std::make_unique<SbctlFixture>();
+    m_fixture->login(u"admin"_s);
 }
 
 void TestSbctlOperations::doctorIsContent()
 {
-    const SbctlRun run = m_bench->run(u"admin"_s, {u"doctor"_s});
+    const SbctlRun run = m_fixture->run(u"admin"_s, {u"doctor"_s});
     QVERIFY2(run.exitCode == 0, run.out.constData());
     for (const char *check : {"server:", "clock:", "readiness:", "agents:"})
         QVERIFY2(run.out.contains(check), run.out.constData());
     QVERIFY(!run.out.contains("FAIL"));
-    const SbctlRun json = m_bench->run(u"admin"_s, {u"doctor"_s, u"-o"_s, u"json"_s});
+    const SbctlRun json = m_fixture->run(u"admin"_s, {u"doctor"_s, u"-o"_s, u"json"_s});
     QCOMPARE(json.json()[1][u"check"].toString(), u"server"_s);
     QCOMPARE(json.json()[1][u"result"].toString(), u"ok"_s);
 }
@@ -57,8 +57,8 @@ void TestSbctlOperations::doctorIsContent()
 void TestSbctlOperations::doctorAsksForOneNameOfAStore()
 {
     const auto afterwards = [&](const QByteArray &sql) {
-        test::runSql(m_bench->programs.databaseUrl(), sql);
-        return QString::fromUtf8(m_bench->run(u"admin"_s, {u"doctor"_s}).out);
+        test::runSql(m_fixture->programs.databaseUrl(), sql);
+        return QString::fromUtf8(m_fixture->run(u"admin"_s, {u"doctor"_s}).out);
     };
     const QString two = afterwards(R"(
         INSERT INTO agents (name, secret_hash, stores)
@@ -77,7 +77,7 @@ void TestSbctlOperations::doctorAsksForOneNameOfAStore()
 
 void TestSbctlOperations::doctorMissesTheLogin()
 {
-    const SbctlRun run = m_bench->run(u"nobody"_s, {u"doctor"_s});
+    const SbctlRun run = m_fixture->run(u"nobody"_s, {u"doctor"_s});
     QCOMPARE(run.exitCode, 0);
     QVERIFY2(run.out.contains("without a login"), run.out.constData());
 }
@@ -87,17 +87,17 @@ void TestSbctlOperations::doctorAsksOnlyWhatTheUserMaySee()
     const QTemporaryDir directory;
     const QString token = directory.filePath(u"token"_s);
     const SbctlRun made =
-        m_bench->run(u"admin"_s, {u"token"_s, u"create"_s, u"me"_s, u"narrow"_s, u"--permission"_s,
-                                  u"secret.list"_s, u"--token-file"_s, token});
+        m_fixture->run(u"admin"_s, {u"token"_s, u"create"_s, u"me"_s, u"narrow"_s,
+                                    u"--permission"_s, u"secret.list"_s, u"--token-file"_s, token});
     QVERIFY2(made.exitCode == 0, made.error.constData());
-    m_bench->variables[u"SB_TOKEN_FILE"_s] = token;
-    const SbctlRun run = m_bench->run(u"nobody"_s, {u"doctor"_s});
-    m_bench->variables.clear();
+    m_fixture->variables[u"SB_TOKEN_FILE"_s] = token;
+    const SbctlRun run = m_fixture->run(u"nobody"_s, {u"doctor"_s});
+    m_fixture->variables.clear();
     QCOMPARE(run.exitCode, 0);
     QVERIFY2(run.out.contains("you may not list agents"), run.out.constData());
     // The server audits each rejected call.
     const SbctlRun trail =
-        m_bench->run(u"admin"_s, {u"audit"_s, u"--limit"_s, u"1000"_s, u"-o"_s, u"json"_s});
+        m_fixture->run(u"admin"_s, {u"audit"_s, u"--limit"_s, u"1000"_s, u"-o"_s, u"json"_s});
     for (const QJsonValue &event : trail.json().toArray())
         QVERIFY2(event[u"status"].toString() != u"denied"_s,
                  qPrintable(event[u"action"].toString()));
@@ -105,23 +105,23 @@ void TestSbctlOperations::doctorAsksOnlyWhatTheUserMaySee()
 
 void TestSbctlOperations::overview()
 {
-    const SbctlRun json = m_bench->run(u"admin"_s, {u"overview"_s, u"-o"_s, u"json"_s});
+    const SbctlRun json = m_fixture->run(u"admin"_s, {u"overview"_s, u"-o"_s, u"json"_s});
     QCOMPARE(json.exitCode, 0);
     QCOMPARE(json.json().toObject().value("days"_L1).toArray().size(), 14);
-    const SbctlRun table = m_bench->run(u"admin"_s, {u"overview"_s, u"--days"_s, u"3"_s});
+    const SbctlRun table = m_fixture->run(u"admin"_s, {u"overview"_s, u"--days"_s, u"3"_s});
     QCOMPARE(table.exitCode, 0);
     QVERIFY2(table.out.contains("pending requests"), table.out.constData());
     // One line for each day, and the heading.
     QCOMPARE(table.out.trimmed().mid(table.out.indexOf("DAY")).count('\n'), 3);
-    QCOMPARE(m_bench->run(u"admin"_s, {u"overview"_s, u"--days"_s, u"99"_s}).exitCode, 1);
+    QCOMPARE(m_fixture->run(u"admin"_s, {u"overview"_s, u"--days"_s, u"99"_s}).exitCode, 1);
 }
 
 void TestSbctlOperations::kms()
 {
-    const SbctlRun status = m_bench->run(u"admin"_s, {u"kms"_s, u"status"_s, u"-o"_s, u"json"_s});
+    const SbctlRun status = m_fixture->run(u"admin"_s, {u"kms"_s, u"status"_s, u"-o"_s, u"json"_s});
     QCOMPARE(status.exitCode, 0);
     QVERIFY(status.json().toObject().value("kms_key_id"_L1).toString().startsWith(u"local:"_s));
-    const SbctlRun moved = m_bench->run(u"admin"_s, {u"kms"_s, u"rewrap"_s, u"-o"_s, u"json"_s});
+    const SbctlRun moved = m_fixture->run(u"admin"_s, {u"kms"_s, u"rewrap"_s, u"-o"_s, u"json"_s});
     QCOMPARE(moved.exitCode, 0);
     QCOMPARE(moved.json().toObject(), (QJsonObject{{u"wraps"_s, 0},
                                                    {u"endpoint_tokens"_s, 0},
@@ -134,15 +134,15 @@ void TestSbctlOperations::kms()
 void TestSbctlOperations::kmsLeavesWhatCannotBeOpened()
 {
     const SbctlRun submitted =
-        m_bench->run(u"admin"_s,
-                     {u"request"_s, u"patch"_s, u"file"_s, u"app/db"_s, u"--value-stdin"_s, u"K"_s,
-                      u"--justification"_s, u"rotation"_s},
-                     "v");
+        m_fixture->run(u"admin"_s,
+                       {u"request"_s, u"patch"_s, u"file"_s, u"app/db"_s, u"--value-stdin"_s,
+                        u"K"_s, u"--justification"_s, u"rotation"_s},
+                       "v");
     QVERIFY2(submitted.exitCode == 0, submitted.error.constData());
-    QString owner = m_bench->programs.databaseUrl();
+    QString owner = m_fixture->programs.databaseUrl();
     test::runSql(owner.replace(u"sb_app"_s, u"sb_owner"_s),
                  "UPDATE secret_wraps SET kms_key_id = 'local:another'");
-    const SbctlRun moved = m_bench->run(u"admin"_s, {u"kms"_s, u"rewrap"_s, u"-o"_s, u"json"_s});
+    const SbctlRun moved = m_fixture->run(u"admin"_s, {u"kms"_s, u"rewrap"_s, u"-o"_s, u"json"_s});
     QCOMPARE(moved.exitCode, 1);
     QCOMPARE(moved.json().toObject().value("failed"_L1).toInt(), 1);
     QCOMPARE(moved.json().toObject().value("remaining"_L1).toInt(), 1);
@@ -153,23 +153,23 @@ void TestSbctlOperations::kmsLeavesWhatCannotBeOpened()
 void TestSbctlOperations::rotate()
 {
     const SbctlRun minted =
-        m_bench->run(u"admin"_s, {u"agent"_s, u"mint"_s, u"turning"_s, u"-o"_s, u"json"_s});
+        m_fixture->run(u"admin"_s, {u"agent"_s, u"mint"_s, u"turning"_s, u"-o"_s, u"json"_s});
     QCOMPARE(minted.exitCode, 0);
-    const SbctlRun agents = m_bench->run(u"admin"_s, {u"agent"_s, u"list"_s, u"-o"_s, u"json"_s});
+    const SbctlRun agents = m_fixture->run(u"admin"_s, {u"agent"_s, u"list"_s, u"-o"_s, u"json"_s});
     const QString id = agents.json().toArray().last()[u"id"].toString();
     const SbctlRun rotated =
-        m_bench->run(u"admin"_s, {u"agent"_s, u"rotate"_s, id, u"--grace-seconds"_s, u"60"_s,
-                                  u"-o"_s, u"json"_s});
+        m_fixture->run(u"admin"_s, {u"agent"_s, u"rotate"_s, id, u"--grace-seconds"_s, u"60"_s,
+                                    u"-o"_s, u"json"_s});
     QCOMPARE(rotated.exitCode, 0);
     QCOMPARE(rotated.json().toObject().value("agent_secret"_L1).toString().size(), 43);
     QCOMPARE(
-        m_bench->run(u"admin"_s, {u"agent"_s, u"rotate"_s, id, u"--grace-seconds"_s, u"soon"_s})
+        m_fixture->run(u"admin"_s, {u"agent"_s, u"rotate"_s, id, u"--grace-seconds"_s, u"soon"_s})
             .exitCode,
         2);
     // The identity file can be copied to the agent's machine unchanged.
     const QTemporaryDir folder;
     const QString file = folder.filePath(u"identity.json"_s);
-    const SbctlRun written = m_bench->run(
+    const SbctlRun written = m_fixture->run(
         u"admin"_s, {u"agent"_s, u"rotate"_s, id, u"--identity-file"_s, file, u"-o"_s, u"json"_s});
     QCOMPARE(written.exitCode, 0);
     QFile identity(file);
@@ -183,8 +183,8 @@ void TestSbctlOperations::rotate()
 
 void TestSbctlOperations::doctorFindsTheServerAway()
 {
-    m_bench->programs.stopServer();
-    const SbctlRun run = m_bench->run(u"admin"_s, {u"doctor"_s});
+    m_fixture->programs.stopServer();
+    const SbctlRun run = m_fixture->run(u"admin"_s, {u"doctor"_s});
     QCOMPARE(run.exitCode, 7);
     QVERIFY2(run.out.contains("FAIL") && run.out.contains("server:"), run.out.constData());
 }

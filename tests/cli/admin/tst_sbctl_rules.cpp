@@ -10,7 +10,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::SbctlBench;
+using test::SbctlFixture;
 using test::SbctlRun;
 
 class TestSbctlRules : public QObject
@@ -21,12 +21,12 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<SbctlBench>();
+        m_fixture = std::make_unique<SbctlFixture>();
         for (const QString &role : {u"admin"_s, u"developer"_s})
-            m_bench->login(role);
+            m_fixture->login(role);
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void workflows();
     void policies();
@@ -44,7 +44,7 @@ private Q_SLOTS:
     void wrongWords();
 
 private:
-    SbctlRun admin(const QStringList &arguments) { return m_bench->run(u"admin"_s, arguments); }
+    SbctlRun admin(const QStringList &arguments) { return m_fixture->run(u"admin"_s, arguments); }
 
     QJsonObject shown(QStringList arguments)
     {
@@ -58,7 +58,7 @@ private:
     /// Finds sbctl, and uses its login as the administrator.
     QProcessEnvironment shellEnvironment() const
     {
-        QProcessEnvironment environment = m_bench->environmentOf(u"admin"_s);
+        QProcessEnvironment environment = m_fixture->environmentOf(u"admin"_s);
         const QString folder = QFileInfo(test::programPath(u"sbctl"_s)).path();
         environment.insert(u"PATH"_s, folder + u':' + environment.value(u"PATH"_s));
         environment.insert(u"HOME"_s, m_home.path());
@@ -67,7 +67,7 @@ private:
     }
 
     QTemporaryDir m_home;
-    std::unique_ptr<SbctlBench> m_bench;
+    std::unique_ptr<SbctlFixture> m_fixture;
 };
 
 void TestSbctlRules::workflows()
@@ -97,7 +97,7 @@ void TestSbctlRules::workflows()
     QCOMPARE(admin({u"workflow"_s, u"show"_s, u"strict"_s}).exitCode, 5);
     QCOMPARE(admin({u"workflow"_s, u"create"_s, u"caf\u00e9"_s}).exitCode, 0);
     QCOMPARE(admin({u"workflow"_s, u"show"_s, u"cafe\u0301"_s}).exitCode, 0);
-    QCOMPARE(m_bench->run(u"developer"_s, {u"workflow"_s, u"create"_s, u"x"_s}).exitCode, 4);
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"workflow"_s, u"create"_s, u"x"_s}).exitCode, 4);
 }
 
 void TestSbctlRules::policies()
@@ -193,7 +193,7 @@ void TestSbctlRules::shellsCompleteNames()
 void TestSbctlRules::usersSeeTheirOwnName()
 {
     test::Terminal terminal(test::programPath(u"sbctl"_s), {u"grant"_s, u"list"_s},
-                            m_bench->environmentOf(u"developer"_s));
+                            m_fixture->environmentOf(u"developer"_s));
     QVERIFY2(terminal.has("developer@secret"), terminal.shown());
 }
 
@@ -213,7 +213,7 @@ void TestSbctlRules::completionIsSilent()
 {
     const QStringList words{u"__complete"_s, u"workflow"_s, u"show"_s, QString()};
     QVERIFY(admin(words).out.contains("standard"));
-    const SbctlRun stranger = m_bench->run(u"stranger"_s, words);
+    const SbctlRun stranger = m_fixture->run(u"stranger"_s, words);
     QCOMPARE(stranger.exitCode, 0);
     QCOMPARE(stranger.out + stranger.error, QByteArray());
 }

@@ -10,7 +10,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::SbctlBench;
+using test::SbctlFixture;
 using test::SbctlRun;
 
 namespace {
@@ -53,16 +53,16 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<SbctlBench>();
+        m_fixture = std::make_unique<SbctlFixture>();
         for (const QString &role : {u"admin"_s, u"developer"_s})
-            m_bench->login(role);
+            m_fixture->login(role);
     }
 
     /// Removes everything that the function has added.
     void cleanup()
     {
-        m_bench->variables.clear();
-        test::runSql(test::PostgresFixture::ownerUrl(m_bench->programs.databaseUrl()),
+        m_fixture->variables.clear();
+        test::runSql(test::PostgresFixture::ownerUrl(m_fixture->programs.databaseUrl()),
                      "DELETE FROM gitops_app_mappings; DELETE FROM argocd_endpoints;"
                      "DELETE FROM user_roles WHERE jsonb_exists(scope, 'environment_type');"
                      "DELETE FROM policy_rules WHERE NOT is_system;"
@@ -71,7 +71,7 @@ private Q_SLOTS:
                      "DELETE FROM users WHERE email LIKE '%@example.org'");
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void exportsWhatIsThere();
     void appliesOnce();
@@ -95,7 +95,7 @@ private:
     SbctlRun with(const QByteArray &file, const QStringList &arguments,
                   const QString &person = u"admin"_s)
     {
-        return m_bench->run(person, arguments + QStringList{u"-f"_s, u"-"_s}, file);
+        return m_fixture->run(person, arguments + QStringList{u"-f"_s, u"-"_s}, file);
     }
 
     SbctlRun apply(const QByteArray &file, const QStringList &more = {})
@@ -103,7 +103,7 @@ private:
         return with(file, QStringList{u"apply"_s, u"--yes"_s} + more);
     }
 
-    QByteArray exported() { return m_bench->run(u"admin"_s, {u"export"_s, u"--grants"_s}).out; }
+    QByteArray exported() { return m_fixture->run(u"admin"_s, {u"export"_s, u"--grants"_s}).out; }
 
     /// Returns the exit code and the messages of `diff`.
     QByteArray foundIn(const QByteArray &file, const QStringList &more = {},
@@ -117,13 +117,13 @@ private:
     void prepare(const std::vector<QStringList> &commands)
     {
         for (const QStringList &words : commands) {
-            const SbctlRun done = m_bench->run(u"admin"_s, words);
+            const SbctlRun done = m_fixture->run(u"admin"_s, words);
             if (done.exitCode != 0)
                 qFatal("%s: %s", qPrintable(words.join(u' ')), done.error.constData());
         }
     }
 
-    std::unique_ptr<SbctlBench> m_bench;
+    std::unique_ptr<SbctlFixture> m_fixture;
 };
 
 void TestSbctlConfig::exportsWhatIsThere()
@@ -136,17 +136,17 @@ void TestSbctlConfig::exportsWhatIsThere()
     QVERIFY2(same.exitCode == 0, same.error.constData());
     QCOMPARE(same.out, "nothing to do\n"_ba);
     // Pruning to the current state deletes nothing. JSON is accepted too.
-    const SbctlRun json = m_bench->run(u"admin"_s, {u"export"_s, u"-o"_s, u"json"_s});
+    const SbctlRun json = m_fixture->run(u"admin"_s, {u"export"_s, u"-o"_s, u"json"_s});
     QVERIFY(json.json().toObject().contains(u"policies"_s));
     QCOMPARE(apply(json.out, {u"--prune"_s}).out, "nothing to do\n"_ba);
     // Another server may lack the users, so grants are exported only on request.
     QVERIFY(file.contains("\ngrants:"));
     for (const QString &person : {u"admin"_s, u"developer"_s}) {
-        const SbctlRun without = m_bench->run(person, {u"export"_s});
+        const SbctlRun without = m_fixture->run(person, {u"export"_s});
         QCOMPARE(without.exitCode, 0);
         QVERIFY(without.out.contains("name: admin") && !without.out.contains("grants:"));
     }
-    const SbctlRun refused = m_bench->run(u"developer"_s, {u"export"_s, u"--grants"_s});
+    const SbctlRun refused = m_fixture->run(u"developer"_s, {u"export"_s, u"--grants"_s});
     QCOMPARE(refused.exitCode, 4);
     QVERIFY2(refused.out.isEmpty() && refused.error.contains("user.edit"),
              refused.error.constData());
@@ -169,7 +169,7 @@ void TestSbctlConfig::appliesOnce()
     QCOMPARE(again.out, "nothing to do\n"_ba);
 
     // The server confirms the applied configuration.
-    const SbctlRun told = m_bench->run(
+    const SbctlRun told = m_fixture->run(
         u"admin"_s, {u"policy"_s, u"simulate"_s, u"file"_s, u"prod/db"_s, u"-o"_s, u"json"_s});
     const QJsonObject explanation = told.json().toObject();
     QCOMPARE(explanation.value("policy"_L1).toObject().value("name"_L1).toString(),
@@ -250,7 +250,7 @@ gitops_mappings:
     QVERIFY2(lost.error.contains("standard input:5: mapping “web@main ") &&
                  lost.error.contains("There is no ArgoCD server “main”."),
              lost.error.constData());
-    const SbctlRun added = m_bench->run(
+    const SbctlRun added = m_fixture->run(
         u"admin"_s,
         {u"argocd"_s, u"add"_s, u"main"_s, u"https://argocd.example.org"_s, u"--token-stdin"_s},
         "token\n");
@@ -329,7 +329,7 @@ void TestSbctlConfig::aServiceAccountDoesIt()
          {u"grant"_s, u"add"_s, u"ci@example.org"_s, u"admin"_s},
          {u"token"_s, u"create"_s, u"ci@example.org"_s, u"pipeline"_s, u"--token-file"_s, token}});
     QCOMPARE(with(shopFile, {u"diff"_s}, u"pipeline"_s).exitCode, 3);
-    m_bench->variables[u"SB_TOKEN_FILE"_s] = token;
+    m_fixture->variables[u"SB_TOKEN_FILE"_s] = token;
     QCOMPARE(with(shopFile, {u"diff"_s}, u"pipeline"_s).exitCode, 1);
     const SbctlRun applied = with(shopFile, {u"apply"_s, u"--yes"_s}, u"pipeline"_s);
     QVERIFY2(applied.exitCode == 0, applied.error.constData());
@@ -351,9 +351,9 @@ void TestSbctlConfig::aServiceAccountDoesIt()
     QCOMPARE(rest.out, "+ grant shop-approver to ci@example.org\n"_ba);
     QCOMPARE(with(more, {u"apply"_s, u"--yes"_s}, u"pipeline"_s).exitCode, 4);
     // Neither do they add permissions to a role that somebody holds.
-    m_bench->variables.clear();
+    m_fixture->variables.clear();
     QCOMPARE(apply(more).exitCode, 0);
-    m_bench->variables[u"SB_TOKEN_FILE"_s] = token;
+    m_fixture->variables[u"SB_TOKEN_FILE"_s] = token;
     more.replace("[secret.approve, secret.list]", "[secret.approve, agent.list]")
         .replace("min_approvers: 1", "min_approvers: 2");
     const SbctlRun wider = with(more, {u"apply"_s, u"--yes"_s}, u"pipeline"_s);
@@ -362,15 +362,15 @@ void TestSbctlConfig::aServiceAccountDoesIt()
              wider.error.constData());
     QVERIFY2(wider.out.endsWith("\n\n~ workflow strict\n"), wider.out.constData());
 
-    const SbctlRun whoami = m_bench->run(u"pipeline"_s, {u"whoami"_s});
+    const SbctlRun whoami = m_fixture->run(u"pipeline"_s, {u"whoami"_s});
     QVERIFY2(whoami.out.contains("ci@example.org"), whoami.out.constData());
-    QCOMPARE(m_bench->run(u"pipeline"_s, {u"audit"_s, u"export"_s, u"--limit"_s, u"1"_s}).exitCode,
-             0);
+    QCOMPARE(
+        m_fixture->run(u"pipeline"_s, {u"audit"_s, u"export"_s, u"--limit"_s, u"1"_s}).exitCode, 0);
     // SB_TOKEN_FILE is not a login session, so there is nothing to end.
-    QCOMPARE(m_bench->run(u"pipeline"_s, {u"logout"_s}).exitCode, 2);
+    QCOMPARE(m_fixture->run(u"pipeline"_s, {u"logout"_s}).exitCode, 2);
     // Other users could read the token.
     QVERIFY(QFile::setPermissions(token, QFile::ReadOwner | QFile::ReadOther));
-    const SbctlRun open = m_bench->run(u"pipeline"_s, {u"whoami"_s});
+    const SbctlRun open = m_fixture->run(u"pipeline"_s, {u"whoami"_s});
     QCOMPARE(open.exitCode, 3);
     QVERIFY2(open.error.contains("SB_TOKEN_FILE") && open.error.contains("chmod 600"),
              open.error.constData());
@@ -397,7 +397,7 @@ void TestSbctlConfig::overwritesNobody()
     const auto applied = [&](const QByteArray &answer) {
         test::Terminal terminal(test::programPath(u"sbctl"_s),
                                 {u"apply"_s, u"-f"_s, file.fileName()},
-                                m_bench->environmentOf(u"admin"_s));
+                                m_fixture->environmentOf(u"admin"_s));
         if (!terminal.has("[y/N]"))
             return -1;
         prepare({{u"workflow"_s, u"update"_s, u"strict"_s, u"--min-approvers"_s, u"5"_s}});
@@ -467,8 +467,8 @@ void TestSbctlConfig::tellsMissingRights()
     QVERIFY2(refused.error.contains("Nothing was changed."), refused.error.constData());
     QCOMPARE(foundIn("grants: []", {}, u"developer"_s).left(2), "4 "_ba);
     // The server audits no attempts that are only part of a check.
-    const SbctlRun audited =
-        m_bench->run(u"admin"_s, {u"audit"_s, u"export"_s, u"--action"_s, u"missing_permission"_s});
+    const SbctlRun audited = m_fixture->run(
+        u"admin"_s, {u"audit"_s, u"export"_s, u"--action"_s, u"missing_permission"_s});
     QCOMPARE(audited.out, QByteArray());
 }
 
@@ -517,7 +517,7 @@ void TestSbctlConfig::theExampleOfTheManual()
     const SbctlRun applied = apply(example);
     QCOMPARE(applied.error, QByteArray());
     QCOMPARE(applied.exitCode, 0);
-    const SbctlRun lint = m_bench->run(u"admin"_s, {u"policy"_s, u"lint"_s});
+    const SbctlRun lint = m_fixture->run(u"admin"_s, {u"policy"_s, u"lint"_s});
     QVERIFY2(lint.exitCode == 0, lint.out.constData());
 }
 
@@ -531,14 +531,14 @@ void TestSbctlConfig::severalFiles()
     const qsizetype middle = shopFile.indexOf("projects:");
     write(u"1.yaml"_s, shopFile.first(middle));
     write(u"2.yml"_s, shopFile.sliced(middle));
-    const SbctlRun applied =
-        m_bench->run(u"admin"_s, {u"apply"_s, u"--yes"_s, u"-f"_s, folder.path(), u"-f"_s, u"-"_s},
-                     "roles: [{name: third}]");
+    const SbctlRun applied = m_fixture->run(
+        u"admin"_s, {u"apply"_s, u"--yes"_s, u"-f"_s, folder.path(), u"-f"_s, u"-"_s},
+        "roles: [{name: third}]");
     QVERIFY2(applied.exitCode == 0, applied.error.constData());
     QCOMPARE(with(shopFile + "\n", {u"diff"_s}).out, "nothing to do\n"_ba);
     QVERIFY(exported().contains("third"));
     write(u"3.yaml"_s, "roles: [{name: shop-approver}]");
-    const SbctlRun twice = m_bench->run(u"admin"_s, {u"diff"_s, u"-f"_s, folder.path()});
+    const SbctlRun twice = m_fixture->run(u"admin"_s, {u"diff"_s, u"-f"_s, folder.path()});
     QCOMPARE(twice.exitCode, 2);
     QVERIFY2(twice.error.contains("3.yaml:1: role “shop-approver”: This is already in ") &&
                  twice.error.contains("1.yaml:3."),
@@ -584,8 +584,8 @@ void TestSbctlConfig::refusesFiles()
     const SbctlRun lost = apply("policies: [{name: a, workflow: nothing}]");
     QCOMPARE(lost.exitCode, 2);
     QVERIFY2(lost.error.contains("There is no workflow “nothing”."), lost.error.constData());
-    QCOMPARE(m_bench->run(u"admin"_s, {u"apply"_s, u"--yes"_s}).exitCode, 2);
-    QCOMPARE(m_bench->run(u"admin"_s, {u"diff"_s, u"-f"_s, u"/no/such/file"_s}).exitCode, 2);
+    QCOMPARE(m_fixture->run(u"admin"_s, {u"apply"_s, u"--yes"_s}).exitCode, 2);
+    QCOMPARE(m_fixture->run(u"admin"_s, {u"diff"_s, u"-f"_s, u"/no/such/file"_s}).exitCode, 2);
 }
 
 QTEST_GUILESS_MAIN(TestSbctlConfig)

@@ -38,7 +38,7 @@ private Q_SLOTS:
         std::vector<PlainRequest> seen;
         HttpListener listener([&](const PlainRequest &request) {
             seen.push_back(request);
-            return PlainAnswer{.status = 204};
+            return PlainResponse{.status = 204};
         });
         QTcpSocket socket;
         socket.connectToHost(QHostAddress::LocalHost, listener.listen());
@@ -74,7 +74,7 @@ private Q_SLOTS:
         int told = 0;
         HttpListener listener([&](const PlainRequest &request) {
             told += request.method.isEmpty() ? 1 : 100;
-            return PlainAnswer{.status = 400};
+            return PlainResponse{.status = 400};
         });
         QTcpSocket socket;
         socket.connectToHost(QHostAddress::LocalHost, listener.listen());

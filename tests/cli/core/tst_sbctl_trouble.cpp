@@ -98,12 +98,12 @@ private Q_SLOTS:
         const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
             // Before an approval, sbctl reads the warnings.
             if (asked.method == "GET")
-                return ScriptedAnswer{.body = request};
+                return ScriptedResponse{.body = request};
             const int call = ++calls;
             if (call == 1)
-                return ScriptedAnswer{.cut = true};
-            return call == 2 ? ScriptedAnswer{.status = 503, .body = "{}"}
-                             : ScriptedAnswer{.status = 201, .body = request};
+                return ScriptedResponse{.cut = true};
+            return call == 2 ? ScriptedResponse{.status = 503, .body = "{}"}
+                             : ScriptedResponse{.status = 201, .body = request};
         });
         const Run done = run(server, words);
         QVERIFY2(done.exitCode == 0, done.error.constData());
@@ -122,8 +122,8 @@ private Q_SLOTS:
     {
         const ScriptedHttpServer server([](const ScriptedRequest &asked) {
             return asked.target.endsWith("/explain")
-                       ? ScriptedAnswer{.status = 404, .body = R"({"error":"not_found"})"}
-                       : ScriptedAnswer{.body = request};
+                       ? ScriptedResponse{.status = 404, .body = R"({"error":"not_found"})"}
+                       : ScriptedResponse{.body = request};
         });
         const Run shown = run(server, {u"request"_s, u"show"_s, requestId, u"-o"_s, u"json"_s});
         QVERIFY2(shown.exitCode == 0, shown.error.constData());
@@ -145,13 +145,13 @@ private Q_SLOTS:
         std::atomic<int> reveals = 0;
         const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
             if (asked.method == "GET")
-                return ScriptedAnswer{.body = R"([{"id":")" + requestId.toLatin1() +
-                                              R"(","key_name":"K","consumed":false}])"};
+                return ScriptedResponse{.body = R"([{"id":")" + requestId.toLatin1() +
+                                                R"(","key_name":"K","consumed":false}])"};
             if (isSilent || ++reveals > 4)
-                return ScriptedAnswer{.body = R"({"wrap_id":")" + requestId.toLatin1() +
-                                              R"(","key_name":"K","value":"dg=="})",
-                                      .delay = std::chrono::seconds(isSilent ? 3 : 0)};
-            return ScriptedAnswer{.cut = true};
+                return ScriptedResponse{.body = R"({"wrap_id":")" + requestId.toLatin1() +
+                                                R"(","key_name":"K","value":"dg=="})",
+                                        .delay = std::chrono::seconds(isSilent ? 3 : 0)};
+            return ScriptedResponse{.cut = true};
         });
         const QTime start = QTime::currentTime();
         const Run revealed = run(server, {u"reveal"_s, requestId});
@@ -170,7 +170,7 @@ private Q_SLOTS:
     void whatMayNotBeRepeatedIsNot()
     {
         const ScriptedHttpServer server(
-            [](const ScriptedRequest &) { return ScriptedAnswer{.status = 503, .body = "{}"}; });
+            [](const ScriptedRequest &) { return ScriptedResponse{.status = 503, .body = "{}"}; });
         QCOMPARE(run(server, {u"agent"_s, u"revoke"_s, requestId}).exitCode, 7);
         QCOMPARE(countOf(server, "POST"), 1);
         // A complete id needs no search.
@@ -181,7 +181,7 @@ private Q_SLOTS:
     {
         const auto restore = qScopeGuard([this] { initTestCase(); });
         const ScriptedHttpServer server(
-            [](const ScriptedRequest &) { return ScriptedAnswer{.body = "[]"}; });
+            [](const ScriptedRequest &) { return ScriptedResponse{.body = "[]"}; });
         const QStringList command{u"job"_s, u"list"_s};
         QStringEncoder utf16(QStringEncoder::Utf16LE, QStringEncoder::Flag::WriteBom);
         writeFile(m_dir.path(), u"token"_s, QByteArray(utf16(u"sbt_saved\r\n"_s)));
@@ -201,7 +201,7 @@ private Q_SLOTS:
     void aSharedBeginningIsNotGuessed()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &) {
-            return ScriptedAnswer{.body = R"([{"id":"d68d11b5-0000-4000-8000-000000000001",
+            return ScriptedResponse{.body = R"([{"id":"d68d11b5-0000-4000-8000-000000000001",
                 "type":"patch","location":{"effective_ref":"shop/db"}},
                 {"id":"d68d11b5-0000-4000-8000-000000000002","type":"read"}])"};
         });
@@ -220,7 +220,7 @@ private Q_SLOTS:
 
     void aServerThatNeverAnsweredIsNotWatched()
     {
-        ScriptedHttpServer server([](const ScriptedRequest &) { return ScriptedAnswer{}; });
+        ScriptedHttpServer server([](const ScriptedRequest &) { return ScriptedResponse{}; });
         server.goAway();
         QCOMPARE(run(server, {u"request"_s, u"watch"_s, requestId}).exitCode, 7);
         // A completion must not write into the command line that the user types.
@@ -232,11 +232,11 @@ private Q_SLOTS:
     void theDoctorFinds_data()
     {
         QTest::addColumn<QByteArray>("part");
-        QTest::addColumn<ScriptedAnswer>("answer");
+        QTest::addColumn<ScriptedResponse>("answer");
         QTest::addColumn<int>("exitCode");
         QTest::addColumn<QByteArray>("told");
-        const auto row = [](const char *name, const QByteArray &part, const ScriptedAnswer &answer,
-                            int exitCode, const QByteArray &told) {
+        const auto row = [](const char *name, const QByteArray &part,
+                            const ScriptedResponse &answer, int exitCode, const QByteArray &told) {
             QTest::newRow(name) << part << answer << exitCode << told;
         };
         row("nothing", "none", {}, 0, "ok    sweepers:");
@@ -260,13 +260,13 @@ private Q_SLOTS:
     void theDoctorFinds()
     {
         QFETCH(QByteArray, part);
-        QFETCH(ScriptedAnswer, answer);
+        QFETCH(ScriptedResponse, answer);
         QFETCH(int, exitCode);
         QFETCH(QByteArray, told);
         const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
             if (asked.target.contains(part))
                 return answer;
-            ScriptedAnswer good{.headers = {{"Date", httpDate(0)}}, .body = "{}"};
+            ScriptedResponse good{.headers = {{"Date", httpDate(0)}}, .body = "{}"};
             if (asked.target == "/metrics")
                 good.body = goodRuns;
             if (asked.target.contains("/users/me"))
@@ -306,7 +306,7 @@ private Q_SLOTS:
         tls.setLocalCertificate(QSslCertificate(issued.certificate));
         tls.setPrivateKey(QSslKey(issued.key, QSsl::Ec));
         const ScriptedHttpServer server(
-            [](const ScriptedRequest &) { return ScriptedAnswer{.body = "{}"}; }, tls);
+            [](const ScriptedRequest &) { return ScriptedResponse{.body = "{}"}; }, tls);
         const Run found = run(server, {u"doctor"_s},
                               writeFile(m_dir.path(), u"ca.pem"_s, authority.certificate()));
         QVERIFY2(found.out.contains(told), (found.out + found.error).constData());

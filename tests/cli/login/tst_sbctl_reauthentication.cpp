@@ -16,30 +16,30 @@ private Q_SLOTS:
 
     void theCallGoesOn()
     {
-        SbctlBench bench;
+        SbctlFixture fixture;
         for (const QString &role : {u"admin"_s, u"approver"_s, u"developer"_s})
-            bench.login(role);
-        const SbctlRun ruled = bench.run(
+            fixture.login(role);
+        const SbctlRun ruled = fixture.run(
             u"admin"_s, {u"workflow"_s, u"update"_s, u"standard"_s, u"--fresh-login"_s, u"15m"_s});
         QVERIFY2(ruled.exitCode == 0, ruled.error.constData());
         const SbctlRun made =
-            bench.run(u"developer"_s,
-                      {u"request"_s, u"patch"_s, u"file"_s, u"app/db"_s, u"--value-stdin"_s, u"K"_s,
-                       u"--justification"_s, u"rotation"_s, u"-o"_s, u"json"_s},
-                      "v");
+            fixture.run(u"developer"_s,
+                        {u"request"_s, u"patch"_s, u"file"_s, u"app/db"_s, u"--value-stdin"_s,
+                         u"K"_s, u"--justification"_s, u"rotation"_s, u"-o"_s, u"json"_s},
+                        "v");
         const QString id = made.json()[u"id"].toString();
-        runSql(bench.programs.databaseUrl(),
+        runSql(fixture.programs.databaseUrl(),
                "UPDATE sessions SET proven_at = now() - interval '1 hour'");
         const QStringList approve{u"request"_s, u"approve"_s, id, u"--comment"_s,
                                   u"long thought"_s};
 
-        Terminal terminal(programPath(u"sbctl"_s), approve, bench.environmentOf(u"approver"_s),
+        Terminal terminal(programPath(u"sbctl"_s), approve, fixture.environmentOf(u"approver"_s),
                           100);
         QVERIFY2(terminal.has("Password of approver@secret-broker.dev: "), terminal.shown());
-        terminal.type(bench.passwordOf(u"approver"_s).toUtf8() + '\n');
+        terminal.type(fixture.passwordOf(u"approver"_s).toUtf8() + '\n');
         QVERIFY2(terminal.has("Approved."), terminal.shown());
         QCOMPARE(terminal.exitCode(), 0);
-        const SbctlRun shown = bench.run(u"developer"_s, {u"request"_s, u"show"_s, id});
+        const SbctlRun shown = fixture.run(u"developer"_s, {u"request"_s, u"show"_s, id});
         QVERIFY2(shown.out.contains("long thought"), shown.out.constData());
     }
 };

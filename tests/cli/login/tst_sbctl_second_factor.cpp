@@ -21,12 +21,12 @@ class TestSbctlSecondFactor : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<SbctlBench> m_bench;
+    std::unique_ptr<SbctlFixture> m_fixture;
 
     std::unique_ptr<Terminal> open(const QStringList &words) const
     {
         return std::make_unique<Terminal>(programPath(u"sbctl"_s), words,
-                                          m_bench->environmentOf(developer), 100);
+                                          m_fixture->environmentOf(developer), 100);
     }
 
     static void answer(Terminal &terminal, const QByteArray &question, const QByteArray &typed)
@@ -36,7 +36,7 @@ private:
         terminal.type(typed + '\n');
     }
 
-    [[nodiscard]] QByteArray password() const { return m_bench->passwordOf(developer).toUtf8(); }
+    [[nodiscard]] QByteArray password() const { return m_fixture->passwordOf(developer).toUtf8(); }
 
     struct Enabled
     {
@@ -71,22 +71,22 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<SbctlBench>(
-            ProgramBench::Environment{{u"SB_PUBLIC_URL"_s, u"https://broker.example"_s}});
-        m_bench->login(developer);
-        m_bench->login(u"admin"_s);
+        m_fixture = std::make_unique<SbctlFixture>(
+            ProgramFixture::Environment{{u"SB_PUBLIC_URL"_s, u"https://broker.example"_s}});
+        m_fixture->login(developer);
+        m_fixture->login(u"admin"_s);
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void wholeLife()
     {
         const Enabled enabled = enable();
         QCOMPARE(enabled.recoveryCodes.size(), 10);
         const SbctlRun status =
-            m_bench->run(developer, {u"second-factor"_s, u"status"_s, u"-o"_s, u"json"_s});
+            m_fixture->run(developer, {u"second-factor"_s, u"status"_s, u"-o"_s, u"json"_s});
         QCOMPARE(status.json()[u"enabled"], QJsonValue(true));
-        QCOMPARE(m_bench->run(developer, {u"logout"_s}).exitCode, 0);
+        QCOMPARE(m_fixture->run(developer, {u"logout"_s}).exitCode, 0);
 
         {
             const auto login = open({u"login"_s, email});
@@ -100,10 +100,10 @@ private Q_SLOTS:
         }
         // Scripts send both.
         const QStringList fromStdin{u"login"_s, email, u"--password-stdin"_s};
-        const SbctlRun both = m_bench->run(developer, fromStdin,
-                                           password() + '\n' + enabled.recoveryCodes.at(0) + '\n');
+        const SbctlRun both = m_fixture->run(
+            developer, fromStdin, password() + '\n' + enabled.recoveryCodes.at(0) + '\n');
         QVERIFY2(both.exitCode == 0, both.error.constData());
-        const SbctlRun wrong = m_bench->run(developer, fromStdin, password() + "\n000000\n");
+        const SbctlRun wrong = m_fixture->run(developer, fromStdin, password() + "\n000000\n");
         QCOMPARE(wrong.exitCode, 3);
 
         const auto addKey = open({u"second-factor"_s, u"add-key"_s});
@@ -116,16 +116,16 @@ private Q_SLOTS:
         answer(*disable, "Your password: ", password());
         answer(*disable, "or a recovery code: ", enabled.recoveryCodes.at(1));
         QVERIFY2(disable->exitCode() == 0, disable->shown());
-        m_bench->login(developer);
+        m_fixture->login(developer);
     }
 
     void administratorHelps()
     {
         (void)enable();
         const SbctlRun reset =
-            m_bench->run(u"admin"_s, {u"user"_s, u"reset-second-factor"_s, email});
+            m_fixture->run(u"admin"_s, {u"user"_s, u"reset-second-factor"_s, email});
         QVERIFY2(reset.exitCode == 0, reset.error.constData());
-        m_bench->login(developer);
+        m_fixture->login(developer);
     }
 };
 

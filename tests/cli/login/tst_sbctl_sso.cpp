@@ -27,7 +27,7 @@ class TestSbctlSso : public QObject
 
 private:
     ScriptedProvider m_provider;
-    std::unique_ptr<ProgramBench> m_programs;
+    std::unique_ptr<ProgramFixture> m_programs;
     QTemporaryDir m_dir;
     QString m_opened;
 
@@ -85,7 +85,7 @@ private Q_SLOTS:
         browser.write("#!/bin/sh\necho \"$1\" > '" + m_opened.toUtf8() + "'\n");
         browser.close();
         browser.setPermissions(QFile::ReadOwner | QFile::ExeOwner);
-        m_programs = std::make_unique<ProgramBench>(ProgramBench::Environment{
+        m_programs = std::make_unique<ProgramFixture>(ProgramFixture::Environment{
             {u"SB_PUBLIC_URL"_s, QString::fromLatin1(publicUrl)},
             {u"SB_OIDC_ISSUER"_s, m_provider.issuer()},
             {u"SB_OIDC_CLIENT_ID"_s, ScriptedProvider::clientId},
@@ -185,7 +185,7 @@ private Q_SLOTS:
 
     void serverWithoutAProviderIsTold()
     {
-        ProgramBench plain;
+        ProgramFixture plain;
         plain.startServer();
         QProcessEnvironment other = environment();
         other.insert(u"SB_SERVER"_s, plain.url().toString());

@@ -11,7 +11,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::SbctlBench;
+using test::SbctlFixture;
 using test::SbctlRun;
 
 class TestSbctl : public QObject
@@ -37,41 +37,41 @@ private Q_SLOTS:
     void scriptsOfTheFirstReleaseWork();
     void passwdAndLogout();
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
 private:
     QString idFrom(const SbctlRun &run) { return run.json().toObject().value("id"_L1).toString(); }
 
     QByteArray bundle(const QString &ref) const
     {
-        QFile file(m_bench->programs.filePath(ref));
+        QFile file(m_fixture->programs.filePath(ref));
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
 
-    std::unique_ptr<SbctlBench> m_bench;
+    std::unique_ptr<SbctlFixture> m_fixture;
 };
 
 void TestSbctl::initTestCase()
 {
-    m_bench = std::make_unique<SbctlBench>();
+    m_fixture = std::make_unique<SbctlFixture>();
     for (const QString &role : {u"admin"_s, u"approver"_s, u"developer"_s})
-        m_bench->login(role);
-    m_bench->programs.startAgent();
+        m_fixture->login(role);
+    m_fixture->programs.startAgent();
 }
 
 void TestSbctl::whoami()
 {
-    const SbctlRun table = m_bench->run(u"developer"_s, {u"whoami"_s});
+    const SbctlRun table = m_fixture->run(u"developer"_s, {u"whoami"_s});
     QCOMPARE(table.exitCode, 0);
     QVERIFY(table.out.contains("developer@secret-broker.dev"));
-    const SbctlRun json = m_bench->run(u"developer"_s, {u"whoami"_s, u"-o"_s, u"json"_s});
+    const SbctlRun json = m_fixture->run(u"developer"_s, {u"whoami"_s, u"-o"_s, u"json"_s});
     QCOMPARE(json.json().toObject().value("email"_L1).toString(), u"developer@secret-broker.dev"_s);
 }
 
 void TestSbctl::theLoginIsItsOwnersAlone()
 {
     // The location is documented in docs/sbctl.md.
-    const QDir place(m_bench->runtimeDirectory(u"developer"_s) + u"/secret-broker"_s);
+    const QDir place(m_fixture->runtimeDirectory(u"developer"_s) + u"/secret-broker"_s);
     constexpr auto others = QFile::Permissions::fromInt(0x0077);
     QCOMPARE(QFile::permissions(place.path()) & others, QFile::Permissions());
     const QFileInfoList files = place.entryInfoList(QDir::Files | QDir::Hidden);
@@ -80,10 +80,10 @@ void TestSbctl::theLoginIsItsOwnersAlone()
     // Without a runtime directory, sbctl creates a private one in the directory for temporary
     // files.
     QTemporaryDir temporary;
-    m_bench->variables = {{u"XDG_RUNTIME_DIR"_s, QString()}, {u"TMPDIR"_s, temporary.path()}};
-    m_bench->login(u"developer"_s);
-    const SbctlRun known = m_bench->run(u"developer"_s, {u"whoami"_s});
-    m_bench->variables.clear();
+    m_fixture->variables = {{u"XDG_RUNTIME_DIR"_s, QString()}, {u"TMPDIR"_s, temporary.path()}};
+    m_fixture->login(u"developer"_s);
+    const SbctlRun known = m_fixture->run(u"developer"_s, {u"whoami"_s});
+    m_fixture->variables.clear();
     QCOMPARE(known.exitCode, 0);
     const QFileInfo own(temporary.filePath(u"secret-broker-%1"_s.arg(::getuid())));
     QVERIFY(own.isDir());
@@ -93,28 +93,28 @@ void TestSbctl::theLoginIsItsOwnersAlone()
 void TestSbctl::patch()
 {
     const SbctlRun made =
-        m_bench->run(u"developer"_s,
-                     {u"request"_s, u"patch"_s, u"file"_s, u"cli/one"_s, u"--value-stdin"_s, u"K"_s,
-                      u"--justification"_s, u"because"_s, u"-o"_s, u"json"_s},
-                     "from standard input\n");
+        m_fixture->run(u"developer"_s,
+                       {u"request"_s, u"patch"_s, u"file"_s, u"cli/one"_s, u"--value-stdin"_s,
+                        u"K"_s, u"--justification"_s, u"because"_s, u"-o"_s, u"json"_s},
+                       "from standard input\n");
     QVERIFY2(made.exitCode == 0, made.error.constData());
     const QString id = idFrom(made);
-    const SbctlRun explained = m_bench->run(u"approver"_s, {u"request"_s, u"explain"_s, id});
+    const SbctlRun explained = m_fixture->run(u"approver"_s, {u"request"_s, u"explain"_s, id});
     QCOMPARE(explained.exitCode, 0);
     QVERIFY(explained.out.contains("standard"));
-    QVERIFY(m_bench->run(u"approver"_s, {u"request"_s, u"list"_s, u"--inbox"_s})
+    QVERIFY(m_fixture->run(u"approver"_s, {u"request"_s, u"list"_s, u"--inbox"_s})
                 .out.contains(id.toLatin1()));
     QCOMPARE(
-        m_bench->run(u"approver"_s, {u"request"_s, u"approve"_s, id, u"--comment"_s, u"fine"_s})
+        m_fixture->run(u"approver"_s, {u"request"_s, u"approve"_s, id, u"--comment"_s, u"fine"_s})
             .exitCode,
         0);
-    QCOMPARE(m_bench->run(u"developer"_s, {u"request"_s, u"watch"_s, id}).exitCode, 0);
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"request"_s, u"watch"_s, id}).exitCode, 0);
     QCOMPARE(bundle(u"cli/one"_s), R"({"K":"from standard input"})"_ba);
-    const SbctlRun shown = m_bench->run(u"developer"_s, {u"request"_s, u"show"_s, id});
+    const SbctlRun shown = m_fixture->run(u"developer"_s, {u"request"_s, u"show"_s, id});
     QVERIFY(shown.out.contains("executed"));
     QVERIFY(shown.out.contains("fine"));
     QVERIFY(!shown.out.contains("from standard input"));
-    const SbctlRun timeline = m_bench->run(u"developer"_s, {u"request"_s, u"timeline"_s, id});
+    const SbctlRun timeline = m_fixture->run(u"developer"_s, {u"request"_s, u"timeline"_s, id});
     QVERIFY2(timeline.out.indexOf("request.submit") < timeline.out.indexOf("request.approve"),
              timeline.out.constData());
 }
@@ -126,14 +126,14 @@ void TestSbctl::whoRequestsHearsThatNobodyCanApprove()
          {QStringList{u"workflow"_s, u"create"_s, u"crowd"_s, u"--min-approvers"_s, u"99"_s},
           QStringList{u"policy"_s, u"create"_s, u"crowd"_s, u"--workflow"_s, u"crowd"_s,
                       u"--match"_s, u"secret_ref_prefix=cli/crowd/"_s}}) {
-        const SbctlRun created = m_bench->run(u"admin"_s, rule);
+        const SbctlRun created = m_fixture->run(u"admin"_s, rule);
         QVERIFY2(created.exitCode == 0, created.error.constData());
     }
     const SbctlRun made =
-        m_bench->run(u"developer"_s, {u"request"_s, u"read"_s, u"file"_s, u"cli/crowd/a"_s,
-                                      u"--justification"_s, u"look"_s, u"-o"_s, u"json"_s});
+        m_fixture->run(u"developer"_s, {u"request"_s, u"read"_s, u"file"_s, u"cli/crowd/a"_s,
+                                        u"--justification"_s, u"look"_s, u"-o"_s, u"json"_s});
     QVERIFY2(made.out.contains(warning), made.error.constData());
-    const SbctlRun shown = m_bench->run(u"developer"_s, {u"request"_s, u"show"_s, idFrom(made)});
+    const SbctlRun shown = m_fixture->run(u"developer"_s, {u"request"_s, u"show"_s, idFrom(made)});
     QVERIFY2(shown.out.contains(warning), shown.out.constData());
 }
 
@@ -145,72 +145,72 @@ void TestSbctl::valuesComeFromEverywhere()
     file.write("two\nlines\n");
     file.close();
     const SbctlRun made =
-        m_bench->run(u"developer"_s,
-                     {u"request"_s, u"patch"_s, u"file"_s, u"cli/many"_s, u"--value-file"_s,
-                      u"F="_s + file.fileName(), u"--value-stdin"_s, u"S"_s, u"--justification"_s,
-                      u"because"_s, u"-o"_s, u"json"_s},
-                     "-----BEGIN\n-----END\n");
+        m_fixture->run(u"developer"_s,
+                       {u"request"_s, u"patch"_s, u"file"_s, u"cli/many"_s, u"--value-file"_s,
+                        u"F="_s + file.fileName(), u"--value-stdin"_s, u"S"_s, u"--justification"_s,
+                        u"because"_s, u"-o"_s, u"json"_s},
+                       "-----BEGIN\n-----END\n");
     QVERIFY2(made.exitCode == 0, made.error.constData());
-    QCOMPARE(m_bench->run(u"approver"_s, {u"request"_s, u"approve"_s, idFrom(made)}).exitCode, 0);
-    QCOMPARE(m_bench->run(u"developer"_s, {u"request"_s, u"watch"_s, idFrom(made)}).exitCode, 0);
+    QCOMPARE(m_fixture->run(u"approver"_s, {u"request"_s, u"approve"_s, idFrom(made)}).exitCode, 0);
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"request"_s, u"watch"_s, idFrom(made)}).exitCode, 0);
     QCOMPARE(QJsonDocument::fromJson(bundle(u"cli/many"_s)).object(),
              (QJsonObject{{u"F"_s, u"two\nlines\n"_s}, {u"S"_s, u"-----BEGIN\n-----END\n"_s}}));
 }
 
 void TestSbctl::readAndReveal()
 {
-    QFile file(m_bench->programs.filePath(u"cli-read"_s));
+    QFile file(m_fixture->programs.filePath(u"cli-read"_s));
     QVERIFY(file.open(QIODevice::WriteOnly));
     file.write(R"({"A":"alpha","B":"two\nlines"})");
     file.close();
-    const SbctlRun made = m_bench->run(
+    const SbctlRun made = m_fixture->run(
         u"developer"_s, {u"request"_s, u"read"_s, u"file"_s, u"cli-read"_s, u"--key"_s, u"A"_s,
                          u"--key"_s, u"B"_s, u"--justification"_s, u"look"_s, u"-o"_s, u"json"_s});
     const QString id = idFrom(made);
-    QCOMPARE(m_bench->run(u"developer"_s, {u"reveal"_s, id}).exitCode, 6);
-    QCOMPARE(m_bench->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
-    QCOMPARE(m_bench->run(u"developer"_s, {u"request"_s, u"watch"_s, id}).exitCode, 0);
-    const SbctlRun one = m_bench->run(u"developer"_s, {u"reveal"_s, id, u"--key"_s, u"B"_s});
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"reveal"_s, id}).exitCode, 6);
+    QCOMPARE(m_fixture->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"request"_s, u"watch"_s, id}).exitCode, 0);
+    const SbctlRun one = m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"--key"_s, u"B"_s});
     QCOMPARE(one.exitCode, 0);
     QCOMPARE(one.out, "two\nlines"_ba);
-    QCOMPARE(m_bench->run(u"developer"_s, {u"reveal"_s, id, u"--key"_s, u"B"_s}).exitCode, 6);
-    QCOMPARE(m_bench->run(u"approver"_s, {u"reveal"_s, id, u"--key"_s, u"A"_s}).exitCode, 4);
-    const SbctlRun rest = m_bench->run(u"developer"_s, {u"reveal"_s, id, u"-o"_s, u"env"_s});
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"--key"_s, u"B"_s}).exitCode, 6);
+    QCOMPARE(m_fixture->run(u"approver"_s, {u"reveal"_s, id, u"--key"_s, u"A"_s}).exitCode, 4);
+    const SbctlRun rest = m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"-o"_s, u"env"_s});
     QVERIFY2(rest.out == "A='alpha'\n", rest.error.constData());
-    QCOMPARE(m_bench->run(u"developer"_s, {u"reveal"_s, id}).exitCode, 6);
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"reveal"_s, id}).exitCode, 6);
 }
 
 /// Provider keys may have any name. No name makes the read fail or moves the terminal's cursor.
 void TestSbctl::oddKeysAreRevealed()
 {
-    QFile file(m_bench->programs.filePath(u"cli-odd"_s));
+    QFile file(m_fixture->programs.filePath(u"cli-odd"_s));
     QVERIFY(file.open(QIODevice::WriteOnly));
     file.write(R"({" ":"blank","a\nb\u001b[2J":"odd"})");
     file.close();
     const SbctlRun made =
-        m_bench->run(u"developer"_s, {u"request"_s, u"read"_s, u"file"_s, u"cli-odd"_s,
-                                      u"--justification"_s, u"look"_s, u"-o"_s, u"json"_s});
+        m_fixture->run(u"developer"_s, {u"request"_s, u"read"_s, u"file"_s, u"cli-odd"_s,
+                                        u"--justification"_s, u"look"_s, u"-o"_s, u"json"_s});
     const QString id = idFrom(made);
-    QCOMPARE(m_bench->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
-    QCOMPARE(m_bench->run(u"developer"_s, {u"request"_s, u"watch"_s, id}).exitCode, 0);
-    const SbctlRun one = m_bench->run(u"developer"_s, {u"reveal"_s, id, u"--key"_s, u" "_s});
+    QCOMPARE(m_fixture->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"request"_s, u"watch"_s, id}).exitCode, 0);
+    const SbctlRun one = m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"--key"_s, u" "_s});
     QCOMPARE(one.out, "blank"_ba);
     // This check comes before the only reveal.
-    const SbctlRun refused = m_bench->run(u"developer"_s, {u"reveal"_s, id, u"-o"_s, u"env"_s});
+    const SbctlRun refused = m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"-o"_s, u"env"_s});
     QCOMPARE(refused.exitCode, 2);
     QVERIFY2(refused.error.contains("cannot be the name of a variable"), refused.error.constData());
-    const SbctlRun rest = m_bench->run(u"developer"_s, {u"reveal"_s, id});
+    const SbctlRun rest = m_fixture->run(u"developer"_s, {u"reveal"_s, id});
     QCOMPARE(rest.out, "\"a\\nb\\u001b[2J\"=odd\n"_ba);
 }
 
 void TestSbctl::accessLastsForSomeHours()
 {
     const auto store = [&](const QByteArray &content) {
-        QFile file(m_bench->programs.filePath(u"cli-hours"_s));
+        QFile file(m_fixture->programs.filePath(u"cli-hours"_s));
         return file.open(QIODevice::WriteOnly) && file.write(content) > 0;
     };
     const auto run = [&](const QString &person, const QString &line) {
-        return m_bench->run(person, line.split(u' '));
+        return m_fixture->run(person, line.split(u' '));
     };
     const auto own = [&](const QString &line) { return run(u"developer"_s, line); };
     QVERIFY(store(R"({"A":"old"})"));
@@ -240,25 +240,25 @@ void TestSbctl::accessLastsForSomeHours()
 
 void TestSbctl::revealIntoAFile()
 {
-    QFile file(m_bench->programs.filePath(u"cli-file"_s));
+    QFile file(m_fixture->programs.filePath(u"cli-file"_s));
     QVERIFY(file.open(QIODevice::WriteOnly));
     file.write(R"({"A":"alpha"})");
     file.close();
-    const QString id = idFrom(m_bench->run(
+    const QString id = idFrom(m_fixture->run(
         u"developer"_s, {u"request"_s, u"read"_s, u"file"_s, u"cli-file"_s, u"--key"_s, u"A"_s,
                          u"--justification"_s, u"look"_s, u"-o"_s, u"json"_s}));
-    QCOMPARE(m_bench->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
-    QCOMPARE(m_bench->run(u"developer"_s, {u"request"_s, u"watch"_s, id}).exitCode, 0);
+    QCOMPARE(m_fixture->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"request"_s, u"watch"_s, id}).exitCode, 0);
     QTemporaryDir dir;
     // An output path that cannot be written must not consume the value or damage a device.
     for (const QString &place :
          {dir.filePath(u"no/such/place"_s), u"/dev/null"_s, u"/dev/stdout"_s})
         QCOMPARE(
-            m_bench->run(u"developer"_s, {u"reveal"_s, id, u"--key"_s, u"A"_s, u"--out"_s, place})
+            m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"--key"_s, u"A"_s, u"--out"_s, place})
                 .exitCode,
             1);
     const QString out = dir.filePath(u"value"_s);
-    QCOMPARE(m_bench->run(u"developer"_s, {u"reveal"_s, id, u"--key"_s, u"A"_s, u"--out"_s, out})
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"--key"_s, u"A"_s, u"--out"_s, out})
                  .exitCode,
              0);
     QFile written(out);
@@ -269,7 +269,7 @@ void TestSbctl::revealIntoAFile()
              QFile::Permissions());
     // The file is the only copy now, so a second run must not change it.
     const SbctlRun again =
-        m_bench->run(u"developer"_s, {u"reveal"_s, id, u"--key"_s, u"A"_s, u"--out"_s, out});
+        m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"--key"_s, u"A"_s, u"--out"_s, out});
     QCOMPARE(again.exitCode, 6);
     QVERIFY2(again.error.contains("revealed already"), again.error.constData());
     QVERIFY(written.seek(0));
@@ -281,21 +281,21 @@ void TestSbctl::rejectAndCancel()
 {
     const auto submit = [&] {
         return idFrom(
-            m_bench->run(u"developer"_s, {u"request"_s, u"read"_s, u"file"_s, u"cli-none"_s,
-                                          u"--justification"_s, u"look"_s, u"-o"_s, u"json"_s}));
+            m_fixture->run(u"developer"_s, {u"request"_s, u"read"_s, u"file"_s, u"cli-none"_s,
+                                            u"--justification"_s, u"look"_s, u"-o"_s, u"json"_s}));
     };
     const QString rejected = submit();
     QCOMPARE(
-        m_bench
+        m_fixture
             ->run(u"approver"_s, {u"request"_s, u"reject"_s, rejected, u"--reason"_s, u"not now"_s})
             .exitCode,
         0);
-    QVERIFY(
-        m_bench->run(u"developer"_s, {u"request"_s, u"show"_s, rejected}).out.contains("not now"));
-    QCOMPARE(m_bench->run(u"developer"_s, {u"request"_s, u"watch"_s, rejected}).exitCode, 1);
+    QVERIFY(m_fixture->run(u"developer"_s, {u"request"_s, u"show"_s, rejected})
+                .out.contains("not now"));
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"request"_s, u"watch"_s, rejected}).exitCode, 1);
     const QString cancelled = submit();
-    QCOMPARE(m_bench->run(u"developer"_s, {u"request"_s, u"cancel"_s, cancelled}).exitCode, 0);
-    QCOMPARE(m_bench->run(u"developer"_s, {u"request"_s, u"cancel"_s, cancelled}).exitCode, 6);
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"request"_s, u"cancel"_s, cancelled}).exitCode, 0);
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"request"_s, u"cancel"_s, cancelled}).exitCode, 6);
 }
 
 void TestSbctl::lists()
@@ -303,27 +303,27 @@ void TestSbctl::lists()
     for (const QStringList &command :
          {QStringList{u"request"_s, u"list"_s}, QStringList{u"agent"_s, u"list"_s},
           QStringList{u"job"_s, u"list"_s}, QStringList{u"audit"_s}}) {
-        const SbctlRun table = m_bench->run(u"admin"_s, command);
+        const SbctlRun table = m_fixture->run(u"admin"_s, command);
         QVERIFY2(table.exitCode == 0, table.error.constData());
         QVERIFY(table.out.count('\n') >= 2);
-        const SbctlRun json = m_bench->run(u"admin"_s, command + QStringList{u"-o"_s, u"json"_s});
+        const SbctlRun json = m_fixture->run(u"admin"_s, command + QStringList{u"-o"_s, u"json"_s});
         QVERIFY(json.json().toArray().size() >= 1);
         QVERIFY(json.json().toArray().at(0)[u"id"].isString());
     }
     const SbctlRun page =
-        m_bench->run(u"admin"_s, {u"audit"_s, u"--limit"_s, u"2"_s, u"-o"_s, u"json"_s});
+        m_fixture->run(u"admin"_s, {u"audit"_s, u"--limit"_s, u"2"_s, u"-o"_s, u"json"_s});
     QCOMPARE(page.json().toArray().size(), 2);
     const QByteArray cursor = page.error.trimmed().split(' ').last();
     const SbctlRun next =
-        m_bench->run(u"admin"_s, {u"audit"_s, u"--limit"_s, u"2"_s, u"--cursor"_s,
-                                  QString::fromLatin1(cursor), u"-o"_s, u"json"_s});
+        m_fixture->run(u"admin"_s, {u"audit"_s, u"--limit"_s, u"2"_s, u"--cursor"_s,
+                                    QString::fromLatin1(cursor), u"-o"_s, u"json"_s});
     QCOMPARE(next.json().toArray().size(), 2);
     QVERIFY(next.json().toArray().at(0)[u"id"] != page.json().toArray().at(0)[u"id"]);
-    const SbctlRun wrong = m_bench->run(u"admin"_s, {u"audit"_s, u"--limit"_s, u"many"_s});
+    const SbctlRun wrong = m_fixture->run(u"admin"_s, {u"audit"_s, u"--limit"_s, u"many"_s});
     QVERIFY2(wrong.error.startsWith("sbctl: --limit must be a whole number"),
              wrong.error.constData());
-    const SbctlRun filtered =
-        m_bench->run(u"admin"_s, {u"audit"_s, u"--action"_s, u"agent.mint"_s, u"-o"_s, u"json"_s});
+    const SbctlRun filtered = m_fixture->run(
+        u"admin"_s, {u"audit"_s, u"--action"_s, u"agent.mint"_s, u"-o"_s, u"json"_s});
     for (const QJsonValue &row : filtered.json().toArray())
         QCOMPARE(row[u"action"].toString(), u"agent.mint"_s);
 }
@@ -333,12 +333,12 @@ void TestSbctl::agents()
     QTemporaryDir dir;
     const QString identity = dir.filePath(u"identity.json"_s);
     const SbctlRun minted =
-        m_bench->run(u"admin"_s, {u"agent"_s, u"mint"_s, u"edge"_s, u"--provider"_s, u"vault"_s,
-                                  u"--identity-file"_s, identity, u"-o"_s, u"json"_s});
+        m_fixture->run(u"admin"_s, {u"agent"_s, u"mint"_s, u"edge"_s, u"--provider"_s, u"vault"_s,
+                                    u"--identity-file"_s, identity, u"-o"_s, u"json"_s});
     QVERIFY2(minted.exitCode == 0, minted.error.constData());
     QCOMPARE(minted.error, QByteArray());
     const SbctlRun mistyped =
-        m_bench->run(u"admin"_s, {u"agent"_s, u"mint"_s, u"typo"_s, u"--provider"_s, u"vualt"_s});
+        m_fixture->run(u"admin"_s, {u"agent"_s, u"mint"_s, u"typo"_s, u"--provider"_s, u"vualt"_s});
     QCOMPARE(mistyped.exitCode, 0);
     QVERIFY2(mistyped.error.contains("Did you mean “vault”?"), mistyped.error.constData());
     const QString id = idFrom(minted);
@@ -351,71 +351,72 @@ void TestSbctl::agents()
     QVERIFY2(!minted.out.contains(secret), "it is in the file, not on the screen");
     QCOMPARE(file.permissions() & (QFile::ReadGroup | QFile::ReadOther), QFile::Permissions());
     // A failed call must not change the existing file.
-    QCOMPARE(m_bench
+    QCOMPARE(m_fixture
                  ->run(u"developer"_s,
                        {u"agent"_s, u"mint"_s, u"edge-2"_s, u"--identity-file"_s, identity})
                  .exitCode,
              4);
     QCOMPARE(QFile(identity).size(), file.size());
-    QVERIFY(m_bench->run(u"admin"_s, {u"agent"_s, u"list"_s}).out.contains("edge"));
+    QVERIFY(m_fixture->run(u"admin"_s, {u"agent"_s, u"list"_s}).out.contains("edge"));
     QCOMPARE(
-        m_bench->run(u"admin"_s, {u"agent"_s, u"revoke"_s, u"edge"_s, u"--reason"_s, u"test"_s})
+        m_fixture->run(u"admin"_s, {u"agent"_s, u"revoke"_s, u"edge"_s, u"--reason"_s, u"test"_s})
             .exitCode,
         0);
-    QVERIFY(m_bench->run(u"admin"_s, {u"agent"_s, u"list"_s}).out.contains("revoked"));
+    QVERIFY(m_fixture->run(u"admin"_s, {u"agent"_s, u"list"_s}).out.contains("revoked"));
 }
 
 void TestSbctl::discoveries()
 {
-    QFile file(m_bench->programs.filePath(u"cli-found"_s));
+    QFile file(m_fixture->programs.filePath(u"cli-found"_s));
     QDir().mkpath(QFileInfo(file.fileName()).path());
     QVERIFY(file.open(QIODevice::WriteOnly) && file.write("{}") == 2);
     file.close();
     const SbctlRun asked =
-        m_bench->run(u"admin"_s, {u"job"_s, u"discover"_s, u"file"_s, u"--cluster"_s, u"cli-site"_s,
-                                  u"--scope"_s, u"cli-"_s});
+        m_fixture->run(u"admin"_s, {u"job"_s, u"discover"_s, u"file"_s, u"--cluster"_s,
+                                    u"cli-site"_s, u"--scope"_s, u"cli-"_s});
     QVERIFY2(asked.exitCode == 0, asked.error.constData());
     const QString job = QString::fromLatin1(asked.out.trimmed());
     QVERIFY(QTest::qWaitFor(
         [&] {
-            return m_bench->run(u"admin"_s, {u"job"_s, u"show"_s, job}).out.contains("succeeded");
+            return m_fixture->run(u"admin"_s, {u"job"_s, u"show"_s, job}).out.contains("succeeded");
         },
         20'000));
     const SbctlRun table =
-        m_bench->run(u"developer"_s, {u"secret"_s, u"list"_s, u"--cluster"_s, u"cli-site"_s,
-                                      u"--prefix"_s, u"cli-fo"_s});
+        m_fixture->run(u"developer"_s, {u"secret"_s, u"list"_s, u"--cluster"_s, u"cli-site"_s,
+                                        u"--prefix"_s, u"cli-fo"_s});
     QVERIFY2(table.exitCode == 0, table.error.constData());
     QVERIFY2(table.out.contains("cli-found") && table.error.contains("Total: 1"),
              table.out.constData());
     const SbctlRun json =
-        m_bench->run(u"developer"_s, {u"secret"_s, u"list"_s, u"--prefix"_s, u"cli-found"_s,
-                                      u"--status"_s, u"present"_s, u"-o"_s, u"json"_s});
+        m_fixture->run(u"developer"_s, {u"secret"_s, u"list"_s, u"--prefix"_s, u"cli-found"_s,
+                                        u"--status"_s, u"present"_s, u"-o"_s, u"json"_s});
     QCOMPARE(json.json()[u"total"].toInt(), 1);
     const QString id = json.json()[u"items"][0][u"id"].toString();
     for (const QString &name : {id, id.first(12), u"cli-found"_s}) {
-        const SbctlRun shown = m_bench->run(u"developer"_s, {u"secret"_s, u"show"_s, name});
+        const SbctlRun shown = m_fixture->run(u"developer"_s, {u"secret"_s, u"show"_s, name});
         QVERIFY2(shown.exitCode == 0 && shown.out.contains("cli-site"), shown.error.constData());
     }
-    QVERIFY(m_bench->run(u"admin"_s, {u"job"_s, u"show"_s, job.first(12)})
+    QVERIFY(m_fixture->run(u"admin"_s, {u"job"_s, u"show"_s, job.first(12)})
                 .out.contains(job.toLatin1()));
-    QCOMPARE(m_bench
+    QCOMPARE(m_fixture
                  ->run(u"developer"_s,
                        {u"secret"_s, u"list"_s, u"--label"_s, u"team:none"_s, u"-o"_s, u"json"_s})
                  .json()[u"total"]
                  .toInt(),
              0);
-    QCOMPARE(m_bench->run(u"developer"_s, {u"secret"_s, u"show"_s, u"x"_s}).exitCode, 5);
-    QCOMPARE(m_bench
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"secret"_s, u"show"_s, u"x"_s}).exitCode, 5);
+    QCOMPARE(m_fixture
                  ->run(u"developer"_s,
                        {u"secret"_s, u"show"_s, u"00000000-0000-4000-8000-00000000000a"_s})
                  .exitCode,
              5);
-    QCOMPARE(m_bench->run(u"developer"_s, {u"job"_s, u"discover"_s, u"file"_s}).exitCode, 4);
-    QCOMPARE(m_bench->run(u"admin"_s, {u"job"_s, u"discover"_s, u"vault"_s, u"--config"_s, u"x"_s})
-                 .exitCode,
-             2);
+    QCOMPARE(m_fixture->run(u"developer"_s, {u"job"_s, u"discover"_s, u"file"_s}).exitCode, 4);
+    QCOMPARE(
+        m_fixture->run(u"admin"_s, {u"job"_s, u"discover"_s, u"vault"_s, u"--config"_s, u"x"_s})
+            .exitCode,
+        2);
     // sbctl prints the server's error.
-    const SbctlRun refused = m_bench->run(
+    const SbctlRun refused = m_fixture->run(
         u"admin"_s, {u"job"_s, u"discover"_s, u"vault"_s, u"--config"_s, u"token=x"_s});
     QCOMPARE(refused.exitCode, 1);
     QVERIFY2(refused.error.contains("target_provider_config"), refused.error.constData());
@@ -424,11 +425,11 @@ void TestSbctl::discoveries()
 void TestSbctl::watchTellsHowItEnded()
 {
     // The secret does not exist, so the agent fails.
-    const QString id =
-        idFrom(m_bench->run(u"developer"_s, {u"request"_s, u"read"_s, u"file"_s, u"cli-missing"_s,
-                                             u"--justification"_s, u"look"_s, u"-o"_s, u"json"_s}));
-    QCOMPARE(m_bench->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
-    const SbctlRun watched = m_bench->run(u"developer"_s, {u"request"_s, u"watch"_s, id});
+    const QString id = idFrom(
+        m_fixture->run(u"developer"_s, {u"request"_s, u"read"_s, u"file"_s, u"cli-missing"_s,
+                                        u"--justification"_s, u"look"_s, u"-o"_s, u"json"_s}));
+    QCOMPARE(m_fixture->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
+    const SbctlRun watched = m_fixture->run(u"developer"_s, {u"request"_s, u"watch"_s, id});
     QCOMPARE(watched.exitCode, 1);
     QVERIFY2((watched.out + watched.error).contains("failed"), watched.out.constData());
 }
@@ -436,9 +437,9 @@ void TestSbctl::watchTellsHowItEnded()
 void TestSbctl::scriptsOfTheFirstReleaseWork()
 {
     QTemporaryDir place;
-    QProcessEnvironment environment = m_bench->environmentOf(u"script"_s);
+    QProcessEnvironment environment = m_fixture->environmentOf(u"script"_s);
     environment.insert(u"PLACE"_s, place.path());
-    environment.insert(u"KEYS"_s, m_bench->programs.directory() + u"/server/keys"_s);
+    environment.insert(u"KEYS"_s, m_fixture->programs.directory() + u"/server/keys"_s);
     environment.insert(u"SBCTL"_s, test::programPath(u"sbctl"_s));
     QProcess script;
     script.setProcessEnvironment(environment);
@@ -451,27 +452,27 @@ void TestSbctl::scriptsOfTheFirstReleaseWork()
 
 void TestSbctl::passwdAndLogout()
 {
-    const QByteArray old = m_bench->passwordOf(u"approver"_s).toUtf8();
+    const QByteArray old = m_fixture->passwordOf(u"approver"_s).toUtf8();
     // Text after the two lines would become part of the password.
-    QCOMPARE(m_bench
+    QCOMPARE(m_fixture
                  ->run(u"approver"_s, {u"passwd"_s, u"--password-stdin"_s},
                        old + "\nanother long password\n\n")
                  .exitCode,
              2);
-    QCOMPARE(m_bench
+    QCOMPARE(m_fixture
                  ->run(u"approver"_s, {u"passwd"_s, u"--password-stdin"_s},
                        old + "\r\nanother long password\r\n")
                  .exitCode,
              0);
-    QCOMPARE(m_bench->run(u"approver"_s, {u"whoami"_s}).exitCode, 3);
-    QCOMPARE(m_bench
+    QCOMPARE(m_fixture->run(u"approver"_s, {u"whoami"_s}).exitCode, 3);
+    QCOMPARE(m_fixture
                  ->run(u"approver"_s,
                        {u"login"_s, u"approver@secret-broker.dev"_s, u"--password-stdin"_s},
                        "another long password\n")
                  .exitCode,
              0);
-    QCOMPARE(m_bench->run(u"approver"_s, {u"logout"_s}).exitCode, 0);
-    QCOMPARE(m_bench->run(u"approver"_s, {u"whoami"_s}).exitCode, 3);
+    QCOMPARE(m_fixture->run(u"approver"_s, {u"logout"_s}).exitCode, 0);
+    QCOMPARE(m_fixture->run(u"approver"_s, {u"whoami"_s}).exitCode, 3);
 }
 
 QTEST_GUILESS_MAIN(TestSbctl)

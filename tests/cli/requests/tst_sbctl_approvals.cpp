@@ -14,12 +14,12 @@ class TestSbctlApprovals : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<SbctlBench> m_bench;
+    std::unique_ptr<SbctlFixture> m_fixture;
 
     /// Returns the output in a pipe.
     QByteArray piped(const QString &person, const QString &command)
     {
-        const SbctlRun done = m_bench->run(person, command.split(u' '));
+        const SbctlRun done = m_fixture->run(person, command.split(u' '));
         if (done.exitCode != 0)
             qFatal("%s: %s", qPrintable(command), done.error.constData());
         return done.out;
@@ -29,7 +29,7 @@ private:
     QByteArray seen(const QString &person, const QString &command, unsigned short columns = 160)
     {
         Terminal terminal(programPath(u"sbctl"_s), command.split(u' '),
-                          m_bench->environmentOf(person), columns);
+                          m_fixture->environmentOf(person), columns);
         if (terminal.exitCode() != 0)
             qFatal("%s: %s", qPrintable(command), terminal.shown());
         return terminal.shown();
@@ -50,7 +50,7 @@ private:
 
     SbctlRun tried(const QString &person, const QString &command)
     {
-        return m_bench->run(person, command.split(u' '));
+        return m_fixture->run(person, command.split(u' '));
     }
 
     /// Returns one member of each row of `-o json`.
@@ -71,13 +71,13 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<SbctlBench>();
+        m_fixture = std::make_unique<SbctlFixture>();
         for (const QString &role : {u"admin"_s, u"approver"_s, u"developer"_s})
-            m_bench->login(role);
-        m_bench->programs.startAgent();
+            m_fixture->login(role);
+        m_fixture->programs.startAgent();
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void aColleagueWithoutTheRequestAsksBackAndDeclines()
     {
@@ -115,7 +115,7 @@ private Q_SLOTS:
         carryOut(submit(u"read file hours/a --for 1h"_s));
         const QString id = submit(u"patch file hours/a --ask K=admin@secret-broker.dev"_s);
         const SbctlRun entered =
-            m_bench->run(admin, {u"value"_s, u"enter"_s, id, u"--stdin"_s}, "v");
+            m_fixture->run(admin, {u"value"_s, u"enter"_s, id, u"--stdin"_s}, "v");
         QVERIFY2(entered.exitCode == 0 && entered.error.contains("has an approved access"),
                  entered.error.constData());
     }
@@ -127,7 +127,7 @@ private Q_SLOTS:
         for (const QString &step :
              {u"request approve "_s, u"request emergency --reason outage "_s}) {
             Terminal terminal(programPath(u"sbctl"_s), QString(step + older).split(u' '),
-                              m_bench->environmentOf(u"approver"_s), 120);
+                              m_fixture->environmentOf(u"approver"_s), 120);
             QVERIFY2(terminal.hasNext("would overwrite it") && terminal.hasNext("anyway?", 5000),
                      terminal.shown());
             terminal.type("\n");
@@ -169,11 +169,11 @@ private Q_SLOTS:
         for (const QString &time :
              {u"2098-01-10 18:00:00+01:00"_s, u"2098-01-10T18:00:00+0100"_s}) {
             const SbctlRun read =
-                m_bench->run(u"admin"_s, u"diff -f -"_s.split(u' '),
-                             QString::fromUtf8(file).replace(end, u"until: "_s + time).toUtf8());
+                m_fixture->run(u"admin"_s, u"diff -f -"_s.split(u' '),
+                               QString::fromUtf8(file).replace(end, u"until: "_s + time).toUtf8());
             QVERIFY2(read.out.contains("2098-01-10T17:00:00Z"),
                      (read.out + read.error).constData());
-            const SbctlRun granted = m_bench->run(
+            const SbctlRun granted = m_fixture->run(
                 u"admin"_s, u"grant add ana@example.org developer -o json --until"_s.split(u' ')
                                 << time);
             QCOMPARE(granted.json()[u"ends_at"], u"2098-01-10T17:00:00Z"_s);

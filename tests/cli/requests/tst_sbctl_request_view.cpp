@@ -14,12 +14,12 @@ class TestSbctlRequestView : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<SbctlBench> m_bench;
+    std::unique_ptr<SbctlFixture> m_fixture;
 
     /// Returns the output in a pipe.
     QByteArray piped(const QString &person, const QString &command)
     {
-        const SbctlRun done = m_bench->run(person, command.split(u' '));
+        const SbctlRun done = m_fixture->run(person, command.split(u' '));
         if (done.exitCode != 0)
             qFatal("%s: %s", qPrintable(command), done.error.constData());
         return done.out;
@@ -29,7 +29,7 @@ private:
     QByteArray seen(const QString &person, const QString &command, unsigned short columns = 160)
     {
         Terminal terminal(programPath(u"sbctl"_s), command.split(u' '),
-                          m_bench->environmentOf(person), columns);
+                          m_fixture->environmentOf(person), columns);
         if (terminal.exitCode() != 0)
             qFatal("%s: %s", qPrintable(command), terminal.shown());
         return terminal.shown();
@@ -50,7 +50,7 @@ private:
 
     SbctlRun tried(const QString &person, const QString &command)
     {
-        return m_bench->run(person, command.split(u' '));
+        return m_fixture->run(person, command.split(u' '));
     }
 
     /// Returns one member of each row of `-o json`.
@@ -71,12 +71,12 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<SbctlBench>(
-            ProgramBench::Environment{{u"SB_CLAIM_INTERVAL"_s, u"100ms"_s},
-                                      {u"SB_PUBLIC_URL"_s, u"https://broker.example.org"_s}});
+        m_fixture = std::make_unique<SbctlFixture>(
+            ProgramFixture::Environment{{u"SB_CLAIM_INTERVAL"_s, u"100ms"_s},
+                                        {u"SB_PUBLIC_URL"_s, u"https://broker.example.org"_s}});
         for (const QString &role : {u"admin"_s, u"approver"_s, u"developer"_s})
-            m_bench->login(role);
-        m_bench->programs.startAgent();
+            m_fixture->login(role);
+        m_fixture->programs.startAgent();
         piped(u"admin"_s, u"project create shop"_s);
         piped(u"admin"_s, u"environment create shop live --type prod"_s);
         piped(
@@ -88,7 +88,7 @@ private Q_SLOTS:
             u"environment set-targets shop/test --target provider_type=file,secret_ref_prefix=test/"_s);
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void approversSeeWhatMattersAndNoVersionsOfFiles()
     {
@@ -167,11 +167,11 @@ private Q_SLOTS:
         const QString twice = submit(
             u"patch file test/d --generate USER --length 8 --alphabet 0123456789 --ask TOKEN=admin@secret-broker.dev"_s);
         QCOMPARE(
-            m_bench->run(u"admin"_s, {u"value"_s, u"enter"_s, twice, u"--stdin"_s}, "v").exitCode,
+            m_fixture->run(u"admin"_s, {u"value"_s, u"enter"_s, twice, u"--stdin"_s}, "v").exitCode,
             0);
         Terminal terminal(programPath(u"sbctl"_s),
                           {u"request"_s, u"approve"_s, ids[2].first(8), u"--alike"_s},
-                          m_bench->environmentOf(u"approver"_s), 120);
+                          m_fixture->environmentOf(u"approver"_s), 120);
         for (const char *text :
              {"for shop/test:", "change USER of test/a", "USER (32 letters and digits)",
               "change USER of test/d", "USER (8 characters of 0123456789)", "TOKEN: entered by",
@@ -191,12 +191,12 @@ private Q_SLOTS:
 
     void aQuestionLeadsToACorrectionThatIsWrittenAtItsTime()
     {
-        const SbctlRun asked =
-            m_bench->run(u"developer"_s,
-                         u"request patch file talk --value-stdin KEPT --generate WRONG --generate "
-                         u"PIN --length 8 --not-before 2h "
-                         "--justification test -o json"_s.split(u' '),
-                         "tulip");
+        const SbctlRun asked = m_fixture->run(
+            u"developer"_s,
+            u"request patch file talk --value-stdin KEPT --generate WRONG --generate "
+            u"PIN --length 8 --not-before 2h "
+            "--justification test -o json"_s.split(u' '),
+            "tulip");
         const QString first = asked.json()[u"id"].toString();
         QVERIFY(seen(u"approver"_s, u"request comment %1 --text Why?"_s.arg(first))
                     .contains("no vote"));
@@ -212,14 +212,14 @@ private Q_SLOTS:
               std::pair(u"--not-before 31d"_s, "at most 30 days"),
               std::pair(u"--without NONE"_s, "has no key")}) {
             const SbctlRun refused =
-                m_bench->run(u"developer"_s, QString(correct + options).split(u' '));
+                m_fixture->run(u"developer"_s, QString(correct + options).split(u' '));
             QVERIFY2(refused.exitCode != 0 && refused.error.contains(why),
                      refused.error.constData());
         }
         const auto second = QJsonDocument::fromJson(
             piped(u"developer"_s, correct + u"--without WRONG --not-before 4s -o json"_s));
         carryOut(second[u"id"].toString());
-        QFile file(m_bench->programs.filePath(u"talk"_s));
+        QFile file(m_fixture->programs.filePath(u"talk"_s));
         QVERIFY(file.open(QIODevice::ReadOnly));
         QVERIFY(file.fileTime(QFile::FileModificationTime) >=
                 QDateTime::fromString(second[u"not_before"].toString(), Qt::ISODate));
@@ -242,11 +242,11 @@ private Q_SLOTS:
         const QByteArray shown = seen(u"approver"_s, u"request show "_s + id);
         QVERIFY2(shown.contains("OLD (remove), NEW"), shown.constData());
         carryOut(id);
-        QFile file(m_bench->programs.filePath(u"gone"_s));
+        QFile file(m_fixture->programs.filePath(u"gone"_s));
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(QJsonDocument::fromJson(file.readAll()).object().keys(),
                  (QStringList{u"NEW"_s, u"STAYS"_s}));
-        const SbctlRun refused = m_bench->run(u"developer"_s, {u"request"_s, u"undo"_s, id});
+        const SbctlRun refused = m_fixture->run(u"developer"_s, {u"request"_s, u"undo"_s, id});
         QVERIFY2(refused.exitCode != 0 && refused.error.contains("keeps no earlier versions"),
                  refused.error.constData());
     }
@@ -258,13 +258,13 @@ private Q_SLOTS:
         for (const QString &words : {u"request correct  --justification x"_s, u"request undo "_s,
                                      u"request end-access "_s, u"request comment  --text x"_s,
                                      u"value link "_s, u"value enter  --stdin"_s, u"reveal "_s}) {
-            const SbctlRun refused = m_bench->run(u"developer"_s, words.split(u' '), "v");
+            const SbctlRun refused = m_fixture->run(u"developer"_s, words.split(u' '), "v");
             QVERIFY2(refused.exitCode == 2 && refused.error.contains("<request> is empty"),
                      qPrintable(words));
         }
         QCOMPARE(statusOf(id), u"pending"_s);
         // Commands that only show keep the meaning that version 0.2.0 gave it.
-        const SbctlRun shown = m_bench->run(u"developer"_s, {u"request"_s, u"show"_s, QString()});
+        const SbctlRun shown = m_fixture->run(u"developer"_s, {u"request"_s, u"show"_s, QString()});
         QCOMPARE(shown.exitCode, 0);
     }
 
@@ -273,7 +273,7 @@ private Q_SLOTS:
         const QString id = submit(u"patch file ended --generate KEY"_s);
         piped(u"developer"_s, u"request cancel "_s + id);
         const SbctlRun refused =
-            m_bench->run(u"developer"_s, u"request correct %1 --key OTHER"_s.arg(id).split(u' '));
+            m_fixture->run(u"developer"_s, u"request correct %1 --key OTHER"_s.arg(id).split(u' '));
         QVERIFY2(refused.error.contains("You cannot correct this request"),
                  refused.error.constData());
     }
@@ -283,10 +283,10 @@ private Q_SLOTS:
         const QString admin = u"admin"_s;
         const QString developer = u"developer"_s;
         const auto applied = [&](const QByteArray &file) {
-            return m_bench->run(admin, u"apply --yes -f -"_s.split(u' '), file);
+            return m_fixture->run(admin, u"apply --yes -f -"_s.split(u' '), file);
         };
         piped(admin, u"role create oncall"_s);
-        const SbctlRun made = m_bench->run(
+        const SbctlRun made = m_fixture->run(
             admin,
             u"workflow create night --emergency-role oncall --remind-after 4h"_s.split(u' '));
         QVERIFY2(made.error.contains("nobody has the role “oncall”") &&
@@ -294,8 +294,8 @@ private Q_SLOTS:
                  made.error.constData());
         piped(admin, u"policy create night --workflow night --match secret_ref_prefix=night/"_s);
         const QString grant =
-            u"grant add %1 oncall"_s.arg(m_bench->programs.loginOf(developer).first);
-        QVERIFY(m_bench->run(admin, QString(grant + u" --until 2001-01-10"_s).split(u' '))
+            u"grant add %1 oncall"_s.arg(m_fixture->programs.loginOf(developer).first);
+        QVERIFY(m_fixture->run(admin, QString(grant + u" --until 2001-01-10"_s).split(u' '))
                     .error.contains("has passed"));
         QVERIFY(seen(admin, grant + u" --until 2097-01-10"_s)
                     .contains("until the end of Thu 2097-01-10"));
@@ -320,12 +320,12 @@ private Q_SLOTS:
 
         QVERIFY(seen(admin, u"policy simulate file night/key"_s).contains("(role “oncall”)"));
         const QString id = submit(u"patch file night/key --generate KEY"_s);
-        QVERIFY(m_bench->run(developer, u"request emergency  --reason outage"_s.split(u' '))
+        QVERIFY(m_fixture->run(developer, u"request emergency  --reason outage"_s.split(u' '))
                     .error.contains("is empty"));
         QVERIFY(seen(developer, u"request emergency %1 --reason outage"_s.arg(id))
                     .contains("must review it"));
         piped(developer, u"request watch "_s + id);
-        QVERIFY(QFile::exists(m_bench->programs.filePath(u"night/key"_s)));
+        QVERIFY(QFile::exists(m_fixture->programs.filePath(u"night/key"_s)));
         QVERIFY(seen(u"approver"_s, u"request list --inbox"_s).contains("to review"));
         QVERIFY(seen(u"approver"_s, u"request show "_s + id)
                     .contains("approved without votes: “outage”"));
@@ -334,7 +334,7 @@ private Q_SLOTS:
         piped(
             admin,
             u"workflow update night --emergency-role none --remind-after 0 --approver-role admin"_s);
-        QVERIFY(m_bench->run(admin, {u"policy"_s, u"lint"_s})
+        QVERIFY(m_fixture->run(admin, {u"policy"_s, u"lint"_s})
                     .error.contains("can approve the requests of the policy “night”"));
         piped(admin, u"role delete oncall"_s);
     }
@@ -343,7 +343,7 @@ private Q_SLOTS:
     {
         const QString admin = u"admin"_s;
         const QString approver = u"approver"_s;
-        const SbctlRun applied = m_bench->run(admin, u"apply --yes -f -"_s.split(u' '), R"(
+        const SbctlRun applied = m_fixture->run(admin, u"apply --yes -f -"_s.split(u' '), R"(
 workflows: [{name: hours, max_access_seconds: 4h, remind_after_seconds: 2h, emergency_role: approver}]
 policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hours/}}])");
         QVERIFY2(applied.exitCode == 0, applied.error.constData());
@@ -372,7 +372,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
             QVERIFY2(said.contains(duration), said.constData());
             const QString change = submit(u"patch file test/hours/a --remove OLD --ask-link NEW"_s);
             const QByteArray link = piped(u"developer"_s, u"value link "_s + change).trimmed();
-            QCOMPARE(m_bench->programs
+            QCOMPARE(m_fixture->programs
                          .call("POST", u"/api/v1/links/enter"_s, {},
                                R"({"value":"v","token":")" + link.last(43) + "\"}")
                          .status,
@@ -396,13 +396,13 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
         piped(admin, u"workflow create both --approver-role approver --further-group security=1"_s);
         piped(admin, u"policy create both --workflow both --match secret_ref_prefix=pay/"_s);
         QVERIFY(shows(seen(admin, u"workflow show both"_s), "security=1"));
-        QVERIFY(shows(m_bench->run(admin, {u"policy"_s, u"lint"_s}).out,
+        QVERIFY(shows(m_fixture->run(admin, {u"policy"_s, u"lint"_s}).out,
                       "1 from “security”, but nobody can approve"));
         QVERIFY(
             shows(seen(admin, u"policy simulate file pay/key"_s), "Too few people can approve."));
         QVERIFY(
-            shows(m_bench->run(admin, {u"role"_s, u"delete"_s, u"security"_s}).error, "“both”"));
-        piped(admin, u"grant add %1 security"_s.arg(m_bench->programs.loginOf(admin).first));
+            shows(m_fixture->run(admin, {u"role"_s, u"delete"_s, u"security"_s}).error, "“both”"));
+        piped(admin, u"grant add %1 security"_s.arg(m_fixture->programs.loginOf(admin).first));
 
         // An older program does not send the groups.
         QJsonObject workflow =
@@ -410,8 +410,8 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
         workflow.remove(u"further_groups"_s);
         workflow.insert(u"description"_s, u"edited"_s);
         const Reply edited =
-            m_bench->programs.call("PUT", u"/api/v1/workflows/"_s + workflow[u"id"].toString(),
-                                   admin, QJsonDocument(workflow).toJson());
+            m_fixture->programs.call("PUT", u"/api/v1/workflows/"_s + workflow[u"id"].toString(),
+                                     admin, QJsonDocument(workflow).toJson());
         QCOMPARE(edited.status, 204);
         const QByteArray file = piped(admin, u"export"_s);
         QVERIFY(shows(file, "- role: security"));
@@ -426,10 +426,10 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
         QVERIFY(shows(seen(admin, u"request list --inbox"_s, 250), "“security” ("));
         piped(admin, u"request approve "_s + id);
         piped(u"developer"_s, u"request watch "_s + id);
-        QVERIFY(QFile::exists(m_bench->programs.filePath(u"pay/key"_s)));
+        QVERIFY(QFile::exists(m_fixture->programs.filePath(u"pay/key"_s)));
 
         const SbctlRun applied =
-            m_bench->run(admin, {u"apply"_s, u"--yes"_s, u"-f"_s, u"-"_s}, file);
+            m_fixture->run(admin, {u"apply"_s, u"--yes"_s, u"-f"_s, u"-"_s}, file);
         QVERIFY2(applied.exitCode == 0, applied.error.constData());
         QVERIFY(shows(applied.out, "further_groups"));
         QCOMPARE(piped(admin, u"export"_s), file);
@@ -442,7 +442,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
             submit(u"patch file pay --ask K=admin@secret-broker.dev --ask-link L"_s);
         QCOMPARE(column(tried(u"admin"_s, u"value list -o json"_s), u"key_name"),
                  QStringList{u"K"_s});
-        const SbctlRun entered = m_bench->run(
+        const SbctlRun entered = m_fixture->run(
             u"admin"_s, {u"value"_s, u"enter"_s, first.first(8), u"--stdin"_s}, "one\ntwo\n");
         QVERIFY2(entered.exitCode == 0 && entered.error.contains("asks for “K” of file pay"),
                  entered.error.constData());
@@ -454,13 +454,13 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
                  shown.constData());
         const QByteArray link = piped(u"developer"_s, u"value link "_s + id).trimmed();
         QVERIFY(link.startsWith("https://broker.example.org/enter#"));
-        QCOMPARE(m_bench->programs
+        QCOMPARE(m_fixture->programs
                      .call("POST", u"/api/v1/links/enter"_s, {},
                            R"({"value":"v","token":")" + link.last(43) + "\"}")
                      .status,
                  204);
         carryOut(id);
-        QFile arrived(m_bench->programs.filePath(u"pay"_s));
+        QFile arrived(m_fixture->programs.filePath(u"pay"_s));
         QVERIFY(arrived.open(QIODevice::ReadOnly));
         QCOMPARE(QJsonDocument::fromJson(arrived.readAll())[u"K"], u"one\ntwo\n"_s);
     }

@@ -6,7 +6,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::SbctlBench;
+using test::SbctlFixture;
 using test::SbctlRun;
 
 namespace {
@@ -28,9 +28,9 @@ std::vector<QJsonObject> linesOf(const QByteArray &out)
 /// Running `sbctl events`.
 struct Follower
 {
-    Follower(const SbctlBench &bench, const QString &person, const QStringList &arguments)
+    Follower(const SbctlFixture &fixture, const QString &person, const QStringList &arguments)
     {
-        process.setProcessEnvironment(bench.environmentOf(person));
+        process.setProcessEnvironment(fixture.environmentOf(person));
         process.start(test::programPath(u"sbctl"_s), QStringList{u"events"_s} + arguments);
         if (!process.waitForStarted())
             qFatal("sbctl does not start");
@@ -55,16 +55,16 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<SbctlBench>();
+        m_fixture = std::make_unique<SbctlFixture>();
         for (const QString &role : {u"admin"_s, u"approver"_s, u"developer"_s})
-            m_bench->login(role);
+            m_fixture->login(role);
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void eventsAreFollowedAndGoneOnWith()
     {
-        Follower follower(*m_bench, u"approver"_s, {u"--count"_s, u"2"_s, u"-o"_s, u"json"_s});
+        Follower follower(*m_fixture, u"approver"_s, {u"--count"_s, u"2"_s, u"-o"_s, u"json"_s});
         // The command prints only events that occur after its start.
         for (int round = 0; round < 100 && follower.process.state() != QProcess::NotRunning;
              ++round) {
@@ -78,27 +78,27 @@ private Q_SLOTS:
         QCOMPARE(events[1].value("type"_L1).toString(), u"request.submit"_s);
         // --last-id continues after that event and prints missed ones.
         const QString missed = submit();
-        const SbctlRun all = m_bench->run(
+        const SbctlRun all = m_fixture->run(
             u"approver"_s, {u"events"_s, u"--last-id"_s, events[0].value("id"_L1).toString(),
                             u"--count"_s, u"1"_s, u"-o"_s, u"json"_s});
         QCOMPARE(all.exitCode, 0);
         QCOMPARE(linesOf(all.out).at(0).value("id"_L1), events[1].value("id"_L1));
         const SbctlRun table =
-            m_bench->run(u"approver"_s, {u"events"_s, u"--last-id"_s,
-                                         events[1].value("id"_L1).toString(), u"--count=1"_s});
+            m_fixture->run(u"approver"_s, {u"events"_s, u"--last-id"_s,
+                                           events[1].value("id"_L1).toString(), u"--count=1"_s});
         QVERIFY2(table.out.contains("request.submit"), table.out.constData());
         QVERIFY(!missed.isEmpty());
     }
 
     void aRestartedServerIsFoundAgain()
     {
-        const SbctlRun before = m_bench->run(u"admin"_s, {u"audit"_s, u"export"_s});
+        const SbctlRun before = m_fixture->run(u"admin"_s, {u"audit"_s, u"export"_s});
         const QString last = linesOf(before.out).back().value("position"_L1).toString();
-        Follower follower(*m_bench, u"approver"_s, {u"--last-id"_s, last, u"--count"_s, u"1"_s});
+        Follower follower(*m_fixture, u"approver"_s, {u"--last-id"_s, last, u"--count"_s, u"1"_s});
         QTest::qWait(1000);
-        m_bench->programs.killServer();
+        m_fixture->programs.killServer();
         QTest::qWait(500);
-        m_bench->programs.startServer();
+        m_fixture->programs.startServer();
         const QString id = submit();
         QVERIFY(follower.process.waitForFinished(60'000));
         QCOMPARE(follower.process.exitCode(), 0);
@@ -110,7 +110,7 @@ private Q_SLOTS:
     void itEndsWithItsReader()
     {
         QProcess pipe;
-        pipe.setProcessEnvironment(m_bench->environmentOf(u"approver"_s));
+        pipe.setProcessEnvironment(m_fixture->environmentOf(u"approver"_s));
         pipe.start(u"bash"_s,
                    {u"-o"_s, u"pipefail"_s, u"-c"_s, u"timeout 20 \"$0\" events | true"_s,
                     test::programPath(u"sbctl"_s)});
@@ -143,7 +143,7 @@ private Q_SLOTS:
         QFETCH(int, exitCode);
         QFETCH(bool, complains);
         QProcess shell;
-        shell.setProcessEnvironment(m_bench->environmentOf(u"admin"_s));
+        shell.setProcessEnvironment(m_fixture->environmentOf(u"admin"_s));
         shell.start(u"bash"_s,
                     {u"-o"_s, u"pipefail"_s, u"-c"_s, command, test::programPath(u"sbctl"_s)});
         QVERIFY(shell.waitForFinished());
@@ -154,41 +154,42 @@ private Q_SLOTS:
 
     void aBadCountIsUsage()
     {
-        QCOMPARE(m_bench->run(u"approver"_s, {u"events"_s, u"--count"_s, u"x"_s}).exitCode, 2);
-        QCOMPARE(m_bench->run(u"stranger"_s, {u"events"_s}).exitCode, 3);
+        QCOMPARE(m_fixture->run(u"approver"_s, {u"events"_s, u"--count"_s, u"x"_s}).exitCode, 2);
+        QCOMPARE(m_fixture->run(u"stranger"_s, {u"events"_s}).exitCode, 3);
     }
 
     void theTrailIsExported()
     {
-        const SbctlRun all = m_bench->run(u"admin"_s, {u"audit"_s, u"export"_s});
+        const SbctlRun all = m_fixture->run(u"admin"_s, {u"audit"_s, u"export"_s});
         QCOMPARE(all.exitCode, 0);
         const auto rows = linesOf(all.out);
         QVERIFY(rows.size() > 5);
         const SbctlRun first =
-            m_bench->run(u"admin"_s, {u"audit"_s, u"export"_s, u"--limit"_s, u"3"_s});
+            m_fixture->run(u"admin"_s, {u"audit"_s, u"export"_s, u"--limit"_s, u"3"_s});
         const auto some = linesOf(first.out);
         QCOMPARE(some.size(), std::size_t(3));
         QVERIFY(some == std::vector<QJsonObject>(rows.begin(), rows.begin() + 3));
         const SbctlRun rest =
-            m_bench->run(u"admin"_s, {u"audit"_s, u"export"_s, u"--cursor"_s,
-                                      some.back().value("position"_L1).toString()});
+            m_fixture->run(u"admin"_s, {u"audit"_s, u"export"_s, u"--cursor"_s,
+                                        some.back().value("position"_L1).toString()});
         QVERIFY(linesOf(rest.out).size() >= rows.size() - 3);
         QVERIFY(linesOf(rest.out)[0] == rows[3]);
         const SbctlRun filtered =
-            m_bench->run(u"admin"_s, {u"audit"_s, u"export"_s, u"--action"_s, u"request.submit"_s,
-                                      u"--since"_s, u"2020-01-01T00:00:00+01:00"_s});
+            m_fixture->run(u"admin"_s, {u"audit"_s, u"export"_s, u"--action"_s, u"request.submit"_s,
+                                        u"--since"_s, u"2020-01-01T00:00:00+01:00"_s});
         QVERIFY(!filtered.out.isEmpty());
         for (const QJsonObject &row : linesOf(filtered.out))
             QCOMPARE(row.value("action"_L1).toString(), u"request.submit"_s);
-        QCOMPARE(m_bench->run(u"developer"_s, {u"audit"_s, u"export"_s}).exitCode, 4);
-        QCOMPARE(m_bench->run(u"admin"_s, {u"audit"_s, u"export"_s, u"--limit"_s, u"x"_s}).exitCode,
-                 1);
+        QCOMPARE(m_fixture->run(u"developer"_s, {u"audit"_s, u"export"_s}).exitCode, 4);
+        QCOMPARE(
+            m_fixture->run(u"admin"_s, {u"audit"_s, u"export"_s, u"--limit"_s, u"x"_s}).exitCode,
+            1);
     }
 
 private:
     QString submit()
     {
-        const SbctlRun made = m_bench->run(
+        const SbctlRun made = m_fixture->run(
             u"developer"_s, {u"request"_s, u"read"_s, u"file"_s, u"cli/events"_s, u"--key"_s,
                              u"K"_s, u"--justification"_s, u"look"_s, u"-o"_s, u"json"_s});
         if (made.exitCode != 0)
@@ -196,7 +197,7 @@ private:
         return made.json().toObject().value("id"_L1).toString();
     }
 
-    std::unique_ptr<SbctlBench> m_bench;
+    std::unique_ptr<SbctlFixture> m_fixture;
 };
 
 QTEST_GUILESS_MAIN(TestSbctlStreams)

@@ -16,34 +16,34 @@ class TestSbctlValues : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<SbctlBench> m_bench;
+    std::unique_ptr<SbctlFixture> m_fixture;
     QTemporaryDir m_dir;
 
     SbctlRun request(const QString &words, const QByteArray &input = {})
     {
-        return m_bench->run(u"developer"_s,
-                            u"request %1 --justification test -o json"_s.arg(words).split(u' '),
-                            input);
+        return m_fixture->run(u"developer"_s,
+                              u"request %1 --justification test -o json"_s.arg(words).split(u' '),
+                              input);
     }
 
     static QString idOf(const SbctlRun &made) { return made.json()[u"id"].toString(); }
 
     SbctlRun carryOut(const QString &id)
     {
-        m_bench->run(u"approver"_s, {u"request"_s, u"approve"_s, id});
-        return m_bench->run(u"developer"_s, {u"request"_s, u"watch"_s, id});
+        m_fixture->run(u"approver"_s, {u"request"_s, u"approve"_s, id});
+        return m_fixture->run(u"developer"_s, {u"request"_s, u"watch"_s, id});
     }
 
     void store(const QString &name, const QJsonObject &values)
     {
-        QFile file(m_bench->programs.filePath(name));
+        QFile file(m_fixture->programs.filePath(name));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(QJsonDocument(values).toJson());
     }
 
     QJsonObject stored(const QString &name)
     {
-        QFile file(m_bench->programs.filePath(name));
+        QFile file(m_fixture->programs.filePath(name));
         return file.open(QIODevice::ReadOnly) ? QJsonDocument::fromJson(file.readAll()).object()
                                               : QJsonObject();
     }
@@ -59,7 +59,7 @@ private:
     QByteArray atTerminal(const QString &person, const QString &words)
     {
         Terminal terminal(programPath(u"sbctl"_s), words.split(u' '),
-                          m_bench->environmentOf(person));
+                          m_fixture->environmentOf(person));
         return terminal.exitCode() == 0 ? QByteArray(terminal.shown()) : QByteArray();
     }
 
@@ -69,14 +69,14 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<SbctlBench>();
-        m_bench->login(u"developer"_s);
-        m_bench->login(u"approver"_s);
-        m_bench->login(u"admin"_s);
-        m_bench->programs.startAgent();
+        m_fixture = std::make_unique<SbctlFixture>();
+        m_fixture->login(u"developer"_s);
+        m_fixture->login(u"approver"_s);
+        m_fixture->login(u"admin"_s);
+        m_fixture->programs.startAgent();
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void anEnvFileGivesItsKeys()
     {
@@ -127,7 +127,7 @@ private Q_SLOTS:
         const QByteArray shown = atTerminal(u"approver"_s, u"request show "_s + id);
         QVERIFY2(shown.contains("value (whole secret)") && shown.contains("None of its keys stays"),
                  shown.constData());
-        const SbctlRun piped = m_bench->run(u"approver"_s, {u"request"_s, u"show"_s, id});
+        const SbctlRun piped = m_fixture->run(u"approver"_s, {u"request"_s, u"show"_s, id});
         QVERIFY2(piped.out.contains("whole value"), piped.out.constData());
         const QByteArray help = request(u"correct --help"_s).out.simplified();
         QVERIFY2(help.contains("To turn it off, withdraw"), help.constData());
@@ -157,7 +157,7 @@ private Q_SLOTS:
                                      {u"D"_s, u"x${y}z"_s},
                                      {u"E"_s, u"it's"_s},
                                      {u"F"_s, u"a$b \"#\\n\nc"_s}});
-        const SbctlRun lines = m_bench->run(u"developer"_s, {u"reveal"_s, id, u"-o"_s, u"env"_s});
+        const SbctlRun lines = m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"-o"_s, u"env"_s});
         QCOMPARE(lines.exitCode, 0);
         QVERIFY2(lines.out.contains(R"(A="it's\$5")"), lines.out.constData());
         for (const char key : "ABCDEF"_ba)

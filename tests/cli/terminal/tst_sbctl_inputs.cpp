@@ -27,7 +27,7 @@ struct Run
 
 /// Answers as version 0.1.0, which has no `fresh_login_seconds`, no `reveal_ttl_seconds`, no dry
 /// run and no groups.
-ScriptedAnswer oldAnswer(const ScriptedRequest &asked)
+ScriptedResponse oldAnswer(const ScriptedRequest &asked)
 {
     const QByteArray path = asked.target.mid(8).split('?').first();
     const QByteArray workflow =
@@ -49,7 +49,7 @@ ScriptedAnswer oldAnswer(const ScriptedRequest &asked)
         return {.status = asked.method == "GET" ? 200 : 201,
                 .body = asked.method == "GET" ? '[' + workflow + ']' : workflow};
     const QByteArrayList known{"roles", "policies", "projects", "environments", "permissions"};
-    return known.contains(path) ? ScriptedAnswer{.body = "[]"} : ScriptedAnswer{.status = 404};
+    return known.contains(path) ? ScriptedResponse{.body = "[]"} : ScriptedResponse{.status = 404};
 }
 
 QByteArray oldRequest()
@@ -149,11 +149,11 @@ private Q_SLOTS:
     {
         const ScriptedHttpServer server([](const ScriptedRequest &asked) {
             if (asked.method == "POST")
-                return ScriptedAnswer{.status = 400,
-                                      .body = R"({"error":"invalid_field","message":"unknown",
+                return ScriptedResponse{.status = 400,
+                                        .body = R"({"error":"invalid_field","message":"unknown",
                     "errors":[{"pointer":"/not_before","detail":"is not known"}]})"};
             return asked.target.endsWith("requests/" + workflowId)
-                       ? ScriptedAnswer{.body = oldRequest()}
+                       ? ScriptedResponse{.body = oldRequest()}
                        : oldAnswer(asked);
         });
         const QString id = QString::fromLatin1(workflowId);
@@ -184,7 +184,7 @@ private Q_SLOTS:
             const QByteArray member = asked.body.contains("access_seconds") ? "access_seconds"
                                       : asked.body.contains("remove")       ? "key_values/K/remove"
                                                                             : "key_values/K/ask";
-            return ScriptedAnswer{
+            return ScriptedResponse{
                 .status = 400,
                 .body =
                     R"({"error":"invalid_field","message":"unknown","errors":[{"detail":"is not known","pointer":"/)" +
@@ -204,13 +204,13 @@ private Q_SLOTS:
     {
         const ScriptedHttpServer server([](const ScriptedRequest &asked) {
             if (asked.target.endsWith("/undo"))
-                return ScriptedAnswer{.body = asked.method == "POST"
-                                                  ? oldRequest()
-                                                  : R"({"warnings":["changed_since"]})"_ba};
+                return ScriptedResponse{.body = asked.method == "POST"
+                                                    ? oldRequest()
+                                                    : R"({"warnings":["changed_since"]})"_ba};
             if (!asked.target.endsWith("requests/" + workflowId))
                 return oldAnswer(asked);
-            return ScriptedAnswer{.body = R"({"may_correct":true,"undoes_id":")" + workflowId +
-                                          "\"," + oldRequest().trimmed().sliced(1)};
+            return ScriptedResponse{.body = R"({"may_correct":true,"undoes_id":")" + workflowId +
+                                            "\"," + oldRequest().trimmed().sliced(1)};
         });
         const QStringList words{u"request"_s, u"correct"_s, QString::fromLatin1(workflowId),
                                 u"--at-once"_s};
@@ -227,7 +227,7 @@ private Q_SLOTS:
     void anEmptyReasonIsNotSent()
     {
         const ScriptedHttpServer server(
-            [](const ScriptedRequest &) { return ScriptedAnswer{.status = 204}; });
+            [](const ScriptedRequest &) { return ScriptedResponse{.status = 204}; });
         for (const auto &[reason, body] : {std::pair(u"gone"_s, R"({"reason":"gone"})"_ba),
                                            std::pair(QString(), QByteArray())}) {
             const QString id = QString::fromLatin1(workflowId);
@@ -240,14 +240,15 @@ private Q_SLOTS:
     {
         const ScriptedHttpServer server([](const ScriptedRequest &asked) {
             if (asked.target.contains("/approvers"))
-                return ScriptedAnswer{.status = 500,
-                                      .body = R"({"error":"internal_error","message":"boom"})"};
+                return ScriptedResponse{.status = 500,
+                                        .body = R"({"error":"internal_error","message":"boom"})"};
             if (asked.target.contains("/lint"))
-                return ScriptedAnswer{.body = "[]"};
+                return ScriptedResponse{.body = "[]"};
             if (asked.target.contains("/workflows"))
-                return ScriptedAnswer{.body = R"([{"id":"w","min_approvers":1}])"};
+                return ScriptedResponse{.body = R"([{"id":"w","min_approvers":1}])"};
             return asked.target.contains("/policies")
-                       ? ScriptedAnswer{.body = R"([{"id":"p","enabled":true,"workflow_id":"w"}])"}
+                       ? ScriptedResponse{.body =
+                                              R"([{"id":"p","enabled":true,"workflow_id":"w"}])"}
                        : oldAnswer(asked);
         });
         const Run linted = run(server, {u"policy"_s, u"lint"_s});
@@ -269,7 +270,7 @@ private Q_SLOTS:
     {
         QFETCH(QStringList, words);
         const ScriptedHttpServer server([](const ScriptedRequest &) {
-            return ScriptedAnswer{.status = 401, .body = R"({"error":"unauthenticated"})"};
+            return ScriptedResponse{.status = 401, .body = R"({"error":"unauthenticated"})"};
         });
         const Run refused = run(server, words);
         QVERIFY2(refused.exitCode == 3, refused.error.constData());
@@ -279,7 +280,7 @@ private Q_SLOTS:
     void aTokenMayComeThroughAPipe()
     {
         const ScriptedHttpServer server(
-            [](const ScriptedRequest &) { return ScriptedAnswer{.body = "[]"}; });
+            [](const ScriptedRequest &) { return ScriptedResponse{.body = "[]"}; });
         const Run done =
             run(server, {u"audit"_s, u"export"_s}, u"SB_TOKEN_FILE=<(sleep 0.1; echo sbt_piped)"_s);
         QVERIFY2(done.exitCode == 0, done.error.constData());
@@ -290,7 +291,7 @@ private Q_SLOTS:
     void namesMayHaveBlanksAround()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &) {
-            return ScriptedAnswer{.body = R"([{"id":"00000000-0000-4000-8000-00000000000a",
+            return ScriptedResponse{.body = R"([{"id":"00000000-0000-4000-8000-00000000000a",
                                                "email":"ada@example.org","name":"ops"}])"};
         });
         const Run done =
@@ -308,7 +309,7 @@ private Q_SLOTS:
 
     void quotesAroundASettingAreNamed()
     {
-        const ScriptedHttpServer server([](const ScriptedRequest &) { return ScriptedAnswer(); });
+        const ScriptedHttpServer server([](const ScriptedRequest &) { return ScriptedResponse(); });
         const Run refused = run(server, {u"whoami"_s}, u"SB_SERVER=\"'$SB_SERVER'\""_s);
         QCOMPARE(refused.exitCode, 2);
         QVERIFY2(refused.error.contains("SB_SERVER has quotes around its value"),
@@ -319,7 +320,7 @@ private Q_SLOTS:
     void anAgentThatExistsCanBeRotated()
     {
         const ScriptedHttpServer server([](const ScriptedRequest &) {
-            return ScriptedAnswer{.status = 409, .body = R"({"error":"conflict","detail":"x"})"};
+            return ScriptedResponse{.status = 409, .body = R"({"error":"conflict","detail":"x"})"};
         });
         for (const QString &option : {u"--token"_s, u"--cluster=eu"_s}) {
             const Run refused = run(server, {u"agent"_s, u"create"_s, u"edge-1"_s, option});
@@ -353,7 +354,8 @@ private Q_SLOTS:
         QFETCH(QByteArray, target);
         QFETCH(QByteArray, body);
         const ScriptedHttpServer server([](const ScriptedRequest &) {
-            return ScriptedAnswer{.status = 503, .headers = {{"Retry-After", "60"}}, .body = "{}"};
+            return ScriptedResponse{
+                .status = 503, .headers = {{"Retry-After", "60"}}, .body = "{}"};
         });
         QCOMPARE(run(server, line.split(u' ')).exitCode, 7);
         const ScriptedRequest asked = server.requests().back();

@@ -18,7 +18,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using test::ReleasedTable;
-using test::SbctlBench;
+using test::SbctlFixture;
 using test::SbctlRun;
 using test::Terminal;
 
@@ -171,12 +171,12 @@ private Q_SLOTS:
     void aReaderMayStopEarly_data();
     void aReaderMayStopEarly();
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
 private:
     SbctlRun admin(const QStringList &words, const QByteArray &input = {})
     {
-        SbctlRun done = m_bench->run(u"admin"_s, words, input);
+        SbctlRun done = m_fixture->run(u"admin"_s, words, input);
         if (done.exitCode != 0 && words.first() != "policy"_L1)
             qFatal("%s: %s", qPrintable(words.join(u' ')), done.error.constData());
         return done;
@@ -185,7 +185,7 @@ private:
     QStringList linesAtTerminal(const QStringList &words, const QString &person = u"admin"_s,
                                 unsigned short columns = 80)
     {
-        Terminal terminal(test::programPath(u"sbctl"_s), words, m_bench->environmentOf(person),
+        Terminal terminal(test::programPath(u"sbctl"_s), words, m_fixture->environmentOf(person),
                           columns);
         if (terminal.exitCode() < 0)
             qFatal("%s does not end", qPrintable(words.join(u' ')));
@@ -199,17 +199,17 @@ private:
             QTest::newRow(qPrintable(releasedTables()[at].command.join(u' '))) << int(at);
     }
 
-    std::unique_ptr<SbctlBench> m_bench;
+    std::unique_ptr<SbctlFixture> m_fixture;
 };
 
 void TestSbctlTables::initTestCase()
 {
     core::chooseUtf8();
-    m_bench = std::make_unique<SbctlBench>();
+    m_fixture = std::make_unique<SbctlFixture>();
     for (const QString &role : {u"admin"_s, u"approver"_s, u"developer"_s})
-        m_bench->login(role);
-    m_bench->programs.startAgent();
-    QFile file(m_bench->programs.filePath(u"list-one"_s));
+        m_fixture->login(role);
+    m_fixture->programs.startAgent();
+    QFile file(m_fixture->programs.filePath(u"list-one"_s));
     QVERIFY(file.open(QIODevice::WriteOnly) && file.write("{}") == 2);
     file.close();
     const QString job = QString::fromLatin1(
@@ -220,7 +220,7 @@ void TestSbctlTables::initTestCase()
         },
         20'000));
     // Otherwise the agent changes the time at which it was last seen.
-    m_bench->programs.stopAgent();
+    m_fixture->programs.stopAgent();
 
     const auto idOf = [](const SbctlRun &made) { return made.json()[u"id"].toString(); };
     admin({u"project"_s, u"create"_s, u"商店"_s, u"--owner"_s, u"Zoe\u0308 🚀"_s});
@@ -240,7 +240,7 @@ void TestSbctlTables::initTestCase()
                    "token"));
     admin({u"mapping"_s, u"add"_s, endpoint, u"shop"_s, u"--prefix"_s, u"prod/"_s});
     for (const QString &secret : {u"prod/payments/database/primary"_s, u"prod/製品/鍵"_s}) {
-        const SbctlRun made = m_bench->run(
+        const SbctlRun made = m_fixture->run(
             u"developer"_s, {u"request"_s, u"read"_s, u"file"_s, secret, u"--key"_s, u"PASSWORD"_s,
                              u"--justification"_s, u"Incident 4711:\nthe shop does not start"_s});
         QVERIFY2(made.exitCode == 0, made.error.constData());
@@ -296,7 +296,7 @@ void TestSbctlTables::namesReplaceIds()
     QVERIFY(hasLine({u"workflow"_s, u"show"_s, u"two"_s}, {u"approver-role"_s, u" approver"_s}));
     // A user who may not list users sees the start of their ids.
     const QString id =
-        m_bench->run(u"approver"_s, {u"whoami"_s, u"-o"_s, u"json"_s}).json()[u"id"].toString();
+        m_fixture->run(u"approver"_s, {u"whoami"_s, u"-o"_s, u"json"_s}).json()[u"id"].toString();
     QVERIFY(linesAtTerminal({u"whoami"_s}, u"approver"_s).join(u'\n').contains(id));
     // sbctl does not even ask for the other names, because the server audits each rejection.
     QVERIFY(linesAtTerminal({u"grant"_s, u"list"_s}, u"approver"_s)
@@ -307,11 +307,11 @@ void TestSbctlTables::namesReplaceIds()
     QCOMPARE(denied.json().toArray(), QJsonArray());
     // The job of an approved request names its secret.
     const SbctlRun made =
-        m_bench->run(u"developer"_s, {u"request"_s, u"read"_s, u"file"_s, u"list-one"_s,
-                                      u"--justification"_s, u"to look"_s, u"-o"_s, u"json"_s});
+        m_fixture->run(u"developer"_s, {u"request"_s, u"read"_s, u"file"_s, u"list-one"_s,
+                                        u"--justification"_s, u"to look"_s, u"-o"_s, u"json"_s});
     QVERIFY2(made.exitCode == 0, made.error.constData());
     const QString request = made.json()[u"id"].toString();
-    const SbctlRun approved = m_bench->run(u"approver"_s, {u"request"_s, u"approve"_s, request});
+    const SbctlRun approved = m_fixture->run(u"approver"_s, {u"request"_s, u"approve"_s, request});
     QVERIFY2(approved.exitCode == 0, approved.error.constData());
     QVERIFY(hasLine({u"job"_s, u"list"_s}, {u"list-one"_s, request.first(8)}));
 }
@@ -365,15 +365,15 @@ void TestSbctlTables::theWindowSetsTheWidth()
     };
     QCOMPARE(widest(linesAtTerminal(command, u"admin"_s, 100)), 100);
     QCOMPARE(widest(linesAtTerminal(command, u"admin"_s, 0)), 80);
-    m_bench->variables[u"COLUMNS"_s] = u"61"_s;
+    m_fixture->variables[u"COLUMNS"_s] = u"61"_s;
     QCOMPARE(widest(linesAtTerminal(command, u"admin"_s, 100)), 61);
-    m_bench->variables.clear();
+    m_fixture->variables.clear();
 }
 
 void TestSbctlTables::aReaderMayStopEarly_data()
 {
     // The list of them is larger than the buffer of a pipe.
-    QString owner = m_bench->programs.databaseUrl();
+    QString owner = m_fixture->programs.databaseUrl();
     test::runSql(owner.replace(u"sb_app"_s, u"sb_owner"_s),
                  "INSERT INTO projects (name) "
                  "SELECT 'project ' || n FROM generate_series(1, 3000) n");
@@ -400,7 +400,7 @@ void TestSbctlTables::aReaderMayStopEarly()
     QFETCH(int, exitCode);
     const bool isLong = command.value(0) == "project"_L1 || command.value(0) == "export"_L1;
     QProcess shell;
-    shell.setProcessEnvironment(m_bench->environmentOf(person));
+    shell.setProcessEnvironment(m_fixture->environmentOf(person));
     shell.start(u"bash"_s, QStringList{u"-c"_s,
                                        u"\"$0\" \"$@\" | %1; exit ${PIPESTATUS[0]}"_s.arg(
                                            isLong ? u"head -n 1"_s : u"true"_s),

@@ -23,12 +23,12 @@ class TestSbctlTerminal : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<SbctlBench> m_bench;
+    std::unique_ptr<SbctlFixture> m_fixture;
 
     std::unique_ptr<Terminal> open(const QString &person, const QStringList &words) const
     {
         return std::make_unique<Terminal>(programPath(u"sbctl"_s), words,
-                                          m_bench->environmentOf(person));
+                                          m_fixture->environmentOf(person));
     }
 
     std::unique_ptr<Terminal> openPatch(const QStringList &more = {}) const
@@ -45,12 +45,12 @@ private:
 
     SbctlRun patch(const QStringList &values, const QByteArray &input = {}) const
     {
-        return m_bench->run(u"developer"_s, patchOf(values), input);
+        return m_fixture->run(u"developer"_s, patchOf(values), input);
     }
 
     [[nodiscard]] QJsonArray requests() const
     {
-        return m_bench->run(u"developer"_s, {u"request"_s, u"list"_s, u"-o"_s, u"json"_s})
+        return m_fixture->run(u"developer"_s, {u"request"_s, u"list"_s, u"-o"_s, u"json"_s})
             .json()
             .toArray();
     }
@@ -71,37 +71,37 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<SbctlBench>();
-        m_bench->login(u"approver"_s);
-        m_bench->login(u"admin"_s);
-        m_bench->programs.startAgent();
+        m_fixture = std::make_unique<SbctlFixture>();
+        m_fixture->login(u"approver"_s);
+        m_fixture->login(u"admin"_s);
+        m_fixture->programs.startAgent();
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void aLoginIsTyped()
     {
-        const QByteArray password = m_bench->passwordOf(u"developer"_s).toUtf8();
+        const QByteArray password = m_fixture->passwordOf(u"developer"_s).toUtf8();
         const auto terminal = open(u"developer"_s, {u"login"_s, u"developer@secret-broker.dev"_s});
         QVERIFY2(terminal->has("Password of developer@secret-broker.dev: "), terminal->shown());
         terminal->type(password + '\n');
         QVERIFY2(terminal->exitCode() == 0, terminal->shown());
         QVERIFY(!QByteArray(terminal->shown()).contains(password));
         QVERIFY(terminal->hasEcho());
-        QCOMPARE(m_bench->run(u"developer"_s, {u"whoami"_s}).exitCode, 0);
+        QCOMPARE(m_fixture->run(u"developer"_s, {u"whoami"_s}).exitCode, 0);
     }
 
     /// Accepts a file saved on Windows.
     void aPasswordMayBeSavedAnywhere()
     {
-        const QString password = m_bench->passwordOf(u"developer"_s);
+        const QString password = m_fixture->passwordOf(u"developer"_s);
         const QStringList login{u"login"_s, u"developer@secret-broker.dev"_s,
                                 u"--password-stdin"_s};
         QStringEncoder utf16(QStringEncoder::Utf16LE, QStringEncoder::Flag::WriteBom);
         for (const QByteArray &saved :
              {"\xef\xbb\xbf" + password.toUtf8() + "\r\n", QByteArray(utf16(password + u"\r\n"_s))})
-            QCOMPARE(m_bench->run(u"developer"_s, login, saved).exitCode, 0);
-        const SbctlRun strange = m_bench->run(u"developer"_s, login, "z\xfcrich\n");
+            QCOMPARE(m_fixture->run(u"developer"_s, login, saved).exitCode, 0);
+        const SbctlRun strange = m_fixture->run(u"developer"_s, login, "z\xfcrich\n");
         QCOMPARE(strange.exitCode, 2);
         QVERIFY2(strange.error.contains("Standard input: line 1, column 2: The text is not UTF-8"),
                  strange.error.constData());
@@ -117,9 +117,9 @@ private Q_SLOTS:
         QVERIFY2(terminal->exitCode() == 0, terminal->shown());
         QVERIFY(!terminal->has("typed \xc3\xa4", 0));
         const QString id = requests().at(0)[u"id"].toString();
-        QCOMPARE(m_bench->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
-        QCOMPARE(m_bench->run(u"developer"_s, {u"request"_s, u"watch"_s, id}).exitCode, 0);
-        QFile file(m_bench->programs.filePath(secretRef));
+        QCOMPARE(m_fixture->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
+        QCOMPARE(m_fixture->run(u"developer"_s, {u"request"_s, u"watch"_s, id}).exitCode, 0);
+        QFile file(m_fixture->programs.filePath(secretRef));
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(file.readAll(), "{\"K\":\"a typed \xc3\xa4 value\"}"_ba);
     }
@@ -210,10 +210,10 @@ private Q_SLOTS:
         const QString key = u"\ufeffK"_s;
         const SbctlRun made = patch({u"--value-stdin"_s, key, u"-o"_s, u"json"_s}, "kept");
         const QString id = made.json()[u"id"].toString();
-        QCOMPARE(m_bench->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
-        const SbctlRun watched = m_bench->run(u"developer"_s, {u"request"_s, u"watch"_s, id});
+        QCOMPARE(m_fixture->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
+        const SbctlRun watched = m_fixture->run(u"developer"_s, {u"request"_s, u"watch"_s, id});
         QVERIFY2(watched.exitCode == 0, watched.error.constData());
-        QFile file(m_bench->programs.filePath(secretRef));
+        QFile file(m_fixture->programs.filePath(secretRef));
         QVERIFY(file.open(QIODevice::ReadOnly));
         QVERIFY(file.readAll().contains('"' + key.toUtf8() + "\":\"kept\""));
     }
@@ -231,20 +231,20 @@ private Q_SLOTS:
     /// Each value can be revealed only once, so a forgotten argument must not do it.
     void revealWithoutARequestAsksFirst()
     {
-        const SbctlRun unasked = m_bench->run(u"developer"_s, {u"reveal"_s});
+        const SbctlRun unasked = m_fixture->run(u"developer"_s, {u"reveal"_s});
         QCOMPARE(unasked.exitCode, 2);
         QVERIFY2(unasked.error.contains("Name the request"), unasked.error.constData());
-        QFile file(m_bench->programs.filePath(u"asked-first"_s));
+        QFile file(m_fixture->programs.filePath(u"asked-first"_s));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(R"({"A":"canary"})");
         file.close();
-        const SbctlRun made =
-            m_bench->run(u"developer"_s, {u"request"_s, u"read"_s, u"file"_s, u"asked-first"_s,
-                                          u"--justification"_s, u"to look"_s, u"-o"_s, u"json"_s});
+        const SbctlRun made = m_fixture->run(
+            u"developer"_s, {u"request"_s, u"read"_s, u"file"_s, u"asked-first"_s,
+                             u"--justification"_s, u"to look"_s, u"-o"_s, u"json"_s});
         QVERIFY2(made.exitCode == 0, made.error.constData());
         const QString id = made.json()[u"id"].toString();
-        QCOMPARE(m_bench->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
-        QCOMPARE(m_bench->run(u"developer"_s, {u"request"_s, u"watch"_s, id}).exitCode, 0);
+        QCOMPARE(m_fixture->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
+        QCOMPARE(m_fixture->run(u"developer"_s, {u"request"_s, u"watch"_s, id}).exitCode, 0);
         const auto refused = open(u"developer"_s, {u"reveal"_s});
         answer(*refused, {{"Reveal the values now?", "\n"}});
         QCOMPARE(refused->exitCode(), 1);
@@ -257,7 +257,7 @@ private Q_SLOTS:
 
     void aRequestTellsItsNoteAndHowLongItsValuesWait()
     {
-        QFile file(m_bench->programs.filePath(u"noted"_s));
+        QFile file(m_fixture->programs.filePath(u"noted"_s));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(R"({"PORT":5432})");
         file.close();
@@ -266,9 +266,10 @@ private Q_SLOTS:
             const QStringList words{
                 u"request"_s,         kind,         u"file"_s, u"noted"_s, key, u"PORT"_s,
                 u"--justification"_s, u"to look"_s, u"-o"_s,   u"json"_s};
-            const QString id = m_bench->run(u"developer"_s, words, input).json()[u"id"].toString();
-            m_bench->run(u"approver"_s, {u"request"_s, u"approve"_s, id});
-            m_bench->run(u"developer"_s, {u"request"_s, u"watch"_s, id});
+            const QString id =
+                m_fixture->run(u"developer"_s, words, input).json()[u"id"].toString();
+            m_fixture->run(u"approver"_s, {u"request"_s, u"approve"_s, id});
+            m_fixture->run(u"developer"_s, {u"request"_s, u"watch"_s, id});
             return id;
         };
         const auto shows = [&](const QString &command, const QString &id, const QByteArray &text) {
@@ -279,10 +280,10 @@ private Q_SLOTS:
         shows(u"show"_s, read, "reveal until");
         shows(u"watch"_s, read, "You can reveal the values until");
         shows(u"timeline"_s, read, "REVEAL UNTIL");
-        QCOMPARE(m_bench->run(u"developer"_s, {u"reveal"_s, read}).out, "PORT=5432\n"_ba);
+        QCOMPARE(m_fixture->run(u"developer"_s, {u"reveal"_s, read}).out, "PORT=5432\n"_ba);
         const QString patch = executed(u"patch"_s, "a word\n");
         const QByteArray note =
-            m_bench->run(u"developer"_s, {u"request"_s, u"show"_s, patch, u"-o"_s, u"json"_s})
+            m_fixture->run(u"developer"_s, {u"request"_s, u"show"_s, patch, u"-o"_s, u"json"_s})
                 .json()[u"note"]
                 .toString()
                 .toUtf8();
@@ -294,12 +295,12 @@ private Q_SLOTS:
     void knownSecretsAreOffered()
     {
         for (const QString &name : {u"ask-orders"_s, u"ask-payments"_s, u"ask-users"_s}) {
-            QFile file(m_bench->programs.filePath(name));
+            QFile file(m_fixture->programs.filePath(name));
             QVERIFY(file.open(QIODevice::WriteOnly));
             file.write(R"({"PASSWORD":"old"})");
         }
         const auto admin = [&](const QStringList &words) {
-            const SbctlRun done = m_bench->run(u"admin"_s, words);
+            const SbctlRun done = m_fixture->run(u"admin"_s, words);
             if (done.exitCode != 0)
                 qFatal("%s", done.error.constData());
             return QString::fromLatin1(done.out).trimmed();

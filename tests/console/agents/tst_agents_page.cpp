@@ -16,7 +16,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 class TestAgentsPage : public QObject
 {
@@ -26,34 +26,35 @@ private Q_SLOTS:
 
     void aNewAgentGetsATokenThatWorksOnce()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        test::clickOn(bench.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
-        QPointer<console::MintAgentDialog> dialog = bench.dialog<console::MintAgentDialog>();
-        ConsoleBench::child<QLineEdit>(dialog, u"name"_s)->setText(u"warehouse"_s);
-        ConsoleBench::child<QCheckBox>(dialog, u"file"_s)->setChecked(true);
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        test::clickOn(fixture.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
+        QPointer<console::CreateAgentDialog> dialog = fixture.dialog<console::CreateAgentDialog>();
+        ConsoleFixture::child<QLineEdit>(dialog, u"name"_s)->setText(u"warehouse"_s);
+        ConsoleFixture::child<QCheckBox>(dialog, u"file"_s)->setChecked(true);
         test::typeInto(dialog, u"store-file"_s, u"/srv/secrets"_s);
-        ConsoleBench::child<console::DurationField>(dialog, u"valid_seconds"_s)
+        ConsoleFixture::child<console::DurationField>(dialog, u"valid_seconds"_s)
             ->setValue(std::chrono::hours(2));
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(dialog, u"send"_s));
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"send"_s));
         const core::SecretBytes &shown = dialog->secret().lines().value();
-        QVERIFY(ConsoleBench::waitFor([&] { return !shown.isEmpty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !shown.isEmpty(); }));
         QCOMPARE(dialog->windowTitle(), u"Agent created"_s);
-        QVERIFY(!ConsoleBench::child<QPushButton>(dialog, u"saveIdentity"_s)->isVisible());
-        QCOMPARE(bench.broker.count("agents WHERE scope_providers = '{file}' AND enrollment_until "
-                                    "BETWEEN now() + interval '1 h' AND now() + interval '2 h'"),
-                 1);
+        QVERIFY(!ConsoleFixture::child<QPushButton>(dialog, u"saveIdentity"_s)->isVisible());
+        QCOMPARE(
+            fixture.broker.count("agents WHERE scope_providers = '{file}' AND enrollment_until "
+                                 "BETWEEN now() + interval '1 h' AND now() + interval '2 h'"),
+            1);
         // The copied configuration is complete. The displayed one does not show the token.
         const QString token = core::toText(shown);
-        const auto *snippet = ConsoleBench::child<QPlainTextEdit>(dialog, u"snippet"_s);
+        const auto *snippet = ConsoleFixture::child<QPlainTextEdit>(dialog, u"snippet"_s);
         QVERIFY(!snippet->toPlainText().contains(token));
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(dialog, u"copyConfiguration"_s));
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"copyConfiguration"_s));
         const QStringList copied = QGuiApplication::clipboard()->text().split(u'\n');
         QVERIFY(copied.contains(u"SB_ENROLLMENT_TOKEN="_s + token));
         QVERIFY(copied.contains(u"SB_INSECURE_TRANSPORT=true"_s));
         // Without a name for its stores, the agent could not discover secrets.
         QVERIFY(copied.contains(u"SB_CLUSTER_NAME=warehouse"_s));
-        QCOMPARE(bench.broker.count("agents WHERE scope_clusters = '{warehouse}'"), 1);
+        QCOMPARE(fixture.broker.count("agents WHERE scope_clusters = '{warehouse}'"), 1);
         QVERIFY(copied.contains(u"SB_FILE_ROOT=/srv/secrets"_s));
         QVERIFY(!copied.join(u'\n').contains(u"SB_VAULT_ADDR"_s));
 
@@ -62,30 +63,32 @@ private Q_SLOTS:
             {u"token"_s, token},
             {u"secret_sha256"_s, QString::fromLatin1(crypto::sha256(secret).toHex())}};
         const test::Reply enrolled =
-            bench.broker.post(u"/api/v1/agents/enroll"_s, {}, QJsonDocument(body).toJson());
+            fixture.broker.post(u"/api/v1/agents/enroll"_s, {}, QJsonDocument(body).toJson());
         QCOMPARE(enrolled.status, 200);
         const QString id = enrolled.object().value("id"_L1).toString();
-        QCOMPARE(bench.broker.asAgent({id, secret}, "POST", u"/heartbeat"_s, "{}").status / 100, 2);
+        QCOMPARE(fixture.broker.asAgent({id, secret}, "POST", u"/heartbeat"_s, "{}").status / 100,
+                 2);
     }
 
     void anAgentRunsWithTheConfigurationAsItIsCopied()
     {
-        ConsoleBench bench;
+        ConsoleFixture fixture;
         const QTemporaryDir machine;
         const QString root = machine.filePath(u"our \"$ecrets\" <token>"_s);
         QVERIFY(QDir().mkdir(root, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"agents"_s);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"agents"_s);
         test::clickOn(page, u"newAgent"_s);
-        auto *dialog = bench.dialog<console::MintAgentDialog>();
+        auto *dialog = fixture.dialog<console::CreateAgentDialog>();
         test::typeInto(dialog, u"name"_s, u"Files of the shop"_s);
-        QVERIFY(!ConsoleBench::child<QLineEdit>(dialog, u"store-file"_s)->isVisible());
-        ConsoleBench::child<QCheckBox>(dialog, u"file"_s)->setChecked(true);
+        QVERIFY(!ConsoleFixture::child<QLineEdit>(dialog, u"store-file"_s)->isVisible());
+        ConsoleFixture::child<QCheckBox>(dialog, u"file"_s)->setChecked(true);
         test::typeInto(dialog, u"store-file"_s, root);
         test::clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
         QVERIFY(
-            ConsoleBench::waitFor([&] { return page->panel().view().currentSourceRow() == 0; }));
+            ConsoleFixture::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return page->panel().view().currentSourceRow() == 0; }));
         // It outlasts the time for values.
         console::SecretClipboard::ofProgram().setKeepFor(std::chrono::milliseconds(1));
         test::clickOn(dialog, u"copyConfiguration"_s);
@@ -99,8 +102,8 @@ private Q_SLOTS:
         agent.setProcessChannelMode(QProcess::MergedChannels);
         agent.start(u"env"_s, {u"-i"_s, u"/bin/sh"_s, u"-ac"_s, copied + u"exec \"$0\""_s,
                                qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-agent"_s});
-        const bool isServing = ConsoleBench::waitFor([&] {
-            return bench.broker.get(u"/api/v1/agents"_s, u"admin"_s)
+        const bool isServing = ConsoleFixture::waitFor([&] {
+            return fixture.broker.get(u"/api/v1/agents"_s, u"admin"_s)
                 .body.contains(R"("cluster_name":"files-of-the-shop")");
         });
         agent.kill();
@@ -110,43 +113,45 @@ private Q_SLOTS:
 
     void aMintedAgentCanLogIn()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"agents"_s);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(page, u"newAgent"_s));
-        QPointer<console::MintAgentDialog> dialog = bench.dialog<console::MintAgentDialog>();
-        auto *send = ConsoleBench::child<QPushButton>(dialog, u"send"_s);
-        ConsoleBench::click(send);
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"agents"_s);
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(page, u"newAgent"_s));
+        QPointer<console::CreateAgentDialog> dialog = fixture.dialog<console::CreateAgentDialog>();
+        auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
+        ConsoleFixture::click(send);
         QVERIFY(!dialog->problem().isEmpty());
-        ConsoleBench::child<QLineEdit>(dialog, u"name"_s)->setText(u"warehouse"_s);
-        auto *advanced = ConsoleBench::child<QToolButton>(dialog, u"advanced"_s);
-        QVERIFY(!ConsoleBench::child<QWidget>(dialog, u"valid_seconds"_s)->isVisible());
+        ConsoleFixture::child<QLineEdit>(dialog, u"name"_s)->setText(u"warehouse"_s);
+        auto *advanced = ConsoleFixture::child<QToolButton>(dialog, u"advanced"_s);
+        QVERIFY(!ConsoleFixture::child<QWidget>(dialog, u"valid_seconds"_s)->isVisible());
         advanced->click();
-        QVERIFY(ConsoleBench::child<QWidget>(dialog, u"valid_seconds"_s)->isVisible());
-        ConsoleBench::child<QComboBox>(dialog, u"login"_s)->setCurrentIndex(1);
+        QVERIFY(ConsoleFixture::child<QWidget>(dialog, u"valid_seconds"_s)->isVisible());
+        ConsoleFixture::child<QComboBox>(dialog, u"login"_s)->setCurrentIndex(1);
         advanced->click();
         advanced->click();
-        QVERIFY(
-            !ConsoleBench::child<console::DurationField>(dialog, u"valid_seconds"_s)->isVisible());
+        QVERIFY(!ConsoleFixture::child<console::DurationField>(dialog, u"valid_seconds"_s)
+                     ->isVisible());
         for (const QString &provider : {u"file"_s, u"vault"_s})
-            ConsoleBench::child<QCheckBox>(dialog, provider)->setChecked(true);
+            ConsoleFixture::child<QCheckBox>(dialog, provider)->setChecked(true);
         test::typeInto(dialog, u"store-file"_s, u"/srv/secrets"_s);
         // The agent would not start with it.
         test::typeInto(dialog, u"store-vault"_s, u"vault.example.org"_s);
-        ConsoleBench::click(send);
-        QVERIFY(ConsoleBench::child<QLabel>(dialog, u"fault-store-vault"_s)->isVisible());
+        ConsoleFixture::click(send);
+        QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-store-vault"_s)->isVisible());
         test::typeInto(dialog, u"store-vault"_s, u"https://vault.example.org"_s);
-        ConsoleBench::click(send);
-        QVERIFY(ConsoleBench::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
+        ConsoleFixture::click(send);
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
         const QByteArray secret = QByteArray(dialog->secret().lines().value().view().data(), 43);
-        const QString id = bench.broker.value("SELECT id FROM agents WHERE name = 'warehouse'");
-        QCOMPARE(bench.broker.asAgent({id, secret}, "POST", u"/heartbeat"_s, "{}").status / 100, 2);
-        QCOMPARE(bench.broker.value("SELECT scope->>'providers' FROM agents"),
+        const QString id = fixture.broker.value("SELECT id FROM agents WHERE name = 'warehouse'");
+        QCOMPARE(fixture.broker.asAgent({id, secret}, "POST", u"/heartbeat"_s, "{}").status / 100,
+                 2);
+        QCOMPARE(fixture.broker.value("SELECT scope->>'providers' FROM agents"),
                  u"[\"vault\", \"file\"]"_s);
         const QString snippet =
-            ConsoleBench::child<QPlainTextEdit>(dialog, u"snippet"_s)->toPlainText();
+            ConsoleFixture::child<QPlainTextEdit>(dialog, u"snippet"_s)->toPlainText();
         QVERIFY(
-            snippet.contains(u"SB_CP_ENDPOINT="_s + bench.session().profile().server.toString()));
+            snippet.contains(u"SB_CP_ENDPOINT="_s + fixture.session().profile().server.toString()));
         // Without a login at Vault, the agent would not start.
         QVERIFY(
             snippet.endsWith(u"SB_VAULT_ADDR=https://vault.example.org\nSB_FILE_ROOT=/srv/secrets\n"
@@ -158,70 +163,70 @@ private Q_SLOTS:
         QVERIFY(dialog && dialog->isVisible());
         // Whoever saves it in a file has stored it.
         const QTemporaryDir folder;
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(dialog, u"save"_s));
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"save"_s));
         auto *asking = dialog->findChild<QFileDialog *>();
         QVERIFY(asking);
         Q_EMIT asking->fileSelected(folder.filePath(u"secret"_s));
         asking->reject();
-        QVERIFY(ConsoleBench::child<QCheckBox>(dialog, u"stored"_s)->isChecked());
+        QVERIFY(ConsoleFixture::child<QCheckBox>(dialog, u"stored"_s)->isChecked());
         dialog->close();
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog.isNull(); }));
-        QVERIFY(ConsoleBench::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog.isNull(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
     }
 
     void aNameThatIsTakenIsSaid()
     {
-        ConsoleBench bench;
-        bench.broker.mintAgent();
-        const QString taken = bench.broker.value("SELECT name FROM agents");
-        bench.signIn(u"admin"_s);
-        test::clickOn(bench.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
-        auto *dialog = bench.dialog<console::MintAgentDialog>();
-        ConsoleBench::child<QLineEdit>(dialog, u"name"_s)->setText(taken);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(dialog, u"send"_s));
-        QVERIFY(ConsoleBench::waitFor([&] { return !dialog->problem().isEmpty(); }));
-        QCOMPARE(bench.broker.count("agents"), 1);
+        ConsoleFixture fixture;
+        fixture.broker.mintAgent();
+        const QString taken = fixture.broker.value("SELECT name FROM agents");
+        fixture.signIn(u"admin"_s);
+        test::clickOn(fixture.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
+        auto *dialog = fixture.dialog<console::CreateAgentDialog>();
+        ConsoleFixture::child<QLineEdit>(dialog, u"name"_s)->setText(taken);
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"send"_s));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->problem().isEmpty(); }));
+        QCOMPARE(fixture.broker.count("agents"), 1);
     }
 
     void revokeWantsTheName()
     {
-        ConsoleBench bench;
-        bench.broker.mintAgent();
-        const QString name = bench.broker.value("SELECT name FROM agents");
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"agents"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
+        ConsoleFixture fixture;
+        fixture.broker.mintAgent();
+        const QString name = fixture.broker.value("SELECT name FROM agents");
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"agents"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
         page->panel().view().selectSourceRow(0);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(page, u"revoke"_s));
-        auto *dialog = bench.dialog<console::RevokeAgentDialog>();
-        auto *send = ConsoleBench::child<QPushButton>(dialog, u"send"_s);
-        auto *typed = ConsoleBench::child<QLineEdit>(dialog, u"name"_s);
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(page, u"revoke"_s));
+        auto *dialog = fixture.dialog<console::RevokeAgentDialog>();
+        auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
+        auto *typed = ConsoleFixture::child<QLineEdit>(dialog, u"name"_s);
         QVERIFY(!send->isEnabled());
         typed->setText(name.left(3));
         QVERIFY(!send->isEnabled());
         typed->setText(name);
         QTest::keyClick(typed, Qt::Key_Return);
         QTest::qWait(200);
-        QCOMPARE(bench.broker.value("SELECT status FROM agents"), u"active"_s);
-        ConsoleBench::click(send);
-        QVERIFY(ConsoleBench::waitFor(
-            [&] { return bench.broker.value("SELECT status FROM agents") == u"revoked"_s; }));
-        QVERIFY(ConsoleBench::waitFor(
-            [&] { return !ConsoleBench::child<QPushButton>(page, u"revoke"_s)->isVisible(); }));
+        QCOMPARE(fixture.broker.value("SELECT status FROM agents"), u"active"_s);
+        ConsoleFixture::click(send);
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return fixture.broker.value("SELECT status FROM agents") == u"revoked"_s; }));
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return !ConsoleFixture::child<QPushButton>(page, u"revoke"_s)->isVisible(); }));
     }
 
     void storesInTroubleAreShown()
     {
-        ConsoleBench bench;
-        const auto agent = bench.broker.mintAgent();
+        ConsoleFixture fixture;
+        const auto agent = fixture.broker.mintAgent();
         const test::Reply told =
-            bench.broker.asAgent(agent, "POST", u"/heartbeat"_s,
-                                 R"({"stores":[{"provider_type":"vault","cluster_name":"eu-1"},
+            fixture.broker.asAgent(agent, "POST", u"/heartbeat"_s,
+                                   R"({"stores":[{"provider_type":"vault","cluster_name":"eu-1"},
                 {"provider_type":"vault","cluster_name":"us-1","trouble":"Vault is sealed."}]})");
         QCOMPARE(told.status / 100, 2);
-        bench.signIn(u"developer"_s);
-        auto *page = bench.page<console::ObjectPage>(u"agents"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"agents"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
         page->panel().view().selectSourceRow(0);
         QStringList facts;
         for (const auto *fact : page->findChildren<console::TextBlock *>())
@@ -233,14 +238,14 @@ private Q_SLOTS:
 
     void whoMayOnlyLookIsOfferedNothingElse()
     {
-        ConsoleBench bench;
-        bench.broker.mintAgent();
-        bench.signIn(u"developer"_s);
-        auto *page = bench.page<console::ObjectPage>(u"agents"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
+        ConsoleFixture fixture;
+        fixture.broker.mintAgent();
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"agents"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
         page->panel().view().selectSourceRow(0);
         QVERIFY(!page->findChild<QPushButton *>(u"newAgent"_s));
-        QVERIFY(!ConsoleBench::child<QPushButton>(page, u"revoke"_s)->isVisible());
+        QVERIFY(!ConsoleFixture::child<QPushButton>(page, u"revoke"_s)->isVisible());
     }
 };
 

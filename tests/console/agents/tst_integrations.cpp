@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using test::chooseRow;
 using test::clickOn;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 using test::typeInto;
 using test::waitUntilClosed;
 
@@ -36,7 +36,7 @@ bool isInMenu(console::MainWindow &window, const QString &title)
 }
 
 /// Returns the id of a patch by `developer` that was approved and executed.
-QString executedPatch(test::BrokerBench &broker)
+QString executedPatch(test::BrokerFixture &broker)
 {
     const auto agent = broker.mintAgent();
     const QString id = broker.submitPatch();
@@ -66,14 +66,14 @@ private Q_SLOTS:
 
     void withoutGitopsThereIsNoPage()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        const console::Page *page = bench.window().page(u"integrations"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        const console::Page *page = fixture.window().page(u"integrations"_s);
         QVERIFY(page);
         // The page has received the reply and sends no further calls.
-        QVERIFY(ConsoleBench::waitFor([&] { return !page->refreshesInBackground(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !page->refreshesInBackground(); }));
         QVERIFY(!page->isOffered());
-        QVERIFY(!isInMenu(bench.window(), u"Integrations"_s));
+        QVERIFY(!isInMenu(fixture.window(), u"Integrations"_s));
     }
 
     void anApplicationIsFoundMappedAndForgotten()
@@ -81,20 +81,21 @@ private Q_SLOTS:
         test::ArgocdServer argocd;
         argocd.set(u"shop"_s, {});
         argocd.set(u"search"_s, {.health = u"Degraded"_s});
-        ConsoleBench bench(test::withGitops);
-        bench.signIn(u"admin"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return isInMenu(bench.window(), u"Integrations"_s); }));
-        auto *page = bench.page<console::ObjectPage>(u"integrations"_s);
+        ConsoleFixture fixture(test::withGitops);
+        fixture.signIn(u"admin"_s);
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return isInMenu(fixture.window(), u"Integrations"_s); }));
+        auto *page = fixture.page<console::ObjectPage>(u"integrations"_s);
         clickOn(page, u"newEndpoint"_s);
-        auto *endpoint = bench.dialog<console::FormDialog>(u"newEndpointDialog"_s);
+        auto *endpoint = fixture.dialog<console::FormDialog>(u"newEndpointDialog"_s);
         typeInto(endpoint, u"name"_s, u"production"_s);
         typeInto(endpoint, u"base_url"_s, u"http://localhost"_s);
         typeInto(endpoint, u"token"_s, QString::fromLatin1(test::ArgocdServer::token) + u'\n');
-        ConsoleBench::child<QPlainTextEdit>(endpoint, u"tls_ca_pem"_s)
+        ConsoleFixture::child<QPlainTextEdit>(endpoint, u"tls_ca_pem"_s)
             ->setPlainText(QString::fromLatin1(argocd.caPem()));
         clickOn(endpoint, u"send"_s);
-        auto *fault = ConsoleBench::child<QLabel>(endpoint, u"fault-base_url"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return fault->isVisible(); }));
+        auto *fault = ConsoleFixture::child<QLabel>(endpoint, u"fault-base_url"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return fault->isVisible(); }));
         typeInto(endpoint, u"base_url"_s, argocd.url());
         clickOn(endpoint, u"send"_s);
         waitUntilClosed(endpoint);
@@ -102,15 +103,17 @@ private Q_SLOTS:
         chooseRow(page, u"production"_s);
         // The new server is checked by itself.
         const console::TableModel &servers = page->panel().filter().table();
-        QVERIFY(ConsoleBench::waitFor([&] { return servers.searchText(0).contains(u"online"_s); }));
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return servers.searchText(0).contains(u"online"_s); }));
         auto *tabs = page->findChild<QTabWidget *>();
         tabs->setCurrentWidget(&test::listIn(page, u"applications"_s));
         const console::TableModel &found = test::listIn(page, u"applications"_s).filter().table();
-        QVERIFY(ConsoleBench::waitFor([&] { return found.rowCount() == 2; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return found.rowCount() == 2; }));
         test::listIn(page, u"applications"_s).view().selectSourceRow(found.rowOf(u"argocd/shop"_s));
         clickOn(page, u"mapApplication"_s);
-        auto *mapping = bench.dialog<console::EditDialogBase>(u"newMappingDialog"_s);
-        QCOMPARE(ConsoleBench::child<QLineEdit>(mapping, u"application_name"_s)->text(), u"shop"_s);
+        auto *mapping = fixture.dialog<console::EditDialogBase>(u"newMappingDialog"_s);
+        QCOMPARE(ConsoleFixture::child<QLineEdit>(mapping, u"application_name"_s)->text(),
+                 u"shop"_s);
         clickOn(mapping, u"send"_s);
         QVERIFY(!mapping->problem().isEmpty());
         test::boundIn(mapping, u"secret_ref_prefix"_s)->setEditText(u"app/"_s);
@@ -118,93 +121,93 @@ private Q_SLOTS:
         waitUntilClosed(mapping);
         tabs->setCurrentWidget(&test::listIn(page, u"mappings"_s));
         const console::TableModel &mapped = test::listIn(page, u"mappings"_s).filter().table();
-        QVERIFY(ConsoleBench::waitFor([&] { return mapped.rowCount() == 1; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return mapped.rowCount() == 1; }));
         QVERIFY(mapped.searchText(0).contains(u"app/"_s));
         QVERIFY(found.searchText(found.rowOf(u"argocd/shop"_s)).contains(u"app/"_s));
         QVERIFY(!found.searchText(found.rowOf(u"argocd/search"_s)).contains(u"app/"_s));
 
         test::listIn(page, u"mappings"_s).view().selectSourceRow(0);
         clickOn(page, u"deleteMapping"_s);
-        auto *confirm = bench.dialog<console::ConfirmDialog>();
+        auto *confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
-        QVERIFY(ConsoleBench::waitFor([&] { return mapped.rowCount() == 0; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return mapped.rowCount() == 0; }));
 
         clickOn(page, u"disableEndpoint"_s);
-        confirm = bench.dialog<console::ConfirmDialog>();
+        confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
-        QCOMPARE(bench.broker.count("argocd_endpoints WHERE NOT enabled"), 1);
+        QCOMPARE(fixture.broker.count("argocd_endpoints WHERE NOT enabled"), 1);
         chooseRow(page, u"disabled"_s);
         clickOn(page, u"deleteEndpoint"_s);
-        confirm = bench.dialog<console::ConfirmDialog>();
+        confirm = fixture.dialog<console::ConfirmDialog>();
         typeInto(confirm, u"name"_s, u"production"_s);
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
-        QVERIFY(ConsoleBench::waitFor([&] { return page->panel().shownState() == u"empty"_s; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"empty"_s; }));
     }
 
     void anArgocdThatIsAwayIsNotTheServer()
     {
         auto argocd = std::make_unique<test::ArgocdServer>();
-        ConsoleBench bench(test::withGitops);
-        bench.broker.addUser(u"ann"_s, {u"admin"_s});
-        test::seedIntegration(bench.broker, *argocd);
+        ConsoleFixture fixture(test::withGitops);
+        fixture.broker.addUser(u"ann"_s, {u"admin"_s});
+        test::seedIntegration(fixture.broker, *argocd);
         argocd.reset();
-        bench.signIn(u"ann"_s);
-        auto *page = bench.page<console::ObjectPage>(u"integrations"_s);
+        fixture.signIn(u"ann"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"integrations"_s);
         chooseRow(page, u"production"_s);
         page->findChild<QTabWidget *>()->setCurrentWidget(&test::listIn(page, u"applications"_s));
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return test::listIn(page, u"applications"_s).shownState() == u"failed"_s; }));
         // Waits until a probe of the server itself has succeeded.
         QTest::qWait(500);
-        QVERIFY(!bench.session().offlineSince());
+        QVERIFY(!fixture.session().offlineSince());
     }
 
     void theRequesterSeesHowFarTheirChangeIs()
     {
         test::ArgocdServer argocd;
         argocd.set(u"shop"_s, {});
-        ConsoleBench bench(test::withGitops);
-        bench.broker.addUser(u"ann"_s, {u"admin"_s});
-        test::seedIntegration(bench.broker, argocd);
-        const test::Reply mapped = bench.broker.post(
+        ConsoleFixture fixture(test::withGitops);
+        fixture.broker.addUser(u"ann"_s, {u"admin"_s});
+        test::seedIntegration(fixture.broker, argocd);
+        const test::Reply mapped = fixture.broker.post(
             u"/api/v1/gitops-app-mappings"_s, u"admin"_s,
             R"({"application_name":"shop","provider_type":"file","argocd_endpoint_id":")" +
-                bench.broker.value("SELECT id FROM argocd_endpoints").toLatin1() + R"("})");
+                fixture.broker.value("SELECT id FROM argocd_endpoints").toLatin1() + R"("})");
         QVERIFY2(mapped.status == 201, mapped.body.constData());
-        const QString id = executedPatch(bench.broker);
+        const QString id = executedPatch(fixture.broker);
 
-        bench.signIn(u"developer"_s);
-        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
         page->open(id);
         auto *tabs = page->detail().findChild<QTabWidget *>();
         const int tab = rolloutTabOf(page->detail());
-        QVERIFY(ConsoleBench::waitFor([&] { return tabs->isTabVisible(tab); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return tabs->isTabVisible(tab); }));
         const auto &table = page->detail()
                                 .findChild<console::RequestRollout *>()
                                 ->findChild<console::TableView *>()
                                 ->table()
                                 ->table();
-        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 1; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 1; }));
         QCOMPARE(table.index(0, 0).data().toString(), u"shop"_s);
         // A user without the permission can view the page but change nothing.
-        auto *integrations = bench.page<console::ObjectPage>(u"integrations"_s);
+        auto *integrations = fixture.page<console::ObjectPage>(u"integrations"_s);
         chooseRow(integrations, u"production"_s);
         QVERIFY(!integrations->findChild<QPushButton *>(u"deleteEndpoint"_s));
         QVERIFY(!integrations->findChild<QPushButton *>(u"newMapping"_s));
-        bench.session().signOut();
+        fixture.session().signOut();
 
         // The server rejects this call from other users, so the console does not send it.
-        bench.signIn(u"approver"_s);
-        page = bench.page<console::RequestsPage>(u"requests"_s);
+        fixture.signIn(u"approver"_s);
+        page = fixture.page<console::RequestsPage>(u"requests"_s);
         page->open(id);
-        QVERIFY(ConsoleBench::waitFor([&] { return !page->detail().outcome().isEmpty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !page->detail().outcome().isEmpty(); }));
         QTest::qWait(300);
         tabs = page->detail().findChild<QTabWidget *>();
         QVERIFY(!tabs->isTabVisible(rolloutTabOf(page->detail())));
-        QCOMPARE(bench.broker.count("audit_events WHERE status = 'denied'"), 0);
+        QCOMPARE(fixture.broker.count("audit_events WHERE status = 'denied'"), 0);
     }
 
     void itsEndIsToldInWords_data()

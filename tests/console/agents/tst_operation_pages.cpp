@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using test::chooseRow;
 using test::clickOn;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 using test::typeInto;
 using test::waitUntilClosed;
 
@@ -26,32 +26,32 @@ private Q_SLOTS:
 
     void theDashboardKeepsItsTables()
     {
-        ConsoleBench bench;
-        const auto asTables = [&bench] {
-            bench.signIn(u"approver"_s);
-            auto *page = bench.page<console::DashboardPage>(u"dashboard"_s);
-            return ConsoleBench::child<QCheckBox>(page, u"asTables"_s);
+        ConsoleFixture fixture;
+        const auto asTables = [&fixture] {
+            fixture.signIn(u"approver"_s);
+            auto *page = fixture.page<console::DashboardPage>(u"dashboard"_s);
+            return ConsoleFixture::child<QCheckBox>(page, u"asTables"_s);
         };
         asTables()->click();
-        bench.restartConsole();
+        fixture.restartConsole();
         QVERIFY(asTables()->isChecked());
     }
 
     void aProjectWithAnEnvironmentThatClaimsSecrets()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"projects"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"projects"_s);
         clickOn(page, u"newProject"_s);
-        QPointer<QDialog> dialog = bench.dialog<console::EditDialogBase>(u"newProjectDialog"_s);
+        QPointer<QDialog> dialog = fixture.dialog<console::EditDialogBase>(u"newProjectDialog"_s);
         typeInto(dialog, u"name"_s, u"shop"_s);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog);
         chooseRow(page, u"shop"_s);
         clickOn(page, u"newEnvironment"_s);
-        dialog = bench.dialog<console::EditDialogBase>(u"newEnvironmentDialog"_s);
+        dialog = fixture.dialog<console::EditDialogBase>(u"newEnvironmentDialog"_s);
         // The stage follows the name until the user chooses one.
-        const auto *stage = ConsoleBench::child<QComboBox>(dialog, u"type"_s);
+        const auto *stage = ConsoleFixture::child<QComboBox>(dialog, u"type"_s);
         for (const auto &[name, type] :
              {std::pair{u"non-prod"_s, u"dev"_s}, std::pair{u"eu-production"_s, u"prod"_s},
               std::pair{u"prod"_s, u"prod"_s}}) {
@@ -61,16 +61,16 @@ private Q_SLOTS:
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog);
         auto &environments = test::listIn(page, u"environments"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return environments.shownState() == u"table"_s; }));
-        QCOMPARE(bench.broker.value("SELECT type FROM environments WHERE name = 'prod'"),
+        QVERIFY(ConsoleFixture::waitFor([&] { return environments.shownState() == u"table"_s; }));
+        QCOMPARE(fixture.broker.value("SELECT type FROM environments WHERE name = 'prod'"),
                  u"prod"_s);
 
         environments.view().selectSourceRow(0);
         clickOn(page, u"editTargets"_s);
         QPointer<console::EditDialogBase> targets =
-            bench.dialog<console::EditDialogBase>(u"editTargetsDialog"_s);
-        QVERIFY(ConsoleBench::waitFor(
-            [&] { return ConsoleBench::child<QWidget>(targets, u"targets"_s)->isEnabled(); }));
+            fixture.dialog<console::EditDialogBase>(u"editTargetsDialog"_s);
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return ConsoleFixture::child<QWidget>(targets, u"targets"_s)->isEnabled(); }));
         QCOMPARE(targets->focusWidget()->objectName(), u"provider"_s);
         // An environment without secrets can be avoided, so the dialog warns.
         QVERIFY2(test::effectIn(targets).startsWith(u"“prod” has no secrets."_s),
@@ -78,8 +78,8 @@ private Q_SLOTS:
         QCOMPARE(targets->windowTitle(), u"Edit secret paths of “prod” in “shop”"_s);
         typeInto(targets, u"path"_s, u"shop//"_s);
         clickOn(targets, u"send"_s);
-        auto *fault = ConsoleBench::child<QLabel>(targets, u"fault-targets"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return fault->isVisible(); }));
+        auto *fault = ConsoleFixture::child<QLabel>(targets, u"fault-targets"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return fault->isVisible(); }));
         QVERIFY2(fault->text().startsWith(u"Line 1, Path: "_s), qPrintable(fault->text()));
         typeInto(targets, u"path"_s, u"shop/"_s);
         QVERIFY(!fault->isVisible());
@@ -90,72 +90,73 @@ private Q_SLOTS:
                  qPrintable(test::effectIn(targets)));
         clickOn(targets, u"send"_s);
         waitUntilClosed(targets.data());
-        const QString path = u"/api/v1/environments/"_s +
-                             bench.broker.value("SELECT id FROM environments WHERE name = 'prod'");
+        const QString path =
+            u"/api/v1/environments/"_s +
+            fixture.broker.value("SELECT id FROM environments WHERE name = 'prod'");
         const QJsonArray claimed =
-            bench.broker.get(path, u"admin"_s).object().value("targets"_L1).toArray();
+            fixture.broker.get(path, u"admin"_s).object().value("targets"_L1).toArray();
         QCOMPARE(claimed.size(), 2);
 
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             return environments.view().table()->table().index(0, 2).data().toString().contains(
                 u"eu-1"_s);
         }));
         clickOn(page, u"editStage"_s);
         QPointer<console::EditDialogBase> edit =
-            bench.dialog<console::EditDialogBase>(u"editStageDialog"_s);
-        auto *newStage = ConsoleBench::child<QComboBox>(edit, u"type"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return newStage->isEnabled(); }));
+            fixture.dialog<console::EditDialogBase>(u"editStageDialog"_s);
+        auto *newStage = ConsoleFixture::child<QComboBox>(edit, u"type"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return newStage->isEnabled(); }));
         newStage->setCurrentText(u"Staging"_s);
         QVERIFY2(test::effectIn(edit).contains(u"production no longer apply"_s),
                  qPrintable(test::effectIn(edit)));
         clickOn(edit, u"send"_s);
         waitUntilClosed(edit.data());
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             return environments.view().table()->table().index(0, 1).data() == u"Staging"_s;
         }));
 
         clickOn(page, u"deleteEnvironment"_s);
-        dialog = bench.dialog<console::ConfirmDialog>();
+        dialog = fixture.dialog<console::ConfirmDialog>();
         typeInto(dialog, u"name"_s, u"prod"_s);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog);
-        QCOMPARE(bench.broker.get(path, u"admin"_s).status, 404);
+        QCOMPARE(fixture.broker.get(path, u"admin"_s).status, 404);
 
         clickOn(page, u"archiveProject"_s);
-        dialog = bench.dialog<console::ConfirmDialog>();
+        dialog = fixture.dialog<console::ConfirmDialog>();
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog);
-        QCOMPARE(bench.broker.value("SELECT status FROM projects WHERE name = 'shop'"),
+        QCOMPARE(fixture.broker.value("SELECT status FROM projects WHERE name = 'shop'"),
                  u"archived"_s);
     }
 
     void theInventoryIsFilteredByTheServer()
     {
-        ConsoleBench bench;
-        const auto agent = bench.broker.mintAgent();
+        ConsoleFixture fixture;
+        const auto agent = fixture.broker.mintAgent();
         const QByteArray found =
             R"({"cluster_name":"eu-1","provider_type":"vault","items":[
                 {"secret_ref":"shop/database","labels":{"app":"shop"}},
                 {"secret_ref":"shop/search","labels":{"app":"search"}},
                 {"secret_ref":"mail/relay","labels":{"app":"mail"}}]})";
-        const auto reported = bench.broker.asAgent(agent, "POST", u"/secrets/bulk"_s, found);
+        const auto reported = fixture.broker.asAgent(agent, "POST", u"/secrets/bulk"_s, found);
         QVERIFY2(reported.status / 100 == 2, reported.body.constData());
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"secrets"_s);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
         const auto &table = page->panel().view().table()->table();
-        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 3; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 3; }));
         typeInto(page, u"quickFilter"_s, u"vault SHOP"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 2; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 2; }));
         typeInto(page, u"labels"_s, u"app:search"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 1; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 1; }));
         QCOMPARE(table.index(0, 0).data().toString(), u"shop/search"_s);
         typeInto(page, u"quickFilter"_s, u"nowhere"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return page->panel().shownState() == u"empty"_s; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"empty"_s; }));
         // A word that is no label does not filter, and says so.
-        const auto *problem = ConsoleBench::child<QLabel>(page, u"labelProblem"_s);
+        const auto *problem = ConsoleFixture::child<QLabel>(page, u"labelProblem"_s);
         QVERIFY(!problem->isVisible());
         typeInto(page, u"labels"_s, u"search"_s);
-        QTest::keyClick(ConsoleBench::child<QLineEdit>(page, u"labels"_s), Qt::Key_Return);
+        QTest::keyClick(ConsoleFixture::child<QLineEdit>(page, u"labels"_s), Qt::Key_Return);
         QVERIFY(problem->isVisible());
         typeInto(page, u"labels"_s, u"app:search"_s);
         QVERIFY(!problem->isVisible());
@@ -163,9 +164,9 @@ private Q_SLOTS:
 
     void accessIsRequestedFromTheListOfSecrets()
     {
-        ConsoleBench bench;
-        const auto agent = bench.broker.mintAgent();
-        QCOMPARE(bench.broker
+        ConsoleFixture fixture;
+        const auto agent = fixture.broker.mintAgent();
+        QCOMPARE(fixture.broker
                          .asAgent(agent, "POST", u"/secrets/bulk"_s,
                                   R"({"cluster_name":"eu-1","provider_type":"file",
                                       "items":[{"secret_ref":"shop/database"}]})")
@@ -173,7 +174,7 @@ private Q_SLOTS:
                      100,
                  2);
         const auto make = [&](const QString &path, const QByteArray &body) {
-            return bench.broker.post(u"/api/v1/"_s + path, u"admin"_s, body)
+            return fixture.broker.post(u"/api/v1/"_s + path, u"admin"_s, body)
                 .object()["id"_L1]
                 .toString();
         };
@@ -182,14 +183,14 @@ private Q_SLOTS:
             make(u"environments"_s,
                  R"({"name":"live","type":"prod","project_id":")" + project.toUtf8() + "\"}");
         QCOMPARE(
-            bench.broker
+            fixture.broker
                     .call("PUT", u"/api/v1/environments/%1/targets"_s.arg(live), u"admin"_s,
                           R"({"targets":[{"provider_type":"file","secret_ref_prefix":"shop/"}]})")
                     .status /
                 100,
             2);
-        bench.signIn(u"developer"_s);
-        auto *secrets = bench.page<console::ObjectPage>(u"secrets"_s);
+        fixture.signIn(u"developer"_s);
+        auto *secrets = fixture.page<console::ObjectPage>(u"secrets"_s);
         chooseRow(secrets, u"shop/database"_s);
         QTRY_COMPARE(test::factIn(secrets, u"Environment"_s), u"live (production)"_s);
         const QModelIndex environment = secrets->panel().view().model()->index(0, 5);
@@ -198,33 +199,34 @@ private Q_SLOTS:
                  int(console::Tone::Production));
         QCOMPARE(environment.data(console::TableModel::ExactRole).toString(), u"live"_s);
         clickOn(secrets, u"requestAccess"_s);
-        auto *dialog = bench.dialog<console::SubmitRequestDialog>();
+        auto *dialog = fixture.dialog<console::SubmitRequestDialog>();
         dialog->findChildren<QRadioButton *>().at(1)->setChecked(true);
-        ConsoleBench::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"x"_s);
+        ConsoleFixture::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"x"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor(
-            [&] { return bench.window().currentPage()->info().id == u"requests"_s; }));
-        QCOMPARE(bench.broker.value("SELECT concat_ws(' ', type, target_provider_type, "
-                                    "cluster_name, effective_ref) FROM access_requests"),
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return fixture.window().currentPage()->info().id == u"requests"_s; }));
+        QCOMPARE(fixture.broker.value("SELECT concat_ws(' ', type, target_provider_type, "
+                                      "cluster_name, effective_ref) FROM access_requests"),
                  u"read file eu-1 shop/database"_s);
     }
 
     void aJobToLookForSecretsIsMadeAndShown()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"jobs"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"jobs"_s);
         clickOn(page, u"discover"_s);
-        auto *dialog = bench.dialog<console::DiscoverDialog>();
-        ConsoleBench::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"vault"_s);
+        auto *dialog = fixture.dialog<console::DiscoverDialog>();
+        ConsoleFixture::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"vault"_s);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog);
         chooseRow(page, u"discover secrets"_s);
-        QCOMPARE(bench.broker.value("SELECT agent_scope->>'provider' FROM sync_jobs"), u"vault"_s);
+        QCOMPARE(fixture.broker.value("SELECT agent_scope->>'provider' FROM sync_jobs"),
+                 u"vault"_s);
         const auto &table = page->panel().view().table()->table();
-        auto *type = ConsoleBench::child<QComboBox>(page, u"type"_s);
+        auto *type = ConsoleFixture::child<QComboBox>(page, u"type"_s);
         type->setCurrentIndex(type->findData(u"read"_s));
-        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 0; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 0; }));
     }
 
     void theNoticeFollowsTheDiscovery_data()
@@ -241,29 +243,29 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, end);
         QFETCH(QString, notice);
-        ConsoleBench bench;
-        const auto agent = bench.broker.mintAgent();
-        QCOMPARE(bench.broker
+        ConsoleFixture fixture;
+        const auto agent = fixture.broker.mintAgent();
+        QCOMPARE(fixture.broker
                          .asAgent(agent, "POST", u"/heartbeat"_s,
                                   R"({"stores":[{"provider_type":"file"}]})")
                          .status /
                      100,
                  2);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"secrets"_s);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
         clickOn(page, u"discover"_s);
-        auto *dialog = bench.dialog<console::DiscoverDialog>();
+        auto *dialog = fixture.dialog<console::DiscoverDialog>();
         // No agent serves the first provider of the list.
-        const auto *provider = ConsoleBench::child<QComboBox>(dialog, u"provider"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return provider->currentData() == u"file"_s; }));
+        const auto *provider = ConsoleFixture::child<QComboBox>(dialog, u"provider"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return provider->currentData() == u"file"_s; }));
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return page->notice() == u"Searching…"_s; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->notice() == u"Searching…"_s; }));
         const QJsonObject job =
-            bench.broker.asAgent(agent, "POST", u"/jobs/claim"_s, "{}").object();
+            fixture.broker.asAgent(agent, "POST", u"/jobs/claim"_s, "{}").object();
         const QString path = u"/jobs/%1/complete"_s.arg(job.value("id"_L1).toString());
-        const test::Reply completed = bench.broker.asAgent(agent, "POST", path, end);
+        const test::Reply completed = fixture.broker.asAgent(agent, "POST", path, end);
         QVERIFY2(completed.status / 100 == 2, completed.body.constData());
-        QVERIFY(ConsoleBench::waitFor([&] { return page->notice() == notice; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->notice() == notice; }));
     }
 };
 

@@ -18,7 +18,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
@@ -65,7 +65,7 @@ QString bare(const QString &text)
     return letters;
 }
 
-QString faultOf(const QAccessibleInterface &each)
+QString errorTextOf(const QAccessibleInterface &each)
 {
     const QString name = bare(each.text(QAccessible::Name));
     if (name.isEmpty())
@@ -85,7 +85,7 @@ void walk(QAccessibleInterface *each, QStringList &faults)
         return;
     const QObject *object = each->object();
     if (isInteractive(each->role()) && !isPart(object)) {
-        if (const QString fault = faultOf(*each); !fault.isEmpty())
+        if (const QString fault = errorTextOf(*each); !fault.isEmpty())
             faults.append(u"%1: %2 “%3” %4 in %5"_s.arg(
                 fault, QString::fromLatin1(object->metaObject()->className()),
                 each->text(QAccessible::Name), object->objectName(),
@@ -224,30 +224,30 @@ private Q_SLOTS:
     void everyPageSaysWhatItHas()
     {
         const test::ArgocdServer argocd;
-        ConsoleBench bench(test::withGitops);
-        test::seed(bench.broker);
-        test::seedAdministration(bench.broker);
-        test::seedIntegration(bench.broker, argocd);
-        bench.signIn(u"ann"_s);
+        ConsoleFixture fixture(test::withGitops);
+        test::seed(fixture.broker);
+        test::seedAdministration(fixture.broker);
+        test::seedIntegration(fixture.broker, argocd);
+        fixture.signIn(u"ann"_s);
         QStringList faults;
         for (const console::PageEntry &entry : console::allPages()) {
-            bench.window().showPage(entry.info.id);
-            console::Page *page = bench.window().currentPage();
+            fixture.window().showPage(entry.info.id);
+            console::Page *page = fixture.window().currentPage();
             QCOMPARE(page->info().id, entry.info.id);
             // Some widgets of a page exist only while a row is selected.
             if (auto *listing = qobject_cast<console::TablePage *>(page)) {
-                QVERIFY2(
-                    ConsoleBench::waitFor([&] { return listing->panel().filter().rowCount() > 0; }),
-                    qPrintable(entry.info.id));
+                QVERIFY2(ConsoleFixture::waitFor(
+                             [&] { return listing->panel().filter().rowCount() > 0; }),
+                         qPrintable(entry.info.id));
                 listing->panel().view().selectSourceRow(0);
             }
-            faults += faultsIn(&bench.window(), entry.info.id);
+            faults += faultsIn(&fixture.window(), entry.info.id);
             for (QTabWidget *tabs : page->findChildren<QTabWidget *>()) {
                 for (int at = 0; at < tabs->count(); ++at) {
                     if (!tabs->isVisible() || !tabs->isTabVisible(at))
                         continue;
                     tabs->setCurrentIndex(at);
-                    faults += faultsIn(&bench.window(), entry.info.id + u'/' + tabs->tabText(at));
+                    faults += faultsIn(&fixture.window(), entry.info.id + u'/' + tabs->tabText(at));
                 }
             }
         }
@@ -257,15 +257,15 @@ private Q_SLOTS:
 
     void everyDialogSaysWhatItHas()
     {
-        ConsoleBench bench;
-        const test::SeededData data = test::seed(bench.broker);
-        bench.window().askForLogin();
-        QStringList faults = faultsIn(&bench.window(), u"login"_s);
-        test::clickOn(bench.window().loginDialog(), u"advanced"_s);
-        faults += faultsIn(&bench.window(), u"login, advanced"_s);
-        bench.signIn(u"ann"_s);
-        console::NameDirectory names(bench.session());
-        for (const auto &dialog : test::everyDialog(bench, names, data)) {
+        ConsoleFixture fixture;
+        const test::SeededData data = test::seed(fixture.broker);
+        fixture.window().askForLogin();
+        QStringList faults = faultsIn(&fixture.window(), u"login"_s);
+        test::clickOn(fixture.window().loginDialog(), u"advanced"_s);
+        faults += faultsIn(&fixture.window(), u"login, advanced"_s);
+        fixture.signIn(u"ann"_s);
+        console::NameDirectory names(fixture.session());
+        for (const auto &dialog : test::everyDialog(fixture, names, data)) {
             dialog->show();
             faults += faultsIn(dialog.get(), dialog->objectName() + u' ' + dialog->windowTitle());
             dialog->hide();
@@ -275,13 +275,13 @@ private Q_SLOTS:
 
     void aFaultIsToldAtItsFieldUntilItIsMended()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        console::NameDirectory names(bench.session());
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        console::NameDirectory names(fixture.session());
         const std::unique_ptr<QDialog> dialog(
-            console::newUser(bench.session(), names, [](const console::Notice &) {}));
+            console::newUser(fixture.session(), names, [](const console::Notice &) {}));
         dialog->show();
-        auto *email = ConsoleBench::child<QLineEdit>(dialog.get(), u"email"_s);
+        auto *email = ConsoleFixture::child<QLineEdit>(dialog.get(), u"email"_s);
         const QString hint = email->accessibleDescription();
         test::clickOn(dialog.get(), u"send"_s);
         QVERIFY2(email->accessibleDescription().contains(u"Enter an e-mail"_s),
@@ -293,14 +293,14 @@ private Q_SLOTS:
 
     void theTabKeyFollowsTheScreen()
     {
-        ConsoleBench bench;
-        const test::SeededData data = test::seed(bench.broker);
-        bench.signIn(u"ann"_s);
-        console::NameDirectory names(bench.session());
+        ConsoleFixture fixture;
+        const test::SeededData data = test::seed(fixture.broker);
+        fixture.signIn(u"ann"_s);
+        console::NameDirectory names(fixture.session());
         console::CredentialStore credentials;
         QStringList faults;
-        auto dialogs = test::everyDialog(bench, names, data);
-        dialogs.push_back(std::make_unique<console::LoginDialog>(bench.session(), bench.store(),
+        auto dialogs = test::everyDialog(fixture, names, data);
+        dialogs.push_back(std::make_unique<console::LoginDialog>(fixture.session(), fixture.store(),
                                                                  credentials, QString()));
         for (const auto &dialog : dialogs) {
             dialog->show();
@@ -325,11 +325,11 @@ private Q_SLOTS:
         // A key pressed twice must not confirm.
         const auto *focused = qobject_cast<QPushButton *>(dialog.focusWidget());
         QVERIFY(focused && focused->text() == "Cancel"_L1);
-        auto *send = ConsoleBench::child<QPushButton>(&dialog, u"send"_s);
+        auto *send = ConsoleFixture::child<QPushButton>(&dialog, u"send"_s);
         QTest::keyClick(&dialog, Qt::Key_Tab);
         QCOMPARE(dialog.focusWidget(), send);
         QTest::keyClick(send, Qt::Key_Space);
-        QVERIFY(ConsoleBench::waitFor([&] { return !dialog.problem().isEmpty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !dialog.problem().isEmpty(); }));
         QCOMPARE(dialog.focusWidget(), send);
     }
 
@@ -339,7 +339,7 @@ private Q_SLOTS:
             {.title = u"Do it?"_s, .action = u"Do it"_s, .isDanger = false}, {});
         dialog.show();
         QVERIFY(QTest::qWaitForWindowActive(&dialog));
-        auto *send = ConsoleBench::child<QPushButton>(&dialog, u"send"_s);
+        auto *send = ConsoleFixture::child<QPushButton>(&dialog, u"send"_s);
         QCOMPARE(dialog.focusWidget(), send);
         QEvent restyled(QEvent::StyleChange);
         QCoreApplication::sendEvent(send->parentWidget(), &restyled);
@@ -355,31 +355,31 @@ private Q_SLOTS:
         status.show();
         const QImage dark = status.pixmap().toImage();
         theme.apply(console::LookChoice::Light);
-        QVERIFY(ConsoleBench::waitFor([&] { return status.pixmap().toImage() != dark; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return status.pixmap().toImage() != dark; }));
     }
 
     /// The natural second press would close the dialog and lose the input.
     void afterAFailureTheFocusIsNeverOnCancel()
     {
-        ConsoleBench bench;
-        const test::SeededData data = test::seed(bench.broker);
+        ConsoleFixture fixture;
+        const test::SeededData data = test::seed(fixture.broker);
         // The server refuses most of what the dialogs send for this user.
-        bench.signIn(u"dora"_s);
-        console::NameDirectory names(bench.session());
+        fixture.signIn(u"dora"_s);
+        console::NameDirectory names(fixture.session());
         QStringList faults;
         int tried = 0;
-        for (const auto &dialog : test::everyDialog(bench, names, data)) {
+        for (const auto &dialog : test::everyDialog(fixture, names, data)) {
             auto *form = qobject_cast<console::FormDialog *>(dialog.get());
             if (!form)
                 continue;
             form->show();
             QVERIFY(QTest::qWaitForWindowActive(form));
-            auto *send = ConsoleBench::child<QPushButton>(form, u"send"_s);
+            auto *send = ConsoleFixture::child<QPushButton>(form, u"send"_s);
             if (!QTest::qWaitFor([&] { return send->isVisible() && send->isEnabled(); }, 1000))
                 continue;
             send->setFocus();
             QTest::keyClick(send, Qt::Key_Space);
-            QVERIFY(ConsoleBench::waitFor(
+            QVERIFY(ConsoleFixture::waitFor(
                 [&] { return !form->isVisible() || !form->problem().isEmpty(); }));
             const auto *focused = qobject_cast<QPushButton *>(form->focusWidget());
             if (form->isVisible() && focused && focused != send)
@@ -394,24 +394,24 @@ private Q_SLOTS:
 
     void aLongJustificationIsReadByKeys()
     {
-        ConsoleBench bench;
+        ConsoleFixture fixture;
         const QString why = QString(u"Because of this. "_s).repeated(200).trimmed();
         const test::Reply made =
-            bench.broker.post(u"/api/v1/requests"_s, u"developer"_s,
-                              R"({"target_provider_type":"file","target_secret_ref":"app/db",)"
-                              R"("key_values":{"K":"v"},"justification":")" +
-                                  why.toLatin1() + R"("})");
+            fixture.broker.post(u"/api/v1/requests"_s, u"developer"_s,
+                                R"({"target_provider_type":"file","target_secret_ref":"app/db",)"
+                                R"("key_values":{"K":"v"},"justification":")" +
+                                    why.toLatin1() + R"("})");
         QCOMPARE(made.status, 201);
-        bench.signIn(u"approver"_s);
-        auto *page = bench.page<console::TablePage>(u"inbox"_s);
+        fixture.signIn(u"approver"_s);
+        auto *page = fixture.page<console::TablePage>(u"inbox"_s);
         auto *area = page->findChild<console::ReadingArea *>();
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             return area->isVisible() && area->verticalScrollBar()->maximum() > 0 &&
                    area->verticalScrollBar()->pageStep() > 0;
         }));
         for (int steps = 0; steps < 40 && !area->hasFocus(); ++steps)
             QTest::keyClick(QApplication::focusWidget() ? QApplication::focusWidget()
-                                                        : &bench.window(),
+                                                        : &fixture.window(),
                             Qt::Key_Tab);
         QVERIFY(area->hasFocus());
         QTest::keyClick(area, Qt::Key_PageDown);

@@ -22,15 +22,15 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using console::DesktopNotice;
 using console::SingleInstance;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
 /// Collects all notifications from now on.
-std::shared_ptr<std::vector<DesktopNotice>> collect(ConsoleBench &bench)
+std::shared_ptr<std::vector<DesktopNotice>> collect(ConsoleFixture &fixture)
 {
     auto told = std::make_shared<std::vector<DesktopNotice>>();
-    QObject::connect(&bench.console().notifier(), &console::Notifier::told, &bench.window(),
+    QObject::connect(&fixture.console().notifier(), &console::Notifier::told, &fixture.window(),
                      [told](const DesktopNotice &notice) { told->push_back(notice); });
     return told;
 }
@@ -49,9 +49,9 @@ QStringList textsIn(const console::FigureView &figure)
     return texts;
 }
 
-void waitUntilLive(ConsoleBench &bench)
+void waitUntilLive(ConsoleFixture &fixture)
 {
-    if (!ConsoleBench::waitFor([&] { return bench.session().isLive(); }))
+    if (!ConsoleFixture::waitFor([&] { return fixture.session().isLive(); }))
         qFatal("there is no stream");
 }
 
@@ -92,12 +92,12 @@ private Q_SLOTS:
         const QString link = u"sbroker://request/7d444840-9dc0-11d1-b245-5ffdce74fad2"_s;
         program.setArguments({u"--settings"_s, path, link});
         program.start();
-        QVERIFY(ConsoleBench::waitFor([&] { return program.state() == QProcess::NotRunning; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return program.state() == QProcess::NotRunning; }));
         QCOMPARE(program.exitCode(), 0);
         QCOMPARE(heard, QStringList{link});
         program.setArguments({u"--settings"_s, path, u"sbroker://reveal/1"_s});
         program.start();
-        QVERIFY(ConsoleBench::waitFor([&] { return program.state() == QProcess::NotRunning; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return program.state() == QProcess::NotRunning; }));
         QCOMPARE(program.exitCode(), 2);
         QCOMPARE(heard.size(), 1);
     }
@@ -113,9 +113,9 @@ private Q_SLOTS:
         QProcess running;
         running.start(program, {u"--settings"_s, path});
         QVERIFY(
-            ConsoleBench::waitFor([&] { return QFile::exists(console::instanceLockOf(path)); }));
+            ConsoleFixture::waitFor([&] { return QFile::exists(console::instanceLockOf(path)); }));
         // On a busy machine, the console may still be starting.
-        QVERIFY(ConsoleBench::waitFor([&] { return QProcess::execute(program, quit) == 0; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return QProcess::execute(program, quit) == 0; }));
         QVERIFY(running.waitForFinished());
         QCOMPARE(running.exitStatus(), QProcess::NormalExit);
         QCOMPARE(running.exitCode(), 0);
@@ -146,7 +146,7 @@ private Q_SLOTS:
         program.setProcessEnvironment(environment);
         program.start(qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-console"_s,
                       {u"--settings"_s, path});
-        QVERIFY(ConsoleBench::waitFor([&] { return program.state() == QProcess::NotRunning; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return program.state() == QProcess::NotRunning; }));
         const QByteArray said = program.readAllStandardError();
         QVERIFY2(!said.contains("cannot be preloaded"), said.constData());
         QCOMPARE(program.exitStatus(), QProcess::NormalExit);
@@ -161,7 +161,7 @@ private Q_SLOTS:
         program.start(qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-console"_s,
                       {u"--settings"_s, path});
         QVERIFY(
-            ConsoleBench::waitFor([&] { return QFile::exists(console::instanceLockOf(path)); }));
+            ConsoleFixture::waitFor([&] { return QFile::exists(console::instanceLockOf(path)); }));
         program.kill();
         QVERIFY(program.waitForFinished());
         SingleInstance next(path);
@@ -179,49 +179,49 @@ private Q_SLOTS:
 
     void aLinkWaitsForTheLogin()
     {
-        ConsoleBench bench;
-        const QString id = bench.broker.submitPatch();
-        bench.broker.submitRead();
-        bench.console().follow(u"sbroker://request/"_s + id);
-        bench.signIn(u"approver"_s);
-        auto *shown = qobject_cast<console::RequestsPage *>(bench.window().currentPage());
+        ConsoleFixture fixture;
+        const QString id = fixture.broker.submitPatch();
+        fixture.broker.submitRead();
+        fixture.console().follow(u"sbroker://request/"_s + id);
+        fixture.signIn(u"approver"_s);
+        auto *shown = qobject_cast<console::RequestsPage *>(fixture.window().currentPage());
         QVERIFY(shown);
         QVERIFY(
-            ConsoleBench::waitFor([&] { return core::toText(shown->detail().shownId()) == id; }));
+            ConsoleFixture::waitFor([&] { return core::toText(shown->detail().shownId()) == id; }));
     }
 
     void whoMayDecideIsToldWithoutValues()
     {
-        ConsoleBench bench;
-        bench.signIn(u"approver"_s);
-        waitUntilLive(bench);
-        const auto told = collect(bench);
-        const QString id = bench.broker.submitPatch(R"({"KEYNAME":"CANARY-VALUE"})");
-        QVERIFY(ConsoleBench::waitFor([&] { return !told->empty(); }));
+        ConsoleFixture fixture;
+        fixture.signIn(u"approver"_s);
+        waitUntilLive(fixture);
+        const auto told = collect(fixture);
+        const QString id = fixture.broker.submitPatch(R"({"KEYNAME":"CANARY-VALUE"})");
+        QVERIFY(ConsoleFixture::waitFor([&] { return !told->empty(); }));
         const DesktopNotice notice = told->front();
         QVERIFY2(notice.title.contains(u"developer"_s), qPrintable(notice.title));
         QVERIFY2(notice.text.contains(u"app/db"_s), qPrintable(notice.text));
         QVERIFY(!notice.text.contains(u"CANARY"_s) && !notice.title.contains(u"CANARY"_s));
         QCOMPARE(core::toText(notice.requestId), id);
-        QVERIFY(ConsoleBench::waitFor(
-            [&] { return bench.console().tray().trayIcon().toolTip().contains(u'1'); }));
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return fixture.console().tray().trayIcon().toolTip().contains(u'1'); }));
         // The user's own decision causes no notification.
-        bench.broker.approve(id);
+        fixture.broker.approve(id);
         QTest::qWait(500);
         QCOMPARE(told->size(), std::size_t{1});
-        Q_EMIT bench.console().tray().requestWanted(notice.requestId);
-        QCOMPARE(bench.window().currentPage()->info().id, u"requests"_s);
+        Q_EMIT fixture.console().tray().requestWanted(notice.requestId);
+        QCOMPARE(fixture.window().currentPage()->info().id, u"requests"_s);
     }
 
     void theRequesterIsToldWhatBecameOfIt()
     {
-        ConsoleBench bench;
-        bench.signIn(u"developer"_s);
-        waitUntilLive(bench);
-        const auto told = collect(bench);
-        const QString id = bench.broker.submitPatch();
-        bench.broker.approve(id);
-        QVERIFY(ConsoleBench::waitFor([&] { return !told->empty(); }));
+        ConsoleFixture fixture;
+        fixture.signIn(u"developer"_s);
+        waitUntilLive(fixture);
+        const auto told = collect(fixture);
+        const QString id = fixture.broker.submitPatch();
+        fixture.broker.approve(id);
+        QVERIFY(ConsoleFixture::waitFor([&] { return !told->empty(); }));
         QCOMPARE(told->size(), std::size_t{1});
         QCOMPARE(told->front().title, u"Your request was approved"_s);
     }
@@ -245,13 +245,13 @@ private Q_SLOTS:
 
     void commandsAreFoundByTheirWords()
     {
-        ConsoleBench bench;
-        bench.signIn(u"approver"_s);
-        bench.window().showPage(u"inbox"_s);
-        QTest::keyClick(&bench.window(), Qt::Key_K, Qt::ControlModifier);
-        auto *palette = bench.dialog<console::CommandPalette>();
-        auto *list = ConsoleBench::child<QListWidget>(palette, u"commands"_s);
-        auto *words = ConsoleBench::child<QLineEdit>(palette, u"words"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"approver"_s);
+        fixture.window().showPage(u"inbox"_s);
+        QTest::keyClick(&fixture.window(), Qt::Key_K, Qt::ControlModifier);
+        auto *palette = fixture.dialog<console::CommandPalette>();
+        auto *list = ConsoleFixture::child<QListWidget>(palette, u"commands"_s);
+        auto *words = ConsoleFixture::child<QLineEdit>(palette, u"words"_s);
         const int all = list->count();
         // The palette does not list itself.
         QVERIFY(list->findItems(u"Search…"_s, Qt::MatchContains).isEmpty());
@@ -259,27 +259,28 @@ private Q_SLOTS:
         QVERIFY(list->count() < all);
         QCOMPARE(list->count(), 1);
         QTest::keyClick(words, Qt::Key_Return);
-        QVERIFY(ConsoleBench::waitFor(
-            [&] { return bench.window().currentPage()->info().id == u"requests"_s; }));
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return fixture.window().currentPage()->info().id == u"requests"_s; }));
     }
 
     void theDashboardLeadsToWhatNeedsAction()
     {
-        ConsoleBench bench;
-        bench.broker.submitPatch();
-        const QString failed = bench.broker.submitPatch();
-        bench.broker.sql("UPDATE access_requests SET status = 'failed', finished_at = now() WHERE "
-                         "id = '" +
-                         failed.toLatin1() + "'");
-        bench.signIn(u"approver"_s);
-        auto *page = bench.page<console::DashboardPage>(u"dashboard"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return page->task(u"failed"_s) != nullptr; }));
+        ConsoleFixture fixture;
+        fixture.broker.submitPatch();
+        const QString failed = fixture.broker.submitPatch();
+        fixture.broker.sql(
+            "UPDATE access_requests SET status = 'failed', finished_at = now() WHERE "
+            "id = '" +
+            failed.toLatin1() + "'");
+        fixture.signIn(u"approver"_s);
+        auto *page = fixture.page<console::DashboardPage>(u"dashboard"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->task(u"failed"_s) != nullptr; }));
         QCOMPARE(page->task(u"pending"_s)->shown().text, u"1 pending request"_s);
         QCOMPARE(page->task(u"agents"_s)->shown().text, u"No agents"_s);
-        ConsoleBench::click(page->task(u"failed"_s));
-        const auto *requests = qobject_cast<console::TablePage *>(bench.window().currentPage());
+        ConsoleFixture::click(page->task(u"failed"_s));
+        const auto *requests = qobject_cast<console::TablePage *>(fixture.window().currentPage());
         QCOMPARE(requests->info().id, u"requests"_s);
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             const auto &table =
                 const_cast<console::TablePage *>(requests)->panel().filter().table();
             return table.rowCount() == 1 && table.rowId(0) == failed;
@@ -288,29 +289,29 @@ private Q_SLOTS:
 
     void anEmergencyIsRedUntilItsReview()
     {
-        ConsoleBench bench;
-        bench.broker.sql("UPDATE workflow_definitions SET emergency_role_id = "
-                         "(SELECT id FROM roles WHERE name = 'admin')");
-        const QString id = bench.broker.submitPatch();
+        ConsoleFixture fixture;
+        fixture.broker.sql("UPDATE workflow_definitions SET emergency_role_id = "
+                           "(SELECT id FROM roles WHERE name = 'admin')");
+        const QString id = fixture.broker.submitPatch();
         const auto post = [&](const QString &verb, const QString &who, const QByteArray &body) {
-            return bench.broker.post(u"/api/v1/requests/%1/%2"_s.arg(id, verb), who, body).status;
+            return fixture.broker.post(u"/api/v1/requests/%1/%2"_s.arg(id, verb), who, body).status;
         };
         QCOMPARE(post(u"emergency"_s, u"admin"_s, R"({"reason":"The shop is down."})"), 200);
-        test::executeInVault(bench.broker, id);
-        bench.broker.submitPatch();
-        bench.signIn(u"approver"_s);
-        bench.window().resize(1366, 768);
-        auto *dashboard = bench.page<console::DashboardPage>(u"dashboard"_s);
+        test::executeInVault(fixture.broker, id);
+        fixture.broker.submitPatch();
+        fixture.signIn(u"approver"_s);
+        fixture.window().resize(1366, 768);
+        auto *dashboard = fixture.page<console::DashboardPage>(u"dashboard"_s);
         auto *reviews = dashboard->findChild<console::Banner *>(u"reviews"_s);
-        QVERIFY(reviews && ConsoleBench::waitFor([&] { return reviews->isVisible(); }));
+        QVERIFY(reviews && ConsoleFixture::waitFor([&] { return reviews->isVisible(); }));
         QCOMPARE(reviews->text(), u"1 emergency waits for its review."_s);
-        ConsoleBench::click(reviews->findChild<QPushButton *>());
-        auto *list = qobject_cast<console::RequestsPage *>(bench.window().currentPage());
-        QVERIFY(list && ConsoleBench::waitFor([&] {
+        ConsoleFixture::click(reviews->findChild<QPushButton *>());
+        auto *list = qobject_cast<console::RequestsPage *>(fixture.window().currentPage());
+        QVERIFY(list && ConsoleFixture::waitFor([&] {
                     return list->panel().filter().rowCount() == 1 &&
                            list->detail().outcome().contains(u"Nobody has reviewed it yet."_s);
                 }));
-        const auto *outcome = ConsoleBench::child<console::Banner>(list, u"outcome"_s);
+        const auto *outcome = ConsoleFixture::child<console::Banner>(list, u"outcome"_s);
         QCOMPARE(outcome->property("tone").toString(), u"bad"_s);
         // The only row is selected.
         console::TableView &view = list->panel().view();
@@ -326,33 +327,34 @@ private Q_SLOTS:
         }
         QVERIFY(hasRed);
         QCOMPARE(post(u"review"_s, u"approver"_s, R"({"comment":"It was needed."})"), 200);
-        QVERIFY(ConsoleBench::waitFor([&] { return outcome->property("tone") == u"good"_s; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return outcome->property("tone") == u"good"_s; }));
     }
 
     void aCardOfTheDashboardIsNotFilteredByWhatWasChosenBefore()
     {
-        ConsoleBench bench;
-        bench.broker.mintAgent();
-        const QString executed = bench.broker.submitPatch();
-        bench.broker.sql("UPDATE access_requests SET status = 'executed', finished_at = now() "
-                         "WHERE id = '" +
-                         executed.toLatin1() + "'");
-        bench.signIn(u"approver"_s);
-        auto *agents = bench.page<console::ObjectPage>(u"agents"_s);
+        ConsoleFixture fixture;
+        fixture.broker.mintAgent();
+        const QString executed = fixture.broker.submitPatch();
+        fixture.broker.sql("UPDATE access_requests SET status = 'executed', finished_at = now() "
+                           "WHERE id = '" +
+                           executed.toLatin1() + "'");
+        fixture.signIn(u"approver"_s);
+        auto *agents = fixture.page<console::ObjectPage>(u"agents"_s);
         agents->open(u"status=offline"_s);
         QVERIFY(
-            ConsoleBench::waitFor([&] { return agents->panel().shownState() == u"filtered"_s; }));
-        auto *requests = bench.page<console::RequestsPage>(u"requests"_s);
+            ConsoleFixture::waitFor([&] { return agents->panel().shownState() == u"filtered"_s; }));
+        auto *requests = fixture.page<console::RequestsPage>(u"requests"_s);
         requests->open(u"status=failed&days=7"_s);
         QVERIFY(
-            ConsoleBench::waitFor([&] { return requests->panel().shownState() == u"empty"_s; }));
+            ConsoleFixture::waitFor([&] { return requests->panel().shownState() == u"empty"_s; }));
         requests->panel().quickFilter().setText(u"nowhere"_s);
-        const auto leadsTo = [&bench](const QString &card, console::TablePage *list) {
-            auto *page = bench.page<console::DashboardPage>(u"dashboard"_s);
-            if (!ConsoleBench::waitFor([&] { return page->task(card) != nullptr; }))
+        const auto leadsTo = [&fixture](const QString &card, console::TablePage *list) {
+            auto *page = fixture.page<console::DashboardPage>(u"dashboard"_s);
+            if (!ConsoleFixture::waitFor([&] { return page->task(card) != nullptr; }))
                 return false;
-            ConsoleBench::click(page->task(card));
-            return ConsoleBench::waitFor([&] { return list->panel().shownState() == u"table"_s; });
+            ConsoleFixture::click(page->task(card));
+            return ConsoleFixture::waitFor(
+                [&] { return list->panel().shownState() == u"table"_s; });
         };
         QVERIFY(leadsTo(u"agents"_s, agents));
         QVERIFY(leadsTo(u"pending"_s, requests));
@@ -360,16 +362,16 @@ private Q_SLOTS:
 
     void theDashboardShowsChartsAndTables()
     {
-        ConsoleBench bench;
-        bench.broker.submitPatch();
-        bench.signIn(u"approver"_s);
-        auto *page = bench.page<console::DashboardPage>(u"dashboard"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return page->figure(u"time"_s) != nullptr; }));
+        ConsoleFixture fixture;
+        fixture.broker.submitPatch();
+        fixture.signIn(u"approver"_s);
+        auto *page = fixture.page<console::DashboardPage>(u"dashboard"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->figure(u"time"_s) != nullptr; }));
         QCOMPARE(page->figure(u"created"_s)->shown().total(), 1);
         console::FigureTable &days = page->days();
         QVERIFY(!days.isVisible());
         // Every name and number is drawn in full next to its bar.
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             const QStringList drawn = textsIn(*page->figure(u"time"_s));
             const auto &counts = page->figure(u"time"_s)->shown().counts;
             return std::all_of(counts.begin(), counts.end(), [&](const auto &each) {
@@ -377,14 +379,14 @@ private Q_SLOTS:
             });
         }));
         // Clicks through the widget, because its position still changes during the layout.
-        ConsoleBench::child<QCheckBox>(page, u"asTables"_s)->click();
-        QVERIFY(ConsoleBench::waitFor([&] { return days.isVisible(); }));
+        ConsoleFixture::child<QCheckBox>(page, u"asTables"_s)->click();
+        QVERIFY(ConsoleFixture::waitFor([&] { return days.isVisible(); }));
         // Today comes first, and the total last. Only the page scrolls.
         QCOMPARE(days.rowCount(), 15);
         QCOMPARE(days.item(0, 1)->text(), u"1"_s);
         QCOMPARE(days.item(1, 1)->text(), u"0"_s);
         QCOMPARE(days.item(14, 1)->text(), u"1"_s);
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             return days.viewport()->height() >= days.verticalHeader()->length() &&
                    days.viewport()->width() >= days.horizontalHeader()->length();
         }));

@@ -21,7 +21,7 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using namespace sb::console;
 using test::chooseRow;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
@@ -233,7 +233,7 @@ private Q_SLOTS:
 
     void aFactHasNotTheFontOfTheOneBefore()
     {
-        const ConsoleBench themed;
+        const ConsoleFixture themed;
         FactList facts;
         facts.setVisible(true);
         for (const bool isMono : {true, false, true, false}) {
@@ -246,7 +246,7 @@ private Q_SLOTS:
 
     void theSelectedPageStaysInTheNavigation()
     {
-        const ConsoleBench themed;
+        const ConsoleFixture themed;
         NavigationList pages;
         for (int number = 0; number < 20; ++number)
             pages.addPage(QString::number(number), u"Page"_s, u"policy"_s, {});
@@ -267,36 +267,36 @@ private Q_SLOTS:
 
     void listsTellWhatMatters()
     {
-        ConsoleBench bench;
-        test::seed(bench.broker);
-        test::seedAdministration(bench.broker);
+        ConsoleFixture fixture;
+        test::seed(fixture.broker);
+        test::seedAdministration(fixture.broker);
         const QByteArray start = "repeat('a-long-beginning/', 5)";
-        bench.broker.sql("UPDATE access_requests SET effective_ref = " + start +
-                         " || effective_ref");
-        bench.broker.sql("UPDATE secrets SET secret_ref = " + start + " || secret_ref");
-        bench.broker.sql("UPDATE sync_jobs SET status = 'failed', error = 'Vault is sealed.' "
-                         "WHERE status = 'succeeded'");
-        bench.signIn(u"ann"_s);
+        fixture.broker.sql("UPDATE access_requests SET effective_ref = " + start +
+                           " || effective_ref");
+        fixture.broker.sql("UPDATE secrets SET secret_ref = " + start + " || secret_ref");
+        fixture.broker.sql("UPDATE sync_jobs SET status = 'failed', error = 'Vault is sealed.' "
+                           "WHERE status = 'succeeded'");
+        fixture.signIn(u"ann"_s);
         // A laptop with 1366×768 pixels at 150 %.
-        bench.window().resize(911, 500);
-        auto *inbox = bench.page<InboxPage>(u"inbox"_s);
+        fixture.window().resize(911, 500);
+        auto *inbox = fixture.page<InboxPage>(u"inbox"_s);
         chooseRow(inbox, u"shop/database"_s);
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             return shows(inbox, {u"Secret"_s, u"Requester"_s, u"Approvals"_s, u"Expires"_s});
         }));
-        auto *jobs = bench.page<ObjectPage>(u"jobs"_s);
+        auto *jobs = fixture.page<ObjectPage>(u"jobs"_s);
         chooseRow(jobs, u"sealed"_s);
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             return shows(jobs, {u"Status"_s, u"Secret"_s, u"Message"_s}) &&
                    tells(jobs, u"Message"_s);
         }));
-        auto *secrets = bench.page<ObjectPage>(u"secrets"_s);
+        auto *secrets = fixture.page<ObjectPage>(u"secrets"_s);
         chooseRow(secrets, u"shop/database"_s);
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             return shows(secrets, {u"Secret"_s, u"Status"_s}) && tells(secrets, u"Status"_s);
         }));
         // The result of a test stands below its form.
-        auto *policies = bench.page<ObjectPage>(u"policies"_s);
+        auto *policies = fixture.page<ObjectPage>(u"policies"_s);
         chooseRow(policies, u"production"_s);
         PolicySimulator &simulator = *policies->findChild<console::PolicySimulator *>();
         for (QTabWidget *tabs : policies->findChildren<QTabWidget *>()) {
@@ -305,8 +305,8 @@ private Q_SLOTS:
         }
         simulator.secret().setText(u"shop/database"_s);
         test::clickOn(policies, u"simulate"_s);
-        const auto *verdict = ConsoleBench::child<TextBlock>(&simulator, u"verdict"_s);
-        QVERIFY(ConsoleBench::waitFor([&] {
+        const auto *verdict = ConsoleFixture::child<TextBlock>(&simulator, u"verdict"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] {
             return simulator.verdict().contains(u"You are the requester"_s) && isWhole(*verdict);
         }));
     }

@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using namespace sb;
 using test::clickOn;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
@@ -31,12 +31,12 @@ QAction *actionOf(console::MainWindow &window, const QString &text)
     qFatal("there is no %s", qPrintable(text));
 }
 
-void answerWith(ConsoleBench &bench, const QString &text)
+void respondWith(ConsoleFixture &fixture, const QString &text)
 {
-    auto *question = bench.dialog<QMessageBox>();
+    auto *question = fixture.dialog<QMessageBox>();
     for (QAbstractButton *button : question->buttons()) {
         if (QString(button->text()).remove(u'&') == text)
-            return ConsoleBench::click(button);
+            return ConsoleFixture::click(button);
     }
     qFatal("there is no button %s", qPrintable(text));
 }
@@ -51,27 +51,27 @@ private Q_SLOTS:
 
     void timesAreKeptAndFollowed()
     {
-        ConsoleBench bench;
-        actionOf(bench.window(), u"Settings"_s)->trigger();
-        auto *settings = bench.dialog<console::SettingsDialog>();
-        auto *idle = ConsoleBench::child<QSpinBox>(settings, u"idleLock"_s);
+        ConsoleFixture fixture;
+        actionOf(fixture.window(), u"Settings"_s)->trigger();
+        auto *settings = fixture.dialog<console::SettingsDialog>();
+        auto *idle = ConsoleFixture::child<QSpinBox>(settings, u"idleLock"_s);
         QCOMPARE(idle->value(), 10);
         idle->setValue(25);
-        ConsoleBench::child<QSpinBox>(settings, u"clipboard"_s)->setValue(7);
+        ConsoleFixture::child<QSpinBox>(settings, u"clipboard"_s)->setValue(7);
         clickOn(settings, u"send"_s);
         test::waitUntilClosed(settings);
-        QCOMPARE(bench.store().idleLock(), 25min);
+        QCOMPARE(fixture.store().idleLock(), 25min);
         QCOMPARE(console::SecretClipboard::ofProgram().keepFor(), 7000ms);
-        bench.restartConsole();
-        QCOMPARE(bench.store().idleLock(), 25min);
-        QCOMPARE(bench.store().clipboardTime(), 7s);
+        fixture.restartConsole();
+        QCOMPARE(fixture.store().idleLock(), 25min);
+        QCOMPARE(fixture.store().clipboardTime(), 7s);
     }
 
     void aDurationIsANumberWithItsUnit()
     {
         console::DurationField field;
-        auto *number = ConsoleBench::child<QSpinBox>(&field, u"number"_s);
-        auto *unit = ConsoleBench::child<QComboBox>(&field, u"unit"_s);
+        auto *number = ConsoleFixture::child<QSpinBox>(&field, u"number"_s);
+        auto *unit = ConsoleFixture::child<QComboBox>(&field, u"unit"_s);
         const auto shown = [&] { return u"%1 %2"_s.arg(number->value()).arg(unit->currentText()); };
         const std::pair<std::chrono::seconds, QString> values[] = {{14 * 24h, u"14 days"_s},
                                                                    {24h, u"1 day"_s},
@@ -92,72 +92,74 @@ private Q_SLOTS:
 
     void aClosedWindowMayStayBesideTheClock()
     {
-        ConsoleBench bench;
-        bench.window().setHasTray(true);
-        bench.signIn(u"approver"_s);
-        bench.window().close();
-        auto *question = bench.dialog<QMessageBox>();
-        QVERIFY(bench.window().isVisible());
-        ConsoleBench::child<QCheckBox>(question, u"always"_s)->setChecked(true);
-        answerWith(bench, u"Keep running"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !bench.window().isVisible(); }));
-        QVERIFY(bench.session().isSignedIn());
-        bench.window().raiseUp();
-        QVERIFY(bench.window().isVisible());
+        ConsoleFixture fixture;
+        fixture.window().setHasTray(true);
+        fixture.signIn(u"approver"_s);
+        fixture.window().close();
+        auto *question = fixture.dialog<QMessageBox>();
+        QVERIFY(fixture.window().isVisible());
+        ConsoleFixture::child<QCheckBox>(question, u"always"_s)->setChecked(true);
+        respondWith(fixture, u"Keep running"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.window().isVisible(); }));
+        QVERIFY(fixture.session().isSignedIn());
+        fixture.window().raiseUp();
+        QVERIFY(fixture.window().isVisible());
         // The choice was saved, so no question appears.
         const QSize size(800, 600);
-        bench.window().resize(size);
-        bench.window().close();
-        QVERIFY(!bench.window().isVisible());
-        bench.window().raiseUp();
-        QVERIFY(bench.store().closing() == console::ClosingChoice::KeepRunning);
-        bench.restartConsole();
-        QCOMPARE(bench.window().size(), size);
+        fixture.window().resize(size);
+        fixture.window().close();
+        QVERIFY(!fixture.window().isVisible());
+        fixture.window().raiseUp();
+        QVERIFY(fixture.store().closing() == console::ClosingChoice::KeepRunning);
+        fixture.restartConsole();
+        QCOMPARE(fixture.window().size(), size);
     }
 
     void aWindowThatWasPutAwayAsksWhenItIsOpened()
     {
-        ConsoleBench bench;
-        bench.window().setHasTray(true);
-        bench.store().setClosing(console::ClosingChoice::KeepRunning);
-        bench.signIn(u"approver"_s);
-        bench.window().close();
-        bench.session().lock();
+        ConsoleFixture fixture;
+        fixture.window().setHasTray(true);
+        fixture.store().setClosing(console::ClosingChoice::KeepRunning);
+        fixture.signIn(u"approver"_s);
+        fixture.window().close();
+        fixture.session().lock();
         QTest::qWait(200);
-        QVERIFY(!bench.window().isVisible());
-        QVERIFY(!bench.window().loginDialog()->isVisible());
-        QVERIFY(bench.console().tray().trayIcon().toolTip().contains(u"sign in"_s));
-        bench.window().raiseUp();
-        QVERIFY(bench.dialog<console::LoginDialog>());
-        bench.signIn(u"approver"_s);
+        QVERIFY(!fixture.window().isVisible());
+        QVERIFY(!fixture.window().loginDialog()->isVisible());
+        QVERIFY(fixture.console().tray().trayIcon().toolTip().contains(u"sign in"_s));
+        fixture.window().raiseUp();
+        QVERIFY(fixture.dialog<console::LoginDialog>());
+        fixture.signIn(u"approver"_s);
     }
 
     void aQuitThatWasRefusedIsForgotten()
     {
-        ConsoleBench bench;
-        bench.window().setHasTray(true);
-        bench.store().setClosing(console::ClosingChoice::KeepRunning);
-        bench.signIn(u"admin"_s);
-        clickOn(bench.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
-        const QPointer<console::MintAgentDialog> dialog = bench.dialog<console::MintAgentDialog>();
+        ConsoleFixture fixture;
+        fixture.window().setHasTray(true);
+        fixture.store().setClosing(console::ClosingChoice::KeepRunning);
+        fixture.signIn(u"admin"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
+        const QPointer<console::CreateAgentDialog> dialog =
+            fixture.dialog<console::CreateAgentDialog>();
         test::typeInto(dialog, u"name"_s, u"eu"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
         // quit() has an effect only while the event loop runs.
         constexpr int goesOn = 7;
-        QTimer::singleShot(0, &bench.window(), [&] {
-            bench.window().quit();
-            QTimer::singleShot(0, &bench.window(), [] { QCoreApplication::exit(goesOn); });
+        QTimer::singleShot(0, &fixture.window(), [&] {
+            fixture.window().quit();
+            QTimer::singleShot(0, &fixture.window(), [] { QCoreApplication::exit(goesOn); });
         });
         QCOMPARE(QApplication::exec(), goesOn);
         QVERIFY(dialog && dialog->isVisible());
         QVERIFY(dialog->problem().contains(u"I have stored the token"_s));
-        ConsoleBench::child<QCheckBox>(dialog, u"stored"_s)->setChecked(true);
+        ConsoleFixture::child<QCheckBox>(dialog, u"stored"_s)->setChecked(true);
         dialog->close();
-        QVERIFY(bench.window().isVisible());
+        QVERIFY(fixture.window().isVisible());
         // Hides the window without ending the program.
-        QVERIFY(!bench.window().close());
-        QVERIFY(!bench.window().isVisible());
+        QVERIFY(!fixture.window().close());
+        QVERIFY(!fixture.window().isVisible());
     }
 };
 

@@ -21,7 +21,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using console::Colours;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
@@ -44,7 +44,7 @@ QStringList cutForGoodIn(QWidget *widget)
     return cut;
 }
 
-QStringList faultsOf(QDialog &dialog)
+QStringList errorTextsOf(QDialog &dialog)
 {
     const QString name = dialog.objectName() + u' ' + dialog.windowTitle();
     QStringList faults;
@@ -73,15 +73,15 @@ private Q_SLOTS:
     void everyDialogFitsAndNothingIsCut()
     {
         QCOMPARE(QGuiApplication::primaryScreen()->size(), QSize(960, 540));
-        ConsoleBench bench;
-        const test::SeededData data = test::seed(bench.broker);
-        bench.window().askForLogin();
-        QStringList faults = cutForGoodIn(&bench.window());
-        bench.signIn(u"ann"_s);
-        console::NameDirectory names(bench.session());
-        for (const auto &dialog : test::everyDialog(bench, names, data)) {
+        ConsoleFixture fixture;
+        const test::SeededData data = test::seed(fixture.broker);
+        fixture.window().askForLogin();
+        QStringList faults = cutForGoodIn(&fixture.window());
+        fixture.signIn(u"ann"_s);
+        console::NameDirectory names(fixture.session());
+        for (const auto &dialog : test::everyDialog(fixture, names, data)) {
             dialog->show();
-            faults += faultsOf(*dialog);
+            faults += errorTextsOf(*dialog);
             dialog->hide();
         }
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
@@ -89,15 +89,16 @@ private Q_SLOTS:
 
     void theEffectOfARuleStaysInSight()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        console::NameDirectory names(bench.session());
-        const std::unique_ptr<QDialog> workflow(console::editWorkflow(bench.session(), names, {}));
-        const std::unique_ptr<QDialog> policy(console::editPolicy(bench.session(), names, {}));
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        console::NameDirectory names(fixture.session());
+        const std::unique_ptr<QDialog> workflow(
+            console::editWorkflow(fixture.session(), names, {}));
+        const std::unique_ptr<QDialog> policy(console::editPolicy(fixture.session(), names, {}));
         for (QDialog *dialog : std::initializer_list<QDialog *>{workflow.get(), policy.get()}) {
             dialog->show();
-            const auto *effect = ConsoleBench::child<console::Banner>(dialog, u"effect"_s);
-            QVERIFY2(ConsoleBench::waitFor([&] {
+            const auto *effect = ConsoleFixture::child<console::Banner>(dialog, u"effect"_s);
+            QVERIFY2(ConsoleFixture::waitFor([&] {
                          return effect->visibleRegion().boundingRect().size() == effect->size();
                      }),
                      qPrintable(dialog->objectName()));
@@ -119,9 +120,9 @@ private Q_SLOTS:
         const auto isScrolling = [&area] { return area.verticalScrollBar()->isVisible(); };
         area.resize(width, needed / 2);
         area.show();
-        QVERIFY(ConsoleBench::waitFor(isScrolling));
+        QVERIFY(ConsoleFixture::waitFor(isScrolling));
         area.resize(width, needed);
-        QVERIFY(ConsoleBench::waitFor([&] { return !isScrolling(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !isScrolling(); }));
         // Some window managers make a window a little lower than wanted.
         area.resize(width, needed - 1);
         QTest::qWait(100);
@@ -142,27 +143,27 @@ private Q_SLOTS:
 
     void listsKeepTheirRows()
     {
-        ConsoleBench bench;
-        test::seed(bench.broker);
-        bench.broker.sql("WITH p AS (INSERT INTO projects (name) VALUES ('portal') RETURNING id) "
-                         "INSERT INTO environments (project_id, name, type) "
-                         "SELECT p.id, 'stage-' || n, 'dev' FROM p, generate_series(1, 9) n");
-        bench.signIn(u"ann"_s);
+        ConsoleFixture fixture;
+        test::seed(fixture.broker);
+        fixture.broker.sql("WITH p AS (INSERT INTO projects (name) VALUES ('portal') RETURNING id) "
+                           "INSERT INTO environments (project_id, name, type) "
+                           "SELECT p.id, 'stage-' || n, 'dev' FROM p, generate_series(1, 9) n");
+        fixture.signIn(u"ann"_s);
         // A laptop with 1366×768 pixels at 150 %.
-        bench.window().resize(911, 500);
-        auto *audit = bench.page<console::AuditPage>(u"audit"_s);
+        fixture.window().resize(911, 500);
+        auto *audit = fixture.page<console::AuditPage>(u"audit"_s);
         console::TableView &events = audit->panel().view();
-        QVERIFY(ConsoleBench::waitFor([&] { return events.model()->rowCount() > 6; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return events.model()->rowCount() > 6; }));
         events.selectSourceRow(0);
-        QVERIFY2(ConsoleBench::waitFor([&] { return visibleRows(events) >= 6; }),
+        QVERIFY2(ConsoleFixture::waitFor([&] { return visibleRows(events) >= 6; }),
                  qPrintable(QString::number(visibleRows(events))));
-        auto *projects = bench.page<console::ObjectPage>(u"projects"_s);
+        auto *projects = fixture.page<console::ObjectPage>(u"projects"_s);
         console::TableView &list = projects->panel().view();
-        QVERIFY(ConsoleBench::waitFor([&] { return list.model()->rowCount() > 0; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return list.model()->rowCount() > 0; }));
         list.selectSourceRow(0);
         console::TableView &environments = test::listIn(projects, u"environments"_s).view();
         // The list takes no more room than its rows need.
-        QVERIFY2(ConsoleBench::waitFor([&] {
+        QVERIFY2(ConsoleFixture::waitFor([&] {
                      return visibleRows(environments) >= 4 &&
                             visibleRows(list) >= std::min(3, list.model()->rowCount());
                  }),
@@ -171,11 +172,11 @@ private Q_SLOTS:
 
     void aNoticeCoversNothingAndMovesNothing()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        bench.window().resize(911, 500);
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        fixture.window().resize(911, 500);
         for (const QString &id : {u"requests"_s, u"projects"_s, u"dashboard"_s}) {
-            auto *page = bench.page<console::Page>(id);
+            auto *page = fixture.page<console::Page>(id);
             QCoreApplication::processEvents();
             const auto places = [page] {
                 QList<QRect> all;
@@ -193,26 +194,27 @@ private Q_SLOTS:
             QCOMPARE(places(), before);
             for (const QRect &place : before)
                 QVERIFY(!place.intersects(page->notices().geometry()));
-            ConsoleBench::click(ConsoleBench::child<QToolButton>(page, u"closeNotice"_s));
+            ConsoleFixture::click(ConsoleFixture::child<QToolButton>(page, u"closeNotice"_s));
             QCOMPARE(page->notice(), QString());
         }
     }
 
     void everyPageFits()
     {
-        ConsoleBench bench;
-        test::seed(bench.broker);
-        bench.signIn(u"ann"_s);
+        ConsoleFixture fixture;
+        test::seed(fixture.broker);
+        fixture.signIn(u"ann"_s);
         const QSize room = QGuiApplication::primaryScreen()->availableGeometry().size();
-        bench.window().resize(room);
+        fixture.window().resize(room);
         QStringList faults;
         for (const console::PageEntry &entry : console::allPages()) {
-            bench.window().showPage(entry.info.id);
-            for (const QString &text : cutForGoodIn(&bench.window()))
+            fixture.window().showPage(entry.info.id);
+            for (const QString &text : cutForGoodIn(&fixture.window()))
                 faults.append(entry.info.id + u": "_s + text);
             // Room next to the navigation and below the menus.
-            const QSize least = bench.window().currentPage()->minimumSizeHint();
-            const QSize has = room - bench.window().size() + bench.window().currentPage()->size();
+            const QSize least = fixture.window().currentPage()->minimumSizeHint();
+            const QSize has =
+                room - fixture.window().size() + fixture.window().currentPage()->size();
             if (least.width() > has.width() || least.height() > has.height())
                 faults.append(u"%1 needs %2×%3, has %4×%5"_s.arg(entry.info.id)
                                   .arg(least.width())

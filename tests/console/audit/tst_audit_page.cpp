@@ -13,24 +13,24 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
-void addEvents(ConsoleBench &bench, int count)
+void addEvents(ConsoleFixture &fixture, int count)
 {
-    bench.broker.sql(
+    fixture.broker.sql(
         "INSERT INTO audit_events (id, actor, action, resource, status, correlation_id) "
         "SELECT gen_random_uuid(), 'system', 'test.many', 'test:' || n, 'success', "
         "gen_random_uuid() FROM generate_series(1, " +
         QByteArray::number(count) + ") n");
 }
 
-console::AuditPage *openPage(ConsoleBench &bench)
+console::AuditPage *openPage(ConsoleFixture &fixture)
 {
-    bench.signIn(u"auditor"_s);
-    auto *page = bench.page<console::AuditPage>(u"audit"_s);
-    if (!ConsoleBench::waitFor([&] { return page->panel().shownState() == u"table"_s; }))
+    fixture.signIn(u"auditor"_s);
+    auto *page = fixture.page<console::AuditPage>(u"audit"_s);
+    if (!ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }))
         qFatal("there are no events");
     return page;
 }
@@ -51,45 +51,45 @@ private Q_SLOTS:
 
     void peopleAndActionsAreChosenByName()
     {
-        ConsoleBench bench;
-        bench.broker.submitPatch();
-        bench.broker.mintAgent();
+        ConsoleFixture fixture;
+        fixture.broker.submitPatch();
+        fixture.broker.mintAgent();
         // The auditor may not list users.
-        console::AuditPage *page = openPage(bench);
+        console::AuditPage *page = openPage(fixture);
         const QAbstractItemModel &shown = *page->panel().view().model();
-        auto *who = ConsoleBench::child<console::ChoiceField>(page, u"actor"_s);
-        QVERIFY(
-            ConsoleBench::waitFor([&] { return who->findText(u"developer@example.org"_s) >= 0; }));
+        auto *who = ConsoleFixture::child<console::ChoiceField>(page, u"actor"_s);
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return who->findText(u"developer@example.org"_s) >= 0; }));
         // A part of the name is enough, and needs no Enter.
         who->setEditText(u"Devel"_s);
-        const int expected = bench.broker.count(
+        const int expected = fixture.broker.count(
             "audit_events WHERE actor = 'user:" +
-            bench.broker.idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces) + "'");
+            fixture.broker.idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces) + "'");
         QVERIFY(expected > 0);
-        QVERIFY(ConsoleBench::waitFor([&] { return shown.rowCount() == expected; }));
-        auto *action = ConsoleBench::child<console::ChoiceField>(page, u"action"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return shown.rowCount() == expected; }));
+        auto *action = ConsoleFixture::child<console::ChoiceField>(page, u"action"_s);
         action->setEditText(u"create request"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return shown.rowCount() == 1; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return shown.rowCount() == 1; }));
         // The name of the API works too.
         action->setEditText(u"agent.mint"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return page->panel().shownState() == u"empty"_s; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"empty"_s; }));
         auto *message = page->panel().findChild<console::EmptyState *>();
         QVERIFY(message->findChild<QPushButton *>()->isVisible());
         QTest::mouseClick(message->findChild<QPushButton *>(), Qt::LeftButton);
-        QVERIFY(ConsoleBench::waitFor([&] { return shown.rowCount() > expected; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return shown.rowCount() > expected; }));
         QCOMPARE(who->currentText(), QString());
     }
 
     void namesReplaceIds()
     {
-        ConsoleBench bench;
-        const QString id = bench.broker.submitPatch();
-        bench.broker.approve(id);
-        console::AuditPage *page = openPage(bench);
+        ConsoleFixture fixture;
+        const QString id = fixture.broker.submitPatch();
+        fixture.broker.approve(id);
+        console::AuditPage *page = openPage(fixture);
         // The submission, which has the name, is not in this list.
         page->search({.action = u"request.approve"_s});
         const QAbstractItemModel &shown = *page->panel().view().model();
-        const QString secret = bench.broker.value("SELECT effective_ref FROM access_requests");
+        const QString secret = fixture.broker.value("SELECT effective_ref FROM access_requests");
         const auto object = [&] {
             for (int column = 0; column < shown.columnCount(); ++column) {
                 if (shown.headerData(column, Qt::Horizontal).toString() == u"What"_s)
@@ -97,21 +97,22 @@ private Q_SLOTS:
             }
             return QString();
         };
-        QVERIFY2(ConsoleBench::waitFor([&] { return shown.rowCount() == 1 && object() == secret; }),
-                 qPrintable(object()));
+        QVERIFY2(
+            ConsoleFixture::waitFor([&] { return shown.rowCount() == 1 && object() == secret; }),
+            qPrintable(object()));
     }
 
     void refusalsAndDecisionsSayWhatTheyWereAbout()
     {
-        ConsoleBench bench;
-        bench.broker.approve(bench.broker.submitPatch());
-        bench.broker.grant(bench.broker.addUser(u"nina"_s), u"developer"_s,
-                           R"({"secret_ref_prefix":"shop/"})");
+        ConsoleFixture fixture;
+        fixture.broker.approve(fixture.broker.submitPatch());
+        fixture.broker.grant(fixture.broker.addUser(u"nina"_s), u"developer"_s,
+                             R"({"secret_ref_prefix":"shop/"})");
         const QByteArray body =
             R"({"target_provider_type":"file","target_secret_ref":"payroll/db","target_keys":["K"]})";
-        QCOMPARE(bench.broker.post(u"/api/v1/requests/read"_s, u"nina"_s, body).status, 403);
-        console::AuditPage *page = openPage(bench);
-        const auto *open = ConsoleBench::child<QPushButton>(page, u"openRequest"_s);
+        QCOMPARE(fixture.broker.post(u"/api/v1/requests/read"_s, u"nina"_s, body).status, 403);
+        console::AuditPage *page = openPage(fixture);
+        const auto *open = ConsoleFixture::child<QPushButton>(page, u"openRequest"_s);
         test::chooseRow(page, u"denied"_s);
         QVERIFY(!open->isVisible());
         QCOMPARE(test::factIn(page, u"Reason"_s),
@@ -121,7 +122,7 @@ private Q_SLOTS:
         QVERIFY(open->isVisible());
         QCOMPARE(test::factIn(page, u"Action"_s), u"write"_s);
         QCOMPARE(test::factIn(page, u"Secret"_s), u"app/db"_s);
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return test::factIn(page, u"Requester"_s) == u"developer@example.org"_s; }));
     }
 
@@ -140,16 +141,16 @@ private Q_SLOTS:
     {
         QFETCH(QString, field);
         QFETCH(QString, text);
-        ConsoleBench bench;
-        bench.broker.submitPatch();
-        console::AuditPage *page = openPage(bench);
+        ConsoleFixture fixture;
+        fixture.broker.submitPatch();
+        console::AuditPage *page = openPage(fixture);
         auto *bar = page->findChild<console::AuditFilterBar *>();
-        auto *who = ConsoleBench::child<console::ChoiceField>(page, u"actor"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return who->count() > 3; }));
-        QWidget *widget = ConsoleBench::child<QWidget>(page, field);
+        auto *who = ConsoleFixture::child<console::ChoiceField>(page, u"actor"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return who->count() > 3; }));
+        QWidget *widget = ConsoleFixture::child<QWidget>(page, field);
         widget->setFocus();
         QTest::keyClicks(widget, text);
-        QVERIFY(ConsoleBench::waitFor([&] { return !bar->problem().isEmpty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !bar->problem().isEmpty(); }));
         QCOMPARE(widget->property("tone").toString(), u"bad"_s);
         QCOMPARE(page->panel().shownState(), u"table"_s);
         QCOMPARE(bar->filter(), client::AuditFilter());
@@ -157,29 +158,29 @@ private Q_SLOTS:
 
     void fromAnEventToAllOfItsCorrelation()
     {
-        ConsoleBench bench;
-        const QString id = bench.broker.submitPatch();
-        bench.broker.submitPatch();
-        console::AuditPage *page = openPage(bench);
+        ConsoleFixture fixture;
+        const QString id = fixture.broker.submitPatch();
+        fixture.broker.submitPatch();
+        console::AuditPage *page = openPage(fixture);
         page->search({.resource = u"request:"_s + id});
         QVERIFY(
-            ConsoleBench::waitFor([&] { return page->panel().view().model()->rowCount() == 1; }));
+            ConsoleFixture::waitFor([&] { return page->panel().view().model()->rowCount() == 1; }));
         page->panel().view().selectSourceRow(0);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(page, u"correlated"_s));
-        QCOMPARE(ConsoleBench::child<QLineEdit>(page, u"object"_s)->text(), id);
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(page, u"correlated"_s));
+        QCOMPARE(ConsoleFixture::child<QLineEdit>(page, u"object"_s)->text(), id);
         const int expected =
-            bench.broker.count("audit_events WHERE correlation_id = '" + id.toLatin1() + "'");
+            fixture.broker.count("audit_events WHERE correlation_id = '" + id.toLatin1() + "'");
         QVERIFY(expected > 1);
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return page->panel().view().model()->rowCount() == expected; }));
     }
 
     void aRowLeadsToMoreLikeIt()
     {
-        ConsoleBench bench;
-        bench.broker.submitPatch();
-        bench.broker.submitPatch();
-        console::AuditPage *page = openPage(bench);
+        ConsoleFixture fixture;
+        fixture.broker.submitPatch();
+        fixture.broker.submitPatch();
+        console::AuditPage *page = openPage(fixture);
         const console::TableModel &table = page->panel().view().table()->table();
         int row = 0;
         while (row < table.rowCount() && !table.searchText(row).contains(u"request.submit"_s))
@@ -191,22 +192,22 @@ private Q_SLOTS:
             if (QString(action->text()).remove(u'&') == u"Show only this action"_s)
                 action->trigger();
         }
-        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 2; }));
-        QCOMPARE(ConsoleBench::child<QComboBox>(page, u"action"_s)->currentText(),
+        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 2; }));
+        QCOMPARE(ConsoleFixture::child<QComboBox>(page, u"action"_s)->currentText(),
                  u"Create request"_s);
     }
 
     void theChosenEventStaysWhenManyCome()
     {
-        ConsoleBench bench;
-        addEvents(bench, 150);
-        console::AuditPage *page = openPage(bench);
+        ConsoleFixture fixture;
+        addEvents(fixture, 150);
+        console::AuditPage *page = openPage(fixture);
         const console::TableModel &table = page->panel().filter().table();
         page->panel().view().selectSourceRow(5);
         const QString chosen = table.rowId(5);
-        addEvents(bench, 80);
+        addEvents(fixture, 80);
         page->refresh();
-        QVERIFY(ConsoleBench::waitFor([&] { return table.rowOf(chosen) == 85; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowOf(chosen) == 85; }));
         QCOMPARE(page->panel().view().currentSourceRow(), 85);
     }
 
@@ -220,16 +221,16 @@ private Q_SLOTS:
     void everythingFilteredIsExported()
     {
         QFETCH(QString, ending);
-        ConsoleBench bench;
+        ConsoleFixture fixture;
         // More than the server's largest page.
-        addEvents(bench, 1500);
-        console::AuditPage *page = openPage(bench);
+        addEvents(fixture, 1500);
+        console::AuditPage *page = openPage(fixture);
         page->search({.action = u"test.many"_s});
         const QTemporaryDir directory;
         const QString path = directory.filePath(u"audit."_s + ending);
         QSignalSpy exported(page, &console::AuditPage::exported);
         page->exportTo(path);
-        QVERIFY(ConsoleBench::waitFor([&] { return exported.count() == 1; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return exported.count() == 1; }));
         QCOMPARE(exported.front().at(0).toInt(), 1500);
         QCOMPARE(exported.front().at(1).toString(), QString());
         QByteArrayList lines = contentOf(path).split('\n');
@@ -245,8 +246,8 @@ private Q_SLOTS:
 
     void anExportThatCannotBeWrittenSaysSo()
     {
-        ConsoleBench bench;
-        console::AuditPage *page = openPage(bench);
+        ConsoleFixture fixture;
+        console::AuditPage *page = openPage(fixture);
         QSignalSpy exported(page, &console::AuditPage::exported);
         page->exportTo(u"/nowhere/audit.csv"_s);
         QCOMPARE(exported.count(), 1);
@@ -255,18 +256,18 @@ private Q_SLOTS:
 
     void searchesAreKeptAcrossRestarts()
     {
-        ConsoleBench bench;
-        openPage(bench);
-        console::SavedSearches(bench.store())
+        ConsoleFixture fixture;
+        openPage(fixture);
+        console::SavedSearches(fixture.store())
             .save(u"denials"_s, {.action = u"auth.login"_s, .since = core::Timestamp{7'000'000}});
-        bench.restartConsole();
-        console::AuditPage *page = openPage(bench);
-        auto *saved = ConsoleBench::child<QComboBox>(page, u"savedSearches"_s);
+        fixture.restartConsole();
+        console::AuditPage *page = openPage(fixture);
+        auto *saved = ConsoleFixture::child<QComboBox>(page, u"savedSearches"_s);
         const int at = saved->findText(u"denials"_s);
         QVERIFY(at > 0);
         saved->setCurrentIndex(at);
         Q_EMIT saved->activated(at);
-        QCOMPARE(ConsoleBench::child<QComboBox>(page, u"action"_s)->currentText(), u"Sign in"_s);
+        QCOMPARE(ConsoleFixture::child<QComboBox>(page, u"action"_s)->currentText(), u"Sign in"_s);
     }
 };
 

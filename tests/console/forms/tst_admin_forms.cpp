@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using console::FormDialog;
 using test::clickOn;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 using test::effectIn;
 using test::factIn;
 using test::typeInto;
@@ -29,13 +29,13 @@ namespace {
 
 bool comesToSay(QWidget *dialog, const QString &text)
 {
-    return ConsoleBench::waitFor([&] { return effectIn(dialog).contains(text); });
+    return ConsoleFixture::waitFor([&] { return effectIn(dialog).contains(text); });
 }
 
 /// Waits until the list has the entry, types a part of it, and presses Enter.
 void typePart(QComboBox *list, const QString &entry, const QString &part)
 {
-    if (!ConsoleBench::waitFor([&] { return list->findText(entry) >= 0; }))
+    if (!ConsoleFixture::waitFor([&] { return list->findText(entry) >= 0; }))
         qFatal("the list has no %s", qPrintable(entry));
     list->setFocus();
     list->clearEditText();
@@ -54,8 +54,8 @@ int spareHeightOf(QWidget *dialog)
 
 void chooseEntry(QWidget *dialog, const QString &name, const QString &entry)
 {
-    auto *list = ConsoleBench::child<QComboBox>(dialog, name);
-    if (!ConsoleBench::waitFor([&] { return list->findText(entry) >= 0; }))
+    auto *list = ConsoleFixture::child<QComboBox>(dialog, name);
+    if (!ConsoleFixture::waitFor([&] { return list->findText(entry) >= 0; }))
         qFatal("the list has no %s", qPrintable(entry));
     list->setCurrentIndex(list->findText(entry));
 }
@@ -66,11 +66,13 @@ QString selectedRow(console::ObjectPage *page)
     return row < 0 ? QString() : page->panel().filter().table().searchText(row);
 }
 
-void grantFromWarning(ConsoleBench &bench, QWidget *dialog, const QString &name)
+void grantFromWarning(ConsoleFixture &fixture, QWidget *dialog, const QString &name)
 {
-    ConsoleBench::child<console::Banner>(dialog, u"effect"_s)->findChild<QPushButton *>()->click();
-    const QPointer<FormDialog> grant = bench.dialog<FormDialog>(u"grantRoleDialog"_s);
-    typePart(ConsoleBench::child<QComboBox>(grant, u"user_id"_s), name + u"@example.org"_s, name);
+    ConsoleFixture::child<console::Banner>(dialog, u"effect"_s)
+        ->findChild<QPushButton *>()
+        ->click();
+    const QPointer<FormDialog> grant = fixture.dialog<FormDialog>(u"grantRoleDialog"_s);
+    typePart(ConsoleFixture::child<QComboBox>(grant, u"user_id"_s), name + u"@example.org"_s, name);
     clickOn(grant, u"send"_s);
     waitUntilClosed(grant.data());
 }
@@ -85,41 +87,41 @@ private Q_SLOTS:
 
     void aPolicyIsMadeWithItsWorkflowRoleAndApprovers()
     {
-        ConsoleBench bench;
-        bench.broker.addUser(u"bea"_s, {u"approver"_s});
-        bench.broker.addUser(u"zoe"_s);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"policies"_s);
+        ConsoleFixture fixture;
+        fixture.broker.addUser(u"bea"_s, {u"approver"_s});
+        fixture.broker.addUser(u"zoe"_s);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
         page->panel().quickFilter().setText(u"hides the new one"_s);
         clickOn(page, u"newPolicy"_s);
-        const QPointer<FormDialog> policy = bench.dialog<FormDialog>(u"editPolicyDialog"_s);
+        const QPointer<FormDialog> policy = fixture.dialog<FormDialog>(u"editPolicyDialog"_s);
         typeInto(policy, u"name"_s, u"production"_s);
         test::boundIn(policy, u"environment"_s)->setEditText(u"prod"_s);
         clickOn(policy, u"create-workflow_id"_s);
-        const QPointer<FormDialog> workflow = bench.dialog<FormDialog>(u"editWorkflowDialog"_s);
-        ConsoleBench::child<QSpinBox>(workflow, u"min_approvers"_s)->setValue(2);
+        const QPointer<FormDialog> workflow = fixture.dialog<FormDialog>(u"editWorkflowDialog"_s);
+        ConsoleFixture::child<QSpinBox>(workflow, u"min_approvers"_s)->setValue(2);
         clickOn(workflow, u"create-approver_role_id"_s);
-        const QPointer<FormDialog> role = bench.dialog<FormDialog>(u"editRoleDialog"_s);
+        const QPointer<FormDialog> role = fixture.dialog<FormDialog>(u"editRoleDialog"_s);
         typeInto(role, u"name"_s, u"security"_s);
         clickOn(role, u"send"_s);
         waitUntilClosed(role.data());
         QVERIFY(comesToSay(workflow, u"Nobody has the role “security” yet."_s));
-        grantFromWarning(bench, workflow, u"bea"_s);
+        grantFromWarning(fixture, workflow, u"bea"_s);
         QVERIFY(comesToSay(workflow, u"Only 1 user has the role “security”."_s));
         clickOn(workflow, u"send"_s);
         waitUntilClosed(workflow.data());
 
         QVERIFY(comesToSay(policy, u"2 approvals are needed from the role “security”."_s));
-        grantFromWarning(bench, policy, u"zoe"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !effectIn(policy).contains(u"Only"_s); }));
+        grantFromWarning(fixture, policy, u"zoe"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return !effectIn(policy).contains(u"Only"_s); }));
         clickOn(policy, u"send"_s);
         // No project has the environment yet.
-        QVERIFY(ConsoleBench::waitFor(
-            [&] { return ConsoleBench::child<QWidget>(policy, u"doubt"_s)->isVisible(); }));
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return ConsoleFixture::child<QWidget>(policy, u"doubt"_s)->isVisible(); }));
         clickOn(policy, u"send"_s);
         waitUntilClosed(policy.data());
         // The new policy is selected. The role that counts is the workflow's.
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return factIn(page, u"Can approve"_s) == u"bea (security), zoe (security)"_s; }));
         QCOMPARE(factIn(page, u"Workflow"_s), u"production"_s);
         QVERIFY(selectedRow(page).contains(u"environment: prod"_s));
@@ -127,13 +129,13 @@ private Q_SLOTS:
 
     void anEndForALastingGrantIsWarnedAbout()
     {
-        ConsoleBench bench;
-        const QUuid bea = bench.broker.addUser(u"bea"_s, {u"approver"_s});
-        const QUuid role(bench.broker.value("SELECT id FROM roles WHERE name = 'approver'"));
-        bench.signIn(u"admin"_s);
-        console::NameDirectory names(bench.session());
+        ConsoleFixture fixture;
+        const QUuid bea = fixture.broker.addUser(u"bea"_s, {u"approver"_s});
+        const QUuid role(fixture.broker.value("SELECT id FROM roles WHERE name = 'approver'"));
+        fixture.signIn(u"admin"_s);
+        console::NameDirectory names(fixture.session());
         const std::unique_ptr<QDialog> dialog(console::grantRole(
-            bench.session(), names, {bea, u"bea@example.org"_s}, {role, u"approver"_s}));
+            fixture.session(), names, {bea, u"bea@example.org"_s}, {role, u"approver"_s}));
         dialog->show();
         typeInto(dialog.get(), u"ends_at"_s, u"14d"_s);
         QVERIFY(comesToSay(dialog.get(), u"already has this role without an end"_s));
@@ -141,49 +143,49 @@ private Q_SLOTS:
 
     void aPolicyNamesARoleThatIsNewerThanItsPage()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"policies"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !factIn(page, u"Can approve"_s).isEmpty(); }));
-        bench.addRole(u"security"_s, R"(["secret.approve"])");
-        const QString role = bench.broker.value("SELECT id FROM roles WHERE name = 'security'");
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return !factIn(page, u"Can approve"_s).isEmpty(); }));
+        fixture.addRole(u"security"_s, R"(["secret.approve"])");
+        const QString role = fixture.broker.value("SELECT id FROM roles WHERE name = 'security'");
         const QByteArray body = R"({"name":"w","approver_role_id":")" + role.toUtf8() + R"("})";
-        QCOMPARE(bench.broker.post(u"/api/v1/workflows"_s, u"admin"_s, body).status, 201);
+        QCOMPARE(fixture.broker.post(u"/api/v1/workflows"_s, u"admin"_s, body).status, 201);
         clickOn(page, u"newPolicy"_s);
-        auto *policy = bench.dialog<FormDialog>(u"editPolicyDialog"_s);
+        auto *policy = fixture.dialog<FormDialog>(u"editPolicyDialog"_s);
         chooseEntry(policy, u"workflow_id"_s, u"w (1 approval)"_s);
         QVERIFY(comesToSay(policy, u"from the role “security”"_s));
     }
 
     void aWorkflowNeedsNeitherScrollingNorASyntax()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"workflows"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"workflows"_s);
         clickOn(page, u"newWorkflow"_s);
-        QPointer<FormDialog> dialog = bench.dialog<FormDialog>();
+        QPointer<FormDialog> dialog = fixture.dialog<FormDialog>();
         // What a screen with 1920×1080 pixels has at 150 %, without a title bar and a panel.
         constexpr int lowScreen = 660;
         QVERIFY2(dialog->height() <= lowScreen, qPrintable(QString::number(dialog->height())));
         QVERIFY(!dialog->findChild<console::FormArea *>()->verticalScrollBar()->isVisible());
-        QVERIFY(!ConsoleBench::child<QWidget>(dialog, u"request_ttl_seconds"_s)->isVisible());
+        QVERIFY(!ConsoleFixture::child<QWidget>(dialog, u"request_ttl_seconds"_s)->isVisible());
         typeInto(dialog, u"name"_s, u"loud"_s);
-        ConsoleBench::child<QCheckBox>(dialog, u"email:approvers"_s)->setChecked(true);
+        ConsoleFixture::child<QCheckBox>(dialog, u"email:approvers"_s)->setChecked(true);
         clickOn(dialog, u"addChannel"_s);
         typeInto(dialog, u"channelAddress"_s, u"https://hooks.example.org/a,b"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::child<QLabel>(dialog, u"fault-notification_channels"_s)
+        QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-notification_channels"_s)
                     ->text()
                     .contains(u"Choose Slack, Teams or Webhook"_s));
         chooseEntry(dialog, u"channelKind"_s, u"Slack"_s);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
-        QVERIFY(ConsoleBench::waitFor([&] { return selectedRow(page).contains(u"loud"_s); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return selectedRow(page).contains(u"loud"_s); }));
         const QString path =
             u"/api/v1/workflows/"_s +
-            bench.broker.value("SELECT id FROM workflow_definitions WHERE name = 'loud'");
+            fixture.broker.value("SELECT id FROM workflow_definitions WHERE name = 'loud'");
         const auto channels = [&] {
-            return bench.broker.get(path, u"admin"_s)
+            return fixture.broker.get(path, u"admin"_s)
                 .object()["notification_channels"_L1]
                 .toArray();
         };
@@ -191,9 +193,9 @@ private Q_SLOTS:
                  (QJsonArray{u"email:approvers"_s, u"slack:https://hooks.example.org/a,b"_s}));
 
         clickOn(page, u"editWorkflow"_s);
-        dialog = bench.dialog<FormDialog>();
-        QVERIFY(ConsoleBench::waitFor(
-            [&] { return ConsoleBench::child<QWidget>(dialog, u"addChannel"_s)->isEnabled(); }));
+        dialog = fixture.dialog<FormDialog>();
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return ConsoleFixture::child<QWidget>(dialog, u"addChannel"_s)->isEnabled(); }));
         for (QToolButton *remove : dialog->findChildren<QToolButton *>(u"removeChannel"_s)) {
             if (remove->isVisible())
                 remove->click();
@@ -223,19 +225,19 @@ private Q_SLOTS:
         QVERIFY(!field->isVisible());
         clickOn(&dialog, u"send"_s);
         QVERIFY(field->isVisible());
-        QVERIFY(ConsoleBench::child<QLabel>(&dialog, u"fault-rare"_s)->isVisible());
+        QVERIFY(ConsoleFixture::child<QLabel>(&dialog, u"fault-rare"_s)->isVisible());
     }
 
     void theOnlyMatchIsTakenAndLeavesNoHole()
     {
-        ConsoleBench bench;
-        bench.broker.addUser(u"joann"_s);
-        bench.broker.sql("INSERT INTO projects (name) VALUES ('shop')");
-        bench.signIn(u"admin"_s);
-        clickOn(bench.page<console::ObjectPage>(u"assignments"_s), u"grantRole"_s);
-        const QPointer<FormDialog> dialog = bench.dialog<FormDialog>();
-        auto *user = ConsoleBench::child<QComboBox>(dialog, u"user_id"_s);
-        auto *role = ConsoleBench::child<QComboBox>(dialog, u"role_id"_s);
+        ConsoleFixture fixture;
+        fixture.broker.addUser(u"joann"_s);
+        fixture.broker.sql("INSERT INTO projects (name) VALUES ('shop')");
+        fixture.signIn(u"admin"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"assignments"_s), u"grantRole"_s);
+        const QPointer<FormDialog> dialog = fixture.dialog<FormDialog>();
+        auto *user = ConsoleFixture::child<QComboBox>(dialog, u"user_id"_s);
+        auto *role = ConsoleFixture::child<QComboBox>(dialog, u"role_id"_s);
         typePart(role, u"developer"_s, u"dev"_s);
         QCOMPARE(role->currentText(), u"developer"_s);
         typePart(test::boundIn(dialog, u"project_id"_s), u"shop"_s, u"sh"_s);
@@ -244,11 +246,11 @@ private Q_SLOTS:
         // A whole address means one person only.
         typePart(user, u"joann@example.org"_s, u"ann@example.org"_s);
         QCOMPARE(user->currentText(), u"ann@example.org"_s);
-        const auto *fault = ConsoleBench::child<QLabel>(dialog, u"fault-user_id"_s);
+        const auto *fault = ConsoleFixture::child<QLabel>(dialog, u"fault-user_id"_s);
         clickOn(dialog, u"send"_s);
         // Names that arrive late leave the error where it is.
-        ConsoleBench::child<console::NameField>(dialog, u"user_id"_s)
-            ->offer({{bench.broker.idOf(u"joann"_s), u"joann@example.org"_s}});
+        ConsoleFixture::child<console::NameField>(dialog, u"user_id"_s)
+            ->offer({{fixture.broker.idOf(u"joann"_s), u"joann@example.org"_s}});
         QVERIFY(fault->isVisible());
         QTRY_COMPARE(spareHeightOf(dialog), 0);
         typePart(user, u"joann@example.org"_s, u"jo"_s);
@@ -256,73 +258,74 @@ private Q_SLOTS:
         QVERIFY(!fault->isVisible());
         QTRY_COMPARE(spareHeightOf(dialog), 0);
         // The Enter that has completed the name has granted nothing.
-        QCOMPARE(bench.broker.count("user_roles WHERE scope <> '{}'"), 0);
+        QCOMPARE(fixture.broker.count("user_roles WHERE scope <> '{}'"), 0);
         QTest::keyClick(user, Qt::Key_Return);
         waitUntilClosed(dialog.data());
-        QCOMPARE(bench.broker.count("user_roles WHERE scope <> '{}'"), 1);
+        QCOMPARE(fixture.broker.count("user_roles WHERE scope <> '{}'"), 1);
     }
 
     void aNewColleagueGetsARoleInTheSameForm()
     {
-        ConsoleBench bench;
-        bench.broker.sql("INSERT INTO projects (name) VALUES ('shop')");
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"users"_s);
+        ConsoleFixture fixture;
+        fixture.broker.sql("INSERT INTO projects (name) VALUES ('shop')");
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"users"_s);
         clickOn(page, u"newUser"_s);
-        auto *dialog = bench.dialog<console::OnceDialog>();
+        auto *dialog = fixture.dialog<console::OnceDialog>();
         typeInto(dialog, u"email"_s, u"nina@example.org"_s);
         QVERIFY(!test::boundIn(dialog, u"project_id"_s)->isVisible());
         chooseEntry(dialog, u"role_id"_s, u"developer"_s);
         typePart(test::boundIn(dialog, u"project_id"_s), u"shop"_s, u"sh"_s);
         clickOn(dialog, u"send"_s);
         // The list has the roles, and the new user is selected.
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return selectedRow(page).contains(u"developer (project: shop)"_s); }));
         QCOMPARE(factIn(page, u"E-mail"_s), u"nina@example.org"_s);
         QVERIFY(!dialog->secret().lines().value().isEmpty());
-        QVERIFY(!ConsoleBench::child<console::Banner>(dialog, u"effect"_s)->isVisible());
+        QVERIFY(!ConsoleFixture::child<console::Banner>(dialog, u"effect"_s)->isVisible());
     }
 
     void aRefusedRoleLosesNoPassword()
     {
-        ConsoleBench bench;
-        bench.addRole(u"helpdesk"_s, R"(["user.edit","user_role.edit"])");
-        bench.broker.addUser(u"hal"_s, {u"helpdesk"_s});
-        bench.signIn(u"hal"_s);
-        auto *page = bench.page<console::ObjectPage>(u"users"_s);
+        ConsoleFixture fixture;
+        fixture.addRole(u"helpdesk"_s, R"(["user.edit","user_role.edit"])");
+        fixture.broker.addUser(u"hal"_s, {u"helpdesk"_s});
+        fixture.signIn(u"hal"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"users"_s);
         clickOn(page, u"newUser"_s);
-        auto *dialog = bench.dialog<console::OnceDialog>();
+        auto *dialog = fixture.dialog<console::OnceDialog>();
         typeInto(dialog, u"email"_s, u"nina@example.org"_s);
         chooseEntry(dialog, u"role_id"_s, u"admin"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !dialog->problem().isEmpty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->problem().isEmpty(); }));
         QVERIFY(dialog->problem().startsWith(u"Granting the role “admin” has failed."_s));
         QVERIFY(!dialog->secret().lines().value().isEmpty());
-        ConsoleBench::child<QCheckBox>(dialog, u"stored"_s)->setChecked(true);
+        ConsoleFixture::child<QCheckBox>(dialog, u"stored"_s)->setChecked(true);
         dialog->close();
         QVERIFY2(page->notice().contains(u"has failed"_s), qPrintable(page->notice()));
-        QVERIFY(ConsoleBench::waitFor([&] { return factIn(page, u"Roles"_s) == u"none"_s; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return factIn(page, u"Roles"_s) == u"none"_s; }));
     }
 
     void theSupplierKnowsAValueAndTheRequesterDoesNot()
     {
-        ConsoleBench bench;
+        ConsoleFixture fixture;
         const QString id =
-            bench.broker.submitPatch(R"({"K":{"ask":{"email":"approver@example.org"}}})");
-        QCOMPARE(bench.broker
+            fixture.broker.submitPatch(R"({"K":{"ask":{"email":"approver@example.org"}}})");
+        QCOMPARE(fixture.broker
                      .post(u"/api/v1/requests/%1/values"_s.arg(id), u"approver"_s,
                            R"({"key_name":"K","value":"v"})")
                      .status,
                  204);
-        bench.broker.sql("UPDATE access_requests SET status = 'executed', finished_at = now()");
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"users"_s);
+        fixture.broker.sql("UPDATE access_requests SET status = 'executed', finished_at = now()");
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"users"_s);
         for (const auto &[who, known] : {std::pair(u"approver@"_s, u"has written 1 value."_s),
                                          std::pair(u"developer@"_s, u"nor written a value."_s)}) {
             test::chooseRow(page, who);
             clickOn(page, u"disableUser"_s);
-            const QPointer<console::ConfirmDialog> confirm = bench.dialog<console::ConfirmDialog>();
-            const auto *note = ConsoleBench::child<console::Banner>(confirm, u"knownValues"_s);
+            const QPointer<console::ConfirmDialog> confirm =
+                fixture.dialog<console::ConfirmDialog>();
+            const auto *note = ConsoleFixture::child<console::Banner>(confirm, u"knownValues"_s);
             QTRY_VERIFY2(note->text().endsWith(known), qPrintable(note->text()));
             confirm->close();
             waitUntilClosed(confirm.data());
@@ -331,43 +334,43 @@ private Q_SLOTS:
 
     void whoLeavesHasAListOfValuesToReplace()
     {
-        ConsoleBench bench;
-        const auto agent = bench.broker.mintAgent();
-        const QString read = bench.broker.submitRead(R"(["SEEN","UNSEEN"])");
-        bench.broker.approve(read);
-        test::answerRead(bench.broker, agent, read, {{u"SEEN"_s, "a"}, {u"UNSEEN"_s, "b"}});
+        ConsoleFixture fixture;
+        const auto agent = fixture.broker.mintAgent();
+        const QString read = fixture.broker.submitRead(R"(["SEEN","UNSEEN"])");
+        fixture.broker.approve(read);
+        test::answerRead(fixture.broker, agent, read, {{u"SEEN"_s, "a"}, {u"UNSEEN"_s, "b"}});
         const QString wrap = u"/api/v1/requests/%1/wraps/%2"_s.arg(
-            read, bench.broker.value("SELECT id FROM secret_wraps WHERE key_name = 'SEEN'"));
-        QCOMPARE(bench.broker.get(wrap, u"developer"_s).status, 200);
+            read, fixture.broker.value("SELECT id FROM secret_wraps WHERE key_name = 'SEEN'"));
+        QCOMPARE(fixture.broker.get(wrap, u"developer"_s).status, 200);
         // The reveal counts, although its request is older than the time that is searched.
-        bench.broker.sql("UPDATE access_requests SET created_at = now() - interval '100 days'");
-        const QString written = bench.broker.submitPatch(R"({"TYPED":"v"})");
-        bench.broker.sql("UPDATE access_requests SET status = 'executed', finished_at = now() "
-                         "WHERE id = '" +
-                         written.toUtf8() + "'");
-        bench.broker.submitPatch(R"({"NEVER_WRITTEN":"v"})");
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"users"_s);
+        fixture.broker.sql("UPDATE access_requests SET created_at = now() - interval '100 days'");
+        const QString written = fixture.broker.submitPatch(R"({"TYPED":"v"})");
+        fixture.broker.sql("UPDATE access_requests SET status = 'executed', finished_at = now() "
+                           "WHERE id = '" +
+                           written.toUtf8() + "'");
+        fixture.broker.submitPatch(R"({"NEVER_WRITTEN":"v"})");
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"users"_s);
         test::chooseRow(page, u"developer@"_s);
         clickOn(page, u"disableUser"_s);
-        const QPointer<console::ConfirmDialog> confirm = bench.dialog<console::ConfirmDialog>();
-        const auto *note = ConsoleBench::child<console::Banner>(confirm, u"knownValues"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !note->text().contains(u"looks for"_s); }));
+        const QPointer<console::ConfirmDialog> confirm = fixture.dialog<console::ConfirmDialog>();
+        const auto *note = ConsoleFixture::child<console::Banner>(confirm, u"knownValues"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return !note->text().contains(u"looks for"_s); }));
         QCOMPARE(note->text(),
                  u"In the last 90 days, developer has revealed 1 value and written 1."_s);
         QVERIFY(note->findChild<QPushButton *>()->isVisible());
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm.data());
 
-        const auto *button = ConsoleBench::child<QPushButton>(page, u"knownValues"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return button->isVisible(); }));
+        const auto *button = ConsoleFixture::child<QPushButton>(page, u"knownValues"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return button->isVisible(); }));
         clickOn(page, u"knownValues"_s);
-        auto *list = bench.dialog<console::PlainDialog>(u"knownValuesDialog"_s);
+        auto *list = fixture.dialog<console::PlainDialog>(u"knownValuesDialog"_s);
         console::TablePanel &secrets = test::listIn(list, u"knownSecrets"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return secrets.filter().rowCount() == 1; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return secrets.filter().rowCount() == 1; }));
         secrets.view().selectSourceRow(0);
         clickOn(list, u"requestNewValues"_s);
-        auto *submit = bench.dialog<console::SubmitRequestDialog>();
+        auto *submit = fixture.dialog<console::SubmitRequestDialog>();
         QStringList typed;
         for (const QLineEdit *field : submit->findChildren<QLineEdit *>()) {
             if (field->isVisible() && !field->text().isEmpty())
@@ -379,24 +382,24 @@ private Q_SLOTS:
 
     void aNewObjectIsSelectedBeyondTheLoadedRows()
     {
-        ConsoleBench bench;
-        bench.broker.sql(
+        ConsoleFixture fixture;
+        fixture.broker.sql(
             "INSERT INTO projects (name) SELECT 'p' || n FROM generate_series(1, 250) n");
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"projects"_s);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"projects"_s);
         clickOn(page, u"newProject"_s);
-        QPointer<FormDialog> dialog = bench.dialog<FormDialog>();
+        QPointer<FormDialog> dialog = fixture.dialog<FormDialog>();
         typeInto(dialog, u"name"_s, u"zoo"_s);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
-        QVERIFY(ConsoleBench::waitFor([&] { return selectedRow(page).contains(u"zoo"_s); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return selectedRow(page).contains(u"zoo"_s); }));
         // Also in a list that is a part of the details.
         clickOn(page, u"newEnvironment"_s);
-        dialog = bench.dialog<FormDialog>();
+        dialog = fixture.dialog<FormDialog>();
         typeInto(dialog, u"name"_s, u"prod"_s);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return test::listIn(page, u"environments"_s).view().currentSourceRow() == 0; }));
     }
 };

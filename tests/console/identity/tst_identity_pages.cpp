@@ -10,25 +10,25 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using test::clickOn;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
 const QByteArray openSessions = "sessions WHERE revoked_at IS NULL";
 
-console::PlainDialog *openOwnSessions(ConsoleBench &bench, int count)
+console::PlainDialog *openOwnSessions(ConsoleFixture &fixture, int count)
 {
-    test::triggerMenu(bench.window(), u"&My sessions…"_s);
-    auto *dialog = bench.dialog<console::PlainDialog>(u"sessionsDialog"_s);
-    if (!ConsoleBench::waitFor(
+    test::triggerMenu(fixture.window(), u"&My sessions…"_s);
+    auto *dialog = fixture.dialog<console::PlainDialog>(u"sessionsDialog"_s);
+    if (!ConsoleFixture::waitFor(
             [&] { return test::listIn(dialog, u"sessions"_s).filter().rowCount() == count; }))
         qFatal("%d sessions are shown", test::listIn(dialog, u"sessions"_s).filter().rowCount());
     return dialog;
 }
 
-void confirmIt(ConsoleBench &bench)
+void confirmIt(ConsoleFixture &fixture)
 {
-    const QPointer<QDialog> confirm = bench.dialog<console::ConfirmDialog>();
+    const QPointer<QDialog> confirm = fixture.dialog<console::ConfirmDialog>();
     clickOn(confirm, u"send"_s);
     test::waitUntilClosed(confirm);
 }
@@ -43,13 +43,13 @@ private Q_SLOTS:
 
     void ownSessionsAreListedAndEnded()
     {
-        ConsoleBench bench;
-        (void)bench.broker.login(u"developer"_s);
-        (void)bench.broker.login(u"developer"_s);
-        bench.signIn(u"developer"_s);
-        console::PlainDialog *dialog = openOwnSessions(bench, 3);
+        ConsoleFixture fixture;
+        (void)fixture.broker.login(u"developer"_s);
+        (void)fixture.broker.login(u"developer"_s);
+        fixture.signIn(u"developer"_s);
+        console::PlainDialog *dialog = openOwnSessions(fixture, 3);
         console::TableView &list = test::listIn(dialog, u"sessions"_s).view();
-        auto *end = ConsoleBench::child<QPushButton>(dialog, u"endSession"_s);
+        auto *end = ConsoleFixture::child<QPushButton>(dialog, u"endSession"_s);
         const console::TableModel &sessions = list.table()->table();
         int own = -1;
         for (int row = 0; row < sessions.rowCount(); ++row) {
@@ -67,53 +67,53 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowActive(dialog));
         list.setFocus();
         QTest::keyClick(&list, Qt::Key_Delete);
-        confirmIt(bench);
-        QVERIFY(ConsoleBench::waitFor([&] { return sessions.rowCount() == 2; }));
+        confirmIt(fixture);
+        QVERIFY(ConsoleFixture::waitFor([&] { return sessions.rowCount() == 2; }));
         clickOn(dialog, u"endOtherSessions"_s);
-        confirmIt(bench);
-        QVERIFY(ConsoleBench::waitFor([&] { return sessions.rowCount() == 1; }));
-        QCOMPARE(bench.broker.count(openSessions), 1);
-        QVERIFY(!ConsoleBench::child<QPushButton>(dialog, u"endOtherSessions"_s)->isEnabled());
+        confirmIt(fixture);
+        QVERIFY(ConsoleFixture::waitFor([&] { return sessions.rowCount() == 1; }));
+        QCOMPARE(fixture.broker.count(openSessions), 1);
+        QVERIFY(!ConsoleFixture::child<QPushButton>(dialog, u"endOtherSessions"_s)->isEnabled());
         dialog->reject();
-        bench.window().currentPage()->refresh();
+        fixture.window().currentPage()->refresh();
         QTest::qWait(100);
-        QVERIFY(bench.session().isSignedIn());
+        QVERIFY(fixture.session().isSignedIn());
     }
 
     void administratorsEndThoseOfAUser()
     {
-        ConsoleBench bench;
-        (void)bench.broker.login(u"developer"_s);
-        bench.signIn(u"admin"_s);
-        auto *users = bench.page<console::ObjectPage>(u"users"_s);
+        ConsoleFixture fixture;
+        (void)fixture.broker.login(u"developer"_s);
+        fixture.signIn(u"admin"_s);
+        auto *users = fixture.page<console::ObjectPage>(u"users"_s);
         test::chooseRow(users, u"developer"_s);
         clickOn(users, u"sessions"_s);
-        auto *dialog = bench.dialog<console::PlainDialog>(u"sessionsDialog"_s);
+        auto *dialog = fixture.dialog<console::PlainDialog>(u"sessionsDialog"_s);
         QCOMPARE(dialog->windowTitle(), u"Sessions of developer@example.org"_s);
-        auto *endAll = ConsoleBench::child<QPushButton>(dialog, u"endOtherSessions"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return endAll->isEnabled(); }));
-        ConsoleBench::click(endAll);
-        confirmIt(bench);
-        QVERIFY(ConsoleBench::waitFor(
+        auto *endAll = ConsoleFixture::child<QPushButton>(dialog, u"endOtherSessions"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return endAll->isEnabled(); }));
+        ConsoleFixture::click(endAll);
+        confirmIt(fixture);
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return test::listIn(dialog, u"sessions"_s).shownState() == u"empty"_s; }));
-        QCOMPARE(bench.broker.count(openSessions + " AND user_id = '" +
-                                    bench.broker.idOf(u"developer"_s).toByteArray() + "'"),
+        QCOMPARE(fixture.broker.count(openSessions + " AND user_id = '" +
+                                      fixture.broker.idOf(u"developer"_s).toByteArray() + "'"),
                  0);
-        QVERIFY(bench.session().isSignedIn());
+        QVERIFY(fixture.session().isSignedIn());
     }
 
     void aGroupGetsARoleAndLosesIt()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"group-roles"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"group-roles"_s);
         clickOn(page, u"grantGroupRole"_s);
-        const QPointer<console::EditDialogBase> dialog = bench.dialog<console::EditDialogBase>();
-        auto *role = ConsoleBench::child<QComboBox>(dialog, u"role_id"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return role->findText(u"approver"_s) >= 0; }));
+        const QPointer<console::EditDialogBase> dialog = fixture.dialog<console::EditDialogBase>();
+        auto *role = ConsoleFixture::child<QComboBox>(dialog, u"role_id"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return role->findText(u"approver"_s) >= 0; }));
         test::typeInto(dialog, u"group_name"_s, u" Shop-Leads "_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::child<QLabel>(dialog, u"fault-role_id"_s)->isVisible());
+        QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-role_id"_s)->isVisible());
         role->setCurrentIndex(role->findText(u"approver"_s));
         const QString effect = test::effectIn(dialog);
         QVERIFY2(effect.startsWith(u"Everybody in the group can "_s) &&
@@ -121,14 +121,14 @@ private Q_SLOTS:
                  qPrintable(effect));
         clickOn(dialog, u"send"_s);
         test::waitUntilClosed(dialog.data());
-        QCOMPARE(bench.broker.count("group_roles WHERE group_name = 'Shop-Leads'"), 1);
+        QCOMPARE(fixture.broker.count("group_roles WHERE group_name = 'Shop-Leads'"), 1);
         test::chooseRow(page, u"shop-leads"_s);
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             return page->panel().view().table()->table().searchText(0).contains(u"approver"_s);
         }));
         clickOn(page, u"revokeGroupRole"_s);
-        confirmIt(bench);
-        QCOMPARE(bench.broker.count("group_roles"), 0);
+        confirmIt(fixture);
+        QCOMPARE(fixture.broker.count("group_roles"), 0);
     }
 };
 

@@ -23,7 +23,7 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using test::chooseRow;
 using test::clickOn;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 using test::Reply;
 using test::typeInto;
 using test::waitUntilClosed;
@@ -31,13 +31,13 @@ using test::waitUntilClosed;
 namespace {
 
 /// Creates the service account `robot@example.org`, and returns what the page then says.
-QString noticeOfNewRobot(ConsoleBench &bench)
+QString noticeOfNewRobot(ConsoleFixture &fixture)
 {
-    auto *page = bench.page<console::ObjectPage>(u"users"_s);
+    auto *page = fixture.page<console::ObjectPage>(u"users"_s);
     clickOn(page, u"newUser"_s);
     const QPointer<console::OnceDialog> dialog =
-        bench.dialog<console::OnceDialog>(u"newUserDialog"_s);
-    auto *kind = ConsoleBench::child<QComboBox>(dialog, u"kind"_s);
+        fixture.dialog<console::OnceDialog>(u"newUserDialog"_s);
+    auto *kind = ConsoleFixture::child<QComboBox>(dialog, u"kind"_s);
     kind->setCurrentIndex(kind->findData(u"service"_s));
     typeInto(dialog, u"email"_s, u"robot@example.org"_s);
     clickOn(dialog, u"send"_s);
@@ -55,17 +55,17 @@ private Q_SLOTS:
 
     void aRoleIsMadeChangedAndDeleted()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"roles"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"roles"_s);
         clickOn(page, u"newRole"_s);
-        QPointer<console::EditDialogBase> dialog = bench.dialog<console::EditDialogBase>();
+        QPointer<console::EditDialogBase> dialog = fixture.dialog<console::EditDialogBase>();
         clickOn(dialog, u"send"_s);
         // The field shows the error, and nothing was sent.
-        QVERIFY(ConsoleBench::child<QLabel>(dialog, u"fault-name"_s)->isVisible());
+        QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-name"_s)->isVisible());
         typeInto(dialog, u"name"_s, u"release"_s);
         auto *permissions =
-            ConsoleBench::child<console::PermissionPicker>(dialog, u"permissions"_s);
+            ConsoleFixture::child<console::PermissionPicker>(dialog, u"permissions"_s);
         QCOMPARE(permissions->itemOf(u"role.edit"_s)->parent()->text(0), u"Users and roles"_s);
         // A stray Space selects nothing.
         QTest::keyClick(permissions, Qt::Key_Space);
@@ -74,19 +74,19 @@ private Q_SLOTS:
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
         const QByteArray where = " FROM roles WHERE name = 'release'";
-        QCOMPARE(bench.broker.value("SELECT count(*)" + where), u"1"_s);
+        QCOMPARE(fixture.broker.value("SELECT count(*)" + where), u"1"_s);
 
         chooseRow(page, u"release"_s);
         clickOn(page, u"editRole"_s);
-        dialog = bench.dialog<console::EditDialogBase>();
-        permissions = ConsoleBench::child<console::PermissionPicker>(dialog, u"permissions"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return permissions->isEnabled(); }));
+        dialog = fixture.dialog<console::EditDialogBase>();
+        permissions = ConsoleFixture::child<console::PermissionPicker>(dialog, u"permissions"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return permissions->isEnabled(); }));
         QCOMPARE(permissions->picked(), QStringList{u"secret.request"_s});
         permissions->itemOf(u"secret.list"_s)->setCheckState(0, Qt::Checked);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
-        const QString id = bench.broker.value("SELECT id" + where);
-        QCOMPARE(bench.broker.get(u"/api/v1/roles/"_s + id, u"admin"_s)
+        const QString id = fixture.broker.value("SELECT id" + where);
+        QCOMPARE(fixture.broker.get(u"/api/v1/roles/"_s + id, u"admin"_s)
                      .object()
                      .value("permissions"_L1)
                      .toArray()
@@ -95,84 +95,85 @@ private Q_SLOTS:
 
         chooseRow(page, u"release"_s);
         clickOn(page, u"deleteRole"_s);
-        auto *confirm = bench.dialog<console::ConfirmDialog>();
-        QVERIFY(!ConsoleBench::child<QPushButton>(confirm, u"send"_s)->isEnabled());
+        auto *confirm = fixture.dialog<console::ConfirmDialog>();
+        QVERIFY(!ConsoleFixture::child<QPushButton>(confirm, u"send"_s)->isEnabled());
         typeInto(confirm, u"name"_s, u"release"_s);
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
-        QCOMPARE(bench.broker.value("SELECT count(*)" + where), u"0"_s);
+        QCOMPARE(fixture.broker.value("SELECT count(*)" + where), u"0"_s);
     }
 
     void whatSomebodyElseChangedIsTold()
     {
-        ConsoleBench bench;
-        const Reply made = bench.broker.post(u"/api/v1/roles"_s, u"admin"_s,
-                                             R"({"name":"r","permissions":["secret.list"]})");
+        ConsoleFixture fixture;
+        const Reply made = fixture.broker.post(u"/api/v1/roles"_s, u"admin"_s,
+                                               R"({"name":"r","permissions":["secret.list"]})");
         const QString path = u"/api/v1/roles/"_s + made.object().value("id"_L1).toString();
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"roles"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"roles"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
         for (int row = 0; row < page->panel().view().table()->table().rowCount(); ++row) {
             if (page->panel().view().table()->table().index(row, 0).data().toString() == u"r"_s)
                 page->panel().view().selectSourceRow(row);
         }
         clickOn(page, u"editRole"_s);
-        QPointer<console::EditDialogBase> dialog = bench.dialog<console::EditDialogBase>();
+        QPointer<console::EditDialogBase> dialog = fixture.dialog<console::EditDialogBase>();
         auto *permissions =
-            ConsoleBench::child<console::PermissionPicker>(dialog, u"permissions"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return permissions->isEnabled(); }));
+            ConsoleFixture::child<console::PermissionPicker>(dialog, u"permissions"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return permissions->isEnabled(); }));
         permissions->itemOf(u"audit.read"_s)->setCheckState(0, Qt::Checked);
-        QCOMPARE(bench.broker
+        QCOMPARE(fixture.broker
                      .call("PUT", path + u"/permissions"_s, u"admin"_s,
                            R"({"permissions":["secret.list","secret.request"]})")
                      .status,
                  204);
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !dialog->conflict().isEmpty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->conflict().isEmpty(); }));
         // The dialog names the other user's change and keeps this user's selection. The server
         // still has the other user's version.
         QVERIFY(dialog->conflict().contains(u"secret.request: not allowed → allowed"_s));
         QVERIFY(permissions->picked().contains(u"audit.read"_s));
         QVERIFY(!permissions->picked().contains(u"secret.request"_s));
         QCOMPARE(
-            bench.broker.get(path, u"admin"_s).object().value("permissions"_L1).toArray().size(),
+            fixture.broker.get(path, u"admin"_s).object().value("permissions"_L1).toArray().size(),
             2);
         // After the warning, the second press overwrites the other user's version.
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
         const QJsonArray now =
-            bench.broker.get(path, u"admin"_s).object().value("permissions"_L1).toArray();
+            fixture.broker.get(path, u"admin"_s).object().value("permissions"_L1).toArray();
         QVERIFY(now.contains(u"audit.read"_s) && !now.contains(u"secret.request"_s));
     }
 
     void aRoleIsGrantedWithinBoundsAndRevoked()
     {
-        ConsoleBench bench;
-        const QUuid nora = bench.broker.addUser(u"nora"_s);
+        ConsoleFixture fixture;
+        const QUuid nora = fixture.broker.addUser(u"nora"_s);
         const QString hebrew = u"\u05d1\u05d5\u05d3\u05e7"_s;
-        bench.addRole(hebrew, R"(["secret.list"])");
-        bench.broker.sql("WITH p AS (INSERT INTO projects (name) VALUES ('portal') RETURNING id) "
-                         "INSERT INTO environments (project_id, name, type) "
-                         "SELECT id, 'prod', 'dev' FROM p");
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"assignments"_s);
+        fixture.addRole(hebrew, R"(["secret.list"])");
+        fixture.broker.sql("WITH p AS (INSERT INTO projects (name) VALUES ('portal') RETURNING id) "
+                           "INSERT INTO environments (project_id, name, type) "
+                           "SELECT id, 'prod', 'dev' FROM p");
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"assignments"_s);
         clickOn(page, u"grantRole"_s);
         QPointer<console::EditDialogBase> dialog =
-            bench.dialog<console::EditDialogBase>(u"grantRoleDialog"_s);
-        auto *user = ConsoleBench::child<QComboBox>(dialog, u"user_id"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return user->findText(u"nora@example.org"_s) >= 0; }));
+            fixture.dialog<console::EditDialogBase>(u"grantRoleDialog"_s);
+        auto *user = ConsoleFixture::child<QComboBox>(dialog, u"user_id"_s);
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return user->findText(u"nora@example.org"_s) >= 0; }));
         user->setEditText(u"nobody of that name"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::child<QLabel>(dialog, u"fault-user_id"_s)->isVisible());
+        QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-user_id"_s)->isVisible());
         user->setEditText(u"nora@example.org"_s);
-        auto *role = ConsoleBench::child<QComboBox>(dialog, u"role_id"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return role->findText(u"developer"_s) >= 0; }));
+        auto *role = ConsoleFixture::child<QComboBox>(dialog, u"role_id"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return role->findText(u"developer"_s) >= 0; }));
         // Typed without the characters that isolate right-to-left text in the list.
         role->setEditText(hebrew);
         QComboBox *project = test::boundIn(dialog, u"project_id"_s);
         project->setEditText(u"no such project"_s);
         clickOn(dialog, u"send"_s);
-        const auto *fault = ConsoleBench::child<QLabel>(dialog, u"fault-scope"_s);
+        const auto *fault = ConsoleFixture::child<QLabel>(dialog, u"fault-scope"_s);
         QVERIFY2(fault->text().contains(u"does not exist"_s), qPrintable(fault->text()));
         // What the role covers in KV mounts depends on the rest of the scope.
         const auto mounts = [&] {
@@ -185,148 +186,150 @@ private Q_SLOTS:
         QCOMPARE(mounts(), u"Only requests that name no KV mount"_s);
         // A misspelled environment would grant a role that never applies, so the list offers all.
         QComboBox *environment = test::boundIn(dialog, u"environment"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return environment->findText(u"prod"_s) >= 0; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return environment->findText(u"prod"_s) >= 0; }));
         environment->setEditText(u"prod"_s);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
         const QByteArray where =
             " FROM user_roles WHERE user_id = '" + nora.toByteArray(QUuid::WithoutBraces) + "'";
-        QCOMPARE(bench.broker.value("SELECT scope->>'provider_type'" + where), u"vault"_s);
-        QCOMPARE(bench.broker.value("SELECT scope->>'environment'" + where), u"prod"_s);
-        QCOMPARE(bench.broker.value("SELECT (SELECT name FROM roles WHERE id = role_id)" + where),
+        QCOMPARE(fixture.broker.value("SELECT scope->>'provider_type'" + where), u"vault"_s);
+        QCOMPARE(fixture.broker.value("SELECT scope->>'environment'" + where), u"prod"_s);
+        QCOMPARE(fixture.broker.value("SELECT (SELECT name FROM roles WHERE id = role_id)" + where),
                  hebrew);
 
         chooseRow(page, u"environment: prod"_s);
         clickOn(page, u"revokeGrant"_s);
-        auto *confirm = bench.dialog<console::ConfirmDialog>();
+        auto *confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
-        QCOMPARE(bench.broker.value("SELECT count(*)" + where), u"0"_s);
+        QCOMPARE(fixture.broker.value("SELECT count(*)" + where), u"0"_s);
     }
 
     void rolesThatDifferInCapitalsAreToldApart()
     {
-        ConsoleBench bench;
-        bench.broker.addUser(u"nora"_s);
-        bench.addRole(u"Auditor"_s, R"(["secret.list"])");
-        bench.signIn(u"admin"_s);
+        ConsoleFixture fixture;
+        fixture.broker.addUser(u"nora"_s);
+        fixture.addRole(u"Auditor"_s, R"(["secret.list"])");
+        fixture.signIn(u"admin"_s);
         for (const QString &name : {u"Auditor"_s, u"auditor"_s}) {
-            clickOn(bench.page<console::ObjectPage>(u"assignments"_s), u"grantRole"_s);
+            clickOn(fixture.page<console::ObjectPage>(u"assignments"_s), u"grantRole"_s);
             QPointer<console::EditDialogBase> dialog =
-                bench.dialog<console::EditDialogBase>(u"grantRoleDialog"_s);
-            auto *user = ConsoleBench::child<QComboBox>(dialog, u"user_id"_s);
-            auto *role = ConsoleBench::child<QComboBox>(dialog, u"role_id"_s);
-            QVERIFY(ConsoleBench::waitFor([&] {
+                fixture.dialog<console::EditDialogBase>(u"grantRoleDialog"_s);
+            auto *user = ConsoleFixture::child<QComboBox>(dialog, u"user_id"_s);
+            auto *role = ConsoleFixture::child<QComboBox>(dialog, u"role_id"_s);
+            QVERIFY(ConsoleFixture::waitFor([&] {
                 return user->findText(u"nora@example.org"_s) >= 0 && role->findText(name) >= 0;
             }));
             user->setEditText(u"nora@example.org"_s);
             role->setCurrentIndex(role->findText(name));
             clickOn(dialog, u"send"_s);
             waitUntilClosed(dialog.data());
-            QCOMPARE(
-                bench.broker.count("user_roles g JOIN roles r ON r.id = g.role_id JOIN users u ON "
-                                   "u.id = g.user_id WHERE u.email LIKE 'nora@%' AND r.name = "
-                                   "'" +
-                                   name.toUtf8() + "'"),
-                1);
+            QCOMPARE(fixture.broker.count(
+                         "user_roles g JOIN roles r ON r.id = g.role_id JOIN users u ON "
+                         "u.id = g.user_id WHERE u.email LIKE 'nora@%' AND r.name = "
+                         "'" +
+                         name.toUtf8() + "'"),
+                     1);
         }
     }
 
     void anAccountIsMadeWithAPasswordShownOnceAndSwitchedOff()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"users"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"users"_s);
         clickOn(page, u"newUser"_s);
         QPointer<console::OnceDialog> dialog =
-            bench.dialog<console::OnceDialog>(u"newUserDialog"_s);
+            fixture.dialog<console::OnceDialog>(u"newUserDialog"_s);
         typeInto(dialog, u"email"_s, u"this is no address"_s);
         clickOn(dialog, u"send"_s);
         // The field shows the server's error.
-        auto *fault = ConsoleBench::child<QLabel>(dialog, u"fault-email"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return fault->isVisible(); }));
+        auto *fault = ConsoleFixture::child<QLabel>(dialog, u"fault-email"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return fault->isVisible(); }));
         typeInto(dialog, u"email"_s, u"nora@example.org"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
         const std::string_view shown = dialog->secret().lines().value().view();
         const QByteArray password(shown.data(), static_cast<qsizetype>(shown.size()));
         dialog->close();
         QVERIFY(dialog && dialog->isVisible());
         QCOMPARE(dialog->windowTitle(), u"User created"_s);
-        ConsoleBench::child<QCheckBox>(dialog, u"stored"_s)->setChecked(true);
+        ConsoleFixture::child<QCheckBox>(dialog, u"stored"_s)->setChecked(true);
         dialog->close();
         const QJsonObject login{{u"email"_s, u"nora@example.org"_s},
                                 {u"password"_s, QString::fromUtf8(password)}};
         const QByteArray body = QJsonDocument(login).toJson(QJsonDocument::Compact);
-        QCOMPARE(bench.broker.post(u"/api/v1/auth/login"_s, {}, body).status, 200);
+        QCOMPARE(fixture.broker.post(u"/api/v1/auth/login"_s, {}, body).status, 200);
 
         chooseRow(page, u"nora@example.org"_s);
         clickOn(page, u"setPassword"_s);
-        QPointer<console::SetPasswordDialog> other = bench.dialog<console::SetPasswordDialog>();
+        QPointer<console::SetPasswordDialog> other = fixture.dialog<console::SetPasswordDialog>();
         typeInto(other, u"password"_s, u"too short"_s);
         clickOn(other, u"send"_s);
-        QVERIFY(ConsoleBench::child<QLabel>(other, u"fault-password"_s)->isVisible());
-        QCOMPARE(ConsoleBench::child<QLineEdit>(other, u"password"_s)->text(), u"too short"_s);
+        QVERIFY(ConsoleFixture::child<QLabel>(other, u"fault-password"_s)->isVisible());
+        QCOMPARE(ConsoleFixture::child<QLineEdit>(other, u"password"_s)->text(), u"too short"_s);
         typeInto(other, u"password"_s, u"another long password 1"_s);
         typeInto(other, u"again"_s, u"not the same"_s);
         clickOn(other, u"send"_s);
-        QVERIFY(ConsoleBench::child<QLabel>(other, u"fault-again"_s)->isVisible());
+        QVERIFY(ConsoleFixture::child<QLabel>(other, u"fault-again"_s)->isVisible());
         typeInto(other, u"password"_s, u"another long password 1"_s);
         typeInto(other, u"again"_s, u"another long password 1"_s);
         clickOn(other, u"send"_s);
         waitUntilClosed(other.data());
-        QCOMPARE(bench.broker.post(u"/api/v1/auth/login"_s, {}, body).status, 401);
+        QCOMPARE(fixture.broker.post(u"/api/v1/auth/login"_s, {}, body).status, 401);
 
         chooseRow(page, u"nora@example.org"_s);
         clickOn(page, u"disableUser"_s);
-        auto *confirm = bench.dialog<console::ConfirmDialog>();
+        auto *confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
-        QCOMPARE(bench.broker.count("users WHERE email = 'nora@example.org' AND NOT enabled"), 1);
-        auto *enable = ConsoleBench::child<QPushButton>(page, u"enableUser"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return enable->isVisible(); }));
+        QCOMPARE(fixture.broker.count("users WHERE email = 'nora@example.org' AND NOT enabled"), 1);
+        auto *enable = ConsoleFixture::child<QPushButton>(page, u"enableUser"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return enable->isVisible(); }));
     }
 
     void nameAndAddressChange()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"users"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"users"_s);
         chooseRow(page, u"developer@example.org"_s);
         clickOn(page, u"editUser"_s);
         QPointer<console::FormDialog> dialog =
-            bench.dialog<console::FormDialog>(u"editUserDialog"_s);
+            fixture.dialog<console::FormDialog>(u"editUserDialog"_s);
         typeInto(dialog, u"email"_s, u"approver@example.org"_s);
         clickOn(dialog, u"send"_s);
         // The field shows the server's error.
-        auto *fault = ConsoleBench::child<QLabel>(dialog, u"fault-email"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return fault->isVisible(); }));
+        auto *fault = ConsoleFixture::child<QLabel>(dialog, u"fault-email"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return fault->isVisible(); }));
         typeInto(dialog, u"email"_s, u"ada.king@example.org"_s);
         typeInto(dialog, u"display_name"_s, u"Ada King"_s);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
-        QCOMPARE(bench.broker.count("users WHERE email = 'ada.king@example.org' AND display_name = "
-                                    "'Ada King'"),
-                 1);
+        QCOMPARE(
+            fixture.broker.count("users WHERE email = 'ada.king@example.org' AND display_name = "
+                                 "'Ada King'"),
+            1);
         chooseRow(page, u"ada.king@example.org"_s);
     }
 
     void aNewUserGetsARoleNext()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        const QString notice = noticeOfNewRobot(bench);
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        const QString notice = noticeOfNewRobot(fixture);
         QVERIFY2(notice.startsWith(u"robot@example.org was created."_s), qPrintable(notice));
-        auto *page = bench.page<console::ObjectPage>(u"users"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"users"_s);
         // The new user is selected.
         QVERIFY(
-            ConsoleBench::waitFor([&] { return page->panel().view().currentSourceRow() >= 0; }));
+            ConsoleFixture::waitFor([&] { return page->panel().view().currentSourceRow() >= 0; }));
         clickOn(page, u"grantRole"_s);
         const QPointer<console::EditDialogBase> grant =
-            bench.dialog<console::EditDialogBase>(u"grantRoleDialog"_s);
-        auto *user = ConsoleBench::child<QComboBox>(grant, u"user_id"_s);
-        auto *role = ConsoleBench::child<QComboBox>(grant, u"role_id"_s);
-        QVERIFY(ConsoleBench::waitFor([&] {
+            fixture.dialog<console::EditDialogBase>(u"grantRoleDialog"_s);
+        auto *user = ConsoleFixture::child<QComboBox>(grant, u"user_id"_s);
+        auto *role = ConsoleFixture::child<QComboBox>(grant, u"role_id"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] {
             return user->findText(u"robot@example.org"_s) >= 0 &&
                    role->findText(u"developer"_s) >= 0;
         }));
@@ -335,9 +338,9 @@ private Q_SLOTS:
         clickOn(grant, u"send"_s);
         waitUntilClosed(grant.data());
 
-        page = bench.page<console::ObjectPage>(u"users"_s);
+        page = fixture.page<console::ObjectPage>(u"users"_s);
         chooseRow(page, u"robot@example.org"_s);
-        QVERIFY(ConsoleBench::waitFor([page] {
+        QVERIFY(ConsoleFixture::waitFor([page] {
             const auto texts = page->findChildren<console::TextBlock *>();
             return std::any_of(texts.begin(), texts.end(), [](const console::TextBlock *text) {
                 return text->isVisible() && text->accessibleName() == u"Roles"_s &&
@@ -348,88 +351,89 @@ private Q_SLOTS:
 
     void whoMayNotGrantRolesIsToldWhoCan()
     {
-        ConsoleBench bench;
-        bench.addRole(u"helpdesk"_s, R"(["user.edit"])");
-        bench.broker.addUser(u"hal"_s, {u"helpdesk"_s});
-        bench.signIn(u"hal"_s);
-        const QString notice = noticeOfNewRobot(bench);
+        ConsoleFixture fixture;
+        fixture.addRole(u"helpdesk"_s, R"(["user.edit"])");
+        fixture.broker.addUser(u"hal"_s, {u"helpdesk"_s});
+        fixture.signIn(u"hal"_s);
+        const QString notice = noticeOfNewRobot(fixture);
         QVERIFY2(notice.contains(u"Ask an administrator to grant a role next."_s),
                  qPrintable(notice));
     }
 
     void aNewUserGetsARoleBeforeAllUsersAreListed()
     {
-        ConsoleBench bench;
-        bench.addRole(u"granter"_s, R"(["user_role.edit"])");
-        bench.broker.addUser(u"gina"_s, {u"granter"_s});
-        const QUuid nora = bench.broker.addUser(u"nora"_s);
+        ConsoleFixture fixture;
+        fixture.addRole(u"granter"_s, R"(["user_role.edit"])");
+        fixture.broker.addUser(u"gina"_s, {u"granter"_s});
+        const QUuid nora = fixture.broker.addUser(u"nora"_s);
         // Without user.edit, the list of users never arrives.
-        bench.signIn(u"gina"_s);
-        console::NameDirectory names(bench.session());
+        fixture.signIn(u"gina"_s);
+        console::NameDirectory names(fixture.session());
         const std::unique_ptr<QDialog> owner(
-            console::grantRole(bench.session(), names, {nora, u"nora@example.org"_s}));
+            console::grantRole(fixture.session(), names, {nora, u"nora@example.org"_s}));
         const QPointer<QDialog> dialog = owner.get();
         dialog->open();
-        auto *role = ConsoleBench::child<QComboBox>(dialog, u"role_id"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return role->findText(u"granter"_s) >= 0; }));
+        auto *role = ConsoleFixture::child<QComboBox>(dialog, u"role_id"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return role->findText(u"granter"_s) >= 0; }));
         role->setCurrentIndex(role->findText(u"granter"_s));
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
-        QCOMPARE(bench.broker.count("user_roles WHERE user_id = '" +
-                                    nora.toByteArray(QUuid::WithoutBraces) + "'"),
+        QCOMPARE(fixture.broker.count("user_roles WHERE user_id = '" +
+                                      nora.toByteArray(QUuid::WithoutBraces) + "'"),
                  1);
     }
 
     void aTokenOfAServiceAccountIsShownOnceAndRevoked()
     {
-        ConsoleBench bench;
-        bench.broker.addServiceAccount(u"robot"_s, {u"developer"_s});
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"users"_s);
+        ConsoleFixture fixture;
+        fixture.broker.addServiceAccount(u"robot"_s, {u"developer"_s});
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"users"_s);
         chooseRow(page, u"robot"_s);
         clickOn(page, u"tokens"_s);
-        auto *tokens = bench.dialog<console::PlainDialog>(u"tokensDialog"_s);
+        auto *tokens = fixture.dialog<console::PlainDialog>(u"tokensDialog"_s);
         // Without tokens, there is nothing to filter.
-        const auto *create = ConsoleBench::child<QPushButton>(tokens, u"newToken"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return tokens->focusWidget() == create; }));
+        const auto *create = ConsoleFixture::child<QPushButton>(tokens, u"newToken"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return tokens->focusWidget() == create; }));
         clickOn(tokens, u"newToken"_s);
         QPointer<console::OnceDialog> dialog =
-            bench.dialog<console::OnceDialog>(u"newTokenDialog"_s);
-        auto *all = ConsoleBench::child<QCheckBox>(dialog, u"all"_s);
+            fixture.dialog<console::OnceDialog>(u"newTokenDialog"_s);
+        auto *all = ConsoleFixture::child<QCheckBox>(dialog, u"all"_s);
         all->setChecked(false);
-        QVERIFY(ConsoleBench::child<QWidget>(dialog, u"permissions"_s)->isVisible());
-        QVERIFY(!ConsoleBench::child<QLabel>(dialog, u"fault-permissions"_s)->isVisible());
+        QVERIFY(ConsoleFixture::child<QWidget>(dialog, u"permissions"_s)->isVisible());
+        QVERIFY(!ConsoleFixture::child<QLabel>(dialog, u"fault-permissions"_s)->isVisible());
         all->setChecked(true);
         typeInto(dialog, u"name"_s, u"ci-deploy"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
         QCOMPARE(dialog->windowTitle(), u"API token created"_s);
         const std::string_view shown = dialog->secret().lines().value().view();
         const QByteArray token(shown.data(), static_cast<qsizetype>(shown.size()));
         const client::HttpHeaders bearer{{"Authorization"_ba, "Bearer " + token}};
         const QString me = u"/api/v1/users/me"_s;
-        QCOMPARE(bench.broker.call("GET", me, {}, {}, bearer).status, 200);
-        ConsoleBench::child<QCheckBox>(dialog, u"stored"_s)->setChecked(true);
+        QCOMPARE(fixture.broker.call("GET", me, {}, {}, bearer).status, 200);
+        ConsoleFixture::child<QCheckBox>(dialog, u"stored"_s)->setChecked(true);
         dialog->close();
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return test::listIn(tokens, u"tokens"_s).shownState() == u"table"_s; }));
         test::listIn(tokens, u"tokens"_s).view().selectSourceRow(0);
         tokens->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(tokens));
         test::listIn(tokens, u"tokens"_s).view().setFocus();
         QTest::keyClick(&test::listIn(tokens, u"tokens"_s).view(), Qt::Key_Delete);
-        auto *confirm = bench.dialog<console::ConfirmDialog>();
+        auto *confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
-        QCOMPARE(bench.broker.call("GET", me, {}, {}, bearer).status, 401);
+        QCOMPARE(fixture.broker.call("GET", me, {}, {}, bearer).status, 401);
     }
 
     void whoMayNotIsNotOfferedThePages()
     {
-        ConsoleBench bench;
-        bench.signIn(u"developer"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"developer"_s);
         for (const QString &id : {u"roles"_s, u"assignments"_s, u"users"_s})
-            QVERIFY(!bench.window().page(id));
+            QVERIFY(!fixture.window().page(id));
     }
 };
 

@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using console::ChangePasswordDialog;
 using console::Session;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
@@ -18,33 +18,34 @@ const QString newPassword = u"another long password"_s;
 
 QString oldPassword()
 {
-    return QString::fromLatin1(test::BrokerBench::password);
+    return QString::fromLatin1(test::BrokerFixture::password);
 }
 
-void demandNewPassword(ConsoleBench &bench)
+void demandNewPassword(ConsoleFixture &fixture)
 {
-    bench.broker.sql("UPDATE users SET must_change_password = true WHERE email LIKE 'approver@%'");
+    fixture.broker.sql(
+        "UPDATE users SET must_change_password = true WHERE email LIKE 'approver@%'");
 }
 
-ChangePasswordDialog *dialogAfterLogin(ConsoleBench &bench)
+ChangePasswordDialog *dialogAfterLogin(ConsoleFixture &fixture)
 {
-    demandNewPassword(bench);
-    bench.window().askForLogin();
-    auto *login = bench.dialog<console::LoginDialog>();
-    ConsoleBench::child<QLineEdit>(login, u"email"_s)->setText(u"approver@example.org"_s);
-    ConsoleBench::child<QLineEdit>(login, u"password"_s)->setText(oldPassword());
-    ConsoleBench::click(ConsoleBench::child<QPushButton>(login, u"send"_s));
-    auto *dialog = bench.dialog<ChangePasswordDialog>();
-    if (!ConsoleBench::waitFor([&] { return bench.window().loginDialog() == nullptr; }))
+    demandNewPassword(fixture);
+    fixture.window().askForLogin();
+    auto *login = fixture.dialog<console::LoginDialog>();
+    ConsoleFixture::child<QLineEdit>(login, u"email"_s)->setText(u"approver@example.org"_s);
+    ConsoleFixture::child<QLineEdit>(login, u"password"_s)->setText(oldPassword());
+    ConsoleFixture::click(ConsoleFixture::child<QPushButton>(login, u"send"_s));
+    auto *dialog = fixture.dialog<ChangePasswordDialog>();
+    if (!ConsoleFixture::waitFor([&] { return fixture.window().loginDialog() == nullptr; }))
         qFatal("the login stays open");
     return dialog;
 }
 
 void type(ChangePasswordDialog *dialog, const QString &wanted, const QString &again)
 {
-    ConsoleBench::child<QLineEdit>(dialog, u"wanted"_s)->setText(wanted);
-    ConsoleBench::child<QLineEdit>(dialog, u"again"_s)->setText(again);
-    ConsoleBench::click(ConsoleBench::child<QPushButton>(dialog, u"send"_s));
+    ConsoleFixture::child<QLineEdit>(dialog, u"wanted"_s)->setText(wanted);
+    ConsoleFixture::child<QLineEdit>(dialog, u"again"_s)->setText(again);
+    ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"send"_s));
 }
 
 } // namespace
@@ -63,120 +64,120 @@ private Q_SLOTS:
 
     void theNewPasswordLeadsOn()
     {
-        ConsoleBench bench;
-        const QPointer<ChangePasswordDialog> dialog = dialogAfterLogin(bench);
-        QCOMPARE(bench.session().state(), Session::State::PasswordDue);
-        QVERIFY(!bench.window().currentPage());
-        QCOMPARE(ConsoleBench::child<QLineEdit>(dialog, u"current"_s)->text(), oldPassword());
+        ConsoleFixture fixture;
+        const QPointer<ChangePasswordDialog> dialog = dialogAfterLogin(fixture);
+        QCOMPARE(fixture.session().state(), Session::State::PasswordDue);
+        QVERIFY(!fixture.window().currentPage());
+        QCOMPARE(ConsoleFixture::child<QLineEdit>(dialog, u"current"_s)->text(), oldPassword());
         type(dialog, newPassword, newPassword);
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isSignedIn(); }));
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog.isNull(); }));
-        QCOMPARE(bench.broker.count("users WHERE must_change_password"), 0);
-        auto *inbox = bench.page<console::InboxPage>(u"inbox"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
-        QVERIFY(!bench.window().loginDialog());
+        QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isSignedIn(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog.isNull(); }));
+        QCOMPARE(fixture.broker.count("users WHERE must_change_password"), 0);
+        auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
+        QVERIFY(!fixture.window().loginDialog());
     }
 
     void whoIsSignedInCanChangeIt()
     {
-        ConsoleBench bench;
-        bench.signIn(u"approver"_s);
-        test::triggerMenu(bench.window(), u"Change &password…"_s);
-        const QPointer<ChangePasswordDialog> dialog = bench.dialog<ChangePasswordDialog>();
-        ConsoleBench::child<QLineEdit>(dialog, u"current"_s)->setText(oldPassword());
+        ConsoleFixture fixture;
+        fixture.signIn(u"approver"_s);
+        test::triggerMenu(fixture.window(), u"Change &password…"_s);
+        const QPointer<ChangePasswordDialog> dialog = fixture.dialog<ChangePasswordDialog>();
+        ConsoleFixture::child<QLineEdit>(dialog, u"current"_s)->setText(oldPassword());
         type(dialog, newPassword, newPassword);
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog.isNull(); }));
-        QVERIFY(bench.session().isSignedIn());
-        QVERIFY(!bench.window().loginDialog());
-        QCOMPARE(bench.window().currentPage()->notice(), u"Your password was changed."_s);
-        QCOMPARE(bench.broker.count(
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog.isNull(); }));
+        QVERIFY(fixture.session().isSignedIn());
+        QVERIFY(!fixture.window().loginDialog());
+        QCOMPARE(fixture.window().currentPage()->notice(), u"Your password was changed."_s);
+        QCOMPARE(fixture.broker.count(
                      "audit_events WHERE action = 'auth.password' AND status = 'success'"),
                  1);
     }
 
     void whoCancelsKeepsTheStoredSession()
     {
-        ConsoleBench bench;
-        console::ConnectionProfile profile = bench.store().profiles().front();
+        ConsoleFixture fixture;
+        console::ConnectionProfile profile = fixture.store().profiles().front();
         profile.isLoginRemembered = true;
-        bench.store().save(profile);
-        bench.session().signIn(
+        fixture.store().save(profile);
+        fixture.session().signIn(
             profile, u"approver@example.org"_s,
             core::SecretBytes::copyOf(std::string_view(oldPassword().toStdString())));
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isSignedIn(); }));
-        test::triggerMenu(bench.window(), u"Change &password…"_s);
-        const QPointer<ChangePasswordDialog> dialog = bench.dialog<ChangePasswordDialog>();
+        QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isSignedIn(); }));
+        test::triggerMenu(fixture.window(), u"Change &password…"_s);
+        const QPointer<ChangePasswordDialog> dialog = fixture.dialog<ChangePasswordDialog>();
         dialog->reject();
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog.isNull(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog.isNull(); }));
         // The keychain is missing, so a session that is stored again would be forgotten. Calls run
         // in order, so this reply is the last one.
         console::CredentialStore keychain;
         bool isAnswered = false;
-        keychain.read(u"any"_s, &bench.window(),
-                      [&](const console::KeychainAnswer &) { isAnswered = true; });
-        QVERIFY(ConsoleBench::waitFor([&] { return isAnswered; }));
-        const auto kept = bench.store().find(profile.id);
+        keychain.read(u"any"_s, &fixture.window(),
+                      [&](const console::KeychainResponse &) { isAnswered = true; });
+        QVERIFY(ConsoleFixture::waitFor([&] { return isAnswered; }));
+        const auto kept = fixture.store().find(profile.id);
         QVERIFY(kept && kept->isLoginRemembered);
     }
 
     void badInputIsSaidAndCanBeMended()
     {
-        ConsoleBench bench;
-        ChangePasswordDialog *dialog = dialogAfterLogin(bench);
-        auto *current = ConsoleBench::child<QLineEdit>(dialog, u"current"_s);
+        ConsoleFixture fixture;
+        ChangePasswordDialog *dialog = dialogAfterLogin(fixture);
+        auto *current = ConsoleFixture::child<QLineEdit>(dialog, u"current"_s);
         type(dialog, u"short"_s, u"short"_s);
         QVERIFY2(dialog->problem().contains(u"at least 12"_s), qPrintable(dialog->problem()));
         type(dialog, newPassword, u"another long passwort"_s);
         QVERIFY2(dialog->problem().contains(u"differ"_s), qPrintable(dialog->problem()));
         type(dialog, u"approver@example.org"_s, u"approver@example.org"_s);
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return dialog->problem().contains(u"ust not be the e-mail"_s); }));
         QCOMPARE(current->text(), oldPassword());
         current->setText(u"wrong"_s);
         type(dialog, newPassword, newPassword);
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return dialog->problem().contains(u"current password is wrong"_s); }));
         QVERIFY(current->text().isEmpty());
-        QCOMPARE(bench.session().state(), Session::State::PasswordDue);
+        QCOMPARE(fixture.session().state(), Session::State::PasswordDue);
         current->setText(oldPassword());
         type(dialog, newPassword, newPassword);
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isSignedIn(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isSignedIn(); }));
     }
 
     void whoDoesNotIsSignedOutAndToldWhy()
     {
-        ConsoleBench bench;
-        const QPointer<ChangePasswordDialog> dialog = dialogAfterLogin(bench);
+        ConsoleFixture fixture;
+        const QPointer<ChangePasswordDialog> dialog = dialogAfterLogin(fixture);
         dialog->reject();
-        QCOMPARE(bench.session().state(), Session::State::SignedOut);
-        QVERIFY(bench.session().token().isEmpty());
-        const auto *reason =
-            ConsoleBench::child<console::Banner>(bench.dialog<console::LoginDialog>(), u"reason"_s);
+        QCOMPARE(fixture.session().state(), Session::State::SignedOut);
+        QVERIFY(fixture.session().token().isEmpty());
+        const auto *reason = ConsoleFixture::child<console::Banner>(
+            fixture.dialog<console::LoginDialog>(), u"reason"_s);
         QVERIFY2(reason->text().contains(u"needs a new password"_s), qPrintable(reason->text()));
-        QVERIFY(ConsoleBench::waitFor(
-            [&] { return bench.broker.count("sessions WHERE revoked_at IS NULL") == 0; }));
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog.isNull(); }));
-        QCOMPARE(bench.broker.count("users WHERE must_change_password"), 1);
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return fixture.broker.count("sessions WHERE revoked_at IS NULL") == 0; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog.isNull(); }));
+        QCOMPARE(fixture.broker.count("users WHERE must_change_password"), 1);
     }
 
     void aDemandInTheMiddleIsMetToo()
     {
-        ConsoleBench bench;
-        bench.signIn(u"approver"_s);
-        auto *inbox = bench.page<console::InboxPage>(u"inbox"_s);
-        demandNewPassword(bench);
-        QVERIFY(ConsoleBench::waitFor([&] {
+        ConsoleFixture fixture;
+        fixture.signIn(u"approver"_s);
+        auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
+        demandNewPassword(fixture);
+        QVERIFY(ConsoleFixture::waitFor([&] {
             inbox->refresh();
-            return bench.session().state() == Session::State::PasswordDue;
+            return fixture.session().state() == Session::State::PasswordDue;
         }));
-        auto *dialog = bench.dialog<ChangePasswordDialog>();
-        auto *current = ConsoleBench::child<QLineEdit>(dialog, u"current"_s);
+        auto *dialog = fixture.dialog<ChangePasswordDialog>();
+        auto *current = ConsoleFixture::child<QLineEdit>(dialog, u"current"_s);
         QVERIFY(current->text().isEmpty());
         QVERIFY(!inbox->isVisible());
         current->setText(oldPassword());
         type(dialog, newPassword, newPassword);
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isSignedIn(); }));
-        QCOMPARE(bench.window().currentPage(), inbox);
+        QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isSignedIn(); }));
+        QCOMPARE(fixture.window().currentPage(), inbox);
     }
 };
 

@@ -15,7 +15,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 class TestLogin : public QObject
 {
@@ -25,18 +25,18 @@ private Q_SLOTS:
 
     void aWrongPasswordIsSaidAndNothingIsShown()
     {
-        ConsoleBench bench;
-        bench.window().begin();
-        auto *login = bench.dialog<console::LoginDialog>();
-        ConsoleBench::child<QLineEdit>(login, u"email"_s)->setText(u"approver@example.org"_s);
-        auto *password = ConsoleBench::child<QLineEdit>(login, u"password"_s);
+        ConsoleFixture fixture;
+        fixture.window().begin();
+        auto *login = fixture.dialog<console::LoginDialog>();
+        ConsoleFixture::child<QLineEdit>(login, u"email"_s)->setText(u"approver@example.org"_s);
+        auto *password = ConsoleFixture::child<QLineEdit>(login, u"password"_s);
         password->setText(u"wrong"_s);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(login, u"send"_s));
-        QVERIFY(ConsoleBench::waitFor([&] { return !login->problem().isEmpty(); }));
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(login, u"send"_s));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !login->problem().isEmpty(); }));
         QCOMPARE(login->problem(),
                  u"E-mail or password is wrong. An administrator can set a new password."_s);
         QVERIFY(password->text().isEmpty());
-        QVERIFY(!bench.window().currentPage());
+        QVERIFY(!fixture.window().currentPage());
     }
 
     void whoMayNeedTheProviderIsTold()
@@ -56,13 +56,13 @@ private Q_SLOTS:
         console.window().show();
         console.window().begin();
         console::LoginDialog *login = console.window().loginDialog();
-        const auto *send = ConsoleBench::child<QPushButton>(login, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return send->text().contains(u"Example Corp"_s); }));
-        ConsoleBench::child<QPushButton>(login, u"advanced"_s)->click();
+        const auto *send = ConsoleFixture::child<QPushButton>(login, u"send"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return send->text().contains(u"Example Corp"_s); }));
+        ConsoleFixture::child<QPushButton>(login, u"advanced"_s)->click();
         test::typeInto(login, u"email"_s, u"a@b"_s);
         test::typeInto(login, u"password"_s, u"p"_s);
         test::clickOn(login, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !login->problem().isEmpty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !login->problem().isEmpty(); }));
         QCOMPARE(login->problem(),
                  u"E-mail or password is wrong, or you can sign in only with Example Corp."_s);
     }
@@ -76,29 +76,29 @@ private Q_SLOTS:
         console.window().begin();
         console::LoginDialog *login = console.window().loginDialog();
         QVERIFY(login && login->isVisible() && !login->isWindow());
-        auto *address = ConsoleBench::child<QLineEdit>(login, u"server"_s);
+        auto *address = ConsoleFixture::child<QLineEdit>(login, u"server"_s);
         QVERIFY(address->isVisible());
         QCOMPARE(console.window().focusWidget(), address);
-        QVERIFY(!ConsoleBench::child<QLineEdit>(login, u"email"_s)->isVisible());
+        QVERIFY(!ConsoleFixture::child<QLineEdit>(login, u"email"_s)->isVisible());
         QVERIFY(login->problem().isEmpty());
         const QSize room = console.window().screen()->availableSize();
         QCOMPARE(console.window().size().boundedTo(room), console.window().size());
         // As people type it: blanks around it, no scheme.
         address->setText(u" 127.0.0.1:%1 "_s.arg(broker.server.url().port()));
         test::clickOn(login, u"send"_s);
-        auto *email = ConsoleBench::child<QLineEdit>(login, u"email"_s);
-        QVERIFY2(ConsoleBench::waitFor([&] { return email->isVisible(); }),
+        auto *email = ConsoleFixture::child<QLineEdit>(login, u"email"_s);
+        QVERIFY2(ConsoleFixture::waitFor([&] { return email->isVisible(); }),
                  qPrintable(login->problem()));
         QCOMPARE(console.window().focusWidget(), email);
         email->setText(u"a@b"_s);
         test::typeInto(login, u"password"_s, u"p"_s);
         test::clickOn(login, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return console.session().isSignedIn(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return console.session().isSignedIn(); }));
         QCOMPARE(console.store().profiles().front().server, broker.server.url());
         // The next time, only the password is missing.
         console.session().signOut();
         auto *password =
-            ConsoleBench::child<QLineEdit>(console.window().loginDialog(), u"password"_s);
+            ConsoleFixture::child<QLineEdit>(console.window().loginDialog(), u"password"_s);
         QVERIFY(password->isVisible());
         QCOMPARE(console.window().focusWidget(), password);
     }
@@ -128,15 +128,15 @@ private Q_SLOTS:
         test::typeInto(login, u"server"_s,
                        typed == u"other"_s ? other.server.url().toString() : typed);
         test::clickOn(login, u"send"_s);
-        auto *fault = ConsoleBench::child<QLabel>(login, u"fault-server"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return fault->isVisible(); }));
+        auto *fault = ConsoleFixture::child<QLabel>(login, u"fault-server"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return fault->isVisible(); }));
         QVERIFY2(fault->text().contains(said), qPrintable(fault->text()));
         QVERIFY(console.store().profiles().empty());
         QCOMPARE(console.window().focusWidget(),
-                 ConsoleBench::child<QLineEdit>(login, u"server"_s));
+                 ConsoleFixture::child<QLineEdit>(login, u"server"_s));
         // The form grows by the height of the error only.
         QVERIFY(
-            ConsoleBench::waitFor([&] { return login->height() == login->sizeHint().height(); }));
+            ConsoleFixture::waitFor([&] { return login->height() == login->sizeHint().height(); }));
     }
 
     void anUntrustedCertificateIsAskedAboutInPlace()
@@ -150,28 +150,28 @@ private Q_SLOTS:
         console::LoginDialog *login = console.window().loginDialog();
         test::typeInto(login, u"server"_s, broker.server.url().toString());
         test::clickOn(login, u"send"_s);
-        auto *compared = ConsoleBench::child<QCheckBox>(login, u"compared"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return compared->isVisible(); }));
-        auto *send = ConsoleBench::child<QPushButton>(login, u"send"_s);
+        auto *compared = ConsoleFixture::child<QCheckBox>(login, u"compared"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return compared->isVisible(); }));
+        auto *send = ConsoleFixture::child<QPushButton>(login, u"send"_s);
         QVERIFY(!send->isEnabled());
         QVERIFY(broker.server.requests().empty());
         compared->click();
-        ConsoleBench::click(send);
-        auto *email = ConsoleBench::child<QLineEdit>(login, u"email"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return email->isVisible(); }));
+        ConsoleFixture::click(send);
+        auto *email = ConsoleFixture::child<QLineEdit>(login, u"email"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return email->isVisible(); }));
         QCOMPARE(console.store().profiles().front().pinnedCertificate.toLatin1(),
                  client::fingerprintOf(identity.configuration.localCertificate()));
     }
 
     void aServerIsRemovedAfterAQuestion()
     {
-        ConsoleBench bench;
-        bench.window().begin();
-        auto *login = bench.dialog<console::LoginDialog>();
+        ConsoleFixture fixture;
+        fixture.window().begin();
+        auto *login = fixture.dialog<console::LoginDialog>();
         test::clickOn(login, u"advanced"_s);
         test::clickOn(login, u"removeServer"_s);
-        const QPointer<QDialog> question = bench.dialog<console::ConfirmDialog>();
-        QCOMPARE(bench.store().profiles().size(), std::size_t{1});
+        const QPointer<QDialog> question = fixture.dialog<console::ConfirmDialog>();
+        QCOMPARE(fixture.store().profiles().size(), std::size_t{1});
         // Users lose their own work with it.
         const auto texts = question->findChildren<QLabel *>();
         QVERIFY(std::any_of(texts.begin(), texts.end(), [](const QLabel *text) {
@@ -179,53 +179,53 @@ private Q_SLOTS:
         }));
         test::clickOn(question, u"send"_s);
         test::waitUntilClosed(question);
-        QVERIFY(bench.store().profiles().empty());
-        QVERIFY(ConsoleBench::child<QLineEdit>(login, u"server"_s)->isVisible());
+        QVERIFY(fixture.store().profiles().empty());
+        QVERIFY(ConsoleFixture::child<QLineEdit>(login, u"server"_s)->isVisible());
     }
 
     void whatIsTypedWhenTheSessionEndsIsNoPassword()
     {
-        ConsoleBench bench;
-        bench.signIn(u"developer"_s);
-        bench.broker.sql("UPDATE sessions SET revoked_at = now()");
-        bench.window().currentPage()->refresh();
-        auto *login = bench.dialog<console::LoginDialog>();
-        auto *password = ConsoleBench::child<QLineEdit>(login, u"password"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"developer"_s);
+        fixture.broker.sql("UPDATE sessions SET revoked_at = now()");
+        fixture.window().currentPage()->refresh();
+        auto *login = fixture.dialog<console::LoginDialog>();
+        auto *password = ConsoleFixture::child<QLineEdit>(login, u"password"_s);
         QVERIFY(QTest::qWaitForWindowActive(login));
         QTest::keyClicks(login->focusWidget(), u"rest of a value"_s);
         QVERIFY(password->text().isEmpty());
         // After a pause, the password can be typed.
-        QVERIFY(ConsoleBench::waitFor([&] { return login->focusWidget() == password; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return login->focusWidget() == password; }));
     }
 
     void aMissingKeychainIsTold()
     {
         // No service of the desktop answers at this address.
         qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=/nonexistent");
-        ConsoleBench bench;
-        bench.window().begin();
-        auto *login = bench.dialog<console::LoginDialog>();
-        auto *why = ConsoleBench::child<QLabel>(login, u"notKept"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return why->isVisible(); }));
-        QVERIFY(!ConsoleBench::child<QCheckBox>(login, u"remember"_s)->isEnabled());
+        ConsoleFixture fixture;
+        fixture.window().begin();
+        auto *login = fixture.dialog<console::LoginDialog>();
+        auto *why = ConsoleFixture::child<QLabel>(login, u"notKept"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return why->isVisible(); }));
+        QVERIFY(!ConsoleFixture::child<QCheckBox>(login, u"remember"_s)->isEnabled());
     }
 
     void whoMayApproveFindsTheInbox()
     {
-        ConsoleBench bench;
-        bench.broker.submitPatch();
-        bench.signIn(u"approver"_s);
-        auto *inbox = bench.page<console::InboxPage>(u"inbox"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"table"_s; }));
+        ConsoleFixture fixture;
+        fixture.broker.submitPatch();
+        fixture.signIn(u"approver"_s);
+        auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"table"_s; }));
         QCOMPARE(inbox->panel().view().model()->rowCount(), 1);
-        QVERIFY(bench.window().windowTitle().startsWith(u"(1)"_s));
+        QVERIFY(fixture.window().windowTitle().startsWith(u"(1)"_s));
     }
 
     void whoMayNotApproveIsOfferedNoInbox()
     {
-        ConsoleBench bench;
-        bench.signIn(u"auditor"_s);
-        QVERIFY(!bench.window().page(u"inbox"_s));
+        ConsoleFixture fixture;
+        fixture.signIn(u"auditor"_s);
+        QVERIFY(!fixture.window().page(u"inbox"_s));
     }
 };
 

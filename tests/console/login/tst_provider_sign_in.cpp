@@ -11,7 +11,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 using test::ScriptedProvider;
 
 namespace {
@@ -30,7 +30,7 @@ public Q_SLOTS:
 
 private:
     ScriptedProvider m_provider;
-    std::unique_ptr<ConsoleBench> m_bench;
+    std::unique_ptr<ConsoleFixture> m_fixture;
     QUrl m_opened;
 
     void configure(config::ServerConfig &config) const
@@ -47,16 +47,16 @@ private:
     /// Clicks the button and plays the browser.
     void signIn(console::LoginDialog *login, const QString &name = u"withProvider"_s)
     {
-        auto *button = ConsoleBench::child<QPushButton>(login, name);
-        QVERIFY(ConsoleBench::waitFor(
+        auto *button = ConsoleFixture::child<QPushButton>(login, name);
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return button->isVisible() && button->text().contains(u"Example Corp"_s); }));
         QCOMPARE(button->text(), u"Sign in &with Example Corp"_s);
         m_opened.clear();
-        ConsoleBench::click(button);
+        ConsoleFixture::click(button);
         QVERIFY(!m_opened.isEmpty());
         QCOMPARE(login->windowTitle(), u"Continue in your browser"_s);
         (void)test::browse(m_opened.toEncoded(), publicUrl,
-                           QUrl(m_bench->broker.application->url()));
+                           QUrl(m_fixture->broker.application->url()));
     }
 
 private Q_SLOTS:
@@ -64,126 +64,126 @@ private Q_SLOTS:
     void initTestCase()
     {
         QDesktopServices::setUrlHandler(u"http"_s, this, "visit");
-        m_bench = std::make_unique<ConsoleBench>(
+        m_fixture = std::make_unique<ConsoleFixture>(
             [this](config::ServerConfig &config) { configure(config); });
-        m_bench->window().begin();
+        m_fixture->window().begin();
     }
 
     void cleanupTestCase()
     {
-        m_bench.reset();
+        m_fixture.reset();
         QDesktopServices::unsetUrlHandler(u"http"_s);
     }
 
     void refusalIsShown()
     {
         m_provider.behave({.error = u"access_denied"_s});
-        auto *login = m_bench->dialog<console::LoginDialog>();
+        auto *login = m_fixture->dialog<console::LoginDialog>();
         signIn(login);
-        QVERIFY(ConsoleBench::waitFor([&] { return !login->problem().isEmpty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !login->problem().isEmpty(); }));
         QVERIFY2(login->problem().startsWith(u"The identity provider did not log you in."),
                  qPrintable(login->problem()));
     }
 
     void theBrowserCanBeOpenedAgain()
     {
-        auto *login = m_bench->dialog<console::LoginDialog>();
-        auto *begin = ConsoleBench::child<QPushButton>(login, u"withProvider"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return begin->isVisible(); }));
-        ConsoleBench::click(begin);
+        auto *login = m_fixture->dialog<console::LoginDialog>();
+        auto *begin = ConsoleFixture::child<QPushButton>(login, u"withProvider"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return begin->isVisible(); }));
+        ConsoleFixture::click(begin);
         QVERIFY(!begin->isVisible());
-        auto *again = ConsoleBench::child<QPushButton>(login, u"send"_s);
+        auto *again = ConsoleFixture::child<QPushButton>(login, u"send"_s);
         QCOMPARE(again->text(), u"&Open the browser again"_s);
         const QUrl first = std::exchange(m_opened, {});
-        ConsoleBench::click(again);
+        ConsoleFixture::click(again);
         QCOMPARE(m_opened, first);
         auto *cancel = login->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Cancel);
         QVERIFY(cancel->isVisible());
-        ConsoleBench::click(cancel);
+        ConsoleFixture::click(cancel);
         QVERIFY(begin->isVisible());
         QCOMPARE(login->problem(), QString());
     }
 
     void theConsoleDoesNotWaitForever()
     {
-        auto *login = m_bench->dialog<console::LoginDialog>();
-        auto *begin = ConsoleBench::child<QPushButton>(login, u"withProvider"_s);
-        ConsoleBench::click(begin);
-        auto *patience = login->findChild<QTimer *>(u"browserPatience"_s);
-        QVERIFY(patience->isActive());
-        QCOMPARE(patience->intervalAsDuration(), std::chrono::minutes(10));
-        patience->start(0);
-        QVERIFY(ConsoleBench::waitFor([&] { return begin->isVisible(); }));
+        auto *login = m_fixture->dialog<console::LoginDialog>();
+        auto *begin = ConsoleFixture::child<QPushButton>(login, u"withProvider"_s);
+        ConsoleFixture::click(begin);
+        auto *timeout = login->findChild<QTimer *>(u"browserPatience"_s);
+        QVERIFY(timeout->isActive());
+        QCOMPARE(timeout->intervalAsDuration(), std::chrono::minutes(10));
+        timeout->start(0);
+        QVERIFY(ConsoleFixture::waitFor([&] { return begin->isVisible(); }));
         QCOMPARE(login->problem(), u"Nobody signed in with the browser within 10 minutes. To try "
                                    "again, choose “Sign in with Example Corp”."_s);
-        patience->setInterval(std::chrono::minutes(10));
+        timeout->setInterval(std::chrono::minutes(10));
     }
 
     void existingAccountAsksForItsPassword()
     {
         m_provider.behave(
             {.person = {{u"sub"_s, u"app-1"_s}, {u"email"_s, u"approver@example.org"_s}}});
-        auto *login = m_bench->dialog<console::LoginDialog>();
+        auto *login = m_fixture->dialog<console::LoginDialog>();
         signIn(login);
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return login->problem().contains(u"Enter its password once"_s); }));
-        ConsoleBench::child<QLineEdit>(login, u"password"_s)
-            ->setText(QString::fromLatin1(test::BrokerBench::password));
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(login, u"send"_s));
-        QVERIFY(ConsoleBench::waitFor([&] { return m_bench->session().isSignedIn(); }));
-        QCOMPARE(m_bench->session().user().email, u"approver@example.org"_s);
+        ConsoleFixture::child<QLineEdit>(login, u"password"_s)
+            ->setText(QString::fromLatin1(test::BrokerFixture::password));
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(login, u"send"_s));
+        QVERIFY(ConsoleFixture::waitFor([&] { return m_fixture->session().isSignedIn(); }));
+        QCOMPARE(m_fixture->session().user().email, u"approver@example.org"_s);
     }
 
     void browserSignsIn()
     {
         m_provider.behave({});
-        if (m_bench->session().isSignedIn())
-            m_bench->session().signOut();
-        signIn(m_bench->dialog<console::LoginDialog>());
-        QVERIFY(ConsoleBench::waitFor([&] { return m_bench->session().isSignedIn(); }));
-        QCOMPARE(m_bench->session().user().email, u"ada@corp.example"_s);
-        QCOMPARE(m_bench->store().profiles().front().email, u"ada@corp.example"_s);
+        if (m_fixture->session().isSignedIn())
+            m_fixture->session().signOut();
+        signIn(m_fixture->dialog<console::LoginDialog>());
+        QVERIFY(ConsoleFixture::waitFor([&] { return m_fixture->session().isSignedIn(); }));
+        QCOMPARE(m_fixture->session().user().email, u"ada@corp.example"_s);
+        QCOMPARE(m_fixture->store().profiles().front().email, u"ada@corp.example"_s);
     }
 
     /// People would type the password of their company's account there.
     void noPasswordIsAskedWhereNoneCounts()
     {
-        m_bench = std::make_unique<ConsoleBench>([this](config::ServerConfig &config) {
+        m_fixture = std::make_unique<ConsoleFixture>([this](config::ServerConfig &config) {
             configure(config);
             config.passwordLoginOnlyFor = QStringList{u"admin@example.org"_s};
         });
-        m_bench->window().begin();
+        m_fixture->window().begin();
         m_provider.behave({});
-        auto *login = m_bench->dialog<console::LoginDialog>();
-        auto *password = ConsoleBench::child<QLineEdit>(login, u"password"_s);
-        auto *send = ConsoleBench::child<QPushButton>(login, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !password->isVisible(); }));
+        auto *login = m_fixture->dialog<console::LoginDialog>();
+        auto *password = ConsoleFixture::child<QLineEdit>(login, u"password"_s);
+        auto *send = ConsoleFixture::child<QPushButton>(login, u"send"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return !password->isVisible(); }));
         QCOMPARE(login->focusWidget(), send);
         // Emergency accounts have one.
-        auto *advanced = ConsoleBench::child<QPushButton>(login, u"advanced"_s);
+        auto *advanced = ConsoleFixture::child<QPushButton>(login, u"advanced"_s);
         advanced->click();
         QVERIFY(password->isVisible());
         QCOMPARE(send->text(), u"Sign &in"_s);
         advanced->click();
         signIn(login, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return m_bench->session().isSignedIn(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return m_fixture->session().isSignedIn(); }));
     }
 
     /// Meanwhile the browser is the active window.
     void keysReachTheListAfterwards()
     {
-        QTRY_VERIFY(!m_bench->window().loginDialog());
+        QTRY_VERIFY(!m_fixture->window().loginDialog());
         QWidget browser;
         browser.show();
         browser.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&browser));
-        m_bench->session().signOut();
-        signIn(m_bench->dialog<console::LoginDialog>(), u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return m_bench->session().isSignedIn(); }));
-        QTRY_VERIFY(!m_bench->window().loginDialog());
-        m_bench->window().activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(&m_bench->window()));
-        const auto *page = m_bench->window().currentPage();
+        m_fixture->session().signOut();
+        signIn(m_fixture->dialog<console::LoginDialog>(), u"send"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return m_fixture->session().isSignedIn(); }));
+        QTRY_VERIFY(!m_fixture->window().loginDialog());
+        m_fixture->window().activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&m_fixture->window()));
+        const auto *page = m_fixture->window().currentPage();
         QTRY_VERIFY(page->isAncestorOf(QApplication::focusWidget()));
     }
 };

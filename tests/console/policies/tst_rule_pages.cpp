@@ -19,14 +19,14 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using test::chooseRow;
 using test::clickOn;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 using test::Reply;
 using test::typeInto;
 using test::waitUntilClosed;
 
 namespace {
 
-QString workflowOf(test::BrokerBench &broker, const QByteArray &name, int quorum)
+QString workflowOf(test::BrokerFixture &broker, const QByteArray &name, int quorum)
 {
     const Reply made = broker.post(u"/api/v1/workflows"_s, u"admin"_s,
                                    R"({"name":")" + name + R"(","min_approvers":)" +
@@ -36,7 +36,7 @@ QString workflowOf(test::BrokerBench &broker, const QByteArray &name, int quorum
     return made.object().value("id"_L1).toString();
 }
 
-QString policyOf(test::BrokerBench &broker, const QByteArray &name, const QString &workflow,
+QString policyOf(test::BrokerFixture &broker, const QByteArray &name, const QString &workflow,
                  const QByteArray &selector, int priority)
 {
     const Reply made = broker.post(u"/api/v1/policies"_s, u"admin"_s,
@@ -48,15 +48,15 @@ QString policyOf(test::BrokerBench &broker, const QByteArray &name, const QStrin
     return made.object().value("id"_L1).toString();
 }
 
-QJsonObject objectAt(ConsoleBench &bench, const QString &path)
+QJsonObject objectAt(ConsoleFixture &fixture, const QString &path)
 {
-    return bench.broker.get(path, u"admin"_s).object();
+    return fixture.broker.get(path, u"admin"_s).object();
 }
 
 bool comesToDoubt(QWidget *dialog, const QString &text)
 {
-    const auto *doubt = ConsoleBench::child<console::Banner>(dialog, u"doubt"_s);
-    return ConsoleBench::waitFor(
+    const auto *doubt = ConsoleFixture::child<console::Banner>(dialog, u"doubt"_s);
+    return ConsoleFixture::waitFor(
         [&] { return doubt->isVisible() && doubt->text().contains(text); });
 }
 
@@ -70,13 +70,13 @@ private Q_SLOTS:
 
     void aRequestIsTestedInASmallWindow()
     {
-        ConsoleBench bench;
-        policyOf(bench.broker, "production", workflowOf(bench.broker, "w", 1), "{}", 300);
-        bench.signIn(u"admin"_s);
-        bench.window().resize(1024, 768);
-        auto *page = bench.page<console::ObjectPage>(u"policies"_s);
+        ConsoleFixture fixture;
+        policyOf(fixture.broker, "production", workflowOf(fixture.broker, "w", 1), "{}", 300);
+        fixture.signIn(u"admin"_s);
+        fixture.window().resize(1024, 768);
+        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
         QVERIFY(
-            ConsoleBench::waitFor([&] { return page->panel().view().currentSourceRow() == 0; }));
+            ConsoleFixture::waitFor([&] { return page->panel().view().currentSourceRow() == 0; }));
         console::PolicySimulator &simulator = *page->findChild<console::PolicySimulator *>();
         QTabWidget *tabs = nullptr;
         for (QTabWidget *each : page->findChildren<QTabWidget *>()) {
@@ -88,92 +88,92 @@ private Q_SLOTS:
         const auto isWhole = [](const QWidget &widget) {
             return widget.visibleRegion().boundingRect().size() == widget.size();
         };
-        auto *ask = ConsoleBench::child<QPushButton>(&simulator, u"simulate"_s);
+        auto *ask = ConsoleFixture::child<QPushButton>(&simulator, u"simulate"_s);
         QVERIFY(
-            ConsoleBench::waitFor([&] { return isWhole(simulator.secret()) && isWhole(*ask); }));
+            ConsoleFixture::waitFor([&] { return isWhole(simulator.secret()) && isWhole(*ask); }));
         simulator.secret().setText(u"shop/database"_s);
-        ConsoleBench::click(ask);
+        ConsoleFixture::click(ask);
         QVERIFY(
-            ConsoleBench::waitFor([&] { return simulator.verdict().contains(u"production"_s); }));
+            ConsoleFixture::waitFor([&] { return simulator.verdict().contains(u"production"_s); }));
         // The list has room to spare, so the result hides no field once it has its place.
         QTest::qWait(200);
         const auto *area = simulator.findChild<console::ReadingArea *>();
         QVERIFY(area);
         constexpr int fewPixels = 5;
-        QVERIFY2(
-            ConsoleBench::waitFor([&] { return area->verticalScrollBar()->maximum() < fewPixels; }),
-            qPrintable(QString::number(area->verticalScrollBar()->maximum())));
+        QVERIFY2(ConsoleFixture::waitFor(
+                     [&] { return area->verticalScrollBar()->maximum() < fewPixels; }),
+                 qPrintable(QString::number(area->verticalScrollBar()->maximum())));
     }
 
     void aWorkflowIsMadeChangedAndDeleted()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"workflows"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"workflows"_s);
         clickOn(page, u"newWorkflow"_s);
-        QPointer<console::EditDialogBase> dialog = bench.dialog<console::EditDialogBase>();
+        QPointer<console::EditDialogBase> dialog = fixture.dialog<console::EditDialogBase>();
         typeInto(dialog, u"name"_s, u"two of us"_s);
-        ConsoleBench::child<QSpinBox>(dialog, u"min_approvers"_s)->setValue(2);
+        ConsoleFixture::child<QSpinBox>(dialog, u"min_approvers"_s)->setValue(2);
         auto *expiry =
-            ConsoleBench::child<console::DurationField>(dialog, u"request_ttl_seconds"_s);
-        ConsoleBench::child<QSpinBox>(expiry, u"number"_s)->setValue(2);
-        auto *freshLogin = ConsoleBench::child<QComboBox>(dialog, u"fresh_login_seconds"_s);
+            ConsoleFixture::child<console::DurationField>(dialog, u"request_ttl_seconds"_s);
+        ConsoleFixture::child<QSpinBox>(expiry, u"number"_s)->setValue(2);
+        auto *freshLogin = ConsoleFixture::child<QComboBox>(dialog, u"fresh_login_seconds"_s);
         freshLogin->setCurrentIndex(freshLogin->findData(qint64{900}));
-        const QString effect = ConsoleBench::child<console::Banner>(dialog, u"effect"_s)->text();
+        const QString effect = ConsoleFixture::child<console::Banner>(dialog, u"effect"_s)->text();
         QVERIFY2(effect.contains(u"2 approvals are needed"_s) &&
                      effect.contains(u"expire after 2 days"_s),
                  qPrintable(effect));
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
         const QString id =
-            bench.broker.value("SELECT id FROM workflow_definitions WHERE name = 'two of us'");
+            fixture.broker.value("SELECT id FROM workflow_definitions WHERE name = 'two of us'");
         const QString path = u"/api/v1/workflows/"_s + id;
-        QCOMPARE(objectAt(bench, path).value("min_approvers"_L1).toInt(), 2);
-        QCOMPARE(objectAt(bench, path).value("request_ttl_seconds"_L1).toInt(), 2 * 86'400);
-        QCOMPARE(objectAt(bench, path).value("fresh_login_seconds"_L1).toInt(), 900);
+        QCOMPARE(objectAt(fixture, path).value("min_approvers"_L1).toInt(), 2);
+        QCOMPARE(objectAt(fixture, path).value("request_ttl_seconds"_L1).toInt(), 2 * 86'400);
+        QCOMPARE(objectAt(fixture, path).value("fresh_login_seconds"_L1).toInt(), 900);
 
         chooseRow(page, u"two of us"_s);
         clickOn(page, u"editWorkflow"_s);
-        dialog = bench.dialog<console::EditDialogBase>();
-        auto *quorum = ConsoleBench::child<QSpinBox>(dialog, u"min_approvers"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return quorum->isEnabled(); }));
+        dialog = fixture.dialog<console::EditDialogBase>();
+        auto *quorum = ConsoleFixture::child<QSpinBox>(dialog, u"min_approvers"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return quorum->isEnabled(); }));
         QCOMPARE(quorum->value(), 2);
         quorum->setValue(3);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
-        QCOMPARE(objectAt(bench, path).value("min_approvers"_L1).toInt(), 3);
+        QCOMPARE(objectAt(fixture, path).value("min_approvers"_L1).toInt(), 3);
 
         chooseRow(page, u"two of us"_s);
         clickOn(page, u"deleteWorkflow"_s);
-        auto *confirm = bench.dialog<console::ConfirmDialog>();
+        auto *confirm = fixture.dialog<console::ConfirmDialog>();
         typeInto(confirm, u"name"_s, u"two of us"_s);
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
-        QCOMPARE(bench.broker.get(path, u"admin"_s).status, 404);
+        QCOMPARE(fixture.broker.get(path, u"admin"_s).status, 404);
     }
 
     void aWorkflowGetsAndLosesAGroup()
     {
-        ConsoleBench bench;
-        bench.broker.sql("INSERT INTO roles (name, permissions) VALUES ('security', '[]')");
-        const QString path = u"/api/v1/workflows/"_s + workflowOf(bench.broker, "careful", 1);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"workflows"_s);
+        ConsoleFixture fixture;
+        fixture.broker.sql("INSERT INTO roles (name, permissions) VALUES ('security', '[]')");
+        const QString path = u"/api/v1/workflows/"_s + workflowOf(fixture.broker, "careful", 1);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"workflows"_s);
         for (const QString &role : {u"security"_s, u"None"_s}) {
             const bool isAdded = role != "None"_L1;
             chooseRow(page, u"careful"_s);
             clickOn(page, u"editWorkflow"_s);
             const QPointer<console::EditDialogBase> dialog =
-                bench.dialog<console::EditDialogBase>();
-            auto *roles = ConsoleBench::child<QComboBox>(dialog, u"groupRole0"_s);
-            auto *number = ConsoleBench::child<QSpinBox>(dialog, u"groupNumber0"_s);
-            QVERIFY(ConsoleBench::waitFor(
+                fixture.dialog<console::EditDialogBase>();
+            auto *roles = ConsoleFixture::child<QComboBox>(dialog, u"groupRole0"_s);
+            auto *number = ConsoleFixture::child<QSpinBox>(dialog, u"groupNumber0"_s);
+            QVERIFY(ConsoleFixture::waitFor(
                 [&] { return roles->isEnabled() && roles->findText(role) >= 0; }));
             QCOMPARE(number->isVisible(), !isAdded);
             roles->setCurrentIndex(roles->findText(role));
             number->setValue(2);
-            const auto *effect = ConsoleBench::child<console::Banner>(dialog, u"effect"_s);
-            QVERIFY(ConsoleBench::waitFor([&] {
+            const auto *effect = ConsoleFixture::child<console::Banner>(dialog, u"effect"_s);
+            QVERIFY(ConsoleFixture::waitFor([&] {
                 return effect->text().contains(u"Nobody has the role “security” yet."_s) == isAdded;
             }));
             QCOMPARE(effect->text().contains(
@@ -181,27 +181,27 @@ private Q_SLOTS:
                      isAdded);
             clickOn(dialog, u"send"_s);
             waitUntilClosed(dialog.data());
-            const QJsonValue groups = objectAt(bench, path).value("further_groups"_L1);
+            const QJsonValue groups = objectAt(fixture, path).value("further_groups"_L1);
             QCOMPARE(groups[0]["min_approvers"_L1].toInt(), isAdded ? 2 : 0);
         }
     }
 
     void aWorkflowNamesItsPolicies()
     {
-        ConsoleBench bench;
-        policyOf(bench.broker, "production", workflowOf(bench.broker, "careful", 2), "{}", 100);
-        workflowOf(bench.broker, "at once", 0);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"workflows"_s);
+        ConsoleFixture fixture;
+        policyOf(fixture.broker, "production", workflowOf(fixture.broker, "careful", 2), "{}", 100);
+        workflowOf(fixture.broker, "at once", 0);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"workflows"_s);
         chooseRow(page, u"careful"_s);
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             const auto texts = page->findChildren<console::TextBlock *>();
             return std::any_of(texts.begin(), texts.end(), [](const console::TextBlock *text) {
                 return text->isVisible() && text->accessibleName() == "Used by"_L1 &&
                        text->toPlainText() == "production"_L1;
             });
         }));
-        const auto *deletion = ConsoleBench::child<QPushButton>(page, u"deleteWorkflow"_s);
+        const auto *deletion = ConsoleFixture::child<QPushButton>(page, u"deleteWorkflow"_s);
         QVERIFY(!deletion->isEnabled());
         // Without approvals, no other person looks at a request.
         chooseRow(page, u"nobody decides"_s);
@@ -210,22 +210,22 @@ private Q_SLOTS:
 
     void aNewPolicyLetsNothingThroughByItself()
     {
-        ConsoleBench bench;
-        workflowOf(bench.broker, "at once", 0);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"policies"_s);
+        ConsoleFixture fixture;
+        workflowOf(fixture.broker, "at once", 0);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
         clickOn(page, u"newPolicy"_s);
         QPointer<console::EditDialogBase> dialog =
-            bench.dialog<console::EditDialogBase>(u"editPolicyDialog"_s);
-        auto *workflow = ConsoleBench::child<QComboBox>(dialog, u"workflow_id"_s);
-        QVERIFY(ConsoleBench::waitFor(
+            fixture.dialog<console::EditDialogBase>(u"editPolicyDialog"_s);
+        auto *workflow = ConsoleFixture::child<QComboBox>(dialog, u"workflow_id"_s);
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return workflow->findText(u"at once (0 approvals)"_s) >= 0; }));
         QCOMPARE(workflow->currentIndex(), -1);
         typeInto(dialog, u"name"_s, u"everything"_s);
         clickOn(dialog, u"send"_s);
-        auto *fault = ConsoleBench::child<QLabel>(dialog, u"fault-workflow_id"_s);
+        auto *fault = ConsoleFixture::child<QLabel>(dialog, u"fault-workflow_id"_s);
         QVERIFY(fault->isVisible());
-        QCOMPARE(bench.broker.count("policy_rules WHERE name = 'everything'"), 0);
+        QCOMPARE(fixture.broker.count("policy_rules WHERE name = 'everything'"), 0);
         // The first one in the list.
         QTest::keyClick(workflow, Qt::Key_Down);
         QVERIFY(!fault->isVisible());
@@ -243,23 +243,23 @@ private Q_SLOTS:
         QVERIFY(!test::boundIn(dialog, u"provider_type"_s)->property("plain").toBool());
         test::boundIn(dialog, u"provider_type"_s)->setEditText(u"volt"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::child<QLabel>(dialog, u"fault-selector"_s)->isVisible());
-        QCOMPARE(bench.broker.count("policy_rules WHERE name = 'everything'"), 0);
+        QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-selector"_s)->isVisible());
+        QCOMPARE(fixture.broker.count("policy_rules WHERE name = 'everything'"), 0);
     }
 
     void aPolicyIsMadeAndTheirChangeToItIsTold()
     {
-        ConsoleBench bench;
-        workflowOf(bench.broker, "careful", 2);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"policies"_s);
+        ConsoleFixture fixture;
+        workflowOf(fixture.broker, "careful", 2);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
         clickOn(page, u"newPolicy"_s);
         QPointer<console::EditDialogBase> dialog =
-            bench.dialog<console::EditDialogBase>(u"editPolicyDialog"_s);
+            fixture.dialog<console::EditDialogBase>(u"editPolicyDialog"_s);
         typeInto(dialog, u"name"_s, u"production"_s);
-        auto *workflow = ConsoleBench::child<QComboBox>(dialog, u"workflow_id"_s);
+        auto *workflow = ConsoleFixture::child<QComboBox>(dialog, u"workflow_id"_s);
         const QString careful = u"careful (2 approvals)"_s;
-        QVERIFY(ConsoleBench::waitFor([&] { return workflow->findText(careful) >= 0; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return workflow->findText(careful) >= 0; }));
         workflow->setCurrentIndex(workflow->findText(careful));
         test::boundIn(dialog, u"environment"_s)->setEditText(u"prod"_s);
         test::boundIn(dialog, u"environment_type"_s)->setEditText(u"Production"_s);
@@ -269,118 +269,119 @@ private Q_SLOTS:
         waitUntilClosed(dialog.data());
         const QString path =
             u"/api/v1/policies/"_s +
-            bench.broker.value("SELECT id FROM policy_rules WHERE name = 'production'");
-        QJsonObject policy = objectAt(bench, path);
+            fixture.broker.value("SELECT id FROM policy_rules WHERE name = 'production'");
+        QJsonObject policy = objectAt(fixture, path);
         QCOMPARE(policy.value("selector"_L1)[u"environment_type"].toString(), u"prod"_s);
         QCOMPARE(policy.value("selector"_L1).toObject().value("environment"_L1).toString(),
                  u"prod"_s);
 
         chooseRow(page, u"production"_s);
         clickOn(page, u"editPolicy"_s);
-        dialog = bench.dialog<console::EditDialogBase>(u"editPolicyDialog"_s);
-        auto *priority = ConsoleBench::child<QSpinBox>(dialog, u"priority"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return priority->isEnabled(); }));
+        dialog = fixture.dialog<console::EditDialogBase>(u"editPolicyDialog"_s);
+        auto *priority = ConsoleFixture::child<QSpinBox>(dialog, u"priority"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return priority->isEnabled(); }));
         typeInto(dialog, u"name"_s, u"all of production"_s);
         policy.insert(u"priority"_s, 70);
         QCOMPARE(
-            bench.broker
+            fixture.broker
                 .call("PUT", path, u"admin"_s, QJsonDocument(policy).toJson(QJsonDocument::Compact))
                 .status,
             204);
         clickOn(dialog, u"send"_s);
         QVERIFY(comesToDoubt(dialog, u"matches no request"_s));
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !dialog->conflict().isEmpty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->conflict().isEmpty(); }));
         QVERIFY2(dialog->conflict().contains(u"Priority: 100 → 70"_s),
                  qPrintable(dialog->conflict()));
-        QCOMPARE(ConsoleBench::child<QLineEdit>(dialog, u"name"_s)->text(), u"all of production"_s);
+        QCOMPARE(ConsoleFixture::child<QLineEdit>(dialog, u"name"_s)->text(),
+                 u"all of production"_s);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
-        QCOMPARE(objectAt(bench, path).value("name"_L1).toString(), u"all of production"_s);
+        QCOMPARE(objectAt(fixture, path).value("name"_L1).toString(), u"all of production"_s);
     }
 
     void aPolicyThatWouldNeverApplyIsOfferedAHigherPriority()
     {
-        ConsoleBench bench;
-        policyOf(bench.broker, "broad", workflowOf(bench.broker, "careful", 2), "{}", 150);
-        bench.signIn(u"admin"_s);
-        clickOn(bench.page<console::ObjectPage>(u"policies"_s), u"newPolicy"_s);
+        ConsoleFixture fixture;
+        policyOf(fixture.broker, "broad", workflowOf(fixture.broker, "careful", 2), "{}", 150);
+        fixture.signIn(u"admin"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"policies"_s), u"newPolicy"_s);
         const QPointer<console::EditDialogBase> dialog =
-            bench.dialog<console::EditDialogBase>(u"editPolicyDialog"_s);
+            fixture.dialog<console::EditDialogBase>(u"editPolicyDialog"_s);
         typeInto(dialog, u"name"_s, u"billing"_s);
-        auto *workflow = ConsoleBench::child<QComboBox>(dialog, u"workflow_id"_s);
+        auto *workflow = ConsoleFixture::child<QComboBox>(dialog, u"workflow_id"_s);
         const QString careful = u"careful (2 approvals)"_s;
-        QVERIFY(ConsoleBench::waitFor([&] { return workflow->findText(careful) >= 0; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return workflow->findText(careful) >= 0; }));
         workflow->setCurrentIndex(workflow->findText(careful));
         test::boundIn(dialog, u"secret_ref_prefix"_s)->setEditText(u"billing/"_s);
         clickOn(dialog, u"send"_s);
         QVERIFY(comesToDoubt(dialog, u"“broad”"_s));
-        QCOMPARE(bench.broker.count("policy_rules WHERE name = 'billing'"), 0);
-        ConsoleBench::child<console::Banner>(dialog, u"doubt"_s)
+        QCOMPARE(fixture.broker.count("policy_rules WHERE name = 'billing'"), 0);
+        ConsoleFixture::child<console::Banner>(dialog, u"doubt"_s)
             ->findChild<QPushButton *>()
             ->click();
-        QCOMPARE(ConsoleBench::child<QSpinBox>(dialog, u"priority"_s)->value(), 151);
+        QCOMPARE(ConsoleFixture::child<QSpinBox>(dialog, u"priority"_s)->value(), 151);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
-        QCOMPARE(bench.broker.count("policy_rules WHERE name = 'billing' AND priority = 151"), 1);
+        QCOMPARE(fixture.broker.count("policy_rules WHERE name = 'billing' AND priority = 151"), 1);
     }
 
     void aLaxPolicyBeforeAStrictOneIsDoubted()
     {
-        ConsoleBench bench;
-        bench.broker.sql("INSERT INTO projects (name) VALUES ('shop'); INSERT INTO environments "
-                         "(project_id, name, type) SELECT id, 'live', 'prod' FROM projects");
-        policyOf(bench.broker, "strict", workflowOf(bench.broker, "careful", 2),
+        ConsoleFixture fixture;
+        fixture.broker.sql("INSERT INTO projects (name) VALUES ('shop'); INSERT INTO environments "
+                           "(project_id, name, type) SELECT id, 'live', 'prod' FROM projects");
+        policyOf(fixture.broker, "strict", workflowOf(fixture.broker, "careful", 2),
                  R"({"environment_type":"prod"})", 50);
-        workflowOf(bench.broker, "lax", 1);
-        bench.signIn(u"admin"_s);
-        clickOn(bench.page<console::ObjectPage>(u"policies"_s), u"newPolicy"_s);
+        workflowOf(fixture.broker, "lax", 1);
+        fixture.signIn(u"admin"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"policies"_s), u"newPolicy"_s);
         const QPointer<console::EditDialogBase> dialog =
-            bench.dialog<console::EditDialogBase>(u"editPolicyDialog"_s);
+            fixture.dialog<console::EditDialogBase>(u"editPolicyDialog"_s);
         typeInto(dialog, u"name"_s, u"billing"_s);
-        auto *workflow = ConsoleBench::child<QComboBox>(dialog, u"workflow_id"_s);
+        auto *workflow = ConsoleFixture::child<QComboBox>(dialog, u"workflow_id"_s);
         const QString lax = u"lax (1 approval)"_s;
-        QVERIFY(ConsoleBench::waitFor([&] { return workflow->findText(lax) >= 0; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return workflow->findText(lax) >= 0; }));
         workflow->setCurrentIndex(workflow->findText(lax));
         test::boundIn(dialog, u"secret_ref_prefix"_s)->setEditText(u"billing/"_s);
         clickOn(dialog, u"send"_s);
         QVERIFY(comesToDoubt(dialog, u"takes requests from the policy “strict”"_s));
-        QVERIFY(ConsoleBench::child<console::Banner>(dialog, u"doubt"_s)
+        QVERIFY(ConsoleFixture::child<console::Banner>(dialog, u"doubt"_s)
                     ->findChild<QPushButton *>()
                     ->isHidden());
-        QCOMPARE(bench.broker.count("policy_rules WHERE name = 'billing'"), 0);
+        QCOMPARE(fixture.broker.count("policy_rules WHERE name = 'billing'"), 0);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
-        QCOMPARE(bench.broker.count("policy_rules WHERE name = 'billing'"), 1);
+        QCOMPARE(fixture.broker.count("policy_rules WHERE name = 'billing'"), 1);
     }
 
     void policiesStandInTheirOrderAndAreMoved()
     {
-        ConsoleBench bench;
-        const QString workflow = workflowOf(bench.broker, "w", 1);
-        policyOf(bench.broker, "first", workflow, R"({"environment":"prod"})", 300);
+        ConsoleFixture fixture;
+        const QString workflow = workflowOf(fixture.broker, "w", 1);
+        policyOf(fixture.broker, "first", workflow, R"({"environment":"prod"})", 300);
         const QString second =
-            policyOf(bench.broker, "second", workflow, R"({"environment":"dev"})", 200);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"policies"_s);
+            policyOf(fixture.broker, "second", workflow, R"({"environment":"dev"})", 200);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
         chooseRow(page, u"second"_s);
         QCOMPARE(page->panel().view().currentSourceRow(), 1);
         clickOn(page, u"movePolicyUp"_s);
-        auto *confirm = bench.dialog<console::ConfirmDialog>();
+        auto *confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
         const QString path = u"/api/v1/policies/"_s + second;
-        QCOMPARE(objectAt(bench, path).value("priority"_L1).toInt(), 310);
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QCOMPARE(objectAt(fixture, path).value("priority"_L1).toInt(), 310);
+        QVERIFY(ConsoleFixture::waitFor([&] {
             const auto &table = page->panel().view().table()->table();
             return table.rowCount() > 0 && table.rowId(0) == second;
         }));
         QCOMPARE(page->panel().view().currentSourceRow(), 0);
         clickOn(page, u"movePolicyDown"_s);
-        confirm = bench.dialog<console::ConfirmDialog>();
+        confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             const auto &table = page->panel().view().table()->table();
             return table.rowCount() > 1 && table.rowId(1) == second;
         }));
@@ -388,21 +389,21 @@ private Q_SLOTS:
         QCOMPARE(page->panel().view().currentSourceRow(), 1);
 
         clickOn(page, u"disablePolicy"_s);
-        confirm = bench.dialog<console::ConfirmDialog>();
+        confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
-        QCOMPARE(objectAt(bench, path).value("enabled"_L1).toBool(), false);
+        QCOMPARE(objectAt(fixture, path).value("enabled"_L1).toBool(), false);
     }
 
     void aPolicyIsDraggedBetweenOthers()
     {
-        ConsoleBench bench;
-        const QString workflow = workflowOf(bench.broker, "w", 1);
-        const QString first = policyOf(bench.broker, "first", workflow, "{}", 101);
-        const QString second = policyOf(bench.broker, "second", workflow, "{}", 100);
-        const QString third = policyOf(bench.broker, "third", workflow, "{}", 50);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"policies"_s);
+        ConsoleFixture fixture;
+        const QString workflow = workflowOf(fixture.broker, "w", 1);
+        const QString first = policyOf(fixture.broker, "first", workflow, "{}", 101);
+        const QString second = policyOf(fixture.broker, "second", workflow, "{}", 100);
+        const QString third = policyOf(fixture.broker, "third", workflow, "{}", 50);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
         chooseRow(page, u"third"_s);
         console::TableView &view = page->panel().view();
         QWidget *rows = view.viewport();
@@ -413,41 +414,42 @@ private Q_SLOTS:
         QTest::mouseMove(rows, middleOf(1));
         QTest::mouseMove(rows, middleOf(1) - QPoint(0, 5));
         QTest::mouseRelease(rows, Qt::LeftButton, {}, middleOf(1) - QPoint(0, 5));
-        auto *confirm = bench.dialog<console::ConfirmDialog>();
+        auto *confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
         const auto &table = view.table()->table();
-        QVERIFY(ConsoleBench::waitFor([&] { return table.rowId(1) == third; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowId(1) == third; }));
         QCOMPARE(table.rowId(0), first);
         QCOMPARE(table.rowId(2), second);
     }
 
     void theSimulatorStandsBesideTheListWhereThereIsRoom()
     {
-        ConsoleBench bench;
-        bench.window().resize(1600, 900);
-        policyOf(bench.broker, "first", workflowOf(bench.broker, "w", 1), "{}", 10);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"policies"_s);
+        ConsoleFixture fixture;
+        fixture.window().resize(1600, 900);
+        policyOf(fixture.broker, "first", workflowOf(fixture.broker, "w", 1), "{}", 10);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
         chooseRow(page, u"first"_s);
         auto *tabs = page->findChild<QTabWidget *>();
         QCOMPARE(tabs->indexOf(page->findChild<console::PolicySimulator *>()), -1);
         QVERIFY(page->findChild<console::PolicySimulator *>()->isVisible());
-        bench.window().resize(bench.window().minimumSize());
-        QVERIFY(ConsoleBench::waitFor(
+        fixture.window().resize(fixture.window().minimumSize());
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return tabs->indexOf(page->findChild<console::PolicySimulator *>()) >= 0; }));
     }
 
     void theSimulatorMarksThePolicyThatApplies()
     {
-        ConsoleBench bench;
-        bench.window().resize(1600, 900);
-        policyOf(bench.broker, "vault shop", workflowOf(bench.broker, "careful", 2),
+        ConsoleFixture fixture;
+        fixture.window().resize(1600, 900);
+        policyOf(fixture.broker, "vault shop", workflowOf(fixture.broker, "careful", 2),
                  R"({"provider_type":"vault","secret_ref_prefix":"shop/"})", 200);
-        const QString files = policyOf(bench.broker, "files", workflowOf(bench.broker, "lax", 1),
-                                       R"({"provider_type":"file"})", 150);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"policies"_s);
+        const QString files =
+            policyOf(fixture.broker, "files", workflowOf(fixture.broker, "lax", 1),
+                     R"({"provider_type":"file"})", 150);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
         chooseRow(page, u"files"_s);
         console::PolicySimulator &simulator = *page->findChild<console::PolicySimulator *>();
         clickOn(page, u"simulate"_s);
@@ -456,7 +458,7 @@ private Q_SLOTS:
         simulator.provider().setCurrentIndex(simulator.provider().findData(u"vault"_s));
         clickOn(page, u"simulate"_s);
         QVERIFY(
-            ConsoleBench::waitFor([&] { return simulator.verdict().contains(u"vault shop"_s); }));
+            ConsoleFixture::waitFor([&] { return simulator.verdict().contains(u"vault shop"_s); }));
         QVERIFY2(simulator.verdict().contains(u"2 approvals"_s), qPrintable(simulator.verdict()));
         const auto &table = page->panel().view().table()->table();
         const auto results = [&] {
@@ -471,12 +473,12 @@ private Q_SLOTS:
         QCOMPARE(page->panel().view().currentSourceRow(), 0);
 
         // The result follows a change of the policies.
-        QCOMPARE(
-            bench.broker.call("DELETE", u"/api/v1/policies/"_s + table.rowId(0), u"admin"_s).status,
-            204);
+        QCOMPARE(fixture.broker.call("DELETE", u"/api/v1/policies/"_s + table.rowId(0), u"admin"_s)
+                     .status,
+                 204);
         page->refreshAll();
-        QVERIFY(
-            ConsoleBench::waitFor([&] { return !simulator.verdict().contains(u"vault shop"_s); }));
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return !simulator.verdict().contains(u"vault shop"_s); }));
         // It disappears when the form no longer describes the tested request.
         simulator.secret().setText(u"shop/search"_s);
         QCOMPARE(table.rowId(0), files);
@@ -485,20 +487,20 @@ private Q_SLOTS:
 
     void aKnownSecretFillsTheSimulator()
     {
-        ConsoleBench bench;
-        bench.window().resize(1600, 900);
-        const auto agent = bench.broker.mintAgent();
+        ConsoleFixture fixture;
+        fixture.window().resize(1600, 900);
+        const auto agent = fixture.broker.mintAgent();
         const auto reported =
-            bench.broker.asAgent(agent, "POST", u"/secrets/bulk"_s,
-                                 R"({"cluster_name":"eu-1","provider_type":"vault",
+            fixture.broker.asAgent(agent, "POST", u"/secrets/bulk"_s,
+                                   R"({"cluster_name":"eu-1","provider_type":"vault",
                 "provider_config":{"kvMount":"kv"},"items":[{"secret_ref":"shop/database"}]})");
         QVERIFY2(reported.status / 100 == 2, reported.body.constData());
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"policies"_s);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
         console::PolicySimulator &simulator = *page->findChild<console::PolicySimulator *>();
         simulator.secret().setFocus();
         QTest::keyClicks(&simulator.secret(), u"shop/database"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !simulator.place().value().empty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !simulator.place().value().empty(); }));
         QCOMPARE(simulator.provider().currentData().toString(), u"vault"_s);
         QCOMPARE(simulator.place().value(),
                  (api::Scope{{u"cluster_name"_s, u"eu-1"_s}, {u"kv_mount"_s, u"kv"_s}}));
@@ -506,15 +508,15 @@ private Q_SLOTS:
 
     void aPolicySaysWhoCanApprove()
     {
-        ConsoleBench bench;
-        policyOf(bench.broker, "production", workflowOf(bench.broker, "w", 1),
+        ConsoleFixture fixture;
+        policyOf(fixture.broker, "production", workflowOf(fixture.broker, "w", 1),
                  R"({"environment":"prod","provider_type":"file"})", 200);
-        policyOf(bench.broker, "tests", workflowOf(bench.broker, "at once", 0),
+        policyOf(fixture.broker, "tests", workflowOf(fixture.broker, "at once", 0),
                  R"({"environment":"test"})", 100);
-        bench.broker.grant(bench.broker.addUser(u"zoe"_s), u"approver"_s,
-                           R"({"secret_ref_prefix":"shop/"})");
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"policies"_s);
+        fixture.broker.grant(fixture.broker.addUser(u"zoe"_s), u"approver"_s,
+                             R"({"secret_ref_prefix":"shop/"})");
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
         const auto approvers = [page] {
             for (const console::TextBlock *value : page->findChildren<console::TextBlock *>()) {
                 if (value->isVisible() && value->accessibleName() == "Can approve"_L1)
@@ -523,24 +525,24 @@ private Q_SLOTS:
             return QString();
         };
         chooseRow(page, u"production"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !approvers().isEmpty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !approvers().isEmpty(); }));
         QCOMPARE(approvers(), u"admin (admin), approver (approver)\n"
                               "Only some of these requests: zoe (approver)"_s);
         chooseRow(page, u"tests"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return approvers().isEmpty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return approvers().isEmpty(); }));
     }
 
     void whatLintFindsStandsAtThePolicy()
     {
-        ConsoleBench bench;
-        const QString workflow = workflowOf(bench.broker, "w", 1);
-        policyOf(bench.broker, "everything first", workflow, "{}", 500);
-        policyOf(bench.broker, "never reached", workflow, R"({"secret_ref_prefix":"shop"})", 400);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"policies"_s);
+        ConsoleFixture fixture;
+        const QString workflow = workflowOf(fixture.broker, "w", 1);
+        policyOf(fixture.broker, "everything first", workflow, "{}", 500);
+        policyOf(fixture.broker, "never reached", workflow, R"({"secret_ref_prefix":"shop"})", 400);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"policies"_s);
         chooseRow(page, u"never reached"_s);
         const auto &table = page->panel().view().table()->table();
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             const int row = page->panel().view().currentSourceRow();
             return row >= 0 &&
                    !table.index(row, table.columnCount() - 1).data().toString().isEmpty();

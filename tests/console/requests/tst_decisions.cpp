@@ -18,17 +18,17 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using console::DecideRequestDialog;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
 /// Returns the inbox with one request that can be decided.
-console::InboxPage *openInbox(ConsoleBench &bench)
+console::InboxPage *openInbox(ConsoleFixture &fixture)
 {
-    bench.signIn(u"approver"_s);
-    auto *inbox = bench.page<console::InboxPage>(u"inbox"_s);
-    auto *approve = ConsoleBench::child<QPushButton>(inbox, u"approve"_s);
-    if (!ConsoleBench::waitFor([&] { return approve->isVisible() && approve->isEnabled(); }))
+    fixture.signIn(u"approver"_s);
+    auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
+    auto *approve = ConsoleFixture::child<QPushButton>(inbox, u"approve"_s);
+    if (!ConsoleFixture::waitFor([&] { return approve->isVisible() && approve->isEnabled(); }))
         qFatal("nothing can be approved");
     return inbox;
 }
@@ -36,15 +36,15 @@ console::InboxPage *openInbox(ConsoleBench &bench)
 /// Returns the button that sends the decision, as soon as it accepts input.
 QPushButton *waitForSend(DecideRequestDialog *dialog)
 {
-    auto *send = ConsoleBench::child<QPushButton>(dialog, u"send"_s);
-    if (!ConsoleBench::waitFor([&] { return send->isVisible() && send->isEnabled(); }))
+    auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
+    if (!ConsoleFixture::waitFor([&] { return send->isVisible() && send->isEnabled(); }))
         qFatal("the decision cannot be sent: %s", qPrintable(dialog->problem()));
     return send;
 }
 
 QString effectIn(DecideRequestDialog *dialog)
 {
-    return ConsoleBench::child<console::Banner>(dialog, u"effect"_s)->text();
+    return ConsoleFixture::child<console::Banner>(dialog, u"effect"_s)->text();
 }
 
 /// Presses a key as if it were held down.
@@ -68,38 +68,39 @@ private Q_SLOTS:
 
     void aFilterHidesTheDetailsToo()
     {
-        ConsoleBench bench;
-        (void)bench.broker.submitPatch();
-        console::InboxPage *inbox = openInbox(bench);
-        auto *approve = ConsoleBench::child<QPushButton>(inbox, u"approve"_s);
+        ConsoleFixture fixture;
+        (void)fixture.broker.submitPatch();
+        console::InboxPage *inbox = openInbox(fixture);
+        auto *approve = ConsoleFixture::child<QPushButton>(inbox, u"approve"_s);
         inbox->panel().quickFilter().setText(u"no such thing"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !approve->isVisible(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !approve->isVisible(); }));
         inbox->panel().quickFilter().clear();
-        QVERIFY(ConsoleBench::waitFor([&] { return approve->isVisible(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return approve->isVisible(); }));
     }
 
     void anOpenGroupIsNamedWithItsPeople()
     {
-        ConsoleBench bench;
-        bench.broker.sql("INSERT INTO roles (name, permissions) VALUES ('security', '[]');"
-                         "UPDATE workflow_definitions SET further_groups = (SELECT "
-                         "jsonb_build_array(jsonb_build_object("
-                         "'role_id', id, 'role_name', name, 'min_approvers', 1)) FROM roles WHERE "
-                         "name = 'security')");
-        bench.broker.addUser(u"sam"_s, {u"approver"_s, u"security"_s});
-        const QString id = bench.broker.submitPatch();
-        QCOMPARE(bench.broker.post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status,
+        ConsoleFixture fixture;
+        fixture.broker.sql(
+            "INSERT INTO roles (name, permissions) VALUES ('security', '[]');"
+            "UPDATE workflow_definitions SET further_groups = (SELECT "
+            "jsonb_build_array(jsonb_build_object("
+            "'role_id', id, 'role_name', name, 'min_approvers', 1)) FROM roles WHERE "
+            "name = 'security')");
+        fixture.broker.addUser(u"sam"_s, {u"approver"_s, u"security"_s});
+        const QString id = fixture.broker.submitPatch();
+        QCOMPARE(fixture.broker.post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status,
                  200);
-        console::InboxPage *inbox = openInbox(bench);
-        QVERIFY(ConsoleBench::waitFor([&] {
+        console::InboxPage *inbox = openInbox(fixture);
+        QVERIFY(ConsoleFixture::waitFor([&] {
             return std::ranges::any_of(inbox->findChildren<console::TextBlock *>(),
                                        [](const console::TextBlock *fact) {
                                            return fact->toPlainText().endsWith(
                                                u"1 from “security”: open. Can approve: sam"_s);
                                        });
         }));
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(inbox, u"approve"_s));
-        auto *dialog = bench.dialog<DecideRequestDialog>();
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
+        auto *dialog = fixture.dialog<DecideRequestDialog>();
         waitForSend(dialog);
         QCOMPARE(effectIn(dialog),
                  u"Your group has approved already. 1 more approval is needed from “security”."_s);
@@ -107,15 +108,15 @@ private Q_SLOTS:
 
     void anUnknownOutcomeNeedsAPerson()
     {
-        ConsoleBench bench;
-        const QUuid id(bench.broker.submitPatch());
-        bench.broker.sql(R"(UPDATE access_requests SET status = 'failed', outcome = 'unknown',
+        ConsoleFixture fixture;
+        const QUuid id(fixture.broker.submitPatch());
+        fixture.broker.sql(R"(UPDATE access_requests SET status = 'failed', outcome = 'unknown',
             target_provider_type = 'vault',
             version_before = '3', failure_reason = 'Vault did not respond.')");
-        bench.signIn(u"developer"_s);
-        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
-        bench.window().openRequest(id);
-        QVERIFY(ConsoleBench::waitFor(
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        fixture.window().openRequest(id);
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return page->detail().outcome().contains(u"have these keys changed? “K”"_s); }));
         const auto facts = page->detail().findChildren<console::TextBlock *>();
         QVERIFY(std::any_of(facts.begin(), facts.end(), [](const console::TextBlock *fact) {
@@ -125,31 +126,32 @@ private Q_SLOTS:
 
     void approveCountsOnceHoweverOftenClicked()
     {
-        ConsoleBench bench;
-        const QString id = bench.broker.submitPatch();
-        console::InboxPage *inbox = openInbox(bench);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(inbox, u"approve"_s));
-        auto *dialog = bench.dialog<DecideRequestDialog>();
-        ConsoleBench::child<QPlainTextEdit>(dialog, u"comment"_s)->setPlainText(u"ok"_s);
+        ConsoleFixture fixture;
+        const QString id = fixture.broker.submitPatch();
+        console::InboxPage *inbox = openInbox(fixture);
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
+        auto *dialog = fixture.dialog<DecideRequestDialog>();
+        ConsoleFixture::child<QPlainTextEdit>(dialog, u"comment"_s)->setPlainText(u"ok"_s);
         QPushButton *send = waitForSend(dialog);
         send->click();
         send->click();
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.broker.statusOf(id) == u"approved"_s; }));
-        QCOMPARE(bench.broker.count("approvals WHERE comment = 'ok'"), 1);
-        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return fixture.broker.statusOf(id) == u"approved"_s; }));
+        QCOMPARE(fixture.broker.count("approvals WHERE comment = 'ok'"), 1);
+        QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return inbox->detail().outcome().startsWith(u"Approved by approver"_s); }));
-        QVERIFY(!ConsoleBench::child<QPushButton>(inbox, u"approve"_s)->isVisible());
+        QVERIFY(!ConsoleFixture::child<QPushButton>(inbox, u"approve"_s)->isVisible());
     }
 
     /// Some identity providers let people choose their name, also that of a colleague.
     void theAddressTellsWhoAsks()
     {
-        ConsoleBench bench;
-        QVERIFY(!bench.broker.submitPatch().isEmpty());
-        bench.broker.sql("UPDATE users SET display_name = 'Ben Example' "
-                         "WHERE email = 'developer@example.org'");
-        console::InboxPage *inbox = openInbox(bench);
+        ConsoleFixture fixture;
+        QVERIFY(!fixture.broker.submitPatch().isEmpty());
+        fixture.broker.sql("UPDATE users SET display_name = 'Ben Example' "
+                           "WHERE email = 'developer@example.org'");
+        console::InboxPage *inbox = openInbox(fixture);
         const QString person = u"Ben Example (developer@example.org)"_s;
         const auto tells = [&](const QWidget *place) {
             const auto texts = place->findChildren<console::TextBlock *>();
@@ -164,25 +166,25 @@ private Q_SLOTS:
             row.append(list.index(0, column).data().toString());
         QVERIFY2(row.contains(u"developer@example.org (Ben Example)"_s),
                  qPrintable(row.join(u'|')));
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(inbox, u"approve"_s));
-        QVERIFY(tells(bench.dialog<DecideRequestDialog>()));
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
+        QVERIFY(tells(fixture.dialog<DecideRequestDialog>()));
     }
 
     void onlyAKeyThatIsMeantApproves()
     {
-        ConsoleBench bench;
-        const QString id = bench.broker.submitPatch();
-        console::InboxPage *inbox = openInbox(bench);
+        ConsoleFixture fixture;
+        const QString id = fixture.broker.submitPatch();
+        console::InboxPage *inbox = openInbox(fixture);
         inbox->panel().view().setFocus();
         QTest::keyClick(&inbox->panel().view(), Qt::Key_A);
-        auto *dialog = bench.dialog<DecideRequestDialog>();
-        auto *comment = ConsoleBench::child<QPlainTextEdit>(dialog, u"comment"_s);
+        auto *dialog = fixture.dialog<DecideRequestDialog>();
+        auto *comment = ConsoleFixture::child<QPlainTextEdit>(dialog, u"comment"_s);
         // Typed ahead, before the user can have read the question.
         QTest::keyClick(dialog, Qt::Key_Return);
         QTest::keyClick(dialog, Qt::Key_Return, Qt::ControlModifier);
         QTest::keyClick(dialog, Qt::Key_Space);
         QPushButton *send = waitForSend(dialog);
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog->focusWidget() == send; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog->focusWidget() == send; }));
         for (const auto &[key, text] :
              {std::pair{Qt::Key_A, u"a"_s}, {Qt::Key_Return, u"\r"_s}, {Qt::Key_Space, u" "_s}})
             repeatKey(send, key, text);
@@ -192,202 +194,207 @@ private Q_SLOTS:
         QTest::keyClick(comment, Qt::Key_Return);
         QTest::qWait(200);
         QVERIFY(dialog->isVisible());
-        QCOMPARE(bench.broker.statusOf(id), u"pending"_s);
-        QCOMPARE(bench.broker.count("approvals"), 0);
+        QCOMPARE(fixture.broker.statusOf(id), u"pending"_s);
+        QCOMPARE(fixture.broker.count("approvals"), 0);
         QTest::keyClick(comment, Qt::Key_Return, Qt::ControlModifier);
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.broker.statusOf(id) == u"approved"_s; }));
-        QCOMPARE(bench.broker.count("approvals WHERE comment = 'ok'"), 1);
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return fixture.broker.statusOf(id) == u"approved"_s; }));
+        QCOMPARE(fixture.broker.count("approvals WHERE comment = 'ok'"), 1);
     }
 
     void twoKeysApproveAndTheNextRequestFollows()
     {
-        ConsoleBench bench;
+        ConsoleFixture fixture;
         for (int number = 0; number < 3; ++number)
-            QVERIFY(!bench.broker.submitPatch().isEmpty());
-        console::InboxPage *inbox = openInbox(bench);
+            QVERIFY(!fixture.broker.submitPatch().isEmpty());
+        console::InboxPage *inbox = openInbox(fixture);
         console::TableView &view = inbox->panel().view();
-        QVERIFY(ConsoleBench::waitFor([&] { return view.model()->rowCount() == 3; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return view.model()->rowCount() == 3; }));
         view.setFocus();
         QSet<QUuid> decided;
         for (int left = 2; left >= 0; --left) {
-            QVERIFY(ConsoleBench::waitFor([&] {
-                return ConsoleBench::child<QPushButton>(inbox, u"approve"_s)->isVisible() &&
-                       bench.window().focusWidget() == &view;
+            QVERIFY(ConsoleFixture::waitFor([&] {
+                return ConsoleFixture::child<QPushButton>(inbox, u"approve"_s)->isVisible() &&
+                       fixture.window().focusWidget() == &view;
             }));
             const QUuid id = inbox->detail().shownId();
             QVERIFY(!decided.contains(id));
             decided.insert(id);
             // Window managers do this by themselves.
-            bench.window().activateWindow();
-            QVERIFY(QTest::qWaitForWindowActive(&bench.window()));
+            fixture.window().activateWindow();
+            QVERIFY(QTest::qWaitForWindowActive(&fixture.window()));
             QTest::keyClick(&view, Qt::Key_A);
-            auto *dialog = bench.dialog<DecideRequestDialog>();
+            auto *dialog = fixture.dialog<DecideRequestDialog>();
             QPushButton *send = waitForSend(dialog);
-            QVERIFY(ConsoleBench::waitFor([&] { return dialog->focusWidget() == send; }));
+            QVERIFY(ConsoleFixture::waitFor([&] { return dialog->focusWidget() == send; }));
             QTest::keyClick(send, Qt::Key_Return);
-            QVERIFY(ConsoleBench::waitFor([&] { return view.model()->rowCount() == left; }));
-            QCOMPARE(bench.broker.statusOf(core::toText(id)), u"approved"_s);
+            QVERIFY(ConsoleFixture::waitFor([&] { return view.model()->rowCount() == left; }));
+            QCOMPARE(fixture.broker.statusOf(core::toText(id)), u"approved"_s);
             // The last request stays in the details, which tell the same.
             QCOMPARE(inbox->notice().contains(u"Approved the request for app/db"_s), left > 0);
         }
-        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
     }
 
     void theTabKeyLeadsFromTheListToItsButtons()
     {
-        ConsoleBench bench;
-        QVERIFY(!bench.broker.submitPatch().isEmpty());
-        console::InboxPage *inbox = openInbox(bench);
+        ConsoleFixture fixture;
+        QVERIFY(!fixture.broker.submitPatch().isEmpty());
+        console::InboxPage *inbox = openInbox(fixture);
         inbox->panel().view().setFocus();
         for (const QString &name : {u"reject"_s, u"approve"_s}) {
-            QTest::keyClick(bench.window().focusWidget(), Qt::Key_Tab);
-            QCOMPARE(bench.window().focusWidget()->objectName(), name);
+            QTest::keyClick(fixture.window().focusWidget(), Qt::Key_Tab);
+            QCOMPARE(fixture.window().focusWidget()->objectName(), name);
         }
     }
 
     void theEffectFollowsOtherVotes()
     {
-        ConsoleBench bench;
-        bench.broker.addUser(u"zoe"_s, {u"approver"_s});
-        bench.broker.sql("UPDATE workflow_definitions SET min_approvers = 2");
-        const QString id = bench.broker.submitPatch();
-        console::InboxPage *inbox = openInbox(bench);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(inbox, u"approve"_s));
-        auto *dialog = bench.dialog<DecideRequestDialog>();
+        ConsoleFixture fixture;
+        fixture.broker.addUser(u"zoe"_s, {u"approver"_s});
+        fixture.broker.sql("UPDATE workflow_definitions SET min_approvers = 2");
+        const QString id = fixture.broker.submitPatch();
+        console::InboxPage *inbox = openInbox(fixture);
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
+        auto *dialog = fixture.dialog<DecideRequestDialog>();
         const QPushButton *send = waitForSend(dialog);
         QVERIFY2(effectIn(dialog).startsWith(u"This is approval 1 of 2."_s),
                  qPrintable(effectIn(dialog)));
-        QCOMPARE(bench.broker.post(u"/api/v1/requests/"_s + id + u"/approve"_s, u"zoe"_s).status,
+        QCOMPARE(fixture.broker.post(u"/api/v1/requests/"_s + id + u"/approve"_s, u"zoe"_s).status,
                  200);
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return effectIn(dialog).startsWith(u"This is the last approval."_s); }));
         // A click that was meant for the earlier effect is too early now.
         QVERIFY(!send->isEnabled());
-        ConsoleBench::click(waitForSend(dialog));
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.broker.statusOf(id) == u"approved"_s; }));
+        ConsoleFixture::click(waitForSend(dialog));
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return fixture.broker.statusOf(id) == u"approved"_s; }));
     }
 
     void rejectNeedsAReason()
     {
-        ConsoleBench bench;
-        const QString id = bench.broker.submitPatch();
-        console::InboxPage *inbox = openInbox(bench);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(inbox, u"reject"_s));
-        auto *dialog = bench.dialog<DecideRequestDialog>();
+        ConsoleFixture fixture;
+        const QString id = fixture.broker.submitPatch();
+        console::InboxPage *inbox = openInbox(fixture);
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"reject"_s));
+        auto *dialog = fixture.dialog<DecideRequestDialog>();
         QPushButton *send = waitForSend(dialog);
-        ConsoleBench::click(send);
-        QVERIFY(ConsoleBench::child<QLabel>(dialog, u"fault-reason"_s)->isVisible());
+        ConsoleFixture::click(send);
+        QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-reason"_s)->isVisible());
         QVERIFY(!dialog->problem().isEmpty());
-        QCOMPARE(bench.broker.statusOf(id), u"pending"_s);
-        auto *templates = ConsoleBench::child<QComboBox>(dialog, u"templates"_s);
+        QCOMPARE(fixture.broker.statusOf(id), u"pending"_s);
+        auto *templates = ConsoleFixture::child<QComboBox>(dialog, u"templates"_s);
         templates->setCurrentIndex(1);
         Q_EMIT templates->activated(1);
-        QVERIFY(!ConsoleBench::child<QPlainTextEdit>(dialog, u"reason"_s)->toPlainText().isEmpty());
+        QVERIFY(
+            !ConsoleFixture::child<QPlainTextEdit>(dialog, u"reason"_s)->toPlainText().isEmpty());
         QCOMPARE(dialog->problem(), QString());
-        ConsoleBench::click(send);
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.broker.statusOf(id) == u"rejected"_s; }));
+        ConsoleFixture::click(send);
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return fixture.broker.statusOf(id) == u"rejected"_s; }));
     }
 
     void somebodyElseIsFasterWhileTheDialogIsOpen()
     {
-        ConsoleBench bench;
-        bench.broker.addUser(u"zoe"_s, {u"approver"_s});
-        const QString id = bench.broker.submitPatch();
-        console::InboxPage *inbox = openInbox(bench);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(inbox, u"approve"_s));
-        auto *dialog = bench.dialog<DecideRequestDialog>();
+        ConsoleFixture fixture;
+        fixture.broker.addUser(u"zoe"_s, {u"approver"_s});
+        const QString id = fixture.broker.submitPatch();
+        console::InboxPage *inbox = openInbox(fixture);
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
+        auto *dialog = fixture.dialog<DecideRequestDialog>();
         QPushButton *send = waitForSend(dialog);
-        const test::Reply other = bench.broker.post(u"/api/v1/requests/"_s + id + u"/reject"_s,
-                                                    u"zoe"_s, R"({"reason":"no"})");
+        const test::Reply other = fixture.broker.post(u"/api/v1/requests/"_s + id + u"/reject"_s,
+                                                      u"zoe"_s, R"({"reason":"no"})");
         QCOMPARE(other.status, 200);
         if (send->isVisible() && send->isEnabled())
             send->click();
-        QVERIFY(ConsoleBench::waitFor([&] { return !send->isVisible(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !send->isVisible(); }));
         QVERIFY2(dialog->problem().contains(u"Rejected by zoe"_s), qPrintable(dialog->problem()));
-        QCOMPARE(bench.broker.count("approvals"), 1);
+        QCOMPARE(fixture.broker.count("approvals"), 1);
         dialog->close();
         QVERIFY(
-            ConsoleBench::waitFor([&] { return inbox->detail().outcome().contains(u"zoe"_s); }));
-        QVERIFY(!ConsoleBench::child<QPushButton>(inbox, u"approve"_s)->isVisible());
-        QVERIFY(!ConsoleBench::child<QPushButton>(inbox, u"reject"_s)->isVisible());
+            ConsoleFixture::waitFor([&] { return inbox->detail().outcome().contains(u"zoe"_s); }));
+        QVERIFY(!ConsoleFixture::child<QPushButton>(inbox, u"approve"_s)->isVisible());
+        QVERIFY(!ConsoleFixture::child<QPushButton>(inbox, u"reject"_s)->isVisible());
     }
 
     void theNextRequestFollowsTheDecisionOfAnother()
     {
-        ConsoleBench bench;
-        bench.broker.addUser(u"zoe"_s, {u"approver"_s});
+        ConsoleFixture fixture;
+        fixture.broker.addUser(u"zoe"_s, {u"approver"_s});
         for (int number = 0; number < 3; ++number)
-            QVERIFY(!bench.broker.submitPatch().isEmpty());
-        console::InboxPage *inbox = openInbox(bench);
+            QVERIFY(!fixture.broker.submitPatch().isEmpty());
+        console::InboxPage *inbox = openInbox(fixture);
         console::TableView &view = inbox->panel().view();
-        QVERIFY(ConsoleBench::waitFor([&] { return view.model()->rowCount() == 3; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return view.model()->rowCount() == 3; }));
         view.selectSourceRow(1);
         const QUuid shown = inbox->detail().shownId();
         const auto decideElsewhere = [&](const QUuid &id) {
-            return bench.broker
+            return fixture.broker
                 .post(u"/api/v1/requests/%1/approve"_s.arg(core::toText(id)), u"zoe"_s)
                 .status;
         };
         QCOMPARE(decideElsewhere(shown), 200);
-        QVERIFY(ConsoleBench::waitFor([&] { return view.model()->rowCount() == 2; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return view.model()->rowCount() == 2; }));
         const QUuid next = inbox->detail().shownId();
         QVERIFY(next != shown);
         QCOMPARE(view.currentIndex().row(), 1);
-        QCOMPARE(ConsoleBench::child<QLabel>(&inbox->heading(), u"count"_s)->text(), u"2"_s);
+        QCOMPARE(ConsoleFixture::child<QLabel>(&inbox->heading(), u"count"_s)->text(), u"2"_s);
         // A click that was meant for the other request does nothing.
-        auto *approve = ConsoleBench::child<QPushButton>(inbox, u"approve"_s);
+        auto *approve = ConsoleFixture::child<QPushButton>(inbox, u"approve"_s);
         QVERIFY(!approve->isEnabled());
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return inbox->notice().contains(u"left your inbox. Approved by zoe"_s); }));
 
         // A dialog stays with its own request even when the list changes.
-        QVERIFY(ConsoleBench::waitFor([&] { return approve->isEnabled(); }));
-        ConsoleBench::click(approve);
-        auto *dialog = bench.dialog<DecideRequestDialog>();
+        QVERIFY(ConsoleFixture::waitFor([&] { return approve->isEnabled(); }));
+        ConsoleFixture::click(approve);
+        auto *dialog = fixture.dialog<DecideRequestDialog>();
         QCOMPARE(decideElsewhere(next), 200);
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return dialog->problem().contains(u"Approved by zoe"_s); }));
-        QVERIFY(!ConsoleBench::child<QPushButton>(dialog, u"send"_s)->isVisible());
+        QVERIFY(!ConsoleFixture::child<QPushButton>(dialog, u"send"_s)->isVisible());
         QCOMPARE(inbox->detail().shownId(), next);
         dialog->close();
-        QVERIFY(ConsoleBench::waitFor([&] { return inbox->detail().shownId() != next; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return inbox->detail().shownId() != next; }));
     }
 
     void whatWasApprovedCanBeStopped()
     {
-        ConsoleBench bench;
-        const QString id = bench.broker.submitPatch();
-        console::InboxPage *inbox = openInbox(bench);
+        ConsoleFixture fixture;
+        const QString id = fixture.broker.submitPatch();
+        console::InboxPage *inbox = openInbox(fixture);
         QCOMPARE(
-            bench.broker.post(u"/api/v1/requests/"_s + id + u"/approve"_s, u"approver"_s).status,
+            fixture.broker.post(u"/api/v1/requests/"_s + id + u"/approve"_s, u"approver"_s).status,
             200);
-        auto *stop = ConsoleBench::child<QPushButton>(inbox, u"reject"_s);
-        QVERIFY(ConsoleBench::waitFor(
+        auto *stop = ConsoleFixture::child<QPushButton>(inbox, u"reject"_s);
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return stop->isVisible() && stop->text().startsWith(u"Sto"_s); }));
-        ConsoleBench::click(stop);
-        auto *dialog = bench.dialog<DecideRequestDialog>();
+        ConsoleFixture::click(stop);
+        auto *dialog = fixture.dialog<DecideRequestDialog>();
         QVERIFY(effectIn(dialog).contains(u"is approved"_s));
-        ConsoleBench::child<QPlainTextEdit>(dialog, u"reason"_s)->setPlainText(u"a typo"_s);
+        ConsoleFixture::child<QPlainTextEdit>(dialog, u"reason"_s)->setPlainText(u"a typo"_s);
         QPushButton *send = waitForSend(dialog);
         // An agent fetches the value first. The server's error message must stay visible.
-        bench.broker.sql("UPDATE secret_wraps SET consumed_at = now()");
-        ConsoleBench::click(send);
-        QVERIFY(ConsoleBench::waitFor([&] { return !send->isVisible(); }));
+        fixture.broker.sql("UPDATE secret_wraps SET consumed_at = now()");
+        ConsoleFixture::click(send);
+        QVERIFY(ConsoleFixture::waitFor([&] { return !send->isVisible(); }));
         QVERIFY2(dialog->problem().contains(u"may have written"_s), qPrintable(dialog->problem()));
         dialog->close();
-        bench.broker.sql("UPDATE secret_wraps SET consumed_at = NULL");
+        fixture.broker.sql("UPDATE secret_wraps SET consumed_at = NULL");
         inbox->detail().refresh();
-        QVERIFY(ConsoleBench::waitFor([&] { return stop->isVisible(); }));
-        ConsoleBench::click(stop);
-        dialog = bench.dialog<DecideRequestDialog>();
-        ConsoleBench::child<QPlainTextEdit>(dialog, u"reason"_s)->setPlainText(u"a typo"_s);
-        ConsoleBench::click(waitForSend(dialog));
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.broker.statusOf(id) == u"rejected"_s; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return stop->isVisible(); }));
+        ConsoleFixture::click(stop);
+        dialog = fixture.dialog<DecideRequestDialog>();
+        ConsoleFixture::child<QPlainTextEdit>(dialog, u"reason"_s)->setPlainText(u"a typo"_s);
+        ConsoleFixture::click(waitForSend(dialog));
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return fixture.broker.statusOf(id) == u"rejected"_s; }));
     }
 
     void allOfTheRequestCanBeReadBeforeItIsApproved()
     {
-        ConsoleBench bench;
+        ConsoleFixture fixture;
         QJsonObject values;
         for (int number = 0; number < 100; ++number)
             values.insert(u"A_KEY_WITH_A_LONG_NAME_THAT_TAKES_ROOM_%1"_s.arg(number), u"v"_s);
@@ -397,36 +404,36 @@ private Q_SLOTS:
                                {u"justification"_s, QString(1500, u'x') + end},
                                {u"key_values"_s, values}};
         QCOMPARE(
-            bench.broker.post(u"/api/v1/requests"_s, u"developer"_s, QJsonDocument(body).toJson())
+            fixture.broker.post(u"/api/v1/requests"_s, u"developer"_s, QJsonDocument(body).toJson())
                 .status,
             201);
-        console::InboxPage *inbox = openInbox(bench);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(inbox, u"approve"_s));
-        auto *dialog = bench.dialog<DecideRequestDialog>();
-        auto *facts = ConsoleBench::child<console::FactArea>(dialog, u"facts"_s);
+        console::InboxPage *inbox = openInbox(fixture);
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
+        auto *dialog = fixture.dialog<DecideRequestDialog>();
+        auto *facts = ConsoleFixture::child<console::FactArea>(dialog, u"facts"_s);
         const QList<console::TextBlock *> texts = facts->findChildren<console::TextBlock *>();
         QVERIFY(std::any_of(texts.begin(), texts.end(), [&](const console::TextBlock *text) {
             return text->toPlainText().endsWith(end);
         }));
         // The dialog fits on the screen and scrolls the rest.
-        QVERIFY(ConsoleBench::waitFor([&] { return facts->verticalScrollBar()->maximum() > 0; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return facts->verticalScrollBar()->maximum() > 0; }));
         QTest::qWait(100);
         QVERIFY2(dialog->height() < 700, qPrintable(QString::number(dialog->height())));
     }
 
     void whatSomebodyElseDecidedLeavesByItself()
     {
-        ConsoleBench bench;
-        bench.broker.addUser(u"zoe"_s, {u"approver"_s});
-        const QString id = bench.broker.submitPatch();
-        console::InboxPage *inbox = openInbox(bench);
-        QCOMPARE(bench.broker.post(u"/api/v1/requests/"_s + id + u"/approve"_s, u"zoe"_s).status,
+        ConsoleFixture fixture;
+        fixture.broker.addUser(u"zoe"_s, {u"approver"_s});
+        const QString id = fixture.broker.submitPatch();
+        console::InboxPage *inbox = openInbox(fixture);
+        QCOMPARE(fixture.broker.post(u"/api/v1/requests/"_s + id + u"/approve"_s, u"zoe"_s).status,
                  200);
-        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
+        QVERIFY(ConsoleFixture::waitFor([&] {
             return inbox->detail().outcome().startsWith(u"Approved by zoe (zoe@example.org)."_s);
         }));
-        QVERIFY(!bench.window().windowTitle().startsWith(u'('));
+        QVERIFY(!fixture.window().windowTitle().startsWith(u'('));
     }
 };
 

@@ -18,7 +18,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
@@ -113,26 +113,26 @@ console::ConnectionProfile profileBehindTls(QProcess &speaker, const QUrl &serve
 }
 
 /// Returns an executed read request of the value. Only other processes create it.
-QString readableRequest(test::ProgramBench &bench)
+QString readableRequest(test::ProgramFixture &fixture)
 {
-    bench.startServer();
+    fixture.startServer();
     QProcess writer;
     writer.start(u"sh"_s, {u"-c"_s,
                            u"printf '{\"K\":\"%s\"}' \"$(printf %s \"$1\" | "
                            "tr A-Za-z N-ZA-Mn-za-m)\" > \"$2\""_s,
-                           u"sh"_s, QString::fromLatin1(turned), bench.filePath(u"app"_s)});
+                           u"sh"_s, QString::fromLatin1(turned), fixture.filePath(u"app"_s)});
     if (!writer.waitForFinished() || writer.exitCode() != 0)
         qFatal("nothing to read");
-    bench.startAgent();
-    const test::Reply asked = bench.call(
+    fixture.startAgent();
+    const test::Reply asked = fixture.call(
         "POST", u"/api/v1/requests/read"_s, u"developer"_s,
         R"({"target_provider_type":"file","target_secret_ref":"app","justification":"test"})");
     const QString id = asked.object().value("id"_L1).toString();
     const test::Reply approved =
-        bench.call("POST", u"/api/v1/requests/%1/approve"_s.arg(id), u"approver"_s, "{}");
+        fixture.call("POST", u"/api/v1/requests/%1/approve"_s.arg(id), u"approver"_s, "{}");
     if (asked.status != 201 || approved.status != 200 ||
-        bench.waitForStatus(id, {u"executed"_s}) != u"executed"_s)
-        qFatal("nothing was read: %s %s", asked.body.constData(), bench.logs().constData());
+        fixture.waitForStatus(id, {u"executed"_s}) != u"executed"_s)
+        qFatal("nothing was read: %s %s", asked.body.constData(), fixture.logs().constData());
     return id;
 }
 
@@ -140,16 +140,16 @@ console::RevealDialog *openReveal(test::ScriptedConsole &console, const QString 
 {
     console.app.window().showPage(u"requests"_s, id);
     auto *page = console.app.window().page(u"requests"_s);
-    auto *reveal = ConsoleBench::child<QPushButton>(page, u"reveal"_s);
-    if (!ConsoleBench::waitFor([&] { return reveal->isVisible() && reveal->isEnabled(); }))
+    auto *reveal = ConsoleFixture::child<QPushButton>(page, u"reveal"_s);
+    if (!ConsoleFixture::waitFor([&] { return reveal->isVisible() && reveal->isEnabled(); }))
         qFatal("nothing can be revealed");
-    ConsoleBench::click(reveal);
+    ConsoleFixture::click(reveal);
     auto *dialog = console.app.window().findChild<console::RevealDialog *>();
     const auto isOffered = [dialog] {
         auto *button = dialog->findChild<QPushButton *>(u"reveal-K"_s);
         return button && button->isVisible();
     };
-    if (!ConsoleBench::waitFor(isOffered))
+    if (!ConsoleFixture::waitFor(isOffered))
         qFatal("there is no value");
     return dialog;
 }
@@ -167,28 +167,28 @@ private Q_SLOTS:
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
         QSKIP("a sanitizer maps terabytes of shadow, which nobody can search");
 #endif
-        test::ProgramBench bench;
-        const QString id = readableRequest(bench);
+        test::ProgramFixture fixture;
+        const QString id = readableRequest(fixture);
         const std::pair<QByteArray, const char *> forms[] = {
             {maskedText(), "text"}, {maskedUtf16(), "UTF-16"}, {maskedBase64(), "base64"}};
         for (const auto &[masked, name] : forms)
             QCOMPARE(test::copiesInMemory(masked), 0);
-        const auto &[email, password] = bench.loginOf(u"developer"_s);
+        const auto &[email, password] = fixture.loginOf(u"developer"_s);
         QProcess speaker;
-        test::ScriptedConsole console(profileBehindTls(speaker, bench.url()), email, password);
-        QVERIFY(ConsoleBench::waitFor([&] { return console.app.session().isSignedIn(); }));
+        test::ScriptedConsole console(profileBehindTls(speaker, fixture.url()), email, password);
+        QVERIFY(ConsoleFixture::waitFor([&] { return console.app.session().isSignedIn(); }));
         QPointer<console::RevealDialog> dialog = openReveal(console, id);
         test::clickOn(dialog, u"reveal-K"_s);
         auto &lines = dialog->findChild<console::SecretReveal *>()->lines();
         const auto &value = lines.value();
-        QVERIFY(ConsoleBench::waitFor([&] { return !value.isEmpty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !value.isEmpty(); }));
         QCOMPARE(value.size(), static_cast<std::size_t>(turned.size()));
         lines.setShown(true);
         QVERIFY(!dialog->grab().isNull());
         test::clickOn(dialog, u"copy"_s);
         QVERIFY(test::copiesInMemory(forms[0].first) > 0);
         dialog->close();
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog.isNull(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog.isNull(); }));
         console::SecretClipboard::ofProgram().clearNow();
         // Checks immediately, before other data could overwrite the memory.
         for (const auto &[masked, name] : forms)

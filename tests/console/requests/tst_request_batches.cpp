@@ -13,9 +13,9 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using console::DecideSeveralDialog;
+using console::DecideBatchDialog;
 using test::clickOn;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
@@ -23,7 +23,7 @@ namespace {
 class Shop
 {
 public:
-    explicit Shop(test::BrokerBench &broker)
+    explicit Shop(test::BrokerFixture &broker)
         : m_broker(broker), m_id(make(u"projects"_s, u"admin"_s, {{u"name"_s, u"shop"_s}}))
     {
         for (const QString &name : {u"staging"_s, u"prod"_s})
@@ -59,14 +59,14 @@ private:
         return reply.object()["id"_L1].toString();
     }
 
-    test::BrokerBench &m_broker;
+    test::BrokerFixture &m_broker;
     QString m_id;
 };
 
 QPushButton *awaitButton(QWidget *parent, const QString &name, const QString &text)
 {
-    auto *button = ConsoleBench::child<QPushButton>(parent, name);
-    if (!ConsoleBench::waitFor(
+    auto *button = ConsoleFixture::child<QPushButton>(parent, name);
+    if (!ConsoleFixture::waitFor(
             [&] { return button->isVisible() && button->isEnabled() && button->text() == text; }))
         qFatal("“%s” is not offered, but “%s”", qPrintable(text), qPrintable(button->text()));
     return button;
@@ -74,13 +74,13 @@ QPushButton *awaitButton(QWidget *parent, const QString &name, const QString &te
 
 void pressSend(QWidget *dialog, const QString &text)
 {
-    ConsoleBench::click(awaitButton(dialog, u"send"_s, text));
+    ConsoleFixture::click(awaitButton(dialog, u"send"_s, text));
 }
 
 bool comesToTell(QWidget *dialog, const QString &name, const QString &text)
 {
-    const auto *label = ConsoleBench::child<QLabel>(dialog, name);
-    return ConsoleBench::waitFor(
+    const auto *label = ConsoleFixture::child<QLabel>(dialog, name);
+    return ConsoleFixture::waitFor(
         [&] { return label->isVisible() && label->text().contains(text); });
 }
 
@@ -105,7 +105,7 @@ QString textsInSight(const QWidget *dialog)
 void expectInSight(QDialog *dialog, const QStringList &texts)
 {
     for (const QString &text : texts)
-        QVERIFY2(ConsoleBench::waitFor([&] { return textsInSight(dialog).contains(text); }),
+        QVERIFY2(ConsoleFixture::waitFor([&] { return textsInSight(dialog).contains(text); }),
                  qPrintable(u"%1 lacks “%2”:\n%3"_s.arg(dialog->objectName(), text,
                                                         textsInSight(dialog))));
 }
@@ -120,16 +120,16 @@ private Q_SLOTS:
 
     void twoKeysApproveTenAndNoOther()
     {
-        ConsoleBench bench;
-        Shop shop(bench.broker);
-        bench.broker.addUser(u"li"_s, {u"developer"_s});
+        ConsoleFixture fixture;
+        Shop shop(fixture.broker);
+        fixture.broker.addUser(u"li"_s, {u"developer"_s});
         QStringList ids;
         for (int number = 0; number < 9; ++number)
             ids.append(shop.submit(u"staging/service-%1"_s.arg(number)));
         ids.append(
             shop.submit(u"staging/service-0"_s, u"developer"_s,
                         QJsonObject{{u"ask"_s, QJsonObject{{u"email"_s, u"li@example.org"_s}}}}));
-        QCOMPARE(bench.broker
+        QCOMPARE(fixture.broker
                          .post(u"/api/v1/requests/%1/values"_s.arg(ids[9]), u"li"_s,
                                R"({"key_name":"PASSWORD","value_b64":"dg=="})")
                          .status /
@@ -138,8 +138,8 @@ private Q_SLOTS:
         shop.submit(u"staging/of-li"_s, u"li"_s);
         shop.submit(u"prod/a"_s);
         shop.submit(u"prod/b"_s);
-        bench.signIn(u"approver"_s);
-        auto *inbox = bench.page<console::InboxPage>(u"inbox"_s);
+        fixture.signIn(u"approver"_s);
+        auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
         test::chooseRow(inbox, u"service-3"_s);
         const QPushButton *offer = awaitButton(inbox, u"approveAlike"_s, u"Approve 10 alike…"_s);
         test::chooseRow(inbox, u"prod/a"_s);
@@ -148,16 +148,16 @@ private Q_SLOTS:
         QTRY_VERIFY(offer->isEnabled());
         inbox->panel().view().setFocus();
         QTest::keyClick(&inbox->panel().view(), Qt::Key_A, Qt::ShiftModifier);
-        const QPointer<DecideSeveralDialog> dialog = bench.dialog<DecideSeveralDialog>();
+        const QPointer<DecideBatchDialog> dialog = fixture.dialog<DecideBatchDialog>();
         // Typed ahead, before the user can have read the list.
         QTest::keyClick(dialog, Qt::Key_Return, Qt::ControlModifier);
         QPushButton *send = awaitButton(dialog, u"send"_s, u"&Approve 10 requests"_s);
-        QCOMPARE(bench.broker.count("approvals"), 0);
+        QCOMPARE(fixture.broker.count("approvals"), 0);
         QVERIFY(comesToTell(dialog, u"warnings-"_s + ids[9], u"changes the same key"_s));
-        QVERIFY(ConsoleBench::child<console::TextBlock>(dialog, u"facts-"_s + ids[0])
+        QVERIFY(ConsoleFixture::child<console::TextBlock>(dialog, u"facts-"_s + ids[0])
                     ->toPlainText()
                     .contains(u"Write PASSWORD"_s));
-        QCOMPARE(ConsoleBench::child<console::TextBlock>(dialog, u"facts-"_s + ids[9])
+        QCOMPARE(ConsoleFixture::child<console::TextBlock>(dialog, u"facts-"_s + ids[9])
                      ->toPlainText()
                      .count(u"PASSWORD: entered by li"_s),
                  1);
@@ -166,9 +166,9 @@ private Q_SLOTS:
         QTRY_COMPARE(dialog->focusWidget(), send);
         QTest::keyClick(send, Qt::Key_Return);
         test::waitUntilClosed(dialog.data());
-        QCOMPARE(bench.broker.count("approvals"), 10);
-        QCOMPARE(bench.broker.count("access_requests WHERE status = 'approved' AND effective_ref "
-                                    "LIKE 'staging/service-%'"),
+        QCOMPARE(fixture.broker.count("approvals"), 10);
+        QCOMPARE(fixture.broker.count("access_requests WHERE status = 'approved' AND effective_ref "
+                                      "LIKE 'staging/service-%'"),
                  10);
         QTRY_COMPARE(inbox->panel().filter().rowCount(), 4);
         QCOMPARE(inbox->notice(), u"Approved 10 requests. 10 are ready for an agent."_s);
@@ -178,48 +178,48 @@ private Q_SLOTS:
         const QString other = shop.submit(u"staging/other"_s);
         QTRY_COMPARE(inbox->panel().filter().rowCount(), 5);
         test::chooseRow(inbox, u"staging/late"_s);
-        ConsoleBench::click(awaitButton(inbox, u"rejectAlike"_s, u"Reject 2 alike…"_s));
-        const QPointer<DecideSeveralDialog> rejection = bench.dialog<DecideSeveralDialog>();
+        ConsoleFixture::click(awaitButton(inbox, u"rejectAlike"_s, u"Reject 2 alike…"_s));
+        const QPointer<DecideBatchDialog> rejection = fixture.dialog<DecideBatchDialog>();
         pressSend(rejection, u"&Reject 2 requests"_s);
         QVERIFY(comesToTell(rejection, u"fault-reason"_s, u"Enter a reason."_s));
-        bench.broker.approve(other);
+        fixture.broker.approve(other);
         QVERIFY(comesToTell(rejection, u"result-"_s + other, u"Left out. Approved by"_s));
-        ConsoleBench::child<QPlainTextEdit>(rejection, u"reason"_s)->setPlainText(u"no"_s);
+        ConsoleFixture::child<QPlainTextEdit>(rejection, u"reason"_s)->setPlainText(u"no"_s);
         pressSend(rejection, u"&Reject 1 request"_s);
         test::waitUntilClosed(rejection.data());
-        QCOMPARE(bench.broker.statusOf(late), u"rejected"_s);
+        QCOMPARE(fixture.broker.statusOf(late), u"rejected"_s);
     }
 
     void noKindOfRequestHidesBelowTheEdge()
     {
-        ConsoleBench bench;
-        Shop shop(bench.broker);
+        ConsoleFixture fixture;
+        Shop shop(fixture.broker);
         for (int number = 0; number < 12; ++number)
             shop.submit(u"staging/service-%1"_s.arg(number));
         const QString read = shop.request(u"staging/stripe"_s, {});
         shop.submit(u"staging/db"_s, u"developer"_s, QJsonObject{{u"remove"_s, true}});
-        bench.signIn(u"approver"_s);
-        auto *inbox = bench.page<console::InboxPage>(u"inbox"_s);
-        ConsoleBench::click(awaitButton(inbox, u"approveAlike"_s, u"Approve 14 alike…"_s));
-        const QPointer<DecideSeveralDialog> dialog = bench.dialog<DecideSeveralDialog>();
+        fixture.signIn(u"approver"_s);
+        auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
+        ConsoleFixture::click(awaitButton(inbox, u"approveAlike"_s, u"Approve 14 alike…"_s));
+        const QPointer<DecideBatchDialog> dialog = fixture.dialog<DecideBatchDialog>();
         expectInSight(dialog, {u"In total: 12 writes, 1 read of all keys, 1 removal."_s});
-        ConsoleBench::child<QCheckBox>(dialog, u"tick-"_s + read)->click();
+        ConsoleFixture::child<QCheckBox>(dialog, u"tick-"_s + read)->click();
         expectInSight(dialog, {u"In total: 12 writes, 1 removal."_s});
     }
 
     void theNoticeFollowsSeveralToTheirEnd()
     {
-        ConsoleBench bench;
-        Shop shop(bench.broker);
+        ConsoleFixture fixture;
+        Shop shop(fixture.broker);
         const QStringList ids{shop.submit(u"staging/a"_s), shop.submit(u"staging/b"_s)};
-        bench.signIn(u"approver"_s);
-        auto *inbox = bench.page<console::InboxPage>(u"inbox"_s);
-        ConsoleBench::click(awaitButton(inbox, u"approveAlike"_s, u"Approve 2 alike…"_s));
-        pressSend(bench.dialog<DecideSeveralDialog>(), u"&Approve 2 requests"_s);
+        fixture.signIn(u"approver"_s);
+        auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
+        ConsoleFixture::click(awaitButton(inbox, u"approveAlike"_s, u"Approve 2 alike…"_s));
+        pressSend(fixture.dialog<DecideBatchDialog>(), u"&Approve 2 requests"_s);
         QTRY_COMPARE(inbox->notice(), u"Approved 2 requests. 2 are ready for an agent."_s);
         const auto execute = [&](const QString &id) {
-            test::executeInVault(bench.broker, id);
-            Q_EMIT bench.session().stateChanged(bench.session().state());
+            test::executeInVault(fixture.broker, id);
+            Q_EMIT fixture.session().stateChanged(fixture.session().state());
         };
         execute(ids[0]);
         QTRY_COMPARE(inbox->notice(),
@@ -230,33 +230,33 @@ private Q_SLOTS:
 
     void everyConfirmationShowsWhatIsAsked()
     {
-        ConsoleBench bench(
+        ConsoleFixture fixture(
             [](config::ServerConfig &config) { config.pagesUrl = u"https://sb.example.org"_s; });
-        bench.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 28800, "
-                         "emergency_role_id = (SELECT id FROM roles WHERE name = 'approver')");
-        Shop shop(bench.broker);
+        fixture.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 28800, "
+                           "emergency_role_id = (SELECT id FROM roles WHERE name = 'approver')");
+        Shop shop(fixture.broker);
         shop.request(u"staging/read"_s, {{u"access_seconds"_s, 14'400}});
         const QString change =
             shop.request(u"staging/change"_s, QJsonDocument::fromJson(R"({"key_values":{"OLD":
                 {"remove":true},"API_KEY":{"ask":{"link":true}},"SALT":{"generate":{}}}})")
                                                   .object());
-        const test::Reply link = bench.broker.post(u"/api/v1/requests/%1/links"_s.arg(change),
-                                                   u"developer"_s, R"({"key_name":"API_KEY"})");
+        const test::Reply link = fixture.broker.post(u"/api/v1/requests/%1/links"_s.arg(change),
+                                                     u"developer"_s, R"({"key_name":"API_KEY"})");
         const QString token = link.object()["url"_L1].toString().section(u'#', 1);
-        QVERIFY(bench.broker
+        QVERIFY(fixture.broker
                     .post(u"/api/v1/links/enter"_s, {},
                           R"({"value":"v","token":")" + token.toUtf8() + "\"}")
                     .status < 300);
-        bench.signIn(u"approver"_s);
-        auto *inbox = bench.page<console::InboxPage>(u"inbox"_s);
+        fixture.signIn(u"approver"_s);
+        auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
         const QStringList ofRead{u"Access for 4 hours, from the first reveal."_s};
         const QStringList ofChange{u"OLD (remove)"_s, u"A value came through a link."_s,
                                    u"rotation"_s};
         const auto expect = [&](const QString &button, const QStringList &texts) {
-            const auto *offer = ConsoleBench::child<QPushButton>(inbox, button);
+            const auto *offer = ConsoleFixture::child<QPushButton>(inbox, button);
             QTRY_VERIFY(offer->isVisible() && offer->isEnabled());
             clickOn(inbox, button);
-            auto *dialog = bench.dialog<console::FormDialog>();
+            auto *dialog = fixture.dialog<console::FormDialog>();
             expectInSight(dialog, texts);
             dialog->reject();
         };
@@ -270,7 +270,7 @@ private Q_SLOTS:
 
         // Like a vote, an emergency shows a warning that arises while the dialog is open.
         clickOn(inbox, u"emergency"_s);
-        auto *dialog = bench.dialog<console::EmergencyDialog>();
+        auto *dialog = fixture.dialog<console::EmergencyDialog>();
         shop.request(u"staging/change"_s, {{u"key_values"_s, QJsonObject{{u"OLD"_s, u"v"_s}}}});
         expectInSight(dialog, {u"Another open request changes the same key."_s});
     }
@@ -278,35 +278,35 @@ private Q_SLOTS:
     void aVoteThatFailsHidesNoOther()
     {
         // The console gets no events through the proxy.
-        test::ProxiedBench bench;
-        bench.broker.sql(
+        test::ProxiedFixture fixture;
+        fixture.broker.sql(
             "UPDATE workflow_definitions SET min_approvers = 2, fresh_login_seconds = 900");
-        Shop shop(bench.broker);
+        Shop shop(fixture.broker);
         QMap<QString, QString> ids;
         for (const QString &name : u"good gone voted lost last unticked"_s.split(u' '))
             ids.insert(name, shop.submit(u"staging/"_s + name));
         const auto path = [&](const QString &name, const QString &verb) {
             return u"/api/v1/requests/%1/%2"_s.arg(ids.value(name), verb);
         };
-        bench.signIn(u"approver"_s);
-        ConsoleBench::click(awaitButton(bench.page<console::InboxPage>(u"inbox"_s),
-                                        u"approveAlike"_s, u"Approve 6 alike…"_s));
-        const QPointer<DecideSeveralDialog> dialog = bench.dialog<DecideSeveralDialog>();
+        fixture.signIn(u"approver"_s);
+        ConsoleFixture::click(awaitButton(fixture.page<console::InboxPage>(u"inbox"_s),
+                                          u"approveAlike"_s, u"Approve 6 alike…"_s));
+        const QPointer<DecideBatchDialog> dialog = fixture.dialog<DecideBatchDialog>();
         const auto tells = [&](const QString &name, const QString &text) {
             return comesToTell(dialog, u"result-"_s + ids.value(name), text);
         };
-        ConsoleBench::child<QCheckBox>(dialog, u"tick-"_s + ids.value(u"unticked"_s))->click();
-        bench.broker.sql("UPDATE sessions SET proven_at = now() - interval '1 hour'");
+        ConsoleFixture::child<QCheckBox>(dialog, u"tick-"_s + ids.value(u"unticked"_s))->click();
+        fixture.broker.sql("UPDATE sessions SET proven_at = now() - interval '1 hour'");
         pressSend(dialog, u"&Approve 5 requests"_s);
-        bench.dialog<console::FreshLoginDialog>()->reject();
+        fixture.dialog<console::ReauthenticationDialog>()->reject();
         QVERIFY(tells(u"good"_s, u"needs a recent sign-in"_s));
         QVERIFY(tells(u"last"_s, u"Not sent yet."_s));
 
-        bench.broker.sql("UPDATE sessions SET proven_at = now()");
+        fixture.broker.sql("UPDATE sessions SET proven_at = now()");
         awaitButton(dialog, u"send"_s, u"&Approve 5 requests"_s);
-        QCOMPARE(bench.broker.post(path(u"gone"_s, u"cancel"_s), u"developer"_s).status, 200);
-        QCOMPARE(bench.broker.post(path(u"voted"_s, u"approve"_s), u"admin"_s).status, 200);
-        bench.proxy.spoil("POST " + path(u"lost"_s, u"approve"_s).toUtf8(), {.status = 504});
+        QCOMPARE(fixture.broker.post(path(u"gone"_s, u"cancel"_s), u"developer"_s).status, 200);
+        QCOMPARE(fixture.broker.post(path(u"voted"_s, u"approve"_s), u"admin"_s).status, 200);
+        fixture.proxy.spoil("POST " + path(u"lost"_s, u"approve"_s).toUtf8(), {.status = 504});
         pressSend(dialog, u"&Approve 5 requests"_s);
         QVERIFY(tells(u"good"_s, u"1 more approval is needed."_s));
         QVERIFY(tells(u"gone"_s, u"Withdrawn"_s));
@@ -318,87 +318,89 @@ private Q_SLOTS:
                  qPrintable(dialog->problem()));
         pressSend(dialog, u"&Approve 2 requests"_s);
         test::waitUntilClosed(dialog.data());
-        QCOMPARE(bench.broker.count("approvals"), 5);
-        QCOMPARE(bench.broker.statusOf(ids.value(u"voted"_s)), u"approved"_s);
-        QCOMPARE(bench.broker.count("approvals WHERE request_id = '" +
-                                    ids.value(u"unticked"_s).toUtf8() + '\''),
+        QCOMPARE(fixture.broker.count("approvals"), 5);
+        QCOMPARE(fixture.broker.statusOf(ids.value(u"voted"_s)), u"approved"_s);
+        QCOMPARE(fixture.broker.count("approvals WHERE request_id = '" +
+                                      ids.value(u"unticked"_s).toUtf8() + '\''),
                  0);
     }
 
     void oneFormCreatesARequestForEachSecret()
     {
-        test::ProxiedBench bench;
-        bench.signIn(u"developer"_s);
-        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
+        test::ProxiedFixture fixture;
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
         clickOn(page, u"newRequest"_s);
         const QPointer<console::SubmitRequestDialog> dialog =
-            bench.dialog<console::SubmitRequestDialog>();
-        ConsoleBench::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"file"_s);
+            fixture.dialog<console::SubmitRequestDialog>();
+        ConsoleFixture::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"file"_s);
         for (const QString &ref : {u"shop/a"_s, u"../up"_s, u"shop/a"_s}) {
             test::typeInto(dialog, u"secret"_s, ref);
             clickOn(dialog, u"anotherSecret"_s);
         }
         test::typeInto(dialog, u"secret"_s, u"shop/b"_s);
-        ConsoleBench::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"rotate"_s);
+        ConsoleFixture::child<QPlainTextEdit>(dialog, u"justification"_s)
+            ->setPlainText(u"rotate"_s);
         test::typeInto(dialog, u"key"_s, u"PASSWORD"_s);
         test::typeInto(dialog, u"value"_s, u"hidden"_s);
-        bench.proxy.spoil("POST /api/v1/requests", {.status = 504});
+        fixture.proxy.spoil("POST /api/v1/requests", {.status = 504});
         pressSend(dialog, u"&Create 3 requests"_s);
         QVERIFY(comesToTell(dialog, u"result-shop/a"_s, u"unclear"_s));
         QVERIFY(comesToTell(dialog, u"result-shop/b"_s, u"Not sent yet."_s));
-        bench.proxy.spoilNothing();
+        fixture.proxy.spoilNothing();
         pressSend(dialog, u"&Create 3 requests"_s);
         QVERIFY(comesToTell(dialog, u"result-shop/b"_s, u"Request created."_s));
         QVERIFY(comesToTell(dialog, u"result-../up"_s, u"No request was created."_s));
         QVERIFY2(dialog->problem().contains(u"../up"_s), qPrintable(dialog->problem()));
         QCOMPARE(page->notice(), u"Created 2 requests. 2 wait for approvers."_s);
-        ConsoleBench::click(ConsoleBench::child<QToolButton>(dialog, u"remove-../up"_s));
+        ConsoleFixture::click(ConsoleFixture::child<QToolButton>(dialog, u"remove-../up"_s));
         test::typeInto(dialog, u"secret"_s, u"shop/c"_s);
         pressSend(dialog, u"&Create request"_s);
         test::waitUntilClosed(dialog.data());
-        QCOMPARE(bench.broker.value("SELECT string_agg(effective_ref, ' ' ORDER BY created_at) "
-                                    "FROM access_requests WHERE justification = 'rotate'"),
+        QCOMPARE(fixture.broker.value("SELECT string_agg(effective_ref, ' ' ORDER BY created_at) "
+                                      "FROM access_requests WHERE justification = 'rotate'"),
                  u"shop/a shop/b shop/c"_s);
-        QCOMPARE(bench.broker.count("secret_wraps"), 3);
+        QCOMPARE(fixture.broker.count("secret_wraps"), 3);
 
         // The first attempt has created a request, although the form has another text now.
         clickOn(page, u"newRequest"_s);
-        auto *second = bench.dialog<console::SubmitRequestDialog>();
+        auto *second = fixture.dialog<console::SubmitRequestDialog>();
         second->startWith(api::AccessRequest{.type = api::RequestType::Read,
                                              .justification = u"look"_s,
                                              .targetProviderType = u"file"_s,
                                              .targetSecretRef = u"shop/d"_s});
         clickOn(second, u"anotherSecret"_s);
-        bench.proxy.spoil("POST /api/v1/requests", {.status = 504});
+        fixture.proxy.spoil("POST /api/v1/requests", {.status = 504});
         pressSend(second, u"&Create request"_s);
         QVERIFY(comesToTell(second, u"result-shop/d"_s, u"unclear"_s));
-        bench.proxy.spoilNothing();
-        ConsoleBench::child<QPlainTextEdit>(second, u"justification"_s)->setPlainText(u"other"_s);
+        fixture.proxy.spoilNothing();
+        ConsoleFixture::child<QPlainTextEdit>(second, u"justification"_s)->setPlainText(u"other"_s);
         pressSend(second, u"&Create request"_s);
-        QTRY_COMPARE(ConsoleBench::child<QLabel>(second, u"result-shop/d"_s)->text(),
+        QTRY_COMPARE(ConsoleFixture::child<QLabel>(second, u"result-shop/d"_s)->text(),
                      u"An earlier attempt has arrived with other content. Check its result before "
                      "you send this too."_s);
-        QCOMPARE(bench.broker.count("access_requests WHERE effective_ref = 'shop/d'"), 1);
+        QCOMPARE(fixture.broker.count("access_requests WHERE effective_ref = 'shop/d'"), 1);
     }
 
     void aDraftKeepsTheListForItself()
     {
-        test::ProxiedBench bench;
-        bench.signIn(u"developer"_s);
+        test::ProxiedFixture fixture;
+        fixture.signIn(u"developer"_s);
         const auto form = [&] {
             auto dialog =
-                std::make_unique<console::SubmitRequestDialog>(bench.session(), bench.store());
+                std::make_unique<console::SubmitRequestDialog>(fixture.session(), fixture.store());
             dialog->show();
             return dialog;
         };
         auto dialog = form();
-        ConsoleBench::child<QComboBox>(dialog.get(), u"provider"_s)->setCurrentText(u"file"_s);
-        ConsoleBench::child<QLineEdit>(dialog.get(), u"cluster"_s)->setText(u"eu"_s);
-        ConsoleBench::child<QLineEdit>(dialog.get(), u"secret"_s)->setText(u"shop/a"_s);
+        ConsoleFixture::child<QComboBox>(dialog.get(), u"provider"_s)->setCurrentText(u"file"_s);
+        ConsoleFixture::child<QLineEdit>(dialog.get(), u"cluster"_s)->setText(u"eu"_s);
+        ConsoleFixture::child<QLineEdit>(dialog.get(), u"secret"_s)->setText(u"shop/a"_s);
         clickOn(dialog.get(), u"anotherSecret"_s);
-        ConsoleBench::child<QLineEdit>(dialog.get(), u"cluster"_s)->clear();
-        ConsoleBench::child<QLineEdit>(dialog.get(), u"secret"_s)->setText(u"shop/b"_s);
-        ConsoleBench::child<QPlainTextEdit>(dialog.get(), u"justification"_s)->setPlainText(u"j"_s);
+        ConsoleFixture::child<QLineEdit>(dialog.get(), u"cluster"_s)->clear();
+        ConsoleFixture::child<QLineEdit>(dialog.get(), u"secret"_s)->setText(u"shop/b"_s);
+        ConsoleFixture::child<QPlainTextEdit>(dialog.get(), u"justification"_s)
+            ->setPlainText(u"j"_s);
         test::typeInto(dialog.get(), u"key"_s, u"PASSWORD"_s);
         test::typeInto(dialog.get(), u"notBefore"_s, u"in 2h"_s);
         dialog.reset();
@@ -413,14 +415,14 @@ private Q_SLOTS:
         // The empty row that the draft has replaced is not deleted yet.
         dialog->findChildren<QLineEdit *>(u"value"_s).last()->setText(u"hidden"_s);
         // As a server of version 0.2.0 answers.
-        bench.proxy.spoil("POST /api/v1/requests",
-                          {.status = 400, .body = R"({"error":"invalid_field","message":"unknown",
+        fixture.proxy.spoil("POST /api/v1/requests",
+                            {.status = 400, .body = R"({"error":"invalid_field","message":"unknown",
                               "errors":[{"pointer":"/not_before","detail":"is not known"}]})"});
         pressSend(dialog.get(), u"&Create 2 requests"_s);
         QVERIFY(
             comesToTell(dialog.get(), u"result-shop/b"_s, u"too old to write a change later"_s));
         const QJsonDocument first =
-            QJsonDocument::fromJson(bench.proxy.requests("POST /api/v1/requests").front().body);
+            QJsonDocument::fromJson(fixture.proxy.requests("POST /api/v1/requests").front().body);
         QCOMPARE(first[u"target_secret_ref"], u"shop/a"_s);
         QCOMPARE(first[u"target_provider_type"], u"file"_s);
         QCOMPARE(first[u"cluster_name"], u"eu"_s);

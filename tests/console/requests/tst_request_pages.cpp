@@ -25,7 +25,7 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using namespace sb::console;
 using test::clickOn;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
@@ -38,13 +38,13 @@ const QByteArray shop = R"(
     INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix)
     SELECT id, 'file', 'shop/' || name || '/' FROM environments WHERE name IN ('live', 'test'))";
 
-QString askToRead(ConsoleBench &bench, const QString &path, const QString &why)
+QString askToRead(ConsoleFixture &fixture, const QString &path, const QString &why)
 {
     const QJsonObject body{{u"target_provider_type"_s, u"file"_s},
                            {u"target_secret_ref"_s, path},
                            {u"justification"_s, why}};
-    const test::Reply reply =
-        bench.broker.post(u"/api/v1/requests/read"_s, u"developer"_s, QJsonDocument(body).toJson());
+    const test::Reply reply = fixture.broker.post(u"/api/v1/requests/read"_s, u"developer"_s,
+                                                  QJsonDocument(body).toJson());
     if (reply.status != 201)
         qFatal("no request: %s", reply.body.constData());
     return reply.object().value("id"_L1).toString();
@@ -68,12 +68,12 @@ QString selectedId(TablePage *page)
 
 bool hasRows(TablePage *page, int count)
 {
-    return ConsoleBench::waitFor([&] { return page->panel().filter().rowCount() == count; });
+    return ConsoleFixture::waitFor([&] { return page->panel().filter().rowCount() == count; });
 }
 
 bool tells(const Page *page, const QString &words)
 {
-    return ConsoleBench::waitFor([&] { return page->notice().contains(words); });
+    return ConsoleFixture::waitFor([&] { return page->notice().contains(words); });
 }
 
 QPushButton *noticeButton(Page *page)
@@ -81,34 +81,34 @@ QPushButton *noticeButton(Page *page)
     return page->notices().findChild<QPushButton *>();
 }
 
-void approveSelected(ConsoleBench &bench, InboxPage *inbox)
+void approveSelected(ConsoleFixture &fixture, InboxPage *inbox)
 {
     clickOn(inbox, u"approve"_s);
-    auto *dialog = bench.dialog<DecideRequestDialog>();
-    const auto *send = ConsoleBench::child<QPushButton>(dialog, u"send"_s);
-    QVERIFY(ConsoleBench::waitFor([&] { return send->isEnabled(); }));
+    auto *dialog = fixture.dialog<DecideRequestDialog>();
+    const auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
+    QVERIFY(ConsoleFixture::waitFor([&] { return send->isEnabled(); }));
     clickOn(dialog, u"send"_s);
     test::waitUntilClosed(dialog);
 }
 
 /// Ends the oldest job as an agent.
-void finishJob(ConsoleBench &bench, const QByteArray &result)
+void finishJob(ConsoleFixture &fixture, const QByteArray &result)
 {
-    const auto agent = bench.broker.mintAgent();
+    const auto agent = fixture.broker.mintAgent();
     const QString job =
-        bench.broker.asAgent(agent, "POST", u"/jobs/claim"_s).object().value("id"_L1).toString();
+        fixture.broker.asAgent(agent, "POST", u"/jobs/claim"_s).object().value("id"_L1).toString();
     const test::Reply reply =
-        bench.broker.asAgent(agent, "POST", u"/jobs/%1/complete"_s.arg(job), result);
+        fixture.broker.asAgent(agent, "POST", u"/jobs/%1/complete"_s.arg(job), result);
     QVERIFY2(reply.status < 300, reply.body.constData());
 }
 
-SubmitRequestDialog *fillForm(ConsoleBench &bench, RequestsPage *page)
+SubmitRequestDialog *fillForm(ConsoleFixture &fixture, RequestsPage *page)
 {
     page->submit();
-    auto *dialog = bench.dialog<SubmitRequestDialog>();
-    ConsoleBench::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"file"_s);
-    ConsoleBench::child<QLineEdit>(dialog, u"secret"_s)->setText(u"shop/db"_s);
-    ConsoleBench::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"rotat"_s);
+    auto *dialog = fixture.dialog<SubmitRequestDialog>();
+    ConsoleFixture::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"file"_s);
+    ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s)->setText(u"shop/db"_s);
+    ConsoleFixture::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"rotat"_s);
     test::typeInto(dialog, u"key"_s, u"PASSWORD"_s);
     test::typeInto(dialog, u"value"_s, u"tulip"_s);
     return dialog;
@@ -144,39 +144,39 @@ private Q_SLOTS:
 
     void productionAndTheUnusualAreMarked()
     {
-        ConsoleBench bench;
-        bench.broker.sql(shop);
-        askToRead(bench, u"shop/live/payroll"_s, u"quickly"_s);
-        askToRead(bench, u"shop/test/db"_s, u"rotate"_s);
-        QVERIFY(!bench.broker.submitPatch(R"({"A":"1","B":"2"})").isEmpty());
-        bench.signIn(u"approver"_s);
-        auto *inbox = bench.page<InboxPage>(u"inbox"_s);
+        ConsoleFixture fixture;
+        fixture.broker.sql(shop);
+        askToRead(fixture, u"shop/live/payroll"_s, u"quickly"_s);
+        askToRead(fixture, u"shop/test/db"_s, u"rotate"_s);
+        QVERIFY(!fixture.broker.submitPatch(R"({"A":"1","B":"2"})").isEmpty());
+        fixture.signIn(u"approver"_s);
+        auto *inbox = fixture.page<InboxPage>(u"inbox"_s);
         QVERIFY(hasRows(inbox, 3));
         const auto cell = [inbox](const QString &column) {
             return cellOf(inbox, inbox->panel().view().currentIndex().row(), column);
         };
         test::chooseRow(inbox, u"app/db"_s);
         QCOMPARE(cell(u"keys"_s).data(), u"2: A, B"_s);
-        const auto *history = ConsoleBench::child<QLabel>(inbox, u"history"_s);
+        const auto *history = ConsoleFixture::child<QLabel>(inbox, u"history"_s);
         for (const bool isLive : {false, true}) {
             test::chooseRow(inbox, isLive ? u"payroll"_s : u"shop/test"_s);
             QCOMPARE(cell(u"keys"_s).data(), u"all keys"_s);
             QCOMPARE(cell(u"environment"_s).data(), isLive ? u"Production"_s : u"Staging"_s);
             QCOMPARE(cell(u"environment"_s).data(TableModel::ToneRole).toInt(),
                      static_cast<int>(isLive ? Tone::Production : Tone::Neutral));
-            QCOMPARE(ConsoleBench::child<QLabel>(inbox, u"production"_s)->isVisible(), isLive);
+            QCOMPARE(ConsoleFixture::child<QLabel>(inbox, u"production"_s)->isVisible(), isLive);
             clickOn(inbox, u"approve"_s);
-            auto *dialog = bench.dialog<DecideRequestDialog>();
+            auto *dialog = fixture.dialog<DecideRequestDialog>();
             QCOMPARE(test::effectIn(dialog).startsWith(u"Production."_s), isLive);
-            QCOMPARE(ConsoleBench::child<Banner>(dialog, u"effect"_s)->property("tone"),
+            QCOMPARE(ConsoleFixture::child<Banner>(dialog, u"effect"_s)->property("tone"),
                      isLive ? u"production"_s : u"info"_s);
             dialog->reject();
             clickOn(inbox, u"reject"_s);
-            dialog = bench.dialog<DecideRequestDialog>();
+            dialog = fixture.dialog<DecideRequestDialog>();
             QCOMPARE(test::effectIn(dialog).startsWith(u"Production. One rejection"_s), isLive);
             dialog->reject();
         }
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             return history->isVisible() && history->text().startsWith(u"First request"_s);
         }));
     }
@@ -215,19 +215,19 @@ private Q_SLOTS:
 
     void theReasonHasRoomAndTheButtonsStay()
     {
-        ConsoleBench bench;
-        askToRead(bench, u"kundenportal/prod-eu-central-1/database"_s, u"short"_s);
-        askToRead(bench, u"kundenportal/staging-eu-central-1/feature-flags"_s,
+        ConsoleFixture fixture;
+        askToRead(fixture, u"kundenportal/prod-eu-central-1/database"_s, u"short"_s);
+        askToRead(fixture, u"kundenportal/staging-eu-central-1/feature-flags"_s,
                   u"The old key expires on Friday.\n"_s.repeated(12));
-        bench.signIn(u"approver"_s);
-        bench.window().resize(1366, 740);
-        auto *inbox = bench.page<InboxPage>(u"inbox"_s);
-        const auto *approve = ConsoleBench::child<QPushButton>(inbox, u"approve"_s);
+        fixture.signIn(u"approver"_s);
+        fixture.window().resize(1366, 740);
+        auto *inbox = fixture.page<InboxPage>(u"inbox"_s);
+        const auto *approve = ConsoleFixture::child<QPushButton>(inbox, u"approve"_s);
         QList<QPoint> places;
         for (const QString &row : {u"short"_s, u"Friday"_s}) {
             test::chooseRow(inbox, row);
             // The details are whole when they name the approvers.
-            QVERIFY(ConsoleBench::waitFor([&] {
+            QVERIFY(ConsoleFixture::waitFor([&] {
                 const auto facts = inbox->findChildren<TextBlock *>();
                 return std::any_of(facts.begin(), facts.end(), [](const TextBlock *fact) {
                     return fact->isVisible() && fact->accessibleName() == "Can approve"_L1;
@@ -253,37 +253,37 @@ private Q_SLOTS:
     void theApproverLearnsWhatBecameOfARequest()
     {
         QFETCH(const bool, hasEvents);
-        std::optional<ConsoleBench> direct;
-        std::optional<test::ProxiedBench> proxied;
-        ConsoleBench &bench = hasEvents ? direct.emplace() : proxied.emplace();
+        std::optional<ConsoleFixture> direct;
+        std::optional<test::ProxiedFixture> proxied;
+        ConsoleFixture &fixture = hasEvents ? direct.emplace() : proxied.emplace();
         for (int number = 0; number < 3; ++number)
-            QVERIFY(!bench.broker.submitRead().isEmpty());
-        bench.signIn(u"approver"_s);
-        auto *inbox = bench.page<InboxPage>(u"inbox"_s);
+            QVERIFY(!fixture.broker.submitRead().isEmpty());
+        fixture.signIn(u"approver"_s);
+        auto *inbox = fixture.page<InboxPage>(u"inbox"_s);
         QVERIFY(hasRows(inbox, 3));
         const QString first = selectedId(inbox);
-        approveSelected(bench, inbox);
+        approveSelected(fixture, inbox);
         const QString second = selectedId(inbox);
-        approveSelected(bench, inbox);
+        approveSelected(fixture, inbox);
         QVERIFY(tells(inbox, u"Approved the request for app/db."_s));
         QCOMPARE(inbox->notices().shown().tone, Tone::Info);
         // The console polls a server without events only every few seconds.
         const auto poll = [&] {
             if (!hasEvents)
-                Q_EMIT bench.session().refreshDue();
+                Q_EMIT fixture.session().refreshDue();
         };
-        finishJob(bench, R"({"status":"failed","error":"the secret is not a JSON object"})");
+        finishJob(fixture, R"({"status":"failed","error":"the secret is not a JSON object"})");
         poll();
         QVERIFY(tells(inbox, u"failed: the secret is not a JSON object"_s));
         QCOMPARE(inbox->notices().shown().tone, Tone::Bad);
         // The failure returns after another notice, also after a visit to another page.
         inbox->tell({.text = u"Something else."_s});
-        bench.window().showPage(u"requests"_s);
-        bench.window().showPage(u"inbox"_s);
+        fixture.window().showPage(u"requests"_s);
+        fixture.window().showPage(u"inbox"_s);
         QVERIFY(inbox->notice().contains(u"failed"_s));
-        ConsoleBench::click(noticeButton(inbox));
+        ConsoleFixture::click(noticeButton(inbox));
         QCOMPARE(core::toText(inbox->detail().shownId()), first);
-        test::answerRead(bench.broker, bench.broker.mintAgent(), second, {{u"A"_s, "a"}});
+        test::answerRead(fixture.broker, fixture.broker.mintAgent(), second, {{u"A"_s, "a"}});
         poll();
         QVERIFY(tells(inbox, u"An agent has read all values of app/db."_s));
         QCOMPARE(inbox->notices().shown().tone, Tone::Good);
@@ -291,24 +291,24 @@ private Q_SLOTS:
 
     void aNewRequestIsSelectedAndToldOnce()
     {
-        ConsoleBench bench;
-        const QString old = bench.broker.submitPatch();
-        bench.signIn(u"developer"_s);
-        auto *page = bench.page<RequestsPage>(u"requests"_s);
+        ConsoleFixture fixture;
+        const QString old = fixture.broker.submitPatch();
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<RequestsPage>(u"requests"_s);
         QVERIFY(hasRows(page, 1));
         page->panel().quickFilter().setText(u"app/db"_s);
-        sendForm(fillForm(bench, page));
+        sendForm(fillForm(fixture, page));
         const QString id = core::toText(page->detail().shownId());
         QVERIFY(id != old && selectedId(page) != old);
-        QVERIFY(ConsoleBench::waitFor([&] { return selectedId(page) == id; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return selectedId(page) == id; }));
         QCOMPARE(page->notice(), u"Request created. 1 approval is needed."_s);
-        bench.broker.approve(id);
-        QVERIFY(ConsoleBench::waitFor([&] { return !page->detail().outcome().isEmpty(); }));
+        fixture.broker.approve(id);
+        QVERIFY(ConsoleFixture::waitFor([&] { return !page->detail().outcome().isEmpty(); }));
         QCOMPARE(page->notice(), QString());
         // The details have the note of the agent, too.
-        bench.broker.sql("UPDATE sync_jobs SET note = 'Vault is sealed.'");
+        fixture.broker.sql("UPDATE sync_jobs SET note = 'Vault is sealed.'");
         page->detail().refresh();
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return page->detail().outcome().endsWith(u"Vault is sealed."_s); }));
         // A link to a request also removes the filter that hides it.
         page->panel().quickFilter().setText(u"shop/db"_s);
@@ -318,54 +318,56 @@ private Q_SLOTS:
 
     void anEmergencyIsUsedAndAnotherReviewed()
     {
-        ConsoleBench bench;
-        bench.broker.sql(shop +
-                         "; UPDATE workflow_definitions SET min_approvers = 2, emergency_role_id = "
-                         "(SELECT id FROM roles WHERE name = 'admin');"
-                         "INSERT INTO user_roles (user_id, role_id) SELECT u.id, r.id FROM users "
-                         "u, roles r WHERE u.email = 'approver@example.org' AND r.name = 'admin'");
-        const QString used = askToRead(bench, u"shop/live/db"_s, u"outage"_s);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<InboxPage>(u"inbox"_s);
+        ConsoleFixture fixture;
+        fixture.broker.sql(
+            shop + "; UPDATE workflow_definitions SET min_approvers = 2, emergency_role_id = "
+                   "(SELECT id FROM roles WHERE name = 'admin');"
+                   "INSERT INTO user_roles (user_id, role_id) SELECT u.id, r.id FROM users "
+                   "u, roles r WHERE u.email = 'approver@example.org' AND r.name = 'admin'");
+        const QString used = askToRead(fixture, u"shop/live/db"_s, u"outage"_s);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<InboxPage>(u"inbox"_s);
         const auto answer = [&](const QString &row, const QString &text) {
             test::chooseRow(page, row);
-            const auto *button = ConsoleBench::child<QPushButton>(page, u"emergency"_s);
-            QVERIFY(
-                ConsoleBench::waitFor([&] { return button->isVisible() && button->isEnabled(); }));
+            const auto *button = ConsoleFixture::child<QPushButton>(page, u"emergency"_s);
+            QVERIFY(ConsoleFixture::waitFor(
+                [&] { return button->isVisible() && button->isEnabled(); }));
             clickOn(page, u"emergency"_s);
-            auto *dialog = bench.dialog<EmergencyDialog>();
-            QTest::keyClicks(ConsoleBench::child<QPlainTextEdit>(dialog, u"text"_s), text);
+            auto *dialog = fixture.dialog<EmergencyDialog>();
+            QTest::keyClicks(ConsoleFixture::child<QPlainTextEdit>(dialog, u"text"_s), text);
             const QPointer<QDialog> open = dialog;
             clickOn(dialog, u"send"_s);
             test::waitUntilClosed(open);
-            QVERIFY(ConsoleBench::waitFor([&] { return page->panel().filter().rowCount() == 0; }));
+            QVERIFY(
+                ConsoleFixture::waitFor([&] { return page->panel().filter().rowCount() == 0; }));
         };
         answer(u"shop/live/db"_s, u"down"_s);
-        QCOMPARE(bench.broker.statusOf(used), u"approved"_s);
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QCOMPARE(fixture.broker.statusOf(used), u"approved"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] {
             return page->detail().outcome().startsWith(u"Approved in an emergency by "_s);
         }));
-        const QString other = askToRead(bench, u"shop/live/mail"_s, u"outage"_s);
-        QCOMPARE(bench.broker
+        const QString other = askToRead(fixture, u"shop/live/mail"_s, u"outage"_s);
+        QCOMPARE(fixture.broker
                      .post(u"/api/v1/requests/%1/emergency"_s.arg(other), u"approver"_s,
                            R"({"reason":"No mail leaves."})")
                      .status,
                  200);
         answer(u"To review"_s, u"needed"_s);
-        QCOMPARE(bench.broker.value("SELECT string_agg(review_comment, '') FROM emergencies"),
+        QCOMPARE(fixture.broker.value("SELECT string_agg(review_comment, '') FROM emergencies"),
                  u"needed"_s);
 
-        auto *grants = bench.page<ObjectPage>(u"assignments"_s);
+        auto *grants = fixture.page<ObjectPage>(u"assignments"_s);
         test::chooseRow(grants, u"auditor"_s);
         clickOn(grants, u"setGrantEnd"_s);
-        const QPointer<EditDialogBase> form = bench.dialog<EditDialogBase>();
+        const QPointer<EditDialogBase> form = fixture.dialog<EditDialogBase>();
         test::typeInto(form, u"ends_at"_s, u"2097-01-10"_s);
         QVERIFY(test::effectIn(form).contains(u"until the end of Thu 2097-01-10"_s));
         clickOn(form, u"send"_s);
         test::waitUntilClosed(form.data());
-        QCOMPARE(bench.broker.value("SELECT extract(epoch FROM ends_at)::bigint FROM ending_roles")
-                     .toLongLong(),
-                 QDate(2097, 1, 11).startOfDay().toSecsSinceEpoch());
+        QCOMPARE(
+            fixture.broker.value("SELECT extract(epoch FROM ends_at)::bigint FROM ending_roles")
+                .toLongLong(),
+            QDate(2097, 1, 11).startOfDay().toSecsSinceEpoch());
     }
 
     void aFileIsAValueOnlyIfAllOfItIsRead()
@@ -378,123 +380,125 @@ private Q_SLOTS:
 
     void aCommentHidesNoLaterNotice()
     {
-        ConsoleBench bench;
+        ConsoleFixture fixture;
         const QString path =
             u"/api/v1/requests/"_s +
-            bench.broker.submitPatch(R"({"K":{"ask":{"email":"admin@example.org"}}})");
-        bench.signIn(u"approver"_s);
+            fixture.broker.submitPatch(R"({"K":{"ask":{"email":"admin@example.org"}}})");
+        fixture.signIn(u"approver"_s);
         QStringList told;
-        connect(&bench.console().notifier(), &Notifier::told, this,
+        connect(&fixture.console().notifier(), &Notifier::told, this,
                 [&](const DesktopNotice &notice) { told.append(notice.title); });
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isLive(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isLive(); }));
         QCOMPARE(
-            bench.broker.post(path + u"/comments"_s, u"developer"_s, R"({"text":"Soon"})").status,
+            fixture.broker.post(path + u"/comments"_s, u"developer"_s, R"({"text":"Soon"})").status,
             201);
-        QVERIFY(ConsoleBench::waitFor([&] { return told.size() == 1; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return told.size() == 1; }));
         QCOMPARE(
-            bench.broker.post(path + u"/values"_s, u"admin"_s, R"({"key_name":"K","value":"v"})")
+            fixture.broker.post(path + u"/values"_s, u"admin"_s, R"({"key_name":"K","value":"v"})")
                 .status,
             204);
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return told.join(u'\n').contains(u"requests a change"_s); }));
     }
 
     void aQuestionIsAnsweredAndTheRequestCorrected()
     {
-        ConsoleBench bench;
-        bench.signIn(u"developer"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"developer"_s);
         QStringList told;
-        connect(&bench.console().notifier(), &Notifier::told, this,
+        connect(&fixture.console().notifier(), &Notifier::told, this,
                 [&](const DesktopNotice &notice) { told.append(notice.title); });
-        auto *page = bench.page<RequestsPage>(u"requests"_s);
-        sendForm(fillForm(bench, page));
+        auto *page = fixture.page<RequestsPage>(u"requests"_s);
+        sendForm(fillForm(fixture, page));
         const QString first = core::toText(page->detail().shownId());
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isLive(); }));
-        QCOMPARE(bench.broker
+        QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isLive(); }));
+        QCOMPARE(fixture.broker
                      .post(u"/api/v1/requests/%1/comments"_s.arg(first), u"approver"_s,
                            R"({"text":"<b>Why</b> now?"})")
                      .status,
                  201);
-        const auto *comments = ConsoleBench::child<QWidget>(page, u"comments"_s);
-        QVERIFY(ConsoleBench::waitFor(
+        const auto *comments = ConsoleFixture::child<QWidget>(page, u"comments"_s);
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return comments->findChild<TextBlock *>() && told.size() == 1; }));
         QCOMPARE(comments->findChild<TextBlock *>()->toPlainText(), u"<b>Why</b> now?"_s);
         QVERIFY(told.front().endsWith(u"commented on a request"_s));
         clickOn(page, u"comment"_s);
-        auto *answer = bench.dialog<CommentDialog>();
-        QTest::keyClicks(ConsoleBench::child<QPlainTextEdit>(answer, u"text"_s), u"It can wait."_s);
+        auto *answer = fixture.dialog<CommentDialog>();
+        QTest::keyClicks(ConsoleFixture::child<QPlainTextEdit>(answer, u"text"_s),
+                         u"It can wait."_s);
         clickOn(answer, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return comments->findChildren<TextBlock *>().size() == 2; }));
 
         clickOn(page, u"again"_s);
-        auto *dialog = bench.dialog<SubmitRequestDialog>();
+        auto *dialog = fixture.dialog<SubmitRequestDialog>();
         QTest::keyClick(dialog->focusWidget(), Qt::Key_E);
         test::typeInto(dialog, u"notBefore"_s, u"tomorrow 22"_s);
         clickOn(dialog, u"send"_s);
-        QCOMPARE(bench.broker.statusOf(first), u"pending"_s);
-        QTest::keyClicks(ConsoleBench::child<QLineEdit>(dialog, u"notBefore"_s), u":00"_s);
+        QCOMPARE(fixture.broker.statusOf(first), u"pending"_s);
+        QTest::keyClicks(ConsoleFixture::child<QLineEdit>(dialog, u"notBefore"_s), u":00"_s);
         sendForm(dialog);
-        QCOMPARE(bench.broker.value("SELECT justification || key_name || byte_length FROM "
-                                    "access_requests r JOIN secret_wraps "
-                                    "ON request_id = r.id WHERE status = 'pending'"),
+        QCOMPARE(fixture.broker.value("SELECT justification || key_name || byte_length FROM "
+                                      "access_requests r JOIN secret_wraps "
+                                      "ON request_id = r.id WHERE status = 'pending'"),
                  u"rotatePASSWORD5"_s);
         const QDateTime time(QDate::currentDate().addDays(1), {22, 0});
         QCOMPARE(page->detail().request().notBefore.value().seconds(), time.toSecsSinceEpoch());
-        QVERIFY(ConsoleBench::child<QLabel>(page, u"later"_s)->text().contains(u" 22:00 "_s));
+        QVERIFY(ConsoleFixture::child<QLabel>(page, u"later"_s)->text().contains(u" 22:00 "_s));
         QCOMPARE(page->notice(), u"Request corrected. 1 approval is needed."_s);
         // Otherwise a crowded list cuts the action of every request.
         const console::TableView &view = page->panel().view();
         const console::TableModel &table = view.table()->table();
-        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 2; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 2; }));
         int action = 0;
         while (table.columnId(action) != "type"_L1)
             ++action;
         QVERIFY(view.widthOfTexts(action) <= table.columnWidth(action));
-        bench.broker.approve(core::toText(page->detail().shownId()));
-        QVERIFY(
-            ConsoleBench::waitFor([&] { return page->detail().outcome().contains(u" 22:00 "_s); }));
+        fixture.broker.approve(core::toText(page->detail().shownId()));
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return page->detail().outcome().contains(u" 22:00 "_s); }));
         clickOn(page, u"otherRequest"_s);
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return page->detail().outcome().endsWith(u"with a corrected request."_s); }));
         QCOMPARE(core::toText(page->detail().shownId()), first);
     }
 
     void aRemovalIsCorrectedAndUndone()
     {
-        ConsoleBench bench;
-        bench.signIn(u"developer"_s);
-        auto *page = bench.page<RequestsPage>(u"requests"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<RequestsPage>(u"requests"_s);
         const auto shown = [&] { return page->detail().request(); };
-        auto *form = fillForm(bench, page);
+        auto *form = fillForm(fixture, page);
         clickOn(form, u"addKey"_s);
         QTest::keyClicks(form->focusWidget(), u"OLD"_s);
         form->findChildren<QToolButton *>(u"removal"_s).back()->click();
         sendForm(form);
         QCOMPARE(keysText(shown()), u"OLD (remove), PASSWORD"_s);
         QCOMPARE(actionText(shown()), u"Write 1 value and remove 1 key"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return shown().mayCorrect.value_or(false); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return shown().mayCorrect.value_or(false); }));
         clickOn(page, u"again"_s);
-        sendForm(bench.dialog<SubmitRequestDialog>());
+        sendForm(fixture.dialog<SubmitRequestDialog>());
         QVERIFY(shown().correctsId && shown().removedKeys == QStringList{u"OLD"_s});
 
         const QUuid change = shown().id;
-        test::executeInVault(bench.broker, core::toText(change));
-        test::changeBehindTheServer(bench.broker, core::toText(change));
+        test::executeInVault(fixture.broker, core::toText(change));
+        test::changeBehindTheServer(fixture.broker, core::toText(change));
         page->detail().refresh();
-        QVERIFY(ConsoleBench::waitFor([&] { return shown().mayUndo.value_or(false); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return shown().mayUndo.value_or(false); }));
         const auto send = [&](const QString &button) {
             clickOn(page, button);
-            auto *dialog = bench.dialog<UndoDialog>();
-            const auto *warnings = ConsoleBench::child<Banner>(dialog, u"warnings"_s);
-            QVERIFY(ConsoleBench::waitFor([&] { return warnings->text().contains(u"changed"_s); }));
+            auto *dialog = fixture.dialog<UndoDialog>();
+            const auto *warnings = ConsoleFixture::child<Banner>(dialog, u"warnings"_s);
+            QVERIFY(
+                ConsoleFixture::waitFor([&] { return warnings->text().contains(u"changed"_s); }));
             QTest::keyClicks(dialog->focusWidget(), u"x"_s);
             clickOn(dialog, u"send"_s);
             test::waitUntilClosed(dialog);
         };
         send(u"undo"_s);
         QCOMPARE(actionText(shown()), u"Undo a change of 2 keys"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return shown().mayCorrect.value_or(false); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return shown().mayCorrect.value_or(false); }));
         send(u"again"_s);
         QVERIFY(shown().correctsId && shown().undoesId == change);
         QCOMPARE(shown().justification, u"xx"_s);
@@ -502,17 +506,17 @@ private Q_SLOTS:
 
     void tagsAndAccessStayInACorrectionAndInADraft()
     {
-        ConsoleBench bench;
-        bench.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
-        const test::Reply first = bench.broker.post(
+        ConsoleFixture fixture;
+        fixture.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
+        const test::Reply first = fixture.broker.post(
             u"/api/v1/requests/read"_s, u"developer"_s,
             R"({"target_provider_type":"aws-sm","target_secret_ref":"shop/db","justification":"j",
                 "access_seconds":3600,"target_provider_config":{"tagFilter":{"team":"pay"}}})");
-        bench.signIn(u"developer"_s);
-        auto *page = bench.page<RequestsPage>(u"requests"_s);
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<RequestsPage>(u"requests"_s);
         const auto shown = [&] { return page->detail().request(); };
         const auto expectTheSame = [&](SubmitRequestDialog *form) {
-            QCOMPARE(ConsoleBench::child<QLabel>(form, u"place"_s)->text(),
+            QCOMPARE(ConsoleFixture::child<QLabel>(form, u"place"_s)->text(),
                      u"aws-sm · tag team=pay"_s);
             const QUuid before = shown().id;
             sendForm(form);
@@ -523,46 +527,46 @@ private Q_SLOTS:
         };
         QTRY_VERIFY(shown().mayCorrect.value_or(false));
         clickOn(page, u"again"_s);
-        expectTheSame(bench.dialog<SubmitRequestDialog>());
+        expectTheSame(fixture.dialog<SubmitRequestDialog>());
         api::AccessRequest ended = shown();
         ended.mayCorrect = false;
-        SubmitRequestDialog(bench.session(), bench.store()).startWith(ended);
+        SubmitRequestDialog(fixture.session(), fixture.store()).startWith(ended);
         page->submit();
-        expectTheSame(bench.dialog<SubmitRequestDialog>());
+        expectTheSame(fixture.dialog<SubmitRequestDialog>());
     }
 
     void aValueIsAskedOfALinkAndOfAColleague()
     {
-        ConsoleBench bench(
+        ConsoleFixture fixture(
             [](config::ServerConfig &config) { config.pagesUrl = u"https://sb.example.org"_s; });
-        bench.signIn(u"developer"_s);
-        auto *page = bench.page<RequestsPage>(u"requests"_s);
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<RequestsPage>(u"requests"_s);
         const auto press = [&](const QString &name) {
-            auto *banner = ConsoleBench::child<Banner>(page->window(), name);
+            auto *banner = ConsoleFixture::child<Banner>(page->window(), name);
             if (name == "valueLink"_L1)
-                banner = ConsoleBench::child<Banner>(page, name);
-            QVERIFY(ConsoleBench::waitFor([&] { return banner->isVisible(); }));
+                banner = ConsoleFixture::child<Banner>(page, name);
+            QVERIFY(ConsoleFixture::waitFor([&] { return banner->isVisible(); }));
             banner->findChild<QPushButton *>()->click();
         };
-        auto *form = fillForm(bench, page);
-        ConsoleBench::child<QToolButton>(form, u"ask"_s)->click();
+        auto *form = fillForm(fixture, page);
+        ConsoleFixture::child<QToolButton>(form, u"ask"_s)->click();
         sendForm(form);
         // The value that was typed before is not sent.
-        QCOMPARE(bench.broker.count("secret_wraps"), 0);
+        QCOMPARE(fixture.broker.count("secret_wraps"), 0);
         press(u"valueLink"_s);
         QVERIFY2(page->notice().contains(u"waits for a value"_s), qPrintable(page->notice()));
-        auto *link = bench.dialog<ValueLinkDialog>();
+        auto *link = fixture.dialog<ValueLinkDialog>();
         clickOn(link, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             return link->secret().lines().value().view().starts_with(
                 "https://sb.example.org/enter#");
         }));
-        ConsoleBench::child<QCheckBox>(link, u"stored"_s)->setChecked(true);
+        ConsoleFixture::child<QCheckBox>(link, u"stored"_s)->setChecked(true);
         link->reject();
 
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isLive(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isLive(); }));
         QCOMPARE(
-            bench.broker
+            fixture.broker
                 .post(
                     u"/api/v1/requests"_s, u"admin"_s,
                     R"({"target_provider_type":"file","target_secret_ref":"shop/pay","justification":"new",
@@ -570,54 +574,54 @@ private Q_SLOTS:
                 .status,
             201);
         press(u"wantedValues"_s);
-        auto *entry = bench.dialog<EnterValueDialog>();
+        auto *entry = fixture.dialog<EnterValueDialog>();
         QGuiApplication::clipboard()->setText(u"one\ntwo\n"_s);
-        ConsoleBench::child<QLineEdit>(entry, u"value"_s)->paste();
+        ConsoleFixture::child<QLineEdit>(entry, u"value"_s)->paste();
         clickOn(entry, u"send"_s);
         test::waitUntilClosed(entry);
-        QCOMPARE(bench.broker.value("SELECT key_name || byte_length FROM secret_wraps"),
+        QCOMPARE(fixture.broker.value("SELECT key_name || byte_length FROM secret_wraps"),
                  u"CERT8"_s);
-        QVERIFY(ConsoleBench::waitFor([&] {
-            return ConsoleBench::child<Banner>(page->window(), u"wantedValues"_s)->isHidden();
+        QVERIFY(ConsoleFixture::waitFor([&] {
+            return ConsoleFixture::child<Banner>(page->window(), u"wantedValues"_s)->isHidden();
         }));
     }
 
     void aColleagueIsWarnedAndDeclines()
     {
-        ConsoleBench bench;
-        const QString read = bench.broker.submitRead();
-        bench.broker.sql("UPDATE access_requests SET access_seconds = 3600");
-        bench.broker.approve(read);
+        ConsoleFixture fixture;
+        const QString read = fixture.broker.submitRead();
+        fixture.broker.sql("UPDATE access_requests SET access_seconds = 3600");
+        fixture.broker.approve(read);
         const QString id =
-            bench.broker.submitPatch(R"({"K":{"ask":{"email":"auditor@example.org"}}})");
-        bench.signIn(u"auditor"_s);
-        auto *banner = ConsoleBench::child<Banner>(&bench.window(), u"wantedValues"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return banner->isVisible(); }));
+            fixture.broker.submitPatch(R"({"K":{"ask":{"email":"auditor@example.org"}}})");
+        fixture.signIn(u"auditor"_s);
+        auto *banner = ConsoleFixture::child<Banner>(&fixture.window(), u"wantedValues"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return banner->isVisible(); }));
         banner->findChild<QPushButton *>()->click();
-        const QPointer<QDialog> entry = bench.dialog<EnterValueDialog>();
+        const QPointer<QDialog> entry = fixture.dialog<EnterValueDialog>();
         QVERIFY(std::ranges::any_of(entry->findChildren<TextBlock *>(), [](const TextBlock *fact) {
             return fact->toPlainText().contains(u"has an approved access"_s);
         }));
         clickOn(entry, u"decline"_s);
         auto *declining = entry->findChild<DeclineValueDialog *>();
-        ConsoleBench::child<QPlainTextEdit>(declining, u"reason"_s)->setPlainText(u"Ask Bo"_s);
+        ConsoleFixture::child<QPlainTextEdit>(declining, u"reason"_s)->setPlainText(u"Ask Bo"_s);
         clickOn(declining, u"send"_s);
         test::waitUntilClosed(entry);
-        QCOMPARE(bench.broker.statusOf(id), u"rejected"_s);
+        QCOMPARE(fixture.broker.statusOf(id), u"rejected"_s);
     }
 
     void aValueInTheJustificationKeepsItsNotice()
     {
-        ConsoleBench bench;
-        bench.signIn(u"developer"_s);
-        auto *page = bench.page<RequestsPage>(u"requests"_s);
-        auto *form = fillForm(bench, page);
+        ConsoleFixture fixture;
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<RequestsPage>(u"requests"_s);
+        auto *form = fillForm(fixture, page);
         test::typeInto(form, u"value"_s, u"tulip-4711"_s);
-        ConsoleBench::child<QPlainTextEdit>(form, u"justification"_s)
+        ConsoleFixture::child<QPlainTextEdit>(form, u"justification"_s)
             ->setPlainText(u"tuliptulip-4711"_s);
         sendForm(form);
-        bench.broker.approve(bench.broker.value("SELECT id FROM access_requests"));
-        QVERIFY(ConsoleBench::waitFor([&] {
+        fixture.broker.approve(fixture.broker.value("SELECT id FROM access_requests"));
+        QVERIFY(ConsoleFixture::waitFor([&] {
             return cellOf(page, 0, u"status"_s)
                 .data()
                 .toString()
@@ -629,16 +633,16 @@ private Q_SLOTS:
 
     void valuesThatWaitAreOnTop()
     {
-        ConsoleBench bench;
-        const QString id = bench.broker.submitRead();
-        const QString later = bench.broker.submitPatch();
-        bench.signIn(u"developer"_s);
-        auto *page = bench.page<RequestsPage>(u"requests"_s);
+        ConsoleFixture fixture;
+        const QString id = fixture.broker.submitRead();
+        const QString later = fixture.broker.submitPatch();
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<RequestsPage>(u"requests"_s);
         QVERIFY(hasRows(page, 2));
         QCOMPARE(selectedId(page), later);
-        bench.broker.approve(id);
-        test::answerRead(bench.broker, bench.broker.mintAgent(), id, {{u"A"_s, "a"}});
-        QVERIFY(ConsoleBench::waitFor(
+        fixture.broker.approve(id);
+        test::answerRead(fixture.broker, fixture.broker.mintAgent(), id, {{u"A"_s, "a"}});
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return cellOf(page, 0, u"status"_s).data(TableModel::IdRole) == id; }));
         const QModelIndex status = cellOf(page, 0, u"status"_s);
         // A day, or just less.
@@ -657,14 +661,15 @@ private Q_SLOTS:
 
     void linksAreCopiedAndOpened()
     {
-        ConsoleBench bench([](config::ServerConfig &config) {
+        ConsoleFixture fixture([](config::ServerConfig &config) {
             config.pagesUrl = u"https://broker.example.org"_s;
         });
         const QUrl ticket(u"https://tickets.example.org/OPS-812"_s);
-        const QString id = askToRead(bench, u"app/db"_s, ticket.toString() + u" <b>says</b> why"_s);
-        askToRead(bench, u"app/other"_s, u"no address in this text"_s);
-        bench.signIn(u"approver"_s);
-        auto *inbox = bench.page<InboxPage>(u"inbox"_s);
+        const QString id =
+            askToRead(fixture, u"app/db"_s, ticket.toString() + u" <b>says</b> why"_s);
+        askToRead(fixture, u"app/other"_s, u"no address in this text"_s);
+        fixture.signIn(u"approver"_s);
+        auto *inbox = fixture.page<InboxPage>(u"inbox"_s);
         test::chooseRow(inbox, u"app/db"_s);
         clickOn(inbox, u"copyLink"_s);
         QCOMPARE(QGuiApplication::clipboard()->text(),

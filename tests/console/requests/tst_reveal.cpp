@@ -19,36 +19,36 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using console::RevealDialog;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
 /// Returns a read request of `developer` that an agent has answered with these values.
-QString readableRequest(ConsoleBench &bench, const std::map<QString, QByteArray> &values)
+QString readableRequest(ConsoleFixture &fixture, const std::map<QString, QByteArray> &values)
 {
-    const QString id = bench.broker.submitRead();
-    const test::BrokerBench::BenchAgent agent = bench.broker.mintAgent();
-    bench.broker.approve(id);
-    test::answerRead(bench.broker, agent, id, values);
+    const QString id = fixture.broker.submitRead();
+    const test::BrokerFixture::BenchAgent agent = fixture.broker.mintAgent();
+    fixture.broker.approve(id);
+    test::answerRead(fixture.broker, agent, id, values);
     return id;
 }
 
-RevealDialog *openDialog(ConsoleBench &bench, const QString &id)
+RevealDialog *openDialog(ConsoleFixture &fixture, const QString &id)
 {
-    bench.signIn(u"developer"_s);
-    auto *page = bench.page<console::RequestsPage>(u"requests"_s);
+    fixture.signIn(u"developer"_s);
+    auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
     page->open(id);
-    auto *reveal = ConsoleBench::child<QPushButton>(page, u"reveal"_s);
-    if (!ConsoleBench::waitFor([&] { return reveal->isVisible() && reveal->isEnabled(); }))
+    auto *reveal = ConsoleFixture::child<QPushButton>(page, u"reveal"_s);
+    if (!ConsoleFixture::waitFor([&] { return reveal->isVisible() && reveal->isEnabled(); }))
         qFatal("nothing can be revealed");
-    ConsoleBench::click(reveal);
-    return bench.dialog<RevealDialog>();
+    ConsoleFixture::click(reveal);
+    return fixture.dialog<RevealDialog>();
 }
 
 QPushButton *buttonOf(RevealDialog *dialog, const QString &key)
 {
     QPushButton *button = nullptr;
-    ConsoleBench::waitFor([&] {
+    ConsoleFixture::waitFor([&] {
         button = dialog->findChild<QPushButton *>(u"reveal-"_s + key);
         return button && button->isVisible();
     });
@@ -57,7 +57,7 @@ QPushButton *buttonOf(RevealDialog *dialog, const QString &key)
 
 console::SecretReveal &secretIn(RevealDialog *dialog, const QString &key = u"A"_s)
 {
-    return *ConsoleBench::child<console::SecretReveal>(dialog, u"secret-"_s + key);
+    return *ConsoleFixture::child<console::SecretReveal>(dialog, u"secret-"_s + key);
 }
 
 QByteArray valueIn(RevealDialog *dialog, const QString &key = u"A"_s)
@@ -76,31 +76,31 @@ private Q_SLOTS:
 
     void oneClickShowsEachValueOnce()
     {
-        ConsoleBench bench;
+        ConsoleFixture fixture;
         // The last one stays, so that the window can be opened again.
         const QString id =
-            readableRequest(bench, {{u"A"_s, "value of A"}, {u"B"_s, "b"}, {u"C"_s, "c"}});
-        RevealDialog *dialog = openDialog(bench, id);
+            readableRequest(fixture, {{u"A"_s, "value of A"}, {u"B"_s, "b"}, {u"C"_s, "c"}});
+        RevealDialog *dialog = openDialog(fixture, id);
         QPushButton *first = buttonOf(dialog, u"A"_s);
-        ConsoleBench::click(first);
-        QVERIFY(ConsoleBench::waitFor([&] { return valueIn(dialog) == "value of A"; }));
+        ConsoleFixture::click(first);
+        QVERIFY(ConsoleFixture::waitFor([&] { return valueIn(dialog) == "value of A"; }));
         QVERIFY(secretIn(dialog).lines().isShown());
         QVERIFY(!first->isVisible());
         // The first value stays open.
-        ConsoleBench::click(buttonOf(dialog, u"B"_s));
-        QVERIFY(ConsoleBench::waitFor([&] { return valueIn(dialog, u"B"_s) == "b"; }));
+        ConsoleFixture::click(buttonOf(dialog, u"B"_s));
+        QVERIFY(ConsoleFixture::waitFor([&] { return valueIn(dialog, u"B"_s) == "b"; }));
         QVERIFY(secretIn(dialog).lines().isShown() && secretIn(dialog, u"B"_s).lines().isShown());
         // Otherwise, closing the window would lose them.
         for (const QString &key : {u"A"_s, u"B"_s})
-            ConsoleBench::child<QPushButton>(&secretIn(dialog, key), u"copy"_s)->click();
+            ConsoleFixture::child<QPushButton>(&secretIn(dialog, key), u"copy"_s)->click();
         const QPointer<RevealDialog> open = dialog;
         dialog->reject();
         QVERIFY(!open || valueIn(dialog).isEmpty());
-        QVERIFY(ConsoleBench::waitFor([&] { return open.isNull(); }));
-        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(page, u"reveal"_s));
-        dialog = bench.dialog<RevealDialog>();
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] { return open.isNull(); }));
+        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(page, u"reveal"_s));
+        dialog = fixture.dialog<RevealDialog>();
+        QVERIFY(ConsoleFixture::waitFor([&] {
             const auto *again = dialog->findChild<QPushButton *>(u"reveal-A"_s);
             return again && !again->isVisible();
         }));
@@ -108,27 +108,27 @@ private Q_SLOTS:
 
     void runningAccessRevealsAgainUntilItIsEnded()
     {
-        ConsoleBench bench;
-        bench.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
-        bench.signIn(u"developer"_s);
-        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
+        ConsoleFixture fixture;
+        fixture.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
         const auto press = [](QWidget *parent, const QString &name) {
-            auto *button = ConsoleBench::child<QPushButton>(parent, name);
-            QVERIFY(
-                ConsoleBench::waitFor([&] { return button->isVisible() && button->isEnabled(); }));
-            ConsoleBench::click(button);
+            auto *button = ConsoleFixture::child<QPushButton>(parent, name);
+            QVERIFY(ConsoleFixture::waitFor(
+                [&] { return button->isVisible() && button->isEnabled(); }));
+            ConsoleFixture::click(button);
         };
         const auto says = [page](const QString &words) {
-            return ConsoleBench::waitFor([&] {
-                return ConsoleBench::child<QLabel>(page, u"access"_s)->text().contains(words);
+            return ConsoleFixture::waitFor([&] {
+                return ConsoleFixture::child<QLabel>(page, u"access"_s)->text().contains(words);
             });
         };
         const auto newest = [&] {
-            return bench.broker.value(
+            return fixture.broker.value(
                 "SELECT id FROM access_requests ORDER BY created_at DESC LIMIT 1");
         };
         page->open(u"new"_s);
-        auto *form = bench.dialog<console::SubmitRequestDialog>();
+        auto *form = fixture.dialog<console::SubmitRequestDialog>();
         form->startWith(api::AccessRequest{.type = api::RequestType::Read,
                                            .justification = u"migration"_s,
                                            .targetProviderType = u"file"_s,
@@ -136,76 +136,77 @@ private Q_SLOTS:
                                            .accessSeconds = 7200});
         press(form, u"send"_s);
         QVERIFY(says(u"Access for 2 hours, from the first reveal."_s));
-        const auto agent = bench.broker.mintAgent();
-        bench.broker.approve(newest());
-        test::answerRead(bench.broker, agent, newest(), {{u"A"_s, "old"}});
-        QCOMPARE(bench.broker
+        const auto agent = fixture.broker.mintAgent();
+        fixture.broker.approve(newest());
+        test::answerRead(fixture.broker, agent, newest(), {{u"A"_s, "old"}});
+        QCOMPARE(fixture.broker
                      .post(u"/api/v1/requests/%1/wraps/%2/consume"_s.arg(
-                               newest(), bench.broker.value("SELECT id FROM secret_wraps")),
+                               newest(), fixture.broker.value("SELECT id FROM secret_wraps")),
                            u"developer"_s)
                      .status,
                  200);
         QVERIFY(says(u"It ends in "_s));
-        const auto *reveal = ConsoleBench::child<QPushButton>(page, u"reveal"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return reveal->text() == u"&Reveal again"_s; }));
+        const auto *reveal = ConsoleFixture::child<QPushButton>(page, u"reveal"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return reveal->text() == u"&Reveal again"_s; }));
         press(page, u"reveal"_s);
         QVERIFY(says(u"Further look"_s));
-        test::answerRead(bench.broker, agent, newest(), {{u"A"_s, "new"}});
-        auto *dialog = bench.dialog<RevealDialog>();
-        ConsoleBench::click(buttonOf(dialog, u"A"_s));
-        QVERIFY(ConsoleBench::waitFor([&] { return valueIn(dialog) == "new"; }));
-        ConsoleBench::child<QPushButton>(&secretIn(dialog), u"copy"_s)->click();
+        test::answerRead(fixture.broker, agent, newest(), {{u"A"_s, "new"}});
+        auto *dialog = fixture.dialog<RevealDialog>();
+        ConsoleFixture::click(buttonOf(dialog, u"A"_s));
+        QVERIFY(ConsoleFixture::waitFor([&] { return valueIn(dialog) == "new"; }));
+        ConsoleFixture::child<QPushButton>(&secretIn(dialog), u"copy"_s)->click();
         dialog->reject();
         press(page, u"endAccess"_s);
-        press(bench.dialog<console::ConfirmDialog>(), u"send"_s);
+        press(fixture.dialog<console::ConfirmDialog>(), u"send"_s);
         QVERIFY(says(u"It has ended."_s));
         QVERIFY(!reveal->isVisible());
     }
 
     void theRequestSaysHowLongItsValuesWait()
     {
-        ConsoleBench bench;
-        const QString id = readableRequest(bench, {{u"A"_s, "a"}});
-        bench.signIn(u"developer"_s);
-        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
+        ConsoleFixture fixture;
+        const QString id = readableRequest(fixture, {{u"A"_s, "a"}});
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
         page->open(id);
         const auto says = [page](const QString &words) {
-            return ConsoleBench::waitFor([&] { return page->detail().outcome().contains(words); });
+            return ConsoleFixture::waitFor(
+                [&] { return page->detail().outcome().contains(words); });
         };
         QVERIFY(says(u"reveal each value once, within"_s));
-        const auto *again = ConsoleBench::child<QPushButton>(page, u"again"_s);
+        const auto *again = ConsoleFixture::child<QPushButton>(page, u"again"_s);
         QVERIFY(!again->isVisible());
-        QCOMPARE(bench.broker
+        QCOMPARE(fixture.broker
                      .post(u"/api/v1/requests/%1/wraps/%2/consume"_s.arg(
-                               id, bench.broker.value("SELECT id FROM secret_wraps")),
+                               id, fixture.broker.value("SELECT id FROM secret_wraps")),
                            u"developer"_s)
                      .status,
                  200);
         page->detail().refresh();
         QVERIFY(says(u"All values have been revealed."_s));
         QVERIFY(again->isVisible());
-        QVERIFY(!ConsoleBench::child<QPushButton>(page, u"reveal"_s)->isVisible());
+        QVERIFY(!ConsoleFixture::child<QPushButton>(page, u"reveal"_s)->isVisible());
     }
 
     void allValuesAreRevealedOneAfterTheOther()
     {
-        ConsoleBench bench;
+        ConsoleFixture fixture;
         RevealDialog *dialog =
-            openDialog(bench, readableRequest(bench, {{u"A"_s, "a"}, {u"B"_s, "b"}}));
+            openDialog(fixture, readableRequest(fixture, {{u"A"_s, "a"}, {u"B"_s, "b"}}));
         QVERIFY(buttonOf(dialog, u"A"_s));
-        auto *all = ConsoleBench::child<QPushButton>(dialog, u"revealAll"_s);
-        ConsoleBench::click(all);
-        QVERIFY(ConsoleBench::waitFor(
+        auto *all = ConsoleFixture::child<QPushButton>(dialog, u"revealAll"_s);
+        ConsoleFixture::click(all);
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return valueIn(dialog) == "a" && valueIn(dialog, u"B"_s) == "b"; }));
         QVERIFY(!all->isVisible());
     }
 
     void escapeLosesNothing()
     {
-        ConsoleBench bench;
-        RevealDialog *dialog = openDialog(bench, readableRequest(bench, {{u"A"_s, "a"}}));
-        ConsoleBench::click(buttonOf(dialog, u"A"_s));
-        QVERIFY(ConsoleBench::waitFor([&] { return secretIn(dialog).lines().isShown(); }));
+        ConsoleFixture fixture;
+        RevealDialog *dialog = openDialog(fixture, readableRequest(fixture, {{u"A"_s, "a"}}));
+        ConsoleFixture::click(buttonOf(dialog, u"A"_s));
+        QVERIFY(ConsoleFixture::waitFor([&] { return secretIn(dialog).lines().isShown(); }));
         QTest::keyClick(dialog, Qt::Key_Escape);
         QVERIFY(dialog->isVisible() && !secretIn(dialog).lines().isShown());
         QCOMPARE(dialog->problem(), QString());
@@ -216,7 +217,7 @@ private Q_SLOTS:
         QVERIFY2(dialog->problem().contains(u"not copied or saved “A”"_s),
                  qPrintable(dialog->problem()));
         QCOMPARE(valueIn(dialog), "a"_ba);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(&secretIn(dialog), u"copy"_s));
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(&secretIn(dialog), u"copy"_s));
         QCOMPARE(dialog->problem(), QString());
         QTest::keyClick(dialog, Qt::Key_Escape);
         QVERIFY(!dialog->isVisible());
@@ -224,12 +225,12 @@ private Q_SLOTS:
 
     void anOldListDoesNotOfferAValueAgain()
     {
-        ConsoleBench bench;
+        ConsoleFixture fixture;
         api::WrapInfo wrap{.id = QUuid::createUuid(),
                            .keyName = u"A"_s,
                            .consumed = true,
                            .expiresAt = console::currentTime().plusSeconds(600)};
-        console::RevealedValue value(bench.session(), QUuid::createUuid(), wrap);
+        console::RevealedValue value(fixture.session(), QUuid::createUuid(), wrap);
         wrap.consumed = false;
         value.update(wrap);
         QVERIFY(!value.isAvailable());
@@ -242,81 +243,82 @@ private Q_SLOTS:
         clipboard.copy(core::SecretBytes::copyOf(std::string_view(value.constData(), 9)));
         QCOMPARE(QGuiApplication::clipboard()->text().toUtf8(), value);
         QVERIFY(
-            ConsoleBench::waitFor([] { return QGuiApplication::clipboard()->text().isEmpty(); }));
+            ConsoleFixture::waitFor([] { return QGuiApplication::clipboard()->text().isEmpty(); }));
     }
 
     void whatWasRevealedElsewhereIsSaidSo()
     {
-        ConsoleBench bench;
-        const QString id = readableRequest(bench, {{u"A"_s, "a"}});
-        RevealDialog *dialog = openDialog(bench, id);
+        ConsoleFixture fixture;
+        const QString id = readableRequest(fixture, {{u"A"_s, "a"}});
+        RevealDialog *dialog = openDialog(fixture, id);
         QPushButton *button = buttonOf(dialog, u"A"_s);
-        const QString wrap = bench.broker.value("SELECT id FROM secret_wraps");
-        QCOMPARE(bench.broker
+        const QString wrap = fixture.broker.value("SELECT id FROM secret_wraps");
+        QCOMPARE(fixture.broker
                      .post(u"/api/v1/requests/%1/wraps/%2/consume"_s.arg(id, wrap), u"developer"_s)
                      .status,
                  200);
-        ConsoleBench::click(button);
-        QVERIFY(ConsoleBench::waitFor([&] { return !dialog->problem().isEmpty(); }));
+        ConsoleFixture::click(button);
+        QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->problem().isEmpty(); }));
         QVERIFY2(dialog->problem().contains(u"revealed before"_s), qPrintable(dialog->problem()));
         QVERIFY(valueIn(dialog).isEmpty());
     }
 
     void theValueHidesWhenTheWindowIsLeft()
     {
-        ConsoleBench bench;
-        RevealDialog *dialog = openDialog(bench, readableRequest(bench, {{u"A"_s, "a"}}));
-        ConsoleBench::click(buttonOf(dialog, u"A"_s));
-        QVERIFY(ConsoleBench::waitFor([&] { return !valueIn(dialog).isEmpty(); }));
+        ConsoleFixture fixture;
+        RevealDialog *dialog = openDialog(fixture, readableRequest(fixture, {{u"A"_s, "a"}}));
+        ConsoleFixture::click(buttonOf(dialog, u"A"_s));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !valueIn(dialog).isEmpty(); }));
         QVERIFY(secretIn(dialog).lines().isShown());
         QWidget other;
         other.show();
         other.activateWindow();
-        QVERIFY(ConsoleBench::waitFor([&] { return !secretIn(dialog).lines().isShown(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !secretIn(dialog).lines().isShown(); }));
         QCOMPARE(valueIn(dialog), "a"_ba);
     }
 
     void lockingWipesIt()
     {
-        ConsoleBench bench;
-        QPointer<RevealDialog> dialog = openDialog(bench, readableRequest(bench, {{u"A"_s, "a"}}));
-        ConsoleBench::click(buttonOf(dialog, u"A"_s));
-        QVERIFY(ConsoleBench::waitFor([&] { return !valueIn(dialog).isEmpty(); }));
+        ConsoleFixture fixture;
+        QPointer<RevealDialog> dialog =
+            openDialog(fixture, readableRequest(fixture, {{u"A"_s, "a"}}));
+        ConsoleFixture::click(buttonOf(dialog, u"A"_s));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !valueIn(dialog).isEmpty(); }));
         QVERIFY(QTest::qWaitForWindowActive(dialog));
         QTest::keyClick(dialog->windowHandle(), Qt::Key_L, Qt::ControlModifier);
         QVERIFY(!dialog->isVisible());
         QVERIFY(valueIn(dialog).isEmpty());
-        bench.signIn(u"developer"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog->isVisible(); }));
+        fixture.signIn(u"developer"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog->isVisible(); }));
         QVERIFY2(dialog->problem().contains(u"locked"_s), qPrintable(dialog->problem()));
     }
 
     void aValueThatNobodySawIsNotLostByAccident()
     {
-        ConsoleBench bench;
+        ConsoleFixture fixture;
         // Binary data cannot be shown, only saved.
         RevealDialog *dialog =
-            openDialog(bench, readableRequest(bench, {{u"A"_s, "a"}, {u"B"_s, "\xff"}}));
-        ConsoleBench::click(buttonOf(dialog, u"B"_s));
-        QVERIFY(ConsoleBench::waitFor([&] { return !valueIn(dialog, u"B"_s).isEmpty(); }));
+            openDialog(fixture, readableRequest(fixture, {{u"A"_s, "a"}, {u"B"_s, "\xff"}}));
+        ConsoleFixture::click(buttonOf(dialog, u"B"_s));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !valueIn(dialog, u"B"_s).isEmpty(); }));
         QTest::keyClick(dialog, Qt::Key_Escape);
         QVERIFY(dialog->isVisible());
         QCOMPARE(valueIn(dialog, u"B"_s), "\xff"_ba);
         QVERIFY(!dialog->problem().isEmpty());
-        ConsoleBench::click(buttonOf(dialog, u"A"_s));
-        QVERIFY(ConsoleBench::waitFor([&] { return !valueIn(dialog).isEmpty(); }));
+        ConsoleFixture::click(buttonOf(dialog, u"A"_s));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !valueIn(dialog).isEmpty(); }));
         QVERIFY(dialog->problem().isEmpty());
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(&secretIn(dialog), u"copy"_s));
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(&secretIn(dialog), u"copy"_s));
         dialog->reject();
         QVERIFY(dialog->isVisible());
         // The button of the question discards the value and closes the dialog.
-        ConsoleBench::click(
-            ConsoleBench::child<console::Banner>(dialog, u"problem"_s)->findChild<QPushButton *>());
+        ConsoleFixture::click(ConsoleFixture::child<console::Banner>(dialog, u"problem"_s)
+                                  ->findChild<QPushButton *>());
         QVERIFY(!dialog->isVisible());
         // The copy is meant for another window, so it stays after the dialog has closed. Locking
         // clears it.
         QCOMPARE(QGuiApplication::clipboard()->text(), u"a"_s);
-        bench.session().lock();
+        fixture.session().lock();
         QVERIFY(QGuiApplication::clipboard()->text().isEmpty());
     }
 
@@ -330,7 +332,7 @@ private Q_SLOTS:
         console::SecretReveal widget;
         widget.setVisible(true);
         widget.show(u"K"_s, core::SecretBytes::copyOf(std::string_view("value")));
-        ConsoleBench::child<QPushButton>(&widget, u"save"_s)->click();
+        ConsoleFixture::child<QPushButton>(&widget, u"save"_s)->click();
         auto *asking = widget.findChild<QFileDialog *>();
         QVERIFY(asking && asking->isVisible());
         asking->selectFile(path);
@@ -362,20 +364,21 @@ private Q_SLOTS:
 
     void byKeyboardAlone()
     {
-        ConsoleBench bench;
-        QVERIFY(!readableRequest(bench, {{u"A"_s, "a"}, {u"B"_s, "b"}}).isEmpty());
-        bench.signIn(u"developer"_s);
-        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
-        const auto *reveal = ConsoleBench::child<QPushButton>(page, u"reveal"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return reveal->isVisible() && reveal->isEnabled(); }));
+        ConsoleFixture fixture;
+        QVERIFY(!readableRequest(fixture, {{u"A"_s, "a"}, {u"B"_s, "b"}}).isEmpty());
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        const auto *reveal = ConsoleFixture::child<QPushButton>(page, u"reveal"_s);
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return reveal->isVisible() && reveal->isEnabled(); }));
         QTest::keyClick(&page->panel().view(), Qt::Key_Return);
-        auto *dialog = bench.dialog<RevealDialog>();
+        auto *dialog = fixture.dialog<RevealDialog>();
         const QPushButton *first = buttonOf(dialog, u"A"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog->focusWidget() == first; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog->focusWidget() == first; }));
         QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
         // A second press must not reveal the next value.
         QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
-        QVERIFY(ConsoleBench::waitFor([&] { return !valueIn(dialog).isEmpty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !valueIn(dialog).isEmpty(); }));
         QVERIFY(secretIn(dialog).lines().isShown());
         QCOMPARE(dialog->focusWidget(), &secretIn(dialog).lines());
         QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
@@ -406,7 +409,7 @@ private Q_SLOTS:
         secret.copy(core::SecretBytes::copyOf(std::string_view("s3cret")));
         QCOMPARE(clipboard.text(), u"s3cret"_s);
         QCOMPARE(clipboard.mimeData()->data(u"x-kde-passwordManagerHint"_s), "secret"_ba);
-        QVERIFY(ConsoleBench::waitFor([&] { return clipboard.text().isEmpty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return clipboard.text().isEmpty(); }));
         secret.copy(core::SecretBytes::copyOf(std::string_view("s3cret")));
         clipboard.setText(u"something else"_s);
         QTest::qWait(150);
@@ -438,9 +441,9 @@ private Q_SLOTS:
         widget.setVisible(true);
         widget.show(u"K"_s, core::SecretBytes::copyOf(std::string_view(
                                 value.constData(), static_cast<std::size_t>(value.size()))));
-        auto *toggle = ConsoleBench::child<QPushButton>(&widget, u"toggle"_s);
+        auto *toggle = ConsoleFixture::child<QPushButton>(&widget, u"toggle"_s);
         QCOMPARE(toggle->isEnabled(), canBeShown);
-        QCOMPARE(ConsoleBench::child<QPushButton>(&widget, u"copy"_s)->isEnabled(), canBeShown);
+        QCOMPARE(ConsoleFixture::child<QPushButton>(&widget, u"copy"_s)->isEnabled(), canBeShown);
         toggle->click();
         QCOMPARE(widget.lines().isShown(), canBeShown);
         const QImage shown = widget.grab().toImage();

@@ -19,39 +19,39 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using console::SubmitRequestDialog;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
-SubmitRequestDialog *openDialog(ConsoleBench &bench)
+SubmitRequestDialog *openDialog(ConsoleFixture &fixture)
 {
-    bench.signIn(u"developer"_s);
-    auto *page = bench.page<console::RequestsPage>(u"requests"_s);
-    ConsoleBench::click(ConsoleBench::child<QPushButton>(page, u"newRequest"_s));
-    auto *dialog = bench.dialog<SubmitRequestDialog>();
-    ConsoleBench::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"file"_s);
-    ConsoleBench::child<QLineEdit>(dialog, u"secret"_s)->setText(u"shop/db"_s);
-    ConsoleBench::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"rotate"_s);
+    fixture.signIn(u"developer"_s);
+    auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+    ConsoleFixture::click(ConsoleFixture::child<QPushButton>(page, u"newRequest"_s));
+    auto *dialog = fixture.dialog<SubmitRequestDialog>();
+    ConsoleFixture::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"file"_s);
+    ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s)->setText(u"shop/db"_s);
+    ConsoleFixture::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"rotate"_s);
     return dialog;
 }
 
 void send(SubmitRequestDialog *dialog)
 {
-    ConsoleBench::click(ConsoleBench::child<QPushButton>(dialog, u"send"_s));
+    ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"send"_s));
 }
 
 /// Adds an agent's report of secrets in the mount `kv`. An environment claims those of the shop.
-void seedSecrets(ConsoleBench &bench)
+void seedSecrets(ConsoleFixture &fixture)
 {
-    const auto agent = bench.broker.mintAgent();
+    const auto agent = fixture.broker.mintAgent();
     const test::Reply reported =
-        bench.broker.asAgent(agent, "POST", u"/secrets/bulk"_s,
-                             R"({"cluster_name":"eu-1","provider_type":"vault",
+        fixture.broker.asAgent(agent, "POST", u"/secrets/bulk"_s,
+                               R"({"cluster_name":"eu-1","provider_type":"vault",
             "provider_config":{"kvMount":"kv"},
             "items":[{"secret_ref":"shop/database"},{"secret_ref":"shop/search"},{"secret_ref":"mail/relay"}]})");
     if (reported.status / 100 != 2)
         qFatal("no secrets: %s", reported.body.constData());
-    bench.broker.sql(R"(
+    fixture.broker.sql(R"(
         INSERT INTO projects (id, name) VALUES ('0a000000-0000-4000-8000-00000000000b', 'Web shop');
         INSERT INTO environments (id, project_id, name)
         VALUES ('0a000000-0000-4000-8000-00000000000c', '0a000000-0000-4000-8000-00000000000b', 'prod');
@@ -70,14 +70,14 @@ QAbstractItemView *suggestions(int count)
         }
         return list && list->model()->rowCount() == count;
     };
-    if (!ConsoleBench::waitFor(isOpen))
+    if (!ConsoleFixture::waitFor(isOpen))
         qFatal("there are no %d suggestions", count);
     return list;
 }
 
-int requestsIn(ConsoleBench &bench)
+int requestsIn(ConsoleFixture &fixture)
 {
-    return bench.broker.count("access_requests");
+    return fixture.broker.count("access_requests");
 }
 
 std::vector<client::PatchValue> oneValue(QByteArray bytes)
@@ -97,31 +97,32 @@ private Q_SLOTS:
 
     void aPatchWithAPastedFile()
     {
-        ConsoleBench bench;
-        SubmitRequestDialog *dialog = openDialog(bench);
+        ConsoleFixture fixture;
+        SubmitRequestDialog *dialog = openDialog(fixture);
         QGuiApplication::clipboard()->setText(u"USER=shop\nPASSWORD=canary-7f3a\n"_s);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(dialog, u"pasteEnv"_s));
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"pasteEnv"_s));
         QCOMPARE(dialog->keys().keys(), QStringList({u"USER"_s, u"PASSWORD"_s}));
         for (const QLineEdit *field : dialog->findChildren<QLineEdit *>())
             QVERIFY(!field->text().contains(u"canary"_s));
         send(dialog);
-        QVERIFY(ConsoleBench::waitFor([&] { return requestsIn(bench) == 1; }));
-        QCOMPARE(bench.broker.value("SELECT type || ' ' || target_secret_ref FROM access_requests"),
-                 u"patch shop/db"_s);
-        QCOMPARE(bench.broker.count("secret_wraps"), 2);
-        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return requestsIn(fixture) == 1; }));
+        QCOMPARE(
+            fixture.broker.value("SELECT type || ' ' || target_secret_ref FROM access_requests"),
+            u"patch shop/db"_s);
+        QCOMPARE(fixture.broker.count("secret_wraps"), 2);
+        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
     }
 
     void allMissingFieldsAreMarkedAtOnce()
     {
-        ConsoleBench bench;
-        SubmitRequestDialog *dialog = openDialog(bench);
-        auto *secret = ConsoleBench::child<QLineEdit>(dialog, u"secret"_s);
+        ConsoleFixture fixture;
+        SubmitRequestDialog *dialog = openDialog(fixture);
+        auto *secret = ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s);
         secret->clear();
         send(dialog);
-        const auto *ofSecret = ConsoleBench::child<QLabel>(dialog, u"fault-target_secret_ref"_s);
-        const auto *ofKeys = ConsoleBench::child<QLabel>(dialog, u"fault-key_values"_s);
+        const auto *ofSecret = ConsoleFixture::child<QLabel>(dialog, u"fault-target_secret_ref"_s);
+        const auto *ofKeys = ConsoleFixture::child<QLabel>(dialog, u"fault-key_values"_s);
         QVERIFY(ofSecret->isVisible() && ofKeys->isVisible());
         QCOMPARE(dialog->focusWidget(), secret);
         // A corrected field loses its mark, and the others keep theirs.
@@ -134,30 +135,30 @@ private Q_SLOTS:
 
     void theAgentMakesARandomValue()
     {
-        ConsoleBench bench;
-        SubmitRequestDialog *dialog = openDialog(bench);
+        ConsoleFixture fixture;
+        SubmitRequestDialog *dialog = openDialog(fixture);
         console::KeyValueEditor &keys = dialog->keys();
-        ConsoleBench::child<QLineEdit>(&keys, u"key"_s)->setText(u"PASSWORD"_s);
-        ConsoleBench::click(ConsoleBench::child<QToolButton>(&keys, u"random"_s));
-        QVERIFY(!ConsoleBench::child<QLineEdit>(&keys, u"value"_s)->isEnabled());
-        ConsoleBench::child<QSpinBox>(&keys, u"randomLength"_s)->setValue(40);
-        auto *characters = ConsoleBench::child<QLineEdit>(&keys, u"randomAlphabet"_s);
+        ConsoleFixture::child<QLineEdit>(&keys, u"key"_s)->setText(u"PASSWORD"_s);
+        ConsoleFixture::click(ConsoleFixture::child<QToolButton>(&keys, u"random"_s));
+        QVERIFY(!ConsoleFixture::child<QLineEdit>(&keys, u"value"_s)->isEnabled());
+        ConsoleFixture::child<QSpinBox>(&keys, u"randomLength"_s)->setValue(40);
+        auto *characters = ConsoleFixture::child<QLineEdit>(&keys, u"randomAlphabet"_s);
         characters->setText(u"abc"_s);
         send(dialog);
-        auto *fault = ConsoleBench::child<QLabel>(dialog, u"fault-key_values"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return fault->isVisible(); }));
+        auto *fault = ConsoleFixture::child<QLabel>(dialog, u"fault-key_values"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return fault->isVisible(); }));
         QCOMPARE(fault->text(), u"PASSWORD (characters): must have at least 10 characters"_s);
         characters->clear();
         QVERIFY(!fault->isVisible());
         const QJsonObject wanted = keys.generated();
         send(dialog);
-        QVERIFY(ConsoleBench::waitFor([&] { return requestsIn(bench) == 1; }));
-        QCOMPARE(bench.broker.value(
+        QVERIFY(ConsoleFixture::waitFor([&] { return requestsIn(fixture) == 1; }));
+        QCOMPARE(fixture.broker.value(
                      "SELECT generated_values->'PASSWORD'->>'length' FROM access_requests"),
                  u"40"_s);
         // A request like this one, and its draft, ask for the same.
         for (const bool isDraft : {false, true}) {
-            SubmitRequestDialog again(bench.session(), bench.store());
+            SubmitRequestDialog again(fixture.session(), fixture.store());
             if (!isDraft)
                 again.startWith(api::AccessRequest{.targetSecretRef = u"shop/db"_s,
                                                    .targetKeys = {u"PASSWORD"_s},
@@ -169,23 +170,23 @@ private Q_SLOTS:
 
     void aReadOfSomeKeys()
     {
-        ConsoleBench bench;
-        SubmitRequestDialog *dialog = openDialog(bench);
+        ConsoleFixture fixture;
+        SubmitRequestDialog *dialog = openDialog(fixture);
         dialog->findChildren<QRadioButton *>().at(1)->setChecked(true);
-        ConsoleBench::child<QPlainTextEdit>(dialog, u"names"_s)->setPlainText(u"A\n\n B \n"_s);
+        ConsoleFixture::child<QPlainTextEdit>(dialog, u"names"_s)->setPlainText(u"A\n\n B \n"_s);
         send(dialog);
-        QVERIFY(ConsoleBench::waitFor([&] { return requestsIn(bench) == 1; }));
-        QCOMPARE(bench.broker.value("SELECT type || target_keys::text FROM access_requests"),
+        QVERIFY(ConsoleFixture::waitFor([&] { return requestsIn(fixture) == 1; }));
+        QCOMPARE(fixture.broker.value("SELECT type || target_keys::text FROM access_requests"),
                  u"read[\"A\", \"B\"]"_s);
     }
 
     void byKeyboardAlone()
     {
-        ConsoleBench bench;
-        bench.signIn(u"developer"_s);
-        bench.page<console::RequestsPage>(u"requests"_s);
-        QTest::keyClick(&bench.window(), Qt::Key_N, Qt::ControlModifier);
-        auto *dialog = bench.dialog<SubmitRequestDialog>();
+        ConsoleFixture fixture;
+        fixture.signIn(u"developer"_s);
+        fixture.page<console::RequestsPage>(u"requests"_s);
+        QTest::keyClick(&fixture.window(), Qt::Key_N, Qt::ControlModifier);
+        auto *dialog = fixture.dialog<SubmitRequestDialog>();
         const auto typeInto = [&](const QString &name, const QString &text) {
             for (int step = 0; step < 30 && dialog->focusWidget()->objectName() != name; ++step)
                 QTest::keyClick(dialog->focusWidget(), Qt::Key_Tab);
@@ -199,110 +200,112 @@ private Q_SLOTS:
         typeInto(u"value"_s, u"hidden"_s);
         typeInto(u"send"_s, {});
         QTest::keyClick(dialog->focusWidget(), Qt::Key_Space);
-        QVERIFY(ConsoleBench::waitFor([&] { return requestsIn(bench) == 1; }));
-        QCOMPARE(bench.broker.value("SELECT justification FROM access_requests"), u"by hand"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return requestsIn(fixture) == 1; }));
+        QCOMPARE(fixture.broker.value("SELECT justification FROM access_requests"), u"by hand"_s);
     }
 
     void aKnownSecretFillsInItsPlace()
     {
-        ConsoleBench bench;
-        seedSecrets(bench);
-        bench.signIn(u"developer"_s);
-        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(page, u"newRequest"_s));
-        auto *dialog = bench.dialog<SubmitRequestDialog>();
-        auto *secret = ConsoleBench::child<QLineEdit>(dialog, u"secret"_s);
+        ConsoleFixture fixture;
+        seedSecrets(fixture);
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(page, u"newRequest"_s));
+        auto *dialog = fixture.dialog<SubmitRequestDialog>();
+        auto *secret = ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s);
         QTest::keyClicks(secret, u"data SHOP"_s);
         QTest::keyClick(suggestions(1), Qt::Key_Down);
         QTest::keyClick(suggestions(1), Qt::Key_Return);
         QCOMPARE(secret->text(), u"shop/database"_s);
-        const auto *place = ConsoleBench::child<QLabel>(dialog, u"place"_s);
-        QVERIFY(ConsoleBench::waitFor(
+        const auto *place = ConsoleFixture::child<QLabel>(dialog, u"place"_s);
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return place->text() == u"vault · eu-1 · kv · Web shop · prod"_s; }));
-        ConsoleBench::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"x"_s);
+        ConsoleFixture::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"x"_s);
         dialog->keys().take(oneValue("v"));
         const QPointer<SubmitRequestDialog> sent = dialog;
         send(dialog);
-        QVERIFY(ConsoleBench::waitFor([&] { return sent.isNull(); }));
-        QCOMPARE(bench.broker.value("SELECT concat_ws(' ', target_provider_type, cluster_name, "
-                                    "kv_mount, effective_ref, environment) FROM access_requests"),
+        QVERIFY(ConsoleFixture::waitFor([&] { return sent.isNull(); }));
+        QCOMPARE(fixture.broker.value("SELECT concat_ws(' ', target_provider_type, cluster_name, "
+                                      "kv_mount, effective_ref, environment) FROM access_requests"),
                  u"vault eu-1 kv shop/database prod"_s);
 
         // The place belongs to the chosen secret, not to another path that the user types then.
         page->submit();
-        dialog = bench.dialog<SubmitRequestDialog>();
-        secret = ConsoleBench::child<QLineEdit>(dialog, u"secret"_s);
+        dialog = fixture.dialog<SubmitRequestDialog>();
+        secret = ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s);
         dialog->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(dialog));
         QTest::keyClick(secret, Qt::Key_Down);
         QTest::keyClick(suggestions(3), Qt::Key_Return);
         QCOMPARE(secret->text(), u"mail/relay"_s);
-        const auto *cluster = ConsoleBench::child<QLineEdit>(dialog, u"cluster"_s);
+        const auto *cluster = ConsoleFixture::child<QLineEdit>(dialog, u"cluster"_s);
         QCOMPARE(cluster->text(), u"eu-1"_s);
         QTest::keyClicks(secret, u"-2"_s);
         QCOMPARE(cluster->text(), QString());
-        QVERIFY(ConsoleBench::waitFor([&] {
-            return ConsoleBench::child<QLabel>(dialog, u"place"_s)->text().contains(u"No agent"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] {
+            return ConsoleFixture::child<QLabel>(dialog, u"place"_s)
+                ->text()
+                .contains(u"No agent"_s);
         }));
     }
 
     void whoMayNotListSecretsTypesThePath()
     {
-        ConsoleBench bench;
-        bench.addRole(u"requester"_s, R"(["secret.request"])");
-        bench.broker.addUser(u"zoe"_s, {u"requester"_s});
-        bench.signIn(u"zoe"_s);
-        bench.page<console::RequestsPage>(u"requests"_s)->submit();
-        auto *dialog = bench.dialog<SubmitRequestDialog>();
+        ConsoleFixture fixture;
+        fixture.addRole(u"requester"_s, R"(["secret.request"])");
+        fixture.broker.addUser(u"zoe"_s, {u"requester"_s});
+        fixture.signIn(u"zoe"_s);
+        fixture.page<console::RequestsPage>(u"requests"_s)->submit();
+        auto *dialog = fixture.dialog<SubmitRequestDialog>();
         const QString asked =
-            ConsoleBench::child<QLineEdit>(dialog, u"secret"_s)->placeholderText();
+            ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s)->placeholderText();
         QVERIFY2(asked.startsWith(u"Path"_s), qPrintable(asked));
-        const QString place = ConsoleBench::child<QLabel>(dialog, u"place"_s)->text();
+        const QString place = ConsoleFixture::child<QLabel>(dialog, u"place"_s)->text();
         QVERIFY2(place.startsWith(u"Type the whole path."_s), qPrintable(place));
     }
 
     void theFieldThatTheServerMissesIsShown()
     {
-        ConsoleBench bench;
-        seedSecrets(bench);
-        SubmitRequestDialog *dialog = openDialog(bench);
-        ConsoleBench::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"vault"_s);
-        ConsoleBench::child<QLineEdit>(dialog, u"secret"_s)->setText(u"shop/new"_s);
+        ConsoleFixture fixture;
+        seedSecrets(fixture);
+        SubmitRequestDialog *dialog = openDialog(fixture);
+        ConsoleFixture::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"vault"_s);
+        ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s)->setText(u"shop/new"_s);
         dialog->keys().take(oneValue("v"));
-        auto *mount = ConsoleBench::child<QLineEdit>(dialog, u"kvMount"_s);
+        auto *mount = ConsoleFixture::child<QLineEdit>(dialog, u"kvMount"_s);
         QVERIFY(!mount->isVisible());
         send(dialog);
-        QVERIFY(ConsoleBench::waitFor([&] { return mount->isVisible(); }));
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog->focusWidget() == mount; }));
-        QVERIFY(!ConsoleBench::child<QLabel>(dialog, u"fault-target_provider_config-kvMount"_s)
+        QVERIFY(ConsoleFixture::waitFor([&] { return mount->isVisible(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog->focusWidget() == mount; }));
+        QVERIFY(!ConsoleFixture::child<QLabel>(dialog, u"fault-target_provider_config-kvMount"_s)
                      ->text()
                      .isEmpty());
         mount->setText(u"kv"_s);
         send(dialog);
-        QVERIFY(ConsoleBench::waitFor([&] { return requestsIn(bench) == 1; }));
-        QCOMPARE(bench.broker.value("SELECT environment FROM access_requests"), u"prod"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return requestsIn(fixture) == 1; }));
+        QCOMPARE(fixture.broker.value("SELECT environment FROM access_requests"), u"prod"_s);
     }
 
     void aFinishedRequestCanBeMadeAgain()
     {
-        ConsoleBench bench;
-        const QString id = bench.broker.submitPatch(R"({"A":"1","B":"2"})");
+        ConsoleFixture fixture;
+        const QString id = fixture.broker.submitPatch(R"({"A":"1","B":"2"})");
         QCOMPARE(
-            bench.broker.post(u"/api/v1/requests/"_s + id + u"/cancel"_s, u"developer"_s).status,
+            fixture.broker.post(u"/api/v1/requests/"_s + id + u"/cancel"_s, u"developer"_s).status,
             200);
-        bench.signIn(u"developer"_s);
-        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
         page->open(id);
-        auto *again = ConsoleBench::child<QPushButton>(page, u"again"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return again->isVisible(); }));
-        ConsoleBench::click(again);
-        auto *dialog = bench.dialog<SubmitRequestDialog>();
-        QCOMPARE(ConsoleBench::child<QLineEdit>(dialog, u"secret"_s)->text(), u"app/db"_s);
+        auto *again = ConsoleFixture::child<QPushButton>(page, u"again"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return again->isVisible(); }));
+        ConsoleFixture::click(again);
+        auto *dialog = fixture.dialog<SubmitRequestDialog>();
+        QCOMPARE(ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s)->text(), u"app/db"_s);
         QCOMPARE(dialog->keys().keys(), (QStringList{u"A"_s, u"B"_s}));
         // The server has deleted the values.
         QCOMPARE(dialog->focusWidget()->objectName(), u"value"_s);
         send(dialog);
-        auto *question = bench.dialog<QMessageBox>();
+        auto *question = fixture.dialog<QMessageBox>();
         QVERIFY2(question->text().startsWith(u"A, B have no values."_s),
                  qPrintable(question->text()));
         question->reject();
@@ -310,20 +313,21 @@ private Q_SLOTS:
 
     void pastedValuesCanBeCheckedAndTheClipboardCleared()
     {
-        ConsoleBench bench;
-        SubmitRequestDialog *dialog = openDialog(bench);
+        ConsoleFixture fixture;
+        SubmitRequestDialog *dialog = openDialog(fixture);
         QGuiApplication::clipboard()->setText(u"PASSWORD=canary-5d1e\n"_s);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(dialog, u"pasteEnv"_s));
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"pasteEnv"_s));
         // The empty row of the new form goes.
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return dialog->findChildren<console::SecretLines *>().size() == 1; }));
-        auto *shown = ConsoleBench::child<console::SecretLines>(dialog, u"shownValue"_s);
+        auto *shown = ConsoleFixture::child<console::SecretLines>(dialog, u"shownValue"_s);
         QVERIFY(!shown->isVisible());
-        auto *eye = ConsoleBench::child<QLineEdit>(dialog, u"value"_s)->findChild<QToolButton *>();
-        const auto *add = ConsoleBench::child<QPushButton>(dialog, u"addKey"_s);
+        auto *eye =
+            ConsoleFixture::child<QLineEdit>(dialog, u"value"_s)->findChild<QToolButton *>();
+        const auto *add = ConsoleFixture::child<QPushButton>(dialog, u"addKey"_s);
         QCoreApplication::processEvents();
         const QPoint below = add->pos();
-        ConsoleBench::click(eye);
+        ConsoleFixture::click(eye);
         QVERIFY(shown->isVisible() && shown->isShown());
         QCoreApplication::processEvents();
         QCOMPARE(add->pos(), below);
@@ -331,46 +335,46 @@ private Q_SLOTS:
         QTest::keyClick(shown, Qt::Key_Escape);
         QTRY_VERIFY(!shown->isVisible() && shown->value().isEmpty());
         QVERIFY(dialog->isVisible());
-        auto *offer = ConsoleBench::child<console::Banner>(dialog, u"clipboard"_s);
+        auto *offer = ConsoleFixture::child<console::Banner>(dialog, u"clipboard"_s);
         QVERIFY(offer->isVisible());
-        ConsoleBench::click(offer->findChild<QPushButton *>());
+        ConsoleFixture::click(offer->findChild<QPushButton *>());
         QVERIFY(QGuiApplication::clipboard()->text().isEmpty());
-        QVERIFY(ConsoleBench::waitFor([&] { return !offer->isVisible(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !offer->isVisible(); }));
     }
 
     void anEnvFileIsLoadedWithoutTheClipboard()
     {
-        ConsoleBench bench;
-        SubmitRequestDialog *dialog = openDialog(bench);
+        ConsoleFixture fixture;
+        SubmitRequestDialog *dialog = openDialog(fixture);
         QTemporaryFile file;
         QVERIFY(file.open() && file.write("USER=shop\r\nPASSWORD='a b'\r\n") > 0 && file.flush());
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(dialog, u"loadEnv"_s));
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"loadEnv"_s));
         auto *asking = dialog->findChild<QFileDialog *>();
         QVERIFY(asking);
         Q_EMIT asking->fileSelected(file.fileName());
         asking->reject();
         QCOMPARE(dialog->keys().keys(), QStringList({u"USER"_s, u"PASSWORD"_s}));
-        QVERIFY(!ConsoleBench::child<console::Banner>(dialog, u"clipboard"_s)->isVisible());
+        QVERIFY(!ConsoleFixture::child<console::Banner>(dialog, u"clipboard"_s)->isVisible());
     }
 
     void aLineWithoutAClearValueGetsAnEmptyRow()
     {
-        ConsoleBench bench;
-        SubmitRequestDialog *dialog = openDialog(bench);
+        ConsoleFixture fixture;
+        SubmitRequestDialog *dialog = openDialog(fixture);
         QGuiApplication::clipboard()->setText(u"USER=shop\nURL=db://${USER}\n"_s);
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(dialog, u"pasteEnv"_s));
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"pasteEnv"_s));
         QCOMPARE(dialog->keys().keys(), QStringList({u"USER"_s, u"URL"_s}));
         QWidget *value = dialog->focusWidget();
-        const auto *hint = ConsoleBench::child<QLabel>(value->parentWidget(), u"hints"_s);
+        const auto *hint = ConsoleFixture::child<QLabel>(value->parentWidget(), u"hints"_s);
         QVERIFY(hint->isVisible() && hint->text().startsWith(u"Line 2: The value refers"_s));
         send(dialog);
-        auto *question = bench.dialog<QMessageBox>();
+        auto *question = fixture.dialog<QMessageBox>();
         QVERIFY(question->text().startsWith(u"URL has no value."_s));
         question->reject();
         QTest::keyClicks(value, u"db://shop"_s);
         QVERIFY(!hint->text().startsWith(u"Line"_s));
         send(dialog);
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.broker.count("secret_wraps") == 2; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return fixture.broker.count("secret_wraps") == 2; }));
     }
 
     void noClickLosesAValue()
@@ -381,13 +385,13 @@ private Q_SLOTS:
         keys.addRow(u"L"_s);
         QTRY_COMPARE(keys.findChildren<QLineEdit *>(u"value"_s).size(), 2);
         const auto first = [&keys] { return std::string(keys.values()->front().value.view()); };
-        auto *value = ConsoleBench::child<QLineEdit>(&keys, u"value"_s);
+        auto *value = ConsoleFixture::child<QLineEdit>(&keys, u"value"_s);
         QTest::keyClick(value, Qt::Key_X);
         QCOMPARE(first(), "x");
         QTest::keyClick(value, Qt::Key_Backspace);
         QCOMPARE(first(), "pasted");
         QTest::keyClicks(value, u"typed"_s);
-        auto *dice = ConsoleBench::child<QToolButton>(&keys, u"random"_s);
+        auto *dice = ConsoleFixture::child<QToolButton>(&keys, u"random"_s);
         dice->click();
         QCOMPARE(first(), "");
         dice->click();
@@ -396,9 +400,9 @@ private Q_SLOTS:
         for (QToolButton *bin : bins)
             bin->click();
         QCOMPARE(keys.keys(), QStringList());
-        auto *restore = ConsoleBench::child<QPushButton>(&keys, u"restoreKey"_s);
-        ConsoleBench::click(restore);
-        ConsoleBench::click(restore);
+        auto *restore = ConsoleFixture::child<QPushButton>(&keys, u"restoreKey"_s);
+        ConsoleFixture::click(restore);
+        ConsoleFixture::click(restore);
         QCOMPARE(keys.keys(), QStringList({u"K"_s, u"L"_s}));
         QCOMPARE(first(), "typed");
         // Locking also wipes what was removed.
@@ -411,22 +415,22 @@ private Q_SLOTS:
 
     void anotherPathDoesNotKeepTheOldPlace()
     {
-        ConsoleBench bench;
-        bench.signIn(u"developer"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"developer"_s);
         const api::AccessRequest earlier{.justification = u"rotate"_s,
                                          .targetProviderType = u"file"_s,
                                          .targetSecretRef = u"shop/staging/db"_s,
                                          .clusterName = u"eu-1"_s,
                                          .projectId = QUuid::createUuid(),
                                          .environment = u"staging"_s};
-        SubmitRequestDialog(bench.session(), bench.store()).startWith(earlier);
+        SubmitRequestDialog(fixture.session(), fixture.store()).startWith(earlier);
         for (const bool isDraft : {true, false}) {
-            SubmitRequestDialog dialog(bench.session(), bench.store());
+            SubmitRequestDialog dialog(fixture.session(), fixture.store());
             if (!isDraft)
                 dialog.startWith(earlier);
-            const auto *place = ConsoleBench::child<QLabel>(&dialog, u"place"_s);
+            const auto *place = ConsoleFixture::child<QLabel>(&dialog, u"place"_s);
             QVERIFY2(place->text().endsWith(u"staging"_s), qPrintable(place->text()));
-            QTest::keyClicks(ConsoleBench::child<QLineEdit>(&dialog, u"secret"_s), u"2"_s);
+            QTest::keyClicks(ConsoleFixture::child<QLineEdit>(&dialog, u"secret"_s), u"2"_s);
             QCOMPARE(place->text(), u"file"_s);
         }
     }
@@ -442,32 +446,32 @@ private Q_SLOTS:
     void valuesOfAnyKind()
     {
         QFETCH(QByteArray, value);
-        ConsoleBench bench;
-        SubmitRequestDialog *dialog = openDialog(bench);
+        ConsoleFixture fixture;
+        SubmitRequestDialog *dialog = openDialog(fixture);
         // Other stores take only text.
-        ConsoleBench::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"kubernetes"_s);
+        ConsoleFixture::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"kubernetes"_s);
         dialog->keys().take(oneValue(value));
         send(dialog);
         if (value.isEmpty()) {
             // The pasted value was never visible, so the user must confirm that it is empty.
-            auto *question = bench.dialog<QMessageBox>();
-            QCOMPARE(requestsIn(bench), 0);
+            auto *question = fixture.dialog<QMessageBox>();
+            QCOMPARE(requestsIn(fixture), 0);
             for (QAbstractButton *button : question->buttons()) {
                 if (question->buttonRole(button) == QMessageBox::DestructiveRole)
-                    ConsoleBench::click(button);
+                    ConsoleFixture::click(button);
             }
         }
-        QVERIFY(ConsoleBench::waitFor(
-            [&] { return requestsIn(bench) == 1 || !dialog->problem().isEmpty(); }));
-        QCOMPARE(requestsIn(bench), 1);
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return requestsIn(fixture) == 1 || !dialog->problem().isEmpty(); }));
+        QCOMPARE(requestsIn(fixture), 1);
     }
 
     void aLongValueIsTakenWholeOrNotAtAll()
     {
-        ConsoleBench bench;
-        SubmitRequestDialog *dialog = openDialog(bench);
-        ConsoleBench::child<QLineEdit>(dialog, u"key"_s)->setText(u"K"_s);
-        auto *field = ConsoleBench::child<QLineEdit>(dialog, u"value"_s);
+        ConsoleFixture fixture;
+        SubmitRequestDialog *dialog = openDialog(fixture);
+        ConsoleFixture::child<QLineEdit>(dialog, u"key"_s)->setText(u"K"_s);
+        auto *field = ConsoleFixture::child<QLineEdit>(dialog, u"value"_s);
         const auto paste = [&](const QString &text) {
             QGuiApplication::clipboard()->setText(text);
             QTest::keyClick(field, Qt::Key_V, Qt::ControlModifier);
@@ -475,13 +479,13 @@ private Q_SLOTS:
         // A QLineEdit is limited to 32,767 characters by default.
         const QString text = QString(40'000, u'v') + u"\nthe end"_s;
         paste(text);
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             const auto values = dialog->keys().values();
             return values && values->front().value.view() == text.toStdString();
         }));
         dialog->keys().wipe();
         paste(QString(1024 * 1024 + 1, u'v'));
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog->problem().contains(u"1 MiB"_s); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog->problem().contains(u"1 MiB"_s); }));
         QVERIFY(dialog->keys().values().value().front().value.isEmpty());
         QGuiApplication::clipboard()->clear();
     }
@@ -499,56 +503,56 @@ private Q_SLOTS:
 
     void aRefusalNamesTheFieldAndLosesNothing()
     {
-        ConsoleBench bench;
-        SubmitRequestDialog *dialog = openDialog(bench);
-        ConsoleBench::child<QLineEdit>(dialog, u"secret"_s)->setText(u"../etc"_s);
+        ConsoleFixture fixture;
+        SubmitRequestDialog *dialog = openDialog(fixture);
+        ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s)->setText(u"../etc"_s);
         dialog->keys().take(oneValue("v"));
         send(dialog);
-        auto *fault = ConsoleBench::child<QLabel>(dialog, u"fault-target_secret_ref"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return fault->isVisible(); }));
-        ConsoleBench::child<QLineEdit>(dialog, u"secret"_s)->setText(u"etc"_s);
+        auto *fault = ConsoleFixture::child<QLabel>(dialog, u"fault-target_secret_ref"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return fault->isVisible(); }));
+        ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s)->setText(u"etc"_s);
         send(dialog);
-        QVERIFY(ConsoleBench::waitFor([&] { return requestsIn(bench) == 1; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return requestsIn(fixture) == 1; }));
     }
 
     void onlyInAwsAValueCanReplaceTheWholeSecret()
     {
-        ConsoleBench bench;
-        SubmitRequestDialog *dialog = openDialog(bench);
-        auto *whole = ConsoleBench::child<QCheckBox>(dialog, u"wholeValue"_s);
+        ConsoleFixture fixture;
+        SubmitRequestDialog *dialog = openDialog(fixture);
+        auto *whole = ConsoleFixture::child<QCheckBox>(dialog, u"wholeValue"_s);
         QVERIFY(!whole->isVisible());
-        ConsoleBench::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"aws-sm"_s);
+        ConsoleFixture::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"aws-sm"_s);
         QVERIFY(whole->isVisible());
         whole->click();
         auto values = oneValue("{}");
         values.front().keyName = u"value"_s;
         dialog->keys().take(std::move(values));
         send(dialog);
-        QVERIFY(ConsoleBench::waitFor([&] { return requestsIn(bench) == 1; }));
-        QCOMPARE(bench.broker.count(
+        QVERIFY(ConsoleFixture::waitFor([&] { return requestsIn(fixture) == 1; }));
+        QCOMPARE(fixture.broker.count(
                      "access_requests WHERE target_provider_config ->> 'wholeValue' = 'true'"),
                  1);
     }
 
     void aDraftIsKeptWithoutItsValues()
     {
-        ConsoleBench bench;
-        SubmitRequestDialog *dialog = openDialog(bench);
+        ConsoleFixture fixture;
+        SubmitRequestDialog *dialog = openDialog(fixture);
         dialog->keys().take(oneValue("canary-91c2"));
         dialog->close();
-        bench.window().showPage(u"requests"_s);
+        fixture.window().showPage(u"requests"_s);
         QTest::qWait(100);
-        const QByteArray kept = bench.store().layout(
-            u"submit/draft/"_s + core::toText(bench.broker.idOf(u"developer"_s)));
+        const QByteArray kept = fixture.store().layout(
+            u"submit/draft/"_s + core::toText(fixture.broker.idOf(u"developer"_s)));
         QVERIFY(!kept.isEmpty());
         QVERIFY(!kept.contains("canary"));
         const QByteArray asUtf16 =
             QByteArray::fromRawData(reinterpret_cast<const char *>(u"canary"), 12);
         QVERIFY(!kept.contains(asUtf16));
-        ConsoleBench::click(ConsoleBench::child<QPushButton>(
-            bench.page<console::RequestsPage>(u"requests"_s), u"newRequest"_s));
-        auto *again = bench.dialog<SubmitRequestDialog>();
-        QCOMPARE(ConsoleBench::child<QLineEdit>(again, u"secret"_s)->text(), u"shop/db"_s);
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(
+            fixture.page<console::RequestsPage>(u"requests"_s), u"newRequest"_s));
+        auto *again = fixture.dialog<SubmitRequestDialog>();
+        QCOMPARE(ConsoleFixture::child<QLineEdit>(again, u"secret"_s)->text(), u"shop/db"_s);
         QVERIFY(again->keys().keys().contains(u"K"_s));
         QVERIFY(again->keys().values().value().front().value.isEmpty());
     }

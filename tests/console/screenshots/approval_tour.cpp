@@ -34,12 +34,12 @@ const QByteArray payments = R"(
 class ApprovalTour
 {
 public:
-    ApprovalTour(ConsoleBench &bench, Photographer &photographer)
-        : m_bench(bench), m_photographer(photographer)
+    ApprovalTour(ConsoleFixture &fixture, Photographer &photographer)
+        : m_fixture(fixture), m_photographer(photographer)
     {
-        bench.broker.sql(payments);
-        m_agent = bench.broker.mintAgent(R"({"providers":["vault"],"clusters":["pay-1"]})");
-        (void)bench.broker.asAgent(m_agent, "POST", u"/heartbeat"_s);
+        fixture.broker.sql(payments);
+        m_agent = fixture.broker.mintAgent(R"({"providers":["vault"],"clusters":["pay-1"]})");
+        (void)fixture.broker.asAgent(m_agent, "POST", u"/heartbeat"_s);
         m_change = submit(u"pay/prod/gateway"_s, R"({"key_values":{"OLD_KEY":{"remove":true},
             "API_KEY":{"ask":{"link":true}},"SALT":{"generate":{"length":32}}}})");
         m_access = submit(u"pay/prod/database"_s,
@@ -52,8 +52,8 @@ public:
 
     void requester()
     {
-        m_bench.signIn(u"li"_s);
-        auto *page = m_bench.page<console::RequestsPage>(u"requests"_s);
+        m_fixture.signIn(u"li"_s);
+        auto *page = m_fixture.page<console::RequestsPage>(u"requests"_s);
         forms(*page);
         show(*page, m_change, u"requests-waits-for-value"_s);
         press(page, u"valueLink"_s);
@@ -70,13 +70,13 @@ public:
         Photographer::settle();
         clickOn(page, u"emergency"_s);
         shootAndClose(u"emergencyDialog"_s, u"emergency-access"_s);
-        m_bench.session().signOut();
+        m_fixture.session().signOut();
     }
 
     void approver()
     {
-        m_bench.signIn(u"zoe"_s);
-        auto *inbox = m_bench.page<console::InboxPage>(u"inbox"_s);
+        m_fixture.signIn(u"zoe"_s);
+        auto *inbox = m_fixture.page<console::InboxPage>(u"inbox"_s);
         Photographer::settle();
         for (const auto &[id, name] :
              {std::pair(m_change, u"removal"_s), std::pair(m_access, u"access"_s)}) {
@@ -84,30 +84,30 @@ public:
             clickOn(inbox, u"approve"_s);
             shootAndClose(u"decideRequestDialog"_s, u"approve-"_s + name);
         }
-        press(&m_bench.window(), u"wantedValues"_s);
+        press(&m_fixture.window(), u"wantedValues"_s);
         shootAndClose(u"enterValueDialog"_s, u"enter-value"_s);
         chooseRow(inbox, u"pay/staging/gateway"_s);
         Photographer::settle();
         clickOn(inbox, u"approveAlike"_s);
         shootAndClose(u"decideSeveralDialog"_s, u"approve-alike-access"_s);
-        m_bench.broker.sql("UPDATE sessions SET proven_at = now()");
+        m_fixture.broker.sql("UPDATE sessions SET proven_at = now()");
         post(u"requests/%1/emergency"_s.arg(m_access), u"li"_s,
              R"({"reason":"No payment has gone through since 03:10."})");
-        answerRead(m_bench.broker, m_agent, m_access, {{u"PASSWORD"_s, "changeme"}});
+        answerRead(m_fixture.broker, m_agent, m_access, {{u"PASSWORD"_s, "changeme"}});
         show(*inbox, m_access, u"inbox-review"_s);
         clickOn(inbox, u"emergency"_s);
         shootAndClose(u"emergencyDialog"_s, u"review"_s);
-        m_bench.session().signOut();
+        m_fixture.session().signOut();
     }
 
     void afterwards()
     {
-        m_bench.signIn(u"li"_s);
-        auto *page = m_bench.page<console::RequestsPage>(u"requests"_s);
+        m_fixture.signIn(u"li"_s);
+        auto *page = m_fixture.page<console::RequestsPage>(u"requests"_s);
         page->open(m_access);
         Photographer::settle();
         clickOn(page, u"reveal"_s);
-        auto *reveal = m_bench.dialog<console::RevealDialog>();
+        auto *reveal = m_fixture.dialog<console::RevealDialog>();
         m_photographer.shoot(*reveal, u"reveal-access"_s);
         clickOn(reveal, u"reveal-PASSWORD"_s);
         Photographer::settle();
@@ -116,51 +116,51 @@ public:
         m_photographer.shoot(u"requests-access"_s);
         clickOn(page, u"endAccess"_s);
         shootAndClose(u"confirmDialog"_s, u"end-access"_s);
-        executeInVault(m_bench.broker, m_change);
-        changeBehindTheServer(m_bench.broker, m_change);
+        executeInVault(m_fixture.broker, m_change);
+        changeBehindTheServer(m_fixture.broker, m_change);
         page->open(m_change);
         Photographer::settle();
         clickOn(page, u"undo"_s);
-        auto *undo = m_bench.dialog<console::UndoDialog>();
-        ConsoleBench::child<QPlainTextEdit>(undo, u"justification"_s)
+        auto *undo = m_fixture.dialog<console::UndoDialog>();
+        ConsoleFixture::child<QPlainTextEdit>(undo, u"justification"_s)
             ->setPlainText(u"The gateway refuses the new key."_s);
         m_photographer.shoot(*undo, u"undo"_s);
         clickOn(undo, u"send"_s);
         waitUntilClosed(undo);
         m_photographer.shoot(u"requests-undo"_s);
-        m_bench.session().signOut();
+        m_fixture.session().signOut();
     }
 
     void administrator()
     {
-        m_bench.signIn(u"ann"_s);
-        auto *workflows = m_bench.page<console::ObjectPage>(u"workflows"_s);
+        m_fixture.signIn(u"ann"_s);
+        auto *workflows = m_fixture.page<console::ObjectPage>(u"workflows"_s);
         chooseRow(workflows, u"team and security"_s);
         m_photographer.shoot(u"workflows-groups"_s);
         clickOn(workflows, u"editWorkflow"_s);
-        auto *form = m_bench.dialog<console::FormDialog>();
+        auto *form = m_fixture.dialog<console::FormDialog>();
         m_photographer.shoot(*form, u"edit-workflow-groups"_s);
-        auto *advanced = ConsoleBench::child<QToolButton>(form, u"advanced"_s);
+        auto *advanced = ConsoleFixture::child<QToolButton>(form, u"advanced"_s);
         advanced->setFocus();
-        ConsoleBench::click(advanced);
+        ConsoleFixture::click(advanced);
         shootAndClose(form->objectName(), u"edit-workflow-absence"_s);
-        auto *grants = m_bench.page<console::ObjectPage>(u"assignments"_s);
+        auto *grants = m_fixture.page<console::ObjectPage>(u"assignments"_s);
         chooseRow(grants, u"on-call"_s);
         clickOn(grants, u"setGrantEnd"_s);
-        form = m_bench.dialog<console::FormDialog>();
+        form = m_fixture.dialog<console::FormDialog>();
         typeInto(form, u"ends_at"_s, u"14d"_s);
         m_photographer.shoot(*form, u"grant-end"_s);
         clickOn(form, u"send"_s);
         waitUntilClosed(form);
         m_photographer.shoot(u"assignments-end"_s);
-        m_bench.session().signOut();
+        m_fixture.session().signOut();
     }
 
 private:
     void forms(console::RequestsPage &page)
     {
         page.submit();
-        auto *form = m_bench.dialog<console::SubmitRequestDialog>();
+        auto *form = m_fixture.dialog<console::SubmitRequestDialog>();
         form->startWith(api::AccessRequest{.justification = u"We move to the new gateway."_s,
                                            .targetProviderType = u"vault"_s,
                                            .targetSecretRef = u"pay/prod/gateway"_s,
@@ -179,7 +179,7 @@ private:
 
     QJsonObject post(const QString &path, const QString &who, const QByteArray &body)
     {
-        const Reply reply = m_bench.broker.post(u"/api/v1/"_s + path, who, body);
+        const Reply reply = m_fixture.broker.post(u"/api/v1/"_s + path, who, body);
         if (reply.status >= 300)
             qFatal("%s: %s", qPrintable(path), reply.body.constData());
         return reply.body.isEmpty() ? QJsonObject() : reply.object();
@@ -193,7 +193,7 @@ private:
         body.insert(u"target_secret_ref"_s, ref);
         body.insert(u"cluster_name"_s, u"pay-1"_s);
         body.insert(u"project_id"_s,
-                    m_bench.broker.value("SELECT id FROM projects WHERE name = 'shop'"));
+                    m_fixture.broker.value("SELECT id FROM projects WHERE name = 'shop'"));
         body.insert(u"environment"_s, ref.section(u'/', 1, 1));
         body.insert(u"justification"_s, u"We move to the new gateway, see change 318."_s);
         const QString path = body.contains(u"target_keys") ? u"requests/read"_s : u"requests"_s;
@@ -208,29 +208,29 @@ private:
 
     static void press(QWidget *parent, const QString &banner)
     {
-        ConsoleBench::child<console::Banner>(parent, banner)->findChild<QPushButton *>()->click();
+        ConsoleFixture::child<console::Banner>(parent, banner)->findChild<QPushButton *>()->click();
     }
 
     void shootAndClose(const QString &dialogName, const QString &name)
     {
-        auto *dialog = m_bench.dialog<QDialog>(dialogName);
+        auto *dialog = m_fixture.dialog<QDialog>(dialogName);
         m_photographer.shoot(*dialog, name);
         dialog->close();
         Photographer::settle();
     }
 
-    ConsoleBench &m_bench;
+    ConsoleFixture &m_fixture;
     Photographer &m_photographer;
-    BrokerBench::BenchAgent m_agent;
+    BrokerFixture::BenchAgent m_agent;
     QString m_change;
     QString m_access;
 };
 
 } // namespace
 
-void photographApprovals(ConsoleBench &bench, Photographer &photographer)
+void photographApprovals(ConsoleFixture &fixture, Photographer &photographer)
 {
-    ApprovalTour tour(bench, photographer);
+    ApprovalTour tour(fixture, photographer);
     tour.requester();
     tour.approver();
     tour.afterwards();

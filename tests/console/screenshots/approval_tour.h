@@ -7,6 +7,6 @@
 namespace sb::test {
 
 /// Needs the users and the project of `seed` and `seedAdministration`.
-void photographApprovals(ConsoleBench &bench, Photographer &photographer);
+void photographApprovals(ConsoleFixture &fixture, Photographer &photographer);
 
 } // namespace sb::test

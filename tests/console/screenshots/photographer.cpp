@@ -12,8 +12,8 @@ namespace sb::test {
 
 using namespace Qt::StringLiterals;
 
-Photographer::Photographer(ConsoleBench &bench, const QDir &directory)
-    : m_bench(bench), m_directory(directory)
+Photographer::Photographer(ConsoleFixture &fixture, const QDir &directory)
+    : m_fixture(fixture), m_directory(directory)
 {}
 
 void Photographer::settle()
@@ -30,14 +30,14 @@ void Photographer::settle()
         }
         return false;
     };
-    if (ConsoleBench::waitFor([&] { return !isLoading(); }))
+    if (ConsoleFixture::waitFor([&] { return !isLoading(); }))
         QTest::qWait(pause);
 }
 
 void Photographer::choose(const QString &theme)
 {
     // The menu of the window does more than the class Theme.
-    for (QAction *action : m_bench.window().menuBar()->findChildren<QAction *>()) {
+    for (QAction *action : m_fixture.window().menuBar()->findChildren<QAction *>()) {
         if (action->text() == theme)
             return action->trigger();
     }
@@ -87,8 +87,8 @@ void Photographer::shoot(QWidget &widget, const QString &name)
     inBothThemes(name, [&widget] { return widget.grab(); });
     examine(widget, name);
     m_seen.insert(widget.objectName());
-    if (&widget == &m_bench.window() && m_bench.session().isSignedIn())
-        m_seen.insert(m_bench.window().currentPage()->info().id);
+    if (&widget == &m_fixture.window() && m_fixture.session().isSignedIn())
+        m_seen.insert(m_fixture.window().currentPage()->info().id);
 }
 
 void Photographer::shootScreen(QWidget &widget, const QString &name)

@@ -11,14 +11,14 @@ namespace sb::test {
 class Photographer
 {
 public:
-    /// Writes the pictures to `directory`. `bench` must outlive this.
-    Photographer(ConsoleBench &bench, const QDir &directory);
+    /// Writes the pictures to `directory`. `fixture` must outlive this.
+    Photographer(ConsoleFixture &fixture, const QDir &directory);
 
     /// Saves `NAME-light.png` and `NAME-dark.png`.
     void shoot(QWidget &widget, const QString &name);
 
     /// Takes the main window.
-    void shoot(const QString &name) { shoot(m_bench.window(), name); }
+    void shoot(const QString &name) { shoot(m_fixture.window(), name); }
 
     /// Takes what the screen shows of the widget, with menus and lists that are open above it.
     void shootScreen(QWidget &widget, const QString &name);
@@ -38,7 +38,7 @@ private:
     void examine(const QWidget &widget, const QString &name);
     void choose(const QString &theme);
 
-    ConsoleBench &m_bench;
+    ConsoleFixture &m_fixture;
     QDir m_directory;
     QStringList m_faults;
     QSet<QString> m_seen;

@@ -45,25 +45,25 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
 class Tour
 {
 public:
-    Tour(ConsoleBench &bench, const test::ArgocdServer &argocd, test::SeededData data,
+    Tour(ConsoleFixture &fixture, const test::ArgocdServer &argocd, test::SeededData data,
          const QDir &directory)
-        : m_bench(bench), m_argocd(argocd), m_data(std::move(data)),
-          m_photographer(bench, directory)
+        : m_fixture(fixture), m_argocd(argocd), m_data(std::move(data)),
+          m_photographer(fixture, directory)
     {}
 
     void firstStart()
     {
         const QTemporaryDir settings;
         console::ConsoleApplication fresh({.settingsPath = settings.filePath(u"console.ini"_s)});
-        fresh.window().resize(m_bench.window().size());
-        if (m_bench.window().isMaximized())
+        fresh.window().resize(m_fixture.window().size());
+        if (m_fixture.window().isMaximized())
             fresh.window().showMaximized();
         else
             fresh.window().show();
@@ -82,8 +82,8 @@ public:
 
     void login()
     {
-        m_bench.window().askForLogin();
-        auto *login = m_bench.dialog<console::LoginDialog>();
+        m_fixture.window().askForLogin();
+        auto *login = m_fixture.dialog<console::LoginDialog>();
         shoot(u"login"_s);
         test::clickOn(login, u"advanced"_s);
         shoot(u"login-advanced"_s);
@@ -94,20 +94,20 @@ public:
         shoot(u"login-error"_s);
         login->reject();
         show<console::TrustCertificateDialog>(
-            u"trust-certificate"_s, m_bench.store().profiles().front(),
-            QSslCertificate::fromData(m_argocd.caPem()).value(0), &m_bench.window());
-        show<console::SettingsDialog>(u"settings"_s, m_bench.store(), true, &m_bench.window());
+            u"trust-certificate"_s, m_fixture.store().profiles().front(),
+            QSslCertificate::fromData(m_argocd.caPem()).value(0), &m_fixture.window());
+        show<console::SettingsDialog>(u"settings"_s, m_fixture.store(), true, &m_fixture.window());
     }
 
     void inbox()
     {
-        m_bench.signIn(u"zoe"_s);
-        auto *inbox = m_bench.page<console::InboxPage>(u"inbox"_s);
+        m_fixture.signIn(u"zoe"_s);
+        auto *inbox = m_fixture.page<console::InboxPage>(u"inbox"_s);
         test::chooseRow(inbox, u"prod-eu-central-1/search-index"_s);
         shoot(u"inbox-history"_s);
         test::chooseRow(inbox, u"kundenportal/test/"_s);
         test::Photographer::settle();
-        open<console::DecideSeveralDialog>(inbox, u"approveAlike"_s, u"approve-alike"_s);
+        open<console::DecideBatchDialog>(inbox, u"approveAlike"_s, u"approve-alike"_s);
         inbox->open(m_data.pendingRequest);
         shoot(u"inbox"_s);
         auto *tabs = inbox->detail().findChild<QTabWidget *>();
@@ -118,13 +118,13 @@ public:
         tabs->setCurrentWidget(inbox->detail().findChild<console::JsonView *>());
         shoot(u"inbox-json"_s);
         tabs->setCurrentIndex(0);
-        auto *options = ConsoleBench::child<QToolButton>(inbox, u"options"_s);
+        auto *options = ConsoleFixture::child<QToolButton>(inbox, u"options"_s);
         options->menu()->popup(options->mapToGlobal(QPoint(0, options->height())));
-        m_photographer.shootScreen(m_bench.window(), u"inbox-options"_s);
+        m_photographer.shootScreen(m_fixture.window(), u"inbox-options"_s);
         options->menu()->close();
         open<console::DecideRequestDialog>(inbox, u"reject"_s, u"reject"_s);
         test::clickOn(inbox, u"approve"_s);
-        auto *approve = m_bench.dialog<console::DecideRequestDialog>();
+        auto *approve = m_fixture.dialog<console::DecideRequestDialog>();
         shoot(*approve, u"approve"_s);
         test::clickOn(approve, u"send"_s);
         test::Photographer::settle();
@@ -132,16 +132,16 @@ public:
         inbox->panel().quickFilter().setText(u"no such thing"_s);
         shoot(u"inbox-filtered"_s);
         inbox->panel().quickFilter().clear();
-        m_bench.session().signOut();
-        m_bench.signIn(u"ida"_s);
+        m_fixture.session().signOut();
+        m_fixture.signIn(u"ida"_s);
         shoot(u"inbox-empty"_s);
-        m_bench.session().signOut();
+        m_fixture.session().signOut();
     }
 
     void requests()
     {
-        m_bench.signIn(u"dora"_s);
-        auto *page = m_bench.page<console::RequestsPage>(u"requests"_s);
+        m_fixture.signIn(u"dora"_s);
+        auto *page = m_fixture.page<console::RequestsPage>(u"requests"_s);
         page->open(m_data.readableRequest);
         shoot(u"requests"_s);
         reveal(*page);
@@ -151,86 +151,86 @@ public:
         submit(*page);
         page->open(u"status=failed&days=7"_s);
         shoot(u"requests-failed"_s);
-        m_bench.session().signOut();
+        m_fixture.session().signOut();
     }
 
     void corrections()
     {
         const QString id =
-            m_bench.broker.value("SELECT id FROM access_requests WHERE effective_ref = "
-                                 "'mail/relay' AND status = 'pending'");
-        const test::Reply asked = m_bench.broker.post(
+            m_fixture.broker.value("SELECT id FROM access_requests WHERE effective_ref = "
+                                   "'mail/relay' AND status = 'pending'");
+        const test::Reply asked = m_fixture.broker.post(
             u"/api/v1/requests/%1/comments"_s.arg(id), u"zoe"_s,
             R"({"text":"The shop sends its invoices today. Can this wait until the night?"})");
         if (asked.status != 201)
             qFatal("%s", asked.body.constData());
-        m_bench.signIn(u"dora"_s);
-        auto *page = m_bench.page<console::RequestsPage>(u"requests"_s);
+        m_fixture.signIn(u"dora"_s);
+        auto *page = m_fixture.page<console::RequestsPage>(u"requests"_s);
         page->open(id);
         test::Photographer::settle();
         test::clickOn(page, u"comment"_s);
-        auto *comment = m_bench.dialog<console::CommentDialog>();
-        ConsoleBench::child<QPlainTextEdit>(comment, u"text"_s)
+        auto *comment = m_fixture.dialog<console::CommentDialog>();
+        ConsoleFixture::child<QPlainTextEdit>(comment, u"text"_s)
             ->setPlainText(u"Yes, I will correct it."_s);
         shoot(*comment, u"comment"_s);
         test::clickOn(comment, u"send"_s);
         shoot(u"requests-comments"_s);
         test::clickOn(page, u"again"_s);
-        auto *correction = m_bench.dialog<console::SubmitRequestDialog>();
+        auto *correction = m_fixture.dialog<console::SubmitRequestDialog>();
         test::typeInto(correction, u"notBefore"_s, u"tomorrow 22:00"_s);
         shoot(*correction, u"correct"_s);
         test::clickOn(correction, u"send"_s);
         test::waitUntilClosed(correction);
         shoot(u"requests-corrected"_s);
         const QString corrected = core::toText(page->detail().shownId());
-        m_bench.session().signOut();
-        m_bench.signIn(u"zoe"_s);
-        auto *inbox = m_bench.page<console::InboxPage>(u"inbox"_s);
+        m_fixture.session().signOut();
+        m_fixture.signIn(u"zoe"_s);
+        auto *inbox = m_fixture.page<console::InboxPage>(u"inbox"_s);
         inbox->open(corrected);
         shoot(u"inbox-later"_s);
         open<console::DecideRequestDialog>(inbox, u"approve"_s, u"approve-later"_s);
-        m_bench.session().signOut();
+        m_fixture.session().signOut();
     }
 
     void agents()
     {
-        m_bench.signIn(u"ann"_s);
-        auto *agents = m_bench.page<console::ObjectPage>(u"agents"_s);
+        m_fixture.signIn(u"ann"_s);
+        auto *agents = m_fixture.page<console::ObjectPage>(u"agents"_s);
         test::chooseRow(agents, u"notfall"_s);
         shoot(u"agents"_s);
         open<console::RevokeAgentDialog>(agents, u"revoke"_s, u"revoke"_s);
         test::clickOn(agents, u"newAgent"_s);
-        auto *mint = m_bench.dialog<console::MintAgentDialog>();
+        auto *mint = m_fixture.dialog<console::CreateAgentDialog>();
         shoot(*mint, u"mint"_s);
         test::typeInto(mint, u"name"_s, u"warehouse"_s);
-        ConsoleBench::child<QCheckBox>(mint, u"vault"_s)->setChecked(true);
+        ConsoleFixture::child<QCheckBox>(mint, u"vault"_s)->setChecked(true);
         test::typeInto(mint, u"store-vault"_s, u"https://vault.example.org:8200"_s);
-        ConsoleBench::click(ConsoleBench::child<QToolButton>(mint, u"advanced"_s));
+        ConsoleFixture::click(ConsoleFixture::child<QToolButton>(mint, u"advanced"_s));
         shoot(*mint, u"mint-advanced"_s);
         test::clickOn(mint, u"send"_s);
         shoot(*mint, u"mint-secret"_s);
-        ConsoleBench::child<QCheckBox>(mint, u"stored"_s)->setChecked(true);
+        ConsoleFixture::child<QCheckBox>(mint, u"stored"_s)->setChecked(true);
         mint->close();
-        auto *jobs = m_bench.page<console::ObjectPage>(u"jobs"_s);
+        auto *jobs = m_fixture.page<console::ObjectPage>(u"jobs"_s);
         test::chooseRow(jobs, u"refused the token"_s);
         shoot(u"jobs"_s);
-        auto *secrets = m_bench.page<console::ObjectPage>(u"secrets"_s);
+        auto *secrets = m_fixture.page<console::ObjectPage>(u"secrets"_s);
         test::chooseRow(secrets, u"feature-flags"_s);
         shoot(u"secrets"_s);
         open<console::DiscoverDialog>(secrets, u"discover"_s, u"discover"_s);
-        m_bench.session().signOut();
+        m_fixture.session().signOut();
     }
 
     void oversight()
     {
-        m_bench.signIn(u"ann"_s);
-        auto *dashboard = m_bench.page<console::DashboardPage>(u"dashboard"_s);
+        m_fixture.signIn(u"ann"_s);
+        auto *dashboard = m_fixture.page<console::DashboardPage>(u"dashboard"_s);
         shoot(u"dashboard"_s);
-        auto *asTables = ConsoleBench::child<QCheckBox>(dashboard, u"asTables"_s);
+        auto *asTables = ConsoleFixture::child<QCheckBox>(dashboard, u"asTables"_s);
         asTables->setChecked(true);
         shoot(u"dashboard-tables"_s);
         asTables->setChecked(false);
-        auto *audit = m_bench.page<console::AuditPage>(u"audit"_s);
+        auto *audit = m_fixture.page<console::AuditPage>(u"audit"_s);
         test::Photographer::settle();
         audit->panel().view().selectSourceRow(3);
         shoot(u"audit"_s);
@@ -238,48 +238,48 @@ public:
         test::Photographer::settle();
         audit->panel().view().selectSourceRow(1);
         shoot(u"audit-filtered"_s);
-        m_bench.session().signOut();
+        m_fixture.session().signOut();
     }
 
     void window()
     {
-        m_bench.signIn(u"ann"_s);
-        test::triggerMenu(m_bench.window(), u"&Search…"_s);
-        auto *search = m_bench.dialog<console::CommandPalette>();
+        m_fixture.signIn(u"ann"_s);
+        test::triggerMenu(m_fixture.window(), u"&Search…"_s);
+        auto *search = m_fixture.dialog<console::CommandPalette>();
         shoot(*search, u"commands"_s);
         test::typeInto(search, u"words"_s, u"shop"_s);
         shoot(*search, u"search"_s);
         test::typeInto(search, u"words"_s, u"no such thing"_s);
         shootAndClose<console::CommandPalette>(u"search-empty"_s);
-        auto *account = ConsoleBench::child<QToolButton>(&m_bench.window(), u"account"_s);
-        ConsoleBench::child<QWidget>(&m_bench.window(), u"navigation"_s)->setFocus();
+        auto *account = ConsoleFixture::child<QToolButton>(&m_fixture.window(), u"account"_s);
+        ConsoleFixture::child<QWidget>(&m_fixture.window(), u"navigation"_s)->setFocus();
         account->menu()->popup(account->mapToGlobal(QPoint(0, account->height())));
-        m_photographer.shootScreen(m_bench.window(), u"account-menu"_s);
+        m_photographer.shootScreen(m_fixture.window(), u"account-menu"_s);
         account->menu()->close();
-        m_bench.window().setHasTray(true);
-        m_bench.window().close();
+        m_fixture.window().setHasTray(true);
+        m_fixture.window().close();
         shootAndClose<QMessageBox>(u"closing"_s);
-        m_bench.window().setHasTray(false);
+        m_fixture.window().setHasTray(false);
         openFromMenu<console::ChangePasswordDialog>(u"Change &password…"_s, u"change-password"_s);
         openFromMenu<QMessageBox>(u"&About Secret Broker"_s, u"about"_s);
-        m_bench.session().lock();
+        m_fixture.session().lock();
         shoot(u"locked"_s);
-        m_bench.session().signOut();
+        m_fixture.session().signOut();
     }
 
     void account()
     {
-        m_bench.signIn(u"dora"_s);
+        m_fixture.signIn(u"dora"_s);
         openFromMenu<console::PlainDialog>(u"&My sessions…"_s, u"sessions"_s);
-        m_bench.session().proofs().add({.error = {.maxAgeSeconds = 900}}, [](bool) {});
-        auto *fresh = m_bench.dialog<console::FreshLoginDialog>();
+        m_fixture.session().proofs().add({.error = {.maxAgeSeconds = 900}}, [](bool) {});
+        auto *fresh = m_fixture.dialog<console::ReauthenticationDialog>();
         shoot(*fresh, u"fresh-login"_s);
         fresh->close();
         test::Photographer::settle();
         secondFactor();
-        m_bench.session().signOut();
-        auto *login = m_bench.dialog<console::LoginDialog>();
-        test::typeInto(login, u"password"_s, QString::fromLatin1(test::BrokerBench::password));
+        m_fixture.session().signOut();
+        auto *login = m_fixture.dialog<console::LoginDialog>();
+        test::typeInto(login, u"password"_s, QString::fromLatin1(test::BrokerFixture::password));
         test::clickOn(login, u"send"_s);
         shoot(u"login-code"_s);
         login->reject();
@@ -287,22 +287,22 @@ public:
 
     void people()
     {
-        m_bench.signIn(u"ann"_s);
-        auto *users = m_bench.page<console::ObjectPage>(u"users"_s);
+        m_fixture.signIn(u"ann"_s);
+        auto *users = m_fixture.page<console::ObjectPage>(u"users"_s);
         test::chooseRow(users, u"maximiliane"_s);
         shoot(u"users"_s);
         test::clickOn(users, u"newUser"_s);
-        auto *user = m_bench.dialog<console::OnceDialog>(u"newUserDialog"_s);
+        auto *user = m_fixture.dialog<console::OnceDialog>(u"newUserDialog"_s);
         test::clickOn(user, u"send"_s);
         shoot(*user, u"new-user"_s);
         test::typeInto(user, u"email"_s, u"mia@example.org"_s);
-        auto *role = ConsoleBench::child<QComboBox>(user, u"role_id"_s);
+        auto *role = ConsoleFixture::child<QComboBox>(user, u"role_id"_s);
         role->setCurrentIndex(role->findText(u"developer"_s));
         test::boundIn(user, u"project_id"_s)->setCurrentIndex(0);
         shoot(*user, u"new-user-role"_s);
         test::clickOn(user, u"send"_s);
-        auto *stored = ConsoleBench::child<QCheckBox>(user, u"stored"_s);
-        ConsoleBench::waitFor([=] { return stored->isVisible(); });
+        auto *stored = ConsoleFixture::child<QCheckBox>(user, u"stored"_s);
+        ConsoleFixture::waitFor([=] { return stored->isVisible(); });
         shoot(*user, u"new-user-password"_s);
         stored->setChecked(true);
         user->close();
@@ -312,49 +312,49 @@ public:
         leaving(*users);
         test::chooseRow(users, u"robot"_s);
         test::clickOn(users, u"tokens"_s);
-        auto *tokens = m_bench.dialog<console::PlainDialog>(u"tokensDialog"_s);
+        auto *tokens = m_fixture.dialog<console::PlainDialog>(u"tokensDialog"_s);
         shoot(*tokens, u"tokens-empty"_s);
         test::clickOn(tokens, u"newToken"_s);
-        auto *token = m_bench.dialog<console::OnceDialog>(u"newTokenDialog"_s);
-        ConsoleBench::child<QCheckBox>(token, u"all"_s)->setChecked(false);
+        auto *token = m_fixture.dialog<console::OnceDialog>(u"newTokenDialog"_s);
+        ConsoleFixture::child<QCheckBox>(token, u"all"_s)->setChecked(false);
         shoot(*token, u"new-token"_s);
-        ConsoleBench::child<QCheckBox>(token, u"all"_s)->setChecked(true);
+        ConsoleFixture::child<QCheckBox>(token, u"all"_s)->setChecked(true);
         test::typeInto(token, u"name"_s, u"Deployment of the customer portal"_s);
         test::clickOn(token, u"send"_s);
         shoot(*token, u"new-token-secret"_s);
-        ConsoleBench::child<QCheckBox>(token, u"stored"_s)->setChecked(true);
+        ConsoleFixture::child<QCheckBox>(token, u"stored"_s)->setChecked(true);
         token->close();
         shoot(*tokens, u"tokens"_s);
         tokens->close();
-        auto *roles = m_bench.page<console::ObjectPage>(u"roles"_s);
+        auto *roles = m_fixture.page<console::ObjectPage>(u"roles"_s);
         test::chooseRow(roles, u"approver"_s);
         shoot(u"roles"_s);
         open<console::EditDialogBase>(roles, u"editRole"_s, u"edit-role"_s);
-        auto *grants = m_bench.page<console::ObjectPage>(u"assignments"_s);
+        auto *grants = m_fixture.page<console::ObjectPage>(u"assignments"_s);
         test::chooseRow(grants, u"staging"_s);
         shoot(u"assignments"_s);
         test::clickOn(grants, u"grantRole"_s);
-        auto *grant = m_bench.dialog<console::EditDialogBase>();
-        ConsoleBench::child<QComboBox>(grant, u"user_id"_s)->setEditText(u"li@example.org"_s);
-        ConsoleBench::child<QComboBox>(grant, u"role_id"_s)->setEditText(u"developer"_s);
+        auto *grant = m_fixture.dialog<console::EditDialogBase>();
+        ConsoleFixture::child<QComboBox>(grant, u"user_id"_s)->setEditText(u"li@example.org"_s);
+        ConsoleFixture::child<QComboBox>(grant, u"role_id"_s)->setEditText(u"developer"_s);
         test::boundIn(grant, u"project_id"_s)->setCurrentIndex(0);
         shootAndClose<console::EditDialogBase>(u"grant-role"_s);
-        auto *groups = m_bench.page<console::ObjectPage>(u"group-roles"_s);
+        auto *groups = m_fixture.page<console::ObjectPage>(u"group-roles"_s);
         test::chooseRow(groups, u"shop-leads"_s);
         shoot(u"group-roles"_s);
         open<console::EditDialogBase>(groups, u"grantGroupRole"_s, u"grant-group-role"_s);
-        m_bench.session().signOut();
+        m_fixture.session().signOut();
     }
 
     void rules()
     {
-        m_bench.signIn(u"ann"_s);
-        auto *workflows = m_bench.page<console::ObjectPage>(u"workflows"_s);
+        m_fixture.signIn(u"ann"_s);
+        auto *workflows = m_fixture.page<console::ObjectPage>(u"workflows"_s);
         test::chooseRow(workflows, u"two of us"_s);
         shoot(u"workflows"_s);
         open<console::EditDialogBase>(workflows, u"editWorkflow"_s, u"edit-workflow"_s);
         newWorkflow(*workflows);
-        auto *policies = m_bench.page<console::ObjectPage>(u"policies"_s);
+        auto *policies = m_fixture.page<console::ObjectPage>(u"policies"_s);
         test::chooseRow(policies, u"production"_s);
         shoot(u"policies"_s);
         open<console::EditDialogBase>(policies, u"editPolicy"_s, u"edit-policy"_s);
@@ -367,9 +367,9 @@ public:
         policies->findChild<console::PolicySimulator *>()->secret().setText(u"shop/database"_s);
         test::clickOn(policies, u"simulate"_s);
         shoot(u"policies-simulator"_s);
-        auto *projects = m_bench.page<console::ObjectPage>(u"projects"_s);
+        auto *projects = m_fixture.page<console::ObjectPage>(u"projects"_s);
         test::chooseRow(projects, u"kundenportal"_s);
-        ConsoleBench::waitFor(
+        ConsoleFixture::waitFor(
             [&] { return test::listIn(projects, u"environments"_s).filter().rowCount() > 0; });
         test::listIn(projects, u"environments"_s).view().selectSourceRow(0);
         shoot(u"projects"_s);
@@ -377,32 +377,32 @@ public:
         open<console::EditDialogBase>(projects, u"newEnvironment"_s, u"new-environment"_s);
         open<console::EditDialogBase>(projects, u"editTargets"_s, u"edit-targets"_s);
         open<console::EditDialogBase>(projects, u"editStage"_s, u"edit-stage"_s);
-        auto *integrations = m_bench.page<console::ObjectPage>(u"integrations"_s);
+        auto *integrations = m_fixture.page<console::ObjectPage>(u"integrations"_s);
         test::chooseRow(integrations, u"production"_s);
         shoot(u"integrations"_s);
         integrations->findChild<QTabWidget *>()->setCurrentWidget(
             &test::listIn(integrations, u"applications"_s));
-        ConsoleBench::waitFor(
+        ConsoleFixture::waitFor(
             [&] { return test::listIn(integrations, u"applications"_s).filter().rowCount() > 0; });
         test::listIn(integrations, u"applications"_s).view().selectSourceRow(0);
         shoot(u"integrations-applications"_s);
         open<console::EditDialogBase>(integrations, u"mapApplication"_s, u"new-mapping"_s);
         open<console::FormDialog>(integrations, u"newEndpoint"_s, u"new-endpoint"_s);
-        m_bench.session().signOut();
+        m_fixture.session().signOut();
     }
 
-    void approvals() { test::photographApprovals(m_bench, m_photographer); }
+    void approvals() { test::photographApprovals(m_fixture, m_photographer); }
 
     /// Ends the server, so it comes last.
     void offline()
     {
-        m_bench.signIn(u"ann"_s);
-        auto *inbox = m_bench.page<console::InboxPage>(u"inbox"_s);
+        m_fixture.signIn(u"ann"_s);
+        auto *inbox = m_fixture.page<console::InboxPage>(u"inbox"_s);
         test::Photographer::settle();
-        m_bench.broker.application.reset();
-        ConsoleBench::waitFor([&] {
+        m_fixture.broker.application.reset();
+        ConsoleFixture::waitFor([&] {
             inbox->refresh();
-            return m_bench.session().offlineSince().has_value();
+            return m_fixture.session().offlineSince().has_value();
         });
         shoot(u"offline"_s);
     }
@@ -413,9 +413,9 @@ public:
         QStringList faults = m_photographer.faults();
         if (!isWholeTour)
             return faults;
-        console::NameDirectory names(m_bench.session());
+        console::NameDirectory names(m_fixture.session());
         QStringList wanted;
-        for (const auto &dialog : test::everyDialog(m_bench, names, m_data))
+        for (const auto &dialog : test::everyDialog(m_fixture, names, m_data))
             wanted.append(dialog->objectName());
         for (const console::PageEntry &entry : console::allPages())
             wanted.append(entry.info.id);
@@ -436,12 +436,12 @@ private:
     {
         test::chooseRow(&users, u"dora@"_s);
         test::clickOn(&users, u"disableUser"_s);
-        auto *question = m_bench.dialog<console::ConfirmDialog>();
+        auto *question = m_fixture.dialog<console::ConfirmDialog>();
         shoot(*question, u"disable-user"_s);
-        ConsoleBench::child<QFrame>(question, u"knownValues"_s)
+        ConsoleFixture::child<QFrame>(question, u"knownValues"_s)
             ->findChild<QPushButton *>()
             ->click();
-        shoot(*m_bench.dialog<console::PlainDialog>(u"knownValuesDialog"_s), u"known-values"_s);
+        shoot(*m_fixture.dialog<console::PlainDialog>(u"knownValuesDialog"_s), u"known-values"_s);
         question->close();
         test::Photographer::settle();
     }
@@ -449,37 +449,37 @@ private:
     void newWorkflow(console::ObjectPage &workflows)
     {
         test::clickOn(&workflows, u"newWorkflow"_s);
-        auto *form = m_bench.dialog<console::EditDialogBase>();
-        auto *role = ConsoleBench::child<QComboBox>(form, u"approver_role_id"_s);
+        auto *form = m_fixture.dialog<console::EditDialogBase>();
+        auto *role = ConsoleFixture::child<QComboBox>(form, u"approver_role_id"_s);
         role->setCurrentIndex(role->findText(u"admin"_s));
-        ConsoleBench::child<QSpinBox>(form, u"min_approvers"_s)->setValue(3);
+        ConsoleFixture::child<QSpinBox>(form, u"min_approvers"_s)->setValue(3);
         test::clickOn(form, u"addChannel"_s);
         shoot(*form, u"new-workflow"_s);
-        auto *advanced = ConsoleBench::child<QToolButton>(form, u"advanced"_s);
+        auto *advanced = ConsoleFixture::child<QToolButton>(form, u"advanced"_s);
         advanced->setFocus();
-        ConsoleBench::click(advanced);
+        ConsoleFixture::click(advanced);
         shootAndClose<console::EditDialogBase>(u"new-workflow-advanced"_s);
     }
 
     /// Takes the pictures of enabling it, and of the status afterwards.
     void secondFactor()
     {
-        test::triggerMenu(m_bench.window(), u"Second &factor…"_s);
-        auto *factor = m_bench.dialog<console::SecondFactorDialog>();
+        test::triggerMenu(m_fixture.window(), u"Second &factor…"_s);
+        auto *factor = m_fixture.dialog<console::SecondFactorDialog>();
         shoot(*factor, u"second-factor-password"_s);
-        test::typeInto(factor, u"password"_s, QString::fromLatin1(test::BrokerBench::password));
+        test::typeInto(factor, u"password"_s, QString::fromLatin1(test::BrokerFixture::password));
         test::clickOn(factor, u"send"_s);
         shoot(*factor, u"second-factor-key"_s);
-        const auto *key = ConsoleBench::child<console::AppKeyView>(factor, u"appKey"_s);
+        const auto *key = ConsoleFixture::child<console::AppKeyView>(factor, u"appKey"_s);
         const test::AuthenticatorApp app(core::toText(key->key()));
         test::typeInto(factor, u"code"_s, QString::fromLatin1(app.code()));
         test::clickOn(factor, u"send"_s);
         shoot(*factor, u"second-factor-codes"_s);
-        ConsoleBench::child<QCheckBox>(factor, u"stored"_s)->setChecked(true);
+        ConsoleFixture::child<QCheckBox>(factor, u"stored"_s)->setChecked(true);
         factor->close();
         test::Photographer::settle();
-        m_bench.broker.sql("INSERT INTO security_keys (id, totp_secret_id, public_key, "
-                           "first_challenge) SELECT 'key', id, 'key', 'key' FROM totp_secrets");
+        m_fixture.broker.sql("INSERT INTO security_keys (id, totp_secret_id, public_key, "
+                             "first_challenge) SELECT 'key', id, 'key', 'key' FROM totp_secrets");
         openFromMenu<console::SecondFactorDialog>(u"Second &factor…"_s, u"second-factor"_s);
     }
 
@@ -492,13 +492,13 @@ private:
 
     template <typename Dialog> void openFromMenu(const QString &item, const QString &name)
     {
-        test::triggerMenu(m_bench.window(), item);
+        test::triggerMenu(m_fixture.window(), item);
         shootAndClose<Dialog>(name);
     }
 
     template <typename Dialog> void shootAndClose(const QString &name)
     {
-        auto *dialog = m_bench.dialog<Dialog>();
+        auto *dialog = m_fixture.dialog<Dialog>();
         shoot(*dialog, name);
         dialog->close();
         test::Photographer::settle();
@@ -516,7 +516,7 @@ private:
     void reveal(console::RequestsPage &page)
     {
         test::clickOn(&page, u"reveal"_s);
-        auto *reveal = m_bench.dialog<console::RevealDialog>();
+        auto *reveal = m_fixture.dialog<console::RevealDialog>();
         shoot(*reveal, u"reveal-list"_s);
         for (const QString &key : {u"API_KEY"_s, u"WEBHOOK_SECRET"_s}) {
             test::clickOn(reveal, u"reveal-"_s + key);
@@ -525,7 +525,7 @@ private:
         shoot(*reveal, u"reveal-shown"_s);
         reveal->close();
         shoot(*reveal, u"reveal-closing"_s);
-        ConsoleBench::child<console::Banner>(reveal, u"problem"_s)
+        ConsoleFixture::child<console::Banner>(reveal, u"problem"_s)
             ->findChild<QPushButton *>()
             ->click();
         test::Photographer::settle();
@@ -534,28 +534,28 @@ private:
     void submit(console::RequestsPage &page)
     {
         page.submit();
-        auto *submit = m_bench.dialog<console::SubmitRequestDialog>();
-        auto *secret = ConsoleBench::child<QLineEdit>(submit, u"secret"_s);
+        auto *submit = m_fixture.dialog<console::SubmitRequestDialog>();
+        auto *secret = ConsoleFixture::child<QLineEdit>(submit, u"secret"_s);
         test::clickOn(submit, u"send"_s);
         shoot(*submit, u"submit-error"_s);
         secret->setFocus();
         QTest::keyClicks(secret, u"kundenportal prod"_s);
-        ConsoleBench::waitFor([] { return QApplication::activePopupWidget() != nullptr; });
+        ConsoleFixture::waitFor([] { return QApplication::activePopupWidget() != nullptr; });
         m_photographer.shootScreen(*submit, u"submit-suggestions"_s);
         QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Escape);
         secret->clear();
         QTest::keyClicks(secret, u"shop/database"_s);
-        ConsoleBench::waitFor([] { return QApplication::activePopupWidget() != nullptr; });
+        ConsoleFixture::waitFor([] { return QApplication::activePopupWidget() != nullptr; });
         QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Return);
-        ConsoleBench::child<QPlainTextEdit>(submit, u"justification"_s)
+        ConsoleFixture::child<QPlainTextEdit>(submit, u"justification"_s)
             ->setPlainText(u"The database password leaked into a log on Monday."_s);
         QGuiApplication::clipboard()->setText(
             u"USER=shop\nPASSWORD=changeme\nCERTIFICATE=\"-----BEGIN\nCERTIFICATE\n\"\n"_s);
         test::clickOn(submit, u"pasteEnv"_s);
         shoot(*submit, u"submit"_s);
-        ConsoleBench::click(ConsoleBench::child<QToolButton>(submit, u"advanced"_s));
+        ConsoleFixture::click(ConsoleFixture::child<QToolButton>(submit, u"advanced"_s));
         shoot(*submit, u"submit-advanced"_s);
-        ConsoleBench::click(ConsoleBench::child<QToolButton>(submit, u"advanced"_s));
+        ConsoleFixture::click(ConsoleFixture::child<QToolButton>(submit, u"advanced"_s));
         QGuiApplication::clipboard()->setText(u"URL=postgres://${USER}@db\n"_s);
         test::clickOn(submit, u"pasteEnv"_s);
         submit->findChildren<QToolButton *>(u"removeKey"_s).at(1)->click();
@@ -569,7 +569,7 @@ private:
         shoot(u"requests-created"_s);
     }
 
-    ConsoleBench &m_bench;
+    ConsoleFixture &m_fixture;
     const test::ArgocdServer &m_argocd;
     test::SeededData m_data;
     test::Photographer m_photographer;
@@ -623,20 +623,20 @@ int main(int argc, char *argv[])
     argocd.set(u"shop"_s, {});
     argocd.set(u"mail"_s, {.sync = u"OutOfSync"_s});
     argocd.set(u"warehouse"_s, {.health = u"Degraded"_s});
-    ConsoleBench bench([](config::ServerConfig &config) {
+    ConsoleFixture fixture([](config::ServerConfig &config) {
         test::withGitops(config);
         // Security keys and links for values need them.
         config.publicUrl = config.pagesUrl = u"https://broker.example.org"_s;
     });
-    const test::SeededData data = test::seed(bench.broker);
-    test::seedAdministration(bench.broker);
-    test::seedIntegration(bench.broker, argocd);
-    test::seedWeeksOfUse(bench.broker);
-    bench.broker.sql("UPDATE user_roles SET granted_by = 'user:' || (SELECT id FROM users WHERE "
-                     "email = 'ann@example.org') WHERE granted_by = ''");
+    const test::SeededData data = test::seed(fixture.broker);
+    test::seedAdministration(fixture.broker);
+    test::seedIntegration(fixture.broker, argocd);
+    test::seedWeeksOfUse(fixture.broker);
+    fixture.broker.sql("UPDATE user_roles SET granted_by = 'user:' || (SELECT id FROM users WHERE "
+                       "email = 'ann@example.org') WHERE granted_by = ''");
     if (arguments.isSet(fill))
-        bench.window().showMaximized();
-    Tour tour(bench, argocd, data, directory);
+        fixture.window().showMaximized();
+    Tour tour(fixture, argocd, data, directory);
     for (const auto &[name, take] : parts) {
         if (wanted.isEmpty() || wanted.contains(name))
             (tour.*take)();

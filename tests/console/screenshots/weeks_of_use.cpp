@@ -118,7 +118,7 @@ const QByteArray requests = R"(
 
 } // namespace
 
-void seedWeeksOfUse(BrokerBench &broker)
+void seedWeeksOfUse(BrokerFixture &broker)
 {
     for (const QString &name :
          {u"juergen.grossmann"_s, u"maximiliane.hohenstein"_s, u"lukasz.wisniewski"_s})

@@ -8,6 +8,6 @@ namespace sb::test {
 
 /// Call it after `seed` and `seedAdministration`, whose users get full names. Adds the approver
 /// ida, who has nothing to decide.
-void seedWeeksOfUse(BrokerBench &broker);
+void seedWeeksOfUse(BrokerFixture &broker);
 
 } // namespace sb::test

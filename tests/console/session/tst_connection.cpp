@@ -16,10 +16,10 @@ using namespace std::chrono_literals;
 using namespace sb;
 using console::ConnectionProfile;
 using console::Session;
-using test::ConsoleBench;
-using test::ScriptedAnswer;
+using test::ConsoleFixture;
 using test::ScriptedBroker;
 using test::ScriptedConsole;
+using test::ScriptedResponse;
 
 namespace {
 
@@ -27,7 +27,7 @@ const QByteArray lists = "GET /api/v1/requests";
 
 bool isSignedIn(ScriptedConsole &console)
 {
-    return ConsoleBench::waitFor([&] { return console.app.session().isSignedIn(); });
+    return ConsoleFixture::waitFor([&] { return console.app.session().isSignedIn(); });
 }
 
 console::InboxPage *inboxOf(ScriptedConsole &console)
@@ -38,7 +38,7 @@ console::InboxPage *inboxOf(ScriptedConsole &console)
 
 bool shows(console::InboxPage *inbox, const QString &state)
 {
-    return ConsoleBench::waitFor([&] { return inbox->panel().shownState() == state; });
+    return ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == state; });
 }
 
 QByteArray fingerprintOf(const test::TlsIdentity &identity)
@@ -99,9 +99,9 @@ private Q_SLOTS:
         console::AuditExport running(console.app.session(), {}, directory.filePath(u"a.csv"_s));
         QSignalSpy finished(&running, &console::AuditExport::finished);
         running.start();
-        QVERIFY(ConsoleBench::waitFor([&] { return broker.count(events) > 0; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return broker.count(events) > 0; }));
         broker.answer(events, {.body = "[]"});
-        QVERIFY(ConsoleBench::waitFor([&] { return finished.count() == 1; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return finished.count() == 1; }));
         QCOMPARE(finished.front().at(1).toString(), QString());
     }
 
@@ -136,7 +136,7 @@ private Q_SLOTS:
         const std::size_t before = broker.server.requests().size();
         inbox->refresh();
         console::TrustCertificateDialog *dialog = nullptr;
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             dialog = console.app.window().findChild<console::TrustCertificateDialog *>();
             return dialog && dialog->isVisible();
         }));
@@ -148,11 +148,11 @@ private Q_SLOTS:
         QVERIFY(std::any_of(texts.begin(), texts.end(), [&start](const console::TextBlock *text) {
             return text->toPlainText().startsWith(start);
         }));
-        ConsoleBench::child<QCheckBox>(dialog, u"compared"_s)->click();
+        ConsoleFixture::child<QCheckBox>(dialog, u"compared"_s)->click();
         test::clickOn(dialog, u"send"_s);
         QVERIFY(isSignedIn(console));
         QCOMPARE(console.app.window().currentPage(), inbox);
-        QVERIFY(ConsoleBench::waitFor([&] { return broker.server.requests().size() > before; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return broker.server.requests().size() > before; }));
         QCOMPARE(console.app.store().find(u"p"_s)->pinnedCertificate.toLatin1(),
                  fingerprintOf(second));
     }
@@ -177,11 +177,11 @@ private Q_SLOTS:
         broker.server.goAway();
         broker.server.comeBack(foreign.configuration);
         inbox->refresh();
-        QVERIFY(ConsoleBench::waitFor([&] { return refused.count() == 1; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return refused.count() == 1; }));
         broker.server.goAway();
         broker.server.comeBack(right.configuration);
         session.retryNow();
-        QVERIFY(ConsoleBench::waitFor([&] { return !session.offlineSince(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !session.offlineSince(); }));
         window.raiseUp();
         QTest::qWait(200);
         QVERIFY(!window.findChild<console::TrustCertificateDialog *>());
@@ -195,7 +195,7 @@ private Q_SLOTS:
         ScriptedConsole console(broker.server.url());
         QVERIFY(isSignedIn(console));
         console::InboxPage *inbox = inboxOf(console);
-        QVERIFY(ConsoleBench::waitFor([&] { return broker.count(lists) > 0; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return broker.count(lists) > 0; }));
         QCOMPARE(inbox->panel().shownState(), u"loading"_s);
         // Signing out cancels the running call.
         console.app.session().lock();
@@ -219,7 +219,7 @@ private Q_SLOTS:
         inbox->refresh();
         inbox->refresh();
         inbox->refresh();
-        QVERIFY(ConsoleBench::waitFor([&] { return broker.count(lists) == before + 2; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return broker.count(lists) == before + 2; }));
     }
 
     void aBusyServerIsSaidAndAskedAgain()
@@ -240,7 +240,7 @@ private Q_SLOTS:
                        .body = test::json("{'error':'unavailable','message':'the server is "
                                           "busy'}")});
         inbox->refresh();
-        QVERIFY(ConsoleBench::waitFor([&] { return notices.count() == 1; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return notices.count() == 1; }));
         broker.answer(lists + '?', {.body = "[]"});
         QVERIFY(shows(inbox, u"empty"_s));
     }
@@ -256,11 +256,11 @@ private Q_SLOTS:
         broker.answer(lists, {.status = 503});
         inbox->refresh();
         auto *banner = console.app.window().findChild<console::OfflineBanner *>();
-        QVERIFY(ConsoleBench::waitFor([&] { return banner->isVisible(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return banner->isVisible(); }));
         QVERIFY2(banner->text().contains(u"503"_s), qPrintable(banner->text()));
         // The console reconnects without user input.
         broker.answer(lists, {.body = "[]"});
-        QVERIFY(ConsoleBench::waitFor([&] { return !banner->isVisible(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !banner->isVisible(); }));
     }
 
     void aServerInTroubleOfItsOwnSaysSoInItsOwnWords()
@@ -271,13 +271,13 @@ private Q_SLOTS:
         QVERIFY(isSignedIn(console));
         console::InboxPage *inbox = inboxOf(console);
         QVERIFY(shows(inbox, u"empty"_s));
-        const ScriptedAnswer trouble{
+        const ScriptedResponse trouble{
             .status = 503, .body = test::json("{'error':'unavailable','message':'no database'}")};
         broker.answer(lists, trouble);
         broker.answer("GET /api/v1/users/me", trouble);
         inbox->refresh();
         auto *banner = console.app.window().findChild<console::OfflineBanner *>();
-        QVERIFY(ConsoleBench::waitFor([&] { return banner->isVisible(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return banner->isVisible(); }));
         // At most one probe runs at a time, whatever the reply.
         QVERIFY(broker.count("GET /api/v1/users/me") < 5);
     }
@@ -292,7 +292,7 @@ private Q_SLOTS:
         broker.server.goAway();
         inbox->refresh();
         auto *banner = console.app.window().findChild<console::OfflineBanner *>();
-        QVERIFY(ConsoleBench::waitFor([&] { return banner->isVisible(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return banner->isVisible(); }));
         broker.server.comeBack();
         QVERIFY(QTest::qWaitFor([&] { return !banner->isVisible(); }, 60'000));
     }
@@ -305,7 +305,7 @@ private Q_SLOTS:
         broker.server.goAway();
         inboxOf(console)->refresh();
         auto *banner = console.app.window().findChild<console::OfflineBanner *>();
-        QVERIFY(ConsoleBench::waitFor([&] { return banner->isVisible(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return banner->isVisible(); }));
         console.app.session().signOut();
         QVERIFY(!banner->isVisible());
         QVERIFY(!console.app.session().offlineSince());
@@ -326,7 +326,7 @@ private Q_SLOTS:
             const int before = broker.count(lists + '?');
             broker.answer(lists + '?', {.status = status, .body = body});
             inbox->refresh();
-            QVERIFY(ConsoleBench::waitFor([&] { return broker.count(lists + '?') > before; }));
+            QVERIFY(ConsoleFixture::waitFor([&] { return broker.count(lists + '?') > before; }));
             QTest::qWait(100);
         };
         refreshWith(500, "{}");
@@ -351,7 +351,7 @@ private Q_SLOTS:
         QVERIFY(std::abs(shown - yesterday.toSecsSinceEpoch()) < 600);
         broker.answer(200, "[]");
         inboxOf(console)->refresh();
-        QVERIFY(ConsoleBench::waitFor([] {
+        QVERIFY(ConsoleFixture::waitFor([] {
             return console::currentTime().seconds() + 600 > QDateTime::currentSecsSinceEpoch();
         }));
     }

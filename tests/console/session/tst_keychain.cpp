@@ -11,7 +11,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
@@ -20,9 +20,9 @@ int useKeychain()
 {
     console::CredentialStore store;
     QObject here;
-    std::optional<console::KeychainAnswer> came;
-    const auto take = [&](console::KeychainAnswer answer) { came.emplace(std::move(answer)); };
-    const auto wait = [&] { return ConsoleBench::waitFor([&] { return came.has_value(); }); };
+    std::optional<console::KeychainResponse> came;
+    const auto take = [&](console::KeychainResponse answer) { came.emplace(std::move(answer)); };
+    const auto wait = [&] { return ConsoleFixture::waitFor([&] { return came.has_value(); }); };
     const QString key = u"profile \u05d0"_s;
     const auto secret = core::SecretBytes::copyOf(std::string_view("tok\0en", 6));
     store.write(key, secret, &here, take);
@@ -82,7 +82,7 @@ int signInWithoutKeychain()
         console::Page *page = console.window().currentPage();
         return page && page->notice().contains(u"keychain"_s);
     };
-    if (!ConsoleBench::waitFor(isTold))
+    if (!ConsoleFixture::waitFor(isTold))
         return 3;
     if (!console.session().isSignedIn())
         return 4;
@@ -103,8 +103,8 @@ int resumeOnceTheServerAnswers()
     console::CredentialStore store;
     bool isKept = false;
     store.write(console::keychainKeyOf(profile), core::SecretBytes::copyOf(std::string_view("t")),
-                &console.window(), [&](const console::KeychainAnswer &) { isKept = true; });
-    if (!ConsoleBench::waitFor([&] { return isKept; }))
+                &console.window(), [&](const console::KeychainResponse &) { isKept = true; });
+    if (!ConsoleFixture::waitFor([&] { return isKept; }))
         return 1;
     broker.server.goAway();
     console.window().show();
@@ -113,7 +113,7 @@ int resumeOnceTheServerAnswers()
     if (console.window().loginDialog())
         return 2;
     broker.server.comeBack();
-    return ConsoleBench::waitFor([&] { return console.session().isSignedIn(); }) ? 0 : 3;
+    return ConsoleFixture::waitFor([&] { return console.session().isSignedIn(); }) ? 0 : 3;
 }
 
 } // namespace

@@ -16,17 +16,17 @@ using namespace sb;
 using console::Session;
 using console::SubmitRequestDialog;
 using test::clickOn;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
-SubmitRequestDialog *openSubmit(ConsoleBench &bench)
+SubmitRequestDialog *openSubmit(ConsoleFixture &fixture)
 {
-    clickOn(bench.page<console::RequestsPage>(u"requests"_s), u"newRequest"_s);
-    auto *dialog = bench.dialog<SubmitRequestDialog>();
-    ConsoleBench::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"file"_s);
+    clickOn(fixture.page<console::RequestsPage>(u"requests"_s), u"newRequest"_s);
+    auto *dialog = fixture.dialog<SubmitRequestDialog>();
+    ConsoleFixture::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"file"_s);
     test::typeInto(dialog, u"secret"_s, u"shop/db"_s);
-    ConsoleBench::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"rotate"_s);
+    ConsoleFixture::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"rotate"_s);
     test::typeInto(dialog, u"key"_s, u"PASSWORD"_s);
     test::typeInto(dialog, u"value"_s, u"hidden"_s);
     return dialog;
@@ -40,9 +40,9 @@ QByteArray valueIn(SubmitRequestDialog *dialog)
                   : QByteArray("none");
 }
 
-void endSession(ConsoleBench &bench)
+void endSession(ConsoleFixture &fixture)
 {
-    bench.broker.sql("UPDATE sessions SET revoked_at = now()");
+    fixture.broker.sql("UPDATE sessions SET revoked_at = now()");
 }
 
 } // namespace
@@ -55,146 +55,150 @@ private Q_SLOTS:
 
     void aLockedWindowHidesItsDialogsAndForgetsValues()
     {
-        ConsoleBench bench;
-        bench.signIn(u"developer"_s);
-        SubmitRequestDialog *dialog = openSubmit(bench);
+        ConsoleFixture fixture;
+        fixture.signIn(u"developer"_s);
+        SubmitRequestDialog *dialog = openSubmit(fixture);
         QCOMPARE(valueIn(dialog), "hidden"_ba);
-        bench.session().lock();
+        fixture.session().lock();
         QVERIFY(!dialog->isVisible());
         QCOMPARE(valueIn(dialog), ""_ba);
         // Without a login, nothing is accessible.
-        bench.dialog<console::LoginDialog>()->reject();
+        fixture.dialog<console::LoginDialog>()->reject();
         QTest::qWait(100);
-        QVERIFY(bench.window().loginDialog()->isVisible());
+        QVERIFY(fixture.window().loginDialog()->isVisible());
         QVERIFY(!dialog->isVisible());
-        QVERIFY(!bench.window().currentPage()->isVisible());
+        QVERIFY(!fixture.window().currentPage()->isVisible());
 
-        bench.signIn(u"developer"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog->isVisible(); }));
-        QCOMPARE(ConsoleBench::child<QLineEdit>(dialog, u"secret"_s)->text(), u"shop/db"_s);
+        fixture.signIn(u"developer"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog->isVisible(); }));
+        QCOMPARE(ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s)->text(), u"shop/db"_s);
         QCOMPARE(dialog->keys().keys(), QStringList{u"PASSWORD"_s});
     }
 
     void somebodyElseFindsNoDialogOfTheFirst()
     {
-        ConsoleBench bench;
-        QCOMPARE(
-            bench.broker.post(u"/api/v1/roles"_s, u"admin"_s, R"({"name":"gone","permissions":[]})")
-                .status,
-            201);
-        bench.signIn(u"admin"_s);
-        auto *roles = bench.page<console::ObjectPage>(u"roles"_s);
+        ConsoleFixture fixture;
+        QCOMPARE(fixture.broker
+                     .post(u"/api/v1/roles"_s, u"admin"_s, R"({"name":"gone","permissions":[]})")
+                     .status,
+                 201);
+        fixture.signIn(u"admin"_s);
+        auto *roles = fixture.page<console::ObjectPage>(u"roles"_s);
         test::chooseRow(roles, u"gone"_s);
         clickOn(roles, u"deleteRole"_s);
         // Both dialogs refer to pages that are deleted with their user.
-        const QPointer<console::ConfirmDialog> confirm = bench.dialog<console::ConfirmDialog>();
+        const QPointer<console::ConfirmDialog> confirm = fixture.dialog<console::ConfirmDialog>();
         // A keyboard shortcut could press this button behind the first dialog.
-        ConsoleBench::child<QPushButton>(bench.page<console::ObjectPage>(u"assignments"_s),
-                                         u"grantRole"_s)
+        ConsoleFixture::child<QPushButton>(fixture.page<console::ObjectPage>(u"assignments"_s),
+                                           u"grantRole"_s)
             ->click();
         const QPointer<console::EditDialogBase> grant =
-            bench.dialog<console::EditDialogBase>(u"grantRoleDialog"_s);
-        bench.session().lock();
-        bench.signIn(u"developer"_s);
+            fixture.dialog<console::EditDialogBase>(u"grantRoleDialog"_s);
+        fixture.session().lock();
+        fixture.signIn(u"developer"_s);
         QVERIFY(confirm.isNull());
         QVERIFY(grant.isNull());
-        QVERIFY(!bench.window().page(u"roles"_s));
-        QCOMPARE(bench.broker.count("roles WHERE name = 'gone'"), 1);
+        QVERIFY(!fixture.window().page(u"roles"_s));
+        QCOMPARE(fixture.broker.count("roles WHERE name = 'gone'"), 1);
     }
 
     void anEndedSessionLosesNothing()
     {
-        ConsoleBench bench;
-        bench.signIn(u"developer"_s);
-        SubmitRequestDialog *dialog = openSubmit(bench);
-        auto *secret = ConsoleBench::child<QLineEdit>(dialog, u"secret"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"developer"_s);
+        SubmitRequestDialog *dialog = openSubmit(fixture);
+        auto *secret = ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s);
         secret->setFocus();
         secret->setCursorPosition(4);
-        endSession(bench);
-        bench.window().currentPage()->refresh();
-        QVERIFY(ConsoleBench::waitFor(
-            [&] { return bench.session().state() == Session::State::Expired; }));
+        endSession(fixture);
+        fixture.window().currentPage()->refresh();
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return fixture.session().state() == Session::State::Expired; }));
         QVERIFY(!dialog->isVisible());
         // The user can cancel the login and start it again later.
-        bench.dialog<console::LoginDialog>()->reject();
-        QVERIFY(ConsoleBench::waitFor([&] { return !bench.window().loginDialog(); }));
-        auto *banner = ConsoleBench::child<console::Banner>(&bench.window(), u"expired"_s);
+        fixture.dialog<console::LoginDialog>()->reject();
+        QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.window().loginDialog(); }));
+        auto *banner = ConsoleFixture::child<console::Banner>(&fixture.window(), u"expired"_s);
         QVERIFY(banner->isVisible());
-        ConsoleBench::click(banner->findChild<QPushButton *>());
-        bench.signIn(u"developer"_s);
+        ConsoleFixture::click(banner->findChild<QPushButton *>());
+        fixture.signIn(u"developer"_s);
         QVERIFY(!banner->isVisible());
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog->isVisible(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog->isVisible(); }));
         QCOMPARE(valueIn(dialog), "hidden"_ba);
         // The next letter replaces nothing.
         QCOMPARE(dialog->focusWidget(), secret);
         QVERIFY(!secret->hasSelectedText());
         QCOMPARE(secret->cursorPosition(), 4);
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.broker.count("access_requests") == 1; }));
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return fixture.broker.count("access_requests") == 1; }));
     }
 
     void anEndedSessionIsLockedWhenNobodyIsThere()
     {
-        ConsoleBench bench;
-        bench.signIn(u"developer"_s);
-        SubmitRequestDialog *dialog = openSubmit(bench);
-        endSession(bench);
+        ConsoleFixture fixture;
+        fixture.signIn(u"developer"_s);
+        SubmitRequestDialog *dialog = openSubmit(fixture);
+        endSession(fixture);
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor(
-            [&] { return bench.session().state() == Session::State::Expired; }));
-        QVERIFY(bench.window().idleLock().isWatching());
-        bench.session().lock();
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return fixture.session().state() == Session::State::Expired; }));
+        QVERIFY(fixture.window().idleLock().isWatching());
+        fixture.session().lock();
         QCOMPARE(valueIn(dialog), ""_ba);
-        QVERIFY(!bench.window().currentPage()->isVisible());
+        QVERIFY(!fixture.window().currentPage()->isVisible());
     }
 
     void aSecretShownOnceGoesWithTheLock()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
-        clickOn(bench.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
-        const QPointer<console::MintAgentDialog> dialog = bench.dialog<console::MintAgentDialog>();
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
+        const QPointer<console::CreateAgentDialog> dialog =
+            fixture.dialog<console::CreateAgentDialog>();
         test::typeInto(dialog, u"name"_s, u"eu"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
-        bench.session().lock();
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return !dialog->secret().lines().value().isEmpty(); }));
+        fixture.session().lock();
         QVERIFY(dialog->secret().lines().value().isEmpty());
-        bench.signIn(u"admin"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog->isVisible(); }));
+        fixture.signIn(u"admin"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog->isVisible(); }));
         QVERIFY2(dialog->problem().contains(u"locked"_s), qPrintable(dialog->problem()));
         dialog->reject();
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog.isNull(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog.isNull(); }));
     }
 
     void whoMayDoLessSeesLess()
     {
-        ConsoleBench bench;
-        bench.broker.submitPatch();
-        bench.signIn(u"approver"_s);
-        QVERIFY(bench.window().page(u"inbox"_s));
-        bench.window().showPage(u"requests"_s);
-        bench.broker.sql("DELETE FROM user_roles USING users u WHERE u.id = user_id AND "
-                         "u.display_name = 'approver'");
-        bench.session().lock();
-        bench.signIn(u"approver"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !bench.window().page(u"inbox"_s); }));
-        QCOMPARE(bench.window().currentPage()->info().id, u"requests"_s);
+        ConsoleFixture fixture;
+        fixture.broker.submitPatch();
+        fixture.signIn(u"approver"_s);
+        QVERIFY(fixture.window().page(u"inbox"_s));
+        fixture.window().showPage(u"requests"_s);
+        fixture.broker.sql("DELETE FROM user_roles USING users u WHERE u.id = user_id AND "
+                           "u.display_name = 'approver'");
+        fixture.session().lock();
+        fixture.signIn(u"approver"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.window().page(u"inbox"_s); }));
+        QCOMPARE(fixture.window().currentPage()->info().id, u"requests"_s);
     }
 
     void aNewRoleShowsByItself()
     {
-        ConsoleBench bench;
-        bench.signIn(u"admin"_s);
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
         // Users who manage roles receive role events.
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isLive(); }));
-        QVERIFY(bench.window().page(u"policies"_s));
-        bench.broker.sql("UPDATE roles SET permissions = permissions - 'policy.edit' WHERE name = "
-                         "'admin'");
+        QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isLive(); }));
+        QVERIFY(fixture.window().page(u"policies"_s));
+        fixture.broker.sql(
+            "UPDATE roles SET permissions = permissions - 'policy.edit' WHERE name = "
+            "'admin'");
         QCOMPARE(
-            bench.broker.post(u"/api/v1/roles"_s, u"admin"_s, R"({"name":"r","permissions":[]})")
+            fixture.broker.post(u"/api/v1/roles"_s, u"admin"_s, R"({"name":"r","permissions":[]})")
                 .status,
             201);
-        QVERIFY(ConsoleBench::waitFor([&] { return !bench.window().page(u"policies"_s); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.window().page(u"policies"_s); }));
     }
 };
 

@@ -21,21 +21,21 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using namespace sb;
 using test::clickOn;
-using test::ConsoleBench;
-using Bench = test::ProxiedBench;
-using test::ScriptedAnswer;
+using test::ConsoleFixture;
+using Fixture = test::ProxiedFixture;
+using test::ScriptedResponse;
 
 namespace {
 
 const QByteArray submits = "POST /api/v1/requests";
 
-console::SubmitRequestDialog *openSubmit(Bench &bench)
+console::SubmitRequestDialog *openSubmit(Fixture &fixture)
 {
-    clickOn(bench.page<console::RequestsPage>(u"requests"_s), u"newRequest"_s);
-    auto *dialog = bench.dialog<console::SubmitRequestDialog>();
-    ConsoleBench::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"file"_s);
+    clickOn(fixture.page<console::RequestsPage>(u"requests"_s), u"newRequest"_s);
+    auto *dialog = fixture.dialog<console::SubmitRequestDialog>();
+    ConsoleFixture::child<QComboBox>(dialog, u"provider"_s)->setCurrentText(u"file"_s);
     test::typeInto(dialog, u"secret"_s, u"shop/db"_s);
-    ConsoleBench::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"rotate"_s);
+    ConsoleFixture::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"rotate"_s);
     test::typeInto(dialog, u"key"_s, u"PASSWORD"_s);
     test::typeInto(dialog, u"value"_s, u"hidden"_s);
     return dialog;
@@ -43,34 +43,34 @@ console::SubmitRequestDialog *openSubmit(Bench &bench)
 
 template <typename Dialog> void waitForProblem(Dialog *dialog)
 {
-    if (!ConsoleBench::waitFor([&] { return !dialog->problem().isEmpty(); }))
+    if (!ConsoleFixture::waitFor([&] { return !dialog->problem().isEmpty(); }))
         qFatal("nothing is said");
 }
 
-console::DecideRequestDialog *openApprove(Bench &bench)
+console::DecideRequestDialog *openApprove(Fixture &fixture)
 {
-    auto *inbox = bench.page<console::InboxPage>(u"inbox"_s);
-    auto *approve = ConsoleBench::child<QPushButton>(inbox, u"approve"_s);
-    if (!ConsoleBench::waitFor([&] { return approve->isVisible() && approve->isEnabled(); }))
+    auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
+    auto *approve = ConsoleFixture::child<QPushButton>(inbox, u"approve"_s);
+    if (!ConsoleFixture::waitFor([&] { return approve->isVisible() && approve->isEnabled(); }))
         qFatal("nothing can be approved");
-    ConsoleBench::click(approve);
-    return bench.dialog<console::DecideRequestDialog>();
+    ConsoleFixture::click(approve);
+    return fixture.dialog<console::DecideRequestDialog>();
 }
 
 /// Opens a read request of `developer`, who must be signed in.
-console::RevealDialog *openReveal(Bench &bench, const std::map<QString, QByteArray> &values)
+console::RevealDialog *openReveal(Fixture &fixture, const std::map<QString, QByteArray> &values)
 {
-    const QString id = bench.broker.submitRead();
-    const test::BrokerBench::BenchAgent agent = bench.broker.mintAgent();
-    bench.broker.approve(id);
-    test::answerRead(bench.broker, agent, id, values);
-    auto *page = bench.page<console::RequestsPage>(u"requests"_s);
+    const QString id = fixture.broker.submitRead();
+    const test::BrokerFixture::BenchAgent agent = fixture.broker.mintAgent();
+    fixture.broker.approve(id);
+    test::answerRead(fixture.broker, agent, id, values);
+    auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
     page->open(id);
-    auto *reveal = ConsoleBench::child<QPushButton>(page, u"reveal"_s);
-    if (!ConsoleBench::waitFor([&] { return reveal->isVisible() && reveal->isEnabled(); }))
+    auto *reveal = ConsoleFixture::child<QPushButton>(page, u"reveal"_s);
+    if (!ConsoleFixture::waitFor([&] { return reveal->isVisible() && reveal->isEnabled(); }))
         qFatal("nothing can be revealed");
-    ConsoleBench::click(reveal);
-    return bench.dialog<console::RevealDialog>();
+    ConsoleFixture::click(reveal);
+    return fixture.dialog<console::RevealDialog>();
 }
 
 /// Clicks as soon as the button is enabled.
@@ -81,49 +81,52 @@ void revealKey(console::RevealDialog *dialog, const QString &key)
         button = dialog->findChild<QPushButton *>(u"reveal-"_s + key);
         return button && button->isVisible() && button->isEnabled();
     };
-    if (!ConsoleBench::waitFor(isOffered))
+    if (!ConsoleFixture::waitFor(isOffered))
         qFatal("%s is not offered", qPrintable(key));
-    ConsoleBench::click(button);
+    ConsoleFixture::click(button);
 }
 
 const core::SecretBytes &valueIn(console::RevealDialog *dialog, const QString &key)
 {
-    return ConsoleBench::child<console::SecretReveal>(dialog, u"secret-"_s + key)->lines().value();
+    return ConsoleFixture::child<console::SecretReveal>(dialog, u"secret-"_s + key)
+        ->lines()
+        .value();
 }
 
 bool waitForValue(console::RevealDialog *dialog, const QString &key, std::string_view value)
 {
-    return ConsoleBench::waitFor([&] { return valueIn(dialog, key).view() == value; });
+    return ConsoleFixture::waitFor([&] { return valueIn(dialog, key).view() == value; });
 }
 
 /// Returns the button that sends the decision, as soon as it accepts input.
 QPushButton *waitForSend(console::DecideRequestDialog *dialog)
 {
-    auto *send = ConsoleBench::child<QPushButton>(dialog, u"send"_s);
-    if (!ConsoleBench::waitFor([&] { return send->isVisible() && send->isEnabled(); }))
+    auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
+    if (!ConsoleFixture::waitFor([&] { return send->isVisible() && send->isEnabled(); }))
         qFatal("the decision cannot be sent: %s", qPrintable(dialog->problem()));
     return send;
 }
 
 void typeNewPassword(console::ChangePasswordDialog *dialog)
 {
-    test::typeInto(dialog, u"current"_s, QString::fromLatin1(test::BrokerBench::password));
+    test::typeInto(dialog, u"current"_s, QString::fromLatin1(test::BrokerFixture::password));
     for (const QString &field : {u"wanted"_s, u"again"_s})
         test::typeInto(dialog, field, u"another long password"_s);
     clickOn(dialog, u"send"_s);
 }
 
 /// Returns why the sign-in form asks.
-QString reasonIn(Bench &bench)
+QString reasonIn(Fixture &fixture)
 {
-    return ConsoleBench::child<console::Banner>(bench.dialog<console::LoginDialog>(), u"reason"_s)
+    return ConsoleFixture::child<console::Banner>(fixture.dialog<console::LoginDialog>(),
+                                                  u"reason"_s)
         ->text();
 }
 
 /// The server rejects the next call with 401.
-void endSession(Bench &bench)
+void endSession(Fixture &fixture)
 {
-    bench.broker.sql("UPDATE sessions SET revoked_at = now()");
+    fixture.broker.sql("UPDATE sessions SET revoked_at = now()");
 }
 
 void addFaults()
@@ -134,14 +137,14 @@ void addFaults()
         QTest::addRow("%d", status) << status;
 }
 
-ScriptedAnswer faultOf(int status)
+ScriptedResponse errorTextOf(int status)
 {
     return {.status = status, .body = "<html>", .cut = status == 0};
 }
 
 } // namespace
 
-class TestLostAnswers : public QObject
+class TestLostResponses : public QObject
 {
     Q_OBJECT
 
@@ -152,168 +155,168 @@ private Q_SLOTS:
     void askingAgainIsTheSameRequest()
     {
         QFETCH(int, status);
-        Bench bench;
-        bench.signIn(u"developer"_s);
-        console::SubmitRequestDialog *dialog = openSubmit(bench);
-        bench.proxy.spoil(submits, faultOf(status));
+        Fixture fixture;
+        fixture.signIn(u"developer"_s);
+        console::SubmitRequestDialog *dialog = openSubmit(fixture);
+        fixture.proxy.spoil(submits, errorTextOf(status));
         clickOn(dialog, u"send"_s);
         waitForProblem(dialog);
         // The request has arrived exactly once.
-        QCOMPARE(bench.broker.count("access_requests"), 1);
-        QCOMPARE(bench.proxy.requests(submits).size(), std::size_t{1});
-        bench.proxy.spoilNothing();
+        QCOMPARE(fixture.broker.count("access_requests"), 1);
+        QCOMPARE(fixture.proxy.requests(submits).size(), std::size_t{1});
+        fixture.proxy.spoilNothing();
         const QPointer<QDialog> open = dialog;
         clickOn(dialog, u"send"_s);
         test::waitUntilClosed(open);
-        QCOMPARE(bench.broker.count("access_requests"), 1);
-        QCOMPARE(bench.proxy.requests(submits).size(), std::size_t{2});
+        QCOMPARE(fixture.broker.count("access_requests"), 1);
+        QCOMPARE(fixture.proxy.requests(submits).size(), std::size_t{2});
     }
 
     void askingAgainForSomethingElseIsSaid()
     {
-        Bench bench;
-        bench.signIn(u"developer"_s);
-        console::SubmitRequestDialog *dialog = openSubmit(bench);
-        bench.proxy.spoil(submits, {.cut = true});
+        Fixture fixture;
+        fixture.signIn(u"developer"_s);
+        console::SubmitRequestDialog *dialog = openSubmit(fixture);
+        fixture.proxy.spoil(submits, {.cut = true});
         clickOn(dialog, u"send"_s);
         waitForProblem(dialog);
-        bench.proxy.spoilNothing();
+        fixture.proxy.spoilNothing();
         test::typeInto(dialog, u"secret"_s, u"shop/other"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return dialog->problem().contains(u"earlier attempt has arrived"_s); }));
-        QCOMPARE(bench.broker.count("access_requests"), 1);
+        QCOMPARE(fixture.broker.count("access_requests"), 1);
         // A user who continues despite the warning wants both requests.
         const QPointer<QDialog> open = dialog;
         clickOn(dialog, u"send"_s);
         test::waitUntilClosed(open);
-        QCOMPARE(bench.broker.count("access_requests"), 2);
+        QCOMPARE(fixture.broker.count("access_requests"), 2);
     }
 
     void aVoteWhoseAnswerIsLostCountsOnce()
     {
-        Bench bench;
-        const QString id = bench.broker.submitPatch();
-        bench.signIn(u"approver"_s);
-        console::DecideRequestDialog *dialog = openApprove(bench);
+        Fixture fixture;
+        const QString id = fixture.broker.submitPatch();
+        fixture.signIn(u"approver"_s);
+        console::DecideRequestDialog *dialog = openApprove(fixture);
         const QByteArray path = submits + '/' + id.toLatin1() + "/approve";
-        bench.proxy.spoil(path, {.cut = true});
-        ConsoleBench::click(waitForSend(dialog));
+        fixture.proxy.spoil(path, {.cut = true});
+        ConsoleFixture::click(waitForSend(dialog));
         waitForProblem(dialog);
-        bench.proxy.spoilNothing();
-        QCOMPARE(bench.broker.statusOf(id), u"approved"_s);
-        auto *send = ConsoleBench::child<QPushButton>(dialog, u"send"_s);
+        fixture.proxy.spoilNothing();
+        QCOMPARE(fixture.broker.statusOf(id), u"approved"_s);
+        auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
         const QPointer<QDialog> open = dialog;
         // The window may already have received the decision.
         if (send->isVisible() && send->isEnabled()) {
-            ConsoleBench::click(send);
+            ConsoleFixture::click(send);
             test::waitUntilClosed(open);
         }
-        QCOMPARE(bench.broker.count("approvals"), 1);
+        QCOMPARE(fixture.broker.count("approvals"), 1);
     }
 
     void aVoteWithAnotherEffectIsNotCast()
     {
-        Bench bench;
-        bench.broker.addUser(u"zoe"_s, {u"approver"_s});
-        bench.broker.sql("UPDATE workflow_definitions SET min_approvers = 2");
-        const QString id = bench.broker.submitPatch();
-        bench.signIn(u"approver"_s);
-        console::DecideRequestDialog *dialog = openApprove(bench);
+        Fixture fixture;
+        fixture.broker.addUser(u"zoe"_s, {u"approver"_s});
+        fixture.broker.sql("UPDATE workflow_definitions SET min_approvers = 2");
+        const QString id = fixture.broker.submitPatch();
+        fixture.signIn(u"approver"_s);
+        console::DecideRequestDialog *dialog = openApprove(fixture);
         QPushButton *send = waitForSend(dialog);
         // The console gets no events, so it does not know of this vote.
-        QCOMPARE(bench.broker.post(u"/api/v1/requests/"_s + id + u"/approve"_s, u"zoe"_s).status,
+        QCOMPARE(fixture.broker.post(u"/api/v1/requests/"_s + id + u"/approve"_s, u"zoe"_s).status,
                  200);
-        ConsoleBench::click(send);
+        ConsoleFixture::click(send);
         waitForProblem(dialog);
-        QCOMPARE(bench.broker.statusOf(id), u"pending"_s);
-        QVERIFY(ConsoleBench::waitFor([&] {
-            return ConsoleBench::child<console::Banner>(dialog, u"effect"_s)
+        QCOMPARE(fixture.broker.statusOf(id), u"pending"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] {
+            return ConsoleFixture::child<console::Banner>(dialog, u"effect"_s)
                 ->text()
                 .startsWith(u"This is the last approval."_s);
         }));
         const QPointer<QDialog> open = dialog;
-        ConsoleBench::click(waitForSend(dialog));
+        ConsoleFixture::click(waitForSend(dialog));
         test::waitUntilClosed(open);
-        QCOMPARE(bench.broker.statusOf(id), u"approved"_s);
+        QCOMPARE(fixture.broker.statusOf(id), u"approved"_s);
     }
 
     void anAgentWhoseSecretGotLostIsNotMadeTwice()
     {
-        Bench bench;
-        bench.signIn(u"admin"_s);
-        clickOn(bench.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
-        auto *dialog = bench.dialog<console::MintAgentDialog>();
+        Fixture fixture;
+        fixture.signIn(u"admin"_s);
+        clickOn(fixture.page<console::ObjectPage>(u"agents"_s), u"newAgent"_s);
+        auto *dialog = fixture.dialog<console::CreateAgentDialog>();
         test::typeInto(dialog, u"name"_s, u"eu"_s);
-        bench.proxy.spoil("POST /api/v1/agents", faultOf(504));
+        fixture.proxy.spoil("POST /api/v1/agents", errorTextOf(504));
         clickOn(dialog, u"send"_s);
         waitForProblem(dialog);
-        bench.proxy.spoilNothing();
+        fixture.proxy.spoilNothing();
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return dialog->problem().contains(u"earlier attempt has arrived"_s); }));
-        QCOMPARE(bench.broker.count("agents"), 1);
+        QCOMPARE(fixture.broker.count("agents"), 1);
     }
 
     void aVoteWithoutASessionIsCastAfterTheLogin()
     {
-        Bench bench;
-        bench.broker.submitPatch();
-        bench.signIn(u"approver"_s);
-        const QPointer<console::DecideRequestDialog> dialog = openApprove(bench);
-        auto *comment = ConsoleBench::child<QPlainTextEdit>(dialog, u"comment"_s);
+        Fixture fixture;
+        fixture.broker.submitPatch();
+        fixture.signIn(u"approver"_s);
+        const QPointer<console::DecideRequestDialog> dialog = openApprove(fixture);
+        auto *comment = ConsoleFixture::child<QPlainTextEdit>(dialog, u"comment"_s);
         comment->setPlainText(u"checked"_s);
         QPushButton *send = waitForSend(dialog);
-        endSession(bench);
-        ConsoleBench::click(send);
-        QVERIFY(ConsoleBench::waitFor(
-            [&] { return bench.session().state() == console::Session::State::Expired; }));
-        QCOMPARE(bench.broker.count("approvals"), 0);
-        bench.signIn(u"approver"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog && dialog->isVisible(); }));
+        endSession(fixture);
+        ConsoleFixture::click(send);
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return fixture.session().state() == console::Session::State::Expired; }));
+        QCOMPARE(fixture.broker.count("approvals"), 0);
+        fixture.signIn(u"approver"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog && dialog->isVisible(); }));
         QCOMPARE(comment->toPlainText(), u"checked"_s);
-        ConsoleBench::click(waitForSend(dialog));
+        ConsoleFixture::click(waitForSend(dialog));
         test::waitUntilClosed(dialog.data());
-        QCOMPARE(bench.broker.count("access_requests WHERE status = 'approved'"), 1);
-        QCOMPARE(bench.broker.count("approvals"), 1);
+        QCOMPARE(fixture.broker.count("access_requests WHERE status = 'approved'"), 1);
+        QCOMPARE(fixture.broker.count("approvals"), 1);
     }
 
     void aValueIsThereAfterTheLogin()
     {
-        Bench bench;
-        bench.signIn(u"developer"_s);
-        const QPointer<console::RevealDialog> dialog = openReveal(bench, {{u"A"_s, "a"}});
-        QVERIFY(ConsoleBench::waitFor([&] {
+        Fixture fixture;
+        fixture.signIn(u"developer"_s);
+        const QPointer<console::RevealDialog> dialog = openReveal(fixture, {{u"A"_s, "a"}});
+        QVERIFY(ConsoleFixture::waitFor([&] {
             auto *button = dialog->findChild<QPushButton *>(u"reveal-A"_s);
             return button && button->isVisible();
         }));
-        endSession(bench);
+        endSession(fixture);
         revealKey(dialog, u"A"_s);
-        QVERIFY(ConsoleBench::waitFor(
-            [&] { return bench.session().state() == console::Session::State::Expired; }));
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return fixture.session().state() == console::Session::State::Expired; }));
         QVERIFY(valueIn(dialog, u"A"_s).isEmpty());
-        bench.signIn(u"developer"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return dialog && dialog->isVisible(); }));
+        fixture.signIn(u"developer"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog && dialog->isVisible(); }));
         revealKey(dialog, u"A"_s);
         QVERIFY(waitForValue(dialog, u"A"_s, "a"));
     }
 
     void aLostValueComesWithTheSecondAnswer()
     {
-        Bench bench;
-        bench.signIn(u"developer"_s);
-        console::RevealDialog *dialog = openReveal(bench, {{u"A"_s, "a"}, {u"B"_s, "b"}});
+        Fixture fixture;
+        fixture.signIn(u"developer"_s);
+        console::RevealDialog *dialog = openReveal(fixture, {{u"A"_s, "a"}, {u"B"_s, "b"}});
         const QByteArray consume = "/consume";
         const auto asked = [&] {
             int found = 0;
-            for (const test::ScriptedRequest &each : bench.proxy.requests(submits))
+            for (const test::ScriptedRequest &each : fixture.proxy.requests(submits))
                 found += each.target.endsWith(consume) ? 1 : 0;
             return found;
         };
-        bench.proxy.spoil(submits, {.cut = true});
+        fixture.proxy.spoil(submits, {.cut = true});
         revealKey(dialog, u"A"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return asked() > 0; }));
-        bench.proxy.spoilNothing();
+        QVERIFY(ConsoleFixture::waitFor([&] { return asked() > 0; }));
+        fixture.proxy.spoilNothing();
         QVERIFY(waitForValue(dialog, u"A"_s, "a"));
         const int before = asked();
         revealKey(dialog, u"B"_s);
@@ -323,14 +326,14 @@ private Q_SLOTS:
 
     void escapeStopsRevealingAll()
     {
-        Bench bench;
-        bench.signIn(u"developer"_s);
+        Fixture fixture;
+        fixture.signIn(u"developer"_s);
         console::RevealDialog *dialog =
-            openReveal(bench, {{u"A"_s, "a"}, {u"B"_s, "b"}, {u"C"_s, "c"}});
-        auto *all = ConsoleBench::child<QPushButton>(dialog, u"revealAll"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return all->isVisible(); }));
-        bench.proxy.delay(submits, 500ms);
-        ConsoleBench::click(all);
+            openReveal(fixture, {{u"A"_s, "a"}, {u"B"_s, "b"}, {u"C"_s, "c"}});
+        auto *all = ConsoleFixture::child<QPushButton>(dialog, u"revealAll"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return all->isVisible(); }));
+        fixture.proxy.delay(submits, 500ms);
+        ConsoleFixture::click(all);
         dialog->reject();
         QVERIFY(dialog->isVisible());
         QVERIFY(waitForValue(dialog, u"A"_s, "a"));
@@ -341,51 +344,52 @@ private Q_SLOTS:
 
     void aPasswordWhoseAnswerIsLostMayBeTheNewOne()
     {
-        Bench bench;
-        bench.signIn(u"approver"_s);
-        test::triggerMenu(bench.window(), u"Change &password…"_s);
-        auto *dialog = bench.dialog<console::ChangePasswordDialog>();
-        bench.proxy.spoil("POST /api/v1/auth/password", {.cut = true});
+        Fixture fixture;
+        fixture.signIn(u"approver"_s);
+        test::triggerMenu(fixture.window(), u"Change &password…"_s);
+        auto *dialog = fixture.dialog<console::ChangePasswordDialog>();
+        fixture.proxy.spoil("POST /api/v1/auth/password", {.cut = true});
         typeNewPassword(dialog);
         // Cancelling would not stop the server.
         dialog->reject();
         QVERIFY(dialog->isVisible());
-        QVERIFY(ConsoleBench::waitFor(
-            [&] { return bench.session().state() == console::Session::State::Expired; }));
-        QVERIFY2(reasonIn(bench).contains(u"Try the new one first"_s), qPrintable(reasonIn(bench)));
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return fixture.session().state() == console::Session::State::Expired; }));
+        QVERIFY2(reasonIn(fixture).contains(u"Try the new one first"_s),
+                 qPrintable(reasonIn(fixture)));
     }
 
     void aRequiredPasswordWhoseSignInFailsIsTold()
     {
-        Bench bench;
-        bench.broker.sql(
+        Fixture fixture;
+        fixture.broker.sql(
             "UPDATE users SET must_change_password = true WHERE email LIKE 'approver@%'");
-        bench.window().askForLogin();
-        auto *login = bench.dialog<console::LoginDialog>();
+        fixture.window().askForLogin();
+        auto *login = fixture.dialog<console::LoginDialog>();
         test::typeInto(login, u"email"_s, u"approver@example.org"_s);
-        test::typeInto(login, u"password"_s, QString::fromLatin1(test::BrokerBench::password));
+        test::typeInto(login, u"password"_s, QString::fromLatin1(test::BrokerFixture::password));
         clickOn(login, u"send"_s);
-        auto *dialog = bench.dialog<console::ChangePasswordDialog>();
-        QVERIFY(ConsoleBench::waitFor([&] { return !bench.window().loginDialog(); }));
-        bench.proxy.spoil("POST /api/v1/auth/login", {.cut = true});
+        auto *dialog = fixture.dialog<console::ChangePasswordDialog>();
+        QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.window().loginDialog(); }));
+        fixture.proxy.spoil("POST /api/v1/auth/login", {.cut = true});
         typeNewPassword(dialog);
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.window().loginDialog() != nullptr; }));
-        QVERIFY2(reasonIn(bench).startsWith(u"Your password was changed."_s),
-                 qPrintable(reasonIn(bench)));
+        QVERIFY(ConsoleFixture::waitFor([&] { return fixture.window().loginDialog() != nullptr; }));
+        QVERIFY2(reasonIn(fixture).startsWith(u"Your password was changed."_s),
+                 qPrintable(reasonIn(fixture)));
     }
 
     void anothersPasswordIsNotChangedUnnoticed()
     {
-        Bench bench;
-        bench.signIn(u"admin"_s);
-        auto *users = bench.page<console::ObjectPage>(u"users"_s);
+        Fixture fixture;
+        fixture.signIn(u"admin"_s);
+        auto *users = fixture.page<console::ObjectPage>(u"users"_s);
         test::chooseRow(users, u"developer@example.org"_s);
         clickOn(users, u"setPassword"_s);
         const QPointer<console::SetPasswordDialog> dialog =
-            bench.dialog<console::SetPasswordDialog>();
+            fixture.dialog<console::SetPasswordDialog>();
         for (const QString &field : {u"password"_s, u"again"_s})
             test::typeInto(dialog, field, u"another long password"_s);
-        bench.proxy.delay("", 500ms);
+        fixture.proxy.delay("", 500ms);
         clickOn(dialog, u"send"_s);
         dialog->reject();
         QVERIFY(dialog->isVisible());
@@ -412,90 +416,89 @@ private Q_SLOTS:
         QFETCH(const QString, button);
         QFETCH(const QString, field);
         QFETCH(const QByteArray, path);
-        Bench bench;
-        bench.signIn(u"admin"_s);
-        auto *list = bench.page<console::TablePage>(page);
+        Fixture fixture;
+        fixture.signIn(u"admin"_s);
+        auto *list = fixture.page<console::TablePage>(page);
         QWidget *opener = list;
         if (button == u"newToken"_s) {
             test::chooseRow(list, u"admin@example.org"_s);
             clickOn(list, u"tokens"_s);
-            opener = bench.dialog<console::PlainDialog>(u"tokensDialog"_s);
+            opener = fixture.dialog<console::PlainDialog>(u"tokensDialog"_s);
         }
         clickOn(opener, button);
         console::FormDialog *dialog = nullptr;
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] {
             dialog = nullptr;
-            for (auto *each : bench.window().findChildren<console::FormDialog *>())
+            for (auto *each : fixture.window().findChildren<console::FormDialog *>())
                 dialog = each->findChild<console::SecretReveal *>() ? each : dialog;
             return dialog && dialog->isVisible();
         }));
         test::typeInto(dialog, field, u"new@example.org"_s);
-        bench.proxy.delay(path, 1s);
+        fixture.proxy.delay(path, 1s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !bench.proxy.requests(path).empty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.proxy.requests(path).empty(); }));
         QTest::qWait(300);
-        bench.session().lock();
-        QVERIFY(ConsoleBench::waitFor([&] { return !dialog->problem().isEmpty(); }));
+        fixture.session().lock();
+        QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->problem().isEmpty(); }));
         QVERIFY2(dialog->problem().contains(u"locked"_s), qPrintable(dialog->problem()));
         QVERIFY(dialog->findChild<console::SecretReveal *>()->lines().value().isEmpty());
     }
 
     void aValueThatComesAfterTheLockIsForgotten()
     {
-        Bench bench;
-        bench.signIn(u"developer"_s);
-        const QPointer<console::RevealDialog> dialog = openReveal(bench, {{u"A"_s, "a"}});
-        bench.proxy.delay(submits, 1s);
+        Fixture fixture;
+        fixture.signIn(u"developer"_s);
+        const QPointer<console::RevealDialog> dialog = openReveal(fixture, {{u"A"_s, "a"}});
+        fixture.proxy.delay(submits, 1s);
         revealKey(dialog, u"A"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return !bench.proxy.requests(submits).empty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !fixture.proxy.requests(submits).empty(); }));
         QTest::qWait(300);
-        bench.session().lock();
-        QVERIFY(ConsoleBench::waitFor([&] { return !dialog->problem().isEmpty(); }));
+        fixture.session().lock();
+        QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->problem().isEmpty(); }));
         QVERIFY2(dialog->problem().contains(u"locked"_s), qPrintable(dialog->problem()));
         QVERIFY(valueIn(dialog, u"A"_s).isEmpty());
     }
 
     void aLateAnswerIsWaitedFor()
     {
-        Bench bench;
-        bench.signIn(u"developer"_s);
-        console::SubmitRequestDialog *dialog = openSubmit(bench);
+        Fixture fixture;
+        fixture.signIn(u"developer"_s);
+        console::SubmitRequestDialog *dialog = openSubmit(fixture);
         const QPointer<QDialog> open = dialog;
         // Delays all replies, including those to the window's background calls.
         constexpr std::chrono::milliseconds late = 10s;
-        bench.proxy.delay("", late);
+        fixture.proxy.delay("", late);
         QElapsedTimer sinceClick;
         QElapsedTimer sinceTick;
-        qint64 longestStandstill = 0;
+        qint64 maxStandstill = 0;
         QTimer ticks;
         connect(&ticks, &QTimer::timeout, this,
-                [&] { longestStandstill = std::max(longestStandstill, sinceTick.restart()); });
-        auto *send = ConsoleBench::child<QPushButton>(dialog, u"send"_s);
+                [&] { maxStandstill = std::max(maxStandstill, sinceTick.restart()); });
+        auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
         sinceTick.start();
         ticks.start(20ms);
         sinceClick.start();
-        ConsoleBench::click(send);
+        ConsoleFixture::click(send);
         const auto *busy = dialog->findChild<console::BusyBar *>();
         QVERIFY(busy->maximum() != 0);
-        QVERIFY(ConsoleBench::waitFor([&] { return busy->maximum() == 0; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return busy->maximum() == 0; }));
         // Nominally after 300 ms, but the timer may fire early.
         QVERIFY(sinceClick.elapsed() >= 250);
         // Simulates an impatient user who clicks repeatedly.
         while (open && open->isVisible() && sinceClick.elapsed() < 3 * late.count()) {
             QTest::mouseClick(send, Qt::LeftButton);
             QTest::keyClick(dialog, Qt::Key_Return, Qt::ControlModifier);
-            QTest::keyClick(ConsoleBench::child<QLineEdit>(dialog, u"secret"_s), Qt::Key_Return);
+            QTest::keyClick(ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s), Qt::Key_Return);
             QTest::qWait(500);
         }
         QVERIFY(!open || !open->isVisible());
         QVERIFY(sinceClick.elapsed() >= late.count() * 9 / 10);
         // A busy machine may delay the test itself, but not for this long.
-        QVERIFY2(longestStandstill < late.count() / 3,
-                 qPrintable(QString::number(longestStandstill)));
-        QCOMPARE(bench.proxy.requests(submits).size(), std::size_t{1});
-        QCOMPARE(bench.broker.count("access_requests"), 1);
+        QVERIFY2(maxStandstill < late.count() / 3, qPrintable(QString::number(maxStandstill)));
+        QCOMPARE(fixture.proxy.requests(submits).size(), std::size_t{1});
+        QCOMPARE(fixture.broker.count("access_requests"), 1);
     }
 };
 
-QTEST_MAIN(TestLostAnswers)
+QTEST_MAIN(TestLostResponses)
 #include "tst_lost_responses.moc"

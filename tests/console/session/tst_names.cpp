@@ -11,7 +11,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
@@ -71,29 +71,30 @@ private Q_SLOTS:
 
     void everyNameIsShownWholeAndCopiedAsItCame()
     {
-        ConsoleBench bench;
+        ConsoleFixture fixture;
         for (const QString &name : names)
-            bench.broker.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES "
-                             "('eu-1', 'vault', '" +
-                             name.toUtf8() + "')");
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"secrets"_s);
+            fixture.broker.sql(
+                "INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES "
+                "('eu-1', 'vault', '" +
+                name.toUtf8() + "')");
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
         console::TableView &view = page->panel().view();
-        const QSize size = bench.window().size();
+        const QSize size = fixture.window().size();
         for (const QString &name : names) {
             test::chooseRow(page, name);
             console::TextBlock *block = shownName(page);
-            QVERIFY(ConsoleBench::waitFor([&] { return block->isVisible(); }));
+            QVERIFY(ConsoleFixture::waitFor([&] { return block->isVisible(); }));
             const QByteArray said = name.left(40).toUtf8();
             const auto isWhole = [&] {
                 return block->horizontalScrollBar()->maximum() == 0 &&
                        block->document()->size().height() <= block->viewport()->height();
             };
-            QVERIFY2(ConsoleBench::waitFor(isWhole), said.constData());
-            QVERIFY2(bench.window().rect().contains(
-                         QRect(page->mapTo(&bench.window(), QPoint()), page->size())),
+            QVERIFY2(ConsoleFixture::waitFor(isWhole), said.constData());
+            QVERIFY2(fixture.window().rect().contains(
+                         QRect(page->mapTo(&fixture.window(), QPoint()), page->size())),
                      said.constData());
-            QCOMPARE(bench.window().size(), size);
+            QCOMPARE(fixture.window().size(), size);
             block->selectAll();
             block->copy();
             QCOMPARE(QGuiApplication::clipboard()->text(), name);

@@ -14,11 +14,11 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using console::EditDialogBase;
 using test::clickOn;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 
 namespace {
 
-test::ScriptedAnswer refusal(const QString &text, const QString &pointer, const QString &code)
+test::ScriptedResponse refusal(const QString &text, const QString &pointer, const QString &code)
 {
     const QJsonObject detail{{u"pointer"_s, pointer}, {u"detail"_s, text}};
     const QJsonObject problem{
@@ -28,8 +28,8 @@ test::ScriptedAnswer refusal(const QString &text, const QString &pointer, const 
 }
 
 /// In the words of version 0.2.0.
-test::ScriptedAnswer unknown(const QString &what, const QString &pointer,
-                             const QString &code = u"invalid_field"_s)
+test::ScriptedResponse unknown(const QString &what, const QString &pointer,
+                               const QString &code = u"invalid_field"_s)
 {
     return refusal(u"Unknown %1 “%2”. Use id."_s.arg(what, pointer.section(u'/', -1)), pointer,
                    code);
@@ -45,21 +45,21 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<test::ProxiedBench>();
-        m_bench->broker.sql("INSERT INTO projects (name) VALUES ('shop');"
-                            "INSERT INTO environments (project_id, name, type) "
-                            "SELECT id, 'live', 'other' FROM projects WHERE name = 'shop'");
-        m_bench->signIn(u"admin"_s);
+        m_fixture = std::make_unique<test::ProxiedFixture>();
+        m_fixture->broker.sql("INSERT INTO projects (name) VALUES ('shop');"
+                              "INSERT INTO environments (project_id, name, type) "
+                              "SELECT id, 'live', 'other' FROM projects WHERE name = 'shop'");
+        m_fixture->signIn(u"admin"_s);
     }
 
     void cleanup()
     {
-        m_bench->proxy.spoilNothing();
-        for (EditDialogBase *form : m_bench->window().findChildren<EditDialogBase *>())
+        m_fixture->proxy.spoilNothing();
+        for (EditDialogBase *form : m_fixture->window().findChildren<EditDialogBase *>())
             form->reject();
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void aGrantGetsNoEndAndNoStage()
     {
@@ -68,7 +68,7 @@ private Q_SLOTS:
         test::typeInto(form, u"ends_at"_s, u"14d"_s);
         QCOMPARE(problemAfter(form, call, unknown(u"member"_s, u"/ends_at"_s)),
                  u"This server is too old for roles that end. Upgrade it."_s);
-        QVERIFY(m_bench->proxy.requests(call).back().body.contains("ends_at"));
+        QVERIFY(m_fixture->proxy.requests(call).back().body.contains("ends_at"));
         QCOMPARE(problemAfter(form, call, unknown(u"member"_s, u"/never_ends"_s)),
                  u"This server is too old for roles that end. Upgrade it."_s);
         QCOMPARE(problemAfter(form, call,
@@ -94,7 +94,7 @@ private Q_SLOTS:
 
     void aStageStays()
     {
-        auto *page = m_bench->page<console::ObjectPage>(u"projects"_s);
+        auto *page = m_fixture->page<console::ObjectPage>(u"projects"_s);
         test::chooseRow(page, u"shop"_s);
         console::TablePanel &environments = test::listIn(page, u"environments"_s);
         QTRY_COMPARE(environments.filter().rowCount(), 1);
@@ -127,14 +127,14 @@ private Q_SLOTS:
         QStringList used;
         const auto expectMembers = [&] {
             (void)problemAfter(form, "POST /api/v1/workflows", {.status = 400});
-            const QByteArray sent = m_bench->proxy.requests("POST /api/v1/workflows").back().body;
+            const QByteArray sent = m_fixture->proxy.requests("POST /api/v1/workflows").back().body;
             for (const QString &member : used + unused + QStringList{u"further_groups"_s})
                 QCOMPARE(sent.contains(member.toLatin1()), used.contains(member));
         };
         expectMembers();
         while (!unused.isEmpty()) {
             used.append(unused.takeFirst());
-            auto *choices = ConsoleBench::child<QComboBox>(form, used.back());
+            auto *choices = ConsoleFixture::child<QComboBox>(form, used.back());
             QTRY_VERIFY(choices->count() > 1);
             choices->setCurrentIndex(1);
             expectMembers();
@@ -143,7 +143,7 @@ private Q_SLOTS:
 
     void aRequestNamesWhatIsTooNew()
     {
-        console::SubmitRequestDialog form(m_bench->session(), m_bench->store());
+        console::SubmitRequestDialog form(m_fixture->session(), m_fixture->store());
         form.startWith(api::AccessRequest{.type = api::RequestType::Read,
                                           .targetProviderType = u"file"_s,
                                           .targetSecretRef = u"shop/db"_s});
@@ -163,7 +163,7 @@ private Q_SLOTS:
     void anUndoIsNamed()
     {
         const api::AccessRequest change{.id = QUuid::createUuid()};
-        console::UndoDialog form(m_bench->session(), change,
+        console::UndoDialog form(m_fixture->session(), change,
                                  console::UndoDialog::Start::FromChange);
         form.show();
         QTRY_VERIFY(!form.problem().isEmpty());
@@ -172,10 +172,10 @@ private Q_SLOTS:
 
     void runningAccessIsNoFilter()
     {
-        m_bench->proxy.spoil(
+        m_fixture->proxy.spoil(
             "GET /api/v1/requests?",
             unknown(u"query parameter"_s, u"running_access"_s, u"invalid_query"_s));
-        auto *page = m_bench->page<console::RequestsPage>(u"requests"_s);
+        auto *page = m_fixture->page<console::RequestsPage>(u"requests"_s);
         page->open(u"status=running"_s);
         QTRY_VERIFY(std::ranges::any_of(page->findChildren<QLabel *>(), [](const QLabel *label) {
             return label->isVisible() &&
@@ -186,26 +186,26 @@ private Q_SLOTS:
 private:
     EditDialogBase *open(const QString &pageId, const QString &row, const QString &button)
     {
-        auto *page = m_bench->page<console::ObjectPage>(pageId);
+        auto *page = m_fixture->page<console::ObjectPage>(pageId);
         if (!row.isEmpty())
             test::chooseRow(page, row);
         clickOn(page, button);
-        auto *form = m_bench->dialog<EditDialogBase>();
-        const auto *send = ConsoleBench::child<QPushButton>(form, u"send"_s);
-        ConsoleBench::waitFor([send] { return send->isEnabled(); });
+        auto *form = m_fixture->dialog<EditDialogBase>();
+        const auto *send = ConsoleFixture::child<QPushButton>(form, u"send"_s);
+        ConsoleFixture::waitFor([send] { return send->isEnabled(); });
         return form;
     }
 
     QString problemAfter(console::FormDialog *form, const QByteArray &call,
-                         const test::ScriptedAnswer &answer)
+                         const test::ScriptedResponse &answer)
     {
-        m_bench->proxy.spoil(call, answer);
+        m_fixture->proxy.spoil(call, answer);
         clickOn(form, u"send"_s);
-        ConsoleBench::waitFor([form] { return !form->problem().isEmpty(); });
+        ConsoleFixture::waitFor([form] { return !form->problem().isEmpty(); });
         return form->problem();
     }
 
-    std::unique_ptr<test::ProxiedBench> m_bench;
+    std::unique_ptr<test::ProxiedFixture> m_fixture;
 };
 
 QTEST_MAIN(TestOlderServer)

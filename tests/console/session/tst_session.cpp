@@ -15,7 +15,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using console::Session;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 using test::json;
 using test::ScriptedBroker;
 using test::ScriptedConsole;
@@ -24,9 +24,9 @@ namespace {
 
 void typePassword(console::LoginDialog *login)
 {
-    ConsoleBench::child<QLineEdit>(login, u"password"_s)
-        ->setText(QString::fromLatin1(test::BrokerBench::password));
-    ConsoleBench::click(ConsoleBench::child<QPushButton>(login, u"send"_s));
+    ConsoleFixture::child<QLineEdit>(login, u"password"_s)
+        ->setText(QString::fromLatin1(test::BrokerFixture::password));
+    ConsoleFixture::click(ConsoleFixture::child<QPushButton>(login, u"send"_s));
 }
 
 console::InboxPage *inboxOf(ScriptedConsole &console)
@@ -45,60 +45,61 @@ private Q_SLOTS:
 
     void aRevokedSessionLeadsToALoginOverTheSameView()
     {
-        ConsoleBench bench;
-        bench.broker.submitPatch();
-        bench.signIn(u"approver"_s);
-        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
+        ConsoleFixture fixture;
+        fixture.broker.submitPatch();
+        fixture.signIn(u"approver"_s);
+        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
         page->panel().quickFilter().setText(u"app"_s);
         const QUuid shown = page->detail().shownId();
         QVERIFY(!shown.isNull());
-        bench.broker.sql("UPDATE sessions SET revoked_at = now()");
+        fixture.broker.sql("UPDATE sessions SET revoked_at = now()");
         page->refresh();
-        QVERIFY(ConsoleBench::waitFor(
-            [&] { return bench.session().state() == Session::State::Expired; }));
-        auto *login = bench.dialog<console::LoginDialog>();
-        QCOMPARE(ConsoleBench::child<QLineEdit>(login, u"email"_s)->text(),
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return fixture.session().state() == Session::State::Expired; }));
+        auto *login = fixture.dialog<console::LoginDialog>();
+        QCOMPARE(ConsoleFixture::child<QLineEdit>(login, u"email"_s)->text(),
                  u"approver@example.org"_s);
         QVERIFY(page->isVisible());
         typePassword(login);
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isSignedIn(); }));
-        QCOMPARE(bench.window().currentPage(), page);
+        QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isSignedIn(); }));
+        QCOMPARE(fixture.window().currentPage(), page);
         QCOMPARE(page->panel().quickFilter().text(), u"app"_s);
         QCOMPARE(page->detail().shownId(), shown);
     }
 
     void aLockedWindowHidesAllAndKeepsThePlace()
     {
-        ConsoleBench bench;
-        bench.broker.submitPatch();
-        bench.signIn(u"approver"_s);
-        auto *page = bench.page<console::RequestsPage>(u"requests"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
-        bench.session().lock();
+        ConsoleFixture fixture;
+        fixture.broker.submitPatch();
+        fixture.signIn(u"approver"_s);
+        auto *page = fixture.page<console::RequestsPage>(u"requests"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
+        fixture.session().lock();
         QVERIFY(!page->isVisible());
-        QVERIFY(bench.session().token().isEmpty());
-        QVERIFY(ConsoleBench::waitFor([&] {
-            return bench.broker.count("sessions s JOIN users u ON u.id = s.user_id WHERE "
-                                      "s.revoked_at IS NULL AND u.display_name = 'approver'") == 0;
+        QVERIFY(fixture.session().token().isEmpty());
+        QVERIFY(ConsoleFixture::waitFor([&] {
+            return fixture.broker.count("sessions s JOIN users u ON u.id = s.user_id WHERE "
+                                        "s.revoked_at IS NULL AND u.display_name = 'approver'") ==
+                   0;
         }));
-        typePassword(bench.dialog<console::LoginDialog>());
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isSignedIn(); }));
-        QCOMPARE(bench.window().currentPage(), page);
+        typePassword(fixture.dialog<console::LoginDialog>());
+        QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isSignedIn(); }));
+        QCOMPARE(fixture.window().currentPage(), page);
         QVERIFY(page->isVisible());
     }
 
     void changesComeByTheStreamAndByAskingWithoutIt()
     {
-        ConsoleBench bench;
-        bench.signIn(u"approver"_s);
-        auto *inbox = bench.page<console::InboxPage>(u"inbox"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return bench.session().isLive(); }));
-        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
+        ConsoleFixture fixture;
+        fixture.signIn(u"approver"_s);
+        auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isLive(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
         // With the event stream, polling happens only once a minute.
-        bench.broker.submitPatch();
-        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"table"_s; }));
-        QVERIFY(bench.window().windowTitle().startsWith(u"(1)"_s));
+        fixture.broker.submitPatch();
+        QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"table"_s; }));
+        QVERIFY(fixture.window().windowTitle().startsWith(u"(1)"_s));
     }
 
     void aServerWithoutAStreamIsAsked()
@@ -106,13 +107,13 @@ private Q_SLOTS:
         ScriptedBroker broker;
         broker.answer("GET /api/v1/events", {.status = 404});
         ScriptedConsole console(broker.server.url());
-        QVERIFY(ConsoleBench::waitFor([&] { return console.app.session().isSignedIn(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return console.app.session().isSignedIn(); }));
         console::InboxPage *inbox = inboxOf(console);
-        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
         const auto lists = [&] { return broker.count("GET /api/v1/requests"); };
         QTest::qWait(500);
         const int before = lists();
-        QVERIFY(ConsoleBench::waitFor([&] { return lists() > before; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return lists() > before; }));
         QVERIFY(!console.app.session().isLive());
     }
 
@@ -121,7 +122,7 @@ private Q_SLOTS:
         ScriptedBroker broker;
         broker.answer("GET /api/v1/events", {.status = 401});
         ScriptedConsole console(broker.server.url());
-        QVERIFY(ConsoleBench::waitFor(
+        QVERIFY(ConsoleFixture::waitFor(
             [&] { return console.app.session().state() == Session::State::Expired; }));
     }
 
@@ -132,18 +133,20 @@ private Q_SLOTS:
         broker.answer("GET /api/v1/events", {.silent = true});
         ScriptedConsole console(broker.server.url());
         Session &session = console.app.session();
-        QVERIFY(ConsoleBench::waitFor([&] { return session.isSignedIn(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return session.isSignedIn(); }));
         console::InboxPage *inbox = inboxOf(console);
-        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
         broker.answer("GET /api/v1/requests", {.status = 401});
         auto change = std::make_unique<QObject>();
         session.expectEnd(change.get());
         inbox->refresh();
-        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"failed"_s; }));
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"failed"_s; }));
         QVERIFY(session.isSignedIn());
         change.reset();
         inbox->refresh();
-        QVERIFY(ConsoleBench::waitFor([&] { return session.state() == Session::State::Expired; }));
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return session.state() == Session::State::Expired; }));
     }
 
     /// Forms rebuild their lists with new names, and the user may be choosing from one.
@@ -159,12 +162,12 @@ private Q_SLOTS:
         };
         callRole("first");
         ScriptedConsole console(broker.server.url());
-        QVERIFY(ConsoleBench::waitFor([&] { return console.app.session().isSignedIn(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return console.app.session().isSignedIn(); }));
         NameDirectory names(console.app.session());
         int changes = 0;
         connect(&names, &NameDirectory::changed, this, [&] { ++changes; });
         const auto fetchUntil = [&](const std::function<bool()> &isDone) {
-            return ConsoleBench::waitFor([&] {
+            return ConsoleFixture::waitFor([&] {
                 names.refresh(NameDirectory::Kind::Roles);
                 return isDone();
             });
@@ -194,7 +197,7 @@ private Q_SLOTS:
             QTest::keyClick(&widget, Qt::Key_A);
         }
         QVERIFY(!isIdle);
-        QVERIFY(ConsoleBench::waitFor([&] { return isIdle; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return isIdle; }));
     }
 
     /// Timers stop while the machine sleeps.
@@ -238,41 +241,41 @@ private Q_SLOTS:
 
     void somebodyElseStartsAnew()
     {
-        ConsoleBench bench;
-        bench.broker.submitPatch();
-        bench.signIn(u"approver"_s);
-        QVERIFY(bench.window().page(u"inbox"_s));
-        bench.session().signOut();
-        QVERIFY(!bench.window().currentPage());
-        bench.signIn(u"auditor"_s);
-        QVERIFY(!bench.window().page(u"inbox"_s));
-        QVERIFY(bench.window().page(u"audit"_s));
+        ConsoleFixture fixture;
+        fixture.broker.submitPatch();
+        fixture.signIn(u"approver"_s);
+        QVERIFY(fixture.window().page(u"inbox"_s));
+        fixture.session().signOut();
+        QVERIFY(!fixture.window().currentPage());
+        fixture.signIn(u"auditor"_s);
+        QVERIFY(!fixture.window().page(u"inbox"_s));
+        QVERIFY(fixture.window().page(u"audit"_s));
     }
 
     void aServerThatIsAwayIsSaidAndComesBack()
     {
         ScriptedBroker broker;
         ScriptedConsole console(broker.server.url());
-        QVERIFY(ConsoleBench::waitFor([&] { return console.app.session().isSignedIn(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return console.app.session().isSignedIn(); }));
         console::InboxPage *inbox = inboxOf(console);
-        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
         auto *banner = console.app.window().findChild<console::OfflineBanner *>();
         QVERIFY(!banner->isVisible());
         broker.server.goAway();
         inbox->refresh();
-        QVERIFY(ConsoleBench::waitFor([&] { return banner->isVisible(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return banner->isVisible(); }));
         QVERIFY(banner->text().contains(u"cannot be reached"_s));
         QVERIFY(console.app.session().isSignedIn());
         broker.server.comeBack();
         console.app.session().retryNow();
-        QVERIFY(ConsoleBench::waitFor([&] { return !banner->isVisible(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !banner->isVisible(); }));
     }
 
     void keychainJobsOutliveTheirStore()
     {
         const QString key = u"nothing of that name"_s;
         bool isCalled = false;
-        const auto call = [&](const console::KeychainAnswer &) { isCalled = true; };
+        const auto call = [&](const console::KeychainResponse &) { isCalled = true; };
         {
             QObject context;
             console::CredentialStore store;
@@ -287,8 +290,8 @@ private Q_SLOTS:
         console::CredentialStore other;
         QObject here;
         bool isAnswered = false;
-        other.read(key, &here, [&](const console::KeychainAnswer &) { isAnswered = true; });
-        QVERIFY(ConsoleBench::waitFor([&] { return isAnswered; }));
+        other.read(key, &here, [&](const console::KeychainResponse &) { isAnswered = true; });
+        QVERIFY(ConsoleFixture::waitFor([&] { return isAnswered; }));
         QVERIFY(!isCalled);
     }
 
@@ -322,15 +325,16 @@ private Q_SLOTS:
         ScriptedBroker broker;
         broker.answer(status, body);
         ScriptedConsole console(broker.server.url());
-        QVERIFY(ConsoleBench::waitFor([&] { return console.app.session().isSignedIn(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return console.app.session().isSignedIn(); }));
         console::InboxPage *inbox = inboxOf(console);
-        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"failed"_s; }));
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"failed"_s; }));
         const auto &model = inbox->panel().filter().table();
         QVERIFY2(model.problem().contains(said), qPrintable(model.problem()));
         QVERIFY(console.app.session().isSignedIn());
         broker.answer(200, "[]");
         inbox->refresh();
-        QVERIFY(ConsoleBench::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
     }
 };
 

@@ -72,28 +72,28 @@ private Q_SLOTS:
             if (contrast < least)
                 faults.append(u"%1 on %2: %3"_s.arg(front.first, back.first).arg(contrast));
         };
-        constexpr double leastOfText = 4.5;
-        constexpr double leastOfEdge = 3;
+        constexpr double minOfText = 4.5;
+        constexpr double minOfEdge = 3;
         for (const Named &text : texts) {
             for (const Named &area : areas)
-                check(text, area, leastOfText);
+                check(text, area, minOfText);
         }
         for (const Named &banner : banners) {
             for (const Named &text : {texts[0], texts[1], texts[2]})
-                check(text, banner, leastOfText);
+                check(text, banner, minOfText);
         }
-        check({u"good"_s, &Colours::good}, banners[0], leastOfText);
-        check({u"warning"_s, &Colours::warning}, banners[1], leastOfText);
-        check({u"bad"_s, &Colours::bad}, banners[2], leastOfText);
-        check({u"info"_s, &Colours::info}, banners[3], leastOfText);
+        check({u"good"_s, &Colours::good}, banners[0], minOfText);
+        check({u"warning"_s, &Colours::warning}, banners[1], minOfText);
+        check({u"bad"_s, &Colours::bad}, banners[2], minOfText);
+        check({u"info"_s, &Colours::info}, banners[3], minOfText);
         const Named production{u"productionBack"_s, &Colours::productionBack};
-        check({u"production"_s, &Colours::production}, production, leastOfText);
-        check(texts[0], production, leastOfText);
+        check({u"production"_s, &Colours::production}, production, minOfText);
+        check(texts[0], production, minOfText);
         for (const Named &button :
              {Named{u"accent"_s, &Colours::accent}, Named{u"accentHover"_s, &Colours::accentHover}})
-            check({u"accentText"_s, &Colours::accentText}, button, leastOfText);
+            check({u"accentText"_s, &Colours::accentText}, button, minOfText);
         for (const Named &area : {areas[0], areas[2]})
-            check({u"borderStrong"_s, &Colours::borderStrong}, area, leastOfEdge);
+            check({u"borderStrong"_s, &Colours::borderStrong}, area, minOfEdge);
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
     }
 

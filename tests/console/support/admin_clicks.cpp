@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 void clickOn(QWidget *parent, const QString &name)
 {
-    ConsoleBench::click(ConsoleBench::child<QPushButton>(parent, name));
+    ConsoleFixture::click(ConsoleFixture::child<QPushButton>(parent, name));
 }
 
 void triggerMenu(console::MainWindow &window, const QString &text)
@@ -25,13 +25,13 @@ void triggerMenu(console::MainWindow &window, const QString &text)
 
 void typeInto(QWidget *parent, const QString &name, const QString &text)
 {
-    ConsoleBench::child<QLineEdit>(parent, name)->setText(text);
+    ConsoleFixture::child<QLineEdit>(parent, name)->setText(text);
 }
 
 void chooseRow(console::TablePage *page, const QString &text)
 {
     console::TableView &view = page->panel().view();
-    const bool isThere = ConsoleBench::waitFor([&] {
+    const bool isThere = ConsoleFixture::waitFor([&] {
         const console::TableModel &table = view.table()->table();
         for (int row = 0; row < table.rowCount(); ++row) {
             if (table.searchText(row).contains(text.toLower())) {
@@ -47,12 +47,12 @@ void chooseRow(console::TablePage *page, const QString &text)
 
 console::TablePanel &listIn(QWidget *parent, const QString &name)
 {
-    return *ConsoleBench::child<console::TablePanel>(parent, name);
+    return *ConsoleFixture::child<console::TablePanel>(parent, name);
 }
 
 QComboBox *boundIn(QWidget *dialog, const QString &key)
 {
-    const auto *editor = dialog->findChild<console::BoundsEditor *>();
+    const auto *editor = dialog->findChild<console::ScopeEditor *>();
     if (!editor || !editor->field(key))
         qFatal("there is no field for %s", qPrintable(key));
     return editor->field(key);
@@ -60,7 +60,7 @@ QComboBox *boundIn(QWidget *dialog, const QString &key)
 
 QString effectIn(QWidget *dialog)
 {
-    return ConsoleBench::child<console::Banner>(dialog, u"effect"_s)->text();
+    return ConsoleFixture::child<console::Banner>(dialog, u"effect"_s)->text();
 }
 
 QString factIn(QWidget *page, const QString &name)
@@ -74,7 +74,7 @@ QString factIn(QWidget *page, const QString &name)
 
 void waitUntilClosed(const QPointer<QDialog> &dialog)
 {
-    if (ConsoleBench::waitFor([&] { return dialog.isNull() || !dialog->isVisible(); }))
+    if (ConsoleFixture::waitFor([&] { return dialog.isNull() || !dialog->isVisible(); }))
         return;
     const auto *form = qobject_cast<console::FormDialog *>(dialog.data());
     qFatal("the dialog stays open: %s", form ? qPrintable(form->problem()) : "");

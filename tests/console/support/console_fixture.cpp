@@ -22,7 +22,7 @@ Adjustment inOwnCluster(const Adjustment &adjust)
 
 } // namespace
 
-ConsoleBench::ConsoleBench(const std::function<void(config::ServerConfig &)> &adjust)
+ConsoleFixture::ConsoleFixture(const std::function<void(config::ServerConfig &)> &adjust)
     : broker(inOwnCluster(adjust))
 {
     start();
@@ -35,16 +35,16 @@ ConsoleBench::ConsoleBench(const std::function<void(config::ServerConfig &)> &ad
     store().setLastUsedId(profile.id);
 }
 
-ConsoleBench::~ConsoleBench() = default;
+ConsoleFixture::~ConsoleFixture() = default;
 
-void ConsoleBench::start()
+void ConsoleFixture::start()
 {
     m_console = std::make_unique<console::ConsoleApplication>(
         console::StartOptions{.settingsPath = m_settings.filePath(u"console.ini"_s)});
     window().show();
 }
 
-void ConsoleBench::addRole(const QString &name, const QByteArray &permissions)
+void ConsoleFixture::addRole(const QString &name, const QByteArray &permissions)
 {
     const QByteArray role =
         R"({"name":")" + name.toUtf8() + R"(","permissions":)" + permissions + '}';
@@ -52,18 +52,18 @@ void ConsoleBench::addRole(const QString &name, const QByteArray &permissions)
         qFatal("the role %s was not created", qPrintable(name));
 }
 
-void ConsoleBench::restartConsole()
+void ConsoleFixture::restartConsole()
 {
     m_console.reset();
     start();
 }
 
-void ConsoleBench::signIn(const QString &name)
+void ConsoleFixture::signIn(const QString &name)
 {
     window().askForLogin();
     auto *login = dialog<console::LoginDialog>();
     child<QLineEdit>(login, u"email"_s)->setText(name + u"@example.org"_s);
-    child<QLineEdit>(login, u"password"_s)->setText(QString::fromLatin1(BrokerBench::password));
+    child<QLineEdit>(login, u"password"_s)->setText(QString::fromLatin1(BrokerFixture::password));
     click(child<QPushButton>(login, u"send"_s));
     if (!waitFor([&] { return session().isSignedIn(); }))
         qFatal("%s cannot sign in: %s", qPrintable(name), qPrintable(login->problem()));
@@ -76,7 +76,7 @@ void ConsoleBench::signIn(const QString &name)
         qFatal("the window does not become active");
 }
 
-void ConsoleBench::click(QAbstractButton *button)
+void ConsoleFixture::click(QAbstractButton *button)
 {
     if (!button->isVisible() || !button->isEnabled())
         qFatal("%s cannot be clicked", qPrintable(button->objectName()));

@@ -11,11 +11,11 @@
 
 namespace sb::test {
 
-class ConsoleBench
+class ConsoleFixture
 {
 public:
-    explicit ConsoleBench(const std::function<void(config::ServerConfig &)> &adjust = {});
-    ~ConsoleBench();
+    explicit ConsoleFixture(const std::function<void(config::ServerConfig &)> &adjust = {});
+    ~ConsoleFixture();
 
     /// Signs in through the login dialog.
     void signIn(const QString &name);
@@ -81,7 +81,7 @@ public:
 
     static void click(QAbstractButton *button);
 
-    BrokerBench broker;
+    BrokerFixture broker;
 
 private:
     void start();

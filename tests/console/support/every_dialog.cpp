@@ -34,10 +34,10 @@ void add(std::vector<std::unique_ptr<QDialog>> &dialogs, Arguments &&...argument
     dialogs.push_back(std::make_unique<Dialog>(std::forward<Arguments>(arguments)...));
 }
 
-void addOfPeople(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleBench &bench,
+void addOfPeople(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleFixture &fixture,
                  const SeededData &data)
 {
-    console::Session &session = bench.session();
+    console::Session &session = fixture.session();
     const api::AccessRequest request{.id = QUuid(data.readableRequest),
                                      .requesterName = u"dora@example.org"_s,
                                      .type = api::RequestType::Read,
@@ -48,8 +48,8 @@ void addOfPeople(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleBench &b
     add<console::DecideRequestDialog>(dialogs, session, request, Decision::Approve);
     add<console::DecideRequestDialog>(dialogs, session, request, Decision::Reject);
     for (const api::Decision decision : {api::Decision::Approve, api::Decision::Reject})
-        add<console::DecideSeveralDialog>(dialogs, session, std::vector{request}, decision,
-                                          console::always(u"shop"_s));
+        add<console::DecideBatchDialog>(dialogs, session, std::vector{request}, decision,
+                                        console::always(u"shop"_s));
     add<console::CommentDialog>(dialogs, session, request);
     add<console::UndoDialog>(dialogs, session, request, console::UndoDialog::Start::FromChange);
     add<console::EmergencyDialog>(dialogs, session, request);
@@ -67,25 +67,25 @@ void addOfPeople(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleBench &b
                                        .effectiveRef = u"shop/pay"_s,
                                        .environment = u"prod"_s}});
     add<console::ChangePasswordDialog>(dialogs, session);
-    add<console::FreshLoginDialog>(dialogs, session);
+    add<console::ReauthenticationDialog>(dialogs, session);
     add<console::SecondFactorDialog>(dialogs, session);
     dialogs.emplace_back(console::showSessions(session, session.user().id, session.user().email));
     add<console::CommandPalette>(dialogs, std::vector<console::PaletteCommand>(), nullptr);
-    add<console::SubmitRequestDialog>(dialogs, session, bench.store());
+    add<console::SubmitRequestDialog>(dialogs, session, fixture.store());
     add<console::RevealDialog>(dialogs, session, request);
     add<console::TrustCertificateDialog>(dialogs, console::ConnectionProfile(), QSslCertificate());
-    add<console::SettingsDialog>(dialogs, bench.store(), true);
+    add<console::SettingsDialog>(dialogs, fixture.store(), true);
 }
 
 } // namespace
 
 std::vector<std::unique_ptr<QDialog>>
-everyDialog(ConsoleBench &bench, console::NameDirectory &names, const SeededData &data)
+everyDialog(ConsoleFixture &fixture, console::NameDirectory &names, const SeededData &data)
 {
     std::vector<std::unique_ptr<QDialog>> dialogs;
-    addOfPeople(dialogs, bench, data);
-    console::Session &session = bench.session();
-    const api::User robot{.id = bench.broker.idOf(u"li"_s), .kind = api::UserKind::Service};
+    addOfPeople(dialogs, fixture, data);
+    console::Session &session = fixture.session();
+    const api::User robot{.id = fixture.broker.idOf(u"li"_s), .kind = api::UserKind::Service};
     add<console::ConfirmDialog>(
         dialogs,
         console::Confirmation{.title = u"Really?"_s, .action = u"Do it"_s, .name = u"it"_s},
@@ -105,12 +105,12 @@ everyDialog(ConsoleBench &bench, console::NameDirectory &names, const SeededData
     dialogs.emplace_back(console::editRole(session, {}));
     dialogs.emplace_back(console::editWorkflow(
         session, names, {.notificationChannels = {u"email:a@example.org"_s}}));
-    dialogs.emplace_back(
-        console::showKnownValues({session, bench.store()}, {.id = bench.broker.idOf(u"dora"_s)}));
+    dialogs.emplace_back(console::showKnownValues({session, fixture.store()},
+                                                  {.id = fixture.broker.idOf(u"dora"_s)}));
     add<console::DiscoverDialog>(dialogs, session);
     dialogs.emplace_back(console::editStage(session, project, environment));
     add<console::SetPasswordDialog>(dialogs, session, robot);
-    add<console::MintAgentDialog>(dialogs, session);
+    add<console::CreateAgentDialog>(dialogs, session);
     add<console::RevokeAgentDialog>(dialogs, session, api::Agent());
     return dialogs;
 }

@@ -11,9 +11,9 @@
 
 namespace sb::test {
 
-/// Returns dialogs that are not shown yet. A user must be signed in at `bench`, which contains
-/// `data`. `bench` and `names` must outlive the dialogs.
+/// Returns dialogs that are not shown yet. A user must be signed in at `fixture`, which contains
+/// `data`. `fixture` and `names` must outlive the dialogs.
 [[nodiscard]] std::vector<std::unique_ptr<QDialog>>
-everyDialog(ConsoleBench &bench, console::NameDirectory &names, const SeededData &data);
+everyDialog(ConsoleFixture &fixture, console::NameDirectory &names, const SeededData &data);
 
 } // namespace sb::test

@@ -18,10 +18,11 @@ Reply accepted(const Reply &reply)
 
 } // namespace
 
-OwnFactor enableSecondFactor(BrokerBench &broker, const QString &name)
+OwnFactor enableSecondFactor(BrokerFixture &broker, const QString &name)
 {
     const QString path = u"/api/v1/auth/second-factor"_s;
-    const Reply key = broker.post(path, name, R"({"password":")" + BrokerBench::password + R"("})");
+    const Reply key =
+        broker.post(path, name, R"({"password":")" + BrokerFixture::password + R"("})");
     OwnFactor factor{.app = AuthenticatorApp(key.object().value("secret"_L1).toString())};
     const Reply codes =
         broker.post(path + u"/confirm"_s, name, R"({"code":")" + factor.app.code() + R"("})");
@@ -33,17 +34,17 @@ OwnFactor enableSecondFactor(BrokerBench &broker, const QString &name)
     return factor;
 }
 
-void forgetUsedCodes(const BrokerBench &broker)
+void forgetUsedCodes(const BrokerFixture &broker)
 {
     broker.sql("UPDATE totp_secrets SET used_steps = '{}'");
 }
 
-SoftSecurityKey addSecurityKey(BrokerBench &broker, const QString &name, const QUrl &site,
+SoftSecurityKey addSecurityKey(BrokerFixture &broker, const QString &name, const QUrl &site,
                                const QString &recoveryCode)
 {
     const Reply begun =
         accepted(broker.post(u"/api/v1/auth/second-factor/security-keys"_s, name,
-                             R"({"password":")" + BrokerBench::password + R"(","code":")" +
+                             R"({"password":")" + BrokerFixture::password + R"(","code":")" +
                                  recoveryCode.toLatin1() + R"("})"));
     const QString challenge =
         begun.object().value("url"_L1).toString().section(u'#', 1).section(u'/', 0, 0);
@@ -52,7 +53,7 @@ SoftSecurityKey addSecurityKey(BrokerBench &broker, const QString &name, const Q
     return key;
 }
 
-QByteArray codeOf(BrokerBench &broker, const SoftSecurityKey &key)
+QByteArray codeOf(BrokerFixture &broker, const SoftSecurityKey &key)
 {
     static const QRegularExpression challenge(u"data-challenge=\"([A-Za-z0-9_-]+)\""_s);
     const Reply page = accepted(broker.get(u"/security-key"_s, {}));

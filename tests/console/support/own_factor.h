@@ -13,15 +13,15 @@ struct OwnFactor
     QStringList recoveryCodes = {};
 };
 
-[[nodiscard]] OwnFactor enableSecondFactor(BrokerBench &broker, const QString &name);
+[[nodiscard]] OwnFactor enableSecondFactor(BrokerFixture &broker, const QString &name);
 /// Pretends that no code was used yet, so that a test need not wait for the next one.
-void forgetUsedCodes(const BrokerBench &broker);
+void forgetUsedCodes(const BrokerFixture &broker);
 
 /// Gives the user a security key, and uses up a recovery code for that. The server needs `site` as
 /// its public address.
-[[nodiscard]] SoftSecurityKey addSecurityKey(BrokerBench &broker, const QString &name,
+[[nodiscard]] SoftSecurityKey addSecurityKey(BrokerFixture &broker, const QString &name,
                                              const QUrl &site, const QString &recoveryCode);
 /// Returns the code that the page for security keys shows.
-[[nodiscard]] QByteArray codeOf(BrokerBench &broker, const SoftSecurityKey &key);
+[[nodiscard]] QByteArray codeOf(BrokerFixture &broker, const SoftSecurityKey &key);
 
 } // namespace sb::test

@@ -6,9 +6,9 @@
 
 namespace sb::test {
 
-struct ProxiedBench : ConsoleBench
+struct ProxiedFixture : ConsoleFixture
 {
-    ProxiedBench()
+    ProxiedFixture()
     {
         const console::ConnectionProfile profile =
             store().save({.name = QStringLiteral("By proxy"), .server = proxy.server.url()});

@@ -8,7 +8,7 @@ namespace sb::test {
 
 namespace {
 
-constexpr int patience = 50;
+constexpr int timeout = 50;
 
 QByteArray startOf(const ScriptedRequest &request)
 {
@@ -59,7 +59,7 @@ ScriptedBroker::ScriptedBroker(const QSslConfiguration &tls)
                   if (startOf(request).startsWith(start))
                       return given;
               }
-              return ScriptedAnswer{.status = 404};
+              return ScriptedResponse{.status = 404};
           },
           tls)
 {}
@@ -69,7 +69,7 @@ void ScriptedBroker::answer(int status, const QByteArray &body)
     answer(""_ba, {.status = status, .body = body});
 }
 
-void ScriptedBroker::answer(const QByteArray &start, const ScriptedAnswer &given)
+void ScriptedBroker::answer(const QByteArray &start, const ScriptedResponse &given)
 {
     const std::scoped_lock lock(m_mutex);
     m_answers[start] = given;
@@ -87,7 +87,7 @@ SpoilingProxy::SpoilingProxy(const QUrl &to)
     : m_server(to), server([this](const ScriptedRequest &request) { return answerTo(request); })
 {}
 
-void SpoilingProxy::spoil(const QByteArray &start, const ScriptedAnswer &instead)
+void SpoilingProxy::spoil(const QByteArray &start, const ScriptedResponse &instead)
 {
     const std::scoped_lock lock(m_mutex);
     m_spoiled[start] = instead;
@@ -116,11 +116,11 @@ std::vector<ScriptedRequest> SpoilingProxy::requests(const QByteArray &start) co
     return found;
 }
 
-ScriptedAnswer SpoilingProxy::answerTo(const ScriptedRequest &request)
+ScriptedResponse SpoilingProxy::answerTo(const ScriptedRequest &request)
 {
     if (request.target.startsWith("/api/v1/events"))
         return {.status = 404};
-    ScriptedAnswer answer = pass(request);
+    ScriptedResponse answer = pass(request);
     const std::scoped_lock lock(m_mutex);
     for (const auto &[start, instead] : m_spoiled) {
         if (startOf(request).startsWith(start))
@@ -133,7 +133,7 @@ ScriptedAnswer SpoilingProxy::answerTo(const ScriptedRequest &request)
     return answer;
 }
 
-ScriptedAnswer SpoilingProxy::pass(const ScriptedRequest &request) const
+ScriptedResponse SpoilingProxy::pass(const ScriptedRequest &request) const
 {
     QTcpSocket socket;
     socket.connectToHost(m_server.host(), static_cast<quint16>(m_server.port()));
@@ -144,14 +144,14 @@ ScriptedAnswer SpoilingProxy::pass(const ScriptedRequest &request) const
     }
     socket.write(text + "\r\n" + request.body);
     while (!m_isClosing && socket.state() != QAbstractSocket::UnconnectedState)
-        static_cast<void>(socket.waitForReadyRead(patience));
+        static_cast<void>(socket.waitForReadyRead(timeout));
     const QByteArray all = socket.readAll();
     const qsizetype headEnd = all.indexOf("\r\n\r\n");
     if (headEnd < 0)
         return {.status = 502};
     const QList<QByteArray> lines = all.first(headEnd).split('\n');
-    ScriptedAnswer answer{.status = lines.first().split(' ').value(1).toInt(),
-                          .body = all.mid(headEnd + 4)};
+    ScriptedResponse answer{.status = lines.first().split(' ').value(1).toInt(),
+                            .body = all.mid(headEnd + 4)};
     for (const QByteArray &line : lines.mid(1)) {
         const qsizetype colon = line.indexOf(':');
         const QByteArray name = line.first(colon).toLower();

@@ -16,7 +16,7 @@ class ScriptedBroker
 {
     // Declared before the server, whose thread uses them.
     std::mutex m_mutex;
-    std::map<QByteArray, ScriptedAnswer, std::greater<>> m_answers;
+    std::map<QByteArray, ScriptedResponse, std::greater<>> m_answers;
 
 public:
     explicit ScriptedBroker(const QSslConfiguration &tls = {});
@@ -24,7 +24,7 @@ public:
     /// Sets the reply for all calls without a reply of their own.
     void answer(int status, const QByteArray &body);
     /// Sets the reply for calls that start with `start`, e.g. `GET /api/v1/events`.
-    void answer(const QByteArray &start, const ScriptedAnswer &given);
+    void answer(const QByteArray &start, const ScriptedResponse &given);
     /// Returns the number of received calls that start with `start`.
     [[nodiscard]] int count(const QByteArray &start) const;
 
@@ -38,7 +38,7 @@ class SpoilingProxy
     // Declared before the server, whose thread uses them.
     QUrl m_server;
     std::mutex m_mutex;
-    std::map<QByteArray, ScriptedAnswer> m_spoiled;
+    std::map<QByteArray, ScriptedResponse> m_spoiled;
     std::map<QByteArray, std::chrono::milliseconds> m_delays;
     std::atomic_bool m_isClosing = false;
 
@@ -49,7 +49,7 @@ public:
     ~SpoilingProxy() { m_isClosing = true; }
 
     /// Replaces the replies to calls that start with `start`, e.g. `POST /api/v1/requests`.
-    void spoil(const QByteArray &start, const ScriptedAnswer &instead);
+    void spoil(const QByteArray &start, const ScriptedResponse &instead);
     /// Delays the replies to calls that start with `start`.
     void delay(const QByteArray &start, std::chrono::milliseconds by);
     /// Ends all replacements and delays.
@@ -60,8 +60,8 @@ public:
     ScriptedHttpServer server;
 
 private:
-    [[nodiscard]] ScriptedAnswer answerTo(const ScriptedRequest &request);
-    [[nodiscard]] ScriptedAnswer pass(const ScriptedRequest &request) const;
+    [[nodiscard]] ScriptedResponse answerTo(const ScriptedRequest &request);
+    [[nodiscard]] ScriptedResponse pass(const ScriptedRequest &request) const;
 };
 
 /// Console that signs in immediately.

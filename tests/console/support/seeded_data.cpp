@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString requestFrom(BrokerBench &broker, const QString &who, const QString &path,
+QString requestFrom(BrokerFixture &broker, const QString &who, const QString &path,
                     const QJsonObject &body)
 {
     const Reply reply = broker.post(u"/api/v1/requests"_s + path, who,
@@ -26,8 +26,8 @@ QJsonObject target(const QString &provider, const QString &ref, const QString &w
             {u"justification"_s, why}};
 }
 
-QString patch(BrokerBench &broker, const QString &who, const QString &provider, const QString &ref,
-              const QStringList &keys, const QString &why)
+QString patch(BrokerFixture &broker, const QString &who, const QString &provider,
+              const QString &ref, const QStringList &keys, const QString &why)
 {
     QJsonObject body = target(provider, ref, why);
     QJsonObject values;
@@ -37,7 +37,7 @@ QString patch(BrokerBench &broker, const QString &who, const QString &provider, 
     return requestFrom(broker, who, {}, body);
 }
 
-QString read(BrokerBench &broker, const QString &who, const QString &provider, const QString &ref,
+QString read(BrokerFixture &broker, const QString &who, const QString &provider, const QString &ref,
              const QStringList &keys, const QString &why)
 {
     QJsonObject body = target(provider, ref, why);
@@ -45,7 +45,7 @@ QString read(BrokerBench &broker, const QString &who, const QString &provider, c
     return requestFrom(broker, who, u"/read"_s, body);
 }
 
-void voteAsAbe(BrokerBench &broker, const QString &id, const QString &how, const QByteArray &body)
+void voteAsAbe(BrokerFixture &broker, const QString &id, const QString &how, const QByteArray &body)
 {
     const Reply reply = broker.post(u"/api/v1/requests/%1/%2"_s.arg(id, how), u"abe"_s, body);
     if (reply.status != 200)
@@ -54,8 +54,8 @@ void voteAsAbe(BrokerBench &broker, const QString &id, const QString &how, const
 
 } // namespace
 
-void answerRead(BrokerBench &broker, const BrokerBench::BenchAgent &agent, const QString &request,
-                const std::map<QString, QByteArray> &values)
+void answerRead(BrokerFixture &broker, const BrokerFixture::BenchAgent &agent,
+                const QString &request, const std::map<QString, QByteArray> &values)
 {
     const Reply claim = broker.asAgent(agent, "POST", u"/jobs/claim"_s);
     if (claim.status != 200)
@@ -76,7 +76,7 @@ void answerRead(BrokerBench &broker, const BrokerBench::BenchAgent &agent, const
         qFatal("seed: complete %d %s", done.status, done.body.constData());
 }
 
-SeededData seed(BrokerBench &broker)
+SeededData seed(BrokerFixture &broker)
 {
     broker.addUser(u"ann"_s, {u"admin"_s});
     broker.addUser(u"abe"_s, {u"approver"_s});
@@ -84,7 +84,7 @@ SeededData seed(BrokerBench &broker)
     broker.addUser(u"dora"_s, {u"developer"_s});
     broker.addUser(u"li"_s, {u"developer"_s});
     SeededData data;
-    const BrokerBench::BenchAgent agent = broker.mintAgent(R"({"providers":["file","vault"]})");
+    const BrokerFixture::BenchAgent agent = broker.mintAgent(R"({"providers":["file","vault"]})");
     data.agentId = agent.id;
     if (broker.asAgent(agent, "POST", u"/heartbeat"_s, R"({"agent_version":"0.1.0"})").status >=
         300)
@@ -126,7 +126,7 @@ SeededData seed(BrokerBench &broker)
 
 namespace {
 
-QString made(BrokerBench &broker, const QString &path, const QJsonObject &body)
+QString made(BrokerFixture &broker, const QString &path, const QJsonObject &body)
 {
     const Reply reply = broker.post(u"/api/v1/"_s + path, u"ann"_s,
                                     QJsonDocument(body).toJson(QJsonDocument::Compact));
@@ -135,7 +135,7 @@ QString made(BrokerBench &broker, const QString &path, const QJsonObject &body)
     return reply.object().value("id"_L1).toString();
 }
 
-void seedRules(BrokerBench &broker, const QString &project)
+void seedRules(BrokerFixture &broker, const QString &project)
 {
     const QString careful = made(broker, u"workflows"_s,
                                  {{u"name"_s, u"two of us"_s},
@@ -164,7 +164,7 @@ void seedRules(BrokerBench &broker, const QString &project)
 
 } // namespace
 
-void seedAdministration(BrokerBench &broker)
+void seedAdministration(BrokerFixture &broker)
 {
     const QString project = made(broker, u"projects"_s, {{u"name"_s, u"shop"_s}});
     made(broker, u"projects"_s, {{u"name"_s, u"warehouse"_s}});
@@ -194,7 +194,7 @@ void withGitops(config::ServerConfig &config)
     config.outboundAllow = {QHostAddress::parseSubnet(u"127.0.0.0/8"_s)};
 }
 
-void seedIntegration(BrokerBench &broker, const ArgocdServer &argocd)
+void seedIntegration(BrokerFixture &broker, const ArgocdServer &argocd)
 {
     const QString endpoint =
         made(broker, u"argocd-endpoints"_s,

@@ -19,19 +19,19 @@ struct SeededData
 
 /// Adds users to those of the bench: ann (admin), abe and zoe (approvers), dora and li
 /// (developers).
-SeededData seed(BrokerBench &broker);
+SeededData seed(BrokerFixture &broker);
 
 /// Adds projects, environments, workflows, policies, a service account, a scoped grant and
 /// discovered secrets.
-void seedAdministration(BrokerBench &broker);
+void seedAdministration(BrokerFixture &broker);
 
 /// Enables GitOps and allows connections to the test's ArgoCD.
 void withGitops(config::ServerConfig &config);
 /// Adds that ArgoCD with a mapping for the shop's secrets.
-void seedIntegration(BrokerBench &broker, const ArgocdServer &argocd);
+void seedIntegration(BrokerFixture &broker, const ArgocdServer &argocd);
 
 /// Executes the single queued read job as that agent: claims it, posts the values and completes it.
-void answerRead(BrokerBench &broker, const BrokerBench::BenchAgent &agent, const QString &request,
-                const std::map<QString, QByteArray> &values);
+void answerRead(BrokerFixture &broker, const BrokerFixture::BenchAgent &agent,
+                const QString &request, const std::map<QString, QByteArray> &values);
 
 } // namespace sb::test

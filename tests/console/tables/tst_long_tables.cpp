@@ -16,7 +16,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using test::clickOn;
-using test::ConsoleBench;
+using test::ConsoleFixture;
 using test::ScriptedBroker;
 using test::ScriptedConsole;
 
@@ -25,14 +25,15 @@ namespace {
 const QByteArray lists = "GET /api/v1/requests";
 
 /// Creates `count` secrets. The last three in list order are called `needle`.
-void seedSecrets(ConsoleBench &bench, int count)
+void seedSecrets(ConsoleFixture &fixture, int count)
 {
-    bench.broker.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) SELECT 'eu-1', "
-                     "'vault', CASE WHEN n > " +
-                     QByteArray::number(count - 3) +
-                     " THEN 'zz/needle-' ELSE 'shop/' END || lpad(n::text, 6, '0') FROM "
-                     "generate_series(1, " +
-                     QByteArray::number(count) + ") n");
+    fixture.broker.sql(
+        "INSERT INTO secrets (cluster_name, provider_type, secret_ref) SELECT 'eu-1', "
+        "'vault', CASE WHEN n > " +
+        QByteArray::number(count - 3) +
+        " THEN 'zz/needle-' ELSE 'shop/' END || lpad(n::text, 6, '0') FROM "
+        "generate_series(1, " +
+        QByteArray::number(count) + ") n");
 }
 
 } // namespace
@@ -45,31 +46,31 @@ private Q_SLOTS:
 
     void aFilterLooksBehindWhatIsLoaded()
     {
-        ConsoleBench bench;
-        seedSecrets(bench, 2500);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"secrets"_s);
+        ConsoleFixture fixture;
+        seedSecrets(fixture, 2500);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
         console::TablePanel &panel = page->panel();
-        QVERIFY(ConsoleBench::waitFor([&] { return panel.filter().rowCount() == 100; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return panel.filter().rowCount() == 100; }));
         panel.filter().setColumnFilter(0, u"needle"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return panel.filter().rowCount() == 3; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return panel.filter().rowCount() == 3; }));
         QVERIFY(!panel.filter().table().hasMore());
     }
 
     void aLongListStaysFresh()
     {
-        ConsoleBench bench;
-        seedSecrets(bench, 2500);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"secrets"_s);
+        ConsoleFixture fixture;
+        seedSecrets(fixture, 2500);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
         console::TablePanel &panel = page->panel();
         const console::TableModel &table = panel.filter().table();
-        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 100; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 100; }));
         panel.filter().setColumnFilter(0, u"needle"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return panel.filter().rowCount() == 3; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return panel.filter().rowCount() == 3; }));
         // At the start and at the end of the list.
-        bench.broker.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES "
-                         "('eu-1', 'vault', 'a/needle'), ('eu-1', 'vault', 'zz/needle-z')");
+        fixture.broker.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES "
+                           "('eu-1', 'vault', 'a/needle'), ('eu-1', 'vault', 'zz/needle-z')");
         page->refresh();
         QVERIFY(QTest::qWaitFor([&] { return panel.filter().rowCount() == 5; }, 30'000));
         panel.filter().clearColumnFilters();
@@ -77,8 +78,8 @@ private Q_SLOTS:
         panel.filter().setColumnFilter(0, u"needle"_s);
         panel.view().sortByColumn(0, Qt::DescendingOrder);
         const QSignalSpy changes(&table, &QAbstractItemModel::dataChanged);
-        bench.broker.sql("UPDATE secrets SET last_seen_at = now()");
-        bench.broker.sql("DELETE FROM secrets WHERE secret_ref = 'a/needle'");
+        fixture.broker.sql("UPDATE secrets SET last_seen_at = now()");
+        fixture.broker.sql("DELETE FROM secrets WHERE secret_ref = 'a/needle'");
         // A list of this length is refreshed after a pause, not immediately.
         page->refresh();
         QCOMPARE(table.rowCount(), 2502);
@@ -90,15 +91,15 @@ private Q_SLOTS:
 
     void theInboxCountsAllAndDoesNotJump()
     {
-        ConsoleBench bench;
+        ConsoleFixture fixture;
         for (int number = 0; number < 120; ++number)
-            bench.broker.submitPatch();
-        bench.signIn(u"approver"_s);
-        auto *page = bench.page<console::InboxPage>(u"inbox"_s);
+            fixture.broker.submitPatch();
+        fixture.signIn(u"approver"_s);
+        auto *page = fixture.page<console::InboxPage>(u"inbox"_s);
         console::TableView &view = page->panel().view();
         const auto isCounted = [&](int count) {
-            return ConsoleBench::waitFor(
-                [&] { return bench.window().windowTitle().startsWith(u"(%1)"_s.arg(count)); });
+            return ConsoleFixture::waitFor(
+                [&] { return fixture.window().windowTitle().startsWith(u"(%1)"_s.arg(count)); });
         };
         QVERIFY(isCounted(120));
         // A click selects the cell under the mouse, which may not be the first cell of the row.
@@ -106,7 +107,7 @@ private Q_SLOTS:
         view.scrollToBottom();
         const int place = view.verticalScrollBar()->value();
         QVERIFY(place > 0);
-        bench.broker.submitPatch();
+        fixture.broker.submitPatch();
         page->refresh();
         QVERIFY(isCounted(121));
         QVERIFY(view.verticalScrollBar()->value() >= place);
@@ -114,14 +115,14 @@ private Q_SLOTS:
 
     void whoReadsFarDownStaysThere()
     {
-        ConsoleBench bench;
-        seedSecrets(bench, 2500);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"secrets"_s);
+        ConsoleFixture fixture;
+        seedSecrets(fixture, 2500);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
         console::TablePanel &panel = page->panel();
         const console::TableModel &table = panel.filter().table();
-        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 100; }));
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 100; }));
+        QVERIFY(ConsoleFixture::waitFor([&] {
             // The page ignores this signal during another call.
             if (table.rowCount() < 1100)
                 Q_EMIT panel.moreWanted(1000);
@@ -138,38 +139,38 @@ private Q_SLOTS:
                      qPrintable(QString::number(table.rowCount())));
             QCOMPARE(resets.count(), 0);
         };
-        bench.broker.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES "
-                         "('eu-1', 'vault', 'a/first')");
+        fixture.broker.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES "
+                           "('eu-1', 'vault', 'a/first')");
         page->refresh();
         verifyStaysAt(1051);
-        bench.broker.sql("DELETE FROM secrets WHERE secret_ref = 'a/first'");
+        fixture.broker.sql("DELETE FROM secrets WHERE secret_ref = 'a/first'");
         page->refreshAll();
         verifyStaysAt(1050);
     }
 
     void furtherRowsDoNotFetchAllNamesAgain()
     {
-        test::ProxiedBench bench;
-        bench.broker.sql("INSERT INTO users (email) SELECT 'staff' || n || '@example.org' FROM "
-                         "generate_series(1, 250) n");
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"users"_s);
+        test::ProxiedFixture fixture;
+        fixture.broker.sql("INSERT INTO users (email) SELECT 'staff' || n || '@example.org' FROM "
+                           "generate_series(1, 250) n");
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"users"_s);
         console::TablePanel &panel = page->panel();
         const console::TableModel &table = panel.filter().table();
-        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 100; }));
-        QVERIFY(ConsoleBench::waitFor([&] {
+        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 100; }));
+        QVERIFY(ConsoleFixture::waitFor([&] {
             // The page ignores this signal during another call.
             if (table.rowCount() == 100)
                 Q_EMIT panel.moreWanted(100);
             return table.rowCount() >= 200;
         }));
-        QVERIFY(ConsoleBench::waitFor([&] {
-            const auto calls = bench.proxy.requests("GET /api/v1/users?");
+        QVERIFY(ConsoleFixture::waitFor([&] {
+            const auto calls = fixture.proxy.requests("GET /api/v1/users?");
             const auto refreshes =
                 std::count_if(calls.begin(), calls.end(), [](const test::ScriptedRequest &call) {
                     return !call.target.contains("cursor=");
                 });
-            return std::ssize(bench.proxy.requests("GET /api/v1/roles")) <= refreshes;
+            return std::ssize(fixture.proxy.requests("GET /api/v1/roles")) <= refreshes;
         }));
     }
 
@@ -188,11 +189,11 @@ private Q_SLOTS:
         broker.answer("GET /api/v1/events", {.status = 404});
         broker.answer(lists + '?', {.body = test::waitingRequests(3000)});
         ScriptedConsole console(broker.server.url());
-        QVERIFY(ConsoleBench::waitFor([&] { return console.app.session().isSignedIn(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return console.app.session().isSignedIn(); }));
         console.app.window().showPage(u"inbox"_s);
         auto *inbox = qobject_cast<console::InboxPage *>(console.app.window().page(u"inbox"_s));
         const console::TableModel &table = inbox->panel().filter().table();
-        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 3000; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 3000; }));
         // The next refresh follows only after 15 s.
         inbox->refresh();
         if (status == 0) {
@@ -200,17 +201,17 @@ private Q_SLOTS:
             broker.answer(lists + '?', {.body = test::waitingRequests(2)});
             console.app.session().signIn({.id = u"p"_s, .server = broker.server.url()}, u"a@b"_s,
                                          core::SecretBytes::copyOf(std::string_view("p")));
-            QVERIFY(ConsoleBench::waitFor([&] { return console.app.session().isSignedIn(); }));
+            QVERIFY(ConsoleFixture::waitFor([&] { return console.app.session().isSignedIn(); }));
         } else {
             broker.answer(lists + '?', {.status = status, .body = "[]"});
             inbox->refreshAll();
-            QVERIFY(ConsoleBench::waitFor([&] {
+            QVERIFY(ConsoleFixture::waitFor([&] {
                 return table.rowCount() == 0 || table.state() == console::TableModel::State::Failed;
             }));
         }
         broker.answer(lists + '?', {.body = test::waitingRequests(2)});
         inbox->refresh();
-        QVERIFY(ConsoleBench::waitFor([&] { return table.rowCount() == 2; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return table.rowCount() == 2; }));
     }
 
     void whatIsChosenIsFreshBeforeItsLongListIs()
@@ -221,11 +222,11 @@ private Q_SLOTS:
         const QByteArray chosen = lists + '/' + test::requestId(0);
         broker.answer(chosen, {.body = test::requestOf(0, "approved")});
         ScriptedConsole console(broker.server.url());
-        QVERIFY(ConsoleBench::waitFor([&] { return console.app.session().isSignedIn(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return console.app.session().isSignedIn(); }));
         console.app.window().showPage(u"inbox"_s);
         auto *inbox = qobject_cast<console::InboxPage *>(console.app.window().page(u"inbox"_s));
         const auto isShownAs = [&](const QString &status) {
-            return ConsoleBench::waitFor(
+            return ConsoleFixture::waitFor(
                 [&] { return inbox->detail().request().status.text() == status; });
         };
         QVERIFY(isShownAs(u"approved"_s));
@@ -238,38 +239,38 @@ private Q_SLOTS:
 
     void whoSearchesLongIsAskedWhetherToGoOn()
     {
-        ConsoleBench bench;
-        seedSecrets(bench, 7000);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"secrets"_s);
+        ConsoleFixture fixture;
+        seedSecrets(fixture, 7000);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
         console::TablePanel &panel = page->panel();
-        QVERIFY(ConsoleBench::waitFor([&] { return panel.filter().rowCount() == 100; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return panel.filter().rowCount() == 100; }));
         panel.filter().setColumnFilter(0, u"needle"_s);
-        auto *further = ConsoleBench::child<QPushButton>(page, u"emptyStateAction"_s);
-        QVERIFY2(ConsoleBench::waitFor(
+        auto *further = ConsoleFixture::child<QPushButton>(page, u"emptyStateAction"_s);
+        QVERIFY2(ConsoleFixture::waitFor(
                      [&] { return further->isVisible() && further->text() == u"Search more"_s; }),
                  qPrintable(QString::number(panel.filter().table().rowCount())));
         QCOMPARE(panel.shownState(), u"filtered"_s);
         QVERIFY(panel.filter().table().hasMore());
-        ConsoleBench::click(further);
-        QVERIFY(ConsoleBench::waitFor([&] { return panel.filter().rowCount() == 3; }));
+        ConsoleFixture::click(further);
+        QVERIFY(ConsoleFixture::waitFor([&] { return panel.filter().rowCount() == 3; }));
     }
 
     void anExportSaysThatItIsNotAll()
     {
-        ConsoleBench bench;
-        seedSecrets(bench, 300);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"secrets"_s);
+        ConsoleFixture fixture;
+        seedSecrets(fixture, 300);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
         console::TablePanel &panel = page->panel();
-        QVERIFY(ConsoleBench::waitFor([&] { return panel.filter().rowCount() == 100; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return panel.filter().rowCount() == 100; }));
         QString notice;
         connect(page, &console::Page::noticeRaised, this,
                 [&](const QString &text) { notice = text; });
         const QTemporaryDir directory;
         const QString path = directory.filePath(u"secrets.csv"_s);
         panel.exportTo(path);
-        QVERIFY(ConsoleBench::waitFor([&] { return !notice.isEmpty(); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !notice.isEmpty(); }));
         QVERIFY2(notice.contains(u"100 secrets"_s) && notice.contains(u"The server has more"_s),
                  qPrintable(notice));
         QFile file(path);
@@ -277,16 +278,16 @@ private Q_SLOTS:
         QCOMPARE(file.readAll().count('\n'), 101);
         notice.clear();
         panel.exportTo(u"/nowhere/secrets.csv"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return notice.contains(u"failed"_s); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return notice.contains(u"failed"_s); }));
     }
 
     void aColumnIsFilteredInSightAndForGood()
     {
-        ConsoleBench bench;
-        seedSecrets(bench, 20);
-        bench.signIn(u"admin"_s);
-        auto *page = bench.page<console::ObjectPage>(u"secrets"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return page->panel().filter().rowCount() == 20; }));
+        ConsoleFixture fixture;
+        seedSecrets(fixture, 20);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.page<console::ObjectPage>(u"secrets"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().filter().rowCount() == 20; }));
         const int column = 0;
         QMenu menu;
         page->panel().view().fillColumnMenu(menu, column);
@@ -307,13 +308,13 @@ private Q_SLOTS:
                      .headerData(column, Qt::Horizontal, Qt::DecorationRole)
                      .isNull());
 
-        bench.restartConsole();
-        bench.signIn(u"admin"_s);
-        page = bench.page<console::ObjectPage>(u"secrets"_s);
-        QVERIFY(ConsoleBench::waitFor([&] { return page->panel().filter().rowCount() == 3; }));
-        ConsoleBench::click(chipOf(page));
+        fixture.restartConsole();
+        fixture.signIn(u"admin"_s);
+        page = fixture.page<console::ObjectPage>(u"secrets"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().filter().rowCount() == 3; }));
+        ConsoleFixture::click(chipOf(page));
         QCOMPARE(page->panel().filter().rowCount(), 20);
-        QVERIFY(ConsoleBench::waitFor([&] { return !chipOf(page); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !chipOf(page); }));
     }
 };
 

@@ -562,7 +562,7 @@ private Q_SLOTS:
         QCOMPARE(overview.days[1].executed, 1);
         QCOMPARE(overview.durations[0].count, 1);
         QCOMPARE(overview.durations[1].count, 1);
-        QCOMPARE(overview.agents, (api::AgentFigures{.active = 1, .stale = 1}));
+        QCOMPARE(overview.agents, (api::AgentStats{.active = 1, .stale = 1}));
     }
 
     void theDashboardNamesWhatNeedsAction()
@@ -570,8 +570,8 @@ private Q_SLOTS:
         const auto now = core::Timestamp::fromSeconds(1'780'000'000);
         api::Overview overview{
             .pending = {.count = 71, .oldestAt = now.plusSeconds(-3 * 86'400)},
-            .days = std::vector<api::DayFigures>(14, {.day = u"2026-05-30"_s, .failed = 1}),
-            .agents = api::AgentFigures{.active = 5, .stale = 35, .revoked = 3}};
+            .days = std::vector<api::DayStats>(14, {.day = u"2026-05-30"_s, .failed = 1}),
+            .agents = api::AgentStats{.active = 5, .stale = 35, .revoked = 3}};
         const auto textsOf = [&] {
             QStringList texts;
             for (const DashboardTask &task : tasksOf(overview, now))
@@ -580,7 +580,7 @@ private Q_SLOTS:
         };
         QCOMPARE(textsOf(), (QStringList{u"35 of 40 agents offline"_s, u"71 pending requests"_s,
                                          u"7 failed requests"_s}));
-        overview = {.days = {{.day = u"2026-05-30"_s}}, .agents = api::AgentFigures{.active = 40}};
+        overview = {.days = {{.day = u"2026-05-30"_s}}, .agents = api::AgentStats{.active = 40}};
         QCOMPARE(textsOf(), (QStringList{u"No agents offline"_s, u"No pending requests"_s,
                                          u"No failed requests"_s}));
         for (const DashboardTask &task : tasksOf(overview, now))

@@ -10,7 +10,7 @@ namespace sb::test {
 
 namespace {
 
-constexpr int patience = 10'000;
+constexpr int timeout = 10'000;
 
 /// Returns the value of the header `name`, which is in lower case, or an empty text.
 QByteArray headerOf(const QByteArray &head, const QByteArray &name)
@@ -41,7 +41,7 @@ WireReply PublicAgent::send(const QByteArray &method, const QString &pathBehindI
     if (m_socket.state() != QAbstractSocket::ConnectedState) {
         m_socket.connectToHost(m_base.host(), static_cast<quint16>(m_base.port()));
         if (!QTest::qWaitFor([&] { return m_socket.state() == QAbstractSocket::ConnectedState; },
-                             patience))
+                             timeout))
             return {};
         ++m_connections;
     }
@@ -62,7 +62,7 @@ WireReply PublicAgent::send(const QByteArray &method, const QString &pathBehindI
 
 WireReply PublicAgent::read()
 {
-    const QDeadlineTimer deadline(patience);
+    const QDeadlineTimer deadline(timeout);
     const auto readMore = [&] {
         const auto hasNews = [&] {
             return m_socket.bytesAvailable() > 0 ||

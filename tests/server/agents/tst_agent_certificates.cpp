@@ -35,19 +35,19 @@ private Q_SLOTS:
     void cleanupTestCase() { m_shared.clear(); }
 
 private:
-    [[nodiscard]] std::unique_ptr<BrokerBench> bench(AgentMtls mode);
+    [[nodiscard]] std::unique_ptr<BrokerFixture> fixture(AgentMtls mode);
     [[nodiscard]] client::TransportSettings transport(const Issued &shown = {}) const;
-    [[nodiscard]] Reply beat(BrokerBench &bench, const BrokerBench::BenchAgent &agent,
+    [[nodiscard]] Reply beat(BrokerFixture &fixture, const BrokerFixture::BenchAgent &agent,
                              const Issued &shown);
 
     /// One server per mode, shared by tests that do not change it.
     struct Shared
     {
         std::unique_ptr<QTemporaryDir> dir;
-        std::unique_ptr<BrokerBench> bench;
+        std::unique_ptr<BrokerFixture> fixture;
     };
 
-    [[nodiscard]] BrokerBench &shared(AgentMtls mode);
+    [[nodiscard]] BrokerFixture &shared(AgentMtls mode);
 
     std::map<AgentMtls, Shared> m_shared;
     std::unique_ptr<QTemporaryDir> m_dir;
@@ -71,7 +71,7 @@ client::TransportSettings TestAgentCertificates::transport(const Issued &shown) 
     return settings;
 }
 
-std::unique_ptr<BrokerBench> TestAgentCertificates::bench(AgentMtls mode)
+std::unique_ptr<BrokerFixture> TestAgentCertificates::fixture(AgentMtls mode)
 {
     const Issued server = m_serverIssuer.issueLocal();
     config::TlsSettings tls{
@@ -81,24 +81,24 @@ std::unique_ptr<BrokerBench> TestAgentCertificates::bench(AgentMtls mode)
     };
     if (mode != AgentMtls::Off)
         tls.agentIssuersFile = writeFile(m_dir->path(), u"issuers"_s, m_agentIssuer.certificate());
-    return std::make_unique<BrokerBench>([&](config::ServerConfig &config) { config.tls = tls; },
-                                         transport());
+    return std::make_unique<BrokerFixture>([&](config::ServerConfig &config) { config.tls = tls; },
+                                           transport());
 }
 
-BrokerBench &TestAgentCertificates::shared(AgentMtls mode)
+BrokerFixture &TestAgentCertificates::shared(AgentMtls mode)
 {
     Shared &kept = m_shared[mode];
-    if (!kept.bench) {
-        kept.bench = bench(mode);
+    if (!kept.fixture) {
+        kept.fixture = fixture(mode);
         kept.dir = std::exchange(m_dir, std::make_unique<QTemporaryDir>());
     }
-    return *kept.bench;
+    return *kept.fixture;
 }
 
-Reply TestAgentCertificates::beat(BrokerBench &bench, const BrokerBench::BenchAgent &agent,
+Reply TestAgentCertificates::beat(BrokerFixture &fixture, const BrokerFixture::BenchAgent &agent,
                                   const Issued &shown)
 {
-    HttpCaller caller(QUrl(bench.application->url()), transport(shown));
+    HttpCaller caller(QUrl(fixture.application->url()), transport(shown));
     return caller.send(
         {.method = "POST",
          .path = u"/api/v1/agents/%1%2"_s.arg(agent.id, QLatin1StringView(heartbeat)),
@@ -142,8 +142,8 @@ void TestAgentCertificates::certificates()
     QFETCH(QString, shown);
     QFETCH(int, status);
     QFETCH(QString, error);
-    BrokerBench &server = shared(mode);
-    BrokerBench::BenchAgent agent = server.mintAgent();
+    BrokerFixture &server = shared(mode);
+    BrokerFixture::BenchAgent agent = server.mintAgent();
     const std::map<QString, CertificateWish> wishes{
         {u"good"_s, {.commonName = agent.id}},
         {u"wrong secret"_s, {.commonName = agent.id}},
@@ -168,7 +168,7 @@ void TestAgentCertificates::certificates()
 
 void TestAgentCertificates::revokedAgentIsOut()
 {
-    const auto server = bench(AgentMtls::Required);
+    const auto server = fixture(AgentMtls::Required);
     const auto agent = server->mintAgent();
     const Issued good = m_agentIssuer.issue({.commonName = agent.id});
     QCOMPARE(beat(*server, agent, good).status, 204);
@@ -181,7 +181,7 @@ void TestAgentCertificates::revokedAgentIsOut()
 /// A stolen secret does not work together with another agent's certificate.
 void TestAgentCertificates::anotherAgentsCertificateDoesNotDo()
 {
-    const auto server = bench(AgentMtls::Required);
+    const auto server = fixture(AgentMtls::Required);
     const auto victim = server->mintAgent();
     const auto thief = server->mintAgent();
     const Issued thiefs = m_agentIssuer.issue({.commonName = thief.id});
@@ -191,7 +191,7 @@ void TestAgentCertificates::anotherAgentsCertificateDoesNotDo()
 
 void TestAgentCertificates::refusalsAreCounted()
 {
-    const auto server = bench(AgentMtls::Required);
+    const auto server = fixture(AgentMtls::Required);
     const auto agent = server->mintAgent();
     const Issued wrong = m_stranger.issue({.commonName = agent.id});
     QCOMPARE(beat(*server, agent, wrong).status, 401);
@@ -202,7 +202,7 @@ void TestAgentCertificates::refusalsAreCounted()
 
 void TestAgentCertificates::peopleNeedNone()
 {
-    const auto server = bench(AgentMtls::Required);
+    const auto server = fixture(AgentMtls::Required);
     QCOMPARE(server->get(u"/api/v1/users/me"_s, u"developer"_s).status, 200);
     // A certificate does not authenticate a user, either.
     const Issued odd = m_stranger.issue({.commonName = u"admin@example.org"_s});
@@ -213,7 +213,7 @@ void TestAgentCertificates::peopleNeedNone()
 
 void TestAgentCertificates::changedIssuersCount()
 {
-    const auto server = bench(AgentMtls::Required);
+    const auto server = fixture(AgentMtls::Required);
     const auto agent = server->mintAgent();
     const Issued before = m_agentIssuer.issue({.commonName = agent.id});
     const Issued after = m_stranger.issue({.commonName = agent.id});
@@ -227,7 +227,7 @@ void TestAgentCertificates::changedIssuersCount()
 /// A running agent sends its renewed certificate, although it keeps its connection open.
 void TestAgentCertificates::renewedOnesAreShown()
 {
-    const auto server = bench(AgentMtls::Required);
+    const auto server = fixture(AgentMtls::Required);
     const auto agent = server->mintAgent();
     const auto put = [&](const Issued &own) {
         writeFile(m_dir->path(), u"agent.pem"_s, own.certificate);

@@ -13,7 +13,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using test::codeOf;
-using test::JobBench;
+using test::JobFixture;
 using test::quoted;
 
 class TestAgentLifecycle : public QObject
@@ -36,20 +36,20 @@ private Q_SLOTS:
 
 void TestAgentLifecycle::mintStoresOnlyAHash()
 {
-    JobBench bench;
-    const auto minted = bench.enrollment.mint(
-        JobBench::asSystem(), {.name = u"  eu "_s, .scope = {{u"cluster"_s, u"eu"_s}}});
+    JobFixture fixture;
+    const auto minted = fixture.enrollment.mint(
+        JobFixture::asSystem(), {.name = u"  eu "_s, .scope = {{u"cluster"_s, u"eu"_s}}});
     QVERIFY(minted);
     QCOMPARE(minted->name, u"eu"_s);
     QCOMPARE(minted->secret.size(), std::size_t(43));
     const QByteArray secret(minted->secret.view().data(), 43);
-    QCOMPARE(bench.value("SELECT encode(secret_hash, 'hex') FROM agents"),
+    QCOMPARE(fixture.value("SELECT encode(secret_hash, 'hex') FROM agents"),
              QString::fromLatin1(crypto::sha256(secret).toHex()));
-    QCOMPARE(bench.count("agents WHERE agents::text LIKE '%" + secret + "%'"), 0);
-    QCOMPARE(bench.count("audit_events WHERE audit_events::text LIKE '%" + secret + "%'"), 0);
-    QCOMPARE(bench.count("audit_events WHERE action = 'agent.mint' AND metadata->>'name' = 'eu'"),
+    QCOMPARE(fixture.count("agents WHERE agents::text LIKE '%" + secret + "%'"), 0);
+    QCOMPARE(fixture.count("audit_events WHERE audit_events::text LIKE '%" + secret + "%'"), 0);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'agent.mint' AND metadata->>'name' = 'eu'"),
              1);
-    const auto other = bench.enrollment.mint(JobBench::asSystem(), {.name = u"us"_s});
+    const auto other = fixture.enrollment.mint(JobFixture::asSystem(), {.name = u"us"_s});
     QVERIFY(other);
     QVERIFY(!other->secret.equals(minted->secret));
 }
@@ -76,26 +76,26 @@ void TestAgentLifecycle::mintRefuses()
     QFETCH(QString, name);
     QFETCH(QJsonObject, scope);
     QFETCH(int, keyBytes);
-    JobBench bench;
-    QVERIFY(bench.enrollment.mint(JobBench::asSystem(), {.name = u"taken"_s}));
-    const auto minted = bench.enrollment.mint(
-        JobBench::asSystem(),
+    JobFixture fixture;
+    QVERIFY(fixture.enrollment.mint(JobFixture::asSystem(), {.name = u"taken"_s}));
+    const auto minted = fixture.enrollment.mint(
+        JobFixture::asSystem(),
         {.name = name, .scope = scope, .publicKey = QByteArray(keyBytes, 'k')});
     QTEST(codeOf(minted), "code");
-    QCOMPARE(bench.count("agents"), minted ? 2 : 1);
-    QCOMPARE(bench.count("audit_events WHERE action = 'agent.mint'"), minted ? 2 : 1);
+    QCOMPARE(fixture.count("agents"), minted ? 2 : 1);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'agent.mint'"), minted ? 2 : 1);
 }
 
 void TestAgentLifecycle::listsPageByPage()
 {
-    JobBench bench;
+    JobFixture fixture;
     std::vector<QUuid> made;
     for (int i = 0; i < 5; ++i)
-        made.push_back(bench.mint());
-    bench.discover();
-    bench.claimed(made[1]);
+        made.push_back(fixture.mint());
+    fixture.discover();
+    fixture.claimed(made[1]);
     // With equal times, the id decides the order.
-    bench.sql("UPDATE agents SET created_at = now()");
+    fixture.sql("UPDATE agents SET created_at = now()");
     std::sort(made.begin(), made.end(), [](const QUuid &a, const QUuid &b) {
         return a.toString(QUuid::WithoutBraces) < b.toString(QUuid::WithoutBraces);
     });
@@ -103,7 +103,7 @@ void TestAgentLifecycle::listsPageByPage()
     int claimed = 0;
     domain::PageRequest page{.limit = 2};
     do {
-        const auto listed = bench.lifecycle.list(page);
+        const auto listed = fixture.lifecycle.list(page);
         QVERIFY(listed);
         QVERIFY(listed->items.size() <= 2);
         for (const auto &row : listed->items) {
@@ -118,130 +118,132 @@ void TestAgentLifecycle::listsPageByPage()
 
 void TestAgentLifecycle::setsThePublicKey()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
     const auto set = [&](const QByteArray &key) {
-        return codeOf(bench.lifecycle.setPublicKey(JobBench::asAgent(agent), key, {}));
+        return codeOf(fixture.lifecycle.setPublicKey(JobFixture::asAgent(agent), key, {}));
     };
     QCOMPARE(set(QByteArray(31, 'k')), u"invalid_field"_s);
     QCOMPARE(set({}), u"invalid_field"_s);
-    QCOMPARE(bench.count("agents WHERE public_key IS NOT NULL"), 0);
+    QCOMPARE(fixture.count("agents WHERE public_key IS NOT NULL"), 0);
     QCOMPARE(set(QByteArray(32, '\0')), u"none"_s);
     QCOMPARE(set(QByteArray(32, 'b')), u"none"_s);
-    QCOMPARE(bench.value("SELECT encode(public_key, 'escape') FROM agents"), QString(32, u'b'));
+    QCOMPARE(fixture.value("SELECT encode(public_key, 'escape') FROM agents"), QString(32, u'b'));
     // Every call is audited, with a short fingerprint: the first 8 bytes of the key's SHA-256.
     const QByteArray sha =
         crypto::sha256(QByteArray(32, 'b'))
             .first(8)
             .toBase64(QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals);
-    QCOMPARE(bench.count("audit_events WHERE action = 'agent.public_key.set'"), 2);
-    QCOMPARE(bench.count("audit_events WHERE metadata->>'public_key_sha' = '" + sha + "'"), 1);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'agent.public_key.set'"), 2);
+    QCOMPARE(fixture.count("audit_events WHERE metadata->>'public_key_sha' = '" + sha + "'"), 1);
 }
 
 void TestAgentLifecycle::heartbeatWakesTheStale()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    bench.sql("UPDATE agents SET status = 'stale', last_seen_at = now() - interval '1 day'");
-    const int audited = bench.count("audit_events");
-    QVERIFY(bench.lifecycle.heartbeat(JobBench::asAgent(agent), {.version = u"1.2.3"_s}));
-    QCOMPARE(bench.count("agents WHERE status = 'active' AND agent_version = '1.2.3' AND "
-                         "last_seen_at > now() - interval '1 minute'"),
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    fixture.sql("UPDATE agents SET status = 'stale', last_seen_at = now() - interval '1 day'");
+    const int audited = fixture.count("audit_events");
+    QVERIFY(fixture.lifecycle.heartbeat(JobFixture::asAgent(agent), {.version = u"1.2.3"_s}));
+    QCOMPARE(fixture.count("agents WHERE status = 'active' AND agent_version = '1.2.3' AND "
+                           "last_seen_at > now() - interval '1 minute'"),
              1);
-    QVERIFY(bench.lifecycle.heartbeat(JobBench::asAgent(agent), {}));
-    QCOMPARE(bench.value("SELECT agent_version FROM agents"), u"1.2.3"_s);
-    QCOMPARE(bench.count("audit_events"), audited);
-    bench.sql("UPDATE agents SET status = 'revoked'");
-    QCOMPARE(codeOf(bench.lifecycle.heartbeat(JobBench::asAgent(agent), {})),
+    QVERIFY(fixture.lifecycle.heartbeat(JobFixture::asAgent(agent), {}));
+    QCOMPARE(fixture.value("SELECT agent_version FROM agents"), u"1.2.3"_s);
+    QCOMPARE(fixture.count("audit_events"), audited);
+    fixture.sql("UPDATE agents SET status = 'revoked'");
+    QCOMPARE(codeOf(fixture.lifecycle.heartbeat(JobFixture::asAgent(agent), {})),
              u"agent_auth_rejected"_s);
-    QCOMPARE(bench.value("SELECT status FROM agents"), u"revoked"_s);
-    QCOMPARE(codeOf(bench.lifecycle.heartbeat(JobBench::asAgent(QUuid::createUuid()), {})),
+    QCOMPARE(fixture.value("SELECT status FROM agents"), u"revoked"_s);
+    QCOMPARE(codeOf(fixture.lifecycle.heartbeat(JobFixture::asAgent(QUuid::createUuid()), {})),
              u"agent_auth_rejected"_s);
 }
 
 void TestAgentLifecycle::staleAgentsMayStillClaim()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    bench.sql("UPDATE agents SET status = 'stale'");
-    const QUuid job = bench.discover();
-    QCOMPARE(bench.claim(agent).id, job);
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    fixture.sql("UPDATE agents SET status = 'stale'");
+    const QUuid job = fixture.discover();
+    QCOMPARE(fixture.claim(agent).id, job);
 }
 
 void TestAgentLifecycle::revokeFreesJobs()
 {
-    JobBench bench;
-    const QUuid gone = bench.mint();
-    const QUuid stays = bench.mint();
-    const QUuid request = bench.approvedPatch();
-    const auto used = bench.claimed(gone);
-    QVERIFY(bench.exchange.fetch(JobBench::asAgent(gone), bench.wrapOf(request), used.claimId));
-    bench.discover();
-    const auto lapsed = bench.claimed(gone);
-    bench.lapse();
-    const QUuid others = bench.discover();
-    bench.sql("UPDATE sync_jobs SET created_at = now() - interval '1 day' WHERE id = " +
-              quoted(others));
-    QCOMPARE(bench.claim(stays).id, others);
+    JobFixture fixture;
+    const QUuid gone = fixture.mint();
+    const QUuid stays = fixture.mint();
+    const QUuid request = fixture.approvedPatch();
+    const auto used = fixture.claimed(gone);
+    QVERIFY(
+        fixture.exchange.fetch(JobFixture::asAgent(gone), fixture.wrapOf(request), used.claimId));
+    fixture.discover();
+    const auto lapsed = fixture.claimed(gone);
+    fixture.lapse();
+    const QUuid others = fixture.discover();
+    fixture.sql("UPDATE sync_jobs SET created_at = now() - interval '1 day' WHERE id = " +
+                quoted(others));
+    QCOMPARE(fixture.claim(stays).id, others);
 
-    QVERIFY(bench.lifecycle.revoke(JobBench::asSystem(), gone, u"lost laptop"_s));
-    QCOMPARE(bench.count("sync_jobs WHERE claimed_by = " + quoted(gone)), 0);
-    QCOMPARE(bench.jobStatus(used.id), u"queued"_s);
-    QCOMPARE(bench.jobStatus(lapsed.id), u"queued"_s);
-    QCOMPARE(bench.jobStatus(others), u"claimed"_s);
-    QCOMPARE(bench.count("audit_events WHERE action = 'agent.revoke' AND "
-                         "metadata->>'reason' = 'lost laptop'"),
+    QVERIFY(fixture.lifecycle.revoke(JobFixture::asSystem(), gone, u"lost laptop"_s));
+    QCOMPARE(fixture.count("sync_jobs WHERE claimed_by = " + quoted(gone)), 0);
+    QCOMPARE(fixture.jobStatus(used.id), u"queued"_s);
+    QCOMPARE(fixture.jobStatus(lapsed.id), u"queued"_s);
+    QCOMPARE(fixture.jobStatus(others), u"claimed"_s);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'agent.revoke' AND "
+                           "metadata->>'reason' = 'lost laptop'"),
              1);
-    QCOMPARE(bench.count("audit_events WHERE action = 'job.release' AND "
-                         "metadata->>'because' = 'agent revoked'"),
+    QCOMPARE(fixture.count("audit_events WHERE action = 'job.release' AND "
+                           "metadata->>'because' = 'agent revoked'"),
              2);
     // Another agent claims the same job and can fetch the value again.
-    const auto again = bench.claimed(stays);
+    const auto again = fixture.claimed(stays);
     QCOMPARE(again.id, used.id);
-    QVERIFY(bench.exchange.fetch(JobBench::asAgent(stays), bench.wrapOf(request), again.claimId));
+    QVERIFY(
+        fixture.exchange.fetch(JobFixture::asAgent(stays), fixture.wrapOf(request), again.claimId));
 }
 
 void TestAgentLifecycle::revokeIsFinalAndIdempotent()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    QCOMPARE(codeOf(bench.lifecycle.revoke(JobBench::asSystem(), QUuid::createUuid(), {})),
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    QCOMPARE(codeOf(fixture.lifecycle.revoke(JobFixture::asSystem(), QUuid::createUuid(), {})),
              u"not_found"_s);
-    QVERIFY(bench.lifecycle.revoke(JobBench::asSystem(), agent, {}));
-    QVERIFY(bench.lifecycle.revoke(JobBench::asSystem(), agent, {}));
-    QCOMPARE(bench.count("audit_events WHERE action = 'agent.revoke'"), 1);
-    QCOMPARE(bench.value("SELECT status FROM agents"), u"revoked"_s);
+    QVERIFY(fixture.lifecycle.revoke(JobFixture::asSystem(), agent, {}));
+    QVERIFY(fixture.lifecycle.revoke(JobFixture::asSystem(), agent, {}));
+    QCOMPARE(fixture.count("audit_events WHERE action = 'agent.revoke'"), 1);
+    QCOMPARE(fixture.value("SELECT status FROM agents"), u"revoked"_s);
 }
 
 void TestAgentLifecycle::revokedAgentsHoldNothing()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const auto call = JobBench::asAgent(agent);
-    const QUuid request = bench.approvedPatch();
-    const auto job = bench.claimed(agent);
-    QVERIFY(bench.lifecycle.revoke(JobBench::asSystem(), agent, {}));
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const auto call = JobFixture::asAgent(agent);
+    const QUuid request = fixture.approvedPatch();
+    const auto job = fixture.claimed(agent);
+    QVERIFY(fixture.lifecycle.revoke(JobFixture::asSystem(), agent, {}));
     // A call that passed authentication just before the revocation gets nothing.
-    QVERIFY(bench.claim(agent).id.isNull());
-    QCOMPARE(codeOf(bench.exchange.fetch(call, bench.wrapOf(request), job.claimId)),
+    QVERIFY(fixture.claim(agent).id.isNull());
+    QCOMPARE(codeOf(fixture.exchange.fetch(call, fixture.wrapOf(request), job.claimId)),
              u"not_found"_s);
-    QCOMPARE(codeOf(bench.queue.renew(call, job.id, *job.claimId)), u"claim_lost"_s);
-    QCOMPARE(codeOf(bench.queue.release(call, job.id, *job.claimId)), u"claim_lost"_s);
-    QCOMPARE(codeOf(bench.queue.complete(call, job.id, {.succeeded = true})), u"claim_lost"_s);
-    QCOMPARE(bench.jobStatus(job.id), u"queued"_s);
-    QCOMPARE(bench.statusOf(request), u"approved"_s);
+    QCOMPARE(codeOf(fixture.queue.renew(call, job.id, *job.claimId)), u"claim_lost"_s);
+    QCOMPARE(codeOf(fixture.queue.release(call, job.id, *job.claimId)), u"claim_lost"_s);
+    QCOMPARE(codeOf(fixture.queue.complete(call, job.id, {.succeeded = true})), u"claim_lost"_s);
+    QCOMPARE(fixture.jobStatus(job.id), u"queued"_s);
+    QCOMPARE(fixture.statusOf(request), u"approved"_s);
 }
 
 void TestAgentLifecycle::revokeRacesClaims()
 {
     constexpr int rounds = 60;
     constexpr int claimers = 4;
-    JobBench bench;
+    JobFixture fixture;
     for (int i = 0; i < 2 * claimers * rounds; ++i)
-        bench.discover();
+        fixture.discover();
     std::vector<QUuid> agents;
     for (int round = 0; round < rounds; ++round)
-        agents.push_back(bench.mint());
+        agents.push_back(fixture.mint());
     std::atomic<int> refused = 0;
     std::barrier starting(claimers + 1);
     std::vector<std::thread> threads;
@@ -249,21 +251,21 @@ void TestAgentLifecycle::revokeRacesClaims()
         threads.emplace_back([&] {
             for (const QUuid &agent : agents) {
                 starting.arrive_and_wait();
-                (void)bench.claim(agent);
-                (void)bench.claim(agent);
+                (void)fixture.claim(agent);
+                (void)fixture.claim(agent);
             }
-            bench.db.database.closeThreadConnection();
+            fixture.db.database.closeThreadConnection();
         });
     }
     for (const QUuid &agent : agents) {
         starting.arrive_and_wait();
-        refused += !bench.lifecycle.revoke(JobBench::asSystem(), agent, {});
+        refused += !fixture.lifecycle.revoke(JobFixture::asSystem(), agent, {});
     }
     for (std::thread &thread : threads)
         thread.join();
     QCOMPARE(refused.load(), 0);
-    QCOMPARE(bench.count("sync_jobs WHERE claimed_by IS NOT NULL"), 0);
-    QCOMPARE(bench.count("agents WHERE status <> 'revoked'"), 0);
+    QCOMPARE(fixture.count("sync_jobs WHERE claimed_by IS NOT NULL"), 0);
+    QCOMPARE(fixture.count("agents WHERE status <> 'revoked'"), 0);
 }
 
 QTEST_GUILESS_MAIN(TestAgentLifecycle)

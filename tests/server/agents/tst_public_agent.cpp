@@ -13,7 +13,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::PublicAgent;
 using test::WireReply;
 
@@ -96,10 +96,10 @@ private Q_SLOTS:
     void wrongSecretEverywhere();
 
 private:
-    static PublicAgent agentFor(BrokerBench &bench, const BrokerBench::BenchAgent &minted,
+    static PublicAgent agentFor(BrokerFixture &fixture, const BrokerFixture::BenchAgent &minted,
                                 const QString &tail = {})
     {
-        return {bench.application->url() + tail, minted.id, minted.secret};
+        return {fixture.application->url() + tail, minted.id, minted.secret};
     }
 };
 
@@ -113,10 +113,10 @@ void TestPublicAgent::bootAndIdle_data()
 void TestPublicAgent::bootAndIdle()
 {
     QFETCH(QString, tail);
-    BrokerBench bench;
-    const auto minted = bench.mintAgent();
+    BrokerFixture fixture;
+    const auto minted = fixture.mintAgent();
     QCOMPARE(minted.secret.size(), 43);
-    PublicAgent agent(bench.application->url() + tail, minted.id, minted.secret);
+    PublicAgent agent(fixture.application->url() + tail, minted.id, minted.secret);
     QCOMPARE(agent
                  .send("PUT", u"/public-key"_s,
                        R"({"public_key":")" + publicKey + R"(","public_key_algorithm":"x25519"})")
@@ -140,21 +140,21 @@ void TestPublicAgent::bootAndIdle()
     QVERIFY(idle.body.isEmpty());
     QVERIFY2(since.elapsed() < 2000, "without Prefer the answer is at once");
     QCOMPARE(agent.connections(), 1);
-    QCOMPARE(bench.value("SELECT agent_version FROM agents"), u"1.9.0"_s);
-    QCOMPARE(bench.count("audit_events WHERE action = 'agent.public_key.set'"), 1);
+    QCOMPARE(fixture.value("SELECT agent_version FROM agents"), u"1.9.0"_s);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'agent.public_key.set'"), 1);
 }
 
 void TestPublicAgent::patchOfTheNewest()
 {
-    BrokerBench bench;
-    PublicAgent agent = agentFor(bench, bench.mintAgent());
+    BrokerFixture fixture;
+    PublicAgent agent = agentFor(fixture, fixture.mintAgent());
     QCOMPARE(agent
                  .send("PUT", u"/public-key"_s,
                        R"({"public_key":")" + publicKey + R"(","public_key_algorithm":"x25519"})")
                  .status,
              204);
-    const QString id = bench.submitPatch(R"({"A":"one","B":""})");
-    bench.approve(id);
+    const QString id = fixture.submitPatch(R"({"A":"one","B":""})");
+    fixture.approve(id);
     const WireReply claim = agent.send("POST", u"/jobs/claim"_s);
     QCOMPARE(claim.status, 200);
     const QJsonObject job = claim.object();
@@ -182,20 +182,20 @@ void TestPublicAgent::patchOfTheNewest()
     QCOMPARE(fetched, (std::map<QString, QByteArray>{{u"A"_s, "one"_ba}, {u"B"_s, ""_ba}}));
     const QString complete = u"/jobs/"_s + job.value("id"_L1).toString() + u"/complete"_s;
     QCOMPARE(agent.send("POST", complete, R"({"status":"succeeded"})").status, 204);
-    QCOMPARE(bench.statusOf(id), u"executed"_s);
+    QCOMPARE(fixture.statusOf(id), u"executed"_s);
     QCOMPARE(agent.send("POST", complete, R"({"status":"succeeded"})").status, 204);
     QCOMPARE(agent.connections(), 1);
 }
 
 void TestPublicAgent::patchOfTheOldest()
 {
-    BrokerBench bench;
-    PublicAgent agent = agentFor(bench, bench.mintAgent());
+    BrokerFixture fixture;
+    PublicAgent agent = agentFor(fixture, fixture.mintAgent());
     QCOMPARE(agent.send("POST", u"/heartbeat"_s).status, 204);
-    const QString id = bench.submitPatch(R"({"A":"one"})");
-    bench.approve(id);
+    const QString id = fixture.submitPatch(R"({"A":"one"})");
+    fixture.approve(id);
     const QJsonObject job = agent.send("POST", u"/jobs/claim"_s).object();
-    const QString wrapId = bench.value("SELECT payload #>> '{wraps,0,wrap_id}' FROM sync_jobs");
+    const QString wrapId = fixture.value("SELECT payload #>> '{wraps,0,wrap_id}' FROM sync_jobs");
     const QJsonObject got = agent.send("GET", u"/wraps/"_s + wrapId).object();
     QVERIFY(!got.contains(u"sealed"_s));
     QCOMPARE(decoded(got.value("value"_L1)), "one"_ba);
@@ -205,15 +205,15 @@ void TestPublicAgent::patchOfTheOldest()
                        R"({"status":"failed","error":"put value: 403"})")
                  .status,
              204);
-    QCOMPARE(bench.statusOf(id), u"failed"_s);
+    QCOMPARE(fixture.statusOf(id), u"failed"_s);
 }
 
 void TestPublicAgent::readOfTheNewest()
 {
-    BrokerBench bench;
-    PublicAgent agent = agentFor(bench, bench.mintAgent());
-    const QString id = bench.submitRead(R"(["A","B"])");
-    bench.approve(id);
+    BrokerFixture fixture;
+    PublicAgent agent = agentFor(fixture, fixture.mintAgent());
+    const QString id = fixture.submitRead(R"(["A","B"])");
+    fixture.approve(id);
     const QJsonObject job = agent.send("POST", u"/jobs/claim"_s).object();
     QCOMPARE(job.value("job_type"_L1).toString(), u"read"_s);
     for (const auto &[key, value] :
@@ -231,20 +231,20 @@ void TestPublicAgent::readOfTheNewest()
                        R"({"status":"succeeded"})")
                  .status,
              204);
-    QCOMPARE(bench.statusOf(id), u"executed"_s);
-    const QString wrap = bench.value("SELECT id FROM secret_wraps WHERE key_name = 'A'");
+    QCOMPARE(fixture.statusOf(id), u"executed"_s);
+    const QString wrap = fixture.value("SELECT id FROM secret_wraps WHERE key_name = 'A'");
     const QString path = u"/api/v1/requests/"_s + id + u"/wraps/"_s + wrap;
-    QCOMPARE(decoded(bench.get(path, u"developer"_s).object().value("value"_L1)),
+    QCOMPARE(decoded(fixture.get(path, u"developer"_s).object().value("value"_L1)),
              "s3cr3t-value"_ba);
-    QCOMPARE(bench.get(path, u"developer"_s).status, 410);
+    QCOMPARE(fixture.get(path, u"developer"_s).status, 410);
 }
 
 void TestPublicAgent::readOfTheOldest()
 {
-    BrokerBench bench;
-    PublicAgent agent = agentFor(bench, bench.mintAgent());
-    const QString id = bench.submitRead();
-    bench.approve(id);
+    BrokerFixture fixture;
+    PublicAgent agent = agentFor(fixture, fixture.mintAgent());
+    const QString id = fixture.submitRead();
+    fixture.approve(id);
     const QJsonObject job = agent.send("POST", u"/jobs/claim"_s).object();
     const QByteArray head = R"({"request_id":")" + id.toLatin1() + R"(","key_name":"A")";
     QCOMPARE(agent.send("POST", u"/wraps"_s, head + R"(,"value":"b25l"})").status, 201);
@@ -257,8 +257,8 @@ void TestPublicAgent::readOfTheOldest()
                        R"({"status":"succeeded","error":""})")
                  .status,
              204);
-    const QString wrap = bench.value("SELECT id FROM secret_wraps");
-    QCOMPARE(decoded(bench.get(u"/api/v1/requests/"_s + id + u"/wraps/"_s + wrap, u"developer"_s)
+    const QString wrap = fixture.value("SELECT id FROM secret_wraps");
+    QCOMPARE(decoded(fixture.get(u"/api/v1/requests/"_s + id + u"/wraps/"_s + wrap, u"developer"_s)
                          .object()
                          .value("value"_L1)),
              "one"_ba);
@@ -266,13 +266,13 @@ void TestPublicAgent::readOfTheOldest()
 
 void TestPublicAgent::payloadsAreWhatItTakes()
 {
-    BrokerBench bench;
-    PublicAgent agent = agentFor(bench, bench.mintAgent());
-    const auto made = bench.post(
+    BrokerFixture fixture;
+    PublicAgent agent = agentFor(fixture, fixture.mintAgent());
+    const auto made = fixture.post(
         u"/api/v1/requests/read"_s, u"developer"_s,
         R"({"target_provider_type":"vault","target_secret_ref":"db","justification":"j","target_provider_config":{"kvMount":"kv","kvPrefix":"team"}})");
     QCOMPARE(made.status, 201);
-    bench.approve(made.object().value("id"_L1).toString());
+    fixture.approve(made.object().value("id"_L1).toString());
     const WireReply claim = agent.send("POST", u"/jobs/claim"_s);
     const QJsonObject job = claim.object();
     for (const char *key :
@@ -291,9 +291,9 @@ void TestPublicAgent::payloadsAreWhatItTakes()
     QCOMPARE(payload.value("target_keys"_L1), QJsonValue(QJsonArray()));
     QVERIFY(!payload.contains(u"wraps"_s));
 
-    PublicAgent other = agentFor(bench, bench.mintAgent());
+    PublicAgent other = agentFor(fixture, fixture.mintAgent());
     QCOMPARE(
-        bench
+        fixture
             .post(
                 u"/api/v1/jobs"_s, u"admin"_s,
                 R"({"job_type":"discover","payload":{"target_provider_type":"vault","scope":"team","label_selector":{"a":"b"}}})")
@@ -306,10 +306,10 @@ void TestPublicAgent::payloadsAreWhatItTakes()
 
 void TestPublicAgent::discoverOfTheNewest()
 {
-    BrokerBench bench;
-    PublicAgent agent = agentFor(bench, bench.mintAgent(R"({"cluster":"prod-eu"})"));
+    BrokerFixture fixture;
+    PublicAgent agent = agentFor(fixture, fixture.mintAgent(R"({"cluster":"prod-eu"})"));
     QCOMPARE(
-        bench
+        fixture
             .post(
                 u"/api/v1/jobs"_s, u"admin"_s,
                 R"({"job_type":"discover","agent_scope":{"cluster_name":"prod-eu"},"payload":{"target_provider_type":"vault","target_provider_config":{"kvMount":"kv"}}})")
@@ -324,8 +324,8 @@ void TestPublicAgent::discoverOfTheNewest()
                                         R"("provider_config":{"kvMount":"kv"},"items":)" +
                                             items + "}");
     QCOMPARE(posted.status, 200);
-    const QString first = bench.value("SELECT id FROM secrets WHERE secret_ref = 'pay/db'");
-    const QString second = bench.value("SELECT id FROM secrets WHERE secret_ref = 'pay/queue'");
+    const QString first = fixture.value("SELECT id FROM secrets WHERE secret_ref = 'pay/db'");
+    const QString second = fixture.value("SELECT id FROM secrets WHERE secret_ref = 'pay/queue'");
     QCOMPARE(posted.body, QByteArray(R"({"upserted_ids":[")" + first.toLatin1() + R"(",")" +
                                      second.toLatin1() + R"("],"count":2})"));
     QCOMPARE(agent
@@ -333,8 +333,8 @@ void TestPublicAgent::discoverOfTheNewest()
                        R"({"status":"succeeded"})")
                  .status,
              204);
-    QCOMPARE(bench.value("SELECT status FROM sync_jobs"), u"succeeded"_s);
-    const QJsonObject listed = bench.get(u"/api/v1/secrets"_s, u"developer"_s).object();
+    QCOMPARE(fixture.value("SELECT status FROM sync_jobs"), u"succeeded"_s);
+    const QJsonObject listed = fixture.get(u"/api/v1/secrets"_s, u"developer"_s).object();
     QCOMPARE(listed.value("total"_L1).toInt(), 2);
     const QJsonObject item = listed.value("items"_L1).toArray().first().toObject();
     QCOMPARE(item.value("secret_ref"_L1).toString(), u"pay/db"_s);
@@ -351,9 +351,9 @@ void TestPublicAgent::discoverOfTheNewest()
 
 void TestPublicAgent::wrongSecretEverywhere()
 {
-    BrokerBench bench;
-    const auto minted = bench.mintAgent();
-    PublicAgent agent(bench.application->url(), minted.id, QByteArray(43, 'A'));
+    BrokerFixture fixture;
+    const auto minted = fixture.mintAgent();
+    PublicAgent agent(fixture.application->url(), minted.id, QByteArray(43, 'A'));
     const QString uuid = u"00000000-0000-4000-8000-00000000000a"_s;
     const std::vector<std::pair<QByteArray, QString>> calls{
         {"PUT", u"/public-key"_s},    {"POST", u"/heartbeat"_s},
@@ -362,7 +362,7 @@ void TestPublicAgent::wrongSecretEverywhere()
         {"GET", u"/wraps/"_s + uuid}, {"POST", u"/secrets/bulk"_s}};
     for (const auto &[method, path] : calls)
         QCOMPARE(agent.send(method, path, method == "GET" ? QByteArray() : "{}"_ba).status, 401);
-    QVERIFY(bench.count("audit_events WHERE action = 'agent.auth' AND status = 'denied'") >= 1);
+    QVERIFY(fixture.count("audit_events WHERE action = 'agent.auth' AND status = 'denied'") >= 1);
 }
 
 QTEST_GUILESS_MAIN(TestPublicAgent)

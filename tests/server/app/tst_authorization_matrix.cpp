@@ -12,7 +12,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::gates;
 using test::Reply;
 
@@ -93,9 +93,9 @@ private Q_SLOTS:
 
 void TestAuthorizationMatrix::everyRouteIsKnown()
 {
-    BrokerBench bench(gitopsOn);
+    BrokerFixture fixture(gitopsOn);
     std::set<QByteArray> served;
-    for (const http::Route &route : bench.application->routes()) {
+    for (const http::Route &route : fixture.application->routes()) {
         QVERIFY2(!gateOf(route).isEmpty(), titleOf(route).constData());
         // A rule is one of these words or the permission in the route table.
         const QStringList words{u"public"_s, u"agent"_s, u"scim"_s, u"session"_s, u"bearer"_s};
@@ -112,19 +112,19 @@ void TestAuthorizationMatrix::withoutGitopsItsRoutesAreNotThere()
     std::map<QByteArray, test::Call> calls;
     {
         // Ends the first server before the second one starts.
-        BrokerBench with(gitopsOn);
+        BrokerFixture with(gitopsOn);
         for (const http::Route &route : with.application->routes())
             calls.emplace(titleOf(route), callOf(route, {}));
     }
-    BrokerBench bench;
-    for (const http::Route &route : bench.application->routes())
+    BrokerFixture fixture;
+    for (const http::Route &route : fixture.application->routes())
         calls.erase(titleOf(route));
     QCOMPARE(calls.size(), std::size_t{10});
     for (auto &[title, call] : calls) {
         QVERIFY2(title.contains("argocd") || title.contains("gitops"), title.constData());
         for (const QString &who : {u"admin"_s, u"nobody"_s}) {
-            call.headers = test::bearer(bench.tokenOf(who));
-            const Reply reply = bench.http->send(call);
+            call.headers = test::bearer(fixture.tokenOf(who));
+            const Reply reply = fixture.http->send(call);
             QVERIFY2(reply.status == 404, (title + reply.body).constData());
             QCOMPARE(reply.error(), u"not_found"_s);
         }
@@ -135,35 +135,35 @@ void TestAuthorizationMatrix::withoutGitopsItsRoutesAreNotThere()
 /// on user routes.
 void TestAuthorizationMatrix::strangersAreRefused()
 {
-    BrokerBench bench(gitopsOn);
-    const auto agent = bench.mintAgent();
-    bench.addUser(u"gone"_s, {u"admin"_s});
-    bench.addUser(u"late"_s, {u"admin"_s});
-    bench.addUser(u"out"_s, {u"admin"_s});
-    const QByteArray disabled = bench.login(u"gone"_s);
-    const QByteArray expired = bench.login(u"late"_s);
-    const QByteArray loggedOut = bench.login(u"out"_s);
-    bench.sql("UPDATE users SET enabled = false WHERE email LIKE 'gone@%';"
-              "UPDATE sessions SET expires_at = now() - interval '1 second' WHERE user_id = "
-              "(SELECT id FROM users WHERE email LIKE 'late@%');"
-              "UPDATE sessions SET revoked_at = now() WHERE user_id = "
-              "(SELECT id FROM users WHERE email LIKE 'out@%')");
+    BrokerFixture fixture(gitopsOn);
+    const auto agent = fixture.mintAgent();
+    fixture.addUser(u"gone"_s, {u"admin"_s});
+    fixture.addUser(u"late"_s, {u"admin"_s});
+    fixture.addUser(u"out"_s, {u"admin"_s});
+    const QByteArray disabled = fixture.login(u"gone"_s);
+    const QByteArray expired = fixture.login(u"late"_s);
+    const QByteArray loggedOut = fixture.login(u"out"_s);
+    fixture.sql("UPDATE users SET enabled = false WHERE email LIKE 'gone@%';"
+                "UPDATE sessions SET expires_at = now() - interval '1 second' WHERE user_id = "
+                "(SELECT id FROM users WHERE email LIKE 'late@%');"
+                "UPDATE sessions SET revoked_at = now() WHERE user_id = "
+                "(SELECT id FROM users WHERE email LIKE 'out@%')");
     const std::vector<std::pair<const char *, client::HttpHeaders>> strangers{
         {"nobody", {}},
         {"garbage", {{"Authorization"_ba, "Bearer x.y.z"_ba}, {"X-Agent-Secret"_ba, "x"_ba}}},
         {"disabled", {{"Authorization"_ba, bearerToken(disabled)}}},
         {"expired", {{"Authorization"_ba, bearerToken(expired)}}},
         {"logged out", {{"Authorization"_ba, bearerToken(loggedOut)}}},
-        {"user id", {{"X-User-Id"_ba, bench.idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces)}}},
+        {"user id", {{"X-User-Id"_ba, fixture.idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces)}}},
     };
     int refused = 0;
-    for (const http::Route &route : bench.application->routes()) {
+    for (const http::Route &route : fixture.application->routes()) {
         if (gateOf(route) == u"public")
             continue;
         for (const auto &[who, headers] : strangers) {
             test::Call call = callOf(route, agent.id);
             call.headers = headers;
-            const Reply reply = bench.http->send(call);
+            const Reply reply = fixture.http->send(call);
             QVERIFY2(reply.status == 401,
                      qPrintable(u"%1 %2: %3"_s.arg(QString::fromLatin1(titleOf(route)),
                                                    QString::fromLatin1(who),
@@ -172,22 +172,22 @@ void TestAuthorizationMatrix::strangersAreRefused()
             ++refused;
         }
         test::Call wrongDoor = callOf(route, agent.id);
-        wrongDoor.headers =
-            gateOf(route) == u"agent"
-                ? client::HttpHeaders{{"Authorization"_ba, bearerToken(bench.tokenOf(u"admin"_s))}}
-                : client::HttpHeaders{{"X-Agent-Secret"_ba, agent.secret}};
-        QVERIFY2(bench.http->send(wrongDoor).status == 401, titleOf(route).constData());
+        wrongDoor.headers = gateOf(route) == u"agent"
+                                ? client::HttpHeaders{{"Authorization"_ba,
+                                                       bearerToken(fixture.tokenOf(u"admin"_s))}}
+                                : client::HttpHeaders{{"X-Agent-Secret"_ba, agent.secret}};
+        QVERIFY2(fixture.http->send(wrongDoor).status == 401, titleOf(route).constData());
     }
     QVERIFY(refused > 150);
 }
 
 void TestAuthorizationMatrix::rolesOpenTheirGates()
 {
-    BrokerBench bench(gitopsOn);
-    const auto agent = bench.mintAgent();
+    BrokerFixture fixture(gitopsOn);
+    const auto agent = fixture.mintAgent();
     int opened = 0;
     int closed = 0;
-    for (const http::Route &route : bench.application->routes()) {
+    for (const http::Route &route : fixture.application->routes()) {
         const QString gate = gateOf(route);
         if (gate == u"public" || gate == u"agent" || gate == u"scim" ||
             route.path == "/api/v1/auth/logout")
@@ -195,8 +195,8 @@ void TestAuthorizationMatrix::rolesOpenTheirGates()
         for (const QString &role :
              {u"admin"_s, u"approver"_s, u"developer"_s, u"auditor"_s, u"nobody"_s}) {
             test::Call call = callOf(route, agent.id);
-            call.headers = test::bearer(bench.tokenOf(role));
-            const Reply reply = bench.http->send(call);
+            call.headers = test::bearer(fixture.tokenOf(role));
+            const Reply reply = fixture.http->send(call);
             const QByteArray what = titleOf(route) + " by " + role.toLatin1() + ": " +
                                     QByteArray::number(reply.status) + " " + reply.body;
             const bool isGated = gate != u"bearer" && gate != u"session";
@@ -216,29 +216,31 @@ void TestAuthorizationMatrix::rolesOpenTheirGates()
     }
     QVERIFY(opened > 50);
     QVERIFY(closed > 10);
-    QCOMPARE(bench.count("access_requests"), 0);
-    QCOMPARE(bench.count("sync_jobs"), 0);
-    QCOMPARE(bench.count("agents"), 1);
+    QCOMPARE(fixture.count("access_requests"), 0);
+    QCOMPARE(fixture.count("sync_jobs"), 0);
+    QCOMPARE(fixture.count("agents"), 1);
     // Each rejected call of an authenticated user is audited.
-    QCOMPARE(bench.count("audit_events WHERE status = 'denied' AND action = 'missing_permission'"),
-             closed);
+    QCOMPARE(
+        fixture.count("audit_events WHERE status = 'denied' AND action = 'missing_permission'"),
+        closed);
 }
 
 void TestAuthorizationMatrix::agentsAreOnlyThemselves()
 {
-    BrokerBench bench;
-    const auto agent = bench.mintAgent();
-    const auto other = bench.mintAgent();
-    const auto revoked = bench.mintAgent();
-    QCOMPARE(bench.post(u"/api/v1/agents/"_s + revoked.id + u"/revoke"_s, u"admin"_s).status, 204);
+    BrokerFixture fixture;
+    const auto agent = fixture.mintAgent();
+    const auto other = fixture.mintAgent();
+    const auto revoked = fixture.mintAgent();
+    QCOMPARE(fixture.post(u"/api/v1/agents/"_s + revoked.id + u"/revoke"_s, u"admin"_s).status,
+             204);
     int tried = 0;
-    for (const http::Route &route : bench.application->routes()) {
+    for (const http::Route &route : fixture.application->routes()) {
         if (gateOf(route) != u"agent")
             continue;
         const auto statusOf = [&](const QString &agentId, const client::HttpHeaders &headers) {
             test::Call call = callOf(route, agentId);
             call.headers = headers;
-            return bench.http->send(call).status;
+            return fixture.http->send(call).status;
         };
         const QByteArray title = titleOf(route);
         const client::HttpHeaders own{{"X-Agent-Secret"_ba, agent.secret}};
@@ -261,20 +263,20 @@ void TestAuthorizationMatrix::agentsAreOnlyThemselves()
 /// The most powerful credentials of people do not open the routes of identity providers either.
 void TestAuthorizationMatrix::scimTokensOpenOnlyTheirRoutes()
 {
-    BrokerBench bench(gitopsOn);
-    const auto agent = bench.mintAgent();
-    const QByteArray scim = bench.scimToken();
-    const std::vector<QByteArray> others{bench.tokenOf(u"admin"_s), bench.makeToken(u"admin"_s),
+    BrokerFixture fixture(gitopsOn);
+    const auto agent = fixture.mintAgent();
+    const QByteArray scim = fixture.scimToken();
+    const std::vector<QByteArray> others{fixture.tokenOf(u"admin"_s), fixture.makeToken(u"admin"_s),
                                          scim.chopped(1) + 'x', scim.toUpper()};
     int opened = 0;
-    for (const http::Route &route : bench.application->routes()) {
+    for (const http::Route &route : fixture.application->routes()) {
         const QString gate = gateOf(route);
         if (gate == u"public")
             continue;
         const auto statusWith = [&](const QByteArray &token) {
             test::Call call = callOf(route, agent.id);
             call.headers = test::bearer(token);
-            return bench.http->send(call).status;
+            return fixture.http->send(call).status;
         };
         const int status = statusWith(scim);
         if (gate != u"scim") {
@@ -288,19 +290,19 @@ void TestAuthorizationMatrix::scimTokensOpenOnlyTheirRoutes()
         ++opened;
     }
     QCOMPARE(opened, 17);
-    bench.sql("UPDATE scim_tokens SET revoked_at = now()");
-    QCOMPARE(bench.http->send({.path = u"/api/v1/scim/v2/Users"_s, .headers = test::bearer(scim)})
+    fixture.sql("UPDATE scim_tokens SET revoked_at = now()");
+    QCOMPARE(fixture.http->send({.path = u"/api/v1/scim/v2/Users"_s, .headers = test::bearer(scim)})
                  .status,
              401);
 }
 
 void TestAuthorizationMatrix::ownAndForeignRequests()
 {
-    BrokerBench bench(gitopsOn);
-    bench.addUser(u"neighbour"_s, {u"developer"_s});
-    const QString patch = u"/api/v1/requests/"_s + bench.submitPatch();
-    const QString read = u"/api/v1/requests/"_s + bench.submitRead(R"(["K"])");
-    const QString wrap = patch + u"/wraps/"_s + bench.value("SELECT id FROM secret_wraps");
+    BrokerFixture fixture(gitopsOn);
+    fixture.addUser(u"neighbour"_s, {u"developer"_s});
+    const QString patch = u"/api/v1/requests/"_s + fixture.submitPatch();
+    const QString read = u"/api/v1/requests/"_s + fixture.submitRead(R"(["K"])");
+    const QString wrap = patch + u"/wraps/"_s + fixture.value("SELECT id FROM secret_wraps");
     const QStringList people{u"developer"_s, u"neighbour"_s, u"auditor"_s,
                              u"approver"_s,  u"admin"_s,     u"nobody"_s};
 
@@ -312,7 +314,7 @@ void TestAuthorizationMatrix::ownAndForeignRequests()
         std::vector<int> expected;
     };
 
-    const QString toDecide = u"/api/v1/requests/"_s + bench.submitPatch();
+    const QString toDecide = u"/api/v1/requests/"_s + fixture.submitPatch();
     const std::vector<Row> rows{
         {"GET", patch, "", {200, 404, 200, 200, 200, 404}},
         {"GET", patch + u"/explain"_s, "", {200, 404, 200, 200, 200, 404}},
@@ -330,7 +332,7 @@ void TestAuthorizationMatrix::ownAndForeignRequests()
     };
     for (const Row &row : rows) {
         for (qsizetype at = 0; at < people.size(); ++at) {
-            const Reply reply = bench.call(row.method, row.path, people[at], row.body);
+            const Reply reply = fixture.call(row.method, row.path, people[at], row.body);
             const QString what = u"%1 %2 by %3: %4 %5"_s.arg(
                 QString::fromLatin1(row.method), row.path, people[at],
                 QString::number(reply.status), QString::fromUtf8(reply.body));
@@ -344,36 +346,36 @@ void TestAuthorizationMatrix::ownAndForeignRequests()
                                                                           {u"auditor"_s, 3},
                                                                           {u"admin"_s, 3},
                                                                           {u"nobody"_s, 0}})
-        QCOMPARE(int(bench.get(u"/api/v1/requests"_s, name).json().toArray().size()), shown);
+        QCOMPARE(int(fixture.get(u"/api/v1/requests"_s, name).json().toArray().size()), shown);
 }
 
 /// Other users try first, while the values of an executed read are available.
 void TestAuthorizationMatrix::onlyTheRequesterReveals()
 {
-    BrokerBench bench;
-    bench.addUser(u"neighbour"_s, {u"developer"_s});
-    const auto agent = bench.mintAgent();
-    const QString id = bench.submitRead(R"(["BY_GET","BY_POST"])");
-    bench.approve(id);
-    const Reply job = bench.asAgent(agent, "POST", u"/jobs/claim"_s);
+    BrokerFixture fixture;
+    fixture.addUser(u"neighbour"_s, {u"developer"_s});
+    const auto agent = fixture.mintAgent();
+    const QString id = fixture.submitRead(R"(["BY_GET","BY_POST"])");
+    fixture.approve(id);
+    const Reply job = fixture.asAgent(agent, "POST", u"/jobs/claim"_s);
     QStringList wraps;
     for (const QByteArray key : {"BY_GET", "BY_POST"}) {
         const Reply stored =
-            bench.asAgent(agent, "POST", u"/wraps"_s,
-                          R"({"request_id":")" + id.toLatin1() +
-                              R"(","value":"c2VjcmV0","key_name":")" + key + "\"}");
+            fixture.asAgent(agent, "POST", u"/wraps"_s,
+                            R"({"request_id":")" + id.toLatin1() +
+                                R"(","value":"c2VjcmV0","key_name":")" + key + "\"}");
         wraps.append(u"/api/v1/requests/"_s + id + u"/wraps/"_s +
                      stored.object().value("wrap_id"_L1).toString());
     }
     const QString done = u"/jobs/%1/complete"_s.arg(job.object().value("id"_L1).toString());
-    QCOMPARE(bench.asAgent(agent, "POST", done, R"({"status":"succeeded"})").status, 204);
+    QCOMPARE(fixture.asAgent(agent, "POST", done, R"({"status":"succeeded"})").status, 204);
 
     const std::vector<std::pair<QString, int>> people{{u"neighbour"_s, 404}, {u"auditor"_s, 403},
                                                       {u"approver"_s, 403},  {u"admin"_s, 403},
                                                       {u"nobody"_s, 404},    {u"developer"_s, 200}};
     for (const auto &[who, expected] : people) {
         for (const Reply &reply :
-             {bench.get(wraps[0], who), bench.post(wraps[1] + u"/consume"_s, who)}) {
+             {fixture.get(wraps[0], who), fixture.post(wraps[1] + u"/consume"_s, who)}) {
             QVERIFY2(reply.status == expected, qPrintable(who + QString::fromUtf8(reply.body)));
             QCOMPARE(reply.body.contains("c2VjcmV0"), expected == 200);
         }
@@ -382,37 +384,38 @@ void TestAuthorizationMatrix::onlyTheRequesterReveals()
 
 void TestAuthorizationMatrix::scopedApproversSeeTheirs()
 {
-    BrokerBench bench;
-    const QUuid inScope = bench.addUser(u"inside"_s);
-    const QUuid outOfScope = bench.addUser(u"outside"_s);
-    bench.grant(inScope, u"approver"_s, R"({"secret_ref_prefix":"app/"})");
-    bench.grant(outOfScope, u"approver"_s, R"({"secret_ref_prefix":"bank/"})");
-    const QString path = u"/api/v1/requests/"_s + bench.submitPatch();
-    QCOMPARE(bench.get(path, u"inside"_s).object().value("may_decide"_L1), QJsonValue(true));
-    QCOMPARE(bench.get(path, u"outside"_s).status, 404);
-    QCOMPARE(bench.post(path + u"/approve"_s, u"outside"_s).status, 404);
-    QCOMPARE(bench.post(path + u"/approve"_s, u"inside"_s).status, 200);
+    BrokerFixture fixture;
+    const QUuid inScope = fixture.addUser(u"inside"_s);
+    const QUuid outOfScope = fixture.addUser(u"outside"_s);
+    fixture.grant(inScope, u"approver"_s, R"({"secret_ref_prefix":"app/"})");
+    fixture.grant(outOfScope, u"approver"_s, R"({"secret_ref_prefix":"bank/"})");
+    const QString path = u"/api/v1/requests/"_s + fixture.submitPatch();
+    QCOMPARE(fixture.get(path, u"inside"_s).object().value("may_decide"_L1), QJsonValue(true));
+    QCOMPARE(fixture.get(path, u"outside"_s).status, 404);
+    QCOMPARE(fixture.post(path + u"/approve"_s, u"outside"_s).status, 404);
+    QCOMPARE(fixture.post(path + u"/approve"_s, u"inside"_s).status, 200);
 }
 
 void TestAuthorizationMatrix::refusedVotesLeaveARow()
 {
-    BrokerBench bench;
-    const QString id = bench.submitPatch();
+    BrokerFixture fixture;
+    const QString id = fixture.submitPatch();
     const QString path = u"/api/v1/requests/"_s + id;
-    QCOMPARE(bench.post(path + u"/approve"_s, u"auditor"_s).status, 403);
-    const QByteArray voter = bench.idOf(u"auditor"_s).toByteArray(QUuid::WithoutBraces);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.approve' AND status = 'denied' AND "
-                         "actor = 'user:" +
-                         voter + "' AND resource = 'request:" + id.toLatin1() +
-                         "' AND correlation_id = '" + id.toLatin1() + "'"),
-             1);
+    QCOMPARE(fixture.post(path + u"/approve"_s, u"auditor"_s).status, 403);
+    const QByteArray voter = fixture.idOf(u"auditor"_s).toByteArray(QUuid::WithoutBraces);
+    QCOMPARE(
+        fixture.count("audit_events WHERE action = 'request.approve' AND status = 'denied' AND "
+                      "actor = 'user:" +
+                      voter + "' AND resource = 'request:" + id.toLatin1() +
+                      "' AND correlation_id = '" + id.toLatin1() + "'"),
+        1);
     // `approver_id` must name the caller.
-    const QByteArray other = bench.idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces);
+    const QByteArray other = fixture.idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces);
     const Reply foreign =
-        bench.post(path + u"/approve"_s, u"approver"_s, R"({"approver_id":")" + other + "\"}");
+        fixture.post(path + u"/approve"_s, u"approver"_s, R"({"approver_id":")" + other + "\"}");
     QCOMPARE(foreign.status, 403);
     QCOMPARE(foreign.error(), u"identity_mismatch"_s);
-    QCOMPARE(bench.count("approvals"), 0);
+    QCOMPARE(fixture.count("approvals"), 0);
 }
 
 QTEST_GUILESS_MAIN(TestAuthorizationMatrix)

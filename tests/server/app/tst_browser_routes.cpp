@@ -10,8 +10,8 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using client::HttpHeaders;
-using test::BrokerBench;
-using test::ProviderBench;
+using test::BrokerFixture;
+using test::ProviderFixture;
 using test::Reply;
 
 namespace {
@@ -21,7 +21,7 @@ const QString mePath = u"/api/v1/users/me"_s;
 const QString linked = u"/requests/3f2504e0-4f89-41d3-9a0c-0305e82c3301"_s;
 const HttpHeaders::value_type ownHeader{"X-Secret-Broker"_ba, "1"_ba};
 
-QByteArray loginBody(const QByteArray &name, const QByteArray &password = BrokerBench::password)
+QByteArray loginBody(const QByteArray &name, const QByteArray &password = BrokerFixture::password)
 {
     return R"({"email":")" + name + R"(@example.org","password":")" + password + R"("})";
 }
@@ -48,15 +48,15 @@ class TestBrowserRoutes : public QObject
 {
     Q_OBJECT
 
-    BrokerBench &broker() { return m_bench->broker(); }
+    BrokerFixture &broker() { return m_fixture->broker(); }
 
     void restartWith(const std::function<void(config::ServerConfig &)> &adjust)
     {
-        m_bench->adjust = adjust;
-        m_bench->restart();
+        m_fixture->adjust = adjust;
+        m_fixture->restart();
     }
 
-    Reply logIn(const QByteArray &name, const QByteArray &password = BrokerBench::password)
+    Reply logIn(const QByteArray &name, const QByteArray &password = BrokerFixture::password)
     {
         return broker().post(loginPath, {}, loginBody(name, password), {ownHeader});
     }
@@ -66,7 +66,7 @@ class TestBrowserRoutes : public QObject
     {
         return broker().post(u"/api/v1/auth/oidc/browser-login"_s, {},
                              R"({"code":")" + outcomeIn(address, u"code"_s).toLatin1() +
-                                 R"(","verifier":")" + ProviderBench::verifier + '"' + more + '}',
+                                 R"(","verifier":")" + ProviderFixture::verifier + '"' + more + '}',
                              headers);
     }
 
@@ -78,16 +78,16 @@ class TestBrowserRoutes : public QObject
     /// The API's description does not have the pages.
     Reply page(const QString &path, const HttpHeaders &headers = {})
     {
-        return test::HttpCaller(m_bench->url()).send({.path = path, .headers = headers});
+        return test::HttpCaller(m_fixture->url()).send({.path = path, .headers = headers});
     }
 
-    std::unique_ptr<ProviderBench> m_bench;
+    std::unique_ptr<ProviderFixture> m_fixture;
 
 private Q_SLOTS:
 
-    void initTestCase() { m_bench = std::make_unique<ProviderBench>(); }
+    void initTestCase() { m_fixture = std::make_unique<ProviderFixture>(); }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void everyPageIsOneGuardedDocument()
     {
@@ -110,12 +110,13 @@ private Q_SLOTS:
     {
         static const QRegularExpression reference(uR"re((?:href|src)="([^"]+)")re"_s);
         for (const QString &path : {u"/"_s, u"/new"_s, linked}) {
-            const QUrl address(ProviderBench::publicUrl + path);
+            const QUrl address(ProviderFixture::publicUrl + path);
             int files = 0;
             for (const auto &match : reference.globalMatch(QString::fromUtf8(page(path).body))) {
                 const QString file = address.resolved(QUrl(match.captured(1))).toString();
-                QVERIFY2(file.startsWith(ProviderBench::publicUrl + u"/web/"_s), qPrintable(file));
-                QCOMPARE(page(file.sliced(ProviderBench::publicUrl.size())).status, 200);
+                QVERIFY2(file.startsWith(ProviderFixture::publicUrl + u"/web/"_s),
+                         qPrintable(file));
+                QCOMPARE(page(file.sliced(ProviderFixture::publicUrl.size())).status, 200);
                 ++files;
             }
             QVERIFY(files > 10);
@@ -250,7 +251,7 @@ private Q_SLOTS:
         const QString path = u"/api/v1/auth/second-factor"_s;
         const QJsonObject key =
             broker()
-                .post(path, u"careful"_s, R"({"password":")" + BrokerBench::password + R"("})")
+                .post(path, u"careful"_s, R"({"password":")" + BrokerFixture::password + R"("})")
                 .object();
         const QJsonArray rows = key.value("qr_code"_L1).toArray();
         QCOMPARE(rows.first().toString().size(), rows.size());
@@ -271,8 +272,8 @@ private Q_SLOTS:
     void providerReturnsToThePage()
     {
         for (const QString &page : {u"/"_s, u"/login"_s, u"/new?ref=shop%2Fdb&key=A+B"_s, linked}) {
-            const QByteArray end = m_bench->logIn(returningTo(page));
-            QVERIFY2(end.startsWith((ProviderBench::publicUrl + page + u"#code="_s).toLatin1()),
+            const QByteArray end = m_fixture->logIn(returningTo(page));
+            QVERIFY2(end.startsWith((ProviderFixture::publicUrl + page + u"#code="_s).toLatin1()),
                      end.constData());
             QCOMPARE(outcomeIn(end, u"state"_s), u"abc"_s);
             QCOMPARE(exchange(end, {}, {}).error(), u"invalid_header"_s);
@@ -296,20 +297,20 @@ private Q_SLOTS:
 
     void anotherBrowserGetsThePageButNoCode()
     {
-        const QString callback = m_bench->passProvider(m_bench->begin(returningTo(linked)));
+        const QString callback = m_fixture->passProvider(m_fixture->begin(returningTo(linked)));
         const QByteArray end = get(callback, {}).header("location");
         QVERIFY(end.startsWith(
-            (ProviderBench::publicUrl + linked + u"#error=other_browser"_s).toLatin1()));
+            (ProviderFixture::publicUrl + linked + u"#error=other_browser"_s).toLatin1()));
         QCOMPARE(outcomeIn(end, u"code"_s), QString());
     }
 
     void usedLoginLeadsToTheStartPage()
     {
-        const QString callback = m_bench->passProvider(m_bench->begin(returningTo(linked)));
-        QCOMPARE(m_bench->comeBack(callback).status, 303);
-        const QString end = QString::fromLatin1(m_bench->comeBack(callback).header("location"));
-        const QByteArray body = page(end.mid(ProviderBench::publicUrl.size())).body;
-        QVERIFY2(body.contains("<a href=\"" + ProviderBench::publicUrl.toLatin1() + "/\">"),
+        const QString callback = m_fixture->passProvider(m_fixture->begin(returningTo(linked)));
+        QCOMPARE(m_fixture->comeBack(callback).status, 303);
+        const QString end = QString::fromLatin1(m_fixture->comeBack(callback).header("location"));
+        const QByteArray body = page(end.mid(ProviderFixture::publicUrl.size())).body;
+        QVERIFY2(body.contains("<a href=\"" + ProviderFixture::publicUrl.toLatin1() + "/\">"),
                  body.constData());
     }
 
@@ -317,9 +318,9 @@ private Q_SLOTS:
     {
         broker().addUser(u"guessed"_s);
         broker().sql("DELETE FROM login_counters");
-        m_bench->provider.behave(
+        m_fixture->provider.behave(
             {.person = {{u"sub"_s, u"g"_s}, {u"email"_s, u"guessed@example.org"_s}}});
-        const QByteArray end = m_bench->logIn(returningTo(u"/"_s));
+        const QByteArray end = m_fixture->logIn(returningTo(u"/"_s));
         const QByteArray wrong = R"(,"password":"wrong")";
         QCOMPARE(exchange(end).error(), u"conflict"_s);
         for (int attempt = 1; attempt <= 5; ++attempt)
@@ -341,7 +342,7 @@ private Q_SLOTS:
         QVERIFY(login.header("set-cookie").startsWith("sb="));
         QVERIFY(login.header("set-cookie").endsWith("; HttpOnly; SameSite=Strict"));
         HttpHeaders headers = withCookieOf(login);
-        headers.emplace_back("Origin", m_bench->url().toEncoded());
+        headers.emplace_back("Origin", m_fixture->url().toEncoded());
         QCOMPARE(get(mePath, headers).status, 200);
         const Reply elsewhere = broker().post(loginPath, {}, loginBody("admin"),
                                               {ownHeader, {"Host"_ba, "broker.example.org"_ba}});
@@ -359,7 +360,7 @@ private Q_SLOTS:
         QCOMPARE(broker().call("GET", mePath, u"admin"_s, {}, headers).status, 200);
         QCOMPARE(logIn("admin").error(), u"not_found"_s);
         QCOMPARE(exchange("#code=a").error(), u"not_found"_s);
-        QCOMPARE(m_bench->begin(returningTo(u"/"_s)), QByteArray());
+        QCOMPARE(m_fixture->begin(returningTo(u"/"_s)), QByteArray());
         const QByteArray expired = page(u"/api/v1/auth/oidc/result?outcome=expired"_s).body;
         QVERIFY(expired.contains("has expired") && !expired.contains("href"));
     }

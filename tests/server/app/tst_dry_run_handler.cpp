@@ -8,7 +8,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::RequestBench;
+using test::RequestFixture;
 
 class TestDryRunHandler : public QObject
 {
@@ -19,14 +19,14 @@ private Q_SLOTS:
     /// Edits by others wait for a dry run, so a long list of calls ends early.
     void endsInTime()
     {
-        RequestBench bench;
-        const services::DryRun dryRun(bench.db.database, bench.auditLog);
-        const services::PolicyAdmin policies(bench.unitOfWork);
+        RequestFixture fixture;
+        const services::DryRun dryRun(fixture.db.database, fixture.auditLog);
+        const services::PolicyAdmin policies(fixture.unitOfWork);
         const http::RouteTable table{
             {.method = http::Method::Post, .path = contract::routes::roles}};
         const http::Request request{.body =
                                         R"({"calls":[{"method":"POST","path":"/api/v1/roles"}]})",
-                                    .call = bench.as(bench.addUser(u"Ada"_s, {u"admin"_s}))};
+                                    .call = fixture.as(fixture.addUser(u"Ada"_s, {u"admin"_s}))};
         const auto answerWithin = [&](std::chrono::milliseconds longest) {
             handlers::DryRunHandler handler(dryRun, policies, longest);
             handler.open(
@@ -42,9 +42,9 @@ private Q_SLOTS:
     /// A dry run that can change nothing waits for no other, and no other waits for it.
     void refusedCallsTakeNoPlace()
     {
-        RequestBench bench;
-        const services::DryRun dryRun(bench.db.database, bench.auditLog);
-        const services::PolicyAdmin policies(bench.unitOfWork);
+        RequestFixture fixture;
+        const services::DryRun dryRun(fixture.db.database, fixture.auditLog);
+        const services::PolicyAdmin policies(fixture.unitOfWork);
         const http::RouteTable table{
             {.method = http::Method::Post, .path = contract::routes::roles}};
         handlers::DryRunHandler handler(dryRun, policies);
@@ -53,7 +53,7 @@ private Q_SLOTS:
             [](http::Request &) -> http::Response { qFatal("must not run"); });
         const http::Request request{.body =
                                         R"({"calls":[{"method":"POST","path":"/api/v1/roles"}]})",
-                                    .call = bench.as(bench.addUser(u"Ada"_s))};
+                                    .call = fixture.as(fixture.addUser(u"Ada"_s))};
         QByteArray answer;
         QVERIFY(dryRun.perform(request.call, [&] { answer = handler.perform(request).body; }));
         QCOMPARE(answer, R"({"answers":[{"status":403}]})"_ba);
@@ -61,9 +61,9 @@ private Q_SLOTS:
 
     void oneForEachCaller()
     {
-        RequestBench bench;
-        const services::DryRun dryRun(bench.db.database, bench.auditLog);
-        const auto ada = bench.as(bench.addUser(u"Ada"_s));
+        RequestFixture fixture;
+        const services::DryRun dryRun(fixture.db.database, fixture.auditLog);
+        const auto ada = fixture.as(fixture.addUser(u"Ada"_s));
         bool hasRun = false;
         const auto outer = dryRun.perform(ada, [&] {
             const auto second = dryRun.perform(ada, [] { QFAIL("must not run"); });

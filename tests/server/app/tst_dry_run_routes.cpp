@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -48,16 +48,16 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<BrokerBench>();
-        m_bench->tokenOf(u"admin"_s);
-        m_bench->tokenOf(u"developer"_s);
+        m_fixture = std::make_unique<BrokerFixture>();
+        m_fixture->tokenOf(u"admin"_s);
+        m_fixture->tokenOf(u"developer"_s);
         m_tables = tables();
     }
 
     /// Nothing is stored, not even an audit event of a rejected call.
     void cleanup() { QCOMPARE(tables(), m_tables); }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void laterCallsSeeEarlierOnes();
     void rejectsWhatTheRouteWouldReject();
@@ -69,20 +69,21 @@ private Q_SLOTS:
 private:
     Reply run(const QJsonArray &calls, const QString &asName = u"admin"_s)
     {
-        return m_bench->post(u"/api/v1/dry-run"_s, asName,
-                             QJsonDocument(QJsonObject{{u"calls"_s, calls}}).toJson());
+        return m_fixture->post(u"/api/v1/dry-run"_s, asName,
+                               QJsonDocument(QJsonObject{{u"calls"_s, calls}}).toJson());
     }
 
     [[nodiscard]] QString tables() const
     {
-        return m_bench->value("SELECT concat_ws('|', (SELECT count(*) FROM audit_events),"
-                              "(SELECT string_agg(r::text, ',') FROM roles r),"
-                              "(SELECT string_agg(w::text, ',') FROM workflow_definitions w),"
-                              "(SELECT count(*) FROM projects), (SELECT count(*) FROM user_roles),"
-                              "(SELECT count(*) FROM environments))");
+        return m_fixture->value(
+            "SELECT concat_ws('|', (SELECT count(*) FROM audit_events),"
+            "(SELECT string_agg(r::text, ',') FROM roles r),"
+            "(SELECT string_agg(w::text, ',') FROM workflow_definitions w),"
+            "(SELECT count(*) FROM projects), (SELECT count(*) FROM user_roles),"
+            "(SELECT count(*) FROM environments))");
     }
 
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     QString m_tables;
 };
 
@@ -138,19 +139,19 @@ void TestDryRunRoutes::callersKeepTheirLimits()
     QCOMPARE(errorOf(developer, 0), u"missing_permission"_s);
 
     // An API token cannot grant roles in a dry run either.
-    const QByteArray token = m_bench->makeToken(u"admin"_s);
+    const QByteArray token = m_fixture->makeToken(u"admin"_s);
     m_tables = tables();
-    const QString admin = m_bench->idOf(u"admin"_s).toString(QUuid::WithoutBraces);
-    const QString role = m_bench->value("SELECT id FROM roles WHERE name = 'auditor'");
+    const QString admin = m_fixture->idOf(u"admin"_s).toString(QUuid::WithoutBraces);
+    const QString role = m_fixture->value("SELECT id FROM roles WHERE name = 'auditor'");
     const QJsonArray calls{
         post(u"user-roles"_s, {{u"user_id"_s, admin}, {u"role_id"_s, role}}),
         post(u"roles"_s, {{u"name"_s, u"x"_s}}),
     };
     const Reply byToken =
-        m_bench->http->send({.method = "POST"_ba,
-                             .path = u"/api/v1/dry-run"_s,
-                             .body = QJsonDocument(QJsonObject{{u"calls"_s, calls}}).toJson(),
-                             .headers = test::bearer(token)});
+        m_fixture->http->send({.method = "POST"_ba,
+                               .path = u"/api/v1/dry-run"_s,
+                               .body = QJsonDocument(QJsonObject{{u"calls"_s, calls}}).toJson(),
+                               .headers = test::bearer(token)});
     QCOMPARE(statusesOf(byToken), (QList<int>{403, 201}));
     QCOMPARE(errorOf(byToken, 0), u"forbidden"_s);
     // The server remembers when a token was last used, but not in the tables above.

@@ -8,7 +8,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -56,15 +56,15 @@ void TestObjectNames::lookAlikesAreTaken()
 {
     QFETCH(QString, path);
     QFETCH(QJsonObject, more);
-    BrokerBench bench;
-    bench.sql("INSERT INTO projects (id, name) VALUES ('00000000-0000-4000-8000-0000000000aa', "
-              "'shop')");
+    BrokerFixture fixture;
+    fixture.sql("INSERT INTO projects (id, name) VALUES ('00000000-0000-4000-8000-0000000000aa', "
+                "'shop')");
     if (more.contains("workflow_id"_L1))
         more.insert(u"workflow_id"_s,
-                    bench.value("SELECT id FROM workflow_definitions WHERE is_default"));
+                    fixture.value("SELECT id FROM workflow_definitions WHERE is_default"));
     const auto make = [&](const QString &name) {
         more.insert(u"name"_s, name);
-        return bench.post(path, u"admin"_s, textOf(more));
+        return fixture.post(path, u"admin"_s, textOf(more));
     };
     const Reply made = make(composed);
     QVERIFY2(made.status == 201, made.body.constData());
@@ -79,10 +79,10 @@ void TestObjectNames::lookAlikesAreTaken()
 
 void TestObjectNames::peopleMayShareAName()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     for (const QByteArray &email : {"ada@example.org"_ba, "ada@example.com"_ba}) {
         const QByteArray body = R"({"display_name":"Ada","email":")" + email + "\"}";
-        QCOMPARE(bench.post(u"/api/v1/users"_s, u"admin"_s, body).status, 201);
+        QCOMPARE(fixture.post(u"/api/v1/users"_s, u"admin"_s, body).status, 201);
     }
 }
 
@@ -110,9 +110,9 @@ void TestObjectNames::oldNamesStay()
     QFETCH(QByteArray, written);
     QFETCH(QString, member);
     QFETCH(QJsonValue, value);
-    BrokerBench bench;
+    BrokerFixture fixture;
     const QStringList ids =
-        bench
+        fixture
             .value("WITH names (name, older) AS (VALUES ('keeper', false), (U&'keep\\200Ber', "
                    "true)), made AS (" +
                    written +
@@ -120,11 +120,11 @@ void TestObjectNames::oldNamesStay()
                    "ORDER BY looks_like_older) FROM made")
             .split(u' ');
     for (const QString &id : ids) {
-        QJsonObject object = bench.get(path + id, u"admin"_s).object();
+        QJsonObject object = fixture.get(path + id, u"admin"_s).object();
         object.insert(member, value);
-        const Reply kept = bench.call("PUT", path + id, u"admin"_s, textOf(object));
+        const Reply kept = fixture.call("PUT", path + id, u"admin"_s, textOf(object));
         QVERIFY2(kept.status / 100 == 2, kept.body.constData());
-        const QJsonObject now = bench.get(path + id, u"admin"_s).object();
+        const QJsonObject now = fixture.get(path + id, u"admin"_s).object();
         QCOMPARE(now.value(member), value);
         QCOMPARE(now.value("name"_L1), object.value("name"_L1));
     }
@@ -134,13 +134,13 @@ void TestObjectNames::oldNamesStay()
 /// not rewritten.
 void TestObjectNames::newPlacesAreSeen()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     const auto submit = [&](const QString &ref) {
-        return bench.post(u"/api/v1/requests/read"_s, u"developer"_s,
-                          textOf({{u"target_provider_type"_s, u"vault"_s},
-                                  {u"target_secret_ref"_s, ref},
-                                  {u"target_keys"_s, QJsonArray()},
-                                  {u"justification"_s, u"to see"_s}}));
+        return fixture.post(u"/api/v1/requests/read"_s, u"developer"_s,
+                            textOf({{u"target_provider_type"_s, u"vault"_s},
+                                    {u"target_secret_ref"_s, ref},
+                                    {u"target_keys"_s, QJsonArray()},
+                                    {u"justification"_s, u"to see"_s}}));
     };
     const Reply unseen = submit(u"\u200bprod/db"_s);
     QCOMPARE(unseen.status, 422);
@@ -150,9 +150,9 @@ void TestObjectNames::newPlacesAreSeen()
     QCOMPARE(typed.object().value("target_secret_ref"_L1).toString(),
              u"cafe\u0301/می\u200cخواهم"_s);
     QCOMPARE(
-        bench
+        fixture
             .post(u"/api/v1/user-roles"_s, u"admin"_s,
-                  textOf({{u"user_id"_s, bench.idOf(u"nobody"_s).toString(QUuid::WithoutBraces)},
+                  textOf({{u"user_id"_s, fixture.idOf(u"nobody"_s).toString(QUuid::WithoutBraces)},
                           {u"role_id"_s, u"5b000000-0000-4000-8000-000000000002"_s},
                           {u"scope"_s, QJsonObject{{u"secret_ref_prefix"_s, u"prod\u200b/"_s}}}}))
             .status,

@@ -18,7 +18,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -36,7 +36,7 @@ void withoutBackgroundWork(config::ServerConfig &config)
 /// after the start. The lowest of several counts is the call's own. While it is too high, it is
 /// counted again.
 constexpr int rounds = 3;
-constexpr std::chrono::seconds patience{30};
+constexpr std::chrono::seconds timeout{30};
 
 struct CountedRead
 {
@@ -113,7 +113,7 @@ private Q_SLOTS:
     void everyReadIsCounted();
     void writes();
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
 private:
     int waits();
@@ -129,14 +129,14 @@ private:
     /// Returns how often the call waits when nothing else does.
     template <typename Call> int lowestDuring(int expected, const Call &call)
     {
-        const QDeadlineTimer end(patience);
+        const QDeadlineTimer end(timeout);
         int lowest = during(call);
         for (int round = 1; round < rounds || (lowest > expected && !end.hasExpired()); ++round)
             lowest = std::min(lowest, during(call));
         return lowest;
     }
 
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     QHash<QByteArray, QString> m_ids;
 };
 
@@ -144,41 +144,41 @@ int TestRoundTrips::waits()
 {
     static const QRegularExpression line(u"^sb_database_round_trips_total (\\d+)"_s,
                                          QRegularExpression::MultilineOption);
-    const Reply metrics = m_bench->http->send({.method = "GET", .path = u"/metrics"_s});
+    const Reply metrics = m_fixture->http->send({.method = "GET", .path = u"/metrics"_s});
     return line.match(QString::fromUtf8(metrics.body)).captured(1).toInt();
 }
 
 void TestRoundTrips::initTestCase()
 {
-    m_bench = std::make_unique<BrokerBench>(withoutBackgroundWork);
-    BrokerBench &bench = *m_bench;
-    m_ids["project"] = bench.value("INSERT INTO projects (name) VALUES ('shop') RETURNING id");
+    m_fixture = std::make_unique<BrokerFixture>(withoutBackgroundWork);
+    BrokerFixture &fixture = *m_fixture;
+    m_ids["project"] = fixture.value("INSERT INTO projects (name) VALUES ('shop') RETURNING id");
     m_ids["environment"] =
-        bench.value("INSERT INTO environments (project_id, name, type) SELECT id, 'prod', 'prod' "
-                    "FROM projects RETURNING id");
-    m_ids["workflow"] = bench.value("SELECT id FROM workflow_definitions LIMIT 1");
-    m_ids["policy"] = bench.value(
+        fixture.value("INSERT INTO environments (project_id, name, type) SELECT id, 'prod', 'prod' "
+                      "FROM projects RETURNING id");
+    m_ids["workflow"] = fixture.value("SELECT id FROM workflow_definitions LIMIT 1");
+    m_ids["policy"] = fixture.value(
         "INSERT INTO policy_rules (name, selector, workflow_id, priority) SELECT 'all', "
         "'{}', id, 1 FROM workflow_definitions LIMIT 1 RETURNING id");
-    m_ids["role"] = bench.value("SELECT id FROM roles WHERE name = 'admin'");
-    m_ids["user"] = bench.idOf(u"developer"_s).toString(QUuid::WithoutBraces);
-    m_ids["agent"] = bench.mintAgent().id;
-    m_ids["secret"] = bench.value("INSERT INTO secrets (cluster_name, provider_type, secret_ref) "
-                                  "VALUES ('eu', 'vault', 'a') RETURNING id");
+    m_ids["role"] = fixture.value("SELECT id FROM roles WHERE name = 'admin'");
+    m_ids["user"] = fixture.idOf(u"developer"_s).toString(QUuid::WithoutBraces);
+    m_ids["agent"] = fixture.mintAgent().id;
+    m_ids["secret"] = fixture.value("INSERT INTO secrets (cluster_name, provider_type, secret_ref) "
+                                    "VALUES ('eu', 'vault', 'a') RETURNING id");
     m_ids["endpoint"] =
-        bench.value("INSERT INTO argocd_endpoints (id, name, base_url, token_ciphertext, "
-                    "token_kms_key_id, enabled) VALUES (gen_random_uuid(), 'a', "
-                    "'https://argocd.example.org', '', '', false) RETURNING id");
-    m_ids["request"] = bench.submitPatch();
-    m_ids["approved"] = bench.submitPatch();
-    bench.approve(m_ids["approved"]);
-    m_ids["job"] = bench.value("SELECT id FROM sync_jobs LIMIT 1");
-    m_ids["wrap"] = bench.value("SELECT id FROM secret_wraps LIMIT 1");
-    m_ids["executed"] = bench.submitPatch();
-    test::executeInVault(bench, m_ids["executed"]);
+        fixture.value("INSERT INTO argocd_endpoints (id, name, base_url, token_ciphertext, "
+                      "token_kms_key_id, enabled) VALUES (gen_random_uuid(), 'a', "
+                      "'https://argocd.example.org', '', '', false) RETURNING id");
+    m_ids["request"] = fixture.submitPatch();
+    m_ids["approved"] = fixture.submitPatch();
+    fixture.approve(m_ids["approved"]);
+    m_ids["job"] = fixture.value("SELECT id FROM sync_jobs LIMIT 1");
+    m_ids["wrap"] = fixture.value("SELECT id FROM secret_wraps LIMIT 1");
+    m_ids["executed"] = fixture.submitPatch();
+    test::executeInVault(fixture, m_ids["executed"]);
     // Logs both in.
     for (const QString &who : {u"admin"_s, u"developer"_s})
-        QCOMPARE(bench.get(u"/api/v1/users/me"_s, who).status, 200);
+        QCOMPARE(fixture.get(u"/api/v1/users/me"_s, who).status, 200);
 }
 
 void TestRoundTrips::reads_data()
@@ -200,7 +200,7 @@ void TestRoundTrips::reads()
         path.endsWith("/wraps"_L1) || path.endsWith("/gitops"_L1) || path.endsWith("/tokens"_L1);
     const QString who = isOwn ? u"developer"_s : u"admin"_s;
     const int waited = lowestDuring(trips, [&] {
-        const Reply reply = m_bench->get(path, who);
+        const Reply reply = m_fixture->get(path, who);
         QVERIFY2(reply.status == 200, reply.body.constData());
     });
     QCOMPARE(waited, trips);
@@ -208,13 +208,13 @@ void TestRoundTrips::reads()
 
 void TestRoundTrips::oneRequestInEachState()
 {
-    const Reply submitted = m_bench->post(
+    const Reply submitted = m_fixture->post(
         u"/api/v1/requests/read"_s, u"developer"_s,
         R"({"target_provider_type":"file","target_secret_ref":"a","justification":"test"})");
     QVERIFY2(submitted.status == 201, submitted.body.constData());
     const auto expect = [&](const QString &id, const QString &who, int trips) {
         const int waited = lowestDuring(
-            trips, [&] { QCOMPARE(m_bench->get(u"/api/v1/requests/"_s + id, who).status, 200); });
+            trips, [&] { QCOMPARE(m_fixture->get(u"/api/v1/requests/"_s + id, who).status, 200); });
         QCOMPARE(waited, trips);
     };
     const QString pending = submitted.object().value("id"_L1).toString();
@@ -246,7 +246,7 @@ void TestRoundTrips::everyReadIsCounted()
                                "/api/v1/agents/{id}/wraps/{wrap_id}"};
     for (const CountedRead &read : countedReads())
         known.insert(read.path);
-    for (const http::Route &route : m_bench->application->routes()) {
+    for (const http::Route &route : m_fixture->application->routes()) {
         // Identity providers call rarely, and each call checks the token first.
         if (route.method == http::Method::Get && route.auth != http::AuthClass::Scim)
             QVERIFY2(known.contains(route.path), route.path.constData());
@@ -255,10 +255,10 @@ void TestRoundTrips::everyReadIsCounted()
 
 void TestRoundTrips::writes()
 {
-    BrokerBench &bench = *m_bench;
-    const auto agent = bench.mintAgent();
+    BrokerFixture &fixture = *m_fixture;
+    const auto agent = fixture.mintAgent();
     const auto asAgent = [&](const QString &path, const QByteArray &body = {}) {
-        const Reply reply = bench.asAgent(agent, "POST", path, body);
+        const Reply reply = fixture.asAgent(agent, "POST", path, body);
         return reply.status < 300 ? reply.object().value("id"_L1).toString() : u"failed"_s;
     };
     QCOMPARE(asAgent(u"/heartbeat"_s), QString());
@@ -273,13 +273,14 @@ void TestRoundTrips::writes()
         const auto known = waited.emplace(what, trips).first;
         known->second = std::min(known->second, trips);
     };
-    const QDeadlineTimer end(patience);
+    const QDeadlineTimer end(timeout);
     for (int round = 0; round < rounds || (waited != expected && !end.hasExpired()); ++round) {
         QString request;
         QString job;
-        count("submit", [&] { request = bench.submitPatch(R"({"A":"1"})"); });
-        count("submit 3 values", [&] { (void)bench.submitPatch(R"({"A":"1","B":"2","C":"3"})"); });
-        count("approve", [&] { bench.approve(request); });
+        count("submit", [&] { request = fixture.submitPatch(R"({"A":"1"})"); });
+        count("submit 3 values",
+              [&] { (void)fixture.submitPatch(R"({"A":"1","B":"2","C":"3"})"); });
+        count("approve", [&] { fixture.approve(request); });
         count("heartbeat", [&] { QCOMPARE(asAgent(u"/heartbeat"_s), QString()); });
         count("claim", [&] { job = asAgent(u"/jobs/claim"_s); });
         const QString done = u"/jobs/%1/complete"_s.arg(job);

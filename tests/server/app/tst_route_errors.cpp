@@ -17,7 +17,7 @@ using namespace sb;
 using test::bodies;
 using test::bodiless;
 using test::BodyMember;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 using test::wrongFor;
 
@@ -60,8 +60,8 @@ private:
     void checkProblem(const Reply &reply, int status, const QByteArray &what);
     QString fingerprint();
 
-    std::unique_ptr<BrokerBench> m_bench;
-    BrokerBench::BenchAgent m_agent;
+    std::unique_ptr<BrokerFixture> m_fixture;
+    BrokerFixture::BenchAgent m_agent;
     QString m_request;
     QString m_fingerprint;
     int m_tried = 0;
@@ -69,18 +69,18 @@ private:
 
 void TestRouteErrors::initTestCase()
 {
-    m_bench = std::make_unique<BrokerBench>(
+    m_fixture = std::make_unique<BrokerFixture>(
         [](config::ServerConfig &config) { config.gitops.enabled = true; });
-    m_agent = m_bench->mintAgent();
-    m_request = m_bench->submitPatch();
-    m_bench->tokenOf(u"admin"_s);
+    m_agent = m_fixture->mintAgent();
+    m_request = m_fixture->submitPatch();
+    m_fixture->tokenOf(u"admin"_s);
     m_fingerprint = fingerprint();
 }
 
 /// Summary of the data that invalid input must not change.
 QString TestRouteErrors::fingerprint()
 {
-    return m_bench->value(
+    return m_fixture->value(
         "SELECT concat_ws('|', (SELECT string_agg(r::text, ',') FROM access_requests r),"
         "(SELECT count(*) FROM approvals), (SELECT string_agg(w::text, ',') FROM secret_wraps w),"
         "(SELECT count(*) FROM sync_jobs), (SELECT count(*) FROM issued_deks),"
@@ -108,16 +108,16 @@ Reply TestRouteErrors::send(const http::Route &route, const QByteArray &body, co
     if (isAgents)
         headers.emplace_back("X-Agent-Secret", m_agent.secret);
     else if (route.auth == http::AuthClass::Scim)
-        headers = test::bearer(m_bench->scimToken());
+        headers = test::bearer(m_fixture->scimToken());
     else if (route.auth != http::AuthClass::Public)
-        headers = test::bearer(m_bench->tokenOf(u"admin"_s));
+        headers = test::bearer(m_fixture->tokenOf(u"admin"_s));
     else
         headers.emplace_back("X-Secret-Broker", "1");
     headers.emplace_back("X-Request-Id", "error-" + QByteArray::number(++m_tried));
-    return m_bench->http->send({.method = http::nameOf(route.method),
-                                .path = path + query,
-                                .body = body,
-                                .headers = std::move(headers)});
+    return m_fixture->http->send({.method = http::nameOf(route.method),
+                                  .path = path + query,
+                                  .body = body,
+                                  .headers = std::move(headers)});
 }
 
 /// Checks the fields of an error response (RFC 9457).
@@ -143,7 +143,7 @@ void TestRouteErrors::checkProblem(const Reply &reply, int status, const QByteAr
 void TestRouteErrors::everyBodyIsKnown()
 {
     std::size_t known = 0;
-    for (const http::Route &route : m_bench->application->routes()) {
+    for (const http::Route &route : m_fixture->application->routes()) {
         if (route.method == http::Method::Get || route.method == http::Method::Delete)
             continue;
         const QByteArray title = titleOf(route);
@@ -182,7 +182,7 @@ void TestRouteErrors::malformedJson()
         {"33 deep", R"({"a":)" + QByteArray(33, '[') + QByteArray(33, ']') + "}"},
         {"100,000 deep", R"({"a":)" + QByteArray(50'000, '[')},
     };
-    for (const http::Route &route : m_bench->application->routes()) {
+    for (const http::Route &route : m_fixture->application->routes()) {
         if (!bodies().contains(titleOf(route)))
             continue;
         for (const auto &[name, body] : broken) {
@@ -203,7 +203,7 @@ void TestRouteErrors::malformedJson()
 void TestRouteErrors::wrongTypes()
 {
     int rows = 0;
-    for (const http::Route &route : m_bench->application->routes()) {
+    for (const http::Route &route : m_fixture->application->routes()) {
         const auto body = bodies().find(titleOf(route));
         if (body == bodies().end())
             continue;
@@ -226,7 +226,7 @@ void TestRouteErrors::wrongTypes()
 
 void TestRouteErrors::missingMembers()
 {
-    for (const http::Route &route : m_bench->application->routes()) {
+    for (const http::Route &route : m_fixture->application->routes()) {
         const auto body = bodies().find(titleOf(route));
         if (body == bodies().end())
             continue;
@@ -247,7 +247,7 @@ void TestRouteErrors::missingMembers()
 
 void TestRouteErrors::unknownMembers()
 {
-    for (const http::Route &route : m_bench->application->routes()) {
+    for (const http::Route &route : m_fixture->application->routes()) {
         const auto body = bodies().find(titleOf(route));
         if (body == bodies().end() || body->second.isLenient)
             continue;
@@ -263,7 +263,7 @@ void TestRouteErrors::unknownMembers()
 void TestRouteErrors::badPathIds()
 {
     int rows = 0;
-    for (const http::Route &route : m_bench->application->routes()) {
+    for (const http::Route &route : m_fixture->application->routes()) {
         // For SCIM, such an ID is only unknown.
         if (!route.path.contains("{") || route.auth == http::AuthClass::Scim ||
             (route.auth == http::AuthClass::Agent && route.path.count("{") == 1))
@@ -286,7 +286,7 @@ void TestRouteErrors::badPathIds()
 
 void TestRouteErrors::unknownQueryParameters()
 {
-    for (const http::Route &route : m_bench->application->routes()) {
+    for (const http::Route &route : m_fixture->application->routes()) {
         // Identity providers add parameters of their own.
         if (route.anyQuery && route.path.startsWith("/api/"))
             continue;
@@ -312,7 +312,7 @@ void TestRouteErrors::malformedQueryValues()
         {u"type"_s, u"bogus"_s},     {u"until"_s, u"yesterday"_s},  {u"id_prefix"_s, u"x"_s},
     };
     int rows = 0;
-    for (const http::Route &route : m_bench->application->routes()) {
+    for (const http::Route &route : m_fixture->application->routes()) {
         for (const QString &name : route.query) {
             const auto value = malformed.find(name);
             if (value == malformed.end())
@@ -330,7 +330,7 @@ void TestRouteErrors::malformedQueryValues()
 
 void TestRouteErrors::otherMethodsAndPaths()
 {
-    for (const http::Route &route : m_bench->application->routes()) {
+    for (const http::Route &route : m_fixture->application->routes()) {
         http::Route other = route;
         // Only SCIM has PATCH, and there is no POST below its lists.
         const bool hasPatch = route.auth == http::AuthClass::Scim && route.path.contains("{");
@@ -365,7 +365,8 @@ void TestRouteErrors::otherMethodsAndPaths()
 void TestRouteErrors::requestIdIsEchoed()
 {
     const auto idOf = [&](const QByteArray &sent) {
-        return m_bench->http->send({.path = u"/healthz"_s, .headers = {{"X-Request-Id"_ba, sent}}})
+        return m_fixture->http
+            ->send({.path = u"/healthz"_s, .headers = {{"X-Request-Id"_ba, sent}}})
             .header("x-request-id");
     };
     QCOMPARE(idOf("abc"), "abc"_ba);
@@ -388,7 +389,7 @@ void TestRouteErrors::cleanupTestCase()
 {
     QVERIFY(m_tried > 500);
     QCOMPARE(fingerprint(), m_fingerprint);
-    m_bench.reset();
+    m_fixture.reset();
 }
 
 QTEST_GUILESS_MAIN(TestRouteErrors)

@@ -17,7 +17,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::PostgresFixture;
 using test::Reply;
 
@@ -30,8 +30,8 @@ QByteArray titleOf(const http::Route &route)
 
 /// Returns a call by `admin`, or by `agent` on agent routes. No id in the path exists except the
 /// agent's.
-test::Call callOf(BrokerBench &bench, const http::Route &route,
-                  const BrokerBench::BenchAgent &agent)
+test::Call callOf(BrokerFixture &fixture, const http::Route &route,
+                  const BrokerFixture::BenchAgent &agent)
 {
     const bool isAgents = route.auth == http::AuthClass::Agent;
     QString path = QString::fromLatin1(route.path);
@@ -42,9 +42,9 @@ test::Call callOf(BrokerBench &bench, const http::Route &route,
     if (isAgents)
         call.headers = {{"X-Agent-Secret"_ba, agent.secret}};
     else if (route.auth == http::AuthClass::Scim)
-        call.headers = test::bearer(bench.scimToken());
+        call.headers = test::bearer(fixture.scimToken());
     else if (route.auth != http::AuthClass::Public)
-        call.headers = test::bearer(bench.tokenOf(u"admin"_s));
+        call.headers = test::bearer(fixture.tokenOf(u"admin"_s));
     else
         call.headers = {{"X-Secret-Broker"_ba, "1"_ba}};
     return call;
@@ -110,7 +110,7 @@ std::vector<Reply> sendRaw(const std::vector<const app::Application *> &servers,
     };
     (void)QTest::qWaitFor([&] { return std::all_of(sockets.begin(), sockets.end(), isOver); },
                           20'000);
-    const test::AnswerCheck check(servers.front()->routes());
+    const test::ResponseCheck check(servers.front()->routes());
     std::vector<Reply> replies;
     for (std::size_t at = 0; at < calls.size(); ++at) {
         replies.push_back(replyFrom(sockets[at]->readAll()));
@@ -146,11 +146,11 @@ private:
 /// The server rejects the body by its Content-Length, before the client sends any of it.
 void TestRouteRefusals::tooLargeBodies()
 {
-    BrokerBench bench(gitopsOn);
-    for (const http::Route &route : bench.application->routes()) {
-        test::Call call = callOf(bench, route, {.id = u"00000000-0000-4000-8000-00000000000a"_s});
+    BrokerFixture fixture(gitopsOn);
+    for (const http::Route &route : fixture.application->routes()) {
+        test::Call call = callOf(fixture, route, {.id = u"00000000-0000-4000-8000-00000000000a"_s});
         call.headers = {{"Content-Length"_ba, QByteArray::number(route.bodyLimit + 1)}};
-        const Reply reply = sendRaw({bench.application.get()}, {call}).front();
+        const Reply reply = sendRaw({fixture.application.get()}, {call}).front();
         QVERIFY2(reply.status == 413, toldBy(route, reply).constData());
         QCOMPARE(reply.error(), u"payload_too_large"_s);
     }
@@ -160,9 +160,9 @@ void TestRouteRefusals::tooLargeBodies()
 /// them.
 void TestRouteRefusals::promisedBodiesKeepOutNobodyElse()
 {
-    BrokerBench bench;
-    bench.addUser(u"greedy"_s, {u"developer"_s});
-    const QUrl server(bench.application->url());
+    BrokerFixture fixture;
+    fixture.addUser(u"greedy"_s, {u"developer"_s});
+    const QUrl server(fixture.application->url());
     std::vector<std::unique_ptr<QTcpSocket>> promises;
     for (int i = 0; i < 8; ++i) {
         promises.push_back(std::make_unique<QTcpSocket>());
@@ -170,35 +170,35 @@ void TestRouteRefusals::promisedBodiesKeepOutNobodyElse()
         promises.back()->write(
             "POST /api/v1/requests HTTP/1.1\r\nHost: a\r\nContent-Length: 4194304"
             "\r\nAuthorization: Bearer " +
-            bench.makeToken(u"greedy"_s) + "\r\n\r\n");
+            fixture.makeToken(u"greedy"_s) + "\r\n\r\n");
     }
-    QTRY_VERIFY(bench.get(u"/metrics"_s, {}).body.contains("in_flight 4194304\n"));
+    QTRY_VERIFY(fixture.get(u"/metrics"_s, {}).body.contains("in_flight 4194304\n"));
     // Waits until the server has read all of these requests.
     QTest::qWait(300);
     const QByteArray value(256 * 1024, 'v');
-    const Reply reply = bench.post(
+    const Reply reply = fixture.post(
         u"/api/v1/requests"_s, u"developer"_s,
         R"({"target_provider_type":"file","target_secret_ref":"x","justification":"y","key_values":{"K":")" +
             value + R"("}})");
     QVERIFY2(reply.status == 201, reply.body.constData());
-    QVERIFY(bench.get(u"/metrics"_s, {}).body.contains("in_flight 4194304\n"));
+    QVERIFY(fixture.get(u"/metrics"_s, {}).body.contains("in_flight 4194304\n"));
 }
 
 void TestRouteRefusals::tooManyCalls()
 {
-    BrokerBench bench([](config::ServerConfig &config) {
+    BrokerFixture fixture([](config::ServerConfig &config) {
         gitopsOn(config);
         config.requestsPerMinute = 1;
     });
     int refused = 0;
-    for (const http::Route &route : bench.application->routes()) {
+    for (const http::Route &route : fixture.application->routes()) {
         // Agents get no 429, and public routes have other limits.
         if (route.auth == http::AuthClass::Agent || route.auth == http::AuthClass::Public)
             continue;
         // Uses up the quota that has returned since the last call.
-        (void)bench.get(u"/api/v1/users/me"_s, u"admin"_s);
-        (void)bench.asScim("GET", u"/Schemas"_s);
-        const Reply reply = bench.http->send(callOf(bench, route, {}));
+        (void)fixture.get(u"/api/v1/users/me"_s, u"admin"_s);
+        (void)fixture.asScim("GET", u"/Schemas"_s);
+        const Reply reply = fixture.http->send(callOf(fixture, route, {}));
         QVERIFY2(reply.status == 429, toldBy(route, reply).constData());
         QVERIFY2(reply.header("retry-after").toInt() >= 1, titleOf(route).constData());
         ++refused;
@@ -208,23 +208,24 @@ void TestRouteRefusals::tooManyCalls()
 
 void TestRouteRefusals::anotherBodyUnderAUsedKey()
 {
-    BrokerBench bench(gitopsOn);
+    BrokerFixture fixture(gitopsOn);
     const client::HttpHeaders key{{"Idempotency-Key"_ba, "used"_ba}};
-    QCOMPARE(bench.post(u"/api/v1/projects"_s, u"admin"_s, R"({"name":"shop"})", key).status, 201);
+    QCOMPARE(fixture.post(u"/api/v1/projects"_s, u"admin"_s, R"({"name":"shop"})", key).status,
+             201);
     int refused = 0;
-    for (const http::Route &route : bench.application->routes()) {
+    for (const http::Route &route : fixture.application->routes()) {
         if (route.idempotency == http::Idempotency::None ||
             route.idempotency == http::Idempotency::Handler)
             continue;
-        test::Call call = callOf(bench, route, {});
+        test::Call call = callOf(fixture, route, {});
         call.headers.push_back(key.front());
         call.body = "{}";
         // Stores the key for this route, too, as if the first call had used it.
-        bench.sql("INSERT INTO idempotency_keys SELECT identity, '" + call.method + "', '" +
-                  call.path.toLatin1() +
-                  "', key, fingerprint, status, answer, resource_id, expires_at FROM "
-                  "idempotency_keys WHERE path = '/api/v1/projects' ON CONFLICT DO NOTHING");
-        const Reply reply = bench.http->send(call);
+        fixture.sql("INSERT INTO idempotency_keys SELECT identity, '" + call.method + "', '" +
+                    call.path.toLatin1() +
+                    "', key, fingerprint, status, answer, resource_id, expires_at FROM "
+                    "idempotency_keys WHERE path = '/api/v1/projects' ON CONFLICT DO NOTHING");
+        const Reply reply = fixture.http->send(call);
         QVERIFY2(reply.status == 422, toldBy(route, reply).constData());
         QCOMPARE(reply.error(), u"idempotency_mismatch"_s);
         ++refused;
@@ -235,18 +236,18 @@ void TestRouteRefusals::anotherBodyUnderAUsedKey()
 /// Each call waits for the first one until a timeout, so all are sent at the same time.
 void TestRouteRefusals::theSameCallStillRunning()
 {
-    BrokerBench bench(gitopsOn);
-    const auto second = bench.startAnother();
-    const auto third = bench.startAnother();
-    const QString identity = u"user:"_s + bench.idOf(u"admin"_s).toString(QUuid::WithoutBraces);
+    BrokerFixture fixture(gitopsOn);
+    const auto second = fixture.startAnother();
+    const auto third = fixture.startAnother();
+    const QString identity = u"user:"_s + fixture.idOf(u"admin"_s).toString(QUuid::WithoutBraces);
     // Holds the locks of the keys, as running calls do.
-    storage::Transaction first(bench.db.database.connection());
+    storage::Transaction first(fixture.db.database.connection());
     std::vector<test::Call> calls;
-    for (const http::Route &route : bench.application->routes()) {
+    for (const http::Route &route : fixture.application->routes()) {
         if (route.idempotency == http::Idempotency::None ||
             route.idempotency == http::Idempotency::Handler)
             continue;
-        test::Call call = callOf(bench, route, {});
+        test::Call call = callOf(fixture, route, {});
         QVERIFY(
             storage::IdempotencyKeyRepository().lock(first,
                                                      {.identity = identity,
@@ -262,7 +263,7 @@ void TestRouteRefusals::theSameCallStillRunning()
     }
     QVERIFY(calls.size() > 15);
     for (const Reply &reply :
-         sendRaw({bench.application.get(), second.get(), third.get()}, calls)) {
+         sendRaw({fixture.application.get(), second.get(), third.get()}, calls)) {
         QVERIFY2(reply.status == 409, reply.body.constData());
         QCOMPARE(reply.error(), u"in_progress"_s);
     }
@@ -270,25 +271,25 @@ void TestRouteRefusals::theSameCallStillRunning()
 
 void TestRouteRefusals::malformedHeaders()
 {
-    BrokerBench bench(gitopsOn);
-    const auto agent = bench.mintAgent();
+    BrokerFixture fixture(gitopsOn);
+    const auto agent = fixture.mintAgent();
     const std::vector<std::pair<QString, QByteArray>> malformed{
         {u"Idempotency-Key"_s, "two words"_ba},
         {u"If-Match"_s, "no tag"_ba},
         {u"X-Claim-Id"_s, "no id"_ba},
     };
     int refused = 0;
-    for (const http::Route &route : bench.application->routes()) {
+    for (const http::Route &route : fixture.application->routes()) {
         const QStringList taken = headersOf(route);
         for (const auto &[name, value] : malformed) {
             if (!taken.contains(name))
                 continue;
-            test::Call call = callOf(bench, route, agent);
+            test::Call call = callOf(fixture, route, agent);
             call.headers.emplace_back(name.toLatin1(), value);
             const auto body = test::bodies().find(titleOf(route));
             if (body != test::bodies().end())
                 call.body = QJsonDocument(body->second.valid).toJson();
-            const Reply reply = bench.http->send(call);
+            const Reply reply = fixture.http->send(call);
             QVERIFY2(reply.status == 400, toldBy(route, reply).constData());
             QCOMPARE(reply.error(), u"invalid_header"_s);
             ++refused;
@@ -300,19 +301,19 @@ void TestRouteRefusals::malformedHeaders()
 void TestRouteRefusals::withoutADatabase()
 {
     test::useOwnCluster();
-    BrokerBench bench(gitopsOn);
-    const auto agent = bench.mintAgent();
+    BrokerFixture fixture(gitopsOn);
+    const auto agent = fixture.mintAgent();
     std::vector<std::pair<const http::Route *, test::Call>> calls;
-    for (const http::Route &route : bench.application->routes()) {
+    for (const http::Route &route : fixture.application->routes()) {
         if (route.auth != http::AuthClass::Public)
-            calls.emplace_back(&route, callOf(bench, route, agent));
+            calls.emplace_back(&route, callOf(fixture, route, agent));
         if (route.path.startsWith("/api/v1/links/")) {
-            calls.emplace_back(&route, callOf(bench, route, agent));
+            calls.emplace_back(&route, callOf(fixture, route, agent));
             calls.back().second.body = linkBodyFor(route);
         }
         if (route.path != enrollPath && route.path != "/api/v1/auth/browser-login")
             continue;
-        calls.emplace_back(&route, callOf(bench, route, agent));
+        calls.emplace_back(&route, callOf(fixture, route, agent));
         calls.back().second.body = route.path == enrollPath
                                        ? QByteArray(enrollment)
                                        : R"({"email":"a@b.c","password":"x"})"_ba;
@@ -321,7 +322,7 @@ void TestRouteRefusals::withoutADatabase()
     PostgresFixture::instance().stop();
     QStringList others;
     for (const auto &[route, call] : calls) {
-        const Reply reply = bench.http->send(call);
+        const Reply reply = fixture.http->send(call);
         if (reply.status != 503 || reply.header("retry-after").toInt() < 1)
             others.append(QString::fromUtf8(toldBy(*route, reply)));
     }
@@ -332,27 +333,27 @@ void TestRouteRefusals::withoutADatabase()
 /// The response to an internal error has no details.
 void TestRouteRefusals::withABrokenDatabase()
 {
-    BrokerBench bench(gitopsOn);
-    const auto agent = bench.mintAgent();
-    bench.tokenOf(u"admin"_s);
-    (void)bench.scimToken();
-    bench.sql("ALTER TABLE users RENAME TO people; ALTER TABLE agents RENAME TO machines;"
-              "ALTER TABLE scim_tokens RENAME TO badges");
+    BrokerFixture fixture(gitopsOn);
+    const auto agent = fixture.mintAgent();
+    fixture.tokenOf(u"admin"_s);
+    (void)fixture.scimToken();
+    fixture.sql("ALTER TABLE users RENAME TO people; ALTER TABLE agents RENAME TO machines;"
+                "ALTER TABLE scim_tokens RENAME TO badges");
     int failed = 0;
-    for (const http::Route &route : bench.application->routes()) {
+    for (const http::Route &route : fixture.application->routes()) {
         // Without an identity provider or security key, their routes do not ask the database.
         if (route.auth == http::AuthClass::Public &&
             (route.method == http::Method::Get || route.path.contains("/oidc/") ||
              route.path.contains("/security-key")))
             continue;
-        test::Call call = callOf(bench, route, agent);
+        test::Call call = callOf(fixture, route, agent);
         if (route.path.endsWith("login") && route.auth == http::AuthClass::Public)
             call.body = R"({"email":"admin@example.org","password":"x"})";
         if (route.path == enrollPath)
             call.body = enrollment;
         if (route.path.startsWith("/api/v1/links/"))
             call.body = linkBodyFor(route);
-        const Reply reply = bench.http->send(call);
+        const Reply reply = fixture.http->send(call);
         QVERIFY2(reply.status == 500, toldBy(route, reply).constData());
         QCOMPARE(reply.error(), u"internal_error"_s);
         QCOMPARE(reply.object().value("detail"_L1).toString(),

@@ -35,7 +35,7 @@ private:
 
     TestAuthority m_authority;
     std::unique_ptr<QTemporaryDir> m_dir;
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     QSslCertificate m_first;
 };
 
@@ -54,7 +54,7 @@ void TestTlsReload::init()
 {
     m_dir = std::make_unique<QTemporaryDir>();
     put(m_authority.issueLocal());
-    m_bench = std::make_unique<BrokerBench>(
+    m_fixture = std::make_unique<BrokerFixture>(
         [&](config::ServerConfig &config) { config.tls = files(); },
         client::TransportSettings{.caCertificates = m_authority.certificates()});
     m_first = shown();
@@ -63,7 +63,7 @@ void TestTlsReload::init()
 
 void TestTlsReload::cleanup()
 {
-    m_bench.reset();
+    m_fixture.reset();
 }
 
 /// Returns the server's certificate on a new connection.
@@ -73,7 +73,7 @@ QSslCertificate TestTlsReload::shown() const
     QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
     tls.setCaCertificates(m_authority.certificates());
     socket.setSslConfiguration(tls);
-    const QUrl url(m_bench->application->url());
+    const QUrl url(m_fixture->application->url());
     socket.connectToHostEncrypted(url.host(), static_cast<quint16>(url.port()));
     return QTest::qWaitFor([&] { return socket.isEncrypted(); }, 5000) ? socket.peerCertificate()
                                                                        : QSslCertificate();
@@ -81,7 +81,7 @@ QSslCertificate TestTlsReload::shown() const
 
 QByteArray TestTlsReload::metric(const QByteArray &name) const
 {
-    for (const QByteArray &line : m_bench->http->send({.path = u"/metrics"_s}).body.split('\n')) {
+    for (const QByteArray &line : m_fixture->http->send({.path = u"/metrics"_s}).body.split('\n')) {
         if (line.startsWith(name + ' '))
             return line.sliced(name.size() + 1);
     }
@@ -94,7 +94,7 @@ void TestTlsReload::byRequest()
     QCOMPARE(metric("sb_tls_certificate_expiry_timestamp_seconds").toDouble(),
              double(m_first.expiryDate().toSecsSinceEpoch()));
     put(m_authority.issue({.commonName = u"sb-server"_s, .isLocal = true, .validUntil = 7200}));
-    m_bench->application->reloadTls();
+    m_fixture->application->reloadTls();
     const QSslCertificate second = shown();
     QVERIFY(!second.isNull());
     QVERIFY(second != m_first);
@@ -110,7 +110,7 @@ void TestTlsReload::byTheFilesThemselves()
     // The server rejects the key while other users of the machine can read it.
     const QString key = m_dir->filePath(u"key"_s);
     QVERIFY(QFile::setPermissions(key, QFile::ReadOwner | QFile::WriteOwner | QFile::ReadOther));
-    m_bench->application->reloadTls();
+    m_fixture->application->reloadTls();
     QCOMPARE(shown(), m_first);
     QVERIFY(QFile::setPermissions(key, QFile::ReadOwner | QFile::WriteOwner));
     QTRY_VERIFY_WITH_TIMEOUT(shown() != m_first, 15'000);
@@ -139,23 +139,23 @@ void TestTlsReload::badFilesChangeNothing()
         writeFile(m_dir->path(), u"key"_s, good.key, 0644);
     else
         QFile::remove(m_dir->filePath(what == u"missing key" ? u"key"_s : u"cert"_s));
-    m_bench->application->reloadTls();
+    m_fixture->application->reloadTls();
     QCOMPARE(shown(), m_first);
     QCOMPARE(metric("sb_tls_reload_failing"), "1"_ba);
     QCOMPARE(metric("sb_tls_reloads_total{outcome=\"failure\"}"), "1"_ba);
     QCOMPARE(metric("sb_tls_certificate_expiry_timestamp_seconds").toDouble(),
              double(m_first.expiryDate().toSecsSinceEpoch()));
     // The server still works with the old certificate.
-    QCOMPARE(m_bench->http->send({.path = u"/readyz"_s}).status, 200);
+    QCOMPARE(m_fixture->http->send({.path = u"/readyz"_s}).status, 200);
     put(good);
-    m_bench->application->reloadTls();
+    m_fixture->application->reloadTls();
     QVERIFY(shown() != m_first);
     QCOMPARE(metric("sb_tls_reload_failing"), "0"_ba);
 }
 
 void TestTlsReload::openConnectionsGoOn()
 {
-    const QUrl url(m_bench->application->url());
+    const QUrl url(m_fixture->application->url());
     QSslSocket socket;
     QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
     tls.setCaCertificates(m_authority.certificates());
@@ -165,7 +165,7 @@ void TestTlsReload::openConnectionsGoOn()
     for (int round = 0; round < 10; ++round) {
         put(m_authority.issueLocal());
         socket.write("GET /readyz HTTP/1.1\r\nHost: a\r\n\r\n");
-        m_bench->application->reloadTls();
+        m_fixture->application->reloadTls();
         QByteArray answer;
         QTRY_VERIFY((answer += socket.readAll()).contains("\"ready\""));
         QVERIFY(answer.startsWith("HTTP/1.1 200"));
@@ -175,14 +175,14 @@ void TestTlsReload::openConnectionsGoOn()
 void TestTlsReload::metricsBeyondTheMachineAreEncrypted()
 {
     for (const bool isPublic : {true, false}) {
-        m_bench.reset();
+        m_fixture.reset();
         quint16 port = 0;
         {
             QTcpServer taken;
             QVERIFY(taken.listen(QHostAddress::LocalHost));
             port = taken.serverPort();
         }
-        m_bench = std::make_unique<BrokerBench>(
+        m_fixture = std::make_unique<BrokerFixture>(
             [&](config::ServerConfig &config) {
                 config.tls = files();
                 config.metricsListen = {.host = isPublic ? QHostAddress(QHostAddress::Any)

@@ -14,16 +14,16 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
 
 const QString path = u"/api/v1/audit-events"_s;
 
-void addRows(const BrokerBench &bench, int count, const QByteArray &time = "clock_timestamp()")
+void addRows(const BrokerFixture &fixture, int count, const QByteArray &time = "clock_timestamp()")
 {
-    bench.sql(
+    fixture.sql(
         "INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata, "
         "occurred_at) SELECT 'system', 'test.row', 'test:' || n, 'success', "
         "gen_random_uuid(), jsonb_build_object('n', n), " +
@@ -31,19 +31,20 @@ void addRows(const BrokerBench &bench, int count, const QByteArray &time = "cloc
 }
 
 /// Adds rows with times in 2025.
-void addOldRows(const BrokerBench &bench, int count)
+void addOldRows(const BrokerFixture &fixture, int count)
 {
-    bench.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id, "
-              "occurred_at) SELECT 'system', 'test.old', 'test:x', 'success', gen_random_uuid(), "
-              "timestamptz '2025-06-01T00:00:00Z' + n * interval '1 second' FROM "
-              "generate_series(1, " +
-              QByteArray::number(count) + ") n");
+    fixture.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id, "
+                "occurred_at) SELECT 'system', 'test.old', 'test:x', 'success', gen_random_uuid(), "
+                "timestamptz '2025-06-01T00:00:00Z' + n * interval '1 second' FROM "
+                "generate_series(1, " +
+                QByteArray::number(count) + ") n");
 }
 
-Reply exported(BrokerBench &bench, const QString &query = {}, const QString &name = u"auditor"_s)
+Reply exported(BrokerFixture &fixture, const QString &query = {},
+               const QString &name = u"auditor"_s)
 {
-    return bench.call("GET", path + query, name, {},
-                      {{"Accept"_ba, "application/json;q=0.5, Application/X-NDJSON"_ba}});
+    return fixture.call("GET", path + query, name, {},
+                        {{"Accept"_ba, "application/json;q=0.5, Application/X-NDJSON"_ba}});
 }
 
 std::vector<QJsonObject> linesOf(const Reply &reply)
@@ -91,9 +92,9 @@ private Q_SLOTS:
 
     void everythingComesOnceOldestFirst()
     {
-        BrokerBench bench;
-        addRows(bench, 1234);
-        const Reply reply = exported(bench, u"?action=test.row"_s);
+        BrokerFixture fixture;
+        addRows(fixture, 1234);
+        const Reply reply = exported(fixture, u"?action=test.row"_s);
         QCOMPARE(reply.status, 200);
         QCOMPARE(reply.header("content-type"), "application/x-ndjson"_ba);
         const auto lines = linesOf(reply);
@@ -105,25 +106,25 @@ private Q_SLOTS:
         QVERIFY(!row.value("position"_L1).toString().isEmpty());
         QVERIFY(row.value("occurred_at"_L1).toString().endsWith(u'Z'));
         // An export without a filter has all rows, also those of rejected calls.
-        (void)bench.get(path, u"nobody"_s);
-        const int all = bench.count("audit_events");
-        QCOMPARE(int(linesOf(exported(bench)).size()), all);
+        (void)fixture.get(path, u"nobody"_s);
+        const int all = fixture.count("audit_events");
+        QCOMPARE(int(linesOf(exported(fixture)).size()), all);
     }
 
     void filtersAreThoseOfTheList()
     {
-        BrokerBench bench;
-        const QString id = bench.submitPatch();
-        addRows(bench, 3);
+        BrokerFixture fixture;
+        const QString id = fixture.submitPatch();
+        addRows(fixture, 3);
         for (const QString &query :
              {u"?resource=request:"_s + id, u"?correlation_id="_s + id, u"?actor=system"_s,
               u"?since=2020-01-01T00:00:00Z&until=2020-01-02T00:00:00Z"_s, u"?resource=test:2"_s}) {
-            auto listed = bench.get(path + query, u"auditor"_s).json().toArray();
+            auto listed = fixture.get(path + query, u"auditor"_s).json().toArray();
             QStringList expected;
             for (const QJsonValue &row : listed)
                 expected.prepend(row.toObject().value("id"_L1).toString());
             QStringList got;
-            for (const QJsonObject &line : linesOf(exported(bench, query)))
+            for (const QJsonObject &line : linesOf(exported(fixture, query)))
                 got.append(line.value("id"_L1).toString());
             QCOMPARE(got.toList(), expected);
         }
@@ -131,18 +132,18 @@ private Q_SLOTS:
 
     void limitAndCursorGoOn()
     {
-        BrokerBench bench;
-        addRows(bench, 1000);
-        const auto first = linesOf(exported(bench, u"?action=test.row&limit=345"_s));
+        BrokerFixture fixture;
+        addRows(fixture, 1000);
+        const auto first = linesOf(exported(fixture, u"?action=test.row&limit=345"_s));
         QCOMPARE(numbersOf(first), upTo(1, 345));
         const QString cursor = first.back().value("position"_L1).toString();
-        QCOMPARE(numbersOf(linesOf(exported(bench, u"?action=test.row&cursor="_s + cursor))),
+        QCOMPARE(numbersOf(linesOf(exported(fixture, u"?action=test.row&cursor="_s + cursor))),
                  upTo(346, 1000));
-        const auto last = linesOf(exported(bench, u"?action=test.row"_s));
+        const auto last = linesOf(exported(fixture, u"?action=test.row"_s));
         const QString end = last.back().value("position"_L1).toString();
-        QVERIFY(linesOf(exported(bench, u"?action=test.row&cursor="_s + end)).empty());
-        addRows(bench, 2);
-        QCOMPARE(numbersOf(linesOf(exported(bench, u"?action=test.row&cursor="_s + end))),
+        QVERIFY(linesOf(exported(fixture, u"?action=test.row&cursor="_s + end)).empty());
+        addRows(fixture, 2);
+        QCOMPARE(numbersOf(linesOf(exported(fixture, u"?action=test.row&cursor="_s + end))),
                  upTo(1, 2));
     }
 
@@ -150,22 +151,23 @@ private Q_SLOTS:
     /// last.
     void aTimeIsWholeWhereverItsRowsStand()
     {
-        BrokerBench bench;
+        BrokerFixture fixture;
         // More rows than one search step examines (5,000), so that the export looks up the position
         // of the time range.
-        addOldRows(bench, 6'000);
+        addOldRows(fixture, 6'000);
         const std::vector<int> minutes{30, 10, 59, 0, 20, 60, 15, 40, 61, 5, 29};
         for (std::size_t at = 0; at < minutes.size(); ++at)
-            bench.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id, "
-                      "metadata, occurred_at) VALUES ('system', 'test.row', 'test:x', 'success', "
-                      "gen_random_uuid(), '{\"n\":" +
-                      QByteArray::number(minutes[at]) +
-                      "}', timestamptz '2026-01-01T12:00:00Z' + interval '1 minute' * " +
-                      QByteArray::number(minutes[at]) + ")");
-        addOldRows(bench, 6'000);
+            fixture.sql(
+                "INSERT INTO audit_events (actor, action, resource, status, correlation_id, "
+                "metadata, occurred_at) VALUES ('system', 'test.row', 'test:x', 'success', "
+                "gen_random_uuid(), '{\"n\":" +
+                QByteArray::number(minutes[at]) +
+                "}', timestamptz '2026-01-01T12:00:00Z' + interval '1 minute' * " +
+                QByteArray::number(minutes[at]) + ")");
+        addOldRows(fixture, 6'000);
         const auto between = [&](const QString &since, const QString &until) {
             return numbersOf(linesOf(exported(
-                bench, u"?since=2026-01-01T%1Z&until=2026-01-01T%2Z"_s.arg(since, until))));
+                fixture, u"?since=2026-01-01T%1Z&until=2026-01-01T%2Z"_s.arg(since, until))));
         };
         QCOMPARE(between(u"12:10:00"_s, u"12:30:00"_s), (std::vector<int>{10, 20, 15, 29}));
         QCOMPARE(between(u"12:00:00"_s, u"13:00:00"_s),
@@ -173,107 +175,109 @@ private Q_SLOTS:
         QCOMPARE(between(u"12:00:00.000001"_s, u"13:00:00.000001"_s),
                  (std::vector<int>{30, 10, 59, 20, 60, 15, 40, 5, 29}));
         QCOMPARE(between(u"13:02:00"_s, u"14:00:00"_s), std::vector<int>());
-        QCOMPARE(numbersOf(linesOf(exported(
-                     bench, u"?since=2026-01-01T12:59:00Z&until=2026-01-02T00:00:00Z&limit=2"_s))),
-                 (std::vector<int>{59, 60}));
+        QCOMPARE(
+            numbersOf(linesOf(exported(
+                fixture, u"?since=2026-01-01T12:59:00Z&until=2026-01-02T00:00:00Z&limit=2"_s))),
+            (std::vector<int>{59, 60}));
     }
 
     void aShortTimeCostsLittle()
     {
-        BrokerBench bench;
+        BrokerFixture fixture;
         // Without its bounds, the export would read the rows before the range, or those after it.
-        addOldRows(bench, 15'000);
-        addRows(bench, 10, "'2026-01-01T12:00:00Z'");
-        addOldRows(bench, 10'000);
-        bench.sql("ANALYZE audit_events");
+        addOldRows(fixture, 15'000);
+        addRows(fixture, 10, "'2026-01-01T12:00:00Z'");
+        addOldRows(fixture, 10'000);
+        fixture.sql("ANALYZE audit_events");
         const Reply reply =
-            exported(bench, u"?since=2026-01-01T00:00:00Z&until=2026-01-02T00:00:00Z"_s);
+            exported(fixture, u"?since=2026-01-01T00:00:00Z&until=2026-01-02T00:00:00Z"_s);
         QCOMPARE(numbersOf(linesOf(reply)), upTo(1, 10));
-        bench.application.reset();
+        fixture.application.reset();
         // One search step examines 5,000 rows, and may read them again for the filter.
-        const qint64 read = test::auditRowsReadSoFar(bench.db);
+        const qint64 read = test::auditRowsReadSoFar(fixture.db);
         QVERIFY2(read >= 5'000 && read < 11'000, qPrintable(QString::number(read)));
     }
 
     void badParametersAreNamed()
     {
-        BrokerBench bench;
+        BrokerFixture fixture;
         for (const QString &query : {u"?limit=0"_s, u"?limit=-1"_s, u"?limit=x"_s, u"?cursor=x"_s,
                                      u"?cursor=1-"_s, u"?since=now"_s, u"?offset=1"_s}) {
-            const Reply reply = exported(bench, query);
+            const Reply reply = exported(fixture, query);
             QVERIFY2(reply.status == 400, qPrintable(query));
             QCOMPARE(reply.error(), u"invalid_query"_s);
         }
-        QCOMPARE(exported(bench, {}, u"developer"_s).error(), u"missing_permission"_s);
-        QCOMPARE(exported(bench, {}, {}).status, 401);
+        QCOMPARE(exported(fixture, {}, u"developer"_s).error(), u"missing_permission"_s);
+        QCOMPARE(exported(fixture, {}, {}).status, 401);
         // Clients that do not accept NDJSON get the JSON list.
-        QVERIFY(bench.get(path, u"auditor"_s).json().isArray());
+        QVERIFY(fixture.get(path, u"auditor"_s).json().isArray());
     }
 
     /// After a restore, a cursor may name an event that is lost. Other events take its place.
     void aCursorOfAnotherHistoryIsRefused()
     {
-        BrokerBench bench;
-        addRows(bench, 2);
-        const QString last = linesOf(exported(bench)).back().value("position"_L1).toString();
+        BrokerFixture fixture;
+        addRows(fixture, 2);
+        const QString last = linesOf(exported(fixture)).back().value("position"_L1).toString();
         const QString passed = last.section(u'-', 0, 0) + u"-999999"_s;
-        addRows(bench, 2);
+        addRows(fixture, 2);
         for (const QString &cursor : {u"99999999-5"_s, u"99999999-0"_s, passed}) {
-            const Reply reply = exported(bench, u"?cursor="_s + cursor);
+            const Reply reply = exported(fixture, u"?cursor="_s + cursor);
             QCOMPARE(reply.status, 400);
             QVERIFY2(reply.body.contains("restored or moved"), reply.body.constData());
         }
-        QCOMPARE(exported(bench, u"?cursor=0-0"_s).body, exported(bench).body);
+        QCOMPARE(exported(fixture, u"?cursor=0-0"_s).body, exported(fixture).body);
     }
 
     /// The database moves under a running server, twice.
     void eventsOfAnotherClusterStopTheExport()
     {
-        BrokerBench bench;
-        const storage::Database owner({.url = test::PostgresFixture::ownerUrl(bench.db.url)});
+        BrokerFixture fixture;
+        const storage::Database owner({.url = test::PostgresFixture::ownerUrl(fixture.db.url)});
         for (int moves = 1; moves <= 2; ++moves) {
-            bench.sql("INSERT INTO audit_events (xid, actor, action, resource, status, "
-                      "correlation_id, metadata) "
-                      "VALUES (sb_position('9000000'), 'system', 'test.row', 'test:x', 'success', "
-                      "gen_random_uuid(), '{\"n\":0}')");
-            addRows(bench, 2);
-            const Reply refused = exported(bench);
+            fixture.sql(
+                "INSERT INTO audit_events (xid, actor, action, resource, status, "
+                "correlation_id, metadata) "
+                "VALUES (sb_position('9000000'), 'system', 'test.row', 'test:x', 'success', "
+                "gen_random_uuid(), '{\"n\":0}')");
+            addRows(fixture, 2);
+            const Reply refused = exported(fixture);
             QCOMPARE(refused.status, 503);
             QVERIFY2(refused.body.contains("sb-server migrate"), refused.body.constData());
             QCOMPARE(storage::Migrator(owner, storage::embeddedMigrations()).apply(), 0);
         }
-        QCOMPARE(numbersOf(linesOf(exported(bench, u"?action=test.row"_s))),
+        QCOMPARE(numbersOf(linesOf(exported(fixture, u"?action=test.row"_s))),
                  (std::vector<int>{0, 1, 2, 0, 1, 2}));
     }
 
     void anUnfinishedTransactionIsNotSkipped()
     {
-        BrokerBench bench;
-        auto slow = std::make_unique<storage::Transaction>(bench.db.database.connection());
+        BrokerFixture fixture;
+        auto slow = std::make_unique<storage::Transaction>(fixture.db.database.connection());
         slow->execute(u"INSERT INTO audit_events (actor, action, resource, status, correlation_id) "
                       "VALUES ('system', 'test.row', 'test:slow', 'success', gen_random_uuid())"_s);
-        addRows(bench, 2);
-        const auto before = linesOf(exported(bench, u"?action=test.row"_s));
+        addRows(fixture, 2);
+        const auto before = linesOf(exported(fixture, u"?action=test.row"_s));
         QVERIFY(before.empty());
         slow->commit();
         slow.reset();
-        const auto after = linesOf(exported(bench, u"?action=test.row"_s));
+        const auto after = linesOf(exported(fixture, u"?action=test.row"_s));
         QCOMPARE(after.size(), std::size_t(3));
         QCOMPARE(after[0].value("resource"_L1).toString(), u"test:slow"_s);
-        bench.db.database.closeThreadConnection();
+        fixture.db.database.closeThreadConnection();
     }
 
     void aLostPermissionCutsTheExport()
     {
         constexpr int rows = 4'000;
-        BrokerBench bench;
-        addRows(bench, rows);
-        const QUrl url(bench.application->url());
+        BrokerFixture fixture;
+        addRows(fixture, rows);
+        const QUrl url(fixture.application->url());
         QTcpSocket socket;
         socket.connectToHost(url.host(), static_cast<quint16>(url.port()));
         socket.write("GET /api/v1/audit-events HTTP/1.1\r\nHost: a\r\nAccept: "
                      "application/x-ndjson\r\nAuthorization: Bearer " +
-                     bench.tokenOf(u"auditor"_s) + "\r\n\r\n");
+                     fixture.tokenOf(u"auditor"_s) + "\r\n\r\n");
         // The server asks for each page of 200 rows from this thread's event loop. So the export
         // stands still after its first pages, while the user loses the permission.
         QByteArray received;
@@ -283,8 +287,8 @@ private Q_SLOTS:
             received += socket.readAll();
         }
         QVERIFY(received.contains("test.row"));
-        bench.sql("DELETE FROM user_roles WHERE user_id = (SELECT id FROM users WHERE email LIKE "
-                  "'auditor@%')");
+        fixture.sql("DELETE FROM user_roles WHERE user_id = (SELECT id FROM users WHERE email LIKE "
+                    "'auditor@%')");
         QTRY_VERIFY_WITH_TIMEOUT(
             (received += socket.readAll(), socket.state() == QAbstractSocket::UnconnectedState),
             20'000);

@@ -12,7 +12,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 
 class TestAuditExportSize : public QObject
 {
@@ -31,17 +31,17 @@ private Q_SLOTS:
         const int wanted = isNumber ? rows : isLong ? 200'000 : 20'000;
         // Few large rows need as much memory as many small ones, and less time.
         const int textSize = isLong ? 100 : 4'000;
-        BrokerBench bench;
-        bench.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id, "
-                  "metadata) SELECT 'system', 'test.row', 'test:' || n, 'success', "
-                  "gen_random_uuid(), jsonb_build_object('n', n, 'text', repeat('x', " +
-                  QByteArray::number(textSize) +
-                  ")) FROM "
-                  "generate_series(1, " +
-                  QByteArray::number(wanted) + ") n");
-        const QByteArray token = bench.tokenOf(u"auditor"_s);
+        BrokerFixture fixture;
+        fixture.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id, "
+                    "metadata) SELECT 'system', 'test.row', 'test:' || n, 'success', "
+                    "gen_random_uuid(), jsonb_build_object('n', n, 'text', repeat('x', " +
+                    QByteArray::number(textSize) +
+                    ")) FROM "
+                    "generate_series(1, " +
+                    QByteArray::number(wanted) + ") n");
+        const QByteArray token = fixture.tokenOf(u"auditor"_s);
         const qint64 before = test::residentKib();
-        const QUrl url(bench.application->url());
+        const QUrl url(fixture.application->url());
         QTcpSocket socket;
         socket.setReadBufferSize(64 * 1024);
         socket.connectToHost(url.host(), static_cast<quint16>(url.port()));

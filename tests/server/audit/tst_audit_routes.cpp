@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -16,9 +16,9 @@ const QString events = u"/api/v1/audit-events"_s;
 const QByteArray correlation = "0a000000-0000-4000-8000-00000000000b";
 
 /// Adds five rows with times in 2020, which no other row of the database has.
-void seedEvents(BrokerBench &bench)
+void seedEvents(BrokerFixture &fixture)
 {
-    bench.sql(R"(
+    fixture.sql(R"(
         INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata, request_id, occurred_at)
         VALUES ('system', 'a.one', 'thing:1', 'success', '0a000000-0000-4000-8000-00000000000b', '{}', 'r1',
                 '2020-01-01T10:00:00Z'),
@@ -54,17 +54,17 @@ class TestAuditRoutes : public QObject
 
 private:
     /// Seeded server for tests that only read.
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
 
 private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<BrokerBench>();
-        seedEvents(*m_bench);
+        m_fixture = std::make_unique<BrokerFixture>();
+        seedEvents(*m_fixture);
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void rowHasExactlyThePublishedMembers();
     void filters_data();
@@ -79,12 +79,12 @@ private Q_SLOTS:
 
 void TestAuditRoutes::rowHasExactlyThePublishedMembers()
 {
-    BrokerBench &bench = *m_bench;
-    const Reply reply = bench.get(events + u"?until=2020-01-01T10:30:00Z"_s, u"auditor"_s);
+    BrokerFixture &fixture = *m_fixture;
+    const Reply reply = fixture.get(events + u"?until=2020-01-01T10:30:00Z"_s, u"auditor"_s);
     QCOMPARE(reply.status, 200);
     QCOMPARE(reply.header("cache-control"), "no-store"_ba);
     const QJsonObject first = reply.json().toArray().at(1).toObject();
-    const QString id = bench.value("SELECT id FROM audit_events WHERE request_id = 'r1'");
+    const QString id = fixture.value("SELECT id FROM audit_events WHERE request_id = 'r1'");
     QCOMPARE(first, (QJsonObject{{u"id"_s, id},
                                  {u"actor"_s, u"system"_s},
                                  {u"action"_s, u"a.one"_s},
@@ -136,11 +136,11 @@ void TestAuditRoutes::filters()
 {
     QFETCH(QString, query);
     QFETCH(QStringList, rows);
-    BrokerBench &bench = *m_bench;
+    BrokerFixture &fixture = *m_fixture;
     // Excludes today's rows, which the setup of the server wrote.
     const QString bounded =
         query.contains(u"until=") ? query : query + u"&until=2021-01-01T00:00:00Z"_s;
-    const Reply reply = bench.get(events + u'?' + bounded, u"auditor"_s);
+    const Reply reply = fixture.get(events + u'?' + bounded, u"auditor"_s);
     QCOMPARE(reply.status, 200);
     QCOMPARE(seen(reply), rows);
 }
@@ -159,8 +159,8 @@ void TestAuditRoutes::badQueries_data()
 void TestAuditRoutes::badQueries()
 {
     QFETCH(QString, query);
-    BrokerBench &bench = *m_bench;
-    const Reply reply = bench.get(events + u'?' + query, u"auditor"_s);
+    BrokerFixture &fixture = *m_fixture;
+    const Reply reply = fixture.get(events + u'?' + query, u"auditor"_s);
     QCOMPARE(reply.status, 400);
     QCOMPARE(reply.error(), u"invalid_query"_s);
     QCOMPARE(reply.object().value(u"errors"_s).toArray().first()[u"pointer"].toString(),
@@ -169,10 +169,10 @@ void TestAuditRoutes::badQueries()
 
 void TestAuditRoutes::pagesMeetEachOther()
 {
-    BrokerBench bench;
-    seedEvents(bench);
+    BrokerFixture fixture;
+    seedEvents(fixture);
     // Rows with the same time are ordered by id.
-    bench.sql(
+    fixture.sql(
         "INSERT INTO audit_events (actor, action, resource, status, correlation_id, occurred_at) "
         "SELECT 'many', 'm.' || n, 'thing:m', 'success', '" +
         correlation + "', '2020-06-01T00:00:00Z' FROM generate_series(1, 25) n");
@@ -181,7 +181,7 @@ void TestAuditRoutes::pagesMeetEachOther()
         QString path =
             events + u"?actor=many&until=2021-01-01T00:00:00%2B00:00&limit=%1"_s.arg(limit);
         for (int page = 0; !path.isEmpty() && page < 30; ++page) {
-            const Reply reply = bench.get(path, u"auditor"_s);
+            const Reply reply = fixture.get(path, u"auditor"_s);
             QCOMPARE(reply.status, 200);
             all += seen(reply);
             path = nextOf(reply);
@@ -191,59 +191,59 @@ void TestAuditRoutes::pagesMeetEachOther()
         QCOMPARE(all.size(), 25);
     }
     // New rows appear before the first page and do not change later ones.
-    const Reply first = bench.get(events + u"?limit=3"_s, u"auditor"_s);
-    const Reply second = bench.get(nextOf(first), u"auditor"_s);
-    bench.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id) "
-              "VALUES ('late', 'late', 'late:1', 'success', '" +
-              correlation + "')");
-    QCOMPARE(bench.get(nextOf(first), u"auditor"_s).body, second.body);
+    const Reply first = fixture.get(events + u"?limit=3"_s, u"auditor"_s);
+    const Reply second = fixture.get(nextOf(first), u"auditor"_s);
+    fixture.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id) "
+                "VALUES ('late', 'late', 'late:1', 'success', '" +
+                correlation + "')");
+    QCOMPARE(fixture.get(nextOf(first), u"auditor"_s).body, second.body);
 }
 
 void TestAuditRoutes::namesOfActors()
 {
-    BrokerBench bench;
-    const auto agent = bench.mintAgent();
-    QCOMPARE(bench
+    BrokerFixture fixture;
+    const auto agent = fixture.mintAgent();
+    QCOMPARE(fixture
                  .asAgent(agent, "PUT", u"/public-key"_s,
                           R"({"public_key":"B6N8vBQgk8i3VdwbEOhstCY3StFqqFPtC9/AsrhtHHw="})")
                  .status,
              204);
     const auto displayOf = [&](const QString &query) {
-        const QJsonArray rows = bench.get(events + query, u"auditor"_s).json().toArray();
+        const QJsonArray rows = fixture.get(events + query, u"auditor"_s).json().toArray();
         return rows.isEmpty() ? QJsonValue(u"no row"_s) : rows.first()[u"actor_display"];
     };
     QCOMPARE(displayOf(u"?action=agent.mint"_s), QJsonValue(u"admin@example.org"_s));
     QCOMPARE(displayOf(u"?action=agent.public_key.set"_s).toString(),
-             bench.value("SELECT name FROM agents"));
-    bench.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id) VALUES "
-              "('system', 's.s', 'x:1', 'success', gen_random_uuid()), "
-              "('user:00000000-0000-4000-8000-00000000000a', 's.gone', 'x:1', 'success', "
-              "gen_random_uuid()), "
-              "('user:somebody', 's.odd', 'x:1', 'success', gen_random_uuid())");
+             fixture.value("SELECT name FROM agents"));
+    fixture.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id) VALUES "
+                "('system', 's.s', 'x:1', 'success', gen_random_uuid()), "
+                "('user:00000000-0000-4000-8000-00000000000a', 's.gone', 'x:1', 'success', "
+                "gen_random_uuid()), "
+                "('user:somebody', 's.odd', 'x:1', 'success', gen_random_uuid())");
     for (const QString &action : {u"s.s"_s, u"s.gone"_s, u"s.odd"_s})
         QVERIFY2(displayOf(u"?action="_s + action).isUndefined(), qPrintable(action));
 }
 
 void TestAuditRoutes::everyActorIsListedOnce()
 {
-    BrokerBench bench;
-    seedEvents(bench);
+    BrokerFixture fixture;
+    seedEvents(fixture);
     const QByteArray gone = "user:00000000-0000-4000-8000-00000000000a";
     // The others only look like an id. PostgreSQL would refuse to read them as one.
     for (const QByteArray &actor :
          {gone, "user:00000000-0000-4000-8000-00000000000z"_ba, "agent:0-0-0-0-0"_ba,
           "user:-0000000-0000-4000-8000-00000000000a"_ba})
-        bench.sql(
+        fixture.sql(
             "INSERT INTO audit_events (actor, action, resource, status, correlation_id) VALUES ('" +
             actor + "', 's.gone', 'x:1', 'success', gen_random_uuid())");
     // Causes an event of this user.
-    bench.addUser(u"ada"_s);
-    bench.mintAgent();
+    fixture.addUser(u"ada"_s);
+    fixture.mintAgent();
     const QString actors = events + u"/actors"_s;
     QMap<QString, QString> names;
     int rows = 0;
     for (QString path = actors + u"?limit=2"_s; !path.isEmpty();) {
-        const Reply reply = bench.get(path, u"auditor"_s);
+        const Reply reply = fixture.get(path, u"auditor"_s);
         QCOMPARE(reply.status, 200);
         for (const QJsonValue each : reply.json().toArray()) {
             ++rows;
@@ -252,25 +252,25 @@ void TestAuditRoutes::everyActorIsListedOnce()
         path = nextOf(reply);
     }
     QCOMPARE(rows, names.size());
-    QCOMPARE(rows, bench.value("SELECT count(DISTINCT actor) FROM audit_events").toInt());
-    QCOMPARE(names.value(u"user:"_s + bench.idOf(u"admin"_s).toString(QUuid::WithoutBraces)),
+    QCOMPARE(rows, fixture.value("SELECT count(DISTINCT actor) FROM audit_events").toInt());
+    QCOMPARE(names.value(u"user:"_s + fixture.idOf(u"admin"_s).toString(QUuid::WithoutBraces)),
              u"admin@example.org"_s);
     QVERIFY(names.contains(u"system"_s));
     QCOMPARE(names.value(QString::fromLatin1(gone), u"missing"_s), QString());
-    QCOMPARE(bench.get(actors + u"?cursor=x"_s, u"auditor"_s).status, 400);
+    QCOMPARE(fixture.get(actors + u"?cursor=x"_s, u"auditor"_s).status, 400);
 }
 
 void TestAuditRoutes::onlyWithThePermission()
 {
-    BrokerBench bench;
-    QCOMPARE(bench.get(events, {}).status, 401);
-    const Reply refused = bench.get(events, u"developer"_s);
+    BrokerFixture fixture;
+    QCOMPARE(fixture.get(events, {}).status, 401);
+    const Reply refused = fixture.get(events, u"developer"_s);
     QCOMPARE(refused.status, 403);
     QCOMPARE(refused.error(), u"missing_permission"_s);
     // Grants with a scope do not allow reading, because the audit trail is not filtered by scope.
-    bench.grant(bench.addUser(u"scoped"_s), u"auditor"_s, R"({"cluster_name":"eu"})");
-    QCOMPARE(bench.get(events, u"scoped"_s).status, 403);
-    QCOMPARE(bench.get(events, u"auditor"_s).status, 200);
+    fixture.grant(fixture.addUser(u"scoped"_s), u"auditor"_s, R"({"cluster_name":"eu"})");
+    QCOMPARE(fixture.get(events, u"scoped"_s).status, 403);
+    QCOMPARE(fixture.get(events, u"auditor"_s).status, 200);
 }
 
 QTEST_GUILESS_MAIN(TestAuditRoutes)

@@ -70,7 +70,7 @@ private:
     [[nodiscard]] Ended archive(const QString &file, const QString &before = {}) const;
     [[nodiscard]] QByteArray exported(const QString &query = {});
 
-    ProgramBench m_bench{{{u"SB_CLAIM_INTERVAL"_s, u"100ms"_s}}};
+    ProgramFixture m_fixture{{{u"SB_CLAIM_INTERVAL"_s, u"100ms"_s}}};
     QTemporaryDir m_dir;
     QString m_owner;
     /// IDs by name.
@@ -83,7 +83,7 @@ private:
 
 void TestArchive::submit(const QString &name, const QString &path, const QByteArray &members)
 {
-    const Reply made = m_bench.call(
+    const Reply made = m_fixture.call(
         "POST", u"/api/v1/requests"_s + path, u"developer"_s,
         R"({"target_provider_type":"file","justification":"a\nb “c”","target_secret_ref":"app/db",)" +
             members + '}');
@@ -94,10 +94,10 @@ void TestArchive::submit(const QString &name, const QString &path, const QByteAr
 void TestArchive::execute(const QString &name)
 {
     const QString id = QString::fromLatin1(m_requests.at(name));
-    QCOMPARE(
-        m_bench.call("POST", u"/api/v1/requests/%1/approve"_s.arg(id), u"approver"_s, "{}").status,
-        200);
-    QCOMPARE(m_bench.waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
+    QCOMPARE(m_fixture.call("POST", u"/api/v1/requests/%1/approve"_s.arg(id), u"approver"_s, "{}")
+                 .status,
+             200);
+    QCOMPARE(m_fixture.waitForStatus(id, {u"executed"_s, u"failed"_s}), u"executed"_s);
 }
 
 void TestArchive::makeOld()
@@ -124,9 +124,9 @@ void TestArchive::makeOld()
 
 void TestArchive::initTestCase()
 {
-    m_bench.startServer();
-    m_bench.startAgent();
-    m_owner = PostgresFixture::ownerUrl(m_bench.databaseUrl());
+    m_fixture.startServer();
+    m_fixture.startAgent();
+    m_owner = PostgresFixture::ownerUrl(m_fixture.databaseUrl());
     for (const QString &name : {u"done"_s, u"asked for later"_s}) {
         submit(name, {}, R"("key_values":{"KEY":")" + archivedValue + R"("})");
         execute(name);
@@ -134,7 +134,7 @@ void TestArchive::initTestCase()
     submit(u"revealable"_s, u"/read"_s, R"("target_keys":["KEY"])");
     execute(u"revealable"_s);
     submit(u"pending"_s, {}, R"("key_values":{"KEY":"other"})");
-    m_bench.killAgent();
+    m_fixture.killAgent();
     makeOld();
     runSql(m_owner, "INSERT INTO audit_events (actor, action, resource, status, correlation_id) "
                     "VALUES ('system', 'late', 'test:0', 'denied', '" +
@@ -166,7 +166,7 @@ Ended TestArchive::archive(const QString &file, const QString &before) const
 
 QByteArray TestArchive::exported(const QString &query)
 {
-    return m_bench
+    return m_fixture
         .call("GET", u"/api/v1/audit-events"_s + query, u"admin"_s, {},
               {{"Accept", "application/x-ndjson"}})
         .body;
@@ -205,7 +205,8 @@ void TestArchive::refusalDeletesNothing()
 
 void TestArchive::onlyTheOwnerDeletesAndOnlyOldRows()
 {
-    const Ended ended = runServer(arguments(u"a"_s), {{u"DATABASE_URL"_s, m_bench.databaseUrl()}});
+    const Ended ended =
+        runServer(arguments(u"a"_s), {{u"DATABASE_URL"_s, m_fixture.databaseUrl()}});
     QVERIFY2(ended.exitCode == 2 && ended.error.contains("Only the owner"),
              ended.error.constData());
     const auto refusalOf = [&](const QStringList &statements) {
@@ -346,7 +347,7 @@ void TestArchive::fileHasWhatIsGoneAndNoSecret()
     QCOMPARE(request[u"justification"].toString(), u"a\nb “c”"_s);
     QCOMPARE(request[u"wraps"][0][u"key_name"].toString(), u"KEY"_s);
     QCOMPARE(lines.at(1)[u"names"][request[u"approvals"][0][u"approver_id"].toString()].toString(),
-             m_bench.loginOf(u"approver"_s).first);
+             m_fixture.loginOf(u"approver"_s).first);
 }
 
 void TestArchive::whatCanStillChangeStaysWhole()
@@ -355,7 +356,7 @@ void TestArchive::whatCanStillChangeStaysWhole()
     for (const auto &[name, id] : m_requests) {
         const bool stays = name != u"done";
         QCOMPARE(
-            m_bench.call("GET", u"/api/v1/requests/"_s + QString::fromLatin1(id), u"developer"_s)
+            m_fixture.call("GET", u"/api/v1/requests/"_s + QString::fromLatin1(id), u"developer"_s)
                 .status,
             stays ? 200 : 404);
         QVERIFY2(content.contains(id) != stays, qPrintable(name));
@@ -372,18 +373,19 @@ void TestArchive::whatCanStillChangeStaysWhole()
 void TestArchive::readersGoOn()
 {
     for (const QString &list : {u"requests"_s, u"jobs"_s, u"audit-events"_s})
-        QCOMPARE(m_bench.call("GET", u"/api/v1/"_s + list, u"admin"_s).status, 200);
+        QCOMPARE(m_fixture.call("GET", u"/api/v1/"_s + list, u"admin"_s).status, 200);
     // The row of this cursor is gone.
     const QByteArray rest = exported(u"?cursor="_s + QString::fromLatin1(m_lastOldPosition));
     QCOMPARE(objectsIn(rest).front().value("action"_L1).toString(), u"late"_s);
     QVERIFY(rest.contains("archive.create") && exported().contains(m_requests.at(u"pending"_s)));
 
     // A new server has no events in its memory.
-    m_bench.stopServer();
-    m_bench.startServer();
+    m_fixture.stopServer();
+    m_fixture.startServer();
     for (const auto &[position, type] : {std::pair(m_firstPosition, "reset"_ba),
                                          std::pair(m_lastOldPosition, "request.submit"_ba)}) {
-        EventReader reader(m_bench.url().toString(), m_bench.bearerOf(u"developer"_s), position);
+        EventReader reader(m_fixture.url().toString(), m_fixture.bearerOf(u"developer"_s),
+                           position);
         QCOMPARE(reader.next().value_or(StreamedEvent()).type, type);
     }
 }

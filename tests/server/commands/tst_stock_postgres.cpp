@@ -212,7 +212,7 @@ void TestStockPostgres::aPasswordMayChangeInItsFile()
     runAsAdministrator(u"postgres"_s, "CREATE ROLE changing LOGIN PASSWORD 'a;b'");
     const QString url =
         u"host=127.0.0.1 port=%1 dbname=postgres user=changing "_s.arg(m_cluster->port());
-    QCOMPARE(storage::faultOfLogin(url + u"password=a;b"_s), QString());
+    QCOMPARE(storage::loginErrorOf(url + u"password=a;b"_s), QString());
     const QString file = m_dir.filePath(u"pgpass"_s);
     const storage::Database database({.url = url + u"passfile="_s + file});
     for (const QByteArray &password : {"first"_ba, "second"_ba}) {

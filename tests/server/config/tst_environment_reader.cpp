@@ -207,7 +207,7 @@ private Q_SLOTS:
         QVERIFY(config.notifications.mail.password.view() == "mail password");
         QVERIFY(!config.notifications.mail.requireTls);
         QCOMPARE(config.notifications.interval, 6s);
-        QCOMPARE(config.notifications.mostAge, 1h);
+        QCOMPARE(config.notifications.maxAge, 1h);
         QCOMPARE(config.notifications.caPem, "-----BEGIN CERTIFICATE-----\n"_ba);
     }
 

@@ -12,16 +12,16 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::EventReader;
 
 namespace {
 const int listeners = test::isLongRun() ? 1000 : 250;
 // Sanitizers keep freed memory and need shadow memory for all of it.
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
-constexpr qint64 mostKibEach = 1024;
+constexpr qint64 maxKibEach = 1024;
 #else
-constexpr qint64 mostKibEach = 100;
+constexpr qint64 maxKibEach = 100;
 #endif
 } // namespace
 
@@ -45,25 +45,25 @@ private Q_SLOTS:
     void manyListenersHoldNoThread()
     {
         // All listeners are the same user here, so only the limit per user must be raised.
-        BrokerBench bench(
+        BrokerFixture fixture(
             [](config::ServerConfig &config) { config.listenersPerUser = listeners; });
-        const QByteArray token = bench.tokenOf(u"developer"_s);
+        const QByteArray token = fixture.tokenOf(u"developer"_s);
         const int threads = test::threadCount();
         const qint64 memory = test::residentKib();
         std::vector<std::unique_ptr<EventReader>> readers;
         for (int i = 0; i < listeners; ++i) {
-            readers.push_back(std::make_unique<EventReader>(bench.application->url(), token));
+            readers.push_back(std::make_unique<EventReader>(fixture.application->url(), token));
             QVERIFY(readers.back()->isOpen());
         }
         QCOMPARE(test::threadCount(), threads);
         // The memory includes both ends of each connection, because they are in this process.
         const qint64 grown = test::residentKib() - memory;
         qInfo("%d listeners: %lld KiB, both ends", listeners, static_cast<long long>(grown));
-        QVERIFY2(grown < listeners * mostKibEach, QByteArray::number(grown).constData());
+        QVERIFY2(grown < listeners * maxKibEach, QByteArray::number(grown).constData());
         // Other requests still work, and every listener receives the event.
         QElapsedTimer timer;
         timer.start();
-        const QString id = bench.submitRead(R"(["K"])");
+        const QString id = fixture.submitRead(R"(["K"])");
         qInfo("a submit among them took %lld ms", static_cast<long long>(timer.elapsed()));
         timer.restart();
         for (const auto &reader : readers) {
@@ -77,12 +77,12 @@ private Q_SLOTS:
 
     void silenceIsBrokenInTime()
     {
-        BrokerBench bench;
-        EventReader listener(bench.application->url(), bench.tokenOf(u"developer"_s));
-        EventReader revoked(bench.application->url(), bench.tokenOf(u"nobody"_s));
+        BrokerFixture fixture;
+        EventReader listener(fixture.application->url(), fixture.tokenOf(u"developer"_s));
+        EventReader revoked(fixture.application->url(), fixture.tokenOf(u"nobody"_s));
         QVERIFY(listener.isOpen() && revoked.isOpen());
-        bench.sql("UPDATE sessions SET revoked_at = now() WHERE user_id = (SELECT id FROM users "
-                  "WHERE email LIKE 'nobody@%')");
+        fixture.sql("UPDATE sessions SET revoked_at = now() WHERE user_id = (SELECT id FROM users "
+                    "WHERE email LIKE 'nobody@%')");
         QElapsedTimer timer;
         timer.start();
         // Without any event, one listener gets a heartbeat and the revoked one is disconnected.

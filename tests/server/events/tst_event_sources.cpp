@@ -10,7 +10,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::EventReader;
 
 namespace {
@@ -26,11 +26,11 @@ const QByteArray channels = "pg_stat_activity WHERE application_name = 'sb-serve
 /// Returns the median time in milliseconds from an event on one server to a listener on another.
 /// Returns -1 if an event is missing. Each event is written right after the previous one arrived.
 /// Without notifications, each would take almost 2 s.
-qint64 usualDelay(BrokerBench &bench, EventReader &elsewhere)
+qint64 usualDelay(BrokerFixture &fixture, EventReader &elsewhere)
 {
     std::vector<qint64> delays;
     for (int i = 0; i < 7; ++i) {
-        const QString id = bench.submitRead(R"(["K"])");
+        const QString id = fixture.submitRead(R"(["K"])");
         QElapsedTimer timer;
         timer.start();
         const auto event = elsewhere.next();
@@ -56,30 +56,30 @@ private Q_SLOTS:
 
     void otherServersTellAtOnce()
     {
-        BrokerBench bench;
-        const auto another = bench.startAnother();
-        EventReader reader(another->url(), bench.tokenOf(u"developer"_s));
+        BrokerFixture fixture;
+        const auto another = fixture.startAnother();
+        EventReader reader(another->url(), fixture.tokenOf(u"developer"_s));
         QVERIFY(reader.isOpen());
-        QTRY_COMPARE_WITH_TIMEOUT(bench.count(channels), 2, 20'000);
-        qint64 delay = usualDelay(bench, reader);
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.count(channels), 2, 20'000);
+        qint64 delay = usualDelay(fixture, reader);
         QVERIFY2(delay >= 0 && delay < muchSoonerThanALook, QByteArray::number(delay).constData());
 
         // The servers reopen a closed notification connection.
-        QCOMPARE(bench.value("SELECT count(pg_terminate_backend(pid)) FROM " + channels), u"2"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(bench.count(channels), 0, 20'000);
-        QTRY_COMPARE_WITH_TIMEOUT(bench.count(channels), 2, 20'000);
-        delay = usualDelay(bench, reader);
+        QCOMPARE(fixture.value("SELECT count(pg_terminate_backend(pid)) FROM " + channels), u"2"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.count(channels), 0, 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.count(channels), 2, 20'000);
+        delay = usualDelay(fixture, reader);
         QVERIFY2(delay >= 0 && delay < muchSoonerThanALook, QByteArray::number(delay).constData());
     }
 
     void theInventoryIsToldToThoseWhoListIt()
     {
-        BrokerBench bench;
-        const auto agent = bench.mintAgent();
-        EventReader lists(bench.application->url(), bench.tokenOf(u"developer"_s));
-        EventReader nobody(bench.application->url(), bench.tokenOf(u"nobody"_s));
+        BrokerFixture fixture;
+        const auto agent = fixture.mintAgent();
+        EventReader lists(fixture.application->url(), fixture.tokenOf(u"developer"_s));
+        EventReader nobody(fixture.application->url(), fixture.tokenOf(u"nobody"_s));
         QVERIFY(lists.isOpen() && nobody.isOpen());
-        QCOMPARE(bench
+        QCOMPARE(fixture
                      .asAgent(agent, "POST", u"/secrets/bulk"_s,
                               R"({"cluster_name":"eu","provider_type":"vault",)"
                               R"("items":[{"secret_ref":"a"}]})")
@@ -95,13 +95,13 @@ private Q_SLOTS:
     /// Rows can come from a restore, an administrator or a later version.
     void whoeverActedTheTrailCanBeRead()
     {
-        BrokerBench bench;
-        const QString id = bench.submitPatch();
-        EventReader reader(bench.application->url(), bench.tokenOf(u"admin"_s));
+        BrokerFixture fixture;
+        const QString id = fixture.submitPatch();
+        EventReader reader(fixture.application->url(), fixture.tokenOf(u"admin"_s));
         QVERIFY(reader.isOpen());
         const QStringList actors{u"user:somebody"_s, u"agent:x"_s, u"user:"_s, u"robot"_s};
         for (const QString &actor : actors)
-            bench.sql(
+            fixture.sql(
                 "INSERT INTO audit_events (actor, action, resource, status, correlation_id) VALUES "
                 "('" +
                 actor.toLatin1() + "', 'test.odd', 'request:" + id.toLatin1() + "', 'success', '" +
@@ -112,34 +112,34 @@ private Q_SLOTS:
             QCOMPARE(event->data.value("actor"_L1).toString(), actor);
         }
         const auto exported =
-            bench.call("GET", u"/api/v1/audit-events?action=test.odd"_s, u"admin"_s, {},
-                       {{"Accept"_ba, "application/x-ndjson"_ba}});
+            fixture.call("GET", u"/api/v1/audit-events?action=test.odd"_s, u"admin"_s, {},
+                         {{"Accept"_ba, "application/x-ndjson"_ba}});
         QCOMPARE(exported.status, 200);
         QCOMPARE(exported.body.count('\n'), actors.size());
-        const auto timeline = bench.get(u"/api/v1/requests/"_s + id + u"/timeline"_s, u"admin"_s);
+        const auto timeline = fixture.get(u"/api/v1/requests/"_s + id + u"/timeline"_s, u"admin"_s);
         QCOMPARE(timeline.status, 200);
         QCOMPARE(timeline.body.count("test.odd"), actors.size());
     }
 
     void scimTokensHaveTheirName()
     {
-        BrokerBench bench;
-        const QByteArray id = bench.submitPatch().toLatin1();
-        (void)bench.scimToken();
-        EventReader reader(bench.application->url(), bench.tokenOf(u"admin"_s));
+        BrokerFixture fixture;
+        const QByteArray id = fixture.submitPatch().toLatin1();
+        (void)fixture.scimToken();
+        EventReader reader(fixture.application->url(), fixture.tokenOf(u"admin"_s));
         QVERIFY(reader.isOpen());
-        bench.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id) "
-                  "SELECT 'scim_token:' || id, 'test.scim', 'request:" +
-                  id + "', 'success', '" + id + "' FROM scim_tokens");
+        fixture.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id) "
+                    "SELECT 'scim_token:' || id, 'test.scim', 'request:" +
+                    id + "', 'success', '" + id + "' FROM scim_tokens");
         const auto event = reader.next();
         QVERIFY(event);
         QCOMPARE(event->data.value("actor_display"_L1).toString(), u"directory"_s);
         const QByteArray named = R"("actor_display":"directory")";
         const auto exported =
-            bench.call("GET", u"/api/v1/audit-events?action=test.scim"_s, u"admin"_s, {},
-                       {{"Accept"_ba, "application/x-ndjson"_ba}});
+            fixture.call("GET", u"/api/v1/audit-events?action=test.scim"_s, u"admin"_s, {},
+                         {{"Accept"_ba, "application/x-ndjson"_ba}});
         QVERIFY2(exported.body.contains(named), exported.body.constData());
-        const auto timeline = bench.get(
+        const auto timeline = fixture.get(
             u"/api/v1/requests/"_s + QString::fromLatin1(id) + u"/timeline"_s, u"admin"_s);
         QVERIFY2(timeline.body.contains(named), timeline.body.constData());
     }

@@ -11,16 +11,16 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::EventReader;
 
 namespace {
 
 constexpr int quietTime = 700;
 
-EventReader listen(BrokerBench &bench, const QString &name, const QByteArray &lastId = {})
+EventReader listen(BrokerFixture &fixture, const QString &name, const QByteArray &lastId = {})
 {
-    return EventReader(bench.application->url(), bench.tokenOf(name), lastId);
+    return EventReader(fixture.application->url(), fixture.tokenOf(name), lastId);
 }
 
 /// Returns the types of the next events, up to the first one of type `last`.
@@ -70,13 +70,13 @@ private Q_SLOTS:
 
 void TestEvents::aRequestIsToldToItsRequester()
 {
-    BrokerBench bench;
-    EventReader reader = listen(bench, u"developer"_s);
+    BrokerFixture fixture;
+    EventReader reader = listen(fixture, u"developer"_s);
     QVERIFY(reader.isOpen());
     QVERIFY(reader.head().contains("content-type: text/event-stream\r\n"));
     QVERIFY(reader.head().contains("cache-control: no-store\r\n"));
-    const QString id = bench.submitPatch(R"({"PASSWORD":"not-for-events"})");
-    bench.approve(id);
+    const QString id = fixture.submitPatch(R"({"PASSWORD":"not-for-events"})");
+    fixture.approve(id);
     QByteArray all;
     QStringList types;
     QByteArrayList ids;
@@ -101,20 +101,20 @@ void TestEvents::aRequestIsToldToItsRequester()
 
 void TestEvents::eachHearsWhatTheyMaySee()
 {
-    BrokerBench bench;
-    bench.addUser(u"neighbour"_s, {u"developer"_s});
-    bench.grant(bench.addUser(u"inside"_s), u"approver"_s, R"({"secret_ref_prefix":"app/"})");
-    bench.grant(bench.addUser(u"outside"_s), u"approver"_s, R"({"secret_ref_prefix":"bank/"})");
+    BrokerFixture fixture;
+    fixture.addUser(u"neighbour"_s, {u"developer"_s});
+    fixture.grant(fixture.addUser(u"inside"_s), u"approver"_s, R"({"secret_ref_prefix":"app/"})");
+    fixture.grant(fixture.addUser(u"outside"_s), u"approver"_s, R"({"secret_ref_prefix":"bank/"})");
     const std::vector<std::pair<QString, bool>> people{
         {u"developer"_s, true}, {u"neighbour"_s, false}, {u"approver"_s, true},
         {u"inside"_s, true},    {u"outside"_s, false},   {u"auditor"_s, true},
         {u"admin"_s, true},     {u"nobody"_s, false}};
     std::vector<EventReader> readers;
     for (const auto &[name, hears] : people) {
-        readers.push_back(listen(bench, name));
+        readers.push_back(listen(fixture, name));
         QVERIFY(readers.back().isOpen());
     }
-    const QString id = bench.submitPatch();
+    const QString id = fixture.submitPatch();
     for (std::size_t at = 0; at < people.size(); ++at) {
         const auto &[name, hears] = people[at];
         bool heard = false;
@@ -126,13 +126,13 @@ void TestEvents::eachHearsWhatTheyMaySee()
 
 void TestEvents::refusalsAreNotTold()
 {
-    BrokerBench bench;
-    const QString id = bench.submitPatch();
-    EventReader reader = listen(bench, u"admin"_s);
+    BrokerFixture fixture;
+    const QString id = fixture.submitPatch();
+    EventReader reader = listen(fixture, u"admin"_s);
     QVERIFY(reader.isOpen());
-    QCOMPARE(bench.post(u"/api/v1/requests/"_s + id + u"/approve"_s, u"developer"_s).status, 403);
-    QCOMPARE(bench.count("audit_events WHERE status = 'denied'"), 1);
-    QCOMPARE(bench.post(u"/api/v1/requests/"_s + id + u"/cancel"_s, u"developer"_s).status, 200);
+    QCOMPARE(fixture.post(u"/api/v1/requests/"_s + id + u"/approve"_s, u"developer"_s).status, 403);
+    QCOMPARE(fixture.count("audit_events WHERE status = 'denied'"), 1);
+    QCOMPARE(fixture.post(u"/api/v1/requests/"_s + id + u"/cancel"_s, u"developer"_s).status, 200);
     const QStringList types = typesUntil(reader, "request.cancel");
     QVERIFY(types.contains(u"request.cancel"_s));
     QVERIFY(!types.contains(u"request.approve"_s));
@@ -140,35 +140,35 @@ void TestEvents::refusalsAreNotTold()
 
 void TestEvents::objectsAreToldByPermission()
 {
-    BrokerBench bench;
-    EventReader admin = listen(bench, u"admin"_s);
-    EventReader developer = listen(bench, u"developer"_s);
-    EventReader nobody = listen(bench, u"nobody"_s);
+    BrokerFixture fixture;
+    EventReader admin = listen(fixture, u"admin"_s);
+    EventReader developer = listen(fixture, u"developer"_s);
+    EventReader nobody = listen(fixture, u"nobody"_s);
     QVERIFY(admin.isOpen() && developer.isOpen() && nobody.isOpen());
-    (void)bench.mintAgent();
+    (void)fixture.mintAgent();
     QVERIFY(typesUntil(admin, "agent.mint").contains(u"agent.mint"_s));
     QVERIFY(typesUntil(developer, "agent.mint").contains(u"agent.mint"_s));
     // Only administrators of users receive the logins of others. Every user receives their own.
-    (void)bench.login(u"auditor"_s);
-    (void)bench.login(u"nobody"_s);
+    (void)fixture.login(u"auditor"_s);
+    (void)fixture.login(u"nobody"_s);
     QVERIFY(typesUntil(admin, "auth.login").contains(u"auth.login"_s));
     QVERIFY(!developer.next(quietTime));
     const auto own = nobody.next();
     QVERIFY(own);
     QCOMPARE(own->data.value("resource"_L1).toString(),
-             u"user:"_s + bench.idOf(u"nobody"_s).toString(QUuid::WithoutBraces));
+             u"user:"_s + fixture.idOf(u"nobody"_s).toString(QUuid::WithoutBraces));
     QVERIFY(!nobody.next(quietTime));
 }
 
 void TestEvents::theMissedIsDeliveredOnce()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     QByteArray lastId;
     QStringList heard;
     {
-        EventReader reader = listen(bench, u"developer"_s);
+        EventReader reader = listen(fixture, u"developer"_s);
         QVERIFY(reader.isOpen());
-        const QString id = bench.submitRead(R"(["K"])");
+        const QString id = fixture.submitRead(R"(["K"])");
         const auto event = reader.next();
         QVERIFY(event);
         QCOMPARE(event->data.value("request_id"_L1).toString(), id);
@@ -177,10 +177,10 @@ void TestEvents::theMissedIsDeliveredOnce()
     }
     QStringList missed;
     for (int i = 0; i < 5; ++i)
-        missed.append(bench.submitRead(R"(["K"])"));
-    EventReader reader = listen(bench, u"developer"_s, lastId);
+        missed.append(fixture.submitRead(R"(["K"])"));
+    EventReader reader = listen(fixture, u"developer"_s, lastId);
     QVERIFY(reader.isOpen());
-    missed.append(bench.submitRead(R"(["K"])"));
+    missed.append(fixture.submitRead(R"(["K"])"));
     for (qsizetype i = 0; i < missed.size(); ++i) {
         const auto event = reader.next();
         QVERIFY(event);
@@ -190,8 +190,8 @@ void TestEvents::theMissedIsDeliveredOnce()
     QCOMPARE(heard, missed);
     QVERIFY(!reader.next(quietTime));
     // A server that has just started has no earlier events in memory.
-    const auto another = bench.startAnother();
-    EventReader elsewhere(another->url(), bench.tokenOf(u"developer"_s), lastId);
+    const auto another = fixture.startAnother();
+    EventReader elsewhere(another->url(), fixture.tokenOf(u"developer"_s), lastId);
     for (const QString &id : missed) {
         const auto event = elsewhere.next();
         QVERIFY(event);
@@ -201,16 +201,16 @@ void TestEvents::theMissedIsDeliveredOnce()
 
 void TestEvents::nothingOvertakesALongTransaction()
 {
-    BrokerBench bench;
-    EventReader reader = listen(bench, u"admin"_s);
+    BrokerFixture fixture;
+    EventReader reader = listen(fixture, u"admin"_s);
     QVERIFY(reader.isOpen());
     const storage::AuditEventRepository rows;
-    std::optional<storage::Transaction> slow(std::in_place, bench.db.database.connection());
+    std::optional<storage::Transaction> slow(std::in_place, fixture.db.database.connection());
     const auto row = aRow(u"test.slow"_s);
     rows.insert(*slow, {&row, 1});
     // This event is written later but committed first. Listeners continue after the last event that
     // they received. They would miss the other event if this one came first.
-    (void)bench.mintAgent();
+    (void)fixture.mintAgent();
     const auto early = reader.next(3000);
     QVERIFY2(!early, early ? early->type.constData() : "");
     slow->commit();
@@ -222,20 +222,20 @@ void TestEvents::nothingOvertakesALongTransaction()
     const auto second = reader.next();
     QVERIFY(second);
     QCOMPARE(second->type, "agent.mint"_ba);
-    bench.db.database.closeThreadConnection();
+    fixture.db.database.closeThreadConnection();
 }
 
 void TestEvents::aLostSessionEndsTheStream()
 {
-    BrokerBench bench;
-    bench.addUser(u"second"_s, {u"admin"_s});
-    (void)bench.tokenOf(u"second"_s);
-    EventReader loggedOut = listen(bench, u"admin"_s);
-    EventReader disabled = listen(bench, u"second"_s);
+    BrokerFixture fixture;
+    fixture.addUser(u"second"_s, {u"admin"_s});
+    (void)fixture.tokenOf(u"second"_s);
+    EventReader loggedOut = listen(fixture, u"admin"_s);
+    EventReader disabled = listen(fixture, u"second"_s);
     QVERIFY(loggedOut.isOpen() && disabled.isOpen());
-    QCOMPARE(bench.post(u"/api/v1/auth/logout"_s, u"admin"_s, "").status, 204);
-    bench.sql("UPDATE users SET enabled = false WHERE email LIKE 'second@%'");
-    (void)bench.login(u"nobody"_s);
+    QCOMPARE(fixture.post(u"/api/v1/auth/logout"_s, u"admin"_s, "").status, 204);
+    fixture.sql("UPDATE users SET enabled = false WHERE email LIKE 'second@%'");
+    (void)fixture.login(u"nobody"_s);
     // The streams end at the next event and do not send it.
     QVERIFY(loggedOut.hasEnded(8000));
     QVERIFY(disabled.hasEnded(8000));
@@ -245,17 +245,17 @@ void TestEvents::aLostSessionEndsTheStream()
 
 void TestEvents::aLostGrantEndsTheHearing()
 {
-    BrokerBench bench;
-    EventReader reader = listen(bench, u"approver"_s);
+    BrokerFixture fixture;
+    EventReader reader = listen(fixture, u"approver"_s);
     QVERIFY(reader.isOpen());
-    (void)bench.submitRead(R"(["K"])");
+    (void)fixture.submitRead(R"(["K"])");
     QVERIFY(reader.next());
-    bench.sql("DELETE FROM user_roles WHERE user_id = (SELECT id FROM users WHERE email LIKE "
-              "'approver@%')");
-    (void)bench.submitRead(R"(["K"])");
+    fixture.sql("DELETE FROM user_roles WHERE user_id = (SELECT id FROM users WHERE email LIKE "
+                "'approver@%')");
+    (void)fixture.submitRead(R"(["K"])");
     QVERIFY(!reader.next(3000));
-    bench.grant(bench.idOf(u"approver"_s), u"approver"_s, "{}");
-    const QString id = bench.submitRead(R"(["K"])");
+    fixture.grant(fixture.idOf(u"approver"_s), u"approver"_s, "{}");
+    const QString id = fixture.submitRead(R"(["K"])");
     const auto event = reader.next();
     QVERIFY(event);
     QCOMPARE(event->data.value("request_id"_L1).toString(), id);
@@ -263,56 +263,57 @@ void TestEvents::aLostGrantEndsTheHearing()
 
 void TestEvents::tokensMayListen()
 {
-    BrokerBench bench;
-    bench.sql(
+    BrokerFixture fixture;
+    fixture.sql(
         "INSERT INTO api_tokens (user_id, name, token_hash, permissions, expires_at) SELECT "
         "id, 't', sha256('sbt_0123456789012345678901234567890123456789012'), "
         "'[\"agent.list\"]', now() + interval '1 hour' FROM users WHERE email LIKE 'admin@%'");
     // Logs in first, because the listener also receives the logins of its own account.
     for (const QString &name : {u"admin"_s, u"developer"_s})
-        (void)bench.tokenOf(name);
-    EventReader reader(bench.application->url(), "sbt_0123456789012345678901234567890123456789012");
+        (void)fixture.tokenOf(name);
+    EventReader reader(fixture.application->url(),
+                       "sbt_0123456789012345678901234567890123456789012");
     QVERIFY(reader.isOpen());
     // The listener receives only events that the token's permissions allow.
-    (void)bench.submitRead(R"(["K"])");
-    (void)bench.mintAgent();
+    (void)fixture.submitRead(R"(["K"])");
+    (void)fixture.mintAgent();
     const auto event = reader.next();
     QVERIFY(event);
     QCOMPARE(event->type, "agent.mint"_ba);
-    bench.sql("UPDATE api_tokens SET revoked_at = now()");
-    (void)bench.mintAgent();
+    fixture.sql("UPDATE api_tokens SET revoked_at = now()");
+    (void)fixture.mintAgent();
     QVERIFY(reader.hasEnded(8000));
     QVERIFY(!reader.next(0));
 }
 
 void TestEvents::whatCannotBeContinuedIsReset()
 {
-    BrokerBench bench;
-    EventReader fresh = listen(bench, u"admin"_s);
+    BrokerFixture fixture;
+    EventReader fresh = listen(fixture, u"admin"_s);
     QVERIFY(fresh.isOpen());
     const QByteArray old = fresh.lastId();
     // As after a restore that has lost this event.
-    EventReader lost = listen(bench, u"admin"_s, "1-999");
+    EventReader lost = listen(fixture, u"admin"_s, "1-999");
     const auto told = lost.next();
     QVERIFY(told);
     QCOMPARE(told->type, "reset"_ba);
-    bench.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id) SELECT "
-              "'system', 'test.flood', 'test:x', 'success', gen_random_uuid() FROM "
-              "generate_series(1, 10001)");
+    fixture.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id) SELECT "
+                "'system', 'test.flood', 'test:x', 'success', gen_random_uuid() FROM "
+                "generate_series(1, 10001)");
     for (const QByteArray &id : {old, "garbage"_ba, "999999999999-1"_ba, "1-"_ba, "01-1"_ba,
                                  "99999999999999999999999-1"_ba}) {
-        EventReader reader = listen(bench, u"admin"_s, id);
+        EventReader reader = listen(fixture, u"admin"_s, id);
         QVERIFY(reader.isOpen());
         const auto event = reader.next();
         QVERIFY2(event, id.constData());
         QCOMPARE(event->type, "reset"_ba);
         QCOMPARE(event->data.value("type"_L1).toString(), u"reset"_s);
         // After the reset the stream continues, and listeners can resume from it.
-        (void)bench.mintAgent();
+        (void)fixture.mintAgent();
         const auto next = reader.next();
         QVERIFY(next);
         QCOMPARE(next->type, "agent.mint"_ba);
-        EventReader again = listen(bench, u"admin"_s, event->id);
+        EventReader again = listen(fixture, u"admin"_s, event->id);
         const auto same = again.next();
         QVERIFY(same);
         QCOMPARE(same->id, next->id);
@@ -321,28 +322,28 @@ void TestEvents::whatCannotBeContinuedIsReset()
 
 void TestEvents::strangersAreRefused()
 {
-    BrokerBench bench;
-    EventReader reader(bench.application->url(), "garbage");
+    BrokerFixture fixture;
+    EventReader reader(fixture.application->url(), "garbage");
     QCOMPARE(reader.status(), 401);
-    QCOMPARE(bench.get(u"/api/v1/events?a=b"_s, u"admin"_s).error(), u"invalid_query"_s);
+    QCOMPARE(fixture.get(u"/api/v1/events?a=b"_s, u"admin"_s).error(), u"invalid_query"_s);
 }
 
 void TestEvents::drainEndsTheStream()
 {
-    BrokerBench bench;
-    EventReader reader = listen(bench, u"admin"_s);
+    BrokerFixture fixture;
+    EventReader reader = listen(fixture, u"admin"_s);
     QVERIFY(reader.isOpen());
-    const QSignalSpy stopped(bench.application.get(), &app::Application::stopped);
-    bench.application->stop();
+    const QSignalSpy stopped(fixture.application.get(), &app::Application::stopped);
+    fixture.application->stop();
     QVERIFY(reader.hasEnded(5000));
     QTRY_COMPARE_WITH_TIMEOUT(stopped.count(), 1, 8000);
 }
 
 void TestEvents::nobodyHoldsAllPlaces()
 {
-    BrokerBench bench([](config::ServerConfig &config) { config.listenersPerUser = 2; });
+    BrokerFixture fixture([](config::ServerConfig &config) { config.listenersPerUser = 2; });
     const auto opens = [&](const QByteArray &token) {
-        EventReader reader(bench.application->url(), token);
+        EventReader reader(fixture.application->url(), token);
         return reader.status() == 200;
     };
     // The server may notice the end of a stream with a short delay.
@@ -355,38 +356,38 @@ void TestEvents::nobodyHoldsAllPlaces()
     };
     // HEAD requests do not count as listeners.
     for (int i = 0; i < 3; ++i)
-        QCOMPARE(bench.call("HEAD", u"/api/v1/events"_s, u"developer"_s).status, 200);
-    EventReader first = listen(bench, u"developer"_s);
+        QCOMPARE(fixture.call("HEAD", u"/api/v1/events"_s, u"developer"_s).status, 200);
+    EventReader first = listen(fixture, u"developer"_s);
     QVERIFY(first.isOpen());
-    const QByteArray token = bench.makeToken(u"developer"_s);
-    EventReader second(bench.application->url(), token);
+    const QByteArray token = fixture.makeToken(u"developer"_s);
+    EventReader second(fixture.application->url(), token);
     QVERIFY(second.isOpen());
-    EventReader third = listen(bench, u"developer"_s);
+    EventReader third = listen(fixture, u"developer"_s);
     QCOMPARE(third.status(), 429);
     QVERIFY2(third.head().contains("retry-after: "), third.head().constData());
-    QVERIFY(opens(bench.tokenOf(u"approver"_s)));
+    QVERIFY(opens(fixture.tokenOf(u"approver"_s)));
 
     // A stream no longer counts after either the client or the server has ended it.
     first.abort();
     QVERIFY(opensSoon(token));
-    bench.sql("UPDATE api_tokens SET revoked_at = now()");
-    bench.submitPatch();
+    fixture.sql("UPDATE api_tokens SET revoked_at = now()");
+    fixture.submitPatch();
     QVERIFY(second.hasEnded(8'000));
-    EventReader one = listen(bench, u"developer"_s);
-    QVERIFY(one.isOpen() || opensSoon(bench.tokenOf(u"developer"_s)));
+    EventReader one = listen(fixture, u"developer"_s);
+    QVERIFY(one.isOpen() || opensSoon(fixture.tokenOf(u"developer"_s)));
 }
 
 void TestEvents::othersKeepTheirConnections()
 {
-    BrokerBench bench([](config::ServerConfig &config) { config.maxConnections = 12; });
+    BrokerFixture fixture([](config::ServerConfig &config) { config.maxConnections = 12; });
     std::vector<EventReader> readers;
     for (int i = 0; i < 9; ++i) {
-        readers.push_back(listen(bench, i % 2 == 0 ? u"developer"_s : u"approver"_s));
+        readers.push_back(listen(fixture, i % 2 == 0 ? u"developer"_s : u"approver"_s));
         QVERIFY(readers.back().isOpen());
     }
-    EventReader tenth = listen(bench, u"admin"_s);
+    EventReader tenth = listen(fixture, u"admin"_s);
     QCOMPARE(tenth.status(), 429);
-    QCOMPARE(bench.get(u"/api/v1/users/me"_s, u"admin"_s).status, 200);
+    QCOMPARE(fixture.get(u"/api/v1/users/me"_s, u"admin"_s).status, 200);
 }
 
 QTEST_GUILESS_MAIN(TestEvents)

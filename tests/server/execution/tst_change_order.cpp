@@ -8,14 +8,14 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using services::Submission;
-using test::JobBench;
+using test::JobFixture;
 using test::quoted;
 
 namespace {
 
 Submission vaultPatch(const QString &store = {}, const QString &mount = {})
 {
-    Submission submission = JobBench::aPatch();
+    Submission submission = JobFixture::aPatch();
     submission.targetProviderType = u"vault"_s;
     if (!store.isEmpty())
         submission.clusterName = store;
@@ -43,17 +43,17 @@ class TestChangeOrder : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<JobBench> m_bench;
+    std::unique_ptr<JobFixture> m_fixture;
     QUuid m_agent;
 
     QUuid approve(const QUuid &id)
     {
-        return m_bench->decision.approve(m_bench->as(m_bench->abe), id, {}).value().id;
+        return m_fixture->decision.approve(m_fixture->as(m_fixture->abe), id, {}).value().id;
     }
 
     QUuid approved(const Submission &submission)
     {
-        return approve(m_bench->submitted(m_bench->dora, submission));
+        return approve(m_fixture->submitted(m_fixture->dora, submission));
     }
 
     /// Returns the request whose job an agent with these Vaults gets. An empty name is none.
@@ -66,35 +66,35 @@ private:
                 store.insert(u"cluster_name"_s, name);
             stores.append(store);
         }
-        if (!m_bench->lifecycle.heartbeat(JobBench::asAgent(m_agent), {.stores = stores}))
+        if (!m_fixture->lifecycle.heartbeat(JobFixture::asAgent(m_agent), {.stores = stores}))
             qFatal("the heartbeat has failed");
-        const auto job = m_bench->queue.claim(JobBench::asAgent(m_agent), {.stores = stores});
+        const auto job = m_fixture->queue.claim(JobFixture::asAgent(m_agent), {.stores = stores});
         return job.value() ? (*job)->requestId.value() : QUuid();
     }
 
     /// The named times have come.
     void makeDue()
     {
-        m_bench->sql("UPDATE sync_jobs SET not_before = now(), created_at = now() "
-                     "WHERE not_before IS NOT NULL");
+        m_fixture->sql("UPDATE sync_jobs SET not_before = now(), created_at = now() "
+                       "WHERE not_before IS NOT NULL");
     }
 
 private Q_SLOTS:
 
     void init()
     {
-        m_bench = std::make_unique<JobBench>();
-        m_agent = m_bench->mint();
+        m_fixture = std::make_unique<JobFixture>();
+        m_agent = m_fixture->mint();
     }
 
-    void cleanup() { m_bench.reset(); }
+    void cleanup() { m_fixture.reset(); }
 
     void aClaimDoesNotPassAnOlderChangeThatAnotherAgentIsClaiming()
     {
         const QUuid older = approved(vaultPatch());
         approved(vaultPatch());
         static const QString lockJob = u"SELECT FROM sync_jobs WHERE request_id = ? FOR UPDATE"_s;
-        const storage::Database other({.url = m_bench->db.url, .applicationName = u"other"_s});
+        const storage::Database other({.url = m_fixture->db.url, .applicationName = u"other"_s});
         {
             storage::Transaction tx(other.connection());
             QVERIFY(tx.queryRow(lockJob, {older}));
@@ -108,14 +108,14 @@ private Q_SLOTS:
         const core::Timestamp time = inHours(1);
         QList<QUuid> ids;
         for (int count = 0; count < 8; ++count)
-            ids.prepend(m_bench->submitted(m_bench->dora, patchAt(time)));
+            ids.prepend(m_fixture->submitted(m_fixture->dora, patchAt(time)));
         for (const QUuid &id : ids)
             approve(id);
         makeDue();
         for (const QUuid &id : ids) {
             QCOMPARE(next(), id);
             QVERIFY(next().isNull());
-            m_bench->complete(id);
+            m_fixture->complete(id);
         }
     }
 
@@ -124,7 +124,7 @@ private Q_SLOTS:
         const QUuid later = approved(patchAt(inHours(1)));
         const QUuid now = approved(vaultPatch());
         QCOMPARE(next(), now);
-        m_bench->complete(now);
+        m_fixture->complete(now);
         QVERIFY(next().isNull());
         // It is due before this one is approved.
         makeDue();
@@ -163,7 +163,7 @@ private Q_SLOTS:
             approved(vaultPatch(newer.section(u':', 0, 0), newer.section(u':', 1)));
         QCOMPARE(next(stores), first);
         QCOMPARE(next(stores), waits ? QUuid() : second);
-        m_bench->complete(first);
+        m_fixture->complete(first);
         QCOMPARE(next(stores), waits ? second : QUuid());
     }
 
@@ -181,11 +181,11 @@ private Q_SLOTS:
         const QUuid older = approved(vaultPatch());
         const QUuid newer = approved(vaultPatch());
         const auto isHeld = [&](const QUuid &id) {
-            return m_bench->query.get(m_bench->as(m_bench->dora), id)
+            return m_fixture->query.get(m_fixture->as(m_fixture->dora), id)
                 ->warnings.contains(u"earlier_change_waits"_s);
         };
         QVERIFY(!isHeld(newer));
-        m_bench->sql("UPDATE sync_jobs SET created_at = created_at - interval '1 hour'");
+        m_fixture->sql("UPDATE sync_jobs SET created_at = created_at - interval '1 hour'");
         QVERIFY(isHeld(newer));
         QVERIFY(!isHeld(older));
     }
@@ -195,7 +195,7 @@ private Q_SLOTS:
     void aClaimInABurstReadsFewJobs()
     {
         const QUuid first = approved(vaultPatch());
-        m_bench->sql(R"(
+        m_fixture->sql(R"(
             CREATE TEMP TABLE ids AS SELECT gen_random_uuid() AS id, n FROM generate_series(1, 1000) n;
             INSERT INTO access_requests SELECT (jsonb_populate_record(r, jsonb_build_object('id', ids.id, 'job_id', NULL))).*
             FROM access_requests r, ids;
@@ -204,9 +204,9 @@ private Q_SLOTS:
             FROM sync_jobs j, ids)");
         static const QString countRows = uR"(
             SELECT seq_tup_read + idx_tup_fetch AS how_many FROM pg_stat_xact_user_tables WHERE relname = 'sync_jobs')"_s;
-        storage::Transaction tx(m_bench->db.database.connection());
+        storage::Transaction tx(m_fixture->db.database.connection());
         const qint64 before = tx.queryRow(countRows).value().integer("how_many"_L1);
-        const auto claimed = storage::SyncJobRepository().claim(
+        const auto claimed = storage::JobRepository().claim(
             tx, {.agentId = m_agent, .newClaimId = QUuid::createUuid()});
         QCOMPARE(claimed.value().job.requestId, first);
         const qint64 read = tx.queryRow(countRows).value().integer("how_many"_L1) - before;
@@ -215,16 +215,16 @@ private Q_SLOTS:
 
     void withoutApproversAChangeCannotOutlastTheGrant()
     {
-        const QUuid guest = m_bench->addUser(u"Gil"_s);
-        m_bench->sql("INSERT INTO ending_roles (user_id, role_id, scope, ends_at) SELECT " +
-                     quoted(guest) +
-                     ", id, '{}', now() + interval '2 hours' FROM roles WHERE name = 'developer'");
+        const QUuid guest = m_fixture->addUser(u"Gil"_s);
+        m_fixture->sql(
+            "INSERT INTO ending_roles (user_id, role_id, scope, ends_at) SELECT " + quoted(guest) +
+            ", id, '{}', now() + interval '2 hours' FROM roles WHERE name = 'developer'");
         const auto tried = [&](qint64 hours) {
             return test::codeOf(
-                m_bench->submission.submit(m_bench->as(guest), patchAt(inHours(hours))));
+                m_fixture->submission.submit(m_fixture->as(guest), patchAt(inHours(hours))));
         };
         QCOMPARE(tried(3), u"none"_s);
-        m_bench->setWorkflow("min_approvers = 0");
+        m_fixture->setWorkflow("min_approvers = 0");
         QCOMPARE(tried(1), u"none"_s);
         QCOMPARE(tried(3), u"invalid_value"_s);
     }

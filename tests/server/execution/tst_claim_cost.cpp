@@ -14,7 +14,7 @@ namespace {
 
 const QUuid agentId(u"0a000000-0000-4000-8000-0000000000a1"_s);
 /// The other jobs are for 40 stores. A claim may look at a few rows of each.
-constexpr std::int64_t mostRowsRead = 400;
+constexpr std::int64_t maxRowsRead = 400;
 
 const QByteArray otherJobs = R"(
     INSERT INTO agents (id, name, secret_hash) VALUES
@@ -47,7 +47,7 @@ private Q_SLOTS:
                                   "pg_stat_user_tables WHERE relname = 'sync_jobs'")
                 .toLongLong();
         };
-        const storage::SyncJobRepository jobs;
+        const storage::JobRepository jobs;
         const QJsonArray mine{
             QJsonObject{{u"provider_type"_s, u"vault"_s}, {u"cluster_name"_s, u"mine"_s}}};
         const QJsonArray none{QJsonObject{{u"provider_type"_s, u"file"_s}}};
@@ -69,7 +69,7 @@ private Q_SLOTS:
                 // PostgreSQL publishes the counters when the session becomes idle.
                 QTest::qWait(100);
                 const std::int64_t read = rowsRead() - before;
-                QVERIFY2(read <= mostRowsRead,
+                QVERIFY2(read <= maxRowsRead,
                          qPrintable(u"run %1 reads %2 rows"_s.arg(run).arg(read)));
             }
         }

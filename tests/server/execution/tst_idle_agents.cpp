@@ -8,7 +8,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 
 class TestIdleAgents : public QObject
 {
@@ -18,11 +18,11 @@ private Q_SLOTS:
 
     void whoComesBackAtOnceWaits()
     {
-        BrokerBench bench;
-        const auto agent = bench.mintAgent();
-        const auto other = bench.mintAgent();
-        const auto claim = [&](const BrokerBench::BenchAgent &asking) {
-            return bench.asAgent(asking, "POST", u"/jobs/claim"_s).status;
+        BrokerFixture fixture;
+        const auto agent = fixture.mintAgent();
+        const auto other = fixture.mintAgent();
+        const auto claim = [&](const BrokerFixture::BenchAgent &asking) {
+            return fixture.asAgent(asking, "POST", u"/jobs/claim"_s).status;
         };
         QCOMPARE(claim(agent), 204);
         QElapsedTimer timer;
@@ -34,7 +34,7 @@ private Q_SLOTS:
         QCOMPARE(claim(agent), 204);
         QVERIFY(std::chrono::milliseconds(timer.elapsed()) >= services::IdleAgents::soon);
         // Work never waits.
-        bench.approve(bench.submitPatch());
+        fixture.approve(fixture.submitPatch());
         timer.restart();
         QCOMPARE(claim(agent), 200);
         QVERIFY(std::chrono::milliseconds(timer.elapsed()) < services::IdleAgents::soon);

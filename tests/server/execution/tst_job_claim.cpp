@@ -11,7 +11,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::JobBench;
+using test::JobFixture;
 using test::quoted;
 
 class TestJobClaim : public QObject
@@ -38,14 +38,14 @@ private Q_SLOTS:
 
 void TestJobClaim::nothingToClaim()
 {
-    JobBench bench;
-    const int before = bench.count("audit_events");
-    QVERIFY(bench.claim(bench.mint()).id.isNull());
+    JobFixture fixture;
+    const int before = fixture.count("audit_events");
+    QVERIFY(fixture.claim(fixture.mint()).id.isNull());
     // An unknown agent gets nothing, even if it passed authentication.
-    bench.discover();
-    QVERIFY(bench.claim(QUuid::createUuid()).id.isNull());
+    fixture.discover();
+    QVERIFY(fixture.claim(QUuid::createUuid()).id.isNull());
     // One row for the mint and one for the enqueue, none for a claim.
-    QCOMPARE(bench.count("audit_events"), before + 2);
+    QCOMPARE(fixture.count("audit_events"), before + 2);
 }
 
 void TestJobClaim::scopesDecideWhoGetsAJob_data()
@@ -82,19 +82,19 @@ void TestJobClaim::scopesDecideWhoGetsAJob()
 {
     QFETCH(QJsonObject, agent);
     QFETCH(QJsonObject, job);
-    static JobBench bench;
-    bench.sql("UPDATE sync_jobs SET status = 'expired'");
-    const QUuid mine = bench.mint(agent);
-    const QUuid id = bench.discover(job);
-    QTEST(bench.claim(mine).id == id, "gets");
+    static JobFixture fixture;
+    fixture.sql("UPDATE sync_jobs SET status = 'expired'");
+    const QUuid mine = fixture.mint(agent);
+    const QUuid id = fixture.discover(job);
+    QTEST(fixture.claim(mine).id == id, "gets");
 
     // A job pinned to one agent is invisible to all others, whatever their scope.
-    bench.sql("UPDATE sync_jobs SET status = 'expired'");
+    fixture.sql("UPDATE sync_jobs SET status = 'expired'");
     QJsonObject pinned = job;
     pinned.insert(u"agent_id"_s, mine.toString(QUuid::WithoutBraces));
-    const QUuid pinnedId = bench.discover(pinned);
-    QVERIFY(bench.claim(bench.mint(agent)).id.isNull());
-    QTEST(bench.claim(mine).id == pinnedId, "gets");
+    const QUuid pinnedId = fixture.discover(pinned);
+    QVERIFY(fixture.claim(fixture.mint(agent)).id.isNull());
+    QTEST(fixture.claim(mine).id == pinnedId, "gets");
 }
 
 void TestJobClaim::storesDecideWhoGetsAJob_data()
@@ -151,24 +151,24 @@ void TestJobClaim::storesDecideWhoGetsAJob()
     QFETCH(QJsonArray, stores);
     QFETCH(QString, cluster);
     QFETCH(bool, gets);
-    JobBench bench;
-    const QUuid agent = bench.mint(scope);
+    JobFixture fixture;
+    const QUuid agent = fixture.mint(scope);
     QJsonObject job{{u"provider"_s, u"file"_s}};
     if (!cluster.isEmpty())
         job.insert(u"cluster_name"_s, cluster);
-    bench.discover(job);
-    const auto claimed = bench.queue.claim(JobBench::asAgent(agent), {.stores = stores});
+    fixture.discover(job);
+    const auto claimed = fixture.queue.claim(JobFixture::asAgent(agent), {.stores = stores});
     QVERIFY(claimed);
     QCOMPARE(claimed->has_value(), gets);
 }
 
 void TestJobClaim::pausedChangesWait()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    bench.approvedPatch();
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    fixture.approvedPatch();
     const auto gets = [&](const QJsonObject &store) {
-        return bench.queue.claim(JobBench::asAgent(agent), {.stores = QJsonArray{store}})
+        return fixture.queue.claim(JobFixture::asAgent(agent), {.stores = QJsonArray{store}})
             .value()
             .has_value();
     };
@@ -190,26 +190,26 @@ void TestJobClaim::requestMustBeApprovedAndInTime_data()
 void TestJobClaim::requestMustBeApprovedAndInTime()
 {
     QFETCH(QByteArray, change);
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid request = bench.approvedPatch();
-    bench.sql("UPDATE access_requests SET " + change + " WHERE id = " + quoted(request));
-    QTEST(!bench.claim(agent).id.isNull(), "claimable");
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid request = fixture.approvedPatch();
+    fixture.sql("UPDATE access_requests SET " + change + " WHERE id = " + quoted(request));
+    QTEST(!fixture.claim(agent).id.isNull(), "claimable");
 }
 
 void TestJobClaim::racersNeverShareAJob()
 {
     constexpr int racers = 16;
     constexpr int jobs = 150;
-    JobBench bench;
+    JobFixture fixture;
     for (int i = 0; i < jobs; ++i)
-        bench.discover();
+        fixture.discover();
     // Many patches of one location. Only one may be claimed at a time.
     for (int i = 0; i < 15; ++i)
-        bench.approvedPatch();
+        fixture.approvedPatch();
     std::vector<QUuid> agents;
     for (int i = 0; i < racers; ++i)
-        agents.push_back(bench.mint());
+        agents.push_back(fixture.mint());
     std::mutex mutex;
     std::multiset<QUuid> claimed;
     std::barrier starting(racers);
@@ -218,13 +218,13 @@ void TestJobClaim::racersNeverShareAJob()
         threads.emplace_back([&, agent] {
             starting.arrive_and_wait();
             for (int tried = 0; tried < 4 * jobs; ++tried) {
-                const auto job = bench.claim(agent);
+                const auto job = fixture.claim(agent);
                 if (job.id.isNull())
                     break;
                 const std::lock_guard lock(mutex);
                 claimed.insert(job.id);
             }
-            bench.db.database.closeThreadConnection();
+            fixture.db.database.closeThreadConnection();
         });
     }
     for (std::thread &thread : threads)
@@ -234,53 +234,54 @@ void TestJobClaim::racersNeverShareAJob()
     // A thread may have stopped early because another one held a lock. The remaining jobs must
     // still be claimable.
     while (true) {
-        const auto job = bench.claim(agents.front());
+        const auto job = fixture.claim(agents.front());
         if (job.id.isNull())
             break;
         QVERIFY(!claimed.contains(job.id));
         claimed.insert(job.id);
     }
     QCOMPARE(claimed.size(), std::size_t(jobs + 1));
-    QCOMPARE(bench.count("sync_jobs WHERE job_type = 'patch' AND status = 'claimed'"), 1);
-    QCOMPARE(bench.count("audit_events WHERE action = 'job.claim'"), jobs + 1);
+    QCOMPARE(fixture.count("sync_jobs WHERE job_type = 'patch' AND status = 'claimed'"), 1);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'job.claim'"), jobs + 1);
 }
 
 void TestJobClaim::lockedJobsArePassedBy()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid first = bench.discover();
-    const QUuid second = bench.discover();
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid first = fixture.discover();
+    const QUuid second = fixture.discover();
     static const QString lockJob = u"SELECT id FROM sync_jobs WHERE id = ? FOR UPDATE"_s;
-    const storage::Database other({.url = bench.db.url, .applicationName = u"other"_s});
+    const storage::Database other({.url = fixture.db.url, .applicationName = u"other"_s});
     {
         storage::Transaction tx(other.connection());
         QVERIFY(tx.queryRow(lockJob, {first}));
-        QCOMPARE(bench.claim(agent).id, second);
+        QCOMPARE(fixture.claim(agent).id, second);
     }
-    QCOMPARE(bench.claim(agent).id, first);
+    QCOMPARE(fixture.claim(agent).id, first);
 }
 
 /// The older patch waits because its store was unavailable. If it ran after the newer one, it would
 /// restore the old value.
 void TestJobClaim::anOlderChangeThatPausesComesFirst()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid older = bench.approvedPatch();
-    const QUuid newer = bench.approvedPatch();
-    auto elsewhere = JobBench::aPatch();
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid older = fixture.approvedPatch();
+    const QUuid newer = fixture.approvedPatch();
+    auto elsewhere = JobFixture::aPatch();
     elsewhere.targetSecretRef = u"app/other"_s;
-    const QUuid other = bench.submitted(bench.dora, elsewhere);
-    QVERIFY(bench.decision.approve(bench.as(bench.abe), other, {}));
-    bench.sql("UPDATE sync_jobs SET not_before = now() + interval '1 minute' WHERE request_id = " +
-              quoted(older));
-    QCOMPARE(bench.claimed(agent).requestId.value(), other);
-    QVERIFY(bench.claim(agent).id.isNull());
-    bench.sql("UPDATE sync_jobs SET not_before = now()");
-    QCOMPARE(bench.claimed(agent).requestId.value(), older);
-    bench.complete(older);
-    QCOMPARE(bench.claimed(agent).requestId.value(), newer);
+    const QUuid other = fixture.submitted(fixture.dora, elsewhere);
+    QVERIFY(fixture.decision.approve(fixture.as(fixture.abe), other, {}));
+    fixture.sql(
+        "UPDATE sync_jobs SET not_before = now() + interval '1 minute' WHERE request_id = " +
+        quoted(older));
+    QCOMPARE(fixture.claimed(agent).requestId.value(), other);
+    QVERIFY(fixture.claim(agent).id.isNull());
+    fixture.sql("UPDATE sync_jobs SET not_before = now()");
+    QCOMPARE(fixture.claimed(agent).requestId.value(), older);
+    fixture.complete(older);
+    QCOMPARE(fixture.claimed(agent).requestId.value(), newer);
 }
 
 void TestJobClaim::anOlderChangeForOtherAgentsComesFirst_data()
@@ -294,40 +295,40 @@ void TestJobClaim::anOlderChangeForOtherAgentsComesFirst_data()
 void TestJobClaim::anOlderChangeForOtherAgentsComesFirst()
 {
     QFETCH(QByteArray, change);
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid older = bench.approvedPatch();
-    const QUuid newer = bench.approvedPatch();
-    bench.sql("UPDATE sync_jobs SET " + change + " WHERE request_id = " + quoted(older));
-    QVERIFY(bench.claim(agent).id.isNull());
-    const auto able =
-        bench.queue.claim(JobBench::asAgent(agent), {.abilities = {u"versions"_s, u"generate"_s}});
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid older = fixture.approvedPatch();
+    const QUuid newer = fixture.approvedPatch();
+    fixture.sql("UPDATE sync_jobs SET " + change + " WHERE request_id = " + quoted(older));
+    QVERIFY(fixture.claim(agent).id.isNull());
+    const auto able = fixture.queue.claim(JobFixture::asAgent(agent),
+                                          {.abilities = {u"versions"_s, u"generate"_s}});
     QVERIFY(able && *able);
     QCOMPARE((*able)->requestId.value(), older);
-    bench.complete(older);
-    QCOMPARE(bench.claimed(agent).requestId.value(), newer);
+    fixture.complete(older);
+    QCOMPARE(fixture.claimed(agent).requestId.value(), newer);
 }
 
 /// In FIPS mode, md5() is an error. Here the server's role may not call it.
 void TestJobClaim::lanesNeedNoMd5()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    bench.sql("REVOKE EXECUTE ON FUNCTION md5(text), md5(bytea) FROM PUBLIC");
-    const QUuid job = bench.discover();
-    QCOMPARE(bench.claim(agent).id, job);
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    fixture.sql("REVOKE EXECUTE ON FUNCTION md5(text), md5(bytea) FROM PUBLIC");
+    const QUuid job = fixture.discover();
+    QCOMPARE(fixture.claim(agent).id, job);
 }
 
 void TestJobClaim::claimIsAudited()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid request = bench.approvedPatch();
-    const auto job = bench.claimed(agent);
-    QCOMPARE(bench.count("audit_events WHERE action = 'job.claim' AND actor = 'agent:" +
-                         agent.toByteArray(QUuid::WithoutBraces) +
-                         "' AND resource = 'job:" + job.id.toByteArray(QUuid::WithoutBraces) +
-                         "' AND correlation_id = " + quoted(request)),
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid request = fixture.approvedPatch();
+    const auto job = fixture.claimed(agent);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'job.claim' AND actor = 'agent:" +
+                           agent.toByteArray(QUuid::WithoutBraces) +
+                           "' AND resource = 'job:" + job.id.toByteArray(QUuid::WithoutBraces) +
+                           "' AND correlation_id = " + quoted(request)),
              1);
 }
 

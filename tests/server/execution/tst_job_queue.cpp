@@ -7,22 +7,22 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using core::ErrorCode;
-using test::JobBench;
+using test::JobFixture;
 using test::quoted;
 
 namespace {
 
-QString jobState(const JobBench &bench, const QUuid &request)
+QString jobState(const JobFixture &fixture, const QUuid &request)
 {
-    return bench.value(
+    return fixture.value(
         "SELECT status || ' ' || attempts || ' ' || idle_claims FROM sync_jobs WHERE "
         "request_id = " +
         quoted(request));
 }
 
-void moveTo(const JobBench &bench, const QUuid &request, const QByteArray &assignments)
+void moveTo(const JobFixture &fixture, const QUuid &request, const QByteArray &assignments)
 {
-    bench.sql("UPDATE sync_jobs SET " + assignments + " WHERE request_id = " + quoted(request));
+    fixture.sql("UPDATE sync_jobs SET " + assignments + " WHERE request_id = " + quoted(request));
 }
 
 } // namespace
@@ -49,18 +49,18 @@ private Q_SLOTS:
 
 void TestJobQueue::oldestFirst()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
     std::vector<QUuid> order;
     for (int at = 0; at < 4; ++at)
-        order.push_back(bench.approvedRead());
+        order.push_back(fixture.approvedRead());
     // The job created last gets the oldest time.
     for (std::size_t at = 0; at < order.size(); ++at)
-        moveTo(bench, order[at],
+        moveTo(fixture, order[at],
                "created_at = now() - interval '" + QByteArray::number(int(at) + 1) + " minutes'");
     for (auto at = order.rbegin(); at != order.rend(); ++at)
-        QCOMPARE(bench.claimed(agent).requestId, *at);
-    const auto none = bench.queue.claim(JobBench::asAgent(agent));
+        QCOMPARE(fixture.claimed(agent).requestId, *at);
+    const auto none = fixture.queue.claim(JobFixture::asAgent(agent));
     QVERIFY(none && !*none);
 }
 
@@ -101,201 +101,203 @@ void TestJobQueue::scopeDecides()
     QFETCH(QJsonObject, scope);
     QFETCH(QByteArray, job);
     QFETCH(bool, gets);
-    JobBench bench;
+    JobFixture fixture;
     const auto minted =
-        bench.enrollment.mint(bench.as(bench.admin), {.name = u"a"_s, .scope = scope});
+        fixture.enrollment.mint(fixture.as(fixture.admin), {.name = u"a"_s, .scope = scope});
     if (!minted) {
         // A scope that can never match is rejected when the agent is created.
         QVERIFY(!gets);
         QCOMPARE(minted.error().code, ErrorCode::InvalidValue);
         return;
     }
-    const QUuid request = bench.approvedRead();
+    const QUuid request = fixture.approvedRead();
     if (!job.isEmpty())
-        moveTo(bench, request, job);
-    const auto claimed = bench.queue.claim(JobBench::asAgent(minted->id));
+        moveTo(fixture, request, job);
+    const auto claimed = fixture.queue.claim(JobFixture::asAgent(minted->id));
     QVERIFY(claimed);
     QCOMPARE(claimed->has_value(), gets);
 }
 
 void TestJobQueue::onePatchPerLocation()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid first = bench.approvedPatch();
-    const QUuid second = bench.approvedPatch();
-    const QUuid read = bench.approvedRead();
-    QCOMPARE(bench.claimed(agent).requestId, first);
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid first = fixture.approvedPatch();
+    const QUuid second = fixture.approvedPatch();
+    const QUuid read = fixture.approvedRead();
+    QCOMPARE(fixture.claimed(agent).requestId, first);
     // The second patch of the location waits, but the read does not.
-    QCOMPARE(bench.claimed(agent).requestId, read);
-    const auto none = bench.queue.claim(JobBench::asAgent(agent));
+    QCOMPARE(fixture.claimed(agent).requestId, read);
+    const auto none = fixture.queue.claim(JobFixture::asAgent(agent));
     QVERIFY(none && !*none);
     const QUuid job = QUuid::fromString(
-        bench.value("SELECT id FROM sync_jobs WHERE request_id = " + quoted(first)));
-    QVERIFY(bench.queue.complete(JobBench::asAgent(agent), job, {.succeeded = true}));
-    QCOMPARE(bench.claimed(agent).requestId, second);
+        fixture.value("SELECT id FROM sync_jobs WHERE request_id = " + quoted(first)));
+    QVERIFY(fixture.queue.complete(JobFixture::asAgent(agent), job, {.succeeded = true}));
+    QCOMPARE(fixture.claimed(agent).requestId, second);
 }
 
 void TestJobQueue::expiredRequestsAreNotClaimed()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid request = bench.approvedRead();
-    bench.sql("UPDATE access_requests SET expires_at = now() - interval '1 ms'");
-    const auto none = bench.queue.claim(JobBench::asAgent(agent));
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid request = fixture.approvedRead();
+    fixture.sql("UPDATE access_requests SET expires_at = now() - interval '1 ms'");
+    const auto none = fixture.queue.claim(JobFixture::asAgent(agent));
     QVERIFY(none && !*none);
-    QCOMPARE(jobState(bench, request), u"queued 0 0"_s);
+    QCOMPARE(jobState(fixture, request), u"queued 0 0"_s);
 }
 
 void TestJobQueue::claimLiftsTheWraps()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid request = bench.approvedPatch();
-    bench.sql("UPDATE secret_wraps SET expires_at = now() + interval '5 seconds'");
-    bench.claimed(agent);
-    QCOMPARE(bench.count("secret_wraps WHERE expires_at > now() + interval '290 seconds' AND "
-                         "request_id = " +
-                         quoted(request)),
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid request = fixture.approvedPatch();
+    fixture.sql("UPDATE secret_wraps SET expires_at = now() + interval '5 seconds'");
+    fixture.claimed(agent);
+    QCOMPARE(fixture.count("secret_wraps WHERE expires_at > now() + interval '290 seconds' AND "
+                           "request_id = " +
+                           quoted(request)),
              1);
     // A claim never shortens the lifetime of a wrap.
-    bench.sql("UPDATE secret_wraps SET expires_at = now() + interval '1 day'");
-    bench.lapse();
-    bench.claimed(agent);
-    QCOMPARE(bench.count("secret_wraps WHERE expires_at > now() + interval '23 hours'"), 1);
+    fixture.sql("UPDATE secret_wraps SET expires_at = now() + interval '1 day'");
+    fixture.lapse();
+    fixture.claimed(agent);
+    QCOMPARE(fixture.count("secret_wraps WHERE expires_at > now() + interval '23 hours'"), 1);
 }
 
 void TestJobQueue::renewIsBounded()
 {
-    JobBench bench({.leaseSeconds = 60, .longestLeaseSeconds = 100});
-    const QUuid agent = bench.mint();
-    bench.approvedRead();
-    const auto job = bench.claimed(agent);
+    JobFixture fixture({.leaseSeconds = 60, .maxLeaseSeconds = 100});
+    const QUuid agent = fixture.mint();
+    fixture.approvedRead();
+    const auto job = fixture.claimed(agent);
     const auto left = [&] {
-        return bench
+        return fixture
             .value("SELECT extract(epoch FROM claim_expires_at - claimed_at)::int FROM "
                    "sync_jobs")
             .toInt();
     };
     QCOMPARE(left(), 60);
-    bench.sql(
+    fixture.sql(
         "UPDATE sync_jobs SET claimed_at = now() - interval '30 s', claim_expires_at = now() + "
         "interval '30 s'");
-    QVERIFY(bench.queue.renew(JobBench::asAgent(agent), job.id, *job.claimId));
+    QVERIFY(fixture.queue.renew(JobFixture::asAgent(agent), job.id, *job.claimId));
     QCOMPARE(left(), 90);
-    bench.sql(
+    fixture.sql(
         "UPDATE sync_jobs SET claimed_at = now() - interval '80 s', claim_expires_at = now() + "
         "interval '10 s'");
-    QVERIFY(bench.queue.renew(JobBench::asAgent(agent), job.id, *job.claimId));
+    QVERIFY(fixture.queue.renew(JobFixture::asAgent(agent), job.id, *job.claimId));
     QCOMPARE(left(), 100);
-    QCOMPARE(bench.count("audit_events WHERE action = 'job.renew'"), 0);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'job.renew'"), 0);
 }
 
 void TestJobQueue::renewNeedsTheLiveClaim()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid other = bench.mint();
-    bench.approvedRead();
-    const auto job = bench.claimed(agent);
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid other = fixture.mint();
+    fixture.approvedRead();
+    const auto job = fixture.claimed(agent);
     const auto refused = [&](const QUuid &who, const QUuid &claim) {
-        const auto lease = bench.queue.renew(JobBench::asAgent(who), job.id, claim);
+        const auto lease = fixture.queue.renew(JobFixture::asAgent(who), job.id, claim);
         return lease ? ErrorCode::Internal : lease.error().code;
     };
     QCOMPARE(refused(other, *job.claimId), ErrorCode::ClaimLost);
     QCOMPARE(refused(agent, QUuid::createUuid()), ErrorCode::ClaimLost);
-    bench.lapse();
+    fixture.lapse();
     QCOMPARE(refused(agent, *job.claimId), ErrorCode::ClaimLost);
     const auto unknown =
-        bench.queue.renew(JobBench::asAgent(agent), QUuid::createUuid(), *job.claimId);
+        fixture.queue.renew(JobFixture::asAgent(agent), QUuid::createUuid(), *job.claimId);
     QCOMPARE(unknown.error().code, ErrorCode::NotFound);
 }
 
 /// An agent that restarts three times must not make a request fail.
 void TestJobQueue::aReleaseIsNoAttempt()
 {
-    JobBench bench({.maxAttempts = 2});
-    const QUuid agent = bench.mint();
-    const QUuid request = bench.approvedPatch();
+    JobFixture fixture({.maxAttempts = 2});
+    const QUuid agent = fixture.mint();
+    const QUuid request = fixture.approvedPatch();
     for (int stop = 1; stop <= 4; ++stop) {
-        const auto job = bench.claimed(agent);
-        QVERIFY(bench.exchange.fetch(JobBench::asAgent(agent), bench.wrapOf(request), job.claimId));
-        QVERIFY(bench.queue.release(JobBench::asAgent(agent), job.id, *job.claimId));
-        QCOMPARE(jobState(bench, request), u"queued 0 %1"_s.arg(stop));
+        const auto job = fixture.claimed(agent);
+        QVERIFY(fixture.exchange.fetch(JobFixture::asAgent(agent), fixture.wrapOf(request),
+                                       job.claimId));
+        QVERIFY(fixture.queue.release(JobFixture::asAgent(agent), job.id, *job.claimId));
+        QCOMPARE(jobState(fixture, request), u"queued 0 %1"_s.arg(stop));
     }
 }
 
 void TestJobQueue::releasesAreLimited()
 {
-    JobBench bench({.maxIdleClaims = 2});
-    const QUuid agent = bench.mint();
-    const QUuid request = bench.approvedRead();
-    auto job = bench.claimed(agent);
-    QVERIFY(!bench.queue.release(JobBench::asAgent(agent), job.id, QUuid::createUuid()));
-    QVERIFY(bench.queue.release(JobBench::asAgent(agent), job.id, *job.claimId));
-    QCOMPARE(jobState(bench, request), u"queued 0 1"_s);
-    QVERIFY2(!bench.queue.release(JobBench::asAgent(agent), job.id, *job.claimId),
+    JobFixture fixture({.maxIdleClaims = 2});
+    const QUuid agent = fixture.mint();
+    const QUuid request = fixture.approvedRead();
+    auto job = fixture.claimed(agent);
+    QVERIFY(!fixture.queue.release(JobFixture::asAgent(agent), job.id, QUuid::createUuid()));
+    QVERIFY(fixture.queue.release(JobFixture::asAgent(agent), job.id, *job.claimId));
+    QCOMPARE(jobState(fixture, request), u"queued 0 1"_s);
+    QVERIFY2(!fixture.queue.release(JobFixture::asAgent(agent), job.id, *job.claimId),
              "once is enough");
-    job = bench.claimed(agent);
-    QVERIFY(bench.queue.release(JobBench::asAgent(agent), job.id, *job.claimId));
-    QCOMPARE(bench.statusOf(request), u"failed"_s);
+    job = fixture.claimed(agent);
+    QVERIFY(fixture.queue.release(JobFixture::asAgent(agent), job.id, *job.claimId));
+    QCOMPARE(fixture.statusOf(request), u"failed"_s);
 }
 
 void TestJobQueue::lapsedIsClaimedAgain()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid other = bench.mint();
-    const QUuid request = bench.approvedRead();
-    const auto first = bench.claimed(agent);
-    const auto none = bench.queue.claim(JobBench::asAgent(other));
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid other = fixture.mint();
+    const QUuid request = fixture.approvedRead();
+    const auto first = fixture.claimed(agent);
+    const auto none = fixture.queue.claim(JobFixture::asAgent(other));
     QVERIFY(none && !*none);
-    bench.lapse();
-    const auto second = bench.claimed(other);
+    fixture.lapse();
+    const auto second = fixture.claimed(other);
     QCOMPARE(second.id, first.id);
     QVERIFY(second.claimId != first.claimId);
-    QCOMPARE(jobState(bench, request), u"claimed 0 1"_s);
+    QCOMPARE(jobState(fixture, request), u"claimed 0 1"_s);
 }
 
 void TestJobQueue::usedAttemptsAreLimited()
 {
-    JobBench bench({.maxAttempts = 2});
-    const QUuid agent = bench.mint();
-    const QUuid request = bench.approvedPatch();
+    JobFixture fixture({.maxAttempts = 2});
+    const QUuid agent = fixture.mint();
+    const QUuid request = fixture.approvedPatch();
     for (int attempt = 1; attempt <= 2; ++attempt) {
-        const auto job = bench.claimed(agent);
-        QVERIFY(bench.exchange.fetch(JobBench::asAgent(agent), bench.wrapOf(request), job.claimId));
-        bench.lapse();
+        const auto job = fixture.claimed(agent);
+        QVERIFY(fixture.exchange.fetch(JobFixture::asAgent(agent), fixture.wrapOf(request),
+                                       job.claimId));
+        fixture.lapse();
     }
-    QCOMPARE(jobState(bench, request), u"claimed 2 0"_s);
-    const auto none = bench.queue.claim(JobBench::asAgent(agent));
+    QCOMPARE(jobState(fixture, request), u"claimed 2 0"_s);
+    const auto none = fixture.queue.claim(JobFixture::asAgent(agent));
     QVERIFY2(none && !*none, "its chances are used up");
-    QCOMPARE(bench.queue.recoverLapsed(JobBench::asSystem()), 1);
-    QCOMPARE(bench.statusOf(request), u"failed"_s);
-    QVERIFY(!bench.value("SELECT failure_reason FROM access_requests").isEmpty());
-    QCOMPARE(bench.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
-    QCOMPARE(bench.count("audit_events WHERE action = 'job.fail' AND actor = 'system'"), 1);
-    QCOMPARE(bench.queue.recoverLapsed(JobBench::asSystem()), 0);
+    QCOMPARE(fixture.queue.recoverLapsed(JobFixture::asSystem()), 1);
+    QCOMPARE(fixture.statusOf(request), u"failed"_s);
+    QVERIFY(!fixture.value("SELECT failure_reason FROM access_requests").isEmpty());
+    QCOMPARE(fixture.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'job.fail' AND actor = 'system'"), 1);
+    QCOMPARE(fixture.queue.recoverLapsed(JobFixture::asSystem()), 0);
 }
 
 void TestJobQueue::unusedClaimsAreLimited()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid request = bench.approvedRead();
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid request = fixture.approvedRead();
     for (int claim = 1; claim <= 9; ++claim) {
-        bench.claimed(agent);
-        bench.lapse();
+        fixture.claimed(agent);
+        fixture.lapse();
         if (claim % 2 == 0)
-            QCOMPARE(bench.queue.recoverLapsed(JobBench::asSystem()), 1);
+            QCOMPARE(fixture.queue.recoverLapsed(JobFixture::asSystem()), 1);
     }
-    QCOMPARE(bench.statusOf(request), u"approved"_s);
-    bench.claimed(agent);
-    bench.lapse();
-    const auto none = bench.queue.claim(JobBench::asAgent(agent));
+    QCOMPARE(fixture.statusOf(request), u"approved"_s);
+    fixture.claimed(agent);
+    fixture.lapse();
+    const auto none = fixture.queue.claim(JobFixture::asAgent(agent));
     QVERIFY(none && !*none);
-    QCOMPARE(bench.queue.recoverLapsed(JobBench::asSystem()), 1);
-    QCOMPARE(bench.statusOf(request), u"failed"_s);
+    QCOMPARE(fixture.queue.recoverLapsed(JobFixture::asSystem()), 1);
+    QCOMPARE(fixture.statusOf(request), u"failed"_s);
 }
 
 QTEST_GUILESS_MAIN(TestJobQueue)

@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::jsonText;
 using test::Reply;
 
@@ -32,9 +32,9 @@ class TestJobRoutes : public QObject
 
 private Q_SLOTS:
 
-    void init() { m_bench = std::make_unique<BrokerBench>(); }
+    void init() { m_fixture = std::make_unique<BrokerFixture>(); }
 
-    void cleanup() { m_bench.reset(); }
+    void cleanup() { m_fixture.reset(); }
 
     void queuesADiscovery();
     void refusals_data();
@@ -47,12 +47,12 @@ private Q_SLOTS:
 private:
     [[nodiscard]] Reply post(const QJsonObject &body)
     {
-        return m_bench->post(all, u"admin"_s, jsonText(body));
+        return m_fixture->post(all, u"admin"_s, jsonText(body));
     }
 
     [[nodiscard]] QStringList found(const QString &query)
     {
-        const Reply reply = m_bench->get(all + query, u"admin"_s);
+        const Reply reply = m_fixture->get(all + query, u"admin"_s);
         if (reply.status != 200)
             return {QString::number(reply.status)};
         QStringList ids;
@@ -61,7 +61,7 @@ private:
         return ids;
     }
 
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
 };
 
 void TestJobRoutes::queuesADiscovery()
@@ -70,25 +70,25 @@ void TestJobRoutes::queuesADiscovery()
     QCOMPARE(made.status, 201);
     QCOMPARE(made.object().value("status"_L1).toString(), u"queued"_s);
     const QString id = made.object().value("id"_L1).toString();
-    const QJsonObject job = m_bench->get(all + u'/' + id, u"admin"_s).object();
+    const QJsonObject job = m_fixture->get(all + u'/' + id, u"admin"_s).object();
     QCOMPARE(job.value("job_type"_L1).toString(), u"discover"_s);
     QCOMPARE(job.value("agent_scope"_L1).toObject(), (QJsonObject{{u"cluster_name"_s, u"eu"_s}}));
     QCOMPARE(job.value("attempts"_L1), QJsonValue(0));
     QVERIFY(!job.contains(u"request_id"_s));
     QVERIFY(!job.contains(u"claimed_by"_s));
-    QCOMPARE(m_bench->get(all + u"/00000000-0000-4000-8000-00000000000a"_s, u"admin"_s).status,
+    QCOMPARE(m_fixture->get(all + u"/00000000-0000-4000-8000-00000000000a"_s, u"admin"_s).status,
              404);
-    QCOMPARE(m_bench->get(all + u"/x"_s, u"admin"_s).status, 400);
+    QCOMPARE(m_fixture->get(all + u"/x"_s, u"admin"_s).status, 400);
 }
 
 void TestJobRoutes::tellsWhatAJobIsAboutToWhoMaySeeTheRequest()
 {
-    m_bench->addUser(u"dana"_s, {u"developer"_s});
-    m_bench->approve(m_bench->submitPatch());
+    m_fixture->addUser(u"dana"_s, {u"developer"_s});
+    m_fixture->approve(m_fixture->submitPatch());
     const auto told = [&](const QString &who) {
-        const QJsonObject job = m_bench->get(all, who).json().toArray().at(0).toObject();
+        const QJsonObject job = m_fixture->get(all, who).json().toArray().at(0).toObject();
         const QJsonObject same =
-            m_bench->get(all + u'/' + job.value("id"_L1).toString(), who).object();
+            m_fixture->get(all + u'/' + job.value("id"_L1).toString(), who).object();
         return QStringList{job.value("secret_ref"_L1).toString(),
                            job.value("requester_name"_L1).toString(),
                            job == same ? u"same"_s : u"other"_s};
@@ -141,16 +141,16 @@ void TestJobRoutes::refusals()
                                 .value("pointer"_L1)
                                 .toString();
     QVERIFY2(pointer.startsWith(u'/' + member), qPrintable(pointer));
-    QCOMPARE(m_bench->count("sync_jobs"), 0);
+    QCOMPARE(m_fixture->count("sync_jobs"), 0);
 }
 
 void TestJobRoutes::filters()
 {
-    const auto agent = m_bench->mintAgent();
-    const QString request = m_bench->submitPatch();
-    m_bench->approve(request);
+    const auto agent = m_fixture->mintAgent();
+    const QString request = m_fixture->submitPatch();
+    m_fixture->approve(request);
     const QString patch =
-        m_bench->asAgent(agent, "POST", u"/jobs/claim"_s).object().value("id"_L1).toString();
+        m_fixture->asAgent(agent, "POST", u"/jobs/claim"_s).object().value("id"_L1).toString();
     const QString discover = post(discovery()).object().value("id"_L1).toString();
     QVERIFY(!patch.isEmpty() && !discover.isEmpty());
 
@@ -181,7 +181,7 @@ void TestJobRoutes::unknownFilters_data()
 void TestJobRoutes::unknownFilters()
 {
     QFETCH(QString, query);
-    const Reply reply = m_bench->get(all + u'?' + query, u"admin"_s);
+    const Reply reply = m_fixture->get(all + u'?' + query, u"admin"_s);
     QCOMPARE(reply.status, 400);
     QCOMPARE(reply.error(), u"invalid_query"_s);
 }

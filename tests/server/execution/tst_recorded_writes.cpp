@@ -9,14 +9,14 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using services::ClaimWish;
+using services::ClaimFilter;
 using test::codeOf;
-using test::JobBench;
+using test::JobFixture;
 using test::quoted;
 
 namespace {
 
-const ClaimWish recording{.abilities = {u"versions"_s}};
+const ClaimFilter recording{.abilities = {u"versions"_s}};
 
 /// What happens to the only job, in one word each.
 using Steps = QStringList;
@@ -28,9 +28,9 @@ class TestRecordedWrites : public QObject
     Q_OBJECT
 
 private:
-    static api::Job claimed(const JobBench &bench, const QUuid &agent, const ClaimWish &wish)
+    static api::Job claimed(const JobFixture &fixture, const QUuid &agent, const ClaimFilter &wish)
     {
-        const auto job = bench.queue.claim(JobBench::asAgent(agent), wish);
+        const auto job = fixture.queue.claim(JobFixture::asAgent(agent), wish);
         return job && *job ? **job : api::Job{};
     }
 
@@ -38,54 +38,54 @@ private Q_SLOTS:
 
     void laterClaimsGetTheRecord()
     {
-        JobBench bench;
-        const QUuid agent = bench.mint();
-        const QUuid request = bench.approvedPatch();
-        const auto first = claimed(bench, agent, recording);
+        JobFixture fixture;
+        const QUuid agent = fixture.mint();
+        const QUuid request = fixture.approvedPatch();
+        const auto first = claimed(fixture, agent, recording);
         QVERIFY(!first.writeVersion);
-        QVERIFY(bench.queue.recordWrite(JobBench::asAgent(agent), first.id, *first.claimId,
-                                        {.version = u"7"_s, .mark = u"m"_s}));
-        bench.lapse();
+        QVERIFY(fixture.queue.recordWrite(JobFixture::asAgent(agent), first.id, *first.claimId,
+                                          {.version = u"7"_s, .mark = u"m"_s}));
+        fixture.lapse();
         // The frozen agent wakes up and wants to write.
-        QCOMPARE(codeOf(bench.queue.recordWrite(JobBench::asAgent(agent), first.id, *first.claimId,
-                                                {.version = u"7"_s})),
+        QCOMPARE(codeOf(fixture.queue.recordWrite(JobFixture::asAgent(agent), first.id,
+                                                  *first.claimId, {.version = u"7"_s})),
                  u"claim_lost"_s);
-        QVERIFY2(claimed(bench, agent, {}).id.isNull(), "an older agent would write again");
-        const auto second = claimed(bench, agent, recording);
+        QVERIFY2(claimed(fixture, agent, {}).id.isNull(), "an older agent would write again");
+        const auto second = claimed(fixture, agent, recording);
         QCOMPARE(second.id, first.id);
         QCOMPARE(second.writeVersion, u"7"_s);
         QCOMPARE(second.writeMark, u"m"_s);
-        const auto stopped = bench.decision.reject(bench.as(bench.abe), request, u"late"_s);
+        const auto stopped = fixture.decision.reject(fixture.as(fixture.abe), request, u"late"_s);
         QCOMPARE(codeOf(stopped), u"not_pending"_s);
-        QVERIFY(bench.queue.release(JobBench::asAgent(agent), second.id, *second.claimId,
-                                    {.wroteNothing = true}));
-        const auto third = claimed(bench, agent, {});
+        QVERIFY(fixture.queue.release(JobFixture::asAgent(agent), second.id, *second.claimId,
+                                      {.wroteNothing = true}));
+        const auto third = claimed(fixture, agent, {});
         QVERIFY2(third.id == first.id && !third.writeVersion, "settled");
     }
 
     /// The version of a secret that does not exist is an empty text.
     void aNewSecretHasARecordToo()
     {
-        JobBench bench;
-        const QUuid agent = bench.mint();
-        bench.approvedPatch();
-        const auto job = claimed(bench, agent, recording);
-        QVERIFY(bench.queue.recordWrite(JobBench::asAgent(agent), job.id, *job.claimId, {}));
-        bench.lapse();
-        QCOMPARE(claimed(bench, agent, recording).writeVersion, QString(u""_s));
+        JobFixture fixture;
+        const QUuid agent = fixture.mint();
+        fixture.approvedPatch();
+        const auto job = claimed(fixture, agent, recording);
+        QVERIFY(fixture.queue.recordWrite(JobFixture::asAgent(agent), job.id, *job.claimId, {}));
+        fixture.lapse();
+        QCOMPARE(claimed(fixture, agent, recording).writeVersion, QString(u""_s));
     }
 
     /// It would have the new keys alone.
     void aDeletedSecretIsNotCreated()
     {
-        JobBench bench({.maxAttempts = 9});
-        const QUuid agent = bench.mint();
-        bench.approvedPatch();
+        JobFixture fixture({.maxAttempts = 9});
+        const QUuid agent = fixture.mint();
+        fixture.approvedPatch();
         const auto record = [&](const storage::WriteRecord &read) {
-            const auto job = claimed(bench, agent, recording);
-            const auto caller = JobBench::asAgent(agent);
-            const auto recorded = bench.queue.recordWrite(caller, job.id, *job.claimId, read);
-            return bench.queue.release(caller, job.id, *job.claimId, {.wroteNothing = true})
+            const auto job = claimed(fixture, agent, recording);
+            const auto caller = JobFixture::asAgent(agent);
+            const auto recorded = fixture.queue.recordWrite(caller, job.id, *job.claimId, read);
+            return fixture.queue.release(caller, job.id, *job.claimId, {.wroteNothing = true})
                        ? codeOf(recorded)
                        : u"no release"_s;
         };
@@ -95,27 +95,27 @@ private Q_SLOTS:
         QCOMPARE(record({}), u"wrong_state"_s);
         QCOMPARE(record({.version = u"9"_s, .exists = true}), u"none"_s);
         QCOMPARE(record({.version = u"9"_s, .exists = false}), u"wrong_state"_s);
-        QCOMPARE(bench.count("audit_events WHERE action = 'job.write' AND status = 'denied'"), 2);
+        QCOMPARE(fixture.count("audit_events WHERE action = 'job.write' AND status = 'denied'"), 2);
     }
 
     /// Agents of version 0.2.0 send versions of deleted secrets, and do not say so.
     void versionsOfVaultProveNoSecret()
     {
-        JobBench bench({.maxAttempts = 9});
-        const QUuid agent = bench.mint();
-        bench.approvedPatch();
-        bench.sql(
+        JobFixture fixture({.maxAttempts = 9});
+        const QUuid agent = fixture.mint();
+        fixture.approvedPatch();
+        fixture.sql(
             "UPDATE sync_jobs SET payload = payload || '{\"target_provider_type\":\"vault\"}'");
         for (const storage::WriteRecord &read :
              {storage::WriteRecord{.version = u"7"_s},
               storage::WriteRecord{.version = u"7"_s, .exists = false},
               storage::WriteRecord{.version = u"8"_s, .exists = true},
               storage::WriteRecord{.version = u"8"_s}}) {
-            const auto job = claimed(bench, agent, recording);
-            QCOMPARE(codeOf(bench.queue.recordWrite(JobBench::asAgent(agent), job.id, *job.claimId,
-                                                    read)),
+            const auto job = claimed(fixture, agent, recording);
+            QCOMPARE(codeOf(fixture.queue.recordWrite(JobFixture::asAgent(agent), job.id,
+                                                      *job.claimId, read)),
                      u"none"_s);
-            bench.lapse();
+            fixture.lapse();
         }
     }
 
@@ -165,60 +165,63 @@ private Q_SLOTS:
         QFETCH(QStringList, steps);
         QFETCH(QString, status);
         QFETCH(QString, outcome);
-        JobBench bench({.maxAttempts = 2});
-        const QUuid agent = bench.mint();
-        const auto caller = JobBench::asAgent(agent);
-        const QUuid request = bench.approvedPatch();
+        JobFixture fixture({.maxAttempts = 2});
+        const QUuid agent = fixture.mint();
+        const auto caller = JobFixture::asAgent(agent);
+        const QUuid request = fixture.approvedPatch();
         api::Job job;
         const std::map<QString, std::function<bool()>> all{
             {u"old"_s,
              [&] {
-                 job = claimed(bench, agent, {});
+                 job = claimed(fixture, agent, {});
                  return !job.id.isNull();
              }},
             {u"new"_s,
              [&] {
-                 job = claimed(bench, agent, recording);
+                 job = claimed(fixture, agent, recording);
                  return !job.id.isNull();
              }},
             {u"fetch"_s,
              [&] {
-                 return bench.exchange.fetch(caller, bench.wrapOf(request), job.claimId)
+                 return fixture.exchange.fetch(caller, fixture.wrapOf(request), job.claimId)
                      .has_value();
              }},
             {u"record"_s,
              [&] {
-                 return bench.queue.recordWrite(caller, job.id, *job.claimId, {.version = u"7"_s})
+                 return fixture.queue.recordWrite(caller, job.id, *job.claimId, {.version = u"7"_s})
                      .has_value();
              }},
             {u"fail"_s,
-             [&] { return bench.queue.complete(caller, job.id, {.error = u"no"_s}).has_value(); }},
+             [&] {
+                 return fixture.queue.complete(caller, job.id, {.error = u"no"_s}).has_value();
+             }},
             {u"fail, wrote nothing"_s,
              [&] {
-                 return bench.queue
+                 return fixture.queue
                      .complete(caller, job.id, {.error = u"no"_s, .wroteNothing = true})
                      .has_value();
              }},
             {u"release, wrote nothing"_s,
              [&] {
-                 return bench.queue.release(caller, job.id, *job.claimId, {.wroteNothing = true})
+                 return fixture.queue.release(caller, job.id, *job.claimId, {.wroteNothing = true})
                      .has_value();
              }},
             {u"lapse"_s,
              [&] {
-                 bench.lapse();
+                 fixture.lapse();
                  return true;
              }},
-            {u"recover"_s, [&] { return bench.queue.recoverLapsed(JobBench::asSystem()) == 1; }},
+            {u"recover"_s,
+             [&] { return fixture.queue.recoverLapsed(JobFixture::asSystem()) == 1; }},
             {u"expire"_s,
              [&] {
-                 bench.sql("UPDATE access_requests SET expires_at = now()");
-                 return bench.expiry.expireOverdue(JobBench::asSystem(), 10) == 1;
+                 fixture.sql("UPDATE access_requests SET expires_at = now()");
+                 return fixture.expiry.expireOverdue(JobFixture::asSystem(), 10) == 1;
              }},
         };
         for (const QString &step : steps)
             QVERIFY2(all.at(step)(), qPrintable(step));
-        const auto ended = bench.query.get(bench.as(bench.dora), request);
+        const auto ended = fixture.query.get(fixture.as(fixture.dora), request);
         QCOMPARE(ended->status.text(), status);
         QCOMPARE(ended->outcome, outcome);
         QCOMPARE(ended->whatToCheck.isEmpty(), outcome.isEmpty());
@@ -232,19 +235,19 @@ private Q_SLOTS:
 
     void versionsAreTold()
     {
-        JobBench bench;
-        const QUuid agent = bench.mint();
-        const QUuid request = bench.approvedPatch();
-        const auto job = claimed(bench, agent, recording);
-        QVERIFY(bench.queue.complete(
-            JobBench::asAgent(agent), job.id,
+        JobFixture fixture;
+        const QUuid agent = fixture.mint();
+        const QUuid request = fixture.approvedPatch();
+        const auto job = claimed(fixture, agent, recording);
+        QVERIFY(fixture.queue.complete(
+            JobFixture::asAgent(agent), job.id,
             {.succeeded = true, .versionBefore = u"7"_s, .versionAfter = u"8\n"_s}));
-        const auto ended = bench.query.get(bench.as(bench.dora), request);
+        const auto ended = fixture.query.get(fixture.as(fixture.dora), request);
         QCOMPARE(ended->versionBefore + u' ' + ended->versionAfter, u"7 8"_s);
-        QCOMPARE(bench.count("audit_events WHERE action = 'job.complete' AND metadata ->> "
-                             "'version_before' = '7' AND metadata ->> 'version_after' = '8' AND "
-                             "correlation_id = " +
-                             quoted(request)),
+        QCOMPARE(fixture.count("audit_events WHERE action = 'job.complete' AND metadata ->> "
+                               "'version_before' = '7' AND metadata ->> 'version_after' = '8' AND "
+                               "correlation_id = " +
+                               quoted(request)),
                  1);
     }
 };

@@ -9,7 +9,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using services::Submission;
-using test::JobBench;
+using test::JobFixture;
 using test::quoted;
 
 namespace {
@@ -45,7 +45,7 @@ class TestStoreRouting : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<JobBench> m_bench;
+    std::unique_ptr<JobFixture> m_fixture;
 
     /// `agent` is `STORES` or `STORES@SCOPE`, such as `eu@eu+us`.
     QUuid started(const QString &agent)
@@ -54,49 +54,49 @@ private:
         if (agent.contains(u'@'))
             scope.insert(u"clusters"_s,
                          QJsonArray::fromStringList(agent.section(u'@', 1).split(u'+')));
-        const QUuid id = m_bench->mint(scope);
+        const QUuid id = m_fixture->mint(scope);
         const storage::Heartbeat beat{.stores = fileStores(agent.section(u'@', 0, 0))};
-        if (!m_bench->lifecycle.heartbeat(JobBench::asAgent(id), beat))
+        if (!m_fixture->lifecycle.heartbeat(JobFixture::asAgent(id), beat))
             qFatal("the heartbeat has failed");
         return id;
     }
 
     bool gets(const QUuid &id, const QString &agent)
     {
-        return m_bench->queue
-            .claim(JobBench::asAgent(id), {.stores = fileStores(agent.section(u'@', 0, 0))})
+        return m_fixture->queue
+            .claim(JobFixture::asAgent(id), {.stores = fileStores(agent.section(u'@', 0, 0))})
             .value()
             .has_value();
     }
 
     auto submit(const Submission &submission)
     {
-        return m_bench->submission.submit(m_bench->as(m_bench->dora), submission);
+        return m_fixture->submission.submit(m_fixture->as(m_fixture->dora), submission);
     }
 
     QUuid approved(const Submission &submission)
     {
         const QUuid id = submit(submission).value().id;
-        (void)m_bench->decision.approve(m_bench->as(m_bench->abe), id, {}).value();
+        (void)m_fixture->decision.approve(m_fixture->as(m_fixture->abe), id, {}).value();
         return id;
     }
 
     QStringList warningsOf(const QUuid &id)
     {
-        return m_bench->query.get(m_bench->as(m_bench->dora), id).value().warnings;
+        return m_fixture->query.get(m_fixture->as(m_fixture->dora), id).value().warnings;
     }
 
     void found(const QByteArray &store)
     {
-        m_bench->sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES ('" +
-                     store + "', 'file', 'app/db')");
+        m_fixture->sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES ('" +
+                       store + "', 'file', 'app/db')");
     }
 
 private Q_SLOTS:
 
-    void init() { m_bench = std::make_unique<JobBench>(); }
+    void init() { m_fixture = std::make_unique<JobFixture>(); }
 
-    void cleanup() { m_bench.reset(); }
+    void cleanup() { m_fixture.reset(); }
 
     void aJobGoesOnlyToItsStore_data()
     {
@@ -124,7 +124,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, named);
         QFETCH(QString, agents);
-        approved(inStore(JobBench::aPatch(), named));
+        approved(inStore(JobFixture::aPatch(), named));
         std::vector<std::pair<QUuid, QString>> all;
         for (const QString &agent : agents.split(u' '))
             all.emplace_back(started(agent), agent);
@@ -132,8 +132,8 @@ private Q_SLOTS:
         for (const auto &[id, agent] : all) {
             if (gets(id, agent))
                 takers.append(agent);
-            m_bench->sql("UPDATE sync_jobs SET status = 'queued', claimed_by = NULL, claim_id = "
-                         "NULL, claim_expires_at = NULL");
+            m_fixture->sql("UPDATE sync_jobs SET status = 'queued', claimed_by = NULL, claim_id = "
+                           "NULL, claim_expires_at = NULL");
         }
         QTEST(takers.join(u' '), "takers");
     }
@@ -141,13 +141,13 @@ private Q_SLOTS:
     void aNameStaysTakenUntilItsAgentIsRevoked()
     {
         const QUuid eu = started(u"eu"_s);
-        m_bench->sql(
+        m_fixture->sql(
             "UPDATE agents SET status = 'stale', last_seen_at = now() - interval '1 year'");
         const QUuid other = started(u"-"_s);
-        const QUuid id = approved(inStore(JobBench::aRead(), u"eu"_s));
+        const QUuid id = approved(inStore(JobFixture::aRead(), u"eu"_s));
         QVERIFY(!gets(other, u"-"_s));
         QCOMPARE(warningsOf(id), QStringList{u"no_live_agent"_s});
-        m_bench->sql("UPDATE agents SET status = 'revoked' WHERE id = " + quoted(eu));
+        m_fixture->sql("UPDATE agents SET status = 'revoked' WHERE id = " + quoted(eu));
         QVERIFY(gets(other, u"-"_s));
     }
 
@@ -155,8 +155,8 @@ private Q_SLOTS:
     void aClaimWithoutStoresHasThoseOfTheHeartbeat()
     {
         const QUuid us = started(u"us"_s);
-        approved(inStore(JobBench::aRead(), u"eu"_s));
-        QVERIFY(m_bench->claim(us).id.isNull());
+        approved(inStore(JobFixture::aRead(), u"eu"_s));
+        QVERIFY(m_fixture->claim(us).id.isNull());
     }
 
     /// Its report names the store that the agent has listed.
@@ -164,9 +164,9 @@ private Q_SLOTS:
     {
         const QUuid eu = started(u"eu"_s);
         started(u"us"_s);
-        m_bench->discover({{u"provider"_s, u"file"_s}, {u"cluster_name"_s, u"us"_s}});
+        m_fixture->discover({{u"provider"_s, u"file"_s}, {u"cluster_name"_s, u"us"_s}});
         QVERIFY(!gets(eu, u"eu"_s));
-        m_bench->discover({{u"provider"_s, u"file"_s}});
+        m_fixture->discover({{u"provider"_s, u"file"_s}});
         QVERIFY(gets(eu, u"eu"_s));
     }
 
@@ -204,7 +204,7 @@ private Q_SLOTS:
             if (!store.isEmpty())
                 found(store);
         }
-        const auto made = submit(JobBench::aRead());
+        const auto made = submit(JobFixture::aRead());
         QTEST(made ? made->clusterName.value_or(u"none"_s) : test::codeOf(made), "result");
         // Some agent can carry out every request that is accepted.
         if (made)
@@ -215,40 +215,41 @@ private Q_SLOTS:
     {
         started(u"us"_s);
         started(u"eu"_s);
-        QCOMPARE(core::textOf(submit(JobBench::aRead()).error()),
+        QCOMPARE(core::textOf(submit(JobFixture::aRead()).error()),
                  u"There are several stores of this type. Name the cluster: eu or us."_s);
-        const QUuid limited = m_bench->addUser(u"Lim"_s);
-        m_bench->grant(limited, u"developer"_s, R"({"cluster_name":"eu"})");
+        const QUuid limited = m_fixture->addUser(u"Lim"_s);
+        m_fixture->grant(limited, u"developer"_s, R"({"cluster_name":"eu"})");
         const auto asLimited = [&] {
             return test::codeOf(
-                m_bench->submission.submit(m_bench->as(limited), JobBench::aRead()));
+                m_fixture->submission.submit(m_fixture->as(limited), JobFixture::aRead()));
         };
         QCOMPARE(asLimited(), u"cluster_ambiguous"_s);
-        m_bench->revokeGrants(limited);
-        m_bench->grant(limited, u"developer"_s, R"({"cluster_name":"ap"})");
+        m_fixture->revokeGrants(limited);
+        m_fixture->grant(limited, u"developer"_s, R"({"cluster_name":"ap"})");
         QCOMPARE(asLimited(), u"missing_permission"_s);
     }
 
     void leavingOutTheNameAvoidsNoPolicy()
     {
         started(u"prod"_s);
-        m_bench->sql("INSERT INTO workflow_definitions (name, min_approvers) VALUES ('strict', 2);"
-                     "INSERT INTO policy_rules (name, selector, workflow_id, priority) "
-                     "SELECT 'prod', '{\"cluster_name\":\"prod\"}', id, 100 "
-                     "FROM workflow_definitions WHERE name = 'strict'");
-        QCOMPARE(submit(JobBench::aRead())->requiredApprovals, 2);
+        m_fixture->sql(
+            "INSERT INTO workflow_definitions (name, min_approvers) VALUES ('strict', 2);"
+            "INSERT INTO policy_rules (name, selector, workflow_id, priority) "
+            "SELECT 'prod', '{\"cluster_name\":\"prod\"}', id, 100 "
+            "FROM workflow_definitions WHERE name = 'strict'");
+        QCOMPARE(submit(JobFixture::aRead())->requiredApprovals, 2);
     }
 
     void aRequestThatNoAgentMayTakeSaysSo()
     {
         const QString code = u"no_agent_for_store"_s;
-        const QUuid unnamed = approved(JobBench::aRead());
+        const QUuid unnamed = approved(JobFixture::aRead());
         QVERIFY(!warningsOf(unnamed).contains(code));
         started(u"eu"_s);
         QCOMPARE(warningsOf(unnamed), QStringList());
         started(u"us"_s);
         QVERIFY(warningsOf(unnamed).contains(code));
-        const auto misspelt = submit(inStore(JobBench::aRead(), u"ue"_s)).value();
+        const auto misspelt = submit(inStore(JobFixture::aRead(), u"ue"_s)).value();
         QVERIFY(misspelt.warnings.contains(code));
         QVERIFY(warningsOf(misspelt.id).contains(code));
     }
@@ -256,14 +257,14 @@ private Q_SLOTS:
     void aCorrectionKeepsTheStoreOfItsValues()
     {
         const auto corrected = [&](const QUuid &id) {
-            Submission correction = JobBench::aPatch({});
+            Submission correction = JobFixture::aPatch({});
             correction.correctsId = id;
             correction.values.push_back({.keyName = u"K"_s, .isKept = true});
             return submit(correction).value();
         };
-        const QUuid before = submit(JobBench::aPatch()).value().id;
+        const QUuid before = submit(JobFixture::aPatch()).value().id;
         started(u"eu"_s);
-        const auto after = submit(JobBench::aPatch()).value();
+        const auto after = submit(JobFixture::aPatch()).value();
         QVERIFY(after.warnings.contains(u"other_request_waits"_s));
         QCOMPARE(corrected(before).clusterName, std::nullopt);
         started(u"us"_s);
@@ -272,7 +273,7 @@ private Q_SLOTS:
 
     void anUndoStaysWithTheStoreWithoutAName()
     {
-        Submission undo = JobBench::aPatch({});
+        Submission undo = JobFixture::aPatch({});
         undo.undoesId = QUuid::createUuid();
         undo.targetKeys = QStringList{u"K"_s};
         started(u"eu"_s);
@@ -286,29 +287,29 @@ private Q_SLOTS:
 
     void anAccessOutlastsTheNamingOfItsStore()
     {
-        m_bench->setWorkflow("max_access_seconds = 3600");
-        Submission forAnHour = JobBench::aRead({u"K"_s});
+        m_fixture->setWorkflow("max_access_seconds = 3600");
+        Submission forAnHour = JobFixture::aRead({u"K"_s});
         forAnHour.accessSeconds = 3600;
         const QUuid id = approved(forAnHour);
-        const QUuid wrap = m_bench->postWrap(id, u"K"_s, "k");
-        m_bench->complete(id);
-        QVERIFY(m_bench->reveal.reveal(m_bench->as(m_bench->dora), id, wrap));
+        const QUuid wrap = m_fixture->postWrap(id, u"K"_s, "k");
+        m_fixture->complete(id);
+        QVERIFY(m_fixture->reveal.reveal(m_fixture->as(m_fixture->dora), id, wrap));
         started(u"eu"_s);
 
-        const services::RequestAccess access(m_bench->unitOfWork, m_bench->submission,
-                                             m_bench->query);
-        const auto again = access.revealAgain(m_bench->as(m_bench->dora), id);
+        const services::TimedAccess access(m_fixture->unitOfWork, m_fixture->submission,
+                                           m_fixture->query);
+        const auto again = access.revealAgain(m_fixture->as(m_fixture->dora), id);
         QCOMPARE(test::codeOf(again), u"none"_s);
         QCOMPARE(again->clusterName, std::nullopt);
-        const auto plain = submit(JobBench::aRead({u"K"_s})).value();
+        const auto plain = submit(JobFixture::aRead({u"K"_s})).value();
         QCOMPARE(plain.accessRequestId, id);
         QCOMPARE(plain.clusterName, std::nullopt);
         // Nobody has approved a store that the requester names now.
-        QVERIFY(submit(inStore(JobBench::aRead({u"K"_s}), u"eu"_s))->isPending());
+        QVERIFY(submit(inStore(JobFixture::aRead({u"K"_s}), u"eu"_s))->isPending());
         // No agent could take a look without a name now.
         started(u"us"_s);
         found("eu");
-        QVERIFY(submit(JobBench::aRead({u"K"_s}))->isPending());
+        QVERIFY(submit(JobFixture::aRead({u"K"_s}))->isPending());
     }
 };
 

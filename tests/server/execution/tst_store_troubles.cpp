@@ -5,21 +5,21 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::JobBench;
+using test::JobFixture;
 using test::quoted;
 
 namespace {
 
-QString jobState(const JobBench &bench, const QUuid &request)
+QString jobState(const JobFixture &fixture, const QUuid &request)
 {
-    return bench.value("SELECT status || ' ' || attempts || ' ' || idle_claims || ' ' || "
-                       "store_troubles FROM sync_jobs WHERE request_id = " +
-                       quoted(request));
+    return fixture.value("SELECT status || ' ' || attempts || ' ' || idle_claims || ' ' || "
+                         "store_troubles FROM sync_jobs WHERE request_id = " +
+                         quoted(request));
 }
 
-void endPause(const JobBench &bench)
+void endPause(const JobFixture &fixture)
 {
-    bench.sql("UPDATE sync_jobs SET not_before = NULL");
+    fixture.sql("UPDATE sync_jobs SET not_before = NULL");
 }
 
 } // namespace
@@ -32,52 +32,54 @@ private Q_SLOTS:
 
     void nothingCountsAgainstTheJob()
     {
-        JobBench bench({.maxAttempts = 2, .maxIdleClaims = 2});
-        const QUuid agent = bench.mint();
-        const QUuid request = bench.approvedPatch();
+        JobFixture fixture({.maxAttempts = 2, .maxIdleClaims = 2});
+        const QUuid agent = fixture.mint();
+        const QUuid request = fixture.approvedPatch();
         for (int trouble = 1; trouble <= 12; ++trouble) {
-            const auto job = bench.claimed(agent);
+            const auto job = fixture.claimed(agent);
             // Some stores fail only on the write, after the fetch.
             if (trouble % 2 == 0)
-                QVERIFY(bench.exchange.fetch(JobBench::asAgent(agent), bench.wrapOf(request),
-                                             job.claimId));
-            QVERIFY(bench.queue.release(JobBench::asAgent(agent), job.id, *job.claimId,
-                                        {.storeTrouble = u"vault is\nsealed"_s}));
-            QCOMPARE(jobState(bench, request), u"queued 0 0 %1"_s.arg(trouble));
-            QCOMPARE(bench.board.get(JobBench::asAgent(agent), job.id)->note, u"vault is sealed"_s);
-            endPause(bench);
+                QVERIFY(fixture.exchange.fetch(JobFixture::asAgent(agent), fixture.wrapOf(request),
+                                               job.claimId));
+            QVERIFY(fixture.queue.release(JobFixture::asAgent(agent), job.id, *job.claimId,
+                                          {.storeTrouble = u"vault is\nsealed"_s}));
+            QCOMPARE(jobState(fixture, request), u"queued 0 0 %1"_s.arg(trouble));
+            QCOMPARE(fixture.board.get(JobFixture::asAgent(agent), job.id)->note,
+                     u"vault is sealed"_s);
+            endPause(fixture);
         }
-        QCOMPARE(bench.count("audit_events WHERE action = 'job.release' AND "
-                             "metadata ->> 'store_trouble' = 'vault is sealed'"),
+        QCOMPARE(fixture.count("audit_events WHERE action = 'job.release' AND "
+                               "metadata ->> 'store_trouble' = 'vault is sealed'"),
                  12);
-        const auto job = bench.claimed(agent);
+        const auto job = fixture.claimed(agent);
         QVERIFY2(job.note.isEmpty(), "it waits no more");
-        QVERIFY(bench.exchange.fetch(JobBench::asAgent(agent), bench.wrapOf(request), job.claimId));
-        QVERIFY(bench.queue.complete(JobBench::asAgent(agent), job.id,
-                                     {.succeeded = true, .claimId = job.claimId}));
-        QCOMPARE(bench.statusOf(request), u"executed"_s);
+        QVERIFY(fixture.exchange.fetch(JobFixture::asAgent(agent), fixture.wrapOf(request),
+                                       job.claimId));
+        QVERIFY(fixture.queue.complete(JobFixture::asAgent(agent), job.id,
+                                       {.succeeded = true, .claimId = job.claimId}));
+        QCOMPARE(fixture.statusOf(request), u"executed"_s);
     }
 
     /// Otherwise two agents without access to the store would pass the job back and forth without a
     /// pause.
     void theJobWaitsEverLonger()
     {
-        JobBench bench;
-        const QUuid first = bench.mint();
-        const QUuid second = bench.mint();
-        bench.approvedRead();
+        JobFixture fixture;
+        const QUuid first = fixture.mint();
+        const QUuid second = fixture.mint();
+        fixture.approvedRead();
         const auto giveBack = [&](const QUuid &agent) {
-            const auto job = bench.claimed(agent);
-            QVERIFY(bench.queue.release(JobBench::asAgent(agent), job.id, *job.claimId,
-                                        {.storeTrouble = u"away"_s}));
+            const auto job = fixture.claimed(agent);
+            QVERIFY(fixture.queue.release(JobFixture::asAgent(agent), job.id, *job.claimId,
+                                          {.storeTrouble = u"away"_s}));
         };
         giveBack(first);
         giveBack(second);
-        QVERIFY2(bench.claim(first).id.isNull(), "the second time it waits");
-        QCOMPARE(bench.count("sync_jobs WHERE not_before > now()"), 1);
-        endPause(bench);
+        QVERIFY2(fixture.claim(first).id.isNull(), "the second time it waits");
+        QCOMPARE(fixture.count("sync_jobs WHERE not_before > now()"), 1);
+        endPause(fixture);
         giveBack(first);
-        QVERIFY(bench.claim(second).id.isNull());
+        QVERIFY(fixture.claim(second).id.isNull());
     }
 
     void providersAreLeftOut_data()
@@ -101,33 +103,34 @@ private Q_SLOTS:
         QFETCH(QStringList, exceptProviders);
         QFETCH(QStringList, exceptPatchesOf);
         QFETCH(int, jobs);
-        JobBench bench;
-        const QUuid agent = bench.mint();
-        bench.approvedRead();
-        bench.approvedPatch();
-        QVERIFY(bench.board.enqueue(JobBench::asSystem(),
-                                    {.payload = {{u"target_provider_type"_s, u"vault"_s}}}));
-        bench.sql("UPDATE sync_jobs SET scope_provider = 'file' WHERE request_id IS NOT NULL");
+        JobFixture fixture;
+        const QUuid agent = fixture.mint();
+        fixture.approvedRead();
+        fixture.approvedPatch();
+        QVERIFY(fixture.board.enqueue(JobFixture::asSystem(),
+                                      {.payload = {{u"target_provider_type"_s, u"vault"_s}}}));
+        fixture.sql("UPDATE sync_jobs SET scope_provider = 'file' WHERE request_id IS NOT NULL");
         int claimed = 0;
-        while (*bench.queue.claim(JobBench::asAgent(agent), {.exceptProviders = exceptProviders,
-                                                             .exceptPatchesOf = exceptPatchesOf}))
+        while (
+            *fixture.queue.claim(JobFixture::asAgent(agent), {.exceptProviders = exceptProviders,
+                                                              .exceptPatchesOf = exceptPatchesOf}))
             ++claimed;
         QCOMPARE(claimed, jobs);
     }
 
     void aNoteTellsWhatWasLeftOut()
     {
-        JobBench bench;
-        const QUuid agent = bench.mint();
-        bench.discover();
-        const auto job = bench.claimed(agent);
-        QVERIFY(bench.queue.complete(JobBench::asAgent(agent), job.id,
-                                     {.succeeded = true, .note = u"not listed: hr/ (403)"_s}));
-        const auto ended = bench.board.get(JobBench::asAgent(agent), job.id);
+        JobFixture fixture;
+        const QUuid agent = fixture.mint();
+        fixture.discover();
+        const auto job = fixture.claimed(agent);
+        QVERIFY(fixture.queue.complete(JobFixture::asAgent(agent), job.id,
+                                       {.succeeded = true, .note = u"not listed: hr/ (403)"_s}));
+        const auto ended = fixture.board.get(JobFixture::asAgent(agent), job.id);
         QCOMPARE(ended->note, u"not listed: hr/ (403)"_s);
         QCOMPARE(ended->error, QString());
-        QCOMPARE(bench.count("audit_events WHERE action = 'job.complete' AND "
-                             "metadata ->> 'note' = 'not listed: hr/ (403)'"),
+        QCOMPARE(fixture.count("audit_events WHERE action = 'job.complete' AND "
+                               "metadata ->> 'note' = 'not listed: hr/ (403)'"),
                  1);
     }
 };

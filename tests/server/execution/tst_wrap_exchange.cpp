@@ -8,7 +8,7 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using core::ErrorCode;
 using services::PostedWrap;
-using test::JobBench;
+using test::JobFixture;
 using test::quoted;
 
 namespace {
@@ -64,84 +64,85 @@ private Q_SLOTS:
 
 void TestWrapExchange::fetchOnce()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid request = bench.approvedPatch({{u"K"_s, "v"}, {u"E"_s, ""}});
-    bench.claimed(agent);
-    const auto call = JobBench::asAgent(agent);
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid request = fixture.approvedPatch({{u"K"_s, "v"}, {u"E"_s, ""}});
+    fixture.claimed(agent);
+    const auto call = JobFixture::asAgent(agent);
     for (const char *key : {"K", "E"}) {
-        const QUuid wrap = bench.wrapOf(request, key);
-        const auto fetched = bench.exchange.fetch(call, wrap, {});
+        const QUuid wrap = fixture.wrapOf(request, key);
+        const auto fetched = fixture.exchange.fetch(call, wrap, {});
         QVERIFY(fetched);
         QCOMPARE(fetched->value->view(), std::string_view(key[0] == 'K' ? "v" : ""));
-        QCOMPARE(bench.exchange.fetch(call, wrap, {}).error().code, ErrorCode::WrapConsumed);
+        QCOMPARE(fixture.exchange.fetch(call, wrap, {}).error().code, ErrorCode::WrapConsumed);
     }
-    QCOMPARE(bench.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'success'"), 2);
-    QCOMPARE(bench.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'denied'"), 2);
-    QCOMPARE(bench.value("SELECT attempts FROM sync_jobs"), u"1"_s);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'success'"),
+             2);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'denied'"), 2);
+    QCOMPARE(fixture.value("SELECT attempts FROM sync_jobs"), u"1"_s);
 }
 
 void TestWrapExchange::fetchAgainByTheSameClaim()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid wrap = bench.wrapOf(bench.approvedPatch());
-    const auto job = bench.claimed(agent);
-    const auto call = JobBench::asAgent(agent);
-    QVERIFY(bench.exchange.fetch(call, wrap, job.claimId));
-    QVERIFY(bench.exchange.fetch(call, wrap, job.claimId));
-    QCOMPARE(bench.exchange.fetch(call, wrap, QUuid::createUuid()).error().code,
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid wrap = fixture.wrapOf(fixture.approvedPatch());
+    const auto job = fixture.claimed(agent);
+    const auto call = JobFixture::asAgent(agent);
+    QVERIFY(fixture.exchange.fetch(call, wrap, job.claimId));
+    QVERIFY(fixture.exchange.fetch(call, wrap, job.claimId));
+    QCOMPARE(fixture.exchange.fetch(call, wrap, QUuid::createUuid()).error().code,
              ErrorCode::ClaimLost);
-    QCOMPARE(bench.exchange.fetch(call, wrap, {}).error().code, ErrorCode::WrapConsumed);
-    QCOMPARE(bench.count("audit_events WHERE action = 'wrap.refetch'"), 1);
+    QCOMPARE(fixture.exchange.fetch(call, wrap, {}).error().code, ErrorCode::WrapConsumed);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'wrap.refetch'"), 1);
 }
 
 void TestWrapExchange::fetchAfterALapse()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid other = bench.mint();
-    const QUuid wrap = bench.wrapOf(bench.approvedPatch());
-    const auto first = bench.claimed(agent);
-    QVERIFY(bench.exchange.fetch(JobBench::asAgent(agent), wrap, first.claimId));
-    bench.lapse();
-    QCOMPARE(bench.exchange.fetch(JobBench::asAgent(agent), wrap, first.claimId).error().code,
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid other = fixture.mint();
+    const QUuid wrap = fixture.wrapOf(fixture.approvedPatch());
+    const auto first = fixture.claimed(agent);
+    QVERIFY(fixture.exchange.fetch(JobFixture::asAgent(agent), wrap, first.claimId));
+    fixture.lapse();
+    QCOMPARE(fixture.exchange.fetch(JobFixture::asAgent(agent), wrap, first.claimId).error().code,
              ErrorCode::ClaimLost);
-    bench.claimed(other);
-    QVERIFY(bench.exchange.fetch(JobBench::asAgent(other), wrap, {}));
-    QCOMPARE(bench.count("audit_events WHERE action = 'wrap.rearm'"), 1);
-    QCOMPARE(bench.exchange.fetch(JobBench::asAgent(other), wrap, {}).error().code,
+    fixture.claimed(other);
+    QVERIFY(fixture.exchange.fetch(JobFixture::asAgent(other), wrap, {}));
+    QCOMPARE(fixture.count("audit_events WHERE action = 'wrap.rearm'"), 1);
+    QCOMPARE(fixture.exchange.fetch(JobFixture::asAgent(other), wrap, {}).error().code,
              ErrorCode::WrapConsumed);
     // The previous agent learns only that its claim is lost.
-    QVERIFY(!bench.exchange.fetch(JobBench::asAgent(agent), wrap, first.claimId));
+    QVERIFY(!fixture.exchange.fetch(JobFixture::asAgent(agent), wrap, first.claimId));
 }
 
 void TestWrapExchange::strangersLearnNothing()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid other = bench.mint();
-    const QUuid request = bench.approvedPatch();
-    const QUuid wrap = bench.wrapOf(request);
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid other = fixture.mint();
+    const QUuid request = fixture.approvedPatch();
+    const QUuid wrap = fixture.wrapOf(request);
     const auto code = [&](const QUuid &who, const QUuid &which) {
-        return bench.exchange.fetch(JobBench::asAgent(who), which, {}).error().code;
+        return fixture.exchange.fetch(JobFixture::asAgent(who), which, {}).error().code;
     };
     // No agent has claimed the job yet.
     QCOMPARE(code(agent, wrap), ErrorCode::NotFound);
-    const auto job = bench.claimed(agent);
+    const auto job = fixture.claimed(agent);
     QCOMPARE(code(other, wrap), ErrorCode::NotFound);
     QCOMPARE(code(agent, QUuid::createUuid()), ErrorCode::NotFound);
-    QCOMPARE(bench.exchange.fetch(JobBench::asAgent(other), wrap, job.claimId).error().code,
+    QCOMPARE(fixture.exchange.fetch(JobFixture::asAgent(other), wrap, job.claimId).error().code,
              ErrorCode::NotFound);
     // Only the requester can open the wraps of a read.
-    const QUuid read = bench.approvedRead();
-    bench.claimed(agent);
-    const auto posted = bench.exchange.post(JobBench::asAgent(agent), plain(read, u"K"_s, "v"));
+    const QUuid read = fixture.approvedRead();
+    fixture.claimed(agent);
+    const auto posted = fixture.exchange.post(JobFixture::asAgent(agent), plain(read, u"K"_s, "v"));
     QVERIFY(posted);
     QCOMPARE(code(agent, posted->wrapId), ErrorCode::NotFound);
-    QVERIFY(bench.queue.complete(JobBench::asAgent(agent), job.id, {.succeeded = true}));
+    QVERIFY(fixture.queue.complete(JobFixture::asAgent(agent), job.id, {.succeeded = true}));
     QCOMPARE(code(agent, wrap), ErrorCode::WrongState);
-    QCOMPARE(bench.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
+    QCOMPARE(fixture.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
 }
 
 void TestWrapExchange::swappedRowsAreNotOpened_data()
@@ -165,185 +166,185 @@ void TestWrapExchange::swappedRowsAreNotOpened_data()
 void TestWrapExchange::swappedRowsAreNotOpened()
 {
     QFETCH(QByteArray, tampering);
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid request = bench.approvedPatch({{u"K"_s, "4711-canary"}, {u"O"_s, "other"}});
-    const QUuid wrap = bench.wrapOf(request);
-    bench.claimed(agent);
-    bench.sql(tampering);
-    const auto fetched = bench.exchange.fetch(JobBench::asAgent(agent), wrap, {});
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid request = fixture.approvedPatch({{u"K"_s, "4711-canary"}, {u"O"_s, "other"}});
+    const QUuid wrap = fixture.wrapOf(request);
+    fixture.claimed(agent);
+    fixture.sql(tampering);
+    const auto fetched = fixture.exchange.fetch(JobFixture::asAgent(agent), wrap, {});
     QVERIFY(!fetched);
     QVERIFY(!fetched.error().message.contains(u"4711"_s));
-    QCOMPARE(bench.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
+    QCOMPARE(fixture.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
 }
 
 void TestWrapExchange::kmsAwayConsumesNothing()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid wrap = bench.wrapOf(bench.approvedPatch());
-    bench.claimed(agent);
-    bench.kms.available = false;
-    QCOMPARE(bench.exchange.fetch(JobBench::asAgent(agent), wrap, {}).error().code,
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid wrap = fixture.wrapOf(fixture.approvedPatch());
+    fixture.claimed(agent);
+    fixture.kms.available = false;
+    QCOMPARE(fixture.exchange.fetch(JobFixture::asAgent(agent), wrap, {}).error().code,
              ErrorCode::Unavailable);
-    QVERIFY(!bench.exchange.issueDek(JobBench::asAgent(agent)));
-    bench.kms.available = true;
-    QVERIFY(bench.exchange.fetch(JobBench::asAgent(agent), wrap, {}));
-    QCOMPARE(bench.count("issued_deks"), 0);
+    QVERIFY(!fixture.exchange.issueDek(JobFixture::asAgent(agent)));
+    fixture.kms.available = true;
+    QVERIFY(fixture.exchange.fetch(JobFixture::asAgent(agent), wrap, {}));
+    QCOMPARE(fixture.count("issued_deks"), 0);
 }
 
 void TestWrapExchange::expiredIsGone()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid wrap = bench.wrapOf(bench.approvedPatch());
-    bench.claimed(agent);
-    bench.sql("UPDATE secret_wraps SET expires_at = now() - interval '1 ms'");
-    QCOMPARE(bench.exchange.fetch(JobBench::asAgent(agent), wrap, {}).error().code,
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid wrap = fixture.wrapOf(fixture.approvedPatch());
+    fixture.claimed(agent);
+    fixture.sql("UPDATE secret_wraps SET expires_at = now() - interval '1 ms'");
+    QCOMPARE(fixture.exchange.fetch(JobFixture::asAgent(agent), wrap, {}).error().code,
              ErrorCode::WrapExpired);
 }
 
 void TestWrapExchange::onlyNamedKeysArePosted()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const auto call = JobBench::asAgent(agent);
-    const QUuid named = bench.approvedRead({u"K"_s});
-    bench.claimed(agent);
-    QVERIFY(bench.exchange.post(call, plain(named, u"K"_s, "v")));
-    QVERIFY(!bench.exchange.post(call, plain(named, u"OTHER"_s, "v")));
-    const QUuid open = bench.approvedRead({});
-    bench.claimed(agent);
-    QVERIFY(bench.exchange.post(call, plain(open, u"anything"_s, "")));
-    QVERIFY(!bench.exchange.post(call, plain(open, QString(1025, u'k'), "v")));
-    const QUuid patch = bench.approvedPatch();
-    bench.claimed(agent);
-    QVERIFY(!bench.exchange.post(call, plain(patch, u"K"_s, "v")));
-    QCOMPARE(bench.count("secret_wraps w JOIN access_requests r ON r.id = w.request_id WHERE "
-                         "r.type = 'read'"),
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const auto call = JobFixture::asAgent(agent);
+    const QUuid named = fixture.approvedRead({u"K"_s});
+    fixture.claimed(agent);
+    QVERIFY(fixture.exchange.post(call, plain(named, u"K"_s, "v")));
+    QVERIFY(!fixture.exchange.post(call, plain(named, u"OTHER"_s, "v")));
+    const QUuid open = fixture.approvedRead({});
+    fixture.claimed(agent);
+    QVERIFY(fixture.exchange.post(call, plain(open, u"anything"_s, "")));
+    QVERIFY(!fixture.exchange.post(call, plain(open, QString(1025, u'k'), "v")));
+    const QUuid patch = fixture.approvedPatch();
+    fixture.claimed(agent);
+    QVERIFY(!fixture.exchange.post(call, plain(patch, u"K"_s, "v")));
+    QCOMPARE(fixture.count("secret_wraps w JOIN access_requests r ON r.id = w.request_id WHERE "
+                           "r.type = 'read'"),
              2);
 }
 
 void TestWrapExchange::laterPostTakesThePlace()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const auto call = JobBench::asAgent(agent);
-    const QUuid request = bench.approvedRead();
-    const auto job = bench.claimed(agent);
-    const auto first = bench.exchange.post(call, plain(request, u"K"_s, "old"));
-    const auto second = bench.exchange.post(call, plain(request, u"K"_s, "new"));
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const auto call = JobFixture::asAgent(agent);
+    const QUuid request = fixture.approvedRead();
+    const auto job = fixture.claimed(agent);
+    const auto first = fixture.exchange.post(call, plain(request, u"K"_s, "old"));
+    const auto second = fixture.exchange.post(call, plain(request, u"K"_s, "new"));
     QVERIFY(first && second);
     QVERIFY(first->wrapId != second->wrapId);
-    QCOMPARE(bench.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 1);
-    QVERIFY(bench.queue.complete(call, job.id, {.succeeded = true}));
-    const auto revealed = bench.reveal.reveal(bench.as(bench.dora), request, second->wrapId);
+    QCOMPARE(fixture.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 1);
+    QVERIFY(fixture.queue.complete(call, job.id, {.succeeded = true}));
+    const auto revealed = fixture.reveal.reveal(fixture.as(fixture.dora), request, second->wrapId);
     QVERIFY(revealed);
     QCOMPARE(revealed->value.view(), std::string_view("new"));
-    QVERIFY(!bench.reveal.reveal(bench.as(bench.dora), request, first->wrapId));
+    QVERIFY(!fixture.reveal.reveal(fixture.as(fixture.dora), request, first->wrapId));
 }
 
 void TestWrapExchange::dekIsGoodForOneWrapOfOneAgent()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid other = bench.mint();
-    const auto call = JobBench::asAgent(agent);
-    const QUuid request = bench.approvedRead();
-    bench.claimed(agent);
-    const auto dek = bench.exchange.issueDek(call);
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid other = fixture.mint();
+    const auto call = JobFixture::asAgent(agent);
+    const QUuid request = fixture.approvedRead();
+    fixture.claimed(agent);
+    const auto dek = fixture.exchange.issueDek(call);
     QVERIFY(dek);
-    QVERIFY(bench.exchange.post(call, underDek(request, *dek, "v")));
-    QCOMPARE(bench.exchange.post(call, underDek(request, *dek, "v")).error().code,
+    QVERIFY(fixture.exchange.post(call, underDek(request, *dek, "v")));
+    QCOMPARE(fixture.exchange.post(call, underDek(request, *dek, "v")).error().code,
              ErrorCode::DekSpent);
     // Data keys of another agent, an unknown one and an expired one.
-    const auto foreign = bench.exchange.issueDek(JobBench::asAgent(other));
-    QCOMPARE(bench.exchange.post(call, underDek(request, *foreign, "v")).error().code,
+    const auto foreign = fixture.exchange.issueDek(JobFixture::asAgent(other));
+    QCOMPARE(fixture.exchange.post(call, underDek(request, *foreign, "v")).error().code,
              ErrorCode::InvalidField);
-    const auto unknown = bench.kms.generateDataKey();
-    QCOMPARE(bench.exchange.post(call, underDek(request, *unknown, "v")).error().code,
+    const auto unknown = fixture.kms.generateDataKey();
+    QCOMPARE(fixture.exchange.post(call, underDek(request, *unknown, "v")).error().code,
              ErrorCode::InvalidField);
-    const auto old = bench.exchange.issueDek(call);
-    bench.sql("UPDATE issued_deks SET expires_at = now() - interval '1 ms'");
-    QCOMPARE(bench.exchange.post(call, underDek(request, *old, "v")).error().code,
+    const auto old = fixture.exchange.issueDek(call);
+    fixture.sql("UPDATE issued_deks SET expires_at = now() - interval '1 ms'");
+    QCOMPARE(fixture.exchange.post(call, underDek(request, *old, "v")).error().code,
              ErrorCode::InvalidField);
-    QCOMPARE(bench.count("secret_wraps"), 1);
+    QCOMPARE(fixture.count("secret_wraps"), 1);
 }
 
 /// With AWS KMS the key id contains the region that the server calls. An agent must not choose it.
 void TestWrapExchange::agentHasNoSayInTheKmsKey()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const auto call = JobBench::asAgent(agent);
-    const QUuid request = bench.approvedRead();
-    bench.claimed(agent);
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const auto call = JobFixture::asAgent(agent);
+    const QUuid request = fixture.approvedRead();
+    fixture.claimed(agent);
     for (const QString &said : {u"aws-kms:elsewhere:key"_s, QString()}) {
-        const auto dek = bench.exchange.issueDek(call);
+        const auto dek = fixture.exchange.issueDek(call);
         PostedWrap posted = underDek(request, *dek, "v");
         posted.envelope->dekKmsKeyId = said;
-        QVERIFY(bench.exchange.post(call, posted));
+        QVERIFY(fixture.exchange.post(call, posted));
     }
     // Rows of older servers have no key id.
-    const auto dek = bench.exchange.issueDek(call);
-    bench.sql("UPDATE issued_deks SET kms_key_id = NULL, kms_mark = NULL");
-    QVERIFY(bench.exchange.post(call, underDek(request, *dek, "v")));
+    const auto dek = fixture.exchange.issueDek(call);
+    fixture.sql("UPDATE issued_deks SET kms_key_id = NULL, kms_mark = NULL");
+    QVERIFY(fixture.exchange.post(call, underDek(request, *dek, "v")));
 }
 
 void TestWrapExchange::damagedEnvelopesAreRefused()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const auto call = JobBench::asAgent(agent);
-    const QUuid request = bench.approvedRead();
-    bench.claimed(agent);
-    const auto dek = bench.exchange.issueDek(call);
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const auto call = JobFixture::asAgent(agent);
+    const QUuid request = fixture.approvedRead();
+    fixture.claimed(agent);
+    const auto dek = fixture.exchange.issueDek(call);
     PostedWrap damaged = underDek(request, *dek, "v");
     damaged.envelope->ciphertext[0] = char(damaged.envelope->ciphertext[0] ^ 1);
-    QCOMPARE(bench.exchange.post(call, damaged).error().code, ErrorCode::InvalidField);
+    QCOMPARE(fixture.exchange.post(call, damaged).error().code, ErrorCode::InvalidField);
     // The rollback also released the data key, so a valid envelope still works.
-    QVERIFY(bench.exchange.post(call, underDek(request, *dek, "v")));
+    QVERIFY(fixture.exchange.post(call, underDek(request, *dek, "v")));
 }
 
 /// An agent fails its job for good if the server blames the envelope. An error of the KMS must be
 /// reported as temporary.
 void TestWrapExchange::kmsThatLostItsKeyCostsNothing()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const auto call = JobBench::asAgent(agent);
-    const QUuid request = bench.approvedRead();
-    bench.claimed(agent);
-    const auto dek = bench.exchange.issueDek(call);
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const auto call = JobFixture::asAgent(agent);
+    const QUuid request = fixture.approvedRead();
+    fixture.claimed(agent);
+    const auto dek = fixture.exchange.issueDek(call);
     for (const auto fault : {test::FakeKms::Opens::Nothing, test::FakeKms::Opens::Wrong}) {
-        bench.kms.opens = fault;
-        QCOMPARE(bench.exchange.post(call, underDek(request, *dek, "v")).error().code,
+        fixture.kms.opens = fault;
+        QCOMPARE(fixture.exchange.post(call, underDek(request, *dek, "v")).error().code,
                  ErrorCode::Unavailable);
     }
-    bench.kms.opens = test::FakeKms::Opens::Right;
-    QVERIFY(bench.exchange.post(call, underDek(request, *dek, "v")));
+    fixture.kms.opens = test::FakeKms::Opens::Right;
+    QVERIFY(fixture.exchange.post(call, underDek(request, *dek, "v")));
 }
 
 void TestWrapExchange::postNeedsTheClaim()
 {
-    JobBench bench;
-    const QUuid agent = bench.mint();
-    const QUuid other = bench.mint();
-    const QUuid request = bench.approvedRead();
-    QVERIFY(!bench.exchange.post(JobBench::asAgent(agent), plain(request, u"K"_s, "v")));
-    const auto job = bench.claimed(agent);
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid other = fixture.mint();
+    const QUuid request = fixture.approvedRead();
+    QVERIFY(!fixture.exchange.post(JobFixture::asAgent(agent), plain(request, u"K"_s, "v")));
+    const auto job = fixture.claimed(agent);
     QCOMPARE(
-        bench.exchange.post(JobBench::asAgent(other), plain(request, u"K"_s, "v")).error().code,
+        fixture.exchange.post(JobFixture::asAgent(other), plain(request, u"K"_s, "v")).error().code,
         ErrorCode::NotFound);
     PostedWrap stale = plain(request, u"K"_s, "v");
     stale.claimId = QUuid::createUuid();
-    QCOMPARE(bench.exchange.post(JobBench::asAgent(agent), stale).error().code,
+    QCOMPARE(fixture.exchange.post(JobFixture::asAgent(agent), stale).error().code,
              ErrorCode::ClaimLost);
-    QVERIFY(bench.queue.complete(JobBench::asAgent(agent), job.id, {.succeeded = true}));
+    QVERIFY(fixture.queue.complete(JobFixture::asAgent(agent), job.id, {.succeeded = true}));
     QCOMPARE(
-        bench.exchange.post(JobBench::asAgent(agent), plain(request, u"K"_s, "v")).error().code,
+        fixture.exchange.post(JobFixture::asAgent(agent), plain(request, u"K"_s, "v")).error().code,
         ErrorCode::WrongState);
-    QCOMPARE(bench.count("secret_wraps"), 0);
+    QCOMPARE(fixture.count("secret_wraps"), 0);
 }
 
 QTEST_GUILESS_MAIN(TestWrapExchange)

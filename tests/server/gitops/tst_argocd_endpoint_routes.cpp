@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using test::ArgocdMood;
 using test::ArgocdServer;
-using test::GitopsBench;
+using test::GitopsFixture;
 using test::Reply;
 
 namespace {
@@ -33,9 +33,9 @@ class TestArgocdEndpointRoutes : public QObject
 
 private Q_SLOTS:
 
-    void init() { m_bench = std::make_unique<GitopsBench>(); }
+    void init() { m_fixture = std::make_unique<GitopsFixture>(); }
 
-    void cleanup() { m_bench.reset(); }
+    void cleanup() { m_fixture.reset(); }
 
     void anEndpointIsMadeAndShown();
     void badEndpointsAreRefused_data();
@@ -55,27 +55,27 @@ private Q_SLOTS:
 private:
     [[nodiscard]] QByteArray audited(const QByteArray &action) const
     {
-        return m_bench
+        return m_fixture
             ->value("SELECT concat_ws(' ', actor, status, resource, metadata::text) FROM "
                     "audit_events WHERE action = '" +
                     action + "' ORDER BY seq DESC LIMIT 1")
             .toUtf8();
     }
 
-    std::unique_ptr<GitopsBench> m_bench;
+    std::unique_ptr<GitopsFixture> m_fixture;
 };
 
 void TestArgocdEndpointRoutes::anEndpointIsMadeAndShown()
 {
-    const Reply made = m_bench->post(
+    const Reply made = m_fixture->post(
         endpointsPath, u"admin"_s,
-        m_bench->endpointBody("prod", ArgocdServer::token, R"(,"tls_server_name":"localhost")"));
+        m_fixture->endpointBody("prod", ArgocdServer::token, R"(,"tls_server_name":"localhost")"));
     QCOMPARE(made.status, 201);
     QCOMPARE(made.header("etag"), "\"1\""_ba);
     const QJsonObject endpoint = made.object();
     const QString id = endpoint.value("id"_L1).toString();
     QCOMPARE(endpoint.value("name"_L1).toString(), u"prod"_s);
-    QCOMPARE(endpoint.value("base_url"_L1).toString(), m_bench->argocd.url());
+    QCOMPARE(endpoint.value("base_url"_L1).toString(), m_fixture->argocd.url());
     QCOMPARE(endpoint.value("tls_server_name"_L1).toString(), u"localhost"_s);
     QCOMPARE(endpoint.value("enabled"_L1), QJsonValue(true));
     QVERIFY(!endpoint.value("kms_key_id"_L1).toString().isEmpty());
@@ -83,14 +83,14 @@ void TestArgocdEndpointRoutes::anEndpointIsMadeAndShown()
     QVERIFY(!endpoint.contains("last_health_at"_L1));
     QVERIFY(!endpoint.contains("health_error"_L1));
 
-    const Reply shown = m_bench->get(endpointsPath + u'/' + id, u"nobody"_s);
+    const Reply shown = m_fixture->get(endpointsPath + u'/' + id, u"nobody"_s);
     QCOMPARE(shown.status, 200);
     QCOMPARE(shown.object(), endpoint);
     QCOMPARE(shown.header("etag"), "\"1\""_ba);
-    const Reply listed = m_bench->get(endpointsPath, u"nobody"_s);
+    const Reply listed = m_fixture->get(endpointsPath, u"nobody"_s);
     QCOMPARE(listed.json().toArray(), (QJsonArray{endpoint}));
-    QCOMPARE(m_bench->get(endpointsPath + nowhere, u"admin"_s).status, 404);
-    QCOMPARE(m_bench->get(endpointsPath + u"/x"_s, u"admin"_s).status, 400);
+    QCOMPARE(m_fixture->get(endpointsPath + nowhere, u"admin"_s).status, 404);
+    QCOMPARE(m_fixture->get(endpointsPath + u"/x"_s, u"admin"_s).status, 400);
     for (const Reply *reply : {&made, &shown, &listed}) {
         QVERIFY(!reply->body.contains(ArgocdServer::token));
         QVERIFY(!reply->body.contains(ArgocdServer::token.toBase64()));
@@ -98,7 +98,7 @@ void TestArgocdEndpointRoutes::anEndpointIsMadeAndShown()
     }
     const QByteArray event = audited("argocd_endpoint.create");
     QVERIFY2(
-        event.startsWith("user:" + m_bench->idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces) +
+        event.startsWith("user:" + m_fixture->idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces) +
                          " success argocd_endpoint:" + id.toUtf8()),
         event.constData());
     QVERIFY2(event.contains("\"base_url\"") && event.contains("\"kms_key_id\""), event.constData());
@@ -131,61 +131,62 @@ void TestArgocdEndpointRoutes::badEndpointsAreRefused()
 {
     QFETCH(QByteArray, body);
     QFETCH(QByteArray, pointer);
-    const Reply reply = m_bench->post(endpointsPath, u"admin"_s, body);
+    const Reply reply = m_fixture->post(endpointsPath, u"admin"_s, body);
     QVERIFY2(reply.status == 422, reply.body.constData());
     QCOMPARE(reply.error(), u"invalid_value"_s);
     QVERIFY2(reply.body.contains("\"pointer\":\"" + pointer + "\""), reply.body.constData());
     QVERIFY(!reply.body.contains("dG9rZW4K"));
-    QCOMPARE(m_bench->count("argocd_endpoints"), 0);
+    QCOMPARE(m_fixture->count("argocd_endpoints"), 0);
 }
 
 void TestArgocdEndpointRoutes::environments()
 {
-    const QString environment = m_bench->value(
+    const QString environment = m_fixture->value(
         "WITH p AS (INSERT INTO projects (name) VALUES ('shop') RETURNING id) "
         "INSERT INTO environments (project_id, name, type) SELECT id, 'prod', 'prod' FROM p "
         "RETURNING id");
-    const Reply made = m_bench->post(
-        endpointsPath, u"admin"_s,
-        m_bench->endpointBody("prod", "t", R"(,"environment_id":")" + environment.toUtf8() + "\""));
+    const Reply made =
+        m_fixture->post(endpointsPath, u"admin"_s,
+                        m_fixture->endpointBody(
+                            "prod", "t", R"(,"environment_id":")" + environment.toUtf8() + "\""));
     QCOMPARE(made.object().value("environment_id"_L1).toString(), environment);
     QVERIFY(audited("argocd_endpoint.create").contains(environment.toUtf8()));
-    m_bench->sql("DELETE FROM environments");
+    m_fixture->sql("DELETE FROM environments");
     const QString id = made.object().value("id"_L1).toString();
-    QVERIFY(!m_bench->get(endpointsPath + u'/' + id, u"admin"_s)
+    QVERIFY(!m_fixture->get(endpointsPath + u'/' + id, u"admin"_s)
                  .object()
                  .contains("environment_id"_L1));
 }
 
 void TestArgocdEndpointRoutes::namesAreUniqueAmongTheLiving()
 {
-    const QString id = m_bench->addEndpoint();
-    const Reply again = m_bench->post(endpointsPath, u"admin"_s, m_bench->endpointBody());
+    const QString id = m_fixture->addEndpoint();
+    const Reply again = m_fixture->post(endpointsPath, u"admin"_s, m_fixture->endpointBody());
     QCOMPARE(again.status, 409);
     QCOMPARE(again.error(), u"conflict"_s);
-    QCOMPARE(m_bench->call("DELETE", endpointsPath + u'/' + id, u"admin"_s).status, 204);
-    m_bench->addEndpoint();
+    QCOMPARE(m_fixture->call("DELETE", endpointsPath + u'/' + id, u"admin"_s).status, 204);
+    m_fixture->addEndpoint();
 }
 
 void TestArgocdEndpointRoutes::switching()
 {
-    const QString id = m_bench->addEndpoint();
+    const QString id = m_fixture->addEndpoint();
     const QString path = endpointsPath + u'/' + id + u"/enabled"_s;
     const auto put = [&](const QByteArray &body) {
-        return m_bench->call("PUT", path, u"admin"_s, body);
+        return m_fixture->call("PUT", path, u"admin"_s, body);
     };
     const Reply off = put(R"({"enabled":false})");
     QCOMPARE(off.status, 204);
     QCOMPARE(off.header("etag"), "\"2\""_ba);
-    QCOMPARE(m_bench->get(endpointsPath + u'/' + id, u"admin"_s).object().value("enabled"_L1),
+    QCOMPARE(m_fixture->get(endpointsPath + u'/' + id, u"admin"_s).object().value("enabled"_L1),
              QJsonValue(false));
     QVERIFY(audited("argocd_endpoint.set_enabled").contains(R"("before": {"enabled": true})"));
     // Setting the same value again changes nothing and adds no audit row.
     QCOMPARE(put(R"({"enabled":false})").header("etag"), "\"2\""_ba);
-    QCOMPARE(m_bench->count("audit_events WHERE action = 'argocd_endpoint.set_enabled'"), 1);
+    QCOMPARE(m_fixture->count("audit_events WHERE action = 'argocd_endpoint.set_enabled'"), 1);
     QCOMPARE(put(R"({"enabled":true})").status, 204);
     QCOMPARE(put("{}").status, 400);
-    QCOMPARE(m_bench
+    QCOMPARE(m_fixture
                  ->call("PUT", endpointsPath + nowhere + u"/enabled"_s, u"admin"_s,
                         R"({"enabled":true})")
                  .status,
@@ -194,10 +195,10 @@ void TestArgocdEndpointRoutes::switching()
 
 void TestArgocdEndpointRoutes::ifMatch()
 {
-    const QString id = m_bench->addEndpoint();
+    const QString id = m_fixture->addEndpoint();
     const QString path = endpointsPath + u'/' + id;
     const auto put = [&](const QByteArray &tag) {
-        return m_bench
+        return m_fixture
             ->call("PUT", path + u"/enabled"_s, u"admin"_s, R"({"enabled":false})",
                    {{"If-Match", tag}})
             .status;
@@ -205,62 +206,63 @@ void TestArgocdEndpointRoutes::ifMatch()
     QCOMPARE(put("nonsense"), 400);
     QCOMPARE(put("\"7\""), 412);
     QCOMPARE(put("\"1\""), 204);
-    QCOMPARE(m_bench->call("DELETE", path, u"admin"_s, {}, {{"If-Match", "\"1\""}}).status, 412);
-    QCOMPARE(m_bench->call("DELETE", path, u"admin"_s, {}, {{"If-Match", "\"2\""}}).status, 204);
+    QCOMPARE(m_fixture->call("DELETE", path, u"admin"_s, {}, {{"If-Match", "\"1\""}}).status, 412);
+    QCOMPARE(m_fixture->call("DELETE", path, u"admin"_s, {}, {{"If-Match", "\"2\""}}).status, 204);
 }
 
 void TestArgocdEndpointRoutes::deleting()
 {
-    const QString id = m_bench->addEndpoint();
-    const QString mapping = m_bench->addMapping(id);
+    const QString id = m_fixture->addEndpoint();
+    const QString mapping = m_fixture->addMapping(id);
     const QString path = endpointsPath + u'/' + id;
-    QCOMPARE(m_bench->call("DELETE", path, u"admin"_s).status, 204);
-    QCOMPARE(m_bench->call("DELETE", path, u"admin"_s).status, 404);
-    QCOMPARE(m_bench->get(endpointsPath, u"admin"_s).json().toArray().size(), 0);
-    const QJsonObject deleted = m_bench->get(path, u"admin"_s).object();
+    QCOMPARE(m_fixture->call("DELETE", path, u"admin"_s).status, 204);
+    QCOMPARE(m_fixture->call("DELETE", path, u"admin"_s).status, 404);
+    QCOMPARE(m_fixture->get(endpointsPath, u"admin"_s).json().toArray().size(), 0);
+    const QJsonObject deleted = m_fixture->get(path, u"admin"_s).object();
     QVERIFY(deleted.contains("deleted_at"_L1));
     QCOMPARE(deleted.value("enabled"_L1), QJsonValue(false));
-    QCOMPARE(m_bench->call("PUT", path + u"/enabled"_s, u"admin"_s, R"({"enabled":true})").status,
+    QCOMPARE(m_fixture->call("PUT", path + u"/enabled"_s, u"admin"_s, R"({"enabled":true})").status,
              404);
-    QCOMPARE(m_bench->get(path + u"/discovered-apps"_s, u"admin"_s).status, 404);
+    QCOMPARE(m_fixture->get(path + u"/discovered-apps"_s, u"admin"_s).status, 404);
     // The token and the mapping are deleted, and both deletions are audited.
-    QCOMPARE(m_bench->count("argocd_endpoints WHERE token_ciphertext IS NOT NULL OR "
-                            "token_nonce IS NOT NULL OR token_data_key_ciphertext IS NOT NULL"),
+    QCOMPARE(m_fixture->count("argocd_endpoints WHERE token_ciphertext IS NOT NULL OR "
+                              "token_nonce IS NOT NULL OR token_data_key_ciphertext IS NOT NULL"),
              0);
-    QCOMPARE(m_bench->get(u"/api/v1/gitops-app-mappings"_s, u"admin"_s).json().toArray().size(), 0);
+    QCOMPARE(m_fixture->get(u"/api/v1/gitops-app-mappings"_s, u"admin"_s).json().toArray().size(),
+             0);
     QVERIFY(audited("argocd_endpoint.delete").contains(id.toUtf8()));
     QVERIFY(audited("gitops_app_mapping.delete").contains(mapping.toUtf8()));
-    QVERIFY(m_bench->argocd.requests().empty());
+    QVERIFY(m_fixture->argocd.requests().empty());
 }
 
 void TestArgocdEndpointRoutes::endpointPages()
 {
     for (const char *name : {"c", "a", "d", "b"})
-        m_bench->addEndpoint(name);
+        m_fixture->addEndpoint(name);
     QStringList names;
     QString path = endpointsPath + u"?limit=3"_s;
-    const Reply first = m_bench->get(path, u"nobody"_s);
+    const Reply first = m_fixture->get(path, u"nobody"_s);
     for (const QJsonValue &endpoint : first.json().toArray())
         names.append(endpoint.toObject().value("name"_L1).toString());
     const QByteArray link = first.header("link");
     QVERIFY(link.startsWith('<'));
     path = QString::fromLatin1(link.sliced(1, link.indexOf('>') - 1));
-    const Reply second = m_bench->get(path, u"nobody"_s);
+    const Reply second = m_fixture->get(path, u"nobody"_s);
     for (const QJsonValue &endpoint : second.json().toArray())
         names.append(endpoint.toObject().value("name"_L1).toString());
     QCOMPARE(names, (QStringList{u"a"_s, u"b"_s, u"c"_s, u"d"_s}));
     QVERIFY(second.header("link").isEmpty());
-    QCOMPARE(m_bench->get(endpointsPath + u"?limit=0"_s, u"nobody"_s).status, 400);
-    QCOMPARE(m_bench->get(endpointsPath + u"?name=a"_s, u"nobody"_s).status, 400);
+    QCOMPARE(m_fixture->get(endpointsPath + u"?limit=0"_s, u"nobody"_s).status, 400);
+    QCOMPARE(m_fixture->get(endpointsPath + u"?name=a"_s, u"nobody"_s).status, 400);
 }
 
 void TestArgocdEndpointRoutes::discovery()
 {
-    m_bench->argocd.set(u"shop"_s, {});
-    m_bench->argocd.set(u"bank"_s, {.health = u"Degraded"_s, .project = u"other"_s});
-    const QString id = m_bench->addEndpoint();
+    m_fixture->argocd.set(u"shop"_s, {});
+    m_fixture->argocd.set(u"bank"_s, {.health = u"Degraded"_s, .project = u"other"_s});
+    const QString id = m_fixture->addEndpoint();
     const QString path = endpointsPath + u'/' + id + u"/discovered-apps"_s;
-    const Reply all = m_bench->get(path, u"admin"_s);
+    const Reply all = m_fixture->get(path, u"admin"_s);
     QCOMPARE(all.status, 200);
     QCOMPARE(all.json().toArray().size(), 2);
     QCOMPARE(all.json().toArray().at(0).toObject(),
@@ -272,25 +274,26 @@ void TestArgocdEndpointRoutes::discovery()
                           {u"destination_namespace"_s, u"shop"_s},
                           {u"health_status"_s, u"Degraded"_s},
                           {u"sync_status"_s, u"Synced"_s}}));
-    QCOMPARE(m_bench->get(path + u"?project=payments"_s, u"admin"_s).json().toArray().size(), 1);
+    QCOMPARE(m_fixture->get(path + u"?project=payments"_s, u"admin"_s).json().toArray().size(), 1);
     QVERIFY(audited("argocd_endpoint.discover").contains(R"("app_count": 1)"));
-    QCOMPARE(m_bench->get(path + u"?project=a%20b"_s, u"admin"_s).status, 400);
-    QCOMPARE(m_bench->get(path + u"?projects=payments"_s, u"admin"_s).status, 400);
-    QCOMPARE(m_bench->get(endpointsPath + nowhere + u"/discovered-apps"_s, u"admin"_s).status, 404);
-    const QJsonObject endpoint = m_bench->get(endpointsPath + u'/' + id, u"admin"_s).object();
+    QCOMPARE(m_fixture->get(path + u"?project=a%20b"_s, u"admin"_s).status, 400);
+    QCOMPARE(m_fixture->get(path + u"?projects=payments"_s, u"admin"_s).status, 400);
+    QCOMPARE(m_fixture->get(endpointsPath + nowhere + u"/discovered-apps"_s, u"admin"_s).status,
+             404);
+    const QJsonObject endpoint = m_fixture->get(endpointsPath + u'/' + id, u"admin"_s).object();
     QVERIFY(endpoint.contains("last_health_at"_L1));
     QVERIFY(!endpoint.contains("health_error"_L1));
     // The health that a discovery stores does not change the entity tag, which counts edits by
     // users.
-    QCOMPARE(m_bench->get(endpointsPath + u'/' + id, u"admin"_s).header("etag"), "\"1\""_ba);
+    QCOMPARE(m_fixture->get(endpointsPath + u'/' + id, u"admin"_s).header("etag"), "\"1\""_ba);
 }
 
 void TestArgocdEndpointRoutes::discoveryFails()
 {
-    const QString id = m_bench->addEndpoint();
+    const QString id = m_fixture->addEndpoint();
     const QString path = endpointsPath + u'/' + id + u"/discovered-apps"_s;
     const auto health = [&] {
-        return m_bench->get(endpointsPath + u'/' + id, u"admin"_s)
+        return m_fixture->get(endpointsPath + u'/' + id, u"admin"_s)
             .object()
             .value("health_error"_L1)
             .toString();
@@ -302,52 +305,52 @@ void TestArgocdEndpointRoutes::discoveryFails()
                                                         {ArgocdMood::Huge, "too large"},
                                                         {ArgocdMood::Garbage, "not valid"},
                                                         {ArgocdMood::Silent, "Operation timed"}}) {
-        m_bench->argocd.setMood(mood);
-        const Reply reply = m_bench->get(path, u"admin"_s);
+        m_fixture->argocd.setMood(mood);
+        const Reply reply = m_fixture->get(path, u"admin"_s);
         QVERIFY2(reply.status == 503, reply.body.constData());
         QVERIFY2(reply.body.contains(said), reply.body.constData());
         QVERIFY(!reply.header("retry-after").isEmpty());
         QVERIFY2(health().toUtf8().contains(said), qPrintable(health()));
     }
-    QCOMPARE(m_bench->count("audit_events WHERE action = 'argocd_endpoint.discover' AND "
-                            "status = 'failure' AND metadata->>'error_kind' = 'list_failed'"),
+    QCOMPARE(m_fixture->count("audit_events WHERE action = 'argocd_endpoint.discover' AND "
+                              "status = 'failure' AND metadata->>'error_kind' = 'list_failed'"),
              6);
-    m_bench->argocd.setMood(ArgocdMood::Well);
-    QCOMPARE(m_bench->get(path, u"admin"_s).status, 200);
+    m_fixture->argocd.setMood(ArgocdMood::Well);
+    QCOMPARE(m_fixture->get(path, u"admin"_s).status, 200);
     QCOMPARE(health(), QString());
 
-    const QString stranger = m_bench->addEndpoint("stranger", "wrong");
+    const QString stranger = m_fixture->addEndpoint("stranger", "wrong");
     const Reply refused =
-        m_bench->get(endpointsPath + u'/' + stranger + u"/discovered-apps"_s, u"admin"_s);
+        m_fixture->get(endpointsPath + u'/' + stranger + u"/discovered-apps"_s, u"admin"_s);
     QCOMPARE(refused.status, 503);
     QVERIFY(refused.body.contains("rejects the token"));
     // The token is bound to its endpoint's host. It cannot be decrypted after a change of the host
     // in the database.
-    m_bench->sql("UPDATE argocd_endpoints SET tls_server_name = 'localhost' WHERE id = '" +
-                 id.toUtf8() + "'");
-    const Reply moved = m_bench->get(path, u"admin"_s);
+    m_fixture->sql("UPDATE argocd_endpoints SET tls_server_name = 'localhost' WHERE id = '" +
+                   id.toUtf8() + "'");
+    const Reply moved = m_fixture->get(path, u"admin"_s);
     QCOMPARE(moved.status, 503);
     QVERIFY(moved.body.contains("cannot decrypt the token"));
-    const std::size_t calls = m_bench->argocd.requests().size();
-    QCOMPARE(m_bench
+    const std::size_t calls = m_fixture->argocd.requests().size();
+    QCOMPARE(m_fixture
                  ->call("PUT", endpointsPath + u'/' + id + u"/enabled"_s, u"admin"_s,
                         R"({"enabled":false})")
                  .status,
              204);
-    const Reply off = m_bench->get(path, u"admin"_s);
+    const Reply off = m_fixture->get(path, u"admin"_s);
     QCOMPARE(off.status, 503);
     QVERIFY(off.body.contains("is disabled"));
-    QCOMPARE(m_bench->argocd.requests().size(), calls);
+    QCOMPARE(m_fixture->argocd.requests().size(), calls);
 }
 
 void TestArgocdEndpointRoutes::twoMayWaitForArgocd()
 {
-    const QString path = endpointsPath + u'/' + m_bench->addEndpoint() + u"/discovered-apps"_s;
-    m_bench->argocd.setMood(ArgocdMood::Silent);
-    const test::Call ask{.path = path, .headers = test::bearer(m_bench->tokenOf(u"admin"_s))};
+    const QString path = endpointsPath + u'/' + m_fixture->addEndpoint() + u"/discovered-apps"_s;
+    m_fixture->argocd.setMood(ArgocdMood::Silent);
+    const test::Call ask{.path = path, .headers = test::bearer(m_fixture->tokenOf(u"admin"_s))};
     int waited = 0;
     int sentAway = 0;
-    for (const Reply &reply : m_bench->http->sendAll({ask, ask, ask, ask})) {
+    for (const Reply &reply : m_fixture->http->sendAll({ask, ask, ask, ask})) {
         QCOMPARE(reply.status, 503);
         QVERIFY(!reply.header("retry-after").isEmpty());
         waited += reply.body.contains("Operation timed") ? 1 : 0;
@@ -355,35 +358,35 @@ void TestArgocdEndpointRoutes::twoMayWaitForArgocd()
     }
     QCOMPARE(waited, 2);
     QCOMPARE(sentAway, 2);
-    m_bench->argocd.setMood(ArgocdMood::Well);
-    QCOMPARE(m_bench->get(path, u"admin"_s).status, 200);
+    m_fixture->argocd.setMood(ArgocdMood::Well);
+    QCOMPARE(m_fixture->get(path, u"admin"_s).status, 200);
 }
 
 void TestArgocdEndpointRoutes::waitingEndsWithTheServer()
 {
-    m_bench = std::make_unique<GitopsBench>(
+    m_fixture = std::make_unique<GitopsFixture>(
         [](config::ServerConfig &config) { config.gitops.httpTimeout = std::chrono::seconds(15); });
-    const QString path = endpointsPath + u'/' + m_bench->addEndpoint() + u"/discovered-apps"_s;
-    m_bench->argocd.setMood(ArgocdMood::Silent);
-    m_bench->tokenOf(u"admin"_s);
-    QTimer::singleShot(500, m_bench->application.get(), &app::Application::stop);
+    const QString path = endpointsPath + u'/' + m_fixture->addEndpoint() + u"/discovered-apps"_s;
+    m_fixture->argocd.setMood(ArgocdMood::Silent);
+    m_fixture->tokenOf(u"admin"_s);
+    QTimer::singleShot(500, m_fixture->application.get(), &app::Application::stop);
     QElapsedTimer timer;
     timer.start();
-    QCOMPARE(m_bench->get(path, u"admin"_s).status, 503);
+    QCOMPARE(m_fixture->get(path, u"admin"_s).status, 503);
     QVERIFY2(timer.elapsed() < 8'000, QByteArray::number(timer.elapsed()).constData());
     // The server ended the call, so the endpoint stores no ArgoCD error.
-    QCOMPARE(m_bench->count("argocd_endpoints WHERE last_health_error <> ''"), 0);
+    QCOMPARE(m_fixture->count("argocd_endpoints WHERE last_health_error <> ''"), 0);
 }
 
 void TestArgocdEndpointRoutes::postsAreRepeatable()
 {
     const client::HttpHeaders key{{"Idempotency-Key", "once"}};
-    const Reply first = m_bench->post(endpointsPath, u"admin"_s, m_bench->endpointBody(), key);
-    const Reply again = m_bench->post(endpointsPath, u"admin"_s, m_bench->endpointBody(), key);
+    const Reply first = m_fixture->post(endpointsPath, u"admin"_s, m_fixture->endpointBody(), key);
+    const Reply again = m_fixture->post(endpointsPath, u"admin"_s, m_fixture->endpointBody(), key);
     QCOMPARE(again.status, 201);
     QCOMPARE(again.body, first.body);
     QCOMPARE(again.header("idempotency-replayed"), "true"_ba);
-    QCOMPARE(m_bench->count("argocd_endpoints"), 1);
+    QCOMPARE(m_fixture->count("argocd_endpoints"), 1);
 }
 
 QTEST_GUILESS_MAIN(TestArgocdEndpointRoutes)

@@ -12,7 +12,7 @@ namespace {
 const QUuid project(u"018f0000-0000-7000-8000-00000000000a"_s);
 const QUuid otherProject(u"018f0000-0000-7000-8000-00000000000b"_s);
 
-Place aPlace()
+ScopeTarget aPlace()
 {
     return {.projectId = project,
             .environment = u"prod"_s,
@@ -82,7 +82,8 @@ private Q_SLOTS:
 
     void unsetValuesNeverMatch()
     {
-        const Place bare{.location = {.providerType = u"vault"_s, .effectiveRef = u"shop/db"_s}};
+        const ScopeTarget bare{
+            .location = {.providerType = u"vault"_s, .effectiveRef = u"shop/db"_s}};
         QVERIFY(mappingMatches({.providerType = u"vault"_s}, bare));
         QVERIFY(!mappingMatches({.clusterName = u"eu1"_s}, bare));
         QVERIFY(!mappingMatches({.projectId = project}, bare));

@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::GitopsBench;
+using test::GitopsFixture;
 using test::Reply;
 
 namespace {
@@ -24,9 +24,9 @@ class TestGitopsAppMappingRoutes : public QObject
 
 private Q_SLOTS:
 
-    void init() { m_bench = std::make_unique<GitopsBench>(); }
+    void init() { m_fixture = std::make_unique<GitopsFixture>(); }
 
-    void cleanup() { m_bench.reset(); }
+    void cleanup() { m_fixture.reset(); }
 
     void mappings();
     void badMappingsAreRefused_data();
@@ -37,21 +37,21 @@ private Q_SLOTS:
 private:
     [[nodiscard]] QByteArray audited(const QByteArray &action) const
     {
-        return m_bench
+        return m_fixture
             ->value("SELECT concat_ws(' ', actor, status, resource, metadata::text) FROM "
                     "audit_events WHERE action = '" +
                     action + "' ORDER BY seq DESC LIMIT 1")
             .toUtf8();
     }
 
-    std::unique_ptr<GitopsBench> m_bench;
+    std::unique_ptr<GitopsFixture> m_fixture;
 };
 
 void TestGitopsAppMappingRoutes::mappings()
 {
-    const QString endpoint = m_bench->addEndpoint();
+    const QString endpoint = m_fixture->addEndpoint();
     const QString project =
-        m_bench->value("INSERT INTO projects (name) VALUES ('shop') RETURNING id");
+        m_fixture->value("INSERT INTO projects (name) VALUES ('shop') RETURNING id");
     const QByteArray opaque = "00000000-0000-4000-8000-00000000000b";
     const QJsonObject wanted{{u"argocd_endpoint_id"_s, endpoint},
                              {u"application_name"_s, u"shop"_s},
@@ -64,21 +64,21 @@ void TestGitopsAppMappingRoutes::mappings()
                              {u"environment"_s, u"prod"_s},
                              {u"secret_mapping_id"_s, QString::fromLatin1(opaque)},
                              {u"provider_connection_id"_s, QString::fromLatin1(opaque)}};
-    const Reply made = m_bench->post(mappingsPath, u"admin"_s, QJsonDocument(wanted).toJson());
+    const Reply made = m_fixture->post(mappingsPath, u"admin"_s, QJsonDocument(wanted).toJson());
     QVERIFY2(made.status == 201, made.body.constData());
     QJsonObject shown = made.object();
     QCOMPARE(shown.take("warnings"_L1)[0]["code"_L1].toString(), u"prefix_without_slash"_s);
-    QCOMPARE(m_bench->get(mappingsPath, u"nobody"_s).json().toArray(), (QJsonArray{shown}));
+    QCOMPARE(m_fixture->get(mappingsPath, u"nobody"_s).json().toArray(), (QJsonArray{shown}));
     const QString id = shown.take("id"_L1).toString();
     QCOMPARE(shown.take("enabled"_L1), QJsonValue(true));
     QCOMPARE(shown, wanted);
     QVERIFY(audited("gitops_app_mapping.create").contains(R"("secret_ref_prefix": "kv/shop")"));
-    QCOMPARE(m_bench->call("DELETE", mappingsPath + u'/' + id, u"admin"_s).status, 204);
+    QCOMPARE(m_fixture->call("DELETE", mappingsPath + u'/' + id, u"admin"_s).status, 204);
     QVERIFY(audited("gitops_app_mapping.delete").contains(id.toUtf8()));
-    QCOMPARE(m_bench->call("DELETE", mappingsPath + u'/' + id, u"admin"_s).status, 404);
-    QCOMPARE(m_bench->call("DELETE", mappingsPath + nowhere, u"admin"_s).status, 404);
-    QCOMPARE(m_bench->call("DELETE", mappingsPath + u"/x"_s, u"admin"_s).status, 400);
-    QCOMPARE(m_bench->get(mappingsPath, u"nobody"_s).json().toArray().size(), 0);
+    QCOMPARE(m_fixture->call("DELETE", mappingsPath + u'/' + id, u"admin"_s).status, 404);
+    QCOMPARE(m_fixture->call("DELETE", mappingsPath + nowhere, u"admin"_s).status, 404);
+    QCOMPARE(m_fixture->call("DELETE", mappingsPath + u"/x"_s, u"admin"_s).status, 400);
+    QCOMPARE(m_fixture->get(mappingsPath, u"nobody"_s).json().toArray().size(), 0);
 }
 
 void TestGitopsAppMappingRoutes::badMappingsAreRefused_data()
@@ -103,11 +103,11 @@ void TestGitopsAppMappingRoutes::badMappingsAreRefused()
 {
     QFETCH(QByteArray, more);
     QFETCH(QByteArray, pointer);
-    const QString endpoint = m_bench->addEndpoint();
+    const QString endpoint = m_fixture->addEndpoint();
     const auto post = [&](const QString &id, const QByteArray &rest) {
-        return m_bench->post(mappingsPath, u"admin"_s,
-                             R"({"argocd_endpoint_id":")" + id.toUtf8() +
-                                 R"(","application_name":"shop")" + rest + "}");
+        return m_fixture->post(mappingsPath, u"admin"_s,
+                               R"({"argocd_endpoint_id":")" + id.toUtf8() +
+                                   R"(","application_name":"shop")" + rest + "}");
     };
     const Reply reply = post(endpoint, more);
     QVERIFY2(reply.status == 422, reply.body.constData());
@@ -115,34 +115,34 @@ void TestGitopsAppMappingRoutes::badMappingsAreRefused()
     const Reply unknown = post(nowhere.mid(1), R"(,"environment":"dev")");
     QCOMPARE(unknown.status, 422);
     QVERIFY(unknown.body.contains("/argocd_endpoint_id"));
-    QCOMPARE(m_bench->call("DELETE", endpointsPath + u'/' + endpoint, u"admin"_s).status, 204);
+    QCOMPARE(m_fixture->call("DELETE", endpointsPath + u'/' + endpoint, u"admin"_s).status, 204);
     QCOMPARE(post(endpoint, R"(,"environment":"dev")").status, 422);
-    QCOMPARE(m_bench->count("gitops_app_mappings"), 0);
+    QCOMPARE(m_fixture->count("gitops_app_mappings"), 0);
 }
 
 void TestGitopsAppMappingRoutes::sameMappingTwice()
 {
-    const QString endpoint = m_bench->addEndpoint();
-    const QString first = m_bench->addMapping(endpoint);
+    const QString endpoint = m_fixture->addEndpoint();
+    const QString first = m_fixture->addMapping(endpoint);
     const QByteArray body = R"({"argocd_endpoint_id":")" + endpoint.toUtf8() +
                             R"(","application_name":"shop","provider_type":"file",)"
                             R"("secret_ref_prefix":"app/"})";
-    QCOMPARE(m_bench->post(mappingsPath, u"admin"_s, body).status, 409);
-    m_bench->addMapping(endpoint, "shop", R"(,"environment":"prod")");
-    m_bench->addMapping(endpoint, "shop", R"(,"application_namespace":"team-a")");
-    QCOMPARE(m_bench->call("DELETE", mappingsPath + u'/' + first, u"admin"_s).status, 204);
-    QCOMPARE(m_bench->post(mappingsPath, u"admin"_s, body).status, 201);
+    QCOMPARE(m_fixture->post(mappingsPath, u"admin"_s, body).status, 409);
+    m_fixture->addMapping(endpoint, "shop", R"(,"environment":"prod")");
+    m_fixture->addMapping(endpoint, "shop", R"(,"application_namespace":"team-a")");
+    QCOMPARE(m_fixture->call("DELETE", mappingsPath + u'/' + first, u"admin"_s).status, 204);
+    QCOMPARE(m_fixture->post(mappingsPath, u"admin"_s, body).status, 201);
 }
 
 void TestGitopsAppMappingRoutes::mappingPages()
 {
-    const QString endpoint = m_bench->addEndpoint();
+    const QString endpoint = m_fixture->addEndpoint();
     for (const char *name : {"c", "a", "b"})
-        m_bench->addMapping(endpoint, name);
-    const Reply first = m_bench->get(mappingsPath + u"?limit=2"_s, u"nobody"_s);
+        m_fixture->addMapping(endpoint, name);
+    const Reply first = m_fixture->get(mappingsPath + u"?limit=2"_s, u"nobody"_s);
     const QByteArray link = first.header("link");
     const Reply second =
-        m_bench->get(QString::fromLatin1(link.sliced(1, link.indexOf('>') - 1)), u"nobody"_s);
+        m_fixture->get(QString::fromLatin1(link.sliced(1, link.indexOf('>') - 1)), u"nobody"_s);
     QStringList names;
     for (const Reply &page : {first, second}) {
         for (const QJsonValue &mapping : page.json().toArray())

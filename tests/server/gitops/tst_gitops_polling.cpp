@@ -17,7 +17,7 @@ using test::ArgocdServer;
 
 namespace {
 
-class PollBench : public test::JobBench
+class PollFixture : public test::JobFixture
 {
 public:
     services::GitopsFanOut fanOut;
@@ -113,67 +113,67 @@ private Q_SLOTS:
 
 void TestGitopsPolling::batchesLeastRecentlyFirst()
 {
-    PollBench bench;
-    bench.watched(4);
-    const auto polling = bench.polling(2, 0ms);
+    PollFixture fixture;
+    fixture.watched(4);
+    const auto polling = fixture.polling(2, 0ms);
     for (int round = 0; round < 4; ++round)
-        QCOMPARE(polling.pollDue(PollBench::system()), 2);
+        QCOMPARE(polling.pollDue(PollFixture::system()), 2);
     for (int index = 0; index < 4; ++index)
-        QCOMPARE(bench.polls("app" + QByteArray::number(index)), 2);
+        QCOMPARE(fixture.polls("app" + QByteArray::number(index)), 2);
     // With the default pause between polls, nothing is due yet.
-    QCOMPARE(bench.polling().pollDue(PollBench::system()), 0);
+    QCOMPARE(fixture.polling().pollDue(PollFixture::system()), 0);
 }
 
 void TestGitopsPolling::twoServersShareTheWork()
 {
-    PollBench bench;
-    bench.watched(12);
+    PollFixture fixture;
+    fixture.watched(12);
     std::vector<std::thread> servers;
     std::atomic<int> polled = 0;
     for (int server = 0; server < 4; ++server)
         servers.emplace_back([&] {
-            const auto polling = bench.polling(3);
+            const auto polling = fixture.polling(3);
             for (int round = 0; round < 4; ++round)
-                polled += polling.pollDue(PollBench::system());
-            bench.db.database.closeThreadConnection();
+                polled += polling.pollDue(PollFixture::system());
+            fixture.db.database.closeThreadConnection();
         });
     for (std::thread &server : servers)
         server.join();
     QCOMPARE(polled.load(), 12);
     for (int index = 0; index < 12; ++index)
-        QCOMPARE(bench.polls("app" + QByteArray::number(index)), 1);
-    QCOMPARE(bench.count("gitops_observations WHERE polls_count = 1 AND claim_id IS NULL"), 12);
+        QCOMPARE(fixture.polls("app" + QByteArray::number(index)), 1);
+    QCOMPARE(fixture.count("gitops_observations WHERE polls_count = 1 AND claim_id IS NULL"), 12);
 }
 
 void TestGitopsPolling::whatAKilledServerLeavesIsTakenUp()
 {
-    PollBench bench;
-    bench.watched(1);
-    bench.sql("UPDATE gitops_observations SET polling_state = 'active', claim_id = "
-              "gen_random_uuid(), claim_expires_at = now() + interval '1 minute'");
-    const auto polling = bench.polling();
-    QCOMPARE(polling.pollDue(PollBench::system()), 0);
-    bench.sql("UPDATE gitops_observations SET claim_expires_at = now() - interval '1 second'");
-    QCOMPARE(polling.pollDue(PollBench::system()), 1);
-    QCOMPARE(bench.polls("app0"), 1);
+    PollFixture fixture;
+    fixture.watched(1);
+    fixture.sql("UPDATE gitops_observations SET polling_state = 'active', claim_id = "
+                "gen_random_uuid(), claim_expires_at = now() + interval '1 minute'");
+    const auto polling = fixture.polling();
+    QCOMPARE(polling.pollDue(PollFixture::system()), 0);
+    fixture.sql("UPDATE gitops_observations SET claim_expires_at = now() - interval '1 second'");
+    QCOMPARE(polling.pollDue(PollFixture::system()), 1);
+    QCOMPARE(fixture.polls("app0"), 1);
 }
 
 void TestGitopsPolling::aLostClaimStoresNothing()
 {
-    PollBench bench;
-    const QUuid request = bench.watched(1);
+    PollFixture fixture;
+    const QUuid request = fixture.watched(1);
     const storage::GitopsObservationRepository observations;
     const QUuid mine = QUuid::createUuid();
     QUuid id;
     {
-        storage::Transaction tx(bench.db.database.connection());
+        storage::Transaction tx(fixture.db.database.connection());
         const auto claimed = observations.claim(tx, {.claimId = mine, .restMillis = 0});
         QCOMPARE(claimed.size(), std::size_t(1));
         id = claimed.at(0).observation.id;
         tx.commit();
     }
     const storage::PollOutcome outcome{.state = api::PollingState::Applied};
-    storage::Transaction tx(bench.db.database.connection());
+    storage::Transaction tx(fixture.db.database.connection());
     QVERIFY(!observations.store(tx, id, QUuid::createUuid(), outcome));
     QCOMPARE(observations.listByRequest(tx, request).at(0).state, api::PollingState::Active);
     QVERIFY(observations.store(tx, id, mine, outcome));
@@ -187,123 +187,124 @@ void TestGitopsPolling::aLostClaimStoresNothing()
 /// An endpoint with many applications or slow answers delays only its own polls.
 void TestGitopsPolling::everyEndpointHasItsShare()
 {
-    PollBench bench;
-    bench.map(u"small"_s, {u"lonely"_s});
-    bench.watched(5);
-    bench.sql("UPDATE gitops_observations SET created_at = created_at - interval '1 minute' "
-              "WHERE application_name <> 'lonely'");
-    QCOMPARE(bench.polling(3).pollDue(PollBench::system()), 3);
-    QCOMPARE(bench.polls("lonely"), 1);
-    QCOMPARE(bench.count("gitops_observations WHERE polls_count = 1"), 3);
+    PollFixture fixture;
+    fixture.map(u"small"_s, {u"lonely"_s});
+    fixture.watched(5);
+    fixture.sql("UPDATE gitops_observations SET created_at = created_at - interval '1 minute' "
+                "WHERE application_name <> 'lonely'");
+    QCOMPARE(fixture.polling(3).pollDue(PollFixture::system()), 3);
+    QCOMPARE(fixture.polls("lonely"), 1);
+    QCOMPARE(fixture.count("gitops_observations WHERE polls_count = 1"), 3);
 }
 
 void TestGitopsPolling::aSlowServerIsLeftInTime()
 {
-    PollBench bench;
-    bench.watched(4);
-    bench.argocd.setMood(test::ArgocdMood::Silent);
+    PollFixture fixture;
+    fixture.watched(4);
+    fixture.argocd.setMood(test::ArgocdMood::Silent);
     // The first call uses up the whole time of the round.
-    const auto polling = bench.polling(20, 0ms);
-    QCOMPARE(polling.pollDue(PollBench::system()), 4);
-    QCOMPARE(bench.argocd.requests().size(), std::size_t(1));
-    QCOMPARE(bench.count("gitops_observations WHERE claim_id IS NULL AND polls_count = 0"), 3);
-    QVERIFY(!bench.value("SELECT last_health_error FROM argocd_endpoints").isEmpty());
+    const auto polling = fixture.polling(20, 0ms);
+    QCOMPARE(polling.pollDue(PollFixture::system()), 4);
+    QCOMPARE(fixture.argocd.requests().size(), std::size_t(1));
+    QCOMPARE(fixture.count("gitops_observations WHERE claim_id IS NULL AND polls_count = 0"), 3);
+    QVERIFY(!fixture.value("SELECT last_health_error FROM argocd_endpoints").isEmpty());
     // The next round finds it still down.
-    QCOMPARE(polling.pollDue(PollBench::system()), 4);
-    QCOMPARE(bench.argocd.requests().size(), std::size_t(2));
-    QCOMPARE(bench.count("gitops_observations WHERE last_error <> ''"), 4);
+    QCOMPARE(polling.pollDue(PollFixture::system()), 4);
+    QCOMPARE(fixture.argocd.requests().size(), std::size_t(2));
+    QCOMPARE(fixture.count("gitops_observations WHERE last_error <> ''"), 4);
 }
 
 void TestGitopsPolling::anAnswerWithoutSenseIsTheServersFault()
 {
-    PollBench bench;
-    bench.watched(4);
-    bench.argocd.setMood(test::ArgocdMood::Garbage);
-    QCOMPARE(bench.polling().pollDue(PollBench::system()), 4);
-    QCOMPARE(bench.argocd.requests().size(), std::size_t(2));
-    QCOMPARE(bench.value("SELECT last_health_error FROM argocd_endpoints"),
+    PollFixture fixture;
+    fixture.watched(4);
+    fixture.argocd.setMood(test::ArgocdMood::Garbage);
+    QCOMPARE(fixture.polling().pollDue(PollFixture::system()), 4);
+    QCOMPARE(fixture.argocd.requests().size(), std::size_t(2));
+    QCOMPARE(fixture.value("SELECT last_health_error FROM argocd_endpoints"),
              u"The response of ArgoCD is not valid."_s);
 }
 
 /// The broken applications are polled first. Together they look like a server that is down.
 void TestGitopsPolling::brokenApplicationsHoldUpNoOther()
 {
-    PollBench bench;
-    bench.watched(6);
-    bench.sql("UPDATE gitops_observations SET executed_at = executed_at - interval '2 minutes';"
-              "UPDATE gitops_observations SET created_at = created_at - interval '1 minute' "
-              "WHERE application_name IN ('app0', 'app1', 'app2')");
+    PollFixture fixture;
+    fixture.watched(6);
+    fixture.sql("UPDATE gitops_observations SET executed_at = executed_at - interval '2 minutes';"
+                "UPDATE gitops_observations SET created_at = created_at - interval '1 minute' "
+                "WHERE application_name IN ('app0', 'app1', 'app2')");
     for (const QString &name : {u"app0"_s, u"app1"_s, u"app2"_s})
-        bench.argocd.set(name, {.isBroken = true});
-    const auto polling = bench.polling(20, 0ms);
+        fixture.argocd.set(name, {.isBroken = true});
+    const auto polling = fixture.polling(20, 0ms);
     for (int round = 0; round < 10; ++round)
-        (void)polling.pollDue(PollBench::system());
-    QCOMPARE(bench.count("gitops_observations WHERE polling_state = 'applied'"), 3);
+        (void)polling.pollDue(PollFixture::system());
+    QCOMPARE(fixture.count("gitops_observations WHERE polling_state = 'applied'"), 3);
 }
 
 void TestGitopsPolling::oneBrokenApplicationIsAloneWithIt()
 {
-    PollBench bench;
-    bench.watched(4);
-    bench.argocd.set(u"app1"_s, {.isBroken = true});
-    QCOMPARE(bench.polling().pollDue(PollBench::system()), 4);
-    QCOMPARE(bench.count(
+    PollFixture fixture;
+    fixture.watched(4);
+    fixture.argocd.set(u"app1"_s, {.isBroken = true});
+    QCOMPARE(fixture.polling().pollDue(PollFixture::system()), 4);
+    QCOMPARE(fixture.count(
                  "gitops_observations WHERE last_error = 'ArgoCD responded with the status 500.'"),
              1);
     QCOMPARE(
-        bench.count("gitops_observations WHERE observed_state ->> 'health_status' = 'Healthy'"), 3);
-    QCOMPARE(bench.value("SELECT last_health_error FROM argocd_endpoints"), QString());
+        fixture.count("gitops_observations WHERE observed_state ->> 'health_status' = 'Healthy'"),
+        3);
+    QCOMPARE(fixture.value("SELECT last_health_error FROM argocd_endpoints"), QString());
 }
 
 void TestGitopsPolling::aServerThatIsAwayIsAskedNoMore()
 {
-    PollBench bench;
-    bench.watched(4);
-    bench.argocd.setMood(test::ArgocdMood::Broken);
-    QCOMPARE(bench.polling().pollDue(PollBench::system()), 4);
-    QCOMPARE(bench.argocd.requests().size(), std::size_t(2));
+    PollFixture fixture;
+    fixture.watched(4);
+    fixture.argocd.setMood(test::ArgocdMood::Broken);
+    QCOMPARE(fixture.polling().pollDue(PollFixture::system()), 4);
+    QCOMPARE(fixture.argocd.requests().size(), std::size_t(2));
     QCOMPARE(
-        bench.count(
+        fixture.count(
             "gitops_observations WHERE last_error = 'ArgoCD responded with the status 502.' AND "
             "polling_state = 'active' AND polls_count = 1"),
         4);
-    QCOMPARE(bench.value("SELECT last_health_error FROM argocd_endpoints"),
+    QCOMPARE(fixture.value("SELECT last_health_error FROM argocd_endpoints"),
              u"ArgoCD responded with the status 502."_s);
     // Polls without a verdict write no audit row.
-    QCOMPARE(bench.count("audit_events WHERE action LIKE 'request.gitops%'"), 1);
+    QCOMPARE(fixture.count("audit_events WHERE action LIKE 'request.gitops%'"), 1);
 }
 
 void TestGitopsPolling::stoppingReleases()
 {
-    PollBench bench;
-    bench.watched(2);
-    bench.argocd.setMood(test::ArgocdMood::Silent);
-    auto polling = bench.polling();
+    PollFixture fixture;
+    fixture.watched(2);
+    fixture.argocd.setMood(test::ArgocdMood::Silent);
+    auto polling = fixture.polling();
     std::thread stopper([&] {
         std::this_thread::sleep_for(300ms);
         polling.stop();
     });
-    QCOMPARE(polling.pollDue(PollBench::system()), 2);
+    QCOMPARE(polling.pollDue(PollFixture::system()), 2);
     stopper.join();
-    QCOMPARE(bench.count("gitops_observations WHERE claim_id IS NULL AND polls_count = 0"), 2);
-    QVERIFY(bench.value("SELECT last_health_error FROM argocd_endpoints").isEmpty());
+    QCOMPARE(fixture.count("gitops_observations WHERE claim_id IS NULL AND polls_count = 0"), 2);
+    QVERIFY(fixture.value("SELECT last_health_error FROM argocd_endpoints").isEmpty());
 }
 
 void TestGitopsPolling::overdueOnes()
 {
-    PollBench bench;
-    bench.watched(3);
-    const auto polling = bench.polling();
-    QCOMPARE(polling.endOverdue(PollBench::system()), 0);
-    bench.sql("UPDATE gitops_observations SET timeout_at = now() - interval '1 second' "
-              "WHERE application_name <> 'app0'");
-    QCOMPARE(polling.endOverdue(PollBench::system()), 2);
-    QCOMPARE(polling.endOverdue(PollBench::system()), 0);
-    QCOMPARE(bench.count("gitops_observations WHERE polling_state = 'applied_unverified' AND "
-                         "terminal_at IS NOT NULL"),
+    PollFixture fixture;
+    fixture.watched(3);
+    const auto polling = fixture.polling();
+    QCOMPARE(polling.endOverdue(PollFixture::system()), 0);
+    fixture.sql("UPDATE gitops_observations SET timeout_at = now() - interval '1 second' "
+                "WHERE application_name <> 'app0'");
+    QCOMPARE(polling.endOverdue(PollFixture::system()), 2);
+    QCOMPARE(polling.endOverdue(PollFixture::system()), 0);
+    QCOMPARE(fixture.count("gitops_observations WHERE polling_state = 'applied_unverified' AND "
+                           "terminal_at IS NOT NULL"),
              2);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.gitops_observation_finished'"), 2);
-    QCOMPARE(polling.pollDue(PollBench::system()), 1);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'request.gitops_observation_finished'"), 2);
+    QCOMPARE(polling.pollDue(PollFixture::system()), 1);
 }
 
 QTEST_GUILESS_MAIN(TestGitopsPolling)

@@ -8,23 +8,23 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::GitopsBench;
+using test::GitopsFixture;
 using test::Reply;
 
 namespace {
 
-QString watched(GitopsBench &bench)
+QString watched(GitopsFixture &fixture)
 {
-    bench.addMapping(bench.addEndpoint());
-    return bench.executedPatch();
+    fixture.addMapping(fixture.addEndpoint());
+    return fixture.executedPatch();
 }
 
-QStringList timeline(GitopsBench &bench, const QString &request,
+QStringList timeline(GitopsFixture &fixture, const QString &request,
                      const QString &reader = u"developer"_s)
 {
     QStringList types;
     for (const QJsonValue &event :
-         bench.get(u"/api/v1/requests/"_s + request + u"/timeline"_s, reader).json().toArray())
+         fixture.get(u"/api/v1/requests/"_s + request + u"/timeline"_s, reader).json().toArray())
         types.append(event.toObject().value("type"_L1).toString());
     return types;
 }
@@ -46,32 +46,34 @@ private Q_SLOTS:
 
 void TestRolloutVisibility::whoMayLook()
 {
-    GitopsBench bench;
-    const QString id = watched(bench);
+    GitopsFixture fixture;
+    const QString id = watched(fixture);
     const QString path = u"/api/v1/requests/"_s + id + u"/gitops"_s;
-    const QString developer = bench.idOf(u"developer"_s).toString(QUuid::WithoutBraces);
-    QCOMPARE(bench.get(path + u"?user_id="_s + developer, u"developer"_s).status, 200);
+    const QString developer = fixture.idOf(u"developer"_s).toString(QUuid::WithoutBraces);
+    QCOMPARE(fixture.get(path + u"?user_id="_s + developer, u"developer"_s).status, 200);
     const Reply claimed =
-        bench.get(path + u"?user_id="_s + bench.idOf(u"admin"_s).toString(QUuid::WithoutBraces),
-                  u"developer"_s);
+        fixture.get(path + u"?user_id="_s + fixture.idOf(u"admin"_s).toString(QUuid::WithoutBraces),
+                    u"developer"_s);
     QCOMPARE(claimed.status, 403);
     QCOMPARE(claimed.error(), u"identity_mismatch"_s);
-    QCOMPARE(bench.get(path, u"admin"_s).status, 403);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.gitops' AND status = 'denied'"), 1);
-    QCOMPARE(bench.get(path, u"nobody"_s).status, 404);
+    QCOMPARE(fixture.get(path, u"admin"_s).status, 403);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'request.gitops' AND status = 'denied'"),
+             1);
+    QCOMPARE(fixture.get(path, u"nobody"_s).status, 404);
     // A token of the requester needs secret.request.
     const auto statusWith = [&](const QByteArray &permissions) {
-        const QByteArray token = bench.makeToken(u"developer"_s, permissions);
-        return bench.http->send({.path = path, .headers = test::bearer(token)}).status;
+        const QByteArray token = fixture.makeToken(u"developer"_s, permissions);
+        return fixture.http->send({.path = path, .headers = test::bearer(token)}).status;
     };
     QCOMPARE(statusWith(R"(["secret.request"])"), 200);
     QCOMPARE(statusWith(R"(["secret.list"])"), 404);
-    bench.grant(bench.idOf(u"developer"_s), u"approver"_s, "{}");
+    fixture.grant(fixture.idOf(u"developer"_s), u"approver"_s, "{}");
     QCOMPARE(statusWith(R"(["secret.approve"])"), 403);
-    QCOMPARE(bench.get(u"/api/v1/requests/x/gitops"_s, u"developer"_s).status, 400);
-    QCOMPARE(bench.get(path + u"?id=1"_s, u"developer"_s).status, 400);
+    QCOMPARE(fixture.get(u"/api/v1/requests/x/gitops"_s, u"developer"_s).status, 400);
+    QCOMPARE(fixture.get(path + u"?id=1"_s, u"developer"_s).status, 400);
     QCOMPARE(
-        bench.get(u"/api/v1/requests/00000000-0000-4000-8000-00000000000a/gitops"_s, u"developer"_s)
+        fixture
+            .get(u"/api/v1/requests/00000000-0000-4000-8000-00000000000a/gitops"_s, u"developer"_s)
             .status,
         404);
 }
@@ -80,25 +82,25 @@ void TestRolloutVisibility::whoMayLook()
 /// events.
 void TestRolloutVisibility::nobodyElseIsToldOfIt()
 {
-    GitopsBench bench;
-    bench.grant(bench.idOf(u"developer"_s), u"approver"_s, "{}");
-    const QByteArray narrow = bench.makeToken(u"developer"_s, R"(["secret.approve"])");
-    const QString url = bench.application->url();
-    test::EventReader own(url, bench.tokenOf(u"developer"_s));
+    GitopsFixture fixture;
+    fixture.grant(fixture.idOf(u"developer"_s), u"approver"_s, "{}");
+    const QByteArray narrow = fixture.makeToken(u"developer"_s, R"(["secret.approve"])");
+    const QString url = fixture.application->url();
+    test::EventReader own(url, fixture.tokenOf(u"developer"_s));
     test::EventReader narrowed(url, narrow);
-    test::EventReader approver(url, bench.tokenOf(u"approver"_s));
+    test::EventReader approver(url, fixture.tokenOf(u"approver"_s));
     QVERIFY(own.isOpen() && narrowed.isOpen() && approver.isOpen());
-    const QString id = watched(bench);
-    QVERIFY(timeline(bench, id).contains(u"request.gitops_observation_started"_s));
+    const QString id = watched(fixture);
+    QVERIFY(timeline(fixture, id).contains(u"request.gitops_observation_started"_s));
     for (const QString &other : {u"approver"_s, u"admin"_s, u"auditor"_s}) {
-        const QStringList events = timeline(bench, id, other);
+        const QStringList events = timeline(fixture, id, other);
         QVERIFY(events.contains(u"request.transition"_s));
         QVERIFY2(events.filter(u"gitops"_s).isEmpty(), qPrintable(other));
     }
-    const auto heard = [](test::EventReader &reader, int patience) {
+    const auto heard = [](test::EventReader &reader, int timeout) {
         QStringList types;
         while (const auto event =
-                   reader.next(types.contains(u"request.transition"_s) ? patience : 8'000)) {
+                   reader.next(types.contains(u"request.transition"_s) ? timeout : 8'000)) {
             types.append(QString::fromLatin1(event->type));
             if (event->type == "request.gitops_observation_started")
                 break;

@@ -6,7 +6,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -42,13 +42,13 @@ class TestBulkRoutes : public QObject
 
 private:
     /// Server for reports that are rejected.
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
 
 private Q_SLOTS:
 
-    void initTestCase() { m_bench = std::make_unique<BrokerBench>(); }
+    void initTestCase() { m_fixture = std::make_unique<BrokerFixture>(); }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void idsComeInTheOrderOfTheItems();
     void whatIsSeenAgainIsRenewed();
@@ -69,9 +69,9 @@ private Q_SLOTS:
 
 void TestBulkRoutes::idsComeInTheOrderOfTheItems()
 {
-    BrokerBench bench;
-    const auto agent = bench.mintAgent();
-    const Reply reply = bench.asAgent(
+    BrokerFixture fixture;
+    const auto agent = fixture.mintAgent();
+    const Reply reply = fixture.asAgent(
         agent, "POST", bulk,
         postOf(
             R"([{"secret_ref":"z/last"},{"secret_ref":"a/first","labels":{"k":"v","n":null},)"
@@ -85,18 +85,18 @@ void TestBulkRoutes::idsComeInTheOrderOfTheItems()
     QCOMPARE(ids.size(), 3);
     const QStringList refs{u"z/last"_s, u"a/first"_s, u"m"_s};
     for (qsizetype at = 0; at < refs.size(); ++at)
-        QCOMPARE(bench.value("SELECT secret_ref FROM secrets WHERE id = '" +
-                             ids.at(at).toString().toLatin1() + "'"),
+        QCOMPARE(fixture.value("SELECT secret_ref FROM secrets WHERE id = '" +
+                               ids.at(at).toString().toLatin1() + "'"),
                  refs.at(at));
     QCOMPARE(
-        bench.value(
+        fixture.value(
             "SELECT concat_ws('|', cluster_name, provider_type, provider_config, labels, version, "
             "checksum, extract(epoch FROM created_at_source), updated_at_source IS NULL, status) "
             "FROM secrets WHERE secret_ref = 'a/first'"),
         uR"(eu|vault|{"kvMount": "kv"}|{"k": "v"}|3|c|1767315845.500000|t|present)"_s);
-    QCOMPARE(bench.count("audit_events WHERE action = 'discovery.upsert'"), 1);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'discovery.upsert'"), 1);
     QCOMPARE(
-        bench.value(
+        fixture.value(
             "SELECT actor || ' ' || resource || ' ' || status || ' ' || metadata FROM audit_events "
             "WHERE action = 'discovery.upsert'"),
         u"agent:"_s + agent.id +
@@ -105,45 +105,47 @@ void TestBulkRoutes::idsComeInTheOrderOfTheItems()
 
 void TestBulkRoutes::whatIsSeenAgainIsRenewed()
 {
-    BrokerBench bench;
-    const auto agent = bench.mintAgent();
+    BrokerFixture fixture;
+    const auto agent = fixture.mintAgent();
     const auto post = [&](const QByteArray &item) {
-        return bench.asAgent(agent, "POST", bulk, postOf("[" + item + "]"));
+        return fixture.asAgent(agent, "POST", bulk, postOf("[" + item + "]"));
     };
     const Reply first = post(
         R"({"secret_ref":"a","labels":{"k":"v"},"version":"1","checksum":"c",)"
         R"("created_at_source":"2026-01-01T00:00:00Z","updated_at_source":"2026-01-02T00:00:00Z"})");
     QCOMPARE(first.status, 200);
-    bench.sql("UPDATE secrets SET status = 'missing', first_seen_at = '2026-01-01Z', last_seen_at "
-              "= '2026-01-01Z'");
+    fixture.sql(
+        "UPDATE secrets SET status = 'missing', first_seen_at = '2026-01-01Z', last_seen_at "
+        "= '2026-01-01Z'");
     const Reply second = post(R"({"secret_ref":"a","updated_at_source":"2026-01-03T00:00:00Z"})");
     QCOMPARE(second.object().value(u"upserted_ids"), first.object().value(u"upserted_ids"));
-    QCOMPARE(bench.value("SELECT concat_ws('|', labels, version IS NULL, checksum IS NULL, "
-                         "created_at_source::date, "
-                         "updated_at_source::date, status, first_seen_at::date, last_seen_at > "
-                         "now() - interval '1 minute') "
-                         "FROM secrets"),
+    QCOMPARE(fixture.value("SELECT concat_ws('|', labels, version IS NULL, checksum IS NULL, "
+                           "created_at_source::date, "
+                           "updated_at_source::date, status, first_seen_at::date, last_seen_at > "
+                           "now() - interval '1 minute') "
+                           "FROM secrets"),
              u"{}|t|t|2026-01-01|2026-01-03|present|2026-01-01|t"_s);
     // The same name in another cluster or provider is another secret.
-    QCOMPARE(bench
+    QCOMPARE(fixture
                  .asAgent(agent, "POST", bulk,
                           postOf(R"([{"secret_ref":"a"}])",
                                  R"("cluster_name":"us","provider_type":"vault")"))
                  .status,
              200);
-    QCOMPARE(bench.count("secrets"), 2);
+    QCOMPARE(fixture.count("secrets"), 2);
 }
 
 void TestBulkRoutes::whatIsNotListedIsExcused()
 {
-    BrokerBench bench;
-    const auto agent = bench.mintAgent();
+    BrokerFixture fixture;
+    const auto agent = fixture.mintAgent();
     QCOMPARE(
-        bench.asAgent(agent, "POST", bulk, postOf(R"([{"secret_ref":"hr/a"},{"secret_ref":"b"}])"))
+        fixture
+            .asAgent(agent, "POST", bulk, postOf(R"([{"secret_ref":"hr/a"},{"secret_ref":"b"}])"))
             .status,
         200);
     const auto post = [&](const QByteArray &notListed) {
-        return bench.asAgent(
+        return fixture.asAgent(
             agent, "POST", bulk,
             postOf("[]",
                    R"("cluster_name":"eu","provider_type":"vault","not_listed":)" + notListed));
@@ -151,9 +153,10 @@ void TestBulkRoutes::whatIsNotListedIsExcused()
     const Reply reply = post(R"(["hr/"])");
     QCOMPARE(reply.status, 200);
     QCOMPARE(reply.object().value(u"count").toInt(), 0);
-    QCOMPARE(bench.value("SELECT secret_ref FROM secrets WHERE excused_at IS NOT NULL"), u"hr/a"_s);
-    QCOMPARE(bench.count("audit_events WHERE action = 'discovery.upsert' AND metadata ->> "
-                         "'not_listed' = '1'"),
+    QCOMPARE(fixture.value("SELECT secret_ref FROM secrets WHERE excused_at IS NOT NULL"),
+             u"hr/a"_s);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'discovery.upsert' AND metadata ->> "
+                           "'not_listed' = '1'"),
              1);
     QCOMPARE(post(R"([""])").status, 400);
     QCOMPARE(post(R"("hr/")").status, 400);
@@ -161,9 +164,9 @@ void TestBulkRoutes::whatIsNotListedIsExcused()
 
 void TestBulkRoutes::oneRefTwiceInOnePost()
 {
-    BrokerBench bench;
-    const Reply reply = bench.asAgent(
-        bench.mintAgent(), "POST", bulk,
+    BrokerFixture fixture;
+    const Reply reply = fixture.asAgent(
+        fixture.mintAgent(), "POST", bulk,
         postOf(R"([{"secret_ref":"a","version":"1","created_at_source":"2026-01-01T00:00:00Z"},)"
                R"({"secret_ref":"b"},{"secret_ref":"a","version":"2"}])"));
     QCOMPARE(reply.status, 200);
@@ -171,9 +174,9 @@ void TestBulkRoutes::oneRefTwiceInOnePost()
     const QJsonArray ids = reply.object().value(u"upserted_ids").toArray();
     QCOMPARE(ids.at(0), ids.at(2));
     QVERIFY(ids.at(0) != ids.at(1));
-    QCOMPARE(bench.count("secrets"), 2);
+    QCOMPARE(fixture.count("secrets"), 2);
     QCOMPARE(
-        bench.value(
+        fixture.value(
             "SELECT version || ' ' || created_at_source::date FROM secrets WHERE secret_ref = 'a'"),
         u"2 2026-01-01"_s);
 }
@@ -189,11 +192,11 @@ void TestBulkRoutes::nothingFound_data()
 void TestBulkRoutes::nothingFound()
 {
     QFETCH(QByteArray, body);
-    BrokerBench bench;
-    const Reply reply = bench.asAgent(bench.mintAgent(), "POST", bulk, body);
+    BrokerFixture fixture;
+    const Reply reply = fixture.asAgent(fixture.mintAgent(), "POST", bulk, body);
     QCOMPARE(reply.status, 200);
     QCOMPARE(reply.body, R"({"upserted_ids":null,"count":0})"_ba);
-    QCOMPARE(bench.count("audit_events WHERE action = 'discovery.upsert'"), 0);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'discovery.upsert'"), 0);
 }
 
 void TestBulkRoutes::badReports_data()
@@ -230,26 +233,27 @@ void TestBulkRoutes::badReports()
 {
     QFETCH(QByteArray, body);
     QFETCH(QString, pointer);
-    BrokerBench &bench = *m_bench;
-    const Reply reply = bench.asAgent(bench.mintAgent(), "POST", bulk, body);
+    BrokerFixture &fixture = *m_fixture;
+    const Reply reply = fixture.asAgent(fixture.mintAgent(), "POST", bulk, body);
     QCOMPARE(reply.status, 400);
     if (!pointer.isEmpty())
         QCOMPARE(reply.object().value(u"errors").toArray().first()[u"pointer"].toString(), pointer);
-    QCOMPARE(bench.count("secrets"), 0);
+    QCOMPARE(fixture.count("secrets"), 0);
 }
 
 void TestBulkRoutes::allOrNothing()
 {
-    BrokerBench bench;
-    const Reply reply = bench.asAgent(bench.mintAgent(), "POST", bulk,
-                                      postOf(R"([{"secret_ref":"a"},{"secret_ref":"b"},{}])"));
+    BrokerFixture fixture;
+    const Reply reply = fixture.asAgent(fixture.mintAgent(), "POST", bulk,
+                                        postOf(R"([{"secret_ref":"a"},{"secret_ref":"b"},{}])"));
     QCOMPARE(reply.status, 400);
-    QCOMPARE(bench.count("secrets"), 0);
+    QCOMPARE(fixture.count("secrets"), 0);
     // Large reports need several statements. An error in the last one rolls back all of them.
-    bench.sql("ALTER TABLE secrets ADD CHECK (secret_ref <> 'team/005001/db')");
-    QCOMPARE(bench.asAgent(bench.mintAgent(), "POST", bulk, postOf(manyItems(6000))).status, 500);
-    QCOMPARE(bench.count("secrets"), 0);
-    QCOMPARE(bench.count("audit_events WHERE action = 'discovery.upsert'"), 0);
+    fixture.sql("ALTER TABLE secrets ADD CHECK (secret_ref <> 'team/005001/db')");
+    QCOMPARE(fixture.asAgent(fixture.mintAgent(), "POST", bulk, postOf(manyItems(6000))).status,
+             500);
+    QCOMPARE(fixture.count("secrets"), 0);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'discovery.upsert'"), 0);
 }
 
 void TestBulkRoutes::onlyInsideTheScope_data()
@@ -269,16 +273,16 @@ void TestBulkRoutes::onlyInsideTheScope()
 {
     QFETCH(QByteArray, scope);
     QFETCH(int, status);
-    BrokerBench bench;
+    BrokerFixture fixture;
     const Reply reply =
-        bench.asAgent(bench.mintAgent(scope), "POST", bulk, postOf(R"([{"secret_ref":"a"}])"));
+        fixture.asAgent(fixture.mintAgent(scope), "POST", bulk, postOf(R"([{"secret_ref":"a"}])"));
     QCOMPARE(reply.status, status);
-    QCOMPARE(bench.count("secrets"), status == 200 ? 1 : 0);
+    QCOMPARE(fixture.count("secrets"), status == 200 ? 1 : 0);
     if (status == 200)
         return;
     QCOMPARE(reply.error(), u"out_of_scope"_s);
-    QCOMPARE(bench.count("audit_events WHERE action = 'discovery.upsert' AND status = 'denied' "
-                         "AND resource = 'cluster:eu'"),
+    QCOMPARE(fixture.count("audit_events WHERE action = 'discovery.upsert' AND status = 'denied' "
+                           "AND resource = 'cluster:eu'"),
              1);
 }
 
@@ -286,24 +290,24 @@ void TestBulkRoutes::onlyInsideTheScope()
 /// from it.
 void TestBulkRoutes::credentialsDoNotStay()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     QCOMPARE(
-        bench
-            .asAgent(bench.mintAgent(), "POST", bulk,
+        fixture
+            .asAgent(fixture.mintAgent(), "POST", bulk,
                      postOf(R"([{"secret_ref":"a"}])",
                             R"("cluster_name":"eu","provider_type":"vault","provider_config":)"
                             R"({"kvPrefix":"p","kvMount":7,"token":"hvs.canary","address":"x"})"))
             .status,
         200);
-    QCOMPARE(bench.value("SELECT provider_config FROM secrets"), uR"({"kvPrefix": "p"})"_s);
+    QCOMPARE(fixture.value("SELECT provider_config FROM secrets"), uR"({"kvPrefix": "p"})"_s);
 }
 
 void TestBulkRoutes::twoMountsMayHoldOneName()
 {
-    BrokerBench bench;
-    const auto agent = bench.mintAgent();
+    BrokerFixture fixture;
+    const auto agent = fixture.mintAgent();
     const auto post = [&](const QByteArray &config) {
-        return bench
+        return fixture
             .asAgent(agent, "POST", bulk,
                      postOf(R"([{"secret_ref":"app/db"}])",
                             R"("cluster_name":"eu","provider_type":"vault","provider_config":)" +
@@ -314,36 +318,36 @@ void TestBulkRoutes::twoMountsMayHoldOneName()
         for (const char *config : {"{}", R"({"kvMount":"a"})", R"({"kvMount":"b"})"})
             QCOMPARE(post(config), 200);
     }
-    QCOMPARE(bench.count("secrets"), 3);
+    QCOMPARE(fixture.count("secrets"), 3);
 }
 
 void TestBulkRoutes::fiftyThousandInOnePost()
 {
-    BrokerBench bench;
-    const auto agent = bench.mintAgent();
+    BrokerFixture fixture;
+    const auto agent = fixture.mintAgent();
     const QByteArray body = postOf(manyItems(50'000));
     QVERIFY2(body.size() > 4 * 1024 * 1024, "more than other routes take");
     for (const char *round : {"new", "again"}) {
-        const Reply reply = bench.asAgent(agent, "POST", bulk, body);
+        const Reply reply = fixture.asAgent(agent, "POST", bulk, body);
         QVERIFY2(reply.status == 200, round);
         QCOMPARE(reply.object().value(u"count").toInt(), 50'000);
         QCOMPARE(reply.object().value(u"upserted_ids").toArray().size(), 50'000);
     }
-    QCOMPARE(bench.count("secrets"), 50'000);
-    QCOMPARE(bench.count("audit_events WHERE action = 'discovery.upsert'"), 2);
+    QCOMPARE(fixture.count("secrets"), 50'000);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'discovery.upsert'"), 2);
 }
 
 void TestBulkRoutes::bodiesOverTheLimit()
 {
-    BrokerBench bench;
-    const auto agent = bench.mintAgent();
+    BrokerFixture fixture;
+    const auto agent = fixture.mintAgent();
     QByteArray body = postOf(R"([{"secret_ref":"a"}])");
     // Pads the body with white space to the limit of 32 MiB. One more byte is too much.
     const qsizetype limit = 32 * 1024 * 1024;
     body += QByteArray(limit - body.size(), ' ');
-    QCOMPARE(bench.asAgent(agent, "POST", bulk, body).status, 200);
+    QCOMPARE(fixture.asAgent(agent, "POST", bulk, body).status, 200);
     body += ' ';
-    const Reply tooLarge = bench.asAgent(agent, "POST", bulk, body);
+    const Reply tooLarge = fixture.asAgent(agent, "POST", bulk, body);
     QCOMPARE(tooLarge.status, 413);
     QCOMPARE(tooLarge.error(), u"payload_too_large"_s);
 }

@@ -41,7 +41,7 @@ private Q_SLOTS:
              .environment = u"other"_s,
              .target = {
                  .providerType = u"vault"_s, .kvMount = u"hr"_s, .secretRefPrefix = u"pay/d"_s}}};
-        const Place place = placeOf(secret, claims);
+        const ScopeTarget place = placeOf(secret, claims);
         QCOMPARE(place.projectId, std::optional(project));
         QCOMPARE(place.environment, std::optional(u"prod"_s));
         QVERIFY(place.isOwned);
@@ -52,9 +52,9 @@ private Q_SLOTS:
         api::DiscoveredSecret plain = secret;
         plain.providerConfig = {};
         plain.secretRef = u"web"_s;
-        QCOMPARE(placeOf(plain, claims), (Place{.location = {.providerType = u"vault"_s,
-                                                             .clusterName = u"eu"_s,
-                                                             .effectiveRef = u"web"_s}}));
+        QCOMPARE(placeOf(plain, claims), (ScopeTarget{.location = {.providerType = u"vault"_s,
+                                                                   .clusterName = u"eu"_s,
+                                                                   .effectiveRef = u"web"_s}}));
     }
 
     void foldingKeepsTheLastOfARefAndTheTimesThatOnlyAnEarlierOneKnew()

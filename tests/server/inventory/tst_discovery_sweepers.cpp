@@ -12,7 +12,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using namespace std::chrono_literals;
-using test::JobBench;
+using test::JobFixture;
 
 namespace {
 
@@ -39,123 +39,123 @@ private Q_SLOTS:
 
 void TestDiscoverySweepers::secretsGoMissing()
 {
-    JobBench bench;
-    bench.sql(R"(INSERT INTO secrets (cluster_name, provider_type, secret_ref, last_seen_at)
+    JobFixture fixture;
+    fixture.sql(R"(INSERT INTO secrets (cluster_name, provider_type, secret_ref, last_seen_at)
         VALUES ('eu', 'vault', 'old', now() - interval '25 hours'), ('eu', 'vault', 'older', now() - interval '9 days'),
                ('us', 'file', 'old', now() - interval '25 hours'), ('eu', 'vault', 'fresh', now() - interval '23 hours'))");
-    sweepers::StaleSecrets sweeper(bench.unitOfWork, 24h, 5min);
+    sweepers::StaleSecrets sweeper(fixture.unitOfWork, 24h, 5min);
     QCOMPARE(sweeper.sweep().changed, 3);
     QCOMPARE(
-        bench.value("SELECT string_agg(secret_ref, ' ') FROM secrets WHERE status = 'present'"),
+        fixture.value("SELECT string_agg(secret_ref, ' ') FROM secrets WHERE status = 'present'"),
         u"fresh"_s);
     QCOMPARE(
-        bench.value(
+        fixture.value(
             "SELECT string_agg(resource || metadata, ' ' ORDER BY resource) FROM audit_events "
             "WHERE action = 'discovery.missing' AND actor = 'system'"),
         uR"(cluster:eu{"count": 2, "provider_type": "vault"} cluster:us{"count": 1, "provider_type": "file"})"_s);
     // The second run finds no change and writes no audit row.
     QCOMPARE(sweeper.sweep().changed, 0);
-    QCOMPARE(bench.count("audit_events WHERE action = 'discovery.missing'"), 2);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'discovery.missing'"), 2);
     QVERIFY(!sweeper.sweep().more);
 }
 
 void TestDiscoverySweepers::whatIsOutOfSightIsNotMissing()
 {
-    JobBench bench;
-    bench.sql(
+    JobFixture fixture;
+    fixture.sql(
         R"(INSERT INTO secrets (cluster_name, provider_type, secret_ref, provider_config, last_seen_at)
         SELECT cluster, 'vault', ref, config::jsonb, now() - interval '25 hours'
         FROM (VALUES ('eu', 'hr/pay', '{}'), ('eu', 'hr/deep/er', '{}'), ('eu', 'key', '{}'), ('eu', 'keys', '{}'), ('eu', 'hrx', '{}'),
                      ('us', 'hr/us', '{}'), ('eu', 'hr/other', '{"kvMount": "other"}')) AS known (cluster, ref, config))");
     const storage::SecretRepository secrets;
     const domain::DiscoveryReport place{.clusterName = u"eu"_s, .providerType = u"vault"_s};
-    const auto excused = bench.unitOfWork.write(
+    const auto excused = fixture.unitOfWork.write(
         sweepers::systemCall(),
         [&](storage::Transaction &tx) -> core::Result<services::MaybeAudited<bool>> {
             secrets.excuse(tx, place, {u"hr/"_s, u"key"_s});
             return services::MaybeAudited<bool>{};
         });
     QVERIFY(excused.has_value());
-    sweepers::StaleSecrets sweeper(bench.unitOfWork, 24h, 5min);
+    sweepers::StaleSecrets sweeper(fixture.unitOfWork, 24h, 5min);
     QCOMPARE(sweeper.sweep().changed, 4);
     QCOMPARE(
-        bench.value("SELECT string_agg(secret_ref, ' ' ORDER BY secret_ref) FROM secrets WHERE "
-                    "status = 'present'"),
+        fixture.value("SELECT string_agg(secret_ref, ' ' ORDER BY secret_ref) FROM secrets WHERE "
+                      "status = 'present'"),
         u"hr/deep/er hr/pay key"_s);
     // The excuse expires if no agent repeats it.
-    bench.sql("UPDATE secrets SET excused_at = now() - interval '25 hours'");
+    fixture.sql("UPDATE secrets SET excused_at = now() - interval '25 hours'");
     QCOMPARE(sweeper.sweep().changed, 3);
 }
 
 void TestDiscoverySweepers::targetsAreQueuedOnceWhileOneWaits()
 {
-    JobBench bench;
-    sweepers::DiscoverSchedule sweeper(bench.board, {targetNamed(u"a"_s), targetNamed(u"b"_s)},
+    JobFixture fixture;
+    sweepers::DiscoverSchedule sweeper(fixture.board, {targetNamed(u"a"_s), targetNamed(u"b"_s)},
                                        100ms);
     QCOMPARE(sweeper.sweep().changed, 2);
     QCOMPARE(
-        bench.value("SELECT concat_ws('|', job_type, status, agent_scope, scope_provider, "
-                    "scope_cluster, payload, "
-                    "request_id IS NULL) FROM sync_jobs WHERE discover_target = 'a'"),
+        fixture.value("SELECT concat_ws('|', job_type, status, agent_scope, scope_provider, "
+                      "scope_cluster, payload, "
+                      "request_id IS NULL) FROM sync_jobs WHERE discover_target = 'a'"),
         uR"(discover|queued|{"provider": "vault", "cluster_name": "eu"}|vault|eu|)"
         uR"({"scope": "team/", "cluster_name": "eu", "target_provider_type": "vault", "target_provider_config": {}}|t)"_s);
-    QCOMPARE(bench.count("audit_events WHERE action = 'job.enqueue' AND actor = 'system' AND "
-                         "metadata ->> 'discover_target' IN ('a', 'b')"),
+    QCOMPARE(fixture.count("audit_events WHERE action = 'job.enqueue' AND actor = 'system' AND "
+                           "metadata ->> 'discover_target' IN ('a', 'b')"),
              2);
     QTest::qWait(150);
     QCOMPARE(sweeper.sweep().changed, 0);
-    QCOMPARE(bench.count("audit_events WHERE action = 'job.enqueue'"), 2);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'job.enqueue'"), 2);
     // A claimed job still counts as waiting. A finished one does not.
-    bench.sql("UPDATE sync_jobs SET status = 'claimed' WHERE discover_target = 'a'");
+    fixture.sql("UPDATE sync_jobs SET status = 'claimed' WHERE discover_target = 'a'");
     QCOMPARE(sweeper.sweep().changed, 0);
-    bench.sql("UPDATE sync_jobs SET status = 'succeeded' WHERE discover_target = 'a'");
+    fixture.sql("UPDATE sync_jobs SET status = 'succeeded' WHERE discover_target = 'a'");
     QCOMPARE(sweeper.sweep().changed, 1);
-    bench.sql("UPDATE sync_jobs SET status = 'failed'");
+    fixture.sql("UPDATE sync_jobs SET status = 'failed'");
     QTest::qWait(150);
     QCOMPARE(sweeper.sweep().changed, 2);
 }
 
 void TestDiscoverySweepers::anotherServersJobWillDo()
 {
-    JobBench bench;
-    sweepers::DiscoverSchedule sweeper(bench.board, {targetNamed(u"a"_s)}, 1h);
+    JobFixture fixture;
+    sweepers::DiscoverSchedule sweeper(fixture.board, {targetNamed(u"a"_s)}, 1h);
     QCOMPARE(sweeper.sweep().changed, 1);
-    bench.sql("UPDATE sync_jobs SET status = 'succeeded'");
+    fixture.sql("UPDATE sync_jobs SET status = 'succeeded'");
     // A second server, or this one after a restart, runs again within the interval.
     QCOMPARE(sweeper.sweep().changed, 0);
-    bench.sql("UPDATE sync_jobs SET created_at = now() - interval '55 minutes'");
+    fixture.sql("UPDATE sync_jobs SET created_at = now() - interval '55 minutes'");
     QCOMPARE(sweeper.sweep().changed, 1);
 }
 
 void TestDiscoverySweepers::twoServersAtOnce()
 {
-    JobBench bench;
+    JobFixture fixture;
     for (int round = 0; round < 20; ++round) {
         const QString name = u"t%1"_s.arg(round);
         std::atomic<int> queued = 0;
         std::vector<std::thread> servers;
         for (int server = 0; server < 3; ++server)
             servers.emplace_back([&] {
-                sweepers::DiscoverSchedule sweeper(bench.board, {targetNamed(name)}, 1ms);
+                sweepers::DiscoverSchedule sweeper(fixture.board, {targetNamed(name)}, 1ms);
                 queued += sweeper.sweep().changed;
-                bench.db.database.closeThreadConnection();
+                fixture.db.database.closeThreadConnection();
             });
         for (std::thread &server : servers)
             server.join();
         QCOMPARE(queued.load(), 1);
     }
-    QCOMPARE(bench.count("sync_jobs"), 20);
-    QCOMPARE(bench.count("audit_events WHERE action = 'job.enqueue'"), 20);
+    QCOMPARE(fixture.count("sync_jobs"), 20);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'job.enqueue'"), 20);
 }
 
 void TestDiscoverySweepers::agentsGetWhatTheyServe()
 {
-    JobBench bench;
-    sweepers::DiscoverSchedule sweeper(bench.board, {targetNamed(u"a"_s)}, 1h);
+    JobFixture fixture;
+    sweepers::DiscoverSchedule sweeper(fixture.board, {targetNamed(u"a"_s)}, 1h);
     QCOMPARE(sweeper.sweep().changed, 1);
-    QVERIFY(bench.claim(bench.mint({{u"cluster"_s, u"us"_s}})).id.isNull());
-    QVERIFY(bench.claim(bench.mint({{u"provider"_s, u"file"_s}})).id.isNull());
-    const api::Job job = bench.claim(bench.mint({{u"cluster"_s, u"eu"_s}}));
+    QVERIFY(fixture.claim(fixture.mint({{u"cluster"_s, u"us"_s}})).id.isNull());
+    QVERIFY(fixture.claim(fixture.mint({{u"provider"_s, u"file"_s}})).id.isNull());
+    const api::Job job = fixture.claim(fixture.mint({{u"cluster"_s, u"eu"_s}}));
     QCOMPARE(job.type, api::JobType::Discover);
     QCOMPARE(job.payload.value(u"scope"_s).toString(), u"team/"_s);
 }
@@ -163,29 +163,29 @@ void TestDiscoverySweepers::agentsGetWhatTheyServe()
 /// Two servers share one database. A stopped third one no longer counts.
 void TestDiscoverySweepers::differentSigningSecretsAreNoticed()
 {
-    JobBench bench;
+    JobFixture fixture;
     const storage::SigningSecrets mine{.current = "a", .previous = "none"};
     const auto notices = [](sweepers::SigningSecretWatch &server) {
         return server.sweep().changed == 1;
     };
-    sweepers::SigningSecretWatch before(bench.unitOfWork, {.current = "old", .previous = "none"});
+    sweepers::SigningSecretWatch before(fixture.unitOfWork, {.current = "old", .previous = "none"});
     QVERIFY(!notices(before));
     // Restarted with another secret. The old one is no longer in use.
-    sweepers::SigningSecretWatch first(bench.unitOfWork, mine);
+    sweepers::SigningSecretWatch first(fixture.unitOfWork, mine);
     QVERIFY(!notices(first));
     QVERIFY(!notices(first));
-    sweepers::SigningSecretWatch second(bench.unitOfWork, {.current = "b", .previous = "none"});
+    sweepers::SigningSecretWatch second(fixture.unitOfWork, {.current = "b", .previous = "none"});
     QVERIFY(!notices(second));
     QVERIFY(notices(first));
     QVERIFY(notices(second));
     // During a rotation each server accepts the other's secret.
-    sweepers::SigningSecretWatch rotated(bench.unitOfWork, {.current = "b", .previous = "a"});
+    sweepers::SigningSecretWatch rotated(fixture.unitOfWork, {.current = "b", .previous = "a"});
     QVERIFY(!notices(rotated));
     QVERIFY(notices(first));
     QVERIFY(!notices(rotated));
     // The row of a crashed server, or a row from a restored backup.
-    bench.sql("UPDATE signing_secrets SET used_at = now() - interval '2 minutes' "
-              "WHERE fingerprint = 'b'");
+    fixture.sql("UPDATE signing_secrets SET used_at = now() - interval '2 minutes' "
+                "WHERE fingerprint = 'b'");
     QVERIFY(!notices(first));
 }
 

@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -30,9 +30,9 @@ QString nextOf(const Reply &reply)
 }
 
 /// Adds seven secrets in two clusters.
-void seedSecrets(BrokerBench &bench)
+void seedSecrets(BrokerFixture &fixture)
 {
-    bench.sql(R"(
+    fixture.sql(R"(
         INSERT INTO secrets (cluster_name, provider_type, secret_ref, provider_config, labels, version, checksum,
                              created_at_source, status, first_seen_at, last_seen_at)
         VALUES ('eu', 'vault', 'pay/db', '{}', '{"team":"pay","tier":"gold"}', '3', NULL, '2026-01-02T03:04:05.25Z',
@@ -56,17 +56,17 @@ class TestSecretRoutes : public QObject
 
 private:
     /// Seeded server for tests that only read secrets.
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
 
 private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<BrokerBench>();
-        seedSecrets(*m_bench);
+        m_fixture = std::make_unique<BrokerFixture>();
+        seedSecrets(*m_fixture);
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void itemHasExactlyThePublishedMembers();
     void filters_data();
@@ -84,13 +84,14 @@ private Q_SLOTS:
 
 void TestSecretRoutes::itemHasExactlyThePublishedMembers()
 {
-    BrokerBench &bench = *m_bench;
-    const Reply list = bench.get(secrets + u"?label=tier:gold"_s, u"developer"_s);
+    BrokerFixture &fixture = *m_fixture;
+    const Reply list = fixture.get(secrets + u"?label=tier:gold"_s, u"developer"_s);
     QCOMPARE(list.status, 200);
     QCOMPARE(list.header("cache-control"), "no-store"_ba);
     QCOMPARE(list.object().keys(), (QStringList{u"items"_s, u"total"_s}));
     const QJsonObject item = list.object().value(u"items").toArray().first().toObject();
-    const QString id = bench.value("SELECT id FROM secrets WHERE labels @> '{\"tier\":\"gold\"}'");
+    const QString id =
+        fixture.value("SELECT id FROM secrets WHERE labels @> '{\"tier\":\"gold\"}'");
     QCOMPARE(item,
              (QJsonObject{{u"id"_s, id},
                           {u"cluster_name"_s, u"eu"_s},
@@ -102,16 +103,16 @@ void TestSecretRoutes::itemHasExactlyThePublishedMembers()
                           {u"status"_s, u"present"_s},
                           {u"first_seen_at"_s, u"2026-01-01T00:00:00Z"_s},
                           {u"last_seen_at"_s, u"2026-01-03T00:00:00Z"_s}}));
-    const Reply one = bench.get(secrets + u'/' + id, u"developer"_s);
+    const Reply one = fixture.get(secrets + u'/' + id, u"developer"_s);
     QCOMPARE(one.status, 200);
     QCOMPARE(one.object(), item);
-    const Reply begun = bench.get(secrets + u"?id_prefix="_s + id.first(12), u"developer"_s);
+    const Reply begun = fixture.get(secrets + u"?id_prefix="_s + id.first(12), u"developer"_s);
     QCOMPARE(begun.object().value(u"items").toArray(), (QJsonArray{item}));
     // `labels` is always present, `provider_config` only if it has a value.
-    const Reply payroll = bench.get(secrets + u"?ref_prefix=payroll"_s, u"developer"_s);
+    const Reply payroll = fixture.get(secrets + u"?ref_prefix=payroll"_s, u"developer"_s);
     QCOMPARE(payroll.object().value(u"items").toArray().first()[u"provider_config"].toObject(),
              (QJsonObject{{u"kvMount"_s, u"hr"_s}}));
-    const Reply odd = bench.get(secrets + u"?ref_prefix=p_y"_s, u"developer"_s);
+    const Reply odd = fixture.get(secrets + u"?ref_prefix=p_y"_s, u"developer"_s);
     QCOMPARE(odd.object().value(u"items").toArray().first()[u"labels"], QJsonValue(QJsonObject()));
 }
 
@@ -157,8 +158,8 @@ void TestSecretRoutes::filters()
 {
     QFETCH(QString, query);
     QFETCH(QStringList, refs);
-    BrokerBench &bench = *m_bench;
-    const Reply reply = bench.get(secrets + u'?' + query, u"auditor"_s);
+    BrokerFixture &fixture = *m_fixture;
+    const Reply reply = fixture.get(secrets + u'?' + query, u"auditor"_s);
     QCOMPARE(reply.status, 200);
     QStringList seen = refsOf(reply);
     seen.sort();
@@ -180,8 +181,8 @@ void TestSecretRoutes::badQueries_data()
 void TestSecretRoutes::badQueries()
 {
     QFETCH(QString, query);
-    BrokerBench &bench = *m_bench;
-    const Reply reply = bench.get(secrets + u'?' + query, u"developer"_s);
+    BrokerFixture &fixture = *m_fixture;
+    const Reply reply = fixture.get(secrets + u'?' + query, u"developer"_s);
     QCOMPARE(reply.status, 400);
     QCOMPARE(reply.error(), u"invalid_query"_s);
     QCOMPARE(reply.object().value(u"errors").toArray().first()[u"pointer"].toString(),
@@ -190,14 +191,14 @@ void TestSecretRoutes::badQueries()
 
 void TestSecretRoutes::pagesMeetEachOther()
 {
-    BrokerBench bench;
-    seedSecrets(bench);
-    const QStringList all = refsOf(bench.get(secrets, u"developer"_s));
+    BrokerFixture fixture;
+    seedSecrets(fixture);
+    const QStringList all = refsOf(fixture.get(secrets, u"developer"_s));
     for (const int limit : {1, 2, 3, 6, 7}) {
         QStringList seen;
         QString path = secrets + u"?limit=%1"_s.arg(limit);
         for (int page = 0; !path.isEmpty() && page < 10; ++page) {
-            const Reply reply = bench.get(path, u"developer"_s);
+            const Reply reply = fixture.get(path, u"developer"_s);
             QCOMPARE(reply.status, 200);
             QCOMPARE(reply.object().value(u"total").toInt(), 7);
             seen += refsOf(reply);
@@ -206,31 +207,31 @@ void TestSecretRoutes::pagesMeetEachOther()
         QCOMPARE(seen, all);
     }
     // The link contains the filter. A secret that is added between two pages is not skipped.
-    const Reply first = bench.get(
+    const Reply first = fixture.get(
         secrets + u"?label=team:pay&label=at:10%3A30&cluster_name=eu&limit=1"_s, u"developer"_s);
     QCOMPARE(refsOf(first), QStringList{u"eu/pay/queue"_s});
     QVERIFY(nextOf(first).isEmpty());
-    const Reply page = bench.get(secrets + u"?label=team:pay&limit=1&offset=1"_s, u"developer"_s);
+    const Reply page = fixture.get(secrets + u"?label=team:pay&limit=1&offset=1"_s, u"developer"_s);
     QCOMPARE(refsOf(page), QStringList{u"eu/pay/queue"_s});
-    bench.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref, labels) "
-              "VALUES ('eu', 'vault', 'pay/zoo', '{\"team\":\"pay\"}')");
+    fixture.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref, labels) "
+                "VALUES ('eu', 'vault', 'pay/zoo', '{\"team\":\"pay\"}')");
     QVERIFY2(!nextOf(page).contains(u"offset"), qPrintable(nextOf(page)));
-    const Reply next = bench.get(nextOf(page), u"developer"_s);
+    const Reply next = fixture.get(nextOf(page), u"developer"_s);
     QCOMPARE(refsOf(next), QStringList{u"eu/pay/zoo"_s});
-    QCOMPARE(refsOf(bench.get(nextOf(next), u"developer"_s)), QStringList{u"us/pay/db"_s});
+    QCOMPARE(refsOf(fixture.get(nextOf(next), u"developer"_s)), QStringList{u"us/pay/db"_s});
     // A cursor cannot be combined with an offset.
-    QCOMPARE(bench.get(nextOf(page) + u"&offset=1"_s, u"developer"_s).status, 400);
+    QCOMPARE(fixture.get(nextOf(page) + u"&offset=1"_s, u"developer"_s).status, 400);
 }
 
 void TestSecretRoutes::offsetsStillWork()
 {
-    BrokerBench bench;
-    seedSecrets(bench);
-    const QStringList all = refsOf(bench.get(secrets, u"developer"_s));
-    const Reply reply = bench.get(secrets + u"?limit=2&offset=4"_s, u"developer"_s);
+    BrokerFixture fixture;
+    seedSecrets(fixture);
+    const QStringList all = refsOf(fixture.get(secrets, u"developer"_s));
+    const Reply reply = fixture.get(secrets + u"?limit=2&offset=4"_s, u"developer"_s);
     QCOMPARE(refsOf(reply), all.mid(4, 2));
     QCOMPARE(reply.object().value(u"total").toInt(), 7);
-    QCOMPARE(refsOf(bench.get(secrets + u"?offset=7"_s, u"developer"_s)), QStringList());
+    QCOMPARE(refsOf(fixture.get(secrets + u"?offset=7"_s, u"developer"_s)), QStringList());
 }
 
 void TestSecretRoutes::scopedGrantsSeeTheirs_data()
@@ -258,20 +259,20 @@ void TestSecretRoutes::scopedGrantsSeeTheirs()
 {
     QFETCH(QByteArray, scope);
     QFETCH(QStringList, refs);
-    BrokerBench &bench = *m_bench;
+    BrokerFixture &fixture = *m_fixture;
     const QString name = u"scoped-"_s + QUuid::createUuid().toString(QUuid::Id128);
-    bench.grant(bench.addUser(name), u"developer"_s, scope);
-    const Reply reply = bench.get(secrets, name);
+    fixture.grant(fixture.addUser(name), u"developer"_s, scope);
+    const Reply reply = fixture.get(secrets, name);
     QCOMPARE(reply.status, 200);
     QStringList seen = refsOf(reply);
     seen.sort();
     QCOMPARE(seen, refs);
     QCOMPARE(reply.object().value(u"total").toInt(), refs.size());
     // Secrets that are not listed return 404.
-    const QString all = bench.value("SELECT string_agg(id::text, ' ') FROM secrets");
+    const QString all = fixture.value("SELECT string_agg(id::text, ' ') FROM secrets");
     int found = 0;
     for (const QString &id : all.split(u' ')) {
-        const int status = bench.get(secrets + u'/' + id, name).status;
+        const int status = fixture.get(secrets + u'/' + id, name).status;
         QVERIFY(status == 200 || status == 404);
         found += status == 200 ? 1 : 0;
     }
@@ -282,10 +283,10 @@ void TestSecretRoutes::scopedGrantsSeeTheirs()
 /// to no environment.
 void TestSecretRoutes::environmentsDecideWhoseASecretIs()
 {
-    BrokerBench bench;
-    seedSecrets(bench);
+    BrokerFixture fixture;
+    seedSecrets(fixture);
     const QString project = u"0a000000-0000-4000-8000-00000000000b"_s;
-    bench.sql("INSERT INTO projects (id, name) VALUES ('" + project.toLatin1() + R"(', 'pay');
+    fixture.sql("INSERT INTO projects (id, name) VALUES ('" + project.toLatin1() + R"(', 'pay');
         INSERT INTO environments (id, project_id, name)
         VALUES ('0a000000-0000-4000-8000-00000000000c', '0a000000-0000-4000-8000-00000000000b', 'prod'),
                ('0a000000-0000-4000-8000-00000000000d', '0a000000-0000-4000-8000-00000000000b', 'dev');
@@ -293,8 +294,8 @@ void TestSecretRoutes::environmentsDecideWhoseASecretIs()
         VALUES ('0a000000-0000-4000-8000-00000000000c', 'vault', 'eu', 'pay/'),
                ('0a000000-0000-4000-8000-00000000000d', 'vault', NULL, 'pay/q'))");
     const auto seenWith = [&](const QString &name, const QByteArray &scope) {
-        bench.grant(bench.addUser(name), u"developer"_s, scope);
-        return refsOf(bench.get(secrets, name));
+        fixture.grant(fixture.addUser(name), u"developer"_s, scope);
+        return refsOf(fixture.get(secrets, name));
     };
     QCOMPARE(seenWith(u"prod"_s, R"({"environment":"prod"})"), QStringList{u"eu/pay/db"_s});
     QCOMPARE(seenWith(u"dev"_s, R"({"environment":"dev","cluster_name":"eu"})"),
@@ -303,7 +304,7 @@ void TestSecretRoutes::environmentsDecideWhoseASecretIs()
              (QStringList{u"eu/pay/db"_s, u"eu/pay/queue"_s}));
     QCOMPARE(seenWith(u"other"_s, R"({"project_id":"0a000000-0000-4000-8000-00000000000e"})"),
              QStringList());
-    const QJsonArray vault = bench.get(secrets + u"?provider=vault&search=pay/"_s, u"developer"_s)
+    const QJsonArray vault = fixture.get(secrets + u"?provider=vault&search=pay/"_s, u"developer"_s)
                                  .object()[u"items"]
                                  .toArray();
     QStringList environments;
@@ -312,31 +313,32 @@ void TestSecretRoutes::environmentsDecideWhoseASecretIs()
     QCOMPARE(environments, (QStringList{u"prod"_s, u"dev"_s, QString()}));
     const QJsonObject first = vault.first().toObject();
     QCOMPARE(first.value("project_id"_L1).toString(), project);
-    QCOMPARE(bench.get(secrets + u'/' + first.value("id"_L1).toString(), u"developer"_s).object(),
+    QCOMPARE(fixture.get(secrets + u'/' + first.value("id"_L1).toString(), u"developer"_s).object(),
              first);
 }
 
 void TestSecretRoutes::unknownOnes()
 {
-    BrokerBench bench;
-    QCOMPARE(bench.get(secrets + u"/00000000-0000-4000-8000-00000000000a"_s, u"developer"_s).status,
-             404);
-    const Reply noId = bench.get(secrets + u"/x"_s, u"developer"_s);
+    BrokerFixture fixture;
+    QCOMPARE(
+        fixture.get(secrets + u"/00000000-0000-4000-8000-00000000000a"_s, u"developer"_s).status,
+        404);
+    const Reply noId = fixture.get(secrets + u"/x"_s, u"developer"_s);
     QCOMPARE(noId.status, 400);
     QCOMPARE(noId.error(), u"invalid_id"_s);
-    const Reply empty = bench.get(secrets, u"developer"_s);
+    const Reply empty = fixture.get(secrets, u"developer"_s);
     QCOMPARE(empty.body, R"({"items":[],"total":0})"_ba);
 }
 
 void TestSecretRoutes::withoutThePermission()
 {
-    BrokerBench bench;
-    bench.addUser(u"stranger"_s);
+    BrokerFixture fixture;
+    fixture.addUser(u"stranger"_s);
     for (const QString &path : {secrets, secrets + u"/00000000-0000-4000-8000-00000000000a"_s}) {
-        const Reply refused = bench.get(path, u"stranger"_s);
+        const Reply refused = fixture.get(path, u"stranger"_s);
         QCOMPARE(refused.status, 403);
         QCOMPARE(refused.error(), u"missing_permission"_s);
-        QCOMPARE(bench.get(path, {}).status, 401);
+        QCOMPARE(fixture.get(path, {}).status, 401);
     }
 }
 

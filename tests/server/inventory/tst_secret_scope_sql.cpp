@@ -131,9 +131,9 @@ World randomWorld(Chance &chance, const QString &owner)
     return world;
 }
 
-domain::Identity lister(const std::vector<domain::Scope> &scopes)
+domain::Caller lister(const std::vector<domain::Scope> &scopes)
 {
-    domain::Identity identity{.kind = domain::IdentityKind::Person, .id = QUuid::createUuid()};
+    domain::Caller identity{.kind = domain::IdentityKind::Person, .id = QUuid::createUuid()};
     for (const domain::Scope &scope : scopes)
         identity.grants.push_back({.permissions = {u"secret.list"_s}, .scope = scope});
     // Only grants with secret.list matter.
@@ -165,7 +165,7 @@ private Q_SLOTS:
                 std::vector<domain::Scope> scopes{randomScope(chance)};
                 if (chance.now(2))
                     scopes.push_back(randomScope(chance));
-                const domain::Identity identity = lister(scopes);
+                const domain::Caller identity = lister(scopes);
                 const storage::SecretViewer viewer = services::secretViewerOf(identity);
                 std::set<QUuid> seen;
                 storage::Transaction tx(db.database.connection(), storage::Access::ReadOnly);
@@ -193,7 +193,7 @@ private Q_SLOTS:
 
     void narrowedTokensSeeNothing()
     {
-        domain::Identity identity = lister({{}});
+        domain::Caller identity = lister({{}});
         QVERIFY(services::secretViewerOf(identity).all);
         identity.tokenPermissions = QSet<QString>{u"secret.request"_s};
         const storage::SecretViewer viewer = services::secretViewerOf(identity);

@@ -19,7 +19,7 @@ inline core::SecretBytes secretOf(std::string_view text)
     return core::SecretBytes::copyOf(text);
 }
 
-inline ScriptedAnswer json(const QByteArray &body, int status = 200)
+inline ScriptedResponse json(const QByteArray &body, int status = 200)
 {
     return {.status = status,
             .headers = {{"Content-Type", "application/x-amz-json-1.1"}},

@@ -107,7 +107,7 @@ void TestAwsCredentials::aFileWithoutTheProfileEndsNoSearch()
     file.close();
     file.setPermissions(QFile::ReadOwner);
     ScriptedHttpServer container(
-        [](const ScriptedRequest &) { return ScriptedAnswer{.body = answerOfAService}; });
+        [](const ScriptedRequest &) { return ScriptedResponse{.body = answerOfAService}; });
     const auto use = [&](aws::CredentialSettings &from) {
         forgetKeys(from);
         from.sharedFile = file.fileName();
@@ -130,7 +130,7 @@ void TestAwsCredentials::ofAWebIdentity()
     QVERIFY(token.open(QIODevice::WriteOnly));
     token.write("ey.token+\n");
     token.close();
-    ScriptedHttpServer sts([](const ScriptedRequest &request) -> ScriptedAnswer {
+    ScriptedHttpServer sts([](const ScriptedRequest &request) -> ScriptedResponse {
         if (request.body !=
             "Action=AssumeRoleWithWebIdentity&Version=2011-06-15&RoleArn=arn%3Aaws%3Aiam%3A%3A1%3A"
             "role%2Fbroker&RoleSessionName=sb&WebIdentityToken=ey.token%2B")
@@ -156,7 +156,7 @@ void TestAwsCredentials::ofAWebIdentity()
 
 void TestAwsCredentials::ofTheContainer()
 {
-    ScriptedHttpServer container([](const ScriptedRequest &request) -> ScriptedAnswer {
+    ScriptedHttpServer container([](const ScriptedRequest &request) -> ScriptedResponse {
         if (request.target != "/v2/credentials/1" || request.header("authorization") != "proof")
             return {.status = 401};
         return {.body = answerOfAService};
@@ -174,7 +174,7 @@ void TestAwsCredentials::ofTheContainer()
 
 void TestAwsCredentials::ofTheMachine()
 {
-    ScriptedHttpServer machine([](const ScriptedRequest &request) -> ScriptedAnswer {
+    ScriptedHttpServer machine([](const ScriptedRequest &request) -> ScriptedResponse {
         if (request.method == "PUT" && request.target == "/latest/api/token" &&
             !request.header("x-aws-ec2-metadata-token-ttl-seconds").isEmpty())
             return {.body = "a session"};
@@ -216,7 +216,7 @@ QByteArray answerUntil(const QDateTime &end)
 }
 
 /// An AWS server that decrypts every key.
-ScriptedAnswer openKey(const ScriptedRequest & /*request*/)
+ScriptedResponse openKey(const ScriptedRequest & /*request*/)
 {
     return json(R"({"Plaintext":")" + plaintext + "\"}");
 }
@@ -237,7 +237,7 @@ config::AwsKmsSettings settingsFor(const ScriptedHttpServer &aws,
 void TestAwsCredentials::keptOnesServeToTheirEnd()
 {
     std::atomic<int> asked = 0;
-    ScriptedHttpServer container([&](const ScriptedRequest &) -> ScriptedAnswer {
+    ScriptedHttpServer container([&](const ScriptedRequest &) -> ScriptedResponse {
         if (++asked > 1)
             return {.silent = true};
         return {.body = answerUntil(QDateTime::currentDateTimeUtc().addSecs(120))};
@@ -296,7 +296,7 @@ void TestAwsCredentials::refusedOnesAreReadAgain()
 /// The deadline of a call includes the time to fetch credentials.
 void TestAwsCredentials::theyComeInTimeOrNotAtAll()
 {
-    ScriptedHttpServer container([](const ScriptedRequest &) -> ScriptedAnswer {
+    ScriptedHttpServer container([](const ScriptedRequest &) -> ScriptedResponse {
         return {.body = answerOfAService, .delay = 1500ms};
     });
     ScriptedHttpServer aws(openKey);

@@ -80,24 +80,24 @@ private Q_SLOTS:
 private:
     /// Returns a server that uses this key service. Reuses the server of the previous test if
     /// possible.
-    [[nodiscard]] BrokerBench &benchWith(KmsBackend backend);
+    [[nodiscard]] BrokerFixture &benchWith(KmsBackend backend);
 
     KeyServices m_services;
     std::optional<KmsBackend> m_backend;
-    std::unique_ptr<BrokerBench> m_bench;
-    BrokerBench::BenchAgent m_agent;
+    std::unique_ptr<BrokerFixture> m_fixture;
+    BrokerFixture::BenchAgent m_agent;
 };
 
-BrokerBench &TestKmsFaults::benchWith(KmsBackend backend)
+BrokerFixture &TestKmsFaults::benchWith(KmsBackend backend)
 {
     if (m_backend != backend) {
-        m_bench.reset();
-        m_bench = std::make_unique<BrokerBench>(
+        m_fixture.reset();
+        m_fixture = std::make_unique<BrokerFixture>(
             [&](config::ServerConfig &config) { m_services.use(config, backend); });
-        m_agent = m_bench->mintAgent();
+        m_agent = m_fixture->mintAgent();
         m_backend = backend;
     }
-    return *m_bench;
+    return *m_fixture;
 }
 
 /// A PKCS #11 module that still hangs would block the next server.
@@ -131,43 +131,43 @@ void TestKmsFaults::nothingIsLost()
 {
     QFETCH(KmsBackend, backend);
     QFETCH(Fault, fault);
-    BrokerBench &bench = benchWith(backend);
-    QTRY_COMPARE(bench.http->send({.path = u"/readyz"_s}).status, 200);
+    BrokerFixture &fixture = benchWith(backend);
+    QTRY_COMPARE(fixture.http->send({.path = u"/readyz"_s}).status, 200);
 
     // Creates and claims a patch, but does not fetch its value yet.
-    const QString patch = bench.submitPatch(R"({"K":"4711"})");
-    bench.approve(patch);
-    const Reply claim = bench.asAgent(m_agent, "POST", u"/jobs/claim"_s, "{}");
+    const QString patch = fixture.submitPatch(R"({"K":"4711"})");
+    fixture.approve(patch);
+    const Reply claim = fixture.asAgent(m_agent, "POST", u"/jobs/claim"_s, "{}");
     QCOMPARE(claim.status, 200);
     const QString wrap =
-        bench.value("SELECT id FROM secret_wraps WHERE request_id = '" + patch.toLatin1() + "'");
+        fixture.value("SELECT id FROM secret_wraps WHERE request_id = '" + patch.toLatin1() + "'");
     const QString fetch = u"/wraps/"_s + wrap;
 
     m_services.have(fault);
-    const int requests = bench.count("access_requests");
-    const Reply fetched = bench.asAgent(m_agent, "GET", fetch);
+    const int requests = fixture.count("access_requests");
+    const Reply fetched = fixture.asAgent(m_agent, "GET", fetch);
     QCOMPARE(fetched.status, 503);
     QCOMPARE(fetched.error(), u"unavailable"_s);
     QVERIFY(!fetched.header("retry-after").isEmpty());
     QVERIFY(!fetched.body.contains("4711") && !fetched.body.contains("s.token") &&
             !fetched.body.contains("127.0.0.1"));
     const QByteArray itsRow = "secret_wraps WHERE id = '" + wrap.toLatin1() + "' AND ";
-    QCOMPARE(bench.count(itsRow + "(consumed_at IS NOT NULL OR shredded_at IS NOT NULL)"), 0);
+    QCOMPARE(fixture.count(itsRow + "(consumed_at IS NOT NULL OR shredded_at IS NOT NULL)"), 0);
     // A key service that only lost its old keys still accepts new values.
     const bool wraps = fault == Fault::OtherKey || fault == Fault::Amnesia;
-    const Reply submitted = bench.post(
+    const Reply submitted = fixture.post(
         u"/api/v1/requests"_s, u"developer"_s,
         R"({"target_provider_type":"file","target_secret_ref":"x","justification":"y","key_values":{"A":"b"}})");
     QCOMPARE(submitted.status, wraps ? 201 : 503);
-    QCOMPARE(bench.count("access_requests"), requests + (wraps ? 1 : 0));
-    QCOMPARE(bench.asAgent(m_agent, "POST", u"/dek"_s, "{}").status, wraps ? 201 : 503);
+    QCOMPARE(fixture.count("access_requests"), requests + (wraps ? 1 : 0));
+    QCOMPARE(fixture.asAgent(m_agent, "POST", u"/dek"_s, "{}").status, wraps ? 201 : 503);
     Reply ready;
-    QTRY_VERIFY_WITH_TIMEOUT((ready = bench.http->send({.path = u"/readyz"_s})).status == 503,
+    QTRY_VERIFY_WITH_TIMEOUT((ready = fixture.http->send({.path = u"/readyz"_s})).status == 503,
                              25'000);
     QVERIFY2(ready.object().value("failures"_L1).toObject().contains(u"kms"_s),
              ready.body.constData());
     // All servers have this fault, and they still serve every call that needs no key.
-    QCOMPARE(bench.http->send({.path = u"/routez"_s}).status, 200);
+    QCOMPARE(fixture.http->send({.path = u"/routez"_s}).status, 200);
 
     m_services.have(Fault::None);
     Reply again;
@@ -175,14 +175,15 @@ void TestKmsFaults::nothingIsLost()
     // once.
     QVERIFY2(
         QTest::qWaitFor(
-            [&] { return (again = bench.asAgent(m_agent, "GET", fetch)).status == 200; }, 15'000),
+            [&] { return (again = fixture.asAgent(m_agent, "GET", fetch)).status == 200; }, 15'000),
         again.body.constData());
     QCOMPARE(QByteArray::fromBase64(again.object().value("value"_L1).toString().toLatin1()),
              "4711"_ba);
-    QCOMPARE(bench.count(itsRow + "consumed_at IS NOT NULL"), 1);
+    QCOMPARE(fixture.count(itsRow + "consumed_at IS NOT NULL"), 1);
     const QString job = claim.object().value("id"_L1).toString();
     QCOMPARE(
-        bench.asAgent(m_agent, "POST", u"/jobs/%1/complete"_s.arg(job), R"({"status":"succeeded"})")
+        fixture
+            .asAgent(m_agent, "POST", u"/jobs/%1/complete"_s.arg(job), R"({"status":"succeeded"})")
             .status,
         204);
 }

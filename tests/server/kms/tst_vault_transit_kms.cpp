@@ -307,7 +307,7 @@ void TestVaultTransitKms::aShortLastAttemptHidesNoCause()
     kms::KmsChannel channel({.oneTry = 1s, .deadline = 1s, .firstPause = 10ms});
     int attempts = 0;
     const auto answer =
-        channel.call([&](std::chrono::milliseconds) -> core::Result<outbound::HttpsAnswer> {
+        channel.call([&](std::chrono::milliseconds) -> core::Result<outbound::HttpsResponse> {
             return core::failure(ErrorCode::Unavailable,
                                  ++attempts == 1 ? u"the cause"_s : u"timed out"_s);
         });

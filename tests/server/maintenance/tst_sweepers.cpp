@@ -19,7 +19,7 @@ using sweepers::SweepOutcome;
 using sweepers::SweepReport;
 using sweepers::Swept;
 using test::quoted;
-using test::RequestBench;
+using test::RequestFixture;
 
 namespace {
 
@@ -83,76 +83,76 @@ void TestSweepers::overdueRequestsExpire_data()
 void TestSweepers::overdueRequestsExpire()
 {
     QFETCH(bool, approved);
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const QUuid abe = bench.addUser(u"Abe"_s, {u"approver"_s});
-    const QUuid id = bench.submitted(dora, RequestBench::aPatch());
-    const QUuid fresh = bench.submitted(dora, RequestBench::aPatch());
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid abe = fixture.addUser(u"Abe"_s, {u"approver"_s});
+    const QUuid id = fixture.submitted(dora, RequestFixture::aPatch());
+    const QUuid fresh = fixture.submitted(dora, RequestFixture::aPatch());
     if (approved)
-        QVERIFY(bench.decision.approve(bench.as(abe), id, {}));
-    bench.sql("UPDATE access_requests SET expires_at = now() - interval '1 second' WHERE id = " +
-              quoted(id));
+        QVERIFY(fixture.decision.approve(fixture.as(abe), id, {}));
+    fixture.sql("UPDATE access_requests SET expires_at = now() - interval '1 second' WHERE id = " +
+                quoted(id));
 
     sweepers::BatchSweeper sweeper(u"requests"_s, 1s, [&](const auto &system, int most) {
-        return bench.expiry.expireOverdue(system, most);
+        return fixture.expiry.expireOverdue(system, most);
     });
     QCOMPARE(sweeper.sweep().changed, 1);
     QCOMPARE(sweeper.sweep().changed, 0);
-    QCOMPARE(bench.statusOf(id), u"expired"_s);
-    QCOMPARE(bench.statusOf(fresh), u"pending"_s);
-    QCOMPARE(bench.count("sync_jobs WHERE status = 'expired'"), approved ? 1 : 0);
-    QCOMPARE(bench.count("secret_wraps WHERE encrypted_value IS NOT NULL AND request_id = " +
-                         quoted(id)),
+    QCOMPARE(fixture.statusOf(id), u"expired"_s);
+    QCOMPARE(fixture.statusOf(fresh), u"pending"_s);
+    QCOMPARE(fixture.count("sync_jobs WHERE status = 'expired'"), approved ? 1 : 0);
+    QCOMPARE(fixture.count("secret_wraps WHERE encrypted_value IS NOT NULL AND request_id = " +
+                           quoted(id)),
              0);
-    QCOMPARE(bench.count("secret_wraps WHERE encrypted_value IS NOT NULL AND request_id = " +
-                         quoted(fresh)),
+    QCOMPARE(fixture.count("secret_wraps WHERE encrypted_value IS NOT NULL AND request_id = " +
+                           quoted(fresh)),
              1);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.expire' AND actor = 'system' AND "
-                         "correlation_id = " +
-                         quoted(id)),
+    QCOMPARE(fixture.count("audit_events WHERE action = 'request.expire' AND actor = 'system' AND "
+                           "correlation_id = " +
+                           quoted(id)),
              1);
 }
 
 void TestSweepers::liveLeaseHoldsARequest()
 {
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const QUuid abe = bench.addUser(u"Abe"_s, {u"approver"_s});
-    const QUuid id = bench.submitted(dora, RequestBench::aPatch());
-    QVERIFY(bench.decision.approve(bench.as(abe), id, {}));
-    bench.sql(
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid abe = fixture.addUser(u"Abe"_s, {u"approver"_s});
+    const QUuid id = fixture.submitted(dora, RequestFixture::aPatch());
+    QVERIFY(fixture.decision.approve(fixture.as(abe), id, {}));
+    fixture.sql(
         "UPDATE access_requests SET expires_at = now() - interval '1 second';"
         "UPDATE sync_jobs SET status = 'claimed', claim_expires_at = now() + interval '1 minute'");
     sweepers::BatchSweeper sweeper(u"requests"_s, 1s, [&](const auto &system, int most) {
-        return bench.expiry.expireOverdue(system, most);
+        return fixture.expiry.expireOverdue(system, most);
     });
     QCOMPARE(sweeper.sweep().changed, 0);
-    bench.sql("UPDATE sync_jobs SET claim_expires_at = now() - interval '1 second'");
+    fixture.sql("UPDATE sync_jobs SET claim_expires_at = now() - interval '1 second'");
     QCOMPARE(sweeper.sweep().changed, 1);
-    QCOMPARE(bench.count("sync_jobs WHERE status = 'expired'"), 1);
+    QCOMPARE(fixture.count("sync_jobs WHERE status = 'expired'"), 1);
 }
 
 void TestSweepers::wrapsOfOpenRequestsWaitForTheRequest()
 {
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const QUuid id = bench.submitted(dora, RequestBench::aRead());
-    (void)bench.postWrap(id, u"K"_s, "v");
-    bench.sql("UPDATE secret_wraps SET expires_at = now() - interval '1 second'");
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid id = fixture.submitted(dora, RequestFixture::aRead());
+    (void)fixture.postWrap(id, u"K"_s, "v");
+    fixture.sql("UPDATE secret_wraps SET expires_at = now() - interval '1 second'");
     sweepers::BatchSweeper sweeper(u"wraps"_s, 1s, [&](const auto &system, int most) {
-        return bench.expiry.shredExpiredWraps(system, most);
+        return fixture.expiry.shredExpiredWraps(system, most);
     });
     QCOMPARE(sweeper.sweep().changed, 0);
-    bench.complete(id);
+    fixture.complete(id);
     QCOMPARE(sweeper.sweep().changed, 1);
-    QCOMPARE(bench.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
-    QCOMPARE(bench.count("secret_wraps"), 1);
+    QCOMPARE(fixture.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
+    QCOMPARE(fixture.count("secret_wraps"), 1);
 }
 
 void TestSweepers::agentsBecomeStale()
 {
-    RequestBench bench;
-    bench.sql(
+    RequestFixture fixture;
+    fixture.sql(
         "INSERT INTO agents (name, status, secret_hash, last_seen_at, created_at) SELECT n, s, "
         "decode(repeat('00', 32), 'hex'), seen, made FROM (VALUES "
         "('fresh', 'active', now(), now() - interval '1 day'), "
@@ -160,79 +160,80 @@ void TestSweepers::agentsBecomeStale()
         "('never seen', 'active', NULL, now() - interval '6 minutes'), "
         "('just minted', 'active', NULL, now()), "
         "('revoked', 'revoked', NULL, now() - interval '1 day')) AS v (n, s, seen, made)");
-    sweepers::StaleAgents sweeper(bench.unitOfWork, 300s, 1s);
+    sweepers::StaleAgents sweeper(fixture.unitOfWork, 300s, 1s);
     QCOMPARE(sweeper.sweep().changed, 2);
     QCOMPARE(sweeper.sweep().changed, 0);
-    QCOMPARE(bench.value(
+    QCOMPARE(fixture.value(
                  "SELECT string_agg(name, ',' ORDER BY name) FROM agents WHERE status = 'stale'"),
              u"never seen,silent"_s);
-    QCOMPARE(bench.count("audit_events WHERE action = 'agent.stale' AND actor = 'system'"), 2);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'agent.stale' AND actor = 'system'"), 2);
 }
 
 /// Whoever finds an old token must not be able to make an agent of it.
 void TestSweepers::unusedEnrolmentTokensEndTheirAgents()
 {
-    RequestBench bench;
-    bench.sql("INSERT INTO agents (name, secret_hash, enrollment_hash, enrollment_until, "
-              "enrolled_at) SELECT n, decode(repeat('00', 32), 'hex'), sha256(n::bytea), until, "
-              "used FROM (VALUES "
-              "('late', now() - interval '1 second', NULL::timestamptz), "
-              "('in time', now() + interval '1 hour', NULL), "
-              "('enrolled', now() - interval '1 second', now() - interval '1 hour')) "
-              "AS v (n, until, used)");
-    sweepers::StaleAgents sweeper(bench.unitOfWork, 300s, 1s);
+    RequestFixture fixture;
+    fixture.sql("INSERT INTO agents (name, secret_hash, enrollment_hash, enrollment_until, "
+                "enrolled_at) SELECT n, decode(repeat('00', 32), 'hex'), sha256(n::bytea), until, "
+                "used FROM (VALUES "
+                "('late', now() - interval '1 second', NULL::timestamptz), "
+                "('in time', now() + interval '1 hour', NULL), "
+                "('enrolled', now() - interval '1 second', now() - interval '1 hour')) "
+                "AS v (n, until, used)");
+    sweepers::StaleAgents sweeper(fixture.unitOfWork, 300s, 1s);
     QCOMPARE(sweeper.sweep().changed, 1);
-    QCOMPARE(bench.value("SELECT string_agg(name, ',') FROM agents WHERE status = 'revoked'"),
+    QCOMPARE(fixture.value("SELECT string_agg(name, ',') FROM agents WHERE status = 'revoked'"),
              u"late"_s);
-    QCOMPARE(bench.count("audit_events WHERE action = 'agent.revoke' AND actor = 'system' AND "
-                         "resource = (SELECT 'agent:' || id FROM agents WHERE name = 'late')"),
+    QCOMPARE(fixture.count("audit_events WHERE action = 'agent.revoke' AND actor = 'system' AND "
+                           "resource = (SELECT 'agent:' || id FROM agents WHERE name = 'late')"),
              1);
 }
 
 void TestSweepers::housekeepingForgetsOnlyTheOld()
 {
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"Dora"_s);
-    bench.sql("INSERT INTO sessions (id, user_id, expires_at) SELECT gen_random_uuid(), " +
-              quoted(dora) +
-              ", now() - days * interval '1 day' FROM (VALUES (-1), (1), (8)) AS v (days);"
-              "INSERT INTO idempotency_keys (identity, method, path, key, fingerprint, status, "
-              "expires_at) VALUES "
-              "('u', 'POST', '/', 'old', '', 201, now() - interval '1 second'), ('u', 'POST', '/', "
-              "'new', '', 201, now() + interval '1 hour');"
-              "INSERT INTO login_counters (subject, place, last_attempt_at, signed_in_at) VALUES "
-              "('\\x01', '', now() - interval '2 days', NULL), ('\\x02', '', now(), NULL), "
-              "('\\x03', '', now() - interval '89 days', now() - interval '89 days'), "
-              "('\\x04', '', now() - interval '91 days', now() - interval '91 days');"
-              "INSERT INTO failed_attempts (subject, address, minute) VALUES ('\\x01', '', now() - "
-              "interval '2 days'), ('\\x02', '', now())");
-    sweepers::Housekeeping sweeper(bench.unitOfWork, 1s);
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"Dora"_s);
+    fixture.sql(
+        "INSERT INTO sessions (id, user_id, expires_at) SELECT gen_random_uuid(), " + quoted(dora) +
+        ", now() - days * interval '1 day' FROM (VALUES (-1), (1), (8)) AS v (days);"
+        "INSERT INTO idempotency_keys (identity, method, path, key, fingerprint, status, "
+        "expires_at) VALUES "
+        "('u', 'POST', '/', 'old', '', 201, now() - interval '1 second'), ('u', 'POST', '/', "
+        "'new', '', 201, now() + interval '1 hour');"
+        "INSERT INTO login_counters (subject, place, last_attempt_at, signed_in_at) VALUES "
+        "('\\x01', '', now() - interval '2 days', NULL), ('\\x02', '', now(), NULL), "
+        "('\\x03', '', now() - interval '89 days', now() - interval '89 days'), "
+        "('\\x04', '', now() - interval '91 days', now() - interval '91 days');"
+        "INSERT INTO failed_attempts (subject, address, minute) VALUES ('\\x01', '', now() - "
+        "interval '2 days'), ('\\x02', '', now())");
+    sweepers::Housekeeping sweeper(fixture.unitOfWork, 1s);
     QCOMPARE(sweeper.sweep().changed, 5);
     QCOMPARE(sweeper.sweep().changed, 0);
-    QCOMPARE(bench.count("sessions"), 2);
-    QCOMPARE(bench.count("login_counters"), 2);
-    QCOMPARE(bench.count("audit_events WHERE action = 'housekeeping.sweep'"), 1);
+    QCOMPARE(fixture.count("sessions"), 2);
+    QCOMPARE(fixture.count("login_counters"), 2);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'housekeeping.sweep'"), 1);
 }
 
 /// Attempts are counted per minute and audited with the next attempt. After an attack there is no
 /// next one, so housekeeping writes the last count.
 void TestSweepers::housekeepingTellsOfFailedAttempts()
 {
-    RequestBench bench;
-    bench.sql("INSERT INTO failed_attempts (subject, address, minute, attempts, action, resource) "
-              "SELECT subject::bytea, address, date_trunc('minute', now()) - minutes * interval "
-              "'1 minute', attempts, 'agent.auth', 'agent:x' FROM (VALUES "
-              "('\\x01', '192.0.2.1', 20, 8), ('\\x01', '192.0.2.1', 10, 5), "
-              "('\\x01', '192.0.2.2', 10, 1), ('\\x02', '192.0.2.1', 0, 9)) "
-              "AS v (subject, address, minutes, attempts)");
-    sweepers::Housekeeping sweeper(bench.unitOfWork, 1s);
+    RequestFixture fixture;
+    fixture.sql(
+        "INSERT INTO failed_attempts (subject, address, minute, attempts, action, resource) "
+        "SELECT subject::bytea, address, date_trunc('minute', now()) - minutes * interval "
+        "'1 minute', attempts, 'agent.auth', 'agent:x' FROM (VALUES "
+        "('\\x01', '192.0.2.1', 20, 8), ('\\x01', '192.0.2.1', 10, 5), "
+        "('\\x01', '192.0.2.2', 10, 1), ('\\x02', '192.0.2.1', 0, 9)) "
+        "AS v (subject, address, minutes, attempts)");
+    sweepers::Housekeeping sweeper(fixture.unitOfWork, 1s);
     QCOMPARE(sweeper.sweep().changed, 3);
-    QCOMPARE(bench.value("SELECT string_agg(concat_ws(' ', actor, action, resource, status, "
-                         "metadata->>'address', metadata->>'attempts_before'), ',') "
-                         "FROM audit_events WHERE action = 'agent.auth'"),
+    QCOMPARE(fixture.value("SELECT string_agg(concat_ws(' ', actor, action, resource, status, "
+                           "metadata->>'address', metadata->>'attempts_before'), ',') "
+                           "FROM audit_events WHERE action = 'agent.auth'"),
              u"anonymous agent.auth agent:x denied 192.0.2.1 11"_s);
     QCOMPARE(sweeper.sweep().changed, 0);
-    QCOMPARE(bench.value("SELECT sum(attempts) FROM failed_attempts"), u"9"_s);
+    QCOMPARE(fixture.value("SELECT sum(attempts) FROM failed_attempts"), u"9"_s);
 }
 
 void TestSweepers::jobRecoveryCallsTheService()
@@ -250,11 +251,11 @@ void TestSweepers::jobRecoveryCallsTheService()
 
 void TestSweepers::runnerSurvivesFailuresAndStopsQuickly()
 {
-    RequestBench bench;
+    RequestFixture fixture;
     std::atomic<int> runs = 0;
     std::atomic<int> failures = 0;
     sweepers::SweeperRunner runner(
-        bench.db.database, only(std::make_unique<CountingSweeper>(runs)),
+        fixture.db.database, only(std::make_unique<CountingSweeper>(runs)),
         [&](const SweepReport &report) { failures += report.outcome == SweepOutcome::Failure; });
     runner.start();
     QTRY_VERIFY_WITH_TIMEOUT(runs >= 6, 20'000);
@@ -265,7 +266,7 @@ void TestSweepers::runnerSurvivesFailuresAndStopsQuickly()
     QTRY_VERIFY_WITH_TIMEOUT(runs > atStop, 20'000);
     runner.stop();
 
-    sweepers::SweeperRunner slow(bench.db.database,
+    sweepers::SweeperRunner slow(fixture.db.database,
                                  only(std::make_unique<CountingSweeper>(runs, 1h)), {});
     slow.start();
     QElapsedTimer stopping;
@@ -276,15 +277,15 @@ void TestSweepers::runnerSurvivesFailuresAndStopsQuickly()
 
 void TestSweepers::oneServerAtATime()
 {
-    RequestBench bench;
-    const storage::Database other({.url = bench.db.url});
+    RequestFixture fixture;
+    const storage::Database other({.url = fixture.db.url});
     auto held = storage::AdvisoryLock::tryTake(other, u"sb.sweeper.counting"_s);
     QVERIFY(held);
-    QVERIFY(!storage::AdvisoryLock::tryTake(bench.db.database, u"sb.sweeper.counting"_s));
+    QVERIFY(!storage::AdvisoryLock::tryTake(fixture.db.database, u"sb.sweeper.counting"_s));
     std::atomic<int> runs = 0;
     std::atomic<int> skipped = 0;
     sweepers::SweeperRunner runner(
-        bench.db.database, only(std::make_unique<CountingSweeper>(runs)),
+        fixture.db.database, only(std::make_unique<CountingSweeper>(runs)),
         [&](const SweepReport &report) { skipped += report.outcome == SweepOutcome::SkippedLock; });
     runner.start();
     QTRY_VERIFY_WITH_TIMEOUT(skipped >= 2, 20'000);

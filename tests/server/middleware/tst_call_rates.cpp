@@ -6,7 +6,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::RequestBench;
+using test::RequestFixture;
 
 class TestCallRates : public QObject
 {
@@ -18,10 +18,10 @@ private Q_SLOTS:
     void refusedCallsUseUpNothing()
     {
         constexpr int perMinute = 60;
-        RequestBench bench;
-        services::CallRates one(bench.unitOfWork, perMinute);
-        services::CallRates other(bench.unitOfWork, perMinute);
-        const domain::CallContext call = bench.as(bench.addUser(u"Dora"_s, {u"developer"_s}));
+        RequestFixture fixture;
+        services::CallRates one(fixture.unitOfWork, perMinute);
+        services::CallRates other(fixture.unitOfWork, perMinute);
+        const domain::CallContext call = fixture.as(fixture.addUser(u"Dora"_s, {u"developer"_s}));
         for (int used = 0; used < perMinute; ++used)
             QVERIFY(one.take(call).isAdmitted);
         // The other server has seen none of these calls and must read the shared count.
@@ -29,7 +29,7 @@ private Q_SLOTS:
         for (int tries = 0; tries < 5; ++tries)
             refused += other.take(call).isAdmitted ? 0 : 1;
         QVERIFY2(refused >= 4, qPrintable(QString::number(refused)));
-        QCOMPARE(bench.value("SELECT full_at <= now() + interval '60 seconds' FROM call_rates"),
+        QCOMPARE(fixture.value("SELECT full_at <= now() + interval '60 seconds' FROM call_rates"),
                  u"t"_s);
     }
 };

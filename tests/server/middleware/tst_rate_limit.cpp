@@ -5,7 +5,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -17,9 +17,9 @@ std::function<void(config::ServerConfig &)> limitOf(int perMinute)
     return [=](config::ServerConfig &config) { config.requestsPerMinute = perMinute; };
 }
 
-Reply me(BrokerBench &bench, const QByteArray &token)
+Reply me(BrokerFixture &fixture, const QByteArray &token)
 {
-    return bench.http->send({.path = mePath, .headers = test::bearer(token)});
+    return fixture.http->send({.path = mePath, .headers = test::bearer(token)});
 }
 
 } // namespace
@@ -46,56 +46,56 @@ private Q_SLOTS:
 
 void TestRateLimit::headersTellWhatIsLeft()
 {
-    BrokerBench bench(limitOf(3));
-    const Reply first = bench.get(mePath, u"nobody"_s);
+    BrokerFixture fixture(limitOf(3));
+    const Reply first = fixture.get(mePath, u"nobody"_s);
     QCOMPARE(first.status, 200);
     QCOMPARE(first.header("ratelimit-policy"), R"("default";q=3;w=60)"_ba);
     QCOMPARE(first.header("ratelimit"), R"("default";r=2;t=20)"_ba);
     // Rejected calls of authenticated users count and have the headers, too.
     const Reply second =
-        bench.get(u"/api/v1/roles/00000000-0000-4000-8000-00000000000a"_s, u"nobody"_s);
+        fixture.get(u"/api/v1/roles/00000000-0000-4000-8000-00000000000a"_s, u"nobody"_s);
     QCOMPARE(second.status, 404);
-    const Reply third = bench.get(u"/api/v1/agents"_s, u"nobody"_s);
+    const Reply third = fixture.get(u"/api/v1/agents"_s, u"nobody"_s);
     QCOMPARE(third.status, 403);
     QVERIFY(third.header("ratelimit").startsWith(R"("default";r=0;t=)"));
     // The limit also bounds the audit rows for rejected calls.
-    QCOMPARE(bench.get(u"/api/v1/agents"_s, u"nobody"_s).status, 429);
-    QCOMPARE(bench.count("audit_events WHERE action = 'missing_permission'"), 1);
+    QCOMPARE(fixture.get(u"/api/v1/agents"_s, u"nobody"_s).status, 429);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'missing_permission'"), 1);
 }
 
 void TestRateLimit::beyondItIs429()
 {
-    BrokerBench bench(limitOf(3));
+    BrokerFixture fixture(limitOf(3));
     for (int call = 0; call < 3; ++call)
-        QCOMPARE(bench.get(mePath, u"nobody"_s).status, 200);
-    const Reply refused = bench.get(mePath, u"nobody"_s);
+        QCOMPARE(fixture.get(mePath, u"nobody"_s).status, 200);
+    const Reply refused = fixture.get(mePath, u"nobody"_s);
     QCOMPARE(refused.status, 429);
     QCOMPARE(refused.error(), u"rate_limited"_s);
     const int after = refused.header("retry-after").toInt();
     QVERIFY2(after >= 1 && after <= 20, refused.header("retry-after").constData());
     QVERIFY(refused.header("ratelimit").startsWith(R"("default";r=0;t=)"));
     // A limited call has no effect.
-    QCOMPARE(bench.post(u"/api/v1/auth/logout"_s, u"nobody"_s, {}).status, 429);
-    QCOMPARE(bench.count("sessions WHERE revoked_at IS NULL AND user_id = '" +
-                         bench.idOf(u"nobody"_s).toByteArray(QUuid::WithoutBraces) + "'"),
+    QCOMPARE(fixture.post(u"/api/v1/auth/logout"_s, u"nobody"_s, {}).status, 429);
+    QCOMPARE(fixture.count("sessions WHERE revoked_at IS NULL AND user_id = '" +
+                           fixture.idOf(u"nobody"_s).toByteArray(QUuid::WithoutBraces) + "'"),
              1);
     // The limit does not affect other users or probes.
-    QCOMPARE(bench.get(mePath, u"developer"_s).status, 200);
-    const Reply probe = bench.get(u"/readyz"_s, {});
+    QCOMPARE(fixture.get(mePath, u"developer"_s).status, 200);
+    const Reply probe = fixture.get(u"/readyz"_s, {});
     QCOMPARE(probe.status, 200);
     QVERIFY(probe.header("ratelimit").isEmpty());
 }
 
 void TestRateLimit::oneBudgetPerIdentity()
 {
-    BrokerBench bench(limitOf(4));
-    const QByteArray token = bench.makeToken(u"developer"_s);
-    const QByteArray other = bench.login(u"developer"_s);
-    QCOMPARE(me(bench, token).status, 200);
-    QCOMPARE(me(bench, other).status, 200);
-    QCOMPARE(me(bench, token).status, 200);
-    for (const QByteArray &credential : {token, other, bench.tokenOf(u"developer"_s)})
-        QCOMPARE(me(bench, credential).status, 429);
+    BrokerFixture fixture(limitOf(4));
+    const QByteArray token = fixture.makeToken(u"developer"_s);
+    const QByteArray other = fixture.login(u"developer"_s);
+    QCOMPARE(me(fixture, token).status, 200);
+    QCOMPARE(me(fixture, other).status, 200);
+    QCOMPARE(me(fixture, token).status, 200);
+    for (const QByteArray &credential : {token, other, fixture.tokenOf(u"developer"_s)})
+        QCOMPARE(me(fixture, credential).status, 429);
 }
 
 void TestRateLimit::oneBudgetOverAllServers_data()
@@ -111,13 +111,13 @@ void TestRateLimit::oneBudgetOverAllServers()
 {
     QFETCH(int, perMinute);
     QFETCH(int, untold);
-    BrokerBench bench(limitOf(perMinute));
-    const auto other = bench.startAnother();
+    BrokerFixture fixture(limitOf(perMinute));
+    const auto other = fixture.startAnother();
     test::HttpCaller elsewhere{QUrl(other->url())};
-    const test::Call call{.path = mePath, .headers = test::bearer(bench.tokenOf(u"nobody"_s))};
+    const test::Call call{.path = mePath, .headers = test::bearer(fixture.tokenOf(u"nobody"_s))};
     const auto since = std::chrono::steady_clock::now();
     int admitted = 0;
-    while (bench.http->send(call).status == 200 && elsewhere.send(call).status == 200)
+    while (fixture.http->send(call).status == 200 && elsewhere.send(call).status == 200)
         admitted += 2;
     // Some of the quota returns while the test runs.
     const std::chrono::duration<double, std::ratio<60>> took =
@@ -129,32 +129,32 @@ void TestRateLimit::oneBudgetOverAllServers()
 
 void TestRateLimit::refusedCallersBurnNothing()
 {
-    BrokerBench bench(limitOf(2));
-    const QByteArray token = bench.tokenOf(u"developer"_s);
+    BrokerFixture fixture(limitOf(2));
+    const QByteArray token = fixture.tokenOf(u"developer"_s);
     for (int call = 0; call < 10; ++call)
-        QCOMPARE(me(bench, token + "x").status, 401);
-    QCOMPARE(me(bench, token).status, 200);
+        QCOMPARE(me(fixture, token + "x").status, 401);
+    QCOMPARE(me(fixture, token).status, 200);
 }
 
 void TestRateLimit::endedSessionsBurnNothing()
 {
-    BrokerBench bench(limitOf(5));
-    const QByteArray ended = bench.tokenOf(u"developer"_s);
-    QCOMPARE(me(bench, ended).status, 200);
-    bench.sql("UPDATE sessions SET revoked_at = now()");
+    BrokerFixture fixture(limitOf(5));
+    const QByteArray ended = fixture.tokenOf(u"developer"_s);
+    QCOMPARE(me(fixture, ended).status, 200);
+    fixture.sql("UPDATE sessions SET revoked_at = now()");
     for (int call = 0; call < 10; ++call)
-        QCOMPARE(me(bench, ended).status, 401);
-    bench.sql("UPDATE sessions SET revoked_at = NULL");
-    QCOMPARE(me(bench, ended).status, 200);
+        QCOMPARE(me(fixture, ended).status, 401);
+    fixture.sql("UPDATE sessions SET revoked_at = NULL");
+    QCOMPARE(me(fixture, ended).status, 200);
 }
 
 /// Otherwise the header would tell whether there is a request.
 void TestRateLimit::unknownRequestsCountLikeHiddenOnes()
 {
-    BrokerBench bench(limitOf(10));
-    const QString hidden = bench.submitPatch();
+    BrokerFixture fixture(limitOf(10));
+    const QString hidden = fixture.submitPatch();
     const auto left = [&](const QString &path) {
-        return bench.get(path, u"nobody"_s).header("ratelimit").split(';').value(1);
+        return fixture.get(path, u"nobody"_s).header("ratelimit").split(';').value(1);
     };
     QCOMPARE(left(mePath), "r=9"_ba);
     QCOMPARE(left(u"/api/v1/requests/"_s + hidden), "r=8"_ba);
@@ -164,58 +164,58 @@ void TestRateLimit::unknownRequestsCountLikeHiddenOnes()
 /// The server rejects these calls by their headers, before it reads the body. They must count, too.
 void TestRateLimit::refusalsOfLargeBodiesCount()
 {
-    BrokerBench bench(limitOf(3));
+    BrokerFixture fixture(limitOf(3));
     const QByteArray large = "{\"name\":\"" + QByteArray(200 * 1024, 'x') + "\"}";
     for (int call = 0; call < 3; ++call) {
-        const Reply refused = bench.post(u"/api/v1/roles"_s, u"nobody"_s, large);
+        const Reply refused = fixture.post(u"/api/v1/roles"_s, u"nobody"_s, large);
         QCOMPARE(refused.status, 403);
         QCOMPARE(refused.error(), u"missing_permission"_s);
     }
-    QCOMPARE(bench.post(u"/api/v1/roles"_s, u"nobody"_s, large).status, 429);
-    QCOMPARE(bench.count("audit_events WHERE action = 'missing_permission'"), 3);
+    QCOMPARE(fixture.post(u"/api/v1/roles"_s, u"nobody"_s, large).status, 429);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'missing_permission'"), 3);
     // Calls with a small body use the same quota.
-    QCOMPARE(bench.get(mePath, u"nobody"_s).status, 429);
+    QCOMPARE(fixture.get(mePath, u"nobody"_s).status, 429);
 }
 
 void TestRateLimit::agentsHearNothing()
 {
-    BrokerBench bench(limitOf(4));
-    const auto agent = bench.mintAgent();
-    bench.approve(bench.submitPatch());
+    BrokerFixture fixture(limitOf(4));
+    const auto agent = fixture.mintAgent();
+    fixture.approve(fixture.submitPatch());
     for (int beat = 0; beat < 4; ++beat)
-        QCOMPARE(bench.asAgent(agent, "POST", u"/heartbeat"_s).status, 204);
-    bench.sql("UPDATE agents SET last_seen_at = NULL");
-    QCOMPARE(bench.asAgent(agent, "POST", u"/heartbeat"_s).status, 204);
-    QCOMPARE(bench.count("agents WHERE last_seen_at IS NULL"), 1);
-    const Reply claim = bench.asAgent(agent, "POST", u"/jobs/claim"_s);
+        QCOMPARE(fixture.asAgent(agent, "POST", u"/heartbeat"_s).status, 204);
+    fixture.sql("UPDATE agents SET last_seen_at = NULL");
+    QCOMPARE(fixture.asAgent(agent, "POST", u"/heartbeat"_s).status, 204);
+    QCOMPARE(fixture.count("agents WHERE last_seen_at IS NULL"), 1);
+    const Reply claim = fixture.asAgent(agent, "POST", u"/jobs/claim"_s);
     QCOMPARE(claim.status, 204);
     QVERIFY(claim.header("ratelimit").isEmpty());
-    QCOMPARE(bench.count("sync_jobs WHERE status = 'queued'"), 1);
+    QCOMPARE(fixture.count("sync_jobs WHERE status = 'queued'"), 1);
     // A wrong secret still gets a 401.
     auto stranger = agent;
     stranger.secret = "wrong";
-    QCOMPARE(bench.asAgent(stranger, "POST", u"/heartbeat"_s).status, 401);
+    QCOMPARE(fixture.asAgent(stranger, "POST", u"/heartbeat"_s).status, 401);
 }
 
 void TestRateLimit::workInFlightIsServed()
 {
-    BrokerBench bench(limitOf(4));
-    const auto agent = bench.mintAgent();
-    bench.approve(bench.submitPatch());
-    const Reply claim = bench.asAgent(agent, "POST", u"/jobs/claim"_s);
+    BrokerFixture fixture(limitOf(4));
+    const auto agent = fixture.mintAgent();
+    fixture.approve(fixture.submitPatch());
+    const Reply claim = fixture.asAgent(agent, "POST", u"/jobs/claim"_s);
     QCOMPARE(claim.status, 200);
     const QString job = claim.object().value("id"_L1).toString();
     const client::HttpHeaders live{
         {"X-Claim-Id"_ba, claim.object().value("claim_id"_L1).toString().toLatin1()}};
     for (int beat = 0; beat < 10; ++beat)
-        QCOMPARE(bench.asAgent(agent, "POST", u"/heartbeat"_s).status, 204);
+        QCOMPARE(fixture.asAgent(agent, "POST", u"/heartbeat"_s).status, 204);
     for (int call = 0; call < 10; ++call) {
-        QCOMPARE(bench.asAgent(agent, "POST", u"/dek"_s, "{}").status, 201);
-        QCOMPARE(bench.asAgent(agent, "POST", u"/jobs/"_s + job + u"/renew"_s, "{}", live).status,
+        QCOMPARE(fixture.asAgent(agent, "POST", u"/dek"_s, "{}").status, 201);
+        QCOMPARE(fixture.asAgent(agent, "POST", u"/jobs/"_s + job + u"/renew"_s, "{}", live).status,
                  200);
     }
     QCOMPARE(
-        bench
+        fixture
             .asAgent(agent, "POST", u"/jobs/"_s + job + u"/complete"_s, R"({"status":"succeeded"})")
             .status,
         204);
@@ -224,21 +224,21 @@ void TestRateLimit::workInFlightIsServed()
 /// The server repeats a waiting claim internally, which must not use up the quota.
 void TestRateLimit::aWaitingClaimCountsOnce()
 {
-    BrokerBench bench(limitOf(3));
-    const auto agent = bench.mintAgent();
+    BrokerFixture fixture(limitOf(3));
+    const auto agent = fixture.mintAgent();
     QCOMPARE(
-        bench.asAgent(agent, "POST", u"/jobs/claim"_s, {}, {{"Prefer"_ba, "wait=5"_ba}}).status,
+        fixture.asAgent(agent, "POST", u"/jobs/claim"_s, {}, {{"Prefer"_ba, "wait=5"_ba}}).status,
         204);
-    bench.approve(bench.submitPatch());
-    QCOMPARE(bench.asAgent(agent, "POST", u"/heartbeat"_s).status, 204);
-    QCOMPARE(bench.asAgent(agent, "POST", u"/jobs/claim"_s).status, 200);
+    fixture.approve(fixture.submitPatch());
+    QCOMPARE(fixture.asAgent(agent, "POST", u"/heartbeat"_s).status, 204);
+    QCOMPARE(fixture.asAgent(agent, "POST", u"/jobs/claim"_s).status, 200);
 }
 
 void TestRateLimit::offIsOff()
 {
-    BrokerBench bench(limitOf(0));
+    BrokerFixture fixture(limitOf(0));
     for (int call = 0; call < 50; ++call) {
-        const Reply reply = bench.get(mePath, u"nobody"_s);
+        const Reply reply = fixture.get(mePath, u"nobody"_s);
         QCOMPARE(reply.status, 200);
         QVERIFY(reply.header("ratelimit").isEmpty());
     }

@@ -11,12 +11,12 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using namespace sb;
-using test::RequestBench;
+using test::RequestFixture;
 
 namespace {
 
 /// A bench with a requester, an approver and a mail server.
-struct MessageBench : RequestBench
+struct MessageFixture : RequestFixture
 {
     QUuid dora = addUser(u"dora"_s, {u"developer"_s});
     QUuid abe = addUser(u"abe"_s, {u"approver"_s});
@@ -104,39 +104,41 @@ private Q_SLOTS:
 /// Receivers that are slow or down do not delay others, however many messages wait for them.
 void TestNotificationOutbox::whatFailedComesAfterWhatIsNew()
 {
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"dora"_s, {u"developer"_s});
-    bench.setWorkflow("notification_channels = '[\"webhook:https://localhost/hook\"]'");
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"dora"_s, {u"developer"_s});
+    fixture.setWorkflow("notification_channels = '[\"webhook:https://localhost/hook\"]'");
     for (int i = 0; i < 3; ++i)
-        (void)bench.submitted(dora, RequestBench::aRead({u"K"_s}));
-    bench.sql("UPDATE notification_outbox SET attempts = 3, next_attempt_at = now() - interval '1 "
-              "hour'");
-    const QUuid fresh = bench.submitted(dora, RequestBench::aRead({u"K"_s}));
-    const services::NotificationOutbox outbox(bench.unitOfWork, 24h);
+        (void)fixture.submitted(dora, RequestFixture::aRead({u"K"_s}));
+    fixture.sql(
+        "UPDATE notification_outbox SET attempts = 3, next_attempt_at = now() - interval '1 "
+        "hour'");
+    const QUuid fresh = fixture.submitted(dora, RequestFixture::aRead({u"K"_s}));
+    const services::NotificationOutbox outbox(fixture.unitOfWork, 24h);
     const storage::DeliveryRoom room{.overall = 9, .each = 9};
-    const auto claimed = outbox.claimDue(RequestBench::asSystem(), room);
+    const auto claimed = outbox.claimDue(RequestFixture::asSystem(), room);
     // One message at a time per channel.
     QCOMPARE(claimed.notifications.size(), std::size_t(1));
     QCOMPARE(claimed.notifications[0].requestId, fresh);
     const storage::DeliveryRoom busy{
         .overall = 9, .each = 9, .busyChannels = {u"webhook:https://localhost/hook"_s}};
-    QVERIFY(outbox.claimDue(RequestBench::asSystem(), busy).notifications.empty());
-    QCOMPARE(outbox.claimDue(RequestBench::asSystem(), room).notifications.size(), std::size_t(1));
+    QVERIFY(outbox.claimDue(RequestFixture::asSystem(), busy).notifications.empty());
+    QCOMPARE(outbox.claimDue(RequestFixture::asSystem(), room).notifications.size(),
+             std::size_t(1));
 }
 
 void TestNotificationOutbox::eachReceiverHasItsRoom()
 {
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"dora"_s, {u"developer"_s});
-    bench.setWorkflow("notification_channels = '[\"webhook:https://one.example/a\","
-                      "\"slack:https://One.example/b\",\"webhook:https://two.example:8443/a\","
-                      "\"email:a@x.example\",\"email:b@y.example\"]'");
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"dora"_s, {u"developer"_s});
+    fixture.setWorkflow("notification_channels = '[\"webhook:https://one.example/a\","
+                        "\"slack:https://One.example/b\",\"webhook:https://two.example:8443/a\","
+                        "\"email:a@x.example\",\"email:b@y.example\"]'");
     for (int i = 0; i < 5; ++i)
-        (void)bench.submitted(dora, RequestBench::aRead({u"K"_s}));
-    const services::NotificationOutbox outbox(bench.unitOfWork, 24h);
+        (void)fixture.submitted(dora, RequestFixture::aRead({u"K"_s}));
+    const services::NotificationOutbox outbox(fixture.unitOfWork, 24h);
     const auto claim = [&](int overall, const QHash<QString, int> &running) {
         QHash<QString, int> claimed;
-        const auto now = outbox.claimDue(RequestBench::asSystem(),
+        const auto now = outbox.claimDue(RequestFixture::asSystem(),
                                          {.overall = overall, .each = 4, .running = running});
         for (const domain::Notification &notification : now.notifications)
             ++claimed[notification.receiver];
@@ -157,14 +159,14 @@ void TestNotificationOutbox::eachReceiverHasItsRoom()
 /// After 5 minutes this server tries anyway, so that the failure is reported.
 void TestNotificationOutbox::othersServeWhatThisServerCannot()
 {
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"dora"_s, {u"developer"_s});
-    bench.setWorkflow("notification_channels = '[\"webhook:https://one.example/a\","
-                      "\"email:a@x.example\"]'");
-    (void)bench.submitted(dora, RequestBench::aRead({u"K"_s}));
-    const services::NotificationOutbox outbox(bench.unitOfWork, 24h);
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"dora"_s, {u"developer"_s});
+    fixture.setWorkflow("notification_channels = '[\"webhook:https://one.example/a\","
+                        "\"email:a@x.example\"]'");
+    (void)fixture.submitted(dora, RequestFixture::aRead({u"K"_s}));
+    const services::NotificationOutbox outbox(fixture.unitOfWork, 24h);
     const auto claimed = [&](const QStringList &lacking) {
-        const auto now = outbox.claimDue(RequestBench::asSystem(),
+        const auto now = outbox.claimDue(RequestFixture::asSystem(),
                                          {.overall = 9, .each = 9, .lackingKinds = lacking});
         QStringList receivers;
         for (const domain::Notification &notification : now.notifications)
@@ -173,7 +175,7 @@ void TestNotificationOutbox::othersServeWhatThisServerCannot()
     };
     QCOMPARE(claimed({u"webhook"_s}), QStringList{u"email"_s});
     QCOMPARE(claimed({u"webhook"_s, u"email"_s}), QStringList());
-    bench.sql("UPDATE notification_outbox SET created_at = now() - interval '2 hours'");
+    fixture.sql("UPDATE notification_outbox SET created_at = now() - interval '2 hours'");
     QCOMPARE(claimed({u"webhook"_s}), QStringList{u"one.example"_s});
 }
 
@@ -181,17 +183,18 @@ void TestNotificationOutbox::othersServeWhatThisServerCannot()
 /// that time.
 void TestNotificationOutbox::mailsAreClaimedForLonger()
 {
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"dora"_s, {u"developer"_s});
-    bench.setWorkflow("notification_channels = '[\"webhook:https://one.example/a\","
-                      "\"email:a@x.example\"]'");
-    (void)bench.submitted(dora, RequestBench::aRead({u"K"_s}));
-    const services::NotificationOutbox outbox(bench.unitOfWork, 24h);
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"dora"_s, {u"developer"_s});
+    fixture.setWorkflow("notification_channels = '[\"webhook:https://one.example/a\","
+                        "\"email:a@x.example\"]'");
+    (void)fixture.submitted(dora, RequestFixture::aRead({u"K"_s}));
+    const services::NotificationOutbox outbox(fixture.unitOfWork, 24h);
     const storage::DeliveryRoom room{.overall = 9, .each = 9};
-    QCOMPARE(outbox.claimDue(RequestBench::asSystem(), room).notifications.size(), std::size_t(2));
+    QCOMPARE(outbox.claimDue(RequestFixture::asSystem(), room).notifications.size(),
+             std::size_t(2));
     const auto due = [&](const QByteArray &receiver, const QByteArray &when) {
-        return bench.count("notification_outbox WHERE receiver = '" + receiver +
-                           "' AND next_attempt_at " + when);
+        return fixture.count("notification_outbox WHERE receiver = '" + receiver +
+                             "' AND next_attempt_at " + when);
     };
     QCOMPARE(due("one.example", "< now() + interval '2 minutes'"), 1);
     QCOMPARE(due("email", "> now() + interval '5 minutes'"), 1);
@@ -200,22 +203,22 @@ void TestNotificationOutbox::mailsAreClaimedForLonger()
 /// Many requests of one person delay no message about another's.
 void TestNotificationOutbox::requestersTakeTurns()
 {
-    RequestBench bench;
-    bench.setWorkflow("notification_channels = '[\"email:a@x.example\"]'");
-    const QUuid dora = bench.addUser(u"dora"_s, {u"developer"_s});
-    const QUuid eli = bench.addUser(u"eli"_s, {u"developer"_s});
+    RequestFixture fixture;
+    fixture.setWorkflow("notification_channels = '[\"email:a@x.example\"]'");
+    const QUuid dora = fixture.addUser(u"dora"_s, {u"developer"_s});
+    const QUuid eli = fixture.addUser(u"eli"_s, {u"developer"_s});
     std::vector<QUuid> requests;
     for (int i = 0; i < 4; ++i)
-        requests.push_back(bench.submitted(dora, RequestBench::aRead({u"K"_s})));
+        requests.push_back(fixture.submitted(dora, RequestFixture::aRead({u"K"_s})));
     for (int i = 0; i < 2; ++i)
-        requests.push_back(bench.submitted(eli, RequestBench::aRead({u"K"_s})));
-    const services::NotificationOutbox outbox(bench.unitOfWork, 24h);
+        requests.push_back(fixture.submitted(eli, RequestFixture::aRead({u"K"_s})));
+    const services::NotificationOutbox outbox(fixture.unitOfWork, 24h);
     std::vector<QUuid> told;
     for (std::size_t i = 0; i < requests.size(); ++i) {
-        const auto claimed = outbox.claimDue(RequestBench::asSystem(), {.overall = 9, .each = 9});
+        const auto claimed = outbox.claimDue(RequestFixture::asSystem(), {.overall = 9, .each = 9});
         QCOMPARE(claimed.notifications.size(), std::size_t(1));
         told.push_back(claimed.notifications[0].requestId);
-        outbox.markDelivered(RequestBench::asSystem(), claimed.claimId, claimed.notifications[0]);
+        outbox.markDelivered(RequestFixture::asSystem(), claimed.claimId, claimed.notifications[0]);
     }
     QCOMPARE(told, (std::vector<QUuid>{requests[0], requests[4], requests[1], requests[5],
                                        requests[2], requests[3]}));
@@ -223,69 +226,72 @@ void TestNotificationOutbox::requestersTakeTurns()
 
 void TestNotificationOutbox::whatWasCutShortIsDueAtOnce()
 {
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"dora"_s, {u"developer"_s});
-    bench.setWorkflow("notification_channels = '[\"email:a@x.example\"]'");
-    (void)bench.submitted(dora, RequestBench::aRead({u"K"_s}));
-    const services::NotificationOutbox outbox(bench.unitOfWork, 24h);
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"dora"_s, {u"developer"_s});
+    fixture.setWorkflow("notification_channels = '[\"email:a@x.example\"]'");
+    (void)fixture.submitted(dora, RequestFixture::aRead({u"K"_s}));
+    const services::NotificationOutbox outbox(fixture.unitOfWork, 24h);
     const storage::DeliveryRoom room{.overall = 9, .each = 9};
-    const auto claimed = outbox.claimDue(RequestBench::asSystem(), room);
+    const auto claimed = outbox.claimDue(RequestFixture::asSystem(), room);
     QCOMPARE(claimed.notifications.size(), std::size_t(1));
     // A server with another claim id cannot release the message.
-    outbox.release(RequestBench::asSystem(), QUuid::createUuid(), claimed.notifications[0]);
-    QVERIFY(outbox.claimDue(RequestBench::asSystem(), room).notifications.empty());
-    outbox.release(RequestBench::asSystem(), claimed.claimId, claimed.notifications[0]);
-    QCOMPARE(outbox.claimDue(RequestBench::asSystem(), room).notifications.size(), std::size_t(1));
+    outbox.release(RequestFixture::asSystem(), QUuid::createUuid(), claimed.notifications[0]);
+    QVERIFY(outbox.claimDue(RequestFixture::asSystem(), room).notifications.empty());
+    outbox.release(RequestFixture::asSystem(), claimed.claimId, claimed.notifications[0]);
+    QCOMPARE(outbox.claimDue(RequestFixture::asSystem(), room).notifications.size(),
+             std::size_t(1));
 }
 
 void TestNotificationOutbox::whatNeedsNoDecisionIsToldOnce()
 {
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"dora"_s, {u"developer"_s});
-    bench.setWorkflow("min_approvers = 0, notification_channels = '[\"email:a@x.example\"]'");
-    (void)bench.submitted(dora, RequestBench::aRead({u"K"_s}));
-    QCOMPARE(bench.value("SELECT string_agg(event, ',') FROM notification_outbox"), u"approved"_s);
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"dora"_s, {u"developer"_s});
+    fixture.setWorkflow("min_approvers = 0, notification_channels = '[\"email:a@x.example\"]'");
+    (void)fixture.submitted(dora, RequestFixture::aRead({u"K"_s}));
+    QCOMPARE(fixture.value("SELECT string_agg(event, ',') FROM notification_outbox"),
+             u"approved"_s);
 }
 
 /// As after an outage of the receivers.
 void TestNotificationOutbox::nobodyIsAskedForWhatIsOver()
 {
-    MessageBench bench;
-    bench.setWorkflow(
+    MessageFixture fixture;
+    fixture.setWorkflow(
         R"(notification_channels = '["email:abe@example.org", "slack:https://a.example/a"]')");
     for (int i = 0; i < 3; ++i)
-        bench.end(bench.submitted(bench.dora, RequestBench::aRead()), "rejected");
-    bench.sql("DELETE FROM notification_outbox WHERE event = 'rejected'");
-    (void)bench.submitted(bench.dora, RequestBench::aRead());
-    QCOMPARE(bench.told(), (QStringList{u"email:abe submitted"_s, u"slack submitted"_s}));
+        fixture.end(fixture.submitted(fixture.dora, RequestFixture::aRead()), "rejected");
+    fixture.sql("DELETE FROM notification_outbox WHERE event = 'rejected'");
+    (void)fixture.submitted(fixture.dora, RequestFixture::aRead());
+    QCOMPARE(fixture.told(), (QStringList{u"email:abe submitted"_s, u"slack submitted"_s}));
 
-    bench.setWorkflow(
+    fixture.setWorkflow(
         R"(notification_channels = '["teams:https://a.example/a", "webhook:https://a.example/a"]')");
-    const QUuid id = bench.submitted(bench.dora, RequestBench::aRead());
-    bench.end(id, "rejected");
+    const QUuid id = fixture.submitted(fixture.dora, RequestFixture::aRead());
+    fixture.end(id, "rejected");
     // The request has no values to reveal.
-    bench.sql("INSERT INTO notification_outbox (request_id, event, topic, channel) VALUES (" +
-              test::quoted(id) + ", 'expired', 'expiring', 'email:dora@example.org')");
-    QCOMPARE(bench.told(),
+    fixture.sql("INSERT INTO notification_outbox (request_id, event, topic, channel) VALUES (" +
+                test::quoted(id) + ", 'expired', 'expiring', 'email:dora@example.org')");
+    QCOMPARE(fixture.told(),
              (QStringList{u"teams rejected"_s, u"webhook rejected"_s, u"webhook submitted"_s}));
-    QCOMPARE(bench.count("notification_outbox WHERE finished_at IS NULL OR fault IS NOT NULL"), 0);
+    QCOMPARE(fixture.count("notification_outbox WHERE finished_at IS NULL OR fault IS NOT NULL"),
+             0);
 }
 
 void TestNotificationOutbox::aClosedReviewIsNotAskedFor()
 {
-    MessageBench bench;
-    (void)bench.submitted(bench.dora, RequestBench::aRead());
-    bench.sql("INSERT INTO emergencies (request_id, user_id, reason) SELECT id, requester_id, "
-              "'down' FROM access_requests");
+    MessageFixture fixture;
+    (void)fixture.submitted(fixture.dora, RequestFixture::aRead());
+    fixture.sql("INSERT INTO emergencies (request_id, user_id, reason) SELECT id, requester_id, "
+                "'down' FROM access_requests");
     const auto mail = [&] {
-        bench.sql("INSERT INTO notification_outbox (request_id, topic, channel) SELECT id, "
-                  "'emergency', 'email:ops@example.org' FROM access_requests");
-        return notify::mailTextOf(bench.deliver().at(0));
+        fixture.sql("INSERT INTO notification_outbox (request_id, topic, channel) SELECT id, "
+                    "'emergency', 'email:ops@example.org' FROM access_requests");
+        return notify::mailTextOf(fixture.deliver().at(0));
     };
     QCOMPARE(mail().count(u"needs a review"_s), 1);
-    bench.sql(
+    fixture.sql(
         "UPDATE emergencies SET review_comment = 'fine', reviewed_at = now(), reviewer_id = " +
-        test::quoted(bench.abe));
+        test::quoted(fixture.abe));
     const QString late = mail();
     QVERIFY2(late.contains(u"was approved in an emergency.\n"_s) && !late.contains(u"review"_s),
              qPrintable(late));
@@ -293,15 +299,15 @@ void TestNotificationOutbox::aClosedReviewIsNotAskedFor()
 
 void TestNotificationOutbox::theColleagueHearsOfTheEnd()
 {
-    MessageBench bench;
+    MessageFixture fixture;
     const QString cleo = u"cleo@example.org"_s;
-    bench.addUser(u"cleo"_s);
-    const QUuid first = bench.ask(cleo);
-    QCOMPARE(bench.told(), QStringList{u"email:cleo value_asked"_s});
-    const QUuid second = bench.ask(cleo, first);
-    QCOMPARE(bench.told(), QStringList{u"email:cleo value_asked"_s});
-    QVERIFY(bench.decision.cancel(bench.as(bench.dora), second));
-    const auto mails = bench.deliver();
+    fixture.addUser(u"cleo"_s);
+    const QUuid first = fixture.ask(cleo);
+    QCOMPARE(fixture.told(), QStringList{u"email:cleo value_asked"_s});
+    const QUuid second = fixture.ask(cleo, first);
+    QCOMPARE(fixture.told(), QStringList{u"email:cleo value_asked"_s});
+    QVERIFY(fixture.decision.cancel(fixture.as(fixture.dora), second));
+    const auto mails = fixture.deliver();
     QCOMPARE(mails.size(), 1U);
     QCOMPARE(mails[0].channel, u"email:"_s + cleo);
     // The colleague may not see the request.
@@ -311,52 +317,52 @@ void TestNotificationOutbox::theColleagueHearsOfTheEnd()
              qPrintable(text));
 
     // The question has not left yet.
-    bench.end(bench.ask(cleo), "expired");
-    QCOMPARE(bench.told(), QStringList{u"email:cleo value_unneeded"_s});
+    fixture.end(fixture.ask(cleo), "expired");
+    QCOMPARE(fixture.told(), QStringList{u"email:cleo value_unneeded"_s});
 }
 
 void TestNotificationOutbox::aStandInIsRemindedOnce()
 {
-    MessageBench bench;
-    bench.setWorkflow("remind_after_seconds = 3600");
-    const QUuid ana = bench.addUser(u"ana"_s);
-    bench.grant(ana, u"approver"_s, R"({"secret_ref_prefix":"other/"})");
-    const QUuid id = bench.submitted(bench.dora, RequestBench::aRead());
-    services::Submission other = RequestBench::aRead();
+    MessageFixture fixture;
+    fixture.setWorkflow("remind_after_seconds = 3600");
+    const QUuid ana = fixture.addUser(u"ana"_s);
+    fixture.grant(ana, u"approver"_s, R"({"secret_ref_prefix":"other/"})");
+    const QUuid id = fixture.submitted(fixture.dora, RequestFixture::aRead());
+    services::Submission other = RequestFixture::aRead();
     other.targetSecretRef = u"other/db"_s;
-    (void)bench.submitted(bench.dora, other);
-    bench.remind();
-    QCOMPARE(bench.told(), (QStringList{u"email:abe waiting"_s, u"email:ana waiting"_s}));
-    QCOMPARE(bench.count("request_reminders WHERE due_at <= now() + interval '1 minute'"), 2);
+    (void)fixture.submitted(fixture.dora, other);
+    fixture.remind();
+    QCOMPARE(fixture.told(), (QStringList{u"email:abe waiting"_s, u"email:ana waiting"_s}));
+    QCOMPARE(fixture.count("request_reminders WHERE due_at <= now() + interval '1 minute'"), 2);
 
     // Her first reminder could not list this request.
-    bench.grant(ana, u"approver"_s);
-    bench.addUser(u"sam"_s, {u"approver"_s});
-    bench.remind();
-    bench.remind();
-    QCOMPARE(bench.told(), (QStringList{u"email:ana waiting"_s, u"email:sam waiting"_s}));
-    bench.end(id, "rejected");
-    bench.remind();
-    QCOMPARE(bench.told(), QStringList());
-    QCOMPARE(bench.count("request_reminders"), 1);
+    fixture.grant(ana, u"approver"_s);
+    fixture.addUser(u"sam"_s, {u"approver"_s});
+    fixture.remind();
+    fixture.remind();
+    QCOMPARE(fixture.told(), (QStringList{u"email:ana waiting"_s, u"email:sam waiting"_s}));
+    fixture.end(id, "rejected");
+    fixture.remind();
+    QCOMPARE(fixture.told(), QStringList());
+    QCOMPARE(fixture.count("request_reminders"), 1);
 }
 
 void TestNotificationOutbox::messagesNameThePlaceAndTheTime()
 {
-    MessageBench bench;
-    bench.setWorkflow(
+    MessageFixture fixture;
+    fixture.setWorkflow(
         R"(remind_after_seconds = 3600, notification_channels = '["email:ops@example.org"]')");
-    const QUuid shop = bench.addProject(u"shop"_s, {u"acceptance"_s});
-    bench.addUser(u"cleo"_s);
-    (void)bench.submitted(bench.dora, RequestBench::aPatch());
-    (void)bench.ask(u"cleo@example.org"_s);
-    bench.sql(
+    const QUuid shop = fixture.addProject(u"shop"_s, {u"acceptance"_s});
+    fixture.addUser(u"cleo"_s);
+    (void)fixture.submitted(fixture.dora, RequestFixture::aPatch());
+    (void)fixture.ask(u"cleo@example.org"_s);
+    fixture.sql(
         "UPDATE access_requests SET target_provider_type = 'vault', cluster_name = 'frankfurt', "
         "kv_mount = 'payments', environment = 'acceptance', not_before = '2097-01-10 22:00Z', "
         "project_id = " +
         test::quoted(shop));
-    bench.remind();
-    const auto all = bench.deliver();
+    fixture.remind();
+    const auto all = fixture.deliver();
     QCOMPARE(all.size(), 3U);
     for (const domain::Notification &told : all) {
         QStringList texts = textsForPeople(told).first(2);
@@ -374,20 +380,20 @@ void TestNotificationOutbox::messagesNameThePlaceAndTheTime()
 
 void TestNotificationOutbox::approversAreWarnedOfAnUndoOverNewerValues()
 {
-    MessageBench bench;
-    bench.setWorkflow(
+    MessageFixture fixture;
+    fixture.setWorkflow(
         R"(remind_after_seconds = 3600, notification_channels = '["email:ops@example.org"]')");
-    (void)bench.submitted(bench.dora, RequestBench::aPatch());
-    bench.sql(R"(UPDATE access_requests SET undoes_id = gen_random_uuid(),
+    (void)fixture.submitted(fixture.dora, RequestFixture::aPatch());
+    fixture.sql(R"(UPDATE access_requests SET undoes_id = gen_random_uuid(),
                      undone = '{"version_after": "4", "executed_at": "2020-01-01T00:00:00Z"}';
                  INSERT INTO secrets (cluster_name, provider_type, secret_ref, version) VALUES ('eu', 'file', 'app/db', '4'))");
     const QString warning = model::warningText(u"changed_since"_s);
-    QVERIFY(textsForPeople(bench.deliver().at(0)).filter(warning).isEmpty());
-    bench.sql("UPDATE secrets SET version = '5'; UPDATE notification_outbox SET finished_at = "
-              "NULL, next_attempt_at = now()");
-    QCOMPARE(textsForPeople(bench.deliver().at(0)).filter(warning).size(), 4);
-    bench.remind();
-    QVERIFY(notify::mailTextOf(bench.deliver().at(0)).contains(warning));
+    QVERIFY(textsForPeople(fixture.deliver().at(0)).filter(warning).isEmpty());
+    fixture.sql("UPDATE secrets SET version = '5'; UPDATE notification_outbox SET finished_at = "
+                "NULL, next_attempt_at = now()");
+    QCOMPARE(textsForPeople(fixture.deliver().at(0)).filter(warning).size(), 4);
+    fixture.remind();
+    QVERIFY(notify::mailTextOf(fixture.deliver().at(0)).contains(warning));
 }
 
 QTEST_GUILESS_MAIN(TestNotificationOutbox)

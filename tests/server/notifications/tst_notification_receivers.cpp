@@ -16,7 +16,7 @@ using namespace std::chrono_literals;
 using namespace sb;
 using test::allowReceivers;
 using test::always;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::hookAt;
 using test::neverAnswers;
 using test::receiverIdentity;
@@ -76,12 +76,12 @@ void TestNotificationReceivers::manyForOneWhoIsAwayHoldUpNobody()
 {
     ScriptedHttpServer silent(neverAnswers(), receiverIdentity().configuration);
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
-    BrokerBench bench(allowReceivers);
-    setChannels(bench, hookAt(silent));
+    BrokerFixture fixture(allowReceivers);
+    setChannels(fixture, hookAt(silent));
     for (int i = 0; i < 40; ++i)
-        (void)bench.submitRead(R"(["K"])");
-    setChannels(bench, hookAt(receiver));
-    (void)bench.submitRead(R"(["K"])");
+        (void)fixture.submitRead(R"(["K"])");
+    setChannels(fixture, hookAt(receiver));
+    (void)fixture.submitRead(R"(["K"])");
     // An attempt at the silent receiver takes 10 s.
     QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(1), 8'000);
     QVERIFY(!silent.requests().empty());
@@ -92,10 +92,10 @@ void TestNotificationReceivers::eachAttemptIsLogged()
     ScriptedHttpServer failing(always(500), receiverIdentity().configuration);
     ScriptedHttpServer gone(always(410), receiverIdentity().configuration);
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
-    BrokerBench bench(allowReceivers);
+    BrokerFixture fixture(allowReceivers);
     const LoggedText log;
-    setChannels(bench, {hookAt(failing), hookAt(gone, u"slack"_s), hookAt(receiver)});
-    (void)bench.submitPatch();
+    setChannels(fixture, {hookAt(failing), hookAt(gone, u"slack"_s), hookAt(receiver)});
+    (void)fixture.submitPatch();
     const QString address = u"https://localhost/…, attempt 1: "_s;
     QTRY_COMPARE_WITH_TIMEOUT(
         log.linesWith(u"to webhook:"_s + address +
@@ -116,7 +116,7 @@ void TestNotificationReceivers::eachAttemptIsLogged()
 void TestNotificationReceivers::slacksLastingErrorsAreNotRetried()
 {
     ScriptedHttpServer slack(
-        [](const test::ScriptedRequest &request) -> test::ScriptedAnswer {
+        [](const test::ScriptedRequest &request) -> test::ScriptedResponse {
             if (request.target == "/hook/deleted")
                 return {.status = 404, .body = "channel_not_found"};
             if (request.target == "/hook/forbidden")
@@ -126,16 +126,16 @@ void TestNotificationReceivers::slacksLastingErrorsAreNotRetried()
             return {.status = 404, .body = "A proxy has no route for " + request.target};
         },
         receiverIdentity().configuration);
-    BrokerBench bench(allowReceivers);
+    BrokerFixture fixture(allowReceivers);
     const LoggedText log;
     const QString hook = hookAt(slack, u"slack"_s);
-    setChannels(bench, {hook + u"/deleted"_s, hook + u"/forbidden"_s, hook + u"/busy"_s, hook});
-    (void)bench.submitPatch();
+    setChannels(fixture, {hook + u"/deleted"_s, hook + u"/forbidden"_s, hook + u"/busy"_s, hook});
+    (void)fixture.submitPatch();
     for (const QString &line :
          {u"404 (channel_not_found); given up"_s, u"403 (action_prohibited); given up"_s,
           u"500 (rollup_error); again in"_s, u"404; again in"_s})
         QTRY_VERIFY2_WITH_TIMEOUT(!log.linesWith(line).isEmpty(), qPrintable(line), 60'000);
-    QCOMPARE(bench.value("SELECT string_agg(channel, ' ') FROM gone_channels"),
+    QCOMPARE(fixture.value("SELECT string_agg(channel, ' ') FROM gone_channels"),
              hook + u"/deleted"_s);
     QVERIFY(log.linesWith(u"/hook"_s).isEmpty());
 }
@@ -144,40 +144,41 @@ void TestNotificationReceivers::aSlowReceiverHoldsUpNobody()
 {
     ScriptedHttpServer silent(neverAnswers(), receiverIdentity().configuration);
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
-    auto bench = std::make_unique<BrokerBench>(allowReceivers);
-    setChannels(*bench, {hookAt(silent), hookAt(receiver)});
-    (void)bench->submitPatch();
+    auto fixture = std::make_unique<BrokerFixture>(allowReceivers);
+    setChannels(*fixture, {hookAt(silent), hookAt(receiver)});
+    (void)fixture->submitPatch();
     QTRY_COMPARE_WITH_TIMEOUT(silent.requests().size(), std::size_t(1), 60'000);
     QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(1), 5000);
     // The silent receiver does not delay the shutdown, either.
     QElapsedTimer timer;
     timer.start();
-    bench.reset();
+    fixture.reset();
     QVERIFY2(timer.elapsed() < 8000, QByteArray::number(timer.elapsed()).constData());
 }
 
 void TestNotificationReceivers::aLostOutcomeConcernsItsMessageAlone()
 {
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
-    BrokerBench bench([](config::ServerConfig &config) {
+    BrokerFixture fixture([](config::ServerConfig &config) {
         allowReceivers(config);
         config.notifications.interval = 2s;
     });
-    setChannels(bench, hookAt(receiver));
+    setChannels(fixture, hookAt(receiver));
     // The server cannot store the result of one of the messages.
-    bench.sql("CREATE FUNCTION name_first() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
-              "IF NOT EXISTS (SELECT FROM notification_outbox) THEN "
-              "NEW.id := '00000000-0000-4000-8000-00000000000a'; END IF; RETURN NEW; END $$;"
-              "CREATE TRIGGER test_name BEFORE INSERT ON notification_outbox FOR EACH ROW EXECUTE "
-              "FUNCTION name_first();"
-              "CREATE FUNCTION lose() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
-              "RAISE EXCEPTION 'lost'; END $$;"
-              "CREATE TRIGGER test_lose BEFORE UPDATE ON notification_outbox FOR EACH ROW "
-              "WHEN (NEW.finished_at IS NOT NULL AND OLD.id = "
-              "'00000000-0000-4000-8000-00000000000a') EXECUTE FUNCTION lose()");
+    fixture.sql(
+        "CREATE FUNCTION name_first() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
+        "IF NOT EXISTS (SELECT FROM notification_outbox) THEN "
+        "NEW.id := '00000000-0000-4000-8000-00000000000a'; END IF; RETURN NEW; END $$;"
+        "CREATE TRIGGER test_name BEFORE INSERT ON notification_outbox FOR EACH ROW EXECUTE "
+        "FUNCTION name_first();"
+        "CREATE FUNCTION lose() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
+        "RAISE EXCEPTION 'lost'; END $$;"
+        "CREATE TRIGGER test_lose BEFORE UPDATE ON notification_outbox FOR EACH ROW "
+        "WHEN (NEW.finished_at IS NOT NULL AND OLD.id = "
+        "'00000000-0000-4000-8000-00000000000a') EXECUTE FUNCTION lose()");
     for (int i = 0; i < 6; ++i)
-        (void)bench.submitPatch();
-    QTRY_COMPARE_WITH_TIMEOUT(bench.count("notification_outbox WHERE finished_at IS NOT NULL"), 5,
+        (void)fixture.submitPatch();
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("notification_outbox WHERE finished_at IS NOT NULL"), 5,
                               20'000);
     QTRY_COMPARE(receiver.requests().size(), std::size_t(6));
 }
@@ -186,14 +187,14 @@ void TestNotificationReceivers::theQuickAreKeptBeforeTheSlowHaveEnded()
 {
     ScriptedHttpServer silent(neverAnswers(), receiverIdentity().configuration);
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
-    BrokerBench bench([](config::ServerConfig &config) {
+    BrokerFixture fixture([](config::ServerConfig &config) {
         allowReceivers(config);
         config.notifications.interval = 1s;
     });
-    setChannels(bench, {hookAt(silent), hookAt(receiver)});
-    (void)bench.submitPatch();
+    setChannels(fixture, {hookAt(silent), hookAt(receiver)});
+    (void)fixture.submitPatch();
     QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(1), 60'000);
-    QTRY_COMPARE_WITH_TIMEOUT(bench.count("notification_outbox WHERE finished_at IS NOT NULL"), 1,
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("notification_outbox WHERE finished_at IS NOT NULL"), 1,
                               4'000);
 }
 
@@ -201,21 +202,21 @@ void TestNotificationReceivers::aServerThatEndsLeavesItsMailToTheNext()
 {
     test::SmtpServer mail(receiverIdentity().configuration);
     mail.thinkingTime = 1min;
-    BrokerBench bench([&](config::ServerConfig &config) {
+    BrokerFixture fixture([&](config::ServerConfig &config) {
         allowReceivers(config);
         config.notifications.mail.url = QUrl(u"smtp://localhost:%1"_s.arg(mail.port()));
         config.notifications.mail.from = u"sb@example.org"_s;
     });
-    setChannels(bench, u"email:ops@example.org"_s);
-    (void)bench.submitPatch();
+    setChannels(fixture, u"email:ops@example.org"_s);
+    (void)fixture.submitPatch();
     QTRY_COMPARE_WITH_TIMEOUT(mail.mails().size(), std::size_t(1), 60'000);
     mail.thinkingTime = 0ms;
-    const auto next = bench.startAnother();
+    const auto next = fixture.startAnother();
     QElapsedTimer timer;
     timer.start();
-    bench.application.reset();
+    fixture.application.reset();
     QVERIFY2(timer.elapsed() < 8000, QByteArray::number(timer.elapsed()).constData());
-    QTRY_COMPARE_WITH_TIMEOUT(bench.count("notification_outbox WHERE finished_at IS NOT NULL"), 1,
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("notification_outbox WHERE finished_at IS NOT NULL"), 1,
                               60'000);
     QCOMPARE(mail.mails().size(), std::size_t(2));
 }
@@ -223,9 +224,9 @@ void TestNotificationReceivers::aServerThatEndsLeavesItsMailToTheNext()
 void TestNotificationReceivers::anEndBetweenTwoRunsReleasesTheClaims()
 {
     ScriptedHttpServer silent(neverAnswers(), receiverIdentity().configuration);
-    BrokerBench bench;
-    setChannels(bench, hookAt(silent));
-    (void)bench.submitPatch();
+    BrokerFixture fixture;
+    setChannels(fixture, hookAt(silent));
+    (void)fixture.submitPatch();
 
     config::ServerConfig config;
     allowReceivers(config);
@@ -233,13 +234,13 @@ void TestNotificationReceivers::anEndBetweenTwoRunsReleasesTheClaims()
                                      .webhookSecret = config.notifications.webhookSecret.clone(),
                                      .caPem = config.notifications.caPem});
     const services::AuditLog auditLog;
-    const services::UnitOfWork unitOfWork(bench.db.database, auditLog);
+    const services::UnitOfWork unitOfWork(fixture.db.database, auditLog);
     const services::NotificationOutbox outbox(unitOfWork, 1h);
     std::stop_source end;
     std::vector<std::unique_ptr<sweepers::Sweeper>> all;
     all.push_back(
         std::make_unique<sweepers::NotificationDelivery>(outbox, notifier, 10ms, end.get_token()));
-    sweepers::SweeperRunner runner(bench.db.database, std::move(all), [&](const auto &) {
+    sweepers::SweeperRunner runner(fixture.db.database, std::move(all), [&](const auto &) {
         if (silent.requests().empty())
             return;
         end.request_stop();
@@ -249,7 +250,7 @@ void TestNotificationReceivers::anEndBetweenTwoRunsReleasesTheClaims()
     runner.start();
     QTRY_VERIFY_WITH_TIMEOUT(end.stop_requested(), 60'000);
     runner.stop();
-    QCOMPARE(bench.count("notification_outbox WHERE next_attempt_at <= now()"), 1);
+    QCOMPARE(fixture.count("notification_outbox WHERE next_attempt_at <= now()"), 1);
 }
 
 QTEST_GUILESS_MAIN(TestNotificationReceivers)

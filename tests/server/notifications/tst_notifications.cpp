@@ -13,21 +13,21 @@ using namespace std::chrono_literals;
 using namespace sb;
 using test::allowReceivers;
 using test::always;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::hookAt;
 using test::receiverIdentity;
-using test::ScriptedAnswer;
 using test::ScriptedHttpServer;
 using test::ScriptedRequest;
+using test::ScriptedResponse;
 using test::setChannels;
 using test::SmtpServer;
 
 namespace {
 
 /// Makes all waiting messages due for their next attempt.
-void hurry(const BrokerBench &bench)
+void hurry(const BrokerFixture &fixture)
 {
-    bench.sql("UPDATE notification_outbox SET next_attempt_at = now() WHERE finished_at IS NULL");
+    fixture.sql("UPDATE notification_outbox SET next_attempt_at = now() WHERE finished_at IS NULL");
 }
 
 QStringList typesOf(const std::vector<ScriptedRequest> &requests)
@@ -62,15 +62,15 @@ private Q_SLOTS:
 void TestNotifications::aLifeIsToldByWebhook()
 {
     ScriptedHttpServer receiver(always(204), receiverIdentity().configuration);
-    BrokerBench bench(allowReceivers);
-    setChannels(bench, hookAt(receiver));
-    const QString id = bench.submitPatch(R"({"K":"canary-value"})");
-    bench.approve(id);
-    const auto agent = bench.mintAgent();
+    BrokerFixture fixture(allowReceivers);
+    setChannels(fixture, hookAt(receiver));
+    const QString id = fixture.submitPatch(R"({"K":"canary-value"})");
+    fixture.approve(id);
+    const auto agent = fixture.mintAgent();
     const QString job =
-        bench.asAgent(agent, "POST", u"/jobs/claim"_s).object().value("id"_L1).toString();
+        fixture.asAgent(agent, "POST", u"/jobs/claim"_s).object().value("id"_L1).toString();
     QCOMPARE(
-        bench
+        fixture
             .asAgent(agent, "POST", u"/jobs/"_s + job + u"/complete"_s, R"({"status":"succeeded"})")
             .status,
         204);
@@ -95,29 +95,30 @@ void TestNotifications::aLifeIsToldByWebhook()
         QVERIFY(!request.body.contains("because"));
     }
     QCOMPARE(ids.size(), 3);
-    QTRY_COMPARE(bench.count("notification_outbox WHERE finished_at IS NULL"), 0);
-    QCOMPARE(bench.count("notification_outbox WHERE fault IS NOT NULL"), 0);
+    QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NULL"), 0);
+    QCOMPARE(fixture.count("notification_outbox WHERE fault IS NOT NULL"), 0);
     // Notifications add no rows to the audit trail.
-    QCOMPARE(bench.count("audit_events WHERE action LIKE '%notif%' OR action LIKE '%outbox%'"), 0);
+    QCOMPARE(fixture.count("audit_events WHERE action LIKE '%notif%' OR action LIKE '%outbox%'"),
+             0);
 }
 
 void TestNotifications::everyEndIsTold()
 {
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
-    BrokerBench bench(allowReceivers);
-    setChannels(bench, hookAt(receiver));
-    const QString rejected = bench.submitPatch();
-    QCOMPARE(bench
+    BrokerFixture fixture(allowReceivers);
+    setChannels(fixture, hookAt(receiver));
+    const QString rejected = fixture.submitPatch();
+    QCOMPARE(fixture
                  .post(u"/api/v1/requests/"_s + rejected + u"/reject"_s, u"approver"_s,
                        R"({"reason":"no"})")
                  .status,
              200);
-    const QString failed = bench.submitPatch();
-    bench.approve(failed);
-    const auto agent = bench.mintAgent();
+    const QString failed = fixture.submitPatch();
+    fixture.approve(failed);
+    const auto agent = fixture.mintAgent();
     const QString job =
-        bench.asAgent(agent, "POST", u"/jobs/claim"_s).object().value("id"_L1).toString();
-    QCOMPARE(bench
+        fixture.asAgent(agent, "POST", u"/jobs/claim"_s).object().value("id"_L1).toString();
+    QCOMPARE(fixture
                  .asAgent(agent, "POST", u"/jobs/"_s + job + u"/complete"_s,
                           R"({"status":"failed","error":"broken"})")
                  .status,
@@ -136,29 +137,30 @@ void TestNotifications::aFailureIsTriedAgain()
         [&](const ScriptedRequest &) {
             switch (++calls) {
             case 1:
-                return ScriptedAnswer{.status = 500};
+                return ScriptedResponse{.status = 500};
             case 2:
-                return ScriptedAnswer{.cut = true};
+                return ScriptedResponse{.cut = true};
             case 3:
-                return ScriptedAnswer{.status = 302, .headers = {{"Location", "https://[::1]/"}}};
+                return ScriptedResponse{.status = 302, .headers = {{"Location", "https://[::1]/"}}};
             default:
-                return ScriptedAnswer{.status = 200};
+                return ScriptedResponse{.status = 200};
             }
         },
         receiverIdentity().configuration);
-    BrokerBench bench(allowReceivers);
-    setChannels(bench, hookAt(receiver));
-    (void)bench.submitPatch();
+    BrokerFixture fixture(allowReceivers);
+    setChannels(fixture, hookAt(receiver));
+    (void)fixture.submitPatch();
     for (int attempt = 1; attempt <= 3; ++attempt) {
         QTRY_COMPARE_WITH_TIMEOUT(
-            bench.count("notification_outbox WHERE fault IS NOT NULL AND attempts = " +
-                        QByteArray::number(attempt)),
+            fixture.count("notification_outbox WHERE fault IS NOT NULL AND attempts = " +
+                          QByteArray::number(attempt)),
             1, 60'000);
         // Without hurry(), the next attempt is at least 5 s after the last one.
-        QVERIFY(bench.count("notification_outbox WHERE next_attempt_at > now() + interval '2 s'"));
-        hurry(bench);
+        QVERIFY(
+            fixture.count("notification_outbox WHERE next_attempt_at > now() + interval '2 s'"));
+        hurry(fixture);
     }
-    QTRY_COMPARE_WITH_TIMEOUT(bench.count("notification_outbox WHERE finished_at IS NOT NULL"), 1,
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("notification_outbox WHERE finished_at IS NOT NULL"), 1,
                               60'000);
     QCOMPARE(calls.load(), 4);
     const auto requests = receiver.requests();
@@ -179,31 +181,31 @@ void TestNotifications::whoAsksForAPauseIsLeftAlone()
             // On a busy machine, the test's own thread notices the call later.
             if (calls == 0)
                 since.start();
-            return ++calls == 1 ? ScriptedAnswer{.status = 429, .headers = {{"Retry-After", "2"}}}
-                                : ScriptedAnswer{.status = 200};
+            return ++calls == 1 ? ScriptedResponse{.status = 429, .headers = {{"Retry-After", "2"}}}
+                                : ScriptedResponse{.status = 200};
         },
         receiverIdentity().configuration);
-    BrokerBench bench(allowReceivers);
-    setChannels(bench, hookAt(receiver, u"slack"_s));
+    BrokerFixture fixture(allowReceivers);
+    setChannels(fixture, hookAt(receiver, u"slack"_s));
     for (int i = 0; i < 5; ++i)
-        (void)bench.submitRead(R"(["K"])");
+        (void)fixture.submitRead(R"(["K"])");
     QTRY_VERIFY_WITH_TIMEOUT(calls > 0, 60'000);
     QTRY_VERIFY_WITH_TIMEOUT(calls > 1, 60'000);
     QVERIFY2(since.elapsed() > 1500, QByteArray::number(since.elapsed()).constData());
     QTRY_COMPARE_WITH_TIMEOUT(calls.load(), 6, 60'000);
-    QTRY_COMPARE(bench.count("notification_outbox WHERE finished_at IS NULL"), 0);
+    QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NULL"), 0);
 }
 
 void TestNotifications::bothSecretsSignWhileOneIsRotatedOut()
 {
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
     constexpr std::string_view old = "the secret until yesterday";
-    BrokerBench bench([&](config::ServerConfig &config) {
+    BrokerFixture fixture([&](config::ServerConfig &config) {
         allowReceivers(config);
         config.notifications.previousWebhookSecret = core::SecretBytes::copyOf(old);
     });
-    setChannels(bench, hookAt(receiver));
-    (void)bench.submitPatch();
+    setChannels(fixture, hookAt(receiver));
+    (void)fixture.submitPatch();
     QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(1), 60'000);
     const ScriptedRequest request = receiver.requests()[0];
     const auto signatureBy = [&](std::string_view secret) {
@@ -219,14 +221,14 @@ void TestNotifications::bothSecretsSignWhileOneIsRotatedOut()
 void TestNotifications::eachIsToldOnceBySeveralServers()
 {
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
-    BrokerBench bench(allowReceivers);
-    setChannels(bench, hookAt(receiver));
-    const auto second = bench.startAnother();
-    const auto third = bench.startAnother();
+    BrokerFixture fixture(allowReceivers);
+    setChannels(fixture, hookAt(receiver));
+    const auto second = fixture.startAnother();
+    const auto third = fixture.startAnother();
     constexpr std::size_t requests = 40;
     for (std::size_t i = 0; i < requests; ++i)
-        (void)bench.submitRead(R"(["K"])");
-    QTRY_COMPARE_WITH_TIMEOUT(bench.count("notification_outbox WHERE finished_at IS NULL"), 0,
+        (void)fixture.submitRead(R"(["K"])");
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("notification_outbox WHERE finished_at IS NULL"), 0,
                               30'000);
     QCOMPARE(receiver.requests().size(), requests);
     QSet<QByteArray> ids;
@@ -238,43 +240,44 @@ void TestNotifications::eachIsToldOnceBySeveralServers()
 void TestNotifications::whoDiedIsFollowedUp()
 {
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
-    BrokerBench bench(allowReceivers);
-    setChannels(bench, hookAt(receiver));
+    BrokerFixture fixture(allowReceivers);
+    setChannels(fixture, hookAt(receiver));
     // State of a message whose server was killed during the delivery.
-    bench.sql("CREATE FUNCTION claim_at_once() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
-              "NEW.claim_id := gen_random_uuid(); NEW.attempts := 1; "
-              "NEW.next_attempt_at := now() + interval '3 s'; RETURN NEW; END $$;"
-              "CREATE TRIGGER test_claim BEFORE INSERT ON notification_outbox FOR EACH ROW "
-              "EXECUTE FUNCTION claim_at_once()");
-    (void)bench.submitPatch();
+    fixture.sql("CREATE FUNCTION claim_at_once() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
+                "NEW.claim_id := gen_random_uuid(); NEW.attempts := 1; "
+                "NEW.next_attempt_at := now() + interval '3 s'; RETURN NEW; END $$;"
+                "CREATE TRIGGER test_claim BEFORE INSERT ON notification_outbox FOR EACH ROW "
+                "EXECUTE FUNCTION claim_at_once()");
+    (void)fixture.submitPatch();
     QTest::qWait(1000);
     QVERIFY(receiver.requests().empty());
     QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(1), 60'000);
-    QTRY_COMPARE(bench.count("notification_outbox WHERE finished_at IS NOT NULL AND attempts = 2"),
-                 1);
+    QTRY_COMPARE(
+        fixture.count("notification_outbox WHERE finished_at IS NOT NULL AND attempts = 2"), 1);
 }
 
 void TestNotifications::theOldAndTheGoneAreGivenUp()
 {
     ScriptedHttpServer failing(always(500), receiverIdentity().configuration);
     ScriptedHttpServer gone(always(410), receiverIdentity().configuration);
-    BrokerBench bench([](config::ServerConfig &config) {
+    BrokerFixture fixture([](config::ServerConfig &config) {
         allowReceivers(config);
-        config.notifications.mostAge = 5s;
+        config.notifications.maxAge = 5s;
     });
-    setChannels(bench, {hookAt(failing), hookAt(gone)});
-    (void)bench.submitPatch();
+    setChannels(fixture, {hookAt(failing), hookAt(gone)});
+    (void)fixture.submitPatch();
     QTRY_COMPARE_WITH_TIMEOUT(
-        bench.count("notification_outbox WHERE finished_at IS NOT NULL AND attempts = 1 AND fault "
-                    "LIKE '%410'"),
+        fixture.count(
+            "notification_outbox WHERE finished_at IS NOT NULL AND attempts = 1 AND fault "
+            "LIKE '%410'"),
         1, 60'000);
-    bench.sql("UPDATE notification_outbox SET created_at = now() - interval '1 minute'");
-    hurry(bench);
+    fixture.sql("UPDATE notification_outbox SET created_at = now() - interval '1 minute'");
+    hurry(fixture);
     QTRY_COMPARE_WITH_TIMEOUT(
-        bench.count("notification_outbox WHERE finished_at IS NOT NULL AND fault LIKE '%500'"), 1,
+        fixture.count("notification_outbox WHERE finished_at IS NOT NULL AND fault LIKE '%500'"), 1,
         60'000);
     const std::size_t attempts = failing.requests().size();
-    hurry(bench);
+    hurry(fixture);
     QTest::qWait(1000);
     QCOMPARE(failing.requests().size(), attempts);
     QCOMPARE(gone.requests().size(), std::size_t(1));
@@ -284,37 +287,37 @@ void TestNotifications::theGoneAreLeftOutUntilSomebodyMeansThem()
 {
     std::atomic<int> status = 410;
     ScriptedHttpServer receiver(
-        [&](const ScriptedRequest &) { return ScriptedAnswer{.status = status}; },
+        [&](const ScriptedRequest &) { return ScriptedResponse{.status = status}; },
         receiverIdentity().configuration);
-    BrokerBench bench(allowReceivers);
-    setChannels(bench, hookAt(receiver));
-    (void)bench.submitPatch();
-    QTRY_COMPARE_WITH_TIMEOUT(bench.count("gone_channels"), 1, 60'000);
-    (void)bench.submitPatch();
-    QCOMPARE(bench.count("notification_outbox"), 1);
+    BrokerFixture fixture(allowReceivers);
+    setChannels(fixture, hookAt(receiver));
+    (void)fixture.submitPatch();
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.count("gone_channels"), 1, 60'000);
+    (void)fixture.submitPatch();
+    QCOMPARE(fixture.count("notification_outbox"), 1);
     status = 200;
     const QString place =
-        u"/api/v1/workflows/"_s + bench.value("SELECT id FROM workflow_definitions LIMIT 1");
-    const auto saved = bench.call("PUT", place, u"admin"_s, bench.get(place, u"admin"_s).body,
-                                  {{"Prefer", "return=representation"}});
+        u"/api/v1/workflows/"_s + fixture.value("SELECT id FROM workflow_definitions LIMIT 1");
+    const auto saved = fixture.call("PUT", place, u"admin"_s, fixture.get(place, u"admin"_s).body,
+                                    {{"Prefer", "return=representation"}});
     QVERIFY2(saved.status == 200 &&
                  saved.body.contains("received no notifications since it answered 410"),
              saved.body.constData());
-    (void)bench.submitPatch();
+    (void)fixture.submitPatch();
     QTRY_COMPARE_WITH_TIMEOUT(receiver.requests().size(), std::size_t(2), 60'000);
 }
 
 void TestNotifications::privateAddressesAreNotCalled()
 {
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
-    BrokerBench bench([](config::ServerConfig &config) {
+    BrokerFixture fixture([](config::ServerConfig &config) {
         allowReceivers(config);
         config.outboundAllow.clear();
     });
-    setChannels(bench, hookAt(receiver));
-    (void)bench.submitPatch();
+    setChannels(fixture, hookAt(receiver));
+    (void)fixture.submitPatch();
     QTRY_COMPARE_WITH_TIMEOUT(
-        bench.count("notification_outbox WHERE fault LIKE '%SB_OUTBOUND_ALLOW%'"), 1, 60'000);
+        fixture.count("notification_outbox WHERE fault LIKE '%SB_OUTBOUND_ALLOW%'"), 1, 60'000);
     QVERIFY(receiver.requests().empty());
 }
 
@@ -323,15 +326,15 @@ void TestNotifications::chatsAndMailAreServed()
     ScriptedHttpServer slack(always(200), receiverIdentity().configuration);
     ScriptedHttpServer teams(always(202), receiverIdentity().configuration);
     SmtpServer mail(receiverIdentity().configuration);
-    BrokerBench bench([&](config::ServerConfig &config) {
+    BrokerFixture fixture([&](config::ServerConfig &config) {
         allowReceivers(config);
         config.pagesUrl = u"https://sb.example.org"_s;
         config.notifications.mail.url = QUrl(u"smtp://localhost:%1"_s.arg(mail.port()));
         config.notifications.mail.from = u"sb@example.org"_s;
     });
-    setChannels(bench,
+    setChannels(fixture,
                 {hookAt(slack, u"slack"_s), hookAt(teams, u"teams"_s), u"email:ops@example.org"_s});
-    const QString id = bench.submitPatch();
+    const QString id = fixture.submitPatch();
     QTRY_COMPARE_WITH_TIMEOUT(slack.requests().size(), std::size_t(1), 60'000);
     const QJsonObject body = QJsonDocument::fromJson(slack.requests()[0].body).object();
     QVERIFY(body.value("text"_L1).toString().contains(u"needs approval"_s));
@@ -347,30 +350,30 @@ void TestNotifications::chatsAndMailAreServed()
     QTRY_COMPARE_WITH_TIMEOUT(teams.requests().size(), std::size_t(1), 60'000);
     QVERIFY(teams.requests()[0].body.contains("application/vnd.microsoft.card.adaptive"));
     QVERIFY(teams.requests()[0].body.contains(link));
-    QTRY_COMPARE(bench.count("notification_outbox WHERE finished_at IS NULL"), 0);
+    QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NULL"), 0);
     // The server does not retry an address that the mail server reports as unknown.
     mail.recipientReply = "550 5.1.1 nobody";
-    (void)bench.submitPatch();
+    (void)fixture.submitPatch();
     QTRY_COMPARE_WITH_TIMEOUT(
-        bench.count("notification_outbox WHERE finished_at IS NOT NULL AND fault IS NOT NULL"), 1,
+        fixture.count("notification_outbox WHERE finished_at IS NOT NULL AND fault IS NOT NULL"), 1,
         60'000);
 }
 
 void TestNotifications::nothingIsToldOfWhatDidNotHappen()
 {
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
-    BrokerBench bench(allowReceivers);
-    setChannels(bench, hookAt(receiver));
-    bench.sql("CREATE FUNCTION refuse_audit() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE "
-              "EXCEPTION 'no'; END $$;"
-              "CREATE TRIGGER test_refuse BEFORE INSERT ON audit_events FOR EACH ROW WHEN "
-              "(NEW.action = 'request.submit') EXECUTE FUNCTION refuse_audit()");
-    const auto reply = bench.post(
+    BrokerFixture fixture(allowReceivers);
+    setChannels(fixture, hookAt(receiver));
+    fixture.sql("CREATE FUNCTION refuse_audit() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE "
+                "EXCEPTION 'no'; END $$;"
+                "CREATE TRIGGER test_refuse BEFORE INSERT ON audit_events FOR EACH ROW WHEN "
+                "(NEW.action = 'request.submit') EXECUTE FUNCTION refuse_audit()");
+    const auto reply = fixture.post(
         u"/api/v1/requests/read"_s, u"developer"_s,
         R"({"target_provider_type":"file","target_secret_ref":"app/db","justification":"because"})");
     QCOMPARE(reply.status, 500);
-    QCOMPARE(bench.count("access_requests"), 0);
-    QCOMPARE(bench.count("notification_outbox"), 0);
+    QCOMPARE(fixture.count("access_requests"), 0);
+    QCOMPARE(fixture.count("notification_outbox"), 0);
     QTest::qWait(500);
     QVERIFY(receiver.requests().empty());
 }

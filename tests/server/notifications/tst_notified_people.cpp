@@ -13,7 +13,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::SmtpServer;
 
 namespace {
@@ -48,19 +48,19 @@ private Q_SLOTS:
     void mailsNameTheGroupsAndTheirPeople()
     {
         SmtpServer mail(test::receiverIdentity().configuration);
-        BrokerBench bench([&](config::ServerConfig &config) {
+        BrokerFixture fixture([&](config::ServerConfig &config) {
             test::allowReceivers(config);
             config.notifications.mail.url = QUrl(u"smtp://localhost:%1"_s.arg(mail.port()));
             config.notifications.mail.from = u"sb@example.org"_s;
         });
-        bench.sql(
+        fixture.sql(
             R"(INSERT INTO roles (name, permissions) VALUES ('security', '["secret.approve"]');
             UPDATE workflow_definitions SET approver_role_id = (SELECT id FROM roles WHERE name = 'approver'),
                 further_groups = (SELECT jsonb_build_array(jsonb_build_object('role_id', id, 'role_name', name, 'min_approvers', 1))
                                   FROM roles WHERE name = 'security'))");
-        bench.addUser(u"sam"_s, {u"security"_s});
-        test::setChannels(bench, {u"email:approvers"_s});
-        (void)bench.submitPatch();
+        fixture.addUser(u"sam"_s, {u"security"_s});
+        test::setChannels(fixture, {u"email:approvers"_s});
+        (void)fixture.submitPatch();
         const QStringList expected{letter(u"approver"_s, u"needs approval"_s),
                                    letter(u"sam"_s, u"needs approval"_s)};
         QTRY_COMPARE_WITH_TIMEOUT(lettersOf(mail), expected, 60'000);
@@ -72,56 +72,59 @@ private Q_SLOTS:
     void eachIsToldWhatConcernsThem()
     {
         SmtpServer mail(test::receiverIdentity().configuration);
-        BrokerBench bench([&](config::ServerConfig &config) {
+        BrokerFixture fixture([&](config::ServerConfig &config) {
             test::allowReceivers(config);
             config.notifications.mail.url = QUrl(u"smtp://localhost:%1"_s.arg(mail.port()));
             config.notifications.mail.from = u"sb@example.org"_s;
             config.sweeps.requestsExpired = 200ms;
         });
         // Users whose votes would not count get no message.
-        bench.grant(bench.addUser(u"elsewhere"_s), u"approver"_s, R"({"secret_ref_prefix":"x/"})");
-        (void)bench.addServiceAccount(u"robot"_s, {u"approver"_s});
-        bench.addUser(u"gone"_s, {u"approver"_s});
-        bench.sql("UPDATE users SET enabled = false WHERE email LIKE 'gone@%'");
+        fixture.grant(fixture.addUser(u"elsewhere"_s), u"approver"_s,
+                      R"({"secret_ref_prefix":"x/"})");
+        (void)fixture.addServiceAccount(u"robot"_s, {u"approver"_s});
+        fixture.addUser(u"gone"_s, {u"approver"_s});
+        fixture.sql("UPDATE users SET enabled = false WHERE email LIKE 'gone@%'");
         // A user who is named twice gets one message.
-        test::setChannels(bench, {u"email:requester"_s, u"email:approvers"_s,
-                                  u"email:developer@example.org"_s, u"email:admin@example.org"_s});
+        test::setChannels(fixture,
+                          {u"email:requester"_s, u"email:approvers"_s,
+                           u"email:developer@example.org"_s, u"email:admin@example.org"_s});
 
-        const QString decided = bench.submitPatch();
+        const QString decided = fixture.submitPatch();
         const QString awaits = u"needs approval"_s;
         QStringList expected{letter(u"admin"_s, awaits), letter(u"approver"_s, awaits),
                              letter(u"developer"_s, awaits)};
         QTRY_COMPARE_WITH_TIMEOUT(lettersOf(mail), expected, 60'000);
 
-        bench.sql("UPDATE access_requests SET notification_channels = '[\"email:requester\", "
-                  "\"email:approvers\"]'");
-        bench.approve(decided);
+        fixture.sql("UPDATE access_requests SET notification_channels = '[\"email:requester\", "
+                    "\"email:approvers\"]'");
+        fixture.approve(decided);
         expected.append(letter(u"developer"_s, u"was approved"_s));
         QTRY_COMPARE_WITH_TIMEOUT(lettersOf(mail), expected, 60'000);
 
         // The approved patch expires before an agent executes it.
-        bench.sql("UPDATE access_requests SET expires_at = now() - interval '1 second'");
+        fixture.sql("UPDATE access_requests SET expires_at = now() - interval '1 second'");
         expected.insert(2, letter(u"developer"_s, u"expired"_s));
         QTRY_COMPARE_WITH_TIMEOUT(lettersOf(mail), expected, 60'000);
-        QTRY_COMPARE(bench.count("notification_outbox WHERE finished_at IS NULL"), 0);
+        QTRY_COMPARE(fixture.count("notification_outbox WHERE finished_at IS NULL"), 0);
     }
 
     void whoWasAskedHearsOfAWithdrawal()
     {
-        BrokerBench bench;
-        test::setChannels(bench, {u"email:requester"_s, u"email:approvers"_s,
-                                  u"email:ops@example.org"_s, u"webhook:https://a.example/path"_s});
-        const QString id = bench.submitPatch();
-        QCOMPARE(bench.post(u"/api/v1/requests/"_s + id + u"/cancel"_s, u"developer"_s).status,
+        BrokerFixture fixture;
+        test::setChannels(fixture,
+                          {u"email:requester"_s, u"email:approvers"_s, u"email:ops@example.org"_s,
+                           u"webhook:https://a.example/path"_s});
+        const QString id = fixture.submitPatch();
+        QCOMPARE(fixture.post(u"/api/v1/requests/"_s + id + u"/cancel"_s, u"developer"_s).status,
                  200);
         QCOMPARE(
-            bench.value("SELECT string_agg(channel || ' ' || event, ', ' ORDER BY channel) FROM "
-                        "notification_outbox WHERE topic = 'cancelled'"),
+            fixture.value("SELECT string_agg(channel || ' ' || event, ', ' ORDER BY channel) FROM "
+                          "notification_outbox WHERE topic = 'cancelled'"),
             // Servers of version 0.2.0 know this event.
             u"email:admin@example.org rejected, email:approver@example.org rejected, "
             "email:ops@example.org rejected"_s);
-        bench.sql("UPDATE notification_outbox SET finished_at = now() WHERE topic IS NULL");
-        storage::Transaction tx(bench.db.database.connection());
+        fixture.sql("UPDATE notification_outbox SET finished_at = now() WHERE topic IS NULL");
+        storage::Transaction tx(fixture.db.database.connection());
         const auto claimed = storage::NotificationOutboxRepository().claimDue(
             tx, QUuid::createUuid(), {.overall = 100, .each = 100},
             {.call = std::chrono::minutes(1), .mail = std::chrono::minutes(1)});
@@ -133,23 +136,23 @@ private Q_SLOTS:
     /// Also with several servers.
     void valuesAreRecalledOnceAndInTime()
     {
-        BrokerBench bench;
-        test::setChannels(bench, {u"email:requester"_s, u"email:approvers"_s,
-                                  u"webhook:https://a.example/path"_s});
-        const QString id = bench.submitRead(R"(["K","L"])");
-        bench.sql("UPDATE access_requests SET status = 'executed'; INSERT INTO secret_wraps (id, "
-                  "request_id, key_name, encrypted_value, kms_key_id, byte_length, expires_at) "
-                  "SELECT gen_random_uuid(), id, key, '', 'k', 0, now() + interval '1 day' FROM "
-                  "access_requests, (VALUES ('K'), ('L')) AS named (key)");
+        BrokerFixture fixture;
+        test::setChannels(fixture, {u"email:requester"_s, u"email:approvers"_s,
+                                    u"webhook:https://a.example/path"_s});
+        const QString id = fixture.submitRead(R"(["K","L"])");
+        fixture.sql("UPDATE access_requests SET status = 'executed'; INSERT INTO secret_wraps (id, "
+                    "request_id, key_name, encrypted_value, kms_key_id, byte_length, expires_at) "
+                    "SELECT gen_random_uuid(), id, key, '', 'k', 0, now() + interval '1 day' FROM "
+                    "access_requests, (VALUES ('K'), ('L')) AS named (key)");
         const services::AuditLog log;
-        const services::UnitOfWork unitOfWork(bench.db.database, log);
+        const services::UnitOfWork unitOfWork(fixture.db.database, log);
         const services::RequestExpiry expiry(unitOfWork);
         const domain::CallContext system{.actor = {.kind = domain::IdentityKind::System},
                                          .correlationId = QUuid::createUuid()};
         const auto age = [&](const QByteArray &hours) {
-            bench.sql("UPDATE secret_wraps SET created_at = now() - interval '" + hours +
-                      " hours', expires_at = now() - interval '" + hours +
-                      " hours' + interval '1 day'");
+            fixture.sql("UPDATE secret_wraps SET created_at = now() - interval '" + hours +
+                        " hours', expires_at = now() - interval '" + hours +
+                        " hours' + interval '1 day'");
         };
         age("17");
         QCOMPARE(expiry.remindOfValues(system, 100), 0);
@@ -159,27 +162,28 @@ private Q_SLOTS:
         for (int server = 0; server < 4; ++server)
             servers.emplace_back([&] {
                 reminded += expiry.remindOfValues(system, 1) + expiry.remindOfValues(system, 1);
-                bench.db.database.closeThreadConnection();
+                fixture.db.database.closeThreadConnection();
             });
         for (std::thread &server : servers)
             server.join();
         reminded += expiry.remindOfValues(system, 100);
         QCOMPARE(reminded.load(), 2);
-        QCOMPARE(bench.value("SELECT string_agg(channel || ' ' || topic, ', ') FROM "
-                             "notification_outbox WHERE topic IS NOT NULL"),
+        QCOMPARE(fixture.value("SELECT string_agg(channel || ' ' || topic, ', ') FROM "
+                               "notification_outbox WHERE topic IS NOT NULL"),
                  u"email:developer@example.org expiring"_s);
     }
 
     void workflowsMayNameThem()
     {
-        BrokerBench bench;
-        const auto reply = bench.post(
+        BrokerFixture fixture;
+        const auto reply = fixture.post(
             u"/api/v1/workflows"_s, u"admin"_s,
             R"({"name":"told","notification_channels":["email:requester","email:approvers"]})");
         QCOMPARE(reply.status, 201);
-        QCOMPARE(bench.value("SELECT notification_channels FROM workflow_definitions WHERE name = "
-                             "'told'"),
-                 uR"(["email:requester", "email:approvers"])"_s);
+        QCOMPARE(
+            fixture.value("SELECT notification_channels FROM workflow_definitions WHERE name = "
+                          "'told'"),
+            uR"(["email:requester", "email:approvers"])"_s);
     }
 
     /// The response to a new workflow names the channels that the server cannot serve.
@@ -195,11 +199,11 @@ private Q_SLOTS:
             }
             return warnings;
         };
-        const auto made = [&](BrokerBench &bench) {
-            return bench.post(u"/api/v1/workflows"_s, u"admin"_s,
-                              R"({"name":"told",)" + channels + "}");
+        const auto made = [&](BrokerFixture &fixture) {
+            return fixture.post(u"/api/v1/workflows"_s, u"admin"_s,
+                                R"({"name":"told",)" + channels + "}");
         };
-        BrokerBench silent;
+        BrokerFixture silent;
         const test::Reply reply = made(silent);
         QCOMPARE(reply.status, 201);
         const QStringList warnings = warningsOf(reply);
@@ -208,7 +212,7 @@ private Q_SLOTS:
                 warnings[0].contains(u"SB_SMTP_URL"_s));
         QVERIFY(warnings[1].startsWith(u"webhook:https://a.example/…"_s) &&
                 warnings[1].contains(u"SB_WEBHOOK_SECRET"_s));
-        BrokerBench complete([](config::ServerConfig &config) {
+        BrokerFixture complete([](config::ServerConfig &config) {
             test::allowReceivers(config);
             config.notifications.mail.url = QUrl(u"smtp://localhost:25"_s);
             config.notifications.mail.from = u"sb@example.org"_s;
@@ -220,25 +224,26 @@ private Q_SLOTS:
 
     void aCrowdIsNotToldAsAWhole()
     {
-        BrokerBench bench;
-        bench.sql("INSERT INTO users (email) SELECT 'crowd' || n || '@example.org' FROM "
-                  "generate_series(1, 200) n;"
-                  "INSERT INTO user_roles (user_id, role_id) SELECT u.id, r.id FROM users u, roles "
-                  "r WHERE u.email LIKE 'crowd%' AND r.name = 'approver'");
-        test::setChannels(bench, u"email:approvers"_s);
+        BrokerFixture fixture;
+        fixture.sql(
+            "INSERT INTO users (email) SELECT 'crowd' || n || '@example.org' FROM "
+            "generate_series(1, 200) n;"
+            "INSERT INTO user_roles (user_id, role_id) SELECT u.id, r.id FROM users u, roles "
+            "r WHERE u.email LIKE 'crowd%' AND r.name = 'approver'");
+        test::setChannels(fixture, u"email:approvers"_s);
         const auto toldOf = [&](const QString &id) {
-            return bench.value("SELECT string_agg(channel, ' ' ORDER BY channel) FROM "
-                               "notification_outbox WHERE request_id = '" +
-                               id.toLatin1() + "'");
+            return fixture.value("SELECT string_agg(channel, ' ' ORDER BY channel) FROM "
+                                 "notification_outbox WHERE request_id = '" +
+                                 id.toLatin1() + "'");
         };
-        const QString first = toldOf(bench.submitPatch());
-        const QString second = toldOf(bench.submitPatch());
+        const QString first = toldOf(fixture.submitPatch());
+        const QString second = toldOf(fixture.submitPatch());
         QCOMPARE(first.count(u"email:"_s), 50);
         QCOMPARE(second.count(u"email:"_s), 50);
         QVERIFY(first != second);
         // Requests without a required approval notify no approvers.
-        bench.sql("UPDATE workflow_definitions SET min_approvers = 0");
-        QCOMPARE(toldOf(bench.submitPatch()), QString());
+        fixture.sql("UPDATE workflow_definitions SET min_approvers = 0");
+        QCOMPARE(toldOf(fixture.submitPatch()), QString());
     }
 };
 

@@ -45,15 +45,15 @@ void gather(const QByteArray &method, const QByteArray &path, const QJsonObject 
         const int status = response.key().toInt();
         const QJsonArray codes = response.value().toObject().value("x-errors"_L1).toArray();
         if (codes.isEmpty())
-            names.insert(test::answerName(method, path, status));
+            names.insert(test::responseName(method, path, status));
         for (const QJsonValue code : codes)
-            names.insert(test::answerName(method, path, status, code.toString()));
+            names.insert(test::responseName(method, path, status, code.toString()));
     }
 }
 
 } // namespace
 
-class TestDocumentedAnswers : public QObject
+class TestDocumentedResponses : public QObject
 {
     Q_OBJECT
 
@@ -66,7 +66,7 @@ private:
 };
 
 /// Fails if a test has not run, because its responses would be reported as missing.
-void TestDocumentedAnswers::initTestCase()
+void TestDocumentedResponses::initTestCase()
 {
     const QString folder = qEnvironmentVariable("SB_SEEN_ANSWERS_OF_ALL");
     const QStringList tests = qEnvironmentVariable("SB_ANSWERING_TESTS").split(u',');
@@ -83,7 +83,7 @@ void TestDocumentedAnswers::initTestCase()
     QVERIFY2(notRun.isEmpty(), qPrintable(u"run these first: "_s + notRun.join(u' ')));
 }
 
-void TestDocumentedAnswers::eachIsProvoked()
+void TestDocumentedResponses::eachIsProvoked()
 {
     std::set<QByteArray> documented;
     const QJsonObject paths = publishedPaths();
@@ -104,5 +104,5 @@ void TestDocumentedAnswers::eachIsProvoked()
     QCOMPARE(missing, 0);
 }
 
-QTEST_GUILESS_MAIN(TestDocumentedAnswers)
+QTEST_GUILESS_MAIN(TestDocumentedResponses)
 #include "tst_documented_responses.moc"

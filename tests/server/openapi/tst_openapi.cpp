@@ -23,7 +23,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using openapi::embeddedDescription;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::MemberKind;
 using test::Reply;
 
@@ -80,10 +80,10 @@ private Q_SLOTS:
     void headersOfAnswersAreThere();
     void pageIsMadeOfIt();
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
 private:
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     QJsonObject m_document;
 };
 
@@ -91,9 +91,9 @@ void TestOpenApi::initTestCase()
 {
     // Exports wait for open transactions of the whole cluster.
     test::useOwnCluster();
-    m_bench = std::make_unique<BrokerBench>(
+    m_fixture = std::make_unique<BrokerFixture>(
         [](config::ServerConfig &config) { config.gitops.enabled = true; });
-    const Reply reply = m_bench->get(u"/api/v1/openapi.json"_s, {});
+    const Reply reply = m_fixture->get(u"/api/v1/openapi.json"_s, {});
     QCOMPARE(reply.status, 200);
     m_document = reply.object();
     QCOMPARE(m_document.value("openapi"_L1).toString(), u"3.1.0"_s);
@@ -102,7 +102,7 @@ void TestOpenApi::initTestCase()
 void TestOpenApi::everyRouteIsThere()
 {
     std::set<QByteArray> served;
-    for (const http::Route &route : m_bench->application->routes())
+    for (const http::Route &route : m_fixture->application->routes())
         served.insert(titleOf(route));
     std::set<QByteArray> published;
     const QJsonObject paths = m_document.value("paths"_L1).toObject();
@@ -146,11 +146,11 @@ void TestOpenApi::gatesAreThere()
 
 void TestOpenApi::withoutGitopsItsRoutesAreNotDescribed()
 {
-    m_bench.reset();
+    m_fixture.reset();
     {
-        BrokerBench bench;
+        BrokerFixture fixture;
         const QJsonObject paths =
-            bench.get(u"/api/v1/openapi.json"_s, {}).object().value("paths"_L1).toObject();
+            fixture.get(u"/api/v1/openapi.json"_s, {}).object().value("paths"_L1).toObject();
         QVERIFY(paths.contains(u"/api/v1/requests"_s));
         QVERIFY(!paths.contains(u"/api/v1/argocd-endpoints"_s));
     }
@@ -160,22 +160,22 @@ void TestOpenApi::withoutGitopsItsRoutesAreNotDescribed()
 void TestOpenApi::isCacheable()
 {
     const QString path = u"/api/v1/openapi.json"_s;
-    const Reply whole = m_bench->get(path, {});
+    const Reply whole = m_fixture->get(path, {});
     const QByteArray tag = whole.header("etag");
     QVERIFY(tag.startsWith('"') && tag.size() > 10);
     QCOMPARE(whole.header("cache-control"), "no-cache"_ba);
     for (const QByteArray &known : {tag, "W/" + tag, "\"x\", " + tag, "*"_ba}) {
-        const Reply same = m_bench->call("GET", path, {}, {}, {{"If-None-Match", known}});
+        const Reply same = m_fixture->call("GET", path, {}, {}, {{"If-None-Match", known}});
         QCOMPARE(same.status, 304);
         QVERIFY(same.body.isEmpty());
         QCOMPARE(same.header("etag"), tag);
         // A 304 has no length, and the connection must still work after it.
-        QCOMPARE(m_bench->get(u"/healthz"_s, {}).status, 200);
+        QCOMPARE(m_fixture->get(u"/healthz"_s, {}).status, 200);
     }
-    const Reply other = m_bench->call("GET", path, {}, {}, {{"If-None-Match", "\"x\""}});
+    const Reply other = m_fixture->call("GET", path, {}, {}, {{"If-None-Match", "\"x\""}});
     QCOMPARE(other.status, 200);
     QCOMPARE(other.body, whole.body);
-    QCOMPARE(m_bench->call("HEAD", path, {}).header("etag"), tag);
+    QCOMPARE(m_fixture->call("HEAD", path, {}).header("etag"), tag);
 }
 
 void TestOpenApi::everyFileIsBuiltIn()
@@ -278,7 +278,7 @@ void TestOpenApi::answersMayGainMembers()
 void TestOpenApi::schemasAgreeWithReaders()
 {
     int refused = 0;
-    for (const http::Route &route : m_bench->application->routes()) {
+    for (const http::Route &route : m_fixture->application->routes()) {
         const QByteArray title = titleOf(route);
         const auto body = test::bodies().find(title);
         QCOMPARE(body != test::bodies().end(), route.bodySchema != nullptr);
@@ -330,56 +330,57 @@ void TestOpenApi::bodiesAreJudgedWithoutRegularExpressions()
         QVERIFY2(!keywords.contains(costly), qPrintable(costly));
 }
 
-/// AnswerCheck checks every response in these tests, so it must find deviations from the
+/// ResponseCheck checks every response in these tests, so it must find deviations from the
 /// description.
 void TestOpenApi::answersAreJudged()
 {
-    const test::AnswerCheck check(m_bench->application->routes());
+    const test::ResponseCheck check(m_fixture->application->routes());
     const test::Call call{.path = u"/api/v1/permissions"_s};
-    const auto faultOf = [&](int status, const QByteArray &body, const QByteArray &media) {
-        return check.faultOf(
+    const auto errorTextOf = [&](int status, const QByteArray &body, const QByteArray &media) {
+        return check.errorTextOf(
             call, {.status = status, .headers = {{"content-type"_ba, media}}, .body = body});
     };
     const QByteArray good = R"([{"key":"a","group":"b","description":"c"}])";
-    QCOMPARE(faultOf(200, good, "application/json"), QString());
-    QVERIFY(!faultOf(201, good, "application/json").isEmpty());
-    QVERIFY(!faultOf(200, good, "text/html").isEmpty());
-    QVERIFY(!faultOf(200, R"([{"key":"a","group":"b"}])", "application/json").isEmpty());
-    QVERIFY(!faultOf(200, QByteArray(good).replace("]", ",{}]"), "application/json").isEmpty());
-    QVERIFY(
-        !faultOf(200, R"([{"key":"a","group":"b","description":"c","more":1}])", "application/json")
-             .isEmpty());
-    const Reply refused = m_bench->get(call.path, {});
+    QCOMPARE(errorTextOf(200, good, "application/json"), QString());
+    QVERIFY(!errorTextOf(201, good, "application/json").isEmpty());
+    QVERIFY(!errorTextOf(200, good, "text/html").isEmpty());
+    QVERIFY(!errorTextOf(200, R"([{"key":"a","group":"b"}])", "application/json").isEmpty());
+    QVERIFY(!errorTextOf(200, QByteArray(good).replace("]", ",{}]"), "application/json").isEmpty());
+    QVERIFY(!errorTextOf(200, R"([{"key":"a","group":"b","description":"c","more":1}])",
+                         "application/json")
+                 .isEmpty());
+    const Reply refused = m_fixture->get(call.path, {});
     QCOMPARE(refused.status, 401);
     const QByteArray problem = "application/problem+json";
-    QCOMPARE(faultOf(401, refused.body, problem), QString());
-    QVERIFY(!faultOf(418, refused.body, problem).isEmpty());
-    QVERIFY(!faultOf(401, QByteArray(refused.body).replace("\"unauthenticated\"", "\"not_found\""),
-                     problem)
+    QCOMPARE(errorTextOf(401, refused.body, problem), QString());
+    QVERIFY(!errorTextOf(418, refused.body, problem).isEmpty());
+    QVERIFY(!errorTextOf(401,
+                         QByteArray(refused.body).replace("\"unauthenticated\"", "\"not_found\""),
+                         problem)
                  .isEmpty());
     // An unknown path returns this 404. An existing route may return it only if its description
     // lists it.
-    const QByteArray missing = m_bench->get(u"/api/v1/nothing"_s, {}).body;
-    QVERIFY(!faultOf(404, missing, problem).isEmpty());
+    const QByteArray missing = m_fixture->get(u"/api/v1/nothing"_s, {}).body;
+    QVERIFY(!errorTextOf(404, missing, problem).isEmpty());
 }
 
 void TestOpenApi::exportedLinesAreJudged()
 {
-    const test::AnswerCheck check(m_bench->application->routes());
-    const auto faultOf = [&](const QByteArray &lines) {
-        return check.faultOf({.path = u"/api/v1/audit-events"_s},
-                             {.status = 200,
-                              .headers = {{"content-type"_ba, "application/x-ndjson"_ba}},
-                              .body = lines});
+    const test::ResponseCheck check(m_fixture->application->routes());
+    const auto errorTextOf = [&](const QByteArray &lines) {
+        return check.errorTextOf({.path = u"/api/v1/audit-events"_s},
+                                 {.status = 200,
+                                  .headers = {{"content-type"_ba, "application/x-ndjson"_ba}},
+                                  .body = lines});
     };
-    const QByteArray line = m_bench
+    const QByteArray line = m_fixture
                                 ->call("GET", u"/api/v1/audit-events?limit=1"_s, u"auditor"_s, {},
                                        {{"Accept"_ba, "application/x-ndjson"_ba}})
                                 .body;
     QVERIFY(line.contains("\"position\""));
-    QCOMPARE(faultOf(line + line), QString());
-    QVERIFY(!faultOf(line + "{}\n").isEmpty());
-    QVERIFY(!faultOf(QByteArray(line).replace("\"position\"", "\"place\"")).isEmpty());
+    QCOMPARE(errorTextOf(line + line), QString());
+    QVERIFY(!errorTextOf(line + "{}\n").isEmpty());
+    QVERIFY(!errorTextOf(QByteArray(line).replace("\"position\"", "\"place\"")).isEmpty());
 }
 
 void TestOpenApi::headersOfAnswersAreThere()

@@ -103,13 +103,13 @@ private Q_SLOTS:
     {
         const QStringList channels{u"webhook:https://a.example/secret-path"_s,
                                    u"slack:https://a.example/x"_s, u"email:requester"_s};
-        QVERIFY(faultsOfChannels(channels, {}).isEmpty());
-        const QStringList webhook = faultsOfChannels(channels, {.hasWebhookSecret = false});
+        QVERIFY(validateChannels(channels, {}).isEmpty());
+        const QStringList webhook = validateChannels(channels, {.hasWebhookSecret = false});
         QCOMPARE(
             webhook,
             QStringList{
                 u"webhook:https://a.example/… receives no notifications: the server needs the setting SB_WEBHOOK_SECRET."_s});
-        const QStringList mail = faultsOfChannels(channels, {.hasMailServer = false});
+        const QStringList mail = validateChannels(channels, {.hasMailServer = false});
         QCOMPARE(
             mail,
             QStringList{

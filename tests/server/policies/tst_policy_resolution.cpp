@@ -34,7 +34,7 @@ Policy policy(const QString &name, const Selector &selector, int priority = 100,
             .createdAt = {createdAt}};
 }
 
-Place place()
+ScopeTarget place()
 {
     return {
         .environment = u"prod"_s,

@@ -6,7 +6,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::EditedCollection;
 using test::Reply;
 using test::with;
@@ -42,14 +42,14 @@ private Q_SLOTS:
 
     void init()
     {
-        m_bench = std::make_unique<BrokerBench>();
-        m_policies = std::make_unique<EditedCollection>(*m_bench, all);
+        m_fixture = std::make_unique<BrokerFixture>();
+        m_policies = std::make_unique<EditedCollection>(*m_fixture, all);
     }
 
     void cleanup()
     {
         m_policies.reset();
-        m_bench.reset();
+        m_fixture.reset();
     }
 
     void defaultsOfCreate();
@@ -68,7 +68,7 @@ private Q_SLOTS:
     void audits();
 
 private:
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     std::unique_ptr<EditedCollection> m_policies;
 };
 
@@ -85,11 +85,11 @@ void TestPolicyRoutes::defaultsOfCreate()
     QCOMPARE(object.value("priority"_L1), QJsonValue(100));
     QCOMPARE(object.value("enabled"_L1), QJsonValue(true));
     QCOMPARE(object.value("is_system"_L1), QJsonValue(false));
-    const Reply one = m_bench->get(m_policies->pathOf(object), u"developer"_s);
+    const Reply one = m_fixture->get(m_policies->pathOf(object), u"developer"_s);
     QCOMPARE(one.status, 200);
     QCOMPARE(one.header("etag"), "\"1\""_ba);
     QCOMPARE(one.object(), without(object, u"warnings"_s));
-    QCOMPARE(m_bench->get(nowhere, u"nobody"_s).status, 404);
+    QCOMPARE(m_fixture->get(nowhere, u"nobody"_s).status, 404);
 }
 
 void TestPolicyRoutes::createsAsSaid()
@@ -139,8 +139,8 @@ void TestPolicyRoutes::refusesSelectors()
         const Reply replaced = m_policies->put(with(stored, u"selector"_s, selector));
         QVERIFY2(replaced.status == 400 || replaced.status == 422, replaced.body.constData());
     }
-    QCOMPARE(m_bench->count("policy_rules"), 2);
-    QCOMPARE(m_bench->count("policy_rules WHERE selector <> '{}'"), 0);
+    QCOMPARE(m_fixture->count("policy_rules"), 2);
+    QCOMPARE(m_fixture->count("policy_rules WHERE selector <> '{}'"), 0);
 }
 
 void TestPolicyRoutes::refusesValues()
@@ -176,7 +176,7 @@ void TestPolicyRoutes::lists()
     QString path = all + u"?limit=2"_s;
     int pages = 0;
     while (!path.isEmpty()) {
-        const Reply page = m_bench->get(path, u"developer"_s);
+        const Reply page = m_fixture->get(path, u"developer"_s);
         QCOMPARE(page.status, 200);
         ++pages;
         for (const QJsonValue &one : page.json().toArray())
@@ -188,11 +188,11 @@ void TestPolicyRoutes::lists()
     QCOMPARE(names, (QStringList{u"high"_s, u"first"_s, u"second"_s,
                                  u"match-all (system default)"_s, u"low"_s}));
     for (const QString &bad : {u"?limit=0"_s, u"?cursor=x"_s, u"?cursor=WyIxIiwiMSIsIngiXQ"_s})
-        QCOMPARE(m_bench->get(all + bad, u"nobody"_s).status, 400);
+        QCOMPARE(m_fixture->get(all + bad, u"nobody"_s).status, 400);
     // Selectors name secrets.
-    QCOMPARE(m_bench->get(all, u"nobody"_s).body, "[]"_ba);
-    QCOMPARE(m_bench->get(all + u'/' + matchAllId, u"developer"_s).status, 200);
-    QCOMPARE(m_bench->get(all + u'/' + matchAllId, u"nobody"_s).status, 404);
+    QCOMPARE(m_fixture->get(all, u"nobody"_s).body, "[]"_ba);
+    QCOMPARE(m_fixture->get(all + u'/' + matchAllId, u"developer"_s).status, 200);
+    QCOMPARE(m_fixture->get(all + u'/' + matchAllId, u"nobody"_s).status, 404);
 }
 
 void TestPolicyRoutes::replaces()
@@ -219,7 +219,7 @@ void TestPolicyRoutes::replaces()
     QCOMPARE(m_policies->putTo(nowhere, after).status, 404);
     QCOMPARE(m_policies->remove(made).status, 204);
     QCOMPARE(m_policies->remove(made).status, 404);
-    QCOMPARE(m_bench->get(m_policies->pathOf(made), u"admin"_s).status, 404);
+    QCOMPARE(m_fixture->get(m_policies->pathOf(made), u"admin"_s).status, 404);
 }
 
 void TestPolicyRoutes::absentIsNotFalse()
@@ -263,18 +263,18 @@ void TestPolicyRoutes::systemRows()
 /// A policy applies from its creation to its deletion.
 void TestPolicyRoutes::decides()
 {
-    m_bench->sql("INSERT INTO workflow_definitions (id, name, min_approvers) VALUES "
-                 "('00000000-0000-4000-8000-0000000000aa', 'auto', 0)");
+    m_fixture->sql("INSERT INTO workflow_definitions (id, name, min_approvers) VALUES "
+                   "('00000000-0000-4000-8000-0000000000aa', 'auto', 0)");
     QJsonObject rule = policy(u"app"_s, {{u"secret_ref_prefix"_s, u"app/"_s}});
     rule.insert(u"workflow_id"_s, u"00000000-0000-4000-8000-0000000000aa"_s);
     const QJsonObject made = without(m_policies->create(rule), u"warnings"_s);
-    QCOMPARE(m_bench->statusOf(m_bench->submitPatch()), u"approved"_s);
+    QCOMPARE(m_fixture->statusOf(m_fixture->submitPatch()), u"approved"_s);
     QCOMPARE(m_policies->put(with(made, u"enabled"_s, false)).status, 204);
-    QCOMPARE(m_bench->statusOf(m_bench->submitPatch()), u"pending"_s);
+    QCOMPARE(m_fixture->statusOf(m_fixture->submitPatch()), u"pending"_s);
     QCOMPARE(m_policies->put(made).status, 204);
-    QCOMPARE(m_bench->statusOf(m_bench->submitPatch()), u"approved"_s);
+    QCOMPARE(m_fixture->statusOf(m_fixture->submitPatch()), u"approved"_s);
     QCOMPARE(m_policies->remove(made).status, 204);
-    QCOMPARE(m_bench->statusOf(m_bench->submitPatch()), u"pending"_s);
+    QCOMPARE(m_fixture->statusOf(m_fixture->submitPatch()), u"pending"_s);
 }
 
 void TestPolicyRoutes::warnsWhenWritten()
@@ -304,31 +304,32 @@ void TestPolicyRoutes::warnsWhenWritten()
 void TestPolicyRoutes::lints()
 {
     const QString path = all + u"/lint"_s;
-    QCOMPARE(m_bench->get(path, u"admin"_s).json(), QJsonValue(QJsonArray()));
-    QCOMPARE(m_bench->get(path, u"approver"_s).status, 403);
+    QCOMPARE(m_fixture->get(path, u"admin"_s).json(), QJsonValue(QJsonArray()));
+    QCOMPARE(m_fixture->get(path, u"approver"_s).status, 403);
     const QJsonObject rule =
         m_policies->create(policy(u"gone"_s, {{u"environment"_s, u"nowhere"_s}}));
-    const QJsonObject finding = m_bench->get(path, u"admin"_s).json().toArray().first().toObject();
+    const QJsonObject finding =
+        m_fixture->get(path, u"admin"_s).json().toArray().first().toObject();
     QCOMPARE(finding.value("code"_L1).toString(), u"never_matches"_s);
     QCOMPARE(finding.value("policy_id"_L1), rule.value("id"_L1));
     QCOMPARE(finding.value("policy_name"_L1).toString(), u"gone"_s);
     QVERIFY(!finding.contains(u"other_policy_id"_s));
     // The check uses the current users: two can approve, but three approvals are required.
-    m_bench->sql("UPDATE workflow_definitions SET min_approvers = 3;"
-                 "DELETE FROM policy_rules WHERE name = 'gone'");
-    QCOMPARE(codesOf(m_bench->get(path, u"admin"_s).json().toArray()),
+    m_fixture->sql("UPDATE workflow_definitions SET min_approvers = 3;"
+                   "DELETE FROM policy_rules WHERE name = 'gone'");
+    QCOMPARE(codesOf(m_fixture->get(path, u"admin"_s).json().toArray()),
              QStringList{u"quorum_too_large"_s});
-    m_bench->addUser(u"third"_s, {u"approver"_s});
-    QCOMPARE(m_bench->get(path, u"admin"_s).json(), QJsonValue(QJsonArray()));
-    m_bench->sql("UPDATE users SET enabled = false WHERE email LIKE 'third@%'");
-    QCOMPARE(codesOf(m_bench->get(path, u"admin"_s).json().toArray()),
+    m_fixture->addUser(u"third"_s, {u"approver"_s});
+    QCOMPARE(m_fixture->get(path, u"admin"_s).json(), QJsonValue(QJsonArray()));
+    m_fixture->sql("UPDATE users SET enabled = false WHERE email LIKE 'third@%'");
+    QCOMPARE(codesOf(m_fixture->get(path, u"admin"_s).json().toArray()),
              QStringList{u"quorum_too_large"_s});
 }
 
 void TestPolicyRoutes::namesApprovers()
 {
     const auto approversOf = [this](const QJsonObject &rule) {
-        const Reply reply = m_bench->get(m_policies->pathOf(rule) + u"/approvers"_s, u"admin"_s);
+        const Reply reply = m_fixture->get(m_policies->pathOf(rule) + u"/approvers"_s, u"admin"_s);
         QStringList names;
         for (const QJsonValue &person : reply.json().toArray()) {
             const QString part = person[u"approves_all"].toBool() ? QString() : u" (some)"_s;
@@ -336,7 +337,8 @@ void TestPolicyRoutes::namesApprovers()
         }
         return names;
     };
-    m_bench->grant(m_bench->addUser(u"prod-only"_s), u"approver"_s, R"({"environment":"prod"})");
+    m_fixture->grant(m_fixture->addUser(u"prod-only"_s), u"approver"_s,
+                     R"({"environment":"prod"})");
     const QJsonObject files = {{u"provider_type"_s, u"file"_s}};
     const QJsonObject prod =
         m_policies->create(policy(u"prod"_s, with(files, u"environment"_s, u"prod"_s)));
@@ -347,9 +349,9 @@ void TestPolicyRoutes::namesApprovers()
     QCOMPARE(approversOf(every), (QStringList{u"admin"_s, u"approver"_s, u"prod-only (some)"_s}));
     QCOMPARE(approversOf(dev), (QStringList{u"admin"_s, u"approver"_s}));
     // Requests that need no approval have no approvers.
-    m_bench->sql("UPDATE workflow_definitions SET min_approvers = 0");
+    m_fixture->sql("UPDATE workflow_definitions SET min_approvers = 0");
     QCOMPARE(approversOf(prod), QStringList());
-    QCOMPARE(m_bench->get(nowhere + u"/approvers"_s, u"admin"_s).status, 404);
+    QCOMPARE(m_fixture->get(nowhere + u"/approvers"_s, u"admin"_s).status, 404);
 }
 
 void TestPolicyRoutes::audits()
@@ -358,20 +360,20 @@ void TestPolicyRoutes::audits()
     const QJsonObject selector{{u"type"_s, u"read"_s}};
     QCOMPARE(m_policies->put(with(made, u"selector"_s, selector)).status, 204);
     QCOMPARE(m_policies->remove(made).status, 204);
-    const QByteArray who = "user:" + m_bench->idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces);
+    const QByteArray who = "user:" + m_fixture->idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces);
     const QByteArray where =
         " FROM audit_events WHERE resource = 'policy:" + made.value("id"_L1).toString().toLatin1() +
         "' AND actor = '" + who + "' AND status = 'success'";
-    QCOMPARE(m_bench->value("SELECT string_agg(action, ' ' ORDER BY occurred_at)" + where),
+    QCOMPARE(m_fixture->value("SELECT string_agg(action, ' ' ORDER BY occurred_at)" + where),
              u"policy.create policy.update policy.delete"_s);
     QCOMPARE(
-        m_bench->value("SELECT metadata::text" + where + " AND action = 'policy.update'"),
+        m_fixture->value("SELECT metadata::text" + where + " AND action = 'policy.update'"),
         uR"({"name": "x", "after": {"selector": {"type": "read"}}, "before": {"selector": {}}})"_s);
     for (const char *method : {"POST", "PUT", "DELETE"}) {
         const QString path = *method == 'P' && method[1] == 'O' ? all : all + u'/' + matchAllId;
-        QCOMPARE(m_bench->call(method, path, u"approver"_s, "{}").status, 403);
+        QCOMPARE(m_fixture->call(method, path, u"approver"_s, "{}").status, 403);
     }
-    QCOMPARE(m_bench->count("audit_events WHERE status = 'denied'"), 3);
+    QCOMPARE(m_fixture->count("audit_events WHERE status = 'denied'"), 3);
 }
 
 QTEST_GUILESS_MAIN(TestPolicyRoutes)

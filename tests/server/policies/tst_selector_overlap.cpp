@@ -205,14 +205,14 @@ private Q_SLOTS:
         QFETCH(const Selector, selector);
         QFETCH(const std::vector<Environment>, environments);
         QFETCH(const bool, reaches);
-        QCOMPARE(faultOfSelector(selector, projects(), environments).isEmpty(), reaches);
+        QCOMPARE(validateSelector(selector, projects(), environments).isEmpty(), reaches);
     }
 
     void reach()
     {
         QFETCH(const Selector, selector);
         QFETCH(const bool, reaches);
-        QCOMPARE(faultOfSelector(selector, projects(), environments()).isEmpty(), reaches);
+        QCOMPARE(validateSelector(selector, projects(), environments()).isEmpty(), reaches);
     }
 
     void claims()

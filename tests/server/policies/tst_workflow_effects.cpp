@@ -6,7 +6,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::EditedCollection;
 using test::Reply;
 using test::with;
@@ -26,14 +26,14 @@ private Q_SLOTS:
 
     void init()
     {
-        m_bench = std::make_unique<BrokerBench>();
-        m_workflows = std::make_unique<EditedCollection>(*m_bench, all);
+        m_fixture = std::make_unique<BrokerFixture>();
+        m_workflows = std::make_unique<EditedCollection>(*m_fixture, all);
     }
 
     void cleanup()
     {
         m_workflows.reset();
-        m_bench.reset();
+        m_fixture.reset();
     }
 
     void usedByPolicies();
@@ -44,14 +44,14 @@ private Q_SLOTS:
 private:
     void policyFor(const QString &workflowId);
 
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     std::unique_ptr<EditedCollection> m_workflows;
 };
 
 void TestWorkflowEffects::policyFor(const QString &workflowId)
 {
-    m_bench->sql("INSERT INTO policy_rules (name, workflow_id) VALUES ('uses it', '" +
-                 workflowId.toLatin1() + "')");
+    m_fixture->sql("INSERT INTO policy_rules (name, workflow_id) VALUES ('uses it', '" +
+                   workflowId.toLatin1() + "')");
 }
 
 void TestWorkflowEffects::usedByPolicies()
@@ -66,26 +66,26 @@ void TestWorkflowEffects::usedByPolicies()
     // Other edits work while a policy uses the workflow. It can be disabled after the policy.
     const QJsonObject edit = with(made, u"min_approvers"_s, 2);
     QCOMPARE(m_workflows->put(edit).status, 204);
-    m_bench->sql("UPDATE policy_rules SET enabled = false WHERE name = 'uses it'");
+    m_fixture->sql("UPDATE policy_rules SET enabled = false WHERE name = 'uses it'");
     QCOMPARE(m_workflows->put(off).status, 204);
     QCOMPARE(m_workflows->remove(made).status, 409);
-    QCOMPARE(m_bench->count("policy_rules"), 2);
-    m_bench->sql("DELETE FROM policy_rules WHERE name = 'uses it'");
+    QCOMPARE(m_fixture->count("policy_rules"), 2);
+    m_fixture->sql("DELETE FROM policy_rules WHERE name = 'uses it'");
     QCOMPARE(m_workflows->remove(made).status, 204);
 }
 
 /// An edit applies only to new requests.
 void TestWorkflowEffects::snapshotsStay()
 {
-    const QString before = m_bench->submitPatch();
+    const QString before = m_fixture->submitPatch();
     QJsonObject standard = m_workflows->read(standardId);
     standard.insert(u"min_approvers"_s, 2);
     QCOMPARE(m_workflows->put(standard).status, 204);
-    const QString after = m_bench->submitPatch();
-    m_bench->approve(before);
-    m_bench->approve(after);
-    QCOMPARE(m_bench->statusOf(before), u"approved"_s);
-    QCOMPARE(m_bench->statusOf(after), u"pending"_s);
+    const QString after = m_fixture->submitPatch();
+    m_fixture->approve(before);
+    m_fixture->approve(after);
+    QCOMPARE(m_fixture->statusOf(before), u"approved"_s);
+    QCOMPARE(m_fixture->statusOf(after), u"pending"_s);
 }
 
 /// Automatic approval needs an explicit 0. An absent value means one approval.
@@ -94,7 +94,7 @@ void TestWorkflowEffects::autoApproval()
     QJsonObject standard = m_workflows->read(standardId);
     standard.insert(u"min_approvers"_s, 0);
     QCOMPARE(m_workflows->put(standard).status, 204);
-    QCOMPARE(m_bench->statusOf(m_bench->submitPatch()), u"approved"_s);
+    QCOMPARE(m_fixture->statusOf(m_fixture->submitPatch()), u"approved"_s);
     QCOMPARE(m_workflows->create({{u"name"_s, u"x"_s}}).value("min_approvers"_L1), QJsonValue(1));
 }
 
@@ -106,7 +106,7 @@ void TestWorkflowEffects::channelsAreForEditors()
         m_workflows->create({{u"name"_s, u"x"_s}, {u"notification_channels"_s, channels}});
     QCOMPARE(m_workflows->read(made).value("notification_channels"_L1).toArray(), channels);
     for (const QString &path : {m_workflows->pathOf(made), all}) {
-        const Reply others = m_bench->get(path, u"auditor"_s);
+        const Reply others = m_fixture->get(path, u"auditor"_s);
         QVERIFY2(!others.body.contains("canary"), others.body.constData());
         QVERIFY2(others.body.contains("hooks.slack.com"), others.body.constData());
         QVERIFY2(others.body.contains("ops@example.org"), others.body.constData());
@@ -115,9 +115,9 @@ void TestWorkflowEffects::channelsAreForEditors()
     edit.insert(u"notification_channels"_s,
                 QJsonArray{u"slack:https://hooks.slack.com/services/T0/B0/canary2"_s});
     QCOMPARE(m_workflows->put(edit).status, 204);
-    QCOMPARE(m_bench->count("audit_events WHERE metadata::text LIKE '%canary%'"), 0);
-    QCOMPARE(m_bench->count("audit_events WHERE action = 'workflow.update' AND "
-                            "metadata->'notification_channels_changed' = 'true'"),
+    QCOMPARE(m_fixture->count("audit_events WHERE metadata::text LIKE '%canary%'"), 0);
+    QCOMPARE(m_fixture->count("audit_events WHERE action = 'workflow.update' AND "
+                              "metadata->'notification_channels_changed' = 'true'"),
              1);
 }
 

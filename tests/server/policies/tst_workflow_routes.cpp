@@ -6,7 +6,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::EditedCollection;
 using test::Reply;
 using test::with;
@@ -34,14 +34,14 @@ private Q_SLOTS:
 
     void init()
     {
-        m_bench = std::make_unique<BrokerBench>();
-        m_workflows = std::make_unique<EditedCollection>(*m_bench, all);
+        m_fixture = std::make_unique<BrokerFixture>();
+        m_workflows = std::make_unique<EditedCollection>(*m_fixture, all);
     }
 
     void cleanup()
     {
         m_workflows.reset();
-        m_bench.reset();
+        m_fixture.reset();
     }
 
     void defaultsOfCreate();
@@ -60,13 +60,13 @@ private Q_SLOTS:
     void warnsOfWhatItDoesToPolicies();
 
 private:
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     std::unique_ptr<EditedCollection> m_workflows;
 };
 
 void TestWorkflowRoutes::defaultsOfCreate()
 {
-    const Reply made = m_bench->post(all, u"admin"_s, R"({"name":" plain "})");
+    const Reply made = m_fixture->post(all, u"admin"_s, R"({"name":" plain "})");
     QCOMPARE(made.status, 201);
     QCOMPARE(made.header("etag"), "\"1\""_ba);
     const QJsonObject standard = m_workflows->read(standardId);
@@ -88,7 +88,7 @@ void TestWorkflowRoutes::defaultsOfCreate()
 
 void TestWorkflowRoutes::createsAsSaid()
 {
-    const QString role = m_bench->value("SELECT id FROM roles WHERE name = 'approver'");
+    const QString role = m_fixture->value("SELECT id FROM roles WHERE name = 'approver'");
     const QJsonObject said{{u"name"_s, u"two eyes"_s},
                            {u"description"_s, u"for production"_s},
                            {u"min_approvers"_s, 2},
@@ -114,10 +114,10 @@ void TestWorkflowRoutes::createsAsSaid()
     QVERIFY(made.value("id"_L1).toString() != standardId);
     QCOMPARE(made.value("is_system"_L1), QJsonValue(false));
     QVERIFY(!made.value("created_at"_L1).toString().startsWith(u"2001"));
-    const Reply one = m_bench->get(m_workflows->pathOf(made), u"nobody"_s);
+    const Reply one = m_fixture->get(m_workflows->pathOf(made), u"nobody"_s);
     QCOMPARE(one.status, 200);
     QCOMPARE(one.header("etag"), "\"1\""_ba);
-    QCOMPARE(m_bench->get(nowhere, u"nobody"_s).status, 404);
+    QCOMPARE(m_fixture->get(nowhere, u"nobody"_s).status, 404);
 }
 
 void TestWorkflowRoutes::refusesValues()
@@ -156,18 +156,18 @@ void TestWorkflowRoutes::refusesValues()
         QVERIFY2(replaced.body.contains("\"/" + QByteArray(member)), replaced.body.constData());
     }
     QCOMPARE(m_workflows->read(stored), stored);
-    QCOMPARE(m_bench->count("workflow_definitions"), 2);
-    QCOMPARE(m_bench->post(all, u"admin"_s, "{}").status, 400);
+    QCOMPARE(m_fixture->count("workflow_definitions"), 2);
+    QCOMPARE(m_fixture->post(all, u"admin"_s, "{}").status, 400);
 }
 
 void TestWorkflowRoutes::namesAndDefaults()
 {
     const QJsonObject other = m_workflows->create({{u"name"_s, u"other"_s}});
-    const Reply taken = m_bench->post(all, u"admin"_s, R"({"name":"other"})");
+    const Reply taken = m_fixture->post(all, u"admin"_s, R"({"name":"other"})");
     QCOMPARE(taken.status, 409);
     QCOMPARE(taken.error(), u"conflict"_s);
     QVERIFY(taken.body.contains("\"/name\""));
-    const Reply second = m_bench->post(all, u"admin"_s, R"({"name":"second","is_default":true})");
+    const Reply second = m_fixture->post(all, u"admin"_s, R"({"name":"second","is_default":true})");
     QCOMPARE(second.status, 409);
     QVERIFY(second.body.contains("\"/is_default\""));
     const QJsonObject edit = with(other, u"is_default"_s, true);
@@ -180,7 +180,7 @@ void TestWorkflowRoutes::namesAndDefaults()
     QCOMPARE(m_workflows->read(other).value("is_default"_L1), QJsonValue(true));
     standard.insert(u"is_default"_s, true);
     QCOMPARE(m_workflows->put(standard).status, 409);
-    QCOMPARE(m_bench->count("workflow_definitions WHERE is_default"), 1);
+    QCOMPARE(m_fixture->count("workflow_definitions WHERE is_default"), 1);
 }
 
 void TestWorkflowRoutes::lists()
@@ -191,7 +191,7 @@ void TestWorkflowRoutes::lists()
     QString path = all + u"?limit=2"_s;
     int pages = 0;
     while (!path.isEmpty()) {
-        const Reply page = m_bench->get(path, u"nobody"_s);
+        const Reply page = m_fixture->get(path, u"nobody"_s);
         QCOMPARE(page.status, 200);
         ++pages;
         for (const QJsonValue &workflow : page.json().toArray())
@@ -201,10 +201,10 @@ void TestWorkflowRoutes::lists()
     }
     QCOMPARE(pages, 3);
     QCOMPARE(names, (QStringList{u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"standard"_s}));
-    QCOMPARE(m_bench->get(all, u"nobody"_s).json().toArray().size(), qsizetype{5});
+    QCOMPARE(m_fixture->get(all, u"nobody"_s).json().toArray().size(), qsizetype{5});
     for (const QString &bad : {u"?limit=0"_s, u"?limit=1001"_s, u"?limit=x"_s, u"?cursor=x"_s,
                                u"?cursor="_s, u"?cursor=WyJhIl0"_s, u"?cursor=WyJhIiwieCJd"_s})
-        QCOMPARE(m_bench->get(all + bad, u"nobody"_s).status, 400);
+        QCOMPARE(m_fixture->get(all + bad, u"nobody"_s).status, 400);
 }
 
 void TestWorkflowRoutes::replaces()
@@ -228,19 +228,19 @@ void TestWorkflowRoutes::replaces()
     QCOMPARE(m_workflows->putTo(nowhere, edit).status, 404);
     QCOMPARE(m_workflows->remove(made).status, 204);
     QCOMPARE(m_workflows->remove(made).status, 404);
-    QCOMPARE(m_bench->get(m_workflows->pathOf(made), u"admin"_s).status, 404);
+    QCOMPARE(m_fixture->get(m_workflows->pathOf(made), u"admin"_s).status, 404);
 }
 
 /// A client can send back what it read, which is no edit.
 void TestWorkflowRoutes::replacesWhatWasRead()
 {
-    const int rows = m_bench->count("audit_events WHERE action LIKE 'workflow.%'");
+    const int rows = m_fixture->count("audit_events WHERE action LIKE 'workflow.%'");
     const QJsonObject standard = m_workflows->read(standardId);
     const Reply replaced = m_workflows->put(standard);
     QCOMPARE(replaced.status, 204);
     QCOMPARE(replaced.header("etag"), "\"1\""_ba);
     QCOMPARE(m_workflows->read(standard), standard);
-    QCOMPARE(m_bench->count("audit_events WHERE action LIKE 'workflow.%'"), rows);
+    QCOMPARE(m_fixture->count("audit_events WHERE action LIKE 'workflow.%'"), rows);
 }
 
 void TestWorkflowRoutes::absentIsNotFalse()
@@ -329,38 +329,38 @@ void TestWorkflowRoutes::audits()
     const QJsonObject edit = with(made, u"min_approvers"_s, 2);
     QCOMPARE(m_workflows->put(edit).status, 204);
     QCOMPARE(m_workflows->remove(made).status, 204);
-    const QByteArray who = "user:" + m_bench->idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces);
+    const QByteArray who = "user:" + m_fixture->idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces);
     const QByteArray where = " FROM audit_events WHERE resource = 'workflow:" +
                              made.value("id"_L1).toString().toLatin1() + "' AND actor = '" + who +
                              "' AND status = 'success'";
-    QCOMPARE(m_bench->value("SELECT string_agg(action, ' ' ORDER BY occurred_at)" + where),
+    QCOMPARE(m_fixture->value("SELECT string_agg(action, ' ' ORDER BY occurred_at)" + where),
              u"workflow.create workflow.update workflow.delete"_s);
-    QCOMPARE(m_bench->value("SELECT metadata->'after'->>'min_approvers'" + where +
-                            " AND action = 'workflow.create'"),
+    QCOMPARE(m_fixture->value("SELECT metadata->'after'->>'min_approvers'" + where +
+                              " AND action = 'workflow.create'"),
              u"1"_s);
-    QCOMPARE(m_bench->value("SELECT metadata::text" + where + " AND action = 'workflow.update'"),
+    QCOMPARE(m_fixture->value("SELECT metadata::text" + where + " AND action = 'workflow.update'"),
              uR"({"name": "x", "after": {"min_approvers": 2}, "before": {"min_approvers": 1}})"_s);
-    QCOMPARE(m_bench->value("SELECT metadata->'before'->>'min_approvers'" + where +
-                            " AND action = 'workflow.delete'"),
+    QCOMPARE(m_fixture->value("SELECT metadata->'before'->>'min_approvers'" + where +
+                              " AND action = 'workflow.delete'"),
              u"2"_s);
     // A call without permission adds an audit row and changes nothing else.
-    QCOMPARE(m_bench->post(all, u"approver"_s, R"({"name":"y"})").status, 403);
-    QCOMPARE(m_bench->call("PUT", all + u'/' + standardId, u"approver"_s, "{}").status, 403);
-    QCOMPARE(m_bench->call("DELETE", all + u'/' + standardId, u"approver"_s).status, 403);
-    QCOMPARE(m_bench->count("audit_events WHERE status = 'denied'"), 3);
-    QCOMPARE(m_bench->count("workflow_definitions"), 1);
+    QCOMPARE(m_fixture->post(all, u"approver"_s, R"({"name":"y"})").status, 403);
+    QCOMPARE(m_fixture->call("PUT", all + u'/' + standardId, u"approver"_s, "{}").status, 403);
+    QCOMPARE(m_fixture->call("DELETE", all + u'/' + standardId, u"approver"_s).status, 403);
+    QCOMPARE(m_fixture->count("audit_events WHERE status = 'denied'"), 3);
+    QCOMPARE(m_fixture->count("workflow_definitions"), 1);
 }
 
 void TestWorkflowRoutes::repeats()
 {
     const client::HttpHeaders key{{"Idempotency-Key"_ba, "once"_ba}};
-    const Reply first = m_bench->post(all, u"admin"_s, R"({"name":"x"})", key);
-    const Reply again = m_bench->post(all, u"admin"_s, R"({"name":"x"})", key);
+    const Reply first = m_fixture->post(all, u"admin"_s, R"({"name":"x"})", key);
+    const Reply again = m_fixture->post(all, u"admin"_s, R"({"name":"x"})", key);
     QCOMPARE(first.status, 201);
     QCOMPARE(again.status, 201);
     QCOMPARE(again.body, first.body);
     QCOMPARE(again.header("idempotency-replayed"), "true"_ba);
-    QCOMPARE(m_bench->post(all, u"admin"_s, R"({"name":"y"})", key).status, 422);
+    QCOMPARE(m_fixture->post(all, u"admin"_s, R"({"name":"y"})", key).status, 422);
 }
 
 /// Two users can approve. A workflow that needs three approvals returns a warning at once, not only
@@ -377,7 +377,7 @@ void TestWorkflowRoutes::warnsOfWhatItDoesToPolicies()
     const QJsonObject made =
         m_workflows->create({{u"name"_s, u"strict"_s}, {u"min_approvers"_s, 2}});
     QCOMPARE(made.value("warnings"_L1), QJsonValue(QJsonArray()));
-    m_bench->sql(
+    m_fixture->sql(
         "INSERT INTO policy_rules (name, selector, workflow_id) SELECT 'app', "
         "'{\"secret_ref_prefix\": \"app/\"}', id FROM workflow_definitions WHERE name = 'strict'");
     // A client can send back the response.
@@ -392,7 +392,7 @@ void TestWorkflowRoutes::warnsOfWhatItDoesToPolicies()
     QCOMPARE(codesOf(raised), QStringList{u"quorum_too_large"_s});
     // The warnings cover only policies that use this workflow.
     QCOMPARE(codesOf(m_workflows->put(m_workflows->read(standardId), shown)), QStringList());
-    const QString role = m_bench->value("SELECT id FROM roles WHERE name = 'auditor'");
+    const QString role = m_fixture->value("SELECT id FROM roles WHERE name = 'auditor'");
     QJsonObject ofRole = with(made, u"min_approvers"_s, 1);
     ofRole.insert(u"approver_role_id"_s, role);
     QCOMPARE(codesOf(m_workflows->put(ofRole, shown)), QStringList{u"quorum_too_large"_s});

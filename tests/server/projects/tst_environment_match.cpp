@@ -118,12 +118,12 @@ private Q_SLOTS:
         QFETCH(QUuid, project);
         QFETCH(QString, environment);
         QFETCH(QStringList, pointers);
-        const Belonging sent{project.isNull() ? std::nullopt : std::optional(project),
-                             given(environment)};
+        const ProjectEnvironment sent{project.isNull() ? std::nullopt : std::optional(project),
+                                      given(environment)};
         const auto completed = completeBelonging(sent, location(u"pay/prod/db"_s), claims);
         QCOMPARE(completed.has_value(), pointers.isEmpty());
         if (completed) {
-            QCOMPARE(*completed, (Belonging{pay, u"prod"_s}));
+            QCOMPARE(*completed, (ProjectEnvironment{pay, u"prod"_s}));
             return;
         }
         QCOMPARE(completed.error().code, sb::core::ErrorCode::EnvironmentMismatch);
@@ -135,9 +135,9 @@ private Q_SLOTS:
 
     void leavesUnclaimedPlacesAlone()
     {
-        const Belonging sent{shop, u"x"_s};
+        const ProjectEnvironment sent{shop, u"x"_s};
         QCOMPARE(*completeBelonging(sent, location(u"a"_s), {}), sent);
-        QCOMPARE(*completeBelonging({}, location(u"a"_s), {}), Belonging{});
+        QCOMPARE(*completeBelonging({}, location(u"a"_s), {}), ProjectEnvironment{});
     }
 
     void wantsNamedWhatDecides_data()
@@ -176,8 +176,9 @@ private Q_SLOTS:
         QFETCH(const Location, where);
         QFETCH(const QStringList, pointers);
         // A given project and environment do not help, because policies may match the cluster.
-        for (const Belonging &sent :
-             {Belonging{}, Belonging{shop, u"dev"_s}, Belonging{shop, u"prod"_s}}) {
+        for (const ProjectEnvironment &sent :
+             {ProjectEnvironment{}, ProjectEnvironment{shop, u"dev"_s},
+              ProjectEnvironment{shop, u"prod"_s}}) {
             const auto completed = completeBelonging(sent, where, given);
             if (pointers.isEmpty()) {
                 QVERIFY(completed ||
@@ -199,15 +200,15 @@ private Q_SLOTS:
             {shop, u"dev"_s, target(u"shop/"_s), Dev},
             {shop, u"prod"_s, target(u"shop/"_s, u"eu"_s), Prod}};
         const Location open = location(u"shop/new"_s);
-        QCOMPARE(
-            placesMeant({pay, u"x"_s}, open, all),
-            (std::vector<Place>{{shop, u"dev"_s, open, true, Dev},
-                                {shop, u"prod"_s, location(u"shop/new"_s, u"eu"_s), true, Prod}}));
+        QCOMPARE(placesMeant({pay, u"x"_s}, open, all),
+                 (std::vector<ScopeTarget>{
+                     {shop, u"dev"_s, open, true, Dev},
+                     {shop, u"prod"_s, location(u"shop/new"_s, u"eu"_s), true, Prod}}));
         const Location named = location(u"shop/new"_s, u"eu"_s);
         QCOMPARE(placesMeant({}, named, all),
-                 (std::vector<Place>{{shop, u"prod"_s, named, true, Prod}}));
+                 (std::vector<ScopeTarget>{{shop, u"prod"_s, named, true, Prod}}));
         QCOMPARE(placesMeant({pay, u"x"_s, Uat}, open, {}),
-                 (std::vector<Place>{{pay, u"x"_s, open, false, Uat}}));
+                 (std::vector<ScopeTarget>{{pay, u"x"_s, open, false, Uat}}));
     }
 
     void judgesWhatIsStored_data()

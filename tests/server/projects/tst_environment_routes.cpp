@@ -6,7 +6,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::EditedCollection;
 using test::jsonText;
 using test::Reply;
@@ -38,9 +38,9 @@ private Q_SLOTS:
 
     void init()
     {
-        m_bench = std::make_unique<BrokerBench>();
-        m_environments = std::make_unique<EditedCollection>(*m_bench, all);
-        EditedCollection projects(*m_bench, u"/api/v1/projects"_s);
+        m_fixture = std::make_unique<BrokerFixture>();
+        m_environments = std::make_unique<EditedCollection>(*m_fixture, all);
+        EditedCollection projects(*m_fixture, u"/api/v1/projects"_s);
         m_shop = projects.create({{u"name"_s, u"shop"_s}}).value("id"_L1).toString();
         m_bank = projects.create({{u"name"_s, u"bank"_s}}).value("id"_L1).toString();
     }
@@ -48,7 +48,7 @@ private Q_SLOTS:
     void cleanup()
     {
         m_environments.reset();
-        m_bench.reset();
+        m_fixture.reset();
     }
 
     void creates();
@@ -70,7 +70,7 @@ private:
                      const QString &asName = u"admin"_s, client::HttpHeaders headers = {});
     void addTenant(const QByteArray &scope);
 
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     std::unique_ptr<EditedCollection> m_environments;
     QString m_shop;
     QString m_bank;
@@ -84,15 +84,16 @@ QJsonObject TestEnvironmentRoutes::create(const QString &project, const QString 
 Reply TestEnvironmentRoutes::setTargets(const QJsonObject &environment, const QByteArray &body,
                                         const QString &asName, client::HttpHeaders headers)
 {
-    return m_bench->call("PUT", m_environments->pathOf(environment) + u"/targets"_s, asName, body,
-                         std::move(headers));
+    return m_fixture->call("PUT", m_environments->pathOf(environment) + u"/targets"_s, asName, body,
+                           std::move(headers));
 }
 
 /// Adds the user `tenant`, who holds project.edit within this scope.
 void TestEnvironmentRoutes::addTenant(const QByteArray &scope)
 {
-    m_bench->sql("INSERT INTO roles (name, permissions) VALUES ('tenancy', '[\"project.edit\"]')");
-    m_bench->grant(m_bench->addUser(u"tenant"_s), u"tenancy"_s, scope);
+    m_fixture->sql(
+        "INSERT INTO roles (name, permissions) VALUES ('tenancy', '[\"project.edit\"]')");
+    m_fixture->grant(m_fixture->addUser(u"tenant"_s), u"tenancy"_s, scope);
 }
 
 void TestEnvironmentRoutes::creates()
@@ -110,11 +111,11 @@ void TestEnvironmentRoutes::creates()
             {{u"project_id"_s, m_bank}, {u"name"_s, u"x"_s + type}, {u"type"_s, type}});
         QCOMPARE(made.value("type"_L1).toString(), type.isEmpty() ? u"other"_s : type);
     }
-    const Reply one = m_bench->get(m_environments->pathOf(dev), u"auditor"_s);
+    const Reply one = m_fixture->get(m_environments->pathOf(dev), u"auditor"_s);
     QCOMPARE(one.status, 200);
     QCOMPARE(one.header("etag"), "\"1\""_ba);
     QCOMPARE(one.object(), dev);
-    QCOMPARE(m_bench->get(nowhere, u"admin"_s).status, 404);
+    QCOMPARE(m_fixture->get(nowhere, u"admin"_s).status, 404);
 }
 
 void TestEnvironmentRoutes::refusesValues()
@@ -136,8 +137,8 @@ void TestEnvironmentRoutes::refusesValues()
         QVERIFY2(refused.status == 422, refused.body.constData());
         QVERIFY2(refused.body.contains("\"/" + member.toLatin1() + "\""), refused.body.constData());
     }
-    QCOMPARE(m_bench->post(all, u"developer"_s, jsonText(sound)).status, 403);
-    QCOMPARE(m_bench->count("environments"), 2);
+    QCOMPARE(m_fixture->post(all, u"developer"_s, jsonText(sound)).status, 403);
+    QCOMPARE(m_fixture->count("environments"), 2);
 }
 
 /// Environments are ordered by project, then by name.
@@ -151,7 +152,7 @@ void TestEnvironmentRoutes::lists()
     QString path = all + u"?limit=3"_s;
     int pages = 0;
     while (!path.isEmpty()) {
-        const Reply page = m_bench->get(path, u"auditor"_s);
+        const Reply page = m_fixture->get(path, u"auditor"_s);
         QCOMPARE(page.status, 200);
         ++pages;
         for (const QJsonValue &one : page.json().toArray())
@@ -166,17 +167,17 @@ void TestEnvironmentRoutes::lists()
     expected.sort();
     QCOMPARE(seen, expected);
     for (const QString &bad : {u"?limit=0"_s, u"?cursor=x"_s})
-        QCOMPARE(m_bench->get(all + bad, u"auditor"_s).status, 400);
+        QCOMPARE(m_fixture->get(all + bad, u"auditor"_s).status, 400);
 }
 
 void TestEnvironmentRoutes::removes()
 {
     const QJsonObject dev = create(m_shop, u"dev"_s);
     QCOMPARE(setTargets(dev, targetsBody({target(u"dev/"_s)})).status, 204);
-    QCOMPARE(m_bench->call("DELETE", m_environments->pathOf(dev), u"developer"_s).status, 403);
+    QCOMPARE(m_fixture->call("DELETE", m_environments->pathOf(dev), u"developer"_s).status, 403);
     QCOMPARE(m_environments->remove(dev).status, 204);
     QCOMPARE(m_environments->remove(dev).status, 404);
-    QCOMPARE(m_bench->get(m_environments->pathOf(dev), u"admin"_s).status, 404);
+    QCOMPARE(m_fixture->get(m_environments->pathOf(dev), u"admin"_s).status, 404);
     // The locations of a deleted environment are free for others.
     QCOMPARE(setTargets(create(m_bank, u"dev"_s), targetsBody({target(u"dev/"_s)})).status, 204);
 }
@@ -192,7 +193,7 @@ void TestEnvironmentRoutes::setsTargets()
     QCOMPARE(set.status, 204);
     QCOMPARE(set.header("etag"), "\"2\""_ba);
     QCOMPARE(m_environments->read(dev).value("targets"_L1).toArray(), targets);
-    const QJsonArray listed = m_bench->get(all, u"auditor"_s).json().toArray();
+    const QJsonArray listed = m_fixture->get(all, u"auditor"_s).json().toArray();
     QCOMPARE(listed.at(0).toObject().value("targets"_L1).toArray(), targets);
     // PUT returns the new state and the warnings if the client prefers that.
     const Reply shown = setTargets(dev, targetsBody({target(u"app"_s)}), u"admin"_s,
@@ -208,7 +209,7 @@ void TestEnvironmentRoutes::setsTargets()
     QCOMPARE(setTargets(dev, targetsBody(turned)).header("etag"), "\"4\""_ba);
     QCOMPARE(setTargets(dev, targetsBody({})).header("etag"), "\"5\""_ba);
     QCOMPARE(m_environments->read(dev).value("targets"_L1).toArray(), QJsonArray());
-    QCOMPARE(m_bench->call("PUT", nowhere + u"/targets"_s, u"admin"_s, targetsBody({})).status,
+    QCOMPARE(m_fixture->call("PUT", nowhere + u"/targets"_s, u"admin"_s, targetsBody({})).status,
              404);
 }
 
@@ -252,7 +253,7 @@ void TestEnvironmentRoutes::claimsOnce()
     QCOMPARE(
         setTargets(prod, targetsBody({target(u"app/db/"_s), target(u"app/"_s, u"vault"_s)})).status,
         204);
-    QCOMPARE(m_bench->count("environment_targets"), 3);
+    QCOMPARE(m_fixture->count("environment_targets"), 3);
 }
 
 void TestEnvironmentRoutes::editsOfOthers()
@@ -278,19 +279,19 @@ void TestEnvironmentRoutes::boundToOne()
     const QJsonObject foreign = create(m_bank, u"dev"_s);
     addTenant(R"({"environment":"dev","project_id":")" + m_shop.toLatin1() + "\"}");
     const auto statusOf = [&](const QByteArray &method, const QJsonObject &environment) {
-        return m_bench->call(method, m_environments->pathOf(environment), u"tenant"_s).status;
+        return m_fixture->call(method, m_environments->pathOf(environment), u"tenant"_s).status;
     };
-    const QJsonArray listed = m_bench->get(all, u"tenant"_s).json().toArray();
+    const QJsonArray listed = m_fixture->get(all, u"tenant"_s).json().toArray();
     QCOMPARE(listed.size(), qsizetype{1});
     QCOMPARE(listed.at(0).toObject(), dev);
     const QString ofShop = u"/api/v1/projects/"_s + m_shop + u"/environments"_s;
-    QCOMPARE(m_bench->get(ofShop, u"tenant"_s).json().toArray(), listed);
+    QCOMPARE(m_fixture->get(ofShop, u"tenant"_s).json().toArray(), listed);
     QCOMPARE(statusOf("GET", dev), 200);
     QCOMPARE(statusOf("GET", prod), 404);
     QCOMPARE(statusOf("DELETE", prod), 404);
     QCOMPARE(statusOf("DELETE", foreign), 404);
     const auto post = [&](const QString &project, const QString &name) {
-        return m_bench
+        return m_fixture
             ->post(all, u"tenant"_s, jsonText({{u"project_id"_s, project}, {u"name"_s, name}}))
             .status;
     };
@@ -298,7 +299,7 @@ void TestEnvironmentRoutes::boundToOne()
     QCOMPARE(post(m_bank, u"dev"_s), 422);
     QCOMPARE(statusOf("DELETE", dev), 204);
     QCOMPARE(post(m_shop, u"dev"_s), 201);
-    QCOMPARE(m_bench->get(all, u"nobody"_s).json(), QJsonValue(QJsonArray()));
+    QCOMPARE(m_fixture->get(all, u"nobody"_s).json(), QJsonValue(QJsonArray()));
 }
 
 /// Users cannot claim a location for their own environment to get weaker rules for it.
@@ -316,7 +317,7 @@ void TestEnvironmentRoutes::drawsNothingFromOthers()
     QCOMPARE(claim(u"bank/db/"_s), 403);
     QCOMPARE(claim(u"unclaimed/"_s), 403);
     QCOMPARE(claim(u"shop/db/"_s), 204);
-    QCOMPARE(m_bench->count("environment_targets"), 3);
+    QCOMPARE(m_fixture->count("environment_targets"), 3);
 }
 
 /// A request belongs to the environment that claims its location. A request that names another
@@ -326,15 +327,15 @@ void TestEnvironmentRoutes::requestsBelong()
     const QJsonObject prod = create(m_shop, u"prod"_s);
     create(m_shop, u"dev"_s);
     QCOMPARE(setTargets(prod, targetsBody({target(u"app/"_s)})).status, 204);
-    const QString id = m_bench->submitPatch();
-    QCOMPARE(m_bench->value("SELECT environment FROM access_requests WHERE id = '" + id.toLatin1() +
-                            "'"),
+    const QString id = m_fixture->submitPatch();
+    QCOMPARE(m_fixture->value("SELECT environment FROM access_requests WHERE id = '" +
+                              id.toLatin1() + "'"),
              u"prod"_s);
     const QJsonObject lying{
         {u"target_provider_type"_s, u"file"_s}, {u"target_secret_ref"_s, u"app/db"_s},
         {u"justification"_s, u"because"_s},     {u"project_id"_s, m_shop},
         {u"environment"_s, u"dev"_s},           {u"key_values"_s, QJsonObject{{u"K"_s, u"v"_s}}}};
-    const Reply refused = m_bench->post(u"/api/v1/requests"_s, u"developer"_s, jsonText(lying));
+    const Reply refused = m_fixture->post(u"/api/v1/requests"_s, u"developer"_s, jsonText(lying));
     QCOMPARE(refused.status, 422);
     QCOMPARE(refused.error(), u"environment_mismatch"_s);
 }
@@ -344,17 +345,17 @@ void TestEnvironmentRoutes::audits()
     const QJsonObject dev = create(m_shop, u"dev"_s);
     QCOMPARE(setTargets(dev, targetsBody({target(u"app/"_s)})).status, 204);
     QCOMPARE(m_environments->remove(dev).status, 204);
-    const QByteArray who = "user:" + m_bench->idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces);
+    const QByteArray who = "user:" + m_fixture->idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces);
     const QByteArray where = " FROM audit_events WHERE resource = 'environment:" +
                              dev.value("id"_L1).toString().toLatin1() + "' AND actor = '" + who +
                              "'";
-    QCOMPARE(m_bench->value("SELECT string_agg(action, ' ' ORDER BY occurred_at)" + where),
+    QCOMPARE(m_fixture->value("SELECT string_agg(action, ' ' ORDER BY occurred_at)" + where),
              u"environment.create environment.update environment.delete"_s);
-    QCOMPARE(m_bench->value("SELECT metadata->'after'->'targets'->0->>'secret_ref_prefix'" + where +
-                            " AND action = 'environment.update'"),
+    QCOMPARE(m_fixture->value("SELECT metadata->'after'->'targets'->0->>'secret_ref_prefix'" +
+                              where + " AND action = 'environment.update'"),
              u"app/"_s);
-    QCOMPARE(m_bench->value("SELECT metadata->'before'->>'targets'" + where +
-                            " AND action = 'environment.update'"),
+    QCOMPARE(m_fixture->value("SELECT metadata->'before'->>'targets'" + where +
+                              " AND action = 'environment.update'"),
              u"[]"_s);
 }
 

@@ -6,7 +6,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 class TestEnvironmentTypes : public QObject
@@ -16,7 +16,7 @@ class TestEnvironmentTypes : public QObject
 private Q_SLOTS:
     void initTestCase();
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void lintNamesProductionUntilAPolicyIsForIt();
     void aNewProductionGetsThePolicy();
@@ -30,7 +30,7 @@ private Q_SLOTS:
 private:
     QByteArray create(const QString &kind, const QByteArray &body)
     {
-        const Reply reply = m_bench->post(u"/api/v1/"_s + kind, u"admin"_s, body);
+        const Reply reply = m_fixture->post(u"/api/v1/"_s + kind, u"admin"_s, body);
         if (reply.status != 201)
             qFatal("%s: %s", qPrintable(kind), reply.body.constData());
         return reply.object().value("id"_L1).toString().toUtf8();
@@ -43,7 +43,7 @@ private:
                              QString::fromUtf8(create(
                                  u"environments"_s, R"({"name":")" + name + R"(","type":")" + type +
                                                         R"(","project_id":")" + m_project + "\"}"));
-        const Reply reply = m_bench->call(
+        const Reply reply = m_fixture->call(
             "PUT", path + u"/targets"_s, u"admin"_s,
             R"({"targets":[{"provider_type":"vault","kv_mount":"kv","secret_ref_prefix":")" + name +
                 "/\"}]}");
@@ -61,7 +61,7 @@ private:
 
     Reply submit(const QByteArray &environment, const QString &who = u"developer"_s)
     {
-        return m_bench->post(u"/api/v1/requests/read"_s, who, bodyFor(environment));
+        return m_fixture->post(u"/api/v1/requests/read"_s, who, bodyFor(environment));
     }
 
     static QString pathOf(const Reply &request)
@@ -72,27 +72,29 @@ private:
     Reply setType(const QString &path, const QByteArray &type, const QString &who = u"admin"_s,
                   const client::HttpHeaders &headers = {})
     {
-        return m_bench->call("PUT", path + u"/type"_s, who, R"({"type":")" + type + "\"}", headers);
+        return m_fixture->call("PUT", path + u"/type"_s, who, R"({"type":")" + type + "\"}",
+                               headers);
     }
 
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     QByteArray m_project;
     QByteArray m_workflow;
 };
 
 void TestEnvironmentTypes::initTestCase()
 {
-    m_bench = std::make_unique<BrokerBench>();
+    m_fixture = std::make_unique<BrokerFixture>();
     m_project = create(u"projects"_s, R"({"name":"shop"})");
     m_workflow = create(u"workflows"_s, R"({"name":"two","min_approvers":2})");
     (void)addEnvironment("live", "prod");
     (void)addEnvironment("prod", "staging");
-    m_bench->grant(m_bench->addUser(u"guard"_s), u"approver"_s, R"({"environment_type":"prod"})");
+    m_fixture->grant(m_fixture->addUser(u"guard"_s), u"approver"_s,
+                     R"({"environment_type":"prod"})");
 }
 
 void TestEnvironmentTypes::lintNamesProductionUntilAPolicyIsForIt()
 {
-    const auto lint = [&] { return m_bench->get(u"/api/v1/policies/lint"_s, u"admin"_s); };
+    const auto lint = [&] { return m_fixture->get(u"/api/v1/policies/lint"_s, u"admin"_s); };
     QVERIFY2(lint().body.contains("production in “shop/live”, so"), lint().body.constData());
     (void)create(u"policies"_s,
                  R"({"name":"production","selector":{"environment_type":"prod"},"workflow_id":")" +
@@ -107,35 +109,35 @@ void TestEnvironmentTypes::aNewProductionGetsThePolicy()
     const Reply staging = submit("prod");
     QCOMPARE(staging.json()[u"required_approvals"].toInt(), 1);
     const QJsonValue explained =
-        m_bench->get(pathOf(staging) + u"/explain"_s, u"developer"_s).json();
+        m_fixture->get(pathOf(staging) + u"/explain"_s, u"developer"_s).json();
     QCOMPARE(explained[u"considered"][0][u"mismatches"][0].toObject(),
              (QJsonObject{{u"key"_s, u"environment_type"_s},
                           {u"rule"_s, u"prod"_s},
                           {u"request"_s, u"staging"_s}}));
     const Reply simulated =
-        m_bench->post(u"/api/v1/policies/simulate"_s, u"admin"_s, bodyFor("eu"));
+        m_fixture->post(u"/api/v1/policies/simulate"_s, u"admin"_s, bodyFor("eu"));
     QCOMPARE(simulated.json()[u"policy"][u"name"].toString(), u"production"_s);
-    QVERIFY2(simulated.body.contains(m_bench->idOf(u"guard"_s).toByteArray(QUuid::WithoutBraces)),
+    QVERIFY2(simulated.body.contains(m_fixture->idOf(u"guard"_s).toByteArray(QUuid::WithoutBraces)),
              simulated.body.constData());
 }
 
 void TestEnvironmentTypes::aGrantCoversItsType()
 {
-    m_bench->grant(m_bench->addUser(u"tester"_s), u"developer"_s,
-                   R"({"environment_type":"staging"})");
+    m_fixture->grant(m_fixture->addUser(u"tester"_s), u"developer"_s,
+                     R"({"environment_type":"staging"})");
     QCOMPARE(submit("live", u"tester"_s).status, 403);
     QCOMPARE(submit("unclaimed", u"tester"_s).status, 403);
     const Reply staging = submit("prod", u"tester"_s);
     QCOMPARE(staging.status, 201);
-    QCOMPARE(m_bench->post(pathOf(staging) + u"/approve"_s, u"guard"_s).status, 404);
+    QCOMPARE(m_fixture->post(pathOf(staging) + u"/approve"_s, u"guard"_s).status, 404);
 
     const Reply live = submit("live");
-    const Reply inbox = m_bench->get(u"/api/v1/requests?may_decide=true"_s, u"guard"_s);
+    const Reply inbox = m_fixture->get(u"/api/v1/requests?may_decide=true"_s, u"guard"_s);
     QCOMPARE(inbox.json()[0][u"id"], live.json()[u"id"]);
     QVERIFY(!inbox.body.contains("staging"));
-    QCOMPARE(m_bench->post(pathOf(live) + u"/approve"_s, u"guard"_s).status, 200);
+    QCOMPARE(m_fixture->post(pathOf(live) + u"/approve"_s, u"guard"_s).status, 200);
     QCOMPARE(
-        m_bench->post(pathOf(live) + u"/approve"_s, u"approver"_s).json()[u"status"].toString(),
+        m_fixture->post(pathOf(live) + u"/approve"_s, u"approver"_s).json()[u"status"].toString(),
         u"approved"_s);
 }
 
@@ -146,8 +148,8 @@ void TestEnvironmentTypes::requestsKeepTheirType()
     QCOMPARE(setType(environment, "dev").status, 204);
     const Reply after = submit("moved");
     QCOMPARE(after.json()[u"required_approvals"].toInt(), 1);
-    QCOMPARE(m_bench->get(pathOf(after), u"guard"_s).status, 404);
-    const QJsonValue kept = m_bench->get(pathOf(before), u"guard"_s).json();
+    QCOMPARE(m_fixture->get(pathOf(after), u"guard"_s).status, 404);
+    const QJsonValue kept = m_fixture->get(pathOf(before), u"guard"_s).json();
     QCOMPARE(kept[u"required_approvals"].toInt(), 2);
     QVERIFY(kept[u"may_decide"].toBool());
 }
@@ -155,9 +157,9 @@ void TestEnvironmentTypes::requestsKeepTheirType()
 void TestEnvironmentTypes::leavingProductionNeedsPolicyEdit()
 {
     (void)create(u"roles"_s, R"({"name":"owner","permissions":["project.edit","policy.edit"]})");
-    m_bench->grant(m_bench->addUser(u"owner"_s), u"owner"_s,
-                   R"({"project_id":")" + m_project + "\"}");
-    m_bench->grant(m_bench->addUser(u"typed"_s), u"owner"_s, R"({"environment_type":"other"})");
+    m_fixture->grant(m_fixture->addUser(u"owner"_s), u"owner"_s,
+                     R"({"project_id":")" + m_project + "\"}");
+    m_fixture->grant(m_fixture->addUser(u"typed"_s), u"owner"_s, R"({"environment_type":"other"})");
     const QString environment = addEnvironment("owned", "other");
     QCOMPARE(setType(environment, "dev", u"typed"_s).status, 403);
     QCOMPARE(setType(environment, "prod", u"owner"_s).status, 204);
@@ -167,31 +169,31 @@ void TestEnvironmentTypes::leavingProductionNeedsPolicyEdit()
     QVERIFY(refused.body.contains("policy.edit"));
     // A body with the whole object does not change the type on the way.
     QCOMPARE(
-        m_bench
+        m_fixture
             ->call("PUT", environment + u"/targets"_s, u"owner"_s, R"({"type":"dev","targets":[]})")
             .status,
         204);
-    QCOMPARE(m_bench->get(environment, u"owner"_s).json()[u"type"].toString(), u"prod"_s);
+    QCOMPARE(m_fixture->get(environment, u"owner"_s).json()[u"type"].toString(), u"prod"_s);
 }
 
 void TestEnvironmentTypes::aChangeIsCheckedAndAudited()
 {
     const QString environment = addEnvironment("checked", "other");
-    const QByteArray tag = m_bench->get(environment, u"admin"_s).header("etag");
-    const int events = m_bench->count("audit_events WHERE action = 'environment.update'");
+    const QByteArray tag = m_fixture->get(environment, u"admin"_s).header("etag");
+    const int events = m_fixture->count("audit_events WHERE action = 'environment.update'");
     const Reply changed = setType(environment, "uat", u"admin"_s,
                                   {{"If-Match", tag}, {"Prefer", "return=representation"}});
     QCOMPARE(changed.json()[u"type"].toString(), u"uat"_s);
     QCOMPARE(setType(environment, "dev", u"admin"_s, {{"If-Match", tag}}).status, 412);
     QCOMPARE(setType(environment, "uat").status, 204);
-    QCOMPARE(m_bench->count("audit_events WHERE action = 'environment.update'"), events + 1);
+    QCOMPARE(m_fixture->count("audit_events WHERE action = 'environment.update'"), events + 1);
     QCOMPARE(setType(u"/api/v1/environments/"_s + QString::fromUtf8(m_project), "dev").status, 404);
     QCOMPARE(setType(environment, "production").status, 422);
 }
 
 void TestEnvironmentTypes::unknownTypesAreRefused()
 {
-    const Reply refused = m_bench->post(
+    const Reply refused = m_fixture->post(
         u"/api/v1/policies"_s, u"admin"_s,
         R"({"name":"x","selector":{"environment_type":"production"},"workflow_id":")" + m_workflow +
             "\"}");
@@ -205,7 +207,7 @@ void TestEnvironmentTypes::anOlderServerCannotPassOverThePolicy()
 {
     const auto stateAfterStoring = [&](const QByteArray &environment) {
         const QByteArray id = submit(environment).json()[u"id"].toString().toUtf8();
-        return m_bench->value(R"(
+        return m_fixture->value(R"(
             CREATE OR REPLACE FUNCTION pg_temp.store(r access_requests) RETURNS text LANGUAGE plpgsql AS $$ BEGIN
                 r.id := gen_random_uuid();
                 r.environment_type := NULL;
@@ -214,12 +216,12 @@ void TestEnvironmentTypes::anOlderServerCannotPassOverThePolicy()
             EXCEPTION WHEN OTHERS THEN RETURN SQLSTATE;
             END $$;
             SELECT pg_temp.store(r) FROM access_requests r WHERE id = ')" +
-                              id + "'");
+                                id + "'");
     };
     QCOMPARE(stateAfterStoring("prod"), u"stored"_s);
     QCOMPARE(stateAfterStoring("live"), u"53000"_s);
     QCOMPARE(
-        m_bench->value(
+        m_fixture->value(
             R"(SELECT sb_scope_covers('{"environment_type":"prod"}', '', 'prod', 'file', 'db', NULL, NULL))"),
         u"f"_s);
 }

@@ -9,7 +9,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::EditedCollection;
 using test::jsonText;
 using test::Reply;
@@ -37,14 +37,14 @@ private Q_SLOTS:
 
     void init()
     {
-        m_bench = std::make_unique<BrokerBench>();
-        m_projects = std::make_unique<EditedCollection>(*m_bench, all);
+        m_fixture = std::make_unique<BrokerFixture>();
+        m_projects = std::make_unique<EditedCollection>(*m_fixture, all);
     }
 
     void cleanup()
     {
         m_projects.reset();
-        m_bench.reset();
+        m_fixture.reset();
     }
 
     void creates();
@@ -58,14 +58,14 @@ private Q_SLOTS:
 private:
     Reply setStatus(const QJsonObject &project, const QByteArray &body, const QString &asName);
 
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     std::unique_ptr<EditedCollection> m_projects;
 };
 
 Reply TestProjectRoutes::setStatus(const QJsonObject &project, const QByteArray &body,
                                    const QString &asName)
 {
-    return m_bench->call("PUT", m_projects->pathOf(project) + u"/status"_s, asName, body);
+    return m_fixture->call("PUT", m_projects->pathOf(project) + u"/status"_s, asName, body);
 }
 
 void TestProjectRoutes::creates()
@@ -81,7 +81,7 @@ void TestProjectRoutes::creates()
         {{u"name"_s, u"old"_s}, {u"owner_team_id"_s, u"team-7"_s}, {u"status"_s, u"archived"_s}});
     QCOMPARE(old.value("owner_team_id"_L1).toString(), u"team-7"_s);
     QCOMPARE(old.value("status"_L1).toString(), u"archived"_s);
-    QCOMPARE(m_bench->get(nowhere, u"admin"_s).status, 404);
+    QCOMPARE(m_fixture->get(nowhere, u"admin"_s).status, 404);
 }
 
 void TestProjectRoutes::refusesValues()
@@ -103,7 +103,7 @@ void TestProjectRoutes::refusesValues()
         QVERIFY2(refused.body.contains("\"/" + member.toLatin1() + "\""), refused.body.constData());
     }
     QCOMPARE(m_projects->post({}).status, 400);
-    QCOMPARE(m_bench->count("projects"), 1);
+    QCOMPARE(m_fixture->count("projects"), 1);
 }
 
 /// Projects are listed with the oldest first.
@@ -111,19 +111,19 @@ void TestProjectRoutes::lists()
 {
     for (const QString &name : {u"c"_s, u"a"_s, u"b"_s})
         m_projects->create({{u"name"_s, name}});
-    const Reply first = m_bench->get(all + u"?limit=2"_s, u"auditor"_s);
+    const Reply first = m_fixture->get(all + u"?limit=2"_s, u"auditor"_s);
     QCOMPARE(namesOf(first), (QStringList{u"c"_s, u"a"_s}));
     const QByteArray link = first.header("link");
     const Reply second =
-        m_bench->get(QString::fromLatin1(link.mid(1, link.indexOf('>') - 1)), u"auditor"_s);
+        m_fixture->get(QString::fromLatin1(link.mid(1, link.indexOf('>') - 1)), u"auditor"_s);
     QCOMPARE(namesOf(second), QStringList{u"b"_s});
     QVERIFY(second.header("link").isEmpty());
-    QCOMPARE(m_bench->get(all + u"?limit=0"_s, u"auditor"_s).status, 400);
-    QCOMPARE(m_bench->get(all + u"?cursor=x"_s, u"auditor"_s).status, 400);
+    QCOMPARE(m_fixture->get(all + u"?limit=0"_s, u"auditor"_s).status, 400);
+    QCOMPARE(m_fixture->get(all + u"?cursor=x"_s, u"auditor"_s).status, 400);
     for (const qint64 time :
          {std::numeric_limits<qint64>::min(), std::numeric_limits<qint64>::max()}) {
         const QString forged = domain::encodeCursor({.time = {time}, .id = QUuid::createUuid()});
-        QCOMPARE(m_bench->get(all + u"?cursor="_s + forged, u"auditor"_s).status, 400);
+        QCOMPARE(m_fixture->get(all + u"?cursor="_s + forged, u"auditor"_s).status, 400);
     }
 }
 
@@ -137,7 +137,7 @@ void TestProjectRoutes::archives()
                                {u"justification"_s, u"because"_s},
                                {u"project_id"_s, shop.value("id"_L1)},
                                {u"key_values"_s, QJsonObject{{u"K"_s, u"v"_s}}}};
-        return m_bench->post(u"/api/v1/requests"_s, u"developer"_s, jsonText(body)).status;
+        return m_fixture->post(u"/api/v1/requests"_s, u"developer"_s, jsonText(body)).status;
     };
     QCOMPARE(submit(), 201);
     QCOMPARE(setStatus(shop, R"({"status":"archived"})", u"admin"_s).status, 204);
@@ -149,7 +149,7 @@ void TestProjectRoutes::archives()
     QCOMPARE(setStatus(shop, "{}", u"admin"_s).status, 400);
     QCOMPARE(setStatus(shop, R"({"status":"archived"})", u"developer"_s).status, 403);
     QCOMPARE(
-        m_bench->call("PUT", nowhere + u"/status"_s, u"admin"_s, R"({"status":"active"})").status,
+        m_fixture->call("PUT", nowhere + u"/status"_s, u"admin"_s, R"({"status":"active"})").status,
         404);
 }
 
@@ -157,22 +157,22 @@ void TestProjectRoutes::environmentsOfOne()
 {
     const QJsonObject shop = m_projects->create({{u"name"_s, u"shop"_s}});
     const QJsonObject other = m_projects->create({{u"name"_s, u"other"_s}});
-    EditedCollection environments(*m_bench, u"/api/v1/environments"_s);
+    EditedCollection environments(*m_fixture, u"/api/v1/environments"_s);
     for (const QString &name : {u"prod"_s, u"dev"_s})
         environments.create({{u"name"_s, name}, {u"project_id"_s, shop.value("id"_L1)}});
     const QString path = m_projects->pathOf(shop) + u"/environments"_s;
-    QCOMPARE(namesOf(m_bench->get(path, u"auditor"_s)), (QStringList{u"dev"_s, u"prod"_s}));
-    const Reply first = m_bench->get(path + u"?limit=1"_s, u"auditor"_s);
+    QCOMPARE(namesOf(m_fixture->get(path, u"auditor"_s)), (QStringList{u"dev"_s, u"prod"_s}));
+    const Reply first = m_fixture->get(path + u"?limit=1"_s, u"auditor"_s);
     QCOMPARE(namesOf(first), QStringList{u"dev"_s});
     const QString next =
         QString::fromLatin1(first.header("link")).section(u'<', 1).section(u'>', 0, 0);
-    const Reply last = m_bench->get(next, u"auditor"_s);
+    const Reply last = m_fixture->get(next, u"auditor"_s);
     QCOMPARE(namesOf(last), QStringList{u"prod"_s});
     QVERIFY(last.header("link").isEmpty());
-    QCOMPARE(m_bench->get(path + u"?limit=0"_s, u"auditor"_s).error(), u"invalid_query"_s);
-    QCOMPARE(m_bench->get(m_projects->pathOf(other) + u"/environments"_s, u"auditor"_s).json(),
+    QCOMPARE(m_fixture->get(path + u"?limit=0"_s, u"auditor"_s).error(), u"invalid_query"_s);
+    QCOMPARE(m_fixture->get(m_projects->pathOf(other) + u"/environments"_s, u"auditor"_s).json(),
              QJsonValue(QJsonArray()));
-    const Reply unknown = m_bench->get(nowhere + u"/environments"_s, u"auditor"_s);
+    const Reply unknown = m_fixture->get(nowhere + u"/environments"_s, u"auditor"_s);
     QCOMPARE(unknown.status, 200);
     QCOMPARE(unknown.json(), QJsonValue(QJsonArray()));
 }
@@ -182,24 +182,25 @@ void TestProjectRoutes::boundToOne()
 {
     const QJsonObject shop = m_projects->create({{u"name"_s, u"shop"_s}});
     const QJsonObject bank = m_projects->create({{u"name"_s, u"bank"_s}});
-    const QUuid tenant = m_bench->addUser(u"tenant"_s);
+    const QUuid tenant = m_fixture->addUser(u"tenant"_s);
     const QByteArray id = shop.value("id"_L1).toString().toLatin1();
-    m_bench->sql("INSERT INTO roles (name, permissions) VALUES ('tenancy', '[\"project.edit\"]')");
-    m_bench->grant(tenant, u"tenancy"_s, R"({"project_id":")" + id + "\"}");
-    QCOMPARE(namesOf(m_bench->get(all, u"tenant"_s)), QStringList{u"shop"_s});
-    QCOMPARE(m_bench->get(m_projects->pathOf(shop), u"tenant"_s).status, 200);
-    QCOMPARE(m_bench->get(m_projects->pathOf(bank), u"tenant"_s).status, 404);
+    m_fixture->sql(
+        "INSERT INTO roles (name, permissions) VALUES ('tenancy', '[\"project.edit\"]')");
+    m_fixture->grant(tenant, u"tenancy"_s, R"({"project_id":")" + id + "\"}");
+    QCOMPARE(namesOf(m_fixture->get(all, u"tenant"_s)), QStringList{u"shop"_s});
+    QCOMPARE(m_fixture->get(m_projects->pathOf(shop), u"tenant"_s).status, 200);
+    QCOMPARE(m_fixture->get(m_projects->pathOf(bank), u"tenant"_s).status, 404);
     QCOMPARE(setStatus(shop, R"({"status":"archived"})", u"tenant"_s).status, 204);
     QCOMPARE(setStatus(bank, R"({"status":"archived"})", u"tenant"_s).status, 404);
-    const Reply made = m_bench->post(all, u"tenant"_s, R"({"name":"mine"})");
+    const Reply made = m_fixture->post(all, u"tenant"_s, R"({"name":"mine"})");
     QCOMPARE(made.status, 403);
     QCOMPARE(made.error(), u"missing_permission"_s);
     // Users without grants see no projects.
-    QCOMPARE(namesOf(m_bench->get(all, u"nobody"_s)), QStringList());
-    QCOMPARE(m_bench->get(m_projects->pathOf(shop), u"nobody"_s).status, 404);
+    QCOMPARE(namesOf(m_fixture->get(all, u"nobody"_s)), QStringList());
+    QCOMPARE(m_fixture->get(m_projects->pathOf(shop), u"nobody"_s).status, 404);
     // A grant for one environment does not allow archiving the project.
-    m_bench->sql("UPDATE user_roles SET scope = scope || '{\"environment\":\"dev\"}' "
-                 "WHERE scope <> '{}'");
+    m_fixture->sql("UPDATE user_roles SET scope = scope || '{\"environment\":\"dev\"}' "
+                   "WHERE scope <> '{}'");
     QCOMPARE(setStatus(shop, R"({"status":"active"})", u"tenant"_s).status, 403);
     QCOMPARE(m_projects->read(shop).value("status"_L1).toString(), u"archived"_s);
 }
@@ -210,14 +211,14 @@ void TestProjectRoutes::audits()
     QCOMPARE(setStatus(shop, R"({"status":"archived"})", u"admin"_s).status, 204);
     // The status is unchanged, so no row is added.
     QCOMPARE(setStatus(shop, R"({"status":"archived"})", u"admin"_s).status, 204);
-    const QByteArray who = "user:" + m_bench->idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces);
+    const QByteArray who = "user:" + m_fixture->idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces);
     const QByteArray where = " FROM audit_events WHERE resource = 'project:" +
                              shop.value("id"_L1).toString().toLatin1() + "' AND actor = '" + who +
                              "'";
-    QCOMPARE(m_bench->value("SELECT string_agg(action, ' ' ORDER BY occurred_at)" + where),
+    QCOMPARE(m_fixture->value("SELECT string_agg(action, ' ' ORDER BY occurred_at)" + where),
              u"project.create project.update"_s);
     QCOMPARE(
-        m_bench->value("SELECT metadata::text" + where + " AND action = 'project.update'"),
+        m_fixture->value("SELECT metadata::text" + where + " AND action = 'project.update'"),
         uR"({"name": "shop", "after": {"status": "archived"}, "before": {"status": "active"}})"_s);
 }
 

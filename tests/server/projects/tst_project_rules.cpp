@@ -16,7 +16,7 @@ const QUuid shop = QUuid(u"00000000-0000-4000-8000-000000000001"_s);
 const QUuid bank = QUuid(u"00000000-0000-4000-8000-000000000002"_s);
 const QString shopId = shop.toString(QUuid::WithoutBraces);
 
-Identity editor(const Scope &scope)
+Caller editor(const Scope &scope)
 {
     return {.kind = IdentityKind::Person,
             .grants = {{.permissions = {u"project.edit"_s}, .scope = scope}}};
@@ -55,7 +55,7 @@ private Q_SLOTS:
 
     void tokensNarrow()
     {
-        Identity identity = editor({});
+        Caller identity = editor({});
         identity.grants.push_back(
             {.permissions = {u"secret.list"_s}, .scope = {{u"project_id"_s, shopId}}});
         QCOMPARE(scopesOf(identity).size(), std::size_t{2});

@@ -14,7 +14,7 @@ using core::ErrorCode;
 using handlers::RequestHandler;
 using handlers::RequestWrapHandler;
 using http::Method;
-using test::RequestBench;
+using test::RequestFixture;
 
 namespace {
 
@@ -31,7 +31,7 @@ core::Result<http::Response> callOf(const Handler &handler,
     }
 }
 
-struct HandlerBench : RequestBench
+struct HandlerFixture : RequestFixture
 {
     RequestHandler requestHandler{{submission, query, decision, explainer, timeline}};
     RequestWrapHandler wrapHandler{reveal};
@@ -88,10 +88,10 @@ private Q_SLOTS:
 
 void TestRequestHandler::submitShowsTheRequest()
 {
-    HandlerBench bench;
+    HandlerFixture fixture;
     const auto made =
-        callOf(bench.requestHandler, &RequestHandler::submitPatch,
-               bench.request(bench.dora, patchBody(R"(,"key_values":{"A":"canary-1"})")));
+        callOf(fixture.requestHandler, &RequestHandler::submitPatch,
+               fixture.request(fixture.dora, patchBody(R"(,"key_values":{"A":"canary-1"})")));
     QVERIFY2(made, qPrintable(made ? QString() : made.error().message));
     QCOMPARE(made->status, 201);
     QVERIFY(!made->body.contains("canary"));
@@ -131,31 +131,31 @@ void TestRequestHandler::submitShowsTheRequest()
 
 void TestRequestHandler::valuesOfEveryKindArrive()
 {
-    HandlerBench bench;
+    HandlerFixture fixture;
     QVERIFY(
-        callOf(bench.requestHandler, &RequestHandler::submitPatch,
-               bench.request(
-                   bench.dora,
+        callOf(fixture.requestHandler, &RequestHandler::submitPatch,
+               fixture.request(
+                   fixture.dora,
                    patchBody(R"(,"key_values":{"E":"","U":"\u00e4"},"key_values_b64":{"B":"AP8="})")
                        .replace("file", "kubernetes"))));
     QCOMPARE(
-        bench.value(
+        fixture.value(
             "SELECT string_agg(key_name || byte_length, ',' ORDER BY key_name) FROM secret_wraps"),
         u"B2,E0,U2"_s);
     const auto twice = callOf(
-        bench.requestHandler, &RequestHandler::submitPatch,
-        bench.request(bench.dora,
-                      patchBody(R"(,"key_values":{"A":"1"},"key_values_b64":{"A":"AA=="})")));
+        fixture.requestHandler, &RequestHandler::submitPatch,
+        fixture.request(fixture.dora,
+                        patchBody(R"(,"key_values":{"A":"1"},"key_values_b64":{"A":"AA=="})")));
     QCOMPARE(twice.error().code, ErrorCode::InvalidValue);
 }
 
 void TestRequestHandler::nullMembersCountAsAbsent()
 {
-    HandlerBench bench;
+    HandlerFixture fixture;
     const auto made =
-        callOf(bench.requestHandler, &RequestHandler::submitRead,
-               bench.request(bench.dora, patchBody(R"(,"cluster_name":null,"environment":null,)"
-                                                   R"("project_id":null,"target_keys":null)")));
+        callOf(fixture.requestHandler, &RequestHandler::submitRead,
+               fixture.request(fixture.dora, patchBody(R"(,"cluster_name":null,"environment":null,)"
+                                                       R"("project_id":null,"target_keys":null)")));
     QVERIFY2(made, qPrintable(made ? QString() : made.error().message));
 }
 
@@ -188,15 +188,15 @@ void TestRequestHandler::badBodies()
 {
     QFETCH(QByteArray, body);
     QFETCH(ErrorCode, code);
-    HandlerBench bench;
-    const auto refused =
-        callOf(bench.requestHandler, &RequestHandler::submitPatch, bench.request(bench.dora, body));
+    HandlerFixture fixture;
+    const auto refused = callOf(fixture.requestHandler, &RequestHandler::submitPatch,
+                                fixture.request(fixture.dora, body));
     QVERIFY(!refused);
     if (body == "[]")
         QVERIFY(refused.error().code == code || refused.error().code == ErrorCode::InvalidJson);
     else
         QCOMPARE(refused.error().code, code);
-    QCOMPARE(bench.count("access_requests"), 0);
+    QCOMPARE(fixture.count("access_requests"), 0);
 }
 
 void TestRequestHandler::identityIsThatOfTheCredential_data()
@@ -209,7 +209,7 @@ void TestRequestHandler::identityIsThatOfTheCredential_data()
 void TestRequestHandler::identityIsThatOfTheCredential()
 {
     QFETCH(bool, own);
-    HandlerBench bench;
+    HandlerFixture fixture;
     const auto claimed = [&](const QUuid &self) {
         return textOf(own ? self : QUuid::createUuid()).toUpper();
     };
@@ -217,56 +217,57 @@ void TestRequestHandler::identityIsThatOfTheCredential()
         return own ? response.has_value()
                    : !response && response.error().code == ErrorCode::IdentityMismatch;
     };
-    QVERIFY(check(callOf(bench.requestHandler, &RequestHandler::submitRead,
-                         bench.request(bench.dora, patchBody(",\"requester_id\":\"" +
-                                                             claimed(bench.dora) + "\"")))));
-    const QUuid first = bench.submitted(bench.dora, RequestBench::aRead());
-    const QUuid second = bench.submitted(bench.dora, RequestBench::aRead());
-    const QUuid third = bench.submitted(bench.dora, RequestBench::aRead());
-    QVERIFY(check(callOf(
-        bench.requestHandler, &RequestHandler::approve,
-        bench.request(bench.abe, "{\"approver_id\":\"" + claimed(bench.abe) + "\"}", first))));
+    QVERIFY(check(callOf(fixture.requestHandler, &RequestHandler::submitRead,
+                         fixture.request(fixture.dora, patchBody(",\"requester_id\":\"" +
+                                                                 claimed(fixture.dora) + "\"")))));
+    const QUuid first = fixture.submitted(fixture.dora, RequestFixture::aRead());
+    const QUuid second = fixture.submitted(fixture.dora, RequestFixture::aRead());
+    const QUuid third = fixture.submitted(fixture.dora, RequestFixture::aRead());
     QVERIFY(check(
-        callOf(bench.requestHandler, &RequestHandler::reject,
-               bench.request(bench.abe,
-                             "{\"reason\":\"no\",\"approver_id\":\"" + claimed(bench.abe) + "\"}",
-                             second))));
+        callOf(fixture.requestHandler, &RequestHandler::approve,
+               fixture.request(fixture.abe, "{\"approver_id\":\"" + claimed(fixture.abe) + "\"}",
+                               first))));
     QVERIFY(check(callOf(
-        bench.requestHandler, &RequestHandler::cancel,
-        bench.request(bench.dora, "{\"actor_id\":\"" + claimed(bench.dora) + "\"}", third))));
-    http::Request list = bench.request(bench.dora, {}, first);
-    list.query = {{u"user_id"_s, QString::fromLatin1(claimed(bench.dora))}};
-    QVERIFY(check(callOf(bench.wrapHandler, &RequestWrapHandler::list, list)));
+        fixture.requestHandler, &RequestHandler::reject,
+        fixture.request(fixture.abe,
+                        "{\"reason\":\"no\",\"approver_id\":\"" + claimed(fixture.abe) + "\"}",
+                        second))));
+    QVERIFY(check(callOf(
+        fixture.requestHandler, &RequestHandler::cancel,
+        fixture.request(fixture.dora, "{\"actor_id\":\"" + claimed(fixture.dora) + "\"}", third))));
+    http::Request list = fixture.request(fixture.dora, {}, first);
+    list.query = {{u"user_id"_s, QString::fromLatin1(claimed(fixture.dora))}};
+    QVERIFY(check(callOf(fixture.wrapHandler, &RequestWrapHandler::list, list)));
 }
 
 void TestRequestHandler::decisions()
 {
-    HandlerBench bench;
-    const QUuid id = bench.submitted(bench.dora, RequestBench::aPatch());
-    QCOMPARE(callOf(bench.requestHandler, &RequestHandler::reject,
-                    bench.request(bench.abe, R"({"reason":"  "})", id))
+    HandlerFixture fixture;
+    const QUuid id = fixture.submitted(fixture.dora, RequestFixture::aPatch());
+    QCOMPARE(callOf(fixture.requestHandler, &RequestHandler::reject,
+                    fixture.request(fixture.abe, R"({"reason":"  "})", id))
                  .error()
                  .code,
              ErrorCode::InvalidValue);
-    QCOMPARE(
-        callOf(bench.requestHandler, &RequestHandler::reject, bench.request(bench.abe, "{}", id))
-            .error()
-            .code,
-        ErrorCode::InvalidField);
-    const auto approved =
-        callOf(bench.requestHandler, &RequestHandler::approve, bench.request(bench.abe, {}, id));
+    QCOMPARE(callOf(fixture.requestHandler, &RequestHandler::reject,
+                    fixture.request(fixture.abe, "{}", id))
+                 .error()
+                 .code,
+             ErrorCode::InvalidField);
+    const auto approved = callOf(fixture.requestHandler, &RequestHandler::approve,
+                                 fixture.request(fixture.abe, {}, id));
     QVERIFY(approved);
     QCOMPARE(objectOf(approved).value(u"status"_s).toString(), u"approved"_s);
     QVERIFY(objectOf(approved).contains(u"job_id"_s));
-    const QJsonObject seen = objectOf(
-        callOf(bench.requestHandler, &RequestHandler::get, bench.request(bench.dora, {}, id)));
+    const QJsonObject seen = objectOf(callOf(fixture.requestHandler, &RequestHandler::get,
+                                             fixture.request(fixture.dora, {}, id)));
     QCOMPARE(seen.value(u"approvals"_s).toArray().size(), 1);
-    http::Request malformed = bench.request(bench.dora);
+    http::Request malformed = fixture.request(fixture.dora);
     malformed.pathArguments = {{u"id"_s, u"{x}"_s}};
-    QCOMPARE(callOf(bench.requestHandler, &RequestHandler::get, malformed).error().code,
+    QCOMPARE(callOf(fixture.requestHandler, &RequestHandler::get, malformed).error().code,
              ErrorCode::InvalidId);
-    QCOMPARE(callOf(bench.requestHandler, &RequestHandler::get,
-                    bench.request(bench.dora, {}, QUuid::createUuid()))
+    QCOMPARE(callOf(fixture.requestHandler, &RequestHandler::get,
+                    fixture.request(fixture.dora, {}, QUuid::createUuid()))
                  .error()
                  .code,
              ErrorCode::NotFound);
@@ -274,45 +275,46 @@ void TestRequestHandler::decisions()
 
 void TestRequestHandler::listFiltersAndPages()
 {
-    HandlerBench bench;
-    const QUuid shop = bench.addProject(u"shop"_s, {u"prod"_s});
+    HandlerFixture fixture;
+    const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s});
     for (int number = 0; number < 5; ++number)
-        (void)bench.submitted(bench.dora, RequestBench::aRead());
-    auto inShop = RequestBench::aPatch();
+        (void)fixture.submitted(fixture.dora, RequestFixture::aRead());
+    auto inShop = RequestFixture::aPatch();
     inShop.projectId = shop;
     inShop.environment = u"prod"_s;
-    const QUuid patch = bench.submitted(bench.dora, inShop);
+    const QUuid patch = fixture.submitted(fixture.dora, inShop);
     const auto listed = [&](const QUuid &user,
                             const std::vector<std::pair<QString, QString>> &query) {
-        http::Request request = bench.request(user);
+        http::Request request = fixture.request(user);
         request.query = query;
-        const auto answer = callOf(bench.requestHandler, &RequestHandler::list, request);
+        const auto answer = callOf(fixture.requestHandler, &RequestHandler::list, request);
         return answer ? QJsonDocument::fromJson(answer->body).array().size() : -1;
     };
-    QCOMPARE(listed(bench.dora, {}), 6);
-    QCOMPARE(listed(bench.dora, {{u"type"_s, u"patch"_s}}), 1);
-    QCOMPARE(listed(bench.dora, {{u"project_id"_s, shop.toString(QUuid::WithoutBraces)},
-                                 {u"environment"_s, u"prod"_s}}),
+    QCOMPARE(listed(fixture.dora, {}), 6);
+    QCOMPARE(listed(fixture.dora, {{u"type"_s, u"patch"_s}}), 1);
+    QCOMPARE(listed(fixture.dora, {{u"project_id"_s, shop.toString(QUuid::WithoutBraces)},
+                                   {u"environment"_s, u"prod"_s}}),
              1);
-    QCOMPARE(listed(bench.dora, {{u"status"_s, u"approved"_s}}), 0);
-    QCOMPARE(listed(bench.dora, {{u"may_decide"_s, u"true"_s}}), 0);
-    QCOMPARE(listed(bench.abe, {{u"may_decide"_s, u"true"_s}}), 6);
-    QCOMPARE(listed(bench.abe, {{u"requester_id"_s, bench.abe.toString(QUuid::WithoutBraces)}}), 0);
-    QCOMPARE(listed(bench.dora, {{u"since"_s, u"2999-01-01T00:00:00Z"_s}}), 0);
-    QCOMPARE(listed(bench.dora, {{u"until"_s, u"2999-01-01T00:00:00+05:30"_s}}), 6);
-    const QUuid sam = bench.addUser(u"Sam"_s, {u"developer"_s});
+    QCOMPARE(listed(fixture.dora, {{u"status"_s, u"approved"_s}}), 0);
+    QCOMPARE(listed(fixture.dora, {{u"may_decide"_s, u"true"_s}}), 0);
+    QCOMPARE(listed(fixture.abe, {{u"may_decide"_s, u"true"_s}}), 6);
+    QCOMPARE(listed(fixture.abe, {{u"requester_id"_s, fixture.abe.toString(QUuid::WithoutBraces)}}),
+             0);
+    QCOMPARE(listed(fixture.dora, {{u"since"_s, u"2999-01-01T00:00:00Z"_s}}), 0);
+    QCOMPARE(listed(fixture.dora, {{u"until"_s, u"2999-01-01T00:00:00+05:30"_s}}), 6);
+    const QUuid sam = fixture.addUser(u"Sam"_s, {u"developer"_s});
     QCOMPARE(listed(sam, {}), 0);
     const QString begun = patch.toString(QUuid::WithoutBraces).first(12);
-    QCOMPARE(listed(bench.dora, {{u"id_prefix"_s, begun}}), 1);
+    QCOMPARE(listed(fixture.dora, {{u"id_prefix"_s, begun}}), 1);
     QCOMPARE(listed(sam, {{u"id_prefix"_s, begun}}), 0);
-    QCOMPARE(listed(bench.addUser(u"Audrey"_s, {u"auditor"_s}), {}), 6);
-    const QUuid olga = bench.addUser(u"Olga"_s);
-    bench.grant(olga, u"approver"_s, "{\"project_id\": \"" + textOf(shop) + "\"}");
+    QCOMPARE(listed(fixture.addUser(u"Audrey"_s, {u"auditor"_s}), {}), 6);
+    const QUuid olga = fixture.addUser(u"Olga"_s);
+    fixture.grant(olga, u"approver"_s, "{\"project_id\": \"" + textOf(shop) + "\"}");
     QCOMPARE(listed(olga, {}), 1);
 
-    http::Request page = bench.request(bench.dora);
+    http::Request page = fixture.request(fixture.dora);
     page.query = {{u"limit"_s, u"4"_s}};
-    const auto first = callOf(bench.requestHandler, &RequestHandler::list, page);
+    const auto first = callOf(fixture.requestHandler, &RequestHandler::list, page);
     QCOMPARE(QJsonDocument::fromJson(first->body).array().size(), 4);
     QCOMPARE(first->headers.size(), 1U);
     const QByteArray link = first->headers.front().second;
@@ -321,7 +323,7 @@ void TestRequestHandler::listFiltersAndPages()
     const qsizetype from = link.indexOf("cursor=") + 7;
     page.query.emplace_back(u"cursor"_s,
                             QString::fromLatin1(link.mid(from, link.indexOf('>') - from)));
-    const auto second = callOf(bench.requestHandler, &RequestHandler::list, page);
+    const auto second = callOf(fixture.requestHandler, &RequestHandler::list, page);
     QCOMPARE(QJsonDocument::fromJson(second->body).array().size(), 2);
     QVERIFY(second->headers.empty());
 }
@@ -344,10 +346,10 @@ void TestRequestHandler::badQueries()
 {
     QFETCH(QString, name);
     QFETCH(QString, value);
-    HandlerBench bench;
-    http::Request request = bench.request(bench.dora);
+    HandlerFixture fixture;
+    http::Request request = fixture.request(fixture.dora);
     request.query = {{name, value}};
-    const auto refused = callOf(bench.requestHandler, &RequestHandler::list, request);
+    const auto refused = callOf(fixture.requestHandler, &RequestHandler::list, request);
     QVERIFY(!refused);
     QCOMPARE(refused.error().code, ErrorCode::InvalidQuery);
     QCOMPARE(refused.error().details.at(0).pointer, name);
@@ -355,10 +357,11 @@ void TestRequestHandler::badQueries()
 
 void TestRequestHandler::explainAndTimeline()
 {
-    HandlerBench bench;
-    const QUuid id = bench.submitted(bench.dora, RequestBench::aPatch({{u"K"_s, "canary-2"}}));
-    const QJsonObject explained = objectOf(
-        callOf(bench.requestHandler, &RequestHandler::explain, bench.request(bench.dora, {}, id)));
+    HandlerFixture fixture;
+    const QUuid id =
+        fixture.submitted(fixture.dora, RequestFixture::aPatch({{u"K"_s, "canary-2"}}));
+    const QJsonObject explained = objectOf(callOf(fixture.requestHandler, &RequestHandler::explain,
+                                                  fixture.request(fixture.dora, {}, id)));
     QCOMPARE(explained.value(u"votes"_s).toObject(),
              (QJsonObject{{u"required"_s, 1}, {u"approve"_s, 0}, {u"reject"_s, 0}}));
     QCOMPARE(explained.value(u"eligible_approvers"_s).toArray().size(), 1);
@@ -374,35 +377,35 @@ void TestRequestHandler::explainAndTimeline()
         u"matched"_s);
     QCOMPARE(explained.value(u"agents"_s).toObject().value(u"live"_s).toInt(-1), 0);
     QCOMPARE(explained.value(u"warnings"_s).toArray(), QJsonArray{u"no_live_agent"_s});
-    bench.sql("UPDATE policy_rules SET enabled = false; DELETE FROM user_roles WHERE role_id = "
-              "(SELECT id FROM roles WHERE name = 'approver')");
-    const QJsonArray warnings = objectOf(callOf(bench.requestHandler, &RequestHandler::explain,
-                                                bench.request(bench.dora, {}, id)))
+    fixture.sql("UPDATE policy_rules SET enabled = false; DELETE FROM user_roles WHERE role_id = "
+                "(SELECT id FROM roles WHERE name = 'approver')");
+    const QJsonArray warnings = objectOf(callOf(fixture.requestHandler, &RequestHandler::explain,
+                                                fixture.request(fixture.dora, {}, id)))
                                     .value(u"warnings"_s)
                                     .toArray();
     QVERIFY(warnings.contains(u"rules_changed"_s));
     QVERIFY(warnings.contains(u"quorum_unreachable"_s));
 
     // Rows that only share the correlation id do not belong to the timeline.
-    bench.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id) VALUES "
-              "('user:x', 'auth.login', 'auth:login', 'success', '" +
-              textOf(id) + "')");
-    QVERIFY(
-        callOf(bench.requestHandler, &RequestHandler::cancel, bench.request(bench.dora, {}, id)));
-    const auto told =
-        callOf(bench.requestHandler, &RequestHandler::timeline, bench.request(bench.dora, {}, id));
+    fixture.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id) VALUES "
+                "('user:x', 'auth.login', 'auth:login', 'success', '" +
+                textOf(id) + "')");
+    QVERIFY(callOf(fixture.requestHandler, &RequestHandler::cancel,
+                   fixture.request(fixture.dora, {}, id)));
+    const auto told = callOf(fixture.requestHandler, &RequestHandler::timeline,
+                             fixture.request(fixture.dora, {}, id));
     QVERIFY(told);
     QVERIFY(!told->body.contains("canary"));
     QStringList types;
     for (const QJsonValue &event : QJsonDocument::fromJson(told->body).array())
         types.append(event.toObject().value(u"type"_s).toString());
     QCOMPARE(types, (QStringList{u"request.submit"_s, u"wrap.create"_s, u"request.cancel"_s}));
-    const QUuid sam = bench.addUser(u"Sam"_s, {u"developer"_s});
-    QCOMPARE(callOf(bench.requestHandler, &RequestHandler::timeline, bench.request(sam, {}, id))
+    const QUuid sam = fixture.addUser(u"Sam"_s, {u"developer"_s});
+    QCOMPARE(callOf(fixture.requestHandler, &RequestHandler::timeline, fixture.request(sam, {}, id))
                  .error()
                  .code,
              ErrorCode::NotFound);
-    QCOMPARE(callOf(bench.requestHandler, &RequestHandler::explain, bench.request(sam, {}, id))
+    QCOMPARE(callOf(fixture.requestHandler, &RequestHandler::explain, fixture.request(sam, {}, id))
                  .error()
                  .code,
              ErrorCode::NotFound);
@@ -410,16 +413,16 @@ void TestRequestHandler::explainAndTimeline()
 
 void TestRequestHandler::revealOverTheWire()
 {
-    HandlerBench bench;
-    const QUuid id = bench.submitted(bench.dora, RequestBench::aRead());
-    const QUuid wrap = bench.postWrap(id, u"K"_s, "value");
-    bench.complete(id);
-    http::Request request = bench.request(bench.dora, {}, id);
+    HandlerFixture fixture;
+    const QUuid id = fixture.submitted(fixture.dora, RequestFixture::aRead());
+    const QUuid wrap = fixture.postWrap(id, u"K"_s, "value");
+    fixture.complete(id);
+    http::Request request = fixture.request(fixture.dora, {}, id);
     request.pathArguments.emplace_back(u"wrap_id"_s, wrap.toString(QUuid::WithoutBraces));
     request.method = Method::Head;
-    QVERIFY(callOf(bench.wrapHandler, &RequestWrapHandler::get, request));
+    QVERIFY(callOf(fixture.wrapHandler, &RequestWrapHandler::get, request));
     request.method = Method::Get;
-    const auto revealed = callOf(bench.wrapHandler, &RequestWrapHandler::get, request);
+    const auto revealed = callOf(fixture.wrapHandler, &RequestWrapHandler::get, request);
     QVERIFY(revealed);
     QVERIFY(revealed->secretBody);
     const QJsonObject object = objectOf(revealed);
@@ -427,14 +430,14 @@ void TestRequestHandler::revealOverTheWire()
     QCOMPARE(object.value(u"byte_length"_s).toInt(), 5);
     QCOMPARE(object.value(u"algorithm"_s).toString(), u"AES-256-GCM"_s);
     QCOMPARE(object.value(u"content_hash"_s).toString().size(), 64);
-    QCOMPARE(callOf(bench.wrapHandler, &RequestWrapHandler::consume, request).error().code,
+    QCOMPARE(callOf(fixture.wrapHandler, &RequestWrapHandler::consume, request).error().code,
              ErrorCode::WrapConsumed);
-    QCOMPARE(callOf(bench.wrapHandler, &RequestWrapHandler::get, request).error().code,
+    QCOMPARE(callOf(fixture.wrapHandler, &RequestWrapHandler::get, request).error().code,
              ErrorCode::WrapConsumed);
     const QJsonArray list =
-        QJsonDocument::fromJson(
-            callOf(bench.wrapHandler, &RequestWrapHandler::list, bench.request(bench.dora, {}, id))
-                ->body)
+        QJsonDocument::fromJson(callOf(fixture.wrapHandler, &RequestWrapHandler::list,
+                                       fixture.request(fixture.dora, {}, id))
+                                    ->body)
             .array();
     QCOMPARE(list.at(0).toObject().value(u"consumed"_s).toBool(), true);
 }

@@ -17,24 +17,24 @@ using core::ErrorCode;
 using test::quoted;
 using test::race;
 using test::racers;
-using test::RequestBench;
+using test::RequestFixture;
 using test::rounds;
 
 namespace {
 
-std::vector<QUuid> ids(const RequestBench &bench, const QByteArray &query)
+std::vector<QUuid> ids(const RequestFixture &fixture, const QByteArray &query)
 {
     std::vector<QUuid> list;
     for (const QString &id :
-         bench.value("SELECT string_agg(id::text, ',') FROM (" + query + ") q").split(u','))
+         fixture.value("SELECT string_agg(id::text, ',') FROM (" + query + ") q").split(u','))
         list.push_back(QUuid(id));
     return list;
 }
 
 /// Creates `rounds` copies of a request with new ids.
-void multiply(RequestBench &bench, const QUuid &request)
+void multiply(RequestFixture &fixture, const QUuid &request)
 {
-    bench.sql(
+    fixture.sql(
         "CREATE TEMP TABLE copies AS SELECT * FROM access_requests WHERE id = " + quoted(request) +
         "; INSERT INTO access_requests SELECT (jsonb_populate_record(c, jsonb_build_object('id', "
         "gen_random_uuid()))).* "
@@ -58,20 +58,20 @@ private Q_SLOTS:
 
 void TestRequestRacers::oneRevealWins()
 {
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const QUuid request = bench.submitted(dora, RequestBench::aRead());
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid request = fixture.submitted(dora, RequestFixture::aRead());
     std::vector<QUuid> wraps;
     for (int round = 0; round < rounds; ++round)
-        wraps.push_back(bench.postWrap(request, u"K%1"_s.arg(round), "value"));
-    bench.complete(request);
+        wraps.push_back(fixture.postWrap(request, u"K%1"_s.arg(round), "value"));
+    fixture.complete(request);
 
-    const auto call = bench.as(dora);
+    const auto call = fixture.as(dora);
     std::vector<std::atomic<int>> winners(static_cast<std::size_t>(rounds));
     std::atomic<int> strange = 0;
-    race(bench, [&](int, int round) {
+    race(fixture, [&](int, int round) {
         const auto at = static_cast<std::size_t>(round);
-        const auto revealed = bench.reveal.reveal(call, request, wraps[at]);
+        const auto revealed = fixture.reveal.reveal(call, request, wraps[at]);
         if (revealed && revealed->value.view() == "value")
             ++winners[at];
         else if (revealed || revealed.error().code != ErrorCode::WrapConsumed)
@@ -80,35 +80,35 @@ void TestRequestRacers::oneRevealWins()
     QCOMPARE(strange.load(), 0);
     for (const auto &count : winners)
         QCOMPARE(count.load(), 1);
-    QCOMPARE(bench.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'success'"),
+    QCOMPARE(fixture.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'success'"),
              rounds);
     // The audit trail gets 120 rows a minute for refused calls of one caller.
     const int refused = rounds * (racers - 1);
     const int told =
-        bench.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'denied'");
+        fixture.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'denied'");
     QVERIFY(told >= std::min(120, refused) && told <= refused);
-    QCOMPARE(bench.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
+    QCOMPARE(fixture.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
 }
 
 /// Half of the racers repeat one call, the other half another one.
 void TestRequestRacers::oneKeyWins()
 {
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const QUuid request = bench.submitted(dora, RequestBench::aRead());
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid request = fixture.submitted(dora, RequestFixture::aRead());
     std::vector<QUuid> wraps;
     for (int round = 0; round < rounds; ++round)
-        wraps.push_back(bench.postWrap(request, u"K%1"_s.arg(round), "value"));
-    bench.complete(request);
+        wraps.push_back(fixture.postWrap(request, u"K%1"_s.arg(round), "value"));
+    fixture.complete(request);
 
-    const auto call = bench.loggedIn(dora);
+    const auto call = fixture.loggedIn(dora);
     std::vector<std::array<std::atomic<int>, 2>> winners(static_cast<std::size_t>(rounds));
     std::atomic<int> strange = 0;
-    race(bench, [&](int racer, int round) {
+    race(fixture, [&](int racer, int round) {
         const auto at = static_cast<std::size_t>(round);
         const auto key = static_cast<std::size_t>(racer % 2);
         const auto revealed =
-            bench.reveal.reveal(call, request, wraps[at], QByteArray::number(racer % 2));
+            fixture.reveal.reveal(call, request, wraps[at], QByteArray::number(racer % 2));
         if (revealed && revealed->value.view() == "value")
             ++winners[at][key];
         else if (revealed || revealed.error().code != ErrorCode::WrapConsumed)
@@ -119,28 +119,28 @@ void TestRequestRacers::oneKeyWins()
         QVERIFY(first.load() == 0 || second.load() == 0);
         QVERIFY(first.load() + second.load() >= racers / 2);
     }
-    QCOMPARE(bench.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'success'"),
+    QCOMPARE(fixture.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'success'"),
              rounds);
 }
 
 void TestRequestRacers::oneVoteDecides()
 {
-    RequestBench bench;
-    bench.setWorkflow("min_approvers = 2");
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
+    RequestFixture fixture;
+    fixture.setWorkflow("min_approvers = 2");
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
     std::vector<domain::CallContext> voters;
     for (int racer = 0; racer < racers; ++racer)
-        voters.push_back(bench.as(bench.addUser(u"Voter%1"_s.arg(racer), {u"approver"_s})));
-    multiply(bench, bench.submitted(dora, RequestBench::aRead()));
-    const std::vector<QUuid> requests = ids(bench, "SELECT id FROM access_requests");
+        voters.push_back(fixture.as(fixture.addUser(u"Voter%1"_s.arg(racer), {u"approver"_s})));
+    multiply(fixture, fixture.submitted(dora, RequestFixture::aRead()));
+    const std::vector<QUuid> requests = ids(fixture, "SELECT id FROM access_requests");
 
     std::vector<std::atomic<int>> voted(static_cast<std::size_t>(rounds));
     std::vector<std::atomic<int>> decided(static_cast<std::size_t>(rounds));
     std::atomic<int> strange = 0;
-    race(bench, [&](int racer, int round) {
+    race(fixture, [&](int racer, int round) {
         const auto at = static_cast<std::size_t>(round);
         const auto vote =
-            bench.decision.approve(voters[static_cast<std::size_t>(racer)], requests[at], {});
+            fixture.decision.approve(voters[static_cast<std::size_t>(racer)], requests[at], {});
         if (vote) {
             ++voted[at];
             decided[at] += vote->status == domain::RequestStatus::Approved;
@@ -153,40 +153,41 @@ void TestRequestRacers::oneVoteDecides()
         QCOMPARE(voted[at].load(), 2);
         QCOMPARE(decided[at].load(), 1);
     }
-    QCOMPARE(bench.count("sync_jobs"), rounds);
-    QCOMPARE(bench.value("SELECT count(DISTINCT request_id) FROM sync_jobs").toInt(), rounds);
-    QCOMPARE(bench.count("approvals"), 2 * rounds);
-    QCOMPARE(bench.count("audit_events WHERE metadata->>'became_approved' = 'true'"), rounds);
+    QCOMPARE(fixture.count("sync_jobs"), rounds);
+    QCOMPARE(fixture.value("SELECT count(DISTINCT request_id) FROM sync_jobs").toInt(), rounds);
+    QCOMPARE(fixture.count("approvals"), 2 * rounds);
+    QCOMPARE(fixture.count("audit_events WHERE metadata->>'became_approved' = 'true'"), rounds);
 }
 
 /// Most voters are in the first group only, so their votes must not be enough.
 void TestRequestRacers::oneVoteCompletesTheGroups()
 {
-    RequestBench bench;
-    const QByteArray security = bench.addRole(u"security"_s, {}).toByteArray(QUuid::WithoutBraces);
-    bench.setWorkflow(R"(further_groups = '[{"role_id":")" + security +
-                      R"(","role_name":"security","min_approvers":2}]')");
+    RequestFixture fixture;
+    const QByteArray security =
+        fixture.addRole(u"security"_s, {}).toByteArray(QUuid::WithoutBraces);
+    fixture.setWorkflow(R"(further_groups = '[{"role_id":")" + security +
+                        R"(","role_name":"security","min_approvers":2}]')");
     std::vector<domain::CallContext> voters;
     for (int racer = 0; racer < racers; ++racer) {
-        const QUuid voter = bench.addUser(u"Voter%1"_s.arg(racer), {u"approver"_s});
+        const QUuid voter = fixture.addUser(u"Voter%1"_s.arg(racer), {u"approver"_s});
         if (racer % 3 == 0)
-            bench.grant(voter, u"security"_s);
-        voters.push_back(bench.as(voter));
+            fixture.grant(voter, u"security"_s);
+        voters.push_back(fixture.as(voter));
     }
-    multiply(bench,
-             bench.submitted(bench.addUser(u"Dora"_s, {u"developer"_s}), RequestBench::aRead()));
-    const std::vector<QUuid> requests = ids(bench, "SELECT id FROM access_requests");
+    multiply(fixture, fixture.submitted(fixture.addUser(u"Dora"_s, {u"developer"_s}),
+                                        RequestFixture::aRead()));
+    const std::vector<QUuid> requests = ids(fixture, "SELECT id FROM access_requests");
 
     // Such a round has more votes than the others, and takes longer.
     const int used = (rounds + 2) / 3;
     std::vector<std::atomic<int>> decided(static_cast<std::size_t>(used));
     std::atomic<int> strange = 0;
-    race(bench, [&](int racer, int round) {
+    race(fixture, [&](int racer, int round) {
         if (round >= used)
             return;
         const auto at = static_cast<std::size_t>(round);
         const auto vote =
-            bench.decision.approve(voters[static_cast<std::size_t>(racer)], requests[at], {});
+            fixture.decision.approve(voters[static_cast<std::size_t>(racer)], requests[at], {});
         if (vote)
             decided[at] += vote->status == domain::RequestStatus::Approved;
         else if (vote.error().code != ErrorCode::NotPending)
@@ -195,10 +196,10 @@ void TestRequestRacers::oneVoteCompletesTheGroups()
     QCOMPARE(strange.load(), 0);
     for (const auto &count : decided)
         QCOMPARE(count.load(), 1);
-    QCOMPARE(bench.count("sync_jobs"), used);
+    QCOMPARE(fixture.count("sync_jobs"), used);
     // Each request has just enough votes: without the last one, a place would be empty.
     QCOMPARE(
-        bench.count(
+        fixture.count(
             "(SELECT count(*) AS votes, count(*) FILTER (WHERE counted_for = 3) AS of_security "
             "FROM approvals GROUP BY request_id) q "
             "WHERE votes >= 3 AND (of_security = 2 OR (of_security = 3 AND votes = 3))"),
@@ -207,38 +208,38 @@ void TestRequestRacers::oneVoteCompletesTheGroups()
 
 void TestRequestRacers::oneEmergencyOrVoteWinsAndOneReview()
 {
-    RequestBench bench;
-    const services::RequestEmergency emergency(bench.unitOfWork, bench.query);
-    bench.setWorkflow("min_approvers = 2, emergency_role_id = " +
-                      quoted(bench.addRole(u"oncall"_s, {})));
+    RequestFixture fixture;
+    const services::RequestEmergency emergency(fixture.unitOfWork, fixture.query);
+    fixture.setWorkflow("min_approvers = 2, emergency_role_id = " +
+                        quoted(fixture.addRole(u"oncall"_s, {})));
     std::vector<domain::CallContext> people;
     for (int racer = 0; racer < racers; ++racer) {
         people.push_back(
-            bench.as(bench.addUser(u"P%1"_s.arg(racer), {u"approver"_s, u"oncall"_s})));
+            fixture.as(fixture.addUser(u"P%1"_s.arg(racer), {u"approver"_s, u"oncall"_s})));
         people.back().actor.provenAt = people.back().startedAt;
     }
-    multiply(bench,
-             bench.submitted(bench.addUser(u"Dora"_s, {u"developer"_s}), RequestBench::aRead()));
-    const std::vector<QUuid> requests = ids(bench, "SELECT id FROM access_requests");
+    multiply(fixture, fixture.submitted(fixture.addUser(u"Dora"_s, {u"developer"_s}),
+                                        RequestFixture::aRead()));
+    const std::vector<QUuid> requests = ids(fixture, "SELECT id FROM access_requests");
 
     const int used = (rounds + 5) / 6;
     std::atomic<int> decided = 0;
     std::atomic<int> reviewed = 0;
-    race(bench, [&](int racer, int round) {
+    race(fixture, [&](int racer, int round) {
         if (round >= used)
             return;
         const domain::CallContext &person = people[static_cast<std::size_t>(racer)];
         const QUuid &id = requests[static_cast<std::size_t>(round)];
         const auto done = racer % 2 == 0 ? emergency.approve(person, id, u"down"_s)
-                                         : bench.decision.approve(person, id, {});
+                                         : fixture.decision.approve(person, id, {});
         decided += done && !done->isPending();
         if (racer % 4 == 0)
             reviewed += emergency.closeReview(person, id, u"fine"_s).has_value();
     });
     QCOMPARE(decided.load(), used);
-    QCOMPARE(bench.count("sync_jobs"), used);
-    QCOMPARE(bench.count("emergencies"), reviewed.load());
-    QCOMPARE(bench.count("access_requests WHERE is_emergency"), reviewed.load());
+    QCOMPARE(fixture.count("sync_jobs"), used);
+    QCOMPARE(fixture.count("emergencies"), reviewed.load());
+    QCOMPARE(fixture.count("access_requests WHERE is_emergency"), reviewed.load());
 }
 
 QTEST_GUILESS_MAIN(TestRequestRacers)

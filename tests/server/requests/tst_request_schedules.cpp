@@ -10,7 +10,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using test::quoted;
-using test::RequestBench;
+using test::RequestFixture;
 
 namespace {
 
@@ -23,49 +23,49 @@ int fromEnvironment(const char *name, int fallback)
 class Schedule
 {
 public:
-    Schedule(RequestBench &bench, const std::vector<QUuid> &people, quint32 seed)
-        : m_bench(bench), m_people(people), m_random(seed)
+    Schedule(RequestFixture &fixture, const std::vector<QUuid> &people, quint32 seed)
+        : m_fixture(fixture), m_people(people), m_random(seed)
     {
         m_quorum = m_random.bounded(4);
-        m_bench.setWorkflow(
+        m_fixture.setWorkflow(
             "min_approvers = " + QByteArray::number(m_quorum) + ", allow_self_approval = " +
             (m_random.bounded(2) == 0 ? "true" : "false") + ", approver_role_id = " +
             (m_random.bounded(3) == 0 ? "(SELECT id FROM roles WHERE name = 'approver')" : "NULL"));
-        m_request =
-            m_bench.submitted(people.front(), RequestBench::aPatch({{u"A"_s, "1"}, {u"B"_s, "2"}}));
+        m_request = m_fixture.submitted(people.front(),
+                                        RequestFixture::aPatch({{u"A"_s, "1"}, {u"B"_s, "2"}}));
         m_status = m_quorum == 0 ? u"approved"_s : u"pending"_s;
     }
 
     /// Returns the violated rule, or an empty string.
     QString step()
     {
-        const auto call = m_bench.as(someone());
+        const auto call = m_fixture.as(someone());
         switch (m_random.bounded(10)) {
         case 0:
-            (void)m_bench.decision.reject(call, m_request, u"no"_s).has_value();
+            (void)m_fixture.decision.reject(call, m_request, u"no"_s).has_value();
             break;
         case 1:
             if (m_random.bounded(3) == 0)
-                (void)m_bench.decision.cancel(call, m_request).has_value();
+                (void)m_fixture.decision.cancel(call, m_request).has_value();
             break;
         case 2:
-            m_bench.sql("UPDATE users SET enabled = NOT enabled WHERE id = " + quoted(someone()));
+            m_fixture.sql("UPDATE users SET enabled = NOT enabled WHERE id = " + quoted(someone()));
             break;
         case 3:
             toggleGrant(someone());
             break;
         case 4:
             if (m_random.bounded(3) == 0)
-                m_bench.sql("UPDATE access_requests SET expires_at = now() - interval '1 second' "
-                            "WHERE id = " +
-                            quoted(m_request));
-            (void)m_bench.expiry.expireOverdue(RequestBench::asSystem(), 10);
+                m_fixture.sql("UPDATE access_requests SET expires_at = now() - interval '1 second' "
+                              "WHERE id = " +
+                              quoted(m_request));
+            (void)m_fixture.expiry.expireOverdue(RequestFixture::asSystem(), 10);
             break;
         case 5:
             crashWhileVoting(call);
             break;
         default:
-            (void)m_bench.decision.approve(call, m_request, {}).has_value();
+            (void)m_fixture.decision.approve(call, m_request, {}).has_value();
         }
         return fault();
     }
@@ -79,16 +79,16 @@ private:
 
     void toggleGrant(const QUuid &person)
     {
-        if (m_bench.count("user_roles WHERE user_id = " + quoted(person)) > 0)
-            m_bench.revokeGrants(person);
+        if (m_fixture.count("user_roles WHERE user_id = " + quoted(person)) > 0)
+            m_fixture.revokeGrants(person);
         else
-            m_bench.grant(person, m_random.bounded(2) == 0 ? u"approver"_s : u"voter"_s);
+            m_fixture.grant(person, m_random.bounded(2) == 0 ? u"approver"_s : u"voter"_s);
     }
 
     /// Does everything that a deciding vote does, but never commits.
     void crashWhileVoting(const domain::CallContext &call)
     {
-        storage::Transaction tx(m_bench.db.database.connection());
+        storage::Transaction tx(m_fixture.db.database.connection());
         const storage::AccessRequestRepository requests;
         const auto request = requests.findForUpdate(tx, m_request).value();
         (void)storage::ApprovalRepository().insert(
@@ -102,13 +102,13 @@ private:
     {
         std::vector<test::Voter> voters;
         for (const QUuid &person : m_people) {
-            const auto call = m_bench.as(person);
+            const auto call = m_fixture.as(person);
             voters.push_back({.id = person,
-                              .enabled = m_bench.value("SELECT enabled FROM users WHERE id = " +
-                                                       quoted(person)) == u"t",
+                              .enabled = m_fixture.value("SELECT enabled FROM users WHERE id = " +
+                                                         quoted(person)) == u"t",
                               .grants = call.actor.grants});
         }
-        storage::Transaction tx(m_bench.db.database.connection());
+        storage::Transaction tx(m_fixture.db.database.connection());
         const auto request = storage::AccessRequestRepository().find(tx, m_request).value();
         return test::tallyVotes(request, storage::ApprovalRepository().listByRequest(tx, m_request),
                                 voters);
@@ -117,11 +117,11 @@ private:
     QString fault()
     {
         const QByteArray id = quoted(m_request);
-        const QString status = m_bench.statusOf(m_request);
-        const int sealed =
-            m_bench.count("secret_wraps WHERE encrypted_value IS NOT NULL AND request_id = " + id);
+        const QString status = m_fixture.statusOf(m_request);
+        const int sealed = m_fixture.count(
+            "secret_wraps WHERE encrypted_value IS NOT NULL AND request_id = " + id);
         const int queued =
-            m_bench.count("sync_jobs WHERE status = 'queued' AND request_id = " + id);
+            m_fixture.count("sync_jobs WHERE status = 'queued' AND request_id = " + id);
         const bool open = status == u"pending" || status == u"approved";
         if (status != m_status) {
             const bool known =
@@ -140,10 +140,10 @@ private:
             return status + u" with %1 values"_s.arg(sealed);
         if (queued != (status == u"approved" ? 1 : 0))
             return status + u" with %1 queued jobs"_s.arg(queued);
-        const int votes = m_bench.count("approvals WHERE request_id = " + id);
+        const int votes = m_fixture.count("approvals WHERE request_id = " + id);
         // A voter who approved and then rejected has two audit rows but one vote.
         const int voters =
-            m_bench
+            m_fixture
                 .value("SELECT count(DISTINCT actor) FROM audit_events WHERE status = 'success' "
                        "AND actor <> 'system' AND action IN ('request.approve', 'request.reject') "
                        "AND correlation_id = " +
@@ -152,7 +152,7 @@ private:
         return votes == voters ? QString() : u"%1 votes, %2 voters"_s.arg(votes).arg(voters);
     }
 
-    RequestBench &m_bench;
+    RequestFixture &m_fixture;
     const std::vector<QUuid> &m_people;
     QRandomGenerator m_random;
     int m_quorum = 1;
@@ -174,18 +174,19 @@ void TestRequestSchedules::invariantsHoldAfterEveryStep()
 {
     const int schedules = fromEnvironment("SB_SCHEDULES", 60);
     const bool repeat = qEnvironmentVariableIsSet("SB_SCHEDULE_SEED");
-    RequestBench bench;
-    bench.addRole(u"voter"_s, {u"secret.approve"_s});
+    RequestFixture fixture;
+    fixture.addRole(u"voter"_s, {u"secret.approve"_s});
     std::map<QString, int> endings;
     for (int number = 0; number < (repeat ? 1 : schedules); ++number) {
         const quint32 seed = repeat ? qEnvironmentVariable("SB_SCHEDULE_SEED").toUInt()
                                     : QRandomGenerator::global()->generate();
         std::vector<QUuid> people;
         for (int person = 0; person < 5; ++person)
-            people.push_back(bench.addUser(u"P%1-%2"_s.arg(number).arg(person),
-                                           person == 0 ? QStringList{u"developer"_s, u"approver"_s}
-                                                       : QStringList{u"approver"_s}));
-        Schedule schedule(bench, people, seed);
+            people.push_back(fixture.addUser(u"P%1-%2"_s.arg(number).arg(person),
+                                             person == 0
+                                                 ? QStringList{u"developer"_s, u"approver"_s}
+                                                 : QStringList{u"approver"_s}));
+        Schedule schedule(fixture, people, seed);
         for (int step = 0; step < 12; ++step) {
             const QString fault = schedule.step();
             QVERIFY2(fault.isEmpty(),
@@ -194,7 +195,7 @@ void TestRequestSchedules::invariantsHoldAfterEveryStep()
     }
     for (const char *status : {"pending", "approved", "rejected", "cancelled", "expired"})
         endings[QString::fromLatin1(status)] =
-            bench.count("access_requests WHERE status = '" + QByteArray(status) + "'");
+            fixture.count("access_requests WHERE status = '" + QByteArray(status) + "'");
     for (const auto &[status, count] : endings)
         qInfo("%s: %d", qPrintable(status), count);
     QVERIFY(repeat || (endings[u"approved"_s] > 0 && endings[u"rejected"_s] > 0));

@@ -120,8 +120,7 @@ private Q_SLOTS:
         QFETCH(bool, requester);
         const QUuid id = QUuid::createUuid();
         const AccessRequest request{{.requesterId = id}};
-        const Identity actor{.kind = IdentityKind(kind),
-                             .id = requester ? id : QUuid::createUuid()};
+        const Caller actor{.kind = IdentityKind(kind), .id = requester ? id : QUuid::createUuid()};
         const auto checked = checkMayCancel(request, actor);
         const QString told =
             checked ? u"ok"_s : core::errorCodeName(checked.error().code).toString();

@@ -11,7 +11,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using core::ErrorCode;
-using test::JobBench;
+using test::JobFixture;
 using test::race;
 using test::rounds;
 
@@ -26,33 +26,33 @@ private Q_SLOTS:
 
 void TestStopRacers::stoppedOrFetched()
 {
-    JobBench bench;
-    const auto agent = JobBench::asAgent(bench.mint());
+    JobFixture fixture;
+    const auto agent = JobFixture::asAgent(fixture.mint());
     std::vector<QUuid> requests;
     for (int round = 0; round < rounds; ++round) {
-        auto patch = JobBench::aPatch();
+        auto patch = JobFixture::aPatch();
         patch.targetSecretRef = u"app/db%1"_s.arg(round);
-        requests.push_back(bench.submitted(bench.dora, patch));
-        QVERIFY(bench.decision.approve(bench.as(bench.abe), requests.back(), {}));
+        requests.push_back(fixture.submitted(fixture.dora, patch));
+        QVERIFY(fixture.decision.approve(fixture.as(fixture.abe), requests.back(), {}));
     }
-    const auto dora = bench.as(bench.dora);
-    const auto abe = bench.as(bench.abe);
+    const auto dora = fixture.as(fixture.dora);
+    const auto abe = fixture.as(fixture.abe);
     std::atomic<int> stopped = 0;
     std::atomic<int> fetched = 0;
     std::atomic<int> strange = 0;
-    race(bench, [&](int racer, int round) {
+    race(fixture, [&](int racer, int round) {
         const QUuid &request = requests[static_cast<std::size_t>(round)];
         if (racer == 0) {
-            const auto job = bench.queue.claim(agent);
+            const auto job = fixture.queue.claim(agent);
             if (!job || !*job)
                 return;
             const auto wrap = (*job)->payload.value(u"wraps"_s)[0][u"wrap_id"_s].toString();
-            const auto value = bench.exchange.fetch(agent, QUuid(wrap), (*job)->claimId);
+            const auto value = fixture.exchange.fetch(agent, QUuid(wrap), (*job)->claimId);
             fetched += value.has_value();
             strange += !value && value.error().code != ErrorCode::ClaimLost;
         } else if (racer <= 2) {
-            const auto ended = racer == 1 ? bench.decision.cancel(dora, request)
-                                          : bench.decision.reject(abe, request, u"no"_s);
+            const auto ended = racer == 1 ? fixture.decision.cancel(dora, request)
+                                          : fixture.decision.reject(abe, request, u"no"_s);
             stopped += ended.has_value();
             strange += !ended && ended.error().code != ErrorCode::NotPending;
         }
@@ -60,37 +60,37 @@ void TestStopRacers::stoppedOrFetched()
     QCOMPARE(strange.load(), 0);
     qInfo("%d stopped, %d fetched", stopped.load(), fetched.load());
     QCOMPARE(stopped.load() + fetched.load(), rounds);
-    QCOMPARE(bench.count("access_requests WHERE status IN ('cancelled', 'rejected')"),
+    QCOMPARE(fixture.count("access_requests WHERE status IN ('cancelled', 'rejected')"),
              stopped.load());
-    QCOMPARE(bench.count("access_requests r JOIN secret_wraps w ON w.request_id = r.id "
-                         "WHERE w.consumed_at IS NOT NULL AND r.status = 'approved'"),
+    QCOMPARE(fixture.count("access_requests r JOIN secret_wraps w ON w.request_id = r.id "
+                           "WHERE w.consumed_at IS NOT NULL AND r.status = 'approved'"),
              fetched.load());
-    QCOMPARE(bench.count("sync_jobs WHERE status = 'expired'"), stopped.load());
+    QCOMPARE(fixture.count("sync_jobs WHERE status = 'expired'"), stopped.load());
 }
 
 void TestStopRacers::stoppedOrRevealed()
 {
-    JobBench bench;
+    JobFixture fixture;
     std::vector<QUuid> requests;
     std::vector<QUuid> wraps;
     for (int round = 0; round < rounds; ++round) {
-        requests.push_back(bench.approvedRead({u"K"_s}));
-        wraps.push_back(bench.postWrap(requests.back(), u"K"_s, "value"));
-        bench.complete(requests.back());
+        requests.push_back(fixture.approvedRead({u"K"_s}));
+        wraps.push_back(fixture.postWrap(requests.back(), u"K"_s, "value"));
+        fixture.complete(requests.back());
     }
-    const auto dora = bench.as(bench.dora);
-    const auto abe = bench.as(bench.abe);
+    const auto dora = fixture.as(fixture.dora);
+    const auto abe = fixture.as(fixture.abe);
     std::vector<std::atomic<int>> winners(static_cast<std::size_t>(rounds));
     std::atomic<int> strange = 0;
-    race(bench, [&](int racer, int round) {
+    race(fixture, [&](int racer, int round) {
         const auto at = static_cast<std::size_t>(round);
         if (racer % 4 == 0) {
-            const auto revealed = bench.reveal.reveal(dora, requests[at], wraps[at]);
+            const auto revealed = fixture.reveal.reveal(dora, requests[at], wraps[at]);
             winners[at] += revealed.has_value();
             strange += !revealed && revealed.error().code != ErrorCode::WrapConsumed &&
                        revealed.error().code != ErrorCode::WrapExpired;
         } else if (racer % 4 == 1) {
-            const auto ended = bench.decision.reject(abe, requests[at], u"no"_s);
+            const auto ended = fixture.decision.reject(abe, requests[at], u"no"_s);
             winners[at] += ended.has_value();
             strange += !ended && ended.error().code != ErrorCode::NotPending;
         }
@@ -98,8 +98,8 @@ void TestStopRacers::stoppedOrRevealed()
     QCOMPARE(strange.load(), 0);
     for (const auto &count : winners)
         QCOMPARE(count.load(), 1);
-    QCOMPARE(bench.count("access_requests r JOIN secret_wraps w ON w.request_id = r.id "
-                         "WHERE w.consumed_at IS NOT NULL AND r.status <> 'executed'"),
+    QCOMPARE(fixture.count("access_requests r JOIN secret_wraps w ON w.request_id = r.id "
+                           "WHERE w.consumed_at IS NOT NULL AND r.status <> 'executed'"),
              0);
 }
 

@@ -82,10 +82,10 @@ private Q_SLOTS:
             all.insert(all.end(), 2, waiting(second));
         for (const int chosen : {1, 20, 60}) {
             const auto alike = api::alikeRequests(waiting(chosen), all);
-            QCOMPARE(int(alike.size()), api::mostAtOnce);
-            for (int at = 0; at < api::mostAtOnce - 1; ++at)
+            QCOMPARE(int(alike.size()), api::maxAtOnce);
+            for (int at = 0; at < api::maxAtOnce - 1; ++at)
                 QCOMPARE(alike[std::size_t(at)].id, waiting(at + 1).id);
-            QCOMPARE(alike.back().id, waiting(std::max(chosen, api::mostAtOnce)).id);
+            QCOMPARE(alike.back().id, waiting(std::max(chosen, api::maxAtOnce)).id);
         }
     }
 };

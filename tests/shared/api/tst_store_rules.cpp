@@ -50,20 +50,20 @@ private Q_SLOTS:
         QFETCH(const QString, type);
         QFETCH(const QString, name);
         QFETCH(const bool, isPossible);
-        QCOMPARE(faultOfStoreName(type, name).isEmpty(), isPossible);
+        QCOMPARE(validateStoreName(type, name).isEmpty(), isPossible);
     }
 
     void knowsTheKeysOfKubernetes()
     {
         for (const auto &key :
              {u"PASSWORD"_s, u"tls.crt"_s, u".dockerconfigjson"_s, u"a-b_c"_s, QString(253, u'a')})
-            QCOMPARE(faultOfStoreKey(u"kubernetes", key), QString());
+            QCOMPARE(validateStoreKey(u"kubernetes", key), QString());
         for (const auto &key : {u"MY PASSWORD"_s, u"a/b"_s, u"."_s, u".."_s, u"..a"_s,
                                 u"schlüssel"_s, QString(254, u'a'), u"a\n"_s, QString()}) {
-            QVERIFY2(!faultOfStoreKey(u"kubernetes", key).isEmpty(), qPrintable(key));
-            QCOMPARE(faultOfStoreKey(u"vault", key), QString());
+            QVERIFY2(!validateStoreKey(u"kubernetes", key).isEmpty(), qPrintable(key));
+            QCOMPARE(validateStoreKey(u"vault", key), QString());
         }
-        QCOMPARE(faultOfStoreKey(u"kubernetes", u"MY PASSWORD"_s),
+        QCOMPARE(validateStoreKey(u"kubernetes", u"MY PASSWORD"_s),
                  u"Kubernetes does not accept the key “MY PASSWORD”. Use up to 253 letters, "
                  "digits, “.”, “-” and “_”."_s);
     }
@@ -75,14 +75,14 @@ private Q_SLOTS:
         const auto zero = core::SecretBytes::copyOf(std::string_view("a\0b", 3));
         for (const auto *type : {u"vault", u"aws-sm", u"file", u"kubernetes"}) {
             const bool isJson = QStringView(type) != u"kubernetes";
-            QCOMPARE(faultOfStoreValue(type, u"K"_s, text, 1), QString());
-            QCOMPARE(faultOfStoreValue(type, u"K"_s, latin, 1).isEmpty(), !isJson);
-            QCOMPARE(faultOfStoreValue(type, u"K"_s, zero, 1).isEmpty(), !isJson);
+            QCOMPARE(validateStoreValue(type, u"K"_s, text, 1), QString());
+            QCOMPARE(validateStoreValue(type, u"K"_s, latin, 1).isEmpty(), !isJson);
+            QCOMPARE(validateStoreValue(type, u"K"_s, zero, 1).isEmpty(), !isJson);
         }
         // A secret of AWS that is no JSON object has this only key, and can hold bytes.
-        QCOMPARE(faultOfStoreValue(u"aws-sm", u"value"_s, latin, 1), QString());
-        QVERIFY(!faultOfStoreValue(u"aws-sm", u"value"_s, latin, 2).isEmpty());
-        QVERIFY(!faultOfStoreValue(u"vault", u"value"_s, latin, 1).isEmpty());
+        QCOMPARE(validateStoreValue(u"aws-sm", u"value"_s, latin, 1), QString());
+        QVERIFY(!validateStoreValue(u"aws-sm", u"value"_s, latin, 2).isEmpty());
+        QVERIFY(!validateStoreValue(u"vault", u"value"_s, latin, 1).isEmpty());
     }
 };
 

@@ -11,12 +11,12 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using namespace sb;
 using client::AgentApi;
-using client::Answer;
 using client::ApiCallback;
 using client::ApiError;
-using test::ScriptedAnswer;
+using client::ApiResult;
 using test::ScriptedHttpServer;
 using test::ScriptedRequest;
+using test::ScriptedResponse;
 
 namespace {
 
@@ -26,9 +26,9 @@ const QUuid claimId(u"33333333-3333-4333-8333-333333333333"_s);
 const client::JobClaim claim{jobId, claimId};
 
 /// Server with a single reply, and an agent client for it.
-struct Bench
+struct Fixture
 {
-    explicit Bench(const ScriptedAnswer &answer)
+    explicit Fixture(const ScriptedResponse &answer)
         : server([answer](const ScriptedRequest &) { return answer; })
     {}
 
@@ -45,10 +45,10 @@ QByteArray claimBody(core::Timestamp expiresAt)
            core::toTextT9(expiresAt) + "\"}";
 }
 
-Answer<std::optional<client::ClaimedJob>> claimFrom(Bench &bench)
+ApiResult<std::optional<client::ClaimedJob>> claimFrom(Fixture &fixture)
 {
     return client::await<std::optional<client::ClaimedJob>>(
-        [&](QObject *context, auto callback) { bench.api.claim(20s, {}, context, callback); });
+        [&](QObject *context, auto callback) { fixture.api.claim(20s, {}, context, callback); });
 }
 
 } // namespace
@@ -63,9 +63,9 @@ private Q_SLOTS:
     {
         // The server's clock differs by years. Only the difference between its own times counts.
         const auto now = core::timestampFromText(u"2031-05-30T10:11:12Z");
-        Bench bench({.headers = {{"Date", "Fri, 30 May 2031 10:11:12 GMT"}},
-                     .body = claimBody(now->plusSeconds(120))});
-        const auto job = claimFrom(bench);
+        Fixture fixture({.headers = {{"Date", "Fri, 30 May 2031 10:11:12 GMT"}},
+                         .body = claimBody(now->plusSeconds(120))});
+        const auto job = claimFrom(fixture);
         QVERIFY(job.has_value() && job->has_value());
         QCOMPARE((*job)->claim.jobId, jobId);
         QCOMPARE((*job)->claim.claimId, claimId);
@@ -73,7 +73,7 @@ private Q_SLOTS:
         QCOMPARE((*job)->payload.value(u"a"_s).toInt(), 1);
         QCOMPARE((*job)->leaseLeft, std::chrono::milliseconds(119s));
 
-        const ScriptedRequest seen = bench.server.requests().at(0);
+        const ScriptedRequest seen = fixture.server.requests().at(0);
         QCOMPARE(seen.method, "POST"_ba);
         QCOMPARE(seen.target,
                  "/api/v1/agents/" + agentId.toByteArray(QUuid::WithoutBraces) + "/jobs/claim");
@@ -84,7 +84,7 @@ private Q_SLOTS:
 
     void storesInTroubleAreNamed()
     {
-        Bench bench({.status = 204});
+        Fixture fixture({.status = 204});
         const auto job =
             client::await<std::optional<client::ClaimedJob>>([&](QObject *context, auto callback) {
                 const client::LeftOut leftOut{
@@ -95,27 +95,27 @@ private Q_SLOTS:
                                 .cluster = u"eu"_s,
                                 .servesScope = true,
                                 .paused = client::Paused::Patches}}};
-                bench.api.claim(3s, leftOut, context, callback);
+                fixture.api.claim(3s, leftOut, context, callback);
             });
         QVERIFY(job.has_value());
-        QCOMPARE(bench.server.requests().at(0).body,
+        QCOMPARE(fixture.server.requests().at(0).body,
                  R"({"except_providers":["file"],"except_patches_of":["k8s"],"stores":[)"
                  R"({"provider_type":"file","paused":"all"},{"provider_type":"k8s",)"
                  R"("cluster_name":"eu","serves_scope":true,"paused":"patches"}],)"
                  R"("abilities":["versions","generate","remove","undo"]})"_ba);
         const auto released = client::await<void>([&](QObject *context, auto callback) {
-            bench.api.release(claim, {.storeTrouble = u"vault is sealed"_s, .wroteNothing = true},
-                              context, callback);
+            fixture.api.release(claim, {.storeTrouble = u"vault is sealed"_s, .wroteNothing = true},
+                                context, callback);
         });
         QVERIFY(released.has_value());
-        QCOMPARE(bench.server.requests().at(1).body,
+        QCOMPARE(fixture.server.requests().at(1).body,
                  R"({"store_trouble":"vault is sealed","wrote_nothing":true})"_ba);
     }
 
     void noJobIsNoError()
     {
-        Bench bench({.status = 204});
-        const auto job = claimFrom(bench);
+        Fixture fixture({.status = 204});
+        const auto job = claimFrom(fixture);
         QVERIFY(job.has_value());
         QVERIFY(!job->has_value());
     }
@@ -132,22 +132,22 @@ private Q_SLOTS:
     void aBrokenAnswerIsNone()
     {
         QFETCH(QByteArray, body);
-        Bench bench({.body = body});
-        const auto job = claimFrom(bench);
+        Fixture fixture({.body = body});
+        const auto job = claimFrom(fixture);
         QVERIFY(!job.has_value());
         QCOMPARE(job.error().kind, ApiError::Kind::Malformed);
     }
 
     void aRefusalIsToldInTheServersWords()
     {
-        Bench bench({.status = 409, .body = R"({"error":"claim_lost","message":"gone"})"});
+        Fixture fixture({.status = 409, .body = R"({"error":"claim_lost","message":"gone"})"});
         const auto answer = client::await<void>([&](QObject *context, auto callback) {
-            bench.api.complete(claim, {.succeeded = false, .error = u"why"_s}, context, callback);
+            fixture.api.complete(claim, {.succeeded = false, .error = u"why"_s}, context, callback);
         });
         QVERIFY(!answer.has_value());
         QCOMPARE(answer.error().error.code, core::ErrorCode::ClaimLost);
         QCOMPARE(answer.error().status, 409);
-        const ScriptedRequest seen = bench.server.requests().at(0);
+        const ScriptedRequest seen = fixture.server.requests().at(0);
         QCOMPARE(answer.error().correlationId, QString::fromLatin1(seen.header("x-request-id")));
         QCOMPARE(seen.header("x-claim-id"), "33333333-3333-4333-8333-333333333333"_ba);
         QCOMPARE(seen.body, R"({"status":"failed","error":"why"})"_ba);
@@ -155,13 +155,13 @@ private Q_SLOTS:
 
     void aRedirectIsNoAnswer()
     {
-        Bench bench({.status = 307, .headers = {{"Location", "http://127.0.0.1:1/"}}});
+        Fixture fixture({.status = 307, .headers = {{"Location", "http://127.0.0.1:1/"}}});
         const auto answer = client::await<void>([&](QObject *context, auto callback) {
-            bench.api.release(claim, {}, context, callback);
+            fixture.api.release(claim, {}, context, callback);
         });
         QCOMPARE(answer.error().kind, ApiError::Kind::Malformed);
-        QCOMPARE(bench.server.requests().size(), 1U);
-        QCOMPARE(bench.server.requests().at(0).body, ""_ba);
+        QCOMPARE(fixture.server.requests().size(), 1U);
+        QCOMPARE(fixture.server.requests().at(0).body, ""_ba);
     }
 
     void aHeartbeatMayNameTheNext_data()
@@ -182,27 +182,28 @@ private Q_SLOTS:
         QFETCH(int, status);
         QFETCH(QByteArray, body);
         QFETCH(int, seconds);
-        Bench bench({.status = status, .body = body});
+        Fixture fixture({.status = status, .body = body});
         const auto next = client::await<std::optional<std::chrono::seconds>>(
             [&](QObject *context, auto callback) {
-                bench.api.heartbeat(u"1.2"_s, {}, context, callback);
+                fixture.api.heartbeat(u"1.2"_s, {}, context, callback);
             });
         QVERIFY(next.has_value());
         QCOMPARE(next->value_or(0s).count(), seconds);
-        QCOMPARE(bench.server.requests().at(0).body,
+        QCOMPARE(fixture.server.requests().at(0).body,
                  R"({"status":"active","agent_version":"1.2","stores":[],)"
                  R"("abilities":["versions","generate","remove","undo"]})"_ba);
     }
 
     void aSealedWrapIsRead()
     {
-        Bench bench({.body = R"({"wrap_id":"55555555-5555-4555-8555-555555555555","key_name":"K",)"
+        Fixture fixture({.body =
+                             R"({"wrap_id":"55555555-5555-4555-8555-555555555555","key_name":"K",)"
                              R"("content_hash":"ab","byte_length":1,"algorithm":"AES-256-GCM",)"
                              R"("sealed":{"algorithm":"x25519-hkdf-aes-gcm","ciphertext":"AAEC",)"
                              R"("nonce":"AwQ=","ephemeral_public_key":"BQ=="}})"});
         const auto wrap = client::await<client::FetchedWrap>([&](QObject *context, auto callback) {
-            bench.api.getWrap(claim, QUuid(u"55555555-5555-4555-8555-555555555555"_s), context,
-                              callback);
+            fixture.api.getWrap(claim, QUuid(u"55555555-5555-4555-8555-555555555555"_s), context,
+                                callback);
         });
         QVERIFY(wrap.has_value());
         QVERIFY(!wrap->value.has_value());
@@ -213,15 +214,15 @@ private Q_SLOTS:
 
     void aPostedValueIsAnEnvelope()
     {
-        Bench bench({.status = 201, .body = "{}"});
+        Fixture fixture({.status = 201, .body = "{}"});
         const auto posted = client::await<void>([&](QObject *context, auto callback) {
-            bench.api.postWrap(claim, jobId, u"K\"1"_s,
-                               {.ciphertext = "c", .nonce = "n", .dekCiphertext = "d"}, context,
-                               callback);
+            fixture.api.postWrap(claim, jobId, u"K\"1"_s,
+                                 {.ciphertext = "c", .nonce = "n", .dekCiphertext = "d"}, context,
+                                 callback);
         });
         QVERIFY(posted.has_value());
         const QJsonObject body =
-            QJsonDocument::fromJson(bench.server.requests().at(0).body).object();
+            QJsonDocument::fromJson(fixture.server.requests().at(0).body).object();
         QCOMPARE(body.value(u"key_name"_s).toString(), u"K\"1"_s);
         QVERIFY(!body.contains(u"value"_s));
         const QJsonObject envelope = body.value(u"envelope"_s).toObject();

@@ -11,9 +11,9 @@ using namespace sb;
 using client::ApiError;
 using client::ChangeNotice;
 using client::EventStream;
-using test::ScriptedAnswer;
 using test::ScriptedHttpServer;
 using test::ScriptedRequest;
+using test::ScriptedResponse;
 
 namespace {
 
@@ -24,7 +24,7 @@ QByteArray eventText(int number)
            "\",\"request_id\":\"r" + QByteArray::number(number) + "\"}\n\n";
 }
 
-ScriptedAnswer streamOf(const QByteArray &text)
+ScriptedResponse streamOf(const QByteArray &text)
 {
     return {.headers = {{"Content-Type", "text/event-stream"}}, .body = text};
 }
@@ -71,11 +71,11 @@ private Q_SLOTS:
             if (call == 1)
                 return streamOf("id: 1-0\n\n" + eventText(2) + eventText(3));
             if (call == 2)
-                return ScriptedAnswer{.cut = true};
+                return ScriptedResponse{.cut = true};
             if (call == 3)
-                return ScriptedAnswer{.status = 503, .headers = {{"Retry-After", "0"}}};
+                return ScriptedResponse{.status = 503, .headers = {{"Retry-After", "0"}}};
             return call == 4 ? streamOf(eventText(4) + "id: 9-0\n\n")
-                             : ScriptedAnswer{.silent = true};
+                             : ScriptedResponse{.silent = true};
         });
         Follower follower(server.url());
         follower.stream.start();
@@ -105,7 +105,7 @@ private Q_SLOTS:
                 return streamOf(eventText(3));
             return request.header("last-event-id").isEmpty()
                        ? streamOf(eventText(2) + eventText(3).chopped(12))
-                       : ScriptedAnswer{.silent = true};
+                       : ScriptedResponse{.silent = true};
         });
         Follower follower(server.url());
         follower.stream.start();
@@ -118,7 +118,7 @@ private Q_SLOTS:
         ScriptedHttpServer server([](const ScriptedRequest &request) {
             return request.header("last-event-id") == "1-1"
                        ? streamOf("id: 5-0\nevent: reset\ndata: {\"type\":\"reset\"}\n\n")
-                       : ScriptedAnswer{.silent = true};
+                       : ScriptedResponse{.silent = true};
         });
         Follower follower(server.url());
         follower.stream.start(u"1-1"_s);
@@ -131,7 +131,7 @@ private Q_SLOTS:
     void aRefusalIsFinal()
     {
         ScriptedHttpServer server([](const ScriptedRequest &) {
-            return ScriptedAnswer{.status = 401, .body = R"({"error":"unauthenticated"})"};
+            return ScriptedResponse{.status = 401, .body = R"({"error":"unauthenticated"})"};
         });
         Follower follower(server.url());
         follower.stream.start();

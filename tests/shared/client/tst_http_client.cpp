@@ -18,19 +18,19 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using namespace sb;
-using client::Answer;
 using client::ApiError;
+using client::ApiResult;
 using client::HttpClient;
 using client::HttpRequest;
 using client::HttpResponse;
-using test::ScriptedAnswer;
 using test::ScriptedHttpServer;
 using test::ScriptedRequest;
+using test::ScriptedResponse;
 
 namespace {
 
-Answer<HttpResponse> exchange(HttpClient &client, const HttpRequest &request,
-                              const std::stop_token &stop = {})
+ApiResult<HttpResponse> exchange(HttpClient &client, const HttpRequest &request,
+                                 const std::stop_token &stop = {})
 {
     return client::await<HttpResponse>(
         [&](QObject *context, client::HttpCallback callback) {
@@ -77,7 +77,7 @@ private Q_SLOTS:
     void whatIsSentArrivesAndComesBack()
     {
         ScriptedHttpServer server([](const ScriptedRequest &) {
-            return ScriptedAnswer{.status = 201, .headers = {{"X-Made", "yes"}}, .body = "{}"};
+            return ScriptedResponse{.status = 201, .headers = {{"X-Made", "yes"}}, .body = "{}"};
         });
         HttpClient client({.userAgent = "sb-test/1"});
         HttpRequest request = requestTo(server);
@@ -111,7 +111,7 @@ private Q_SLOTS:
     {
         QFETCH(int, status);
         ScriptedHttpServer server([status](const ScriptedRequest &) {
-            return ScriptedAnswer{
+            return ScriptedResponse{
                 .status = status,
                 .headers = {{"Location", "/elsewhere"}, {"WWW-Authenticate", "Bearer"}},
                 .body = status == 204 ? ""_ba : "text"_ba};
@@ -130,7 +130,7 @@ private Q_SLOTS:
     void cookiesAreNotKept()
     {
         ScriptedHttpServer server([](const ScriptedRequest &) {
-            return ScriptedAnswer{.headers = {{"Set-Cookie", "a=b"}}};
+            return ScriptedResponse{.headers = {{"Set-Cookie", "a=b"}}};
         });
         HttpClient client({});
         QVERIFY(exchange(client, requestTo(server)).has_value());
@@ -141,7 +141,7 @@ private Q_SLOTS:
     void aSilentServerIsLeftInTime()
     {
         ScriptedHttpServer server(
-            [](const ScriptedRequest &) { return ScriptedAnswer{.silent = true}; });
+            [](const ScriptedRequest &) { return ScriptedResponse{.silent = true}; });
         HttpClient client({});
         HttpRequest request = requestTo(server);
         request.timeout = 200ms;
@@ -156,7 +156,7 @@ private Q_SLOTS:
     void aCutConnectionIsNoAnswer()
     {
         ScriptedHttpServer server(
-            [](const ScriptedRequest &) { return ScriptedAnswer{.cut = true}; });
+            [](const ScriptedRequest &) { return ScriptedResponse{.cut = true}; });
         HttpClient client({});
         const auto answer = exchange(client, requestTo(server));
         QVERIFY(!answer.has_value());
@@ -175,7 +175,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, body);
         ScriptedHttpServer server([](const ScriptedRequest &request) {
-            return ScriptedAnswer{.cut = request.method == "POST"};
+            return ScriptedResponse{.cut = request.method == "POST"};
         });
         HttpClient client({});
         // The keep-alive connection breaks during the second call. Qt would repeat the call
@@ -194,13 +194,13 @@ private Q_SLOTS:
     void whoWaitsIsToldWhenAllIsGivenUp()
     {
         ScriptedHttpServer server(
-            [](const ScriptedRequest &) { return ScriptedAnswer{.silent = true}; });
+            [](const ScriptedRequest &) { return ScriptedResponse{.silent = true}; });
         QObject context;
         std::optional<ApiError> told;
         {
             HttpClient client({});
             client.send(requestTo(server), &context,
-                        [&](const Answer<HttpResponse> &answer) { told = answer.error(); });
+                        [&](const ApiResult<HttpResponse> &answer) { told = answer.error(); });
             client.giveUpAll();
             QVERIFY(!told);
         }
@@ -210,7 +210,7 @@ private Q_SLOTS:
 
     void theProxyOfTheSystemIsUsed()
     {
-        ScriptedHttpServer proxy([](const ScriptedRequest &) { return ScriptedAnswer{}; });
+        ScriptedHttpServer proxy([](const ScriptedRequest &) { return ScriptedResponse{}; });
         qputenv("http_proxy", proxy.url().toEncoded());
         const auto forget = qScopeGuard([] { qunsetenv("http_proxy"); });
         const QUrl server(u"http://broker.test"_s);
@@ -229,7 +229,7 @@ private Q_SLOTS:
     void aTooLongAnswerIsNotTaken()
     {
         ScriptedHttpServer server([](const ScriptedRequest &) {
-            return ScriptedAnswer{.body = QByteArray(100'000, 'x')};
+            return ScriptedResponse{.body = QByteArray(100'000, 'x')};
         });
         HttpClient client({});
         HttpRequest request = requestTo(server);
@@ -244,7 +244,7 @@ private Q_SLOTS:
     void aWaitingCallCanBeStopped()
     {
         ScriptedHttpServer server(
-            [](const ScriptedRequest &) { return ScriptedAnswer{.silent = true}; });
+            [](const ScriptedRequest &) { return ScriptedResponse{.silent = true}; });
         HttpClient client({});
         std::stop_source source;
         std::jthread stopper([&] {
@@ -259,7 +259,7 @@ private Q_SLOTS:
     void aGoneContextIsNotCalled()
     {
         ScriptedHttpServer server(
-            [](const ScriptedRequest &) { return ScriptedAnswer{.delay = 100ms}; });
+            [](const ScriptedRequest &) { return ScriptedResponse{.delay = 100ms}; });
         HttpClient client({});
         bool isCalled = false;
         {
@@ -276,7 +276,7 @@ private Q_SLOTS:
         const QTemporaryDir theirs;
         const QSslConfiguration identity = newIdentity(ours);
         newIdentity(theirs);
-        ScriptedHttpServer server([](const ScriptedRequest &) { return ScriptedAnswer{}; },
+        ScriptedHttpServer server([](const ScriptedRequest &) { return ScriptedResponse{}; },
                                   identity);
         const auto ourRoots = client::caCertificatesFrom(ours.filePath(u"certificate.pem"_s));
         const auto theirRoots = client::caCertificatesFrom(theirs.filePath(u"certificate.pem"_s));
@@ -301,7 +301,7 @@ private Q_SLOTS:
         const QTemporaryDir theirs;
         const QSslConfiguration identity = newIdentity(ours);
         newIdentity(theirs);
-        ScriptedHttpServer server([](const ScriptedRequest &) { return ScriptedAnswer{}; },
+        ScriptedHttpServer server([](const ScriptedRequest &) { return ScriptedResponse{}; },
                                   identity);
         const auto ourRoots = client::caCertificatesFrom(ours.filePath(u"certificate.pem"_s));
         const auto theirRoots = client::caCertificatesFrom(theirs.filePath(u"certificate.pem"_s));
@@ -340,7 +340,7 @@ private Q_SLOTS:
     void httpAndTlsAreToldApart()
     {
         const QTemporaryDir folder;
-        ScriptedHttpServer sealed([](const ScriptedRequest &) { return ScriptedAnswer{}; },
+        ScriptedHttpServer sealed([](const ScriptedRequest &) { return ScriptedResponse{}; },
                                   newIdentity(folder));
         // A plain HTTP server rejects the TLS handshake as an invalid request.
         QTcpServer plain;
@@ -368,7 +368,7 @@ private Q_SLOTS:
     {
         int calls = 0;
         ScriptedHttpServer server(
-            [&calls](const ScriptedRequest &) { return ScriptedAnswer{.cut = ++calls > 1}; });
+            [&calls](const ScriptedRequest &) { return ScriptedResponse{.cut = ++calls > 1}; });
         HttpClient client({});
         const auto call = [&] {
             return exchange(client, {.method = "POST", .url = server.url(), .timeout = 5s});

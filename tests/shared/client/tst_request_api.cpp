@@ -12,9 +12,9 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using client::Page;
-using test::ScriptedAnswer;
 using test::ScriptedHttpServer;
 using test::ScriptedRequest;
+using test::ScriptedResponse;
 
 namespace {
 
@@ -55,9 +55,9 @@ QByteArray textOf(const QJsonArray &array)
     return QJsonDocument(array).toJson(QJsonDocument::Compact);
 }
 
-struct Bench
+struct Fixture
 {
-    explicit Bench(ScriptedHttpServer::Handler handler) : server(std::move(handler)) {}
+    explicit Fixture(ScriptedHttpServer::Handler handler) : server(std::move(handler)) {}
 
     ScriptedHttpServer server;
     client::HttpClient http{client::TransportSettings{}};
@@ -86,16 +86,16 @@ void TestRequestApi::readsTheLongestPage()
     for (int number = 0; number < 1000; ++number)
         page.append(aRequest(number));
     const QByteArray body = textOf(page);
-    Bench bench([&](const ScriptedRequest &) { return ScriptedAnswer{.body = body}; });
+    Fixture fixture([&](const ScriptedRequest &) { return ScriptedResponse{.body = body}; });
     const auto typed =
         client::await<Page<api::AccessRequest>>([&](QObject *context, auto callback) {
-            bench.requests.list({}, {.limit = 1000}, context, callback);
+            fixture.requests.list({}, {.limit = 1000}, context, callback);
         });
     QVERIFY2(typed, qPrintable(typed ? QString() : typed.error().toText()));
     QCOMPARE(typed->items.size(), std::size_t(1000));
     // The untyped call that sbctl uses.
-    const auto plain = client::await<client::JsonAnswer>([&](QObject *context, auto callback) {
-        bench.people.get(u"/api/v1/requests"_s, {{u"limit"_s, u"1000"_s}}, context, callback);
+    const auto plain = client::await<client::JsonResponse>([&](QObject *context, auto callback) {
+        fixture.people.get(u"/api/v1/requests"_s, {{u"limit"_s, u"1000"_s}}, context, callback);
     });
     QVERIFY2(plain, qPrintable(plain ? QString() : plain.error().toText()));
     QCOMPARE(plain->value.toArray().size(), 1000);
@@ -103,10 +103,11 @@ void TestRequestApi::readsTheLongestPage()
 
 void TestRequestApi::readsAllOfATimeline()
 {
-    Bench bench([](const ScriptedRequest &request) {
+    Fixture fixture([](const ScriptedRequest &request) {
         const bool isFirst = !request.target.contains("cursor=");
-        ScriptedAnswer answer{.body = textOf({QJsonObject{
-                                  {u"type"_s, isFirst ? u"request.submit"_s : u"wrap.reveal"_s}}})};
+        ScriptedResponse answer{
+            .body = textOf(
+                {QJsonObject{{u"type"_s, isFirst ? u"request.submit"_s : u"wrap.reveal"_s}}})};
         if (isFirst)
             answer.headers = {
                 {"Link"_ba,
@@ -115,26 +116,26 @@ void TestRequestApi::readsAllOfATimeline()
     });
     const auto events =
         client::await<Page<api::TimelineEvent>>([&](QObject *context, auto callback) {
-            bench.requests.timeline(QUuid::createUuid(), context, callback);
+            fixture.requests.timeline(QUuid::createUuid(), context, callback);
         });
     QVERIFY2(events, qPrintable(events ? QString() : events.error().toText()));
     QCOMPARE(events->items.size(), std::size_t(2));
     QCOMPARE(events->items.back().type, u"wrap.reveal"_s);
     QCOMPARE(events->nextCursor, QString());
-    QVERIFY(bench.server.requests().at(1).target.contains("cursor=abc"));
+    QVERIFY(fixture.server.requests().at(1).target.contains("cursor=abc"));
 }
 
 void TestRequestApi::aPageThatFailsFailsTheTimeline()
 {
-    Bench bench([](const ScriptedRequest &request) {
+    Fixture fixture([](const ScriptedRequest &request) {
         if (request.target.contains("cursor="))
-            return ScriptedAnswer{.status = 503, .body = "{}"};
-        return ScriptedAnswer{.headers = {{"Link"_ba, "</x?cursor=abc>; rel=\"next\""_ba}},
-                              .body = R"([{"type":"request.submit"}])"};
+            return ScriptedResponse{.status = 503, .body = "{}"};
+        return ScriptedResponse{.headers = {{"Link"_ba, "</x?cursor=abc>; rel=\"next\""_ba}},
+                                .body = R"([{"type":"request.submit"}])"};
     });
     const auto events =
         client::await<Page<api::TimelineEvent>>([&](QObject *context, auto callback) {
-            bench.requests.timeline(QUuid::createUuid(), context, callback);
+            fixture.requests.timeline(QUuid::createUuid(), context, callback);
         });
     QVERIFY(!events);
     QCOMPARE(events.error().status, 503);
@@ -143,20 +144,20 @@ void TestRequestApi::aPageThatFailsFailsTheTimeline()
 /// A server of version 0.1.0 rejects members that it does not know.
 void TestRequestApi::anOlderServerTakesTheVoteToo()
 {
-    Bench bench([](const ScriptedRequest &request) {
+    Fixture fixture([](const ScriptedRequest &request) {
         if (request.body.contains("approve_count"))
-            return ScriptedAnswer{
+            return ScriptedResponse{
                 .status = 400,
                 .body = R"({"error":"invalid_field","message":"unknown member",)"
                         R"("errors":[{"pointer":"/approve_count","detail":"is not known"}]})"};
-        return ScriptedAnswer{.body = textOf({aRequest(1)}).mid(1).chopped(1)};
+        return ScriptedResponse{.body = textOf({aRequest(1)}).mid(1).chopped(1)};
     });
     const auto approved = client::await<api::AccessRequest>([&](QObject *context, auto callback) {
-        bench.requests.approve(QUuid::createUuid(), {.comment = u"ok"_s, .seenApprovals = 1},
-                               u"key"_s, context, callback);
+        fixture.requests.approve(QUuid::createUuid(), {.comment = u"ok"_s, .seenApprovals = 1},
+                                 u"key"_s, context, callback);
     });
     QVERIFY2(approved, qPrintable(approved ? QString() : approved.error().toText()));
-    const auto sent = bench.server.requests();
+    const auto sent = fixture.server.requests();
     QCOMPARE(sent.size(), std::size_t(2));
     QCOMPARE(sent.at(1).body, R"({"comment":"ok"})"_ba);
     QCOMPARE(sent.at(0).header("idempotency-key"), sent.at(1).header("idempotency-key"));
@@ -165,22 +166,22 @@ void TestRequestApi::anOlderServerTakesTheVoteToo()
 void TestRequestApi::aLostValueIsRequestedAgain()
 {
     int calls = 0;
-    Bench bench([&calls](const ScriptedRequest &) {
+    Fixture fixture([&calls](const ScriptedRequest &) {
         // The connection breaks, then a proxy does not reach the server.
         if (++calls == 1)
-            return ScriptedAnswer{.cut = true};
+            return ScriptedResponse{.cut = true};
         if (calls == 2)
-            return ScriptedAnswer{.status = 502, .body = "Bad gateway"};
-        return ScriptedAnswer{
+            return ScriptedResponse{.status = 502, .body = "Bad gateway"};
+        return ScriptedResponse{
             .body = R"({"wrap_id":"7d444840-9dc0-11d1-b245-5ffdce74fad2","value":"YQ=="})"};
     });
     const auto revealed =
         client::await<client::RevealedValue>([&](QObject *context, auto callback) {
-            bench.people.reveal(QUuid::createUuid(), QUuid::createUuid(), context, callback);
+            fixture.people.reveal(QUuid::createUuid(), QUuid::createUuid(), context, callback);
         });
     QVERIFY2(revealed, qPrintable(revealed ? QString() : revealed.error().toText()));
     QVERIFY(revealed->value.view() == "a");
-    const auto sent = bench.server.requests();
+    const auto sent = fixture.server.requests();
     QCOMPARE(sent.size(), std::size_t(3));
     QVERIFY(!sent.at(0).header("idempotency-key").isEmpty());
     for (const ScriptedRequest &each : sent)
@@ -189,16 +190,16 @@ void TestRequestApi::aLostValueIsRequestedAgain()
 
 void TestRequestApi::aRefusedValueIsNotRequestedAgain()
 {
-    Bench bench([](const ScriptedRequest &) {
-        return ScriptedAnswer{.status = 410,
-                              .body = R"({"error":"wrap_consumed","message":"revealed"})"};
+    Fixture fixture([](const ScriptedRequest &) {
+        return ScriptedResponse{.status = 410,
+                                .body = R"({"error":"wrap_consumed","message":"revealed"})"};
     });
     const auto revealed =
         client::await<client::RevealedValue>([&](QObject *context, auto callback) {
-            bench.people.reveal(QUuid::createUuid(), QUuid::createUuid(), context, callback);
+            fixture.people.reveal(QUuid::createUuid(), QUuid::createUuid(), context, callback);
         });
     QCOMPARE(revealed.error().error.code, core::ErrorCode::WrapConsumed);
-    QCOMPARE(bench.server.requests().size(), std::size_t(1));
+    QCOMPARE(fixture.server.requests().size(), std::size_t(1));
 }
 
 QTEST_GUILESS_MAIN(TestRequestApi)

@@ -7,9 +7,9 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::ScriptedAnswer;
 using test::ScriptedHttpServer;
 using test::ScriptedRequest;
+using test::ScriptedResponse;
 
 class TestRuleApi : public QObject
 {
@@ -34,8 +34,8 @@ private Q_SLOTS:
         QFETCH(const QByteArray, sent);
         QFETCH(const bool, isTold);
         ScriptedHttpServer server([&sent](const ScriptedRequest &request) {
-            return request.method == "GET" ? ScriptedAnswer{.body = sent}
-                                           : ScriptedAnswer{.status = 204};
+            return request.method == "GET" ? ScriptedResponse{.body = sent}
+                                           : ScriptedResponse{.status = 204};
         });
         client::HttpClient http{client::TransportSettings{}};
         const client::PeopleApi people{http, server.url()};

@@ -121,7 +121,7 @@ private Q_SLOTS:
         write(u"credentials"_s, "[base]\naws_access_key_id=AKIDBASE\naws_secret_access_key=s\n");
         write(u"config"_s, "[profile pay]\nrole_arn = arn:aws:iam::2:role/broker\n"
                            "source_profile = base\nexternal_id = 7 7\n");
-        ScriptedHttpServer sts([](const ScriptedRequest &request) -> ScriptedAnswer {
+        ScriptedHttpServer sts([](const ScriptedRequest &request) -> ScriptedResponse {
             const bool isGood =
                 request.body == "Action=AssumeRole&Version=2011-06-15&RoleArn=arn%3Aaws%3Aiam%3A%3A"
                                 "2%3Arole%2Fbroker&RoleSessionName=sb-agent&ExternalId=7%207" &&

@@ -14,9 +14,9 @@ using namespace std::chrono_literals;
 using namespace sb;
 using namespace sb::outbound;
 using core::ErrorCode;
-using test::ScriptedAnswer;
 using test::ScriptedHttpServer;
 using test::ScriptedRequest;
+using test::ScriptedResponse;
 
 namespace {
 
@@ -38,7 +38,7 @@ HttpsRequest requestTo(const ScriptedHttpServer &server, const QString &path = u
             .timeout = 5s};
 }
 
-ScriptedHttpServer::Handler always(const ScriptedAnswer &answer)
+ScriptedHttpServer::Handler always(const ScriptedResponse &answer)
 {
     return [answer](const ScriptedRequest &) { return answer; };
 }
@@ -142,7 +142,7 @@ private Q_SLOTS:
     {
         ScriptedHttpServer server(
             [](const ScriptedRequest &seen) {
-                ScriptedAnswer answer;
+                ScriptedResponse answer;
                 if (seen.target == "/body")
                     answer.body = QByteArray(20'000, 'x');
                 else

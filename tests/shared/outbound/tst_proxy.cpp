@@ -73,7 +73,7 @@ private:
 
     test::TlsIdentity m_identity = test::makeTlsIdentity(u"localhost"_s);
     test::ScriptedHttpServer m_server{
-        [](const test::ScriptedRequest &) { return test::ScriptedAnswer{.status = 202}; },
+        [](const test::ScriptedRequest &) { return test::ScriptedResponse{.status = 202}; },
         m_identity.configuration};
 
 private Q_SLOTS:
@@ -239,10 +239,10 @@ private Q_SLOTS:
         const test::ForwardProxy proxy;
         useProxy(proxyFrom(proxy.url()).proxy);
         const test::ScriptedHttpServer metadata([](const test::ScriptedRequest &request) {
-            return test::ScriptedAnswer{.body =
-                                            request.target.endsWith("/role")
-                                                ? R"({"AccessKeyId":"id","SecretAccessKey":"key"})"
-                                                : "role"};
+            return test::ScriptedResponse{
+                .body = request.target.endsWith("/role")
+                            ? R"({"AccessKeyId":"id","SecretAccessKey":"key"})"
+                            : "role"};
         });
         const HttpsClient client(everyNetwork());
         for (const QUrl &container : {QUrl(), metadata.url().resolved(QUrl(u"/role"_s))}) {

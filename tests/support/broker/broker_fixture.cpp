@@ -12,7 +12,7 @@ namespace sb::test {
 
 using namespace Qt::StringLiterals;
 
-const QByteArray BrokerBench::password = "a good long password"_ba;
+const QByteArray BrokerFixture::password = "a good long password"_ba;
 
 namespace {
 
@@ -29,7 +29,7 @@ QByteArray sqlText(const QString &text)
 
 } // namespace
 
-config::ServerConfig BrokerBench::configuration() const
+config::ServerConfig BrokerFixture::configuration() const
 {
     config::ServerConfig config;
     config.environment = config::Environment::Development;
@@ -45,7 +45,7 @@ config::ServerConfig BrokerBench::configuration() const
     return config;
 }
 
-std::unique_ptr<app::Application> BrokerBench::startAnother() const
+std::unique_ptr<app::Application> BrokerFixture::startAnother() const
 {
     auto made = std::make_unique<app::Application>(configuration());
     if (const auto started = made->start(); !started)
@@ -53,15 +53,15 @@ std::unique_ptr<app::Application> BrokerBench::startAnother() const
     return made;
 }
 
-BrokerBench::BrokerBench(const std::function<void(config::ServerConfig &)> &adjust,
-                         const client::TransportSettings &transport)
+BrokerFixture::BrokerFixture(const std::function<void(config::ServerConfig &)> &adjust,
+                             const client::TransportSettings &transport)
     : m_adjust(adjust)
 {
     process::installJsonLog(qEnvironmentVariableIsSet("SB_TEST_LOG") ? process::LogLevel::Debug
                                                                      : process::LogLevel::Error);
     application = startAnother();
     http = std::make_unique<HttpCaller>(QUrl(application->url()), transport);
-    http->observe(AnswerCheck(application->routes()));
+    http->observe(ResponseCheck(application->routes()));
     addUser(u"admin"_s, {u"admin"_s});
     addUser(u"approver"_s, {u"approver"_s});
     addUser(u"developer"_s, {u"developer"_s});
@@ -69,7 +69,7 @@ BrokerBench::BrokerBench(const std::function<void(config::ServerConfig &)> &adju
     addUser(u"nobody"_s);
 }
 
-BrokerBench::~BrokerBench()
+BrokerFixture::~BrokerFixture()
 {
     http.reset();
     application.reset();
@@ -77,22 +77,22 @@ BrokerBench::~BrokerBench()
     QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
 }
 
-void BrokerBench::sql(const QByteArray &text) const
+void BrokerFixture::sql(const QByteArray &text) const
 {
     runSql(PostgresFixture::ownerUrl(db.url), text);
 }
 
-QString BrokerBench::value(const QByteArray &text) const
+QString BrokerFixture::value(const QByteArray &text) const
 {
     return sqlValue(PostgresFixture::ownerUrl(db.url), text);
 }
 
-int BrokerBench::count(const QByteArray &fromAndWhere) const
+int BrokerFixture::count(const QByteArray &fromAndWhere) const
 {
     return value("SELECT count(*) FROM " + fromAndWhere).toInt();
 }
 
-QUuid BrokerBench::addUser(const QString &name, const QStringList &roles)
+QUuid BrokerFixture::addUser(const QString &name, const QStringList &roles)
 {
     const QUuid id = QUuid::createUuid();
     sql("INSERT INTO users (id, email, display_name, password_hash) VALUES ('" +
@@ -103,7 +103,7 @@ QUuid BrokerBench::addUser(const QString &name, const QStringList &roles)
     return id;
 }
 
-QUuid BrokerBench::addServiceAccount(const QString &name, const QStringList &roles)
+QUuid BrokerFixture::addServiceAccount(const QString &name, const QStringList &roles)
 {
     const QUuid id = addUser(name, roles);
     sql("UPDATE users SET kind = 'service', password_hash = NULL WHERE id = '" +
@@ -111,8 +111,8 @@ QUuid BrokerBench::addServiceAccount(const QString &name, const QStringList &rol
     return id;
 }
 
-QByteArray BrokerBench::makeToken(const QString &name, const QByteArray &permissions,
-                                  const QString &by)
+QByteArray BrokerFixture::makeToken(const QString &name, const QByteArray &permissions,
+                                    const QString &by)
 {
     const QByteArray narrowed =
         permissions.isEmpty() ? QByteArray() : R"(,"permissions":)" + permissions;
@@ -124,20 +124,20 @@ QByteArray BrokerBench::makeToken(const QString &name, const QByteArray &permiss
     return reply.object().value("token"_L1).toString().toLatin1();
 }
 
-void BrokerBench::grant(const QUuid &user, const QString &role, const QByteArray &scope)
+void BrokerFixture::grant(const QUuid &user, const QString &role, const QByteArray &scope)
 {
     sql("INSERT INTO user_roles (user_id, role_id, scope) SELECT '" +
         user.toByteArray(QUuid::WithoutBraces) + "', id, '" + scope +
         "' FROM roles WHERE name = " + sqlText(role));
 }
 
-QUuid BrokerBench::idOf(const QString &name) const
+QUuid BrokerFixture::idOf(const QString &name) const
 {
     return QUuid::fromString(
         value("SELECT id FROM users WHERE email = " + sqlText(name + u"@example.org"_s)));
 }
 
-QByteArray BrokerBench::login(const QString &name)
+QByteArray BrokerFixture::login(const QString &name)
 {
     const Reply reply = http->send({.method = "POST",
                                     .path = QString::fromLatin1(contract::routes::login),
@@ -148,7 +148,7 @@ QByteArray BrokerBench::login(const QString &name)
     return reply.object().value("token"_L1).toString().toLatin1();
 }
 
-QByteArray BrokerBench::tokenOf(const QString &name)
+QByteArray BrokerFixture::tokenOf(const QString &name)
 {
     if (name.isEmpty())
         return {};
@@ -158,8 +158,8 @@ QByteArray BrokerBench::tokenOf(const QString &name)
     return known->second;
 }
 
-Reply BrokerBench::call(const QByteArray &method, const QString &path, const QString &asName,
-                        const QByteArray &body, client::HttpHeaders headers)
+Reply BrokerFixture::call(const QByteArray &method, const QString &path, const QString &asName,
+                          const QByteArray &body, client::HttpHeaders headers)
 {
     if (!asName.isEmpty())
         headers.emplace_back("Authorization", "Bearer " + tokenOf(asName));
@@ -167,7 +167,7 @@ Reply BrokerBench::call(const QByteArray &method, const QString &path, const QSt
         {.method = method, .path = path, .body = body, .headers = std::move(headers)});
 }
 
-BrokerBench::BenchAgent BrokerBench::mintAgent(const QByteArray &scope)
+BrokerFixture::BenchAgent BrokerFixture::mintAgent(const QByteArray &scope)
 {
     static int number = 0;
     const Reply reply =
@@ -179,9 +179,9 @@ BrokerBench::BenchAgent BrokerBench::mintAgent(const QByteArray &scope)
             .secret = reply.object().value("agent_secret"_L1).toString().toLatin1()};
 }
 
-Reply BrokerBench::asAgent(const BenchAgent &agent, const QByteArray &method,
-                           const QString &pathBehindId, const QByteArray &body,
-                           client::HttpHeaders headers)
+Reply BrokerFixture::asAgent(const BenchAgent &agent, const QByteArray &method,
+                             const QString &pathBehindId, const QByteArray &body,
+                             client::HttpHeaders headers)
 {
     headers.emplace_back("X-Agent-Secret", agent.secret);
     return http->send({.method = method,
@@ -190,7 +190,7 @@ Reply BrokerBench::asAgent(const BenchAgent &agent, const QByteArray &method,
                        .headers = std::move(headers)});
 }
 
-QByteArray BrokerBench::scimToken()
+QByteArray BrokerFixture::scimToken()
 {
     const QByteArray token = "sbs_" + QByteArray(43, 's');
     if (!std::exchange(m_hasScimToken, true))
@@ -200,8 +200,8 @@ QByteArray BrokerBench::scimToken()
     return token;
 }
 
-Reply BrokerBench::asScim(const QByteArray &method, const QString &pathBehindBase,
-                          const QByteArray &body)
+Reply BrokerFixture::asScim(const QByteArray &method, const QString &pathBehindBase,
+                            const QByteArray &body)
 {
     client::HttpHeaders headers = bearer(scimToken());
     headers.emplace_back("Content-Type", "application/scim+json");
@@ -211,7 +211,7 @@ Reply BrokerBench::asScim(const QByteArray &method, const QString &pathBehindBas
                        .headers = std::move(headers)});
 }
 
-QString BrokerBench::submitPatch(const QByteArray &keyValues)
+QString BrokerFixture::submitPatch(const QByteArray &keyValues)
 {
     const Reply reply = post(
         u"/api/v1/requests"_s, u"developer"_s,
@@ -222,7 +222,7 @@ QString BrokerBench::submitPatch(const QByteArray &keyValues)
     return reply.object().value("id"_L1).toString();
 }
 
-QString BrokerBench::submitRead(const QByteArray &keys)
+QString BrokerFixture::submitRead(const QByteArray &keys)
 {
     const Reply reply = post(
         u"/api/v1/requests/read"_s, u"developer"_s,
@@ -233,14 +233,14 @@ QString BrokerBench::submitRead(const QByteArray &keys)
     return reply.object().value("id"_L1).toString();
 }
 
-void BrokerBench::approve(const QString &requestId)
+void BrokerFixture::approve(const QString &requestId)
 {
     const Reply reply = post(u"/api/v1/requests/"_s + requestId + u"/approve"_s, u"approver"_s);
     if (reply.status != 200)
         qFatal("approve: %d %s", reply.status, reply.body.constData());
 }
 
-QString BrokerBench::statusOf(const QString &requestId)
+QString BrokerFixture::statusOf(const QString &requestId)
 {
     return get(u"/api/v1/requests/"_s + requestId, u"developer"_s)
         .object()

@@ -18,14 +18,14 @@ inline void withPeriodicWork(config::ServerConfig &config)
     config.hasPeriodicWork = true;
 }
 
-class BrokerBench
+class BrokerFixture
 {
 public:
     /// `adjust` may change the configuration before the server starts. `transport` configures the
     /// bench's own client.
-    explicit BrokerBench(const std::function<void(config::ServerConfig &)> &adjust = {},
-                         const client::TransportSettings &transport = {});
-    ~BrokerBench();
+    explicit BrokerFixture(const std::function<void(config::ServerConfig &)> &adjust = {},
+                           const client::TransportSettings &transport = {});
+    ~BrokerFixture();
 
     /// Starts a second server on the same database.
     [[nodiscard]] std::unique_ptr<app::Application> startAnother() const;

@@ -10,7 +10,9 @@ namespace sb::test {
 class EditedCollection
 {
 public:
-    EditedCollection(BrokerBench &bench, QString path) : m_bench(bench), m_path(std::move(path)) {}
+    EditedCollection(BrokerFixture &fixture, QString path)
+        : m_fixture(fixture), m_path(std::move(path))
+    {}
 
     [[nodiscard]] QString pathOf(const QJsonObject &member) const
     {
@@ -28,7 +30,7 @@ public:
 
     [[nodiscard]] Reply post(const QJsonObject &body)
     {
-        return m_bench.post(m_path, QStringLiteral("admin"), jsonText(body));
+        return m_fixture.post(m_path, QStringLiteral("admin"), jsonText(body));
     }
 
     /// Sends the member to its own path.
@@ -40,28 +42,28 @@ public:
     [[nodiscard]] Reply putTo(const QString &path, const QJsonObject &body,
                               client::HttpHeaders headers = {})
     {
-        return m_bench.call("PUT", path, QStringLiteral("admin"), jsonText(body),
-                            std::move(headers));
+        return m_fixture.call("PUT", path, QStringLiteral("admin"), jsonText(body),
+                              std::move(headers));
     }
 
     [[nodiscard]] Reply remove(const QJsonObject &member, client::HttpHeaders headers = {})
     {
-        return m_bench.call("DELETE", pathOf(member), QStringLiteral("admin"), {},
-                            std::move(headers));
+        return m_fixture.call("DELETE", pathOf(member), QStringLiteral("admin"), {},
+                              std::move(headers));
     }
 
     [[nodiscard]] QJsonObject read(const QJsonObject &member)
     {
-        return m_bench.get(pathOf(member), QStringLiteral("admin")).object();
+        return m_fixture.get(pathOf(member), QStringLiteral("admin")).object();
     }
 
     [[nodiscard]] QJsonObject read(const QString &id)
     {
-        return m_bench.get(m_path + u'/' + id, QStringLiteral("admin")).object();
+        return m_fixture.get(m_path + u'/' + id, QStringLiteral("admin")).object();
     }
 
 private:
-    BrokerBench &m_bench;
+    BrokerFixture &m_fixture;
     QString m_path;
 };
 

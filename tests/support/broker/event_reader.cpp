@@ -48,7 +48,7 @@ void EventReader::read()
         m_head = m_received.first(end + 2);
         m_received.remove(0, end + 4);
         if (m_head.startsWith("HTTP/1.1 200 "))
-            noteAnswer(answerName("GET", contract::routes::events, 200));
+            noteResponse(responseName("GET", contract::routes::events, 200));
     }
     if (!head().contains("transfer-encoding: chunked"))
         return;

@@ -11,7 +11,7 @@ namespace sb::test {
 
 namespace {
 
-constexpr int patienceMillis = 60'000;
+constexpr int timeoutMillis = 60'000;
 
 QString idFrom(const Reply &reply, const char *what)
 {
@@ -22,8 +22,8 @@ QString idFrom(const Reply &reply, const char *what)
 
 } // namespace
 
-GitopsBench::GitopsBench(const std::function<void(config::ServerConfig &)> &adjust)
-    : BrokerBench([adjust](config::ServerConfig &config) {
+GitopsFixture::GitopsFixture(const std::function<void(config::ServerConfig &)> &adjust)
+    : BrokerFixture([adjust](config::ServerConfig &config) {
           config.gitops.enabled = true;
           config.gitops.pollInterval = std::chrono::milliseconds(100);
           config.gitops.timeoutInterval = std::chrono::milliseconds(100);
@@ -36,8 +36,8 @@ GitopsBench::GitopsBench(const std::function<void(config::ServerConfig &)> &adju
       m_agent(mintAgent())
 {}
 
-QByteArray GitopsBench::endpointBody(const QByteArray &name, const QByteArray &token,
-                                     const QByteArray &more) const
+QByteArray GitopsFixture::endpointBody(const QByteArray &name, const QByteArray &token,
+                                       const QByteArray &more) const
 {
     const QByteArray pem =
         QJsonDocument(QJsonArray{QString::fromUtf8(argocd.caPem())}).toJson(QJsonDocument::Compact);
@@ -46,14 +46,14 @@ QByteArray GitopsBench::endpointBody(const QByteArray &name, const QByteArray &t
            pem.sliced(1, pem.size() - 2) + more + "}";
 }
 
-QString GitopsBench::addEndpoint(const QByteArray &name, const QByteArray &token)
+QString GitopsFixture::addEndpoint(const QByteArray &name, const QByteArray &token)
 {
     return idFrom(post(u"/api/v1/argocd-endpoints"_s, u"admin"_s, endpointBody(name, token)),
                   "endpoint");
 }
 
-QString GitopsBench::addMapping(const QString &endpoint, const QByteArray &name,
-                                const QByteArray &more)
+QString GitopsFixture::addMapping(const QString &endpoint, const QByteArray &name,
+                                  const QByteArray &more)
 {
     return idFrom(post(u"/api/v1/gitops-app-mappings"_s, u"admin"_s,
                        R"({"argocd_endpoint_id":")" + endpoint.toUtf8() +
@@ -62,7 +62,7 @@ QString GitopsBench::addMapping(const QString &endpoint, const QByteArray &name,
                   "mapping");
 }
 
-QString GitopsBench::executedPatch()
+QString GitopsFixture::executedPatch()
 {
     const QString id = submitPatch();
     approve(id);
@@ -77,16 +77,16 @@ QString GitopsBench::executedPatch()
     return id;
 }
 
-QJsonObject GitopsBench::observation(const QString &request)
+QJsonObject GitopsFixture::observation(const QString &request)
 {
     const Reply reply = get(u"/api/v1/requests/"_s + request + u"/gitops"_s, u"developer"_s);
     return reply.json().toArray().at(0).toObject();
 }
 
-QJsonObject GitopsBench::polled(const QString &request, int polls)
+QJsonObject GitopsFixture::polled(const QString &request, int polls)
 {
     const int before = observation(request).value("polls_count"_L1).toInt();
-    const QDeadlineTimer deadline(patienceMillis);
+    const QDeadlineTimer deadline(timeoutMillis);
     while (!deadline.hasExpired()) {
         QJsonObject seen = observation(request);
         if (seen.value("polls_count"_L1).toInt() >= before + polls)
@@ -96,9 +96,9 @@ QJsonObject GitopsBench::polled(const QString &request, int polls)
     return {};
 }
 
-QJsonObject GitopsBench::inState(const QString &request, const QString &state)
+QJsonObject GitopsFixture::inState(const QString &request, const QString &state)
 {
-    const QDeadlineTimer deadline(patienceMillis);
+    const QDeadlineTimer deadline(timeoutMillis);
     QJsonObject seen = observation(request);
     while (seen.value("polling_state"_L1).toString() != state && !deadline.hasExpired()) {
         QTest::qWait(30);
@@ -107,7 +107,7 @@ QJsonObject GitopsBench::inState(const QString &request, const QString &state)
     return seen;
 }
 
-void GitopsBench::shiftExecution(const QString &request, int seconds) const
+void GitopsFixture::shiftExecution(const QString &request, int seconds) const
 {
     sql("UPDATE gitops_observations SET executed_at = executed_at - interval '" +
         QByteArray::number(seconds) + " seconds' WHERE request_id = '" + request.toUtf8() + "'");

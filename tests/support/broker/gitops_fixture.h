@@ -6,11 +6,11 @@
 
 namespace sb::test {
 
-class GitopsBench : public BrokerBench
+class GitopsFixture : public BrokerFixture
 {
 public:
-    /// `adjust` has the same meaning as in BrokerBench.
-    explicit GitopsBench(const std::function<void(config::ServerConfig &)> &adjust = {});
+    /// `adjust` has the same meaning as in BrokerFixture.
+    explicit GitopsFixture(const std::function<void(config::ServerConfig &)> &adjust = {});
 
     /// Returns the body of POST /argocd-endpoints for `argocd`. `more` is appended, e.g. `,"x":1`.
     [[nodiscard]] QByteArray endpointBody(const QByteArray &name = "prod",

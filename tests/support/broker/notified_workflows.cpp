@@ -27,21 +27,21 @@ QString hookAt(const ScriptedHttpServer &server, const QString &kind)
     return u"%1:https://localhost:%2/hook"_s.arg(kind).arg(server.url().port());
 }
 
-void setChannels(const BrokerBench &bench, const QStringList &channels)
+void setChannels(const BrokerFixture &fixture, const QStringList &channels)
 {
-    bench.sql("UPDATE workflow_definitions SET notification_channels = '" +
-              QJsonDocument(QJsonArray::fromStringList(channels)).toJson(QJsonDocument::Compact) +
-              "'");
+    fixture.sql("UPDATE workflow_definitions SET notification_channels = '" +
+                QJsonDocument(QJsonArray::fromStringList(channels)).toJson(QJsonDocument::Compact) +
+                "'");
 }
 
 ScriptedHttpServer::Handler always(int status)
 {
-    return [status](const ScriptedRequest &) { return ScriptedAnswer{.status = status}; };
+    return [status](const ScriptedRequest &) { return ScriptedResponse{.status = status}; };
 }
 
 ScriptedHttpServer::Handler neverAnswers()
 {
-    return [](const ScriptedRequest &) { return ScriptedAnswer{.silent = true}; };
+    return [](const ScriptedRequest &) { return ScriptedResponse{.silent = true}; };
 }
 
 } // namespace sb::test

@@ -21,11 +21,11 @@ void allowReceivers(config::ServerConfig &config);
 [[nodiscard]] QString hookAt(const ScriptedHttpServer &server,
                              const QString &kind = QStringLiteral("webhook"));
 /// Sets the channels of all workflows.
-void setChannels(const BrokerBench &bench, const QStringList &channels);
+void setChannels(const BrokerFixture &fixture, const QStringList &channels);
 
-inline void setChannels(const BrokerBench &bench, const QString &channel)
+inline void setChannels(const BrokerFixture &fixture, const QString &channel)
 {
-    setChannels(bench, QStringList{channel});
+    setChannels(fixture, QStringList{channel});
 }
 
 [[nodiscard]] ScriptedHttpServer::Handler always(int status);

@@ -10,17 +10,17 @@ namespace sb::test {
 using namespace Qt::StringLiterals;
 namespace routes = contract::routes;
 
-const QString ProviderBench::publicUrl = u"https://broker.example.org/base"_s;
-const QString ProviderBench::listening = u"&port=4711&state=abc"_s;
-const QByteArray ProviderBench::verifier = "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk"_ba;
+const QString ProviderFixture::publicUrl = u"https://broker.example.org/base"_s;
+const QString ProviderFixture::listening = u"&port=4711&state=abc"_s;
+const QByteArray ProviderFixture::verifier = "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk"_ba;
 
 QString valueIn(const QByteArray &address, const QString &name)
 {
     return QUrlQuery(QUrl::fromEncoded(address)).queryItemValue(name, QUrl::FullyDecoded);
 }
 
-ProviderBench::ProviderBench()
-    : m_broker(std::make_unique<BrokerBench>([this](config::ServerConfig &config) {
+ProviderFixture::ProviderFixture()
+    : m_broker(std::make_unique<BrokerFixture>([this](config::ServerConfig &config) {
           config.publicUrl = publicUrl;
           config.providerLogin.client = {.issuer = provider.issuer(),
                                          .clientId = ScriptedProvider::clientId,
@@ -33,20 +33,20 @@ ProviderBench::ProviderBench()
       }))
 {}
 
-ProviderBench::~ProviderBench()
+ProviderFixture::~ProviderFixture()
 {
     m_fresh.reset();
     m_broker.reset();
 }
 
-void ProviderBench::restart()
+void ProviderFixture::restart()
 {
     m_fresh = m_broker->startAnother();
     m_broker->http = std::make_unique<HttpCaller>(QUrl(m_fresh->url()));
-    m_broker->http->observe(AnswerCheck(m_fresh->routes()));
+    m_broker->http->observe(ResponseCheck(m_fresh->routes()));
 }
 
-QByteArray ProviderBench::begin(const QString &query, HttpCaller *server)
+QByteArray ProviderFixture::begin(const QString &query, HttpCaller *server)
 {
     const QByteArray challenge =
         QCryptographicHash::hash(verifier, QCryptographicHash::Sha256)
@@ -59,12 +59,12 @@ QByteArray ProviderBench::begin(const QString &query, HttpCaller *server)
     return reply.header("location");
 }
 
-Reply ProviderBench::comeBack(const QString &callback)
+Reply ProviderFixture::comeBack(const QString &callback)
 {
     return m_broker->http->send({.path = callback, .headers = {{"Cookie", m_cookie}}});
 }
 
-QString ProviderBench::passProvider(const QByteArray &loginPage) const
+QString ProviderFixture::passProvider(const QByteArray &loginPage) const
 {
     const QString issuer = provider.issuer();
     HttpCaller browser{QUrl(issuer)};
@@ -76,13 +76,13 @@ QString ProviderBench::passProvider(const QByteArray &loginPage) const
     return QString::fromLatin1(back.sliced(publicUrl.size()));
 }
 
-QByteArray ProviderBench::logIn(const QString &query)
+QByteArray ProviderFixture::logIn(const QString &query)
 {
     return comeBack(passProvider(begin(query))).header("location");
 }
 
-Reply ProviderBench::exchange(const QString &code, const QByteArray &secret,
-                              const QByteArray &password)
+Reply ProviderFixture::exchange(const QString &code, const QByteArray &secret,
+                                const QByteArray &password)
 {
     const QByteArray more = password.isEmpty() ? QByteArray() : R"(,"password":")" + password + '"';
     return m_broker->post(QString::fromLatin1(routes::oidcToken), {},
@@ -90,13 +90,13 @@ Reply ProviderBench::exchange(const QString &code, const QByteArray &secret,
                               more + '}');
 }
 
-Reply ProviderBench::sessionOf(const QJsonObject &person)
+Reply ProviderFixture::sessionOf(const QJsonObject &person)
 {
     provider.behave({.person = person});
     return exchange(valueIn(logIn(), u"code"_s));
 }
 
-Reply ProviderBench::callWith(const Reply &session, const QString &path)
+Reply ProviderFixture::callWith(const Reply &session, const QString &path)
 {
     return m_broker->http->send(
         {.path = path,

@@ -9,7 +9,7 @@
 
 namespace sb::test {
 
-class ProviderBench
+class ProviderFixture
 {
 public:
     /// Address of the server for people. Only this bench knows where it leads.
@@ -18,8 +18,8 @@ public:
     static const QString listening;
     static const QByteArray verifier;
 
-    ProviderBench();
-    ~ProviderBench();
+    ProviderFixture();
+    ~ProviderFixture();
 
     /// Sends the following calls to a new server on the same database, with these settings.
     void restart();
@@ -40,7 +40,7 @@ public:
     /// Calls a route with the session of that reply.
     [[nodiscard]] Reply callWith(const Reply &session, const QString &path);
 
-    [[nodiscard]] BrokerBench &broker() { return *m_broker; }
+    [[nodiscard]] BrokerFixture &broker() { return *m_broker; }
 
     [[nodiscard]] const QByteArray &cookie() const { return m_cookie; }
 
@@ -55,7 +55,7 @@ public:
     std::function<void(config::ServerConfig &)> adjust = [](config::ServerConfig &) {};
 
 private:
-    std::unique_ptr<BrokerBench> m_broker;
+    std::unique_ptr<BrokerFixture> m_broker;
     std::unique_ptr<app::Application> m_fresh;
     /// The browser's cookie.
     QByteArray m_cookie;

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype mostValues = 20'000'000;
+constexpr qsizetype maxValues = 20'000'000;
 
 /// Clients ignore unknown members. These tests reject them, so that every member is documented.
 QJsonValue closed(const QJsonValue &value)
@@ -66,7 +66,7 @@ const codec::JsonSchema &schemaOf(const QString &name)
 
 QString bodyFault(const QByteArray &body, const QString &schema)
 {
-    const auto document = codec::JsonDocument::parse(body, mostValues);
+    const auto document = codec::JsonDocument::parse(body, maxValues);
     if (!document)
         return document.error().message;
     const auto fit = schemaOf(schema).check(document->root());
@@ -140,7 +140,7 @@ QByteArray currentPath(const QByteArray &path)
 
 } // namespace
 
-QString AnswerCheck::faultOf(const Call &call, const Reply &reply) const
+QString ResponseCheck::errorTextOf(const Call &call, const Reply &reply) const
 {
     const auto target = http::parseTarget(currentPath(call.path.toLatin1()));
     const bool isHead = call.method == "HEAD";
@@ -168,7 +168,7 @@ QString AnswerCheck::faultOf(const Call &call, const Reply &reply) const
     return fault.isEmpty() || problemFault(edge, reply, isScim).isEmpty() ? QString() : fault;
 }
 
-void AnswerCheck::note(const Call &call, const Reply &reply) const
+void ResponseCheck::note(const Call &call, const Reply &reply) const
 {
     const auto target = http::parseTarget(call.path.toLatin1());
     if (reply.status == 0 || !target)
@@ -176,13 +176,13 @@ void AnswerCheck::note(const Call &call, const Reply &reply) const
     const http::Match match = m_router.find(methodOf(call.method), *target);
     if (!match.route)
         return;
-    noteAnswer(answerName(call.method, match.route->path, reply.status,
-                          isError(reply) ? reply.error() : QString()));
+    noteResponse(responseName(call.method, match.route->path, reply.status,
+                              isError(reply) ? reply.error() : QString()));
 }
 
-void AnswerCheck::operator()(const Call &call, const Reply &reply) const
+void ResponseCheck::operator()(const Call &call, const Reply &reply) const
 {
-    const QString fault = faultOf(call, reply);
+    const QString fault = errorTextOf(call, reply);
     if (fault.isEmpty())
         return note(call, reply);
     const QString told = u"%1 %2: %3: %4 %5"_s.arg(QString::fromLatin1(call.method), call.path,

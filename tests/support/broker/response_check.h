@@ -9,16 +9,16 @@
 
 namespace sb::test {
 
-class AnswerCheck
+class ResponseCheck
 {
 public:
     /// Copies the table, so it may outlive the server.
-    explicit AnswerCheck(http::RouteTable table)
+    explicit ResponseCheck(http::RouteTable table)
         : m_table(std::make_shared<const http::RouteTable>(std::move(table))), m_router(*m_table)
     {}
 
     /// Returns the difference from the description, or an empty string.
-    [[nodiscard]] QString faultOf(const Call &call, const Reply &reply) const;
+    [[nodiscard]] QString errorTextOf(const Call &call, const Reply &reply) const;
 
     void operator()(const Call &call, const Reply &reply) const;
 

@@ -7,16 +7,16 @@ namespace sb::test {
 
 namespace {
 
-class SeenAnswers
+class SeenResponses
 {
 public:
-    SeenAnswers() = default;
-    SeenAnswers(const SeenAnswers &) = delete;
-    SeenAnswers &operator=(const SeenAnswers &) = delete;
+    SeenResponses() = default;
+    SeenResponses(const SeenResponses &) = delete;
+    SeenResponses &operator=(const SeenResponses &) = delete;
 
     /// Writes the file only at a normal end, because a crashed program has not seen all its
     /// answers.
-    ~SeenAnswers()
+    ~SeenResponses()
     {
         if (m_path.isEmpty())
             return;
@@ -38,16 +38,16 @@ private:
 
 } // namespace
 
-QByteArray answerName(const QByteArray &method, const QByteArray &path, int status,
-                      const QString &code)
+QByteArray responseName(const QByteArray &method, const QByteArray &path, int status,
+                        const QString &code)
 {
     return (method + ' ' + path + ' ' + QByteArray::number(status) + ' ' + code.toLatin1())
         .trimmed();
 }
 
-void noteAnswer(const QByteArray &name)
+void noteResponse(const QByteArray &name)
 {
-    static SeenAnswers seen;
+    static SeenResponses seen;
     seen.add(name);
 }
 

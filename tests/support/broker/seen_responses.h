@@ -8,11 +8,11 @@
 namespace sb::test {
 
 /// Returns a name such as `GET /api/v1/roles/{id} 404 not_found`. A success has no code.
-[[nodiscard]] QByteArray answerName(const QByteArray &method, const QByteArray &path, int status,
-                                    const QString &code = {});
+[[nodiscard]] QByteArray responseName(const QByteArray &method, const QByteArray &path, int status,
+                                      const QString &code = {});
 
 /// Records the name. At the end of the program all names are written to the file SB_SEEN_ANSWERS.
 /// Does nothing without that variable. Use it in one thread only.
-void noteAnswer(const QByteArray &name);
+void noteResponse(const QByteArray &name);
 
 } // namespace sb::test

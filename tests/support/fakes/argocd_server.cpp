@@ -54,7 +54,7 @@ QJsonObject treeJson(const ArgocdApp &app)
     return {{u"nodes"_s, nodes}};
 }
 
-ScriptedAnswer argoAnswer(const QJsonObject &object)
+ScriptedResponse argoAnswer(const QJsonObject &object)
 {
     return {.headers = {{"Content-Type", "application/json"}},
             .body = QJsonDocument(object).toJson(QJsonDocument::Compact)};
@@ -102,7 +102,7 @@ int ArgocdServer::count(const QByteArray &target) const
     return found;
 }
 
-ScriptedAnswer ArgocdServer::answer(const ScriptedRequest &request) const
+ScriptedResponse ArgocdServer::answer(const ScriptedRequest &request) const
 {
     const std::lock_guard lock(m_mutex);
     if (request.header("authorization") != "Bearer " + token)
@@ -126,7 +126,7 @@ ScriptedAnswer ArgocdServer::answer(const ScriptedRequest &request) const
     return {.status = 500};
 }
 
-ScriptedAnswer ArgocdServer::answerWell(const ScriptedRequest &request) const
+ScriptedResponse ArgocdServer::answerWell(const ScriptedRequest &request) const
 {
     if (request.method != "GET")
         return {.status = 405};

@@ -13,14 +13,14 @@ const QString current = u"AWSCURRENT"_s;
 const QString previous = u"AWSPREVIOUS"_s;
 constexpr qsizetype largestValue = 65'536;
 
-ScriptedAnswer awsAnswer(const QJsonObject &body, int status = 200)
+ScriptedResponse awsAnswer(const QJsonObject &body, int status = 200)
 {
     return {.status = status,
             .headers = {{"Content-Type", "application/x-amz-json-1.1"}},
             .body = QJsonDocument(body).toJson(QJsonDocument::Compact)};
 }
 
-ScriptedAnswer awsRefusal(const QString &type, const QString &message = {}, int status = 400)
+ScriptedResponse awsRefusal(const QString &type, const QString &message = {}, int status = 400)
 {
     return awsAnswer({{u"__type"_s, type}, {u"message"_s, message}}, status);
 }
@@ -174,7 +174,7 @@ void AwsSecretsServer::label(Secret &secret, const QString &version, const QStri
 }
 
 /// Runs in the server's thread.
-ScriptedAnswer AwsSecretsServer::answer(const ScriptedRequest &request)
+ScriptedResponse AwsSecretsServer::answer(const ScriptedRequest &request)
 {
     const std::scoped_lock lock(m_mutex);
     const QByteArray operation = request.header("x-amz-target").split('.').last();
@@ -187,14 +187,14 @@ ScriptedAnswer AwsSecretsServer::answer(const ScriptedRequest &request)
             return {.status = fault->status,
                     .headers = {{"Content-Type", "text/html"}},
                     .body = "<html>Blocked</html>"};
-        ScriptedAnswer refused = awsRefusal(QString::fromLatin1(fault->type),
-                                            QString::fromUtf8(fault->message), fault->status);
+        ScriptedResponse refused = awsRefusal(QString::fromLatin1(fault->type),
+                                              QString::fromUtf8(fault->message), fault->status);
         refused.headers.insert(refused.headers.end(), fault->headers.begin(), fault->headers.end());
         return refused;
     }
     if (!request.header("authorization").contains("Credential=" + accessKey().toLatin1() + '/'))
         return awsRefusal(u"UnrecognizedClientException"_s);
-    ScriptedAnswer done = perform(operation, QJsonDocument::fromJson(request.body).object());
+    ScriptedResponse done = perform(operation, QJsonDocument::fromJson(request.body).object());
     if (fault && fault->kind == AwsFault::Kind::CutAfter)
         return {.cut = true};
     if (fault && fault->kind == AwsFault::Kind::Half)
@@ -202,7 +202,7 @@ ScriptedAnswer AwsSecretsServer::answer(const ScriptedRequest &request)
     return done;
 }
 
-ScriptedAnswer AwsSecretsServer::perform(const QByteArray &operation, const QJsonObject &body)
+ScriptedResponse AwsSecretsServer::perform(const QByteArray &operation, const QJsonObject &body)
 {
     if (operation == "ListSecrets")
         return list(body);
@@ -237,7 +237,7 @@ ScriptedAnswer AwsSecretsServer::perform(const QByteArray &operation, const QJso
     return awsRefusal(u"UnknownOperationException"_s);
 }
 
-ScriptedAnswer AwsSecretsServer::create(const QJsonObject &body)
+ScriptedResponse AwsSecretsServer::create(const QJsonObject &body)
 {
     const QString name = body["Name"_L1].toString();
     const QString token = body["ClientRequestToken"_L1].toString();
@@ -251,8 +251,8 @@ ScriptedAnswer AwsSecretsServer::create(const QJsonObject &body)
     return awsRefusal(u"ResourceExistsException"_s);
 }
 
-ScriptedAnswer AwsSecretsServer::get(const QString &name, const Secret &secret,
-                                     const QString &id) const
+ScriptedResponse AwsSecretsServer::get(const QString &name, const Secret &secret,
+                                       const QString &id) const
 {
     if (id.isEmpty())
         return awsRefusal(u"ResourceNotFoundException"_s,
@@ -269,7 +269,7 @@ ScriptedAnswer AwsSecretsServer::get(const QString &name, const Secret &secret,
     return awsAnswer(answer);
 }
 
-ScriptedAnswer AwsSecretsServer::describe(const QString &name, const Secret &secret) const
+ScriptedResponse AwsSecretsServer::describe(const QString &name, const Secret &secret) const
 {
     QJsonObject labels;
     for (const auto &[id, version] : secret.versions) {
@@ -292,11 +292,11 @@ ScriptedAnswer AwsSecretsServer::describe(const QString &name, const Secret &sec
 }
 
 /// Returns pages of two secrets. Of the filters, it knows `name` and `tag-key`.
-ScriptedAnswer AwsSecretsServer::list(const QJsonObject &body) const
+ScriptedResponse AwsSecretsServer::list(const QJsonObject &body) const
 {
     constexpr int pageSize = 2;
-    constexpr int mostFilters = 10;
-    if (body["Filters"_L1].toArray().size() > mostFilters)
+    constexpr int maxFilters = 10;
+    if (body["Filters"_L1].toArray().size() > maxFilters)
         return awsRefusal(u"InvalidParameterException"_s);
     const int from = body["NextToken"_L1].toString().toInt();
     QJsonArray found;
@@ -321,7 +321,7 @@ ScriptedAnswer AwsSecretsServer::list(const QJsonObject &body) const
     return awsAnswer(answer);
 }
 
-ScriptedAnswer AwsSecretsServer::add(Secret &secret, const QJsonObject &body)
+ScriptedResponse AwsSecretsServer::add(Secret &secret, const QJsonObject &body)
 {
     const QString id = body["ClientRequestToken"_L1].toString();
     Version version{.value = body["SecretString"_L1].toString().toUtf8()};
@@ -345,7 +345,7 @@ ScriptedAnswer AwsSecretsServer::add(Secret &secret, const QJsonObject &body)
     return awsAnswer({{u"VersionId"_s, id}});
 }
 
-ScriptedAnswer AwsSecretsServer::moveLabel(Secret &secret, const QJsonObject &body)
+ScriptedResponse AwsSecretsServer::moveLabel(Secret &secret, const QJsonObject &body)
 {
     const QString moved = body["VersionStage"_L1].toString();
     const QString from = body["RemoveFromVersionId"_L1].toString();

@@ -94,15 +94,15 @@ private:
         bool isDeleted = false;
     };
 
-    ScriptedAnswer answer(const ScriptedRequest &request);
-    ScriptedAnswer perform(const QByteArray &operation, const QJsonObject &body);
-    ScriptedAnswer create(const QJsonObject &body);
-    [[nodiscard]] ScriptedAnswer get(const QString &name, const Secret &secret,
-                                     const QString &id) const;
-    [[nodiscard]] ScriptedAnswer describe(const QString &name, const Secret &secret) const;
-    [[nodiscard]] ScriptedAnswer list(const QJsonObject &body) const;
-    ScriptedAnswer add(Secret &secret, const QJsonObject &body);
-    ScriptedAnswer moveLabel(Secret &secret, const QJsonObject &body);
+    ScriptedResponse answer(const ScriptedRequest &request);
+    ScriptedResponse perform(const QByteArray &operation, const QJsonObject &body);
+    ScriptedResponse create(const QJsonObject &body);
+    [[nodiscard]] ScriptedResponse get(const QString &name, const Secret &secret,
+                                       const QString &id) const;
+    [[nodiscard]] ScriptedResponse describe(const QString &name, const Secret &secret) const;
+    [[nodiscard]] ScriptedResponse list(const QJsonObject &body) const;
+    ScriptedResponse add(Secret &secret, const QJsonObject &body);
+    ScriptedResponse moveLabel(Secret &secret, const QJsonObject &body);
     static void label(Secret &secret, const QString &version, const QString &label);
     static QString versionOf(const Secret &secret, const QString &label);
     void write(const QString &name, Version version);

@@ -17,14 +17,14 @@ QByteArray randomBase64(int words)
     return QByteArray(reinterpret_cast<const char *>(bytes.constData()), words * 4).toBase64();
 }
 
-ScriptedAnswer amzJson(const QByteArray &body, int status = 200)
+ScriptedResponse amzJson(const QByteArray &body, int status = 200)
 {
     return {.status = status,
             .headers = {{"Content-Type", "application/x-amz-json-1.1"}},
             .body = body};
 }
 
-ScriptedAnswer fault(const QByteArray &type, int status = 400)
+ScriptedResponse fault(const QByteArray &type, int status = 400)
 {
     return amzJson(R"({"__type":")" + type + "\"}", status);
 }
@@ -35,7 +35,7 @@ FakeAwsKms::FakeAwsKms()
     : m_server([this](const ScriptedRequest &request) { return answer(request); })
 {}
 
-ScriptedAnswer FakeAwsKms::answer(const ScriptedRequest &request)
+ScriptedResponse FakeAwsKms::answer(const ScriptedRequest &request)
 {
     switch (mood.load()) {
     case Mood::Away:

@@ -18,7 +18,7 @@ QByteArray randomBytes(int size)
     return bytes;
 }
 
-ScriptedAnswer vaultJson(const QByteArray &body, int status = 200)
+ScriptedResponse vaultJson(const QByteArray &body, int status = 200)
 {
     return {.status = status, .headers = {{"Content-Type", "application/json"}}, .body = body};
 }
@@ -60,7 +60,7 @@ void FakeVault::beforeDecrypt(std::function<void()> hook)
     m_beforeDecrypt = std::move(hook);
 }
 
-ScriptedAnswer FakeVault::answer(const ScriptedRequest &request)
+ScriptedResponse FakeVault::answer(const ScriptedRequest &request)
 {
     if (request.target == "/v1/transit/decrypt/broker") {
         std::unique_lock lock(m_mutex);
@@ -100,7 +100,7 @@ ScriptedAnswer FakeVault::answer(const ScriptedRequest &request)
 }
 
 /// Only the token of the latest login is valid.
-ScriptedAnswer FakeVault::logIn(const ScriptedRequest &request)
+ScriptedResponse FakeVault::logIn(const ScriptedRequest &request)
 {
     if (request.body != R"({"role_id":"the-role","secret_id":"its-proof"})")
         return vaultJson(R"({"errors":["invalid role or secret ID"]})", 400);
@@ -108,7 +108,7 @@ ScriptedAnswer FakeVault::logIn(const ScriptedRequest &request)
     return vaultJson(R"({"auth":{"client_token":")" + m_token + R"(","lease_duration":3600}})");
 }
 
-ScriptedAnswer FakeVault::token(const ScriptedRequest &request)
+ScriptedResponse FakeVault::token(const ScriptedRequest &request)
 {
     const QByteArray left = QByteArray::number(tokenSeconds.load());
     const QByteArray renewable = isRenewable ? "true" : "false";
@@ -125,7 +125,7 @@ ScriptedAnswer FakeVault::token(const ScriptedRequest &request)
     return vaultJson(R"({"errors":[]})", 404);
 }
 
-ScriptedAnswer FakeVault::transit(const ScriptedRequest &request)
+ScriptedResponse FakeVault::transit(const ScriptedRequest &request)
 {
     if (request.method != "PUT")
         fault(u"method "_s + QString::fromLatin1(request.method));

@@ -69,10 +69,10 @@ public:
     void beforeDecrypt(std::function<void()> hook);
 
 private:
-    [[nodiscard]] ScriptedAnswer answer(const ScriptedRequest &request);
-    [[nodiscard]] ScriptedAnswer transit(const ScriptedRequest &request);
-    [[nodiscard]] ScriptedAnswer logIn(const ScriptedRequest &request);
-    [[nodiscard]] ScriptedAnswer token(const ScriptedRequest &request);
+    [[nodiscard]] ScriptedResponse answer(const ScriptedRequest &request);
+    [[nodiscard]] ScriptedResponse transit(const ScriptedRequest &request);
+    [[nodiscard]] ScriptedResponse logIn(const ScriptedRequest &request);
+    [[nodiscard]] ScriptedResponse token(const ScriptedRequest &request);
     void fault(const QString &what);
 
     mutable std::mutex m_mutex;

@@ -14,14 +14,14 @@ namespace sb::test {
 
 namespace {
 
-ScriptedAnswer kubeAnswer(const QJsonObject &body, int status = 200)
+ScriptedResponse kubeAnswer(const QJsonObject &body, int status = 200)
 {
     return {.status = status,
             .headers = {{"Content-Type", "application/json"}},
             .body = QJsonDocument(body).toJson(QJsonDocument::Compact)};
 }
 
-ScriptedAnswer kubeRefusal(int status, const QString &message, const QJsonObject &details = {})
+ScriptedResponse kubeRefusal(int status, const QString &message, const QJsonObject &details = {})
 {
     return kubeAnswer({{u"kind"_s, u"Status"_s},
                        {u"status"_s, u"Failure"_s},
@@ -32,7 +32,7 @@ ScriptedAnswer kubeRefusal(int status, const QString &message, const QJsonObject
 }
 
 /// A page is asked for with a text that is too old. The answer has a new one for the same page.
-ScriptedAnswer expiredPage(const ScriptedRequest &request)
+ScriptedResponse expiredPage(const ScriptedRequest &request)
 {
     const QUrlQuery query(QUrl(QString::fromLatin1(request.target)));
     const QString next = u'+' + query.queryItemValue(u"continue"_s, QUrl::FullyDecoded);
@@ -194,7 +194,7 @@ void KubernetesServer::intercept(
 }
 
 /// Runs in the server's thread.
-ScriptedAnswer KubernetesServer::answer(const ScriptedRequest &request)
+ScriptedResponse KubernetesServer::answer(const ScriptedRequest &request)
 {
     const std::scoped_lock lock(m_mutex);
     const std::optional<KubernetesFault> fault = m_fault ? m_fault(request) : std::nullopt;
@@ -205,7 +205,7 @@ ScriptedAnswer KubernetesServer::answer(const ScriptedRequest &request)
                                     : kubeRefusal(fault->status, fault->message);
     if (request.header("authorization") != "Bearer " + m_token)
         return kubeRefusal(401, u"Unauthorized"_s);
-    ScriptedAnswer done = perform(request);
+    ScriptedResponse done = perform(request);
     if (fault && fault->kind == KubernetesFault::Kind::CutAfter)
         return {.cut = true};
     if (fault && fault->kind == KubernetesFault::Kind::Half)
@@ -213,7 +213,7 @@ ScriptedAnswer KubernetesServer::answer(const ScriptedRequest &request)
     return done;
 }
 
-ScriptedAnswer KubernetesServer::perform(const ScriptedRequest &request)
+ScriptedResponse KubernetesServer::perform(const ScriptedRequest &request)
 {
     static const QRegularExpression form(
         u"\\A/api/v1/(?:namespaces/([^/]+)/)?secrets(?:/([^/?]+))?(?:\\?.*)?\\z"_s);
@@ -240,7 +240,7 @@ ScriptedAnswer KubernetesServer::perform(const ScriptedRequest &request)
     return patch(ref, request);
 }
 
-ScriptedAnswer KubernetesServer::create(const QString &nameSpace, const ScriptedRequest &request)
+ScriptedResponse KubernetesServer::create(const QString &nameSpace, const ScriptedRequest &request)
 {
     const QJsonObject body = QJsonDocument::fromJson(request.body).object();
     const QString ref = nameSpace + u'/' + body["metadata"_L1]["name"_L1].toString();
@@ -250,7 +250,7 @@ ScriptedAnswer KubernetesServer::create(const QString &nameSpace, const Scripted
     return kubeAnswer(m_objects.at(ref), 201);
 }
 
-ScriptedAnswer KubernetesServer::patch(const QString &ref, const ScriptedRequest &request)
+ScriptedResponse KubernetesServer::patch(const QString &ref, const ScriptedRequest &request)
 {
     const QJsonObject body = QJsonDocument::fromJson(request.body).object();
     const QJsonObject &before = m_objects.at(ref);
@@ -267,8 +267,8 @@ ScriptedAnswer KubernetesServer::patch(const QString &ref, const ScriptedRequest
 }
 
 /// Returns pages with up to `limit` Secrets, only their metadata.
-ScriptedAnswer KubernetesServer::list(const QString &nameSpace,
-                                      const ScriptedRequest &request) const
+ScriptedResponse KubernetesServer::list(const QString &nameSpace,
+                                        const ScriptedRequest &request) const
 {
     if (!request.header("accept").contains("as=PartialObjectMetadataList"))
         return kubeRefusal(406, u"this server answers with metadata only"_s);

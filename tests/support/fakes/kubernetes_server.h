@@ -66,12 +66,12 @@ public:
     [[nodiscard]] std::vector<ScriptedRequest> requests() const { return m_server->requests(); }
 
 private:
-    ScriptedAnswer answer(const ScriptedRequest &request);
-    ScriptedAnswer perform(const ScriptedRequest &request);
-    ScriptedAnswer create(const QString &nameSpace, const ScriptedRequest &request);
-    ScriptedAnswer patch(const QString &ref, const ScriptedRequest &request);
-    [[nodiscard]] ScriptedAnswer list(const QString &nameSpace,
-                                      const ScriptedRequest &request) const;
+    ScriptedResponse answer(const ScriptedRequest &request);
+    ScriptedResponse perform(const ScriptedRequest &request);
+    ScriptedResponse create(const QString &nameSpace, const ScriptedRequest &request);
+    ScriptedResponse patch(const QString &ref, const ScriptedRequest &request);
+    [[nodiscard]] ScriptedResponse list(const QString &nameSpace,
+                                        const ScriptedRequest &request) const;
     /// Records the change in the managedFields.
     void store(const QString &ref, QJsonObject object, const QString &manager);
 

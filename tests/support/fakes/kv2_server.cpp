@@ -15,9 +15,9 @@ namespace sb::test {
 namespace {
 
 /// The default limit `max_request_json_strings` of OpenBao.
-constexpr qsizetype mostTexts = 1000;
+constexpr qsizetype maxTexts = 1000;
 
-ScriptedAnswer vaultRefusal(int status, const QByteArray &why)
+ScriptedResponse vaultRefusal(int status, const QByteArray &why)
 {
     return {.status = status, .body = "{\"errors\":[\"" + why + "\"]}"};
 }
@@ -83,7 +83,7 @@ void Kv2Server::loseAnswers(std::function<bool()> isLost)
     m_isLost = std::move(isLost);
 }
 
-ScriptedAnswer Kv2Server::readVersion(const QByteArray &path, int version) const
+ScriptedResponse Kv2Server::readVersion(const QByteArray &path, int version) const
 {
     const std::vector<QByteArray> versions = history(path);
     if (version < 1 || version > static_cast<int>(versions.size()))
@@ -157,7 +157,7 @@ int Kv2Server::logins() const
 }
 
 void Kv2Server::intercept(
-    std::function<std::optional<ScriptedAnswer>(const ScriptedRequest &)> before)
+    std::function<std::optional<ScriptedResponse>(const ScriptedRequest &)> before)
 {
     const std::scoped_lock lock(m_mutex);
     m_before = std::move(before);
@@ -171,7 +171,7 @@ std::vector<ScriptedRequest> Kv2Server::requests(const QByteArray &part) const
 }
 
 /// Runs in the server's thread.
-ScriptedAnswer Kv2Server::answer(const ScriptedRequest &request)
+ScriptedResponse Kv2Server::answer(const ScriptedRequest &request)
 {
     const std::scoped_lock lock(m_mutex);
     if (m_before) {
@@ -202,11 +202,11 @@ ScriptedAnswer Kv2Server::answer(const ScriptedRequest &request)
     if (request.method == "GET")
         return read(path);
     const bool isWrite = QByteArrayList{"POST", "PUT", "PATCH"}.contains(request.method);
-    const ScriptedAnswer done = isWrite ? write(path, request) : vaultRefusal(405, "unsupported");
-    return m_isLost && m_isLost() ? ScriptedAnswer{.cut = true} : done;
+    const ScriptedResponse done = isWrite ? write(path, request) : vaultRefusal(405, "unsupported");
+    return m_isLost && m_isLost() ? ScriptedResponse{.cut = true} : done;
 }
 
-ScriptedAnswer Kv2Server::describeMount(const QByteArray &mount) const
+ScriptedResponse Kv2Server::describeMount(const QByteArray &mount) const
 {
     // The answer names the mount that contains the path.
     const QByteArray holder = mount.startsWith("kv/") ? "kv/"_ba : mount;
@@ -214,7 +214,7 @@ ScriptedAnswer Kv2Server::describeMount(const QByteArray &mount) const
                     QByteArray(isVersion1(mount) ? "null" : R"({"version":"2"})") + "}}"};
 }
 
-ScriptedAnswer Kv2Server::logIn(const ScriptedRequest &request)
+ScriptedResponse Kv2Server::logIn(const ScriptedRequest &request)
 {
     const QJsonObject body = QJsonDocument::fromJson(request.body).object();
     const auto shows = [&](const QString &who, const QString &proof) {
@@ -227,7 +227,7 @@ ScriptedAnswer Kv2Server::logIn(const ScriptedRequest &request)
                     QByteArray::number(m_tokenSeconds) + ",\"renewable\":true}}"};
 }
 
-ScriptedAnswer Kv2Server::lifeOfToken(const ScriptedRequest &request) const
+ScriptedResponse Kv2Server::lifeOfToken(const ScriptedRequest &request) const
 {
     const QByteArray life = QByteArray::number(m_tokenSeconds) +
                             ",\"renewable\":" + (m_tokenSeconds > 0 ? "true" : "false") + "}}";
@@ -244,7 +244,7 @@ bool Kv2Server::isVersion1(const QByteArray &path) const
                        [&](const QByteArray &mount) { return path.startsWith(mount + '/'); });
 }
 
-ScriptedAnswer Kv2Server::answerAsVersion1(const ScriptedRequest &request, const QByteArray &path)
+ScriptedResponse Kv2Server::answerAsVersion1(const ScriptedRequest &request, const QByteArray &path)
 {
     if (request.method == "LIST")
         return list(path);
@@ -258,7 +258,7 @@ ScriptedAnswer Kv2Server::answerAsVersion1(const ScriptedRequest &request, const
     return {.body = "{\"data\":" + entry->second.json + "}"};
 }
 
-ScriptedAnswer Kv2Server::read(const QByteArray &path) const
+ScriptedResponse Kv2Server::read(const QByteArray &path) const
 {
     const auto entry = m_entries.find(path);
     if (entry == m_entries.end())
@@ -270,7 +270,7 @@ ScriptedAnswer Kv2Server::read(const QByteArray &path) const
                     metadataOf(entry->second.version, isDeleted) + "}}"};
 }
 
-ScriptedAnswer Kv2Server::metadata(const QByteArray &path) const
+ScriptedResponse Kv2Server::metadata(const QByteArray &path) const
 {
     const auto entry = m_entries.find(path);
     if (entry == m_entries.end())
@@ -288,7 +288,7 @@ ScriptedAnswer Kv2Server::metadata(const QByteArray &path) const
 }
 
 /// Returns the names below a directory. Names of directories end in a slash.
-ScriptedAnswer Kv2Server::list(const QByteArray &path) const
+ScriptedResponse Kv2Server::list(const QByteArray &path) const
 {
     const QByteArray directory = path.endsWith('/') ? path : path + '/';
     std::set<QByteArray> names;
@@ -305,7 +305,7 @@ ScriptedAnswer Kv2Server::list(const QByteArray &path) const
                     QByteArrayList(names.begin(), names.end()).join("\",\"") + "\"]}}"};
 }
 
-ScriptedAnswer Kv2Server::write(const QByteArray &path, const ScriptedRequest &request)
+ScriptedResponse Kv2Server::write(const QByteArray &path, const ScriptedRequest &request)
 {
     const QByteArray &body = request.body;
     const QJsonObject wanted = QJsonDocument::fromJson(body).object();
@@ -313,7 +313,7 @@ ScriptedAnswer Kv2Server::write(const QByteArray &path, const ScriptedRequest &r
     const bool isPatch = request.method == "PATCH";
     if (isPatch && request.header("content-type") != "application/merge-patch+json")
         return vaultRefusal(415, "PATCH requires Content-Type of application/merge-patch+json");
-    if (body.count('"') / 2 > mostTexts)
+    if (body.count('"') / 2 > maxTexts)
         return vaultRefusal(400,
                             "refused JSON input due to high complexity: exceeded maximum number of "
                             "strings");

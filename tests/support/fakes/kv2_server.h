@@ -54,7 +54,7 @@ public:
 
     /// Runs before everything else. Its answer, if any, is sent instead of the normal one. It may
     /// call methods of this object.
-    void intercept(std::function<std::optional<ScriptedAnswer>(const ScriptedRequest &)> before);
+    void intercept(std::function<std::optional<ScriptedResponse>(const ScriptedRequest &)> before);
 
     [[nodiscard]] ScriptedHttpServer &server() { return *m_server; }
 
@@ -73,20 +73,20 @@ private:
         std::vector<QByteArray> history = {};
     };
 
-    ScriptedAnswer answer(const ScriptedRequest &request);
-    ScriptedAnswer logIn(const ScriptedRequest &request);
-    [[nodiscard]] ScriptedAnswer lifeOfToken(const ScriptedRequest &request) const;
-    [[nodiscard]] ScriptedAnswer describeMount(const QByteArray &mount) const;
+    ScriptedResponse answer(const ScriptedRequest &request);
+    ScriptedResponse logIn(const ScriptedRequest &request);
+    [[nodiscard]] ScriptedResponse lifeOfToken(const ScriptedRequest &request) const;
+    [[nodiscard]] ScriptedResponse describeMount(const QByteArray &mount) const;
     [[nodiscard]] bool isVersion1(const QByteArray &path) const;
-    ScriptedAnswer answerAsVersion1(const ScriptedRequest &request, const QByteArray &path);
-    [[nodiscard]] ScriptedAnswer read(const QByteArray &path) const;
-    [[nodiscard]] ScriptedAnswer readVersion(const QByteArray &path, int version) const;
-    [[nodiscard]] ScriptedAnswer metadata(const QByteArray &path) const;
-    [[nodiscard]] ScriptedAnswer list(const QByteArray &path) const;
-    ScriptedAnswer write(const QByteArray &path, const ScriptedRequest &request);
+    ScriptedResponse answerAsVersion1(const ScriptedRequest &request, const QByteArray &path);
+    [[nodiscard]] ScriptedResponse read(const QByteArray &path) const;
+    [[nodiscard]] ScriptedResponse readVersion(const QByteArray &path, int version) const;
+    [[nodiscard]] ScriptedResponse metadata(const QByteArray &path) const;
+    [[nodiscard]] ScriptedResponse list(const QByteArray &path) const;
+    ScriptedResponse write(const QByteArray &path, const ScriptedRequest &request);
 
     mutable std::recursive_mutex m_mutex;
-    std::function<std::optional<ScriptedAnswer>(const ScriptedRequest &)> m_before;
+    std::function<std::optional<ScriptedResponse>(const ScriptedRequest &)> m_before;
     std::function<bool()> m_isLost;
     std::map<QByteArray, Entry> m_entries;
     std::vector<QByteArray> m_version1;

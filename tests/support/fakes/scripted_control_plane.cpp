@@ -23,12 +23,12 @@ QString textOf(const QByteArray &bytes)
     return QString::fromLatin1(bytes.toBase64());
 }
 
-ScriptedAnswer jsonAnswer(int status, const QJsonObject &body)
+ScriptedResponse jsonAnswer(int status, const QJsonObject &body)
 {
     return {.status = status, .body = QJsonDocument(body).toJson(QJsonDocument::Compact)};
 }
 
-ScriptedAnswer refusal(int status, const QString &code)
+ScriptedResponse refusal(int status, const QString &code)
 {
     return jsonAnswer(status, {{u"error"_s, code}, {u"message"_s, u"scripted"_s}});
 }
@@ -198,14 +198,14 @@ QStringList ScriptedControlPlane::storeTroubles() const
 }
 
 void ScriptedControlPlane::intercept(
-    std::function<std::optional<ScriptedAnswer>(const ScriptedRequest &)> before)
+    std::function<std::optional<ScriptedResponse>(const ScriptedRequest &)> before)
 {
     const std::scoped_lock lock(m_mutex);
     m_before = std::move(before);
 }
 
 /// Runs in the server's thread.
-ScriptedAnswer ScriptedControlPlane::answer(const ScriptedRequest &request)
+ScriptedResponse ScriptedControlPlane::answer(const ScriptedRequest &request)
 {
     const std::scoped_lock lock(m_mutex);
     if (m_before) {
@@ -238,7 +238,7 @@ ScriptedAnswer ScriptedControlPlane::answer(const ScriptedRequest &request)
                                : ofJob(request, job->second, path.value(2));
 }
 
-ScriptedAnswer ScriptedControlPlane::claim(const QJsonObject &wish)
+ScriptedResponse ScriptedControlPlane::claim(const QJsonObject &wish)
 {
     const auto isLeftOut = [&](const Job &job, const QString &member) {
         return !m_isOld &&
@@ -267,8 +267,8 @@ ScriptedAnswer ScriptedControlPlane::claim(const QJsonObject &wish)
     return jsonAnswer(200, claimed);
 }
 
-ScriptedAnswer ScriptedControlPlane::ofJob(const ScriptedRequest &request, Job &job,
-                                           const QByteArray &verb)
+ScriptedResponse ScriptedControlPlane::ofJob(const ScriptedRequest &request, Job &job,
+                                             const QByteArray &verb)
 {
     if (request.header("x-claim-id") != core::toText(job.claimId).toLatin1())
         return refusal(409, u"claim_lost"_s);
@@ -303,7 +303,7 @@ ScriptedAnswer ScriptedControlPlane::ofJob(const ScriptedRequest &request, Job &
     return {.status = 204};
 }
 
-ScriptedAnswer ScriptedControlPlane::wrap(const ScriptedRequest &request, const QUuid &id)
+ScriptedResponse ScriptedControlPlane::wrap(const ScriptedRequest &request, const QUuid &id)
 {
     const auto found = m_wraps.find(id);
     if (found == m_wraps.end() || !heldBy(request))
@@ -328,7 +328,7 @@ ScriptedAnswer ScriptedControlPlane::wrap(const ScriptedRequest &request, const 
     return jsonAnswer(200, body);
 }
 
-ScriptedAnswer ScriptedControlPlane::dek()
+ScriptedResponse ScriptedControlPlane::dek()
 {
     crypto::SystemRandom random;
     core::SecretBytes key = random.bytes(32);
@@ -342,7 +342,7 @@ ScriptedAnswer ScriptedControlPlane::dek()
                             {u"kms_key_id"_s, u"local:scripted"_s}});
 }
 
-ScriptedAnswer ScriptedControlPlane::post(const ScriptedRequest &request)
+ScriptedResponse ScriptedControlPlane::post(const ScriptedRequest &request)
 {
     const QJsonObject body = QJsonDocument::fromJson(request.body).object();
     const QJsonObject envelope = body.value(u"envelope"_s).toObject();

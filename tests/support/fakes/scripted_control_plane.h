@@ -82,7 +82,7 @@ public:
     /// Returns the store error of each released job.
     [[nodiscard]] QStringList storeTroubles() const;
     /// Runs before everything else. Its answer, if any, is sent instead of the normal one.
-    void intercept(std::function<std::optional<ScriptedAnswer>(const ScriptedRequest &)> before);
+    void intercept(std::function<std::optional<ScriptedResponse>(const ScriptedRequest &)> before);
 
     [[nodiscard]] ScriptedHttpServer &server() { return *m_server; }
 
@@ -99,17 +99,17 @@ private:
         std::map<QString, QByteArray> posted = {};
     };
 
-    ScriptedAnswer answer(const ScriptedRequest &request);
-    ScriptedAnswer claim(const QJsonObject &wish);
-    ScriptedAnswer ofJob(const ScriptedRequest &request, Job &job, const QByteArray &verb);
-    ScriptedAnswer wrap(const ScriptedRequest &request, const QUuid &id);
-    ScriptedAnswer dek();
-    ScriptedAnswer post(const ScriptedRequest &request);
+    ScriptedResponse answer(const ScriptedRequest &request);
+    ScriptedResponse claim(const QJsonObject &wish);
+    ScriptedResponse ofJob(const ScriptedRequest &request, Job &job, const QByteArray &verb);
+    ScriptedResponse wrap(const ScriptedRequest &request, const QUuid &id);
+    ScriptedResponse dek();
+    ScriptedResponse post(const ScriptedRequest &request);
     Job *heldBy(const ScriptedRequest &request);
 
     const QUuid m_agentId = QUuid::createUuid();
     mutable std::mutex m_mutex;
-    std::function<std::optional<ScriptedAnswer>(const ScriptedRequest &)> m_before;
+    std::function<std::optional<ScriptedResponse>(const ScriptedRequest &)> m_before;
     QByteArray m_agentKey;
     std::chrono::milliseconds m_lease = std::chrono::minutes(2);
     std::map<QUuid, Job> m_jobs;

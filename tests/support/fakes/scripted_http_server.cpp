@@ -35,7 +35,7 @@ std::optional<ScriptedRequest> takeRequest(QByteArray &buffer)
     return request;
 }
 
-QByteArray wireFormOf(const ScriptedAnswer &answer)
+QByteArray wireFormOf(const ScriptedResponse &answer)
 {
     QByteArray text = "HTTP/1.1 " + QByteArray::number(answer.status) + " Scripted\r\n";
     bool hasDate = false;
@@ -118,7 +118,7 @@ private:
                 const std::scoped_lock lock(m_owner.m_mutex);
                 m_owner.m_requests.push_back(*request);
             }
-            const ScriptedAnswer answer = m_owner.m_handler(*request);
+            const ScriptedResponse answer = m_owner.m_handler(*request);
             const QPointer<QTcpSocket> target(socket);
             QTimer::singleShot(answer.delay, this, [target, answer] {
                 if (!target || answer.silent)

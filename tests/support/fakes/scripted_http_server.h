@@ -27,7 +27,7 @@ struct ScriptedRequest
     [[nodiscard]] QByteArray header(QByteArrayView lowerCaseName) const;
 };
 
-struct ScriptedAnswer
+struct ScriptedResponse
 {
     int status = 200;
     client::HttpHeaders headers = {};
@@ -43,7 +43,7 @@ class ScriptedHttpServer
 {
 public:
     /// Runs in the server's thread, one request at a time.
-    using Handler = std::function<ScriptedAnswer(const ScriptedRequest &)>;
+    using Handler = std::function<ScriptedResponse(const ScriptedRequest &)>;
 
     /// Listens on a free port of 127.0.0.1. Uses TLS if `tls` holds a certificate and key.
     explicit ScriptedHttpServer(Handler handler, const QSslConfiguration &tls = {});

@@ -14,7 +14,7 @@ const QByteArray ScriptedProvider::clientSecret = "s3cret with a + and a %"_ba;
 
 namespace {
 
-ScriptedAnswer providerAnswer(const QJsonObject &object, int status = 200)
+ScriptedResponse providerAnswer(const QJsonObject &object, int status = 200)
 {
     return {.status = status,
             .headers = {{"Content-Type", "application/json"}},
@@ -88,11 +88,11 @@ QJsonObject ScriptedProvider::metadata() const
     return document;
 }
 
-ScriptedAnswer ScriptedProvider::answer(const ScriptedRequest &request)
+ScriptedResponse ScriptedProvider::answer(const ScriptedRequest &request)
 {
     const std::lock_guard lock(m_mutex);
     const QUrl target = QUrl::fromEncoded(request.target);
-    ScriptedAnswer answer{.status = 404};
+    ScriptedResponse answer{.status = 404};
     if (target.path() == "/.well-known/openid-configuration"_L1)
         answer = providerAnswer(metadata());
     else if (target.path() == "/keys"_L1)
@@ -108,7 +108,7 @@ ScriptedAnswer ScriptedProvider::answer(const ScriptedRequest &request)
 }
 
 /// Logs the person in without a question, as after an earlier login.
-ScriptedAnswer ScriptedProvider::authorize(const QUrlQuery &query)
+ScriptedResponse ScriptedProvider::authorize(const QUrlQuery &query)
 {
     const bool isComplete = itemIn(query, u"response_type"_s) == "code"_L1 &&
                             itemIn(query, u"client_id"_s) == clientId &&
@@ -132,7 +132,7 @@ ScriptedAnswer ScriptedProvider::authorize(const QUrlQuery &query)
     return {.status = 302, .headers = {{"Location", location}}};
 }
 
-ScriptedAnswer ScriptedProvider::exchange(const ScriptedRequest &request)
+ScriptedResponse ScriptedProvider::exchange(const ScriptedRequest &request)
 {
     if (request.header("authorization") != basicLogin())
         return providerAnswer({{u"error"_s, u"invalid_client"_s}}, 401);
@@ -167,7 +167,7 @@ ScriptedAnswer ScriptedProvider::exchange(const ScriptedRequest &request)
     return providerAnswer(tokens);
 }
 
-ScriptedAnswer ScriptedProvider::refresh(const QString &token)
+ScriptedResponse ScriptedProvider::refresh(const QString &token)
 {
     if (!m_manners.refreshError.isEmpty())
         return providerAnswer({{u"error"_s, m_manners.refreshError}}, 400);

@@ -78,10 +78,10 @@ private:
         QString redirectUrl = {};
     };
 
-    [[nodiscard]] ScriptedAnswer answer(const ScriptedRequest &request);
-    [[nodiscard]] ScriptedAnswer authorize(const QUrlQuery &query);
-    [[nodiscard]] ScriptedAnswer exchange(const ScriptedRequest &request);
-    [[nodiscard]] ScriptedAnswer refresh(const QString &token);
+    [[nodiscard]] ScriptedResponse answer(const ScriptedRequest &request);
+    [[nodiscard]] ScriptedResponse authorize(const QUrlQuery &query);
+    [[nodiscard]] ScriptedResponse exchange(const ScriptedRequest &request);
+    [[nodiscard]] ScriptedResponse refresh(const QString &token);
     [[nodiscard]] QString newRefreshToken();
     [[nodiscard]] QJsonObject metadata() const;
 

@@ -8,12 +8,12 @@
 namespace sb::test {
 
 using namespace Qt::StringLiterals;
-using client::Answer;
+using client::ApiResult;
 using client::HttpResponse;
 
 namespace {
 
-Reply replyOf(const Answer<HttpResponse> &answer)
+Reply replyOf(const ApiResult<HttpResponse> &answer)
 {
     if (!answer)
         return {};
@@ -69,12 +69,13 @@ std::vector<Reply> HttpCaller::sendAll(const std::vector<Call> &calls)
     QEventLoop loop;
     QObject context;
     for (std::size_t at = 0; at < calls.size(); ++at) {
-        m_client.send(requestOf(calls[at]), &context, [&, at](const Answer<HttpResponse> &answer) {
-            replies[at] = replyOf(answer);
-            m_observer(calls[at], replies[at]);
-            if (--open == 0)
-                loop.quit();
-        });
+        m_client.send(requestOf(calls[at]), &context,
+                      [&, at](const ApiResult<HttpResponse> &answer) {
+                          replies[at] = replyOf(answer);
+                          m_observer(calls[at], replies[at]);
+                          if (--open == 0)
+                              loop.quit();
+                      });
     }
     if (open > 0)
         loop.exec();

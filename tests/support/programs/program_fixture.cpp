@@ -115,13 +115,13 @@ QString programPath(const QString &name)
     return qEnvironmentVariable("SB_BINARY_DIR") + u'/' + name;
 }
 
-ProgramBench::ProgramBench(Environment environment)
+ProgramFixture::ProgramFixture(Environment environment)
     : m_environment(std::move(environment)), m_port(freePort())
 {
     QDir(m_dir.path()).mkdir(u"files"_s);
 }
 
-ProgramBench::~ProgramBench()
+ProgramFixture::~ProgramFixture()
 {
     if (agentRuns())
         killAgent();
@@ -129,7 +129,7 @@ ProgramBench::~ProgramBench()
         stopServer();
 }
 
-QProcessEnvironment ProgramBench::environment() const
+QProcessEnvironment ProgramFixture::environment() const
 {
     QProcessEnvironment made = QProcessEnvironment::systemEnvironment();
     made.insert(u"SB_LOGIN_RATE"_s, u"100000"_s);
@@ -139,7 +139,7 @@ QProcessEnvironment ProgramBench::environment() const
     return made;
 }
 
-void ProgramBench::startServer()
+void ProgramFixture::startServer()
 {
     // Only a first start reads the password for the first users. They get real hashes then.
     if (!QFile::exists(m_dir.filePath(u"server"_s)) &&
@@ -170,19 +170,19 @@ void ProgramBench::startServer()
                                               user[u"password"].toString()};
 }
 
-void ProgramBench::stopServer()
+void ProgramFixture::stopServer()
 {
     m_server.terminate();
     waitForEnd(m_server);
 }
 
-void ProgramBench::killServer()
+void ProgramFixture::killServer()
 {
     m_server.kill();
     waitForEnd(m_server);
 }
 
-void ProgramBench::killPostgres()
+void ProgramFixture::killPostgres()
 {
     const QByteArray pidFile = contentOf(m_dir.filePath(u"server/postgres/data/postmaster.pid"_s));
     const auto pid = static_cast<pid_t>(pidFile.split('\n').value(0).toInt());
@@ -191,7 +191,7 @@ void ProgramBench::killPostgres()
     ::kill(pid, SIGKILL);
 }
 
-void ProgramBench::startAgent()
+void ProgramFixture::startAgent()
 {
     if (m_agentId.isEmpty()) {
         const Reply minted = call("POST", u"/api/v1/agents"_s, u"admin"_s,
@@ -217,19 +217,19 @@ void ProgramBench::startAgent()
         qFatal("sb-agent does not start");
 }
 
-void ProgramBench::stopAgent()
+void ProgramFixture::stopAgent()
 {
     m_agent.terminate();
     waitForEnd(m_agent);
 }
 
-void ProgramBench::killAgent()
+void ProgramFixture::killAgent()
 {
     m_agent.kill();
     waitForEnd(m_agent);
 }
 
-QByteArray ProgramBench::tokenOf(const QString &role)
+QByteArray ProgramFixture::tokenOf(const QString &role)
 {
     auto known = m_tokens.find(role);
     if (known == m_tokens.end()) {
@@ -247,8 +247,8 @@ QByteArray ProgramBench::tokenOf(const QString &role)
     return known->second;
 }
 
-Reply ProgramBench::call(const QByteArray &method, const QString &path, const QString &role,
-                         const QByteArray &body, client::HttpHeaders headers)
+Reply ProgramFixture::call(const QByteArray &method, const QString &path, const QString &role,
+                           const QByteArray &body, client::HttpHeaders headers)
 {
     if (!role.isEmpty())
         headers.emplace_back("Authorization", "Bearer " + tokenOf(role));
@@ -256,8 +256,8 @@ Reply ProgramBench::call(const QByteArray &method, const QString &path, const QS
         {.method = method, .path = path, .body = body, .headers = std::move(headers)});
 }
 
-QString ProgramBench::waitForStatus(const QString &requestId, const QStringList &wanted,
-                                    int milliseconds)
+QString ProgramFixture::waitForStatus(const QString &requestId, const QStringList &wanted,
+                                      int milliseconds)
 {
     QElapsedTimer timer;
     timer.start();
@@ -272,12 +272,12 @@ QString ProgramBench::waitForStatus(const QString &requestId, const QStringList 
     return status;
 }
 
-QString ProgramBench::filePath(const QString &ref) const
+QString ProgramFixture::filePath(const QString &ref) const
 {
     return m_dir.filePath(u"files/"_s + ref + u".json"_s);
 }
 
-QByteArray ProgramBench::logs() const
+QByteArray ProgramFixture::logs() const
 {
     QByteArray all;
     for (const QString &name : {u"server.out"_s, u"server.log"_s, u"agent.out"_s, u"agent.log"_s})

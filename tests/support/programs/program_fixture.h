@@ -15,16 +15,16 @@ namespace sb::test {
 /// Returns the path of a program under test, in the directory SB_BINARY_DIR.
 [[nodiscard]] QString programPath(const QString &name);
 
-class ProgramBench
+class ProgramFixture
 {
 public:
     using Environment = std::map<QString, QString>;
 
     /// `environment` adds settings to those of the bench, for both programs.
-    explicit ProgramBench(Environment environment = {});
-    ProgramBench(const ProgramBench &) = delete;
-    ProgramBench &operator=(const ProgramBench &) = delete;
-    ~ProgramBench();
+    explicit ProgramFixture(Environment environment = {});
+    ProgramFixture(const ProgramFixture &) = delete;
+    ProgramFixture &operator=(const ProgramFixture &) = delete;
+    ~ProgramFixture();
 
     /// Starts the server and waits until it is ready. An error aborts the test.
     void startServer();

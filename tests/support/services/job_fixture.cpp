@@ -4,10 +4,10 @@ namespace sb::test {
 
 using namespace Qt::StringLiterals;
 
-JobBench::JobBench(services::JobLimits limits) : queue(unitOfWork, limits)
+JobFixture::JobFixture(services::JobLimits limits) : queue(unitOfWork, limits)
 {}
 
-QUuid JobBench::mint(const QJsonObject &scope)
+QUuid JobFixture::mint(const QJsonObject &scope)
 {
     static int number = 0;
     const auto minted =
@@ -17,7 +17,7 @@ QUuid JobBench::mint(const QJsonObject &scope)
     return minted->id;
 }
 
-domain::CallContext JobBench::asAgent(const QUuid &agent)
+domain::CallContext JobFixture::asAgent(const QUuid &agent)
 {
     domain::CallContext call;
     call.actor.kind = domain::IdentityKind::Agent;
@@ -26,7 +26,7 @@ domain::CallContext JobBench::asAgent(const QUuid &agent)
     return call;
 }
 
-QUuid JobBench::approvedPatch(const std::vector<std::pair<QString, QByteArray>> &values)
+QUuid JobFixture::approvedPatch(const std::vector<std::pair<QString, QByteArray>> &values)
 {
     const QUuid id = submitted(dora, aPatch(values));
     const auto approved = decision.approve(as(abe), id, {});
@@ -35,7 +35,7 @@ QUuid JobBench::approvedPatch(const std::vector<std::pair<QString, QByteArray>> 
     return id;
 }
 
-QUuid JobBench::approvedRead(const QStringList &keys)
+QUuid JobFixture::approvedRead(const QStringList &keys)
 {
     const QUuid id = submitted(dora, aRead(keys));
     const auto approved = decision.approve(as(abe), id, {});
@@ -44,14 +44,14 @@ QUuid JobBench::approvedRead(const QStringList &keys)
     return id;
 }
 
-QUuid JobBench::wrapOf(const QUuid &request, const QByteArray &key) const
+QUuid JobFixture::wrapOf(const QUuid &request, const QByteArray &key) const
 {
     return QUuid::fromString(value("SELECT id FROM secret_wraps WHERE superseded_at IS NULL AND "
                                    "request_id = " +
                                    quoted(request) + " AND key_name = '" + key + "'"));
 }
 
-QUuid JobBench::discover(const QJsonObject &scope)
+QUuid JobFixture::discover(const QJsonObject &scope)
 {
     const auto job = board.enqueue(
         as(admin), {.agentScope = scope, .payload = {{u"target_provider_type"_s, u"file"_s}}});
@@ -60,7 +60,7 @@ QUuid JobBench::discover(const QJsonObject &scope)
     return job->id;
 }
 
-api::Job JobBench::claim(const QUuid &agent)
+api::Job JobFixture::claim(const QUuid &agent)
 {
     const auto job = queue.claim(asAgent(agent));
     if (!job)
@@ -68,7 +68,7 @@ api::Job JobBench::claim(const QUuid &agent)
     return job->value_or(api::Job{});
 }
 
-api::Job JobBench::claimed(const QUuid &agent)
+api::Job JobFixture::claimed(const QUuid &agent)
 {
     const auto job = queue.claim(asAgent(agent));
     if (!job || !*job)
@@ -76,17 +76,17 @@ api::Job JobBench::claimed(const QUuid &agent)
     return **job;
 }
 
-QUuid JobBench::jobOf(const QUuid &request) const
+QUuid JobFixture::jobOf(const QUuid &request) const
 {
     return QUuid(value("SELECT id FROM sync_jobs WHERE request_id = " + quoted(request)));
 }
 
-QString JobBench::jobStatus(const QUuid &job) const
+QString JobFixture::jobStatus(const QUuid &job) const
 {
     return value("SELECT status FROM sync_jobs WHERE id = " + quoted(job));
 }
 
-void JobBench::lapse() const
+void JobFixture::lapse() const
 {
     sql("UPDATE sync_jobs SET claim_expires_at = now() - interval '1 ms', claimed_at = claimed_at "
         "- "

@@ -1,4 +1,4 @@
-// Adds the agents' side to RequestBench: job queue, exchange of values, and agents.
+// Adds the agents' side to RequestFixture: job queue, exchange of values, and agents.
 #pragma once
 
 #include "server/agents/agent_enrollment.h"
@@ -11,10 +11,10 @@
 
 namespace sb::test {
 
-class JobBench : public RequestBench
+class JobFixture : public RequestFixture
 {
 public:
-    explicit JobBench(services::JobLimits limits = {});
+    explicit JobFixture(services::JobLimits limits = {});
 
     QUuid mint(const QJsonObject &scope = {});
     [[nodiscard]] static domain::CallContext asAgent(const QUuid &agent);
@@ -38,7 +38,7 @@ public:
     crypto::SystemRandom random;
     services::FingerprintKey fingerprints{core::SecretBytes(32)};
     services::JobQueue queue;
-    services::JobBoard board{unitOfWork};
+    services::JobAdmin board{unitOfWork};
     services::WrapExchange exchange{unitOfWork, kms, fingerprints};
     services::AgentEnrollment enrollment{unitOfWork, random};
     services::AgentLifecycle lifecycle{unitOfWork};

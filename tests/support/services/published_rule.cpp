@@ -25,17 +25,17 @@ bool isInGroup(const Voter &voter, const api::ApproverGroup &group, const Access
 
 /// Tries every way to give each voter at most one of the free places.
 // NOLINTNEXTLINE(misc-no-recursion): as deep as a test has voters.
-int mostPlaces(std::span<const Voter> voters, api::ApproverGroups &free,
-               const AccessRequest &request)
+int maxPlaces(std::span<const Voter> voters, api::ApproverGroups &free,
+              const AccessRequest &request)
 {
     if (voters.empty())
         return 0;
-    int most = mostPlaces(voters.subspan(1), free, request);
+    int most = maxPlaces(voters.subspan(1), free, request);
     for (api::ApproverGroup &group : free) {
         if (group.minApprovers == 0 || !isInGroup(voters.front(), group, request))
             continue;
         --group.minApprovers;
-        most = std::max(most, 1 + mostPlaces(voters.subspan(1), free, request));
+        most = std::max(most, 1 + maxPlaces(voters.subspan(1), free, request));
         ++group.minApprovers;
     }
     return most;
@@ -45,7 +45,7 @@ int mostPlaces(std::span<const Voter> voters, api::ApproverGroups &free,
 
 bool isEligible(const Voter &voter, const AccessRequest &request)
 {
-    const domain::Identity identity{
+    const domain::Caller identity{
         .kind = domain::IdentityKind::Person, .id = voter.id, .grants = voter.grants};
     return voter.enabled && voter.kind == api::UserKind::Person &&
            (voter.id != request.requesterId || request.snapshot.allowSelfApproval) &&
@@ -95,8 +95,8 @@ Tally tallyVotes(const AccessRequest &request, const std::vector<domain::Approva
             ++tally.reject;
     }
     api::ApproverGroups free = api::groupsOf(request.snapshot);
-    tally.approve = free.size() == 1 ? static_cast<int>(approving.size())
-                                     : mostPlaces(approving, free, request);
+    tally.approve =
+        free.size() == 1 ? static_cast<int>(approving.size()) : maxPlaces(approving, free, request);
     return tally;
 }
 

@@ -22,7 +22,7 @@ inline const int rounds = fromEnvironment("SB_RACER_ROUNDS", isLongRun() ? 60 : 
 inline const int racers = fromEnvironment("SB_RACERS", 64);
 
 /// Runs `attempt(racer, round)` in all threads at once, for each round.
-inline void race(const RequestBench &bench, const std::function<void(int, int)> &attempt)
+inline void race(const RequestFixture &fixture, const std::function<void(int, int)> &attempt)
 {
     QElapsedTimer took;
     took.start();
@@ -34,7 +34,7 @@ inline void race(const RequestBench &bench, const std::function<void(int, int)> 
                 starting.arrive_and_wait();
                 attempt(racer, round);
             }
-            bench.db.database.closeThreadConnection();
+            fixture.db.database.closeThreadConnection();
         });
     }
     for (std::thread &thread : threads)

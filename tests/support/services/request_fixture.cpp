@@ -25,35 +25,35 @@ QByteArray quoted(const QUuid &id)
     return "'" + id.toByteArray(QUuid::WithoutBraces) + "'";
 }
 
-RequestBench::RequestBench() = default;
+RequestFixture::RequestFixture() = default;
 
-void RequestBench::sql(const QByteArray &statement) const
+void RequestFixture::sql(const QByteArray &statement) const
 {
     runSql(PostgresFixture::ownerUrl(db.url), statement);
 }
 
-QString RequestBench::value(const QByteArray &statement) const
+QString RequestFixture::value(const QByteArray &statement) const
 {
     return sqlValue(PostgresFixture::ownerUrl(db.url), statement);
 }
 
-int RequestBench::count(const QByteArray &fromAndWhere) const
+int RequestFixture::count(const QByteArray &fromAndWhere) const
 {
     return value("SELECT count(*) FROM " + fromAndWhere).toInt();
 }
 
-std::optional<domain::AccessRequest> RequestBench::stored(const QUuid &request)
+std::optional<domain::AccessRequest> RequestFixture::stored(const QUuid &request)
 {
     storage::Transaction tx(db.database.connection(), storage::Access::ReadOnly);
     return storage::AccessRequestRepository().find(tx, request);
 }
 
-QString RequestBench::statusOf(const QUuid &request) const
+QString RequestFixture::statusOf(const QUuid &request) const
 {
     return value("SELECT status FROM access_requests WHERE id = " + quoted(request));
 }
 
-QUuid RequestBench::addUser(const QString &name, const QStringList &roles)
+QUuid RequestFixture::addUser(const QString &name, const QStringList &roles)
 {
     const QUuid id = QUuid::createUuid();
     sql("INSERT INTO users (id, email, display_name) VALUES (" + quoted(id) + ", " +
@@ -63,14 +63,14 @@ QUuid RequestBench::addUser(const QString &name, const QStringList &roles)
     return id;
 }
 
-QUuid RequestBench::addService(const QString &name, const QStringList &roles)
+QUuid RequestFixture::addService(const QString &name, const QStringList &roles)
 {
     const QUuid id = addUser(name, roles);
     sql("UPDATE users SET kind = 'service' WHERE id = " + quoted(id));
     return id;
 }
 
-QUuid RequestBench::addRole(const QString &name, const QStringList &permissions)
+QUuid RequestFixture::addRole(const QString &name, const QStringList &permissions)
 {
     const QUuid id = QUuid::createUuid();
     const QByteArray list =
@@ -80,7 +80,7 @@ QUuid RequestBench::addRole(const QString &name, const QStringList &permissions)
     return id;
 }
 
-void RequestBench::grant(const QUuid &user, const QString &role, const QByteArray &scope)
+void RequestFixture::grant(const QUuid &user, const QString &role, const QByteArray &scope)
 {
     sql("INSERT INTO user_roles (user_id, role_id, scope) SELECT " + quoted(user) + ", id, '" +
         scope + "' FROM roles WHERE name = " + text(role) +
@@ -88,12 +88,12 @@ void RequestBench::grant(const QUuid &user, const QString &role, const QByteArra
         " ON CONFLICT DO NOTHING");
 }
 
-void RequestBench::revokeGrants(const QUuid &user)
+void RequestFixture::revokeGrants(const QUuid &user)
 {
     sql("DELETE FROM user_roles WHERE user_id = " + quoted(user));
 }
 
-QUuid RequestBench::addProject(const QString &name, const QStringList &environments)
+QUuid RequestFixture::addProject(const QString &name, const QStringList &environments)
 {
     const QUuid id = QUuid::createUuid();
     sql("INSERT INTO projects (id, name) VALUES (" + quoted(id) + ", " + text(name) + ")");
@@ -103,12 +103,12 @@ QUuid RequestBench::addProject(const QString &name, const QStringList &environme
     return id;
 }
 
-void RequestBench::setWorkflow(const QByteArray &assignments)
+void RequestFixture::setWorkflow(const QByteArray &assignments)
 {
     sql("UPDATE workflow_definitions SET " + assignments + " WHERE is_default");
 }
 
-domain::CallContext RequestBench::loggedIn(const QUuid &user)
+domain::CallContext RequestFixture::loggedIn(const QUuid &user)
 {
     domain::CallContext call = as(user);
     call.actor.sessionId = QUuid::createUuid();
@@ -117,7 +117,7 @@ domain::CallContext RequestBench::loggedIn(const QUuid &user)
     return call;
 }
 
-domain::CallContext RequestBench::as(const QUuid &user)
+domain::CallContext RequestFixture::as(const QUuid &user)
 {
     static const QString findUser = u"SELECT email, display_name, kind FROM users WHERE id = ?"_s;
     static const QString findGrants = uR"(
@@ -143,12 +143,13 @@ domain::CallContext RequestBench::as(const QUuid &user)
     return call;
 }
 
-domain::CallContext RequestBench::asSystem()
+domain::CallContext RequestFixture::asSystem()
 {
     return {.actor = {.kind = domain::IdentityKind::System}, .correlationId = QUuid::createUuid()};
 }
 
-services::Submission RequestBench::aPatch(const std::vector<std::pair<QString, QByteArray>> &values)
+services::Submission
+RequestFixture::aPatch(const std::vector<std::pair<QString, QByteArray>> &values)
 {
     services::Submission submission{{.type = domain::RequestType::Patch,
                                      .justification = u"because"_s,
@@ -164,7 +165,7 @@ services::Submission RequestBench::aPatch(const std::vector<std::pair<QString, Q
     return submission;
 }
 
-services::Submission RequestBench::aRead(const QStringList &keys)
+services::Submission RequestFixture::aRead(const QStringList &keys)
 {
     return {{.type = domain::RequestType::Read,
              .justification = u"because"_s,
@@ -173,7 +174,7 @@ services::Submission RequestBench::aRead(const QStringList &keys)
              .targetKeys = keys}};
 }
 
-QUuid RequestBench::submitted(const QUuid &user, const services::Submission &wanted)
+QUuid RequestFixture::submitted(const QUuid &user, const services::Submission &wanted)
 {
     const auto made = submission.submit(as(user), wanted);
     if (!made)
@@ -181,7 +182,7 @@ QUuid RequestBench::submitted(const QUuid &user, const services::Submission &wan
     return made->id;
 }
 
-QUuid RequestBench::postWrap(const QUuid &request, const QString &key, const QByteArray &plain)
+QUuid RequestFixture::postWrap(const QUuid &request, const QString &key, const QByteArray &plain)
 {
     const QUuid id = QUuid::createUuid();
     const auto envelope = crypto::sealForStorage(
@@ -201,7 +202,7 @@ QUuid RequestBench::postWrap(const QUuid &request, const QString &key, const QBy
     return id;
 }
 
-void RequestBench::complete(const QUuid &request)
+void RequestFixture::complete(const QUuid &request)
 {
     sql("UPDATE sync_jobs SET status = 'succeeded' WHERE request_id = " + quoted(request) +
         "; UPDATE access_requests SET status = 'executed', finished_at = now() WHERE id = " +

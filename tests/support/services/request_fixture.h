@@ -16,10 +16,10 @@
 
 namespace sb::test {
 
-class RequestBench
+class RequestFixture
 {
 public:
-    RequestBench();
+    RequestFixture();
 
     /// Creates a user with these roles as global grants.
     QUuid addUser(const QString &name, const QStringList &roles = {});

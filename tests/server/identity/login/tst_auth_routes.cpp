@@ -9,7 +9,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -19,9 +19,9 @@ QByteArray loginBody(const QByteArray &email, const QByteArray &password)
     return R"({"email":")" + email + R"(","password":")" + password + R"("})";
 }
 
-Reply login(BrokerBench &bench, const QByteArray &email, const QByteArray &password)
+Reply login(BrokerFixture &fixture, const QByteArray &email, const QByteArray &password)
 {
-    return bench.post(u"/api/v1/auth/login"_s, {}, loginBody(email, password));
+    return fixture.post(u"/api/v1/auth/login"_s, {}, loginBody(email, password));
 }
 
 /// Returns the response without the fields that differ between calls.
@@ -41,18 +41,18 @@ class TestAuthRoutes : public QObject
 
 private:
     /// Server for logins that are rejected.
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
 
 private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<BrokerBench>();
-        m_bench->sql("UPDATE users SET enabled = false WHERE email = 'nobody@example.org';"
-                     "INSERT INTO users (email, kind) VALUES ('robot@example.org', 'service')");
+        m_fixture = std::make_unique<BrokerFixture>();
+        m_fixture->sql("UPDATE users SET enabled = false WHERE email = 'nobody@example.org';"
+                       "INSERT INTO users (email, kind) VALUES ('robot@example.org', 'service')");
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void answerOfALogin();
     void emailIsTrimmedAndLowered();
@@ -75,8 +75,8 @@ private Q_SLOTS:
 
 void TestAuthRoutes::answerOfALogin()
 {
-    BrokerBench bench;
-    const Reply reply = login(bench, "developer@example.org", BrokerBench::password);
+    BrokerFixture fixture;
+    const Reply reply = login(fixture, "developer@example.org", BrokerFixture::password);
     QCOMPARE(reply.status, 200);
     QCOMPARE(reply.header("cache-control"), "no-store"_ba);
     QCOMPARE(reply.header("content-type"), "application/json"_ba);
@@ -91,23 +91,23 @@ void TestAuthRoutes::answerOfALogin()
     QVERIFY2(qAbs(seconds - 8 * 3600) < 60, qPrintable(QString::number(seconds)));
     const QJsonObject user = object.value("user"_L1).toObject();
     QCOMPARE(user.value("id"_L1).toString(),
-             bench.idOf(u"developer"_s).toString(QUuid::WithoutBraces));
+             fixture.idOf(u"developer"_s).toString(QUuid::WithoutBraces));
     QCOMPARE(user.value("email"_L1).toString(), u"developer@example.org"_s);
     QCOMPARE(user.value("display_name"_L1).toString(), u"developer"_s);
     const QByteArray token = object.value("token"_L1).toString().toLatin1();
     QVERIFY(token.startsWith("eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9."));
-    QCOMPARE(bench.count("audit_events WHERE action = 'auth.login' AND status = 'success' AND "
-                         "actor = resource AND metadata->>'email' = 'developer@example.org'"),
+    QCOMPARE(fixture.count("audit_events WHERE action = 'auth.login' AND status = 'success' AND "
+                           "actor = resource AND metadata->>'email' = 'developer@example.org'"),
              1);
     QCOMPARE(
-        bench.http->send({.path = u"/api/v1/users/me"_s, .headers = test::bearer(token)}).status,
+        fixture.http->send({.path = u"/api/v1/users/me"_s, .headers = test::bearer(token)}).status,
         200);
 }
 
 void TestAuthRoutes::emailIsTrimmedAndLowered()
 {
-    BrokerBench bench;
-    QCOMPARE(login(bench, "  DEVELOPER@Example.ORG ", BrokerBench::password).status, 200);
+    BrokerFixture fixture;
+    QCOMPARE(login(fixture, "  DEVELOPER@Example.ORG ", BrokerFixture::password).status, 200);
 }
 
 void TestAuthRoutes::refusalsAreAlike_data()
@@ -129,18 +129,18 @@ void TestAuthRoutes::refusalsAreAlike_data()
 void TestAuthRoutes::refusalsAreAlike()
 {
     QFETCH(QByteArray, body);
-    BrokerBench &bench = *m_bench;
+    BrokerFixture &fixture = *m_fixture;
     // Five failures would lock one address.
     const QByteArray unknown = QUuid::createUuid().toByteArray(QUuid::Id128) + "@example.org";
-    const Reply expected = login(bench, unknown, "whatever it may be");
+    const Reply expected = login(fixture, unknown, "whatever it may be");
     QCOMPARE(expected.status, 401);
     QCOMPARE(expected.error(), u"invalid_credentials"_s);
-    const Reply reply = bench.post(u"/api/v1/auth/login"_s, {}, body);
+    const Reply reply = fixture.post(u"/api/v1/auth/login"_s, {}, body);
     QCOMPARE(reply.status, 401);
     QCOMPARE(withoutIds(reply), withoutIds(expected));
     QCOMPARE(reply.header("www-authenticate"), expected.header("www-authenticate"));
     QVERIFY(!reply.header("www-authenticate").isEmpty());
-    QCOMPARE(bench.count("sessions"), 0);
+    QCOMPARE(fixture.count("sessions"), 0);
 }
 
 void TestAuthRoutes::badBodies_data()
@@ -167,14 +167,14 @@ void TestAuthRoutes::badBodies()
     QFETCH(QByteArray, body);
     QFETCH(int, status);
     QFETCH(QString, pointer);
-    BrokerBench &bench = *m_bench;
-    bench.sql("DELETE FROM login_counters");
-    const Reply reply = bench.post(u"/api/v1/auth/login"_s, {}, body);
+    BrokerFixture &fixture = *m_fixture;
+    fixture.sql("DELETE FROM login_counters");
+    const Reply reply = fixture.post(u"/api/v1/auth/login"_s, {}, body);
     QCOMPARE(reply.status, status);
     QCOMPARE(reply.header("content-type"), "application/problem+json"_ba);
     if (!pointer.isEmpty())
         QVERIFY2(reply.body.contains(pointer.toUtf8()), reply.body.constData());
-    QCOMPARE(bench.count("login_counters"), 0);
+    QCOMPARE(fixture.count("login_counters"), 0);
 }
 
 void TestAuthRoutes::fifthWrongPasswordLocks_data()
@@ -187,30 +187,30 @@ void TestAuthRoutes::fifthWrongPasswordLocks_data()
 void TestAuthRoutes::fifthWrongPasswordLocks()
 {
     QFETCH(QByteArray, email);
-    BrokerBench bench;
+    BrokerFixture fixture;
     for (int attempt = 1; attempt <= 5; ++attempt)
-        QCOMPARE(login(bench, email, "wrong").status, 401);
-    for (const QByteArray &tried : {"wrong"_ba, BrokerBench::password}) {
-        const Reply locked = login(bench, email, tried);
+        QCOMPARE(login(fixture, email, "wrong").status, 401);
+    for (const QByteArray &tried : {"wrong"_ba, BrokerFixture::password}) {
+        const Reply locked = login(fixture, email, tried);
         QCOMPARE(locked.status, 429);
         QCOMPARE(locked.error(), u"locked_out"_s);
         const int wait = locked.header("retry-after").toInt();
         QVERIFY2(wait > 800 && wait <= 900, locked.header("retry-after").constData());
     }
     // Other accounts are not locked.
-    QCOMPARE(login(bench, "approver@example.org", BrokerBench::password).status, 200);
-    bench.sql("UPDATE login_counters SET locked_until = now() - interval '1 second'");
-    const int afterwards = login(bench, email, BrokerBench::password).status;
+    QCOMPARE(login(fixture, "approver@example.org", BrokerFixture::password).status, 200);
+    fixture.sql("UPDATE login_counters SET locked_until = now() - interval '1 second'");
+    const int afterwards = login(fixture, email, BrokerFixture::password).status;
     QCOMPARE(afterwards, email.startsWith("developer") ? 200 : 401);
 }
 
 void TestAuthRoutes::rightPasswordClearsTheCount()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     for (int round = 1; round <= 3; ++round) {
         for (int attempt = 1; attempt <= 4; ++attempt)
-            QCOMPARE(login(bench, "developer@example.org", "wrong").status, 401);
-        QCOMPARE(login(bench, "developer@example.org", BrokerBench::password).status, 200);
+            QCOMPARE(login(fixture, "developer@example.org", "wrong").status, 401);
+        QCOMPARE(login(fixture, "developer@example.org", BrokerFixture::password).status, 200);
     }
 }
 
@@ -228,10 +228,10 @@ void TestAuthRoutes::accountChangesDuringLogin()
 {
     QFETCH(QByteArray, change);
     QFETCH(int, status);
-    BrokerBench bench;
+    BrokerFixture fixture;
     // Changes the user, shows by a lock that it did, and commits when the login waits for the row.
     std::thread changer([&] {
-        bench.sql(
+        fixture.sql(
             "BEGIN; SET LOCAL statement_timeout = '30s'; UPDATE users SET " + change +
             " WHERE email = 'developer@example.org'; SELECT pg_advisory_xact_lock(4711);"
             "DO $$ BEGIN WHILE NOT EXISTS (SELECT FROM pg_locks w JOIN pg_locks h USING (pid) "
@@ -240,28 +240,28 @@ void TestAuthRoutes::accountChangesDuringLogin()
             "PERFORM pg_sleep(0.01); END LOOP; END $$; COMMIT");
     });
     // Other tests have databases in the same cluster.
-    while (bench.count("pg_locks l JOIN pg_database d ON d.oid = l.database WHERE d.datname = "
-                       "current_database() AND locktype = 'advisory' AND objid = 4711") == 0)
+    while (fixture.count("pg_locks l JOIN pg_database d ON d.oid = l.database WHERE d.datname = "
+                         "current_database() AND locktype = 'advisory' AND objid = 4711") == 0)
         QTest::qWait(10);
-    const Reply reply = login(bench, "developer@example.org", BrokerBench::password);
+    const Reply reply = login(fixture, "developer@example.org", BrokerFixture::password);
     changer.join();
     QCOMPARE(reply.status, status);
-    QCOMPARE(bench.count("sessions"), status == 200 ? 1 : 0);
-    QCOMPARE(bench.count("audit_events WHERE action = 'auth.login' AND resource = 'user:" +
-                         bench.idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces) +
-                         "' AND status = '" + (status == 200 ? "success" : "denied") + "'"),
+    QCOMPARE(fixture.count("sessions"), status == 200 ? 1 : 0);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'auth.login' AND resource = 'user:" +
+                           fixture.idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces) +
+                           "' AND status = '" + (status == 200 ? "success" : "denied") + "'"),
              1);
 }
 
 void TestAuthRoutes::racingGuessesShareOneCount()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     const std::vector<test::Call> guesses(20,
                                           {.method = "POST",
                                            .path = u"/api/v1/auth/login"_s,
                                            .body = loginBody("developer@example.org", "a guess")});
     int verified = 0;
-    for (const Reply &reply : bench.http->sendAll(guesses)) {
+    for (const Reply &reply : fixture.http->sendAll(guesses)) {
         QVERIFY2(reply.status == 401 || reply.status == 429,
                  qPrintable(QString::number(reply.status)));
         verified += reply.status == 401 ? 1 : 0;
@@ -271,49 +271,49 @@ void TestAuthRoutes::racingGuessesShareOneCount()
 
 void TestAuthRoutes::addressHasABudget()
 {
-    BrokerBench bench([](config::ServerConfig &config) { config.loginsPerMinute = 4; });
+    BrokerFixture fixture([](config::ServerConfig &config) { config.loginsPerMinute = 4; });
     for (int attempt = 0; attempt < 4; ++attempt)
-        QCOMPARE(login(bench, "guess" + QByteArray::number(attempt) + "@example.org", "x").status,
+        QCOMPARE(login(fixture, "guess" + QByteArray::number(attempt) + "@example.org", "x").status,
                  401);
-    const Reply limited = login(bench, "developer@example.org", BrokerBench::password);
+    const Reply limited = login(fixture, "developer@example.org", BrokerFixture::password);
     QCOMPARE(limited.status, 429);
     QCOMPARE(limited.error(), u"rate_limited"_s);
     QVERIFY(limited.header("retry-after").toInt() >= 1);
-    QCOMPARE(bench.count("sessions"), 0);
+    QCOMPARE(fixture.count("sessions"), 0);
 }
 
 /// Many colleagues can share one address.
 void TestAuthRoutes::rightPasswordsNeedNoBudget()
 {
-    BrokerBench bench([](config::ServerConfig &config) { config.loginsPerMinute = 2; });
+    BrokerFixture fixture([](config::ServerConfig &config) { config.loginsPerMinute = 2; });
     for (int attempt = 0; attempt < 5; ++attempt)
-        QCOMPARE(login(bench, "developer@example.org", BrokerBench::password).status, 200);
+        QCOMPARE(login(fixture, "developer@example.org", BrokerFixture::password).status, 200);
     for (int attempt = 0; attempt < 2; ++attempt)
-        QCOMPARE(login(bench, "developer@example.org", "x").status, 401);
-    QCOMPARE(login(bench, "developer@example.org", BrokerBench::password).status, 429);
+        QCOMPARE(login(fixture, "developer@example.org", "x").status, 401);
+    QCOMPARE(login(fixture, "developer@example.org", BrokerFixture::password).status, 429);
 }
 
 void TestAuthRoutes::budgetIsOfAllServers()
 {
-    BrokerBench bench([](config::ServerConfig &config) { config.loginsPerMinute = 3; });
-    const auto other = bench.startAnother();
+    BrokerFixture fixture([](config::ServerConfig &config) { config.loginsPerMinute = 3; });
+    const auto other = fixture.startAnother();
     test::HttpCaller elsewhere{QUrl(other->url())};
     const test::Call guess{.method = "POST",
                            .path = u"/api/v1/auth/login"_s,
                            .body = loginBody("developer@example.org", "x")};
-    QCOMPARE(bench.http->send(guess).status, 401);
+    QCOMPARE(fixture.http->send(guess).status, 401);
     QCOMPARE(elsewhere.send(guess).status, 401);
-    QCOMPARE(bench.http->send(guess).status, 401);
-    for (const Reply &limited : {elsewhere.send(guess), bench.http->send(guess)}) {
+    QCOMPARE(fixture.http->send(guess).status, 401);
+    for (const Reply &limited : {elsewhere.send(guess), fixture.http->send(guess)}) {
         QCOMPARE(limited.status, 429);
         QCOMPARE(limited.error(), u"rate_limited"_s);
         const int wait = limited.header("retry-after").toInt();
         QVERIFY2(wait >= 1 && wait <= 20, limited.header("retry-after").constData());
     }
     // At 3 attempts a minute, 20 s allow one more attempt on either server.
-    bench.sql("UPDATE call_rates SET full_at = full_at - interval '20 seconds'");
+    fixture.sql("UPDATE call_rates SET full_at = full_at - interval '20 seconds'");
     QCOMPARE(elsewhere.send(guess).status, 401);
-    QCOMPARE(bench.http->send(guess).status, 429);
+    QCOMPARE(fixture.http->send(guess).status, 429);
 }
 
 void TestAuthRoutes::budgetBehindAProxy_data()
@@ -339,7 +339,7 @@ void TestAuthRoutes::budgetBehindAProxy()
     QFETCH(QByteArray, header);
     QFETCH(QByteArray, pattern);
     QFETCH(int, admitted);
-    BrokerBench bench([&](config::ServerConfig &config) {
+    BrokerFixture fixture([&](config::ServerConfig &config) {
         config.loginsPerMinute = 2;
         if (isTrusted)
             config.trustedProxies = {{QHostAddress(QHostAddress::LocalHost), 32}};
@@ -348,13 +348,13 @@ void TestAuthRoutes::budgetBehindAProxy()
     for (int client = 1; client <= 6; ++client) {
         const QByteArray told = QByteArray(pattern).replace("%1", QByteArray::number(client));
         const Reply reply =
-            bench.post(u"/api/v1/auth/login"_s, {},
-                       loginBody("guess" + QByteArray::number(client) + "@example.org", "x"),
-                       {{header, told}});
+            fixture.post(u"/api/v1/auth/login"_s, {},
+                         loginBody("guess" + QByteArray::number(client) + "@example.org", "x"),
+                         {{header, told}});
         verified += reply.status == 401 ? 1 : 0;
         if (reply.status == 401 && admitted == 6)
-            QCOMPARE(bench.count("audit_events WHERE metadata->>'address' = '" +
-                                 told.split('=').last() + "'"),
+            QCOMPARE(fixture.count("audit_events WHERE metadata->>'address' = '" +
+                                   told.split('=').last() + "'"),
                      1);
     }
     QCOMPARE(verified, admitted);

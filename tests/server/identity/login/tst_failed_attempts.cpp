@@ -6,18 +6,18 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
 
-Reply login(BrokerBench &bench, const QByteArray &email, const QByteArray &password)
+Reply login(BrokerFixture &fixture, const QByteArray &email, const QByteArray &password)
 {
-    return bench.post(u"/api/v1/auth/login"_s, {},
-                      R"({"email":")" + email + R"(","password":")" + password + R"("})");
+    return fixture.post(u"/api/v1/auth/login"_s, {},
+                        R"({"email":")" + email + R"(","password":")" + password + R"("})");
 }
 
-BrokerBench::BenchAgent madeUpAgent()
+BrokerFixture::BenchAgent madeUpAgent()
 {
     return {.id = QUuid::createUuid().toString(QUuid::WithoutBraces),
             .secret = QByteArray(43, 'A')};
@@ -46,18 +46,18 @@ private Q_SLOTS:
 
 void TestFailedAttempts::loginsAreToldOncePerMinute()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     for (int attempt = 0; attempt < 4; ++attempt)
-        QCOMPARE(login(bench, "developer@example.org", "wrong").status, 401);
-    const int rows = bench.count("audit_events WHERE action = 'auth.login' AND status = 'denied' "
-                                 "AND actor = 'anonymous' AND resource = 'auth:login' AND "
-                                 "metadata->>'error_kind' = 'wrong_password'");
+        QCOMPARE(login(fixture, "developer@example.org", "wrong").status, 401);
+    const int rows = fixture.count("audit_events WHERE action = 'auth.login' AND status = 'denied' "
+                                   "AND actor = 'anonymous' AND resource = 'auth:login' AND "
+                                   "metadata->>'error_kind' = 'wrong_password'");
     QVERIFY2(isOneAMinute(rows), qPrintable(QString::number(rows)));
-    QCOMPARE(bench.count("audit_events WHERE metadata::text LIKE '%developer@example.org%'"), 0);
+    QCOMPARE(fixture.count("audit_events WHERE metadata::text LIKE '%developer@example.org%'"), 0);
     // The account itself is named.
-    QCOMPARE(bench.count("audit_events WHERE action = 'auth.login' AND status = 'denied' AND "
-                         "metadata->>'user_id' = '" +
-                         bench.idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces) + "'"),
+    QCOMPARE(fixture.count("audit_events WHERE action = 'auth.login' AND status = 'denied' AND "
+                           "metadata->>'user_id' = '" +
+                           fixture.idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces) + "'"),
              rows);
 }
 
@@ -70,7 +70,7 @@ void TestFailedAttempts::theLockIsAudited_data()
                               << "wrong"_ba << 1;
     QTest::newRow("nobody") << "stranger@example.org"_ba
                             << "wrong"_ba << 1;
-    QTest::newRow("right in the end") << "developer@example.org"_ba << BrokerBench::password << 0;
+    QTest::newRow("right in the end") << "developer@example.org"_ba << BrokerFixture::password << 0;
 }
 
 void TestFailedAttempts::theLockIsAudited()
@@ -78,72 +78,73 @@ void TestFailedAttempts::theLockIsAudited()
     QFETCH(QByteArray, email);
     QFETCH(QByteArray, last);
     QFETCH(int, locks);
-    BrokerBench bench;
+    BrokerFixture fixture;
     for (int attempt = 1; attempt <= 4; ++attempt)
-        QCOMPARE(login(bench, email, "wrong").status, 401);
-    QCOMPARE(bench.count("audit_events WHERE action = 'auth.locked'"), 0);
-    QCOMPARE(login(bench, email, last).status, locks ? 401 : 200);
+        QCOMPARE(login(fixture, email, "wrong").status, 401);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'auth.locked'"), 0);
+    QCOMPARE(login(fixture, email, last).status, locks ? 401 : 200);
     const QByteArray resource =
         email.startsWith("developer")
-            ? "user:" + bench.idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces)
+            ? "user:" + fixture.idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces)
             : "auth:login"_ba;
-    QCOMPARE(bench.count("audit_events WHERE action = 'auth.locked' AND actor = 'anonymous' AND "
-                         "metadata->>'address' = '127.0.0.1' AND resource = '" +
-                         resource + "'"),
+    QCOMPARE(fixture.count("audit_events WHERE action = 'auth.locked' AND actor = 'anonymous' AND "
+                           "metadata->>'address' = '127.0.0.1' AND resource = '" +
+                           resource + "'"),
              locks);
-    QCOMPARE(login(bench, email, BrokerBench::password).status, locks ? 429 : 200);
-    QCOMPARE(bench.count("audit_events WHERE action = 'auth.locked'"), locks);
+    QCOMPARE(login(fixture, email, BrokerFixture::password).status, locks ? 429 : 200);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'auth.locked'"), locks);
 }
 
 /// Attempts on a locked account are counted and audited, too.
 void TestFailedAttempts::lockedAttemptsAreTold()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     for (int attempt = 1; attempt <= 5; ++attempt)
-        QCOMPARE(login(bench, "developer@example.org", "wrong").status, 401);
+        QCOMPARE(login(fixture, "developer@example.org", "wrong").status, 401);
     // Removes the earlier attempts, as if they were minutes old.
-    bench.sql("DELETE FROM failed_attempts");
+    fixture.sql("DELETE FROM failed_attempts");
     const QByteArray told = "audit_events WHERE action = 'auth.login' AND status = 'denied' AND "
                             "metadata->>'error_kind' = 'locked_out'";
-    QCOMPARE(bench.count(told), 0);
+    QCOMPARE(fixture.count(told), 0);
     for (int attempt = 1; attempt <= 3; ++attempt)
-        QCOMPARE(login(bench, "developer@example.org", "wrong").status, 429);
-    const int rows = bench.count(told);
+        QCOMPARE(login(fixture, "developer@example.org", "wrong").status, 429);
+    const int rows = fixture.count(told);
     QVERIFY2(isOneAMinute(rows), qPrintable(QString::number(rows)));
     // The owner asks an administrator for help, who looks for the account.
-    QCOMPARE(bench.count(told + " AND metadata->>'user_id' = '" +
-                         bench.idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces) + "'"),
+    QCOMPARE(fixture.count(told + " AND metadata->>'user_id' = '" +
+                           fixture.idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces) + "'"),
              rows);
-    QCOMPARE(bench.value("SELECT sum(attempts) FROM failed_attempts"), u"3"_s);
+    QCOMPARE(fixture.value("SELECT sum(attempts) FROM failed_attempts"), u"3"_s);
 }
 
 /// All unknown agent ids share one subject, because a client can invent any number of them.
 void TestFailedAttempts::madeUpAgentsAreOneSubject()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     for (int call = 0; call < 20; ++call)
-        QCOMPARE(bench.asAgent(madeUpAgent(), "POST", u"/heartbeat"_s).status, 401);
-    QVERIFY(isOneAMinute(bench.count("audit_events WHERE action = 'agent.auth'")));
-    QVERIFY(isOneAMinute(bench.count("audit_events WHERE resource = 'auth:agent' AND status = "
-                                     "'denied' AND actor = 'anonymous'")));
-    QCOMPARE(bench.value("SELECT sum(attempts) FROM failed_attempts"), u"20"_s);
+        QCOMPARE(fixture.asAgent(madeUpAgent(), "POST", u"/heartbeat"_s).status, 401);
+    QVERIFY(isOneAMinute(fixture.count("audit_events WHERE action = 'agent.auth'")));
+    QVERIFY(isOneAMinute(fixture.count("audit_events WHERE resource = 'auth:agent' AND status = "
+                                       "'denied' AND actor = 'anonymous'")));
+    QCOMPARE(fixture.value("SELECT sum(attempts) FROM failed_attempts"), u"20"_s);
 }
 
 void TestFailedAttempts::knownAgentsAreNamed()
 {
-    BrokerBench bench;
-    auto first = bench.mintAgent();
-    auto second = bench.mintAgent();
+    BrokerFixture fixture;
+    auto first = fixture.mintAgent();
+    auto second = fixture.mintAgent();
     first.secret = second.secret = "wrong";
     for (int call = 0; call < 3; ++call) {
-        QCOMPARE(bench.asAgent(first, "POST", u"/heartbeat"_s).status, 401);
-        QCOMPARE(bench.asAgent(second, "POST", u"/heartbeat"_s).status, 401);
-        QCOMPARE(bench.asAgent(madeUpAgent(), "POST", u"/heartbeat"_s).status, 401);
+        QCOMPARE(fixture.asAgent(first, "POST", u"/heartbeat"_s).status, 401);
+        QCOMPARE(fixture.asAgent(second, "POST", u"/heartbeat"_s).status, 401);
+        QCOMPARE(fixture.asAgent(madeUpAgent(), "POST", u"/heartbeat"_s).status, 401);
     }
     for (const auto &agent : {first, second})
-        QVERIFY(isOneAMinute(bench.count("audit_events WHERE action = 'agent.auth' AND resource = "
-                                         "'agent:" +
-                                         agent.id.toLatin1() + "'")));
+        QVERIFY(
+            isOneAMinute(fixture.count("audit_events WHERE action = 'agent.auth' AND resource = "
+                                       "'agent:" +
+                                       agent.id.toLatin1() + "'")));
 }
 
 QTEST_GUILESS_MAIN(TestFailedAttempts)

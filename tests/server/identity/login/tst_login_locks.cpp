@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -21,16 +21,16 @@ QByteArray changeBody(const QByteArray &current)
 }
 
 /// Server that trusts the proxy's header for client addresses.
-struct Bench : BrokerBench
+struct Fixture : BrokerFixture
 {
-    explicit Bench(int failureLimit = 100)
-        : BrokerBench([=](config::ServerConfig &config) {
+    explicit Fixture(int failureLimit = 100)
+        : BrokerFixture([=](config::ServerConfig &config) {
               config.loginFailureLimit = failureLimit;
               config.trustedProxies = {{QHostAddress(QHostAddress::LocalHost), 32}};
           })
     {}
 
-    using BrokerBench::login;
+    using BrokerFixture::login;
 
     int login(const QByteArray &address, const QByteArray &email, const QByteArray &tried)
     {
@@ -71,19 +71,19 @@ private Q_SLOTS:
 
 void TestLoginLocks::strangersKeepNobodyElseOut()
 {
-    Bench bench;
-    QCOMPARE(bench.guess("192.0.2.1", developer, 6), fiveThenLocked);
-    QCOMPARE(bench.login("192.0.2.2", developer, BrokerBench::password), 200);
-    QCOMPARE(bench.login("192.0.2.1", developer, BrokerBench::password), 429);
+    Fixture fixture;
+    QCOMPARE(fixture.guess("192.0.2.1", developer, 6), fiveThenLocked);
+    QCOMPARE(fixture.login("192.0.2.2", developer, BrokerFixture::password), 200);
+    QCOMPARE(fixture.login("192.0.2.1", developer, BrokerFixture::password), 429);
 }
 
 void TestLoginLocks::oneNetworkOfIpv6IsOneAddress()
 {
-    Bench bench;
+    Fixture fixture;
     for (int host = 1; host <= 5; ++host)
-        QCOMPARE(bench.login("2001:db8::" + QByteArray::number(host), developer, "wrong"), 401);
-    QCOMPARE(bench.login("2001:db8::6", developer, BrokerBench::password), 429);
-    QCOMPARE(bench.login("2001:db8:0:1::6", developer, BrokerBench::password), 200);
+        QCOMPARE(fixture.login("2001:db8::" + QByteArray::number(host), developer, "wrong"), 401);
+    QCOMPARE(fixture.login("2001:db8::6", developer, BrokerFixture::password), 429);
+    QCOMPARE(fixture.login("2001:db8:0:1::6", developer, BrokerFixture::password), 200);
 }
 
 void TestLoginLocks::manyAddressesLockNewOnesAlone_data()
@@ -96,84 +96,85 @@ void TestLoginLocks::manyAddressesLockNewOnesAlone_data()
 void TestLoginLocks::manyAddressesLockNewOnesAlone()
 {
     QFETCH(QByteArray, email);
-    Bench bench(12);
+    Fixture fixture(12);
     const bool exists = email == developer;
-    QCOMPARE(bench.login("192.0.2.99", email, BrokerBench::password), exists ? 200 : 401);
-    bench.sql("UPDATE login_counters SET failures = 0");
+    QCOMPARE(fixture.login("192.0.2.99", email, BrokerFixture::password), exists ? 200 : 401);
+    fixture.sql("UPDATE login_counters SET failures = 0");
     for (int address = 1; address <= 3; ++address)
-        QCOMPARE(bench.guess("192.0.2." + QByteArray::number(address), email, 4),
+        QCOMPARE(fixture.guess("192.0.2." + QByteArray::number(address), email, 4),
                  std::vector<int>(4, 401));
-    QCOMPARE(bench.login("192.0.2.4", email, BrokerBench::password), 429);
-    QCOMPARE(bench.count("audit_events WHERE action = 'auth.locked' AND metadata ->> 'locked' = "
-                         "'new addresses'"),
+    QCOMPARE(fixture.login("192.0.2.4", email, BrokerFixture::password), 429);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'auth.locked' AND metadata ->> 'locked' = "
+                           "'new addresses'"),
              1);
-    QCOMPARE(bench.login("192.0.2.99", email, BrokerBench::password), exists ? 200 : 429);
+    QCOMPARE(fixture.login("192.0.2.99", email, BrokerFixture::password), exists ? 200 : 429);
     // A login from a known address does not reset the lock for new addresses.
-    QCOMPARE(bench.login("192.0.2.4", email, BrokerBench::password), 429);
+    QCOMPARE(fixture.login("192.0.2.4", email, BrokerFixture::password), 429);
     // The server did not check these passwords, so they do not count for the address.
-    QCOMPARE(bench.count("login_counters WHERE place = '192.0.2.4'"), 0);
+    QCOMPARE(fixture.count("login_counters WHERE place = '192.0.2.4'"), 0);
 }
 
 void TestLoginLocks::knownAddressesHaveTheirOwnLock()
 {
-    Bench bench;
-    QCOMPARE(bench.login("192.0.2.1", developer, BrokerBench::password), 200);
-    QCOMPARE(bench.guess("192.0.2.1", developer, 6), fiveThenLocked);
+    Fixture fixture;
+    QCOMPARE(fixture.login("192.0.2.1", developer, BrokerFixture::password), 200);
+    QCOMPARE(fixture.guess("192.0.2.1", developer, 6), fiveThenLocked);
 }
 
 void TestLoginLocks::failuresOfAnotherHourDoNotCount()
 {
-    Bench bench(12);
-    QCOMPARE(bench.guess("192.0.2.1", developer, 4), std::vector<int>(4, 401));
-    QCOMPARE(bench.guess("192.0.2.2", developer, 4), std::vector<int>(4, 401));
-    bench.sql("UPDATE login_counters SET counted_since = now() - interval '61 minutes'");
-    QCOMPARE(bench.guess("192.0.2.3", developer, 4), std::vector<int>(4, 401));
-    QCOMPARE(bench.login("192.0.2.4", developer, BrokerBench::password), 200);
+    Fixture fixture(12);
+    QCOMPARE(fixture.guess("192.0.2.1", developer, 4), std::vector<int>(4, 401));
+    QCOMPARE(fixture.guess("192.0.2.2", developer, 4), std::vector<int>(4, 401));
+    fixture.sql("UPDATE login_counters SET counted_since = now() - interval '61 minutes'");
+    QCOMPARE(fixture.guess("192.0.2.3", developer, 4), std::vector<int>(4, 401));
+    QCOMPARE(fixture.login("192.0.2.4", developer, BrokerFixture::password), 200);
 }
 
 void TestLoginLocks::changingThePasswordHasItsOwnCount()
 {
-    Bench bench;
+    Fixture fixture;
     const auto change = [&](const QByteArray &token, const QByteArray &body) {
-        return bench.http
+        return fixture.http
             ->send({.method = "POST",
                     .path = passwordPath,
                     .body = body,
                     .headers = test::bearer(token)})
             .status;
     };
-    const QByteArray stolen = bench.login(u"developer"_s);
-    const QByteArray own = bench.login(u"developer"_s);
-    QCOMPARE(bench.guess("127.0.0.1", developer, 6), fiveThenLocked);
+    const QByteArray stolen = fixture.login(u"developer"_s);
+    const QByteArray own = fixture.login(u"developer"_s);
+    QCOMPARE(fixture.guess("127.0.0.1", developer, 6), fiveThenLocked);
     for (const int expected : fiveThenLocked)
         QCOMPARE(change(stolen, changeBody("wrong")), expected);
-    QCOMPARE(change(stolen, changeBody(BrokerBench::password)), 429);
+    QCOMPARE(change(stolen, changeBody(BrokerFixture::password)), 429);
     // The locks of other addresses and sessions do not keep the owner from changing the password.
-    QCOMPARE(change(own, changeBody(BrokerBench::password)), 204);
-    QCOMPARE(bench.login("192.0.2.1", developer, "another long password"), 200);
+    QCOMPARE(change(own, changeBody(BrokerFixture::password)), 204);
+    QCOMPARE(fixture.login("192.0.2.1", developer, "another long password"), 200);
 }
 
 void TestLoginLocks::unlockClearsAll()
 {
-    Bench bench(10);
+    Fixture fixture(10);
     const auto isLocked = [&] {
-        for (const QJsonValue &user : bench.get(u"/api/v1/users"_s, u"admin"_s).json().toArray()) {
+        for (const QJsonValue &user :
+             fixture.get(u"/api/v1/users"_s, u"admin"_s).json().toArray()) {
             if (user[u"email"].toString() == u"developer@example.org")
                 return user.toObject().contains("locked_until"_L1);
         }
         return false;
     };
     QVERIFY(!isLocked());
-    QCOMPARE(bench.guess("192.0.2.1", developer, 6), fiveThenLocked);
+    QCOMPARE(fixture.guess("192.0.2.1", developer, 6), fiveThenLocked);
     QVERIFY(isLocked());
-    QCOMPARE(bench.guess("192.0.2.2", developer, 6), fiveThenLocked);
-    QCOMPARE(bench.login("192.0.2.3", developer, BrokerBench::password), 429);
-    const QString unlock =
-        u"/api/v1/users/%1/unlock"_s.arg(bench.idOf(u"developer"_s).toString(QUuid::WithoutBraces));
-    QCOMPARE(bench.post(unlock, u"admin"_s, {}).status, 204);
+    QCOMPARE(fixture.guess("192.0.2.2", developer, 6), fiveThenLocked);
+    QCOMPARE(fixture.login("192.0.2.3", developer, BrokerFixture::password), 429);
+    const QString unlock = u"/api/v1/users/%1/unlock"_s.arg(
+        fixture.idOf(u"developer"_s).toString(QUuid::WithoutBraces));
+    QCOMPARE(fixture.post(unlock, u"admin"_s, {}).status, 204);
     QVERIFY(!isLocked());
     for (const QByteArray &address : {"192.0.2.1"_ba, "192.0.2.2"_ba, "192.0.2.3"_ba})
-        QCOMPARE(bench.login(address, developer, BrokerBench::password), 200);
+        QCOMPARE(fixture.login(address, developer, BrokerFixture::password), 200);
 }
 
 QTEST_GUILESS_MAIN(TestLoginLocks)

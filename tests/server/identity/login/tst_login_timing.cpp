@@ -11,7 +11,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 
 namespace {
 
@@ -36,13 +36,13 @@ private Q_SLOTS:
 
 void TestLoginTiming::wrongPasswords()
 {
-    BrokerBench bench;
-    bench.addUser(u"off"_s);
+    BrokerFixture fixture;
+    fixture.addUser(u"off"_s);
     // Test accounts have a fast hash. This one takes as long as in production.
-    bench.sql("UPDATE users SET password_hash = '" +
-              crypto::hashPassword(core::SecretBytes::copyOf("a good long password")).toUtf8() +
-              "'");
-    bench.sql("UPDATE users SET enabled = false WHERE email LIKE 'off@%'");
+    fixture.sql("UPDATE users SET password_hash = '" +
+                crypto::hashPassword(core::SecretBytes::copyOf("a good long password")).toUtf8() +
+                "'");
+    fixture.sql("UPDATE users SET enabled = false WHERE email LIKE 'off@%'");
     const unsigned seed = std::random_device()();
     qInfo("seed %u", seed);
     std::mt19937 random(seed);
@@ -54,14 +54,14 @@ void TestLoginTiming::wrongPasswords()
     std::shuffle(order.begin(), order.end(), random);
     for (const QByteArray &kind : order) {
         // Prevents a lock.
-        bench.sql("DELETE FROM login_counters");
+        fixture.sql("DELETE FROM login_counters");
         const QByteArray email = kind == "known" ? "developer@example.org"_ba
                                  : kind == "unknown"
                                      ? "stranger" + QByteArray::number(random()) + "@example.org"
                                      : "off@example.org"_ba;
         QElapsedTimer since;
         since.start();
-        QCOMPARE(bench
+        QCOMPARE(fixture
                      .post(u"/api/v1/auth/login"_s, {},
                            R"({"email":")" + email + R"(","password":"a wrong password"})")
                      .status,
@@ -79,18 +79,18 @@ void TestLoginTiming::wrongPasswords()
 
 void TestLoginTiming::wrongAgentSecrets()
 {
-    BrokerBench bench;
-    const auto agent = bench.mintAgent();
+    BrokerFixture fixture;
+    const auto agent = fixture.mintAgent();
     std::vector<double> known;
     std::vector<double> unknown;
     for (int sample = 0; sample < 200; ++sample) {
         for (const bool exists : {true, false}) {
-            const BrokerBench::BenchAgent tried{
+            const BrokerFixture::BenchAgent tried{
                 .id = exists ? agent.id : QUuid::createUuid().toString(QUuid::WithoutBraces),
                 .secret = QByteArray(43, 'A')};
             QElapsedTimer since;
             since.start();
-            QCOMPARE(bench.asAgent(tried, "POST", u"/heartbeat"_s).status, 401);
+            QCOMPARE(fixture.asAgent(tried, "POST", u"/heartbeat"_s).status, 401);
             (exists ? known : unknown).push_back(double(since.nsecsElapsed()) / 1e6);
         }
     }

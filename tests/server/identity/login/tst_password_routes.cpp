@@ -8,7 +8,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -16,9 +16,9 @@ namespace {
 const QString mePath = u"/api/v1/users/me"_s;
 const QString passwordPath = u"/api/v1/auth/password"_s;
 
-int statusWith(BrokerBench &bench, const QByteArray &authorization)
+int statusWith(BrokerFixture &fixture, const QByteArray &authorization)
 {
-    return bench.http->send({.path = mePath, .headers = {{"Authorization"_ba, authorization}}})
+    return fixture.http->send({.path = mePath, .headers = {{"Authorization"_ba, authorization}}})
         .status;
 }
 
@@ -43,26 +43,26 @@ private Q_SLOTS:
 
 void TestPasswordRoutes::passwordChangeEndsAll()
 {
-    BrokerBench bench;
-    const QByteArray elsewhere = bench.login(u"developer"_s);
+    BrokerFixture fixture;
+    const QByteArray elsewhere = fixture.login(u"developer"_s);
     const QByteArray next = "another long password";
-    QCOMPARE(
-        bench.post(passwordPath, u"developer"_s, passwordBody(BrokerBench::password, next)).status,
-        204);
-    QCOMPARE(statusWith(bench, "Bearer " + elsewhere), 401);
-    QCOMPARE(bench.get(mePath, u"developer"_s).status, 401);
+    QCOMPARE(fixture.post(passwordPath, u"developer"_s, passwordBody(BrokerFixture::password, next))
+                 .status,
+             204);
+    QCOMPARE(statusWith(fixture, "Bearer " + elsewhere), 401);
+    QCOMPARE(fixture.get(mePath, u"developer"_s).status, 401);
     const auto loginWith = [&](const QByteArray &password) {
-        return bench
+        return fixture
             .post(u"/api/v1/auth/login"_s, {},
                   R"({"email":"developer@example.org","password":")" + password + R"("})")
             .status;
     };
-    QCOMPARE(loginWith(BrokerBench::password), 401);
+    QCOMPARE(loginWith(BrokerFixture::password), 401);
     QCOMPARE(loginWith(next), 200);
-    QCOMPARE(bench.value("SELECT metadata->>'sessions_ended' FROM audit_events WHERE action = "
-                         "'auth.password'"),
+    QCOMPARE(fixture.value("SELECT metadata->>'sessions_ended' FROM audit_events WHERE action = "
+                           "'auth.password'"),
              u"2"_s);
-    QCOMPARE(bench.count("audit_events WHERE metadata::text LIKE '%long password%'"), 0);
+    QCOMPARE(fixture.count("audit_events WHERE metadata::text LIKE '%long password%'"), 0);
 }
 
 void TestPasswordRoutes::badPasswordChanges_data()
@@ -70,7 +70,7 @@ void TestPasswordRoutes::badPasswordChanges_data()
     QTest::addColumn<QByteArray>("body");
     QTest::addColumn<int>("status");
     QTest::addColumn<QByteArray>("pointer");
-    const QByteArray own = BrokerBench::password;
+    const QByteArray own = BrokerFixture::password;
     QTest::newRow("wrong current")
         << passwordBody("wrong", "another long password") << 401 << "/current_password"_ba;
     QTest::newRow("too short") << passwordBody(own, "short") << 422 << "/new_password"_ba;
@@ -92,60 +92,62 @@ void TestPasswordRoutes::badPasswordChanges()
     QFETCH(QByteArray, body);
     QFETCH(int, status);
     QFETCH(QByteArray, pointer);
-    BrokerBench bench;
-    const Reply reply = bench.post(passwordPath, u"developer"_s, body);
+    BrokerFixture fixture;
+    const Reply reply = fixture.post(passwordPath, u"developer"_s, body);
     QCOMPARE(reply.status, status);
     QVERIFY2(reply.body.contains(pointer), reply.body.constData());
     QVERIFY(!reply.body.contains("long password"));
-    QCOMPARE(bench.get(mePath, u"developer"_s).status, 200);
-    bench.login(u"developer"_s);
+    QCOMPARE(fixture.get(mePath, u"developer"_s).status, 200);
+    fixture.login(u"developer"_s);
 }
 
 void TestPasswordRoutes::guessingTheCurrentPasswordLocks()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     for (int attempt = 1; attempt <= 5; ++attempt)
         QCOMPARE(
-            bench.post(passwordPath, u"developer"_s, passwordBody("guess", "another long password"))
+            fixture
+                .post(passwordPath, u"developer"_s, passwordBody("guess", "another long password"))
                 .status,
             401);
-    QCOMPARE(bench
+    QCOMPARE(fixture
                  .post(passwordPath, u"developer"_s,
-                       passwordBody(BrokerBench::password, "another long password"))
+                       passwordBody(BrokerFixture::password, "another long password"))
                  .status,
              429);
-    QVERIFY(bench.count("audit_events WHERE action = 'auth.password' AND status = 'denied'") >= 1);
+    QVERIFY(fixture.count("audit_events WHERE action = 'auth.password' AND status = 'denied'") >=
+            1);
 }
 
 void TestPasswordRoutes::mustChangePassword()
 {
-    BrokerBench bench([](config::ServerConfig &config) { config.gitops.enabled = true; });
-    bench.tokenOf(u"developer"_s);
-    bench.sql("UPDATE users SET must_change_password = true WHERE email LIKE 'developer@%'");
-    QCOMPARE(bench.get(mePath, u"developer"_s).object().value("must_change_password"_L1),
+    BrokerFixture fixture([](config::ServerConfig &config) { config.gitops.enabled = true; });
+    fixture.tokenOf(u"developer"_s);
+    fixture.sql("UPDATE users SET must_change_password = true WHERE email LIKE 'developer@%'");
+    QCOMPARE(fixture.get(mePath, u"developer"_s).object().value("must_change_password"_L1),
              QJsonValue(true));
     const QByteArrayList open{"/api/v1/users/me", "/api/v1/auth/logout", "/api/v1/auth/password"};
     int refused = 0;
-    for (const http::Route &route : bench.application->routes()) {
+    for (const http::Route &route : fixture.application->routes()) {
         if (route.auth == http::AuthClass::Public || route.auth == http::AuthClass::Agent ||
             route.auth == http::AuthClass::Scim || open.contains(route.path))
             continue;
         QString path = QString::fromLatin1(route.path);
         path.replace(QRegularExpression(u"\\{[a-z_]+\\}"_s),
                      u"00000000-0000-4000-8000-000000000001"_s);
-        const Reply reply = bench.call(http::nameOf(route.method), path, u"developer"_s,
-                                       route.method == http::Method::Get ? "" : "{}");
+        const Reply reply = fixture.call(http::nameOf(route.method), path, u"developer"_s,
+                                         route.method == http::Method::Get ? "" : "{}");
         QVERIFY2(reply.status == 403, route.path.constData());
         QCOMPARE(reply.error(), u"password_change_required"_s);
         ++refused;
     }
     QVERIFY(refused > 70);
-    QCOMPARE(bench
+    QCOMPARE(fixture
                  .post(passwordPath, u"developer"_s,
-                       passwordBody(BrokerBench::password, "another long password"))
+                       passwordBody(BrokerFixture::password, "another long password"))
                  .status,
              204);
-    QCOMPARE(bench.count("users WHERE must_change_password"), 0);
+    QCOMPARE(fixture.count("users WHERE must_change_password"), 0);
 }
 
 QTEST_GUILESS_MAIN(TestPasswordRoutes)

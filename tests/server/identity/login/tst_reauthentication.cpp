@@ -17,7 +17,7 @@ namespace {
 const QString proofPath = u"/api/v1/auth/fresh-login"_s;
 const QString workflowPath = u"/api/v1/workflows/5b000000-0000-4000-8000-000000000011"_s;
 
-QByteArray proofBody(const QByteArray &password = BrokerBench::password,
+QByteArray proofBody(const QByteArray &password = BrokerFixture::password,
                      const QByteArray &code = {})
 {
     const QByteArray more = code.isEmpty() ? QByteArray() : R"(,"code":")" + code + "\"";
@@ -25,14 +25,14 @@ QByteArray proofBody(const QByteArray &password = BrokerBench::password,
 }
 
 /// Lets the last proof of everybody be 20 minutes old.
-void age(const BrokerBench &bench)
+void age(const BrokerFixture &fixture)
 {
-    bench.sql("UPDATE sessions SET proven_at = proven_at - interval '20 minutes'");
+    fixture.sql("UPDATE sessions SET proven_at = proven_at - interval '20 minutes'");
 }
 
-void requireFreshVotes(const BrokerBench &bench)
+void requireFreshVotes(const BrokerFixture &fixture)
 {
-    bench.sql("UPDATE workflow_definitions SET fresh_login_seconds = 900");
+    fixture.sql("UPDATE workflow_definitions SET fresh_login_seconds = 900");
 }
 
 void freshAdministrators(config::ServerConfig &config)
@@ -70,66 +70,66 @@ private Q_SLOTS:
 
 void TestFreshLogin::votesNeedOne()
 {
-    BrokerBench bench;
-    requireFreshVotes(bench);
-    const QString one = u"/api/v1/requests/"_s + bench.submitPatch();
-    const QString other = u"/api/v1/requests/"_s + bench.submitPatch();
+    BrokerFixture fixture;
+    requireFreshVotes(fixture);
+    const QString one = u"/api/v1/requests/"_s + fixture.submitPatch();
+    const QString other = u"/api/v1/requests/"_s + fixture.submitPatch();
     const QByteArray reason = R"({"reason":"no"})";
-    bench.approve(one.section(u'/', -1));
-    age(bench);
-    const Reply refused = bench.post(other + u"/approve"_s, u"approver"_s);
+    fixture.approve(one.section(u'/', -1));
+    age(fixture);
+    const Reply refused = fixture.post(other + u"/approve"_s, u"approver"_s);
     QVERIFY2(asksForProof(refused), refused.body.constData());
-    QVERIFY(asksForProof(bench.post(other + u"/reject"_s, u"approver"_s, reason)));
-    QCOMPARE(bench.statusOf(other.section(u'/', -1)), u"pending"_s);
-    QCOMPARE(bench.count("approvals"), 1);
+    QVERIFY(asksForProof(fixture.post(other + u"/reject"_s, u"approver"_s, reason)));
+    QCOMPARE(fixture.statusOf(other.section(u'/', -1)), u"pending"_s);
+    QCOMPARE(fixture.count("approvals"), 1);
     // Everything else goes on.
-    QCOMPARE(bench.get(other, u"approver"_s).status, 200);
-    QCOMPARE(bench.post(proofPath, u"approver"_s, proofBody()).status, 204);
-    QCOMPARE(bench.post(other + u"/reject"_s, u"approver"_s, reason).status, 200);
+    QCOMPARE(fixture.get(other, u"approver"_s).status, 200);
+    QCOMPARE(fixture.post(proofPath, u"approver"_s, proofBody()).status, 204);
+    QCOMPARE(fixture.post(other + u"/reject"_s, u"approver"_s, reason).status, 200);
     // A request keeps the rules of its submission.
-    bench.sql("UPDATE workflow_definitions SET fresh_login_seconds = 0");
-    const QString third = bench.submitPatch();
-    age(bench);
-    bench.approve(third);
+    fixture.sql("UPDATE workflow_definitions SET fresh_login_seconds = 0");
+    const QString third = fixture.submitPatch();
+    age(fixture);
+    fixture.approve(third);
 }
 
 void TestFreshLogin::revealsNeedOne()
 {
-    BrokerBench bench;
-    requireFreshVotes(bench);
-    const auto agent = bench.mintAgent();
-    const QString id = bench.submitRead(R"(["K"])");
-    bench.approve(id);
-    const Reply job = bench.asAgent(agent, "POST", u"/jobs/claim"_s);
-    const Reply stored = bench.asAgent(agent, "POST", u"/wraps"_s,
-                                       R"({"request_id":")" + id.toLatin1() +
-                                           R"(","value":"c2VjcmV0","key_name":"K"})");
+    BrokerFixture fixture;
+    requireFreshVotes(fixture);
+    const auto agent = fixture.mintAgent();
+    const QString id = fixture.submitRead(R"(["K"])");
+    fixture.approve(id);
+    const Reply job = fixture.asAgent(agent, "POST", u"/jobs/claim"_s);
+    const Reply stored = fixture.asAgent(agent, "POST", u"/wraps"_s,
+                                         R"({"request_id":")" + id.toLatin1() +
+                                             R"(","value":"c2VjcmV0","key_name":"K"})");
     const QString done = u"/jobs/%1/complete"_s.arg(job.object().value("id"_L1).toString());
-    QCOMPARE(bench.asAgent(agent, "POST", done, R"({"status":"succeeded"})").status, 204);
-    age(bench);
+    QCOMPARE(fixture.asAgent(agent, "POST", done, R"({"status":"succeeded"})").status, 204);
+    age(fixture);
     const QString wrap =
         u"/api/v1/requests/"_s + id + u"/wraps/"_s + stored.object().value("wrap_id"_L1).toString();
-    QVERIFY(asksForProof(bench.get(wrap, u"developer"_s)));
-    QVERIFY(asksForProof(bench.post(wrap + u"/consume"_s, u"developer"_s)));
+    QVERIFY(asksForProof(fixture.get(wrap, u"developer"_s)));
+    QVERIFY(asksForProof(fixture.post(wrap + u"/consume"_s, u"developer"_s)));
     // Clients of earlier versions use this path.
-    QCOMPARE(bench.post(u"/api/v1/auth/proof"_s, u"developer"_s, proofBody()).status, 204);
-    const Reply revealed = bench.post(wrap + u"/consume"_s, u"developer"_s);
+    QCOMPARE(fixture.post(u"/api/v1/auth/proof"_s, u"developer"_s, proofBody()).status, 204);
+    const Reply revealed = fixture.post(wrap + u"/consume"_s, u"developer"_s);
     QCOMPARE(revealed.status, 200);
     QVERIFY(revealed.body.contains("c2VjcmV0"));
 }
 
 void TestFreshLogin::tokensNeverHaveOne()
 {
-    BrokerBench bench(freshAdministrators);
-    requireFreshVotes(bench);
-    const QString request = u"/api/v1/requests/"_s + bench.submitPatch();
+    BrokerFixture fixture(freshAdministrators);
+    requireFreshVotes(fixture);
+    const QString request = u"/api/v1/requests/"_s + fixture.submitPatch();
     const auto with = [&](const QByteArray &token, const QString &path, const QByteArray &body) {
-        return bench.http->send(
+        return fixture.http->send(
             {.method = "POST", .path = path, .body = body, .headers = bearer(token)});
     };
-    const QByteArray voter = bench.makeToken(u"approver"_s);
+    const QByteArray voter = fixture.makeToken(u"approver"_s);
     QVERIFY(asksForProof(with(voter, request + u"/approve"_s, "{}")));
-    const QByteArray admin = bench.makeToken(u"admin"_s);
+    const QByteArray admin = fixture.makeToken(u"admin"_s);
     QVERIFY(asksForProof(with(admin, u"/api/v1/roles"_s, R"({"name":"writer"})")));
     QCOMPARE(with(admin, u"/api/v1/projects"_s, R"({"name":"shop"})").status, 201);
 }
@@ -137,11 +137,12 @@ void TestFreshLogin::tokensNeverHaveOne()
 /// The console of an older version sends a workflow without the member that it does not know.
 void TestFreshLogin::olderProgramsKeepTheRule()
 {
-    BrokerBench bench;
-    QJsonObject workflow = bench.get(workflowPath, u"admin"_s).object();
+    BrokerFixture fixture;
+    QJsonObject workflow = fixture.get(workflowPath, u"admin"_s).object();
     QCOMPARE(workflow.value("fresh_login_seconds"_L1), QJsonValue(0));
     const auto put = [&] {
-        return bench.call("PUT", workflowPath, u"admin"_s, QJsonDocument(workflow).toJson()).status;
+        return fixture.call("PUT", workflowPath, u"admin"_s, QJsonDocument(workflow).toJson())
+            .status;
     };
     for (const int seconds : {59, 2678401, -1}) {
         workflow.insert(u"fresh_login_seconds"_s, seconds);
@@ -152,25 +153,25 @@ void TestFreshLogin::olderProgramsKeepTheRule()
     workflow.remove(u"fresh_login_seconds"_s);
     workflow.insert(u"description"_s, u"edited"_s);
     QCOMPARE(put(), 204);
-    QCOMPARE(bench.get(workflowPath, u"admin"_s).object().value("fresh_login_seconds"_L1),
+    QCOMPARE(fixture.get(workflowPath, u"admin"_s).object().value("fresh_login_seconds"_L1),
              QJsonValue(900));
 }
 
 void TestFreshLogin::administratorsNeedOne()
 {
-    BrokerBench bench(freshAdministrators);
-    bench.tokenOf(u"admin"_s);
-    age(bench);
+    BrokerFixture fixture(freshAdministrators);
+    fixture.tokenOf(u"admin"_s);
+    age(fixture);
     int refused = 0;
-    for (const http::Route &route : bench.application->routes()) {
+    for (const http::Route &route : fixture.application->routes()) {
         if (route.auth == http::AuthClass::Public || route.auth == http::AuthClass::Agent ||
             route.path == "/api/v1/auth/logout" || route.path == "/api/v1/events")
             continue;
         QString path = QString::fromLatin1(route.path);
         path.replace(QRegularExpression(u"\\{[a-z_]+\\}"_s),
                      u"00000000-0000-4000-8000-000000000001"_s);
-        const Reply reply = bench.call(http::nameOf(route.method), path, u"admin"_s,
-                                       route.method == http::Method::Get ? "" : "[]");
+        const Reply reply = fixture.call(http::nameOf(route.method), path, u"admin"_s,
+                                         route.method == http::Method::Get ? "" : "[]");
         QVERIFY2(asksForProof(reply) == route.needsFreshLogin,
                  (route.path + reply.body).constData());
         refused += route.needsFreshLogin ? 1 : 0;
@@ -179,40 +180,41 @@ void TestFreshLogin::administratorsNeedOne()
     // The locations of an environment decide which policy a request gets.
     const QString environments = u"/api/v1/environments"_s;
     const QString one = environments + u"/00000000-0000-4000-8000-000000000001"_s;
-    QVERIFY(asksForProof(bench.post(environments, u"admin"_s)));
-    QVERIFY(asksForProof(bench.call("DELETE", one, u"admin"_s)));
-    QVERIFY(asksForProof(bench.call("PUT", one + u"/targets"_s, u"admin"_s, "[]")));
-    QVERIFY(asksForProof(bench.call("PUT", one + u"/type"_s, u"admin"_s, "{}")));
+    QVERIFY(asksForProof(fixture.post(environments, u"admin"_s)));
+    QVERIFY(asksForProof(fixture.call("DELETE", one, u"admin"_s)));
+    QVERIFY(asksForProof(fixture.call("PUT", one + u"/targets"_s, u"admin"_s, "[]")));
+    QVERIFY(asksForProof(fixture.call("PUT", one + u"/type"_s, u"admin"_s, "{}")));
     // A dry run changes nothing.
     const QByteArray dryRun =
         R"({"calls":[{"method":"POST","path":"/api/v1/roles","body":{"name":"writer"}}]})";
-    const Reply tried = bench.post(u"/api/v1/dry-run"_s, u"admin"_s, dryRun);
+    const Reply tried = fixture.post(u"/api/v1/dry-run"_s, u"admin"_s, dryRun);
     QVERIFY2(tried.status == 200 && tried.body.contains("201"), tried.body.constData());
     const QByteArray role = R"({"name":"writer"})";
-    QVERIFY(asksForProof(bench.post(u"/api/v1/roles"_s, u"admin"_s, role)));
-    QCOMPARE(bench.post(proofPath, u"admin"_s, proofBody()).status, 204);
-    QCOMPARE(bench.post(u"/api/v1/roles"_s, u"admin"_s, role).status, 201);
+    QVERIFY(asksForProof(fixture.post(u"/api/v1/roles"_s, u"admin"_s, role)));
+    QCOMPARE(fixture.post(proofPath, u"admin"_s, proofBody()).status, 204);
+    QCOMPARE(fixture.post(u"/api/v1/roles"_s, u"admin"_s, role).status, 201);
     // A clock that has jumped back makes no proof last longer.
-    bench.sql("UPDATE sessions SET proven_at = now() + interval '1 hour'");
-    QVERIFY(asksForProof(bench.post(u"/api/v1/roles"_s, u"admin"_s, role)));
+    fixture.sql("UPDATE sessions SET proven_at = now() + interval '1 hour'");
+    QVERIFY(asksForProof(fixture.post(u"/api/v1/roles"_s, u"admin"_s, role)));
 }
 
 void TestFreshLogin::proofsAreChecked()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     const QString developer = u"developer"_s;
-    bench.tokenOf(developer);
-    age(bench);
+    fixture.tokenOf(developer);
+    age(fixture);
     for (int attempt = 1; attempt <= 5; ++attempt)
-        QCOMPARE(bench.post(proofPath, developer, proofBody("wrong")).error(),
+        QCOMPARE(fixture.post(proofPath, developer, proofBody("wrong")).error(),
                  u"invalid_credentials"_s);
-    QCOMPARE(bench.post(proofPath, developer, proofBody()).error(), u"locked_out"_s);
-    QCOMPARE(bench.count("sessions WHERE proven_at > now() - interval '10 minutes'"), 0);
-    QVERIFY(bench.count("audit_events WHERE action = 'auth.prove' AND status = 'denied'") >= 1);
-    QCOMPARE(bench.post(u"/api/v1/auth/second-factor"_s, developer, proofBody()).error(),
+    QCOMPARE(fixture.post(proofPath, developer, proofBody()).error(), u"locked_out"_s);
+    QCOMPARE(fixture.count("sessions WHERE proven_at > now() - interval '10 minutes'"), 0);
+    QVERIFY(fixture.count("audit_events WHERE action = 'auth.prove' AND status = 'denied'") >= 1);
+    QCOMPARE(fixture.post(u"/api/v1/auth/second-factor"_s, developer, proofBody()).error(),
              u"locked_out"_s);
     QCOMPARE(
-        bench.post(u"/api/v1/auth/oidc/fresh-login"_s, u"admin"_s, R"({"code":"x","verifier":"y"})")
+        fixture
+            .post(u"/api/v1/auth/oidc/fresh-login"_s, u"admin"_s, R"({"code":"x","verifier":"y"})")
             .error(),
         u"not_found"_s);
 }
@@ -220,15 +222,15 @@ void TestFreshLogin::proofsAreChecked()
 /// Checking a password is slow. The proofs of one account must not keep others from logging in.
 void TestFreshLogin::oneProofAtATime()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     const test::Call proof{.method = "POST",
                            .path = u"/api/v1/auth/proof"_s,
-                           .body = R"({"password":")" + BrokerBench::password + "\"}",
-                           .headers = test::bearer(bench.tokenOf(u"developer"_s))};
+                           .body = R"({"password":")" + BrokerFixture::password + "\"}",
+                           .headers = test::bearer(fixture.tokenOf(u"developer"_s))};
     // The passwords of tests are checked so fast that six calls do not always meet.
     int refused = 0;
     for (int round = 0; round < 50 && refused == 0; ++round) {
-        for (const Reply &reply : bench.http->sendAll(std::vector<test::Call>(6, proof))) {
+        for (const Reply &reply : fixture.http->sendAll(std::vector<test::Call>(6, proof))) {
             if (reply.status == 204)
                 continue;
             ++refused;
@@ -237,40 +239,41 @@ void TestFreshLogin::oneProofAtATime()
         }
     }
     QVERIFY(refused >= 1 && refused < 6);
-    QCOMPARE(bench.http->send(proof).status, 204);
+    QCOMPARE(fixture.http->send(proof).status, 204);
 }
 
 void TestFreshLogin::secondFactorIsAPartOfIt()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     const QString developer = u"developer"_s;
     const QString factor = u"/api/v1/auth/second-factor"_s;
     const AuthenticatorApp app(
-        bench.post(factor, developer, proofBody()).object().value("secret"_L1).toString());
+        fixture.post(factor, developer, proofBody()).object().value("secret"_L1).toString());
     const QByteArray first = R"({"code":")" + app.code() + "\"}";
-    QCOMPARE(bench.post(factor + u"/confirm"_s, developer, first).status, 200);
+    QCOMPARE(fixture.post(factor + u"/confirm"_s, developer, first).status, 200);
     // A missing code is no failure, so it does not lock the session.
     for (int attempt = 1; attempt <= 6; ++attempt)
-        QCOMPARE(bench.post(proofPath, developer, proofBody()).error(),
+        QCOMPARE(fixture.post(proofPath, developer, proofBody()).error(),
                  u"second_factor_required"_s);
     const QByteArray empty = R"({"password":"a good long password","code":""})";
-    QCOMPARE(bench.post(factor + u"/disable"_s, developer, empty).error(),
+    QCOMPARE(fixture.post(factor + u"/disable"_s, developer, empty).error(),
              u"second_factor_required"_s);
-    QCOMPARE(bench.post(proofPath, developer, proofBody(BrokerBench::password, "000000")).status,
-             401);
-    const QByteArray right = proofBody(BrokerBench::password, app.code(1));
-    QCOMPARE(bench.post(proofPath, developer, right).status, 204);
-    QCOMPARE(bench.post(proofPath, developer, right).error(), u"invalid_credentials"_s);
+    QCOMPARE(
+        fixture.post(proofPath, developer, proofBody(BrokerFixture::password, "000000")).status,
+        401);
+    const QByteArray right = proofBody(BrokerFixture::password, app.code(1));
+    QCOMPARE(fixture.post(proofPath, developer, right).status, 204);
+    QCOMPARE(fixture.post(proofPath, developer, right).error(), u"invalid_credentials"_s);
 }
 
 void TestFreshLogin::identityProviderProves()
 {
-    ProviderBench bench;
-    BrokerBench &broker = bench.broker();
+    ProviderFixture fixture;
+    BrokerFixture &broker = fixture.broker();
     requireFreshVotes(broker);
     const qint64 now = QDateTime::currentSecsSinceEpoch();
     QJsonObject ada{{u"sub"_s, u"ada-1"_s}, {u"email"_s, u"ada@corp.example"_s}};
-    const Reply session = bench.sessionOf(ada);
+    const Reply session = fixture.sessionOf(ada);
     broker.grant(QUuid(session.object().value("user"_L1)[u"id"].toString()), u"approver"_s, "{}");
     const client::HttpHeaders adas =
         bearer(session.object().value("token"_L1).toString().toLatin1());
@@ -283,16 +286,16 @@ void TestFreshLogin::identityProviderProves()
     QCOMPARE(post(proofPath, proofBody()).error(), u"wrong_state"_s);
 
     const auto logInAgain = [&](const QJsonObject &person, const QJsonObject &userInfo = {}) {
-        bench.provider.behave({.person = person, .userInfo = userInfo});
-        const QByteArray page = bench.begin(ProviderBench::listening + u"&max_age=900"_s);
+        fixture.provider.behave({.person = person, .userInfo = userInfo});
+        const QByteArray page = fixture.begin(ProviderFixture::listening + u"&max_age=900"_s);
         if (valueIn(page, u"max_age"_s) != u"900" || !valueIn(page, u"claims"_s).contains(u"auth"))
             qFatal("the provider is not asked for the time: %s", page.constData());
-        return bench.comeBack(bench.passProvider(page)).header("location");
+        return fixture.comeBack(fixture.passProvider(page)).header("location");
     };
     const auto prove = [&](const QJsonObject &person, const QJsonObject &userInfo = {}) {
         const QByteArray code = valueIn(logInAgain(person, userInfo), u"code"_s).toLatin1();
         const QByteArray body =
-            R"({"code":")" + code + R"(","verifier":")" + ProviderBench::verifier + "\"}";
+            R"({"code":")" + code + R"(","verifier":")" + ProviderFixture::verifier + "\"}";
         return post(u"/api/v1/auth/oidc/fresh-login"_s, body);
     };
     QCOMPARE(prove(ada).error(), u"invalid_credentials"_s);
@@ -311,7 +314,7 @@ void TestFreshLogin::identityProviderProves()
     QCOMPARE(prove(ada).status, 204);
     QCOMPARE(post(approve, "{}").status, 200);
     // A login can bring the time along, too.
-    const Reply fresh = bench.sessionOf(ada);
+    const Reply fresh = fixture.sessionOf(ada);
     QCOMPARE(broker.count("sessions WHERE method = 'identity_provider' AND proven_at > now() - "
                           "interval '5 minutes'"),
              2);
@@ -320,38 +323,39 @@ void TestFreshLogin::identityProviderProves()
 
 void TestFreshLogin::proofsOfTheProviderAreChecked()
 {
-    ProviderBench bench;
+    ProviderFixture fixture;
     // This identity is not linked to the account yet.
-    bench.provider.behave(
+    fixture.provider.behave(
         {.person = {{u"sub"_s, u"dev-1"_s}, {u"email"_s, u"developer@example.org"_s}}});
-    const QString code = valueIn(bench.logIn(), u"code"_s);
+    const QString code = valueIn(fixture.logIn(), u"code"_s);
     const QByteArray body =
-        R"({"code":")" + code.toLatin1() + R"(","verifier":")" + ProviderBench::verifier + "\"}";
+        R"({"code":")" + code.toLatin1() + R"(","verifier":")" + ProviderFixture::verifier + "\"}";
     const QString path = u"/api/v1/auth/oidc/fresh-login"_s;
-    QCOMPARE(bench.broker().post(path, u"developer"_s, body).error(), u"conflict"_s);
+    QCOMPARE(fixture.broker().post(path, u"developer"_s, body).error(), u"conflict"_s);
     const QByteArray wrong = R"({"code":"x","verifier":"y"})";
-    QCOMPARE(bench.broker().post(path, u"developer"_s, wrong).error(), u"invalid_credentials"_s);
+    QCOMPARE(fixture.broker().post(path, u"developer"_s, wrong).error(), u"invalid_credentials"_s);
 }
 
 /// The provider may have asked for more than a password.
 void TestFreshLogin::passwordProvesNoLoginOfTheProvider()
 {
-    ProviderBench bench;
-    bench.provider.behave(
+    ProviderFixture fixture;
+    fixture.provider.behave(
         {.person = {{u"sub"_s, u"dev-1"_s}, {u"email"_s, u"developer@example.org"_s}}});
-    const QString code = valueIn(bench.logIn(), u"code"_s);
-    const Reply session = bench.exchange(code, ProviderBench::verifier, BrokerBench::password);
+    const QString code = valueIn(fixture.logIn(), u"code"_s);
+    const Reply session =
+        fixture.exchange(code, ProviderFixture::verifier, BrokerFixture::password);
     QCOMPARE(session.status, 200);
     // The account keeps its password.
-    QVERIFY(!bench.broker().login(u"developer"_s).isEmpty());
-    const Reply proof = bench.broker().http->send(
+    QVERIFY(!fixture.broker().login(u"developer"_s).isEmpty());
+    const Reply proof = fixture.broker().http->send(
         {.method = "POST",
          .path = proofPath,
          .body = proofBody(),
          .headers = bearer(session.object().value("token"_L1).toString().toLatin1())});
     QCOMPARE(proof.error(), u"wrong_state"_s);
-    QCOMPARE(bench.broker().count("sessions WHERE method = 'identity_provider' AND proven_at IS "
-                                  "NOT NULL"),
+    QCOMPARE(fixture.broker().count("sessions WHERE method = 'identity_provider' AND proven_at IS "
+                                    "NOT NULL"),
              0);
 }
 

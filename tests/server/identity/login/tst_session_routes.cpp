@@ -8,7 +8,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -35,9 +35,9 @@ QByteArray signedToken(const QByteArray &header, const QByteArray &payload)
                                                       QCryptographicHash::Sha256));
 }
 
-int statusWith(BrokerBench &bench, const QByteArray &authorization)
+int statusWith(BrokerFixture &fixture, const QByteArray &authorization)
 {
-    return bench.http->send({.path = mePath, .headers = {{"Authorization"_ba, authorization}}})
+    return fixture.http->send({.path = mePath, .headers = {{"Authorization"_ba, authorization}}})
         .status;
 }
 
@@ -47,14 +47,14 @@ struct SessionOf
     QUuid session = {};
 };
 
-SessionOf sessionOf(BrokerBench &bench, const QString &name)
+SessionOf sessionOf(BrokerFixture &fixture, const QString &name)
 {
-    bench.tokenOf(name);
-    const QUuid user = bench.idOf(name);
+    fixture.tokenOf(name);
+    const QUuid user = fixture.idOf(name);
     return {.user = user,
             .session =
-                QUuid::fromString(bench.value("SELECT id FROM sessions WHERE user_id = '" +
-                                              user.toByteArray(QUuid::WithoutBraces) + "'"))};
+                QUuid::fromString(fixture.value("SELECT id FROM sessions WHERE user_id = '" +
+                                                user.toByteArray(QUuid::WithoutBraces) + "'"))};
 }
 
 } // namespace
@@ -78,9 +78,9 @@ private Q_SLOTS:
 
 void TestSessionRoutes::me()
 {
-    BrokerBench bench;
-    bench.grant(bench.idOf(u"developer"_s), u"approver"_s, R"({"environment":"dev"})");
-    const QJsonObject me = bench.get(mePath, u"developer"_s).object();
+    BrokerFixture fixture;
+    fixture.grant(fixture.idOf(u"developer"_s), u"approver"_s, R"({"environment":"dev"})");
+    const QJsonObject me = fixture.get(mePath, u"developer"_s).object();
     QCOMPARE(me.value("email"_L1).toString(), u"developer@example.org"_s);
     QCOMPARE(me.value("kind"_L1).toString(), u"person"_s);
     QCOMPARE(me.value("must_change_password"_L1), QJsonValue(false));
@@ -97,27 +97,27 @@ void TestSessionRoutes::me()
 
 void TestSessionRoutes::grantsAsTheyAreNow()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     const QString audit = u"/api/v1/audit-events"_s;
-    QCOMPARE(bench.get(audit, u"auditor"_s).status, 200);
-    bench.sql("DELETE FROM user_roles");
-    const Reply refused = bench.get(audit, u"auditor"_s);
+    QCOMPARE(fixture.get(audit, u"auditor"_s).status, 200);
+    fixture.sql("DELETE FROM user_roles");
+    const Reply refused = fixture.get(audit, u"auditor"_s);
     QCOMPARE(refused.status, 403);
     QCOMPARE(refused.error(), u"missing_permission"_s);
     QVERIFY(refused.body.contains("audit.read"));
-    bench.grant(bench.idOf(u"auditor"_s), u"auditor"_s, "{}");
-    QCOMPARE(bench.get(audit, u"auditor"_s).status, 200);
+    fixture.grant(fixture.idOf(u"auditor"_s), u"auditor"_s, "{}");
+    QCOMPARE(fixture.get(audit, u"auditor"_s).status, 200);
     // A grant with a scope is not enough for a route that needs a global one.
-    bench.sql(R"(UPDATE user_roles SET scope = '{"environment":"dev"}')");
-    QCOMPARE(bench.get(audit, u"auditor"_s).status, 403);
+    fixture.sql(R"(UPDATE user_roles SET scope = '{"environment":"dev"}')");
+    QCOMPARE(fixture.get(audit, u"auditor"_s).status, 403);
 }
 
 void TestSessionRoutes::forgeries()
 {
-    BrokerBench bench;
-    const QByteArray token = bench.tokenOf(u"developer"_s);
-    const auto [user, session] = sessionOf(bench, u"developer"_s);
-    const auto other = sessionOf(bench, u"approver"_s);
+    BrokerFixture fixture;
+    const QByteArray token = fixture.tokenOf(u"developer"_s);
+    const auto [user, session] = sessionOf(fixture, u"developer"_s);
+    const auto other = sessionOf(fixture, u"approver"_s);
     const qint64 now = QDateTime::currentSecsSinceEpoch();
     const auto payload = [&](const QUuid &sub, const QByteArray &jti,
                              const QByteArray &iss = "secrets-bridge") -> QByteArray {
@@ -132,7 +132,8 @@ void TestSessionRoutes::forgeries()
 
     // The server accepts a token that is made this way. The ones below fail only because of their
     // differences.
-    QCOMPARE(statusWith(bench, "Bearer " + signedToken(header, payload(user, jti(session)))), 200);
+    QCOMPARE(statusWith(fixture, "Bearer " + signedToken(header, payload(user, jti(session)))),
+             200);
     const std::vector<std::pair<const char *, QByteArray>> forged{
         {"nothing", "Bearer "},
         {"garbage", "Bearer abc"},
@@ -162,127 +163,129 @@ void TestSessionRoutes::forgeries()
     };
     for (const auto &[name, authorization] : forged) {
         const Reply reply =
-            bench.http->send({.path = mePath, .headers = {{"Authorization"_ba, authorization}}});
+            fixture.http->send({.path = mePath, .headers = {{"Authorization"_ba, authorization}}});
         QVERIFY2(reply.status == 401, name);
         QVERIFY2(reply.error() == u"unauthenticated"_s, name);
         QVERIFY2(!reply.header("www-authenticate").isEmpty(), name);
     }
     const crypto::Jwt strange(keyOf('x'));
-    QCOMPARE(statusWith(bench, "Bearer " + strange.issue({.subject = user,
-                                                          .issuedAt = now,
-                                                          .expiresAt = now + 600,
-                                                          .sessionId = session})),
+    QCOMPARE(statusWith(fixture, "Bearer " + strange.issue({.subject = user,
+                                                            .issuedAt = now,
+                                                            .expiresAt = now + 600,
+                                                            .sessionId = session})),
              401);
 }
 
 void TestSessionRoutes::expiryAndClock()
 {
-    BrokerBench bench;
-    const auto [user, session] = sessionOf(bench, u"developer"_s);
+    BrokerFixture fixture;
+    const auto [user, session] = sessionOf(fixture, u"developer"_s);
     const crypto::Jwt own(keyOf('j'));
     const qint64 now = QDateTime::currentSecsSinceEpoch();
     const auto status = [&, user = user, session = session](qint64 issuedAt, qint64 expiresAt) {
-        return statusWith(bench, "Bearer " + own.issue({.subject = user,
-                                                        .issuedAt = issuedAt,
-                                                        .expiresAt = expiresAt,
-                                                        .sessionId = session}));
+        return statusWith(fixture, "Bearer " + own.issue({.subject = user,
+                                                          .issuedAt = issuedAt,
+                                                          .expiresAt = expiresAt,
+                                                          .sessionId = session}));
     };
     QCOMPARE(status(now, now + 60), 200);
     QCOMPARE(status(now - 120, now - 2), 401);
     QCOMPARE(status(now + 30, now + 300), 200);
     QCOMPARE(status(now + 120, now + 300), 401);
     // The session expires by the database's clock, even if the token is still valid.
-    bench.sql("UPDATE sessions SET expires_at = now() - interval '1 second'");
+    fixture.sql("UPDATE sessions SET expires_at = now() - interval '1 second'");
     QCOMPARE(status(now, now + 60), 401);
 }
 
 void TestSessionRoutes::previousSecretVerifies()
 {
-    BrokerBench bench([](config::ServerConfig &config) { config.jwtSecretPrevious = keyOf('p'); });
-    const auto [user, session] = sessionOf(bench, u"developer"_s);
+    BrokerFixture fixture(
+        [](config::ServerConfig &config) { config.jwtSecretPrevious = keyOf('p'); });
+    const auto [user, session] = sessionOf(fixture, u"developer"_s);
     const qint64 now = QDateTime::currentSecsSinceEpoch();
     const crypto::JwtClaims claims{
         .subject = user, .issuedAt = now, .expiresAt = now + 60, .sessionId = session};
-    QCOMPARE(statusWith(bench, "Bearer " + crypto::Jwt(keyOf('p')).issue(claims)), 200);
-    QCOMPARE(statusWith(bench, "Bearer " + crypto::Jwt(keyOf('j')).issue(claims)), 200);
-    QCOMPARE(statusWith(bench, "Bearer " + crypto::Jwt(keyOf('q')).issue(claims)), 401);
+    QCOMPARE(statusWith(fixture, "Bearer " + crypto::Jwt(keyOf('p')).issue(claims)), 200);
+    QCOMPARE(statusWith(fixture, "Bearer " + crypto::Jwt(keyOf('j')).issue(claims)), 200);
+    QCOMPARE(statusWith(fixture, "Bearer " + crypto::Jwt(keyOf('q')).issue(claims)), 401);
     // New tokens are signed with the current secret.
-    QVERIFY(crypto::Jwt(keyOf('j')).verify(bench.login(u"developer"_s), {now * 1'000'000}));
+    QVERIFY(crypto::Jwt(keyOf('j')).verify(fixture.login(u"developer"_s), {now * 1'000'000}));
 }
 
 void TestSessionRoutes::logoutEndsOneSession()
 {
-    BrokerBench bench;
-    const QByteArray first = bench.login(u"developer"_s);
-    const QByteArray second = bench.login(u"developer"_s);
+    BrokerFixture fixture;
+    const QByteArray first = fixture.login(u"developer"_s);
+    const QByteArray second = fixture.login(u"developer"_s);
     const test::Call logout{
         .method = "POST", .path = u"/api/v1/auth/logout"_s, .headers = test::bearer(first)};
-    QCOMPARE(bench.http->send(logout).status, 204);
-    QCOMPARE(statusWith(bench, "Bearer " + first), 401);
-    QCOMPARE(statusWith(bench, "Bearer " + second), 200);
-    QCOMPARE(bench.http->send(logout).status, 401);
-    QCOMPARE(bench.count("audit_events WHERE action = 'auth.logout' AND actor = resource"), 1);
+    QCOMPARE(fixture.http->send(logout).status, 204);
+    QCOMPARE(statusWith(fixture, "Bearer " + first), 401);
+    QCOMPARE(statusWith(fixture, "Bearer " + second), 200);
+    QCOMPARE(fixture.http->send(logout).status, 401);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'auth.logout' AND actor = resource"), 1);
 }
 
 void TestSessionRoutes::disabledIsOutAtOnce()
 {
-    BrokerBench bench;
-    QCOMPARE(bench.get(mePath, u"developer"_s).status, 200);
-    bench.sql("UPDATE users SET enabled = false WHERE email LIKE 'developer@%'");
-    QCOMPARE(bench.get(mePath, u"developer"_s).status, 401);
-    bench.sql("UPDATE users SET enabled = true WHERE email LIKE 'developer@%'");
-    QCOMPARE(bench.get(mePath, u"developer"_s).status, 200);
+    BrokerFixture fixture;
+    QCOMPARE(fixture.get(mePath, u"developer"_s).status, 200);
+    fixture.sql("UPDATE users SET enabled = false WHERE email LIKE 'developer@%'");
+    QCOMPARE(fixture.get(mePath, u"developer"_s).status, 401);
+    fixture.sql("UPDATE users SET enabled = true WHERE email LIKE 'developer@%'");
+    QCOMPARE(fixture.get(mePath, u"developer"_s).status, 200);
 }
 
 void TestSessionRoutes::headerIsNoIdentity()
 {
-    BrokerBench bench;
-    const QByteArray admin = bench.idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces);
+    BrokerFixture fixture;
+    const QByteArray admin = fixture.idOf(u"admin"_s).toByteArray(QUuid::WithoutBraces);
     const client::HttpHeaders claim{{"X-User-Id"_ba, admin}};
-    QCOMPARE(bench.call("GET", mePath, {}, {}, claim).status, 401);
-    const Reply own = bench.call("GET", mePath, u"developer"_s, {}, claim);
+    QCOMPARE(fixture.call("GET", mePath, {}, {}, claim).status, 401);
+    const Reply own = fixture.call("GET", mePath, u"developer"_s, {}, claim);
     QCOMPARE(own.object().value("email"_L1).toString(), u"developer@example.org"_s);
-    QCOMPARE(bench.call("GET", u"/api/v1/audit-events"_s, u"developer"_s, {}, claim).status, 403);
+    QCOMPARE(fixture.call("GET", u"/api/v1/audit-events"_s, u"developer"_s, {}, claim).status, 403);
 }
 
 void TestSessionRoutes::userIdStandsForNobody()
 {
-    BrokerBench bench;
-    const QString request = bench.submitRead();
+    BrokerFixture fixture;
+    const QString request = fixture.submitRead();
     const QString path = u"/api/v1/requests/"_s + request + u"/wraps"_s;
-    const QString own = bench.idOf(u"developer"_s).toString(QUuid::WithoutBraces);
-    const QString other = bench.idOf(u"approver"_s).toString(QUuid::WithoutBraces);
-    QCOMPARE(bench.get(path + u"?user_id="_s + own, {}).status, 401);
-    QCOMPARE(bench.get(path + u"?user_id="_s + own, u"developer"_s).status, 200);
-    QCOMPARE(bench.get(path + u"?user_id="_s + own.toUpper(), u"developer"_s).status, 200);
-    const Reply foreign = bench.get(path + u"?user_id="_s + other, u"developer"_s);
+    const QString own = fixture.idOf(u"developer"_s).toString(QUuid::WithoutBraces);
+    const QString other = fixture.idOf(u"approver"_s).toString(QUuid::WithoutBraces);
+    QCOMPARE(fixture.get(path + u"?user_id="_s + own, {}).status, 401);
+    QCOMPARE(fixture.get(path + u"?user_id="_s + own, u"developer"_s).status, 200);
+    QCOMPARE(fixture.get(path + u"?user_id="_s + own.toUpper(), u"developer"_s).status, 200);
+    const Reply foreign = fixture.get(path + u"?user_id="_s + other, u"developer"_s);
     QCOMPARE(foreign.status, 403);
     QCOMPARE(foreign.error(), u"identity_mismatch"_s);
 }
 
 void TestSessionRoutes::userIdStopGap()
 {
-    BrokerBench bench([](config::ServerConfig &config) { config.allowUserIdParameter = true; });
-    const QString request = bench.submitRead();
+    BrokerFixture fixture([](config::ServerConfig &config) { config.allowUserIdParameter = true; });
+    const QString request = fixture.submitRead();
     const QString path = u"/api/v1/requests/"_s + request;
-    const QString own = u"?user_id="_s + bench.idOf(u"developer"_s).toString(QUuid::WithoutBraces);
-    QCOMPARE(bench.get(path + u"/wraps"_s + own, {}).status, 200);
-    QCOMPARE(bench.get(path + u"/wraps"_s, {}).status, 401);
-    QCOMPARE(bench.get(path + u"/wraps?user_id=x"_s, {}).status, 401);
+    const QString own =
+        u"?user_id="_s + fixture.idOf(u"developer"_s).toString(QUuid::WithoutBraces);
+    QCOMPARE(fixture.get(path + u"/wraps"_s + own, {}).status, 200);
+    QCOMPARE(fixture.get(path + u"/wraps"_s, {}).status, 401);
+    QCOMPARE(fixture.get(path + u"/wraps?user_id=x"_s, {}).status, 401);
     QCOMPARE(
-        bench
+        fixture
             .get(path + u"/wraps?user_id="_s + QUuid::createUuid().toString(QUuid::WithoutBraces),
                  {})
             .status,
         401);
     // The parameter works on no other route, and not together with an invalid token.
-    QCOMPARE(bench.get(path + own, {}).status, 401);
-    QCOMPARE(bench.get(mePath + own, {}).status, 401);
+    QCOMPARE(fixture.get(path + own, {}).status, 401);
+    QCOMPARE(fixture.get(mePath + own, {}).status, 401);
     QCOMPARE(
-        bench.http->send({.path = path + u"/wraps"_s + own, .headers = test::bearer("garbage")})
+        fixture.http->send({.path = path + u"/wraps"_s + own, .headers = test::bearer("garbage")})
             .status,
         401);
-    QCOMPARE(bench.post(path + u"/cancel"_s + own, {}).status, 401);
+    QCOMPARE(fixture.post(path + u"/cancel"_s + own, {}).status, 401);
 }
 
 QTEST_GUILESS_MAIN(TestSessionRoutes)

@@ -14,7 +14,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using http::AuthClass;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -61,17 +61,17 @@ bool isForPeople(const http::Route &route)
 }
 
 /// Sends unknown ids and a body that no route accepts, so that authorized calls change nothing.
-Reply callWith(BrokerBench &bench, const http::Route &route, const QByteArray &token)
+Reply callWith(BrokerFixture &fixture, const http::Route &route, const QByteArray &token)
 {
     QString path = QString::fromLatin1(route.path);
     path.replace(QRegularExpression(u"\\{[a-z_]+\\}"_s), u"00000000-0000-4000-8000-00000000000a"_s);
     // The event stream does not end. This parameter is rejected after the permission check.
     if (route.path == "/api/v1/events")
         path += u"?surprise=1"_s;
-    return bench.http->send({.method = http::nameOf(route.method),
-                             .path = path,
-                             .body = route.method == http::Method::Get ? QByteArray() : "[]"_ba,
-                             .headers = test::bearer(token)});
+    return fixture.http->send({.method = http::nameOf(route.method),
+                               .path = path,
+                               .body = route.method == http::Method::Get ? QByteArray() : "[]"_ba,
+                               .headers = test::bearer(token)});
 }
 
 QByteArray told(const http::Route &route, const Reply &reply)
@@ -96,16 +96,16 @@ private Q_SLOTS:
 /// Permissions that routes need can be granted, and administrators have them.
 void TestTokenMatrix::everyGateIsInCatalogueAndAdminSeed()
 {
-    BrokerBench bench(everythingOn);
+    BrokerFixture fixture(everythingOn);
     const QJsonArray seeded =
         QJsonDocument::fromJson(
-            bench.value("SELECT permissions FROM roles WHERE name = 'admin'").toUtf8())
+            fixture.value("SELECT permissions FROM roles WHERE name = 'admin'").toUtf8())
             .array();
     for (const model::Permission &permission : model::permissionCatalogue())
         QVERIFY2(seeded.contains(permission.key), qPrintable(permission.key));
     QCOMPARE(std::size_t(seeded.size()), model::permissionCatalogue().size());
     int gated = 0;
-    for (const http::Route &route : bench.application->routes()) {
+    for (const http::Route &route : fixture.application->routes()) {
         if (route.permission.isEmpty())
             continue;
         QVERIFY2(model::findPermission(route.permission), titleOf(route).constData());
@@ -117,20 +117,20 @@ void TestTokenMatrix::everyGateIsInCatalogueAndAdminSeed()
 
 void TestTokenMatrix::deadTokensOpenNothing()
 {
-    BrokerBench bench(everythingOn);
-    bench.addServiceAccount(u"robot"_s, {u"admin"_s});
-    bench.addUser(u"away"_s, {u"admin"_s});
-    const std::vector<QByteArray> tokens{bench.makeToken(u"admin"_s),
-                                         bench.makeToken(u"robot"_s, {}, u"admin"_s),
-                                         bench.makeToken(u"away"_s)};
-    bench.sql("UPDATE api_tokens SET expires_at = now() WHERE name = 'of admin';"
-              "UPDATE api_tokens SET revoked_at = now() WHERE name = 'of robot';"
-              "UPDATE users SET enabled = false WHERE email LIKE 'away@%'");
-    for (const http::Route &route : bench.application->routes()) {
+    BrokerFixture fixture(everythingOn);
+    fixture.addServiceAccount(u"robot"_s, {u"admin"_s});
+    fixture.addUser(u"away"_s, {u"admin"_s});
+    const std::vector<QByteArray> tokens{fixture.makeToken(u"admin"_s),
+                                         fixture.makeToken(u"robot"_s, {}, u"admin"_s),
+                                         fixture.makeToken(u"away"_s)};
+    fixture.sql("UPDATE api_tokens SET expires_at = now() WHERE name = 'of admin';"
+                "UPDATE api_tokens SET revoked_at = now() WHERE name = 'of robot';"
+                "UPDATE users SET enabled = false WHERE email LIKE 'away@%'");
+    for (const http::Route &route : fixture.application->routes()) {
         if (!isForPeople(route))
             continue;
         for (const QByteArray &token : tokens) {
-            const Reply reply = callWith(bench, route, token);
+            const Reply reply = callWith(fixture, route, token);
             QVERIFY2(reply.status == 401, told(route, reply).constData());
             QVERIFY2(reply.error() == u"unauthenticated", told(route, reply).constData());
         }
@@ -141,21 +141,21 @@ void TestTokenMatrix::deadTokensOpenNothing()
 /// permissions and one with none.
 void TestTokenMatrix::tokensOpenWhatTheyCarry()
 {
-    BrokerBench bench(everythingOn);
-    bench.addServiceAccount(u"robot"_s, {u"admin"_s});
+    BrokerFixture fixture(everythingOn);
+    fixture.addServiceAccount(u"robot"_s, {u"admin"_s});
     const std::vector<std::pair<QByteArray, bool>> tokens{
-        {bench.makeToken(u"admin"_s), true},
-        {bench.makeToken(u"admin"_s, "[]"), false},
-        {bench.makeToken(u"robot"_s, {}, u"admin"_s), true},
-        {bench.makeToken(u"robot"_s, "[]", u"admin"_s), false}};
+        {fixture.makeToken(u"admin"_s), true},
+        {fixture.makeToken(u"admin"_s, "[]"), false},
+        {fixture.makeToken(u"robot"_s, {}, u"admin"_s), true},
+        {fixture.makeToken(u"robot"_s, "[]", u"admin"_s), false}};
     int tried = 0;
-    for (const http::Route &route : bench.application->routes()) {
+    for (const http::Route &route : fixture.application->routes()) {
         if (!isForPeople(route))
             continue;
         const bool isSessionOnly = sessionsOnly().contains(titleOf(route));
         QVERIFY2(isSessionOnly == (route.auth == AuthClass::Session), titleOf(route).constData());
         for (const auto &[token, isWhole] : tokens) {
-            const Reply reply = callWith(bench, route, token);
+            const Reply reply = callWith(fixture, route, token);
             const bool isBehind = reply.status == 200 || reply.status == 400 || reply.status == 404;
             if (isSessionOnly)
                 QVERIFY2(reply.error() == u"forbidden", told(route, reply).constData());
@@ -167,22 +167,22 @@ void TestTokenMatrix::tokensOpenWhatTheyCarry()
         }
     }
     QVERIFY(tried > 100);
-    QCOMPARE(bench.count("api_tokens"), 4);
+    QCOMPARE(fixture.count("api_tokens"), 4);
 }
 
 /// Requesters may act on their own requests. Their tokens need secret.request for that.
 void TestTokenMatrix::narrowedTokensRevealNothing()
 {
-    BrokerBench bench(everythingOn);
-    bench.grant(bench.idOf(u"developer"_s), u"approver"_s, "{}");
-    const QByteArray blind = bench.makeToken(u"developer"_s, R"(["secret.list","agent.list"])");
-    const QByteArray other = bench.makeToken(u"developer"_s, R"(["secret.approve"])");
-    const QByteArray own = bench.makeToken(u"developer"_s, R"(["secret.request"])");
-    const QString path = u"/api/v1/requests/"_s + bench.submitRead(R"(["K"])");
+    BrokerFixture fixture(everythingOn);
+    fixture.grant(fixture.idOf(u"developer"_s), u"approver"_s, "{}");
+    const QByteArray blind = fixture.makeToken(u"developer"_s, R"(["secret.list","agent.list"])");
+    const QByteArray other = fixture.makeToken(u"developer"_s, R"(["secret.approve"])");
+    const QByteArray own = fixture.makeToken(u"developer"_s, R"(["secret.request"])");
+    const QString path = u"/api/v1/requests/"_s + fixture.submitRead(R"(["K"])");
     const QString wrap = path + u"/wraps/00000000-0000-4000-8000-00000000000a"_s;
     const auto statusOf = [&](const QByteArray &token, const QByteArray &method,
                               const QString &where) {
-        return bench.http->send({.method = method, .path = where, .headers = test::bearer(token)})
+        return fixture.http->send({.method = method, .path = where, .headers = test::bearer(token)})
             .status;
     };
     for (const QString &where : {path, path + u"/timeline"_s, path + u"/explain"_s}) {
@@ -191,7 +191,7 @@ void TestTokenMatrix::narrowedTokensRevealNothing()
     }
     const auto listedFor = [&](const QByteArray &token) {
         const QString all = u"/api/v1/requests"_s;
-        return bench.http->send({.method = "GET", .path = all, .headers = test::bearer(token)})
+        return fixture.http->send({.method = "GET", .path = all, .headers = test::bearer(token)})
             .json()
             .toArray()
             .size();
@@ -206,22 +206,22 @@ void TestTokenMatrix::narrowedTokensRevealNothing()
         QCOMPARE(statusOf(other, method, where), 403);
         QCOMPARE(statusOf(own, method, where), status);
     }
-    QCOMPARE(bench.count("audit_events WHERE status = 'denied' AND metadata->>'token_name' = 'of "
-                         "developer'"),
+    QCOMPARE(fixture.count("audit_events WHERE status = 'denied' AND metadata->>'token_name' = 'of "
+                           "developer'"),
              4);
 }
 
 /// All permissions within one scope open exactly the routes that accept a scope.
 void TestTokenMatrix::scopedGrantsOpenScopableGates()
 {
-    BrokerBench bench(everythingOn);
-    bench.grant(bench.addUser(u"local"_s), u"admin"_s, R"({"environment":"dev"})");
+    BrokerFixture fixture(everythingOn);
+    fixture.grant(fixture.addUser(u"local"_s), u"admin"_s, R"({"environment":"dev"})");
     const QStringList scopable{u"secret.request"_s, u"secret.approve"_s, u"secret.list"_s,
                                u"project.edit"_s};
-    for (const http::Route &route : bench.application->routes()) {
+    for (const http::Route &route : fixture.application->routes()) {
         if (!isForPeople(route) || route.permission.isEmpty())
             continue;
-        const Reply reply = callWith(bench, route, bench.tokenOf(u"local"_s));
+        const Reply reply = callWith(fixture, route, fixture.tokenOf(u"local"_s));
         const bool isClosed = reply.error() == u"missing_permission" &&
                               reply.body.contains("granted without a scope");
         QVERIFY2(isClosed != scopable.contains(route.permission), told(route, reply).constData());

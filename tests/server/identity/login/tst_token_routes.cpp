@@ -12,7 +12,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -27,10 +27,10 @@ QString tokensOf(const QUuid &user)
     return u"/api/v1/users/"_s + user.toString(QUuid::WithoutBraces) + u"/tokens"_s;
 }
 
-Reply with(BrokerBench &bench, const QByteArray &token, const QByteArray &method,
+Reply with(BrokerFixture &fixture, const QByteArray &token, const QByteArray &method,
            const QString &path, const QByteArray &body = {})
 {
-    return bench.http->send(
+    return fixture.http->send(
         {.method = method, .path = path, .body = body, .headers = test::bearer(token)});
 }
 
@@ -66,11 +66,11 @@ private Q_SLOTS:
 
 void TestTokenRoutes::createForOneself()
 {
-    BrokerBench bench;
-    const QString path = tokensOf(bench.idOf(u"developer"_s));
-    const Reply made =
-        bench.post(path, u"developer"_s,
-                   R"({"name":" ci ","expires_in_seconds":3600,"permissions":["secret.request"]})");
+    BrokerFixture fixture;
+    const QString path = tokensOf(fixture.idOf(u"developer"_s));
+    const Reply made = fixture.post(
+        path, u"developer"_s,
+        R"({"name":" ci ","expires_in_seconds":3600,"permissions":["secret.request"]})");
     QCOMPARE(made.status, 201);
     const QJsonObject token = made.object();
     QCOMPARE(token.value("name"_L1).toString(), u"ci"_s);
@@ -79,35 +79,35 @@ void TestTokenRoutes::createForOneself()
     const QByteArray secret = token.value("token"_L1).toString().toLatin1();
     QVERIFY(secret.startsWith("sbt_") && secret.size() == 4 + 43);
     QCOMPARE(
-        bench.value("SELECT round(extract(epoch FROM expires_at - created_at)) FROM api_tokens"),
+        fixture.value("SELECT round(extract(epoch FROM expires_at - created_at)) FROM api_tokens"),
         u"3600"_s);
     // The response shows the token once. The database stores only its hash.
-    QCOMPARE(bench.value("SELECT encode(token_hash, 'hex') FROM api_tokens").toLatin1(),
+    QCOMPARE(fixture.value("SELECT encode(token_hash, 'hex') FROM api_tokens").toLatin1(),
              QCryptographicHash::hash(secret, QCryptographicHash::Sha256).toHex());
-    const Reply listed = bench.get(path, u"developer"_s);
+    const Reply listed = fixture.get(path, u"developer"_s);
     QCOMPARE(listed.status, 200);
     QVERIFY(!listed.body.contains("sbt_"));
     QJsonObject expected = token;
     expected.remove("token"_L1);
     QCOMPARE(listed.json().toArray(), QJsonArray{expected});
-    QCOMPARE(bench.count("audit_events a WHERE a::text LIKE '%" + secret.mid(4) + "%'"), 0);
-    QCOMPARE(bench.count("audit_events WHERE action = 'token.create' AND resource = 'token:" +
-                         token.value("id"_L1).toString().toLatin1() + "'"),
+    QCOMPARE(fixture.count("audit_events a WHERE a::text LIKE '%" + secret.mid(4) + "%'"), 0);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'token.create' AND resource = 'token:" +
+                           token.value("id"_L1).toString().toLatin1() + "'"),
              1);
-    const QJsonObject whole = bench.post(path, u"developer"_s, hour).object();
+    const QJsonObject whole = fixture.post(path, u"developer"_s, hour).object();
     QCOMPARE(whole.value("all_permissions"_L1), QJsonValue(false));
     QCOMPARE(whole.value("permissions"_L1).toArray(),
              (QJsonArray{u"agent.list"_s, u"secret.list"_s, u"secret.request"_s}));
-    QCOMPARE(bench.get(path + u"?limit=1"_s, u"developer"_s).json().toArray().size(), 1);
+    QCOMPARE(fixture.get(path + u"?limit=1"_s, u"developer"_s).json().toArray().size(), 1);
 }
 
 void TestTokenRoutes::createIsRefused()
 {
-    BrokerBench bench;
-    const QString path = tokensOf(bench.idOf(u"developer"_s));
+    BrokerFixture fixture;
+    const QString path = tokensOf(fixture.idOf(u"developer"_s));
     const auto refused = [&](const QByteArray &body, int status, const QString &code,
                              const QString &pointer) {
-        const Reply reply = bench.post(path, u"developer"_s, body);
+        const Reply reply = fixture.post(path, u"developer"_s, body);
         QVERIFY2(reply.status == status && reply.error() == code, (body + reply.body).constData());
         const QString place =
             reply.object().value("errors"_L1).toArray().at(0)[u"pointer"].toString();
@@ -122,72 +122,73 @@ void TestTokenRoutes::createIsRefused()
             u"invalid_value"_s, u"/permissions/1"_s);
     refused(R"({"name":"a","expires_in_seconds":60,"permissions":["secret.approve"]})", 403,
             u"escalation"_s, {});
-    QCOMPARE(bench.count("api_tokens"), 0);
+    QCOMPARE(fixture.count("api_tokens"), 0);
     QCOMPARE(
-        bench.post(path, u"developer"_s, R"({"name":"a","expires_in_seconds":31536000})").status,
+        fixture.post(path, u"developer"_s, R"({"name":"a","expires_in_seconds":31536000})").status,
         201);
-    QCOMPARE(bench.post(u"/api/v1/users/x/tokens"_s, u"admin"_s, hour).error(), u"invalid_id"_s);
+    QCOMPARE(fixture.post(u"/api/v1/users/x/tokens"_s, u"admin"_s, hour).error(), u"invalid_id"_s);
     // A permission that the user holds only within a scope cannot be given to the token, either.
-    bench.grant(bench.idOf(u"developer"_s), u"approver"_s, R"({"environment":"dev"})");
+    fixture.grant(fixture.idOf(u"developer"_s), u"approver"_s, R"({"environment":"dev"})");
     refused(R"({"name":"a","expires_in_seconds":60,"permissions":["secret.approve"]})", 403,
             u"escalation"_s, {});
 }
 
 void TestTokenRoutes::createdOnce()
 {
-    BrokerBench bench;
-    const QString path = tokensOf(bench.idOf(u"developer"_s));
+    BrokerFixture fixture;
+    const QString path = tokensOf(fixture.idOf(u"developer"_s));
     const client::HttpHeaders key{{"Idempotency-Key"_ba, "token-1"_ba}};
-    const Reply first = bench.post(path, u"developer"_s, hour, key);
-    const Reply again = bench.post(path, u"developer"_s, hour, key);
+    const Reply first = fixture.post(path, u"developer"_s, hour, key);
+    const Reply again = fixture.post(path, u"developer"_s, hour, key);
     QCOMPARE(first.status, 201);
     QCOMPARE(again.status, 409);
     QCOMPARE(again.error(), u"already_done"_s);
     QVERIFY(again.body.contains(first.object().value("id"_L1).toString().toLatin1()));
     QVERIFY(!again.body.contains("sbt_"));
-    QCOMPARE(bench.count("api_tokens"), 1);
+    QCOMPARE(fixture.count("api_tokens"), 1);
 }
 
 void TestTokenRoutes::worksWhereverABearerDoes()
 {
-    BrokerBench bench;
-    const QByteArray developer = bench.makeToken(u"developer"_s);
-    const QByteArray approver = bench.makeToken(u"approver"_s);
-    const QJsonObject me = with(bench, developer, "GET", mePath).object();
+    BrokerFixture fixture;
+    const QByteArray developer = fixture.makeToken(u"developer"_s);
+    const QByteArray approver = fixture.makeToken(u"approver"_s);
+    const QJsonObject me = with(fixture, developer, "GET", mePath).object();
     QCOMPARE(me.value("email"_L1).toString(), u"developer@example.org"_s);
     QVERIFY(!me.contains("session_expires_at"_L1));
     const Reply asked = with(
-        bench, developer, "POST", u"/api/v1/requests"_s,
+        fixture, developer, "POST", u"/api/v1/requests"_s,
         R"({"target_provider_type":"file","target_secret_ref":"a/b","justification":"x","key_values":{"K":"v"}})");
     QCOMPARE(asked.status, 201);
     const QString request = u"/api/v1/requests/"_s + asked.object().value("id"_L1).toString();
     // A vote with a user's token counts as that user's vote.
-    QCOMPARE(with(bench, approver, "POST", request + u"/approve"_s, "{}").status, 200);
-    QCOMPARE(with(bench, developer, "GET", request).object().value("status"_L1).toString(),
+    QCOMPARE(with(fixture, approver, "POST", request + u"/approve"_s, "{}").status, 200);
+    QCOMPARE(with(fixture, developer, "GET", request).object().value("status"_L1).toString(),
              u"approved"_s);
 }
 
 void TestTokenRoutes::narrowedTokensDoLess()
 {
-    BrokerBench bench;
-    const QByteArray lists = bench.makeToken(u"admin"_s, R"(["agent.list"])");
-    const QByteArray nothing = bench.makeToken(u"admin"_s, "[]");
-    QCOMPARE(with(bench, lists, "GET", u"/api/v1/agents"_s).status, 200);
-    QCOMPARE(with(bench, nothing, "GET", u"/api/v1/agents"_s).error(), u"missing_permission"_s);
-    QCOMPARE(with(bench, lists, "GET", u"/api/v1/audit-events"_s).error(), u"missing_permission"_s);
-    QCOMPARE(with(bench, lists, "GET", mePath).object().value("permissions"_L1).toArray(),
+    BrokerFixture fixture;
+    const QByteArray lists = fixture.makeToken(u"admin"_s, R"(["agent.list"])");
+    const QByteArray nothing = fixture.makeToken(u"admin"_s, "[]");
+    QCOMPARE(with(fixture, lists, "GET", u"/api/v1/agents"_s).status, 200);
+    QCOMPARE(with(fixture, nothing, "GET", u"/api/v1/agents"_s).error(), u"missing_permission"_s);
+    QCOMPARE(with(fixture, lists, "GET", u"/api/v1/audit-events"_s).error(),
+             u"missing_permission"_s);
+    QCOMPARE(with(fixture, lists, "GET", mePath).object().value("permissions"_L1).toArray(),
              QJsonArray{u"agent.list"_s});
     // Without the permission, the token shows no requests or grants of other users, either.
-    const QString request = u"/api/v1/requests/"_s + bench.submitPatch();
-    QCOMPARE(with(bench, lists, "GET", request).status, 404);
-    QCOMPARE(with(bench, lists, "GET", u"/api/v1/requests"_s).json().toArray().size(), 0);
-    QCOMPARE(with(bench, lists, "GET", u"/api/v1/user-roles"_s).json().toArray().size(), 1);
-    const QByteArray roles = bench.makeToken(u"admin"_s, R"(["role.edit"])");
-    QCOMPARE(with(bench, roles, "POST", u"/api/v1/roles"_s,
+    const QString request = u"/api/v1/requests/"_s + fixture.submitPatch();
+    QCOMPARE(with(fixture, lists, "GET", request).status, 404);
+    QCOMPARE(with(fixture, lists, "GET", u"/api/v1/requests"_s).json().toArray().size(), 0);
+    QCOMPARE(with(fixture, lists, "GET", u"/api/v1/user-roles"_s).json().toArray().size(), 1);
+    const QByteArray roles = fixture.makeToken(u"admin"_s, R"(["role.edit"])");
+    QCOMPARE(with(fixture, roles, "POST", u"/api/v1/roles"_s,
                   R"({"name":"x","permissions":["role.edit"]})")
                  .status,
              201);
-    QCOMPARE(with(bench, roles, "POST", u"/api/v1/roles"_s,
+    QCOMPARE(with(fixture, roles, "POST", u"/api/v1/roles"_s,
                   R"({"name":"y","permissions":["audit.read"]})")
                  .error(),
              u"escalation"_s);
@@ -196,88 +197,90 @@ void TestTokenRoutes::narrowedTokensDoLess()
 /// Somebody else may have had the account before it got its role.
 void TestTokenRoutes::keepsWhatItWasMadeWith()
 {
-    BrokerBench bench;
-    const QByteArray early = bench.makeToken(u"nobody"_s);
-    const QByteArray whole = bench.makeToken(u"developer"_s);
+    BrokerFixture fixture;
+    const QByteArray early = fixture.makeToken(u"nobody"_s);
+    const QByteArray whole = fixture.makeToken(u"developer"_s);
     for (const QString &name : {u"nobody"_s, u"developer"_s})
-        bench.grant(bench.idOf(name), u"approver"_s, "{}");
-    const QString request = u"/api/v1/requests/"_s + bench.submitPatch();
-    QCOMPARE(with(bench, early, "POST", request + u"/approve"_s, "{}").status, 404);
-    QCOMPARE(with(bench, whole, "GET", request).object().value("may_decide"_L1), QJsonValue(false));
-    QCOMPARE(with(bench, whole, "GET", u"/api/v1/agents"_s).status, 200);
-    bench.sql("DELETE FROM user_roles");
-    QCOMPARE(with(bench, whole, "GET", u"/api/v1/agents"_s).status, 403);
+        fixture.grant(fixture.idOf(name), u"approver"_s, "{}");
+    const QString request = u"/api/v1/requests/"_s + fixture.submitPatch();
+    QCOMPARE(with(fixture, early, "POST", request + u"/approve"_s, "{}").status, 404);
+    QCOMPARE(with(fixture, whole, "GET", request).object().value("may_decide"_L1),
+             QJsonValue(false));
+    QCOMPARE(with(fixture, whole, "GET", u"/api/v1/agents"_s).status, 200);
+    fixture.sql("DELETE FROM user_roles");
+    QCOMPARE(with(fixture, whole, "GET", u"/api/v1/agents"_s).status, 403);
 }
 
 /// Servers up to version 0.2.0 created tokens without a list.
 void TestTokenRoutes::olderTokensFollowTheirOwner()
 {
-    BrokerBench bench;
-    const QByteArray whole = bench.makeToken(u"developer"_s);
-    bench.sql("UPDATE api_tokens SET permissions = NULL");
-    QCOMPARE(with(bench, whole, "GET", u"/api/v1/audit-events"_s).status, 403);
-    bench.grant(bench.idOf(u"developer"_s), u"auditor"_s, "{}");
-    QCOMPARE(with(bench, whole, "GET", u"/api/v1/audit-events"_s).status, 200);
+    BrokerFixture fixture;
+    const QByteArray whole = fixture.makeToken(u"developer"_s);
+    fixture.sql("UPDATE api_tokens SET permissions = NULL");
+    QCOMPARE(with(fixture, whole, "GET", u"/api/v1/audit-events"_s).status, 403);
+    fixture.grant(fixture.idOf(u"developer"_s), u"auditor"_s, "{}");
+    QCOMPARE(with(fixture, whole, "GET", u"/api/v1/audit-events"_s).status, 200);
     const QJsonValue shown =
-        bench.get(tokensOf(bench.idOf(u"developer"_s)), u"developer"_s).json()[0];
+        fixture.get(tokensOf(fixture.idOf(u"developer"_s)), u"developer"_s).json()[0];
     QCOMPARE(shown[u"all_permissions"], QJsonValue(true));
     QVERIFY(shown[u"permissions"].toArray().contains(u"audit.read"_s));
 }
 
 void TestTokenRoutes::auditedByName()
 {
-    BrokerBench bench;
-    const QByteArray token = bench.makeToken(u"admin"_s);
-    const QByteArray id = bench.value("SELECT id FROM api_tokens").toLatin1();
-    QCOMPARE(with(bench, token, "POST", u"/api/v1/roles"_s, R"({"name":"made by token"})").status,
+    BrokerFixture fixture;
+    const QByteArray token = fixture.makeToken(u"admin"_s);
+    const QByteArray id = fixture.value("SELECT id FROM api_tokens").toLatin1();
+    QCOMPARE(with(fixture, token, "POST", u"/api/v1/roles"_s, R"({"name":"made by token"})").status,
              201);
-    QCOMPARE(bench.count("audit_events WHERE action = 'role.create' AND actor = 'user:" +
-                         idText(bench.idOf(u"admin"_s)) + R"(' AND metadata @> '{"token_id":")" +
-                         id + R"(","token_name":"of admin","name":"made by token"}')"),
+    QCOMPARE(fixture.count("audit_events WHERE action = 'role.create' AND actor = 'user:" +
+                           idText(fixture.idOf(u"admin"_s)) +
+                           R"(' AND metadata @> '{"token_id":")" + id +
+                           R"(","token_name":"of admin","name":"made by token"}')"),
              1);
     // Rejected calls are audited with the token's name, too.
-    QCOMPARE(with(bench, token, "POST", u"/api/v1/user-roles"_s, "{}").status, 403);
-    QCOMPARE(bench.count("audit_events WHERE status = 'denied' AND metadata->>'token_id' = '" + id +
-                         "'"),
+    QCOMPARE(with(fixture, token, "POST", u"/api/v1/user-roles"_s, "{}").status, 403);
+    QCOMPARE(fixture.count("audit_events WHERE status = 'denied' AND metadata->>'token_id' = '" +
+                           id + "'"),
              1);
-    QCOMPARE(bench.post(u"/api/v1/roles"_s, u"admin"_s, R"({"name":"made by session"})").status,
+    QCOMPARE(fixture.post(u"/api/v1/roles"_s, u"admin"_s, R"({"name":"made by session"})").status,
              201);
-    QCOMPARE(bench.count("audit_events WHERE action = 'role.create' AND jsonb_exists(metadata, "
-                         "'token_id')"),
+    QCOMPARE(fixture.count("audit_events WHERE action = 'role.create' AND jsonb_exists(metadata, "
+                           "'token_id')"),
              1);
 }
 
 void TestTokenRoutes::expiresAndIsRevokedAtOnce()
 {
-    BrokerBench bench;
-    const QString path = tokensOf(bench.idOf(u"developer"_s));
-    const QByteArray token = bench.makeToken(u"developer"_s);
-    const QString id = bench.value("SELECT id FROM api_tokens");
-    QCOMPARE(with(bench, token, "GET", mePath).status, 200);
-    QCOMPARE(bench.call("DELETE", path + u'/' + id, u"developer"_s).status, 204);
-    const Reply refused = with(bench, token, "GET", mePath);
+    BrokerFixture fixture;
+    const QString path = tokensOf(fixture.idOf(u"developer"_s));
+    const QByteArray token = fixture.makeToken(u"developer"_s);
+    const QString id = fixture.value("SELECT id FROM api_tokens");
+    QCOMPARE(with(fixture, token, "GET", mePath).status, 200);
+    QCOMPARE(fixture.call("DELETE", path + u'/' + id, u"developer"_s).status, 204);
+    const Reply refused = with(fixture, token, "GET", mePath);
     QCOMPARE(refused.status, 401);
     QCOMPARE(refused.error(), u"unauthenticated"_s);
-    QCOMPARE(bench.get(path, u"developer"_s).json().toArray().size(), 0);
-    QCOMPARE(bench.call("DELETE", path + u'/' + id, u"developer"_s).status, 404);
-    QCOMPARE(bench.call("DELETE", path + u"/x"_s, u"developer"_s).error(), u"invalid_id"_s);
-    QCOMPARE(bench.count("audit_events WHERE action = 'token.revoke' AND metadata->>'name' = "
-                         "'of developer'"),
+    QCOMPARE(fixture.get(path, u"developer"_s).json().toArray().size(), 0);
+    QCOMPARE(fixture.call("DELETE", path + u'/' + id, u"developer"_s).status, 404);
+    QCOMPARE(fixture.call("DELETE", path + u"/x"_s, u"developer"_s).error(), u"invalid_id"_s);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'token.revoke' AND metadata->>'name' = "
+                           "'of developer'"),
              1);
-    const QByteArray other = bench.makeToken(u"developer"_s);
-    bench.sql("UPDATE api_tokens SET expires_at = now()");
-    QCOMPARE(with(bench, other, "GET", mePath).status, 401);
+    const QByteArray other = fixture.makeToken(u"developer"_s);
+    fixture.sql("UPDATE api_tokens SET expires_at = now()");
+    QCOMPARE(with(fixture, other, "GET", mePath).status, 401);
     // Expired tokens stay in the list, so that users can distinguish them from unknown ones.
-    QCOMPARE(bench.get(path, u"developer"_s).json().toArray().size(), 1);
+    QCOMPARE(fixture.get(path, u"developer"_s).json().toArray().size(), 1);
 }
 
 void TestTokenRoutes::tokensMakeNothing()
 {
-    BrokerBench bench;
-    const QByteArray token = bench.makeToken(u"admin"_s);
-    const QUuid admin = bench.idOf(u"admin"_s);
-    const QUuid robot = bench.addServiceAccount(u"robot"_s);
-    const QString developer = bench.idOf(u"developer"_s).toString(QUuid::WithoutBraces);
+    BrokerFixture fixture;
+    const QByteArray token = fixture.makeToken(u"admin"_s);
+    const QUuid admin = fixture.idOf(u"admin"_s);
+    const QUuid robot = fixture.addServiceAccount(u"robot"_s);
+    const QString developer = fixture.idOf(u"developer"_s).toString(QUuid::WithoutBraces);
     for (const auto &[method, path, body] :
          std::vector<std::tuple<QByteArray, QString, QByteArray>>{
              {"POST", tokensOf(admin), hour},
@@ -290,75 +293,76 @@ void TestTokenRoutes::tokensMakeNothing()
               R"({"user_id":")" + developer.toLatin1() +
                   R"(","role_id":"5b000000-0000-4000-8000-000000000001"})"},
              {"POST", u"/api/v1/auth/logout"_s, ""}}) {
-        const Reply reply = with(bench, token, method, path, body);
+        const Reply reply = with(fixture, token, method, path, body);
         QVERIFY2(reply.status == 403, qPrintable(path));
         QVERIFY2(reply.error() == u"forbidden", qPrintable(path));
     }
-    QCOMPARE(bench.count("api_tokens"), 1);
-    QCOMPARE(bench.count("user_roles"), 4);
+    QCOMPARE(fixture.count("api_tokens"), 1);
+    QCOMPARE(fixture.count("user_roles"), 4);
 }
 
 void TestTokenRoutes::tokensEndThemselvesOnly()
 {
-    BrokerBench bench;
-    const QString path = tokensOf(bench.idOf(u"developer"_s));
-    const QByteArray first = bench.makeToken(u"developer"_s);
-    const QString firstId = bench.value("SELECT id FROM api_tokens");
-    const QByteArray second = bench.makeToken(u"developer"_s);
-    QCOMPARE(with(bench, first, "GET", path).json().toArray().size(), 2);
+    BrokerFixture fixture;
+    const QString path = tokensOf(fixture.idOf(u"developer"_s));
+    const QByteArray first = fixture.makeToken(u"developer"_s);
+    const QString firstId = fixture.value("SELECT id FROM api_tokens");
+    const QByteArray second = fixture.makeToken(u"developer"_s);
+    QCOMPARE(with(fixture, first, "GET", path).json().toArray().size(), 2);
     const QString secondId =
-        bench.value("SELECT id FROM api_tokens WHERE id <> '" + firstId.toLatin1() + "'");
-    QCOMPARE(with(bench, first, "DELETE", path + u'/' + secondId).error(), u"forbidden"_s);
-    QCOMPARE(with(bench, first, "DELETE", path + u'/' + firstId).status, 204);
-    QCOMPARE(with(bench, first, "GET", mePath).status, 401);
-    QCOMPARE(with(bench, second, "GET", mePath).status, 200);
+        fixture.value("SELECT id FROM api_tokens WHERE id <> '" + firstId.toLatin1() + "'");
+    QCOMPARE(with(fixture, first, "DELETE", path + u'/' + secondId).error(), u"forbidden"_s);
+    QCOMPARE(with(fixture, first, "DELETE", path + u'/' + firstId).status, 204);
+    QCOMPARE(with(fixture, first, "GET", mePath).status, 401);
+    QCOMPARE(with(fixture, second, "GET", mePath).status, 200);
 }
 
 void TestTokenRoutes::allAtOnce()
 {
-    BrokerBench bench;
-    const QString path = tokensOf(bench.idOf(u"developer"_s));
-    const QByteArray first = bench.makeToken(u"developer"_s);
-    const QByteArray second = bench.makeToken(u"developer"_s);
-    const QByteArray others = bench.makeToken(u"approver"_s);
-    const auto revokeAll = [&](const QString &who) { return bench.call("DELETE", path, who); };
-    QCOMPARE(with(bench, first, "DELETE", path).error(), u"forbidden"_s);
+    BrokerFixture fixture;
+    const QString path = tokensOf(fixture.idOf(u"developer"_s));
+    const QByteArray first = fixture.makeToken(u"developer"_s);
+    const QByteArray second = fixture.makeToken(u"developer"_s);
+    const QByteArray others = fixture.makeToken(u"approver"_s);
+    const auto revokeAll = [&](const QString &who) { return fixture.call("DELETE", path, who); };
+    QCOMPARE(with(fixture, first, "DELETE", path).error(), u"forbidden"_s);
     QCOMPARE(revokeAll(u"approver"_s).status, 404);
     QCOMPARE(revokeAll(u"admin"_s).error(), u"forbidden"_s);
     QCOMPARE(revokeAll(u"developer"_s).object(), (QJsonObject{{u"revoked"_s, 2}}));
     for (const QByteArray &token : {first, second})
-        QCOMPARE(with(bench, token, "GET", mePath).status, 401);
-    QCOMPARE(with(bench, others, "GET", mePath).status, 200);
+        QCOMPARE(with(fixture, token, "GET", mePath).status, 401);
+    QCOMPARE(with(fixture, others, "GET", mePath).status, 200);
     QCOMPARE(revokeAll(u"developer"_s).object(), (QJsonObject{{u"revoked"_s, 0}}));
-    QCOMPARE(bench.count("audit_events WHERE action = 'token.revoke'"), 1);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'token.revoke'"), 1);
 }
 
 void TestTokenRoutes::allIncludesOneThatIsBeingCreated()
 {
-    BrokerBench bench;
-    const QUuid developer = bench.idOf(u"developer"_s);
-    (void)bench.tokenOf(u"developer"_s);
+    BrokerFixture fixture;
+    const QUuid developer = fixture.idOf(u"developer"_s);
+    (void)fixture.tokenOf(u"developer"_s);
     std::atomic<bool> isCreated = false;
     std::atomic<bool> isAnswered = false;
     std::thread creation([&] {
         {
-            storage::Transaction tx(bench.db.database.connection());
+            storage::Transaction tx(fixture.db.database.connection());
             storage::UserRoleRepository().lockChanges(tx);
             const storage::ApiTokenRepository tokens;
             const QUuid id = QUuid::createUuid();
             tokens.insert(tx, {.id = id, .userId = developer, .name = u"new"_s},
                           QByteArray(32, 'h'), 3600);
             isCreated = tokens.find(tx, id).has_value();
-            while (!isAnswered && bench.count("pg_stat_activity WHERE wait_event_type = 'Lock' AND "
-                                              "datname = current_database()") == 0)
+            while (!isAnswered &&
+                   fixture.count("pg_stat_activity WHERE wait_event_type = 'Lock' AND "
+                                 "datname = current_database()") == 0)
                 QTest::qSleep(5);
             tx.commit();
         }
-        bench.db.database.closeThreadConnection();
+        fixture.db.database.closeThreadConnection();
     });
     while (!isCreated)
         QTest::qSleep(5);
-    const Reply revoked = bench.call("DELETE", tokensOf(developer), u"developer"_s);
+    const Reply revoked = fixture.call("DELETE", tokensOf(developer), u"developer"_s);
     isAnswered = true;
     creation.join();
     QCOMPARE(revoked.object(), (QJsonObject{{u"revoked"_s, 1}}));
@@ -366,53 +370,55 @@ void TestTokenRoutes::allIncludesOneThatIsBeingCreated()
 
 void TestTokenRoutes::serviceAccounts()
 {
-    BrokerBench bench;
-    bench.sql("INSERT INTO roles (name, permissions) VALUES "
-              "('users', '[\"user.edit\",\"agent.list\",\"secret.list\"]')");
-    bench.addUser(u"helper"_s, {u"users"_s});
-    const QUuid robot = bench.addServiceAccount(u"robot"_s, {u"developer"_s});
+    BrokerFixture fixture;
+    fixture.sql("INSERT INTO roles (name, permissions) VALUES "
+                "('users', '[\"user.edit\",\"agent.list\",\"secret.list\"]')");
+    fixture.addUser(u"helper"_s, {u"users"_s});
+    const QUuid robot = fixture.addServiceAccount(u"robot"_s, {u"developer"_s});
     const QString path = tokensOf(robot);
     // A token with all permissions of the account would exceed those of `helper`.
-    const Reply more = bench.post(path, u"helper"_s, hour);
+    const Reply more = fixture.post(path, u"helper"_s, hour);
     QCOMPARE(more.status, 403);
     QCOMPARE(more.error(), u"escalation"_s);
-    const QByteArray narrow = bench.makeToken(u"robot"_s, R"(["agent.list"])", u"helper"_s);
-    const QJsonObject me = with(bench, narrow, "GET", mePath).object();
+    const QByteArray narrow = fixture.makeToken(u"robot"_s, R"(["agent.list"])", u"helper"_s);
+    const QJsonObject me = with(fixture, narrow, "GET", mePath).object();
     QCOMPARE(me.value("kind"_L1).toString(), u"service"_s);
     QCOMPARE(me.value("permissions"_L1).toArray(), QJsonArray{u"agent.list"_s});
     // Without a list, the token gets the account's current permissions, but not later ones.
-    const QByteArray whole = bench.makeToken(u"robot"_s, {}, u"admin"_s);
-    bench.grant(robot, u"auditor"_s, "{}");
-    QCOMPARE(with(bench, whole, "GET", u"/api/v1/audit-events"_s).error(), u"missing_permission"_s);
-    QCOMPARE(with(bench, whole, "GET", u"/api/v1/agents"_s).status, 200);
-    QCOMPARE(bench.count("audit_events WHERE action = 'token.create' AND actor = 'user:" +
-                         idText(bench.idOf(u"helper"_s)) + "'"),
+    const QByteArray whole = fixture.makeToken(u"robot"_s, {}, u"admin"_s);
+    fixture.grant(robot, u"auditor"_s, "{}");
+    QCOMPARE(with(fixture, whole, "GET", u"/api/v1/audit-events"_s).error(),
+             u"missing_permission"_s);
+    QCOMPARE(with(fixture, whole, "GET", u"/api/v1/agents"_s).status, 200);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'token.create' AND actor = 'user:" +
+                           idText(fixture.idOf(u"helper"_s)) + "'"),
              1);
     // An administrator's token can revoke tokens, because that grants nothing.
-    const QByteArray admin = bench.makeToken(u"admin"_s);
-    const QJsonArray listed = bench.get(path, u"helper"_s).json().toArray();
+    const QByteArray admin = fixture.makeToken(u"admin"_s);
+    const QJsonArray listed = fixture.get(path, u"helper"_s).json().toArray();
     QCOMPARE(listed.size(), 2);
-    QCOMPARE(with(bench, admin, "DELETE", path + u'/' + listed[0][u"id"].toString()).status, 204);
-    QCOMPARE(bench.call("DELETE", path + u'/' + listed[1][u"id"].toString(), u"helper"_s).status,
+    QCOMPARE(with(fixture, admin, "DELETE", path + u'/' + listed[0][u"id"].toString()).status, 204);
+    QCOMPARE(fixture.call("DELETE", path + u'/' + listed[1][u"id"].toString(), u"helper"_s).status,
              204);
-    QCOMPARE(with(bench, whole, "GET", mePath).status, 401);
-    QCOMPARE(with(bench, narrow, "GET", mePath).status, 401);
+    QCOMPARE(with(fixture, whole, "GET", mePath).status, 401);
+    QCOMPARE(with(fixture, narrow, "GET", mePath).status, 401);
 }
 
 void TestTokenRoutes::serviceAccountsCannotVote()
 {
-    BrokerBench bench;
-    bench.addServiceAccount(u"robot"_s, {u"approver"_s, u"developer"_s});
-    const QByteArray token = bench.makeToken(u"robot"_s, {}, u"admin"_s);
-    const QString request = u"/api/v1/requests/"_s + bench.submitPatch();
-    const Reply vote = with(bench, token, "POST", request + u"/approve"_s, "{}");
+    BrokerFixture fixture;
+    fixture.addServiceAccount(u"robot"_s, {u"approver"_s, u"developer"_s});
+    const QByteArray token = fixture.makeToken(u"robot"_s, {}, u"admin"_s);
+    const QString request = u"/api/v1/requests/"_s + fixture.submitPatch();
+    const Reply vote = with(fixture, token, "POST", request + u"/approve"_s, "{}");
     QCOMPARE(vote.status, 403);
     QCOMPARE(vote.error(), u"not_eligible"_s);
-    QCOMPARE(with(bench, token, "POST", request + u"/reject"_s, R"({"reason":"no"})").status, 403);
-    QCOMPARE(bench.count("approvals"), 0);
+    QCOMPARE(with(fixture, token, "POST", request + u"/reject"_s, R"({"reason":"no"})").status,
+             403);
+    QCOMPARE(fixture.count("approvals"), 0);
     // A service account can submit requests.
     QCOMPARE(
-        with(bench, token, "POST", u"/api/v1/requests/read"_s,
+        with(fixture, token, "POST", u"/api/v1/requests/read"_s,
              R"({"target_provider_type":"file","target_secret_ref":"a/b","justification":"x"})")
             .status,
         201);
@@ -420,55 +426,57 @@ void TestTokenRoutes::serviceAccountsCannotVote()
 
 void TestTokenRoutes::foreignTokens()
 {
-    BrokerBench bench;
-    const QString path = tokensOf(bench.idOf(u"developer"_s));
-    bench.makeToken(u"developer"_s);
-    const QString token = path + u'/' + bench.value("SELECT id FROM api_tokens");
+    BrokerFixture fixture;
+    const QString path = tokensOf(fixture.idOf(u"developer"_s));
+    fixture.makeToken(u"developer"_s);
+    const QString token = path + u'/' + fixture.value("SELECT id FROM api_tokens");
     // Users who cannot list users get 404. Administrators get 403, because these tokens belong to
     // their owner.
     for (const auto &[name, status] : {std::pair(u"approver"_s, 404), std::pair(u"auditor"_s, 404),
                                        std::pair(u"admin"_s, 403)}) {
-        QCOMPARE(bench.get(path, name).status, status);
-        QCOMPARE(bench.post(path, name, hour).status, status);
-        QCOMPARE(bench.call("DELETE", token, name).status, status);
+        QCOMPARE(fixture.get(path, name).status, status);
+        QCOMPARE(fixture.post(path, name, hour).status, status);
+        QCOMPARE(fixture.call("DELETE", token, name).status, status);
     }
-    QCOMPARE(bench.get(tokensOf(QUuid::createUuid()), u"admin"_s).status, 404);
+    QCOMPARE(fixture.get(tokensOf(QUuid::createUuid()), u"admin"_s).status, 404);
     // A token has no path under another user.
-    const QString robot = tokensOf(bench.addServiceAccount(u"robot"_s));
-    QCOMPARE(bench.call("DELETE", robot + u'/' + token.section(u'/', -1), u"admin"_s).status, 404);
-    QCOMPARE(bench.count("api_tokens WHERE revoked_at IS NULL"), 1);
+    const QString robot = tokensOf(fixture.addServiceAccount(u"robot"_s));
+    QCOMPARE(fixture.call("DELETE", robot + u'/' + token.section(u'/', -1), u"admin"_s).status,
+             404);
+    QCOMPARE(fixture.count("api_tokens WHERE revoked_at IS NULL"), 1);
 }
 
 void TestTokenRoutes::useIsRemembered()
 {
-    BrokerBench bench;
-    const QString path = tokensOf(bench.idOf(u"developer"_s));
-    const QByteArray token = bench.makeToken(u"developer"_s);
+    BrokerFixture fixture;
+    const QString path = tokensOf(fixture.idOf(u"developer"_s));
+    const QByteArray token = fixture.makeToken(u"developer"_s);
     const auto shown = [&] {
-        return bench.get(path, u"developer"_s).json()[0][u"last_used_at"].toString();
+        return fixture.get(path, u"developer"_s).json()[0][u"last_used_at"].toString();
     };
     QCOMPARE(shown(), QString());
-    QCOMPARE(with(bench, token, "GET", mePath).status, 200);
+    QCOMPARE(with(fixture, token, "GET", mePath).status, 200);
     const QString first = shown();
     QVERIFY(!first.isEmpty());
     // The time is updated at most once a minute.
-    QCOMPARE(with(bench, token, "GET", mePath).status, 200);
+    QCOMPARE(with(fixture, token, "GET", mePath).status, 200);
     QCOMPARE(shown(), first);
-    bench.sql("UPDATE api_tokens SET last_used_at = now() - interval '2 minutes'");
-    QCOMPARE(with(bench, token, "GET", mePath).status, 200);
+    fixture.sql("UPDATE api_tokens SET last_used_at = now() - interval '2 minutes'");
+    QCOMPARE(with(fixture, token, "GET", mePath).status, 200);
     QVERIFY(shown() >= first);
 }
 
 void TestTokenRoutes::wrongTokensAreCounted()
 {
-    BrokerBench bench;
-    const QByteArray token = bench.makeToken(u"developer"_s);
+    BrokerFixture fixture;
+    const QByteArray token = fixture.makeToken(u"developer"_s);
     for (const QByteArray &wrong :
          {token.left(46) + (token.endsWith('A') ? "B" : "A"), token.toUpper(), token.chopped(1),
           token + "A", "sbt_" + QByteArray(43, 'A')})
-        QCOMPARE(with(bench, wrong, "GET", mePath).status, 401);
+        QCOMPARE(with(fixture, wrong, "GET", mePath).status, 401);
     // One row for all attempts of a minute, or two if the minute changes in between.
-    const int rows = bench.count("audit_events WHERE action = 'auth.token' AND status = 'denied'");
+    const int rows =
+        fixture.count("audit_events WHERE action = 'auth.token' AND status = 'denied'");
     QVERIFY(rows >= 1 && rows <= 2);
 }
 

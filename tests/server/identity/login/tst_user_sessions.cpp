@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 namespace routes = contract::routes;
 
@@ -16,28 +16,28 @@ class TestUserSessions : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
 
     /// Logs in as the program that `userAgent` describes. Returns the token.
     QByteArray logIn(const QString &name, const QByteArray &userAgent)
     {
         const Reply reply =
-            m_bench->post(QString::fromLatin1(routes::login), {},
-                          R"({"email":")" + name.toLatin1() + R"(@example.org","password":")" +
-                              BrokerBench::password + R"("})",
-                          {{"User-Agent", userAgent}});
+            m_fixture->post(QString::fromLatin1(routes::login), {},
+                            R"({"email":")" + name.toLatin1() + R"(@example.org","password":")" +
+                                BrokerFixture::password + R"("})",
+                            {{"User-Agent", userAgent}});
         return reply.object().value("token"_L1).toString().toLatin1();
     }
 
     Reply call(const QByteArray &method, const QString &path, const QByteArray &token)
     {
-        return m_bench->http->send(
+        return m_fixture->http->send(
             {.method = method, .path = path, .headers = test::bearer(token)});
     }
 
     QString pathOf(const QString &name, const QString &session = {}) const
     {
-        const QString all = contract::pathOf(routes::userSessions, m_bench->idOf(name));
+        const QString all = contract::pathOf(routes::userSessions, m_fixture->idOf(name));
         return session.isEmpty() ? all : all + u'/' + session;
     }
 
@@ -48,9 +48,9 @@ private:
 
 private Q_SLOTS:
 
-    void init() { m_bench = std::make_unique<BrokerBench>(); }
+    void init() { m_fixture = std::make_unique<BrokerFixture>(); }
 
-    void cleanup() { m_bench.reset(); }
+    void cleanup() { m_fixture.reset(); }
 
     void listTellsWhereEachBegan()
     {
@@ -72,30 +72,30 @@ private Q_SLOTS:
         QVERIFY(!other.contains(u"host"_s));
         QVERIFY(!other.contains(u"last_used_at"_s));
         // Only the first call of a session writes.
-        m_bench->sql("UPDATE sessions SET last_used_at = 'epoch'");
+        m_fixture->sql("UPDATE sessions SET last_used_at = 'epoch'");
         QCOMPARE(statusOf(first), 200);
-        QCOMPARE(m_bench->count("sessions WHERE last_used_at = 'epoch'"), 2);
+        QCOMPARE(m_fixture->count("sessions WHERE last_used_at = 'epoch'"), 2);
         QCOMPARE(statusOf(second), 200);
-        QCOMPARE(m_bench->count("sessions WHERE last_used_at = 'epoch'"), 1);
+        QCOMPARE(m_fixture->count("sessions WHERE last_used_at = 'epoch'"), 1);
     }
 
     void oneIsEndedOnAllServers()
     {
-        const auto other = m_bench->startAnother();
+        const auto other = m_fixture->startAnother();
         test::HttpCaller otherHttp{QUrl(other->url())};
         const QByteArray own = logIn(u"developer"_s, "sbctl/1.0 (a)");
         const QByteArray lost = logIn(u"developer"_s, "sbctl/1.0 (lost)");
         const test::Call elsewhere{.path = QString::fromLatin1(routes::me),
                                    .headers = test::bearer(lost)};
         QCOMPARE(otherHttp.send(elsewhere).status, 200);
-        const QString id = m_bench->value("SELECT id FROM sessions WHERE host = 'lost'");
+        const QString id = m_fixture->value("SELECT id FROM sessions WHERE host = 'lost'");
         QCOMPARE(call("DELETE", pathOf(u"developer"_s, id), own).status, 204);
         QCOMPARE(otherHttp.send(elsewhere).status, 401);
         QCOMPARE(statusOf(lost), 401);
         QCOMPARE(statusOf(own), 200);
         QCOMPARE(call("DELETE", pathOf(u"developer"_s, id), own).status, 404);
-        QCOMPARE(m_bench->count("audit_events WHERE action = 'session.end' AND actor = resource "
-                                "AND metadata ->> 'host' = 'lost'"),
+        QCOMPARE(m_fixture->count("audit_events WHERE action = 'session.end' AND actor = resource "
+                                  "AND metadata ->> 'host' = 'lost'"),
                  1);
     }
 
@@ -104,7 +104,7 @@ private Q_SLOTS:
         const QByteArray own = logIn(u"developer"_s, "sbctl/1.0 (a)");
         const QByteArray second = logIn(u"developer"_s, "sbctl/1.0 (b)");
         const QByteArray third = logIn(u"developer"_s, "sbctl/1.0 (c)");
-        const QByteArray stranger = m_bench->tokenOf(u"approver"_s);
+        const QByteArray stranger = m_fixture->tokenOf(u"approver"_s);
         QCOMPARE(call("DELETE", pathOf(u"developer"_s), own).object(),
                  (QJsonObject{{u"ended"_s, 2}}));
         QCOMPARE(statusOf(own), 200);
@@ -114,33 +114,33 @@ private Q_SLOTS:
         // Nothing is left to end, so there is nothing to audit.
         QCOMPARE(call("DELETE", pathOf(u"developer"_s), own).object(),
                  (QJsonObject{{u"ended"_s, 0}}));
-        QCOMPARE(m_bench->count("audit_events WHERE action = 'session.end'"), 1);
+        QCOMPARE(m_fixture->count("audit_events WHERE action = 'session.end'"), 1);
     }
 
     void administratorsManageThoseOfOthers()
     {
-        const QByteArray token = m_bench->tokenOf(u"developer"_s);
-        const QString id = m_bench->value("SELECT id FROM sessions");
-        QCOMPARE(m_bench->get(pathOf(u"developer"_s), u"admin"_s).json().toArray().size(), 1);
+        const QByteArray token = m_fixture->tokenOf(u"developer"_s);
+        const QString id = m_fixture->value("SELECT id FROM sessions");
+        QCOMPARE(m_fixture->get(pathOf(u"developer"_s), u"admin"_s).json().toArray().size(), 1);
         // A session of another user is not found under this one.
-        QCOMPARE(m_bench->call("DELETE", pathOf(u"approver"_s, id), u"admin"_s).status, 404);
-        QCOMPARE(m_bench->call("DELETE", pathOf(u"developer"_s, id), u"admin"_s).status, 204);
+        QCOMPARE(m_fixture->call("DELETE", pathOf(u"approver"_s, id), u"admin"_s).status, 404);
+        QCOMPARE(m_fixture->call("DELETE", pathOf(u"developer"_s, id), u"admin"_s).status, 204);
         QCOMPARE(statusOf(token), 401);
         const QString unknown = contract::pathOf(routes::userSessions, QUuid::createUuid());
-        QCOMPARE(m_bench->get(unknown, u"admin"_s).status, 404);
-        QCOMPARE(m_bench->call("DELETE", unknown, u"admin"_s).status, 404);
+        QCOMPARE(m_fixture->get(unknown, u"admin"_s).status, 404);
+        QCOMPARE(m_fixture->call("DELETE", unknown, u"admin"_s).status, 404);
     }
 
     void everybodyElseIsRefused()
     {
-        const QByteArray victim = m_bench->tokenOf(u"approver"_s);
-        const QString id = m_bench->value("SELECT id FROM sessions");
-        const QByteArray token = m_bench->makeToken(u"developer"_s);
-        const QByteArray strong = m_bench->makeToken(u"admin"_s, R"(["user.edit"])");
+        const QByteArray victim = m_fixture->tokenOf(u"approver"_s);
+        const QString id = m_fixture->value("SELECT id FROM sessions");
+        const QByteArray token = m_fixture->makeToken(u"developer"_s);
+        const QByteArray strong = m_fixture->makeToken(u"admin"_s, R"(["user.edit"])");
         for (const auto &[method, session] :
              {std::pair("GET"_ba, QString()), std::pair("DELETE"_ba, QString()),
               std::pair("DELETE"_ba, id)}) {
-            QCOMPARE(m_bench->call(method, pathOf(u"approver"_s, session), u"developer"_s).status,
+            QCOMPARE(m_fixture->call(method, pathOf(u"approver"_s, session), u"developer"_s).status,
                      404);
             // An API token does not speak for the sessions of its owner.
             QCOMPARE(call(method, pathOf(u"developer"_s, session), token).error(), u"forbidden"_s);

@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::ProviderBench;
+using test::ProviderFixture;
 using test::Reply;
 namespace routes = contract::routes;
 
@@ -29,9 +29,9 @@ class TestGroupRoles : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<ProviderBench> m_bench;
+    std::unique_ptr<ProviderFixture> m_fixture;
 
-    [[nodiscard]] test::BrokerBench &broker() const { return m_bench->broker(); }
+    [[nodiscard]] test::BrokerFixture &broker() const { return m_fixture->broker(); }
 
     QByteArray roleId(const QByteArray &name) const
     {
@@ -67,13 +67,13 @@ private:
 
 private Q_SLOTS:
 
-    void initTestCase() { m_bench = std::make_unique<ProviderBench>(); }
+    void initTestCase() { m_fixture = std::make_unique<ProviderFixture>(); }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void rolesFollowTheGroups()
     {
-        QCOMPARE(m_bench->sessionOf(member(u"ada"_s, QStringList{u"Leads"_s, u"ops"_s})).status,
+        QCOMPARE(m_fixture->sessionOf(member(u"ada"_s, QStringList{u"Leads"_s, u"ops"_s})).status,
                  200);
         QCOMPARE(rolesOf(u"ada"_s), QString());
         // Everybody whose groups are known has the role at once.
@@ -90,23 +90,25 @@ private Q_SLOTS:
                            "AND metadata ->> 'cause' LIKE 'groups%'"),
             2);
 
-        const Reply session = m_bench->sessionOf(member(u"ada"_s, QStringList{u"ops"_s}));
+        const Reply session = m_fixture->sessionOf(member(u"ada"_s, QStringList{u"ops"_s}));
         QCOMPARE(rolesOf(u"ada"_s), u"developer*"_s);
         const QJsonObject grant =
-            m_bench->callWith(session, QString::fromLatin1(routes::userRoles)).json()[0].toObject();
+            m_fixture->callWith(session, QString::fromLatin1(routes::userRoles))
+                .json()[0]
+                .toObject();
         QCOMPARE(grant.value("from_group"_L1), QJsonValue(true));
 
         // The groups are not in the token, or the user info failed.
         QJsonObject many = member(u"ada"_s, std::nullopt);
         many.insert(u"_claim_names"_s, QJsonObject{{u"groups"_s, u"src1"_s}});
-        (void)m_bench->sessionOf(many);
+        (void)m_fixture->sessionOf(many);
         QCOMPARE(rolesOf(u"ada"_s), u"developer*"_s);
-        m_bench->provider.behave(
+        m_fixture->provider.behave(
             {.person = member(u"ada"_s, std::nullopt), .breaksUserInfo = true});
-        QCOMPARE(m_bench->exchange(test::valueIn(m_bench->logIn(), u"code"_s)).status, 200);
+        QCOMPARE(m_fixture->exchange(test::valueIn(m_fixture->logIn(), u"code"_s)).status, 200);
         QCOMPARE(rolesOf(u"ada"_s), u"developer*"_s);
         // Keycloak and Entra ID leave the claim out for somebody without groups.
-        (void)m_bench->sessionOf(member(u"ada"_s, std::nullopt));
+        (void)m_fixture->sessionOf(member(u"ada"_s, std::nullopt));
         QCOMPARE(rolesOf(u"ada"_s), QString());
         // An administrator sees how the provider writes the names.
         QCOMPARE(
@@ -120,7 +122,7 @@ private Q_SLOTS:
     void ownGrantsStay()
     {
         const Reply given = give("auditors", "auditor");
-        const Reply session = m_bench->sessionOf(member(u"bob"_s, QStringList{u"auditors"_s}));
+        const Reply session = m_fixture->sessionOf(member(u"bob"_s, QStringList{u"auditors"_s}));
         const QByteArray id = session.object().value("user"_L1)["id"_L1].toString().toLatin1();
         const auto grant = [&](const QByteArray &role) {
             return broker()
@@ -133,7 +135,7 @@ private Q_SLOTS:
         // An administrator who grants a role that the group gives already means it to stay.
         QCOMPARE(grant("auditor"), 201);
         QCOMPARE(rolesOf(u"bob"_s), u"auditor developer"_s);
-        (void)m_bench->sessionOf(member(u"bob"_s, QStringList{}));
+        (void)m_fixture->sessionOf(member(u"bob"_s, QStringList{}));
         QCOMPARE(take(given), 204);
         QCOMPARE(rolesOf(u"bob"_s), u"auditor developer"_s);
     }
@@ -142,7 +144,7 @@ private Q_SLOTS:
     {
         const Reply first = give("a", "developer");
         const Reply second = give("b", "developer");
-        (void)m_bench->sessionOf(member(u"eve"_s, QStringList{u"a"_s, u"b"_s}));
+        (void)m_fixture->sessionOf(member(u"eve"_s, QStringList{u"a"_s, u"b"_s}));
         QCOMPARE(take(first), 204);
         QCOMPARE(rolesOf(u"eve"_s), u"developer*"_s);
         QCOMPARE(take(second), 204);
@@ -152,13 +154,13 @@ private Q_SLOTS:
     void lastAdministratorStays()
     {
         const Reply given = give("admins", "admin");
-        (void)m_bench->sessionOf(member(u"root"_s, QStringList{u"admins"_s}));
+        (void)m_fixture->sessionOf(member(u"root"_s, QStringList{u"admins"_s}));
         broker().sql("UPDATE users SET enabled = false WHERE email = 'admin@example.org'");
         // An outage of the directory can look like this.
-        (void)m_bench->sessionOf(member(u"root"_s, QStringList{}));
+        (void)m_fixture->sessionOf(member(u"root"_s, QStringList{}));
         QCOMPARE(rolesOf(u"root"_s), u"admin*"_s);
         broker().sql("UPDATE users SET enabled = true WHERE email = 'admin@example.org'");
-        (void)m_bench->sessionOf(member(u"root"_s, QStringList{}));
+        (void)m_fixture->sessionOf(member(u"root"_s, QStringList{}));
         QCOMPARE(rolesOf(u"root"_s), QString());
         QCOMPARE(take(given), 204);
     }
@@ -168,11 +170,11 @@ private Q_SLOTS:
         const Reply given = give("linked", "auditor");
         QJsonObject person = member(u"nobody"_s, QStringList{u"linked"_s});
         person.insert(u"email"_s, u"nobody@example.org"_s);
-        m_bench->provider.behave({.person = person});
-        const QString code = test::valueIn(m_bench->logIn(), u"code"_s);
-        QCOMPARE(m_bench->exchange(code).status, 409);
+        m_fixture->provider.behave({.person = person});
+        const QString code = test::valueIn(m_fixture->logIn(), u"code"_s);
+        QCOMPARE(m_fixture->exchange(code).status, 409);
         const Reply session =
-            m_bench->exchange(code, ProviderBench::verifier, test::BrokerBench::password);
+            m_fixture->exchange(code, ProviderFixture::verifier, test::BrokerFixture::password);
         QCOMPARE(session.status, 200);
         const QByteArray id = session.object().value("user"_L1)["id"_L1].toString().toLatin1();
         const QByteArray roles = "user_roles WHERE from_group AND user_id = '" + id + "'";
@@ -194,7 +196,7 @@ private Q_SLOTS:
         const Reply given = give("bosses", "auditor");
         broker().sql("INSERT INTO roles (name, permissions) VALUES ('editor', '[\"user.edit\"]')");
         broker().addUser(u"editor"_s, {u"editor"_s});
-        const Reply first = m_bench->sessionOf(member(u"boss"_s, QStringList{u"bosses"_s}));
+        const Reply first = m_fixture->sessionOf(member(u"boss"_s, QStringList{u"bosses"_s}));
         const QString boss = first.object().value("user"_L1)["id"_L1].toString();
         const QString identity = contract::pathOf(routes::userIdentity, {boss});
         const QString password = contract::pathOf(routes::userPassword, {boss});
@@ -213,9 +215,9 @@ private Q_SLOTS:
         const Reply stolen = logIn();
         QCOMPARE(stolen.status, 200);
         QCOMPARE(broker().call("PUT", identity, u"editor"_s, R"({"subject":"boss"})").status, 204);
-        (void)m_bench->sessionOf(member(u"boss"_s, QStringList{u"bosses"_s}));
+        (void)m_fixture->sessionOf(member(u"boss"_s, QStringList{u"bosses"_s}));
         QCOMPARE(rolesOf(u"boss"_s), u"auditor*"_s);
-        QCOMPARE(m_bench->callWith(stolen, QString::fromLatin1(routes::me)).status, 401);
+        QCOMPARE(m_fixture->callWith(stolen, QString::fromLatin1(routes::me)).status, 401);
         QCOMPARE(logIn().status, 401);
         QCOMPARE(take(given), 204);
     }
@@ -223,11 +225,11 @@ private Q_SLOTS:
     void groupsOfAnEarlierProviderEnd()
     {
         const Reply given = give("old", "auditor");
-        const Reply session = m_bench->sessionOf(member(u"mover"_s, QStringList{}));
+        const Reply session = m_fixture->sessionOf(member(u"mover"_s, QStringList{}));
         const QByteArray id = session.object().value("user"_L1)["id"_L1].toString().toLatin1();
         broker().sql("INSERT INTO user_identities (user_id, issuer, subject, groups) VALUES ('" +
                      id + R"(', 'https://old.example', 'm', '["old"]'))");
-        (void)m_bench->sessionOf(member(u"mover"_s, QStringList{}));
+        (void)m_fixture->sessionOf(member(u"mover"_s, QStringList{}));
         QCOMPARE(rolesOf(u"mover"_s), QString());
         QCOMPARE(take(given), 204);
     }
@@ -235,7 +237,7 @@ private Q_SLOTS:
     void aGroupsRoleIsNotRevokedByHand()
     {
         const Reply given = give("fixed", "auditor");
-        (void)m_bench->sessionOf(member(u"fix"_s, QStringList{u"fixed"_s}));
+        (void)m_fixture->sessionOf(member(u"fix"_s, QStringList{u"fixed"_s}));
         const QString grant =
             broker().value("SELECT g.id FROM user_roles g JOIN users u ON u.id = g.user_id WHERE "
                            "u.email = 'fix@corp.example'");

@@ -9,9 +9,9 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::PostgresFixture;
-using test::ProviderBench;
+using test::ProviderFixture;
 using test::ProviderManners;
 using test::Reply;
 using test::valueIn;
@@ -33,21 +33,21 @@ class TestProviderLogin : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<ProviderBench> m_bench;
+    std::unique_ptr<ProviderFixture> m_fixture;
 
-    [[nodiscard]] BrokerBench &broker() const { return m_bench->broker(); }
+    [[nodiscard]] BrokerFixture &broker() const { return m_fixture->broker(); }
 
 private Q_SLOTS:
 
     void initTestCase()
     {
         test::useOwnCluster();
-        m_bench = std::make_unique<ProviderBench>();
+        m_fixture = std::make_unique<ProviderFixture>();
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
-    void init() { m_bench->provider.behave({}); }
+    void init() { m_fixture->provider.behave({}); }
 
     void methodsAreListed()
     {
@@ -55,8 +55,8 @@ private Q_SLOTS:
         const QJsonObject offered = broker().get(path, {}).object();
         QCOMPARE(offered, (QJsonObject{{u"password"_s, true},
                                        {u"identity_provider"_s, u"Example Corp"_s},
-                                       {u"public_url"_s, ProviderBench::publicUrl}}));
-        BrokerBench without;
+                                       {u"public_url"_s, ProviderFixture::publicUrl}}));
+        BrokerFixture without;
         QCOMPARE(without.get(path, {}).object(), (QJsonObject{{u"password"_s, true}}));
         for (const char *route : {routes::oidcCallback, routes::oidcStart})
             QCOMPARE(without.get(QString::fromLatin1(route), {}).status, 404);
@@ -70,23 +70,23 @@ private Q_SLOTS:
 
     void firstLoginCreatesTheAccount()
     {
-        const QByteArray end = m_bench->logIn();
+        const QByteArray end = m_fixture->logIn();
         QVERIFY2(end.startsWith("http://127.0.0.1:4711/?code="), end.constData());
         QCOMPARE(valueIn(end, u"state"_s), u"abc"_s);
         const QString code = valueIn(end, u"code"_s);
-        QCOMPARE(m_bench->exchange(code, "wrong").error(), u"invalid_credentials"_s);
-        const Reply session = m_bench->exchange(code);
+        QCOMPARE(m_fixture->exchange(code, "wrong").error(), u"invalid_credentials"_s);
+        const Reply session = m_fixture->exchange(code);
         QCOMPARE(session.status, 200);
         QCOMPARE(session.object().value("user"_L1).toObject().value("email"_L1),
                  QJsonValue(u"ada@corp.example"_s));
-        const Reply me = m_bench->callWith(session, QString::fromLatin1(routes::me));
+        const Reply me = m_fixture->callWith(session, QString::fromLatin1(routes::me));
         QCOMPARE(me.object().value("display_name"_L1), QJsonValue(u"Ada Lovelace"_s));
         QCOMPARE(me.object().value("must_change_password"_L1), QJsonValue(false));
         QCOMPARE(broker().count("audit_events WHERE action = 'user.create' AND metadata ->> "
                                 "'subject' = 'ada-1' AND actor = resource"),
                  1);
         // The code works once.
-        QCOMPARE(m_bench->exchange(code).error(), u"invalid_credentials"_s);
+        QCOMPARE(m_fixture->exchange(code).error(), u"invalid_credentials"_s);
         // Nothing that a login needs is readable in the database.
         QCOMPARE(broker().count("login_codes"), 0);
         QCOMPARE(broker().count("provider_logins"), 0);
@@ -99,7 +99,7 @@ private Q_SLOTS:
                         {u"name"_s, u"Kim"_s},
                         {u"preferred_username"_s, u"Kim@corp.example"_s}};
         const auto emailOf = [&] {
-            return m_bench->sessionOf(who).object().value("user"_L1)[u"email"].toString();
+            return m_fixture->sessionOf(who).object().value("user"_L1)[u"email"].toString();
         };
         QCOMPARE(emailOf(), u"kim@corp.example"_s);
         // It is only for the new account.
@@ -110,9 +110,10 @@ private Q_SLOTS:
     void accountFollowsTheProvider()
     {
         const QJsonObject first =
-            m_bench->sessionOf(person(u"grace-1"_s, u"grace@corp.example"_s, u"Grace"_s)).object();
+            m_fixture->sessionOf(person(u"grace-1"_s, u"grace@corp.example"_s, u"Grace"_s))
+                .object();
         const QJsonObject second =
-            m_bench->sessionOf(person(u"grace-1"_s, u"hopper@corp.example"_s, u"Grace Hopper"_s))
+            m_fixture->sessionOf(person(u"grace-1"_s, u"hopper@corp.example"_s, u"Grace Hopper"_s))
                 .object();
         const QJsonObject user = second.value("user"_L1).toObject();
         QCOMPARE(user.value("id"_L1), first.value("user"_L1).toObject().value("id"_L1));
@@ -122,11 +123,11 @@ private Q_SLOTS:
 
         // The old address can be given to another person, who gets another account.
         const QJsonObject other =
-            m_bench->sessionOf(person(u"grace-2"_s, u"grace@corp.example"_s)).object();
+            m_fixture->sessionOf(person(u"grace-2"_s, u"grace@corp.example"_s)).object();
         QVERIFY(other.value("user"_L1).toObject().value("id"_L1) != user.value("id"_L1));
         // An address that another user has is not taken over.
         const QJsonObject same =
-            m_bench->sessionOf(person(u"grace-2"_s, u"hopper@corp.example"_s)).object();
+            m_fixture->sessionOf(person(u"grace-2"_s, u"hopper@corp.example"_s)).object();
         QCOMPARE(same.value("user"_L1).toObject().value("email"_L1),
                  QJsonValue(u"grace@corp.example"_s));
     }
@@ -175,28 +176,28 @@ private Q_SLOTS:
     {
         QFETCH(ProviderManners, manners);
         QFETCH(QString, fault);
-        const QByteArray loginPage = m_bench->begin();
-        m_bench->provider.behave(manners);
-        const QString callback = m_bench->passProvider(loginPage);
-        const QByteArray end = m_bench->comeBack(callback).header("location");
+        const QByteArray loginPage = m_fixture->begin();
+        m_fixture->provider.behave(manners);
+        const QString callback = m_fixture->passProvider(loginPage);
+        const QByteArray end = m_fixture->comeBack(callback).header("location");
         QCOMPARE(valueIn(end, u"error"_s), fault);
         QCOMPARE(valueIn(end, u"state"_s), u"abc"_s);
         QCOMPARE(valueIn(end, u"code"_s).isEmpty(), !fault.isEmpty());
         QCOMPARE(valueIn(end, u"error_description"_s).isEmpty(), fault.isEmpty());
         // Each state works once. The second answer cannot know the program.
-        const QByteArray again = m_bench->comeBack(callback).header("location");
-        QVERIFY2(
-            again.startsWith((ProviderBench::publicUrl + u"/api/v1/auth/oidc/result"_s).toLatin1()),
-            again.constData());
+        const QByteArray again = m_fixture->comeBack(callback).header("location");
+        QVERIFY2(again.startsWith(
+                     (ProviderFixture::publicUrl + u"/api/v1/auth/oidc/result"_s).toLatin1()),
+                 again.constData());
         QCOMPARE(valueIn(again, u"outcome"_s), u"expired"_s);
     }
 
     void replacedKeysAreFetched()
     {
-        m_bench->restart();
-        QVERIFY(!valueIn(m_bench->logIn(), u"code"_s).isEmpty());
-        m_bench->provider.replaceKeys();
-        QVERIFY(!valueIn(m_bench->logIn(), u"code"_s).isEmpty());
+        m_fixture->restart();
+        QVERIFY(!valueIn(m_fixture->logIn(), u"code"_s).isEmpty());
+        m_fixture->provider.replaceKeys();
+        QVERIFY(!valueIn(m_fixture->logIn(), u"code"_s).isEmpty());
     }
 
     void eachStepCanReachAnotherServer()
@@ -204,39 +205,39 @@ private Q_SLOTS:
         const auto other = broker().startAnother();
         test::HttpCaller otherHttp{QUrl(other->url())};
         const QString callback =
-            m_bench->passProvider(m_bench->begin(u"&port=1&state=a"_s, &otherHttp));
-        const QByteArray end = m_bench->comeBack(callback).header("location");
+            m_fixture->passProvider(m_fixture->begin(u"&port=1&state=a"_s, &otherHttp));
+        const QByteArray end = m_fixture->comeBack(callback).header("location");
         test::HttpCaller third{QUrl(other->url())};
         const Reply session =
             third.send({.method = "POST",
                         .path = QString::fromLatin1(routes::oidcToken),
                         .body = R"({"code":")" + valueIn(end, u"code"_s).toLatin1() +
-                                R"(","verifier":")" + ProviderBench::verifier + R"("})"});
+                                R"(","verifier":")" + ProviderFixture::verifier + R"("})"});
         QCOMPARE(session.status, 200);
     }
 
     void accountWithAPasswordIsLinkedOnce()
     {
-        m_bench->restart();
-        m_bench->provider.behave({.person = person(u"dev-1"_s, u"Developer@example.org"_s)});
-        const QString code = valueIn(m_bench->logIn(), u"code"_s);
-        const Reply asked = m_bench->exchange(code);
+        m_fixture->restart();
+        m_fixture->provider.behave({.person = person(u"dev-1"_s, u"Developer@example.org"_s)});
+        const QString code = valueIn(m_fixture->logIn(), u"code"_s);
+        const Reply asked = m_fixture->exchange(code);
         QCOMPARE(asked.error(), u"conflict"_s);
         QCOMPARE(asked.object().value("errors"_L1).toArray().first()["pointer"_L1],
                  QJsonValue(u"/password"_s));
-        QCOMPARE(m_bench->exchange(code, ProviderBench::verifier, "wrong").error(),
+        QCOMPARE(m_fixture->exchange(code, ProviderFixture::verifier, "wrong").error(),
                  u"invalid_credentials"_s);
         QCOMPARE(broker().count("user_identities WHERE subject = 'dev-1'"), 0);
         const Reply linked =
-            m_bench->exchange(code, ProviderBench::verifier, BrokerBench::password);
+            m_fixture->exchange(code, ProviderFixture::verifier, BrokerFixture::password);
         QCOMPARE(linked.status, 200);
         QCOMPARE(broker().count("audit_events WHERE action = 'user.link' AND metadata ->> 'cause' "
                                 "= 'password'"),
                  1);
-        QCOMPARE(m_bench->exchange(valueIn(m_bench->logIn(), u"code"_s)).status, 200);
+        QCOMPARE(m_fixture->exchange(valueIn(m_fixture->logIn(), u"code"_s)).status, 200);
         // Somebody who gets the address later does not get the account.
-        m_bench->provider.behave({.person = person(u"dev-2"_s, u"developer@example.org"_s)});
-        QCOMPARE(valueIn(m_bench->logIn(), u"error"_s), u"address_taken"_s);
+        m_fixture->provider.behave({.person = person(u"dev-2"_s, u"developer@example.org"_s)});
+        QCOMPARE(valueIn(m_fixture->logIn(), u"error"_s), u"address_taken"_s);
     }
 
     /// Somebody else may know this password, and have logged in with it.
@@ -246,58 +247,59 @@ private Q_SLOTS:
         broker().addUser(u"starter"_s);
         const QByteArray other = broker().login(u"starter"_s);
         broker().sql("UPDATE users SET must_change_password = true WHERE email LIKE 'starter@%'");
-        m_bench->provider.behave({.person = person(u"starter-1"_s, u"starter@example.org"_s)});
-        const Reply linked = m_bench->exchange(valueIn(m_bench->logIn(), u"code"_s),
-                                               ProviderBench::verifier, BrokerBench::password);
-        QCOMPARE(m_bench->callWith(linked, me).status, 200);
+        m_fixture->provider.behave({.person = person(u"starter-1"_s, u"starter@example.org"_s)});
+        const Reply linked =
+            m_fixture->exchange(valueIn(m_fixture->logIn(), u"code"_s), ProviderFixture::verifier,
+                                BrokerFixture::password);
+        QCOMPARE(m_fixture->callWith(linked, me).status, 200);
         QCOMPARE(broker().http->send({.path = me, .headers = test::bearer(other)}).status, 401);
         QCOMPARE(broker().count("users WHERE email LIKE 'starter@%' AND password_hash IS NULL"), 1);
     }
 
     void verifiedAddressLinksIfAllowed()
     {
-        m_bench->adjust = [](config::ServerConfig &config) {
+        m_fixture->adjust = [](config::ServerConfig &config) {
             config.providerLogin.linksVerifiedEmail = true;
         };
-        m_bench->restart();
+        m_fixture->restart();
         QJsonObject who = person(u"audit-1"_s, u"auditor@example.org"_s);
-        QCOMPARE(m_bench->sessionOf(who).error(), u"conflict"_s);
+        QCOMPARE(m_fixture->sessionOf(who).error(), u"conflict"_s);
         who.insert(u"email_verified"_s, true);
-        QCOMPARE(m_bench->sessionOf(who).status, 200);
-        m_bench->adjust = [](config::ServerConfig &) {};
+        QCOMPARE(m_fixture->sessionOf(who).status, 200);
+        m_fixture->adjust = [](config::ServerConfig &) {};
     }
 
     void nobodyIsCreatedIfSwitchedOff()
     {
-        m_bench->adjust = [](config::ServerConfig &config) {
+        m_fixture->adjust = [](config::ServerConfig &config) {
             config.providerLogin.createsUsers = false;
         };
-        m_bench->restart();
-        m_bench->provider.behave({.person = person(u"new-1"_s, u"new@corp.example"_s)});
-        QCOMPARE(valueIn(m_bench->logIn(), u"error"_s), u"no_account"_s);
+        m_fixture->restart();
+        m_fixture->provider.behave({.person = person(u"new-1"_s, u"new@corp.example"_s)});
+        QCOMPARE(valueIn(m_fixture->logIn(), u"error"_s), u"no_account"_s);
         QCOMPARE(broker().count("users WHERE email = 'new@corp.example'"), 0);
-        m_bench->adjust = [](config::ServerConfig &) {};
+        m_fixture->adjust = [](config::ServerConfig &) {};
     }
 
     void disabledAccountStaysClosed()
     {
-        m_bench->restart();
+        m_fixture->restart();
         const QJsonObject who = person(u"leaver"_s, u"leaver@corp.example"_s);
-        const QJsonObject user = m_bench->sessionOf(who).object().value("user"_L1).toObject();
-        const QString code = valueIn(m_bench->logIn(), u"code"_s);
+        const QJsonObject user = m_fixture->sessionOf(who).object().value("user"_L1).toObject();
+        const QString code = valueIn(m_fixture->logIn(), u"code"_s);
         QCOMPARE(broker()
                      .call("PUT",
                            u"/api/v1/users/"_s + user.value("id"_L1).toString() + u"/enabled"_s,
                            u"admin"_s, R"({"enabled":false})")
                      .status,
                  204);
-        QCOMPARE(m_bench->exchange(code).error(), u"invalid_credentials"_s);
-        QCOMPARE(valueIn(m_bench->logIn(), u"error"_s), u"disabled"_s);
+        QCOMPARE(m_fixture->exchange(code).error(), u"invalid_credentials"_s);
+        QCOMPARE(valueIn(m_fixture->logIn(), u"error"_s), u"disabled"_s);
     }
 
     void administratorsLinkAccounts()
     {
-        m_bench->restart();
+        m_fixture->restart();
         const QString path =
             contract::pathOf(routes::userIdentity, broker().addUser(u"linked"_s, {u"developer"_s}));
         const auto link = [&](const QString &at, const QByteArray &subject) {
@@ -309,7 +311,7 @@ private Q_SLOTS:
         QCOMPARE(broker().get(path, u"admin"_s).object().value("subject"_L1),
                  QJsonValue(u"linked-1"_s));
         const Reply session =
-            m_bench->sessionOf(person(u"linked-1"_s, u"new-address@corp.example"_s));
+            m_fixture->sessionOf(person(u"linked-1"_s, u"new-address@corp.example"_s));
         QCOMPARE(session.object().value("user"_L1).toObject().value("email"_L1),
                  QJsonValue(u"new-address@corp.example"_s));
 
@@ -339,7 +341,7 @@ private Q_SLOTS:
         QCOMPARE(broker().call("DELETE", path, u"clerk"_s).error(), u"escalation"_s);
         QCOMPARE(broker().call("DELETE", path, u"admin"_s).status, 204);
         QCOMPARE(broker().call("DELETE", path, u"admin"_s).status, 404);
-        QCOMPARE(m_bench->callWith(session, QString::fromLatin1(routes::me)).status, 401);
+        QCOMPARE(m_fixture->callWith(session, QString::fromLatin1(routes::me)).status, 401);
         QCOMPARE(broker().count("audit_events WHERE action IN ('user.link', 'user.unlink') AND "
                                 "metadata ->> 'subject' = 'linked-1'"),
                  2);
@@ -348,9 +350,9 @@ private Q_SLOTS:
     /// Microsoft Entra ID puts line breaks into its description.
     void refusalsCanHaveSeveralLines()
     {
-        const QString state = valueIn(m_bench->begin(), u"state"_s);
+        const QString state = valueIn(m_fixture->begin(), u"state"_s);
         const QByteArray end =
-            m_bench
+            m_fixture
                 ->comeBack(QString::fromLatin1(routes::oidcCallback) + u"?state="_s + state +
                            u"&error=access_denied&error_description=a%0D%0Ab"_s)
                 .header("location");
@@ -369,8 +371,9 @@ private Q_SLOTS:
     {
         QFETCH(QString, by);
         const QJsonObject who = person(by, by + u"@corp.example"_s);
-        const QString user = m_bench->sessionOf(who).object().value("user"_L1)["id"_L1].toString();
-        const QString code = valueIn(m_bench->logIn(), u"code"_s);
+        const QString user =
+            m_fixture->sessionOf(who).object().value("user"_L1)["id"_L1].toString();
+        const QString code = valueIn(m_fixture->logIn(), u"code"_s);
         if (by == "unlink"_L1)
             QCOMPARE(broker()
                          .call("DELETE", contract::pathOf(routes::userIdentity, {user}), u"admin"_s)
@@ -382,18 +385,18 @@ private Q_SLOTS:
                     .http
                     ->send({.method = "POST",
                             .path = QString::fromLatin1(routes::oidcLogout),
-                            .body = "logout_token=" + m_bench->provider.logoutToken(by),
+                            .body = "logout_token=" + m_fixture->provider.logoutToken(by),
                             .headers = {{"Content-Type", "application/x-www-form-urlencoded"}}})
                     .status,
                 200);
-        QCOMPARE(m_bench->exchange(code).error(), u"invalid_credentials"_s);
+        QCOMPARE(m_fixture->exchange(code).error(), u"invalid_credentials"_s);
     }
 
     void codeCanBeTyped()
     {
-        m_bench->restart();
-        const Reply end = m_bench->comeBack(
-            m_bench->passProvider(m_bench->begin(u"&program=sbctl&host=%3Cb%3Ebuild-7"_s)));
+        m_fixture->restart();
+        const Reply end = m_fixture->comeBack(
+            m_fixture->passProvider(m_fixture->begin(u"&program=sbctl&host=%3Cb%3Ebuild-7"_s)));
         const QByteArray page = end.header("location");
         const QByteArray cookie = end.header("set-cookie");
         QVERIFY(cookie.contains("; Path=/base/api/v1/auth/oidc/result; "));
@@ -402,27 +405,27 @@ private Q_SLOTS:
         const QByteArray code = cookie.sliced(14, 43);
         QVERIFY(!page.contains(code));
         const Reply shown = broker().http->send(
-            {.path = QString::fromLatin1(page.sliced(ProviderBench::publicUrl.size())),
+            {.path = QString::fromLatin1(page.sliced(ProviderFixture::publicUrl.size())),
              .headers = {{"Cookie", "a=b; sb_login_code=" + code}}});
         QCOMPARE(shown.status, 200);
         QVERIFY(shown.body.contains("<code>" + code + "</code>"));
         QVERIFY(shown.body.contains("sbctl on &lt;b&gt;build-7 wants to log in as you."));
-        QCOMPARE(m_bench->exchange(QString::fromLatin1(code)).status, 200);
+        QCOMPARE(m_fixture->exchange(QString::fromLatin1(code)).status, 200);
     }
 
     void passwordsCanBeForEmergenciesOnly()
     {
-        m_bench->adjust = [](config::ServerConfig &config) {
+        m_fixture->adjust = [](config::ServerConfig &config) {
             config.passwordLoginOnlyFor = QStringList{u"admin@example.org"_s};
         };
-        m_bench->restart();
+        m_fixture->restart();
         const auto login = [&](const QByteArray &name, const QByteArray &password) {
             return broker().post(QString::fromLatin1(routes::login), {},
                                  R"({"email":")" + name + R"(@example.org","password":")" +
                                      password + R"("})");
         };
-        QCOMPARE(login("admin", BrokerBench::password).status, 200);
-        const Reply refused = login("approver", BrokerBench::password);
+        QCOMPARE(login("admin", BrokerFixture::password).status, 200);
+        const Reply refused = login("approver", BrokerFixture::password);
         QCOMPARE(refused.error(), u"invalid_credentials"_s);
         // The answer does not tell which accounts are for emergencies.
         QCOMPARE(login("admin", "wrong").object().value("message"_L1),
@@ -433,48 +436,49 @@ private Q_SLOTS:
                      .value("password"_L1),
                  QJsonValue(false));
         // An account can still be linked with its password.
-        m_bench->provider.behave({.person = person(u"app-1"_s, u"approver@example.org"_s)});
-        QVERIFY(
-            !m_bench
-                 ->exchange(valueIn(m_bench->logIn(), u"code"_s), ProviderBench::verifier, "wrong")
-                 .object()
-                 .value("message"_L1)
-                 .toString()
-                 .contains(u"emergency"_s));
-        QCOMPARE(m_bench
-                     ->exchange(valueIn(m_bench->logIn(), u"code"_s), ProviderBench::verifier,
-                                BrokerBench::password)
+        m_fixture->provider.behave({.person = person(u"app-1"_s, u"approver@example.org"_s)});
+        QVERIFY(!m_fixture
+                     ->exchange(valueIn(m_fixture->logIn(), u"code"_s), ProviderFixture::verifier,
+                                "wrong")
+                     .object()
+                     .value("message"_L1)
+                     .toString()
+                     .contains(u"emergency"_s));
+        QCOMPARE(m_fixture
+                     ->exchange(valueIn(m_fixture->logIn(), u"code"_s), ProviderFixture::verifier,
+                                BrokerFixture::password)
                      .status,
                  200);
-        m_bench->adjust = [](config::ServerConfig &) {};
-        m_bench->restart();
+        m_fixture->adjust = [](config::ServerConfig &) {};
+        m_fixture->restart();
     }
 
     void emergencyAccountsKeepAddressAndPassword()
     {
         broker().addUser(u"rescue"_s);
-        m_bench->adjust = [](config::ServerConfig &config) {
+        m_fixture->adjust = [](config::ServerConfig &config) {
             config.passwordLoginOnlyFor = QStringList{u"rescue@example.org"_s};
             config.providerLogin.linksVerifiedEmail = true;
         };
-        m_bench->restart();
+        m_fixture->restart();
         QJsonObject who = person(u"rescue-1"_s, u"rescue@example.org"_s);
         who.insert(u"email_verified"_s, true);
-        m_bench->provider.behave({.person = who});
-        const QString code = valueIn(m_bench->logIn(), u"code"_s);
-        QCOMPARE(m_bench->exchange(code).error(), u"conflict"_s);
-        QCOMPARE(m_bench->exchange(code, ProviderBench::verifier, BrokerBench::password).status,
-                 200);
+        m_fixture->provider.behave({.person = who});
+        const QString code = valueIn(m_fixture->logIn(), u"code"_s);
+        QCOMPARE(m_fixture->exchange(code).error(), u"conflict"_s);
+        QCOMPARE(
+            m_fixture->exchange(code, ProviderFixture::verifier, BrokerFixture::password).status,
+            200);
         who.insert(u"email"_s, u"renamed@corp.example"_s);
-        QCOMPARE(m_bench->sessionOf(who).status, 200);
+        QCOMPARE(m_fixture->sessionOf(who).status, 200);
         QCOMPARE(broker()
                      .post(QString::fromLatin1(routes::login), {},
-                           R"({"email":"rescue@example.org","password":")" + BrokerBench::password +
-                               R"("})")
+                           R"({"email":"rescue@example.org","password":")" +
+                               BrokerFixture::password + R"("})")
                      .status,
                  200);
-        m_bench->adjust = [](config::ServerConfig &) {};
-        m_bench->restart();
+        m_fixture->adjust = [](config::ServerConfig &) {};
+        m_fixture->restart();
     }
 
     void wrongQueriesAreRejected_data()
@@ -498,23 +502,23 @@ private Q_SLOTS:
 
     void outageLeavesSessionsAlone()
     {
-        m_bench->restart();
-        const Reply session = m_bench->sessionOf(person(u"stays"_s, u"stays@corp.example"_s));
-        const QByteArray loginPage = m_bench->begin();
-        const QString callback = m_bench->passProvider(loginPage);
-        m_bench->provider.goAway();
-        QCOMPARE(valueIn(m_bench->comeBack(callback).header("location"), u"error"_s),
+        m_fixture->restart();
+        const Reply session = m_fixture->sessionOf(person(u"stays"_s, u"stays@corp.example"_s));
+        const QByteArray loginPage = m_fixture->begin();
+        const QString callback = m_fixture->passProvider(loginPage);
+        m_fixture->provider.goAway();
+        QCOMPARE(valueIn(m_fixture->comeBack(callback).header("location"), u"error"_s),
                  u"provider_away"_s);
-        QCOMPARE(m_bench->callWith(session, QString::fromLatin1(routes::me)).status, 200);
-        m_bench->provider.comeBack();
+        QCOMPARE(m_fixture->callWith(session, QString::fromLatin1(routes::me)).status, 200);
+        m_fixture->provider.comeBack();
     }
 
     void passwordsCannotBeGuessedHere()
     {
         const auto guess = [&](const QString &name) {
-            m_bench->provider.behave({.person = person(name, name + u"@example.org"_s)});
-            return m_bench->exchange(valueIn(m_bench->logIn(), u"code"_s), ProviderBench::verifier,
-                                     "wrong");
+            m_fixture->provider.behave({.person = person(name, name + u"@example.org"_s)});
+            return m_fixture->exchange(valueIn(m_fixture->logIn(), u"code"_s),
+                                       ProviderFixture::verifier, "wrong");
         };
         broker().addUser(u"guessed"_s);
         broker().addUser(u"other"_s);
@@ -522,84 +526,84 @@ private Q_SLOTS:
         for (int attempt = 1; attempt <= 5; ++attempt)
             QCOMPARE(guess(u"guessed"_s).status, 401);
         QCOMPARE(guess(u"guessed"_s).error(), u"locked_out"_s);
-        m_bench->adjust = [](config::ServerConfig &config) { config.loginsPerMinute = 1; };
-        m_bench->restart();
+        m_fixture->adjust = [](config::ServerConfig &config) { config.loginsPerMinute = 1; };
+        m_fixture->restart();
         QCOMPARE(guess(u"other"_s).error(), u"rate_limited"_s);
-        m_bench->adjust = [](config::ServerConfig &) {};
+        m_fixture->adjust = [](config::ServerConfig &) {};
     }
 
     void onlyTheBrowserThatBeganCanFinish()
     {
-        m_bench->restart();
-        const QString callback = m_bench->passProvider(m_bench->begin());
+        m_fixture->restart();
+        const QString callback = m_fixture->passProvider(m_fixture->begin());
         const QByteArray end = broker().http->send({.path = callback}).header("location");
         QCOMPARE(valueIn(end, u"outcome"_s), u"other_browser"_s);
         // The browser may have begun several logins.
-        const QString first = m_bench->passProvider(m_bench->begin());
-        QVERIFY(!valueIn(m_bench->comeBack(first).header("location"), u"code"_s).isEmpty());
+        const QString first = m_fixture->passProvider(m_fixture->begin());
+        QVERIFY(!valueIn(m_fixture->comeBack(first).header("location"), u"code"_s).isEmpty());
     }
 
     /// RFC 9207: an answer of another provider is not taken for one of this.
     void answerNamesItsIssuer()
     {
         const auto endWith = [&](const QString &issuer) {
-            const QString callback = m_bench->passProvider(m_bench->begin());
-            return m_bench
+            const QString callback = m_fixture->passProvider(m_fixture->begin());
+            return m_fixture
                 ->comeBack(callback + u"&iss="_s +
                            QString::fromLatin1(QUrl::toPercentEncoding(issuer)))
                 .header("location");
         };
         QCOMPARE(valueIn(endWith(u"https://other.example"_s), u"error"_s), u"rejected"_s);
-        QVERIFY(!valueIn(endWith(m_bench->provider.issuer()), u"code"_s).isEmpty());
+        QVERIFY(!valueIn(endWith(m_fixture->provider.issuer()), u"code"_s).isEmpty());
     }
 
     void statesAndCodesExpire()
     {
-        const QString callback = m_bench->passProvider(m_bench->begin());
+        const QString callback = m_fixture->passProvider(m_fixture->begin());
         broker().sql("UPDATE provider_logins SET expires_at = now()");
-        QCOMPARE(valueIn(m_bench->comeBack(callback).header("location"), u"outcome"_s),
+        QCOMPARE(valueIn(m_fixture->comeBack(callback).header("location"), u"outcome"_s),
                  u"expired"_s);
-        const QString code = valueIn(m_bench->logIn(), u"code"_s);
+        const QString code = valueIn(m_fixture->logIn(), u"code"_s);
         broker().sql("UPDATE login_codes SET expires_at = now()");
-        QCOMPARE(m_bench->exchange(code).error(), u"invalid_credentials"_s);
+        QCOMPARE(m_fixture->exchange(code).error(), u"invalid_credentials"_s);
     }
 
     void beginningsAreLimited()
     {
-        m_bench->adjust = [](config::ServerConfig &config) { config.loginsPerMinute = 1; };
-        m_bench->restart();
+        m_fixture->adjust = [](config::ServerConfig &config) { config.loginsPerMinute = 1; };
+        m_fixture->restart();
         broker().sql("DELETE FROM call_rates");
-        QVERIFY(m_bench->begin().startsWith(m_bench->provider.issuer().toLatin1()));
-        QCOMPARE(valueIn(m_bench->begin(), u"error"_s), u"busy"_s);
+        QVERIFY(m_fixture->begin().startsWith(m_fixture->provider.issuer().toLatin1()));
+        QCOMPARE(valueIn(m_fixture->begin(), u"error"_s), u"busy"_s);
         // Many colleagues can share one address.
         broker().sql("DELETE FROM call_rates");
         for (int login = 0; login < 3; ++login)
-            QVERIFY(!valueIn(m_bench->logIn(), u"code"_s).isEmpty());
-        m_bench->adjust = [](config::ServerConfig &) {};
-        m_bench->restart();
+            QVERIFY(!valueIn(m_fixture->logIn(), u"code"_s).isEmpty());
+        m_fixture->adjust = [](config::ServerConfig &) {};
+        m_fixture->restart();
     }
 
     void twoFirstLoginsMakeOneAccount()
     {
-        m_bench->provider.behave({.person = person(u"twin"_s, u"twin@corp.example"_s)});
+        m_fixture->provider.behave({.person = person(u"twin"_s, u"twin@corp.example"_s)});
         std::vector<test::Call> callbacks;
         for (int browser = 0; browser < 2; ++browser) {
-            const QString callback = m_bench->passProvider(m_bench->begin());
-            callbacks.push_back({.path = callback, .headers = {{"Cookie", m_bench->cookie()}}});
+            const QString callback = m_fixture->passProvider(m_fixture->begin());
+            callbacks.push_back({.path = callback, .headers = {{"Cookie", m_fixture->cookie()}}});
         }
         int loggedIn = 0;
         for (const Reply &end : broker().http->sendAll(callbacks))
             loggedIn += valueIn(end.header("location"), u"code"_s).isEmpty() ? 0 : 1;
         // One of them may have to try again.
         QVERIFY(loggedIn >= 1);
-        QVERIFY(!valueIn(m_bench->logIn(), u"code"_s).isEmpty());
+        QVERIFY(!valueIn(m_fixture->logIn(), u"code"_s).isEmpty());
         QCOMPARE(broker().count("users WHERE email = 'twin@corp.example'"), 1);
         QCOMPARE(broker().count("user_identities WHERE subject = 'twin'"), 1);
     }
 
     void leaversFreeTheirAddress()
     {
-        const QString old = m_bench->sessionOf(person(u"old-1"_s, u"sales@corp.example"_s))
+        const QString old = m_fixture->sessionOf(person(u"old-1"_s, u"sales@corp.example"_s))
                                 .object()
                                 .value("user"_L1)["id"_L1]
                                 .toString();
@@ -608,7 +612,7 @@ private Q_SLOTS:
                            R"({"enabled":false})")
                      .status,
                  204);
-        const Reply next = m_bench->sessionOf(person(u"next-1"_s, u"sales@corp.example"_s));
+        const Reply next = m_fixture->sessionOf(person(u"next-1"_s, u"sales@corp.example"_s));
         QCOMPARE(next.status, 200);
         QVERIFY(next.object().value("user"_L1)["id"_L1].toString() != old);
         const QString former =
@@ -619,13 +623,13 @@ private Q_SLOTS:
                            "= 'address given to another person'"),
             1);
         // The leaver stays out.
-        m_bench->provider.behave({.person = person(u"old-1"_s, u"sales@corp.example"_s)});
-        QCOMPARE(valueIn(m_bench->logIn(), u"error"_s), u"disabled"_s);
+        m_fixture->provider.behave({.person = person(u"old-1"_s, u"sales@corp.example"_s)});
+        QCOMPARE(valueIn(m_fixture->logIn(), u"error"_s), u"disabled"_s);
     }
 
     void databaseTroublesAreTold()
     {
-        m_bench->restart();
+        m_fixture->restart();
         const auto answers = [&] {
             const auto at = [](const char *route) { return QString::fromLatin1(route); };
             return std::vector<Reply>{
@@ -637,7 +641,7 @@ private Q_SLOTS:
                 broker().http->send(
                     {.method = "POST",
                      .path = at(routes::oidcLogout),
-                     .body = "logout_token=" + m_bench->provider.logoutToken(u"out-1"_s),
+                     .body = "logout_token=" + m_fixture->provider.logoutToken(u"out-1"_s),
                      .headers = {{"Content-Type", "application/x-www-form-urlencoded"}}})};
         };
         // A browser gets a page, and a program an error that it can read.

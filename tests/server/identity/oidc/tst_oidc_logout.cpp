@@ -7,8 +7,8 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
-using test::ProviderBench;
+using test::BrokerFixture;
+using test::ProviderFixture;
 using test::Reply;
 using test::valueIn;
 namespace routes = contract::routes;
@@ -27,14 +27,14 @@ class TestProviderLogout : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<ProviderBench> m_bench;
+    std::unique_ptr<ProviderFixture> m_fixture;
 
-    [[nodiscard]] BrokerBench &broker() const { return m_bench->broker(); }
+    [[nodiscard]] BrokerFixture &broker() const { return m_fixture->broker(); }
 
     /// How often the server has asked the provider whether somebody may still log in.
     [[nodiscard]] qsizetype checks() const
     {
-        const auto requests = m_bench->provider.requests();
+        const auto requests = m_fixture->provider.requests();
         return std::count_if(requests.begin(), requests.end(), [](const auto &request) {
             return request.body.startsWith("grant_type=refresh_token&");
         });
@@ -54,7 +54,7 @@ private:
 
     [[nodiscard]] int statusOf(const Reply &session) const
     {
-        return m_bench->callWith(session, QString::fromLatin1(routes::me)).status;
+        return m_fixture->callWith(session, QString::fromLatin1(routes::me)).status;
     }
 
 private Q_SLOTS:
@@ -62,21 +62,21 @@ private Q_SLOTS:
     void initTestCase()
     {
         test::useOwnCluster();
-        m_bench = std::make_unique<ProviderBench>();
+        m_fixture = std::make_unique<ProviderFixture>();
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
-    void init() { m_bench->provider.behave({}); }
+    void init() { m_fixture->provider.behave({}); }
 
     void providerEndsTheSessions()
     {
-        m_bench->restart();
+        m_fixture->restart();
         const QJsonObject who = owner(u"out-1"_s);
-        const Reply first = m_bench->sessionOf(who);
-        const Reply second = m_bench->sessionOf(who);
-        const Reply other = m_bench->sessionOf(owner(u"in-1"_s));
-        test::ScriptedProvider &provider = m_bench->provider;
+        const Reply first = m_fixture->sessionOf(who);
+        const Reply second = m_fixture->sessionOf(who);
+        const Reply other = m_fixture->sessionOf(owner(u"in-1"_s));
+        test::ScriptedProvider &provider = m_fixture->provider;
         const QString events = u"events"_s;
         for (const QJsonObject &wrong :
              {QJsonObject{{u"aud"_s, u"shop"_s}}, QJsonObject{{u"iss"_s, u"https://x.example"_s}},
@@ -104,12 +104,12 @@ private Q_SLOTS:
         const auto sessionWith = [&](const QString &sid) {
             QJsonObject who = owner(u"sid-1"_s);
             who.insert(u"sid"_s, sid);
-            return m_bench->sessionOf(who);
+            return m_fixture->sessionOf(who);
         };
         const Reply ended = sessionWith(u"browser-a"_s);
         const Reply other = sessionWith(u"browser-b"_s);
-        const Reply unknown = m_bench->sessionOf(owner(u"sid-1"_s));
-        test::ScriptedProvider &provider = m_bench->provider;
+        const Reply unknown = m_fixture->sessionOf(owner(u"sid-1"_s));
+        test::ScriptedProvider &provider = m_fixture->provider;
         QCOMPARE(
             end(provider.logoutToken({}, {{u"sub"_s, QJsonValue()}, {u"sid"_s, u"browser-a"_s}})),
             200);
@@ -127,16 +127,16 @@ private Q_SLOTS:
     /// Not every provider reports a logout, and none reports it reliably.
     void sessionsEndWhenThePersonLeaves()
     {
-        m_bench->adjust = [](config::ServerConfig &config) {
+        m_fixture->adjust = [](config::ServerConfig &config) {
             config.providerLogin.sessionCheck = std::chrono::seconds(1);
         };
-        m_bench->restart();
+        m_fixture->restart();
         // The bench's first server has the usual setting. If it took a turn, it would put the next
         // check off for five minutes.
         broker().application.reset();
         const auto logIn = [&](const test::ProviderManners &manners) {
-            m_bench->provider.behave(manners);
-            return m_bench->exchange(valueIn(m_bench->logIn(), u"code"_s));
+            m_fixture->provider.behave(manners);
+            return m_fixture->exchange(valueIn(m_fixture->logIn(), u"code"_s));
         };
         const Reply untold = logIn({.person = owner(u"stays"_s)});
         const test::ProviderManners manners{.person = owner(u"leaves"_s),
@@ -150,7 +150,7 @@ private Q_SLOTS:
         const auto behaveFor = [&](const QString &error) {
             test::ProviderManners changed = manners;
             changed.refreshError = error;
-            m_bench->provider.behave(changed);
+            m_fixture->provider.behave(changed);
         };
         // A wrong setup is no reason to log people out.
         behaveFor(u"invalid_client"_s);
@@ -164,13 +164,13 @@ private Q_SLOTS:
                                 "'reason' LIKE '%invalid_grant%'"),
                  1);
         QTRY_COMPARE_WITH_TIMEOUT(broker().count("refresh_tokens"), 0, 20'000);
-        m_bench->adjust = [](config::ServerConfig &) {};
+        m_fixture->adjust = [](config::ServerConfig &) {};
     }
 
     void browsersCanLogOutAtTheProvider()
     {
         const auto logOut = [&] {
-            m_bench->restart();
+            m_fixture->restart();
             return broker()
                 .http->send({.path = QString::fromLatin1(routes::oidcEndSession)})
                 .header("location");
@@ -180,11 +180,11 @@ private Q_SLOTS:
         QVERIFY(broker()
                     .get(QString::fromLatin1(routes::oidcResult) + u"?outcome=logged_out"_s, {})
                     .body.contains("Log out there, too"));
-        const QString page = m_bench->provider.issuer() + u"/end?tenant=1"_s;
-        m_bench->provider.behave({.metadata = {{u"end_session_endpoint"_s, page}}});
+        const QString page = m_fixture->provider.issuer() + u"/end?tenant=1"_s;
+        m_fixture->provider.behave({.metadata = {{u"end_session_endpoint"_s, page}}});
         QCOMPARE(QString::fromLatin1(logOut()), page + u"&client_id=secret-broker"_s);
         // Okta wants the ID token. The browser keeps it.
-        const Reply end = m_bench->comeBack(m_bench->passProvider(m_bench->begin()));
+        const Reply end = m_fixture->comeBack(m_fixture->passProvider(m_fixture->begin()));
         const QByteArray cookie = end.header("set-cookie").split(';').first();
         const QByteArray told =
             broker()
@@ -197,12 +197,12 @@ private Q_SLOTS:
         // Browsers keep no large cookie, and the one of the person before must not stay.
         QJsonObject who = owner(u"large"_s);
         who.insert(u"groups"_s, QString(4000, u'g'));
-        m_bench->provider.behave({.person = who});
+        m_fixture->provider.behave({.person = who});
         const QByteArray large =
-            m_bench->comeBack(m_bench->passProvider(m_bench->begin())).header("set-cookie");
+            m_fixture->comeBack(m_fixture->passProvider(m_fixture->begin())).header("set-cookie");
         QVERIFY2(large.startsWith("sb_login_person=;") && large.contains("; Max-Age=0;"),
                  large.constData());
-        BrokerBench without;
+        BrokerFixture without;
         QCOMPARE(without.get(QString::fromLatin1(routes::oidcEndSession), {}).status, 404);
     }
 };

@@ -10,7 +10,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 class TestChangedRights : public QObject
@@ -58,141 +58,143 @@ void TestChangedRights::endedRightsEndAtOnce()
 {
     QFETCH(QByteArray, change);
     QFETCH(int, status);
-    BrokerBench bench;
+    BrokerFixture fixture;
     const QString path = u"/api/v1/users"_s;
-    QCOMPARE(bench.get(path, u"admin"_s).status, 200);
-    bench.sql(change);
-    const int users = bench.count("users");
-    QCOMPARE(bench.post(path, u"admin"_s, R"({"email":"new@example.org","kind":"service"})").status,
-             status);
-    QCOMPARE(bench.count("users"), users);
-    QCOMPARE(bench.get(path, u"admin"_s).status, status);
-    QCOMPARE(bench.get(path, u"admin"_s).status, status);
+    QCOMPARE(fixture.get(path, u"admin"_s).status, 200);
+    fixture.sql(change);
+    const int users = fixture.count("users");
+    QCOMPARE(
+        fixture.post(path, u"admin"_s, R"({"email":"new@example.org","kind":"service"})").status,
+        status);
+    QCOMPARE(fixture.count("users"), users);
+    QCOMPARE(fixture.get(path, u"admin"_s).status, status);
+    QCOMPARE(fixture.get(path, u"admin"_s).status, status);
 }
 
 /// A grant that comes while the caller is read must not be remembered without its end.
 void TestChangedRights::aDryRunRemembersNoRevokedGrant()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     const QString path = u"/api/v1/users"_s;
-    QCOMPARE(bench.get(path, u"developer"_s).status, 403);
-    const QByteArray user = bench.idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces);
+    QCOMPARE(fixture.get(path, u"developer"_s).status, 403);
+    const QByteArray user = fixture.idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces);
     // Each look at the roles takes a while, so that the grant falls between two of them.
-    bench.sql("ALTER TABLE roles RENAME TO stored_roles");
-    bench.sql("CREATE VIEW roles AS WITH pause AS MATERIALIZED (SELECT pg_sleep(0.5)) "
-              "SELECT s.* FROM stored_roles s, pause");
-    bench.sql("GRANT SELECT ON roles TO sb_app");
+    fixture.sql("ALTER TABLE roles RENAME TO stored_roles");
+    fixture.sql("CREATE VIEW roles AS WITH pause AS MATERIALIZED (SELECT pg_sleep(0.5)) "
+                "SELECT s.* FROM stored_roles s, pause");
+    fixture.sql("GRANT SELECT ON roles TO sb_app");
     std::thread admin([&] {
         std::this_thread::sleep_for(std::chrono::milliseconds(750));
-        bench.sql("INSERT INTO user_roles (user_id, role_id) SELECT '" + user +
-                  "', id FROM stored_roles WHERE name = 'admin'");
+        fixture.sql("INSERT INTO user_roles (user_id, role_id) SELECT '" + user +
+                    "', id FROM stored_roles WHERE name = 'admin'");
     });
-    const Reply dry = bench.post(
+    const Reply dry = fixture.post(
         u"/api/v1/dry-run"_s, u"developer"_s,
         R"({"calls":[{"method":"POST","path":"/api/v1/projects","body":{"name":"x"}}]})");
     admin.join();
     QCOMPARE(dry.status, 200);
-    bench.sql("DELETE FROM user_roles WHERE user_id = '" + user +
-              "' AND role_id = (SELECT id FROM stored_roles WHERE name = 'admin')");
-    bench.sql("DROP VIEW roles");
-    bench.sql("ALTER TABLE stored_roles RENAME TO roles");
-    QCOMPARE(bench.get(path, u"developer"_s).status, 403);
+    fixture.sql("DELETE FROM user_roles WHERE user_id = '" + user +
+                "' AND role_id = (SELECT id FROM stored_roles WHERE name = 'admin')");
+    fixture.sql("DROP VIEW roles");
+    fixture.sql("ALTER TABLE stored_roles RENAME TO roles");
+    QCOMPARE(fixture.get(path, u"developer"_s).status, 403);
 }
 
 void TestChangedRights::newRightsCountAtOnce()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     const QString path = u"/api/v1/users"_s;
-    QCOMPARE(bench.get(path, u"nobody"_s).status, 403);
-    bench.grant(bench.idOf(u"nobody"_s), u"admin"_s, "{}");
-    QCOMPARE(bench.get(path, u"nobody"_s).status, 200);
+    QCOMPARE(fixture.get(path, u"nobody"_s).status, 403);
+    fixture.grant(fixture.idOf(u"nobody"_s), u"admin"_s, "{}");
+    QCOMPARE(fixture.get(path, u"nobody"_s).status, 200);
 }
 
 /// The role's new permissions are committed after those who made the grant and who use it have seen
 /// the old ones.
 void TestChangedRights::aRoleThatChangesDuringAGrant()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     const QString path = u"/api/v1/users"_s;
     std::thread admin([&] {
-        bench.sql("BEGIN; UPDATE roles SET permissions = '[]' WHERE name = 'admin'; "
-                  "SELECT pg_sleep(1); COMMIT");
+        fixture.sql("BEGIN; UPDATE roles SET permissions = '[]' WHERE name = 'admin'; "
+                    "SELECT pg_sleep(1); COMMIT");
     });
     std::this_thread::sleep_for(std::chrono::milliseconds(300));
-    bench.sql("INSERT INTO user_roles (user_id, role_id) SELECT u.id, r.id FROM users u, roles r "
-              "WHERE u.email LIKE 'nobody@%' AND r.name = 'admin'");
-    const int during = bench.get(path, u"nobody"_s).status;
+    fixture.sql("INSERT INTO user_roles (user_id, role_id) SELECT u.id, r.id FROM users u, roles r "
+                "WHERE u.email LIKE 'nobody@%' AND r.name = 'admin'");
+    const int during = fixture.get(path, u"nobody"_s).status;
     admin.join();
     QCOMPARE(during, 200);
-    QCOMPARE(bench.get(path, u"nobody"_s).status, 403);
+    QCOMPARE(fixture.get(path, u"nobody"_s).status, 403);
 }
 
 void TestChangedRights::changedGrantsChangeTheAnswer()
 {
-    BrokerBench bench;
-    const QString path = u"/api/v1/requests/"_s + bench.submitPatch();
+    BrokerFixture fixture;
+    const QString path = u"/api/v1/requests/"_s + fixture.submitPatch();
     for (int count = 0; count < 2; ++count)
-        QVERIFY(bench.get(path, u"approver"_s).object().value("may_decide"_L1).toBool());
-    bench.sql("DELETE FROM user_roles WHERE user_id = (SELECT id FROM users WHERE email LIKE "
-              "'approver@%')");
-    QCOMPARE(bench.get(path, u"approver"_s).status, 404);
-    const Reply list = bench.get(u"/api/v1/requests"_s, u"approver"_s);
+        QVERIFY(fixture.get(path, u"approver"_s).object().value("may_decide"_L1).toBool());
+    fixture.sql("DELETE FROM user_roles WHERE user_id = (SELECT id FROM users WHERE email LIKE "
+                "'approver@%')");
+    QCOMPARE(fixture.get(path, u"approver"_s).status, 404);
+    const Reply list = fixture.get(u"/api/v1/requests"_s, u"approver"_s);
     QVERIFY(list.json().toArray().isEmpty());
 }
 
 void TestChangedRights::grantsAndRolesLeaveTheAccountAsItIs()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     const auto changedAt = [&] {
-        return bench.value("SELECT updated_at FROM users WHERE email LIKE 'nobody@%'");
+        return fixture.value("SELECT updated_at FROM users WHERE email LIKE 'nobody@%'");
     };
     const QString before = changedAt();
-    bench.grant(bench.idOf(u"nobody"_s), u"developer"_s, "{}");
-    bench.sql("UPDATE roles SET permissions = '[]' WHERE name = 'developer'");
+    fixture.grant(fixture.idOf(u"nobody"_s), u"developer"_s, "{}");
+    fixture.sql("UPDATE roles SET permissions = '[]' WHERE name = 'developer'");
     QCOMPARE(changedAt(), before);
-    bench.sql("UPDATE users SET display_name = 'Nobody'");
+    fixture.sql("UPDATE users SET display_name = 'Nobody'");
     QVERIFY(changedAt() != before);
 }
 
 void TestChangedRights::writesOfEndedSessionsLeaveNothing()
 {
-    BrokerBench bench;
-    const QString id = bench.submitPatch();
+    BrokerFixture fixture;
+    const QString id = fixture.submitPatch();
     const QString path = u"/api/v1/requests/"_s + id;
-    QCOMPARE(bench.get(path, u"approver"_s).status, 200);
-    bench.sql("UPDATE sessions SET revoked_at = now()");
-    QCOMPARE(bench.post(path + u"/approve"_s, u"approver"_s).status, 401);
-    QCOMPARE(bench.post(path + u"/approve"_s, u"approver"_s, "{}", {{"Idempotency-Key"_ba, "k"_ba}})
-                 .status,
-             401);
-    QCOMPARE(bench.count("approvals"), 0);
-    QCOMPARE(bench.count("idempotency_keys"), 0);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.approve'"), 0);
+    QCOMPARE(fixture.get(path, u"approver"_s).status, 200);
+    fixture.sql("UPDATE sessions SET revoked_at = now()");
+    QCOMPARE(fixture.post(path + u"/approve"_s, u"approver"_s).status, 401);
+    QCOMPARE(
+        fixture.post(path + u"/approve"_s, u"approver"_s, "{}", {{"Idempotency-Key"_ba, "k"_ba}})
+            .status,
+        401);
+    QCOMPARE(fixture.count("approvals"), 0);
+    QCOMPARE(fixture.count("idempotency_keys"), 0);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'request.approve'"), 0);
 }
 
 void TestChangedRights::tokens()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     const test::Call call{.path = u"/api/v1/users"_s,
-                          .headers = test::bearer(bench.makeToken(u"admin"_s))};
-    const auto look = [&] { return bench.http->send(call).status; };
+                          .headers = test::bearer(fixture.makeToken(u"admin"_s))};
+    const auto look = [&] { return fixture.http->send(call).status; };
     QCOMPARE(look(), 200);
     QCOMPARE(look(), 200);
-    bench.sql("UPDATE api_tokens SET permissions = '[]'");
+    fixture.sql("UPDATE api_tokens SET permissions = '[]'");
     QCOMPARE(look(), 403);
-    bench.sql("UPDATE api_tokens SET permissions = NULL");
+    fixture.sql("UPDATE api_tokens SET permissions = NULL");
     QCOMPARE(look(), 200);
-    bench.sql("DELETE FROM user_roles");
+    fixture.sql("DELETE FROM user_roles");
     QCOMPARE(look(), 403);
-    bench.sql("UPDATE api_tokens SET revoked_at = now()");
+    fixture.sql("UPDATE api_tokens SET revoked_at = now()");
     QCOMPARE(look(), 401);
 }
 
 void TestChangedRights::agents()
 {
-    BrokerBench bench;
-    auto agent = bench.mintAgent();
-    const auto beat = [&] { return bench.asAgent(agent, "POST", u"/heartbeat"_s).status; };
+    BrokerFixture fixture;
+    auto agent = fixture.mintAgent();
+    const auto beat = [&] { return fixture.asAgent(agent, "POST", u"/heartbeat"_s).status; };
     QCOMPARE(beat(), 204);
     QCOMPARE(beat(), 204);
     const QByteArray secret = std::exchange(agent.secret, "wrong"_ba);
@@ -200,38 +202,38 @@ void TestChangedRights::agents()
     agent.secret = secret;
     QCOMPARE(beat(), 204);
     // A new secret without a time in which the old one is still valid.
-    bench.sql("UPDATE agents SET secret_hash = sha256('other')");
+    fixture.sql("UPDATE agents SET secret_hash = sha256('other')");
     QCOMPARE(beat(), 401);
 }
 
 void TestChangedRights::agentsWriteNothingAfterTheirEnd()
 {
-    BrokerBench bench;
-    const auto agent = bench.mintAgent();
-    bench.approve(bench.submitPatch());
-    QCOMPARE(bench.asAgent(agent, "POST", u"/heartbeat"_s).status, 204);
-    bench.sql("UPDATE agents SET status = 'revoked', last_seen_at = NULL");
-    QCOMPARE(bench.asAgent(agent, "POST", u"/heartbeat"_s).status, 401);
-    QCOMPARE(bench.asAgent(agent, "POST", u"/jobs/claim"_s).status, 401);
-    QCOMPARE(bench.count("agents WHERE last_seen_at IS NOT NULL"), 0);
-    QCOMPARE(bench.count("sync_jobs WHERE status <> 'queued'"), 0);
+    BrokerFixture fixture;
+    const auto agent = fixture.mintAgent();
+    fixture.approve(fixture.submitPatch());
+    QCOMPARE(fixture.asAgent(agent, "POST", u"/heartbeat"_s).status, 204);
+    fixture.sql("UPDATE agents SET status = 'revoked', last_seen_at = NULL");
+    QCOMPARE(fixture.asAgent(agent, "POST", u"/heartbeat"_s).status, 401);
+    QCOMPARE(fixture.asAgent(agent, "POST", u"/jobs/claim"_s).status, 401);
+    QCOMPARE(fixture.count("agents WHERE last_seen_at IS NOT NULL"), 0);
+    QCOMPARE(fixture.count("sync_jobs WHERE status <> 'queued'"), 0);
 }
 
 /// As by a migration. A statement whose snapshot is older than the rewrite sees an empty table.
 void TestChangedRights::aRewrittenTableLogsNobodyOut()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     const QString path = u"/api/v1/users/me"_s;
-    QCOMPARE(bench.get(path, u"developer"_s).status, 200);
+    QCOMPARE(fixture.get(path, u"developer"_s).status, 200);
     std::thread migration([&] {
-        bench.sql("BEGIN; ALTER TABLE users ADD COLUMN spare uuid DEFAULT gen_random_uuid(); "
-                  "SELECT pg_sleep(0.6); COMMIT");
+        fixture.sql("BEGIN; ALTER TABLE users ADD COLUMN spare uuid DEFAULT gen_random_uuid(); "
+                    "SELECT pg_sleep(0.6); COMMIT");
     });
     const bool isRewritten = QTest::qWaitFor([&] {
-        return bench.count("pg_locks WHERE relation = 'users'::regclass AND granted AND mode = "
-                           "'AccessExclusiveLock'") == 1;
+        return fixture.count("pg_locks WHERE relation = 'users'::regclass AND granted AND mode = "
+                             "'AccessExclusiveLock'") == 1;
     });
-    const int status = bench.get(path, u"developer"_s).status;
+    const int status = fixture.get(path, u"developer"_s).status;
     migration.join();
     QVERIFY(isRewritten);
     QCOMPARE(status, 200);

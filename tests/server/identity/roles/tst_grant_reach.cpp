@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using core::ErrorCode;
 using services::Submission;
-using test::RequestBench;
+using test::RequestFixture;
 
 namespace {
 
@@ -44,33 +44,34 @@ class World
 public:
     explicit World(Chance &chance) : m_chance(chance)
     {
-        bench.addRole(member, {u"secret.request"_s, u"secret.approve"_s});
+        fixture.addRole(member, {u"secret.request"_s, u"secret.approve"_s});
         for (const QString &name : {u"shop"_s, u"bank"_s})
             m_projects.append(
-                bench.addProject(name, {u"prod"_s, u"dev"_s}).toString(QUuid::WithoutBraces));
+                fixture.addProject(name, {u"prod"_s, u"dev"_s}).toString(QUuid::WithoutBraces));
         // One environment claims nothing, so that requests can name it for any other place.
         for (int each = 0; each < 8; ++each)
-            bench.sql("INSERT INTO environment_targets (environment_id, provider_type, kv_mount, "
-                      "secret_ref_prefix) SELECT id, " +
-                      text(m_chance.oneOf({u"vault"_s, u"vault"_s, u"file"_s})) + ", " +
-                      (m_chance.now(2) ? text(m_chance.oneOf({u"kv"_s, u"hr"_s})) : "NULL") + ", " +
-                      text(m_chance.oneOf({u"pay/"_s, u"pay"_s, u"pay/d"_s, u"web/"_s})) +
-                      " FROM environments WHERE project_id = " + text(m_chance.oneOf(m_projects)) +
-                      " AND name = " + text(m_chance.oneOf({u"prod"_s, u"dev"_s})) +
-                      " AND id <> (SELECT min(id::text)::uuid FROM environments)"
-                      " ON CONFLICT DO NOTHING");
+            fixture.sql(
+                "INSERT INTO environment_targets (environment_id, provider_type, kv_mount, "
+                "secret_ref_prefix) SELECT id, " +
+                text(m_chance.oneOf({u"vault"_s, u"vault"_s, u"file"_s})) + ", " +
+                (m_chance.now(2) ? text(m_chance.oneOf({u"kv"_s, u"hr"_s})) : "NULL") + ", " +
+                text(m_chance.oneOf({u"pay/"_s, u"pay"_s, u"pay/d"_s, u"web/"_s})) +
+                " FROM environments WHERE project_id = " + text(m_chance.oneOf(m_projects)) +
+                " AND name = " + text(m_chance.oneOf({u"prod"_s, u"dev"_s})) +
+                " AND id <> (SELECT min(id::text)::uuid FROM environments)"
+                " ON CONFLICT DO NOTHING");
         for (int each = 0; each < 10; ++each) {
-            const QUuid person = bench.addUser(u"P%1"_s.arg(each));
-            bench.grant(person, member, randomScope());
+            const QUuid person = fixture.addUser(u"P%1"_s.arg(each));
+            fixture.grant(person, member, randomScope());
             if (m_chance.now(3))
-                bench.grant(person, member, randomScope());
+                fixture.grant(person, member, randomScope());
             people.append(person);
         }
     }
 
     Submission randomSubmission()
     {
-        Submission submission = RequestBench::aRead();
+        Submission submission = RequestFixture::aRead();
         submission.targetProviderType = m_chance.oneOf({u"vault"_s, u"vault"_s, u"file"_s});
         submission.targetSecretRef =
             m_chance.oneOf({u"pay/db"_s, u"payroll"_s, u"web/x"_s, u"other/x"_s});
@@ -85,7 +86,7 @@ public:
         return submission;
     }
 
-    RequestBench bench;
+    RequestFixture fixture;
     QList<QUuid> people;
 
 private:
@@ -110,7 +111,7 @@ private:
     QStringList m_projects;
 };
 
-QByteArray described(const domain::Identity &person, const domain::AccessRequest &request)
+QByteArray described(const domain::Caller &person, const domain::AccessRequest &request)
 {
     QStringList parts{request.effectiveRef, u"mount "_s + request.kvMount.value_or(u"-"_s),
                       u"environment "_s + request.environment.value_or(u"-"_s),
@@ -138,35 +139,35 @@ private Q_SLOTS:
 /// the project for another secret does not.
 void TestGrantReach::projectsCoverTheirMounts()
 {
-    RequestBench bench;
-    const QUuid shop = bench.addProject(u"shop"_s, {u"prod"_s, u"dev"_s});
-    bench.sql("INSERT INTO environment_targets (environment_id, provider_type, kv_mount, "
-              "secret_ref_prefix) SELECT id, 'vault', 'kv', 'prod/' FROM environments "
-              "WHERE name = 'prod'");
+    RequestFixture fixture;
+    const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s, u"dev"_s});
+    fixture.sql("INSERT INTO environment_targets (environment_id, provider_type, kv_mount, "
+                "secret_ref_prefix) SELECT id, 'vault', 'kv', 'prod/' FROM environments "
+                "WHERE name = 'prod'");
     const QByteArray scope = R"({"project_id": ")" + shop.toByteArray(QUuid::WithoutBraces) + "\"}";
-    const QUuid nina = bench.addUser(u"Nina"_s);
-    bench.grant(nina, u"developer"_s, scope);
-    const QUuid jonas = bench.addUser(u"Jonas"_s);
-    bench.grant(jonas, u"approver"_s, scope);
-    Submission submission = RequestBench::aRead();
+    const QUuid nina = fixture.addUser(u"Nina"_s);
+    fixture.grant(nina, u"developer"_s, scope);
+    const QUuid jonas = fixture.addUser(u"Jonas"_s);
+    fixture.grant(jonas, u"approver"_s, scope);
+    Submission submission = RequestFixture::aRead();
     submission.targetProviderType = u"vault"_s;
     submission.targetSecretRef = u"prod/db"_s;
     // An agent would fill in its own mount, so the request must name one.
-    QCOMPARE(bench.submission.submit(bench.as(nina), submission).error().code,
+    QCOMPARE(fixture.submission.submit(fixture.as(nina), submission).error().code,
              ErrorCode::ClusterAmbiguous);
     submission.targetProviderConfig = {{u"kvMount"_s, u"kv"_s}};
-    const QUuid request = bench.submitted(nina, submission);
-    const auto inbox = bench.query.list(bench.as(jonas), {.mayDecide = true}, {});
+    const QUuid request = fixture.submitted(nina, submission);
+    const auto inbox = fixture.query.list(fixture.as(jonas), {.mayDecide = true}, {});
     QVERIFY(inbox);
     QCOMPARE(inbox->items.size(), std::size_t{1});
-    QVERIFY(bench.decision.approve(bench.as(jonas), request, {}));
-    QCOMPARE(bench.statusOf(request), u"approved"_s);
+    QVERIFY(fixture.decision.approve(fixture.as(jonas), request, {}));
+    QCOMPARE(fixture.statusOf(request), u"approved"_s);
 
     submission.targetSecretRef = u"payroll/db"_s;
     submission.projectId = shop;
     for (const auto &environment : {std::optional<QString>(), std::optional(u"dev"_s)}) {
         submission.environment = environment;
-        QCOMPARE(bench.submission.submit(bench.as(nina), submission).error().code,
+        QCOMPARE(fixture.submission.submit(fixture.as(nina), submission).error().code,
                  ErrorCode::MissingPermission);
     }
 }
@@ -178,22 +179,22 @@ void TestGrantReach::rulesAndSqlAgree()
     qInfo("SB_TEST_SEED=%u", seed);
     Chance chance(seed);
     World world(chance);
-    RequestBench &bench = world.bench;
-    const QUuid admin = bench.addUser(u"Admin"_s, {u"admin"_s});
+    RequestFixture &fixture = world.fixture;
+    const QUuid admin = fixture.addUser(u"Admin"_s, {u"admin"_s});
     std::vector<domain::CallContext> calls;
     for (const QUuid &person : world.people)
-        calls.push_back(bench.as(person));
+        calls.push_back(fixture.as(person));
     const storage::AccessRequestRepository requests;
     int covered = 0;
     int hidden = 0;
     for (int each = 0; each < 60; ++each) {
         const Submission submission = world.randomSubmission();
-        const auto made = bench.submission.submit(bench.as(admin), submission);
+        const auto made = fixture.submission.submit(fixture.as(admin), submission);
         // The place is ambiguous, or belongs to another environment than the submission says.
         if (!made)
             continue;
-        const domain::AccessRequest request = bench.stored(made->id).value();
-        storage::Transaction tx(bench.db.database.connection(), storage::Access::ReadOnly);
+        const domain::AccessRequest request = fixture.stored(made->id).value();
+        storage::Transaction tx(fixture.db.database.connection(), storage::Access::ReadOnly);
         QSet<QUuid> approvers;
         for (const api::EligibleApprover &one :
              storage::VoterRepository().eligible(tx, made->id, 100))
@@ -221,7 +222,7 @@ void TestGrantReach::rulesAndSqlAgree()
         tx.commit();
         // Who may decide a request may also make it, because the role has both permissions.
         const domain::CallContext &call = calls[static_cast<std::size_t>(each) % calls.size()];
-        const auto own = bench.submission.submit(call, submission);
+        const auto own = fixture.submission.submit(call, submission);
         QCOMPARE(own.has_value(), approvers.contains(call.actor.id));
     }
     QVERIFY2(covered > 10 && hidden > 10, qPrintable(u"%1 %2"_s.arg(covered).arg(hidden)));

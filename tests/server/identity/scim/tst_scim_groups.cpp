@@ -7,8 +7,8 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
-using test::ProviderBench;
+using test::BrokerFixture;
+using test::ProviderFixture;
 using test::Reply;
 namespace routes = contract::routes;
 
@@ -39,9 +39,9 @@ class TestScimGroups : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<ProviderBench> m_bench;
+    std::unique_ptr<ProviderFixture> m_fixture;
 
-    [[nodiscard]] BrokerBench &broker() const { return m_bench->broker(); }
+    [[nodiscard]] BrokerFixture &broker() const { return m_fixture->broker(); }
 
     QString created(const QString &path, const QByteArray &body) const
     {
@@ -85,9 +85,9 @@ private:
 
 private Q_SLOTS:
 
-    void initTestCase() { m_bench = std::make_unique<ProviderBench>(); }
+    void initTestCase() { m_fixture = std::make_unique<ProviderFixture>(); }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void providersManageAGroup()
     {
@@ -191,7 +191,7 @@ private Q_SLOTS:
         const QJsonObject who{{u"sub"_s, u"kim"_s},
                               {u"email"_s, u"kim@corp.example"_s},
                               {u"groups"_s, QJsonArray{u"leads"_s}}};
-        QCOMPARE(m_bench->sessionOf(who).status, 200);
+        QCOMPARE(m_fixture->sessionOf(who).status, 200);
         QCOMPARE(rolesOf("kim"), u"approver"_s);
         const QString leads = u"/Groups/"_s + created(u"/Groups"_s, R"({"displayName":"leads"})");
         QCOMPARE(rolesOf("kim"), u"approver"_s);
@@ -204,7 +204,7 @@ private Q_SLOTS:
     {
         const QString zoe = user("zoe");
         giveToGroup("old-team", "approver");
-        QCOMPARE(m_bench
+        QCOMPARE(m_fixture
                      ->sessionOf({{u"sub"_s, u"zoe"_s},
                                   {u"email"_s, u"zoe@corp.example"_s},
                                   {u"groups"_s, QJsonArray{u"old-team"_s}}})
@@ -238,7 +238,7 @@ private Q_SLOTS:
         rename(crew, "squad");
         QCOMPARE(rolesOf("una"), u"auditor developer"_s);
         // Logins tell the new name from now on.
-        QCOMPARE(m_bench
+        QCOMPARE(m_fixture
                      ->sessionOf({{u"sub"_s, u"lee"_s},
                                   {u"email"_s, u"lee@corp.example"_s},
                                   {u"groups"_s, QJsonArray{u"squad"_s}}})
@@ -247,7 +247,7 @@ private Q_SLOTS:
         QCOMPARE(rolesOf("lee"), u"auditor developer"_s);
         // Another group may get the old name.
         QCOMPARE(broker().count("group_roles WHERE group_name = 'crew'"), 0);
-        QCOMPARE(m_bench
+        QCOMPARE(m_fixture
                      ->sessionOf({{u"sub"_s, u"kai"_s},
                                   {u"email"_s, u"kai@corp.example"_s},
                                   {u"groups"_s, QJsonArray{u"crew"_s}}})
@@ -284,7 +284,7 @@ private Q_SLOTS:
         QCOMPARE(broker().asScim("PATCH", readers, rename).status, 204);
         QCOMPARE(rolesOf("mia"), u"auditor"_s);
         // The name does not take a group away either.
-        QCOMPARE(m_bench
+        QCOMPARE(m_fixture
                      ->sessionOf({{u"sub"_s, u"mia"_s},
                                   {u"email"_s, u"mia@corp.example"_s},
                                   {u"groups"_s, QJsonArray{u"id-of-voters"_s}}})

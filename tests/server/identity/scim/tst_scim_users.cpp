@@ -8,8 +8,8 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
-using test::ProviderBench;
+using test::BrokerFixture;
+using test::ProviderFixture;
 using test::Reply;
 using test::valueIn;
 namespace routes = contract::routes;
@@ -46,9 +46,9 @@ class TestScimUsers : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<ProviderBench> m_bench;
+    std::unique_ptr<ProviderFixture> m_fixture;
 
-    [[nodiscard]] BrokerBench &broker() const { return m_bench->broker(); }
+    [[nodiscard]] BrokerFixture &broker() const { return m_fixture->broker(); }
 
     /// Creates a user and returns the ID.
     QString created(const QByteArray &body) const
@@ -67,18 +67,18 @@ private:
     /// Logs in as a person whom Entra ID names.
     Reply logIn(const QString &objectId, const QString &name) const
     {
-        return m_bench->sessionOf({{u"sub"_s, u"sub-of-"_s + objectId},
-                                   {u"oid"_s, objectId},
-                                   {u"email"_s, name + u"@corp.example"_s}});
+        return m_fixture->sessionOf({{u"sub"_s, u"sub-of-"_s + objectId},
+                                     {u"oid"_s, objectId},
+                                     {u"email"_s, name + u"@corp.example"_s}});
     }
 
     /// Returns why the person cannot log in.
-    QString faultOf(const QString &objectId, const QString &name) const
+    QString errorTextOf(const QString &objectId, const QString &name) const
     {
-        m_bench->provider.behave({.person = {{u"sub"_s, u"sub-of-"_s + objectId},
-                                             {u"oid"_s, objectId},
-                                             {u"email"_s, name + u"@corp.example"_s}}});
-        return valueIn(m_bench->logIn(), u"error"_s);
+        m_fixture->provider.behave({.person = {{u"sub"_s, u"sub-of-"_s + objectId},
+                                               {u"oid"_s, objectId},
+                                               {u"email"_s, name + u"@corp.example"_s}}});
+        return valueIn(m_fixture->logIn(), u"error"_s);
     }
 
     static QString userOf(const Reply &session)
@@ -109,14 +109,14 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<ProviderBench>();
-        m_bench->adjust = [](config::ServerConfig &config) {
+        m_fixture = std::make_unique<ProviderFixture>();
+        m_fixture->adjust = [](config::ServerConfig &config) {
             config.providerLogin.externalIdClaim = u"oid"_s;
         };
-        m_bench->restart();
+        m_fixture->restart();
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void serviceIsDescribed()
     {
@@ -229,14 +229,14 @@ private Q_SLOTS:
              .headers = test::bearer(session.object().value("token"_L1).toString().toLatin1())});
         QCOMPARE(token.status, 201);
         const QString me = QString::fromLatin1(routes::me);
-        QCOMPARE(m_bench->callWith(token, me).status, 200);
-        const QString code = valueIn(m_bench->logIn(), u"code"_s);
+        QCOMPARE(m_fixture->callWith(token, me).status, 200);
+        const QString code = valueIn(m_fixture->logIn(), u"code"_s);
 
         QCOMPARE(patch(id, leaves).status, 200);
-        QCOMPARE(m_bench->callWith(session, me).status, 401);
-        QCOMPARE(m_bench->callWith(token, me).status, 401);
-        QCOMPARE(m_bench->exchange(code).error(), u"invalid_credentials"_s);
-        QCOMPARE(faultOf(u"oid-ada"_s, u"ada"_s), u"disabled"_s);
+        QCOMPARE(m_fixture->callWith(session, me).status, 401);
+        QCOMPARE(m_fixture->callWith(token, me).status, 401);
+        QCOMPARE(m_fixture->exchange(code).error(), u"invalid_credentials"_s);
+        QCOMPARE(errorTextOf(u"oid-ada"_s, u"ada"_s), u"disabled"_s);
         QCOMPARE(broker().count("audit_events WHERE action = 'user.disable' AND actor LIKE "
                                 "'scim_token:%' AND metadata ->> 'cause' = 'SCIM' AND metadata ->> "
                                 "'sessions_ended' = '1' AND resource = 'user:" +
@@ -244,11 +244,11 @@ private Q_SLOTS:
                  1);
         // An administrator cannot open this way either.
         QCOMPARE(switchByHand(user, true), 204);
-        QCOMPARE(faultOf(u"oid-ada"_s, u"ada"_s), u"disabled"_s);
+        QCOMPARE(errorTextOf(u"oid-ada"_s, u"ada"_s), u"disabled"_s);
         QCOMPARE(patch(id, leaves).status, 200);
         QCOMPARE(patch(id, returns).status, 200);
         QCOMPARE(userOf(logIn(u"oid-ada"_s, u"ada"_s)), user);
-        QCOMPARE(m_bench->callWith(session, me).status, 401);
+        QCOMPARE(m_fixture->callWith(session, me).status, 401);
     }
 
     void accountOfALoginIsManaged()
@@ -260,8 +260,8 @@ private Q_SLOTS:
             userOf(session));
         QCOMPARE(enabledOf("grace.hopper"), 1);
         QCOMPARE(broker().asScim("DELETE", u"/Users/"_s + id).status, 204);
-        QCOMPARE(m_bench->callWith(session, QString::fromLatin1(routes::me)).status, 401);
-        QCOMPARE(faultOf(u"oid-grace"_s, u"new-name"_s), u"disabled"_s);
+        QCOMPARE(m_fixture->callWith(session, QString::fromLatin1(routes::me)).status, 401);
+        QCOMPARE(errorTextOf(u"oid-grace"_s, u"new-name"_s), u"disabled"_s);
         // Who comes back gets the same account.
         QCOMPARE(created(entraUser("oid-grace", "grace.hopper")), id);
         QCOMPARE(userOf(logIn(u"oid-grace"_s, u"grace.hopper"_s)), userOf(session));
@@ -289,9 +289,9 @@ private Q_SLOTS:
     /// SCIM could not disable the account that such a login creates.
     void loginWithoutTheIdIsRejected()
     {
-        m_bench->provider.behave(
+        m_fixture->provider.behave(
             {.person = {{u"sub"_s, u"no-oid"_s}, {u"email"_s, u"no-oid@corp.example"_s}}});
-        QCOMPARE(valueIn(m_bench->logIn(), u"error"_s), u"rejected"_s);
+        QCOMPARE(valueIn(m_fixture->logIn(), u"error"_s), u"rejected"_s);
         QCOMPARE(enabledOf("no-oid"), 0);
     }
 
@@ -328,12 +328,12 @@ private Q_SLOTS:
     /// Before SCIM, logins told no other ID than the subject.
     void whoWasDisabledBeforeScimStaysDisabled()
     {
-        const auto before = m_bench->adjust;
-        m_bench->adjust = [](config::ServerConfig &) {};
-        m_bench->restart();
+        const auto before = m_fixture->adjust;
+        m_fixture->adjust = [](config::ServerConfig &) {};
+        m_fixture->restart();
         const QString user = userOf(logIn(u"oid-early"_s, u"early"_s));
-        m_bench->adjust = before;
-        m_bench->restart();
+        m_fixture->adjust = before;
+        m_fixture->restart();
         QCOMPARE(switchByHand(user, false), 204);
         QCOMPARE(broker().asScim("POST", u"/Users"_s, entraUser("oid-early", "early")).status, 409);
         QCOMPARE(enabledOf("early"), 0);
@@ -366,11 +366,11 @@ private Q_SLOTS:
         const QString user = userOf(logIn(u"oid-stays"_s, u"stays"_s));
         QCOMPARE(patch(id, leaves).status, 200);
         broker().sql("UPDATE scim_tokens SET revoked_at = now()");
-        QCOMPARE(faultOf(u"oid-stays"_s, u"stays"_s), u"disabled"_s);
+        QCOMPARE(errorTextOf(u"oid-stays"_s, u"stays"_s), u"disabled"_s);
         QCOMPARE(switchByHand(user, true), 204);
         QCOMPARE(userOf(logIn(u"oid-stays"_s, u"stays"_s)), user);
         broker().sql("UPDATE scim_tokens SET revoked_at = NULL");
-        QCOMPARE(faultOf(u"oid-stays"_s, u"stays"_s), u"disabled"_s);
+        QCOMPARE(errorTextOf(u"oid-stays"_s, u"stays"_s), u"disabled"_s);
     }
 
     void addressAloneFindsNoAccount()
@@ -387,14 +387,14 @@ private Q_SLOTS:
                 .status,
             409);
         const QString id = created(entraUser("oid-first", "shared"));
-        QCOMPARE(faultOf(u"oid-second"_s, u"shared"_s), u"address_taken"_s);
+        QCOMPARE(errorTextOf(u"oid-second"_s, u"shared"_s), u"address_taken"_s);
         // After the first person has left, the address belongs to the second one.
         QCOMPARE(patch(id, leaves).status, 200);
         const QString next = created(entraUser("oid-second", "shared"));
         QVERIFY(!next.isEmpty() && next != id);
         QCOMPARE(enabledOf("shared"), 1);
         QCOMPARE(patch(id, returns).error(), u"conflict"_s);
-        QCOMPARE(faultOf(u"oid-first"_s, u"shared"_s), u"disabled"_s);
+        QCOMPARE(errorTextOf(u"oid-first"_s, u"shared"_s), u"disabled"_s);
         QCOMPARE(broker()
                      .asScim("GET", u"/Users?filter=userName%20eq%20%22shared%22"_s)
                      .object()
@@ -438,7 +438,7 @@ private Q_SLOTS:
                  403);
         QCOMPARE(logIn(u"oid-chosen"_s, u"chosen"_s).status, 200);
         QCOMPARE(patch(id, swap).error(), u"forbidden"_s);
-        QCOMPARE(faultOf(u"oid-eve"_s, u"eve"_s), QString());
+        QCOMPARE(errorTextOf(u"oid-eve"_s, u"eve"_s), QString());
         // After a change of the provider, nobody is linked to the new one yet.
         broker().sql("UPDATE user_identities SET issuer = 'old' WHERE external_id = 'oid-chosen'");
         const QByteArray next = entraPatch("externalId", R"("oid-new")");
@@ -473,7 +473,7 @@ private Q_SLOTS:
         const QString next = created(entraUser("oid-next", "smith"));
         QVERIFY(!next.isEmpty() && next != id);
         QCOMPARE(logIn(u"oid-next"_s, u"smith"_s).status, 200);
-        QCOMPARE(faultOf(u"oid-leaver"_s, u"smith"_s), u"disabled"_s);
+        QCOMPARE(errorTextOf(u"oid-leaver"_s, u"smith"_s), u"disabled"_s);
     }
 
     /// SCIM can give the user the roles of a group at any time.
@@ -502,13 +502,13 @@ private Q_SLOTS:
         (void)created(entraUser("oid-112", "usual"));
         const QByteArray gone = entraUser("oid-gone", "gone");
         QCOMPARE(broker().asScim("DELETE", u"/Users/"_s + created(gone)).status, 204);
-        const auto before = m_bench->adjust;
-        m_bench->adjust = [=](config::ServerConfig &config) {
+        const auto before = m_fixture->adjust;
+        m_fixture->adjust = [=](config::ServerConfig &config) {
             before(config);
             config.passwordLoginOnlyFor = QStringList{
                 u"emergency@corp.example"_s, u"rescue@corp.example"_s, u"gone@corp.example"_s};
         };
-        m_bench->restart();
+        m_fixture->restart();
         for (const Reply &reply :
              {patch(id, leaves), broker().asScim("PUT", u"/Users/"_s + id, "{}"),
               broker().asScim("DELETE", u"/Users/"_s + id),
@@ -517,15 +517,15 @@ private Q_SLOTS:
         QCOMPARE(enabledOf("emergency"), 1);
         QCOMPARE(userOf(logIn(u"oid-112"_s, u"rescue"_s)), rescue);
         QCOMPARE(enabledOf("usual"), 1);
-        m_bench->adjust = before;
-        m_bench->restart();
+        m_fixture->adjust = before;
+        m_fixture->restart();
     }
 
     void lastAdministratorStays()
     {
         broker().sql(
             "INSERT INTO user_identities (user_id, issuer, subject, external_id) SELECT id, '" +
-            m_bench->provider.issuer().toLatin1() +
+            m_fixture->provider.issuer().toLatin1() +
             "', 'root', 'oid-root' FROM users WHERE email = 'admin@example.org'");
         QCOMPARE(broker().asScim("POST", u"/Users"_s, entraUser("oid-root", "root", false)).error(),
                  u"last_admin"_s);

@@ -37,19 +37,19 @@ QByteArray written(const QJsonObject &object)
 
 QByteArray passwordAnd(const QString &code)
 {
-    QJsonObject body{{u"password"_s, QString::fromLatin1(BrokerBench::password)}};
+    QJsonObject body{{u"password"_s, QString::fromLatin1(BrokerFixture::password)}};
     if (!code.isEmpty())
         body.insert(u"code"_s, code);
     return written(body);
 }
 
 /// Enables the second factor of the developer and returns the recovery codes.
-QStringList enable(BrokerBench &bench)
+QStringList enable(BrokerFixture &fixture)
 {
-    const QJsonObject made = bench.post(factorPath, developer, passwordAnd({})).object();
+    const QJsonObject made = fixture.post(factorPath, developer, passwordAnd({})).object();
     const AuthenticatorApp app(made.value("secret"_L1).toString());
-    const Reply enabled = bench.post(factorPath + u"/confirm"_s, developer,
-                                     written({{u"code"_s, QString::fromLatin1(app.code())}}));
+    const Reply enabled = fixture.post(factorPath + u"/confirm"_s, developer,
+                                       written({{u"code"_s, QString::fromLatin1(app.code())}}));
     QStringList codes;
     for (const QJsonValue &code : enabled.object().value("recovery_codes"_L1).toArray())
         codes.append(code.toString());
@@ -58,35 +58,35 @@ QStringList enable(BrokerBench &bench)
     return codes;
 }
 
-QString addressFor(BrokerBench &bench, const QString &code)
+QString addressFor(BrokerFixture &fixture, const QString &code)
 {
-    const Reply reply = bench.post(beginPath, developer, passwordAnd(code));
+    const Reply reply = fixture.post(beginPath, developer, passwordAnd(code));
     if (reply.status != 200)
         qFatal("security key: %d %s", reply.status, reply.body.constData());
     return reply.object().value("url"_L1).toString();
 }
 
 /// Returns the challenge for a new key.
-QByteArray ticketFor(BrokerBench &bench, const QString &code)
+QByteArray ticketFor(BrokerFixture &fixture, const QString &code)
 {
-    return addressFor(bench, code).section(u'#', 1).section(u'/', 0, 0).toLatin1();
+    return addressFor(fixture, code).section(u'#', 1).section(u'/', 0, 0).toLatin1();
 }
 
 /// Returns the challenge for a login.
-QByteArray challengeOf(BrokerBench &bench)
+QByteArray challengeOf(BrokerFixture &fixture)
 {
     static const QRegularExpression challenge(u"data-challenge=\"([A-Za-z0-9_-]+)\""_s);
-    const Reply page = bench.get(u"/security-key"_s, {});
+    const Reply page = fixture.get(u"/security-key"_s, {});
     return challenge.match(QString::fromUtf8(page.body)).captured(1).toLatin1();
 }
 
-Reply logIn(BrokerBench &bench, const QString &code)
+Reply logIn(BrokerFixture &fixture, const QString &code)
 {
     QJsonObject body{{u"email"_s, u"developer@example.org"_s},
-                     {u"password"_s, QString::fromLatin1(BrokerBench::password)}};
+                     {u"password"_s, QString::fromLatin1(BrokerFixture::password)}};
     if (!code.isEmpty())
         body.insert(u"code"_s, code);
-    return bench.post(u"/api/v1/auth/login"_s, {}, written(body));
+    return fixture.post(u"/api/v1/auth/login"_s, {}, written(body));
 }
 
 QString codeIn(const Reply &reply)
@@ -115,59 +115,60 @@ private Q_SLOTS:
 
 void TestSecurityKeys::keyGivesACode()
 {
-    BrokerBench bench(withAPublicUrl);
-    const QStringList codes = enable(bench);
-    const QString address = addressFor(bench, codes.at(0));
+    BrokerFixture fixture(withAPublicUrl);
+    const QStringList codes = enable(fixture);
+    const QString address = addressFor(fixture, codes.at(0));
     QVERIFY(address.startsWith(u"https://broker.example.org/security-key#"_s));
     QVERIFY(address.endsWith(u"/developer%40example.org"_s));
     const QByteArray ticket = address.section(u'#', 1).section(u'/', 0, 0).toLatin1();
-    QVERIFY(!logIn(bench, {}).body.contains("/security-key"));
+    QVERIFY(!logIn(fixture, {}).body.contains("/security-key"));
 
     const SoftSecurityKey key(site, siteHost);
-    QCOMPARE(bench.post(addPath, {}, key.added(ticket)).status, 204);
-    QCOMPARE(bench.post(addPath, {}, SoftSecurityKey(site, siteHost).added(ticket)).error(),
+    QCOMPARE(fixture.post(addPath, {}, key.added(ticket)).status, 204);
+    QCOMPARE(fixture.post(addPath, {}, SoftSecurityKey(site, siteHost).added(ticket)).error(),
              u"wrong_state"_s);
-    QVERIFY(logIn(bench, {}).body.contains("at https://broker.example.org/security-key\""));
+    QVERIFY(logIn(fixture, {}).body.contains("at https://broker.example.org/security-key\""));
 
-    const QByteArray answer = key.signedFor(challengeOf(bench));
-    const Reply given = bench.post(codePath, {}, answer);
+    const QByteArray answer = key.signedFor(challengeOf(fixture));
+    const Reply given = fixture.post(codePath, {}, answer);
     QCOMPARE(given.status, 200);
-    QCOMPARE(bench.post(codePath, {}, answer).error(), u"invalid_credentials"_s);
-    QCOMPARE(logIn(bench, codeIn(given)).status, 200);
-    QCOMPARE(logIn(bench, codeIn(given)).error(), u"invalid_credentials"_s);
-    QCOMPARE(bench.count("audit_events WHERE action = 'auth.login' AND "
-                         "metadata->>'second_factor' = 'security key'"),
+    QCOMPARE(fixture.post(codePath, {}, answer).error(), u"invalid_credentials"_s);
+    QCOMPARE(logIn(fixture, codeIn(given)).status, 200);
+    QCOMPARE(logIn(fixture, codeIn(given)).error(), u"invalid_credentials"_s);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'auth.login' AND "
+                           "metadata->>'second_factor' = 'security key'"),
              1);
 
-    const Reply late = bench.post(codePath, {}, key.signedFor(challengeOf(bench)));
-    QCOMPARE(bench.get(factorPath, developer).object(), (QJsonObject{{u"enabled"_s, true},
-                                                                     {u"recovery_codes"_s, 9},
-                                                                     {u"security_keys"_s, 1},
-                                                                     {u"required"_s, false}}));
-    bench.sql("UPDATE recovery_codes SET expires_at = now() WHERE expires_at IS NOT NULL");
-    QCOMPARE(logIn(bench, codeIn(late)).error(), u"invalid_credentials"_s);
+    const Reply late = fixture.post(codePath, {}, key.signedFor(challengeOf(fixture)));
+    QCOMPARE(fixture.get(factorPath, developer).object(), (QJsonObject{{u"enabled"_s, true},
+                                                                       {u"recovery_codes"_s, 9},
+                                                                       {u"security_keys"_s, 1},
+                                                                       {u"required"_s, false}}));
+    fixture.sql("UPDATE recovery_codes SET expires_at = now() WHERE expires_at IS NOT NULL");
+    QCOMPARE(logIn(fixture, codeIn(late)).error(), u"invalid_credentials"_s);
 }
 
 /// It has RSA keys only.
 void TestSecurityKeys::windowsHelloGivesACode()
 {
-    BrokerBench bench(withAPublicUrl);
+    BrokerFixture fixture(withAPublicUrl);
     const SoftSecurityKey key(site, siteHost, SoftSecurityKey::Algorithm::Rsa);
-    const Reply added = bench.post(addPath, {}, key.added(ticketFor(bench, enable(bench).at(0))));
+    const Reply added =
+        fixture.post(addPath, {}, key.added(ticketFor(fixture, enable(fixture).at(0))));
     QVERIFY2(added.status == 204, added.body.constData());
-    const Reply given = bench.post(codePath, {}, key.signedFor(challengeOf(bench)));
-    QCOMPARE(logIn(bench, codeIn(given)).status, 200);
+    const Reply given = fixture.post(codePath, {}, key.signedFor(challengeOf(fixture)));
+    QCOMPARE(logIn(fixture, codeIn(given)).status, 200);
     SoftSecurityKey impostor(site, siteHost, SoftSecurityKey::Algorithm::Rsa);
     impostor.id = key.id;
-    QCOMPARE(bench.post(codePath, {}, impostor.signedFor(challengeOf(bench))).error(),
+    QCOMPARE(fixture.post(codePath, {}, impostor.signedFor(challengeOf(fixture))).error(),
              u"invalid_credentials"_s);
 }
 
 void TestSecurityKeys::othersDoNot()
 {
-    BrokerBench bench(withAPublicUrl);
-    const QStringList codes = enable(bench);
-    const QByteArray ticket = ticketFor(bench, codes.at(0));
+    BrokerFixture fixture(withAPublicUrl);
+    const QStringList codes = enable(fixture);
+    const QByteArray ticket = ticketFor(fixture, codes.at(0));
     const SoftSecurityKey key(site, siteHost);
 
     SoftSecurityKey elsewhere = key;
@@ -176,49 +177,50 @@ void TestSecurityKeys::othersDoNot()
     otherHost.host = "example.org";
     SoftSecurityKey untouched = key;
     untouched.isTouched = false;
-    QCOMPARE(bench.post(addPath, {}, elsewhere.added(ticket)).error(), u"wrong_state"_s);
-    QCOMPARE(bench.post(addPath, {}, otherHost.added(ticket)).error(), u"invalid_value"_s);
-    QCOMPARE(bench.post(addPath, {}, untouched.added(ticket)).error(), u"invalid_value"_s);
-    QCOMPARE(bench.post(addPath, {}, key.added(challengeOf(bench))).error(), u"wrong_state"_s);
-    QCOMPARE(bench.post(addPath, {}, key.added("AAEC")).error(), u"wrong_state"_s);
+    QCOMPARE(fixture.post(addPath, {}, elsewhere.added(ticket)).error(), u"wrong_state"_s);
+    QCOMPARE(fixture.post(addPath, {}, otherHost.added(ticket)).error(), u"invalid_value"_s);
+    QCOMPARE(fixture.post(addPath, {}, untouched.added(ticket)).error(), u"invalid_value"_s);
+    QCOMPARE(fixture.post(addPath, {}, key.added(challengeOf(fixture))).error(), u"wrong_state"_s);
+    QCOMPARE(fixture.post(addPath, {}, key.added("AAEC")).error(), u"wrong_state"_s);
     SoftSecurityKey endless = key;
     endless.id = QByteArray(1024, 'x');
-    QCOMPARE(bench.post(addPath, {}, endless.added(ticket)).error(), u"invalid_value"_s);
-    QCOMPARE(bench.post(addPath, {}, key.added(ticket)).status, 204);
+    QCOMPARE(fixture.post(addPath, {}, endless.added(ticket)).error(), u"invalid_value"_s);
+    QCOMPARE(fixture.post(addPath, {}, key.added(ticket)).status, 204);
     SoftSecurityKey thief(site, siteHost);
     thief.id = key.id;
-    QCOMPARE(bench.post(addPath, {}, thief.added(ticketFor(bench, codes.at(2)))).error(),
+    QCOMPARE(fixture.post(addPath, {}, thief.added(ticketFor(fixture, codes.at(2)))).error(),
              u"wrong_state"_s);
 
     SoftSecurityKey impostor(site, siteHost);
     const auto refused = [&](const SoftSecurityKey &tried, const QByteArray &challenge) {
-        return bench.post(codePath, {}, tried.signedFor(challenge)).error() ==
+        return fixture.post(codePath, {}, tried.signedFor(challenge)).error() ==
                u"invalid_credentials"_s;
     };
-    QVERIFY(refused(impostor, challengeOf(bench)));
+    QVERIFY(refused(impostor, challengeOf(fixture)));
     impostor.id = key.id;
-    QVERIFY(refused(impostor, challengeOf(bench)));
-    QVERIFY(refused(elsewhere, challengeOf(bench)));
-    QVERIFY(refused(otherHost, challengeOf(bench)));
-    QVERIFY(refused(untouched, challengeOf(bench)));
-    QVERIFY(refused(key, ticketFor(bench, codes.at(1))));
-    QByteArray changed = challengeOf(bench);
+    QVERIFY(refused(impostor, challengeOf(fixture)));
+    QVERIFY(refused(elsewhere, challengeOf(fixture)));
+    QVERIFY(refused(otherHost, challengeOf(fixture)));
+    QVERIFY(refused(untouched, challengeOf(fixture)));
+    QVERIFY(refused(key, ticketFor(fixture, codes.at(1))));
+    QByteArray changed = challengeOf(fixture);
     changed[30] = changed.at(30) == 'A' ? 'B' : 'A';
     QVERIFY(refused(key, changed));
-    QVERIFY(!refused(key, challengeOf(bench)));
-    QVERIFY(bench.count("audit_events WHERE action = 'second_factor.use_key' AND "
-                        "status = 'denied' AND resource LIKE 'user:%'") > 0);
+    QVERIFY(!refused(key, challengeOf(fixture)));
+    QVERIFY(fixture.count("audit_events WHERE action = 'second_factor.use_key' AND "
+                          "status = 'denied' AND resource LIKE 'user:%'") > 0);
 }
 
 /// Two devices with one key do not know how often the other one has signed.
 void TestSecurityKeys::copiedKeyIsRefused()
 {
-    BrokerBench bench(withAPublicUrl);
+    BrokerFixture fixture(withAPublicUrl);
     SoftSecurityKey key(site, siteHost);
-    QCOMPARE(bench.post(addPath, {}, key.added(ticketFor(bench, enable(bench).at(0)))).status, 204);
+    QCOMPARE(fixture.post(addPath, {}, key.added(ticketFor(fixture, enable(fixture).at(0)))).status,
+             204);
     const auto statusAt = [&](quint32 count) {
         key.signatureCount = count;
-        return bench.post(codePath, {}, key.signedFor(challengeOf(bench))).status;
+        return fixture.post(codePath, {}, key.signedFor(challengeOf(fixture))).status;
     };
     QCOMPARE(statusAt(7), 200);
     QCOMPARE(statusAt(7), 401);
@@ -228,66 +230,67 @@ void TestSecurityKeys::copiedKeyIsRefused()
 
 void TestSecurityKeys::attemptsAreLimited()
 {
-    BrokerBench bench([](config::ServerConfig &config) {
+    BrokerFixture fixture([](config::ServerConfig &config) {
         withAPublicUrl(config);
         config.loginsPerMinute = 10;
     });
-    const auto ticket = ticketFor(bench, enable(bench).at(0));
+    const auto ticket = ticketFor(fixture, enable(fixture).at(0));
     const SoftSecurityKey unknown(site, siteHost);
     QStringList errors;
     for (int attempt = 0; attempt < 11; ++attempt)
-        errors.append(bench.post(codePath, {}, unknown.signedFor(challengeOf(bench))).error());
+        errors.append(fixture.post(codePath, {}, unknown.signedFor(challengeOf(fixture))).error());
     QCOMPARE(errors.first(), u"invalid_credentials"_s);
     QCOMPARE(errors.last(), u"rate_limited"_s);
-    QCOMPARE(bench.post(addPath, {}, unknown.added(ticket)).error(), u"rate_limited"_s);
+    QCOMPARE(fixture.post(addPath, {}, unknown.added(ticket)).error(), u"rate_limited"_s);
 }
 
 void TestSecurityKeys::addingNeedsPasswordAndCode()
 {
-    BrokerBench bench(withAPublicUrl);
-    QCOMPARE(bench.post(beginPath, developer, passwordAnd({})).error(), u"wrong_state"_s);
-    enable(bench);
+    BrokerFixture fixture(withAPublicUrl);
+    QCOMPARE(fixture.post(beginPath, developer, passwordAnd({})).error(), u"wrong_state"_s);
+    enable(fixture);
     // An attempt without a code is no failure.
     for (int attempt = 0; attempt < 7; ++attempt)
-        QCOMPARE(bench.post(beginPath, developer, passwordAnd({})).error(),
+        QCOMPARE(fixture.post(beginPath, developer, passwordAnd({})).error(),
                  u"second_factor_required"_s);
     const QByteArray wrong = written({{u"password"_s, u"wrong"_s}});
-    QCOMPARE(bench.post(beginPath, developer, wrong).error(), u"invalid_credentials"_s);
+    QCOMPARE(fixture.post(beginPath, developer, wrong).error(), u"invalid_credentials"_s);
     for (int attempt = 0; attempt < 5; ++attempt)
-        (void)bench.post(beginPath, developer, wrong);
-    QCOMPARE(bench.post(beginPath, developer, wrong).error(), u"locked_out"_s);
+        (void)fixture.post(beginPath, developer, wrong);
+    QCOMPARE(fixture.post(beginPath, developer, wrong).error(), u"locked_out"_s);
 }
 
 void TestSecurityKeys::endWithTheSecondFactor()
 {
-    BrokerBench bench(withAPublicUrl);
-    const QStringList codes = enable(bench);
+    BrokerFixture fixture(withAPublicUrl);
+    const QStringList codes = enable(fixture);
     const SoftSecurityKey key(site, siteHost);
-    QCOMPARE(bench.post(addPath, {}, key.added(ticketFor(bench, codes.at(0)))).status, 204);
-    const QByteArray ticket = ticketFor(bench, codes.at(1));
-    const Reply given = bench.post(codePath, {}, key.signedFor(challengeOf(bench)));
+    QCOMPARE(fixture.post(addPath, {}, key.added(ticketFor(fixture, codes.at(0)))).status, 204);
+    const QByteArray ticket = ticketFor(fixture, codes.at(1));
+    const Reply given = fixture.post(codePath, {}, key.signedFor(challengeOf(fixture)));
     QCOMPARE(given.status, 200);
 
-    bench.sql("UPDATE users SET enabled = false WHERE email = 'developer@example.org'");
-    QCOMPARE(bench.post(codePath, {}, key.signedFor(challengeOf(bench))).error(),
+    fixture.sql("UPDATE users SET enabled = false WHERE email = 'developer@example.org'");
+    QCOMPARE(fixture.post(codePath, {}, key.signedFor(challengeOf(fixture))).error(),
              u"invalid_credentials"_s);
-    bench.sql("UPDATE users SET enabled = true WHERE email = 'developer@example.org'");
-    QCOMPARE(bench.post(factorPath + u"/disable"_s, developer, passwordAnd(codes.at(2))).status,
+    fixture.sql("UPDATE users SET enabled = true WHERE email = 'developer@example.org'");
+    QCOMPARE(fixture.post(factorPath + u"/disable"_s, developer, passwordAnd(codes.at(2))).status,
              204);
-    enable(bench);
-    QCOMPARE(logIn(bench, codeIn(given)).error(), u"invalid_credentials"_s);
-    QCOMPARE(bench.post(codePath, {}, key.signedFor(challengeOf(bench))).error(),
+    enable(fixture);
+    QCOMPARE(logIn(fixture, codeIn(given)).error(), u"invalid_credentials"_s);
+    QCOMPARE(fixture.post(codePath, {}, key.signedFor(challengeOf(fixture))).error(),
              u"invalid_credentials"_s);
-    QCOMPARE(bench.post(addPath, {}, SoftSecurityKey(site, siteHost).added(ticket)).error(),
+    QCOMPARE(fixture.post(addPath, {}, SoftSecurityKey(site, siteHost).added(ticket)).error(),
              u"wrong_state"_s);
 }
 
 void TestSecurityKeys::needAPublicUrl()
 {
-    BrokerBench bench;
-    const QStringList codes = enable(bench);
-    QVERIFY(bench.get(u"/security-key"_s, {}).body.contains("SB_PUBLIC_URL"));
-    QCOMPARE(bench.post(beginPath, developer, passwordAnd(codes.at(0))).error(), u"wrong_state"_s);
+    BrokerFixture fixture;
+    const QStringList codes = enable(fixture);
+    QVERIFY(fixture.get(u"/security-key"_s, {}).body.contains("SB_PUBLIC_URL"));
+    QCOMPARE(fixture.post(beginPath, developer, passwordAnd(codes.at(0))).error(),
+             u"wrong_state"_s);
 }
 
 /// Browsers allow security keys on localhost without TLS.
@@ -295,16 +298,16 @@ void TestSecurityKeys::inABrowser()
 {
     const quint16 port = freePort();
     const QString here = u"http://localhost:%1"_s.arg(port);
-    BrokerBench bench([&](config::ServerConfig &config) {
+    BrokerFixture fixture([&](config::ServerConfig &config) {
         config.listen.port = port;
         config.publicUrl = here;
     });
-    const QStringList codes = enable(bench);
+    const QStringList codes = enable(fixture);
     Chromium browser;
     browser.addSecurityKey();
     // The address also works in a tab that has the page already.
     browser.open(here + u"/security-key"_s);
-    browser.open(addressFor(bench, codes.at(0)));
+    browser.open(addressFor(fixture, codes.at(0)));
     QTRY_COMPARE_WITH_TIMEOUT(browser.textOf(u"h1"_s), u"Add a security key"_s, 30'000);
     browser.click(u"button"_s);
     QTRY_COMPARE_WITH_TIMEOUT(browser.textOf(u"p"_s),
@@ -313,20 +316,20 @@ void TestSecurityKeys::inABrowser()
     QCOMPARE(browser.textOf(u"h1"_s), u"Log in with a security key"_s);
     browser.click(u"button"_s);
     QTRY_VERIFY_WITH_TIMEOUT(!browser.textOf(u"code"_s).isEmpty(), 30'000);
-    QCOMPARE(logIn(bench, browser.textOf(u"code"_s)).status, 200);
+    QCOMPARE(logIn(fixture, browser.textOf(u"code"_s)).status, 200);
 }
 
 void TestSecurityKeys::databaseTroublesAreTold()
 {
     useOwnCluster();
-    BrokerBench bench(withAPublicUrl);
-    const QByteArray ticket = ticketFor(bench, enable(bench).at(0));
+    BrokerFixture fixture(withAPublicUrl);
+    const QByteArray ticket = ticketFor(fixture, enable(fixture).at(0));
     const SoftSecurityKey key(site, siteHost);
     const auto errors = [&] {
-        return QStringList{bench.post(addPath, {}, key.added(ticket)).error(),
-                           bench.post(codePath, {}, key.signedFor(challengeOf(bench))).error()};
+        return QStringList{fixture.post(addPath, {}, key.added(ticket)).error(),
+                           fixture.post(codePath, {}, key.signedFor(challengeOf(fixture))).error()};
     };
-    bench.sql("ALTER TABLE security_keys RENAME TO gone");
+    fixture.sql("ALTER TABLE security_keys RENAME TO gone");
     QCOMPARE(errors(), (QStringList{u"internal_error"_s, u"internal_error"_s}));
     PostgresFixture::instance().stop();
     QCOMPARE(errors(), (QStringList{u"unavailable"_s, u"unavailable"_s}));

@@ -16,8 +16,8 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using http::AuthClass;
 using http::Method;
-using test::BrokerBench;
-using test::ProviderBench;
+using test::BrokerFixture;
+using test::ProviderFixture;
 using test::Reply;
 
 namespace {
@@ -127,8 +127,8 @@ private:
     void checkAnswer(const http::Route &route, const QString &held, const Target &target,
                      const Reply &reply);
 
-    ProviderBench m_bench;
-    BrokerBench &m_broker = m_bench.broker();
+    ProviderFixture m_fixture;
+    BrokerFixture &m_broker = m_fixture.broker();
     const QStringList m_one{model::permissions::secretList};
     const std::vector<Target> m_targets{
         {.name = "target-none"},
@@ -146,7 +146,7 @@ void TestAccountMatrix::prepare(const http::Route &route)
         script += target.sql();
         if (titleOf(route) == "DELETE /api/v1/users/{id}/identity")
             script += "INSERT INTO user_identities (user_id, issuer, subject) VALUES ('" +
-                      target.userId + "', '" + m_bench.provider.issuer().toLatin1() + "', '" +
+                      target.userId + "', '" + m_fixture.provider.issuer().toLatin1() + "', '" +
                       target.name + "');";
     }
     m_broker.sql(script);

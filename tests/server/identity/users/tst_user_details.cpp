@@ -7,23 +7,23 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
-using test::ProviderBench;
+using test::BrokerFixture;
+using test::ProviderFixture;
 using test::Reply;
 namespace routes = contract::routes;
 
 namespace {
 
-Reply edit(BrokerBench &bench, const QString &who, const QUuid &user, const QByteArray &body)
+Reply edit(BrokerFixture &fixture, const QString &who, const QUuid &user, const QByteArray &body)
 {
-    return bench.call("PUT", contract::pathOf(routes::user, user), who, body);
+    return fixture.call("PUT", contract::pathOf(routes::user, user), who, body);
 }
 
-int statusOfLogin(BrokerBench &bench, const QByteArray &email)
+int statusOfLogin(BrokerFixture &fixture, const QByteArray &email)
 {
-    return bench
+    return fixture
         .post(QString::fromLatin1(routes::login), {},
-              R"({"email":")" + email + R"(","password":")" + BrokerBench::password + "\"}")
+              R"({"email":")" + email + R"(","password":")" + BrokerFixture::password + "\"}")
         .status;
 }
 
@@ -44,39 +44,40 @@ private Q_SLOTS:
 
 void TestUserDetails::afterAMarriage()
 {
-    BrokerBench bench;
-    const QUuid user = bench.idOf(u"developer"_s);
+    BrokerFixture fixture;
+    const QUuid user = fixture.idOf(u"developer"_s);
     const QString path = contract::pathOf(routes::user, user);
-    QCOMPARE(bench.get(u"/api/v1/users/me"_s, u"developer"_s).status, 200);
-    QCOMPARE(edit(bench, u"admin"_s, user,
+    QCOMPARE(fixture.get(u"/api/v1/users/me"_s, u"developer"_s).status, 200);
+    QCOMPARE(edit(fixture, u"admin"_s, user,
                   R"({"email":" Ada.King@Example.org ","display_name":"Ada King"})")
                  .status,
              204);
-    const QJsonObject shown = bench.get(path, u"admin"_s).object();
+    const QJsonObject shown = fixture.get(path, u"admin"_s).object();
     QCOMPARE(shown.value("email"_L1), QJsonValue(u"ada.king@example.org"_s));
     QCOMPARE(shown.value("display_name"_L1), QJsonValue(u"Ada King"_s));
-    QCOMPARE(bench.value("SELECT metadata->'before' || (metadata->'after') FROM audit_events WHERE "
-                         "action = 'user.update'"),
-             u"{\"email\": \"ada.king@example.org\", \"display_name\": \"Ada King\"}"_s);
+    QCOMPARE(
+        fixture.value("SELECT metadata->'before' || (metadata->'after') FROM audit_events WHERE "
+                      "action = 'user.update'"),
+        u"{\"email\": \"ada.king@example.org\", \"display_name\": \"Ada King\"}"_s);
     // The person stays logged in, and uses the new address from now on.
-    QCOMPARE(bench.get(u"/api/v1/users/me"_s, u"developer"_s).object().value("email"_L1),
+    QCOMPARE(fixture.get(u"/api/v1/users/me"_s, u"developer"_s).object().value("email"_L1),
              QJsonValue(u"ada.king@example.org"_s));
-    QCOMPARE(statusOfLogin(bench, "ada.king@example.org"), 200);
-    QCOMPARE(statusOfLogin(bench, "developer@example.org"), 401);
+    QCOMPARE(statusOfLogin(fixture, "ada.king@example.org"), 200);
+    QCOMPARE(statusOfLogin(fixture, "developer@example.org"), 401);
     // A client can send back what it read. Absent members stay.
-    QCOMPARE(bench.call("PUT", path, u"admin"_s, bench.get(path, u"admin"_s).body).status, 204);
-    QCOMPARE(edit(bench, u"admin"_s, user, R"({"display_name":""})").status, 204);
-    QVERIFY(!bench.get(path, u"admin"_s).object().contains("display_name"_L1));
-    QCOMPARE(bench.count("users WHERE email = 'ada.king@example.org'"), 1);
-    QCOMPARE(bench.count("audit_events WHERE action = 'user.update'"), 2);
+    QCOMPARE(fixture.call("PUT", path, u"admin"_s, fixture.get(path, u"admin"_s).body).status, 204);
+    QCOMPARE(edit(fixture, u"admin"_s, user, R"({"display_name":""})").status, 204);
+    QVERIFY(!fixture.get(path, u"admin"_s).object().contains("display_name"_L1));
+    QCOMPARE(fixture.count("users WHERE email = 'ada.king@example.org'"), 1);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'user.update'"), 2);
 }
 
 void TestUserDetails::refusals()
 {
-    BrokerBench bench;
-    const QUuid user = bench.idOf(u"developer"_s);
+    BrokerFixture fixture;
+    const QUuid user = fixture.idOf(u"developer"_s);
     const auto refused = [&](const QByteArray &body, const QString &code, const QString &pointer) {
-        const Reply reply = edit(bench, u"admin"_s, user, body);
+        const Reply reply = edit(fixture, u"admin"_s, user, body);
         QVERIFY2(reply.error() == code, (body + reply.body).constData());
         const QString place =
             reply.object().value("errors"_L1).toArray().at(0)[u"pointer"].toString();
@@ -86,59 +87,59 @@ void TestUserDetails::refusals()
     refused(R"({"email":"Approver@example.org"})", u"conflict"_s, u"/email"_s);
     refused(R"({"display_name":"x\u0007"})", u"invalid_value"_s, u"/display_name"_s);
     refused(R"({"mail":"a@example.org"})", u"invalid_value"_s, {});
-    QCOMPARE(edit(bench, u"admin"_s, QUuid::createUuid(), R"({"display_name":"x"})").status, 404);
+    QCOMPARE(edit(fixture, u"admin"_s, QUuid::createUuid(), R"({"display_name":"x"})").status, 404);
     // A new address can open an account, for example to another person of the identity provider.
-    bench.sql("INSERT INTO roles (name, permissions) VALUES ('clerk', '[\"user.edit\"]')");
-    bench.addUser(u"clerk"_s, {u"clerk"_s});
-    QCOMPARE(edit(bench, u"clerk"_s, user, R"({"email":"x@example.org"})").error(),
+    fixture.sql("INSERT INTO roles (name, permissions) VALUES ('clerk', '[\"user.edit\"]')");
+    fixture.addUser(u"clerk"_s, {u"clerk"_s});
+    QCOMPARE(edit(fixture, u"clerk"_s, user, R"({"email":"x@example.org"})").error(),
              u"escalation"_s);
-    QCOMPARE(edit(bench, u"clerk"_s, user, R"({"display_name":"Ada"})").status, 204);
+    QCOMPARE(edit(fixture, u"clerk"_s, user, R"({"display_name":"Ada"})").status, 204);
     QCOMPARE(
-        edit(bench, u"clerk"_s, bench.idOf(u"nobody"_s), R"({"email":"x@example.org"})").status,
+        edit(fixture, u"clerk"_s, fixture.idOf(u"nobody"_s), R"({"email":"x@example.org"})").status,
         204);
 }
 
 /// A new colleague gets the address of somebody who has left.
 void TestUserDetails::anAddressBecomesFree()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     const QByteArray colleague = R"({"email":"developer@example.org"})";
-    bench.sql("UPDATE users SET enabled = false WHERE email = 'developer@example.org'");
-    const Reply taken = bench.post(u"/api/v1/users"_s, u"admin"_s, colleague);
+    fixture.sql("UPDATE users SET enabled = false WHERE email = 'developer@example.org'");
+    const Reply taken = fixture.post(u"/api/v1/users"_s, u"admin"_s, colleague);
     QCOMPARE(taken.error(), u"conflict"_s);
     QVERIFY2(taken.body.contains("sbctl user update"), taken.body.constData());
-    QCOMPARE(edit(bench, u"admin"_s, bench.idOf(u"developer"_s),
+    QCOMPARE(edit(fixture, u"admin"_s, fixture.idOf(u"developer"_s),
                   R"({"email":"developer.left@example.org"})")
                  .status,
              204);
-    QCOMPARE(bench.post(u"/api/v1/users"_s, u"admin"_s, colleague).status, 201);
-    QCOMPARE(bench.count("user_roles WHERE user_id = (SELECT id FROM users WHERE email = "
-                         "'developer@example.org')"),
+    QCOMPARE(fixture.post(u"/api/v1/users"_s, u"admin"_s, colleague).status, 201);
+    QCOMPARE(fixture.count("user_roles WHERE user_id = (SELECT id FROM users WHERE email = "
+                           "'developer@example.org')"),
              0);
 }
 
 void TestUserDetails::ownAddressNeedsAFreshLogin()
 {
-    BrokerBench bench;
-    const QUuid admin = bench.idOf(u"admin"_s);
+    BrokerFixture fixture;
+    const QUuid admin = fixture.idOf(u"admin"_s);
     const QByteArray address = R"({"email":"root@example.org"})";
-    (void)bench.tokenOf(u"admin"_s);
-    bench.sql("UPDATE sessions SET proven_at = now() - interval '1 hour'");
-    QCOMPARE(edit(bench, u"admin"_s, admin, address).error(), u"fresh_login_required"_s);
-    QCOMPARE(edit(bench, u"admin"_s, admin, R"({"display_name":"Root"})").status, 204);
-    QCOMPARE(bench
+    (void)fixture.tokenOf(u"admin"_s);
+    fixture.sql("UPDATE sessions SET proven_at = now() - interval '1 hour'");
+    QCOMPARE(edit(fixture, u"admin"_s, admin, address).error(), u"fresh_login_required"_s);
+    QCOMPARE(edit(fixture, u"admin"_s, admin, R"({"display_name":"Root"})").status, 204);
+    QCOMPARE(fixture
                  .post(QString::fromLatin1(routes::proof), u"admin"_s,
-                       R"({"password":")" + BrokerBench::password + "\"}")
+                       R"({"password":")" + BrokerFixture::password + "\"}")
                  .status,
              204);
-    QCOMPARE(edit(bench, u"admin"_s, admin, address).status, 204);
+    QCOMPARE(edit(fixture, u"admin"_s, admin, address).status, 204);
 }
 
 /// The next login would undo the change.
 void TestUserDetails::theProviderKnowsBetter()
 {
-    ProviderBench bench;
-    BrokerBench &broker = bench.broker();
+    ProviderFixture fixture;
+    BrokerFixture &broker = fixture.broker();
     const QUuid user = broker.addUser(u"linked"_s);
     QCOMPARE(broker
                  .call("PUT", contract::pathOf(routes::userIdentity, user), u"admin"_s,
@@ -155,16 +156,16 @@ void TestUserDetails::theProviderKnowsBetter()
 
 void TestUserDetails::accountsForEmergenciesStayReachable()
 {
-    BrokerBench bench([](config::ServerConfig &config) {
+    BrokerFixture fixture([](config::ServerConfig &config) {
         config.passwordLoginOnlyFor = QStringList{u"admin@example.org"_s, u"nobody@example.org"_s,
                                                   u"emergency@example.org"_s};
     });
-    const QUuid user = bench.idOf(u"nobody"_s);
-    const Reply refused = edit(bench, u"admin"_s, user, R"({"email":"other@example.org"})");
+    const QUuid user = fixture.idOf(u"nobody"_s);
+    const Reply refused = edit(fixture, u"admin"_s, user, R"({"email":"other@example.org"})");
     QCOMPARE(refused.error(), u"wrong_state"_s);
     QVERIFY(refused.body.contains("SB_PASSWORD_LOGIN_USERS"));
-    QCOMPARE(edit(bench, u"admin"_s, user, R"({"email":"emergency@example.org"})").status, 204);
-    QCOMPARE(statusOfLogin(bench, "emergency@example.org"), 200);
+    QCOMPARE(edit(fixture, u"admin"_s, user, R"({"email":"emergency@example.org"})").status, 204);
+    QCOMPARE(statusOfLogin(fixture, "emergency@example.org"), 200);
 }
 
 QTEST_GUILESS_MAIN(TestUserDetails)

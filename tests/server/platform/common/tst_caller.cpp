@@ -18,7 +18,7 @@ Grant grant(const QStringList &permissions, const Scope &scope = {})
 
 } // namespace
 
-Q_DECLARE_METATYPE(sb::domain::Identity)
+Q_DECLARE_METATYPE(sb::domain::Caller)
 
 class TestIdentity : public QObject
 {
@@ -29,39 +29,38 @@ private Q_SLOTS:
     void tellsGlobalFromScoped_data()
     {
         const Scope dev{{u"environment"_s, u"dev"_s}};
-        QTest::addColumn<Identity>("identity");
+        QTest::addColumn<Caller>("identity");
         QTest::addColumn<bool>("global");
         QTest::addColumn<bool>("somewhere");
-        QTest::newRow("no grants") << Identity{} << false << false;
-        QTest::newRow("global") << Identity{.grants = {grant({u"a"_s, u"p"_s})}} << true << true;
-        QTest::newRow("scoped") << Identity{.grants = {grant({u"p"_s}, dev)}} << false << true;
+        QTest::newRow("no grants") << Caller{} << false << false;
+        QTest::newRow("global") << Caller{.grants = {grant({u"a"_s, u"p"_s})}} << true << true;
+        QTest::newRow("scoped") << Caller{.grants = {grant({u"p"_s}, dev)}} << false << true;
         QTest::newRow("another permission globally, this one scoped")
-            << Identity{.grants = {grant({u"a"_s}), grant({u"p"_s}, dev)}} << false << true;
+            << Caller{.grants = {grant({u"a"_s}), grant({u"p"_s}, dev)}} << false << true;
         QTest::newRow("scoped and global")
-            << Identity{.grants = {grant({u"p"_s}, dev), grant({u"p"_s})}} << true << true;
-        QTest::newRow("other permission")
-            << Identity{.grants = {grant({u"pp"_s})}} << false << false;
+            << Caller{.grants = {grant({u"p"_s}, dev), grant({u"p"_s})}} << true << true;
+        QTest::newRow("other permission") << Caller{.grants = {grant({u"pp"_s})}} << false << false;
         QTest::newRow("no permissions in the role")
-            << Identity{.grants = {grant({})}} << false << false;
+            << Caller{.grants = {grant({})}} << false << false;
         QTest::newRow("token names it")
-            << Identity{.grants = {grant({u"p"_s})}, .tokenPermissions = QSet<QString>{u"p"_s}}
+            << Caller{.grants = {grant({u"p"_s})}, .tokenPermissions = QSet<QString>{u"p"_s}}
             << true << true;
         QTest::newRow("token names another")
-            << Identity{.grants = {grant({u"p"_s})}, .tokenPermissions = QSet<QString>{u"q"_s}}
+            << Caller{.grants = {grant({u"p"_s})}, .tokenPermissions = QSet<QString>{u"q"_s}}
             << false << false;
         QTest::newRow("token with nothing")
-            << Identity{.grants = {grant({u"p"_s})}, .tokenPermissions = QSet<QString>{}} << false
+            << Caller{.grants = {grant({u"p"_s})}, .tokenPermissions = QSet<QString>{}} << false
             << false;
         QTest::newRow("token names what the owner lost")
-            << Identity{.grants = {}, .tokenPermissions = QSet<QString>{u"p"_s}} << false << false;
+            << Caller{.grants = {}, .tokenPermissions = QSet<QString>{u"p"_s}} << false << false;
         QTest::newRow("token names it, grant is scoped")
-            << Identity{.grants = {grant({u"p"_s}, dev)}, .tokenPermissions = QSet<QString>{u"p"_s}}
+            << Caller{.grants = {grant({u"p"_s}, dev)}, .tokenPermissions = QSet<QString>{u"p"_s}}
             << false << true;
     }
 
     void tellsGlobalFromScoped()
     {
-        QFETCH(Identity, identity);
+        QFETCH(Caller, identity);
         QTEST(identity.holdsGlobally(u"p"_s), "global");
         QTEST(identity.holdsSomewhere(u"p"_s), "somewhere");
     }
@@ -81,8 +80,8 @@ private Q_SLOTS:
     void namesTheActor()
     {
         QFETCH(int, kind);
-        const Identity identity{.kind = IdentityKind(kind),
-                                .id = QUuid(u"0A000000-0000-4000-8000-00000000000B"_s)};
+        const Caller identity{.kind = IdentityKind(kind),
+                              .id = QUuid(u"0A000000-0000-4000-8000-00000000000B"_s)};
         QTEST(identity.actor(), "actor");
     }
 };

@@ -20,7 +20,7 @@ AccessRequest payRequest()
         {.requesterId = requester, .targetProviderType = u"vault"_s, .effectiveRef = u"pay/x"_s}};
 }
 
-Identity person(const std::vector<Grant> &grants, const QUuid &id = somebody)
+Caller person(const std::vector<Grant> &grants, const QUuid &id = somebody)
 {
     return {.kind = IdentityKind::Person, .id = id, .grants = grants};
 }
@@ -32,7 +32,7 @@ Grant grant(const QStringList &permissions, const Scope &scope = {})
 
 } // namespace
 
-Q_DECLARE_METATYPE(sb::domain::Identity)
+Q_DECLARE_METATYPE(sb::domain::Caller)
 
 class TestPermissionRules : public QObject
 {
@@ -42,18 +42,18 @@ private Q_SLOTS:
 
     void sees_data()
     {
-        QTest::addColumn<Identity>("user");
+        QTest::addColumn<Caller>("user");
         QTest::addColumn<bool>("sees");
-        Identity narrowed = person({grant({u"secret.approve"_s, u"request.read_all"_s})});
+        Caller narrowed = person({grant({u"secret.approve"_s, u"request.read_all"_s})});
         narrowed.tokenPermissions = QSet<QString>{u"secret.list"_s};
-        Identity agent = person({}, requester);
+        Caller agent = person({}, requester);
         agent.kind = IdentityKind::Agent;
-        Identity service = person({}, requester);
+        Caller service = person({}, requester);
         service.kind = IdentityKind::Service;
         QTest::newRow("requester") << person({}, requester) << true;
         QTest::newRow("service account that asked") << service << true;
         QTest::newRow("agent of the same id") << agent << false;
-        QTest::newRow("anonymous") << Identity{} << false;
+        QTest::newRow("anonymous") << Caller{} << false;
         QTest::newRow("nobody special") << person({}) << false;
         QTest::newRow("read all") << person({grant({u"request.read_all"_s})}) << true;
         QTest::newRow("read all, scoped")
@@ -69,17 +69,17 @@ private Q_SLOTS:
 
     void sees()
     {
-        QFETCH(Identity, user);
+        QFETCH(Caller, user);
         QTEST(maySee(user, payRequest()), "sees");
     }
 
     void asks()
     {
-        const Place place = placeOf(payRequest());
+        const ScopeTarget place = placeOf(payRequest());
         QVERIFY(checkMayRequest(person({grant({u"secret.request"_s})}), place));
         QVERIFY(checkMayRequest(person({grant({u"secret.request"_s}, pays)}), place));
-        for (const Identity &user : {person({}), person({grant({u"secret.request"_s}, shops)}),
-                                     person({grant({u"secret.approve"_s})})}) {
+        for (const Caller &user : {person({}), person({grant({u"secret.request"_s}, shops)}),
+                                   person({grant({u"secret.approve"_s})})}) {
             const auto checked = checkMayRequest(user, place);
             QCOMPARE(checked.error().code, core::ErrorCode::MissingPermission);
             QVERIFY(checked.error().message.contains(u"secret.request"_s));
@@ -115,11 +115,11 @@ private Q_SLOTS:
 
     void refusesEscalation_data()
     {
-        QTest::addColumn<Identity>("granter");
+        QTest::addColumn<Caller>("granter");
         QTest::addColumn<QStringList>("permissions");
         QTest::addColumn<bool>("may");
         const QStringList both{u"role.edit"_s, u"audit.read"_s};
-        Identity narrowed = person({grant(both)});
+        Caller narrowed = person({grant(both)});
         narrowed.tokenPermissions = QSet<QString>{u"role.edit"_s};
         QTest::newRow("nothing granted") << person({}) << QStringList{} << true;
         QTest::newRow("holds all") << person({grant(both)}) << both << true;
@@ -135,7 +135,7 @@ private Q_SLOTS:
 
     void refusesEscalation()
     {
-        QFETCH(Identity, granter);
+        QFETCH(Caller, granter);
         QFETCH(QStringList, permissions);
         const auto checked = checkNoEscalation(granter, permissions);
         QTEST(checked.has_value(), "may");
@@ -146,7 +146,7 @@ private Q_SLOTS:
     /// A user who sets another user's password can log in as that user and cast a second vote.
     void guardsWhoCanBeTakenOver_data()
     {
-        QTest::addColumn<Identity>("setter");
+        QTest::addColumn<Caller>("setter");
         QTest::addColumn<QStringList>("permissions");
         QTest::addColumn<bool>("may");
         const QStringList voter{u"secret.approve"_s, u"secret.list"_s};
@@ -173,7 +173,7 @@ private Q_SLOTS:
 
     void guardsWhoCanBeTakenOver()
     {
-        QFETCH(Identity, setter);
+        QFETCH(Caller, setter);
         QFETCH(QStringList, permissions);
         const auto checked = checkMayTakeOver(setter, {.permissions = permissions});
         QTEST(checked.has_value(), "may");

@@ -12,7 +12,7 @@ namespace {
 
 const QUuid project(u"0a000000-0000-4000-8000-00000000000b"_s);
 
-Place fullPlace()
+ScopeTarget fullPlace()
 {
     return {.projectId = project,
             .environment = u"prod"_s,
@@ -23,7 +23,7 @@ Place fullPlace()
 }
 
 /// Only the fields that every request has.
-Place barePlace()
+ScopeTarget barePlace()
 {
     return {.location = {.providerType = u"vault"_s, .effectiveRef = u"pay/db"_s}};
 }
@@ -34,7 +34,7 @@ std::optional<QString> textOrUnset(const QJsonValue &value)
 }
 
 /// Reads the format of tests/contract/scope_cases.json.
-Place placeFrom(const QJsonObject &object)
+ScopeTarget placeFrom(const QJsonObject &object)
 {
     const auto id = textOrUnset(object[u"project_id"_s]);
     return {.projectId = id ? std::optional(QUuid(*id)) : std::nullopt,
@@ -200,7 +200,7 @@ private Q_SLOTS:
             {grant(wanted, shops), grant(wanted, pays)},
             {grant(wanted, shops)},
             {grant(wanted, shops), grant(u"secret.list"_s, pays)}};
-        Identity identity{.grants = grants.at(std::size_t(which))};
+        Caller identity{.grants = grants.at(std::size_t(which))};
         if (narrowed)
             identity.tokenPermissions = QSet<QString>{u"secret.list"_s};
         QTEST(holdsFor(identity, wanted, barePlace()), "holds");
@@ -282,7 +282,7 @@ private Q_SLOTS:
                                      .projectId = project,
                                      .environment = u"prod"_s,
                                      .isOwned = true}};
-        Place owned = fullPlace();
+        ScopeTarget owned = fullPlace();
         owned.isOwned = true;
         QCOMPARE(placeOf(request), owned);
     }

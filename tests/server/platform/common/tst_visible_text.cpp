@@ -39,7 +39,7 @@ private Q_SLOTS:
     void ordinaryWritingIsLeftAlone()
     {
         QFETCH(QString, text);
-        QCOMPARE(faultOfInvisible(text), QString());
+        QCOMPARE(validateVisible(text), QString());
         QVERIFY(isVisible(text));
     }
 
@@ -65,7 +65,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, text);
         QFETCH(QString, named);
-        QCOMPARE(faultOfInvisible(text), u"must not contain the invisible character "_s + named);
+        QCOMPARE(validateVisible(text), u"must not contain the invisible character "_s + named);
     }
 
     void knowsWhetherThereIsAnything_data()

@@ -80,8 +80,8 @@ private Q_SLOTS:
     {
         QFETCH(QString, url);
         QFETCH(bool, isTold);
-        QCOMPARE(storage::faultOfConninfo(url), QString());
-        const QString fault = storage::faultOfConnecting(url, u"what libpq says"_s);
+        QCOMPARE(storage::validateConninfo(url), QString());
+        const QString fault = storage::connectErrorOf(url, u"what libpq says"_s);
         QVERIFY2(fault.contains("what libpq says"_L1) == isTold, qPrintable(fault));
     }
 };

@@ -8,7 +8,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::PostgresFixture;
 using test::Reply;
 
@@ -24,35 +24,35 @@ private Q_SLOTS:
     void initTestCase() { test::useOwnCluster(); }
 
 private:
-    static void waitUntilReady(BrokerBench &bench);
+    static void waitUntilReady(BrokerFixture &fixture);
 };
 
-void TestDatabaseAway::waitUntilReady(BrokerBench &bench)
+void TestDatabaseAway::waitUntilReady(BrokerFixture &fixture)
 {
     QElapsedTimer since;
     since.start();
-    while (bench.get(u"/readyz"_s, {}).status != 200 && since.elapsed() < 15'000)
+    while (fixture.get(u"/readyz"_s, {}).status != 200 && since.elapsed() < 15'000)
         QTest::qWait(50);
     QVERIFY2(since.elapsed() < 15'000, "ready again");
 }
 
 void TestDatabaseAway::stoppedAndStarted()
 {
-    BrokerBench bench(test::withPeriodicWork);
-    const auto agent = bench.mintAgent();
-    const QString request = bench.submitPatch();
-    bench.tokenOf(u"approver"_s);
-    QCOMPARE(bench.get(u"/readyz"_s, {}).status, 200);
+    BrokerFixture fixture(test::withPeriodicWork);
+    const auto agent = fixture.mintAgent();
+    const QString request = fixture.submitPatch();
+    fixture.tokenOf(u"approver"_s);
+    QCOMPARE(fixture.get(u"/readyz"_s, {}).status, 200);
 
     PostgresFixture::instance().stop();
     const std::vector<std::pair<const char *, Reply>> refused{
-        {"read", bench.get(u"/api/v1/requests"_s, u"developer"_s)},
-        {"write", bench.post(u"/api/v1/requests/"_s + request + u"/approve"_s, u"approver"_s)},
-        {"under a key", bench.post(u"/api/v1/requests/"_s + request + u"/approve"_s, u"approver"_s,
-                                   "{}", {{"Idempotency-Key"_ba, "k"_ba}})},
-        {"login", bench.post(u"/api/v1/auth/login"_s, {},
-                             R"({"email":"developer@example.org","password":"x"})")},
-        {"agent", bench.asAgent(agent, "POST", u"/jobs/claim"_s)},
+        {"read", fixture.get(u"/api/v1/requests"_s, u"developer"_s)},
+        {"write", fixture.post(u"/api/v1/requests/"_s + request + u"/approve"_s, u"approver"_s)},
+        {"under a key", fixture.post(u"/api/v1/requests/"_s + request + u"/approve"_s,
+                                     u"approver"_s, "{}", {{"Idempotency-Key"_ba, "k"_ba}})},
+        {"login", fixture.post(u"/api/v1/auth/login"_s, {},
+                               R"({"email":"developer@example.org","password":"x"})")},
+        {"agent", fixture.asAgent(agent, "POST", u"/jobs/claim"_s)},
     };
     for (const auto &[what, reply] : refused) {
         QVERIFY2(reply.status == 503, what);
@@ -65,7 +65,7 @@ void TestDatabaseAway::stoppedAndStarted()
     Reply ready;
     QVERIFY(QTest::qWaitFor(
         [&] {
-            ready = bench.get(u"/readyz"_s, {});
+            ready = fixture.get(u"/readyz"_s, {});
             return ready.status == 503;
         },
         5'000));
@@ -73,46 +73,46 @@ void TestDatabaseAway::stoppedAndStarted()
     const QJsonObject failures = ready.object().value("failures"_L1).toObject();
     QVERIFY(failures.contains(u"postgres"_s));
     QVERIFY(!ready.body.contains("socket"));
-    QVERIFY(bench.get(u"/routez"_s, {}).body.contains("\"postgres\""));
+    QVERIFY(fixture.get(u"/routez"_s, {}).body.contains("\"postgres\""));
     // Routes that need no database still work.
-    QCOMPARE(bench.get(u"/healthz"_s, {}).status, 200);
-    QCOMPARE(bench.get(u"/metrics"_s, {}).status, 200);
+    QCOMPARE(fixture.get(u"/healthz"_s, {}).status, 200);
+    QCOMPARE(fixture.get(u"/metrics"_s, {}).status, 200);
 
     PostgresFixture::instance().start();
-    waitUntilReady(bench);
-    QCOMPARE(bench.get(u"/api/v1/requests"_s, u"developer"_s).status, 200);
-    QCOMPARE(bench.statusOf(request), u"pending"_s);
-    QCOMPARE(bench.count("approvals"), 0);
-    bench.approve(request);
-    QCOMPARE(bench.asAgent(agent, "POST", u"/jobs/claim"_s).status, 200);
+    waitUntilReady(fixture);
+    QCOMPARE(fixture.get(u"/api/v1/requests"_s, u"developer"_s).status, 200);
+    QCOMPARE(fixture.statusOf(request), u"pending"_s);
+    QCOMPARE(fixture.count("approvals"), 0);
+    fixture.approve(request);
+    QCOMPARE(fixture.asAgent(agent, "POST", u"/jobs/claim"_s).status, 200);
 }
 
 void TestDatabaseAway::crashed()
 {
-    BrokerBench bench(test::withPeriodicWork);
-    const QString request = bench.submitPatch();
+    BrokerFixture fixture(test::withPeriodicWork);
+    const QString request = fixture.submitPatch();
     PostgresFixture::instance().crash();
-    waitUntilReady(bench);
-    QCOMPARE(bench.statusOf(request), u"pending"_s);
-    bench.approve(request);
-    QCOMPARE(bench.statusOf(request), u"approved"_s);
+    waitUntilReady(fixture);
+    QCOMPARE(fixture.statusOf(request), u"pending"_s);
+    fixture.approve(request);
+    QCOMPARE(fixture.statusOf(request), u"approved"_s);
 }
 
 /// A failover or an administrator ends connections like this. Few calls fail.
 void TestDatabaseAway::connectionsCutOff()
 {
-    BrokerBench bench(test::withPeriodicWork);
-    const QString request = bench.submitPatch();
-    QCOMPARE(bench.statusOf(request), u"pending"_s);
-    bench.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = "
-              "current_database() AND pid <> pg_backend_pid()");
+    BrokerFixture fixture(test::withPeriodicWork);
+    const QString request = fixture.submitPatch();
+    QCOMPARE(fixture.statusOf(request), u"pending"_s);
+    fixture.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = "
+                "current_database() AND pid <> pg_backend_pid()");
     QTest::qWait(100);
     QElapsedTimer since;
     since.start();
     int refused = 0;
     int served = 0;
     while (served < 30 && since.elapsed() < 15'000) {
-        const Reply reply = bench.get(u"/api/v1/requests/"_s + request, u"developer"_s);
+        const Reply reply = fixture.get(u"/api/v1/requests/"_s + request, u"developer"_s);
         QVERIFY2(reply.status == 200 || reply.status == 503, reply.body.constData());
         ++(reply.status == 200 ? served : refused);
     }

@@ -9,7 +9,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -17,21 +17,21 @@ namespace {
 const QByteArray patchBody =
     R"({"target_provider_type":"file","target_secret_ref":"a","justification":"j","key_values":{"K":"v"}})";
 
-QJsonObject failuresOf(BrokerBench &bench)
+QJsonObject failuresOf(BrokerFixture &fixture)
 {
-    return bench.get(u"/readyz"_s, {}).object().value("failures"_L1).toObject();
+    return fixture.get(u"/readyz"_s, {}).object().value("failures"_L1).toObject();
 }
 
 /// Waits until /readyz reports `reason` for the check. The server caches each result for 1 s.
-bool says(BrokerBench &bench, const QString &check, const QString &reason)
+bool says(BrokerFixture &fixture, const QString &check, const QString &reason)
 {
-    return QTest::qWaitFor([&] { return failuresOf(bench).value(check).toString() == reason; },
+    return QTest::qWaitFor([&] { return failuresOf(fixture).value(check).toString() == reason; },
                            10'000);
 }
 
-bool becomesReady(BrokerBench &bench)
+bool becomesReady(BrokerFixture &fixture)
 {
-    return QTest::qWaitFor([&] { return bench.get(u"/readyz"_s, {}).status == 200; }, 15'000);
+    return QTest::qWaitFor([&] { return fixture.get(u"/readyz"_s, {}).status == 200; }, 15'000);
 }
 
 } // namespace
@@ -50,79 +50,81 @@ private Q_SLOTS:
 /// Happens after a failover to a standby, or when an administrator sets it.
 void TestDatabaseTroubles::readOnly()
 {
-    BrokerBench bench(test::withPeriodicWork);
-    bench.tokenOf(u"developer"_s);
+    BrokerFixture fixture(test::withPeriodicWork);
+    fixture.tokenOf(u"developer"_s);
     const auto setReadOnly = [&](const char *value) {
-        bench.sql(QByteArray("BEGIN READ WRITE; DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET "
-                             "default_transaction_read_only = ") +
-                  value + "', current_database()); END $$; COMMIT;");
+        fixture.sql(
+            QByteArray("BEGIN READ WRITE; DO $$ BEGIN EXECUTE format('ALTER DATABASE %I SET "
+                       "default_transaction_read_only = ") +
+            value + "', current_database()); END $$; COMMIT;");
     };
     setReadOnly("on");
-    bench.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = "
-              "current_database() AND usename = 'sb_app'");
+    fixture.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = "
+                "current_database() AND usename = 'sb_app'");
     Reply refused;
     QVERIFY(QTest::qWaitFor(
         [&] {
-            refused = bench.post(u"/api/v1/requests"_s, u"developer"_s, patchBody);
+            refused = fixture.post(u"/api/v1/requests"_s, u"developer"_s, patchBody);
             return refused.status != 201;
         },
         5'000));
     QCOMPARE(refused.status, 503);
     QCOMPARE(refused.error(), u"unavailable"_s);
     QVERIFY(refused.header("retry-after").toInt() >= 1);
-    QVERIFY(says(bench, u"postgres"_s, u"is read-only"_s));
+    QVERIFY(says(fixture, u"postgres"_s, u"is read-only"_s));
 
     // Connections that were opened in that time stay read-only, so the server must close them.
     setReadOnly("off");
-    QVERIFY(becomesReady(bench));
+    QVERIFY(becomesReady(fixture));
     for (int call = 0; call < 20; ++call) {
-        const Reply made = bench.post(u"/api/v1/requests"_s, u"developer"_s, patchBody);
+        const Reply made = fixture.post(u"/api/v1/requests"_s, u"developer"_s, patchBody);
         QVERIFY2(made.status == 201 || made.status == 503, made.body.constData());
     }
     for (int call = 0; call < 20; ++call)
-        QCOMPARE(bench.post(u"/api/v1/requests"_s, u"developer"_s, patchBody).status, 201);
+        QCOMPARE(fixture.post(u"/api/v1/requests"_s, u"developer"_s, patchBody).status, 201);
 }
 
 void TestDatabaseTroubles::withoutRoom()
 {
-    BrokerBench bench(test::withPeriodicWork);
-    bench.tokenOf(u"developer"_s);
-    bench.sql("CREATE FUNCTION no_room() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE "
-              "EXCEPTION 'could not extend file' USING ERRCODE = 'disk_full'; END $$;"
-              "CREATE TRIGGER no_room BEFORE INSERT ON audit_events FOR EACH ROW EXECUTE FUNCTION "
-              "no_room()");
-    const Reply refused = bench.post(u"/api/v1/requests"_s, u"developer"_s, patchBody);
+    BrokerFixture fixture(test::withPeriodicWork);
+    fixture.tokenOf(u"developer"_s);
+    fixture.sql(
+        "CREATE FUNCTION no_room() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE "
+        "EXCEPTION 'could not extend file' USING ERRCODE = 'disk_full'; END $$;"
+        "CREATE TRIGGER no_room BEFORE INSERT ON audit_events FOR EACH ROW EXECUTE FUNCTION "
+        "no_room()");
+    const Reply refused = fixture.post(u"/api/v1/requests"_s, u"developer"_s, patchBody);
     QCOMPARE(refused.status, 503);
     QVERIFY(!refused.body.contains("extend"));
     // The message names the cause, because a retry alone does not help.
     QCOMPARE(
         refused.object().value("message"_L1).toString(),
         u"The database accepts no changes: its disk is full. An administrator must free space."_s);
-    QVERIFY(bench.get(u"/metrics"_s, {}).body.contains("\nsb_database_full_total 1\n"));
-    QVERIFY(says(bench, u"postgres"_s, u"has no room on its disk"_s));
-    QCOMPARE(bench.get(u"/api/v1/requests"_s, u"developer"_s).status, 200);
-    bench.sql("DROP TRIGGER no_room ON audit_events");
-    QVERIFY(becomesReady(bench));
-    QCOMPARE(bench.post(u"/api/v1/requests"_s, u"developer"_s, patchBody).status, 201);
-    QCOMPARE(bench.count("access_requests"), 1);
+    QVERIFY(fixture.get(u"/metrics"_s, {}).body.contains("\nsb_database_full_total 1\n"));
+    QVERIFY(says(fixture, u"postgres"_s, u"has no room on its disk"_s));
+    QCOMPARE(fixture.get(u"/api/v1/requests"_s, u"developer"_s).status, 200);
+    fixture.sql("DROP TRIGGER no_room ON audit_events");
+    QVERIFY(becomesReady(fixture));
+    QCOMPARE(fixture.post(u"/api/v1/requests"_s, u"developer"_s, patchBody).status, 201);
+    QCOMPARE(fixture.count("access_requests"), 1);
 }
 
 /// One probe runs the check and waits. The others get a response at once, and other requests still
 /// work.
 void TestDatabaseTroubles::hanging()
 {
-    BrokerBench bench(test::withPeriodicWork);
-    bench.tokenOf(u"developer"_s);
-    QVERIFY(becomesReady(bench));
+    BrokerFixture fixture(test::withPeriodicWork);
+    fixture.tokenOf(u"developer"_s);
+    QVERIFY(becomesReady(fixture));
     QTest::qWait(1'100);
-    storage::Database owner({.url = test::PostgresFixture::ownerUrl(bench.db.url)});
+    storage::Database owner({.url = test::PostgresFixture::ownerUrl(fixture.db.url)});
     {
         const storage::Transaction lock(owner.connection());
         owner.connection().run(u"LOCK TABLE audit_events IN ACCESS EXCLUSIVE MODE"_s);
         std::vector<std::unique_ptr<QTcpSocket>> probes;
         for (int i = 0; i < 40; ++i) {
             auto &socket = probes.emplace_back(std::make_unique<QTcpSocket>());
-            const QUrl url(bench.application->url());
+            const QUrl url(fixture.application->url());
             socket->connectToHost(url.host(), static_cast<quint16>(url.port()));
             socket->write("GET /readyz HTTP/1.1\r\nHost: a\r\n\r\n");
         }
@@ -132,23 +134,23 @@ void TestDatabaseTroubles::hanging()
             });
         };
         QVERIFY(QTest::qWaitFor([&] { return answered() == 39; }, 4'000));
-        QCOMPARE(bench.get(u"/api/v1/requests"_s, u"developer"_s).status, 200);
+        QCOMPARE(fixture.get(u"/api/v1/requests"_s, u"developer"_s).status, 200);
         // A check that times out counts as failed.
-        QVERIFY(says(bench, u"postgres"_s, u"does not answer"_s));
+        QVERIFY(says(fixture, u"postgres"_s, u"does not answer"_s));
     }
-    QVERIFY(becomesReady(bench));
+    QVERIFY(becomesReady(fixture));
 }
 
 void TestDatabaseTroubles::changedByANewerRelease()
 {
-    BrokerBench bench(test::withPeriodicWork);
-    QVERIFY(becomesReady(bench));
-    bench.sql("INSERT INTO schema_migrations (number, name, sha256) VALUES (9999, "
-              "'9999_of_tomorrow.sql', 'ab')");
-    QVERIFY(says(bench, u"schema"_s, u"was made by another version of the server"_s));
-    QTRY_VERIFY(bench.get(u"/routez"_s, {}).body.contains("\"schema\""));
-    bench.sql("DELETE FROM schema_migrations WHERE number = 9999");
-    QVERIFY(becomesReady(bench));
+    BrokerFixture fixture(test::withPeriodicWork);
+    QVERIFY(becomesReady(fixture));
+    fixture.sql("INSERT INTO schema_migrations (number, name, sha256) VALUES (9999, "
+                "'9999_of_tomorrow.sql', 'ab')");
+    QVERIFY(says(fixture, u"schema"_s, u"was made by another version of the server"_s));
+    QTRY_VERIFY(fixture.get(u"/routez"_s, {}).body.contains("\"schema\""));
+    fixture.sql("DELETE FROM schema_migrations WHERE number = 9999");
+    QVERIFY(becomesReady(fixture));
 }
 
 QTEST_GUILESS_MAIN(TestDatabaseTroubles)

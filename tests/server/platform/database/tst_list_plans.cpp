@@ -32,7 +32,7 @@ constexpr int requests = 60'000;
 constexpr int auditRows = 120'000;
 /// Limit for a page of 100, counted over the large tables. It covers the page, its joined votes and
 /// jobs, and the rows that a filter skips.
-constexpr std::int64_t mostRowsRead = 3'000;
+constexpr std::int64_t maxRowsRead = 3'000;
 
 const QUuid manyRequester(u"0a000000-0000-4000-8000-000000000001"_s);
 const QUuid fewRequester(u"0a000000-0000-4000-8000-000000000002"_s);
@@ -159,7 +159,7 @@ private:
 
     /// Measures the first and the seventh run. After five runs PostgreSQL may switch to a generic
     /// plan, which must be as good.
-    void checkFew(const char *name, std::size_t leastRows,
+    void checkFew(const char *name, std::size_t minRows,
                   const std::function<std::size_t(Transaction &)> &look)
     {
         for (int time = 0; time < 7; ++time) {
@@ -172,9 +172,9 @@ private:
             const std::int64_t scansBefore = wholeScansSoFar();
             const QString useBefore = indexUseSoFar();
             const std::int64_t read = rowsRead([&](Transaction &tx) { shown = look(tx); });
-            QVERIFY2(shown >= leastRows,
+            QVERIFY2(shown >= minRows,
                      qPrintable(u"%1 shows %2"_s.arg(QLatin1StringView(name)).arg(shown)));
-            QVERIFY2(read <= mostRowsRead,
+            QVERIFY2(read <= maxRowsRead,
                      qPrintable(u"%1 (time %2) reads %3 rows"_s.arg(QLatin1StringView(name))
                                     .arg(time)
                                     .arg(read)));
@@ -330,7 +330,7 @@ private Q_SLOTS:
 
     void jobLists()
     {
-        const storage::SyncJobRepository repository;
+        const storage::JobRepository repository;
         const auto few = [&](const char *name, std::size_t least, const JobFilter &filter) {
             checkFew(name, least,
                      [&](Transaction &tx) { return repository.list(tx, filter, {}).items.size(); });

@@ -70,7 +70,7 @@ void TestNameKey::leavesOutWhatTheProgramNames()
     const auto judge = [&](char32_t first, char32_t last) {
         for (char32_t character = first; character <= last; ++character) {
             const QString text = u'a' + QStringView(QChar::fromUcs4(character)).toString() + u'b';
-            if (!domain::faultOfInvisible(text).isEmpty())
+            if (!domain::validateVisible(text).isEmpty())
                 named.append(QString::number(character, 16));
         }
     };

@@ -14,16 +14,16 @@ private Q_SLOTS:
 
     void oldVersionsAreNamed()
     {
-        QCOMPARE(storage::faultOfVersion(140'010),
+        QCOMPARE(storage::validateVersion(140'010),
                  u"PostgreSQL 14 is too old. Use version 15 or newer. Nothing was changed."_s);
-        QCOMPARE(storage::faultOfVersion(150'000), QString());
-        QCOMPARE(storage::faultOfVersion(170'002), QString());
+        QCOMPARE(storage::validateVersion(150'000), QString());
+        QCOMPARE(storage::validateVersion(170'002), QString());
     }
 
     void thisOneIsFit()
     {
         test::TestDatabase db;
-        QCOMPARE(storage::faultOfVersion(db.database), QString());
+        QCOMPARE(storage::validateVersion(db.database), QString());
     }
 };
 

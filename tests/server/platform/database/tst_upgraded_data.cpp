@@ -199,7 +199,7 @@ void TestUpgradedData::grantsThatGainReachAreListed()
     const auto found = [&] {
         storage::Transaction tx(database.connection(), storage::Access::ReadOnly);
         QStringList lines;
-        for (const storage::ReachGain &gain : storage::listReachGains(tx))
+        for (const storage::WidenedGrants &gain : storage::listReachGains(tx))
             lines.append(
                 QStringList{gain.holder, gain.role, gain.project, gain.environment}.join(u' '));
         tx.commit();

@@ -23,10 +23,10 @@ namespace sb::test {
 
 using namespace Qt::StringLiterals;
 using http::AuthClass;
-using http::Lane;
 using http::Method;
 using http::Milliseconds;
 using http::Response;
+using http::WorkerPool;
 
 /// For a time limit that must not be the reason for what a test sees.
 constexpr Milliseconds never = std::chrono::hours(1);
@@ -70,7 +70,7 @@ private:
             const int ticks = m_counts.ticks;
             if (m_seen == ticks)
                 return {.bytes = m_made == 1 ? "open\n"_ba : QByteArray(),
-                        .patience = Milliseconds(30'000)};
+                        .timeout = Milliseconds(30'000)};
             m_seen = ticks;
             return {.bytes = "tick " + QByteArray::number(ticks) + '\n'};
         }
@@ -88,7 +88,7 @@ private:
 };
 
 /// A server with test handlers that record their calls.
-struct HttpBench
+struct HttpFixture
 {
     StreamCounts streams;
     std::vector<http::AccessRecord> log;
@@ -102,75 +102,79 @@ struct HttpBench
     http::RouteTable routes;
     std::unique_ptr<http::Server> server;
 
-    explicit HttpBench(http::Limits limits = {}, http::WorkerSettings workers = {},
-                       const std::optional<QSslConfiguration> &tls = {}, bool isBehindProxy = false)
+    explicit HttpFixture(http::Limits limits = {}, http::WorkerSettings workers = {},
+                         const std::optional<QSslConfiguration> &tls = {},
+                         bool isBehindProxy = false)
     {
-        const auto add = [&](Method method, const char *path, Lane lane, auto handler) {
+        const auto add = [&](Method method, const char *path, WorkerPool lane, auto handler) {
             http::Route route{.method = method, .path = path, .auth = AuthClass::Bearer};
             route.handler = handler;
             route.lane = lane;
             routes.push_back(std::move(route));
         };
-        add(Method::Get, "/static", Lane::Loop,
+        add(Method::Get, "/static", WorkerPool::Loop,
             [](const http::Request &) { return Response::json("{\"static\":1}"); });
-        add(Method::Post, "/api/v1/echo/{id}", Lane::Normal, [](const http::Request &request) {
-            return Response::json(request.pathText(u"id").toUtf8() + '|' + request.body);
-        });
-        add(Method::Get, "/slow", Lane::Normal, [this](const http::Request &) {
+        add(Method::Post, "/api/v1/echo/{id}", WorkerPool::Normal,
+            [](const http::Request &request) {
+                return Response::json(request.pathText(u"id").toUtf8() + '|' + request.body);
+            });
+        add(Method::Get, "/slow", WorkerPool::Normal, [this](const http::Request &) {
             ++slowRunning;
             QThread::msleep(200);
             --slowRunning;
             return Response::json("\"slow\"");
         });
-        add(Method::Get, "/reserved", Lane::Reserved,
+        add(Method::Get, "/reserved", WorkerPool::Reserved,
             [](const http::Request &) { return Response::json("\"reserved\""); });
-        add(Method::Get, "/ask", Lane::Asking, [this](const http::Request &) {
+        add(Method::Get, "/ask", WorkerPool::Asking, [this](const http::Request &) {
             ++asked;
             return Response::noContent();
         });
-        add(Method::Get, "/pause", Lane::Asking, [](const http::Request &) {
+        add(Method::Get, "/pause", WorkerPool::Asking, [](const http::Request &) {
             Response idle = Response::noContent();
             idle.pause = Milliseconds(300);
             return idle;
         });
-        add(Method::Post, "/reserved", Lane::Reserved, [](const http::Request &request) {
+        add(Method::Post, "/reserved", WorkerPool::Reserved, [](const http::Request &request) {
             return Response::json(QByteArray::number(request.body.size()) + " reserved");
         });
-        add(Method::Post, "/report", Lane::Reserved, [](const http::Request &request) {
+        add(Method::Post, "/report", WorkerPool::Reserved, [](const http::Request &request) {
             return Response::json(QByteArray::number(request.body.size()) + " reported");
         });
         routes.back().bodyLimit = 32LL * 1024 * 1024;
-        add(Method::Get, "/hang/{seconds}", Lane::Normal, [this](const http::Request &request) {
-            ++hanging;
-            while (!released)
-                QThread::msleep(1);
-            --hanging;
-            Response idle = Response::noContent();
-            idle.wait.patience = Milliseconds(1000 * request.pathText(u"seconds").toInt());
-            return idle;
-        });
-        add(Method::Get, "/none", Lane::Normal,
+        add(Method::Get, "/hang/{seconds}", WorkerPool::Normal,
+            [this](const http::Request &request) {
+                ++hanging;
+                while (!released)
+                    QThread::msleep(1);
+                --hanging;
+                Response idle = Response::noContent();
+                idle.wait.timeout = Milliseconds(1000 * request.pathText(u"seconds").toInt());
+                return idle;
+            });
+        add(Method::Get, "/none", WorkerPool::Normal,
             [](const http::Request &) { return Response::noContent(); });
-        add(Method::Get, "/worker", Lane::Normal, [](const http::Request &) {
+        add(Method::Get, "/worker", WorkerPool::Normal, [](const http::Request &) {
             return Response::json('[' + QByteArray::number(::gettid()) + ']');
         });
-        add(Method::Get, "/throw", Lane::Normal,
+        add(Method::Get, "/throw", WorkerPool::Normal,
             [](const http::Request &) -> Response { throw std::runtime_error("inside text"); });
-        add(Method::Get, "/wait/{milliseconds}", Lane::Normal,
+        add(Method::Get, "/wait/{milliseconds}", WorkerPool::Normal,
             [this](const http::Request &request) {
                 if (workArrived)
                     return Response::json("\"work\"");
                 Response idle = Response::noContent();
-                idle.wait.patience = Milliseconds(request.pathText(u"milliseconds").toInt());
+                idle.wait.timeout = Milliseconds(request.pathText(u"milliseconds").toInt());
                 return idle;
             });
-        add(Method::Get, "/stream/{pieces}", Lane::Normal, [this](const http::Request &request) {
-            const int pieces = request.pathText(u"pieces").toInt();
-            Response response{.contentType = "text/plain"};
-            response.stream = {.source = std::make_shared<TestSource>(streams, pieces),
-                               .isEndless = pieces < 0};
-            return response;
-        });
+        add(Method::Get, "/stream/{pieces}", WorkerPool::Normal,
+            [this](const http::Request &request) {
+                const int pieces = request.pathText(u"pieces").toInt();
+                Response response{.contentType = "text/plain"};
+                response.stream = {.source = std::make_shared<TestSource>(streams, pieces),
+                                   .isEndless = pieces < 0};
+                return response;
+            });
         http::ServerOptions options;
         options.accessLog = [this](const http::AccessRecord &record) { log.push_back(record); };
         options.limits = limits;
@@ -204,10 +208,10 @@ struct HttpBench
     }
 
     /// A blocked call would keep the server from stopping.
-    ~HttpBench() { released = true; }
+    ~HttpFixture() { released = true; }
 
-    HttpBench(const HttpBench &) = delete;
-    HttpBench &operator=(const HttpBench &) = delete;
+    HttpFixture(const HttpFixture &) = delete;
+    HttpFixture &operator=(const HttpFixture &) = delete;
 
     [[nodiscard]] bool isTls() const { return server->url().startsWith("https:"_L1); }
 
@@ -262,20 +266,20 @@ inline std::unique_ptr<QSslSocket> handshaken(quint16 port, const QSslConfigurat
 }
 
 /// Connects without sending anything, not even a TLS handshake.
-inline std::unique_ptr<QTcpSocket> mutelyConnected(const HttpBench &bench)
+inline std::unique_ptr<QTcpSocket> mutelyConnected(const HttpFixture &fixture)
 {
     auto socket = std::make_unique<QTcpSocket>();
-    socket->connectToHost(QHostAddress::LocalHost, bench.port());
+    socket->connectToHost(QHostAddress::LocalHost, fixture.port());
     if (!socket->waitForConnected(5000))
         qFatal("cannot connect");
     return socket;
 }
 
-inline std::unique_ptr<QTcpSocket> connected(const HttpBench &bench)
+inline std::unique_ptr<QTcpSocket> connected(const HttpFixture &fixture)
 {
-    if (!bench.isTls())
-        return mutelyConnected(bench);
-    auto socket = handshaken(bench.port(), clientTls());
+    if (!fixture.isTls())
+        return mutelyConnected(fixture);
+    auto socket = handshaken(fixture.port(), clientTls());
     if (!socket)
         qFatal("no TLS");
     return socket;
@@ -299,10 +303,10 @@ inline QByteArray receive(QTcpSocket &socket, const QByteArray &until, int milli
     return received;
 }
 
-inline QByteArray ask(const HttpBench &bench, const QByteArray &bytes,
+inline QByteArray ask(const HttpFixture &fixture, const QByteArray &bytes,
                       const QByteArray &until = "}")
 {
-    const auto socket = connected(bench);
+    const auto socket = connected(fixture);
     socket->write(bytes);
     return receive(*socket, until);
 }

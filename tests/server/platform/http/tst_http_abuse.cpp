@@ -18,9 +18,9 @@ std::optional<QSslConfiguration> tlsWhen(bool isTls)
 }
 
 /// Begins a request that is too large. Like many clients, the socket does not read while it sends.
-std::unique_ptr<QTcpSocket> sendingTooMuch(const HttpBench &bench)
+std::unique_ptr<QTcpSocket> sendingTooMuch(const HttpFixture &fixture)
 {
-    auto socket = connected(bench);
+    auto socket = connected(fixture);
     socket->setReadBufferSize(1);
     socket->write("POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\nContent-Length: 9000000\r\n\r\n" +
                   QByteArray(100'000, 'x'));
@@ -28,13 +28,13 @@ std::unique_ptr<QTcpSocket> sendingTooMuch(const HttpBench &bench)
 }
 
 /// Sends on until the server has answered and closed the connection.
-bool isDroppedWhileSending(const HttpBench &bench, QTcpSocket &socket, int pieceSize)
+bool isDroppedWhileSending(const HttpFixture &fixture, QTcpSocket &socket, int pieceSize)
 {
     return QTest::qWaitFor(
         [&] {
             if (socket.state() == QAbstractSocket::ConnectedState)
                 socket.write(QByteArray(pieceSize, 'x'));
-            return !bench.log.empty() && bench.server->figures().connections == 0;
+            return !fixture.log.empty() && fixture.server->figures().connections == 0;
         },
         20'000);
 }
@@ -147,27 +147,27 @@ void TestHttpAbuse::abuse()
     QFETCH(QByteArray, status);
     QFETCH_GLOBAL(bool, isTls);
     http::Limits limits;
-    limits.linger = limits.longestLinger = Milliseconds(100);
+    limits.linger = limits.maxLinger = Milliseconds(100);
     limits.sweep = Milliseconds(50);
-    const HttpBench bench(limits, {}, tlsWhen(isTls));
-    const QByteArray answer = ask(bench, bytes, "never");
+    const HttpFixture fixture(limits, {}, tlsWhen(isTls));
+    const QByteArray answer = ask(fixture, bytes, "never");
     QVERIFY2(answer.startsWith("HTTP/1.1 " + status), answer.constData());
     // One answer, then the connection closes. The rest of the bytes did not run as a request.
     QCOMPARE(answer.count("HTTP/1.1 "), 1);
     QVERIFY(hasHeader(answer, "Connection: close"));
-    QVERIFY(ask(bench, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
+    QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
 }
 
 void TestHttpAbuse::abruptDisconnects()
 {
     QFETCH_GLOBAL(bool, isTls);
-    HttpBench bench({}, {}, tlsWhen(isTls));
+    HttpFixture fixture({}, {}, tlsWhen(isTls));
     const unsigned seed = std::random_device()();
     qInfo("seed %u", seed);
     std::mt19937 random(seed);
     const int connections = (isTls ? 50 : 200) * (isLongRun() ? 10 : 1);
     for (int i = 0; i < connections; ++i) {
-        const auto socket = connected(bench);
+        const auto socket = connected(fixture);
         socket->write(random() % 2 ? "GET /slow HTTP/1.1\r\nHost: a\r\n\r\n"
                                    : "GET /none HTTP/1.1\r\nHost: a\r\n\r\n");
         socket->flush();
@@ -176,23 +176,23 @@ void TestHttpAbuse::abruptDisconnects()
         socket->abort();
         // Keeps the queue short. This test is about object lifetimes, not about load.
         if (i % 50 == 0)
-            QTRY_COMPARE_WITH_TIMEOUT(bench.slowRunning.load(), 0, 20'000);
+            QTRY_COMPARE_WITH_TIMEOUT(fixture.slowRunning.load(), 0, 20'000);
     }
-    QTRY_COMPARE_WITH_TIMEOUT(bench.server->figures().connections, 0, 20'000);
-    QVERIFY(ask(bench, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().connections, 0, 20'000);
+    QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
 }
 
 /// Connections that end at a random byte of a request, in any state of the server.
 void TestHttpAbuse::cutAnywhere()
 {
     QFETCH_GLOBAL(bool, isTls);
-    HttpBench bench({}, {}, tlsWhen(isTls));
+    HttpFixture fixture({}, {}, tlsWhen(isTls));
     const unsigned seed = std::random_device()();
     qInfo("seed %u", seed);
     std::mt19937 random(seed);
     const int connections = (isTls ? 150 : 1000) * (isLongRun() ? 20 : 1);
     for (int i = 0; i < connections; ++i) {
-        const auto socket = connected(bench);
+        const auto socket = connected(fixture);
         static constexpr std::array<int, 5> sizes{0, 3, 5000, 60'000, 150'000};
         const int size = sizes[random() % sizes.size()];
         const QByteArray whole =
@@ -208,20 +208,20 @@ void TestHttpAbuse::cutAnywhere()
         else
             socket->disconnectFromHost();
     }
-    QTRY_COMPARE_WITH_TIMEOUT(bench.server->figures().connections, 0, 20'000);
-    QCOMPARE(bench.server->figures().bodyBytesInFlight, 0);
-    QVERIFY(ask(bench, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().connections, 0, 20'000);
+    QCOMPARE(fixture.server->figures().bodyBytesInFlight, 0);
+    QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
 }
 
 void TestHttpAbuse::muteConnections()
 {
     QFETCH_GLOBAL(bool, isTls);
-    const HttpBench bench({.handshake = never, .head = never}, {}, tlsWhen(isTls));
+    const HttpFixture fixture({.handshake = never, .head = never}, {}, tlsWhen(isTls));
     std::vector<std::unique_ptr<QTcpSocket>> mute;
     for (int i = 0; i < 200; ++i)
-        mute.push_back(mutelyConnected(bench));
-    QVERIFY(ask(bench, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
-    QVERIFY(bench.server->figures().connections >= 200);
+        mute.push_back(mutelyConnected(fixture));
+    QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
+    QVERIFY(fixture.server->figures().connections >= 200);
 }
 
 void TestHttpAbuse::halfHeadIsDropped()
@@ -230,8 +230,8 @@ void TestHttpAbuse::halfHeadIsDropped()
     http::Limits limits;
     limits.head = Milliseconds(200);
     limits.sweep = Milliseconds(50);
-    const HttpBench bench(limits, {}, tlsWhen(isTls));
-    const auto socket = connected(bench);
+    const HttpFixture fixture(limits, {}, tlsWhen(isTls));
+    const auto socket = connected(fixture);
     socket->write("GET /static HTTP/1.1\r\nHo");
     QTRY_COMPARE_WITH_TIMEOUT(socket->state(), QAbstractSocket::UnconnectedState, 3000);
 }
@@ -242,8 +242,8 @@ void TestHttpAbuse::emptyLinesGainNoTime()
     http::Limits limits;
     limits.head = Milliseconds(300);
     limits.sweep = Milliseconds(50);
-    const HttpBench bench(limits, {}, tlsWhen(isTls));
-    const auto socket = connected(bench);
+    const HttpFixture fixture(limits, {}, tlsWhen(isTls));
+    const auto socket = connected(fixture);
     for (int lines = 0; lines < 300 && socket->state() == QAbstractSocket::ConnectedState;
          ++lines) {
         socket->write("\r\n");
@@ -255,22 +255,22 @@ void TestHttpAbuse::emptyLinesGainNoTime()
 void TestHttpAbuse::aRefusalDuringTheCheckIsTheOnlyAnswer()
 {
     QFETCH_GLOBAL(bool, isTls);
-    HttpBench bench({}, {}, tlsWhen(isTls));
-    const auto socket = connected(bench);
+    HttpFixture fixture({}, {}, tlsWhen(isTls));
+    const auto socket = connected(fixture);
     socket->write("POST /report HTTP/1.1\r\nHost: a\r\nAuthorization: wrong, hang\r\n"
                   "Transfer-Encoding: chunked\r\n\r\n");
-    QTRY_COMPARE(bench.hanging.load(), 1);
+    QTRY_COMPARE(fixture.hanging.load(), 1);
     // Without a client that reads and closes, the connection stays until the check has ended.
     socket->write("no size\r\n");
     QVERIFY(socket->waitForBytesWritten());
-    while (bench.log.empty())
+    while (fixture.log.empty())
         QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
-    bench.released = true;
-    while (bench.hanging > 0)
+    fixture.released = true;
+    while (fixture.hanging > 0)
         QThread::msleep(1);
     QThread::msleep(50);
     QVERIFY(receive(*socket, "never").startsWith("HTTP/1.1 400"));
-    QCOMPARE(bench.log.size(), 1U);
+    QCOMPARE(fixture.log.size(), 1U);
 }
 
 void TestHttpAbuse::slowBodyIsDropped()
@@ -280,11 +280,11 @@ void TestHttpAbuse::slowBodyIsDropped()
     limits.bodyGrace = Milliseconds(300);
     limits.bodyBytesPerSecond = 10'000;
     limits.sweep = Milliseconds(50);
-    HttpBench bench(limits, {}, tlsWhen(isTls));
+    HttpFixture fixture(limits, {}, tlsWhen(isTls));
     const QByteArray head =
         "POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\nContent-Length: 60000\r\n\r\n";
-    const auto slow = connected(bench);
-    const auto quick = connected(bench);
+    const auto slow = connected(fixture);
+    const auto quick = connected(fixture);
     slow->write(head);
     quick->write(head);
     QElapsedTimer timer;
@@ -298,7 +298,7 @@ void TestHttpAbuse::slowBodyIsDropped()
     }
     QVERIFY(timer.elapsed() >= 300 && timer.elapsed() < 10'000);
     QVERIFY(slow->readAll().isEmpty());
-    QCOMPARE(bench.handled.load(), 0);
+    QCOMPARE(fixture.handled.load(), 0);
     QCOMPARE(quick->state(), QAbstractSocket::ConnectedState);
 }
 
@@ -308,15 +308,15 @@ void TestHttpAbuse::aSlowSenderGetsItsRefusal()
     http::Limits limits;
     limits.linger = Milliseconds(50);
     limits.sweep = Milliseconds(10);
-    const HttpBench bench(limits, {}, tlsWhen(isTls));
-    const auto socket = sendingTooMuch(bench);
+    const HttpFixture fixture(limits, {}, tlsWhen(isTls));
+    const auto socket = sendingTooMuch(fixture);
     for (int piece = 0; piece < 10; ++piece) {
         QTest::qWait(20);
         QCOMPARE(socket->state(), QAbstractSocket::ConnectedState);
         socket->write(QByteArray(890'000, 'x'));
     }
     QTRY_COMPARE(socket->bytesToWrite(), 0);
-    QCOMPARE(bench.server->figures().connections, 1);
+    QCOMPARE(fixture.server->figures().connections, 1);
     socket->setReadBufferSize(0);
     QVERIFY(receive(*socket, "}").startsWith("HTTP/1.1 413"));
 }
@@ -326,17 +326,17 @@ void TestHttpAbuse::aSlowSenderGetsItsRefusal()
 void TestHttpAbuse::aSenderThatHadToWaitIsReadOn()
 {
     QFETCH_GLOBAL(bool, isTls);
-    HttpBench bench({.linger = never}, {}, tlsWhen(isTls));
-    const auto socket = connected(bench);
+    HttpFixture fixture({.linger = never}, {}, tlsWhen(isTls));
+    const auto socket = connected(fixture);
     socket->write("POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\nAuthorization: bad hang\r\n"
                   "Content-Length: 4000000\r\n\r\n" +
                   QByteArray(4'000'000, 'x'));
-    QTRY_COMPARE(bench.hanging.load(), 1);
+    QTRY_COMPARE(fixture.hanging.load(), 1);
     QTest::qWait(100);
-    bench.released = true;
+    fixture.released = true;
     QVERIFY(receive(*socket, "}").startsWith("HTTP/1.1 401"));
     socket->disconnectFromHost();
-    QTRY_COMPARE(bench.server->figures().connections, 0);
+    QTRY_COMPARE(fixture.server->figures().connections, 0);
 }
 
 /// In each row, only one limit can end the connection.
@@ -345,7 +345,7 @@ void TestHttpAbuse::aRefusedSenderIsDropped_data()
     QTest::addColumn<http::Limits>("limits");
     QTest::addColumn<int>("pieceSize");
     const Milliseconds soon(100);
-    QTest::newRow("too long") << http::Limits{.bodyGrace = never, .longestLinger = soon} << 100;
+    QTest::newRow("too long") << http::Limits{.bodyGrace = never, .maxLinger = soon} << 100;
     QTest::newRow("too much") << http::Limits{.bodyGrace = never, .lingerBytes = 200'000} << 20'000;
     QTest::newRow("too slow") << http::Limits{.bodyGrace = soon, .bodyBytesPerSecond = 1'000'000}
                               << 100;
@@ -359,10 +359,10 @@ void TestHttpAbuse::aRefusedSenderIsDropped()
     QFETCH(int, pieceSize);
     limits.linger = Milliseconds(50);
     limits.sweep = Milliseconds(10);
-    const HttpBench bench(limits, {}, tlsWhen(isTls));
-    const auto socket = sendingTooMuch(bench);
-    QVERIFY(isDroppedWhileSending(bench, *socket, pieceSize));
-    QCOMPARE(bench.log.front().status, 413);
+    const HttpFixture fixture(limits, {}, tlsWhen(isTls));
+    const auto socket = sendingTooMuch(fixture);
+    QVERIFY(isDroppedWhileSending(fixture, *socket, pieceSize));
+    QCOMPARE(fixture.log.front().status, 413);
 }
 
 /// These connections hold a body in memory, or would delay the end of the server.
@@ -387,17 +387,17 @@ void TestHttpAbuse::nobodyElseIsWaitedFor()
     QFETCH(QByteArray, request);
     QFETCH(int, status);
     QFETCH(bool, isDraining);
-    const HttpBench bench(
+    const HttpFixture fixture(
         {.bodyGrace = never, .linger = Milliseconds(200), .sweep = Milliseconds(10)}, {},
         tlsWhen(isTls));
-    const auto socket = connected(bench);
+    const auto socket = connected(fixture);
     socket->setReadBufferSize(1);
     socket->write(request + QByteArray(100'000, 'x'));
-    QTRY_VERIFY(!bench.log.empty());
+    QTRY_VERIFY(!fixture.log.empty());
     if (isDraining)
-        bench.server->beginDrain(never);
-    QVERIFY(isDroppedWhileSending(bench, *socket, 100));
-    QCOMPARE(bench.log.front().status, status);
+        fixture.server->beginDrain(never);
+    QVERIFY(isDroppedWhileSending(fixture, *socket, 100));
+    QCOMPARE(fixture.log.front().status, status);
 }
 
 void TestHttpAbuse::idleConnectionIsClosed()
@@ -406,8 +406,8 @@ void TestHttpAbuse::idleConnectionIsClosed()
     http::Limits limits;
     limits.idle = Milliseconds(300);
     limits.sweep = Milliseconds(50);
-    const HttpBench bench(limits, {}, tlsWhen(isTls));
-    const auto socket = connected(bench);
+    const HttpFixture fixture(limits, {}, tlsWhen(isTls));
+    const auto socket = connected(fixture);
     for (int call = 0; call < 2; ++call) {
         socket->write("GET /static HTTP/1.1\r\nHost: a\r\n\r\n");
         QVERIFY(receive(*socket, "\"static\"").contains("\"static\""));
@@ -425,8 +425,8 @@ void TestHttpAbuse::idleConnectionOfAProxyStaysLonger()
     limits.idle = Milliseconds(50);
     limits.idleBehindProxy = Milliseconds(600);
     limits.sweep = Milliseconds(50);
-    const HttpBench bench(limits, {}, tlsWhen(isTls), true);
-    const auto socket = connected(bench);
+    const HttpFixture fixture(limits, {}, tlsWhen(isTls), true);
+    const auto socket = connected(fixture);
     QElapsedTimer timer;
     timer.start();
     socket->write("GET /static HTTP/1.1\r\nHost: a\r\n\r\n");
@@ -440,14 +440,14 @@ void TestHttpAbuse::connectionCap()
     http::Limits limits;
     limits.connections = 50;
     QFETCH_GLOBAL(bool, isTls);
-    HttpBench bench(limits, {}, tlsWhen(isTls));
+    HttpFixture fixture(limits, {}, tlsWhen(isTls));
     std::vector<std::unique_ptr<QTcpSocket>> sockets;
     for (int i = 0; i < 80; ++i)
-        sockets.push_back(mutelyConnected(bench));
-    QTRY_COMPARE(bench.server->figures().refusedConnections, quint64(30));
+        sockets.push_back(mutelyConnected(fixture));
+    QTRY_COMPARE(fixture.server->figures().refusedConnections, quint64(30));
     sockets.clear();
-    QTRY_COMPARE(bench.server->figures().connections, 0);
-    QVERIFY(ask(bench, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
+    QTRY_COMPARE(fixture.server->figures().connections, 0);
+    QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
 }
 
 void TestHttpAbuse::manyLargeBodies()
@@ -457,14 +457,14 @@ void TestHttpAbuse::manyLargeBodies()
     limits.bodyRoom = Milliseconds(2'000);
     // Long enough for a slow machine to reject the other uploads first.
     limits.bodyGrace = Milliseconds(60'000);
-    HttpBench bench(limits, {}, tlsWhen(isTls));
+    HttpFixture fixture(limits, {}, tlsWhen(isTls));
     const qint64 before = residentKib();
     const QByteArray head = "POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\n"
                             "Content-Length: 4194304\r\nAuthorization: good "_ba;
     const QByteArray half(2 * 1024 * 1024, 'x');
     std::vector<std::unique_ptr<QTcpSocket>> sockets;
     for (int i = 0; i < 200; ++i) {
-        sockets.push_back(connected(bench));
+        sockets.push_back(connected(fixture));
         sockets.back()->write(head + QByteArray::number(i) + "\r\n\r\n");
         QCoreApplication::processEvents();
     }
@@ -483,12 +483,12 @@ void TestHttpAbuse::manyLargeBodies()
         if (socket->bytesAvailable() == 0)
             socket->write(half);
     }
-    QCOMPARE(bench.server->figures().bodyBytesInFlight, 4LL * 4 * 1024 * 1024);
+    QCOMPARE(fixture.server->figures().bodyBytesInFlight, 4LL * 4 * 1024 * 1024);
     QTest::qWait(300);
     const qint64 grown = residentKib() - before;
     QVERIFY2(grown < 256 * 1024, QByteArray::number(grown).constData());
     sockets.clear();
-    QTRY_COMPARE_WITH_TIMEOUT(bench.server->figures().bodyBytesInFlight, 0, 10'000);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().bodyBytesInFlight, 0, 10'000);
 }
 
 QTEST_GUILESS_MAIN(TestHttpAbuse)

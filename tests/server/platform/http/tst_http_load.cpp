@@ -26,23 +26,23 @@ QByteArray goodAs(const QByteArray &name)
     return "Authorization: good " + name + "\r\n";
 }
 
-std::vector<std::unique_ptr<QTcpSocket>> sending(const HttpBench &bench, int count,
+std::vector<std::unique_ptr<QTcpSocket>> sending(const HttpFixture &fixture, int count,
                                                  const QByteArray &bytes)
 {
     std::vector<std::unique_ptr<QTcpSocket>> sockets;
     for (int i = 0; i < count; ++i) {
-        sockets.push_back(connected(bench));
+        sockets.push_back(connected(fixture));
         sockets.back()->write(bytes);
     }
     return sockets;
 }
 
 /// Occupies the only worker until `released`.
-std::unique_ptr<QTcpSocket> occupyWorker(const HttpBench &bench)
+std::unique_ptr<QTcpSocket> occupyWorker(const HttpFixture &fixture)
 {
-    auto socket = connected(bench);
+    auto socket = connected(fixture);
     socket->write("GET /hang/0 HTTP/1.1\r\nHost: a\r\n\r\n");
-    if (!QTest::qWaitFor([&] { return bench.hanging.load() == 1; }))
+    if (!QTest::qWaitFor([&] { return fixture.hanging.load() == 1; }))
         qFatal("the worker is not occupied");
     return socket;
 }
@@ -75,33 +75,33 @@ private Q_SLOTS:
 /// An unauthenticated client cannot reserve memory by announcing a large body.
 void TestHttpLoad::strangersTakeNoRoom()
 {
-    HttpBench bench;
-    const auto strangers = sending(bench, 100, head("POST /reserved", 4 * mebibyte));
-    const auto small = sending(bench, 100, head("POST /api/v1/echo/1", 64 * 1024) + "x");
+    HttpFixture fixture;
+    const auto strangers = sending(fixture, 100, head("POST /reserved", 4 * mebibyte));
+    const auto small = sending(fixture, 100, head("POST /api/v1/echo/1", 64 * 1024) + "x");
     for (const auto &socket : strangers)
         QVERIFY(receive(*socket, "}").startsWith("HTTP/1.1 401"));
-    QCOMPARE(bench.server->figures().bodyBytesInFlight, 0);
+    QCOMPARE(fixture.server->figures().bodyBytesInFlight, 0);
     const QByteArray body(3 * mebibyte, 'b');
-    QVERIFY(ask(bench, head("POST /reserved", body.size(), good) + body, "reserved")
+    QVERIFY(ask(fixture, head("POST /reserved", body.size(), good) + body, "reserved")
                 .endsWith(QByteArray::number(body.size()) + " reserved"));
-    QVERIFY(ask(bench, head("POST /api/v1/echo/2", 2) + "{}").endsWith("2|{}"));
+    QVERIFY(ask(fixture, head("POST /api/v1/echo/2", 2) + "{}").endsWith("2|{}"));
 }
 
 void TestHttpLoad::usersLeaveRoomForAgents()
 {
-    HttpBench bench;
+    HttpFixture fixture;
     std::vector<std::unique_ptr<QTcpSocket>> users;
     for (int i = 0; i < 30; ++i) {
-        users.push_back(connected(bench));
+        users.push_back(connected(fixture));
         users.back()->write(
             head("POST /api/v1/echo/1", 4 * mebibyte, goodAs(QByteArray::number(i))));
     }
-    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, 16 * mebibyte);
+    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 16 * mebibyte);
     const QByteArray body(mebibyte, 'b');
-    QVERIFY(ask(bench, head("POST /reserved", body.size(), good) + body, "reserved")
+    QVERIFY(ask(fixture, head("POST /reserved", body.size(), good) + body, "reserved")
                 .startsWith("HTTP/1.1 200"));
     // Small bodies do not count.
-    QVERIFY(ask(bench, head("POST /api/v1/echo/2", 2) + "{}").endsWith("2|{}"));
+    QVERIFY(ask(fixture, head("POST /api/v1/echo/2", 2) + "{}").endsWith("2|{}"));
 }
 
 void TestHttpLoad::nobodyTakesTheRoomOfOthers_data()
@@ -119,32 +119,32 @@ void TestHttpLoad::nobodyTakesTheRoomOfOthers()
 {
     QFETCH(QByteArray, line);
     QFETCH(qint64, size);
-    HttpBench bench;
+    HttpFixture fixture;
     // The first upload must have its memory before the others start, because the order of sockets
     // is random.
-    const auto first = sending(bench, 1, head(line, size, goodAs("greedy")));
-    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, size);
-    const auto greedy = sending(bench, 59, head(line, size, goodAs("greedy")));
-    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, 4 * mebibyte);
+    const auto first = sending(fixture, 1, head(line, size, goodAs("greedy")));
+    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, size);
+    const auto greedy = sending(fixture, 59, head(line, size, goodAs("greedy")));
+    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte);
     const QByteArray body(4 * mebibyte, 'b');
-    const QByteArray answer = ask(bench, head(line, body.size(), goodAs("other")) + body, "\r\n");
+    const QByteArray answer = ask(fixture, head(line, body.size(), goodAs("other")) + body, "\r\n");
     QVERIFY2(answer.startsWith("HTTP/1.1 200"), answer.constData());
     // Other uploads of the same account wait for their turn and get it.
-    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, 4 * mebibyte);
+    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte);
     first.front()->write(QByteArray(size, 'g'));
     QVERIFY(receive(*first.front(), "\r\n").startsWith("HTTP/1.1 200"));
-    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, 4 * mebibyte);
+    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte);
 }
 
 /// The memory holds only one report of the largest size.
 void TestHttpLoad::largeReportsKeepOutNoOthers()
 {
-    HttpBench bench;
-    const auto large = sending(bench, 2, head("POST /report", 32 * mebibyte, goodAs("large")));
-    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, 32 * mebibyte);
+    HttpFixture fixture;
+    const auto large = sending(fixture, 2, head("POST /report", 32 * mebibyte, goodAs("large")));
+    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 32 * mebibyte);
     const QByteArray body(4 * mebibyte, 'b');
     const QByteArray answer =
-        ask(bench, head("POST /report", body.size(), goodAs("other")) + body, "\r\n");
+        ask(fixture, head("POST /report", body.size(), goodAs("other")) + body, "\r\n");
     QVERIFY2(answer.startsWith("HTTP/1.1 200"), answer.constData());
 }
 
@@ -152,12 +152,12 @@ void TestHttpLoad::whoFindsNoRoomWaits()
 {
     http::Limits limits;
     limits.agentBodyBytes = 4 * mebibyte;
-    HttpBench bench(limits);
-    const auto first = connected(bench);
+    HttpFixture fixture(limits);
+    const auto first = connected(fixture);
     first->write(head("POST /reserved", 4 * mebibyte, good));
-    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, 4 * mebibyte);
+    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte);
     const QByteArray body(mebibyte, 'b');
-    const auto others = sending(bench, 5, head("POST /reserved", body.size(), good) + body);
+    const auto others = sending(fixture, 5, head("POST /reserved", body.size(), good) + body);
     QTest::qWait(300);
     for (const auto &socket : others)
         QCOMPARE(socket->bytesAvailable(), 0);
@@ -165,7 +165,7 @@ void TestHttpLoad::whoFindsNoRoomWaits()
     QVERIFY(receive(*first, "reserved").startsWith("HTTP/1.1 200"));
     for (const auto &socket : others)
         QVERIFY(receive(*socket, "reserved").startsWith("HTTP/1.1 200"));
-    QCOMPARE(bench.server->figures().bodyBytesInFlight, 0);
+    QCOMPARE(fixture.server->figures().bodyBytesInFlight, 0);
 }
 
 void TestHttpLoad::waitingForRoomEnds()
@@ -174,13 +174,13 @@ void TestHttpLoad::waitingForRoomEnds()
     limits.agentBodyBytes = 4 * mebibyte;
     limits.bodyRoom = Milliseconds(300);
     limits.sweep = Milliseconds(50);
-    HttpBench bench(limits);
-    const auto first = connected(bench);
+    HttpFixture fixture(limits);
+    const auto first = connected(fixture);
     first->write(head("POST /reserved", 4 * mebibyte, good));
-    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, 4 * mebibyte);
-    const auto gone = connected(bench);
+    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte);
+    const auto gone = connected(fixture);
     gone->write(head("POST /reserved", mebibyte, good));
-    const auto second = connected(bench);
+    const auto second = connected(fixture);
     second->write(head("POST /reserved", mebibyte, good));
     gone->flush();
     gone->abort();
@@ -189,9 +189,9 @@ void TestHttpLoad::waitingForRoomEnds()
     QVERIFY(hasHeader(answer, "Retry-After: 1"));
     // Neither closed connection stays in the queue.
     first->abort();
-    QTRY_COMPARE(bench.server->figures().bodyBytesInFlight, 0);
+    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 0);
     const QByteArray body(4 * mebibyte, 'b');
-    QVERIFY(ask(bench, head("POST /reserved", body.size(), good) + body, "reserved")
+    QVERIFY(ask(fixture, head("POST /reserved", body.size(), good) + body, "reserved")
                 .startsWith("HTTP/1.1 200"));
 }
 
@@ -200,16 +200,16 @@ void TestHttpLoad::hangingWorkersHoldNobody()
 {
     http::WorkerSettings workers;
     workers.workers = 1;
-    workers.longestWait = Milliseconds(400);
-    HttpBench bench({}, workers);
-    const auto hanging = occupyWorker(bench);
+    workers.maxWait = Milliseconds(400);
+    HttpFixture fixture({}, workers);
+    const auto hanging = occupyWorker(fixture);
     for (const char *path : {"/none", "/reserved"}) {
         const QByteArray answer =
-            ask(bench, QByteArray("GET ") + path + " HTTP/1.1\r\nHost: a\r\n\r\n");
+            ask(fixture, QByteArray("GET ") + path + " HTTP/1.1\r\nHost: a\r\n\r\n");
         QVERIFY2(answer.startsWith("HTTP/1.1 503"), answer.constData());
     }
-    QCOMPARE(bench.hanging.load(), 1);
-    bench.released = true;
+    QCOMPARE(fixture.hanging.load(), 1);
+    fixture.released = true;
     QVERIFY(receive(*hanging, "\r\n\r\n").startsWith("HTTP/1.1 204"));
 }
 
@@ -218,11 +218,11 @@ void TestHttpLoad::agentsAlwaysFindAPlace()
 {
     http::WorkerSettings workers;
     workers.workers = 1;
-    HttpBench bench({}, workers);
-    const auto hanging = occupyWorker(bench);
-    const auto agents = sending(bench, 400, "GET /reserved HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE(bench.server->figures().queuedReserved, 400);
-    bench.released = true;
+    HttpFixture fixture({}, workers);
+    const auto hanging = occupyWorker(fixture);
+    const auto agents = sending(fixture, 400, "GET /reserved HTTP/1.1\r\nHost: a\r\n\r\n");
+    QTRY_COMPARE(fixture.server->figures().queuedReserved, 400);
+    fixture.released = true;
     for (const auto &socket : agents)
         QVERIFY(receive(*socket, "\"reserved\"").startsWith("HTTP/1.1 200"));
 }
@@ -232,18 +232,18 @@ void TestHttpLoad::peopleComeBeforeAgentsThatAsk()
 {
     http::WorkerSettings workers;
     workers.workers = 1;
-    HttpBench bench({}, workers);
-    const auto hanging = occupyWorker(bench);
-    const auto agents = sending(bench, 400, "GET /ask HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE(bench.server->figures().queuedAsking, 400);
-    const auto person = connected(bench);
+    HttpFixture fixture({}, workers);
+    const auto hanging = occupyWorker(fixture);
+    const auto agents = sending(fixture, 400, "GET /ask HTTP/1.1\r\nHost: a\r\n\r\n");
+    QTRY_COMPARE(fixture.server->figures().queuedAsking, 400);
+    const auto person = connected(fixture);
     person->write("GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE(bench.server->figures().queuedNormal, 1);
-    bench.released = true;
-    QTRY_COMPARE(bench.slowRunning.load(), 1);
-    QCOMPARE(bench.asked.load(), 0);
+    QTRY_COMPARE(fixture.server->figures().queuedNormal, 1);
+    fixture.released = true;
+    QTRY_COMPARE(fixture.slowRunning.load(), 1);
+    QCOMPARE(fixture.asked.load(), 0);
     QVERIFY(receive(*person, "slow\"").startsWith("HTTP/1.1 200"));
-    QTRY_COMPARE(bench.asked.load(), 400);
+    QTRY_COMPARE(fixture.asked.load(), 400);
 }
 
 /// Approved changes are carried out even if people keep all workers busy.
@@ -251,26 +251,26 @@ void TestHttpLoad::agentsThatAskGetTheirTurn()
 {
     http::WorkerSettings workers;
     workers.workers = 1;
-    HttpBench bench({}, workers);
-    const auto hanging = occupyWorker(bench);
-    const auto people = sending(bench, 12, "GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE(bench.server->figures().queuedNormal, 12);
-    const auto agent = connected(bench);
+    HttpFixture fixture({}, workers);
+    const auto hanging = occupyWorker(fixture);
+    const auto people = sending(fixture, 12, "GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
+    QTRY_COMPARE(fixture.server->figures().queuedNormal, 12);
+    const auto agent = connected(fixture);
     agent->write("GET /ask HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE(bench.server->figures().queuedAsking, 1);
-    bench.released = true;
-    QTRY_COMPARE(bench.asked.load(), 1);
-    QVERIFY(bench.server->figures().queuedNormal > 0);
+    QTRY_COMPARE(fixture.server->figures().queuedAsking, 1);
+    fixture.released = true;
+    QTRY_COMPARE(fixture.asked.load(), 1);
+    QVERIFY(fixture.server->figures().queuedNormal > 0);
 }
 
 void TestHttpLoad::aPauseTakesNoWorker()
 {
     http::WorkerSettings workers;
     workers.workers = 1;
-    HttpBench bench({}, workers);
+    HttpFixture fixture({}, workers);
     QElapsedTimer timer;
     timer.start();
-    const auto paused = sending(bench, 20, "GET /pause HTTP/1.1\r\nHost: a\r\n\r\n");
+    const auto paused = sending(fixture, 20, "GET /pause HTTP/1.1\r\nHost: a\r\n\r\n");
     for (const auto &socket : paused)
         QVERIFY(receive(*socket, "\r\n\r\n").startsWith("HTTP/1.1 204"));
     QVERIFY(timer.elapsed() >= 300);
@@ -280,8 +280,8 @@ void TestHttpLoad::aPauseTakesNoWorker()
 /// Each worker that serves a call opens a connection to the database.
 void TestHttpLoad::oneWorkerServesCallsInARow()
 {
-    const HttpBench bench;
-    const auto socket = connected(bench);
+    const HttpFixture fixture;
+    const auto socket = connected(fixture);
     QList<QByteArray> workers;
     for (int call = 0; call < 20; ++call) {
         socket->write("GET /worker HTTP/1.1\r\nHost: a\r\n\r\n");
@@ -299,29 +299,29 @@ void TestHttpLoad::theGoneAreNotServed()
 {
     http::WorkerSettings workers;
     workers.workers = 1;
-    HttpBench bench({}, workers);
-    const auto hanging = occupyWorker(bench);
-    const int before = bench.handled;
-    auto leaving = sending(bench, 5, "GET /none HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE(bench.server->figures().queuedNormal, 5);
+    HttpFixture fixture({}, workers);
+    const auto hanging = occupyWorker(fixture);
+    const int before = fixture.handled;
+    auto leaving = sending(fixture, 5, "GET /none HTTP/1.1\r\nHost: a\r\n\r\n");
+    QTRY_COMPARE(fixture.server->figures().queuedNormal, 5);
     for (const auto &socket : leaving)
         socket->abort();
     // The server must notice the closed connections before the worker returns.
     QTest::qWait(200);
-    bench.released = true;
-    QTRY_COMPARE(bench.server->figures().connections, 1);
-    QCOMPARE(bench.handled.load(), before);
+    fixture.released = true;
+    QTRY_COMPARE(fixture.server->figures().connections, 1);
+    QCOMPARE(fixture.handled.load(), before);
 }
 
 void TestHttpLoad::drainParksNothing()
 {
-    HttpBench bench;
-    QSignalSpy drained(bench.server.get(), &http::Server::drained);
-    const auto claiming = connected(bench);
+    HttpFixture fixture;
+    QSignalSpy drained(fixture.server.get(), &http::Server::drained);
+    const auto claiming = connected(fixture);
     claiming->write("GET /hang/30 HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE(bench.hanging.load(), 1);
-    bench.server->beginDrain(Milliseconds(60'000));
-    bench.released = true;
+    QTRY_COMPARE(fixture.hanging.load(), 1);
+    fixture.server->beginDrain(Milliseconds(60'000));
+    fixture.released = true;
     QVERIFY(receive(*claiming, "\r\n\r\n", 15'000).startsWith("HTTP/1.1 204"));
     claiming->abort();
     QTRY_COMPARE(drained.count(), 1);
@@ -332,9 +332,9 @@ void TestHttpLoad::busyAnswerNamesTheRequest()
     http::WorkerSettings workers;
     workers.workers = 1;
     workers.normalQueue = 0;
-    HttpBench bench({}, workers);
+    HttpFixture fixture({}, workers);
     const QByteArray answer =
-        ask(bench, "GET /none HTTP/1.1\r\nHost: a\r\nX-Request-Id: find-me\r\n\r\n");
+        ask(fixture, "GET /none HTTP/1.1\r\nHost: a\r\nX-Request-Id: find-me\r\n\r\n");
     QVERIFY(answer.startsWith("HTTP/1.1 503"));
     QVERIFY(hasHeader(answer, "X-Request-Id: find-me"));
     const QJsonObject problem =

@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -41,24 +41,24 @@ private Q_SLOTS:
     void whatWasReadMayBeSentBack();
     void usersAndAgentsCanBeAskedFor();
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
 private:
     [[nodiscard]] Reply created(const QString &path, const QByteArray &body);
 
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
 };
 
 void TestHttpManners::initTestCase()
 {
-    m_bench = std::make_unique<BrokerBench>(
+    m_fixture = std::make_unique<BrokerFixture>(
         [](config::ServerConfig &config) { config.gitops.enabled = true; });
 }
 
 /// Creates an object as `admin`. Aborts the test if the server does not return the object's id.
 Reply TestHttpManners::created(const QString &path, const QByteArray &body)
 {
-    Reply made = m_bench->post(path, u"admin"_s, body);
+    Reply made = m_fixture->post(path, u"admin"_s, body);
     const QString id = made.object().value("id"_L1).toString();
     if (made.status != 201 || id.isEmpty())
         qFatal("%s", (QByteArray::number(made.status) + made.body).constData());
@@ -67,9 +67,9 @@ Reply TestHttpManners::created(const QString &path, const QByteArray &body)
 
 void TestHttpManners::theSchemeMayBeInAnyCase()
 {
-    const QByteArray token = m_bench->tokenOf(u"developer"_s);
+    const QByteArray token = m_fixture->tokenOf(u"developer"_s);
     const auto statusWith = [&](const QByteArray &value) {
-        return m_bench->call("GET", u"/api/v1/users/me"_s, {}, {}, {{"Authorization", value}})
+        return m_fixture->call("GET", u"/api/v1/users/me"_s, {}, {}, {{"Authorization", value}})
             .status;
     };
     for (const QByteArray &scheme : {"Bearer "_ba, "bearer "_ba, "BEARER "_ba, "Bearer   "_ba})
@@ -81,16 +81,16 @@ void TestHttpManners::theSchemeMayBeInAnyCase()
 void TestHttpManners::aRefusedTokenIsToldToBeInvalid()
 {
     const auto challenge = [&](const QString &path, const client::HttpHeaders &headers) {
-        const Reply reply = m_bench->call("GET", path, {}, {}, headers);
+        const Reply reply = m_fixture->call("GET", path, {}, {}, headers);
         return reply.status == 401 ? reply.header("www-authenticate") : QByteArray();
     };
     const QByteArray plain = "Bearer realm=\"secret-broker\"";
     QCOMPARE(challenge(u"/api/v1/users/me"_s, {}), plain);
     QCOMPARE(challenge(u"/api/v1/users/me"_s, {{"Authorization", "Bearer x.y.z"}}),
              plain + ", error=\"invalid_token\"");
-    const auto agent = m_bench->mintAgent();
+    const auto agent = m_fixture->mintAgent();
     QCOMPARE(
-        m_bench->asAgent({agent.id, "wrong"}, "POST", u"/heartbeat"_s).header("www-authenticate"),
+        m_fixture->asAgent({agent.id, "wrong"}, "POST", u"/heartbeat"_s).header("www-authenticate"),
         plain);
 }
 
@@ -98,24 +98,25 @@ void TestHttpManners::aRefusedTokenIsToldToBeInvalid()
 /// normalized path, so that the proxy checks that, too.
 void TestHttpManners::emptySegmentsAreSentBackThroughProxies()
 {
-    QCOMPARE(m_bench->get(u"/api//v1/users/me"_s, u"developer"_s).status, 200);
-    const Reply proxied = m_bench->call("GET", u"//api/v1//users?limit=5&cursor="_s, u"admin"_s, {},
-                                        {{"X-Forwarded-For", "192.0.2.1"}});
+    QCOMPARE(m_fixture->get(u"/api//v1/users/me"_s, u"developer"_s).status, 200);
+    const Reply proxied = m_fixture->call("GET", u"//api/v1//users?limit=5&cursor="_s, u"admin"_s,
+                                          {}, {{"X-Forwarded-For", "192.0.2.1"}});
     QCOMPARE(proxied.status, 308);
     QCOMPARE(proxied.header("location"), "/api/v1/users?limit=5&cursor="_ba);
-    const Reply made = m_bench->call("POST", u"/api//v1/requests"_s, u"developer"_s,
-                                     '{' + targetedRequest + '}', {{"Via", "1.1 proxy"}});
+    const Reply made = m_fixture->call("POST", u"/api//v1/requests"_s, u"developer"_s,
+                                       '{' + targetedRequest + '}', {{"Via", "1.1 proxy"}});
     QCOMPARE(made.status, 308);
-    QCOMPARE(m_bench->count("access_requests"), 0);
-    QCOMPARE(m_bench->call("GET", u"/api//nothing"_s, {}, {}, {{"Via", "1.1 proxy"}}).status, 404);
+    QCOMPARE(m_fixture->count("access_requests"), 0);
+    QCOMPARE(m_fixture->call("GET", u"/api//nothing"_s, {}, {}, {{"Via", "1.1 proxy"}}).status,
+             404);
 }
 
 /// Some proxies add no header. SB_TLS_TERMINATED declares them.
 void TestHttpManners::theOperatorsWordOnProxiesCounts()
 {
-    m_bench.reset();
+    m_fixture.reset();
     {
-        const BrokerBench behindProxy(
+        const BrokerFixture behindProxy(
             [](config::ServerConfig &config) { config.tlsTerminated = true; });
         QCOMPARE(behindProxy.http->send({.path = u"/api//v1/openapi.json"_s}).status, 308);
         QCOMPARE(behindProxy.http->send({.path = u"/api/v1/openapi.json"_s}).status, 200);
@@ -129,7 +130,7 @@ void TestHttpManners::whatIsKnownIsNotToldAgain()
         created(u"/api/v1/projects"_s, R"({"name":"known"})").object().value("id"_L1).toString();
     QStringList paths;
     for (const QString &list : {u"/api/v1/workflows"_s, u"/api/v1/policies"_s, u"/api/v1/roles"_s})
-        paths.append(list + u'/' + m_bench->get(list, u"admin"_s).json()[0]["id"_L1].toString());
+        paths.append(list + u'/' + m_fixture->get(list, u"admin"_s).json()[0]["id"_L1].toString());
     paths.append(
         QString::fromLatin1(created(u"/api/v1/environments"_s,
                                     textOf({{u"project_id"_s, project}, {u"name"_s, u"known"_s}}))
@@ -140,18 +141,18 @@ void TestHttpManners::whatIsKnownIsNotToldAgain()
             R"({"name":"known","base_url":"https://argocd.example.org","token_b64":"dG9rZW4="})")
             .header("location")));
     for (const QString &path : paths) {
-        const Reply whole = m_bench->get(path, u"admin"_s);
+        const Reply whole = m_fixture->get(path, u"admin"_s);
         QVERIFY2(whole.status == 200, qPrintable(path));
         const QByteArray tag = whole.header("etag");
         const auto statusWith = [&](const QByteArray &known) {
-            return m_bench->call("GET", path, u"admin"_s, {}, {{"If-None-Match", known}}).status;
+            return m_fixture->call("GET", path, u"admin"_s, {}, {{"If-None-Match", known}}).status;
         };
         QCOMPARE(statusWith(tag), 304);
         QCOMPARE(statusWith("W/" + tag), 304);
         QCOMPARE(statusWith("\"999\", " + tag.chopped(1) + "-gzip\""), 304);
         QCOMPARE(statusWith("\"999\""), 200);
         // An unauthenticated caller cannot check the version.
-        QVERIFY(m_bench->call("GET", path, {}, {}, {{"If-None-Match", tag}}).status == 401);
+        QVERIFY(m_fixture->call("GET", path, {}, {}, {{"If-None-Match", tag}}).status == 401);
     }
 }
 
@@ -159,12 +160,12 @@ void TestHttpManners::editsGoThroughProxiesThatCompress()
 {
     const Reply made = created(u"/api/v1/workflows"_s, R"({"name":"compressed"})");
     const QString path = QString::fromLatin1(made.header("location"));
-    const Reply read = m_bench->get(path, u"admin"_s);
-    const Reply edited = m_bench->call("PUT", path, u"admin"_s, read.body,
-                                       {{"If-Match", "W/" + read.header("etag")}});
+    const Reply read = m_fixture->get(path, u"admin"_s);
+    const Reply edited = m_fixture->call("PUT", path, u"admin"_s, read.body,
+                                         {{"If-Match", "W/" + read.header("etag")}});
     QVERIFY2(edited.status == 204, edited.body.constData());
     const Reply late =
-        m_bench->call("PUT", path, u"admin"_s, read.body, {{"If-Match", "W/\"99\""}});
+        m_fixture->call("PUT", path, u"admin"_s, read.body, {{"If-Match", "W/\"99\""}});
     QCOMPARE(late.status, 412);
 }
 
@@ -172,8 +173,8 @@ void TestHttpManners::sloppyTypesOfJsonAreTaken()
 {
     for (const QByteArray &type :
          {"application/json"_ba, "application/x-www-form-urlencoded"_ba, "text/plain"_ba}) {
-        const Reply made = m_bench->call("POST", u"/api/v1/requests"_s, u"developer"_s,
-                                         '{' + targetedRequest + '}', {{"Content-Type", type}});
+        const Reply made = m_fixture->call("POST", u"/api/v1/requests"_s, u"developer"_s,
+                                           '{' + targetedRequest + '}', {{"Content-Type", type}});
         QVERIFY2(made.status == 201, made.body.constData());
     }
 }
@@ -181,7 +182,7 @@ void TestHttpManners::sloppyTypesOfJsonAreTaken()
 void TestHttpManners::whatIsNoJsonIsNamed()
 {
     const auto refusal = [&](const QByteArray &body, const client::HttpHeaders &headers) {
-        return m_bench->call("POST", u"/api/v1/requests"_s, u"developer"_s, body, headers);
+        return m_fixture->call("POST", u"/api/v1/requests"_s, u"developer"_s, body, headers);
     };
     const Reply packed = refusal("\x1f\x8b\x08"_ba, {{"Content-Encoding", "gzip"}});
     QCOMPARE(packed.status, 415);
@@ -213,15 +214,15 @@ void TestHttpManners::whatWasMadeHasAPlace()
     for (const auto &[path, body] : things) {
         const Reply made = created(path, body);
         const QString place = QString::fromLatin1(made.header("location"));
-        const Reply found = m_bench->get(place, u"admin"_s);
+        const Reply found = m_fixture->get(place, u"admin"_s);
         QVERIFY2(found.status == 200, qPrintable(path + u' ' + place));
         QCOMPARE(found.object().value("id"_L1), made.object().value("id"_L1));
     }
     // A replayed response has the Location header, too.
     const client::HttpHeaders key{{"Idempotency-Key", "placed"}};
     const QByteArray request = '{' + targetedRequest + '}';
-    const Reply first = m_bench->post(u"/api/v1/requests"_s, u"developer"_s, request, key);
-    const Reply again = m_bench->post(u"/api/v1/requests"_s, u"developer"_s, request, key);
+    const Reply first = m_fixture->post(u"/api/v1/requests"_s, u"developer"_s, request, key);
+    const Reply again = m_fixture->post(u"/api/v1/requests"_s, u"developer"_s, request, key);
     QCOMPARE(again.header("idempotency-replayed"), "true"_ba);
     QVERIFY(!first.header("location").isEmpty());
     QCOMPARE(again.header("location"), first.header("location"));
@@ -230,26 +231,26 @@ void TestHttpManners::whatWasMadeHasAPlace()
 /// Many clients send `null` for an absent value.
 void TestHttpManners::nullMeansAbsent()
 {
-    const Reply made = m_bench->post(
+    const Reply made = m_fixture->post(
         u"/api/v1/requests"_s, u"developer"_s,
         '{' + targetedRequest +
             R"(,"cluster_name":null,"environment":null,"project_id":null,"key_values_b64":null,)"
             R"("target_provider_config":null,"requester_id":null})");
     QVERIFY2(made.status == 201, made.body.constData());
     const Reply user =
-        m_bench->post(u"/api/v1/users"_s, u"admin"_s,
-                      R"({"email":"null@example.org","display_name":null,"kind":null})");
+        m_fixture->post(u"/api/v1/users"_s, u"admin"_s,
+                        R"({"email":"null@example.org","display_name":null,"kind":null})");
     QVERIFY2(user.status == 201, user.body.constData());
-    const Reply refused = m_bench->post(u"/api/v1/users"_s, u"admin"_s, R"({"email":null})");
+    const Reply refused = m_fixture->post(u"/api/v1/users"_s, u"admin"_s, R"({"email":null})");
     QCOMPARE(refused.status, 400);
     QVERIFY2(refused.body.contains("email is required"), refused.body.constData());
     const QString place = QString::fromLatin1(made.header("location"));
-    QCOMPARE(m_bench->post(place + u"/cancel"_s, u"developer"_s, "null\n").status, 200);
+    QCOMPARE(m_fixture->post(place + u"/cancel"_s, u"developer"_s, "null\n").status, 200);
     // PUT replaces the whole object, so `null` counts as a missing field.
     const Reply workflow = created(u"/api/v1/workflows"_s, R"({"name":"null"})");
     QJsonObject edited = workflow.object();
     edited.insert(u"enabled"_s, QJsonValue::Null);
-    QCOMPARE(m_bench
+    QCOMPARE(m_fixture
                  ->call("PUT", QString::fromLatin1(workflow.header("location")), u"admin"_s,
                         textOf(edited))
                  .status,
@@ -270,20 +271,20 @@ void TestHttpManners::whatWasReadMayBeSentBack()
                                                                {&role, u"/permissions"_s}};
     for (const auto &[made, part] : parts) {
         const QString path = QString::fromLatin1(made->header("location"));
-        const Reply read = m_bench->get(path, u"admin"_s);
-        const Reply sent = m_bench->call("PUT", path + part, u"admin"_s, read.body);
+        const Reply read = m_fixture->get(path, u"admin"_s);
+        const Reply sent = m_fixture->call("PUT", path + part, u"admin"_s, read.body);
         QVERIFY2(sent.status == 204, (part.toLatin1() + sent.body).constData());
     }
-    const auto agent = m_bench->mintAgent();
-    QJsonObject twin = m_bench->get(u"/api/v1/agents/"_s + agent.id, u"admin"_s).object();
+    const auto agent = m_fixture->mintAgent();
+    QJsonObject twin = m_fixture->get(u"/api/v1/agents/"_s + agent.id, u"admin"_s).object();
     twin.insert(u"name"_s, u"twin"_s);
     QVERIFY(created(u"/api/v1/agents"_s, textOf(twin)).object().value("id"_L1) != agent.id);
     QJsonObject namesake =
-        m_bench->get(QString::fromLatin1(user.header("location")), u"admin"_s).object();
+        m_fixture->get(QString::fromLatin1(user.header("location")), u"admin"_s).object();
     namesake.insert(u"email"_s, u"again@example.org"_s);
     namesake.remove(u"enabled"_s);
     QVERIFY(namesake.contains(u"has_second_factor"_s));
-    QCOMPARE(m_bench->post(u"/api/v1/users"_s, u"admin"_s, textOf(namesake)).status, 201);
+    QCOMPARE(m_fixture->post(u"/api/v1/users"_s, u"admin"_s, textOf(namesake)).status, 201);
     // The same works on another server, where the name is free.
     QJsonObject copy = project.object();
     copy.insert(u"name"_s, u"back again"_s);
@@ -293,27 +294,27 @@ void TestHttpManners::whatWasReadMayBeSentBack()
 
 void TestHttpManners::usersAndAgentsCanBeAskedFor()
 {
-    const QString approver = m_bench->idOf(u"approver"_s).toString(QUuid::WithoutBraces);
-    const Reply one = m_bench->get(u"/api/v1/users/"_s + approver, u"admin"_s);
+    const QString approver = m_fixture->idOf(u"approver"_s).toString(QUuid::WithoutBraces);
+    const Reply one = m_fixture->get(u"/api/v1/users/"_s + approver, u"admin"_s);
     QCOMPARE(one.status, 200);
     QCOMPARE(one.object().value("email"_L1).toString(), u"approver@example.org"_s);
     const auto byEmail = [&](const QString &email) {
-        return m_bench->get(u"/api/v1/users?email="_s + email, u"admin"_s).json().toArray();
+        return m_fixture->get(u"/api/v1/users?email="_s + email, u"admin"_s).json().toArray();
     };
     QCOMPARE(byEmail(u"Approver%40Example.org"_s), QJsonArray{one.object()});
     QCOMPARE(byEmail(u"nobody.at.all@example.org"_s), QJsonArray());
 
-    const auto agent = m_bench->mintAgent();
-    const Reply known = m_bench->get(u"/api/v1/agents/"_s + agent.id, u"developer"_s);
+    const auto agent = m_fixture->mintAgent();
+    const Reply known = m_fixture->get(u"/api/v1/agents/"_s + agent.id, u"developer"_s);
     QCOMPARE(known.status, 200);
-    QVERIFY(m_bench->get(u"/api/v1/agents"_s, u"developer"_s)
+    QVERIFY(m_fixture->get(u"/api/v1/agents"_s, u"developer"_s)
                 .json()
                 .toArray()
                 .contains(known.object()));
     const QString unknown = u"00000000-0000-4000-8000-00000000000a"_s;
-    QCOMPARE(m_bench->get(u"/api/v1/users/"_s + unknown, u"admin"_s).status, 404);
-    QCOMPARE(m_bench->get(u"/api/v1/agents/"_s + unknown, u"admin"_s).status, 404);
-    QCOMPARE(m_bench->get(u"/api/v1/users/"_s + approver, u"approver"_s).status, 403);
+    QCOMPARE(m_fixture->get(u"/api/v1/users/"_s + unknown, u"admin"_s).status, 404);
+    QCOMPARE(m_fixture->get(u"/api/v1/agents/"_s + unknown, u"admin"_s).status, 404);
+    QCOMPARE(m_fixture->get(u"/api/v1/users/"_s + approver, u"approver"_s).status, 403);
 }
 
 QTEST_GUILESS_MAIN(TestHttpManners)

@@ -34,10 +34,10 @@ private Q_SLOTS:
 
 void TestHttpServer::answers()
 {
-    const HttpBench bench;
+    const HttpFixture fixture;
     const QByteArray answer =
-        ask(bench, "POST //api/v1//echo/x%20y HTTP/1.1\r\nHost: a\r\nX-Request-Id: abc\r\n"
-                   "Content-Length: 4\r\n\r\n{12}");
+        ask(fixture, "POST //api/v1//echo/x%20y HTTP/1.1\r\nHost: a\r\nX-Request-Id: abc\r\n"
+                     "Content-Length: 4\r\n\r\n{12}");
     QVERIFY2(answer.startsWith("HTTP/1.1 200 OK\r\n"), answer.constData());
     QVERIFY(answer.endsWith("x y|{12}"));
     QVERIFY(hasHeader(answer, "X-Request-Id: abc"));
@@ -48,10 +48,10 @@ void TestHttpServer::answers()
 /// server redirects to the plain form.
 void TestHttpServer::escapedNamesAreSentBackThroughProxies()
 {
-    const HttpBench bench;
+    const HttpFixture fixture;
     const auto answerTo = [&](const QByteArray &path, const QByteArray &header,
                               const QByteArray &until) {
-        return ask(bench,
+        return ask(fixture,
                    "POST " + path + " HTTP/1.1\r\nHost: a\r\n" + header +
                        "Content-Length: 0\r\n\r\n",
                    until);
@@ -69,8 +69,8 @@ void TestHttpServer::escapedNamesAreSentBackThroughProxies()
 
 void TestHttpServer::head()
 {
-    const HttpBench bench;
-    const auto socket = connected(bench);
+    const HttpFixture fixture;
+    const auto socket = connected(fixture);
     socket->write("HEAD /static HTTP/1.1\r\nHost: a\r\n\r\n");
     const QByteArray head = receive(*socket, "\r\n\r\n");
     QVERIFY2(head.startsWith("HTTP/1.1 200 OK\r\n"), head.constData());
@@ -84,12 +84,12 @@ void TestHttpServer::head()
 
 void TestHttpServer::notFoundAndNotAllowed()
 {
-    const HttpBench bench;
-    QVERIFY(ask(bench, "GET /nothing HTTP/1.1\r\nHost: a\r\n\r\n")
+    const HttpFixture fixture;
+    QVERIFY(ask(fixture, "GET /nothing HTTP/1.1\r\nHost: a\r\n\r\n")
                 .startsWith("HTTP/1.1 404 Not Found\r\n"));
-    QVERIFY(ask(bench, "GET /static/ HTTP/1.1\r\nHost: a\r\n\r\n").startsWith("HTTP/1.1 404"));
-    QVERIFY(ask(bench, "GET /Static HTTP/1.1\r\nHost: a\r\n\r\n").startsWith("HTTP/1.1 404"));
-    const QByteArray answer = ask(bench, "TRACE /static HTTP/1.1\r\nHost: a\r\n\r\n");
+    QVERIFY(ask(fixture, "GET /static/ HTTP/1.1\r\nHost: a\r\n\r\n").startsWith("HTTP/1.1 404"));
+    QVERIFY(ask(fixture, "GET /Static HTTP/1.1\r\nHost: a\r\n\r\n").startsWith("HTTP/1.1 404"));
+    const QByteArray answer = ask(fixture, "TRACE /static HTTP/1.1\r\nHost: a\r\n\r\n");
     QVERIFY(answer.startsWith("HTTP/1.1 405 Method Not Allowed\r\n"));
     QVERIFY(hasHeader(answer, "Allow: GET, HEAD"));
     QVERIFY(answer.contains("\"error\":\"method_not_allowed\""));
@@ -106,11 +106,11 @@ void TestHttpServer::refusalsCanBeTraced_data()
 void TestHttpServer::refusalsCanBeTraced()
 {
     QFETCH(QByteArray, bytes);
-    const HttpBench bench;
-    const QByteArray answer = ask(bench, bytes);
+    const HttpFixture fixture;
+    const QByteArray answer = ask(fixture, bytes);
     QVERIFY2(answer.startsWith("HTTP/1.1 4"), answer.constData());
-    QCOMPARE(bench.log.size(), std::size_t(1));
-    const domain::CallContext &call = bench.log.front().call;
+    QCOMPARE(fixture.log.size(), std::size_t(1));
+    const domain::CallContext &call = fixture.log.front().call;
     QCOMPARE(call.requestId.size(), 32);
     QCOMPARE(call.peerAddress, u"127.0.0.1"_s);
     const QByteArray id = call.requestId.toLatin1();
@@ -120,8 +120,8 @@ void TestHttpServer::refusalsCanBeTraced()
 
 void TestHttpServer::chunkedBody()
 {
-    const HttpBench bench;
-    const auto socket = connected(bench);
+    const HttpFixture fixture;
+    const auto socket = connected(fixture);
     for (const char c :
          "POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\nAuthorization: good\r\n"
          "Transfer-Encoding: chunked\r\n\r\n3;ext=1\r\n{ab\r\n2\r\nc}\r\n0\r\n\r\n"_ba) {
@@ -134,15 +134,15 @@ void TestHttpServer::chunkedBody()
 
 void TestHttpServer::continueOnlyForGoodCredentials()
 {
-    const HttpBench bench;
+    const HttpFixture fixture;
     const QByteArray head = "POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\n"
                             "Content-Length: 2\r\n";
-    const auto good = connected(bench);
+    const auto good = connected(fixture);
     good->write(head + "Authorization: good\r\n\r\n");
     QVERIFY(receive(*good, "\r\n\r\n").startsWith("HTTP/1.1 100 Continue\r\n\r\n"));
     good->write("{}");
     QVERIFY(receive(*good, "}").endsWith("1|{}"));
-    const QByteArray refused = ask(bench, head + "\r\n", "never");
+    const QByteArray refused = ask(fixture, head + "\r\n", "never");
     // From 6.8 on, Qt asks for the body before the credential is checked.
     QVERIFY(refused.startsWith("HTTP/1.1 401") ||
             (http::ApiServer::sendsContinue && refused.contains("\r\n\r\nHTTP/1.1 401")));
@@ -151,14 +151,14 @@ void TestHttpServer::continueOnlyForGoodCredentials()
 
 void TestHttpServer::tooLargeIsRefusedAtOnce()
 {
-    const HttpBench bench;
+    const HttpFixture fixture;
     // The server rejects a large body without a valid credential before the client sends it.
-    const QByteArray answer = ask(bench,
+    const QByteArray answer = ask(fixture,
                                   "POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\n"
                                   "Content-Length: 100000\r\n\r\n",
                                   "never");
     QVERIFY(answer.startsWith("HTTP/1.1 401"));
-    QCOMPARE(bench.handled.load(), 0);
+    QCOMPARE(fixture.handled.load(), 0);
 }
 
 void TestHttpServer::bodies_data()
@@ -178,9 +178,9 @@ void TestHttpServer::bodies()
 {
     QFETCH(bool, isTls);
     QFETCH(bool, isChunked);
-    const HttpBench bench({}, {},
-                          isTls ? std::optional(tlsOf(authority().issueLocal())) : std::nullopt);
-    const auto socket = connected(bench);
+    const HttpFixture fixture(
+        {}, {}, isTls ? std::optional(tlsOf(authority().issueLocal())) : std::nullopt);
+    const auto socket = connected(fixture);
     for (const int size : {1, 5, 30'000, 33'000, 65'536, 65'537, 250'000, 3'000'000, 0}) {
         for (const int pieces : {1, 3}) {
             QByteArray body(size, 'b');
@@ -209,35 +209,35 @@ void TestHttpServer::bodies()
 /// The others belong to nobody, and the client repeats them on another connection.
 void TestHttpServer::onlyTheFirstOfAPipelineRuns()
 {
-    const HttpBench bench;
+    const HttpFixture fixture;
     const QByteArray get = "GET /slow HTTP/1.1\r\nHost: a\r\n\r\n";
-    const QByteArray together = ask(bench, get.repeated(5), "never");
+    const QByteArray together = ask(fixture, get.repeated(5), "never");
     QCOMPARE(together.count("HTTP/1.1 200 OK"), 1);
     QVERIFY(together.endsWith("\"slow\""));
-    const auto socket = connected(bench);
+    const auto socket = connected(fixture);
     socket->write(get);
-    QTRY_COMPARE(bench.slowRunning.load(), 1);
+    QTRY_COMPARE(fixture.slowRunning.load(), 1);
     socket->write(get);
     const QByteArray apart = receive(*socket, "never");
     QCOMPARE(apart.count("HTTP/1.1 200 OK"), 1);
     QVERIFY(hasHeader(apart, "Connection: close"));
-    QCOMPARE(bench.handled.load(), 2);
+    QCOMPARE(fixture.handled.load(), 2);
 }
 
 void TestHttpServer::webSocketsAreRefused()
 {
-    const HttpBench bench;
+    const HttpFixture fixture;
     const QByteArray answer =
-        ask(bench, "GET /static HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\n"
-                   "Upgrade: websocket\r\n\r\n");
+        ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\n"
+                     "Upgrade: websocket\r\n\r\n");
     QVERIFY2(answer.startsWith("HTTP/1.1 501 Not Implemented\r\n"), answer.constData());
-    QCOMPARE(bench.handled.load(), 0);
+    QCOMPARE(fixture.handled.load(), 0);
 }
 
 void TestHttpServer::noContentHasNoBody()
 {
-    const HttpBench bench;
-    const QByteArray answer = ask(bench, "GET /none HTTP/1.1\r\nHost: a\r\n\r\n", "\r\n\r\n");
+    const HttpFixture fixture;
+    const QByteArray answer = ask(fixture, "GET /none HTTP/1.1\r\nHost: a\r\n\r\n", "\r\n\r\n");
     QVERIFY(answer.startsWith("HTTP/1.1 204 "));
     QVERIFY(!hasHeader(answer, "Content-Length"));
     QVERIFY(!hasHeader(answer, "Content-Type"));
@@ -246,8 +246,8 @@ void TestHttpServer::noContentHasNoBody()
 
 void TestHttpServer::exceptionTellsNothing()
 {
-    const HttpBench bench;
-    const QByteArray answer = ask(bench, "GET /throw HTTP/1.1\r\nHost: a\r\n\r\n");
+    const HttpFixture fixture;
+    const QByteArray answer = ask(fixture, "GET /throw HTTP/1.1\r\nHost: a\r\n\r\n");
     QVERIFY(answer.startsWith("HTTP/1.1 500"));
     QVERIFY(!answer.contains("inside text"));
     QVERIFY(!answer.contains("boom"));
@@ -255,18 +255,18 @@ void TestHttpServer::exceptionTellsNothing()
 
 void TestHttpServer::waitsAndWakes()
 {
-    const HttpBench polling({}, {.parkedRetry = Milliseconds(50)});
+    const HttpFixture polling({}, {.parkedRetry = Milliseconds(50)});
     QElapsedTimer timer;
     timer.start();
     QVERIFY(
         ask(polling, "GET /wait/300 HTTP/1.1\r\nHost: a\r\n\r\n", "\r\n\r\n").contains(" 204 "));
     QVERIFY(timer.elapsed() >= 300);
-    HttpBench bench({}, {.parkedRetry = never});
-    const auto socket = connected(bench);
+    HttpFixture fixture({}, {.parkedRetry = never});
+    const auto socket = connected(fixture);
     socket->write("GET /wait/600000 HTTP/1.1\r\nHost: a\r\n\r\n");
-    QVERIFY(QTest::qWaitFor([&] { return bench.server->figures().parked == 1; }));
-    bench.workArrived = true;
-    bench.server->wake();
+    QVERIFY(QTest::qWaitFor([&] { return fixture.server->figures().parked == 1; }));
+    fixture.workArrived = true;
+    fixture.server->wake();
     QVERIFY(receive(*socket, "work").contains("\"work\""));
 }
 
@@ -275,10 +275,10 @@ void TestHttpServer::fullQueueAnswers503()
     http::WorkerSettings workers;
     workers.workers = 1;
     workers.normalQueue = 2;
-    HttpBench bench({}, workers);
+    HttpFixture fixture({}, workers);
     std::vector<std::unique_ptr<QTcpSocket>> sockets;
     for (int i = 0; i < 8; ++i) {
-        sockets.push_back(connected(bench));
+        sockets.push_back(connected(fixture));
         sockets.back()->write("GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
     }
     int served = 0;
@@ -297,34 +297,34 @@ void TestHttpServer::fullQueueAnswers503()
 
 void TestHttpServer::reservedLaneIsServedFirst()
 {
-    HttpBench bench({}, {.workers = 1, .longestWait = never});
+    HttpFixture fixture({}, {.workers = 1, .maxWait = never});
     std::vector<std::unique_ptr<QTcpSocket>> sockets;
     const auto get = [&](const QByteArray &path) {
-        sockets.push_back(connected(bench));
+        sockets.push_back(connected(fixture));
         sockets.back()->write("GET " + path + " HTTP/1.1\r\nHost: a\r\n\r\n");
     };
     get("/hang/0");
-    QTRY_COMPARE(bench.hanging.load(), 1);
+    QTRY_COMPARE(fixture.hanging.load(), 1);
     for (int i = 0; i < 10; ++i)
         get("/none");
-    QTRY_COMPARE(bench.server->figures().queuedNormal, 10);
+    QTRY_COMPARE(fixture.server->figures().queuedNormal, 10);
     get("/reserved");
-    QTRY_COMPARE(bench.server->figures().queuedReserved, 1);
-    bench.released = true;
-    QTRY_COMPARE(bench.log.size(), 12U);
-    QCOMPARE(bench.log[1].route, "/reserved"_ba);
-    QCOMPARE(bench.log[1].status, 200);
+    QTRY_COMPARE(fixture.server->figures().queuedReserved, 1);
+    fixture.released = true;
+    QTRY_COMPARE(fixture.log.size(), 12U);
+    QCOMPARE(fixture.log[1].route, "/reserved"_ba);
+    QCOMPARE(fixture.log[1].status, 200);
 }
 
 void TestHttpServer::drains()
 {
-    HttpBench bench;
-    QSignalSpy drained(bench.server.get(), &http::Server::drained);
-    const auto idle = connected(bench);
-    const auto busy = connected(bench);
+    HttpFixture fixture;
+    QSignalSpy drained(fixture.server.get(), &http::Server::drained);
+    const auto idle = connected(fixture);
+    const auto busy = connected(fixture);
     busy->write("GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE(bench.slowRunning.load(), 1);
-    bench.server->beginDrain(Milliseconds(5000));
+    QTRY_COMPARE(fixture.slowRunning.load(), 1);
+    fixture.server->beginDrain(Milliseconds(5000));
     const QByteArray answer = receive(*busy, "slow\"");
     QVERIFY(answer.contains("\"slow\""));
     QVERIFY(hasHeader(answer, "Connection: close"));

@@ -72,8 +72,8 @@ private Q_SLOTS:
 
 void TestHttpStream::chunksMakeTheWhole()
 {
-    const HttpBench bench;
-    const QByteArray answer = ask(bench, requestFor(50), "\r\n0\r\n\r\n");
+    const HttpFixture fixture;
+    const QByteArray answer = ask(fixture, requestFor(50), "\r\n0\r\n\r\n");
     QVERIFY(answer.startsWith("HTTP/1.1 200 OK\r\n"));
     QVERIFY(hasHeader(answer, "Transfer-Encoding: chunked"));
     QVERIFY(hasHeader(answer, "Content-Type: text/plain"));
@@ -84,8 +84,8 @@ void TestHttpStream::chunksMakeTheWhole()
 
 void TestHttpStream::theConnectionGoesOnAfterwards()
 {
-    const HttpBench bench;
-    const auto socket = connected(bench);
+    const HttpFixture fixture;
+    const auto socket = connected(fixture);
     socket->write(requestFor(3));
     QVERIFY(receive(*socket, "\r\n0\r\n\r\n").endsWith("\r\n0\r\n\r\n"));
     socket->write("GET /static HTTP/1.1\r\nHost: a\r\n\r\n");
@@ -94,8 +94,8 @@ void TestHttpStream::theConnectionGoesOnAfterwards()
 
 void TestHttpStream::anOldClientReadsToTheEnd()
 {
-    const HttpBench bench;
-    const auto socket = connected(bench);
+    const HttpFixture fixture;
+    const auto socket = connected(fixture);
     socket->write(requestFor(50, "1.0"));
     const QByteArray answer = receive(*socket, "never", 10'000);
     QVERIFY(!answer.contains("chunked"));
@@ -106,38 +106,38 @@ void TestHttpStream::anOldClientReadsToTheEnd()
 
 void TestHttpStream::headHasNoBody()
 {
-    HttpBench bench;
-    const auto socket = connected(bench);
+    HttpFixture fixture;
+    const auto socket = connected(fixture);
     socket->write(requestFor(-1, "1.1", "HEAD"));
     QVERIFY(hasHeader(receive(*socket, "\r\n\r\n"), "Transfer-Encoding: chunked"));
     socket->write("GET /static HTTP/1.1\r\nHost: a\r\n\r\n");
     QVERIFY(receive(*socket, "}").startsWith("HTTP/1.1 200 OK\r\n"));
-    QTRY_COMPARE(bench.streams.sources.load(), 0);
-    QCOMPARE(bench.streams.bytes.load(), qint64(0));
+    QTRY_COMPARE(fixture.streams.sources.load(), 0);
+    QCOMPARE(fixture.streams.bytes.load(), qint64(0));
 }
 
 void TestHttpStream::theLogHasOneLine()
 {
-    HttpBench bench;
-    QVERIFY(ask(bench, requestFor(10), "\r\n0\r\n\r\n").endsWith("\r\n0\r\n\r\n"));
-    QTRY_COMPARE(bench.log.size(), std::size_t(1));
-    QCOMPARE(bench.log[0].status, 200);
-    QCOMPARE(bench.log[0].route, "/stream/{pieces}"_ba);
-    QVERIFY(bench.log[0].bytesOut >= 10 * pieceSize);
+    HttpFixture fixture;
+    QVERIFY(ask(fixture, requestFor(10), "\r\n0\r\n\r\n").endsWith("\r\n0\r\n\r\n"));
+    QTRY_COMPARE(fixture.log.size(), std::size_t(1));
+    QCOMPARE(fixture.log[0].status, 200);
+    QCOMPARE(fixture.log[0].route, "/stream/{pieces}"_ba);
+    QVERIFY(fixture.log[0].bytesOut >= 10 * pieceSize);
     {
-        const auto socket = connected(bench);
+        const auto socket = connected(fixture);
         socket->write(requestFor(-2));
         QVERIFY(receive(*socket, "open").contains("open"));
         QTest::qWait(100);
-        QCOMPARE(bench.log.size(), std::size_t(1));
+        QCOMPARE(fixture.log.size(), std::size_t(1));
     }
-    QTRY_COMPARE(bench.log.size(), std::size_t(2));
+    QTRY_COMPARE(fixture.log.size(), std::size_t(2));
 }
 
 void TestHttpStream::aFaultCutsTheAnswer()
 {
-    const HttpBench bench;
-    const auto socket = connected(bench);
+    const HttpFixture fixture;
+    const auto socket = connected(fixture);
     socket->write(requestFor(-3));
     const QByteArray answer = receive(*socket, "never", 5000);
     QVERIFY(answer.startsWith("HTTP/1.1 200 OK\r\n"));
@@ -150,40 +150,41 @@ void TestHttpStream::aWaitingStreamIsWoken()
 {
     // The server also polls without a wake-up.
     for (const bool isWoken : {true, false}) {
-        HttpBench bench({}, {.parkedRetry = isWoken ? never : Milliseconds(50)});
-        const auto socket = connected(bench);
+        HttpFixture fixture({}, {.parkedRetry = isWoken ? never : Milliseconds(50)});
+        const auto socket = connected(fixture);
         socket->write(requestFor(-2));
         QVERIFY(receive(*socket, "open\n").contains("open\n"));
-        QVERIFY(QTest::qWaitFor([&] { return bench.server->figures().parked == 1; }));
-        bench.streams.ticks = 1;
+        QVERIFY(QTest::qWaitFor([&] { return fixture.server->figures().parked == 1; }));
+        fixture.streams.ticks = 1;
         if (isWoken)
-            bench.server->wake();
+            fixture.server->wake();
         QVERIFY(receive(*socket, "tick 1\n").contains("tick 1\n"));
     }
 }
 
 void TestHttpStream::aSlowReaderHoldsLittle()
 {
-    HttpBench bench;
-    const auto socket = connected(bench);
+    HttpFixture fixture;
+    const auto socket = connected(fixture);
     socket->setReadBufferSize(1024);
     socket->write(requestFor(-1));
-    QTRY_VERIFY(bench.streams.bytes > 0);
+    QTRY_VERIFY(fixture.streams.bytes > 0);
     qint64 last = -1;
     QTRY_VERIFY_WITH_TIMEOUT(
         [&] {
             QTest::qWait(1000);
-            return std::exchange(last, bench.streams.bytes.load()) == last;
+            return std::exchange(last, fixture.streams.bytes.load()) == last;
         }(),
         20'000);
     // The kernel buffers some MiB on loopback. The source produces nothing beyond that.
-    const qint64 made = bench.streams.bytes;
+    const qint64 made = fixture.streams.bytes;
     QVERIFY2(made < 16 * 1024 * 1024, QByteArray::number(made).constData());
     QTest::qWait(500);
-    QCOMPARE(bench.streams.bytes.load(), made);
+    QCOMPARE(fixture.streams.bytes.load(), made);
     // The stream continues when the client reads again.
     socket->setReadBufferSize(0);
-    QTRY_VERIFY_WITH_TIMEOUT((socket->readAll(), bench.streams.bytes > made + 1024 * 1024), 10'000);
+    QTRY_VERIFY_WITH_TIMEOUT((socket->readAll(), fixture.streams.bytes > made + 1024 * 1024),
+                             10'000);
 }
 
 void TestHttpStream::aStalledReaderIsDropped()
@@ -191,65 +192,65 @@ void TestHttpStream::aStalledReaderIsDropped()
     http::Limits limits;
     limits.writeStall = Milliseconds(300);
     limits.sweep = Milliseconds(50);
-    HttpBench bench(limits);
-    const auto socket = connected(bench);
+    HttpFixture fixture(limits);
+    const auto socket = connected(fixture);
     socket->setReadBufferSize(1024);
     socket->write(requestFor(-1));
-    QTRY_COMPARE_WITH_TIMEOUT(bench.streams.sources.load(), 1, 5000);
-    QTRY_COMPARE_WITH_TIMEOUT(bench.streams.sources.load(), 0, 10'000);
-    QTRY_COMPARE(bench.server->figures().connections, 0);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.streams.sources.load(), 1, 5000);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.streams.sources.load(), 0, 10'000);
+    QTRY_COMPARE(fixture.server->figures().connections, 0);
     // A stream without data to send is not stalled.
-    const auto quiet = connected(bench);
+    const auto quiet = connected(fixture);
     quiet->write(requestFor(-2));
     QVERIFY(receive(*quiet, "open\n").contains("open\n"));
     QTest::qWait(800);
-    QCOMPARE(bench.streams.sources.load(), 1);
+    QCOMPARE(fixture.streams.sources.load(), 1);
 }
 
 void TestHttpStream::whoIsGoneIsForgotten()
 {
-    HttpBench bench;
-    auto socket = connected(bench);
+    HttpFixture fixture;
+    auto socket = connected(fixture);
     socket->write(requestFor(-2));
     QVERIFY(receive(*socket, "open\n").contains("open\n"));
     socket->abort();
-    QTRY_COMPARE_WITH_TIMEOUT(bench.server->figures().connections, 0, 1000);
-    QTRY_COMPARE_WITH_TIMEOUT(bench.streams.sources.load(), 0, 5000);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().connections, 0, 1000);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.streams.sources.load(), 0, 5000);
 }
 
 void TestHttpStream::abruptDisconnects()
 {
-    HttpBench bench;
+    HttpFixture fixture;
     const unsigned seed = std::random_device()();
     qInfo("seed %u", seed);
     std::mt19937 random(seed);
     for (int round = 0; round < 600; ++round) {
-        const auto socket = connected(bench);
+        const auto socket = connected(fixture);
         const int kinds[] = {-1, -2, -3, 5, 200};
         socket->write(requestFor(kinds[random() % 5]));
         socket->flush();
         for (unsigned turns = random() % 4; turns > 0; --turns)
             QCoreApplication::processEvents(QEventLoop::AllEvents, 2);
         if (random() % 4 == 0)
-            bench.server->wake();
+            fixture.server->wake();
         socket->abort();
     }
-    QTRY_COMPARE_WITH_TIMEOUT(bench.server->figures().connections, 0, 20'000);
-    QTRY_COMPARE_WITH_TIMEOUT(bench.streams.sources.load(), 0, 20'000);
-    QVERIFY(ask(bench, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().connections, 0, 20'000);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.streams.sources.load(), 0, 20'000);
+    QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
 }
 
 void TestHttpStream::drainEndsTheEndless()
 {
-    HttpBench bench;
-    QSignalSpy drained(bench.server.get(), &http::Server::drained);
+    HttpFixture fixture;
+    QSignalSpy drained(fixture.server.get(), &http::Server::drained);
     std::vector<std::unique_ptr<QTcpSocket>> sockets;
     for (int i = 0; i < 20; ++i) {
-        sockets.push_back(connected(bench));
+        sockets.push_back(connected(fixture));
         sockets.back()->write(requestFor(-2));
         QVERIFY(receive(*sockets.back(), "open\n").contains("open\n"));
     }
-    bench.server->beginDrain(never);
+    fixture.server->beginDrain(never);
     for (const auto &socket : sockets)
         QVERIFY(receive(*socket, "0\r\n\r\n").endsWith("0\r\n\r\n"));
     QTRY_COMPARE_WITH_TIMEOUT(drained.count(), 1, 10'000);
@@ -257,14 +258,14 @@ void TestHttpStream::drainEndsTheEndless()
 
 void TestHttpStream::drainFinishesTheFinite()
 {
-    HttpBench bench;
-    QSignalSpy drained(bench.server.get(), &http::Server::drained);
-    const auto socket = connected(bench);
+    HttpFixture fixture;
+    QSignalSpy drained(fixture.server.get(), &http::Server::drained);
+    const auto socket = connected(fixture);
     // Larger than the kernel's buffers, so the stream is still running when the drain begins.
     socket->setReadBufferSize(1024);
     socket->write(requestFor(2000));
-    QTRY_VERIFY(bench.streams.bytes > 0);
-    bench.server->beginDrain(Milliseconds(60'000));
+    QTRY_VERIFY(fixture.streams.bytes > 0);
+    fixture.server->beginDrain(Milliseconds(60'000));
     socket->setReadBufferSize(0);
     const QByteArray answer = receive(*socket, "\r\n0\r\n\r\n", 60'000);
     QVERIFY(dechunked(answer) == expectedBody(2000));
@@ -274,20 +275,20 @@ void TestHttpStream::drainFinishesTheFinite()
 void TestHttpStream::manyWaitWithoutThreads()
 {
     // All requests may arrive before a worker takes one. A shorter queue would refuse the last.
-    HttpBench bench({}, {.normalQueue = 300});
+    HttpFixture fixture({}, {.normalQueue = 300});
     const int threads = threadCount();
     std::vector<std::unique_ptr<QTcpSocket>> sockets;
     for (int i = 0; i < 300; ++i) {
-        sockets.push_back(connected(bench));
+        sockets.push_back(connected(fixture));
         sockets.back()->write(requestFor(-2));
     }
     // Some streams are being polled at this moment and do not count as parked.
-    QVERIFY(QTest::qWaitFor([&] { return bench.server->figures().parked >= 270; }, 20'000));
+    QVERIFY(QTest::qWaitFor([&] { return fixture.server->figures().parked >= 270; }, 20'000));
     QCOMPARE(threadCount(), threads);
     // Other requests are still served.
-    QVERIFY(ask(bench, "GET /none HTTP/1.1\r\nHost: a\r\n\r\n", "\r\n\r\n").contains(" 204 "));
-    bench.streams.ticks = 1;
-    bench.server->wake();
+    QVERIFY(ask(fixture, "GET /none HTTP/1.1\r\nHost: a\r\n\r\n", "\r\n\r\n").contains(" 204 "));
+    fixture.streams.ticks = 1;
+    fixture.server->wake();
     for (const auto &socket : sockets)
         QVERIFY(receive(*socket, "tick 1\n").contains("tick 1\n"));
 }
@@ -295,15 +296,15 @@ void TestHttpStream::manyWaitWithoutThreads()
 void TestHttpStream::theServerMayGoWhileStreaming()
 {
     std::vector<std::unique_ptr<QTcpSocket>> sockets;
-    HttpBench bench;
+    HttpFixture fixture;
     for (int i = 0; i < 20; ++i) {
-        sockets.push_back(connected(bench));
+        sockets.push_back(connected(fixture));
         sockets.back()->write(requestFor(i % 2 ? -1 : -2));
     }
-    QTRY_COMPARE(bench.streams.sources.load(), 20);
-    bench.server.reset();
+    QTRY_COMPARE(fixture.streams.sources.load(), 20);
+    fixture.server.reset();
     QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
-    QTRY_COMPARE(bench.streams.sources.load(), 0);
+    QTRY_COMPARE(fixture.streams.sources.load(), 0);
 }
 
 QTEST_GUILESS_MAIN(TestHttpStream)

@@ -20,12 +20,12 @@ QSslConfiguration serverTls()
 
 /// Returns the output of `openssl s_client`. The server runs in this thread, so its event loop must
 /// continue.
-QByteArray openssl(const HttpBench &bench, const QStringList &arguments)
+QByteArray openssl(const HttpFixture &fixture, const QStringList &arguments)
 {
     QProcess process;
     process.setProcessChannelMode(QProcess::MergedChannels);
     process.start(u"openssl"_s,
-                  QStringList{u"s_client"_s, u"-connect"_s, u"127.0.0.1:%1"_s.arg(bench.port())} +
+                  QStringList{u"s_client"_s, u"-connect"_s, u"127.0.0.1:%1"_s.arg(fixture.port())} +
                       arguments);
     process.closeWriteChannel();
     QElapsedTimer timer;
@@ -73,9 +73,9 @@ void TestTlsServer::versions()
 {
     QFETCH(QString, flag);
     QFETCH(QByteArray, said);
-    const HttpBench bench({}, {}, serverTls());
+    const HttpFixture fixture({}, {}, serverTls());
     const QByteArray output =
-        openssl(bench, {flag, u"-cipher"_s, u"DEFAULT:@SECLEVEL=0"_s, u"-brief"_s});
+        openssl(fixture, {flag, u"-cipher"_s, u"DEFAULT:@SECLEVEL=0"_s, u"-brief"_s});
     if (said.isEmpty())
         QVERIFY2(!output.contains("CONNECTION ESTABLISHED"), output.constData());
     else
@@ -84,24 +84,24 @@ void TestTlsServer::versions()
 
 void TestTlsServer::weakCiphersAreRefused()
 {
-    const HttpBench bench({}, {}, serverTls());
+    const HttpFixture fixture({}, {}, serverTls());
     for (const QString &cipher : {u"AES128-GCM-SHA256"_s, u"ECDHE-ECDSA-AES128-SHA"_s,
                                   u"DHE-RSA-AES128-GCM-SHA256"_s, u"NULL"_s}) {
         const QByteArray output =
-            openssl(bench, {u"-tls1_2"_s, u"-cipher"_s, cipher + u":@SECLEVEL=0"_s, u"-brief"_s});
+            openssl(fixture, {u"-tls1_2"_s, u"-cipher"_s, cipher + u":@SECLEVEL=0"_s, u"-brief"_s});
         QVERIFY2(!output.contains("CONNECTION ESTABLISHED"), output.constData());
     }
     const QByteArray good = openssl(
-        bench, {u"-tls1_2"_s, u"-cipher"_s, u"ECDHE-ECDSA-AES128-GCM-SHA256"_s, u"-brief"_s});
+        fixture, {u"-tls1_2"_s, u"-cipher"_s, u"ECDHE-ECDSA-AES128-GCM-SHA256"_s, u"-brief"_s});
     QVERIFY2(good.contains("CONNECTION ESTABLISHED"), good.constData());
 }
 
 void TestTlsServer::speaksHttp11Only()
 {
-    const HttpBench bench({}, {}, serverTls());
+    const HttpFixture fixture({}, {}, serverTls());
     QSslConfiguration tls = clientTls();
     tls.setAllowedNextProtocols({"h2"_ba, "http/1.1"_ba});
-    const auto socket = handshaken(bench.port(), tls);
+    const auto socket = handshaken(fixture.port(), tls);
     QVERIFY(socket);
     QCOMPARE(socket->sslConfiguration().nextNegotiatedProtocol(), "http/1.1"_ba);
 }
@@ -110,11 +110,11 @@ void TestTlsServer::speaksHttp11Only()
 /// it by default.
 void TestTlsServer::doesNotRenegotiate()
 {
-    const HttpBench bench({}, {}, serverTls());
+    const HttpFixture fixture({}, {}, serverTls());
     QProcess process;
     process.setProcessChannelMode(QProcess::MergedChannels);
-    process.start(u"openssl"_s, {u"s_client"_s, u"-connect"_s, u"127.0.0.1:%1"_s.arg(bench.port()),
-                                 u"-tls1_2"_s});
+    process.start(u"openssl"_s, {u"s_client"_s, u"-connect"_s,
+                                 u"127.0.0.1:%1"_s.arg(fixture.port()), u"-tls1_2"_s});
     QByteArray said;
     const auto hears = [&](const char *text) {
         said += process.readAll();
@@ -129,9 +129,9 @@ void TestTlsServer::doesNotRenegotiate()
 
 void TestTlsServer::answersLikeThePlainServer()
 {
-    const HttpBench bench({}, {}, serverTls());
-    QVERIFY(bench.server->url().startsWith(u"https://127.0.0.1:"_s));
-    const auto socket = connected(bench);
+    const HttpFixture fixture({}, {}, serverTls());
+    QVERIFY(fixture.server->url().startsWith(u"https://127.0.0.1:"_s));
+    const auto socket = connected(fixture);
     for (int i = 0; i < 3; ++i) {
         socket->write(getStatic);
         QVERIFY(receive(*socket, "}").contains("\"static\""));
@@ -142,28 +142,28 @@ void TestTlsServer::answersLikeThePlainServer()
 
 void TestTlsServer::streams()
 {
-    const HttpBench bench({}, {}, serverTls());
+    const HttpFixture fixture({}, {}, serverTls());
     const QByteArray chunked =
-        ask(bench, "GET /stream/40 HTTP/1.1\r\nHost: a\r\n\r\n", "\r\n0\r\n\r\n");
+        ask(fixture, "GET /stream/40 HTTP/1.1\r\nHost: a\r\n\r\n", "\r\n0\r\n\r\n");
     QVERIFY(chunked.endsWith("\r\n0\r\n\r\n"));
     QVERIFY(chunked.size() > 40 * 16 * 1024);
     // With HTTP/1.0, only a proxy gets a stream that has an end.
-    const QByteArray old = ask(bench, "GET /stream/40 HTTP/1.0\r\nHost: a\r\n\r\n", "never");
+    const QByteArray old = ask(fixture, "GET /stream/40 HTTP/1.0\r\nHost: a\r\n\r\n", "never");
     QVERIFY(old.startsWith("HTTP/1.1 400"));
     QVERIFY(old.contains("proxy_http_version 1.1"));
-    QVERIFY(ask(bench, "GET /stream/40 HTTP/1.0\r\nX-Forwarded-For: 192.0.2.1\r\n\r\n", "never")
+    QVERIFY(ask(fixture, "GET /stream/40 HTTP/1.0\r\nX-Forwarded-For: 192.0.2.1\r\n\r\n", "never")
                 .endsWith("\r\n0\r\n\r\n"));
-    QVERIFY(ask(bench, "GET /stream/-1 HTTP/1.0\r\n\r\n", "\r\n\r\n").startsWith("HTTP/1.1 200"));
+    QVERIFY(ask(fixture, "GET /stream/-1 HTTP/1.0\r\n\r\n", "\r\n\r\n").startsWith("HTTP/1.1 200"));
 }
 
 void TestTlsServer::refusalOfAnUnreadBodyArrives()
 {
     http::Limits limits;
-    limits.linger = limits.longestLinger = Milliseconds(500);
+    limits.linger = limits.maxLinger = Milliseconds(500);
     limits.sweep = Milliseconds(50);
-    const HttpBench bench(limits, {}, serverTls());
+    const HttpFixture fixture(limits, {}, serverTls());
     const QByteArray answer =
-        ask(bench,
+        ask(fixture,
             "POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\nAuthorization: bad\r\n"
             "Content-Length: 2000000\r\n\r\n" +
                 QByteArray(2'000'000, 'x'),
@@ -174,16 +174,17 @@ void TestTlsServer::refusalOfAnUnreadBodyArrives()
 
 void TestTlsServer::endsWithAFarewell()
 {
-    const HttpBench bench({.linger = never}, {}, serverTls());
-    const auto socket = connected(bench);
+    const HttpFixture fixture({.linger = never}, {}, serverTls());
+    const auto socket = connected(fixture);
     socket->write("GET /static HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n");
     QVERIFY(receive(*socket, "never").endsWith("{\"static\":1}"));
     QTRY_COMPARE(socket->state(), QAbstractSocket::UnconnectedState);
     // OpenSSL 3 reports an error when a connection ends without close_notify.
     QProcess process;
     process.setProcessChannelMode(QProcess::MergedChannels);
-    process.start(u"openssl"_s, {u"s_client"_s, u"-connect"_s, u"127.0.0.1:%1"_s.arg(bench.port()),
-                                 u"-ign_eof"_s, u"-quiet"_s});
+    process.start(u"openssl"_s,
+                  {u"s_client"_s, u"-connect"_s, u"127.0.0.1:%1"_s.arg(fixture.port()),
+                   u"-ign_eof"_s, u"-quiet"_s});
     process.write("GET /static HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n");
     QTRY_COMPARE_WITH_TIMEOUT(process.state(), QProcess::NotRunning, 10'000);
     const QByteArray said = process.readAll();
@@ -193,14 +194,14 @@ void TestTlsServer::endsWithAFarewell()
 
 void TestTlsServer::plainHttpIsDropped()
 {
-    const HttpBench bench({}, {}, serverTls());
-    const auto socket = mutelyConnected(bench);
+    const HttpFixture fixture({}, {}, serverTls());
+    const auto socket = mutelyConnected(fixture);
     socket->write(getStatic);
     const QByteArray answer = receive(*socket, "never");
     QVERIFY(!answer.contains("HTTP/"));
-    QCOMPARE(bench.handled.load(), 0);
-    QTRY_COMPARE(bench.server->figures().failedHandshakes, quint64(1));
-    QTRY_COMPARE(bench.server->figures().connections, 0);
+    QCOMPARE(fixture.handled.load(), 0);
+    QTRY_COMPARE(fixture.server->figures().failedHandshakes, quint64(1));
+    QTRY_COMPARE(fixture.server->figures().connections, 0);
 }
 
 void TestTlsServer::muteHandshakesAreDropped()
@@ -208,14 +209,14 @@ void TestTlsServer::muteHandshakesAreDropped()
     http::Limits limits;
     limits.handshake = Milliseconds(300);
     limits.sweep = Milliseconds(50);
-    const HttpBench bench(limits, {}, serverTls());
-    const auto mute = mutelyConnected(bench);
-    const auto half = mutelyConnected(bench);
+    const HttpFixture fixture(limits, {}, serverTls());
+    const auto mute = mutelyConnected(fixture);
+    const auto half = mutelyConnected(fixture);
     half->write(QByteArray::fromHex("160301"));
-    QTRY_COMPARE(bench.server->figures().handshakes, 2);
-    QTRY_COMPARE_WITH_TIMEOUT(bench.server->figures().connections, 0, 3000);
-    QCOMPARE(bench.server->figures().handshakes, 0);
-    QCOMPARE(bench.server->figures().failedHandshakes, quint64(2));
+    QTRY_COMPARE(fixture.server->figures().handshakes, 2);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().connections, 0, 3000);
+    QCOMPARE(fixture.server->figures().handshakes, 0);
+    QCOMPARE(fixture.server->figures().failedHandshakes, quint64(2));
 }
 
 void TestTlsServer::floodGivesUpTheOldest()
@@ -224,31 +225,31 @@ void TestTlsServer::floodGivesUpTheOldest()
     limits.handshakes = 20;
     limits.connections = 30;
     limits.handshake = never;
-    const HttpBench bench(limits, {}, serverTls());
+    const HttpFixture fixture(limits, {}, serverTls());
     std::vector<std::unique_ptr<QTcpSocket>> mute;
     for (int i = 0; i < 200; ++i)
-        mute.push_back(mutelyConnected(bench));
-    QVERIFY(ask(bench, getStatic).contains("\"static\""));
-    QVERIFY(bench.server->figures().handshakes <= 20);
+        mute.push_back(mutelyConnected(fixture));
+    QVERIFY(ask(fixture, getStatic).contains("\"static\""));
+    QVERIFY(fixture.server->figures().handshakes <= 20);
     // A connection with a finished handshake is not dropped in favour of unfinished ones.
-    const auto through = connected(bench);
+    const auto through = connected(fixture);
     through->write(getStatic);
     QVERIFY(receive(*through, "}").contains("\"static\""));
     for (int i = 0; i < 50; ++i)
-        mute.push_back(mutelyConnected(bench));
+        mute.push_back(mutelyConnected(fixture));
     through->write(getStatic);
     QVERIFY(receive(*through, "}").contains("\"static\""));
-    QCOMPARE(bench.server->figures().refusedConnections, quint64(0));
+    QCOMPARE(fixture.server->figures().refusedConnections, quint64(0));
 }
 
 void TestTlsServer::newCertificateForNewConnections()
 {
-    const HttpBench bench({}, {}, serverTls());
-    const auto before = handshaken(bench.port(), clientTls());
+    const HttpFixture fixture({}, {}, serverTls());
+    const auto before = handshaken(fixture.port(), clientTls());
     QVERIFY(before);
     const QSslCertificate first = before->peerCertificate();
-    bench.server->setTls(tlsOf(authority().issueLocal()));
-    const auto after = handshaken(bench.port(), clientTls());
+    fixture.server->setTls(tlsOf(authority().issueLocal()));
+    const auto after = handshaken(fixture.port(), clientTls());
     QVERIFY(after);
     QVERIFY(after->peerCertificate() != first);
     for (QSslSocket *socket : {before.get(), after.get()}) {
@@ -259,10 +260,10 @@ void TestTlsServer::newCertificateForNewConnections()
 
 void TestTlsServer::changeUnderLoad()
 {
-    const HttpBench bench({}, {}, serverTls());
+    const HttpFixture fixture({}, {}, serverTls());
     std::vector<std::unique_ptr<QTcpSocket>> kept;
     for (int i = 0; i < 10; ++i)
-        kept.push_back(connected(bench));
+        kept.push_back(connected(fixture));
     const std::array<QSslConfiguration, 2> both{tlsOf(authority().issueLocal()), serverTls()};
     for (std::size_t round = 0; round < 20; ++round) {
         for (const auto &socket : kept)
@@ -270,9 +271,9 @@ void TestTlsServer::changeUnderLoad()
         // The answers are still being sent while another connection is in its handshake.
         QSslSocket fresh;
         fresh.setSslConfiguration(clientTls());
-        fresh.connectToHostEncrypted(u"127.0.0.1"_s, bench.port());
+        fresh.connectToHostEncrypted(u"127.0.0.1"_s, fixture.port());
         QCoreApplication::processEvents(QEventLoop::AllEvents, 5);
-        bench.server->setTls(both[round % 2]);
+        fixture.server->setTls(both[round % 2]);
         for (const auto &socket : kept)
             QVERIFY(receive(*socket, "}").contains("\"static\""));
         QTRY_VERIFY(fresh.isEncrypted());
@@ -283,13 +284,13 @@ void TestTlsServer::changeUnderLoad()
 
 void TestTlsServer::drainsDuringHandshakes()
 {
-    HttpBench bench({}, {}, serverTls());
-    const auto mute = mutelyConnected(bench);
-    const auto idle = connected(bench);
-    QTRY_COMPARE(bench.server->figures().connections, 2);
+    HttpFixture fixture({}, {}, serverTls());
+    const auto mute = mutelyConnected(fixture);
+    const auto idle = connected(fixture);
+    QTRY_COMPARE(fixture.server->figures().connections, 2);
     bool isDrained = false;
-    QObject::connect(bench.server.get(), &http::Server::drained, [&] { isDrained = true; });
-    bench.server->beginDrain(Milliseconds(20'000));
+    QObject::connect(fixture.server.get(), &http::Server::drained, [&] { isDrained = true; });
+    fixture.server->beginDrain(Milliseconds(20'000));
     QTRY_VERIFY_WITH_TIMEOUT(isDrained, 5000);
 }
 

@@ -13,21 +13,21 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::PostgresFixture;
 using test::Reply;
 
 namespace {
 
-void quickFigures(config::ServerConfig &config)
+void quickStats(config::ServerConfig &config)
 {
     config.hasPeriodicWork = true;
     config.metricsRefresh = 100ms;
 }
 
-QByteArray scraped(BrokerBench &bench)
+QByteArray scraped(BrokerFixture &fixture)
 {
-    return bench.get(u"/metrics"_s, {}).body;
+    return fixture.get(u"/metrics"_s, {}).body;
 }
 
 /// Returns the value of a series, or NaN if it is absent.
@@ -58,30 +58,30 @@ private Q_SLOTS:
 
 void TestMetricsRoutes::workIsCounted()
 {
-    BrokerBench bench(test::withPeriodicWork);
-    const auto agent = bench.mintAgent();
-    const QString id = bench.submitPatch();
-    bench.approve(id);
-    QCOMPARE(bench.asAgent(agent, "POST", u"/jobs/claim"_s).status, 200);
-    const QString wrap = bench.value("SELECT id FROM secret_wraps");
-    QCOMPARE(bench.asAgent(agent, "GET", u"/wraps/"_s + wrap).status, 200);
-    QCOMPARE(bench.asAgent(agent, "GET", u"/wraps/"_s + wrap).status, 410);
-    const QString job = bench.value("SELECT id FROM sync_jobs");
+    BrokerFixture fixture(test::withPeriodicWork);
+    const auto agent = fixture.mintAgent();
+    const QString id = fixture.submitPatch();
+    fixture.approve(id);
+    QCOMPARE(fixture.asAgent(agent, "POST", u"/jobs/claim"_s).status, 200);
+    const QString wrap = fixture.value("SELECT id FROM secret_wraps");
+    QCOMPARE(fixture.asAgent(agent, "GET", u"/wraps/"_s + wrap).status, 200);
+    QCOMPARE(fixture.asAgent(agent, "GET", u"/wraps/"_s + wrap).status, 410);
+    const QString job = fixture.value("SELECT id FROM sync_jobs");
     QCOMPARE(
-        bench
+        fixture
             .asAgent(agent, "POST", u"/jobs/"_s + job + u"/renew"_s, "{}",
                      {{"X-Claim-Id"_ba, QUuid::createUuid().toByteArray(QUuid::WithoutBraces)}})
             .status,
         409);
-    const QString refused = bench.submitPatch();
-    QCOMPARE(bench
+    const QString refused = fixture.submitPatch();
+    QCOMPARE(fixture
                  .post(u"/api/v1/requests/"_s + refused + u"/reject"_s, u"approver"_s,
                        R"({"reason":"no"})")
                  .status,
              200);
-    QCOMPARE(bench.get(u"/api/v1/audit-events"_s, u"developer"_s).status, 403);
+    QCOMPARE(fixture.get(u"/api/v1/audit-events"_s, u"developer"_s).status, 403);
 
-    const QByteArray text = scraped(bench);
+    const QByteArray text = scraped(fixture);
     QCOMPARE(
         valueOf(text,
                 R"(sb_http_requests_total{method="POST",route="/api/v1/requests",status="201"})"),
@@ -114,16 +114,16 @@ void TestMetricsRoutes::workIsCounted()
         if (line.startsWith("sb_audit_events_total{"))
             rows += line.mid(line.lastIndexOf(' ') + 1).toDouble();
     }
-    QCOMPARE(static_cast<int>(rows), bench.count("audit_events"));
+    QCOMPARE(static_cast<int>(rows), fixture.count("audit_events"));
 }
 
 void TestMetricsRoutes::figuresOfTheDatabase()
 {
-    BrokerBench bench(quickFigures);
-    (void)bench.mintAgent();
-    (void)bench.submitPatch();
-    bench.approve(bench.submitPatch());
-    bench.sql(
+    BrokerFixture fixture(quickStats);
+    (void)fixture.mintAgent();
+    (void)fixture.submitPatch();
+    fixture.approve(fixture.submitPatch());
+    fixture.sql(
         "UPDATE sync_jobs SET created_at = now() - interval '100 seconds';"
         "INSERT INTO secrets (cluster_name, provider_type, secret_ref, status) "
         "VALUES ('eu', 'file', 'a', 'missing'), ('eu', 'file', 'b', 'present');"
@@ -134,7 +134,7 @@ void TestMetricsRoutes::figuresOfTheDatabase()
     const auto shows = [&](const QByteArray &series, double value) {
         return QTest::qWaitFor(
             [&] {
-                text = scraped(bench);
+                text = scraped(fixture);
                 return valueOf(text, series) == value;
             },
             10'000);
@@ -152,8 +152,8 @@ void TestMetricsRoutes::figuresOfTheDatabase()
     QVERIFY(valueOf(text, "sb_audit_rows") >= 1.0);
     QVERIFY(valueOf(text, "sb_database_figures_age_seconds") < 10.0);
     // Series without rows are 0, not absent.
-    bench.sql("UPDATE notification_outbox SET finished_at = now();"
-              "UPDATE sync_jobs SET status = 'failed'");
+    fixture.sql("UPDATE notification_outbox SET finished_at = now();"
+                "UPDATE sync_jobs SET status = 'failed'");
     QVERIFY2(shows(R"(sb_jobs{status="queued",type="patch"})", 0), text.constData());
     QCOMPARE(valueOf(text, R"(sb_job_oldest_queued_age_seconds{type="patch"})"), 0.0);
     QCOMPARE(valueOf(text, R"(sb_jobs{status="failed",type="patch"})"), 1.0);
@@ -163,30 +163,30 @@ void TestMetricsRoutes::figuresOfTheDatabase()
 
 void TestMetricsRoutes::rolledBackIsNotCounted()
 {
-    BrokerBench bench(test::withPeriodicWork);
-    bench.sql("CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS "
-              "$$ BEGIN RAISE EXCEPTION 'no'; END $$;"
-              "CREATE CONSTRAINT TRIGGER refuse AFTER INSERT ON access_requests DEFERRABLE "
-              "INITIALLY DEFERRED "
-              "FOR EACH ROW EXECUTE FUNCTION refuse()");
+    BrokerFixture fixture(test::withPeriodicWork);
+    fixture.sql("CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS "
+                "$$ BEGIN RAISE EXCEPTION 'no'; END $$;"
+                "CREATE CONSTRAINT TRIGGER refuse AFTER INSERT ON access_requests DEFERRABLE "
+                "INITIALLY DEFERRED "
+                "FOR EACH ROW EXECUTE FUNCTION refuse()");
     const QByteArray body =
         R"({"target_provider_type":"file","target_secret_ref":"a","justification":"j","key_values":{"K":"v"}})";
-    QCOMPARE(bench.post(u"/api/v1/requests"_s, u"developer"_s, body).status, 500);
+    QCOMPARE(fixture.post(u"/api/v1/requests"_s, u"developer"_s, body).status, 500);
     QCOMPARE(
-        bench.post(u"/api/v1/requests"_s, u"developer"_s, body, {{"Idempotency-Key"_ba, "k1"_ba}})
+        fixture.post(u"/api/v1/requests"_s, u"developer"_s, body, {{"Idempotency-Key"_ba, "k1"_ba}})
             .status,
         500);
-    bench.sql("DROP TRIGGER refuse ON access_requests");
-    QVERIFY(qIsNaN(valueOf(scraped(bench),
+    fixture.sql("DROP TRIGGER refuse ON access_requests");
+    QVERIFY(qIsNaN(valueOf(scraped(fixture),
                            R"(sb_audit_events_total{action="request.submit",status="success"})")));
     // A replayed call does not count again.
     for (int time = 0; time < 2; ++time)
-        QCOMPARE(bench
+        QCOMPARE(fixture
                      .post(u"/api/v1/requests"_s, u"developer"_s, body,
                            {{"Idempotency-Key"_ba, "k2"_ba}})
                      .status,
                  201);
-    QCOMPARE(valueOf(scraped(bench),
+    QCOMPARE(valueOf(scraped(fixture),
                      R"(sb_audit_events_total{action="request.submit",status="success"})"),
              1.0);
 }
@@ -194,36 +194,36 @@ void TestMetricsRoutes::rolledBackIsNotCounted()
 /// An alert must last as long as its cause, even if no proxy calls /readyz.
 void TestMetricsRoutes::readinessIsToldThoughNobodyAsks()
 {
-    BrokerBench bench(quickFigures);
+    BrokerFixture fixture(quickStats);
     const auto becomes = [&](const QByteArray &check, double value) {
         return QTest::qWaitFor(
-            [&] { return valueOf(scraped(bench), "sb_ready{check=\"" + check + "\"}") == value; },
+            [&] { return valueOf(scraped(fixture), "sb_ready{check=\"" + check + "\"}") == value; },
             10'000);
     };
     for (const char *check : {"postgres", "schema", "audit", "kms"})
         QVERIFY2(becomes(check, 1), check);
-    bench.sql("INSERT INTO schema_migrations (number, name, sha256) VALUES (9999, "
-              "'9999_of_tomorrow.sql', 'ab')");
+    fixture.sql("INSERT INTO schema_migrations (number, name, sha256) VALUES (9999, "
+                "'9999_of_tomorrow.sql', 'ab')");
     QVERIFY(becomes("schema", 0));
     QVERIFY(becomes("kms", 1));
-    bench.sql("DELETE FROM schema_migrations WHERE number = 9999");
+    fixture.sql("DELETE FROM schema_migrations WHERE number = 9999");
     QVERIFY(becomes("schema", 1));
 }
 
 void TestMetricsRoutes::withoutTheDatabase()
 {
     test::useOwnCluster();
-    BrokerBench bench(quickFigures);
-    (void)bench.submitPatch();
+    BrokerFixture fixture(quickStats);
+    (void)fixture.submitPatch();
     QVERIFY(QTest::qWaitFor(
-        [&] { return valueOf(scraped(bench), R"(sb_requests{status="pending"})") == 1.0; },
+        [&] { return valueOf(scraped(fixture), R"(sb_requests{status="pending"})") == 1.0; },
         10'000));
     PostgresFixture::instance().stop();
     QVERIFY(QTest::qWaitFor(
         [&] {
             QElapsedTimer took;
             took.start();
-            const QByteArray text = scraped(bench);
+            const QByteArray text = scraped(fixture);
             return took.elapsed() < 500 &&
                    valueOf(text, "sb_database_figures_failures_total") >= 2.0 &&
                    valueOf(text, "sb_database_figures_age_seconds") > 1.0 &&
@@ -232,19 +232,20 @@ void TestMetricsRoutes::withoutTheDatabase()
         20'000));
     PostgresFixture::instance().start();
     QVERIFY(QTest::qWaitFor(
-        [&] { return valueOf(scraped(bench), "sb_database_figures_age_seconds") < 1.0; }, 20'000));
+        [&] { return valueOf(scraped(fixture), "sb_database_figures_age_seconds") < 1.0; },
+        20'000));
 }
 
 void TestMetricsRoutes::promtoolIsContent()
 {
     const QString promtool = QStandardPaths::findExecutable(u"promtool"_s);
     QVERIFY2(!promtool.isEmpty(), "the package prometheus is needed (scripts/test-packages.txt)");
-    BrokerBench bench(quickFigures);
-    bench.approve(bench.submitPatch());
+    BrokerFixture fixture(quickStats);
+    fixture.approve(fixture.submitPatch());
     QVERIFY(QTest::qWaitFor(
-        [&] { return valueOf(scraped(bench), R"(sb_requests{status="approved"})") == 1.0; },
+        [&] { return valueOf(scraped(fixture), R"(sb_requests{status="approved"})") == 1.0; },
         10'000));
-    const Reply reply = bench.get(u"/metrics"_s, {});
+    const Reply reply = fixture.get(u"/metrics"_s, {});
     QVERIFY(reply.header("content-type").startsWith("text/plain"));
     QProcess check;
     check.setProcessChannelMode(QProcess::MergedChannels);
@@ -260,10 +261,10 @@ void TestMetricsRoutes::promtoolIsContent()
 void TestMetricsRoutes::onAListenerOfTheirOwn()
 {
     const quint16 port = test::freePort();
-    BrokerBench bench([&](config::ServerConfig &config) {
+    BrokerFixture fixture([&](config::ServerConfig &config) {
         config.metricsListen = {.host = QHostAddress(QHostAddress::LocalHost), .port = port};
     });
-    QCOMPARE(bench.http->send({.path = u"/metrics"_s}).status, 404);
+    QCOMPARE(fixture.http->send({.path = u"/metrics"_s}).status, 404);
     test::HttpCaller own(QUrl(u"http://127.0.0.1:%1"_s.arg(port)));
     const Reply scrape = own.send({.path = u"/metrics"_s});
     QCOMPARE(scrape.status, 200);

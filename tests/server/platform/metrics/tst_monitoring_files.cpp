@@ -16,7 +16,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 
 namespace {
 
@@ -87,7 +87,7 @@ private Q_SLOTS:
         const QTemporaryDir files;
         const test::TestAuthority authority;
         const test::Issued issued = authority.issueLocal();
-        BrokerBench bench(
+        BrokerFixture fixture(
             [&](config::ServerConfig &config) {
                 config.hasPeriodicWork = true;
                 config.metricsRefresh = 100ms;
@@ -96,10 +96,10 @@ private Q_SLOTS:
                     .keyFile = test::writeFile(files.path(), u"key"_s, issued.key)};
             },
             client::TransportSettings{.caCertificates = authority.certificates()});
-        bench.application->reloadTls();
-        bench.approve(bench.submitPatch());
+        fixture.application->reloadTls();
+        fixture.approve(fixture.submitPatch());
         const auto everything = [&] {
-            m_served = seriesIn(QString::fromUtf8(bench.get(u"/metrics"_s, {}).body));
+            m_served = seriesIn(QString::fromUtf8(fixture.get(u"/metrics"_s, {}).body));
             return m_served.contains(u"sb_requests"_s) && m_served.contains(u"sb_jobs"_s) &&
                    m_served.contains(u"sb_sweeper_changes_total"_s);
         };

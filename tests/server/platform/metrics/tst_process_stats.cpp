@@ -8,7 +8,7 @@
 #include <QDateTime>
 #include <QTest>
 
-class TestProcessFigures : public QObject
+class TestProcessStats : public QObject
 {
     Q_OBJECT
 
@@ -22,10 +22,10 @@ private Q_SLOTS:
             ::mount("/dev/null", "/proc/stat", nullptr, MS_BIND, nullptr) != 0)
             QSKIP("needs root");
         const double age = static_cast<double>(QDateTime::currentSecsSinceEpoch()) -
-                           sb::metrics::processFigures().startTime;
+                           sb::metrics::processStats().startTime;
         QVERIFY2(age > -5 && age < 300, qPrintable(QString::number(age)));
     }
 };
 
-QTEST_APPLESS_MAIN(TestProcessFigures)
+QTEST_APPLESS_MAIN(TestProcessStats)
 #include "tst_process_stats.moc"

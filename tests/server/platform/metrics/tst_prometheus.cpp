@@ -13,7 +13,7 @@
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::HttpCaller;
 using test::Reply;
 
@@ -90,13 +90,13 @@ private Q_SLOTS:
     {
         QVERIFY2(!QStandardPaths::findExecutable(u"prometheus"_s).isEmpty(),
                  "the package prometheus is needed (scripts/test-packages.txt)");
-        BrokerBench bench([](config::ServerConfig &config) {
+        BrokerFixture fixture([](config::ServerConfig &config) {
             config.hasPeriodicWork = true;
             config.metricsRefresh = 100ms;
         });
-        (void)bench.mintAgent();
-        bench.approve(bench.submitPatch());
-        Prometheus prometheus(QUrl(bench.application->url()));
+        (void)fixture.mintAgent();
+        fixture.approve(fixture.submitPatch());
+        Prometheus prometheus(QUrl(fixture.application->url()));
         const auto value = [&](const QString &expression) {
             const QJsonArray result = prometheus.query(expression);
             return result.size() == 1 ? result.first()[u"value"][1].toString() : QString();

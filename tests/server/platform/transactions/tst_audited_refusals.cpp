@@ -6,7 +6,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::RequestBench;
+using test::RequestFixture;
 
 class TestAuditedRefusals : public QObject
 {
@@ -20,12 +20,13 @@ private Q_SLOTS:
 #define SB_ERROR_NAME(enumerator, name) names << QStringLiteral(name);
         SB_ERROR_CODES(SB_ERROR_NAME)
 #undef SB_ERROR_NAME
-        const RequestBench bench;
+        const RequestFixture fixture;
         for (const QString &name : names) {
             const core::Error refusal{.code = core::errorCodeFromName(name).value()};
-            bench.auditLog.appendRefusal(bench.db.database, RequestBench::asSystem(), refusal);
-            const int rows = bench.count("audit_events WHERE status = 'denied' AND action = '" +
-                                         name.toLatin1() + "'");
+            fixture.auditLog.appendRefusal(fixture.db.database, RequestFixture::asSystem(),
+                                           refusal);
+            const int rows = fixture.count("audit_events WHERE status = 'denied' AND action = '" +
+                                           name.toLatin1() + "'");
             QVERIFY2(rows == (http::statusOf(refusal.code) == 403 ? 1 : 0), qPrintable(name));
         }
     }
@@ -33,19 +34,19 @@ private Q_SLOTS:
     /// Somebody who is refused all the time must not fill the database.
     void fewRowsPerMinute()
     {
-        const RequestBench bench;
+        const RequestFixture fixture;
         const auto refuse = [&](const QUuid &user, int times) {
-            domain::CallContext call = RequestBench::asSystem();
+            domain::CallContext call = RequestFixture::asSystem();
             call.actor = {.kind = domain::IdentityKind::Person, .id = user};
             for (int i = 0; i < times; ++i)
-                bench.auditLog.appendRefusal(bench.db.database, call,
-                                             {.code = core::ErrorCode::Forbidden});
-            return bench.count("audit_events WHERE actor = '" + call.actor.actor().toLatin1() +
-                               "'");
+                fixture.auditLog.appendRefusal(fixture.db.database, call,
+                                               {.code = core::ErrorCode::Forbidden});
+            return fixture.count("audit_events WHERE actor = '" + call.actor.actor().toLatin1() +
+                                 "'");
         };
         const int rows = refuse(QUuid::createUuid(), 400);
         QVERIFY2(rows >= 120 && rows < 140, qPrintable(QString::number(rows)));
-        QVERIFY(bench.count("audit_events WHERE metadata ? 'further_rows_omitted'") > 0);
+        QVERIFY(fixture.count("audit_events WHERE metadata ? 'further_rows_omitted'") > 0);
         QCOMPARE(refuse(QUuid::createUuid(), 1), 1);
     }
 };

@@ -8,7 +8,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::EditedCollection;
 using test::jsonText;
 using test::Reply;
@@ -27,9 +27,9 @@ class TestEditRacers : public QObject
 
 private Q_SLOTS:
 
-    void init() { m_bench = std::make_unique<BrokerBench>(); }
+    void init() { m_fixture = std::make_unique<BrokerFixture>(); }
 
-    void cleanup() { m_bench.reset(); }
+    void cleanup() { m_fixture.reset(); }
 
     void oneEditPerRevision();
     void oneDefault();
@@ -42,7 +42,7 @@ private:
                       const QByteArray &ifMatch = {})
     {
         test::Call call{.method = method, .path = path, .body = jsonText(body)};
-        call.headers = test::bearer(m_bench->tokenOf(u"admin"_s));
+        call.headers = test::bearer(m_fixture->tokenOf(u"admin"_s));
         if (!ifMatch.isEmpty())
             call.headers.emplace_back("If-Match", ifMatch);
         return call;
@@ -52,7 +52,7 @@ private:
     int countOf(const std::vector<test::Call> &calls, int status, int otherwise)
     {
         int count = 0;
-        for (const Reply &reply : m_bench->http->sendAll(calls)) {
+        for (const Reply &reply : m_fixture->http->sendAll(calls)) {
             if (reply.status == status)
                 ++count;
             else if (reply.status != otherwise)
@@ -61,12 +61,12 @@ private:
         return count;
     }
 
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
 };
 
 void TestEditRacers::oneEditPerRevision()
 {
-    EditedCollection workflows(*m_bench, u"/api/v1/workflows"_s);
+    EditedCollection workflows(*m_fixture, u"/api/v1/workflows"_s);
     const QJsonObject made = workflows.create({{u"name"_s, u"x"_s}});
     for (int round = 1; round <= rounds; ++round) {
         std::vector<test::Call> calls;
@@ -76,23 +76,23 @@ void TestEditRacers::oneEditPerRevision()
                                    "\"" + QByteArray::number(round) + "\""));
         QCOMPARE(countOf(calls, 204, 412), 1);
     }
-    QCOMPARE(m_bench->count("audit_events WHERE action = 'workflow.update'"), rounds);
+    QCOMPARE(m_fixture->count("audit_events WHERE action = 'workflow.update'"), rounds);
 }
 
 void TestEditRacers::oneDefault()
 {
-    m_bench->sql("UPDATE workflow_definitions SET is_default = false");
+    m_fixture->sql("UPDATE workflow_definitions SET is_default = false");
     std::vector<test::Call> calls;
     for (int at = 0; at < racers; ++at)
         calls.push_back(callOf("POST", u"/api/v1/workflows"_s,
                                {{u"name"_s, u"w%1"_s.arg(at)}, {u"is_default"_s, true}}));
     QCOMPARE(countOf(calls, 201, 409), 1);
-    QCOMPARE(m_bench->count("workflow_definitions WHERE is_default"), 1);
+    QCOMPARE(m_fixture->count("workflow_definitions WHERE is_default"), 1);
 }
 
 void TestEditRacers::oneName()
 {
-    const QString workflow = m_bench->value("SELECT id FROM workflow_definitions");
+    const QString workflow = m_fixture->value("SELECT id FROM workflow_definitions");
     for (const QString &path :
          {u"/api/v1/workflows"_s, u"/api/v1/projects"_s, u"/api/v1/policies"_s}) {
         QJsonObject body{{u"name"_s, u"same"_s}};
@@ -105,11 +105,11 @@ void TestEditRacers::oneName()
 
 void TestEditRacers::oneClaim()
 {
-    const QString project = EditedCollection(*m_bench, u"/api/v1/projects"_s)
+    const QString project = EditedCollection(*m_fixture, u"/api/v1/projects"_s)
                                 .create({{u"name"_s, u"shop"_s}})
                                 .value("id"_L1)
                                 .toString();
-    EditedCollection environments(*m_bench, u"/api/v1/environments"_s);
+    EditedCollection environments(*m_fixture, u"/api/v1/environments"_s);
     const QJsonObject claim{{u"provider_type"_s, u"file"_s}, {u"secret_ref_prefix"_s, u"app/"_s}};
     std::vector<test::Call> calls;
     for (int at = 0; at < racers; ++at) {
@@ -119,13 +119,13 @@ void TestEditRacers::oneClaim()
                                {{u"targets"_s, QJsonArray{claim}}}));
     }
     QCOMPARE(countOf(calls, 204, 409), 1);
-    QCOMPARE(m_bench->count("environment_targets"), 1);
+    QCOMPARE(m_fixture->count("environment_targets"), 1);
 }
 
 /// A workflow cannot be deleted while a new policy starts to use it.
 void TestEditRacers::offOrUsed()
 {
-    EditedCollection workflows(*m_bench, u"/api/v1/workflows"_s);
+    EditedCollection workflows(*m_fixture, u"/api/v1/workflows"_s);
     for (int round = 0; round < rounds; ++round) {
         const QString name = u"w%1"_s.arg(round);
         const QJsonObject made = workflows.create({{u"name"_s, name}});
@@ -133,7 +133,7 @@ void TestEditRacers::offOrUsed()
             callOf("DELETE", workflows.pathOf(made), {}),
             callOf("POST", u"/api/v1/policies"_s,
                    {{u"name"_s, name}, {u"workflow_id"_s, made.value("id"_L1)}})};
-        const std::vector<Reply> replies = m_bench->http->sendAll(calls);
+        const std::vector<Reply> replies = m_fixture->http->sendAll(calls);
         const bool isDeleted = replies[0].status == 204;
         QCOMPARE(replies[0].status, isDeleted ? 204 : 409);
         QCOMPARE(replies[1].status, isDeleted ? 422 : 201);

@@ -9,7 +9,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -50,104 +50,105 @@ private Q_SLOTS:
 
 void TestIdempotency::repeatGetsTheFirstAnswer()
 {
-    BrokerBench bench;
-    const Reply first = bench.post(requestsPath, u"developer"_s, patchBody, keyed("a-1"));
+    BrokerFixture fixture;
+    const Reply first = fixture.post(requestsPath, u"developer"_s, patchBody, keyed("a-1"));
     QCOMPARE(first.status, 201);
     QVERIFY(first.header("idempotency-replayed").isEmpty());
     // A later change of the request does not change the replayed response.
-    bench.approve(first.object().value("id"_L1).toString());
-    const Reply again = bench.post(requestsPath, u"developer"_s, patchBody, keyed("a-1"));
+    fixture.approve(first.object().value("id"_L1).toString());
+    const Reply again = fixture.post(requestsPath, u"developer"_s, patchBody, keyed("a-1"));
     QCOMPARE(again.status, 201);
     QCOMPARE(again.body, first.body);
     QCOMPARE(again.header("idempotency-replayed"), "true"_ba);
     QCOMPARE(again.header("content-type"), first.header("content-type"));
-    QCOMPARE(bench.count("access_requests"), 1);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.submit'"), 1);
-    QCOMPARE(bench.count("idempotency_keys WHERE encode(fingerprint, 'escape') LIKE '%idempotent%' "
-                         "OR answer LIKE '%v-idempotent%'"),
-             0);
+    QCOMPARE(fixture.count("access_requests"), 1);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'request.submit'"), 1);
+    QCOMPARE(
+        fixture.count("idempotency_keys WHERE encode(fingerprint, 'escape') LIKE '%idempotent%' "
+                      "OR answer LIKE '%v-idempotent%'"),
+        0);
 }
 
 void TestIdempotency::otherBodyIsRefused()
 {
-    BrokerBench bench;
-    QCOMPARE(bench.post(requestsPath, u"developer"_s, patchBody, keyed("a-1")).status, 201);
+    BrokerFixture fixture;
+    QCOMPARE(fixture.post(requestsPath, u"developer"_s, patchBody, keyed("a-1")).status, 201);
     QByteArray other = patchBody;
     other.replace("because", "because!");
-    const Reply refused = bench.post(requestsPath, u"developer"_s, other, keyed("a-1"));
+    const Reply refused = fixture.post(requestsPath, u"developer"_s, other, keyed("a-1"));
     QCOMPARE(refused.status, 422);
     QCOMPARE(refused.error(), u"idempotency_mismatch"_s);
-    QCOMPARE(bench.count("access_requests"), 1);
+    QCOMPARE(fixture.count("access_requests"), 1);
 }
 
 /// A client that lost the first response gets the entity tag from the replay and can edit the
 /// object.
 void TestIdempotency::repeatHasTheFirstTag()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     const QByteArray body = R"({"name":"two of us","min_approvers":2})";
-    const Reply first = bench.post(u"/api/v1/workflows"_s, u"admin"_s, body, keyed("w-1"));
+    const Reply first = fixture.post(u"/api/v1/workflows"_s, u"admin"_s, body, keyed("w-1"));
     QCOMPARE(first.status, 201);
     QVERIFY(first.header("etag").startsWith('"'));
-    const Reply again = bench.post(u"/api/v1/workflows"_s, u"admin"_s, body, keyed("w-1"));
+    const Reply again = fixture.post(u"/api/v1/workflows"_s, u"admin"_s, body, keyed("w-1"));
     QCOMPARE(again.header("idempotency-replayed"), "true"_ba);
     QCOMPARE(again.header("etag"), first.header("etag"));
     const QString path = u"/api/v1/workflows/"_s + first.object().value("id"_L1).toString();
     QCOMPARE(
-        bench.call("DELETE", path, u"admin"_s, {}, {{"If-Match", again.header("etag")}}).status,
+        fixture.call("DELETE", path, u"admin"_s, {}, {{"If-Match", again.header("etag")}}).status,
         204);
 }
 
 void TestIdempotency::repeatWhileTheFirstRuns()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     // Holds the lock of the key, as a running call does.
-    storage::Transaction first(bench.db.database.connection());
+    storage::Transaction first(fixture.db.database.connection());
     QVERIFY(storage::IdempotencyKeyRepository().lock(
         first,
-        {.identity = u"user:"_s + bench.idOf(u"developer"_s).toString(QUuid::WithoutBraces),
+        {.identity = u"user:"_s + fixture.idOf(u"developer"_s).toString(QUuid::WithoutBraces),
          .method = u"POST"_s,
          .path = requestsPath,
          .key = u"slow"_s},
         0));
-    const Reply refused = bench.post(requestsPath, u"developer"_s, patchBody, keyed("slow"));
+    const Reply refused = fixture.post(requestsPath, u"developer"_s, patchBody, keyed("slow"));
     QCOMPARE(refused.status, 409);
     QCOMPARE(refused.error(), u"in_progress"_s);
     // Calls with another key do not wait.
-    QCOMPARE(bench.post(requestsPath, u"developer"_s, patchBody, keyed("quick")).status, 201);
+    QCOMPARE(fixture.post(requestsPath, u"developer"_s, patchBody, keyed("quick")).status, 201);
     first.commit();
-    QCOMPARE(bench.post(requestsPath, u"developer"_s, patchBody, keyed("slow")).status, 201);
-    QCOMPARE(bench.count("access_requests"), 2);
+    QCOMPARE(fixture.post(requestsPath, u"developer"_s, patchBody, keyed("slow")).status, 201);
+    QCOMPARE(fixture.count("access_requests"), 2);
 }
 
 void TestIdempotency::keysBelongToOneCallerAndPath()
 {
-    BrokerBench bench;
-    bench.addUser(u"neighbour"_s, {u"developer"_s});
-    QCOMPARE(bench.post(requestsPath, u"developer"_s, patchBody, keyed("same")).status, 201);
-    const Reply other = bench.post(requestsPath, u"neighbour"_s, patchBody, keyed("same"));
+    BrokerFixture fixture;
+    fixture.addUser(u"neighbour"_s, {u"developer"_s});
+    QCOMPARE(fixture.post(requestsPath, u"developer"_s, patchBody, keyed("same")).status, 201);
+    const Reply other = fixture.post(requestsPath, u"neighbour"_s, patchBody, keyed("same"));
     QCOMPARE(other.status, 201);
     QVERIFY(other.header("idempotency-replayed").isEmpty());
     const QByteArray read =
         R"({"target_provider_type":"file","target_secret_ref":"app/db","justification":"because"})";
-    QCOMPARE(bench.post(requestsPath + u"/read"_s, u"developer"_s, read, keyed("same")).status,
+    QCOMPARE(fixture.post(requestsPath + u"/read"_s, u"developer"_s, read, keyed("same")).status,
              201);
-    QCOMPARE(bench.count("access_requests"), 3);
+    QCOMPARE(fixture.count("access_requests"), 3);
 }
 
 void TestIdempotency::withoutKeyEachCallCounts()
 {
-    BrokerBench bench;
-    QCOMPARE(bench.post(requestsPath, u"developer"_s, patchBody).status, 201);
-    QCOMPARE(bench.post(requestsPath, u"developer"_s, patchBody).status, 201);
-    QCOMPARE(bench.count("access_requests"), 2);
-    QCOMPARE(bench.count("idempotency_keys"), 0);
+    BrokerFixture fixture;
+    QCOMPARE(fixture.post(requestsPath, u"developer"_s, patchBody).status, 201);
+    QCOMPARE(fixture.post(requestsPath, u"developer"_s, patchBody).status, 201);
+    QCOMPARE(fixture.count("access_requests"), 2);
+    QCOMPARE(fixture.count("idempotency_keys"), 0);
 }
 
 void TestIdempotency::racingDuplicatesHaveOneEffect()
 {
-    BrokerBench bench;
-    const QByteArray token = bench.tokenOf(u"developer"_s);
+    BrokerFixture fixture;
+    const QByteArray token = fixture.tokenOf(u"developer"_s);
     for (int round = 0; round < 20; ++round) {
         client::HttpHeaders headers = test::bearer(token);
         headers.emplace_back("Idempotency-Key", "race-" + QByteArray::number(round));
@@ -155,7 +156,7 @@ void TestIdempotency::racingDuplicatesHaveOneEffect()
             6, {.method = "POST", .path = requestsPath, .body = patchBody, .headers = headers});
         std::set<QByteArray> answers;
         int fresh = 0;
-        for (const Reply &reply : bench.http->sendAll(calls)) {
+        for (const Reply &reply : fixture.http->sendAll(calls)) {
             QCOMPARE(reply.status, 201);
             answers.insert(reply.body);
             fresh += reply.header("idempotency-replayed").isEmpty() ? 1 : 0;
@@ -163,61 +164,62 @@ void TestIdempotency::racingDuplicatesHaveOneEffect()
         QCOMPARE(answers.size(), std::size_t(1));
         QCOMPARE(fresh, 1);
     }
-    QCOMPARE(bench.count("access_requests"), 20);
-    QCOMPARE(bench.count("secret_wraps"), 20);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.submit'"), 20);
+    QCOMPARE(fixture.count("access_requests"), 20);
+    QCOMPARE(fixture.count("secret_wraps"), 20);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'request.submit'"), 20);
 }
 
 void TestIdempotency::failuresAreNotKept()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     QByteArray bad = patchBody;
     bad.replace("app/db", "../db");
     for (int attempt = 0; attempt < 2; ++attempt) {
-        const Reply refused = bench.post(requestsPath, u"developer"_s, bad, keyed("f-1"));
+        const Reply refused = fixture.post(requestsPath, u"developer"_s, bad, keyed("f-1"));
         QCOMPARE(refused.status, 422);
         QVERIFY(refused.header("idempotency-replayed").isEmpty());
     }
-    QCOMPARE(bench.count("idempotency_keys"), 0);
+    QCOMPARE(fixture.count("idempotency_keys"), 0);
     // A failed call does not use up the key.
-    QCOMPARE(bench.post(requestsPath, u"developer"_s, patchBody, keyed("f-1")).status, 201);
+    QCOMPARE(fixture.post(requestsPath, u"developer"_s, patchBody, keyed("f-1")).status, 201);
     // A rejected call with a key is audited like one without.
-    const QString id = bench.value("SELECT id FROM access_requests");
+    const QString id = fixture.value("SELECT id FROM access_requests");
     const Reply self =
-        bench.post(requestsPath + u"/"_s + id + u"/approve"_s, u"auditor"_s, "{}", keyed("f-2"));
+        fixture.post(requestsPath + u"/"_s + id + u"/approve"_s, u"auditor"_s, "{}", keyed("f-2"));
     QCOMPARE(self.status, 403);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.approve' AND status = 'denied'"), 1);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'request.approve' AND status = 'denied'"),
+             1);
 }
 
 void TestIdempotency::decisionIsReplayedAfterwards()
 {
-    BrokerBench bench;
-    const QString path = requestsPath + u"/"_s + bench.submitPatch() + u"/approve"_s;
-    const Reply first = bench.post(path, u"approver"_s, "{}", keyed("d-1"));
+    BrokerFixture fixture;
+    const QString path = requestsPath + u"/"_s + fixture.submitPatch() + u"/approve"_s;
+    const Reply first = fixture.post(path, u"approver"_s, "{}", keyed("d-1"));
     QCOMPARE(first.status, 200);
-    QCOMPARE(bench.post(path, u"approver"_s, "{}", keyed("d-1")).body, first.body);
-    QCOMPARE(bench.post(path, u"approver"_s, "{}", keyed("d-2")).status, 409);
-    QCOMPARE(bench.count("approvals"), 1);
-    QCOMPARE(bench.count("sync_jobs"), 1);
+    QCOMPARE(fixture.post(path, u"approver"_s, "{}", keyed("d-1")).body, first.body);
+    QCOMPARE(fixture.post(path, u"approver"_s, "{}", keyed("d-2")).status, 409);
+    QCOMPARE(fixture.count("approvals"), 1);
+    QCOMPARE(fixture.count("sync_jobs"), 1);
     // The response shows the request, which a token for something else may not see.
-    const QByteArray token = bench.makeToken(u"approver"_s, R"(["agent.list"])");
+    const QByteArray token = fixture.makeToken(u"approver"_s, R"(["agent.list"])");
     client::HttpHeaders headers = test::bearer(token);
     headers.emplace_back("Idempotency-Key", "d-1");
-    QCOMPARE(
-        bench.http->send({.method = "POST", .path = path, .body = "{}", .headers = headers}).status,
-        404);
-    bench.sql("DELETE FROM user_roles WHERE user_id = (SELECT id FROM users WHERE email LIKE "
-              "'approver@%')");
-    QCOMPARE(bench.post(path, u"approver"_s, "{}", keyed("d-1")).status, 404);
+    QCOMPARE(fixture.http->send({.method = "POST", .path = path, .body = "{}", .headers = headers})
+                 .status,
+             404);
+    fixture.sql("DELETE FROM user_roles WHERE user_id = (SELECT id FROM users WHERE email LIKE "
+                "'approver@%')");
+    QCOMPARE(fixture.post(path, u"approver"_s, "{}", keyed("d-1")).status, 404);
 }
 
 void TestIdempotency::mintIsNotRepeated()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     const QByteArray body = R"({"name":"edge","scope":{}})";
-    const Reply first = bench.post(u"/api/v1/agents"_s, u"admin"_s, body, keyed("m-1"));
+    const Reply first = fixture.post(u"/api/v1/agents"_s, u"admin"_s, body, keyed("m-1"));
     QCOMPARE(first.status, 201);
-    const Reply again = bench.post(u"/api/v1/agents"_s, u"admin"_s, body, keyed("m-1"));
+    const Reply again = fixture.post(u"/api/v1/agents"_s, u"admin"_s, body, keyed("m-1"));
     QCOMPARE(again.status, 409);
     QCOMPARE(again.error(), u"already_done"_s);
     QCOMPARE(again.object().value("errors"_L1).toArray().at(0).toObject(),
@@ -225,18 +227,18 @@ void TestIdempotency::mintIsNotRepeated()
                           {u"detail"_s, first.object().value("id"_L1)}}));
     const QByteArray secret = first.object().value("agent_secret"_L1).toString().toLatin1();
     QCOMPARE(secret.size(), 43);
-    QCOMPARE(bench.count("idempotency_keys WHERE answer IS NOT NULL"), 0);
-    QCOMPARE(bench.count("agents"), 1);
+    QCOMPARE(fixture.count("idempotency_keys WHERE answer IS NOT NULL"), 0);
+    QCOMPARE(fixture.count("agents"), 1);
 }
 
 void TestIdempotency::tokensAreNotRepeated()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     for (const QString &path : {u"/api/v1/agents/enrollments"_s, u"/api/v1/scim-tokens"_s}) {
         const QByteArray body = R"({"name":"edge"})";
-        const Reply first = bench.post(path, u"admin"_s, body, keyed("t-1"));
+        const Reply first = fixture.post(path, u"admin"_s, body, keyed("t-1"));
         QCOMPARE(first.status, 201);
-        const Reply again = bench.post(path, u"admin"_s, body, keyed("t-1"));
+        const Reply again = fixture.post(path, u"admin"_s, body, keyed("t-1"));
         QCOMPARE(again.error(), u"already_done"_s);
         QVERIFY(!again.body.contains(first.object().value("token"_L1).toString().toLatin1()));
     }
@@ -244,54 +246,55 @@ void TestIdempotency::tokensAreNotRepeated()
 
 void TestIdempotency::aRevealIsRepeatedForAMinute()
 {
-    BrokerBench bench;
-    const auto agent = bench.mintAgent();
-    const QString id = bench.submitRead(R"(["K"])");
-    bench.approve(id);
+    BrokerFixture fixture;
+    const auto agent = fixture.mintAgent();
+    const QString id = fixture.submitRead(R"(["K"])");
+    fixture.approve(id);
     const QString job =
-        bench.asAgent(agent, "POST", u"/jobs/claim"_s).object().value("id"_L1).toString();
-    QCOMPARE(bench
+        fixture.asAgent(agent, "POST", u"/jobs/claim"_s).object().value("id"_L1).toString();
+    QCOMPARE(fixture
                  .asAgent(agent, "POST", u"/wraps"_s,
                           R"({"request_id":")" + id.toLatin1() +
                               R"(","key_name":"K","value":"c2VjcmV0"})")
                  .status,
              201);
     QCOMPARE(
-        bench
+        fixture
             .asAgent(agent, "POST", u"/jobs/"_s + job + u"/complete"_s, R"({"status":"succeeded"})")
             .status,
         204);
-    const QString wrap = bench.value("SELECT id FROM secret_wraps");
+    const QString wrap = fixture.value("SELECT id FROM secret_wraps");
     const QString path = requestsPath + u"/"_s + id + u"/wraps/"_s + wrap + u"/consume"_s;
-    const Reply first = bench.post(path, u"developer"_s, "{}", keyed("c-1"));
+    const Reply first = fixture.post(path, u"developer"_s, "{}", keyed("c-1"));
     QCOMPARE(first.status, 200);
     QCOMPARE(first.object().value("value"_L1).toString(), u"c2VjcmV0"_s);
-    const Reply again = bench.post(path, u"developer"_s, "{}", keyed("c-1"));
+    const Reply again = fixture.post(path, u"developer"_s, "{}", keyed("c-1"));
     QCOMPARE(again.status, 200);
     QCOMPARE(again.body, first.body);
-    QCOMPARE(bench.post(path, u"developer"_s, "{}", keyed("c-2")).status, 410);
-    QCOMPARE(bench.post(path, u"developer"_s, "{}").status, 410);
+    QCOMPARE(fixture.post(path, u"developer"_s, "{}", keyed("c-2")).status, 410);
+    QCOMPARE(fixture.post(path, u"developer"_s, "{}").status, 410);
     // Only the POST route repeats it, because the key makes no difference for a GET.
     const QString plain = path.chopped(QStringLiteral("/consume").size());
-    QCOMPARE(bench.get(plain, u"developer"_s).status, 410);
-    QCOMPARE(bench.post(path, u"developer"_s, "{}", keyed("a b")).error(), u"invalid_header"_s);
-    bench.sql("UPDATE secret_wraps SET expires_at = now()");
-    QCOMPARE(bench.post(path, u"developer"_s, "{}", keyed("c-1")).status, 410);
-    QCOMPARE(bench.count("idempotency_keys"), 0);
+    QCOMPARE(fixture.get(plain, u"developer"_s).status, 410);
+    QCOMPARE(fixture.post(path, u"developer"_s, "{}", keyed("a b")).error(), u"invalid_header"_s);
+    fixture.sql("UPDATE secret_wraps SET expires_at = now()");
+    QCOMPARE(fixture.post(path, u"developer"_s, "{}", keyed("c-1")).status, 410);
+    QCOMPARE(fixture.count("idempotency_keys"), 0);
 }
 
 void TestIdempotency::keptOneDay()
 {
-    BrokerBench bench;
-    QCOMPARE(bench.post(requestsPath, u"developer"_s, patchBody, keyed("o-1")).status, 201);
-    QCOMPARE(bench.count("idempotency_keys WHERE expires_at BETWEEN now() + interval '23 h 59 min' "
-                         "AND now() + interval '24 h'"),
-             1);
-    bench.sql("UPDATE idempotency_keys SET expires_at = now() - interval '1 second'");
-    const Reply later = bench.post(requestsPath, u"developer"_s, patchBody, keyed("o-1"));
+    BrokerFixture fixture;
+    QCOMPARE(fixture.post(requestsPath, u"developer"_s, patchBody, keyed("o-1")).status, 201);
+    QCOMPARE(
+        fixture.count("idempotency_keys WHERE expires_at BETWEEN now() + interval '23 h 59 min' "
+                      "AND now() + interval '24 h'"),
+        1);
+    fixture.sql("UPDATE idempotency_keys SET expires_at = now() - interval '1 second'");
+    const Reply later = fixture.post(requestsPath, u"developer"_s, patchBody, keyed("o-1"));
     QCOMPARE(later.status, 201);
     QVERIFY(later.header("idempotency-replayed").isEmpty());
-    QCOMPARE(bench.count("access_requests"), 2);
+    QCOMPARE(fixture.count("access_requests"), 2);
 }
 
 void TestIdempotency::badKeys_data()
@@ -306,26 +309,26 @@ void TestIdempotency::badKeys_data()
 void TestIdempotency::badKeys()
 {
     QFETCH(QByteArray, key);
-    BrokerBench bench;
-    const Reply refused = bench.post(requestsPath, u"developer"_s, patchBody, keyed(key));
+    BrokerFixture fixture;
+    const Reply refused = fixture.post(requestsPath, u"developer"_s, patchBody, keyed(key));
     QCOMPARE(refused.status, 400);
     QCOMPARE(refused.error(), u"invalid_header"_s);
-    QCOMPARE(bench.count("access_requests"), 0);
+    QCOMPARE(fixture.count("access_requests"), 0);
     QCOMPARE(
-        bench.post(requestsPath, u"developer"_s, patchBody, keyed(QByteArray(255, 'k'))).status,
+        fixture.post(requestsPath, u"developer"_s, patchBody, keyed(QByteArray(255, 'k'))).status,
         201);
 }
 
 void TestIdempotency::agentsAndReadersIgnoreIt()
 {
-    BrokerBench bench;
-    const auto agent = bench.mintAgent();
+    BrokerFixture fixture;
+    const auto agent = fixture.mintAgent();
     for (int call = 0; call < 2; ++call) {
-        QCOMPARE(bench.asAgent(agent, "POST", u"/dek"_s, {}, keyed("x")).status, 201);
-        QCOMPARE(bench.call("GET", requestsPath, u"developer"_s, {}, keyed("x y")).status, 200);
+        QCOMPARE(fixture.asAgent(agent, "POST", u"/dek"_s, {}, keyed("x")).status, 201);
+        QCOMPARE(fixture.call("GET", requestsPath, u"developer"_s, {}, keyed("x y")).status, 200);
     }
-    QCOMPARE(bench.count("issued_deks"), 2);
-    QCOMPARE(bench.count("idempotency_keys"), 0);
+    QCOMPARE(fixture.count("issued_deks"), 2);
+    QCOMPARE(fixture.count("idempotency_keys"), 0);
 }
 
 QTEST_GUILESS_MAIN(TestIdempotency)

@@ -8,7 +8,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -16,12 +16,12 @@ namespace {
 constexpr int rounds = 10;
 constexpr int racers = 6;
 
-std::vector<Reply> race(BrokerBench &bench, const QString &who, const QString &path,
+std::vector<Reply> race(BrokerFixture &fixture, const QString &who, const QString &path,
                         const QByteArray &body, int round)
 {
-    client::HttpHeaders headers = test::bearer(bench.tokenOf(who));
+    client::HttpHeaders headers = test::bearer(fixture.tokenOf(who));
     headers.emplace_back("Idempotency-Key", "race-" + QByteArray::number(round));
-    return bench.http->sendAll(std::vector<test::Call>(
+    return fixture.http->sendAll(std::vector<test::Call>(
         racers, {.method = "POST", .path = path, .body = body, .headers = headers}));
 }
 
@@ -39,12 +39,12 @@ private Q_SLOTS:
 
 void TestIdempotencyRaces::oneVote()
 {
-    BrokerBench bench;
+    BrokerFixture fixture;
     for (int round = 0; round < rounds; ++round) {
-        const QString path = u"/api/v1/requests/%1/approve"_s.arg(bench.submitPatch());
+        const QString path = u"/api/v1/requests/%1/approve"_s.arg(fixture.submitPatch());
         std::set<QByteArray> answers;
         int fresh = 0;
-        for (const Reply &reply : race(bench, u"approver"_s, path, "{}", round)) {
+        for (const Reply &reply : race(fixture, u"approver"_s, path, "{}", round)) {
             QVERIFY2(reply.status == 200, reply.body.constData());
             answers.insert(reply.body);
             fresh += reply.header("idempotency-replayed").isEmpty() ? 1 : 0;
@@ -52,9 +52,9 @@ void TestIdempotencyRaces::oneVote()
         QCOMPARE(answers.size(), std::size_t(1));
         QCOMPARE(fresh, 1);
     }
-    QCOMPARE(bench.count("approvals"), rounds);
-    QCOMPARE(bench.count("sync_jobs"), rounds);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.approve'"), rounds);
+    QCOMPARE(fixture.count("approvals"), rounds);
+    QCOMPARE(fixture.count("sync_jobs"), rounds);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'request.approve'"), rounds);
 }
 
 void TestIdempotencyRaces::oneSecret_data()
@@ -75,18 +75,18 @@ void TestIdempotencyRaces::oneSecret()
     QFETCH(QString, path);
     QFETCH(QByteArray, body);
     QFETCH(QByteArray, table);
-    BrokerBench bench;
-    path.replace(u"%1"_s, bench.idOf(u"admin"_s).toString(QUuid::WithoutBraces));
+    BrokerFixture fixture;
+    path.replace(u"%1"_s, fixture.idOf(u"admin"_s).toString(QUuid::WithoutBraces));
     for (int round = 0; round < rounds; ++round) {
         int given = 0;
         const QByteArray named = QByteArray(body).replace("%1", QByteArray::number(round));
-        for (const Reply &reply : race(bench, u"admin"_s, path, named, round)) {
+        for (const Reply &reply : race(fixture, u"admin"_s, path, named, round)) {
             given += reply.status == 201 ? 1 : 0;
             if (reply.status != 201)
                 QCOMPARE(reply.error(), u"already_done"_s);
         }
         QCOMPARE(given, 1);
-        QCOMPARE(bench.count(table), round + 1);
+        QCOMPARE(fixture.count(table), round + 1);
     }
 }
 

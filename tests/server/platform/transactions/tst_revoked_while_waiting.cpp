@@ -13,7 +13,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -83,8 +83,8 @@ private:
     void sendWhileDisabling(const std::vector<test::Call> &calls);
     [[nodiscard]] QString state() const;
 
-    std::unique_ptr<BrokerBench> m_bench;
-    std::map<http::Lane, std::vector<test::Call>> m_calls;
+    std::unique_ptr<BrokerFixture> m_fixture;
+    std::map<http::WorkerPool, std::vector<test::Call>> m_calls;
     std::set<QByteArray> m_routes;
 };
 
@@ -103,7 +103,7 @@ void TestRevokedWhileWaiting::add(const QByteArray &method, const QByteArray &ro
     QJsonObject body = known == test::bodies().end() ? QJsonObject() : known->second.valid;
     for (auto at = members.begin(); at != members.end(); ++at)
         body.insert(at.key(), at.value());
-    const http::RouteTable &routes = m_bench->application->routes();
+    const http::RouteTable &routes = m_fixture->application->routes();
     const auto served = std::ranges::find_if(routes, [&](const http::Route &each) {
         return http::nameOf(each.method) + " " + each.path == title;
     });
@@ -111,12 +111,12 @@ void TestRevokedWhileWaiting::add(const QByteArray &method, const QByteArray &ro
     m_calls[served->lane].push_back({.method = method,
                                      .path = segments.join(u'/'),
                                      .body = method == "DELETE" ? QByteArray() : jsonOf(body),
-                                     .headers = test::bearer(m_bench->tokenOf(u"boss"_s))});
+                                     .headers = test::bearer(m_fixture->tokenOf(u"boss"_s))});
 }
 
 QString TestRevokedWhileWaiting::made(const QString &path, const QJsonObject &body)
 {
-    const Reply reply = m_bench->post(path, u"boss"_s, jsonOf(body));
+    const Reply reply = m_fixture->post(path, u"boss"_s, jsonOf(body));
     if (reply.status != 201)
         qFatal("%s: %d %s", qPrintable(path), reply.status, reply.body.constData());
     return reply.object().value("id"_L1).toString();
@@ -124,34 +124,34 @@ QString TestRevokedWhileWaiting::made(const QString &path, const QJsonObject &bo
 
 void TestRevokedWhileWaiting::addAccounts()
 {
-    const auto idOf = [&](const QString &name) { return core::toText(m_bench->idOf(name)); };
+    const auto idOf = [&](const QString &name) { return core::toText(m_fixture->idOf(name)); };
     const QString boss = idOf(u"boss"_s);
     const QString developer = idOf(u"developer"_s);
     const QString role = made(u"/api/v1/roles"_s, {{u"name"_s, u"spare"_s}});
     const QJsonObject token{{u"name"_s, u"ci"_s}, {u"expires_in_seconds"_s, 3600}};
 
     const Reply begun =
-        m_bench->post(u"/api/v1/auth/second-factor"_s, u"boss"_s,
-                      jsonOf({{u"password"_s, QString::fromLatin1(BrokerBench::password)}}));
+        m_fixture->post(u"/api/v1/auth/second-factor"_s, u"boss"_s,
+                        jsonOf({{u"password"_s, QString::fromLatin1(BrokerFixture::password)}}));
     const test::AuthenticatorApp app(begun.object().value("secret"_L1).toString());
     // The first call, because the code expires.
     add("POST", "/api/v1/auth/second-factor/confirm", {},
         {{u"code"_s, QString::fromLatin1(app.code())}});
     add("POST", "/api/v1/auth/password", {},
-        {{u"current_password"_s, QString::fromLatin1(BrokerBench::password)}});
+        {{u"current_password"_s, QString::fromLatin1(BrokerFixture::password)}});
     add("POST", "/api/v1/users");
     add("PUT", "/api/v1/users/{id}", {developer});
     add("PUT", "/api/v1/users/{id}/enabled", {developer}, {{u"enabled"_s, false}});
     add("PUT", "/api/v1/users/{id}/password", {developer});
     // A later login would unlock the account, so this is one that makes no calls.
     const QByteArray wrong = R"({"email":"nobody@example.org","password":"wrong"})";
-    QCOMPARE(m_bench->post(u"/api/v1/auth/login"_s, {}, wrong).status, 401);
+    QCOMPARE(m_fixture->post(u"/api/v1/auth/login"_s, {}, wrong).status, 401);
     add("POST", "/api/v1/users/{id}/unlock", {idOf(u"nobody"_s)});
     add("DELETE", "/api/v1/users/{id}/identity", {developer});
     add("DELETE", "/api/v1/users/{id}/second-factor", {developer});
     add("DELETE", "/api/v1/users/{id}/sessions", {developer});
     add("DELETE", "/api/v1/users/{id}/sessions/{session_id}",
-        {developer, m_bench->value("SELECT id FROM sessions LIMIT 1")});
+        {developer, m_fixture->value("SELECT id FROM sessions LIMIT 1")});
     const QString tokens = u"/api/v1/users/"_s + boss + u"/tokens"_s;
     add("DELETE", "/api/v1/users/{id}/tokens/{token_id}", {boss, made(tokens, token)});
     add("POST", "/api/v1/users/{id}/tokens", {boss}, token);
@@ -163,8 +163,8 @@ void TestRevokedWhileWaiting::addAccounts()
     add("POST", "/api/v1/user-roles", {},
         {{u"user_id"_s, idOf(u"nobody"_s)}, {u"role_id"_s, role}});
     add("DELETE", "/api/v1/user-roles/{id}",
-        {m_bench->value("SELECT id FROM user_roles WHERE user_id = '" + developer.toLatin1() +
-                        "'")});
+        {m_fixture->value("SELECT id FROM user_roles WHERE user_id = '" + developer.toLatin1() +
+                          "'")});
     add("POST", "/api/v1/group-roles", {}, {{u"role_id"_s, role}});
     add("DELETE", "/api/v1/group-roles/{id}",
         {made(u"/api/v1/group-roles"_s, {{u"group_name"_s, u"ops"_s}, {u"role_id"_s, role}})});
@@ -219,7 +219,7 @@ void TestRevokedWhileWaiting::addPlaces()
 
 void TestRevokedWhileWaiting::addAgents()
 {
-    const QString agent = m_bench->mintAgent().id;
+    const QString agent = m_fixture->mintAgent().id;
     add("POST", "/api/v1/agents");
     add("POST", "/api/v1/agents/enrollments");
     add("POST", "/api/v1/agents/{id}/rotate", {agent});
@@ -234,20 +234,20 @@ void TestRevokedWhileWaiting::addRequests()
                            {u"justification"_s, u"because"_s},
                            {u"target_keys"_s, QJsonArray{u"K"_s}}};
     const QString own = made(u"/api/v1/requests/read"_s, read);
-    m_bench->approve(own);
-    const auto agent = m_bench->mintAgent();
-    const Reply job = m_bench->asAgent(agent, "POST", u"/jobs/claim"_s);
-    const Reply stored = m_bench->asAgent(
+    m_fixture->approve(own);
+    const auto agent = m_fixture->mintAgent();
+    const Reply job = m_fixture->asAgent(agent, "POST", u"/jobs/claim"_s);
+    const Reply stored = m_fixture->asAgent(
         agent, "POST", u"/wraps"_s,
         jsonOf({{u"request_id"_s, own}, {u"value"_s, u"c2VjcmV0"_s}, {u"key_name"_s, u"K"_s}}));
     const QString done = u"/jobs/%1/complete"_s.arg(job.object().value("id"_L1).toString());
-    QCOMPARE(m_bench->asAgent(agent, "POST", done, R"({"status":"succeeded"})").status, 204);
+    QCOMPARE(m_fixture->asAgent(agent, "POST", done, R"({"status":"succeeded"})").status, 204);
     add("POST", "/api/v1/requests/{id}/wraps/{wrap_id}/consume",
         {own, stored.object().value("wrap_id"_L1).toString()});
     add("POST", "/api/v1/requests");
     add("POST", "/api/v1/requests/read");
-    add("POST", "/api/v1/requests/{id}/approve", {m_bench->submitPatch()});
-    add("POST", "/api/v1/requests/{id}/reject", {m_bench->submitPatch()});
+    add("POST", "/api/v1/requests/{id}/approve", {m_fixture->submitPatch()});
+    add("POST", "/api/v1/requests/{id}/reject", {m_fixture->submitPatch()});
     add("POST", "/api/v1/requests/{id}/cancel", {made(u"/api/v1/requests/read"_s, read)});
 }
 
@@ -256,35 +256,35 @@ void TestRevokedWhileWaiting::addFollowUps()
 {
     // `$id` in the statement is the request.
     const auto prepared = [&](const QString &id, QByteArray statement) {
-        m_bench->sql(statement.replace("$id", "'" + id.toLatin1() + "'"));
+        m_fixture->sql(statement.replace("$id", "'" + id.toLatin1() + "'"));
         return QStringList{id};
     };
-    add("POST", "/api/v1/requests/{id}/comments", {m_bench->submitPatch()});
-    add("POST", "/api/v1/requests/{id}/redact", {m_bench->submitPatch()});
+    add("POST", "/api/v1/requests/{id}/comments", {m_fixture->submitPatch()});
+    add("POST", "/api/v1/requests/{id}/redact", {m_fixture->submitPatch()});
     add("POST", "/api/v1/requests/{id}/decline",
-        {m_bench->submitPatch(R"({"K":{"ask":{"email":"boss@example.org"}}})")});
+        {m_fixture->submitPatch(R"({"K":{"ask":{"email":"boss@example.org"}}})")});
     add("POST", "/api/v1/requests/{id}/end-access",
         prepared(
-            m_bench->submitRead(),
+            m_fixture->submitRead(),
             "UPDATE access_requests SET status = 'executed', access_seconds = 3600 WHERE id = $id; "
             "INSERT INTO request_accesses VALUES ($id, now(), now() + interval '1 hour')"));
     add("POST", "/api/v1/requests/{id}/undo",
-        prepared(m_bench->submitPatch(),
+        prepared(m_fixture->submitPatch(),
                  "UPDATE access_requests SET status = 'executed', finished_at = now(), "
                  "target_provider_type = 'vault', "
                  "version_before = '1', version_after = '2' WHERE id = $id"),
         {{u"justification"_s, u"back"_s}});
     add("POST", "/api/v1/requests/{id}/emergency",
-        prepared(m_bench->submitPatch(), "UPDATE access_requests SET emergency_role_id = (SELECT "
-                                         "id FROM roles WHERE name = 'admin') WHERE id = $id"));
+        prepared(m_fixture->submitPatch(), "UPDATE access_requests SET emergency_role_id = (SELECT "
+                                           "id FROM roles WHERE name = 'admin') WHERE id = $id"));
     add("POST", "/api/v1/requests/{id}/review",
         prepared(
-            m_bench->submitPatch(),
+            m_fixture->submitPatch(),
             "UPDATE access_requests SET status = 'executed', is_emergency = true WHERE id = $id; "
             "INSERT INTO emergencies (request_id, user_id, reason) SELECT id, requester_id, 'down' "
             "FROM access_requests WHERE id = $id"));
     add("POST", "/api/v1/requests/{id}/values",
-        {m_bench->submitPatch(R"({"K":{"ask":{"email":"boss@example.org"}}})")});
+        {m_fixture->submitPatch(R"({"K":{"ask":{"email":"boss@example.org"}}})")});
     QJsonObject byLink = test::bodies().at("POST /api/v1/requests").valid;
     byLink.insert(u"key_values"_s,
                   QJsonDocument::fromJson(R"({"K":{"ask":{"link":true}}})").object());
@@ -294,7 +294,7 @@ void TestRevokedWhileWaiting::addFollowUps()
 /// Returns a text that differs after any change by one of the calls.
 QString TestRevokedWhileWaiting::state() const
 {
-    return m_bench->value(
+    return m_fixture->value(
         "SELECT md5(string_agg(table_to_xml(c.oid, true, false, '')::text, '' ORDER BY c.relname)) "
         "|| (SELECT md5(string_agg(concat(id, enabled, password_hash, second_factor), '' ORDER BY "
         "id)) FROM users WHERE email NOT LIKE 'boss@%') || (SELECT md5(string_agg(concat(id, "
@@ -311,7 +311,7 @@ void TestRevokedWhileWaiting::sendWhileDisabling(const std::vector<test::Call> &
     const QByteArray isWaiting = "SELECT count(*) FROM pg_stat_activity WHERE datname = "
                                  "current_database() AND wait_event_type = 'Lock'";
     std::thread blocker([&] {
-        m_bench->sql(
+        m_fixture->sql(
             "DO $$ BEGIN"
             "  PERFORM pg_advisory_xact_lock(hashtextextended('secret-broker: who may do what', "
             "0));"
@@ -333,11 +333,12 @@ void TestRevokedWhileWaiting::sendWhileDisabling(const std::vector<test::Call> &
             "  UPDATE users SET enabled = false WHERE email LIKE 'boss@%';"
             "END $$");
     });
-    while (m_bench->value("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objid = 1 "
-                          "AND database = (SELECT oid FROM pg_database WHERE datname = "
-                          "current_database())") == u"0"_s)
+    while (
+        m_fixture->value("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objid = 1 "
+                         "AND database = (SELECT oid FROM pg_database WHERE datname = "
+                         "current_database())") == u"0"_s)
         QTest::qWait(5);
-    const auto replies = m_bench->http->sendAll(calls);
+    const auto replies = m_fixture->http->sendAll(calls);
     blocker.join();
     // A vote of somebody without an account is refused with 403, and their request takes no link.
     for (std::size_t at = 0; at < calls.size(); ++at)
@@ -350,15 +351,15 @@ void TestRevokedWhileWaiting::sendWhileDisabling(const std::vector<test::Call> &
 
 void TestRevokedWhileWaiting::nothingHappens()
 {
-    m_bench = std::make_unique<BrokerBench>(allFeaturesOn);
-    m_bench->addUser(u"boss"_s, {u"admin"_s});
+    m_fixture = std::make_unique<BrokerFixture>(allFeaturesOn);
+    m_fixture->addUser(u"boss"_s, {u"admin"_s});
     addAccounts();
     addRules();
     addPlaces();
     addAgents();
     addRequests();
     addFollowUps();
-    for (const http::Route &route : m_bench->application->routes()) {
+    for (const http::Route &route : m_fixture->application->routes()) {
         const QByteArray title = http::nameOf(route.method) + " " + route.path;
         const bool isOfUsers =
             route.auth == http::AuthClass::Bearer || route.auth == http::AuthClass::Session;
@@ -367,14 +368,15 @@ void TestRevokedWhileWaiting::nothingHappens()
     }
     const QString before = state();
     for (const auto &[lane, calls] : m_calls) {
-        const std::size_t step = lane == http::Lane::Password ? togetherWithPassword : together;
+        const std::size_t step =
+            lane == http::WorkerPool::Password ? togetherWithPassword : together;
         for (std::size_t at = 0; at < calls.size(); at += step) {
             const auto end = std::min(at + step, calls.size());
             sendWhileDisabling({calls.begin() + static_cast<std::ptrdiff_t>(at),
                                 calls.begin() + static_cast<std::ptrdiff_t>(end)});
             if (QTest::currentTestFailed())
                 return;
-            m_bench->sql("UPDATE users SET enabled = true");
+            m_fixture->sql("UPDATE users SET enabled = true");
             QCOMPARE(state(), before);
         }
     }

@@ -15,7 +15,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 class TestAbsentApprovers : public QObject
@@ -23,7 +23,7 @@ class TestAbsentApprovers : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     services::AuditLog m_auditLog;
     const QString m_admin = u"admin"_s;
     const QString m_ana = u"ana"_s;
@@ -44,68 +44,70 @@ private:
 
     [[nodiscard]] QString roleId(const QByteArray &name) const
     {
-        return m_bench->value("SELECT id FROM roles WHERE name = '" + name + "'");
+        return m_fixture->value("SELECT id FROM roles WHERE name = '" + name + "'");
     }
 
     Reply grant(const QString &by, const QString &user, const QByteArray &role,
                 QJsonObject body = {})
     {
-        body.insert(u"user_id"_s, m_bench->idOf(user).toString(QUuid::WithoutBraces));
+        body.insert(u"user_id"_s, m_fixture->idOf(user).toString(QUuid::WithoutBraces));
         body.insert(u"role_id"_s, roleId(role));
-        return m_bench->post(u"/api/v1/user-roles"_s, by, QJsonDocument(body).toJson());
+        return m_fixture->post(u"/api/v1/user-roles"_s, by, QJsonDocument(body).toJson());
     }
 
     Reply emergency(const QString &id, const QString &who,
                     const QByteArray &reason = "The shop is down")
     {
-        return m_bench->post(requestAt(id, u"/emergency"_s), who,
-                             R"({"reason":")" + reason + "\"}");
+        return m_fixture->post(requestAt(id, u"/emergency"_s), who,
+                               R"({"reason":")" + reason + "\"}");
     }
 
     Reply review(const QString &id, const QString &who, const QByteArray &comment = "Fine")
     {
-        return m_bench->post(requestAt(id, u"/review"_s), who, R"({"comment":")" + comment + "\"}");
+        return m_fixture->post(requestAt(id, u"/review"_s), who,
+                               R"({"comment":")" + comment + "\"}");
     }
 
     QJsonArray inboxOf(const QString &who)
     {
-        return m_bench->get(u"/api/v1/requests?may_decide=true&with_reviews=true"_s, who)
+        return m_fixture->get(u"/api/v1/requests?may_decide=true&with_reviews=true"_s, who)
             .json()
             .toArray();
     }
 
     [[nodiscard]] QString toldOf(const QByteArray &topic) const
     {
-        return m_bench->value("SELECT coalesce(string_agg(split_part(substr(channel, 7), '@', 1), "
-                              "' ' ORDER BY channel), '') "
-                              "FROM notification_outbox WHERE topic = '" +
-                              topic + "'");
+        return m_fixture->value(
+            "SELECT coalesce(string_agg(split_part(substr(channel, 7), '@', 1), "
+            "' ' ORDER BY channel), '') "
+            "FROM notification_outbox WHERE topic = '" +
+            topic + "'");
     }
 
     void nameEmergencyRole() const
     {
-        m_bench->sql("UPDATE workflow_definitions SET emergency_role_id = (SELECT id FROM roles "
-                     "WHERE name = 'oncall')");
+        m_fixture->sql("UPDATE workflow_definitions SET emergency_role_id = (SELECT id FROM roles "
+                       "WHERE name = 'oncall')");
     }
 
     /// Lets eight servers look for due reminders at once.
     void remind()
     {
-        m_bench->sql("UPDATE request_reminders SET due_at = now()");
+        m_fixture->sql("UPDATE request_reminders SET due_at = now()");
         std::vector<std::jthread> servers;
         for (int server = 0; server < 8; ++server)
             servers.emplace_back([this] {
-                const services::UnitOfWork unitOfWork(m_bench->db.database, m_auditLog);
+                const services::UnitOfWork unitOfWork(m_fixture->db.database, m_auditLog);
                 while (services::NotificationOutbox(unitOfWork, std::chrono::hours(1))
                            .remindApprovers(m_system, 1) > 0) {
                 }
-                m_bench->db.database.closeThreadConnection();
+                m_fixture->db.database.closeThreadConnection();
             });
     }
 
     std::vector<domain::Notification> deliver()
     {
-        const services::UnitOfWork unitOfWork(m_bench->db.database, m_auditLog);
+        const services::UnitOfWork unitOfWork(m_fixture->db.database, m_auditLog);
         const services::NotificationOutbox outbox(unitOfWork, std::chrono::hours(1));
         const auto claimed = outbox.claimDue(m_system, {.overall = 20, .each = 20});
         for (const domain::Notification &one : claimed.notifications)
@@ -117,60 +119,62 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<BrokerBench>();
-        m_bench->sql(
+        m_fixture = std::make_unique<BrokerFixture>();
+        m_fixture->sql(
             R"(INSERT INTO roles (name, permissions) VALUES ('oncall', '[]'), ('security', '["secret.approve"]'),
                         ('people', '["user.edit", "user_role.edit"]'))");
-        m_bench->addUser(m_ana);
-        m_bench->addUser(m_olli);
-        m_bench->addServiceAccount(u"robot"_s, {u"developer"_s});
+        m_fixture->addUser(m_ana);
+        m_fixture->addUser(m_olli);
+        m_fixture->addServiceAccount(u"robot"_s, {u"developer"_s});
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void init()
     {
-        m_bench->sql("DELETE FROM access_requests; DELETE FROM ending_roles;"
-                     "DELETE FROM user_roles WHERE user_id IN (SELECT id FROM users WHERE email IN "
-                     "('ana@example.org', 'olli@example.org'));"
-                     "UPDATE sessions SET proven_at = now();"
-                     "UPDATE workflow_definitions SET min_approvers = 1, further_groups = '[]', "
-                     "remind_after_seconds = 0, "
-                     "emergency_role_id = NULL, notification_channels = '[]'");
+        m_fixture->sql(
+            "DELETE FROM access_requests; DELETE FROM ending_roles;"
+            "DELETE FROM user_roles WHERE user_id IN (SELECT id FROM users WHERE email IN "
+            "('ana@example.org', 'olli@example.org'));"
+            "UPDATE sessions SET proven_at = now();"
+            "UPDATE workflow_definitions SET min_approvers = 1, further_groups = '[]', "
+            "remind_after_seconds = 0, "
+            "emergency_role_id = NULL, notification_channels = '[]'");
     }
 
     void theClockEndsAGrant()
     {
-        m_bench->sql("UPDATE workflow_definitions SET min_approvers = 2");
-        const QString voted = m_bench->submitPatch();
-        const QString waiting = m_bench->submitPatch();
+        m_fixture->sql("UPDATE workflow_definitions SET min_approvers = 2");
+        const QString voted = m_fixture->submitPatch();
+        const QString waiting = m_fixture->submitPatch();
         QCOMPARE(grant(m_admin, m_ana, "approver", inDays(2)).status, 201);
-        const QByteArray token = m_bench->makeToken(m_ana);
+        const QByteArray token = m_fixture->makeToken(m_ana);
         const auto listedByToken = [&] {
-            return m_bench
+            return m_fixture
                 ->call("GET", u"/api/v1/requests"_s, {}, {}, {{"Authorization", "Bearer " + token}})
                 .json()
                 .toArray()
                 .size();
         };
         QCOMPARE(listedByToken(), 2);
-        QCOMPARE(m_bench->post(requestAt(voted, u"/approve"_s), m_ana).object()[u"approve_count"],
+        QCOMPARE(m_fixture->post(requestAt(voted, u"/approve"_s), m_ana).object()[u"approve_count"],
                  1);
-        QVERIFY(m_bench->get(u"/api/v1/user-roles"_s, m_ana).body.contains("ends_at"));
+        QVERIFY(m_fixture->get(u"/api/v1/user-roles"_s, m_ana).body.contains("ends_at"));
         // Servers of version 0.2.0 read only this table.
-        QCOMPARE(m_bench->count("user_roles JOIN ending_roles USING (user_id)"), 0);
+        QCOMPARE(m_fixture->count("user_roles JOIN ending_roles USING (user_id)"), 0);
 
-        m_bench->sql("UPDATE ending_roles SET ends_at = now()");
+        m_fixture->sql("UPDATE ending_roles SET ends_at = now()");
         QCOMPARE(listedByToken(), 0);
         QVERIFY(inboxOf(m_ana).isEmpty());
-        QCOMPARE(m_bench->post(requestAt(waiting, u"/approve"_s), m_ana).status, 404);
-        QCOMPARE(m_bench->get(requestAt(voted), m_admin).object()[u"approve_count"], 0);
-        QVERIFY(!m_bench->get(requestAt(waiting, u"/explain"_s), m_admin).body.contains("\"ana\""));
-        QVERIFY(!m_bench->get(u"/api/v1/user-roles"_s, m_admin).body.contains("ends_at"));
-        const services::UnitOfWork unitOfWork(m_bench->db.database, m_auditLog);
+        QCOMPARE(m_fixture->post(requestAt(waiting, u"/approve"_s), m_ana).status, 404);
+        QCOMPARE(m_fixture->get(requestAt(voted), m_admin).object()[u"approve_count"], 0);
+        QVERIFY(
+            !m_fixture->get(requestAt(waiting, u"/explain"_s), m_admin).body.contains("\"ana\""));
+        QVERIFY(!m_fixture->get(u"/api/v1/user-roles"_s, m_admin).body.contains("ends_at"));
+        const services::UnitOfWork unitOfWork(m_fixture->db.database, m_auditLog);
         QCOMPARE(services::GrantAdmin(unitOfWork).removeEnded(m_system, 10), 1);
-        QCOMPARE(m_bench->count("audit_events WHERE metadata ->> 'cause' = 'the grant has ended'"),
-                 1);
+        QCOMPARE(
+            m_fixture->count("audit_events WHERE metadata ->> 'cause' = 'the grant has ended'"), 1);
     }
 
     void grantingAgainMovesTheEnd()
@@ -178,8 +182,8 @@ private Q_SLOTS:
         const QJsonObject never{{u"never_ends"_s, true}};
         const QJsonValue id = grant(m_admin, m_ana, "approver").object().value(u"id");
         QCOMPARE(grant(m_admin, m_ana, "approver", inDays(-1)).error(), u"invalid_value"_s);
-        QCOMPARE(m_bench->count("held_roles WHERE ends_at IS NULL AND id = '" +
-                                id.toString().toUtf8() + "'"),
+        QCOMPARE(m_fixture->count("held_roles WHERE ends_at IS NULL AND id = '" +
+                                  id.toString().toUtf8() + "'"),
                  1);
         for (const int days : {5, 9, 2}) {
             const QJsonObject moved = grant(m_admin, m_ana, "approver", inDays(days)).object();
@@ -189,25 +193,25 @@ private Q_SLOTS:
         QCOMPARE(grant(m_admin, m_ana, "approver").object().value(u"ends_at"),
                  inDays(2).value(u"ends_at"));
         QVERIFY(!grant(m_admin, m_ana, "approver", never).object().contains(u"ends_at"));
-        QCOMPARE(m_bench->count("ending_roles"), 0);
-        m_bench->sql("UPDATE user_roles SET from_group = true WHERE id = '" +
-                     id.toString().toUtf8() + "'");
+        QCOMPARE(m_fixture->count("ending_roles"), 0);
+        m_fixture->sql("UPDATE user_roles SET from_group = true WHERE id = '" +
+                       id.toString().toUtf8() + "'");
         QCOMPARE(grant(m_admin, m_ana, "approver", inDays(2)).error(), u"wrong_state"_s);
         const QString other =
             grant(m_admin, m_ana, "auditor", inDays(2)).object()[u"id"].toString();
-        QCOMPARE(m_bench->call("DELETE", u"/api/v1/user-roles/"_s + other, m_admin).status, 204);
-        QCOMPARE(m_bench->count("ending_roles"), 0);
+        QCOMPARE(m_fixture->call("DELETE", u"/api/v1/user-roles/"_s + other, m_admin).status, 204);
+        QCOMPARE(m_fixture->count("ending_roles"), 0);
     }
 
     void aGrantThatJoinsThatOfAGroupLeavesWithItsEvent()
     {
         const QByteArray ending =
             grant(m_admin, m_ana, "approver", inDays(2)).object()[u"id"].toString().toLatin1();
-        m_bench->sql("INSERT INTO user_roles (user_id, role_id, from_group) SELECT user_id, "
-                     "role_id, true FROM ending_roles");
+        m_fixture->sql("INSERT INTO user_roles (user_id, role_id, from_group) SELECT user_id, "
+                       "role_id, true FROM ending_roles");
         QCOMPARE(grant(m_admin, m_ana, "approver", {{u"never_ends"_s, true}}).status, 201);
-        QCOMPARE(m_bench->count("ending_roles"), 0);
-        QCOMPARE(m_bench->count(
+        QCOMPARE(m_fixture->count("ending_roles"), 0);
+        QCOMPARE(m_fixture->count(
                      "audit_events WHERE action = 'user_role.revoke' AND resource = 'user_role:" +
                      ending + "'"),
                  1);
@@ -216,22 +220,22 @@ private Q_SLOTS:
     /// Also if the sweeper has not seen the end yet.
     void anEndedGrantLeavesWithItsEvent()
     {
-        m_bench->addUser(u"brief"_s);
-        m_bench->sql("INSERT INTO roles (name) VALUES ('brief')");
+        m_fixture->addUser(u"brief"_s);
+        m_fixture->sql("INSERT INTO roles (name) VALUES ('brief')");
         const auto endedGrant = [&] {
             QByteArray id = grant(m_admin, u"brief"_s, "brief", inDays(2))
                                 .object()[u"id"]
                                 .toString()
                                 .toLatin1();
-            m_bench->sql("UPDATE ending_roles SET ends_at = now() WHERE id = '" + id + "'");
+            m_fixture->sql("UPDATE ending_roles SET ends_at = now() WHERE id = '" + id + "'");
             return id;
         };
         const QByteArray replaced = endedGrant();
         const QByteArray orphaned = endedGrant();
-        QCOMPARE(m_bench->call("DELETE", u"/api/v1/roles/"_s + roleId("brief"), m_admin).status,
+        QCOMPARE(m_fixture->call("DELETE", u"/api/v1/roles/"_s + roleId("brief"), m_admin).status,
                  204);
         for (const QByteArray &id : {replaced, orphaned})
-            QCOMPARE(m_bench->count(
+            QCOMPARE(m_fixture->count(
                          "audit_events WHERE action = 'user_role.revoke' AND resource LIKE '%" +
                          id + "'"),
                      1);
@@ -241,31 +245,31 @@ private Q_SLOTS:
     void aGrantThatEndsDuringATransactionIsFound()
     {
         QCOMPARE(grant(m_admin, m_ana, "approver", inDays(2)).status, 201);
-        storage::Transaction tx(m_bench->db.database.connection());
+        storage::Transaction tx(m_fixture->db.database.connection());
         QCOMPARE(tx.execute(u"UPDATE ending_roles SET ends_at = clock_timestamp()"_s, {}), 1);
         QCOMPARE(storage::UserRoleRepository().removeEnded(tx, 10).size(), 1U);
     }
 
     void aGrantThatEndsBetweenTwoStatementsLeavesNoGapInTheTrail()
     {
-        m_bench->sql("INSERT INTO roles (name) VALUES ('short')");
+        m_fixture->sql("INSERT INTO roles (name) VALUES ('short')");
         const auto idOfGrant = [&](const QString &user, int days) {
             return grant(m_admin, user, "short", inDays(days)).object()[u"id"].toString();
         };
         const auto isRevoked = [&](const QString &id) {
-            return m_bench->count("audit_events WHERE action = 'user_role.revoke' AND resource = "
-                                  "'user_role:" +
-                                  id.toLatin1() + "'") == 1;
+            return m_fixture->count("audit_events WHERE action = 'user_role.revoke' AND resource = "
+                                    "'user_role:" +
+                                    id.toLatin1() + "'") == 1;
         };
         const QString first = idOfGrant(m_ana, 2);
         // Each grant ends right after the server has looked for ended ones.
-        m_bench->sql(R"(CREATE FUNCTION end_grants() RETURNS trigger LANGUAGE plpgsql AS
+        m_fixture->sql(R"(CREATE FUNCTION end_grants() RETURNS trigger LANGUAGE plpgsql AS
                             'BEGIN UPDATE ending_roles SET ends_at = clock_timestamp(); RETURN NULL; END';
                         CREATE TRIGGER end_grants AFTER DELETE ON ending_roles EXECUTE FUNCTION end_grants())");
         const QString second = idOfGrant(m_ana, 3);
         const int deleted =
-            m_bench->call("DELETE", u"/api/v1/roles/"_s + roleId("short"), m_admin).status;
-        m_bench->sql("DROP FUNCTION end_grants CASCADE");
+            m_fixture->call("DELETE", u"/api/v1/roles/"_s + roleId("short"), m_admin).status;
+        m_fixture->sql("DROP FUNCTION end_grants CASCADE");
         QCOMPARE(second, first);
         QCOMPARE(deleted, 204);
         QVERIFY(isRevoked(second));
@@ -275,7 +279,7 @@ private Q_SLOTS:
     {
         const QString escalation = u"escalation"_s;
         const auto user = [&](const QString &name) {
-            return u"/api/v1/users/"_s + m_bench->idOf(name).toString(QUuid::WithoutBraces);
+            return u"/api/v1/users/"_s + m_fixture->idOf(name).toString(QUuid::WithoutBraces);
         };
         QCOMPARE(grant(m_admin, m_ana, "admin", inDays(3)).status, 201);
         QCOMPARE(grant(m_admin, m_admin, "admin", inDays(9)).error(), u"last_admin"_s);
@@ -284,25 +288,25 @@ private Q_SLOTS:
         QCOMPARE(grant(m_ana, u"robot"_s, "auditor").error(), escalation);
         QCOMPARE(grant(m_ana, m_ana, "oncall").error(), escalation);
         QCOMPARE(grant(m_ana, m_olli, "approver", inDays(3)).status, 201);
-        QCOMPARE(m_bench
+        QCOMPARE(m_fixture
                      ->post(user(u"robot"_s) + u"/tokens"_s, m_ana,
                             R"({"name":"kept","expires_in_seconds":60})")
                      .error(),
                  escalation);
         QCOMPARE(
-            m_bench
+            m_fixture
                 ->post(u"/api/v1/group-roles"_s, m_ana,
                        R"({"group_name":"hers","role_id":")" + roleId("admin").toUtf8() + "\"}")
                 .error(),
             escalation);
         QCOMPARE(
-            m_bench
+            m_fixture
                 ->call(
                     "PUT", u"/api/v1/roles/%1/permissions"_s.arg(roleId("developer")), m_ana,
                     R"({"permissions":["secret.request","secret.list","agent.list","audit.read"]})")
                 .error(),
             escalation);
-        QCOMPARE(m_bench
+        QCOMPARE(m_fixture
                      ->call("PUT", u"/api/v1/roles/%1/permissions"_s.arg(roleId("developer")),
                             m_ana, R"({"permissions":[]})")
                      .error(),
@@ -311,39 +315,39 @@ private Q_SLOTS:
 
     void anEmergencyNeedsTheRoleAndAFreshLogin()
     {
-        const QString without = m_bench->submitPatch();
+        const QString without = m_fixture->submitPatch();
         nameEmergencyRole();
-        const QString id = m_bench->submitPatch();
+        const QString id = m_fixture->submitPatch();
         QCOMPARE(grant(m_admin, m_olli, "oncall",
                        {{u"scope"_s, QJsonObject{{u"secret_ref_prefix"_s, u"other/"_s}}}})
                      .status,
                  201);
         QCOMPARE(emergency(id, m_olli).status, 404);
         QCOMPARE(emergency(id, m_admin).error(), u"not_eligible"_s);
-        m_bench->grant(m_bench->idOf(m_ana), u"approver"_s, "{}");
+        m_fixture->grant(m_fixture->idOf(m_ana), u"approver"_s, "{}");
         QCOMPARE(grant(m_admin, m_ana, "oncall", inDays(2)).status, 201);
         QCOMPARE(emergency(without, m_ana).error(), u"not_eligible"_s);
         QCOMPARE(emergency(id, m_ana, " ").error(), u"invalid_value"_s);
-        QCOMPARE(m_bench
+        QCOMPARE(m_fixture
                      ->post(requestAt(id, u"/emergency"_s), {}, R"({"reason":"down"})",
-                            {{"Authorization", "Bearer " + m_bench->makeToken(m_ana)}})
+                            {{"Authorization", "Bearer " + m_fixture->makeToken(m_ana)}})
                      .error(),
                  u"not_eligible"_s);
-        QVERIFY(m_bench->get(requestAt(id), m_ana).object()[u"may_use_emergency"].toBool());
-        QCOMPARE(m_bench->get(requestAt(id, u"/explain"_s), m_admin)
+        QVERIFY(m_fixture->get(requestAt(id), m_ana).object()[u"may_use_emergency"].toBool());
+        QCOMPARE(m_fixture->get(requestAt(id, u"/explain"_s), m_admin)
                      .object()
                      .value(u"emergency_approvers"),
                  QJsonValue(QJsonArray{m_ana}));
-        m_bench->sql("UPDATE sessions SET proven_at = now() - interval '6 minutes'");
+        m_fixture->sql("UPDATE sessions SET proven_at = now() - interval '6 minutes'");
         QCOMPARE(emergency(id, m_ana).error(), u"fresh_login_required"_s);
-        m_bench->sql("UPDATE sessions SET proven_at = now(); UPDATE users SET enabled = false "
-                     "WHERE email = 'developer@example.org'");
+        m_fixture->sql("UPDATE sessions SET proven_at = now(); UPDATE users SET enabled = false "
+                       "WHERE email = 'developer@example.org'");
         QCOMPARE(emergency(id, m_ana).error(), u"wrong_state"_s);
-        m_bench->sql(
+        m_fixture->sql(
             "UPDATE users SET enabled = true; UPDATE access_requests SET expires_at = now()");
         QCOMPARE(emergency(id, m_ana).error(), u"not_pending"_s);
-        QCOMPARE(m_bench->count("access_requests WHERE is_emergency") +
-                     m_bench->count("emergencies"),
+        QCOMPARE(m_fixture->count("access_requests WHERE is_emergency") +
+                     m_fixture->count("emergencies"),
                  0);
         QCOMPARE(review(id, m_admin).error(), u"wrong_state"_s);
     }
@@ -351,28 +355,29 @@ private Q_SLOTS:
     void missingValuesHoldUpEmergenciesAndReminders()
     {
         nameEmergencyRole();
-        m_bench->sql("UPDATE workflow_definitions SET remind_after_seconds = 3600");
-        m_bench->grant(m_bench->idOf(m_olli), u"oncall"_s, "{}");
-        const QString id = m_bench->submitPatch(R"({"K":{"ask":{"email":"ana@example.org"}}})");
-        QVERIFY(!m_bench->get(requestAt(id), m_olli).object().contains(u"may_use_emergency"));
+        m_fixture->sql("UPDATE workflow_definitions SET remind_after_seconds = 3600");
+        m_fixture->grant(m_fixture->idOf(m_olli), u"oncall"_s, "{}");
+        const QString id = m_fixture->submitPatch(R"({"K":{"ask":{"email":"ana@example.org"}}})");
+        QVERIFY(!m_fixture->get(requestAt(id), m_olli).object().contains(u"may_use_emergency"));
         QCOMPARE(emergency(id, m_olli).status, 409);
         remind();
         QCOMPARE(toldOf("waiting"), QString());
-        QCOMPARE(m_bench->count("request_reminders"), 1);
+        QCOMPARE(m_fixture->count("request_reminders"), 1);
     }
 
     void anEmergencyStaysToReview()
     {
         nameEmergencyRole();
-        m_bench->sql(R"(UPDATE workflow_definitions SET allow_self_approval = true, further_groups =
+        m_fixture->sql(
+            R"(UPDATE workflow_definitions SET allow_self_approval = true, further_groups =
             (SELECT jsonb_build_array(jsonb_build_object('role_id', id, 'role_name', name, 'min_approvers', 1)) FROM roles WHERE name = 'security'))");
-        test::setChannels(*m_bench,
+        test::setChannels(*m_fixture,
                           {u"email:ops@example.org"_s, u"webhook:https://localhost/unused"_s});
-        m_bench->grant(m_bench->idOf(m_olli), u"oncall"_s, "{}");
-        m_bench->grant(m_bench->idOf(m_ana), u"security"_s, "{}");
-        const QString id = m_bench->submitPatch();
-        m_bench->sql("DELETE FROM notification_outbox; UPDATE workflow_definitions SET "
-                     "allow_self_approval = false, further_groups = '[]'");
+        m_fixture->grant(m_fixture->idOf(m_olli), u"oncall"_s, "{}");
+        m_fixture->grant(m_fixture->idOf(m_ana), u"security"_s, "{}");
+        const QString id = m_fixture->submitPatch();
+        m_fixture->sql("DELETE FROM notification_outbox; UPDATE workflow_definitions SET "
+                       "allow_self_approval = false, further_groups = '[]'");
         const QJsonObject approved = emergency(id, m_olli).object();
         QCOMPARE(approved[u"status"], u"approved"_s);
         QCOMPARE(approved[u"emergency"][u"reviewers"],
@@ -389,11 +394,11 @@ private Q_SLOTS:
                          text.contains(u"olli@"_s) && !text.contains(u"shop is"_s),
                      qPrintable(text));
         }
-        QCOMPARE(m_bench->post(requestAt(id, u"/cancel"_s), u"developer"_s).status, 200);
+        QCOMPARE(m_fixture->post(requestAt(id, u"/cancel"_s), u"developer"_s).status, 200);
         deliver();
 
         const auto openAndOld = [&] {
-            storage::Transaction tx(m_bench->db.database.connection());
+            storage::Transaction tx(m_fixture->db.database.connection());
             return std::pair(storage::MetricsRepository().read(tx).openReviews,
                              storage::ArchiveRepository(QDate::currentDate().addDays(2))
                                  .list(tx, domain::ArchiveKind::Request, {}, 10)
@@ -402,50 +407,54 @@ private Q_SLOTS:
         QCOMPARE(openAndOld(), (std::pair<std::int64_t, std::size_t>(1, 0)));
         QVERIFY(inboxOf(m_ana).at(0)[u"may_review"].toBool() &&
                 !inboxOf(m_ana).at(0)[u"may_decide"].toBool());
-        QVERIFY(
-            m_bench->get(u"/api/v1/requests?may_decide=true"_s, m_ana).json().toArray().isEmpty());
-        QCOMPARE(m_bench->get(u"/api/v1/requests?to_review=true"_s, u"auditor"_s)
+        QVERIFY(m_fixture->get(u"/api/v1/requests?may_decide=true"_s, m_ana)
+                    .json()
+                    .toArray()
+                    .isEmpty());
+        QCOMPARE(m_fixture->get(u"/api/v1/requests?to_review=true"_s, u"auditor"_s)
                      .json()
                      .toArray()
                      .size(),
                  1);
-        QCOMPARE(m_bench->call("DELETE", u"/api/v1/roles/"_s + roleId("security"), m_admin).error(),
-                 u"conflict"_s);
-        m_bench->grant(m_bench->idOf(m_olli), u"approver"_s, "{}");
+        QCOMPARE(
+            m_fixture->call("DELETE", u"/api/v1/roles/"_s + roleId("security"), m_admin).error(),
+            u"conflict"_s);
+        m_fixture->grant(m_fixture->idOf(m_olli), u"approver"_s, "{}");
         QVERIFY(inboxOf(m_olli).isEmpty());
         QCOMPARE(review(id, m_olli).error(), u"self_approval"_s);
         QCOMPARE(review(id, u"developer"_s).error(), u"self_approval"_s);
         QCOMPARE(review(id, u"auditor"_s).error(), u"not_eligible"_s);
         QCOMPARE(review(id, m_ana, " ").error(), u"invalid_value"_s);
         QCOMPARE(review(QUuid::createUuid().toString(QUuid::WithoutBraces), m_ana).status, 404);
-        m_bench->sql("UPDATE access_requests SET fresh_login_seconds = 60; UPDATE sessions SET "
-                     "proven_at = now() - interval '2 minutes'");
+        m_fixture->sql("UPDATE access_requests SET fresh_login_seconds = 60; UPDATE sessions SET "
+                       "proven_at = now() - interval '2 minutes'");
         QCOMPARE(review(id, m_ana).error(), u"fresh_login_required"_s);
-        m_bench->sql("UPDATE sessions SET proven_at = now()");
+        m_fixture->sql("UPDATE sessions SET proven_at = now()");
         QCOMPARE(review(id, m_ana).json()[u"emergency"][u"review_comment"], u"Fine"_s);
         QCOMPARE(review(id, m_admin).error(), u"wrong_state"_s);
         QVERIFY(inboxOf(m_admin).isEmpty());
         QCOMPARE(openAndOld(), (std::pair<std::int64_t, std::size_t>(0, 1)));
-        const QByteArray events = m_bench->get(requestAt(id, u"/timeline"_s), m_admin).body;
+        const QByteArray events = m_fixture->get(requestAt(id, u"/timeline"_s), m_admin).body;
         QVERIFY(events.contains("request.emergency") && events.contains("request.review") &&
                 !events.contains("shop is"));
     }
 
     void theEmergencyRoleIsGuarded()
     {
-        const QString path = u"/api/v1/workflows/"_s +
-                             m_bench->value("SELECT id FROM workflow_definitions WHERE is_default");
+        const QString path =
+            u"/api/v1/workflows/"_s +
+            m_fixture->value("SELECT id FROM workflow_definitions WHERE is_default");
         const auto put = [&](const QJsonValue &role) {
-            QJsonObject workflow = m_bench->get(path, m_admin).object();
+            QJsonObject workflow = m_fixture->get(path, m_admin).object();
             workflow.insert(u"emergency_role_id"_s, role);
-            return m_bench->call("PUT", path, m_admin, QJsonDocument(workflow).toJson()).status;
+            return m_fixture->call("PUT", path, m_admin, QJsonDocument(workflow).toJson()).status;
         };
-        const auto lint = [&] { return m_bench->get(u"/api/v1/policies/lint"_s, m_admin).body; };
+        const auto lint = [&] { return m_fixture->get(u"/api/v1/policies/lint"_s, m_admin).body; };
         const auto removal = [&] {
-            return m_bench->call("DELETE", u"/api/v1/roles/"_s + roleId("oncall"), m_admin).body;
+            return m_fixture->call("DELETE", u"/api/v1/roles/"_s + roleId("oncall"), m_admin).body;
         };
         QCOMPARE(put(QUuid::createUuid().toString(QUuid::WithoutBraces)), 422);
-        QVERIFY(m_bench
+        QVERIFY(m_fixture
                     ->post(u"/api/v1/workflows"_s, m_admin,
                            R"({"name":"late","remind_after_seconds":604800})")
                     .body.contains("expire before the reminder"));
@@ -454,27 +463,27 @@ private Q_SLOTS:
         QVERIFY(lint().contains("nobody has the role “oncall”"));
         QVERIFY(removal().contains("emergency role of the workflow"));
         // The role has no permission, but it approves.
-        m_bench->grant(m_bench->idOf(m_ana), u"people"_s, "{}");
+        m_fixture->grant(m_fixture->idOf(m_ana), u"people"_s, "{}");
         QCOMPARE(grant(m_ana, m_ana, "oncall").error(), u"escalation"_s);
         QCOMPARE(grant(m_admin, m_olli, "oncall").status, 201);
         QVERIFY(!lint().contains("oncall"));
-        m_bench->submitPatch();
+        m_fixture->submitPatch();
         QCOMPARE(put(QUuid().toString(QUuid::WithoutBraces)), 204);
-        QVERIFY(!m_bench->get(path, m_admin).body.contains("emergency_role_id"));
+        QVERIFY(!m_fixture->get(path, m_admin).body.contains("emergency_role_id"));
         QVERIFY(removal().contains("emergency role of an open request"));
     }
 
     void eachPersonIsRemindedOnceOfEverything()
     {
-        m_bench->sql(
+        m_fixture->sql(
             R"(UPDATE workflow_definitions SET remind_after_seconds = 3600, further_groups =
             (SELECT jsonb_build_array(jsonb_build_object('role_id', id, 'role_name', name, 'min_approvers', 1)) FROM roles WHERE name = 'security'))");
-        const QString first = m_bench->submitPatch();
-        const QString second = m_bench->submitRead();
-        m_bench->sql(R"(UPDATE access_requests SET access_seconds = 5400 WHERE type = 'read';
+        const QString first = m_fixture->submitPatch();
+        const QString second = m_fixture->submitRead();
+        m_fixture->sql(R"(UPDATE access_requests SET access_seconds = 5400 WHERE type = 'read';
                         UPDATE access_requests SET removed_keys = target_keys WHERE type = 'patch')");
-        m_bench->approve(first);
-        m_bench->approve(second);
+        m_fixture->approve(first);
+        m_fixture->approve(second);
         // Only the group without people is open.
         remind();
         QCOMPARE(toldOf("waiting"), QString());
@@ -482,9 +491,9 @@ private Q_SLOTS:
         QCOMPARE(grant(m_admin, m_olli, "security", inDays(2)).status, 201);
         remind();
         QCOMPARE(toldOf("waiting"), u"ana olli"_s);
-        QCOMPARE(m_bench->count("notification_outbox WHERE next_attempt_at <> 'infinity'"), 0);
-        m_bench->sql("UPDATE ending_roles SET ends_at = now() WHERE user_id = '" +
-                     m_bench->idOf(m_olli).toByteArray() + "'");
+        QCOMPARE(m_fixture->count("notification_outbox WHERE next_attempt_at <> 'infinity'"), 0);
+        m_fixture->sql("UPDATE ending_roles SET ends_at = now() WHERE user_id = '" +
+                       m_fixture->idOf(m_olli).toByteArray() + "'");
         const auto mails = deliver();
         QCOMPARE(mails.size(), 1);
         QCOMPARE(notify::subjectOf(mails[0]), u"2 requests wait for your decision"_s);
@@ -494,9 +503,9 @@ private Q_SLOTS:
                          text.contains(u" (removes keys)"_s),
                      qPrintable(text));
         remind();
-        QCOMPARE(m_bench->count("notification_outbox WHERE finished_at IS NULL"), 0);
+        QCOMPARE(m_fixture->count("notification_outbox WHERE finished_at IS NULL"), 0);
 
-        m_bench->approve(m_bench->submitPatch());
+        m_fixture->approve(m_fixture->submitPatch());
         remind();
         QCOMPARE(deliver().at(0).reminder.count, 3);
     }

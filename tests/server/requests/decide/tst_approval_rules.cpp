@@ -112,10 +112,10 @@ private Q_SLOTS:
         QFETCH(Voter, voter);
         QFETCH(Snapshot, snapshot);
         QTEST(isEligible(voter, payRequest(snapshot)), "eligible");
-        const Identity actor{.kind = voter.kind == UserKind::Person ? IdentityKind::Person
-                                                                    : IdentityKind::Service,
-                             .id = voter.id,
-                             .grants = voter.grants};
+        const Caller actor{.kind = voter.kind == UserKind::Person ? IdentityKind::Person
+                                                                  : IdentityKind::Service,
+                           .id = voter.id,
+                           .grants = voter.grants};
         const auto checked = checkMayVote(actor, payRequest(snapshot));
         const QString told =
             checked ? u"ok"_s : core::errorCodeName(checked.error().code).toString();
@@ -124,7 +124,7 @@ private Q_SLOTS:
 
     void honoursTheToken()
     {
-        Identity actor{.kind = IdentityKind::Person, .id = numbered(2), .grants = {approving()}};
+        Caller actor{.kind = IdentityKind::Person, .id = numbered(2), .grants = {approving()}};
         actor.tokenPermissions = QSet<QString>{u"secret.approve"_s};
         QVERIFY(checkMayVote(actor, payRequest()));
         actor.tokenPermissions = QSet<QString>{u"secret.list"_s};
@@ -133,7 +133,7 @@ private Q_SLOTS:
 
     void takesVotesWhilePendingOnly()
     {
-        const Identity actor{
+        const Caller actor{
             .kind = IdentityKind::Person, .id = numbered(2), .grants = {approving()}};
         for (const RequestStatus status :
              {RequestStatus::Approved, RequestStatus::Rejected, RequestStatus::Cancelled,
@@ -148,7 +148,7 @@ private Q_SLOTS:
     {
         for (const IdentityKind kind :
              {IdentityKind::Agent, IdentityKind::System, IdentityKind::Anonymous}) {
-            const Identity actor{.kind = kind, .id = numbered(2), .grants = {approving()}};
+            const Caller actor{.kind = kind, .id = numbered(2), .grants = {approving()}};
             QVERIFY(!checkMayVote(actor, payRequest()));
         }
     }

@@ -154,9 +154,9 @@ private:
         // Authentication rejects disabled users before they can vote.
         if (!facts.enabled)
             return;
-        const Identity actor{.kind = facts.isPerson ? IdentityKind::Person : IdentityKind::Service,
-                             .id = personId(person),
-                             .grants = grantsOf(facts)};
+        const Caller actor{.kind = facts.isPerson ? IdentityKind::Person : IdentityKind::Service,
+                           .id = personId(person),
+                           .grants = grantsOf(facts)};
         const bool allowed = checkMayVote(actor, m_request).has_value();
         const bool pending = m_request.status == RequestStatus::Pending;
         if (allowed != (pending && mayCount(person)))
@@ -174,7 +174,7 @@ private:
 
     void cancel(int person)
     {
-        const Identity actor{.kind = IdentityKind::Person, .id = personId(person)};
+        const Caller actor{.kind = IdentityKind::Person, .id = personId(person)};
         if (checkMayCancel(m_request, actor) && checkCanBeEnded(m_request, {}))
             moveTo(RequestStatus::Cancelled);
     }

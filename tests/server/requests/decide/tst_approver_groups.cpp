@@ -18,16 +18,16 @@ using namespace sb;
 using core::ErrorCode;
 using domain::RequestStatus;
 using test::quoted;
-using test::RequestBench;
+using test::RequestFixture;
 
 namespace {
 
 const QStringList roleNames{u"team"_s, u"security"_s, u"legal"_s};
 
 /// Dora requests. Each role has secret.approve.
-struct GroupBench : RequestBench
+struct GroupFixture : RequestFixture
 {
-    GroupBench()
+    GroupFixture()
     {
         for (const QString &name : roleNames)
             roles.push_back(addRole(name, {u"secret.approve"_s}));
@@ -78,11 +78,11 @@ struct GroupBench : RequestBench
 class Draw
 {
 public:
-    explicit Draw(GroupBench &bench) : m_bench(bench), m_people{bench.dora}
+    explicit Draw(GroupFixture &fixture) : m_fixture(fixture), m_people{fixture.dora}
     {
         for (int at = 0; at < 6; ++at)
-            m_people.push_back(bench.addUser(u"P%1"_s.arg(at)));
-        bench.sql("UPDATE roles SET permissions = '[]' WHERE name = 'legal'");
+            m_people.push_back(fixture.addUser(u"P%1"_s.arg(at)));
+        fixture.sql("UPDATE roles SET permissions = '[]' WHERE name = 'legal'");
     }
 
     /// Returns how the database and the published rule disagree. Empty if they agree.
@@ -92,15 +92,15 @@ public:
         std::vector<int> numbers(std::size_t{1} + m_random.bounded(3U));
         for (int &number : numbers)
             number = 1 + m_random.bounded(4) / 3;
-        m_bench.need(numbers, m_random.bounded(4) > 0);
-        m_bench.setWorkflow(
+        m_fixture.need(numbers, m_random.bounded(4) > 0);
+        m_fixture.setWorkflow(
             "emergency_role_id = " +
-            (m_random.bounded(4) > 0 ? quoted(m_bench.roles[m_random.bounded(3U)]) : "NULL"_ba));
-        const QUuid id = m_bench.submitted(m_bench.dora, RequestBench::aRead());
-        m_bench.sql(drawPeople(id));
-        const auto asker = m_bench.as(m_bench.dora);
-        const domain::AccessRequest request = m_bench.stored(id).value();
-        const api::AccessRequest shown = m_bench.query.get(asker, id).value();
+            (m_random.bounded(4) > 0 ? quoted(m_fixture.roles[m_random.bounded(3U)]) : "NULL"_ba));
+        const QUuid id = m_fixture.submitted(m_fixture.dora, RequestFixture::aRead());
+        m_fixture.sql(drawPeople(id));
+        const auto asker = m_fixture.as(m_fixture.dora);
+        const domain::AccessRequest request = m_fixture.stored(id).value();
+        const api::AccessRequest shown = m_fixture.query.get(asker, id).value();
         std::vector<domain::Approval> everybody;
         for (test::Voter &voter : m_voters) {
             voter.grants = test::grantsAt(voter.grants, m_now);
@@ -118,11 +118,12 @@ public:
             return u"a wrong warning: "_s + shown.quorum->warning;
         if (const QString fault = compareVoters(request); !fault.isEmpty())
             return fault;
-        if (m_bench.decision.approveComplete(RequestBench::asSystem(), 10) != (isComplete ? 1 : 0))
+        if (m_fixture.decision.approveComplete(RequestFixture::asSystem(), 10) !=
+            (isComplete ? 1 : 0))
             return u"another decision"_s;
         if (const QString fault = isComplete ? QString() : tryEmergency(request); !fault.isEmpty())
             return fault;
-        return m_bench.decision.cancel(asker, id) ? QString() : u"it cannot be withdrawn"_s;
+        return m_fixture.decision.cancel(asker, id) ? QString() : u"it cannot be withdrawn"_s;
     }
 
     int complete = 0;
@@ -142,7 +143,7 @@ private:
             " WHERE id = " + quoted(request) + ';';
         m_voters.clear();
         for (const QUuid &person : m_people) {
-            const bool isEnabled = person == m_bench.dora || m_random.bounded(10) > 0;
+            const bool isEnabled = person == m_fixture.dora || m_random.bounded(10) > 0;
             m_voters.push_back({.id = person, .enabled = isEnabled});
             sql += "UPDATE users SET enabled = " + QByteArray(isEnabled ? "true" : "false") +
                    " WHERE id = " + quoted(person) + ';';
@@ -164,7 +165,7 @@ private:
         const int hours = std::array{0, 0, 0, 1, 1, -1}[m_random.bounded(6U)];
         voter.grants.push_back(
             {.roleId = roleNames.contains(role)
-                           ? m_bench.roles[std::size_t(roleNames.indexOf(role))]
+                           ? m_fixture.roles[std::size_t(roleNames.indexOf(role))]
                            : m_bystander,
              .permissions = role == "legal"_L1 ? QStringList() : QStringList{u"secret.approve"_s},
              .scope = isElsewhere ? api::Scope{{u"secret_ref_prefix"_s, u"x/"_s}} : api::Scope(),
@@ -181,9 +182,9 @@ private:
     /// Somebody tries an emergency, and then everybody tries its review.
     QString tryEmergency(const domain::AccessRequest &request)
     {
-        const services::RequestEmergency emergency(m_bench.unitOfWork, m_bench.query);
+        const services::RequestEmergency emergency(m_fixture.unitOfWork, m_fixture.query);
         const test::Voter &user = m_voters[m_random.bounded(7U)];
-        domain::CallContext call = m_bench.as(user.id);
+        domain::CallContext call = m_fixture.as(user.id);
         call.startedAt = m_now;
         call.actor.provenAt = m_now;
         const auto approved = emergency.approve(call, request.id, u"down"_s);
@@ -196,10 +197,10 @@ private:
         for (const test::Voter &voter : m_voters) {
             const bool may = isOpen && test::mayReview(voter, request, user.id);
             const QString inSql =
-                m_bench.value("SELECT sb_may_review(r, " + quoted(voter.id) +
-                              ")::int FROM access_requests r WHERE id = " + quoted(request.id));
+                m_fixture.value("SELECT sb_may_review(r, " + quoted(voter.id) +
+                                ")::int FROM access_requests r WHERE id = " + quoted(request.id));
             if (inSql.toInt() != int(may) ||
-                emergency.closeReview(m_bench.as(voter.id), request.id, u"fine"_s).has_value() !=
+                emergency.closeReview(m_fixture.as(voter.id), request.id, u"fine"_s).has_value() !=
                     may)
                 return u"another reviewer"_s;
             isOpen = isOpen && !may;
@@ -210,7 +211,7 @@ private:
 
     QString compareVoters(const domain::AccessRequest &request)
     {
-        storage::Transaction tx(m_bench.db.database.connection(), storage::Access::ReadOnly);
+        storage::Transaction tx(m_fixture.db.database.connection(), storage::Access::ReadOnly);
         for (const test::Voter &voter : m_voters) {
             if (storage::AccessRequestRepository().isEligible(tx, request.id, voter.id) !=
                 test::isEligible(voter, request))
@@ -219,11 +220,11 @@ private:
         return {};
     }
 
-    GroupBench &m_bench;
+    GroupFixture &m_fixture;
     std::vector<QUuid> m_people;
     std::vector<test::Voter> m_voters;
     QRandomGenerator m_random;
-    QUuid m_bystander = m_bench.addRole(u"bystander"_s, {u"secret.approve"_s});
+    QUuid m_bystander = m_fixture.addRole(u"bystander"_s, {u"secret.approve"_s});
     core::Timestamp m_now = core::SystemClock().now();
 };
 
@@ -244,66 +245,67 @@ private Q_SLOTS:
 
 void TestApproverGroups::eachGroupMustApprove()
 {
-    GroupBench bench;
-    bench.need({1, 1});
-    const QUuid tom = bench.addUser(u"Tom"_s, {u"team"_s});
-    const QUuid tia = bench.addUser(u"Tia"_s, {u"team"_s});
-    const QUuid sam = bench.addUser(u"Sam"_s, {u"security"_s});
-    const QUuid id = bench.submitted(bench.dora, RequestBench::aRead());
-    const QUuid other = bench.submitted(bench.dora, RequestBench::aPatch());
+    GroupFixture fixture;
+    fixture.need({1, 1});
+    const QUuid tom = fixture.addUser(u"Tom"_s, {u"team"_s});
+    const QUuid tia = fixture.addUser(u"Tia"_s, {u"team"_s});
+    const QUuid sam = fixture.addUser(u"Sam"_s, {u"security"_s});
+    const QUuid id = fixture.submitted(fixture.dora, RequestFixture::aRead());
+    const QUuid other = fixture.submitted(fixture.dora, RequestFixture::aPatch());
     // The requests keep their groups.
-    bench.need({1});
-    QVERIFY(bench.decision.reject(bench.as(sam), other, u"no"_s));
-    QCOMPARE(bench.inboxOf(sam).at(0).quorum->waitsFor, u"“team” and “security”"_s);
+    fixture.need({1});
+    QVERIFY(fixture.decision.reject(fixture.as(sam), other, u"no"_s));
+    QCOMPARE(fixture.inboxOf(sam).at(0).quorum->waitsFor, u"“team” and “security”"_s);
     const auto outsider =
-        bench.decision.approve(bench.as(bench.addUser(u"Lea"_s, {u"legal"_s})), id, {});
+        fixture.decision.approve(fixture.as(fixture.addUser(u"Lea"_s, {u"legal"_s})), id, {});
     QCOMPARE(outsider.error().message,
              u"Only people with the role “team” or “security” can decide this request."_s);
 
-    QCOMPARE(bench.approve(tom, id).quorum->waitsFor, u"“security”"_s);
-    QVERIFY(!api::needsCaller(bench.inboxOf(tia).at(0).quorum));
-    const domain::AccessRequest spare = bench.approve(tia, id);
+    QCOMPARE(fixture.approve(tom, id).quorum->waitsFor, u"“security”"_s);
+    QVERIFY(!api::needsCaller(fixture.inboxOf(tia).at(0).quorum));
+    const domain::AccessRequest spare = fixture.approve(tia, id);
     QVERIFY(spare.isPending());
     QCOMPARE(spare.approveCount, 1);
     QCOMPARE(spare.requiredApprovals, 2);
-    const api::AccessRequest listed = bench.inboxOf(sam).at(0);
+    const api::AccessRequest listed = fixture.inboxOf(sam).at(0);
     QVERIFY(api::needsCaller(listed.quorum));
     QCOMPARE(listed.approveCount, 1);
     QCOMPARE(api::groupLines(*listed.quorum, true),
              (QStringList{u"1 from “team”: complete"_s,
                           u"1 from “security”: open. Can approve: Sam"_s}));
-    QVERIFY(bench.query.get(bench.as(sam), id)->mayDecide);
-    QCOMPARE(bench.decision.approve(bench.as(sam), id, {}, 2).error().code,
+    QVERIFY(fixture.query.get(fixture.as(sam), id)->mayDecide);
+    QCOMPARE(fixture.decision.approve(fixture.as(sam), id, {}, 2).error().code,
              ErrorCode::PreconditionFailed);
-    QVERIFY(bench.decision.approve(bench.as(sam), id, {}, 1)->status == RequestStatus::Approved);
-    QCOMPARE(bench.count("sync_jobs"), 1);
+    QVERIFY(fixture.decision.approve(fixture.as(sam), id, {}, 1)->status ==
+            RequestStatus::Approved);
+    QCOMPARE(fixture.count("sync_jobs"), 1);
 
     // The decision is history.
-    bench.revokeGrants(sam);
-    const api::AccessRequest decided = bench.query.get(bench.as(bench.dora), id).value();
+    fixture.revokeGrants(sam);
+    const api::AccessRequest decided = fixture.query.get(fixture.as(fixture.dora), id).value();
     QCOMPARE(decided.approveCount, 2);
     QVERIFY(!decided.quorum->groups.at(1).isOpen);
 }
 
 void TestApproverGroups::aPersonCountsOnceWhereItHelps()
 {
-    GroupBench bench;
-    bench.need({1, 1});
-    const QUuid both = bench.addUser(u"Bo"_s, {u"team"_s, u"security"_s});
+    GroupFixture fixture;
+    fixture.need({1, 1});
+    const QUuid both = fixture.addUser(u"Bo"_s, {u"team"_s, u"security"_s});
     for (const QString &role : {u"team"_s, u"security"_s}) {
-        const QUuid second = bench.addUser(role, {role});
-        const QUuid id = bench.submitted(bench.dora, RequestBench::aRead());
-        const domain::AccessRequest first = bench.approve(both, id);
+        const QUuid second = fixture.addUser(role, {role});
+        const QUuid id = fixture.submitted(fixture.dora, RequestFixture::aRead());
+        const domain::AccessRequest first = fixture.approve(both, id);
         QVERIFY(first.isPending());
         QCOMPARE(first.quorum->waitsFor, u"“team” or “security”"_s);
-        QVERIFY(bench.approve(second, id).status == RequestStatus::Approved);
+        QVERIFY(fixture.approve(second, id).status == RequestStatus::Approved);
     }
 }
 
 void TestApproverGroups::theDatabaseAgreesWithThePublishedRule()
 {
-    GroupBench bench;
-    Draw draw(bench);
+    GroupFixture fixture;
+    Draw draw(fixture);
     bool hasSeed = false;
     const auto only =
         static_cast<quint32>(qEnvironmentVariableIntValue("SB_SCHEDULE_SEED", &hasSeed));
@@ -318,41 +320,41 @@ void TestApproverGroups::theDatabaseAgreesWithThePublishedRule()
 
 void TestApproverGroups::tooFewPeopleAreNamed()
 {
-    GroupBench bench;
-    bench.need({1, 1, 1});
-    const QUuid both = bench.addUser(u"Bo"_s, {u"team"_s, u"security"_s});
-    bench.addUser(u"Lea"_s, {u"legal"_s});
-    const auto dora = bench.as(bench.dora);
-    const auto made = bench.submission.submit(dora, RequestBench::aRead()).value();
+    GroupFixture fixture;
+    fixture.need({1, 1, 1});
+    const QUuid both = fixture.addUser(u"Bo"_s, {u"team"_s, u"security"_s});
+    fixture.addUser(u"Lea"_s, {u"legal"_s});
+    const auto dora = fixture.as(fixture.dora);
+    const auto made = fixture.submission.submit(dora, RequestFixture::aRead()).value();
     QCOMPARE(made.warnings.count(u"quorum_unreachable"_s), 1);
     QCOMPARE(
         made.quorum->warning,
         u"Too few people can approve. The request needs 1 from “team” and 1 from “security”, but only Bo can approve for these groups. A person counts once. Ask an administrator to give more people the role and the permission secret.approve."_s);
-    QVERIFY(bench.approve(both, made.id).quorum->warning.contains(u"nobody can still approve"_s));
-    const api::Explanation explained = bench.explainer.explain(dora, made.id).value();
+    QVERIFY(fixture.approve(both, made.id).quorum->warning.contains(u"nobody can still approve"_s));
+    const api::Explanation explained = fixture.explainer.explain(dora, made.id).value();
     QCOMPARE(explained.warnings.count(u"quorum_unreachable"_s), 1);
     QCOMPARE(explained.votes, (api::VoteCount{.required = 3, .approve = 1}));
     QCOMPARE(explained.workflow->furtherGroups.size(), 2);
 
-    bench.addUser(u"Sam"_s, {u"security"_s});
-    QVERIFY(!bench.explainer.explain(dora, made.id)->warnings.contains(u"quorum_unreachable"_s));
+    fixture.addUser(u"Sam"_s, {u"security"_s});
+    QVERIFY(!fixture.explainer.explain(dora, made.id)->warnings.contains(u"quorum_unreachable"_s));
 }
 
 void TestApproverGroups::aLargeGroupDoesNotCrowdOutASmallOne()
 {
-    GroupBench bench;
-    bench.need({12, 1});
-    bench.setWorkflow(R"(notification_channels = '["email:approvers"]')");
-    bench.sql("WITH made AS (INSERT INTO users (email, display_name) SELECT 't' || n || "
-              "'@example.org', 'T' || n "
-              "FROM generate_series(100, 299) n RETURNING id) INSERT INTO user_roles (user_id, "
-              "role_id) SELECT id, " +
-              quoted(bench.roles[0]) + " FROM made");
-    const QUuid sam = bench.addUser(u"Sam"_s, {u"security"_s});
-    bench.submitted(bench.dora, RequestBench::aRead());
-    QCOMPARE(bench.count("notification_outbox"), 51);
-    QCOMPARE(bench.count("notification_outbox WHERE channel = 'email:sam@example.org'"), 1);
-    const api::Quorum quorum = bench.inboxOf(sam).at(0).quorum.value();
+    GroupFixture fixture;
+    fixture.need({12, 1});
+    fixture.setWorkflow(R"(notification_channels = '["email:approvers"]')");
+    fixture.sql("WITH made AS (INSERT INTO users (email, display_name) SELECT 't' || n || "
+                "'@example.org', 'T' || n "
+                "FROM generate_series(100, 299) n RETURNING id) INSERT INTO user_roles (user_id, "
+                "role_id) SELECT id, " +
+                quoted(fixture.roles[0]) + " FROM made");
+    const QUuid sam = fixture.addUser(u"Sam"_s, {u"security"_s});
+    fixture.submitted(fixture.dora, RequestFixture::aRead());
+    QCOMPARE(fixture.count("notification_outbox"), 51);
+    QCOMPARE(fixture.count("notification_outbox WHERE channel = 'email:sam@example.org'"), 1);
+    const api::Quorum quorum = fixture.inboxOf(sam).at(0).quorum.value();
     QCOMPARE(quorum.warning, QString());
     QCOMPARE(
         api::groupLines(quorum, true).first(),
@@ -362,17 +364,17 @@ void TestApproverGroups::aLargeGroupDoesNotCrowdOutASmallOne()
 /// The statements are those of version 0.2.0, reduced to what matters.
 void TestApproverGroups::olderServersDoNothingWeaker()
 {
-    GroupBench bench;
-    bench.need({1, 1});
-    const QUuid id = bench.submitted(bench.dora, RequestBench::aRead());
+    GroupFixture fixture;
+    fixture.need({1, 1});
+    const QUuid id = fixture.submitted(fixture.dora, RequestFixture::aRead());
     const auto voteThere = [&](const QString &role) {
-        bench.sql("INSERT INTO approvals (request_id, approver_id, decision) VALUES (" +
-                  quoted(id) + ", " + quoted(bench.addUser(role, {role})) + ", 'approve')");
-        return bench.value("WITH changed AS (UPDATE access_requests r SET status = 'approved' "
-                           "WHERE r.status = 'pending' "
-                           "AND r.min_approvers <= (SELECT count(*) FROM approvals a WHERE "
-                           "sb_may_vote(r, a.approver_id)) "
-                           "RETURNING 1) SELECT count(*) FROM changed");
+        fixture.sql("INSERT INTO approvals (request_id, approver_id, decision) VALUES (" +
+                    quoted(id) + ", " + quoted(fixture.addUser(role, {role})) + ", 'approve')");
+        return fixture.value("WITH changed AS (UPDATE access_requests r SET status = 'approved' "
+                             "WHERE r.status = 'pending' "
+                             "AND r.min_approvers <= (SELECT count(*) FROM approvals a WHERE "
+                             "sb_may_vote(r, a.approver_id)) "
+                             "RETURNING 1) SELECT count(*) FROM changed");
     };
     QCOMPARE(voteThere(u"team"_s), u"0"_s);
     QCOMPARE(voteThere(u"security"_s), u"1"_s);
@@ -381,19 +383,19 @@ void TestApproverGroups::olderServersDoNothingWeaker()
         u"INSERT INTO access_requests SELECT (jsonb_populate_record(r, "
         "jsonb_build_object('id', gen_random_uuid(), 'further_groups', NULL))).* FROM access_requests r"_s;
     const QString removeRole = u"DELETE FROM roles WHERE name = 'security'"_s;
-    QCOMPARE(bench.refusalOf(submit), u"53000"_s);
-    QCOMPARE(bench.refusalOf(removeRole), u"53000"_s);
-    QCOMPARE(bench.refusalOf(u"UPDATE workflow_definitions SET min_approvers = 0"_s), u"23514"_s);
+    QCOMPARE(fixture.refusalOf(submit), u"53000"_s);
+    QCOMPARE(fixture.refusalOf(removeRole), u"53000"_s);
+    QCOMPARE(fixture.refusalOf(u"UPDATE workflow_definitions SET min_approvers = 0"_s), u"23514"_s);
 
-    bench.need({1});
-    QCOMPARE(bench.refusalOf(submit), QString());
-    QCOMPARE(bench.refusalOf(removeRole), u"53000"_s);
+    fixture.need({1});
+    QCOMPARE(fixture.refusalOf(submit), QString());
+    QCOMPARE(fixture.refusalOf(removeRole), u"53000"_s);
     {
-        storage::Transaction tx(bench.db.database.connection(), storage::Access::ReadOnly);
-        QVERIFY(storage::RoleRepository().useOf(tx, bench.roles[1]).byOpenRequest);
+        storage::Transaction tx(fixture.db.database.connection(), storage::Access::ReadOnly);
+        QVERIFY(storage::RoleRepository().useOf(tx, fixture.roles[1]).byOpenRequest);
     }
-    QVERIFY(bench.decision.cancel(bench.as(bench.dora), id));
-    QCOMPARE(bench.refusalOf(removeRole), QString());
+    QVERIFY(fixture.decision.cancel(fixture.as(fixture.dora), id));
+    QCOMPARE(fixture.refusalOf(removeRole), QString());
 }
 
 QTEST_GUILESS_MAIN(TestApproverGroups)

@@ -8,7 +8,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 class TestRequestTalk : public QObject
@@ -16,21 +16,21 @@ class TestRequestTalk : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     QString m_id;
 
     [[nodiscard]] QString path() const { return u"/api/v1/requests/"_s + m_id; }
 
     Reply say(const QString &who, const QString &text = u"Why?"_s)
     {
-        return m_bench->post(path() + u"/comments"_s, who,
-                             QJsonDocument(QJsonObject{{u"text"_s, text}}).toJson());
+        return m_fixture->post(path() + u"/comments"_s, who,
+                               QJsonDocument(QJsonObject{{u"text"_s, text}}).toJson());
     }
 
     Reply correct(const QByteArray &more, const QString &who = u"developer"_s,
                   const QString &route = {})
     {
-        return m_bench->post(
+        return m_fixture->post(
             u"/api/v1/requests"_s + route, who,
             R"({"target_provider_type":"file","target_secret_ref":"app/db","justification":"better","corrects_id":")" +
                 m_id.toUtf8() + "\"" + more + '}');
@@ -39,7 +39,7 @@ private:
     /// Returns the names of those who get a message with this topic, and forgets all messages.
     QString toldOf(const QByteArray &topic)
     {
-        return m_bench->value(
+        return m_fixture->value(
             "WITH gone AS (DELETE FROM notification_outbox RETURNING *) SELECT "
             "coalesce(string_agg(split_part("
             "substr(channel, 7), '@', 1), ' ' ORDER BY channel), '') FROM gone WHERE topic = '" +
@@ -50,19 +50,19 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<BrokerBench>();
-        m_bench->addUser(u"neighbour"_s, {u"developer"_s});
-        test::setChannels(*m_bench,
+        m_fixture = std::make_unique<BrokerFixture>();
+        m_fixture->addUser(u"neighbour"_s, {u"developer"_s});
+        test::setChannels(*m_fixture,
                           {u"email:requester"_s, u"email:approvers"_s, u"email:ops@example.org"_s,
                            u"webhook:https://localhost/unused"_s});
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void init()
     {
-        m_bench->sql("DELETE FROM access_requests");
-        m_id = m_bench->submitPatch();
+        m_fixture->sql("DELETE FROM access_requests");
+        m_id = m_fixture->submitPatch();
     }
 
     void aCommentIsNoVote()
@@ -70,16 +70,17 @@ private Q_SLOTS:
         const Reply asked = say(u"approver"_s, u"Why\n<now>?"_s);
         QCOMPARE(asked.status, 201);
         QCOMPARE(say(u"developer"_s, u"A leak."_s).status, 201);
-        const QJsonArray all = m_bench->get(path() + u"/comments"_s, u"auditor"_s).json().toArray();
+        const QJsonArray all =
+            m_fixture->get(path() + u"/comments"_s, u"auditor"_s).json().toArray();
         QCOMPARE(all.size(), 2);
         QCOMPARE(all[0], QJsonValue(asked.object()));
         QCOMPARE(all[1][u"author_email"], u"developer@example.org"_s);
-        const QJsonObject request = m_bench->get(path(), u"approver"_s).object();
+        const QJsonObject request = m_fixture->get(path(), u"approver"_s).object();
         QCOMPARE(request[u"comment_count"], 2);
         QCOMPARE(request[u"approve_count"], 0);
         QVERIFY(request[u"may_decide"].toBool() && request[u"may_comment"].toBool() &&
                 !request[u"may_correct"].toBool());
-        const QByteArray events = m_bench->get(path() + u"/timeline"_s, u"developer"_s).body;
+        const QByteArray events = m_fixture->get(path() + u"/timeline"_s, u"developer"_s).body;
         QCOMPARE(events.count("request.comment"), 2);
         QVERIFY(!events.contains("leak"));
     }
@@ -87,17 +88,17 @@ private Q_SLOTS:
     void commentsHaveLimits()
     {
         QCOMPARE(say(u"auditor"_s).error(), u"forbidden"_s);
-        QVERIFY(!m_bench->get(path(), u"auditor"_s).object()[u"may_comment"].toBool());
+        QVERIFY(!m_fixture->get(path(), u"auditor"_s).object()[u"may_comment"].toBool());
         QCOMPARE(say(u"neighbour"_s).status, 404);
-        QCOMPARE(m_bench->get(path() + u"/comments"_s, u"neighbour"_s).status, 404);
+        QCOMPARE(m_fixture->get(path() + u"/comments"_s, u"neighbour"_s).status, 404);
         for (const QString &text : {u" "_s, u"\x1b[2J"_s, QString(4001, u'x')})
             QCOMPARE(say(u"approver"_s, text).status, 422);
         for (int count = 0; count < 20; ++count)
             QCOMPARE(say(u"approver"_s, QString(4000, u'x')).status, 201);
         QCOMPARE(say(u"approver"_s).error(), u"wrong_state"_s);
-        m_bench->approve(m_id);
+        m_fixture->approve(m_id);
         QCOMPARE(say(u"developer"_s).status, 201);
-        QCOMPARE(m_bench->post(path() + u"/cancel"_s, u"developer"_s).status, 200);
+        QCOMPARE(m_fixture->post(path() + u"/cancel"_s, u"developer"_s).status, 200);
         QCOMPARE(say(u"developer"_s).error(), u"not_pending"_s);
     }
 
@@ -114,14 +115,14 @@ private Q_SLOTS:
     void theAuthorLearnsThatNobodyIsTold()
     {
         QVERIFY(!say(u"approver"_s).object().contains(u"nobody_is_told"));
-        m_bench->sql("UPDATE access_requests SET notification_channels = '[]'");
+        m_fixture->sql("UPDATE access_requests SET notification_channels = '[]'");
         QVERIFY(say(u"approver"_s).object()[u"nobody_is_told"].toBool());
     }
 
     void aValueInTheJustificationIsWarnedAbout()
     {
         const auto warns = [&](const QByteArray &value) {
-            return m_bench
+            return m_fixture
                 ->post(u"/api/v1/requests"_s, u"developer"_s,
                        R"({"target_provider_type":"file","target_secret_ref":"app/db",
                            "justification":"set it to tulip-4711 in prod","key_values":{"K":")" +
@@ -137,28 +138,29 @@ private Q_SLOTS:
     void anAdministratorRemovesTexts()
     {
         const auto redact = [&](const QString &who, const QJsonValue &id) {
-            return m_bench
+            return m_fixture
                 ->post(path() + u"/redact"_s, who,
                        QJsonDocument(QJsonObject{{u"comment_id"_s, id}}).toJson())
                 .status;
         };
         const auto leaks = [&] {
-            return (m_bench->get(path(), u"auditor"_s).body +
-                    m_bench->get(path() + u"/comments"_s, u"auditor"_s).body)
+            return (m_fixture->get(path(), u"auditor"_s).body +
+                    m_fixture->get(path() + u"/comments"_s, u"auditor"_s).body)
                 .count("tulip");
         };
-        m_bench->sql("UPDATE access_requests SET justification = 'tulip'");
+        m_fixture->sql("UPDATE access_requests SET justification = 'tulip'");
         const QJsonValue comment = say(u"developer"_s, u"tulip"_s).object().value(u"id");
         QCOMPARE(say(u"developer"_s, u"stays"_s).status, 201);
         QCOMPARE(
-            m_bench->post(path() + u"/reject"_s, u"approver"_s, R"({"reason":"tulip"})").status,
+            m_fixture->post(path() + u"/reject"_s, u"approver"_s, R"({"reason":"tulip"})").status,
             200);
-        const QJsonValue vote = m_bench->value("SELECT id FROM approvals");
+        const QJsonValue vote = m_fixture->value("SELECT id FROM approvals");
         QCOMPARE(leaks(), 4);
         QCOMPARE(redact(u"developer"_s, comment), 403);
-        m_bench->addUser(u"clerk"_s);
-        m_bench->sql(R"(INSERT INTO roles (name, permissions) VALUES ('clerk', '["user.edit"]'))");
-        m_bench->grant(m_bench->idOf(u"clerk"_s), u"clerk"_s, "{}");
+        m_fixture->addUser(u"clerk"_s);
+        m_fixture->sql(
+            R"(INSERT INTO roles (name, permissions) VALUES ('clerk', '["user.edit"]'))");
+        m_fixture->grant(m_fixture->idOf(u"clerk"_s), u"clerk"_s, "{}");
         QCOMPARE(redact(u"clerk"_s, comment), 404);
         QCOMPARE(redact(u"admin"_s, m_id), 404);
         QCOMPARE(redact(u"admin"_s, comment), 204);
@@ -167,9 +169,9 @@ private Q_SLOTS:
         QCOMPARE(leaks(), 1);
         QCOMPARE(redact(u"admin"_s, QJsonValue::Undefined), 204);
         QCOMPARE(leaks(), 0);
-        QCOMPARE(m_bench->count("request_comments WHERE text = 'stays'"), 1);
-        QCOMPARE(m_bench->count("audit_events WHERE action = 'request.redact' AND status = "
-                                "'success' AND metadata::text !~ 'tulip'"),
+        QCOMPARE(m_fixture->count("request_comments WHERE text = 'stays'"), 1);
+        QCOMPARE(m_fixture->count("audit_events WHERE action = 'request.redact' AND status = "
+                                  "'success' AND metadata::text !~ 'tulip'"),
                  3);
     }
 
@@ -177,20 +179,21 @@ private Q_SLOTS:
     {
         const auto redact = [&](const QString &who, const QString &member,
                                 const QJsonValue &value) {
-            return m_bench
+            return m_fixture
                 ->post(path() + u"/redact"_s, who,
                        QJsonDocument(QJsonObject{{member, value}}).toJson())
                 .status;
         };
         const QString requester = u"developer"_s;
-        m_bench->sql(R"(INSERT INTO roles (name, permissions) VALUES ('editor', '["user.edit"]'))");
-        m_bench->grant(m_bench->idOf(requester), u"editor"_s, "{}");
+        m_fixture->sql(
+            R"(INSERT INTO roles (name, permissions) VALUES ('editor', '["user.edit"]'))");
+        m_fixture->grant(m_fixture->idOf(requester), u"editor"_s, "{}");
         const QJsonValue own = say(requester).object().value(u"id");
         const QJsonValue objection = say(u"approver"_s, u"tulip"_s).object().value(u"id");
         QCOMPARE(
-            m_bench->post(path() + u"/reject"_s, u"approver"_s, R"({"reason":"tulip"})").status,
+            m_fixture->post(path() + u"/reject"_s, u"approver"_s, R"({"reason":"tulip"})").status,
             200);
-        m_bench->sql(
+        m_fixture->sql(
             "INSERT INTO emergencies SELECT r.id, a.id, 'tulip', now(), b.id, 'tulip', now() FROM "
             "access_requests r, users a, users b WHERE a.email ~ '^admin@' AND b.email ~ "
             "'^approver@'");
@@ -201,15 +204,15 @@ private Q_SLOTS:
         QCOMPARE(redact(requester, u"comment_id"_s, own), 204);
         QCOMPARE(redact(requester, u"part"_s, u"justification"_s), 204);
         QCOMPARE(redact(requester, u"comment_id"_s, objection), 403);
-        QCOMPARE(redact(requester, u"comment_id"_s, m_bench->value("SELECT id FROM approvals")),
+        QCOMPARE(redact(requester, u"comment_id"_s, m_fixture->value("SELECT id FROM approvals")),
                  403);
         const QStringList parts{u"rejection"_s, u"emergency"_s, u"review"_s};
         for (const QString &part : parts)
             QCOMPARE(redact(requester, u"part"_s, part), 403);
-        QCOMPARE(m_bench->count(leaks), 5);
+        QCOMPARE(m_fixture->count(leaks), 5);
         for (const QString &part : parts)
             QCOMPARE(redact(u"admin"_s, u"part"_s, part), 204);
-        QCOMPARE(m_bench->count(leaks), 1);
+        QCOMPARE(m_fixture->count(leaks), 1);
     }
 
     void onlyServersThatKnowAMessageClaimIt()
@@ -217,7 +220,7 @@ private Q_SLOTS:
         // What servers of version 0.2.0 claim.
         const QByteArray oldDue =
             "notification_outbox WHERE finished_at IS NULL AND next_attempt_at <= now()";
-        m_bench->sql(
+        m_fixture->sql(
             "DELETE FROM notification_outbox; INSERT INTO notification_outbox (request_id, topic, "
             "channel) "
             "SELECT id, 'of a later version', 'email:ops@example.org' FROM access_requests");
@@ -225,8 +228,8 @@ private Q_SLOTS:
         const storage::NotificationOutboxRepository outbox;
         // The second round follows failed attempts.
         for (int attempt = 1; attempt <= 2; ++attempt) {
-            QCOMPARE(m_bench->count(oldDue), 0);
-            storage::Transaction tx(m_bench->db.database.connection());
+            QCOMPARE(m_fixture->count(oldDue), 0);
+            storage::Transaction tx(m_fixture->db.database.connection());
             const QUuid claim = QUuid::createUuid();
             const storage::DeliveryLease lease{.call = std::chrono::minutes(1),
                                                .mail = std::chrono::minutes(1)};
@@ -251,12 +254,12 @@ private Q_SLOTS:
             QDateTime::currentDateTimeUtc().addDays(1).toString(Qt::ISODate).toUtf8();
         QCOMPARE(correct(keep + R"(,"not_before":"22:00")").status, 400);
         QCOMPARE(correct(keep + R"(,"not_before":"2020-01-01T00:00:00Z")").status, 422);
-        QVERIFY(m_bench->get(path(), u"developer"_s).object()[u"may_correct"].toBool());
+        QVERIFY(m_fixture->get(path(), u"developer"_s).object()[u"may_correct"].toBool());
         const Reply made = correct(keep + R"(,"not_before":")" + time + '"');
         QVERIFY2(made.status == 201, made.body.constData());
         QCOMPARE(made.object()[u"corrects_id"], m_id);
         QCOMPARE(made.object()[u"not_before"], QString::fromUtf8(time));
-        QCOMPARE(m_bench->get(path(), u"approver"_s).object()[u"corrected_by_id"],
+        QCOMPARE(m_fixture->get(path(), u"approver"_s).object()[u"corrected_by_id"],
                  made.object()[u"id"]);
         QCOMPARE(toldOf("cancelled"), QString());
         for (const auto &[route, more] :

@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using core::ErrorCode;
 using test::quoted;
-using test::RequestBench;
+using test::RequestFixture;
 
 class TestRequestDecision : public QObject
 {
@@ -36,18 +36,18 @@ private Q_SLOTS:
 
 void TestRequestDecision::oneVoteApprovesAndQueuesTheJob()
 {
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const QUuid abe = bench.addUser(u"Abe"_s, {u"approver"_s});
-    const QUuid shop = bench.addProject(u"shop"_s, {u"prod"_s});
-    auto submission = RequestBench::aPatch({{u"A"_s, "1"}, {u"B"_s, "2"}});
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid abe = fixture.addUser(u"Abe"_s, {u"approver"_s});
+    const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s});
+    auto submission = RequestFixture::aPatch({{u"A"_s, "1"}, {u"B"_s, "2"}});
     submission.projectId = shop;
     submission.environment = u"prod"_s;
     submission.clusterName = u"eu"_s;
-    const QUuid id = bench.submitted(dora, submission);
-    QVERIFY(bench.query.get(bench.as(abe), id)->mayDecide);
+    const QUuid id = fixture.submitted(dora, submission);
+    QVERIFY(fixture.query.get(fixture.as(abe), id)->mayDecide);
 
-    const auto decided = bench.decision.approve(bench.as(abe), id, u"fine"_s);
+    const auto decided = fixture.decision.approve(fixture.as(abe), id, u"fine"_s);
     QVERIFY2(decided, qPrintable(decided ? QString() : decided.error().message));
     QCOMPARE(decided->status, domain::RequestStatus::Approved);
     QCOMPARE(decided->approveCount, 1);
@@ -56,8 +56,8 @@ void TestRequestDecision::oneVoteApprovesAndQueuesTheJob()
     QCOMPARE(decided->approvals->size(), 1U);
     QCOMPARE(decided->approvals->at(0).comment, u"fine"_s);
 
-    storage::Transaction tx(bench.db.database.connection());
-    const auto job = storage::SyncJobRepository().find(tx, decided->jobId.value()).value();
+    storage::Transaction tx(fixture.db.database.connection());
+    const auto job = storage::JobRepository().find(tx, decided->jobId.value()).value();
     QCOMPARE(job.type, api::JobType::Patch);
     QCOMPARE(job.status, api::JobStatus::Queued);
     QCOMPARE(job.scopeProvider, u"file"_s);
@@ -76,76 +76,81 @@ void TestRequestDecision::oneVoteApprovesAndQueuesTheJob()
     QVERIFY(job.payload.value(u"wraps"_s).toArray().at(0).toObject().contains(u"wrap_id"_s));
     tx.commit();
 
-    QCOMPARE(bench.count("secret_wraps w JOIN access_requests r ON r.id = w.request_id WHERE "
-                         "w.expires_at = r.expires_at "
-                         "AND r.expires_at = r.decided_at + interval '1 hour'"),
+    QCOMPARE(fixture.count("secret_wraps w JOIN access_requests r ON r.id = w.request_id WHERE "
+                           "w.expires_at = r.expires_at "
+                           "AND r.expires_at = r.decided_at + interval '1 hour'"),
              2);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.approve' AND status = 'success' AND "
-                         "metadata->>'became_approved' = 'true' AND correlation_id = " +
-                         quoted(id)),
-             1);
     QCOMPARE(
-        bench.count("audit_events WHERE action = 'job.enqueue' AND correlation_id = " + quoted(id)),
+        fixture.count("audit_events WHERE action = 'request.approve' AND status = 'success' AND "
+                      "metadata->>'became_approved' = 'true' AND correlation_id = " +
+                      quoted(id)),
         1);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'job.enqueue' AND correlation_id = " +
+                           quoted(id)),
+             1);
 }
 
 void TestRequestDecision::quorumNeedsDistinctPeople()
 {
-    RequestBench bench;
-    bench.setWorkflow("min_approvers = 2");
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const QUuid abe = bench.addUser(u"Abe"_s, {u"approver"_s});
-    const QUuid ben = bench.addUser(u"Ben"_s, {u"approver"_s});
-    const QUuid id = bench.submitted(dora, RequestBench::aPatch());
-    QCOMPARE(bench.decision.approve(bench.as(abe), id, {})->status, domain::RequestStatus::Pending);
-    QCOMPARE(bench.decision.approve(bench.as(abe), id, {}).error().code, ErrorCode::AlreadyVoted);
-    QCOMPARE(bench.statusOf(id), u"pending"_s);
-    QVERIFY(!bench.query.get(bench.as(abe), id)->mayDecide);
-    QVERIFY(bench.query.get(bench.as(ben), id)->mayDecide);
-    QCOMPARE(bench.decision.approve(bench.as(ben), id, {})->status,
+    RequestFixture fixture;
+    fixture.setWorkflow("min_approvers = 2");
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid abe = fixture.addUser(u"Abe"_s, {u"approver"_s});
+    const QUuid ben = fixture.addUser(u"Ben"_s, {u"approver"_s});
+    const QUuid id = fixture.submitted(dora, RequestFixture::aPatch());
+    QCOMPARE(fixture.decision.approve(fixture.as(abe), id, {})->status,
+             domain::RequestStatus::Pending);
+    QCOMPARE(fixture.decision.approve(fixture.as(abe), id, {}).error().code,
+             ErrorCode::AlreadyVoted);
+    QCOMPARE(fixture.statusOf(id), u"pending"_s);
+    QVERIFY(!fixture.query.get(fixture.as(abe), id)->mayDecide);
+    QVERIFY(fixture.query.get(fixture.as(ben), id)->mayDecide);
+    QCOMPARE(fixture.decision.approve(fixture.as(ben), id, {})->status,
              domain::RequestStatus::Approved);
-    QCOMPARE(bench.count("sync_jobs"), 1);
+    QCOMPARE(fixture.count("sync_jobs"), 1);
 }
 
 /// A voter cannot vote again, so no later vote would complete the request.
 void TestRequestDecision::aVoteThatCountsAgainCompletesTheQuorum()
 {
-    RequestBench bench;
-    bench.setWorkflow("min_approvers = 2");
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const QUuid abe = bench.addUser(u"Abe"_s, {u"approver"_s});
-    const QUuid ben = bench.addUser(u"Ben"_s, {u"approver"_s});
-    const QUuid id = bench.submitted(dora, RequestBench::aPatch());
-    QVERIFY(bench.decision.approve(bench.as(abe), id, {}));
-    bench.sql("UPDATE users SET enabled = false WHERE id = " + quoted(abe));
-    QVERIFY(bench.decision.approve(bench.as(ben), id, {}));
-    const domain::CallContext system = RequestBench::asSystem();
-    QCOMPARE(bench.decision.approveComplete(system, 10), 0);
-    QCOMPARE(bench.statusOf(id), u"pending"_s);
-    bench.sql("UPDATE users SET enabled = true WHERE id = " + quoted(abe));
-    QCOMPARE(bench.decision.approveComplete(system, 10), 1);
-    QCOMPARE(bench.statusOf(id), u"approved"_s);
-    QCOMPARE(bench.count("sync_jobs"), 1);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.transition' AND correlation_id = " +
-                         quoted(id)),
-             1);
-    QCOMPARE(bench.decision.approveComplete(system, 10), 0);
+    RequestFixture fixture;
+    fixture.setWorkflow("min_approvers = 2");
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid abe = fixture.addUser(u"Abe"_s, {u"approver"_s});
+    const QUuid ben = fixture.addUser(u"Ben"_s, {u"approver"_s});
+    const QUuid id = fixture.submitted(dora, RequestFixture::aPatch());
+    QVERIFY(fixture.decision.approve(fixture.as(abe), id, {}));
+    fixture.sql("UPDATE users SET enabled = false WHERE id = " + quoted(abe));
+    QVERIFY(fixture.decision.approve(fixture.as(ben), id, {}));
+    const domain::CallContext system = RequestFixture::asSystem();
+    QCOMPARE(fixture.decision.approveComplete(system, 10), 0);
+    QCOMPARE(fixture.statusOf(id), u"pending"_s);
+    fixture.sql("UPDATE users SET enabled = true WHERE id = " + quoted(abe));
+    QCOMPARE(fixture.decision.approveComplete(system, 10), 1);
+    QCOMPARE(fixture.statusOf(id), u"approved"_s);
+    QCOMPARE(fixture.count("sync_jobs"), 1);
+    QCOMPARE(
+        fixture.count("audit_events WHERE action = 'request.transition' AND correlation_id = " +
+                      quoted(id)),
+        1);
+    QCOMPARE(fixture.decision.approveComplete(system, 10), 0);
 }
 
 /// A voter may not know that the requester has been disabled.
 void TestRequestDecision::nothingIsDoneForWhoIsSwitchedOff()
 {
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const QUuid abe = bench.addUser(u"Abe"_s, {u"approver"_s});
-    const QUuid id = bench.submitted(dora, RequestBench::aPatch());
-    bench.sql("UPDATE users SET enabled = false WHERE id = " + quoted(dora));
-    QCOMPARE(bench.decision.approve(bench.as(abe), id, {})->status, domain::RequestStatus::Pending);
-    const domain::CallContext system = RequestBench::asSystem();
-    QCOMPARE(bench.decision.approveComplete(system, 10), 0);
-    QCOMPARE(bench.count("sync_jobs"), 0);
-    bench.sql("UPDATE users SET enabled = true WHERE id = " + quoted(dora));
-    QCOMPARE(bench.decision.approveComplete(system, 10), 1);
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid abe = fixture.addUser(u"Abe"_s, {u"approver"_s});
+    const QUuid id = fixture.submitted(dora, RequestFixture::aPatch());
+    fixture.sql("UPDATE users SET enabled = false WHERE id = " + quoted(dora));
+    QCOMPARE(fixture.decision.approve(fixture.as(abe), id, {})->status,
+             domain::RequestStatus::Pending);
+    const domain::CallContext system = RequestFixture::asSystem();
+    QCOMPARE(fixture.decision.approveComplete(system, 10), 0);
+    QCOMPARE(fixture.count("sync_jobs"), 0);
+    fixture.sql("UPDATE users SET enabled = true WHERE id = " + quoted(dora));
+    QCOMPARE(fixture.decision.approveComplete(system, 10), 1);
 }
 
 void TestRequestDecision::voteOfSomebodyWhoLostTheRightDoesNotCount_data()
@@ -165,51 +170,56 @@ void TestRequestDecision::voteOfSomebodyWhoLostTheRightDoesNotCount_data()
 void TestRequestDecision::voteOfSomebodyWhoLostTheRightDoesNotCount()
 {
     QFETCH(QByteArray, loss);
-    RequestBench bench;
-    bench.setWorkflow("min_approvers = 2");
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const QUuid abe = bench.addUser(u"Abe"_s, {u"approver"_s});
-    const QUuid ben = bench.addUser(u"Ben"_s, {u"approver"_s});
-    const QUuid cleo = bench.addUser(u"Cleo"_s, {u"approver"_s});
-    const QUuid id = bench.submitted(dora, RequestBench::aPatch());
-    QVERIFY(bench.decision.approve(bench.as(abe), id, {}));
-    bench.sql(loss);
-    QCOMPARE(bench.decision.approve(bench.as(ben), id, {})->status, domain::RequestStatus::Pending);
-    QCOMPARE(bench.decision.approve(bench.as(cleo), id, {})->status,
+    RequestFixture fixture;
+    fixture.setWorkflow("min_approvers = 2");
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid abe = fixture.addUser(u"Abe"_s, {u"approver"_s});
+    const QUuid ben = fixture.addUser(u"Ben"_s, {u"approver"_s});
+    const QUuid cleo = fixture.addUser(u"Cleo"_s, {u"approver"_s});
+    const QUuid id = fixture.submitted(dora, RequestFixture::aPatch());
+    QVERIFY(fixture.decision.approve(fixture.as(abe), id, {}));
+    fixture.sql(loss);
+    QCOMPARE(fixture.decision.approve(fixture.as(ben), id, {})->status,
+             domain::RequestStatus::Pending);
+    QCOMPARE(fixture.decision.approve(fixture.as(cleo), id, {})->status,
              domain::RequestStatus::Approved);
 }
 
 void TestRequestDecision::rejectShreds()
 {
-    RequestBench bench;
-    bench.setWorkflow("min_approvers = 3");
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const QUuid abe = bench.addUser(u"Abe"_s, {u"approver"_s});
-    const QUuid id = bench.submitted(dora, RequestBench::aPatch());
-    const auto rejected = bench.decision.reject(bench.as(abe), id, u"no"_s);
+    RequestFixture fixture;
+    fixture.setWorkflow("min_approvers = 3");
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid abe = fixture.addUser(u"Abe"_s, {u"approver"_s});
+    const QUuid id = fixture.submitted(dora, RequestFixture::aPatch());
+    const auto rejected = fixture.decision.reject(fixture.as(abe), id, u"no"_s);
     QVERIFY(rejected);
     QCOMPARE(rejected->status, domain::RequestStatus::Rejected);
     QCOMPARE(rejected->rejectReason, u"no"_s);
     QVERIFY(rejected->finishedAt);
     QCOMPARE(rejected->approvals->at(0).decision, domain::Decision::Reject);
-    QCOMPARE(bench.count("secret_wraps WHERE encrypted_value IS NOT NULL OR nonce IS NOT NULL OR "
-                         "data_key_ciphertext IS NOT NULL"),
+    QCOMPARE(fixture.count("secret_wraps WHERE encrypted_value IS NOT NULL OR nonce IS NOT NULL OR "
+                           "data_key_ciphertext IS NOT NULL"),
              0);
-    QCOMPARE(bench.count("secret_wraps WHERE shredded_at IS NOT NULL"), 1);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.reject' AND status = 'success'"), 1);
-    QCOMPARE(bench.decision.approve(bench.as(abe), id, {}).error().code, ErrorCode::NotPending);
+    QCOMPARE(fixture.count("secret_wraps WHERE shredded_at IS NOT NULL"), 1);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'request.reject' AND status = 'success'"),
+             1);
+    QCOMPARE(fixture.decision.approve(fixture.as(abe), id, {}).error().code, ErrorCode::NotPending);
 }
 
 void TestRequestDecision::cancelShreds()
 {
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const QUuid id = bench.submitted(dora, RequestBench::aPatch());
-    QCOMPARE(bench.decision.cancel(bench.as(dora), id)->status, domain::RequestStatus::Cancelled);
-    QCOMPARE(bench.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
-    QCOMPARE(bench.decision.cancel(bench.as(dora), id).error().code, ErrorCode::NotPending);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.cancel' AND status = 'success'"), 1);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.cancel' AND status = 'denied'"), 1);
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid id = fixture.submitted(dora, RequestFixture::aPatch());
+    QCOMPARE(fixture.decision.cancel(fixture.as(dora), id)->status,
+             domain::RequestStatus::Cancelled);
+    QCOMPARE(fixture.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
+    QCOMPARE(fixture.decision.cancel(fixture.as(dora), id).error().code, ErrorCode::NotPending);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'request.cancel' AND status = 'success'"),
+             1);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'request.cancel' AND status = 'denied'"),
+             1);
 }
 
 void TestRequestDecision::refusalsAreAudited_data()
@@ -239,77 +249,80 @@ void TestRequestDecision::refusalsAreAudited()
     QFETCH(QString, act);
     QFETCH(ErrorCode, code);
     QFETCH(bool, audited);
-    RequestBench bench;
-    bench.addRole(u"voter"_s, {u"secret.approve"_s});
-    bench.setWorkflow("approver_role_id = (SELECT id FROM roles WHERE name = 'approver')");
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s, u"approver"_s});
+    RequestFixture fixture;
+    fixture.addRole(u"voter"_s, {u"secret.approve"_s});
+    fixture.setWorkflow("approver_role_id = (SELECT id FROM roles WHERE name = 'approver')");
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s, u"approver"_s});
     std::map<QString, QUuid> people{{u"Dora"_s, dora},
-                                    {u"Bot"_s, bench.addService(u"Bot"_s, {u"approver"_s})},
-                                    {u"Audrey"_s, bench.addUser(u"Audrey"_s, {u"auditor"_s})},
-                                    {u"Abe"_s, bench.addUser(u"Abe"_s, {u"approver"_s})},
-                                    {u"Sam"_s, bench.addUser(u"Sam"_s, {u"developer"_s})},
-                                    {u"Olga"_s, bench.addUser(u"Olga"_s)},
-                                    {u"Norma"_s, bench.addUser(u"Norma"_s, {u"voter"_s})}};
-    bench.grant(people[u"Olga"_s], u"approver"_s, R"({"secret_ref_prefix": "other/"})");
-    const QUuid id = bench.submitted(dora, RequestBench::aPatch());
-    const auto call = bench.as(people[who]);
-    const auto answer = act == u"approve"  ? bench.decision.approve(call, id, {})
-                        : act == u"reject" ? bench.decision.reject(call, id, u"no"_s)
-                                           : bench.decision.cancel(call, id);
+                                    {u"Bot"_s, fixture.addService(u"Bot"_s, {u"approver"_s})},
+                                    {u"Audrey"_s, fixture.addUser(u"Audrey"_s, {u"auditor"_s})},
+                                    {u"Abe"_s, fixture.addUser(u"Abe"_s, {u"approver"_s})},
+                                    {u"Sam"_s, fixture.addUser(u"Sam"_s, {u"developer"_s})},
+                                    {u"Olga"_s, fixture.addUser(u"Olga"_s)},
+                                    {u"Norma"_s, fixture.addUser(u"Norma"_s, {u"voter"_s})}};
+    fixture.grant(people[u"Olga"_s], u"approver"_s, R"({"secret_ref_prefix": "other/"})");
+    const QUuid id = fixture.submitted(dora, RequestFixture::aPatch());
+    const auto call = fixture.as(people[who]);
+    const auto answer = act == u"approve"  ? fixture.decision.approve(call, id, {})
+                        : act == u"reject" ? fixture.decision.reject(call, id, u"no"_s)
+                                           : fixture.decision.cancel(call, id);
     QVERIFY(!answer);
     QCOMPARE(answer.error().code, code);
-    QCOMPARE(bench.statusOf(id), u"pending"_s);
-    QCOMPARE(bench.count("approvals"), 0);
-    QCOMPARE(bench.count("audit_events WHERE status = 'denied' AND action = 'request." +
-                         act.toUtf8() + "' AND resource = 'request:' || " + quoted(id) +
-                         " AND correlation_id = " + quoted(id)),
+    QCOMPARE(fixture.statusOf(id), u"pending"_s);
+    QCOMPARE(fixture.count("approvals"), 0);
+    QCOMPARE(fixture.count("audit_events WHERE status = 'denied' AND action = 'request." +
+                           act.toUtf8() + "' AND resource = 'request:' || " + quoted(id) +
+                           " AND correlation_id = " + quoted(id)),
              audited ? 1 : 0);
 }
 
 void TestRequestDecision::staleIdentityDoesNotVote()
 {
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const QUuid abe = bench.addUser(u"Abe"_s, {u"approver"_s});
-    const QUuid id = bench.submitted(dora, RequestBench::aPatch());
-    const auto before = bench.as(abe);
-    bench.revokeGrants(abe);
-    QCOMPARE(bench.decision.approve(before, id, {}).error().code, ErrorCode::NotEligible);
-    QCOMPARE(bench.decision.reject(before, id, u"no"_s).error().code, ErrorCode::NotEligible);
-    QCOMPARE(bench.statusOf(id), u"pending"_s);
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid abe = fixture.addUser(u"Abe"_s, {u"approver"_s});
+    const QUuid id = fixture.submitted(dora, RequestFixture::aPatch());
+    const auto before = fixture.as(abe);
+    fixture.revokeGrants(abe);
+    QCOMPARE(fixture.decision.approve(before, id, {}).error().code, ErrorCode::NotEligible);
+    QCOMPARE(fixture.decision.reject(before, id, u"no"_s).error().code, ErrorCode::NotEligible);
+    QCOMPARE(fixture.statusOf(id), u"pending"_s);
 }
 
 void TestRequestDecision::overdueIsNotDecided()
 {
-    RequestBench bench;
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const QUuid abe = bench.addUser(u"Abe"_s, {u"approver"_s});
-    const QUuid id = bench.submitted(dora, RequestBench::aPatch());
-    bench.sql("UPDATE access_requests SET expires_at = now() - interval '1 second'");
-    QVERIFY(!bench.query.get(bench.as(abe), id)->mayDecide);
-    QCOMPARE(bench.decision.approve(bench.as(abe), id, {}).error().code, ErrorCode::NotPending);
-    QCOMPARE(bench.decision.reject(bench.as(abe), id, u"no"_s).error().code, ErrorCode::NotPending);
-    QCOMPARE(bench.count("approvals"), 0);
+    RequestFixture fixture;
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid abe = fixture.addUser(u"Abe"_s, {u"approver"_s});
+    const QUuid id = fixture.submitted(dora, RequestFixture::aPatch());
+    fixture.sql("UPDATE access_requests SET expires_at = now() - interval '1 second'");
+    QVERIFY(!fixture.query.get(fixture.as(abe), id)->mayDecide);
+    QCOMPARE(fixture.decision.approve(fixture.as(abe), id, {}).error().code, ErrorCode::NotPending);
+    QCOMPARE(fixture.decision.reject(fixture.as(abe), id, u"no"_s).error().code,
+             ErrorCode::NotPending);
+    QCOMPARE(fixture.count("approvals"), 0);
 }
 
 void TestRequestDecision::laterEditsDoNotReachThePending()
 {
-    RequestBench bench;
-    bench.setWorkflow("min_approvers = 2, wrap_ttl_approved_seconds = 60");
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"developer"_s, u"approver"_s});
-    const QUuid abe = bench.addUser(u"Abe"_s, {u"approver"_s});
-    const QUuid ben = bench.addUser(u"Ben"_s, {u"approver"_s});
-    const QUuid id = bench.submitted(dora, RequestBench::aPatch());
-    bench.setWorkflow(
+    RequestFixture fixture;
+    fixture.setWorkflow("min_approvers = 2, wrap_ttl_approved_seconds = 60");
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"developer"_s, u"approver"_s});
+    const QUuid abe = fixture.addUser(u"Abe"_s, {u"approver"_s});
+    const QUuid ben = fixture.addUser(u"Ben"_s, {u"approver"_s});
+    const QUuid id = fixture.submitted(dora, RequestFixture::aPatch());
+    fixture.setWorkflow(
         "min_approvers = 1, allow_self_approval = true, wrap_ttl_approved_seconds = 9999");
-    QCOMPARE(bench.decision.approve(bench.as(dora), id, {}).error().code, ErrorCode::SelfApproval);
-    QCOMPARE(bench.decision.approve(bench.as(abe), id, {})->status, domain::RequestStatus::Pending);
-    const auto decided = bench.decision.approve(bench.as(ben), id, {});
+    QCOMPARE(fixture.decision.approve(fixture.as(dora), id, {}).error().code,
+             ErrorCode::SelfApproval);
+    QCOMPARE(fixture.decision.approve(fixture.as(abe), id, {})->status,
+             domain::RequestStatus::Pending);
+    const auto decided = fixture.decision.approve(fixture.as(ben), id, {});
     QCOMPARE(decided->status, domain::RequestStatus::Approved);
     QCOMPARE(decided->expiresAt.micros - decided->decidedAt->micros, 60'000'000);
     // New requests use the changed workflow.
-    const QUuid later = bench.submitted(dora, RequestBench::aPatch());
-    QCOMPARE(bench.decision.approve(bench.as(dora), later, {})->status,
+    const QUuid later = fixture.submitted(dora, RequestFixture::aPatch());
+    QCOMPARE(fixture.decision.approve(fixture.as(dora), later, {})->status,
              domain::RequestStatus::Approved);
 }
 
@@ -318,10 +331,10 @@ void TestRequestDecision::databaseAndProgramAgreeOnVoters()
     const quint32 seed = QRandomGenerator::global()->generate();
     qInfo("seed %u", seed);
     QRandomGenerator random(seed);
-    RequestBench bench;
-    bench.addRole(u"voter"_s, {u"secret.approve"_s});
-    bench.addRole(u"title"_s, {});
-    const QUuid dora = bench.addUser(u"Dora"_s, {u"admin"_s});
+    RequestFixture fixture;
+    fixture.addRole(u"voter"_s, {u"secret.approve"_s});
+    fixture.addRole(u"title"_s, {});
+    const QUuid dora = fixture.addUser(u"Dora"_s, {u"admin"_s});
     const QList<QByteArray> scopes{"{}",
                                    R"({"secret_ref_prefix": "app/"})",
                                    R"({"secret_ref_prefix": "other/"})",
@@ -332,35 +345,35 @@ void TestRequestDecision::databaseAndProgramAgreeOnVoters()
     const QStringList roles{u"approver"_s, u"voter"_s, u"title"_s, u"developer"_s};
     std::vector<QUuid> people{dora};
     for (int person = 0; person < 40; ++person) {
-        const QUuid user = random.bounded(8) == 0 ? bench.addService(u"P%1"_s.arg(person))
-                                                  : bench.addUser(u"P%1"_s.arg(person));
+        const QUuid user = random.bounded(8) == 0 ? fixture.addService(u"P%1"_s.arg(person))
+                                                  : fixture.addUser(u"P%1"_s.arg(person));
         for (int grant = random.bounded(3); grant > 0; --grant)
-            bench.grant(user, roles[random.bounded(static_cast<int>(roles.size()))],
-                        scopes[random.bounded(static_cast<int>(scopes.size()))]);
+            fixture.grant(user, roles[random.bounded(static_cast<int>(roles.size()))],
+                          scopes[random.bounded(static_cast<int>(scopes.size()))]);
         if (random.bounded(8) == 0)
-            bench.sql("UPDATE users SET enabled = false WHERE id = " + quoted(user));
+            fixture.sql("UPDATE users SET enabled = false WHERE id = " + quoted(user));
         people.push_back(user);
     }
     int eligible = 0;
     for (const char *workflow : {"approver_role_id = NULL, allow_self_approval = true",
                                  "approver_role_id = (SELECT id FROM roles WHERE name = 'title'), "
                                  "allow_self_approval = false"}) {
-        bench.setWorkflow(workflow);
-        auto submission = RequestBench::aPatch();
+        fixture.setWorkflow(workflow);
+        auto submission = RequestFixture::aPatch();
         if (random.bounded(2) == 0)
             submission.clusterName = u"eu"_s;
-        const auto request = bench.stored(bench.submitted(dora, submission)).value();
+        const auto request = fixture.stored(fixture.submitted(dora, submission)).value();
         for (const QUuid &person : people) {
-            const auto call = bench.as(person);
+            const auto call = fixture.as(person);
             const bool enabled =
-                bench.value("SELECT enabled FROM users WHERE id = " + quoted(person)) == u"t";
+                fixture.value("SELECT enabled FROM users WHERE id = " + quoted(person)) == u"t";
             const test::Voter voter{.id = person,
                                     .kind = call.actor.kind == domain::IdentityKind::Service
                                                 ? api::UserKind::Service
                                                 : api::UserKind::Person,
                                     .enabled = enabled,
                                     .grants = call.actor.grants};
-            storage::Transaction tx(bench.db.database.connection());
+            storage::Transaction tx(fixture.db.database.connection());
             const bool inDatabase =
                 storage::AccessRequestRepository().isEligible(tx, request.id, person);
             QCOMPARE(inDatabase, test::isEligible(voter, request));

@@ -6,7 +6,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -14,10 +14,10 @@ namespace {
 const QString overview = u"/api/v1/overview"_s;
 
 /// Adds a request of `developer` that was submitted that long ago.
-void addRequest(const BrokerBench &bench, const QByteArray &status, const QByteArray &age,
+void addRequest(const BrokerFixture &fixture, const QByteArray &status, const QByteArray &age,
                 const QByteArray &took = "10 min", const QByteArray &cluster = "eu")
 {
-    bench.sql(
+    fixture.sql(
         R"(
         INSERT INTO access_requests (requester_id, type, status, target_provider_type, target_secret_ref, effective_ref,
             cluster_name, workflow_id, workflow_name, min_approvers, allow_self_approval, require_justification,
@@ -32,9 +32,9 @@ void addRequest(const BrokerBench &bench, const QByteArray &status, const QByteA
         "' END FROM users WHERE email = 'developer@example.org'");
 }
 
-QJsonObject figuresOf(BrokerBench &bench, const QString &name, const QString &query = {})
+QJsonObject figuresOf(BrokerFixture &fixture, const QString &name, const QString &query = {})
 {
-    const Reply reply = bench.get(overview + query, name);
+    const Reply reply = fixture.get(overview + query, name);
     if (reply.status != 200)
         qFatal("overview: %d %s", reply.status, reply.body.constData());
     return reply.object();
@@ -64,43 +64,43 @@ class TestOverviewRoutes : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
 
 private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<BrokerBench>();
-        addRequest(*m_bench, "pending", "1 s");
-        addRequest(*m_bench, "pending", "100 days");
-        addRequest(*m_bench, "executed", "1 s", "2 min");
-        addRequest(*m_bench, "executed", "3 days", "2 days", "us");
-        addRequest(*m_bench, "failed", "3 days", "3 hours");
-        addRequest(*m_bench, "expired", "3 days", "1 day");
-        addRequest(*m_bench, "rejected", "20 days");
+        m_fixture = std::make_unique<BrokerFixture>();
+        addRequest(*m_fixture, "pending", "1 s");
+        addRequest(*m_fixture, "pending", "100 days");
+        addRequest(*m_fixture, "executed", "1 s", "2 min");
+        addRequest(*m_fixture, "executed", "3 days", "2 days", "us");
+        addRequest(*m_fixture, "failed", "3 days", "3 hours");
+        addRequest(*m_fixture, "expired", "3 days", "1 day");
+        addRequest(*m_fixture, "rejected", "20 days");
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void requestsCountOnTheirDay()
     {
-        const QJsonObject figures = figuresOf(*m_bench, u"admin"_s);
+        const QJsonObject figures = figuresOf(*m_fixture, u"admin"_s);
         const QJsonArray days = figures.value("days"_L1).toArray();
         QCOMPARE(days.size(), 14);
         QCOMPARE(days.last()["day"_L1].toString(),
-                 m_bench->value("SELECT (now() AT TIME ZONE 'UTC')::date"));
+                 m_fixture->value("SELECT (now() AT TIME ZONE 'UTC')::date"));
         QCOMPARE(days.at(10)["failed"_L1].toInt(), 1);
         QCOMPARE(sumOf(figures, u"executed"_s), 2);
         QCOMPARE(sumOf(figures, u"expired"_s), 1);
         QCOMPARE(sumOf(figures, u"rejected"_s), 0);
-        QCOMPARE(sumOf(figuresOf(*m_bench, u"admin"_s, u"?days=31"_s), u"rejected"_s), 1);
+        QCOMPARE(sumOf(figuresOf(*m_fixture, u"admin"_s, u"?days=31"_s), u"rejected"_s), 1);
         // Expired requests have no duration.
         QCOMPARE(durationsOf(figures), (QList<int>{1, 0, 1, 0, 1}));
     }
 
     void allPendingRequestsCountHoweverOldTheyAre()
     {
-        const QJsonObject figures = figuresOf(*m_bench, u"admin"_s);
+        const QJsonObject figures = figuresOf(*m_fixture, u"admin"_s);
         const QJsonObject pending = figures.value("pending"_L1).toObject();
         QCOMPARE(pending.value("count"_L1).toInt(), 2);
         QCOMPARE(sumOf(figures, u"pending"_s), 1);
@@ -123,31 +123,33 @@ private Q_SLOTS:
     {
         QFETCH(QString, zone);
         QFETCH(QByteArray, offset);
-        const QJsonObject figures = figuresOf(*m_bench, u"admin"_s, u"?days=1&time_zone="_s + zone);
+        const QJsonObject figures =
+            figuresOf(*m_fixture, u"admin"_s, u"?days=1&time_zone="_s + zone);
         QCOMPARE(figures.value("days"_L1).toArray().first()["day"_L1].toString(),
-                 m_bench->value("SELECT (now() AT TIME ZONE INTERVAL '" + offset + "')::date"));
+                 m_fixture->value("SELECT (now() AT TIME ZONE INTERVAL '" + offset + "')::date"));
     }
 
     void othersSeeOnlyTheirFigures()
     {
         // Without any role, this user may not list agents either.
-        m_bench->addUser(u"li"_s);
-        const QJsonObject figures = figuresOf(*m_bench, u"li"_s);
+        m_fixture->addUser(u"li"_s);
+        const QJsonObject figures = figuresOf(*m_fixture, u"li"_s);
         QCOMPARE(sumOf(figures, u"executed"_s), 0);
         QCOMPARE(figures.value("pending"_L1).toObject(), (QJsonObject{{u"count"_s, 0}}));
         QVERIFY(!figures.contains("agents"_L1));
-        QCOMPARE(sumOf(figuresOf(*m_bench, u"developer"_s), u"executed"_s), 2);
-        m_bench->grant(m_bench->addUser(u"scoped"_s), u"approver"_s, R"({"cluster_name":"us"})");
-        QCOMPARE(sumOf(figuresOf(*m_bench, u"scoped"_s), u"executed"_s), 1);
+        QCOMPARE(sumOf(figuresOf(*m_fixture, u"developer"_s), u"executed"_s), 2);
+        m_fixture->grant(m_fixture->addUser(u"scoped"_s), u"approver"_s,
+                         R"({"cluster_name":"us"})");
+        QCOMPARE(sumOf(figuresOf(*m_fixture, u"scoped"_s), u"executed"_s), 1);
     }
 
     void agentsCountByStatus()
     {
-        m_bench->mintAgent();
-        m_bench->mintAgent();
-        m_bench->sql(
+        m_fixture->mintAgent();
+        m_fixture->mintAgent();
+        m_fixture->sql(
             "UPDATE agents SET status = 'stale' WHERE id = (SELECT id FROM agents LIMIT 1)");
-        QCOMPARE(figuresOf(*m_bench, u"admin"_s).value("agents"_L1).toObject(),
+        QCOMPARE(figuresOf(*m_fixture, u"admin"_s).value("agents"_L1).toObject(),
                  (QJsonObject{{u"active"_s, 1}, {u"stale"_s, 1}, {u"revoked"_s, 0}}));
     }
 
@@ -162,7 +164,7 @@ private Q_SLOTS:
     void badQueries()
     {
         QFETCH(QString, query);
-        const Reply reply = m_bench->get(overview + u'?' + query, u"admin"_s);
+        const Reply reply = m_fixture->get(overview + u'?' + query, u"admin"_s);
         QCOMPARE(reply.status, 400);
         QCOMPARE(reply.error(), u"invalid_query"_s);
         QCOMPARE(reply.object().value(u"errors"_s).toArray().first()[u"pointer"].toString(),

@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::jsonText;
 using test::Reply;
 using test::with;
@@ -60,9 +60,9 @@ class TestPolicySimulation : public QObject
 
 private Q_SLOTS:
 
-    void init() { m_bench = std::make_unique<BrokerBench>(); }
+    void init() { m_fixture = std::make_unique<BrokerFixture>(); }
 
-    void cleanup() { m_bench.reset(); }
+    void cleanup() { m_fixture.reset(); }
 
     void tellsTheRule();
     void tellsWhatASubmitDoes_data();
@@ -77,12 +77,12 @@ private Q_SLOTS:
 private:
     QJsonObject simulate(const QJsonObject &body);
 
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
 };
 
 QJsonObject TestPolicySimulation::simulate(const QJsonObject &body)
 {
-    const Reply reply = m_bench->post(simulatePath, u"admin"_s, jsonText(body));
+    const Reply reply = m_fixture->post(simulatePath, u"admin"_s, jsonText(body));
     if (reply.status != 200)
         qFatal("simulate: %d %s", reply.status, reply.body.constData());
     return reply.object();
@@ -90,7 +90,7 @@ QJsonObject TestPolicySimulation::simulate(const QJsonObject &body)
 
 void TestPolicySimulation::tellsTheRule()
 {
-    m_bench->sql(world);
+    m_fixture->sql(world);
     const QJsonObject patch = simulate(target(u"app/db"_s));
     QCOMPARE(outcomes(patch), (QStringList{u"prod=mismatch"_s, u"reads=mismatch"_s,
                                            u"match-all (system default)=matched"_s}));
@@ -143,34 +143,34 @@ void TestPolicySimulation::tellsWhatASubmitDoes_data()
 void TestPolicySimulation::tellsWhatASubmitDoes()
 {
     QFETCH(const QJsonObject, body);
-    m_bench->sql(world);
+    m_fixture->sql(world);
     const QJsonObject simulated = simulate(body);
     QJsonObject submit = without(body, u"type"_s);
     const bool isPatch = body.value("type"_L1).toString() == u"patch";
     if (isPatch)
         submit.insert(u"key_values"_s, QJsonObject{{u"K"_s, u"v"_s}});
-    const Reply made = m_bench->post(isPatch ? u"/api/v1/requests"_s : u"/api/v1/requests/read"_s,
-                                     u"admin"_s, jsonText(submit));
+    const Reply made = m_fixture->post(isPatch ? u"/api/v1/requests"_s : u"/api/v1/requests/read"_s,
+                                       u"admin"_s, jsonText(submit));
     QVERIFY2(made.status == 201, made.body.constData());
     const QString id = made.object().value("id"_L1).toString();
-    const Reply explained = m_bench->get(u"/api/v1/requests/"_s + id + u"/explain"_s, u"admin"_s);
+    const Reply explained = m_fixture->get(u"/api/v1/requests/"_s + id + u"/explain"_s, u"admin"_s);
     QCOMPARE(explained.status, 200);
     QCOMPARE(explained.object(), simulated);
 }
 
 void TestPolicySimulation::keepsNothing()
 {
-    const int rows = m_bench->count("audit_events");
+    const int rows = m_fixture->count("audit_events");
     simulate(target(u"app/db"_s));
-    QCOMPARE(m_bench->count("access_requests"), 0);
-    QCOMPARE(m_bench->count("sync_jobs"), 0);
+    QCOMPARE(m_fixture->count("access_requests"), 0);
+    QCOMPARE(m_fixture->count("sync_jobs"), 0);
     // Only the caller's login was audited.
-    QCOMPARE(m_bench->count("audit_events"), rows + 1);
+    QCOMPARE(m_fixture->count("audit_events"), rows + 1);
 }
 
 void TestPolicySimulation::voters()
 {
-    m_bench->sql(world);
+    m_fixture->sql(world);
     const auto names = [](const QJsonObject &explanation) {
         QStringList list;
         for (const QJsonValue &voter : explanation.value("eligible_approvers"_L1).toArray())
@@ -184,10 +184,10 @@ void TestPolicySimulation::voters()
     const QJsonObject strict = simulate(target(u"app/db"_s, u"read"_s));
     QCOMPARE(names(strict), QStringList{u"approver"_s});
     QVERIFY(strict.value("warnings"_L1).toArray().contains(u"quorum_unreachable"_s));
-    const QUuid elsewhere = m_bench->addUser(u"elsewhere"_s);
-    m_bench->grant(elsewhere, u"approver"_s, R"({"secret_ref_prefix":"bank/"})");
-    const QUuid here = m_bench->addUser(u"here"_s);
-    m_bench->grant(here, u"approver"_s, R"({"secret_ref_prefix":"app/"})");
+    const QUuid elsewhere = m_fixture->addUser(u"elsewhere"_s);
+    m_fixture->grant(elsewhere, u"approver"_s, R"({"secret_ref_prefix":"bank/"})");
+    const QUuid here = m_fixture->addUser(u"here"_s);
+    m_fixture->grant(here, u"approver"_s, R"({"secret_ref_prefix":"app/"})");
     const QJsonObject enough = simulate(target(u"app/db"_s, u"read"_s));
     QCOMPARE(names(enough), (QStringList{u"approver"_s, u"here"_s}));
     QVERIFY(!enough.value("warnings"_L1).toArray().contains(u"quorum_unreachable"_s));
@@ -195,8 +195,8 @@ void TestPolicySimulation::voters()
 
 void TestPolicySimulation::withoutAWorkflow()
 {
-    m_bench->sql("UPDATE policy_rules SET enabled = false;"
-                 "UPDATE workflow_definitions SET is_default = false");
+    m_fixture->sql("UPDATE policy_rules SET enabled = false;"
+                   "UPDATE workflow_definitions SET is_default = false");
     const QJsonObject none = simulate(target(u"app/db"_s));
     QVERIFY(none.value("warnings"_L1).toArray().contains(u"no_workflow"_s));
     QVERIFY(!none.contains(u"workflow"_s));
@@ -206,7 +206,7 @@ void TestPolicySimulation::withoutAWorkflow()
 
 void TestPolicySimulation::warnsOfTheJustification()
 {
-    m_bench->sql(world);
+    m_fixture->sql(world);
     const auto warned = [&](const QJsonObject &body) {
         return simulate(body).value("warnings"_L1).toArray().contains(u"justification_required"_s);
     };
@@ -217,12 +217,12 @@ void TestPolicySimulation::warnsOfTheJustification()
 
 void TestPolicySimulation::refuses()
 {
-    m_bench->sql(world);
+    m_fixture->sql(world);
     const auto statusOf = [&](const QJsonObject &body) {
-        return m_bench->post(simulatePath, u"admin"_s, jsonText(body)).status;
+        return m_fixture->post(simulatePath, u"admin"_s, jsonText(body)).status;
     };
-    QCOMPARE(m_bench->post(simulatePath, u"approver"_s, jsonText(target(u"a"_s))).status, 403);
-    QCOMPARE(m_bench->post(simulatePath, u"admin"_s, "[]").status, 400);
+    QCOMPARE(m_fixture->post(simulatePath, u"approver"_s, jsonText(target(u"a"_s))).status, 403);
+    QCOMPARE(m_fixture->post(simulatePath, u"admin"_s, "[]").status, 400);
     QCOMPARE(statusOf(without(target(u"a"_s), u"target_secret_ref"_s)), 400);
     QCOMPARE(statusOf(with(target(u"a"_s), u"type"_s, u"write"_s)), 422);
     QCOMPARE(statusOf(with(target(u"a"_s), u"key_values"_s, QJsonObject{{u"K"_s, u"v"_s}})), 400);
@@ -234,7 +234,7 @@ void TestPolicySimulation::refuses()
         statusOf(with(target(u"a"_s, u"read"_s), u"target_keys"_s, QJsonArray{u"K"_s, u"K"_s})),
         422);
     QCOMPARE(statusOf(with(target(u"a"_s), u"requester_id"_s,
-                           m_bench->idOf(u"approver"_s).toString(QUuid::WithoutBraces))),
+                           m_fixture->idOf(u"approver"_s).toString(QUuid::WithoutBraces))),
              403);
 }
 
@@ -248,25 +248,25 @@ void TestPolicySimulation::noLiveAgent()
     const QByteArray body = jsonText(with(without(target(u"app/db"_s), u"type"_s), u"key_values"_s,
                                           QJsonObject{{u"K"_s, u"v"_s}}));
     const auto everywhere = [&](bool expected) {
-        const Reply made = m_bench->post(u"/api/v1/requests"_s, u"developer"_s, body);
+        const Reply made = m_fixture->post(u"/api/v1/requests"_s, u"developer"_s, body);
         QCOMPARE(made.status, 201);
         QCOMPARE(isWarned(made), expected);
         const QString path = u"/api/v1/requests/"_s + made.object().value("id"_L1).toString();
-        QCOMPARE(isWarned(m_bench->get(path, u"approver"_s)), expected);
-        QCOMPARE(isWarned(m_bench->get(path + u"/explain"_s, u"approver"_s)), expected);
-        QCOMPARE(isWarned(m_bench->post(path + u"/approve"_s, u"approver"_s)), expected);
-        QCOMPARE(isWarned(m_bench->post(simulatePath, u"admin"_s, jsonText(target(u"app/db"_s)))),
+        QCOMPARE(isWarned(m_fixture->get(path, u"approver"_s)), expected);
+        QCOMPARE(isWarned(m_fixture->get(path + u"/explain"_s, u"approver"_s)), expected);
+        QCOMPARE(isWarned(m_fixture->post(path + u"/approve"_s, u"approver"_s)), expected);
+        QCOMPARE(isWarned(m_fixture->post(simulatePath, u"admin"_s, jsonText(target(u"app/db"_s)))),
                  expected);
     };
     everywhere(true);
-    const auto agent = m_bench->mintAgent(R"({"providers":["vault"]})");
-    QCOMPARE(m_bench->asAgent(agent, "POST", u"/heartbeat"_s).status, 204);
+    const auto agent = m_fixture->mintAgent(R"({"providers":["vault"]})");
+    QCOMPARE(m_fixture->asAgent(agent, "POST", u"/heartbeat"_s).status, 204);
     everywhere(true);
-    const auto fitting = m_bench->mintAgent(R"({"providers":["file"]})");
+    const auto fitting = m_fixture->mintAgent(R"({"providers":["file"]})");
     everywhere(true);
-    QCOMPARE(m_bench->asAgent(fitting, "POST", u"/heartbeat"_s).status, 204);
+    QCOMPARE(m_fixture->asAgent(fitting, "POST", u"/heartbeat"_s).status, 204);
     everywhere(false);
-    m_bench->sql("UPDATE agents SET last_seen_at = now() - interval '6 minutes'");
+    m_fixture->sql("UPDATE agents SET last_seen_at = now() - interval '6 minutes'");
     everywhere(true);
 }
 

@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 class TestRequestTimeline : public QObject
@@ -17,7 +17,7 @@ class TestRequestTimeline : public QObject
 private Q_SLOTS:
     void init();
 
-    void cleanup() { m_bench.reset(); }
+    void cleanup() { m_fixture.reset(); }
 
     void tellsItsNewestEvents();
     void pages();
@@ -31,7 +31,7 @@ private:
         return link.isEmpty() ? QString() : link.mid(1, link.indexOf(u'>') - 1);
     }
 
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     QString m_request;
     QString m_path;
 };
@@ -39,15 +39,15 @@ private:
 /// Creates a read with 2,000 additional events, as if 1,000 keys had been posted and revealed.
 void TestRequestTimeline::init()
 {
-    m_bench = std::make_unique<BrokerBench>();
-    m_request = m_bench->submitRead();
+    m_fixture = std::make_unique<BrokerFixture>();
+    m_request = m_fixture->submitRead();
     m_path = u"/api/v1/requests/"_s + m_request + u"/timeline"_s;
     const QByteArray id = m_request.toLatin1();
     // Events of one transaction have the same time.
-    m_bench->sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id) "
-                 "SELECT 'system', 'step.' || n, 'request:" +
-                 id + "', 'success', '" + id + "' FROM generate_series(1, 2000) AS n");
-    m_bench->approve(m_request);
+    m_fixture->sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id) "
+                   "SELECT 'system', 'step.' || n, 'request:" +
+                   id + "', 'success', '" + id + "' FROM generate_series(1, 2000) AS n");
+    m_fixture->approve(m_request);
 }
 
 void TestRequestTimeline::tellsItsNewestEvents()
@@ -55,7 +55,7 @@ void TestRequestTimeline::tellsItsNewestEvents()
     QStringList types;
     int pages = 0;
     for (QString path = m_path; !path.isEmpty(); ++pages) {
-        const Reply reply = m_bench->get(path, u"developer"_s);
+        const Reply reply = m_fixture->get(path, u"developer"_s);
         QCOMPARE(reply.status, 200);
         for (const QJsonValue &event : reply.json().toArray())
             types.append(event.toObject().value("type"_L1).toString());
@@ -71,10 +71,10 @@ void TestRequestTimeline::tellsItsNewestEvents()
 
 void TestRequestTimeline::pages()
 {
-    const Reply first = m_bench->get(m_path + u"?limit=2"_s, u"developer"_s);
+    const Reply first = m_fixture->get(m_path + u"?limit=2"_s, u"developer"_s);
     QCOMPARE(first.json().toArray().size(), 2);
     QVERIFY(nextOf(first).contains(u"limit=2"_s));
-    const QJsonArray second = m_bench->get(nextOf(first), u"developer"_s).json().toArray();
+    const QJsonArray second = m_fixture->get(nextOf(first), u"developer"_s).json().toArray();
     QCOMPARE(second.size(), 2);
     QCOMPARE(second.first().toObject().value("type"_L1).toString(), u"step.2"_s);
 }
@@ -82,8 +82,8 @@ void TestRequestTimeline::pages()
 void TestRequestTimeline::refusals()
 {
     for (const QString &query : {u"?limit=0"_s, u"?limit=1001"_s, u"?cursor=x"_s, u"?more=1"_s})
-        QCOMPARE(m_bench->get(m_path + query, u"developer"_s).status, 400);
-    QCOMPARE(m_bench->get(m_path, u"nobody"_s).status, 404);
+        QCOMPARE(m_fixture->get(m_path + query, u"developer"_s).status, 400);
+    QCOMPARE(m_fixture->get(m_path, u"nobody"_s).status, 404);
 }
 
 QTEST_GUILESS_MAIN(TestRequestTimeline)

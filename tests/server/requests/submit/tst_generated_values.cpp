@@ -7,7 +7,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using api::GeneratedValue;
-using test::JobBench;
+using test::JobFixture;
 
 class TestGeneratedValues : public QObject
 {
@@ -16,7 +16,7 @@ class TestGeneratedValues : public QObject
 private:
     static services::Submission wanting(const GeneratedValue &value)
     {
-        auto submission = JobBench::aPatch({{u"FIXED"_s, "v"}});
+        auto submission = JobFixture::aPatch({{u"FIXED"_s, "v"}});
         submission.values.push_back(
             {.keyName = u"RANDOM"_s, .generate = value, .pointer = u"/key_values/RANDOM"_s});
         return submission;
@@ -48,31 +48,31 @@ private Q_SLOTS:
         QFETCH(int, length);
         QFETCH(QString, alphabet);
         QFETCH(QString, fault);
-        JobBench bench;
-        const auto made = bench.submission.submit(
-            bench.as(bench.dora), wanting({.length = length, .alphabet = alphabet}));
+        JobFixture fixture;
+        const auto made = fixture.submission.submit(
+            fixture.as(fixture.dora), wanting({.length = length, .alphabet = alphabet}));
         QCOMPARE(made ? QString() : made.error().details.front().pointer, fault);
     }
 
     void onlyAbleAgentsGetThem()
     {
-        JobBench bench;
-        const QUuid agent = bench.mint();
-        const auto caller = JobBench::asAgent(agent);
-        const QUuid request = bench.submitted(bench.dora, wanting({.length = 20}));
-        QCOMPARE(bench.count("secret_wraps"), 1);
+        JobFixture fixture;
+        const QUuid agent = fixture.mint();
+        const auto caller = JobFixture::asAgent(agent);
+        const QUuid request = fixture.submitted(fixture.dora, wanting({.length = 20}));
+        QCOMPARE(fixture.count("secret_wraps"), 1);
         const auto warnings = [&] {
-            return bench.query.get(bench.as(bench.dora), request)->warnings;
+            return fixture.query.get(fixture.as(fixture.dora), request)->warnings;
         };
         QCOMPARE(warnings(), QStringList{u"no_live_agent"_s});
-        QVERIFY(bench.lifecycle.heartbeat(caller, {}));
+        QVERIFY(fixture.lifecycle.heartbeat(caller, {}));
         QCOMPARE(warnings(), QStringList{u"no_generating_agent"_s});
-        QVERIFY(bench.lifecycle.heartbeat(caller, {.abilities = {u"generate"_s}}));
+        QVERIFY(fixture.lifecycle.heartbeat(caller, {.abilities = {u"generate"_s}}));
         QCOMPARE(warnings(), QStringList());
 
-        QVERIFY(bench.decision.approve(bench.as(bench.abe), request, {}));
-        QVERIFY(!*bench.queue.claim(caller));
-        const auto job = bench.queue.claim(caller, {.abilities = {u"generate"_s}});
+        QVERIFY(fixture.decision.approve(fixture.as(fixture.abe), request, {}));
+        QVERIFY(!*fixture.queue.claim(caller));
+        const auto job = fixture.queue.claim(caller, {.abilities = {u"generate"_s}});
         QVERIFY(job && *job);
         const QJsonObject wanted = (*job)->payload.value("generate"_L1).toObject();
         QCOMPARE(wanted.keys(), QStringList{u"RANDOM"_s});

@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 class TestRequestContext : public QObject
@@ -17,7 +17,7 @@ class TestRequestContext : public QObject
 private Q_SLOTS:
     void initTestCase();
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void everyAnswerHasTypeAndLink();
     void requestOfAnOlderServerGetsTheType();
@@ -33,9 +33,9 @@ private:
         const QByteArray place =
             namesProject ? R"("environment":"live","project_id":")" + m_project + "\"," : "";
         const Reply reply =
-            m_bench->post(u"/api/v1/requests"_s, who,
-                          "{" + place + R"("target_provider_type":"file","target_secret_ref":")" +
-                              ref + R"(","justification":"test","key_values":{"K":"v"}})");
+            m_fixture->post(u"/api/v1/requests"_s, who,
+                            "{" + place + R"("target_provider_type":"file","target_secret_ref":")" +
+                                ref + R"(","justification":"test","key_values":{"K":"v"}})");
         if (reply.status != 201)
             qFatal("submit: %s", reply.body.constData());
         return reply.object();
@@ -53,7 +53,7 @@ private:
 
     QJsonValue historyOf(const QJsonObject &request, const QString &reader = u"approver"_s)
     {
-        return m_bench->get(pathOf(request), reader).object().value("history"_L1);
+        return m_fixture->get(pathOf(request), reader).object().value("history"_L1);
     }
 
     bool isFirst(const QJsonObject &request)
@@ -64,27 +64,27 @@ private:
     /// Stores copies of a request in which `changes`, a jsonb expression, replaces some columns.
     void copy(const QJsonObject &request, const QByteArray &changes, int count = 1)
     {
-        m_bench->sql("INSERT INTO access_requests SELECT made.* FROM access_requests r, "
-                     "generate_series(1, " +
-                     QByteArray::number(count) +
-                     ") AS n, jsonb_populate_record(r, jsonb_build_object('id', "
-                     "md5(r.id::text || n)::uuid) || " +
-                     changes + ") AS made WHERE r.id = '" + idOf(request) + "'");
+        m_fixture->sql("INSERT INTO access_requests SELECT made.* FROM access_requests r, "
+                       "generate_series(1, " +
+                       QByteArray::number(count) +
+                       ") AS n, jsonb_populate_record(r, jsonb_build_object('id', "
+                       "md5(r.id::text || n)::uuid) || " +
+                       changes + ") AS made WHERE r.id = '" + idOf(request) + "'");
     }
 
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     QByteArray m_project;
 };
 
 void TestRequestContext::initTestCase()
 {
-    m_bench = std::make_unique<BrokerBench>(
+    m_fixture = std::make_unique<BrokerFixture>(
         [](config::ServerConfig &config) { config.pagesUrl = u"https://sb.example.org/x"_s; });
-    const Reply project = m_bench->post(u"/api/v1/projects"_s, u"admin"_s, R"({"name":"shop"})");
+    const Reply project = m_fixture->post(u"/api/v1/projects"_s, u"admin"_s, R"({"name":"shop"})");
     m_project = idOf(project.object());
     const Reply environment =
-        m_bench->post(u"/api/v1/environments"_s, u"admin"_s,
-                      R"({"name":"live","type":"prod","project_id":")" + m_project + "\"}");
+        m_fixture->post(u"/api/v1/environments"_s, u"admin"_s,
+                        R"({"name":"live","type":"prod","project_id":")" + m_project + "\"}");
     QCOMPARE(environment.status, 201);
 }
 
@@ -93,15 +93,15 @@ void TestRequestContext::everyAnswerHasTypeAndLink()
     const QJsonObject submitted = submit(u"developer"_s, "a");
     const QString path = pathOf(submitted);
     const std::vector<QJsonValue> answers{
-        submitted, m_bench->get(path, u"developer"_s).json(),
-        m_bench->get(u"/api/v1/requests"_s, u"approver"_s).json()[0],
-        m_bench->post(path + u"/approve"_s, u"approver"_s).json()};
+        submitted, m_fixture->get(path, u"developer"_s).json(),
+        m_fixture->get(u"/api/v1/requests"_s, u"approver"_s).json()[0],
+        m_fixture->post(path + u"/approve"_s, u"approver"_s).json()};
     for (const QJsonValue &answer : answers) {
         QCOMPARE(answer[u"target_scope"][u"environment_type"].toString(), u"prod"_s);
         QCOMPARE(answer[u"url"].toString(),
                  u"https://sb.example.org/x/requests/"_s + submitted[u"id"].toString());
     }
-    const QJsonValue explained = m_bench->get(path + u"/explain"_s, u"developer"_s).json();
+    const QJsonValue explained = m_fixture->get(path + u"/explain"_s, u"developer"_s).json();
     QCOMPARE(explained[u"target_scope"][u"environment_type"].toString(), u"prod"_s);
     const QJsonValue nowhere = submit(u"developer"_s, "a", false);
     QVERIFY(nowhere[u"target_scope"][u"environment_type"].isUndefined());
@@ -110,17 +110,17 @@ void TestRequestContext::everyAnswerHasTypeAndLink()
 void TestRequestContext::requestOfAnOlderServerGetsTheType()
 {
     copy(submit(u"developer"_s, "old"), R"('{"environment_type": null}')");
-    QCOMPARE(
-        m_bench->count("access_requests WHERE effective_ref = 'old' AND environment_type = 'prod'"),
-        2);
+    QCOMPARE(m_fixture->count(
+                 "access_requests WHERE effective_ref = 'old' AND environment_type = 'prod'"),
+             2);
 }
 
 void TestRequestContext::firstRequestForAProjectIsNamed()
 {
-    m_bench->addUser(u"sven"_s, {u"developer"_s});
+    m_fixture->addUser(u"sven"_s, {u"developer"_s});
     QVERIFY(!isFirst(submit(u"sven"_s, "b", false)));
     const QJsonObject withdrawn = submit(u"sven"_s, "b");
-    QCOMPARE(m_bench->post(pathOf(withdrawn) + u"/cancel"_s, u"sven"_s).status, 200);
+    QCOMPARE(m_fixture->post(pathOf(withdrawn) + u"/cancel"_s, u"sven"_s).status, 200);
     const QJsonObject first = submit(u"sven"_s, "b");
     const QJsonObject second = submit(u"sven"_s, "c");
     QVERIFY(isFirst(first));
@@ -129,7 +129,7 @@ void TestRequestContext::firstRequestForAProjectIsNamed()
 
 void TestRequestContext::nobodyIsNewAfterAThousandRequests()
 {
-    m_bench->addUser(u"busy"_s, {u"developer"_s});
+    m_fixture->addUser(u"busy"_s, {u"developer"_s});
     (void)submit(u"busy"_s, "d");
     copy(submit(u"busy"_s, "d", false), "'{}'", 1000);
     QVERIFY(!isFirst(submit(u"busy"_s, "d")));
@@ -137,13 +137,14 @@ void TestRequestContext::nobodyIsNewAfterAThousandRequests()
 
 void TestRequestContext::lastChangeIsTheLastThatEnded()
 {
-    m_bench->addUser(u"marta"_s, {u"developer"_s});
+    m_fixture->addUser(u"marta"_s, {u"developer"_s});
     const auto execute = [&](const QJsonObject &request, const QByteArray &columns) {
-        m_bench->sql("UPDATE access_requests SET status = 'executed', " + columns +
-                     " WHERE id = '" + idOf(request) + "'");
+        m_fixture->sql("UPDATE access_requests SET status = 'executed', " + columns +
+                       " WHERE id = '" + idOf(request) + "'");
     };
     const QJsonObject asked = submit(u"developer"_s, "e");
-    m_bench->sql("UPDATE access_requests SET cluster_name = 'eu' WHERE id = '" + idOf(asked) + "'");
+    m_fixture->sql("UPDATE access_requests SET cluster_name = 'eu' WHERE id = '" + idOf(asked) +
+                   "'");
     QVERIFY(historyOf(asked)[u"last_change_at"].isUndefined());
     const QJsonObject last = submit(u"marta"_s, "e");
     execute(last, "finished_at = '2026-03-02T00:00:00Z'");
@@ -158,11 +159,11 @@ void TestRequestContext::lastChangeIsTheLastThatEnded()
 void TestRequestContext::onlyThoseWhoDecideGetTheHistory()
 {
     const QJsonObject request = submit(u"admin"_s, "f");
-    m_bench->sql("UPDATE access_requests SET allow_self_approval = true WHERE id = '" +
-                 idOf(request) + "'");
+    m_fixture->sql("UPDATE access_requests SET allow_self_approval = true WHERE id = '" +
+                   idOf(request) + "'");
     QVERIFY(historyOf(request).isObject());
     QVERIFY(historyOf(request, u"admin"_s).isUndefined());
-    m_bench->approve(request[u"id"].toString());
+    m_fixture->approve(request[u"id"].toString());
     QVERIFY(historyOf(request).isUndefined());
 }
 

@@ -10,7 +10,7 @@ using namespace sb;
 using core::ErrorCode;
 using services::Submission;
 using test::quoted;
-using test::RequestBench;
+using test::RequestFixture;
 
 namespace {
 
@@ -52,10 +52,10 @@ private Q_SLOTS:
 
 void TestRequestSubmission::patchIsStoredSealedAndAudited()
 {
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const auto made = bench.submission.submit(
-        bench.as(user), RequestBench::aPatch({{u"A"_s, "canary-7f3a"}, {u"B"_s, "x"}}));
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const auto made = fixture.submission.submit(
+        fixture.as(user), RequestFixture::aPatch({{u"A"_s, "canary-7f3a"}, {u"B"_s, "x"}}));
     QVERIFY2(made, qPrintable(made ? QString() : made.error().message));
     QCOMPARE(made->status, domain::RequestStatus::Pending);
     QCOMPARE(made->requesterId, user);
@@ -68,17 +68,17 @@ void TestRequestSubmission::patchIsStoredSealedAndAudited()
 
     const QByteArray id = quoted(made->id);
     QCOMPARE(
-        bench.count("secret_wraps WHERE request_id = " + id + " AND encrypted_value IS NOT NULL"),
+        fixture.count("secret_wraps WHERE request_id = " + id + " AND encrypted_value IS NOT NULL"),
         2);
-    QCOMPARE(bench.count("secret_wraps WHERE encode(encrypted_value, 'escape') LIKE '%canary%'"),
+    QCOMPARE(fixture.count("secret_wraps WHERE encode(encrypted_value, 'escape') LIKE '%canary%'"),
              0);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.submit' AND correlation_id = " + id +
-                         " AND actor = 'user:' || " + quoted(user)),
+    QCOMPARE(fixture.count("audit_events WHERE action = 'request.submit' AND correlation_id = " +
+                           id + " AND actor = 'user:' || " + quoted(user)),
              1);
-    QCOMPARE(bench.count("audit_events WHERE action = 'wrap.create' AND correlation_id = " + id),
+    QCOMPARE(fixture.count("audit_events WHERE action = 'wrap.create' AND correlation_id = " + id),
              2);
-    QCOMPARE(bench.count("audit_events WHERE metadata::text LIKE '%canary%'"), 0);
-    QCOMPARE(bench.count("sync_jobs"), 0);
+    QCOMPARE(fixture.count("audit_events WHERE metadata::text LIKE '%canary%'"), 0);
+    QCOMPARE(fixture.count("sync_jobs"), 0);
 }
 
 void TestRequestSubmission::theAnswerIsWhatAReadFinds_data()
@@ -91,50 +91,50 @@ void TestRequestSubmission::theAnswerIsWhatAReadFinds_data()
 void TestRequestSubmission::theAnswerIsWhatAReadFinds()
 {
     QFETCH(QString, name);
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s, u"approver"_s});
-    bench.addUser(u"Abe"_s, {u"approver"_s});
-    bench.sql("UPDATE users SET display_name = '" + name.toUtf8() + "'");
-    bench.setWorkflow("min_approvers = 2, allow_self_approval = true");
-    auto patch = RequestBench::aPatch({{u"K"_s, "1"}, {u"Ö"_s, "2"}});
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s, u"approver"_s});
+    fixture.addUser(u"Abe"_s, {u"approver"_s});
+    fixture.sql("UPDATE users SET display_name = '" + name.toUtf8() + "'");
+    fixture.setWorkflow("min_approvers = 2, allow_self_approval = true");
+    auto patch = RequestFixture::aPatch({{u"K"_s, "1"}, {u"Ö"_s, "2"}});
     patch.values.push_back({.keyName = u"made"_s, .generate = api::GeneratedValue{}});
     patch.justification = u"a \"reason\"\nin two lines"_s;
-    patch.projectId = bench.addProject(u"shop"_s, {u"prod"_s});
+    patch.projectId = fixture.addProject(u"shop"_s, {u"prod"_s});
     patch.environment = u"prod"_s;
     patch.clusterName = u"eu"_s;
-    auto read = RequestBench::aRead({u"A"_s});
+    auto read = RequestFixture::aRead({u"A"_s});
     for (const services::Submission *submission : {&patch, &patch, &read}) {
-        const auto made = bench.submission.submit(bench.as(user), *submission);
+        const auto made = fixture.submission.submit(fixture.as(user), *submission);
         QVERIFY2(made, qPrintable(made ? QString() : made.error().message));
-        const auto found = bench.query.get(bench.as(user), made->id);
+        const auto found = fixture.query.get(fixture.as(user), made->id);
         QCOMPARE(textOf(*made), textOf(*found));
         QVERIFY(api::AccessRequest(*made) == *found);
-        const auto stored = bench.stored(made->id);
+        const auto stored = fixture.stored(made->id);
         QVERIFY(made->snapshot == stored->snapshot);
     }
 }
 
 void TestRequestSubmission::readHasNoWraps()
 {
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const auto made = bench.submission.submit(bench.as(user), RequestBench::aRead({u"A"_s}));
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const auto made = fixture.submission.submit(fixture.as(user), RequestFixture::aRead({u"A"_s}));
     QVERIFY(made);
     QCOMPARE(made->type, domain::RequestType::Read);
     QCOMPARE(made->targetKeys, QStringList{u"A"_s});
-    QCOMPARE(bench.count("secret_wraps"), 0);
+    QCOMPARE(fixture.count("secret_wraps"), 0);
 }
 
 void TestRequestSubmission::emptyAndBinaryValuesAreValues()
 {
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
     const QByteArray binary("\x00\xff\x01", 3);
-    Submission patch = RequestBench::aPatch({{u"E"_s, ""}, {u"B"_s, binary}});
+    Submission patch = RequestFixture::aPatch({{u"E"_s, ""}, {u"B"_s, binary}});
     patch.targetProviderType = u"kubernetes"_s;
-    QVERIFY(bench.submission.submit(bench.as(user), patch));
-    QCOMPARE(bench.value("SELECT byte_length FROM secret_wraps WHERE key_name = 'E'"), u"0"_s);
-    QCOMPARE(bench.value("SELECT byte_length FROM secret_wraps WHERE key_name = 'B'"), u"3"_s);
+    QVERIFY(fixture.submission.submit(fixture.as(user), patch));
+    QCOMPARE(fixture.value("SELECT byte_length FROM secret_wraps WHERE key_name = 'E'"), u"0"_s);
+    QCOMPARE(fixture.value("SELECT byte_length FROM secret_wraps WHERE key_name = 'B'"), u"3"_s);
 }
 
 void TestRequestSubmission::refusalsWriteNothing_data()
@@ -221,107 +221,111 @@ void TestRequestSubmission::refusalsWriteNothing()
     QFETCH(Change, change);
     QFETCH(ErrorCode, code);
     QFETCH(QString, pointer);
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
-    Submission submission = RequestBench::aPatch();
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    Submission submission = RequestFixture::aPatch();
     change(submission);
-    const auto made = bench.submission.submit(bench.as(user), submission);
+    const auto made = fixture.submission.submit(fixture.as(user), submission);
     QVERIFY(!made);
     QCOMPARE(made.error().code, code);
     QVERIFY(!made.error().details.empty());
     if (!pointer.isEmpty())
         QCOMPARE(made.error().details.front().pointer, pointer);
-    QCOMPARE(bench.count("access_requests"), 0);
-    QCOMPARE(bench.count("secret_wraps"), 0);
-    QCOMPARE(bench.count("audit_events"), 0);
+    QCOMPARE(fixture.count("access_requests"), 0);
+    QCOMPARE(fixture.count("secret_wraps"), 0);
+    QCOMPARE(fixture.count("audit_events"), 0);
 }
 
 void TestRequestSubmission::tooManyKeysAndTooLongTexts()
 {
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
     std::vector<std::pair<QString, QByteArray>> values;
     for (int key = 0; key < 100; ++key)
         values.push_back({u"K%1"_s.arg(key), "v"});
-    QVERIFY(bench.submission.submit(bench.as(user), RequestBench::aPatch(values)));
+    QVERIFY(fixture.submission.submit(fixture.as(user), RequestFixture::aPatch(values)));
     values.push_back({u"K100"_s, "v"});
-    QVERIFY(!bench.submission.submit(bench.as(user), RequestBench::aPatch(values)));
+    QVERIFY(!fixture.submission.submit(fixture.as(user), RequestFixture::aPatch(values)));
     values = {{u"K"_s, "1"}, {u"K"_s, "2"}};
-    QVERIFY(!bench.submission.submit(bench.as(user), RequestBench::aPatch(values)));
+    QVERIFY(!fixture.submission.submit(fixture.as(user), RequestFixture::aPatch(values)));
 
-    Submission submission = RequestBench::aRead();
+    Submission submission = RequestFixture::aRead();
     submission.justification = QString(4000, u'j');
-    QVERIFY(bench.submission.submit(bench.as(user), submission));
+    QVERIFY(fixture.submission.submit(fixture.as(user), submission));
     submission.justification += u'j';
-    QVERIFY(!bench.submission.submit(bench.as(user), submission));
-    QVERIFY(!bench.submission.submit(bench.as(user), RequestBench::aRead({u"A"_s, u"A"_s})));
+    QVERIFY(!fixture.submission.submit(fixture.as(user), submission));
+    QVERIFY(!fixture.submission.submit(fixture.as(user), RequestFixture::aRead({u"A"_s, u"A"_s})));
 }
 
 void TestRequestSubmission::justificationFollowsTheSnapshot()
 {
-    RequestBench bench;
-    bench.setWorkflow("require_justification = false");
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
-    Submission submission = RequestBench::aPatch();
+    RequestFixture fixture;
+    fixture.setWorkflow("require_justification = false");
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    Submission submission = RequestFixture::aPatch();
     submission.justification.clear();
-    const auto made = bench.submission.submit(bench.as(user), submission);
+    const auto made = fixture.submission.submit(fixture.as(user), submission);
     QVERIFY(made);
     QCOMPARE(made->justification, QString());
 }
 
 void TestRequestSubmission::projectAndEnvironmentMustBelongTogether()
 {
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const QUuid shop = bench.addProject(u"shop"_s, {u"prod"_s});
-    Submission submission = RequestBench::aPatch();
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s});
+    Submission submission = RequestFixture::aPatch();
     submission.projectId = shop;
     submission.environment = u"prod"_s;
-    QVERIFY(bench.submission.submit(bench.as(user), submission));
+    QVERIFY(fixture.submission.submit(fixture.as(user), submission));
     submission.environment = u"Prod"_s;
-    QCOMPARE(bench.submission.submit(bench.as(user), submission).error().code,
+    QCOMPARE(fixture.submission.submit(fixture.as(user), submission).error().code,
              ErrorCode::InvalidValue);
     submission.environment = u"prod"_s;
-    bench.sql("UPDATE projects SET status = 'archived'");
-    QCOMPARE(bench.submission.submit(bench.as(user), submission).error().code,
+    fixture.sql("UPDATE projects SET status = 'archived'");
+    QCOMPARE(fixture.submission.submit(fixture.as(user), submission).error().code,
              ErrorCode::InvalidValue);
 }
 
 void TestRequestSubmission::claimedLocationFillsTheEnvironment()
 {
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const QUuid shop = bench.addProject(u"shop"_s, {u"prod"_s, u"dev"_s});
-    bench.sql("INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
-              "SELECT id, 'file', 'app/' FROM environments WHERE name = 'prod'");
-    const auto made = bench.submission.submit(bench.as(user), RequestBench::aPatch());
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s, u"dev"_s});
+    fixture.sql(
+        "INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
+        "SELECT id, 'file', 'app/' FROM environments WHERE name = 'prod'");
+    const auto made = fixture.submission.submit(fixture.as(user), RequestFixture::aPatch());
     QVERIFY(made);
     QCOMPARE(made->projectId, shop);
     QCOMPARE(made->environment, u"prod"_s);
 
-    Submission lax = RequestBench::aPatch();
+    Submission lax = RequestFixture::aPatch();
     lax.projectId = shop;
     lax.environment = u"dev"_s;
-    QCOMPARE(bench.submission.submit(bench.as(user), lax).error().code,
+    QCOMPARE(fixture.submission.submit(fixture.as(user), lax).error().code,
              ErrorCode::EnvironmentMismatch);
 }
 
 void TestRequestSubmission::clusterIsFilledFromDiscovery()
 {
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
-    QCOMPARE(bench.submission.submit(bench.as(user), RequestBench::aRead())->clusterName,
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    QCOMPARE(fixture.submission.submit(fixture.as(user), RequestFixture::aRead())->clusterName,
              std::nullopt);
-    bench.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES ('eu', 'file', "
-              "'app/db')");
-    QCOMPARE(bench.submission.submit(bench.as(user), RequestBench::aRead())->clusterName, u"eu"_s);
-    bench.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES ('us', 'file', "
-              "'app/db')");
-    const auto ambiguous = bench.submission.submit(bench.as(user), RequestBench::aRead());
+    fixture.sql(
+        "INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES ('eu', 'file', "
+        "'app/db')");
+    QCOMPARE(fixture.submission.submit(fixture.as(user), RequestFixture::aRead())->clusterName,
+             u"eu"_s);
+    fixture.sql(
+        "INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES ('us', 'file', "
+        "'app/db')");
+    const auto ambiguous = fixture.submission.submit(fixture.as(user), RequestFixture::aRead());
     QCOMPARE(ambiguous.error().code, ErrorCode::ClusterAmbiguous);
-    Submission pinned = RequestBench::aRead();
+    Submission pinned = RequestFixture::aRead();
     pinned.clusterName = u"us"_s;
-    QCOMPARE(bench.submission.submit(bench.as(user), pinned)->clusterName, u"us"_s);
+    QCOMPARE(fixture.submission.submit(fixture.as(user), pinned)->clusterName, u"us"_s);
 }
 
 void TestRequestSubmission::oneOfSeveralStoresMustBeNamed_data()
@@ -341,133 +345,137 @@ void TestRequestSubmission::oneOfSeveralStoresMustBeNamed()
 {
     QFETCH(QByteArray, stores);
     QFETCH(bool, isRefused);
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
-    bench.sql("INSERT INTO agents (name, secret_hash, last_seen_at, stores) "
-              "VALUES ('a', decode(repeat('00', 32), 'hex'), now(), '" +
-              stores + "')");
-    const auto made = bench.submission.submit(bench.as(user), RequestBench::aRead());
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    fixture.sql("INSERT INTO agents (name, secret_hash, last_seen_at, stores) "
+                "VALUES ('a', decode(repeat('00', 32), 'hex'), now(), '" +
+                stores + "')");
+    const auto made = fixture.submission.submit(fixture.as(user), RequestFixture::aRead());
     QCOMPARE(made.has_value(), !isRefused);
     if (isRefused) {
         QCOMPARE(made.error().code, ErrorCode::ClusterAmbiguous);
         QCOMPARE(core::textOf(made.error()),
                  u"There are several stores of this type. Name the cluster: eu or us."_s);
     }
-    auto named = RequestBench::aRead();
+    auto named = RequestFixture::aRead();
     named.clusterName = u"eu"_s;
-    QVERIFY(bench.submission.submit(bench.as(user), named));
+    QVERIFY(fixture.submission.submit(fixture.as(user), named));
     // Another agent can run it without.
-    bench.sql("INSERT INTO agents (name, secret_hash, last_seen_at) "
-              "VALUES ('b', decode(repeat('00', 32), 'hex'), now() - interval '1 hour')");
-    QVERIFY(bench.submission.submit(bench.as(user), RequestBench::aRead()));
+    fixture.sql("INSERT INTO agents (name, secret_hash, last_seen_at) "
+                "VALUES ('b', decode(repeat('00', 32), 'hex'), now() - interval '1 hour')");
+    QVERIFY(fixture.submission.submit(fixture.as(user), RequestFixture::aRead()));
 }
 
 void TestRequestSubmission::grantMustCoverThePlace()
 {
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s);
-    bench.grant(user, u"developer"_s, R"({"secret_ref_prefix": "app/"})");
-    QVERIFY(bench.submission.submit(bench.as(user), RequestBench::aPatch()));
-    Submission elsewhere = RequestBench::aPatch();
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s);
+    fixture.grant(user, u"developer"_s, R"({"secret_ref_prefix": "app/"})");
+    QVERIFY(fixture.submission.submit(fixture.as(user), RequestFixture::aPatch()));
+    Submission elsewhere = RequestFixture::aPatch();
     elsewhere.targetSecretRef = u"other/db"_s;
-    const auto refused = bench.submission.submit(bench.as(user), elsewhere);
+    const auto refused = fixture.submission.submit(fixture.as(user), elsewhere);
     QCOMPARE(refused.error().code, ErrorCode::MissingPermission);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.submit' AND status = 'denied' AND "
-                         "metadata ->> 'reason' LIKE '%file secret “other/db”%'"),
+    QCOMPARE(fixture.count("audit_events WHERE action = 'request.submit' AND status = 'denied' AND "
+                           "metadata ->> 'reason' LIKE '%file secret “other/db”%'"),
              1);
     // A grant without a mount covers only requests without a mount.
-    Submission mounted = RequestBench::aPatch();
+    Submission mounted = RequestFixture::aPatch();
     mounted.targetProviderType = u"vault"_s;
     mounted.targetProviderConfig = {{u"kvMount"_s, u"team"_s}};
-    QCOMPARE(bench.submission.submit(bench.as(user), mounted).error().code,
+    QCOMPARE(fixture.submission.submit(fixture.as(user), mounted).error().code,
              ErrorCode::MissingPermission);
 }
 
 void TestRequestSubmission::policyAndSnapshotArePinned()
 {
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
-    bench.sql("INSERT INTO workflow_definitions (id, name, min_approvers, approver_role_id, "
-              "wrap_ttl_approved_seconds) "
-              "SELECT '5b000000-0000-4000-8000-0000000000aa', 'strict', 2, id, 60 FROM roles WHERE "
-              "name = 'approver';"
-              "INSERT INTO policy_rules (name, selector, workflow_id) VALUES "
-              "('files', '{\"provider_type\": \"file\", \"type\": \"patch\"}', "
-              "'5b000000-0000-4000-8000-0000000000aa')");
-    const QUuid id = bench.submitted(user, RequestBench::aPatch());
-    bench.sql(
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    fixture.sql(
+        "INSERT INTO workflow_definitions (id, name, min_approvers, approver_role_id, "
+        "wrap_ttl_approved_seconds) "
+        "SELECT '5b000000-0000-4000-8000-0000000000aa', 'strict', 2, id, 60 FROM roles WHERE "
+        "name = 'approver';"
+        "INSERT INTO policy_rules (name, selector, workflow_id) VALUES "
+        "('files', '{\"provider_type\": \"file\", \"type\": \"patch\"}', "
+        "'5b000000-0000-4000-8000-0000000000aa')");
+    const QUuid id = fixture.submitted(user, RequestFixture::aPatch());
+    fixture.sql(
         "UPDATE workflow_definitions SET min_approvers = 1, name = 'lax' WHERE name = 'strict'");
-    const auto seen = bench.stored(id);
+    const auto seen = fixture.stored(id);
     QVERIFY(seen);
     QCOMPARE(seen->snapshot.policyName, u"files"_s);
     QCOMPARE(seen->snapshot.workflowName, u"strict"_s);
     QCOMPARE(seen->snapshot.minApprovers, 2);
     QCOMPARE(seen->snapshot.approverRoleName, u"approver"_s);
     QCOMPARE(seen->snapshot.wrapTtlApprovedSeconds, 60);
-    const auto read = bench.stored(bench.submitted(user, RequestBench::aRead()));
+    const auto read = fixture.stored(fixture.submitted(user, RequestFixture::aRead()));
     QCOMPARE(read->snapshot.workflowName, u"standard"_s);
 
-    bench.sql("UPDATE workflow_definitions SET enabled = false");
-    QCOMPARE(bench.submission.submit(bench.as(user), RequestBench::aRead()).error().code,
+    fixture.sql("UPDATE workflow_definitions SET enabled = false");
+    QCOMPARE(fixture.submission.submit(fixture.as(user), RequestFixture::aRead()).error().code,
              ErrorCode::NoWorkflow);
 }
 
 void TestRequestSubmission::noApproverMeansApprovedAtOnce()
 {
-    RequestBench bench;
-    bench.setWorkflow("min_approvers = 0, wrap_ttl_approved_seconds = 100");
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
-    const auto made = bench.submission.submit(bench.as(user), RequestBench::aPatch());
+    RequestFixture fixture;
+    fixture.setWorkflow("min_approvers = 0, wrap_ttl_approved_seconds = 100");
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    const auto made = fixture.submission.submit(fixture.as(user), RequestFixture::aPatch());
     QVERIFY(made);
     QCOMPARE(made->status, domain::RequestStatus::Approved);
     QVERIFY(made->jobId);
     const QByteArray id = quoted(made->id);
-    QCOMPARE(bench.count(
+    QCOMPARE(fixture.count(
                  "sync_jobs WHERE status = 'queued' AND job_type = 'patch' AND request_id = " + id),
              1);
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.approve' AND actor = 'system' AND "
-                         "correlation_id = " +
-                         id),
+    QCOMPARE(fixture.count("audit_events WHERE action = 'request.approve' AND actor = 'system' AND "
+                           "correlation_id = " +
+                           id),
              1);
-    QCOMPARE(bench.count("secret_wraps w JOIN access_requests r ON r.id = w.request_id WHERE "
-                         "w.expires_at = r.expires_at "
-                         "AND w.expires_at = r.created_at + interval '100 seconds'"),
+    QCOMPARE(fixture.count("secret_wraps w JOIN access_requests r ON r.id = w.request_id WHERE "
+                           "w.expires_at = r.expires_at "
+                           "AND w.expires_at = r.created_at + interval '100 seconds'"),
              1);
 }
 
 void TestRequestSubmission::pendingTtlIsTheShorterOne()
 {
-    RequestBench bench;
-    bench.setWorkflow("request_ttl_seconds = 1000, wrap_ttl_created_seconds = 500");
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
+    RequestFixture fixture;
+    fixture.setWorkflow("request_ttl_seconds = 1000, wrap_ttl_created_seconds = 500");
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
     const QByteArray age =
         "SELECT extract(epoch FROM expires_at - created_at)::int FROM access_requests WHERE id = ";
-    QCOMPARE(bench.value(age + quoted(bench.submitted(user, RequestBench::aPatch()))), u"500"_s);
-    QCOMPARE(bench.value(age + quoted(bench.submitted(user, RequestBench::aRead()))), u"1000"_s);
+    QCOMPARE(fixture.value(age + quoted(fixture.submitted(user, RequestFixture::aPatch()))),
+             u"500"_s);
+    QCOMPARE(fixture.value(age + quoted(fixture.submitted(user, RequestFixture::aRead()))),
+             u"1000"_s);
 }
 
 void TestRequestSubmission::withoutKmsNothingIsWritten()
 {
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
-    bench.kms.available = false;
-    QCOMPARE(bench.submission.submit(bench.as(user), RequestBench::aPatch()).error().code,
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    fixture.kms.available = false;
+    QCOMPARE(fixture.submission.submit(fixture.as(user), RequestFixture::aPatch()).error().code,
              ErrorCode::Unavailable);
-    QCOMPARE(bench.count("access_requests"), 0);
+    QCOMPARE(fixture.count("access_requests"), 0);
 }
 
 void TestRequestSubmission::warnsWithoutALiveAgent()
 {
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
-    bench.addUser(u"Abe"_s, {u"approver"_s});
-    const auto alone = bench.submission.submit(bench.as(user), RequestBench::aRead());
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    fixture.addUser(u"Abe"_s, {u"approver"_s});
+    const auto alone = fixture.submission.submit(fixture.as(user), RequestFixture::aRead());
     QCOMPARE(alone->warnings, QStringList{u"no_live_agent"_s});
-    bench.sql("INSERT INTO agents (name, scope_providers, secret_hash, last_seen_at) "
-              "VALUES ('a', '{file}', decode(repeat('00', 32), 'hex'), now())");
-    QCOMPARE(bench.query.get(bench.as(user), alone->id)->warnings, QStringList{});
-    bench.sql("UPDATE agents SET last_seen_at = now() - interval '6 minutes'");
-    QCOMPARE(bench.query.get(bench.as(user), alone->id)->warnings, QStringList{u"no_live_agent"_s});
+    fixture.sql("INSERT INTO agents (name, scope_providers, secret_hash, last_seen_at) "
+                "VALUES ('a', '{file}', decode(repeat('00', 32), 'hex'), now())");
+    QCOMPARE(fixture.query.get(fixture.as(user), alone->id)->warnings, QStringList{});
+    fixture.sql("UPDATE agents SET last_seen_at = now() - interval '6 minutes'");
+    QCOMPARE(fixture.query.get(fixture.as(user), alone->id)->warnings,
+             QStringList{u"no_live_agent"_s});
 }
 
 QTEST_GUILESS_MAIN(TestRequestSubmission)

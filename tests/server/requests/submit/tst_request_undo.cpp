@@ -8,7 +8,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 class TestRequestUndo : public QObject
@@ -16,8 +16,8 @@ class TestRequestUndo : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<BrokerBench> m_bench;
-    BrokerBench::BenchAgent m_agent;
+    std::unique_ptr<BrokerFixture> m_fixture;
+    BrokerFixture::BenchAgent m_agent;
     const QByteArray m_old = R"({"abilities":["versions","generate"]})";
     const QByteArray m_removing = R"({"abilities":["versions","generate","remove"]})";
     const QByteArray m_able = R"({"abilities":["versions","generate","remove","undo"]})";
@@ -28,7 +28,7 @@ private:
 
     Reply submit(const QByteArray &values, const QByteArray &provider = "vault")
     {
-        return m_bench->post(
+        return m_fixture->post(
             u"/api/v1/requests"_s, u"developer"_s,
             R"({"target_provider_type":")" + provider +
                 R"(","target_secret_ref":"app/db","justification":"x","key_values":)" + values +
@@ -37,7 +37,7 @@ private:
 
     Reply claim(const QByteArray &wish)
     {
-        return m_bench->asAgent(m_agent, "POST", u"/jobs/claim"_s, wish);
+        return m_fixture->asAgent(m_agent, "POST", u"/jobs/claim"_s, wish);
     }
 
     /// Returns the id of a change that an agent has reported with these versions.
@@ -46,12 +46,12 @@ private:
                      const QByteArray &values = R"({"A":"v","B":{"remove":true}})")
     {
         QString id = idOf(submit(values, provider));
-        m_bench->approve(id);
+        m_fixture->approve(id);
         const QJsonObject job = claim(m_able).object();
         const QJsonObject end{{u"status"_s, u"succeeded"_s},
                               {u"version_before"_s, before},
                               {u"version_after"_s, after}};
-        const Reply done = m_bench->asAgent(
+        const Reply done = m_fixture->asAgent(
             m_agent, "POST", u"/jobs/%1/complete"_s.arg(job[u"id"].toString()),
             QJsonDocument(end).toJson(), {{"X-Claim-Id", job[u"claim_id"].toString().toLatin1()}});
         if (done.status != 204)
@@ -61,36 +61,36 @@ private:
 
     Reply undo(const QString &id, const QString &who = u"developer"_s, const QByteArray &more = {})
     {
-        return m_bench->post(pathOf(id) + u"/undo"_s, who,
-                             R"({"justification":"back")" + more + '}');
+        return m_fixture->post(pathOf(id) + u"/undo"_s, who,
+                               R"({"justification":"back")" + more + '}');
     }
 
     bool warns(const QString &path, const QString &code, const QString &who = u"approver"_s)
     {
-        return m_bench->get(path, who).object()[u"warnings"].toArray().contains(code);
+        return m_fixture->get(path, who).object()[u"warnings"].toArray().contains(code);
     }
 
     void beat(const QByteArray &body)
     {
-        QCOMPARE(m_bench->asAgent(m_agent, "POST", u"/heartbeat"_s, body).status, 204);
+        QCOMPARE(m_fixture->asAgent(m_agent, "POST", u"/heartbeat"_s, body).status, 204);
     }
 
 private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<BrokerBench>();
-        m_bench->addUser(u"neighbour"_s, {u"developer"_s});
-        m_bench->grant(m_bench->addUser(u"elsewhere"_s, {u"auditor"_s}), u"developer"_s,
-                       R"({"secret_ref_prefix":"other/"})");
-        m_agent = m_bench->mintAgent();
+        m_fixture = std::make_unique<BrokerFixture>();
+        m_fixture->addUser(u"neighbour"_s, {u"developer"_s});
+        m_fixture->grant(m_fixture->addUser(u"elsewhere"_s, {u"auditor"_s}), u"developer"_s,
+                         R"({"secret_ref_prefix":"other/"})");
+        m_agent = m_fixture->mintAgent();
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void init()
     {
-        m_bench->sql("DELETE FROM access_requests; DELETE FROM sync_jobs; DELETE FROM secrets");
+        m_fixture->sql("DELETE FROM access_requests; DELETE FROM sync_jobs; DELETE FROM secrets");
     }
 
     void aRemovalIsExactlyThat()
@@ -104,7 +104,7 @@ private Q_SLOTS:
         const QJsonObject made = submit(R"({"A":"v","B":{"remove":true}})").object();
         QCOMPARE(made[u"target_keys"], QJsonValue(QJsonArray{u"A"_s, u"B"_s}));
         QCOMPARE(made[u"removed_keys"], QJsonValue(QJsonArray{u"B"_s}));
-        QCOMPARE(m_bench->count("secret_wraps"), 1);
+        QCOMPARE(m_fixture->count("secret_wraps"), 1);
     }
 
     void onlyAbleAgentsGetARemoval()
@@ -115,9 +115,9 @@ private Q_SLOTS:
         QVERIFY(warns(pathOf(id), u"no_removing_agent"_s));
         beat(m_removing);
         QVERIFY(!warns(pathOf(id), u"no_removing_agent"_s));
-        m_bench->approve(id);
+        m_fixture->approve(id);
         // A newer change of the secret does not pass it.
-        m_bench->approve(idOf(submit(R"({"B":"again"})")));
+        m_fixture->approve(idOf(submit(R"({"B":"again"})")));
         for (const QByteArray &wish : {"{}"_ba, m_old, R"({"abilities":["remove"]})"_ba})
             QCOMPARE(claim(wish).status, 204);
         const QJsonValue payload = claim(m_removing).object()[u"payload"];
@@ -132,21 +132,22 @@ private Q_SLOTS:
         const QString back = idOf(undo(executed(u"3"_s, u"4"_s)));
         for (const auto &[id, member] : {std::pair(removal, "remove"), std::pair(back, "undo")}) {
             const QByteArray request = '\'' + id.toLatin1() + '\'';
-            m_bench->sql("INSERT INTO sync_jobs (id, job_type, agent_scope, payload, request_id, "
-                         "correlation_id, location, generates) VALUES (gen_random_uuid(), 'patch', "
-                         "'{}', '{\"wraps\":[]}', " +
-                         request + ", " + request + ", 'x', false)");
+            m_fixture->sql(
+                "INSERT INTO sync_jobs (id, job_type, agent_scope, payload, request_id, "
+                "correlation_id, location, generates) VALUES (gen_random_uuid(), 'patch', "
+                "'{}', '{\"wraps\":[]}', " +
+                request + ", " + request + ", 'x', false)");
             const QByteArray job = "sync_jobs c, agents me WHERE c.request_id = " + request;
-            QCOMPARE(m_bench->count(job + " AND jsonb_exists(c.payload, '" + member + "')"), 1);
-            QCOMPARE(m_bench->count(job + " AND (c.scope_agent IS NULL OR c.scope_agent = me.id)"),
-                     0);
+            QCOMPARE(m_fixture->count(job + " AND jsonb_exists(c.payload, '" + member + "')"), 1);
+            QCOMPARE(
+                m_fixture->count(job + " AND (c.scope_agent IS NULL OR c.scope_agent = me.id)"), 0);
         }
     }
 
     void anUndoAsksForTheSameKeysAndNeedsApproval()
     {
         const QString id = executed(u"3"_s, u"4"_s);
-        QVERIFY(m_bench->get(pathOf(id), u"developer"_s).object()[u"may_undo"].toBool());
+        QVERIFY(m_fixture->get(pathOf(id), u"developer"_s).object()[u"may_undo"].toBool());
         beat(m_removing);
         const Reply made = undo(id);
         QCOMPARE(made.status, 201);
@@ -158,9 +159,9 @@ private Q_SLOTS:
         const Reply corrected =
             undo(id, u"developer"_s, R"(,"corrects_id":")" + idOf(made).toLatin1() + '"');
         QCOMPARE(corrected.object()[u"undoes_id"], id);
-        QCOMPARE(m_bench->statusOf(idOf(made)), u"cancelled"_s);
+        QCOMPARE(m_fixture->statusOf(idOf(made)), u"cancelled"_s);
         QCOMPARE(claim(m_able).status, 204);
-        m_bench->approve(idOf(corrected));
+        m_fixture->approve(idOf(corrected));
         QCOMPARE(claim(m_removing).status, 204);
         const QJsonValue payload = claim(m_able).object()[u"payload"];
         QCOMPARE(payload[u"target_secret_ref"], u"app/db"_s);
@@ -176,12 +177,12 @@ private Q_SLOTS:
         const auto failWith = [&](const QString &error, bool keepsNewer) {
             const QString back = idOf(undo(id));
             QCOMPARE(warns(pathOf(back), u"changed_since"_s), !keepsNewer);
-            m_bench->approve(back);
+            m_fixture->approve(back);
             const QJsonObject job = claim(m_able).object();
             QCOMPARE(job[u"payload"][u"keep_newer"].toBool(), keepsNewer);
             const QJsonObject end{
                 {u"status"_s, u"failed"_s}, {u"error"_s, error}, {u"wrote_nothing"_s, true}};
-            QCOMPARE(m_bench
+            QCOMPARE(m_fixture
                          ->asAgent(m_agent, "POST",
                                    u"/jobs/%1/complete"_s.arg(job[u"id"].toString()),
                                    QJsonDocument(end).toJson(),
@@ -203,7 +204,7 @@ private Q_SLOTS:
         QVERIFY(warns(pathOf(id), u"replaces_whole_secret"_s));
         QVERIFY(warns(pathOf(id), u"other_request_waits"_s));
         QVERIFY(warns(pathOf(other), u"other_request_waits"_s));
-        const Reply read = m_bench->post(
+        const Reply read = m_fixture->post(
             u"/api/v1/requests/read"_s, u"developer"_s,
             R"({"target_provider_type":"aws-sm","target_secret_ref":"app/db","justification":"x",
                 "target_keys":["value"])" +
@@ -216,15 +217,15 @@ private Q_SLOTS:
         const QString id = executed(u"3"_s, u"4"_s);
         QCOMPARE(undo(id, u"neighbour"_s).status, 404);
         QCOMPARE(undo(id, u"elsewhere"_s).error(), u"missing_permission"_s);
-        QCOMPARE(m_bench->get(pathOf(id) + u"/undo"_s, u"elsewhere"_s).status, 403);
-        QVERIFY(!m_bench->get(pathOf(id), u"elsewhere"_s).object()[u"may_undo"].toBool());
+        QCOMPARE(m_fixture->get(pathOf(id) + u"/undo"_s, u"elsewhere"_s).status, 403);
+        QVERIFY(!m_fixture->get(pathOf(id), u"elsewhere"_s).object()[u"may_undo"].toBool());
         const QByteArray version = R"(,"undone":{"version_before":"1"})";
         for (const QByteArray &more : {R"(,"target_secret_ref":"other")"_ba, version})
             QCOMPARE(undo(id, u"developer"_s, more).status, 400);
         for (const QByteArray &more :
              {version, QByteArray(R"(,"undoes_id":")" + id.toLatin1() + '"')})
             QCOMPARE(submit(R"({"A":"v"})" + more).status, 400);
-        QCOMPARE(m_bench->count("access_requests"), 1);
+        QCOMPARE(m_fixture->count("access_requests"), 1);
     }
 
     void aRefusalSaysWhy()
@@ -236,15 +237,15 @@ private Q_SLOTS:
             {executed({}, u"2"_s), "recorded no version"},
             {executed(u"2"_s, u"2"_s), "changed nothing"},
             {executed({}, u"2"_s, "aws-sm", whole), "created the secret"},
-            {m_bench->submitRead(), "reads values"},
+            {m_fixture->submitRead(), "reads values"},
             {idOf(submit(R"({"A":"v"})")), "Only an executed change"}};
         for (const auto &[id, why] : cases) {
             const Reply refused = undo(id);
             QCOMPARE(refused.error(), u"wrong_state"_s);
             QVERIFY2(refused.body.contains(why), refused.body.constData());
-            QCOMPARE(m_bench->get(pathOf(id) + u"/undo"_s, u"developer"_s).error(),
+            QCOMPARE(m_fixture->get(pathOf(id) + u"/undo"_s, u"developer"_s).error(),
                      u"wrong_state"_s);
-            QVERIFY(!m_bench->get(pathOf(id), u"developer"_s).object()[u"may_undo"].toBool());
+            QVERIFY(!m_fixture->get(pathOf(id), u"developer"_s).object()[u"may_undo"].toBool());
         }
     }
 
@@ -257,14 +258,15 @@ private Q_SLOTS:
             QCOMPARE(warns(pathOf(id) + u"/undo"_s, u"changed_since"_s, u"developer"_s), isChanged);
         };
         expect(false);
-        m_bench->sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref, version) "
-                     "VALUES ('eu', 'vault', 'app/db', '4')");
+        m_fixture->sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref, version) "
+                       "VALUES ('eu', 'vault', 'app/db', '4')");
         expect(false);
-        m_bench->sql("UPDATE secrets SET version = '5'");
+        m_fixture->sql("UPDATE secrets SET version = '5'");
         expect(true);
-        m_bench->sql("UPDATE secrets SET version = '3', last_seen_at = now() - interval '1 hour'");
+        m_fixture->sql(
+            "UPDATE secrets SET version = '3', last_seen_at = now() - interval '1 hour'");
         expect(false);
-        m_bench->sql("DELETE FROM secrets");
+        m_fixture->sql("DELETE FROM secrets");
         executed(u"4"_s, u"4"_s);
         expect(false);
         executed(u"4"_s, u"5"_s);
@@ -276,14 +278,14 @@ private Q_SLOTS:
         const QString undoPath = pathOf(executed(u"3"_s, u"4"_s)) + u"/undo"_s;
         const auto isWarned = [&] { return warns(undoPath, u"changed_since"_s, u"developer"_s); };
         const auto changeOtherKey = [&](const QString &before, const QString &after) {
-            m_bench->sql(R"(UPDATE access_requests SET target_keys = '["C"]' WHERE id = ')" +
-                         executed(before, after).toLatin1() + '\'');
+            m_fixture->sql(R"(UPDATE access_requests SET target_keys = '["C"]' WHERE id = ')" +
+                           executed(before, after).toLatin1() + '\'');
         };
         changeOtherKey(u"4"_s, u"5"_s);
         changeOtherKey(u"5"_s, u"6"_s);
         QVERIFY(!isWarned());
-        m_bench->sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref, version) "
-                     "VALUES ('eu', 'vault', 'app/db', '6')");
+        m_fixture->sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref, version) "
+                       "VALUES ('eu', 'vault', 'app/db', '6')");
         QVERIFY(!isWarned());
         // No request has written version 7, so nobody knows which keys it has changed.
         changeOtherKey(u"7"_s, u"8"_s);
@@ -294,13 +296,13 @@ private Q_SLOTS:
     {
         const QString back = idOf(undo(executed(u"3"_s, u"4"_s)));
         const auto old = [&] {
-            storage::Transaction tx(m_bench->db.database.connection());
+            storage::Transaction tx(m_fixture->db.database.connection());
             return storage::ArchiveRepository(QDate::currentDate().addDays(2))
                 .list(tx, domain::ArchiveKind::Request, {}, 10)
                 .size();
         };
         QCOMPARE(old(), 0U);
-        QCOMPARE(m_bench->post(pathOf(back) + u"/cancel"_s, u"developer"_s).status, 200);
+        QCOMPARE(m_fixture->post(pathOf(back) + u"/cancel"_s, u"developer"_s).status, 200);
         QCOMPARE(old(), 2U);
     }
 
@@ -342,10 +344,10 @@ private Q_SLOTS:
              u"cluster_ambiguous"_s},
             {"UPDATE access_requests SET target_secret_ref = '../app'", u"invalid_target"_s}};
         for (const auto &[fault, code] : faults) {
-            m_bench->sql(fault);
+            m_fixture->sql(fault);
             QCOMPARE(refusal(), code);
         }
-        QCOMPARE(m_bench->count("access_requests"), 2);
+        QCOMPARE(m_fixture->count("access_requests"), 2);
     }
 };
 

@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 namespace {
@@ -48,7 +48,7 @@ class TestSubmissionLimits : public QObject
 
 private Q_SLOTS:
 
-    void initTestCase() { m_bench = std::make_unique<BrokerBench>(); }
+    void initTestCase() { m_fixture = std::make_unique<BrokerFixture>(); }
 
     void refused_data();
     void refused();
@@ -58,10 +58,10 @@ private Q_SLOTS:
     void valuesOfOneRequester();
     void environmentsClaimLocations();
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
 private:
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
 };
 
 void TestSubmissionLimits::refused_data()
@@ -119,14 +119,14 @@ void TestSubmissionLimits::refused()
 {
     QFETCH(QJsonObject, body);
     QFETCH(QString, error);
-    const int requests = m_bench->count("access_requests");
-    const int wraps = m_bench->count("secret_wraps");
-    const Reply reply = m_bench->post(u"/api/v1/requests"_s, u"developer"_s, textOf(body));
+    const int requests = m_fixture->count("access_requests");
+    const int wraps = m_fixture->count("secret_wraps");
+    const Reply reply = m_fixture->post(u"/api/v1/requests"_s, u"developer"_s, textOf(body));
     QVERIFY2(reply.status == 422, reply.body.left(500).constData());
     QVERIFY2(reply.error() == error, reply.body.left(500).constData());
     QVERIFY2(reply.body.contains("\"pointer\":\"/"), reply.body.left(500).constData());
-    QCOMPARE(m_bench->count("access_requests"), requests);
-    QCOMPARE(m_bench->count("secret_wraps"), wraps);
+    QCOMPARE(m_fixture->count("access_requests"), requests);
+    QCOMPARE(m_fixture->count("secret_wraps"), wraps);
 }
 
 void TestSubmissionLimits::accepted_data()
@@ -149,7 +149,7 @@ void TestSubmissionLimits::accepted_data()
 void TestSubmissionLimits::accepted()
 {
     QFETCH(QJsonObject, body);
-    const Reply reply = m_bench->post(u"/api/v1/requests"_s, u"developer"_s, textOf(body));
+    const Reply reply = m_fixture->post(u"/api/v1/requests"_s, u"developer"_s, textOf(body));
     QVERIFY2(reply.status == 201, reply.body.left(500).constData());
 }
 
@@ -161,23 +161,23 @@ void TestSubmissionLimits::bodyBeyondTheLimit()
                                                  {u"C"_s, QString(1024 * 1024, u'v')},
                                                  {u"D"_s, QString(1024 * 1024, u'v')}}));
     QVERIFY(body.size() > 4 * 1024 * 1024);
-    QCOMPARE(m_bench->post(u"/api/v1/requests"_s, u"developer"_s, body).status, 413);
+    QCOMPARE(m_fixture->post(u"/api/v1/requests"_s, u"developer"_s, body).status, 413);
     // Callers without permission are rejected before the server reads the body.
-    QCOMPARE(m_bench->post(u"/api/v1/requests"_s, u"nobody"_s, body.left(4'000'000)).status, 403);
-    QCOMPARE(m_bench->post(u"/api/v1/requests"_s, {}, body.left(4'000'000)).status, 401);
+    QCOMPARE(m_fixture->post(u"/api/v1/requests"_s, u"nobody"_s, body.left(4'000'000)).status, 403);
+    QCOMPARE(m_fixture->post(u"/api/v1/requests"_s, {}, body.left(4'000'000)).status, 401);
 }
 
 /// 64 MiB in open requests are enough for one user. Small requests always go through.
 void TestSubmissionLimits::valuesOfOneRequester()
 {
-    BrokerBench bench;
-    bench.addUser(u"neighbour"_s, {u"developer"_s});
+    BrokerFixture fixture;
+    fixture.addUser(u"neighbour"_s, {u"developer"_s});
     const auto submit = [&](const QString &who, int bytes) {
         const QJsonObject values{{u"K"_s, QString(bytes, u'v')}};
-        return bench.post(u"/api/v1/requests"_s, who, textOf(with(u"key_values"_s, values)));
+        return fixture.post(u"/api/v1/requests"_s, who, textOf(with(u"key_values"_s, values)));
     };
     QCOMPARE(submit(u"developer"_s, 100'000).status, 201);
-    bench.sql("UPDATE secret_wraps SET byte_length = 64 * 1024 * 1024 - 100000");
+    fixture.sql("UPDATE secret_wraps SET byte_length = 64 * 1024 * 1024 - 100000");
     QCOMPARE(submit(u"developer"_s, 100'000).status, 201);
     const Reply refused = submit(u"developer"_s, 100'000);
     QCOMPARE(refused.status, 429);
@@ -187,16 +187,16 @@ void TestSubmissionLimits::valuesOfOneRequester()
     QCOMPARE(submit(u"neighbour"_s, 100'000).status, 201);
     // Withdrawn requests hold no values.
     for (const QString &id :
-         bench.value("SELECT string_agg(id::text, ' ') FROM access_requests").split(u' '))
-        (void)bench.post(u"/api/v1/requests/"_s + id + u"/cancel"_s, u"developer"_s);
+         fixture.value("SELECT string_agg(id::text, ' ') FROM access_requests").split(u' '))
+        (void)fixture.post(u"/api/v1/requests/"_s + id + u"/cancel"_s, u"developer"_s);
     QCOMPARE(submit(u"developer"_s, 100'000).status, 201);
 }
 
 /// Users cannot avoid a policy for `prod` by omitting the environment or naming another one.
 void TestSubmissionLimits::environmentsClaimLocations()
 {
-    BrokerBench bench;
-    bench.sql(
+    BrokerFixture fixture;
+    fixture.sql(
         "INSERT INTO projects (id, name) VALUES ('aaaaaaaa-0000-4000-8000-000000000001', 'shop'),"
         "('aaaaaaaa-0000-4000-8000-000000000002', 'toys');"
         "INSERT INTO environments (id, project_id, name) VALUES"
@@ -218,7 +218,7 @@ void TestSubmissionLimits::environmentsClaimLocations()
         QJsonObject body = base();
         for (auto member = more.begin(); member != more.end(); ++member)
             body.insert(member.key(), member.value());
-        return bench.post(u"/api/v1/requests"_s, u"developer"_s, textOf(body));
+        return fixture.post(u"/api/v1/requests"_s, u"developer"_s, textOf(body));
     };
     const auto filled = submit({}).object();
     QCOMPARE(filled.value("target_scope"_L1).toObject(),
@@ -246,7 +246,7 @@ void TestSubmissionLimits::environmentsClaimLocations()
                               {u"environment"_s, u"dev"_s}});
     QCOMPARE(lax.status, 201);
     QCOMPARE(lax.object().value("status"_L1).toString(), u"approved"_s);
-    bench.sql("UPDATE projects SET status = 'archived'");
+    fixture.sql("UPDATE projects SET status = 'archived'");
     QCOMPARE(submit({{u"target_secret_ref"_s, u"other/db"_s},
                      {u"project_id"_s, shop},
                      {u"environment"_s, u"dev"_s}})

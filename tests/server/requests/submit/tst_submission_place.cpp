@@ -8,7 +8,7 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using core::ErrorCode;
 using services::Submission;
-using test::RequestBench;
+using test::RequestFixture;
 
 class TestSubmissionPlace : public QObject
 {
@@ -25,23 +25,24 @@ private Q_SLOTS:
 /// Without a cluster, an agent of another cluster could claim the job.
 void TestSubmissionPlace::clusterThatAnEnvironmentClaimsIsNamed()
 {
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
-    bench.addProject(u"shop"_s, {u"prod"_s});
-    bench.sql("INSERT INTO environment_targets (environment_id, provider_type, cluster_name, "
-              "secret_ref_prefix) SELECT id, 'file', 'eu', 'app/' FROM environments");
-    Submission submission = RequestBench::aPatch();
-    const auto refused = bench.submission.submit(bench.as(user), submission);
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    fixture.addProject(u"shop"_s, {u"prod"_s});
+    fixture.sql("INSERT INTO environment_targets (environment_id, provider_type, cluster_name, "
+                "secret_ref_prefix) SELECT id, 'file', 'eu', 'app/' FROM environments");
+    Submission submission = RequestFixture::aPatch();
+    const auto refused = fixture.submission.submit(fixture.as(user), submission);
     QCOMPARE(refused.error().code, ErrorCode::ClusterAmbiguous);
     QCOMPARE(refused.error().details.front().pointer, u"/cluster_name"_s);
     submission.clusterName = u"eu"_s;
-    QCOMPARE(bench.submission.submit(bench.as(user), submission)->environment, u"prod"_s);
+    QCOMPARE(fixture.submission.submit(fixture.as(user), submission)->environment, u"prod"_s);
     submission.clusterName = u"us"_s;
-    QCOMPARE(bench.submission.submit(bench.as(user), submission)->environment, std::nullopt);
+    QCOMPARE(fixture.submission.submit(fixture.as(user), submission)->environment, std::nullopt);
     // If discovery has seen the secret in one cluster only, the cluster may be left out.
-    bench.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES ('eu', 'file', "
-              "'app/db')");
-    QCOMPARE(bench.submission.submit(bench.as(user), RequestBench::aPatch())->environment,
+    fixture.sql(
+        "INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES ('eu', 'file', "
+        "'app/db')");
+    QCOMPARE(fixture.submission.submit(fixture.as(user), RequestFixture::aPatch())->environment,
              u"prod"_s);
 }
 
@@ -49,36 +50,38 @@ void TestSubmissionPlace::clusterThatAnEnvironmentClaimsIsNamed()
 /// must still match.
 void TestSubmissionPlace::whatDiscoveryHasLostKeepsItsCluster()
 {
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
-    bench.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref, status) VALUES "
-              "('eu', 'file', 'app/db', 'missing')");
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
+    fixture.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref, status) VALUES "
+                "('eu', 'file', 'app/db', 'missing')");
     const auto cluster = [&] {
-        return bench.submission.submit(bench.as(user), RequestBench::aPatch())->clusterName;
+        return fixture.submission.submit(fixture.as(user), RequestFixture::aPatch())->clusterName;
     };
     QCOMPARE(cluster(), u"eu"_s);
     // A cluster that has the secret now takes precedence over one that had it before.
-    bench.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES ('us', 'file', "
-              "'app/db')");
+    fixture.sql(
+        "INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES ('us', 'file', "
+        "'app/db')");
     QCOMPARE(cluster(), u"us"_s);
 }
 
 /// Some systems send an accent as a separate character. Policies and grants see the stored name.
 void TestSubmissionPlace::environmentsAreKnownHoweverTheyAreTyped()
 {
-    RequestBench bench;
-    const QUuid user = bench.addUser(u"Dora"_s, {u"developer"_s});
+    RequestFixture fixture;
+    const QUuid user = fixture.addUser(u"Dora"_s, {u"developer"_s});
     const QString stored = u"caf\u00e9"_s;
-    const QUuid shop = bench.addProject(u"shop"_s, {stored});
-    auto submission = RequestBench::aPatch();
+    const QUuid shop = fixture.addProject(u"shop"_s, {stored});
+    auto submission = RequestFixture::aPatch();
     submission.projectId = shop;
     submission.environment = u"cafe\u0301"_s;
-    const auto loose = bench.submission.submit(bench.as(user), submission);
+    const auto loose = fixture.submission.submit(fixture.as(user), submission);
     QVERIFY2(loose, qPrintable(loose ? QString() : loose.error().message));
     QCOMPARE(loose->environment, stored);
-    bench.sql("INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
-              "SELECT id, 'file', 'app/' FROM environments");
-    const auto claimed = bench.submission.submit(bench.as(user), submission);
+    fixture.sql(
+        "INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
+        "SELECT id, 'file', 'app/' FROM environments");
+    const auto claimed = fixture.submission.submit(fixture.as(user), submission);
     QVERIFY2(claimed, qPrintable(claimed ? QString() : claimed.error().message));
     QCOMPARE(claimed->environment, stored);
 }
@@ -87,18 +90,19 @@ void TestSubmissionPlace::environmentsAreKnownHoweverTheyAreTyped()
 /// that environment.
 void TestSubmissionPlace::noLabelLeadsOutOfAnEnvironment()
 {
-    RequestBench bench;
-    const QUuid shop = bench.addProject(u"shop"_s, {u"dev"_s, u"prod"_s});
-    bench.sql("INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
-              "SELECT id, 'file', 'dev/' FROM environments WHERE name = 'dev'");
-    const QUuid user = bench.addUser(u"Dora"_s);
-    bench.grant(user, u"developer"_s, R"({"environment": "dev"})");
+    RequestFixture fixture;
+    const QUuid shop = fixture.addProject(u"shop"_s, {u"dev"_s, u"prod"_s});
+    fixture.sql(
+        "INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
+        "SELECT id, 'file', 'dev/' FROM environments WHERE name = 'dev'");
+    const QUuid user = fixture.addUser(u"Dora"_s);
+    fixture.grant(user, u"developer"_s, R"({"environment": "dev"})");
     const auto errorFor = [&](const QString &ref) {
-        Submission submission = RequestBench::aRead();
+        Submission submission = RequestFixture::aRead();
         submission.targetSecretRef = ref;
         submission.projectId = shop;
         submission.environment = u"dev"_s;
-        const auto made = bench.submission.submit(bench.as(user), submission);
+        const auto made = fixture.submission.submit(fixture.as(user), submission);
         return made ? std::nullopt : std::optional(made.error().code);
     };
     QCOMPARE(errorFor(u"dev/db"_s), std::nullopt);
@@ -109,31 +113,33 @@ void TestSubmissionPlace::noLabelLeadsOutOfAnEnvironment()
 /// which project.
 void TestSubmissionPlace::refusalsTellNothingOfOthersSecrets()
 {
-    RequestBench bench;
-    const QUuid shop = bench.addProject(u"shop"_s, {u"prod"_s, u"dev"_s});
-    bench.sql("INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
-              "SELECT id, 'file', name || '/' FROM environments;"
-              "INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES "
-              "('eu', 'file', 'prod/two'), ('us', 'file', 'prod/two'), ('eu', 'file', 'prod/one'), "
-              "('eu', 'file', 'dev/two'), ('us', 'file', 'dev/two')");
-    const QUuid narrow = bench.addUser(u"Dora"_s);
-    bench.grant(narrow, u"developer"_s, R"({"environment": "dev"})");
-    const QUuid global = bench.addUser(u"Gert"_s, {u"developer"_s});
+    RequestFixture fixture;
+    const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s, u"dev"_s});
+    fixture.sql(
+        "INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix) "
+        "SELECT id, 'file', name || '/' FROM environments;"
+        "INSERT INTO secrets (cluster_name, provider_type, secret_ref) VALUES "
+        "('eu', 'file', 'prod/two'), ('us', 'file', 'prod/two'), ('eu', 'file', 'prod/one'), "
+        "('eu', 'file', 'dev/two'), ('us', 'file', 'dev/two')");
+    const QUuid narrow = fixture.addUser(u"Dora"_s);
+    fixture.grant(narrow, u"developer"_s, R"({"environment": "dev"})");
+    const QUuid global = fixture.addUser(u"Gert"_s, {u"developer"_s});
     const auto codeFor = [&](const QUuid &user, const QString &ref,
-                             const domain::Belonging &belonging = {}) {
-        Submission submission = RequestBench::aRead();
+                             const domain::ProjectEnvironment &belonging = {}) {
+        Submission submission = RequestFixture::aRead();
         submission.targetSecretRef = ref;
         submission.projectId = belonging.projectId;
         submission.environment = belonging.environment;
-        const auto made = bench.submission.submit(bench.as(user), submission);
+        const auto made = fixture.submission.submit(fixture.as(user), submission);
         return made ? std::nullopt : std::optional(made.error().code);
     };
-    const domain::Belonging dev{.projectId = shop, .environment = u"dev"_s};
+    const domain::ProjectEnvironment dev{.projectId = shop, .environment = u"dev"_s};
     for (const QString &ref : {u"prod/none"_s, u"prod/one"_s, u"prod/two"_s}) {
         QCOMPARE(codeFor(narrow, ref), ErrorCode::MissingPermission);
         QCOMPARE(codeFor(narrow, ref, dev), ErrorCode::MissingPermission);
     }
-    QCOMPARE(bench.count("audit_events WHERE action = 'request.submit' AND status = 'denied'"), 6);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'request.submit' AND status = 'denied'"),
+             6);
     QCOMPARE(codeFor(narrow, u"dev/two"_s), ErrorCode::ClusterAmbiguous);
     QCOMPARE(codeFor(global, u"prod/two"_s), ErrorCode::ClusterAmbiguous);
     QCOMPARE(codeFor(global, u"prod/one"_s, dev), ErrorCode::EnvironmentMismatch);

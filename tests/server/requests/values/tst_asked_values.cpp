@@ -8,7 +8,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 class TestAskedValues : public QObject
@@ -16,7 +16,7 @@ class TestAskedValues : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
     QString m_id;
 
     static QByteArray of(const QByteArray &name)
@@ -34,7 +34,7 @@ private:
     Reply submit(const QByteArray &values, const QByteArray &more = {},
                  const QString &who = u"developer"_s, const QByteArray &store = "file")
     {
-        Reply made = m_bench->post(
+        Reply made = m_fixture->post(
             u"/api/v1/requests"_s, who,
             R"({"target_provider_type":")" + store +
                 R"(","target_secret_ref":"app/db","justification":"why","key_values":{)" + values +
@@ -46,20 +46,21 @@ private:
 
     Reply enter(const QString &who, const QByteArray &key = "K", const QByteArray &value = "v")
     {
-        return m_bench->post(path(u"/values"_s), who,
-                             R"({"key_name":")" + key + R"(","value":")" + value + "\"}");
+        return m_fixture->post(path(u"/values"_s), who,
+                               R"({"key_name":")" + key + R"(","value":")" + value + "\"}");
     }
 
     QByteArray newLink()
     {
-        const Reply made = m_bench->post(path(u"/links"_s), u"developer"_s, R"({"key_name":"K"})");
+        const Reply made =
+            m_fixture->post(path(u"/links"_s), u"developer"_s, R"({"key_name":"K"})");
         return made.object()[u"url"].toString().section(u"/enter#"_s, 1).toUtf8();
     }
 
     /// Without a value, only opens the link.
     Reply use(const QByteArray &token, const QByteArray &value = {})
     {
-        return m_bench->post(
+        return m_fixture->post(
             value.isNull() ? u"/api/v1/links/open"_s : u"/api/v1/links/enter"_s, {},
             R"({"token":")" + token + (value.isNull() ? QByteArray() : R"(","value":")" + value) +
                 "\"}");
@@ -67,22 +68,25 @@ private:
 
     QJsonArray wantedOf(const QString &who)
     {
-        return m_bench->get(u"/api/v1/wanted-values"_s, who).json().toArray();
+        return m_fixture->get(u"/api/v1/wanted-values"_s, who).json().toArray();
     }
 
     Reply decline(const QString &who, const QByteArray &reason = "Not my key")
     {
-        return m_bench->post(path(u"/decline"_s), who, R"({"reason":")" + reason + "\"}");
+        return m_fixture->post(path(u"/decline"_s), who, R"({"reason":")" + reason + "\"}");
     }
 
     bool warns(const QString &code)
     {
-        return m_bench->get(path(), u"developer"_s).object()[u"warnings"].toArray().contains(code);
+        return m_fixture->get(path(), u"developer"_s)
+            .object()[u"warnings"]
+            .toArray()
+            .contains(code);
     }
 
     QString toldOf(const QByteArray &what)
     {
-        return m_bench->value(
+        return m_fixture->value(
             "SELECT coalesce(string_agg(split_part(substr(channel, 7), '@', 1), ' ' "
             "ORDER BY channel), '') FROM notification_outbox WHERE coalesce(topic, "
             "event) = '" +
@@ -93,18 +97,18 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<BrokerBench>(
+        m_fixture = std::make_unique<BrokerFixture>(
             [](config::ServerConfig &config) { config.pagesUrl = u"https://sb.example.org"_s; });
-        m_bench->addUser(u"carla"_s);
-        m_bench->addUser(u"gone"_s);
-        m_bench->addServiceAccount(u"robot"_s);
-        m_bench->sql("UPDATE users SET enabled = false WHERE email = 'gone@example.org'");
-        test::setChannels(*m_bench, {u"email:approvers"_s, u"email:ops@example.org"_s});
+        m_fixture->addUser(u"carla"_s);
+        m_fixture->addUser(u"gone"_s);
+        m_fixture->addServiceAccount(u"robot"_s);
+        m_fixture->sql("UPDATE users SET enabled = false WHERE email = 'gone@example.org'");
+        test::setChannels(*m_fixture, {u"email:approvers"_s, u"email:ops@example.org"_s});
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
-    void init() { m_bench->sql("DELETE FROM access_requests"); }
+    void init() { m_fixture->sql("DELETE FROM access_requests"); }
 
     void aColleagueNeedsNoRoleAndSeesOnlyTheirKey()
     {
@@ -114,19 +118,19 @@ private Q_SLOTS:
         QCOMPARE(wanted[0].toObject().keys().join(u' '),
                  u"effective_ref expires_at key_name note provider_type request_id requester_email "
                  "requester_name"_s);
-        QCOMPARE(m_bench->get(path(), u"carla"_s).status, 404);
+        QCOMPARE(m_fixture->get(path(), u"carla"_s).status, 404);
         QVERIFY(wantedOf(u"admin"_s).isEmpty());
         for (const QString &other : {u"developer"_s, u"admin"_s})
             QCOMPARE(enter(other).status, 404);
         QCOMPARE(enter(u"carla"_s, "OTHER").status, 404);
-        QCOMPARE(m_bench->post(path(u"/links"_s), u"developer"_s, R"({"key_name":"K"})").error(),
+        QCOMPARE(m_fixture->post(path(u"/links"_s), u"developer"_s, R"({"key_name":"K"})").error(),
                  u"wrong_state"_s);
         for (const QByteArray &value : {""_ba, QByteArray(1024 * 1024 + 1, 'x')})
             QCOMPARE(enter(u"carla"_s, "K", value).status, 422);
         QCOMPARE(enter(u"carla"_s).status, 204);
         QCOMPARE(enter(u"carla"_s).status, 404);
         QVERIFY(wantedOf(u"carla"_s).isEmpty());
-        const QJsonObject request = m_bench->get(path(), u"approver"_s).object();
+        const QJsonObject request = m_fixture->get(path(), u"approver"_s).object();
         QCOMPARE(request[u"asked_values"][0][u"email"], u"carla@example.org"_s);
         QVERIFY(request[u"may_decide"].toBool());
     }
@@ -135,10 +139,10 @@ private Q_SLOTS:
     {
         QCOMPARE(submit(R"("K":)" + byLink).status, 201);
         const auto create = [&](const QString &who) {
-            return m_bench->post(path(u"/links"_s), who, R"({"key_name":"K"})",
-                                 {{"Idempotency-Key"_ba, "once"_ba}});
+            return m_fixture->post(path(u"/links"_s), who, R"({"key_name":"K"})",
+                                   {{"Idempotency-Key"_ba, "once"_ba}});
         };
-        m_bench->addUser(u"bystander"_s, {u"developer"_s});
+        m_fixture->addUser(u"bystander"_s, {u"developer"_s});
         QCOMPARE(create(u"bystander"_s).status, 404);
         QCOMPARE(create(u"developer"_s).status, 201);
         const Reply again = create(u"developer"_s);
@@ -149,14 +153,14 @@ private Q_SLOTS:
     void aTokenForOtherThingsEntersNothing()
     {
         QCOMPARE(submit(R"("K":)" + of("admin")).status, 201);
-        const QByteArray token = m_bench->makeToken(u"admin"_s, R"(["agent.list"])");
-        const Reply refused = m_bench->post(path(u"/values"_s), {},
-                                            R"({"key_name":"K","value":"v"})", test::bearer(token));
+        const QByteArray token = m_fixture->makeToken(u"admin"_s, R"(["agent.list"])");
+        const Reply refused = m_fixture->post(
+            path(u"/values"_s), {}, R"({"key_name":"K","value":"v"})", test::bearer(token));
         QCOMPARE(refused.error(), u"missing_permission"_s);
-        QCOMPARE(m_bench->post(path(u"/decline"_s), {}, R"({"reason":"no"})", test::bearer(token))
+        QCOMPARE(m_fixture->post(path(u"/decline"_s), {}, R"({"reason":"no"})", test::bearer(token))
                      .error(),
                  u"missing_permission"_s);
-        QCOMPARE(m_bench->count("open_asks"), 1);
+        QCOMPARE(m_fixture->count("open_asks"), 1);
     }
 
     void aColleagueSeesTheWholePlace()
@@ -175,19 +179,19 @@ private Q_SLOTS:
         QCOMPARE(submit(R"("K":)" + of("carla") + R"(,"L":)" + of("admin")).status, 201);
         QCOMPARE(enter(u"carla"_s).status, 204);
         const QString inbox = u"/api/v1/requests?may_decide=true"_s;
-        QVERIFY(m_bench->get(inbox, u"approver"_s).json().toArray().isEmpty());
-        const QJsonObject request = m_bench->get(path(), u"approver"_s).object();
+        QVERIFY(m_fixture->get(inbox, u"approver"_s).json().toArray().isEmpty());
+        const QJsonObject request = m_fixture->get(path(), u"approver"_s).object();
         QVERIFY(!request[u"may_decide"].toBool() && request[u"may_reject"].toBool());
-        const Reply early = m_bench->post(path(u"/approve"_s), u"approver"_s);
+        const Reply early = m_fixture->post(path(u"/approve"_s), u"approver"_s);
         QCOMPARE(early.error(), u"wrong_state"_s);
         QVERIFY(early.body.contains("admin@example.org"));
         QCOMPARE(toldOf("submitted"), QString());
 
         QCOMPARE(enter(u"admin"_s, "L").status, 204);
         QCOMPARE(toldOf("submitted"), u"approver ops"_s);
-        QCOMPARE(m_bench->get(inbox, u"approver"_s).json().toArray().size(), 1);
-        m_bench->approve(m_id);
-        QCOMPARE(m_bench->value("SELECT jsonb_array_length(payload -> 'wraps') FROM sync_jobs"),
+        QCOMPARE(m_fixture->get(inbox, u"approver"_s).json().toArray().size(), 1);
+        m_fixture->approve(m_id);
+        QCOMPARE(m_fixture->value("SELECT jsonb_array_length(payload -> 'wraps') FROM sync_jobs"),
                  u"2"_s);
     }
 
@@ -195,9 +199,9 @@ private Q_SLOTS:
     {
         QCOMPARE(submit(R"("K":)" + byLink).status, 201);
         const QByteArray token = newLink();
-        QCOMPARE(m_bench->post(path(u"/reject"_s), u"approver"_s, R"({"reason":"no"})").status,
+        QCOMPARE(m_fixture->post(path(u"/reject"_s), u"approver"_s, R"({"reason":"no"})").status,
                  200);
-        QCOMPARE(m_bench->statusOf(m_id), u"rejected"_s);
+        QCOMPARE(m_fixture->statusOf(m_id), u"rejected"_s);
         QCOMPARE(use(token, "v").status, 404);
     }
 
@@ -208,12 +212,13 @@ private Q_SLOTS:
             QCOMPARE(decline(other).status, 404);
         QCOMPARE(decline(u"carla"_s, " ").status, 422);
         QCOMPARE(decline(u"carla"_s).status, 204);
-        const QJsonObject request = m_bench->get(path(), u"developer"_s).object();
+        const QJsonObject request = m_fixture->get(path(), u"developer"_s).object();
         QCOMPARE(request[u"status"], u"rejected"_s);
         QCOMPARE(request[u"reject_reason"], u"Declined by carla@example.org: Not my key"_s);
-        QCOMPARE(m_bench->count("secret_wraps WHERE shredded_at IS NULL"), 0);
-        QCOMPARE(m_bench->count("approvals"), 0);
-        QVERIFY(m_bench->get(path(u"/timeline"_s), u"developer"_s).body.contains("value declined"));
+        QCOMPARE(m_fixture->count("secret_wraps WHERE shredded_at IS NULL"), 0);
+        QCOMPARE(m_fixture->count("approvals"), 0);
+        QVERIFY(
+            m_fixture->get(path(u"/timeline"_s), u"developer"_s).body.contains("value declined"));
         QVERIFY(wantedOf(u"carla"_s).isEmpty());
         QCOMPARE(decline(u"carla"_s).error(), u"not_pending"_s);
     }
@@ -221,7 +226,7 @@ private Q_SLOTS:
     void notesAndTheReasonOfADeclineCanBeRemoved()
     {
         const auto redact = [&](const QByteArray &part) {
-            return m_bench->post(path(u"/redact"_s), u"admin"_s, R"({"part":")" + part + "\"}")
+            return m_fixture->post(path(u"/redact"_s), u"admin"_s, R"({"part":")" + part + "\"}")
                 .status;
         };
         QCOMPARE(submit(R"("K":)" + of("carla") + R"(,"L":{"ask":{"link":true}})").status, 201);
@@ -232,7 +237,7 @@ private Q_SLOTS:
         QCOMPARE(wantedOf(u"carla"_s).at(0)[u"note"], u"[Removed by an administrator]"_s);
         QCOMPARE(decline(u"carla"_s, "tulip").status, 204);
         QCOMPARE(redact("rejection"), 204);
-        const QByteArray left = m_bench->get(path(), u"developer"_s).body;
+        const QByteArray left = m_fixture->get(path(), u"developer"_s).body;
         QVERIFY2(left.count("[Removed") == 2 && !left.contains("tulip") &&
                      left.contains(R"("key_name":"L")"),
                  left.constData());
@@ -242,20 +247,21 @@ private Q_SLOTS:
     {
         QCOMPARE(submit(R"("K":)" + of("admin")).status, 201);
         QCOMPARE(enter(u"admin"_s).status, 204);
-        m_bench->approve(m_id);
-        const QJsonObject seen = m_bench->get(path(), u"admin"_s).object();
+        m_fixture->approve(m_id);
+        const QJsonObject seen = m_fixture->get(path(), u"admin"_s).object();
         QVERIFY(seen[u"may_reject"].toBool() && seen[u"may_comment"].toBool());
-        QCOMPARE(m_bench->post(path(u"/reject"_s), u"admin"_s, R"({"reason":"wrong one"})").status,
-                 200);
-        QCOMPARE(m_bench->statusOf(m_id), u"rejected"_s);
-        QCOMPARE(m_bench->count("secret_wraps WHERE shredded_at IS NULL"), 0);
+        QCOMPARE(
+            m_fixture->post(path(u"/reject"_s), u"admin"_s, R"({"reason":"wrong one"})").status,
+            200);
+        QCOMPARE(m_fixture->statusOf(m_id), u"rejected"_s);
+        QCOMPARE(m_fixture->count("secret_wraps WHERE shredded_at IS NULL"), 0);
     }
 
     void aColleagueAsksBackAndReadsOnlyTheAnswers()
     {
         QCOMPARE(submit(R"("K":)" + of("carla")).status, 201);
         const auto comment = [&](const QString &who, const QByteArray &text) {
-            return m_bench
+            return m_fixture
                 ->post(path(u"/comments"_s), who, R"({"text":")" + text + "\"}",
                        {{"Idempotency-Key"_ba, text}})
                 .status;
@@ -267,38 +273,40 @@ private Q_SLOTS:
         QCOMPARE(comment(u"approver"_s, "aside"), 201);
         QCOMPARE(comment(u"developer"_s, "answer"), 201);
         QStringList texts;
-        for (const QJsonValue one : m_bench->get(path(u"/comments"_s), u"carla"_s).json().toArray())
+        for (const QJsonValue one :
+             m_fixture->get(path(u"/comments"_s), u"carla"_s).json().toArray())
             texts.append(one[u"text"].toString());
         QCOMPARE(texts.join(u' '), u"question answer"_s);
     }
 
     void theRequesterIsWarnedOfADisabledColleague()
     {
-        m_bench->addUser(u"away"_s);
+        m_fixture->addUser(u"away"_s);
         QCOMPARE(submit(R"("K":)" + of("away")).status, 201);
         QVERIFY(!warns(u"colleague_disabled"_s));
-        m_bench->sql("UPDATE users SET enabled = false WHERE email = 'away@example.org'");
+        m_fixture->sql("UPDATE users SET enabled = false WHERE email = 'away@example.org'");
         QVERIFY(warns(u"colleague_disabled"_s));
     }
 
     void anApprovedAccessToTheKeyIsTold()
     {
-        const QString read = m_bench->submitRead();
-        m_bench->sql("UPDATE access_requests SET access_seconds = 3600");
+        const QString read = m_fixture->submitRead();
+        m_fixture->sql("UPDATE access_requests SET access_seconds = 3600");
         const auto isToldNow = [&] {
             return submit(R"("K":)" + of("carla")).body.contains(R"("requester_has_access")");
         };
         QVERIFY(!isToldNow());
-        m_bench->approve(read);
+        m_fixture->approve(read);
         QVERIFY(isToldNow());
         // Without a value, no reveal can start it.
-        m_bench->sql("UPDATE access_requests SET status = 'executed' WHERE type = 'read'");
+        m_fixture->sql("UPDATE access_requests SET status = 'executed' WHERE type = 'read'");
         QVERIFY(!isToldNow());
-        m_bench->sql("INSERT INTO request_accesses VALUES ('" + read.toLatin1() +
-                     "', now(), now() + interval '1 hour')");
-        m_bench->sql(R"(UPDATE access_requests SET target_keys = '["OTHER"]' WHERE type = 'read')");
+        m_fixture->sql("INSERT INTO request_accesses VALUES ('" + read.toLatin1() +
+                       "', now(), now() + interval '1 hour')");
+        m_fixture->sql(
+            R"(UPDATE access_requests SET target_keys = '["OTHER"]' WHERE type = 'read')");
         QVERIFY(!warns(u"requester_has_access"_s));
-        m_bench->sql(
+        m_fixture->sql(
             R"(UPDATE access_requests SET target_provider_config = '{"wholeValue":true}' WHERE type = 'patch')");
         QVERIFY(warns(u"requester_has_access"_s));
         for (const auto &[change, isTold] :
@@ -306,7 +314,7 @@ private Q_SLOTS:
               std::pair(R"(access_requests SET target_keys = '["K"]')", true),
               std::pair("access_requests SET target_keys = '[]'", true),
               std::pair("request_accesses SET is_stopped = true", false)}) {
-            m_bench->sql("DELETE FROM access_requests WHERE type = 'patch'; UPDATE "_ba + change);
+            m_fixture->sql("DELETE FROM access_requests WHERE type = 'patch'; UPDATE "_ba + change);
             const Reply made = submit(R"("OTHER":"v","K":)" + of("carla"));
             QCOMPARE(made.body.contains(R"("requester_has_access")"), isTold);
             QCOMPARE(warns(u"requester_has_access"_s), isTold);
@@ -324,14 +332,15 @@ private Q_SLOTS:
         QCOMPARE(correct(R"({"keep":true})"), 201);
         QCOMPARE(enter(u"approver"_s).status, 204);
         for (int round = 0; round < 3; ++round) {
-            QCOMPARE(m_bench->post(path(u"/approve"_s), u"approver"_s).error(), u"not_eligible"_s);
-            QCOMPARE(m_bench->count("access_requests r, users u WHERE r.status = 'pending' AND "
-                                    "u.email = 'approver@example.org' AND sb_may_vote(r, u.id)"),
+            QCOMPARE(m_fixture->post(path(u"/approve"_s), u"approver"_s).error(),
+                     u"not_eligible"_s);
+            QCOMPARE(m_fixture->count("access_requests r, users u WHERE r.status = 'pending' AND "
+                                      "u.email = 'approver@example.org' AND sb_may_vote(r, u.id)"),
                      0);
             QCOMPARE(correct(R"({"keep":true})"), 201);
         }
         QCOMPARE(correct(R"("mine")"), 201);
-        QCOMPARE(m_bench->post(path(u"/approve"_s), u"approver"_s).status, 200);
+        QCOMPARE(m_fixture->post(path(u"/approve"_s), u"approver"_s).status, 200);
     }
 
     void badAsksAreRefused()
@@ -350,13 +359,13 @@ private Q_SLOTS:
         QCOMPARE(
             submit(R"("K":{"ask":{"link":true,"note":")" + QByteArray(501, 'x') + "\"}}").status,
             422);
-        QCOMPARE(m_bench->count("access_requests"), 0);
+        QCOMPARE(m_fixture->count("access_requests"), 0);
     }
 
     void aLinkWorksOnceAndTellsLittle()
     {
         QCOMPARE(submit(R"("K":)" + byLink).status, 201);
-        QCOMPARE(m_bench->post(path(u"/links"_s), u"admin"_s, R"({"key_name":"K"})").status, 403);
+        QCOMPARE(m_fixture->post(path(u"/links"_s), u"admin"_s, R"({"key_name":"K"})").status, 403);
         const QByteArray token = newLink();
         QCOMPARE(token.size(), 43);
         for (int look = 0; look < 2; ++look)
@@ -366,16 +375,16 @@ private Q_SLOTS:
         QCOMPARE(use(token, ""_ba).status, 422);
         QCOMPARE(use(token, QByteArray(64 * 1024, 'x')).status, 413);
         QCOMPARE(use(token, "one\\ntwo\\n").status, 204);
-        QCOMPARE(m_bench->value("SELECT byte_length FROM secret_wraps"), u"8"_s);
+        QCOMPARE(m_fixture->value("SELECT byte_length FROM secret_wraps"), u"8"_s);
         QCOMPARE(use(token, "again").status, 404);
-        QVERIFY(m_bench->get(path(), u"approver"_s).body.contains("value_from_link"));
+        QVERIFY(m_fixture->get(path(), u"approver"_s).body.contains("value_from_link"));
     }
 
     void deadLinksLookAlike()
     {
         QCOMPARE(submit(R"("K":)" + byLink).status, 201);
         QByteArrayList dead{"unknown", newLink(), newLink()};
-        m_bench->sql("UPDATE open_asks SET link_expires_at = now()");
+        m_fixture->sql("UPDATE open_asks SET link_expires_at = now()");
         const QJsonValue detail = use(dead.back()).object()[u"detail"];
         dead.append(newLink());
         QCOMPARE(submit(R"("K":)" + byLink, R"(,"corrects_id":")" + m_id.toUtf8() + '"').status,
@@ -427,12 +436,12 @@ private Q_SLOTS:
         const int large = 100'000;
         QCOMPARE(submit(R"("L":)" + of("carla")).status, 201);
         QCOMPARE(enter(u"carla"_s, "L", QByteArray(length, 'v')).status, 204);
-        m_bench->sql("UPDATE secret_wraps SET byte_length = " +
-                     QByteArray::number(64 * 1024 * 1024 - 2 * counted - large) +
-                     " WHERE key_name = 'PAD' AND shredded_at IS NULL");
+        m_fixture->sql("UPDATE secret_wraps SET byte_length = " +
+                       QByteArray::number(64 * 1024 * 1024 - 2 * counted - large) +
+                       " WHERE key_name = 'PAD' AND shredded_at IS NULL");
         QCOMPARE(correct(padding(large + 1), "file").status, 429);
         QCOMPARE(correct(padding(large), "file").status, 201);
-        QCOMPARE(m_bench->count("audit_events WHERE metadata::text ~ 'length|bytes'"), 0);
+        QCOMPARE(m_fixture->count("audit_events WHERE metadata::text ~ 'length|bytes'"), 0);
     }
 
     void aValueThatCannotMoveMeetsNoLimitOfAnotherStore()
@@ -447,19 +456,21 @@ private Q_SLOTS:
 
     void disablingCountsTheLinksThatItEnds()
     {
-        m_bench->addUser(u"leaver"_s);
-        m_bench->grant(m_bench->idOf(u"leaver"_s), u"developer"_s, "{}");
+        m_fixture->addUser(u"leaver"_s);
+        m_fixture->grant(m_fixture->idOf(u"leaver"_s), u"developer"_s, "{}");
         QCOMPARE(submit(R"("K":)" + byLink + R"(,"L":)" + byLink, {}, u"leaver"_s).status, 201);
-        QCOMPARE(m_bench->post(path(u"/links"_s), u"leaver"_s, R"({"key_name":"K"})").status, 201);
-        const QString user = m_bench->idOf(u"leaver"_s).toString(QUuid::WithoutBraces);
-        QCOMPARE(m_bench
+        QCOMPARE(m_fixture->post(path(u"/links"_s), u"leaver"_s, R"({"key_name":"K"})").status,
+                 201);
+        const QString user = m_fixture->idOf(u"leaver"_s).toString(QUuid::WithoutBraces);
+        QCOMPARE(m_fixture
                      ->call("PUT", u"/api/v1/users/%1/enabled"_s.arg(user), u"admin"_s,
                             R"({"enabled":false})")
                      .status,
                  204);
-        QCOMPARE(m_bench->value("SELECT metadata ->> 'links_ended' FROM audit_events WHERE action "
-                                "= 'user.disable'"),
-                 u"1"_s);
+        QCOMPARE(
+            m_fixture->value("SELECT metadata ->> 'links_ended' FROM audit_events WHERE action "
+                             "= 'user.disable'"),
+            u"1"_s);
     }
 
     /// The last one, because it uses up the attempts of this address.

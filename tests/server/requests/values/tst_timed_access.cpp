@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using services::Submission;
 using test::codeOf;
-using test::JobBench;
+using test::JobFixture;
 using test::quoted;
 
 class TestAccessForHours : public QObject
@@ -23,23 +23,23 @@ class TestAccessForHours : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<JobBench> m_bench;
-    std::unique_ptr<services::RequestAccess> m_access;
+    std::unique_ptr<JobFixture> m_fixture;
+    std::unique_ptr<services::TimedAccess> m_access;
 
     static Submission readFor(std::optional<std::int64_t> seconds,
                               const QStringList &keys = {u"K"_s, u"L"_s})
     {
-        Submission submission = JobBench::aRead(keys);
+        Submission submission = JobFixture::aRead(keys);
         submission.accessSeconds = seconds;
         return submission;
     }
 
     QUuid executed(const QUuid &id)
     {
-        m_bench->postWrap(id, u"K"_s, "k");
-        m_bench->postWrap(id, u"L"_s, "l");
-        m_bench->complete(id);
-        m_bench->sql(
+        m_fixture->postWrap(id, u"K"_s, "k");
+        m_fixture->postWrap(id, u"L"_s, "l");
+        m_fixture->complete(id);
+        m_fixture->sql(
             "UPDATE secret_wraps SET expires_at = now() + interval '1 day' WHERE request_id = " +
             quoted(id));
         return id;
@@ -47,15 +47,15 @@ private:
 
     QUuid readyToReveal()
     {
-        const QUuid id = m_bench->submitted(m_bench->dora, readFor(3600));
-        (void)m_bench->decision.approve(m_bench->as(m_bench->abe), id, {}).value();
+        const QUuid id = m_fixture->submitted(m_fixture->dora, readFor(3600));
+        (void)m_fixture->decision.approve(m_fixture->as(m_fixture->abe), id, {}).value();
         return executed(id);
     }
 
     QString reveal(const QUuid &id, const QByteArray &key = "K")
     {
-        return codeOf(
-            m_bench->reveal.reveal(m_bench->as(m_bench->dora), id, m_bench->wrapOf(id, key)));
+        return codeOf(m_fixture->reveal.reveal(m_fixture->as(m_fixture->dora), id,
+                                               m_fixture->wrapOf(id, key)));
     }
 
     /// Its value L is not revealed yet.
@@ -67,23 +67,26 @@ private:
         return id;
     }
 
-    auto again(const QUuid &id) { return m_access->revealAgain(m_bench->as(m_bench->dora), id); }
+    auto again(const QUuid &id)
+    {
+        return m_access->revealAgain(m_fixture->as(m_fixture->dora), id);
+    }
 
 private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<JobBench>();
-        m_access = std::make_unique<services::RequestAccess>(m_bench->unitOfWork,
-                                                             m_bench->submission, m_bench->query);
+        m_fixture = std::make_unique<JobFixture>();
+        m_access = std::make_unique<services::TimedAccess>(m_fixture->unitOfWork,
+                                                           m_fixture->submission, m_fixture->query);
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void init()
     {
-        m_bench->sql("DELETE FROM access_requests; UPDATE users SET enabled = true");
-        m_bench->setWorkflow(
+        m_fixture->sql("DELETE FROM access_requests; UPDATE users SET enabled = true");
+        m_fixture->setWorkflow(
             "max_access_seconds = 14400, fresh_login_seconds = 0, notification_channels = '[]'");
     }
 
@@ -98,60 +101,61 @@ private Q_SLOTS:
         const QUuid id = readyToReveal();
         QCOMPARE(codeOf(again(id)), u"wrong_state"_s);
         // This is how version 0.2.0 reveals.
-        m_bench->sql(
+        m_fixture->sql(
             "UPDATE secret_wraps SET consumed_at = clock_timestamp(), consumed_by_user = " +
-            quoted(m_bench->dora) +
+            quoted(m_fixture->dora) +
             ", encrypted_value = NULL, shredded_at = now() WHERE key_name = 'K'");
-        QCOMPARE(m_bench->count(
+        QCOMPARE(m_fixture->count(
                      "request_accesses a JOIN secret_wraps w USING (request_id) WHERE w.expires_at "
                      "= a.ends_at AND "
                      "a.ends_at = (SELECT min(consumed_at) + interval '1 hour' FROM secret_wraps)"),
                  2);
-        const auto end = m_bench->stored(id)->accessEndsAt;
+        const auto end = m_fixture->stored(id)->accessEndsAt;
         QCOMPARE(reveal(id, "L"), u"none"_s);
         QCOMPARE(reveal(executed(again(id).value().id)), u"none"_s);
-        QVERIFY(end && m_bench->stored(id)->accessEndsAt == end);
-        QCOMPARE(m_bench->count("request_accesses"), 1);
+        QVERIFY(end && m_fixture->stored(id)->accessEndsAt == end);
+        QCOMPARE(m_fixture->count("request_accesses"), 1);
     }
 
     void anOlderServerTakesNoApproval()
     {
         const auto vote = [&](const QUuid &id) {
-            storage::Transaction tx(m_bench->db.database.connection());
+            storage::Transaction tx(m_fixture->db.database.connection());
             tx.execute(
                 u"INSERT INTO approvals (request_id, approver_id, decision) VALUES (?, ?, 'approve')"_s,
-                {id, m_bench->abe});
+                {id, m_fixture->abe});
         };
-        vote(m_bench->submitted(m_bench->dora, readFor({})));
-        const QUuid lasting = m_bench->submitted(m_bench->dora, readFor(3600));
+        vote(m_fixture->submitted(m_fixture->dora, readFor({})));
+        const QUuid lasting = m_fixture->submitted(m_fixture->dora, readFor(3600));
         QVERIFY_THROWS_EXCEPTION(storage::StorageError, vote(lasting));
     }
 
     void withoutARevealItNeverStarts()
     {
         const QUuid id = readyToReveal();
-        m_bench->sql("UPDATE secret_wraps SET expires_at = now()");
+        m_fixture->sql("UPDATE secret_wraps SET expires_at = now()");
         QCOMPARE(reveal(id), u"wrap_expired"_s);
-        QCOMPARE(m_bench->count("request_accesses"), 0);
+        QCOMPARE(m_fixture->count("request_accesses"), 0);
     }
 
     void aFurtherLookIsARequestOfItsOwn()
     {
-        m_bench->setWorkflow(
+        m_fixture->setWorkflow(
             R"(notification_channels = '["email:approvers", "email:ops@example.org", "webhook:https://localhost/x"]')");
         const QUuid first = running();
-        m_bench->setWorkflow("max_access_seconds = 0");
+        m_fixture->setWorkflow("max_access_seconds = 0");
         const auto look =
-            m_bench->submission.submit(m_bench->as(m_bench->dora), readFor(3600)).value();
+            m_fixture->submission.submit(m_fixture->as(m_fixture->dora), readFor(3600)).value();
         QVERIFY(look.accessRequestId == first && !look.accessSeconds &&
                 look.status == api::RequestStatus::Approved);
         QCOMPARE(reveal(executed(look.id)), u"none"_s);
         QCOMPARE(reveal(look.id), u"wrap_consumed"_s);
-        QCOMPARE(m_bench->value("SELECT string_agg(DISTINCT channel, ' ') FROM notification_outbox "
-                                "WHERE request_id = " +
-                                quoted(look.id)),
-                 u"webhook:https://localhost/x"_s);
-        QCOMPARE(m_bench->count(
+        QCOMPARE(
+            m_fixture->value("SELECT string_agg(DISTINCT channel, ' ') FROM notification_outbox "
+                             "WHERE request_id = " +
+                             quoted(look.id)),
+            u"webhook:https://localhost/x"_s);
+        QCOMPARE(m_fixture->count(
                      "audit_events WHERE action = 'request.reveal_again' AND correlation_id = " +
                      quoted(first)),
                  1);
@@ -160,18 +164,19 @@ private Q_SLOTS:
     void aPlainReadUsesTheAccessAfterTheWorkflowHasLostIt()
     {
         running();
-        m_bench->setWorkflow("max_access_seconds = 0");
-        QCOMPARE(m_bench->statusOf(m_bench->submitted(m_bench->dora, readFor({}))), u"approved"_s);
+        m_fixture->setWorkflow("max_access_seconds = 0");
+        QCOMPARE(m_fixture->statusOf(m_fixture->submitted(m_fixture->dora, readFor({}))),
+                 u"approved"_s);
     }
 
     void aRefusalNamesTheOtherWayToStopAnAccess()
     {
         const QUuid id = readyToReveal();
-        const auto abe = m_bench->as(m_bench->abe);
+        const auto abe = m_fixture->as(m_fixture->abe);
         const QString early = m_access->end(abe, id).error().message;
         QVERIFY2(early.contains(u"reject or withdraw"_s), qPrintable(early));
         QCOMPARE(reveal(id), u"none"_s);
-        const QString late = m_bench->decision.reject(abe, id, u"no"_s).error().message;
+        const QString late = m_fixture->decision.reject(abe, id, u"no"_s).error().message;
         QVERIFY2(late.contains(u"end the access"_s), qPrintable(late));
     }
 
@@ -183,15 +188,15 @@ private Q_SLOTS:
         Submission otherCluster = readFor({});
         otherCluster.clusterName = u"west"_s;
         const auto statusOf = [&](const QUuid &user, const Submission &wish) {
-            return m_bench->statusOf(m_bench->submitted(user, wish));
+            return m_fixture->statusOf(m_fixture->submitted(user, wish));
         };
-        const QUuid dora = m_bench->dora;
+        const QUuid dora = m_fixture->dora;
         QCOMPARE(statusOf(dora, readFor({}, {u"L"_s})), u"approved"_s);
         for (const QString &status :
              {statusOf(dora, readFor(3601)), statusOf(dora, readFor(1800)),
               statusOf(dora, readFor({}, {})), statusOf(dora, readFor({}, {u"K"_s, u"M"_s})),
               statusOf(dora, elsewhere), statusOf(dora, otherCluster),
-              statusOf(dora, JobBench::aPatch()), statusOf(m_bench->admin, readFor({}))})
+              statusOf(dora, JobFixture::aPatch()), statusOf(m_fixture->admin, readFor({}))})
             QCOMPARE(status, u"pending"_s);
     }
 
@@ -213,18 +218,18 @@ private Q_SLOTS:
         QFETCH(QByteArray, change);
         const QUuid look = again(running()).value().id;
         const QByteArray where = " WHERE id = " + quoted(look);
-        m_bench->sql("UPDATE access_requests SET status = 'pending', " + change + where);
-        m_bench->sql("UPDATE access_requests SET status = 'approved'" + where);
-        QTEST(m_bench->statusOf(look), "status");
+        m_fixture->sql("UPDATE access_requests SET status = 'pending', " + change + where);
+        m_fixture->sql("UPDATE access_requests SET status = 'approved'" + where);
+        QTEST(m_fixture->statusOf(look), "status");
     }
 
     void aLookNeedsPermissionAndAFreshLogin()
     {
         const QUuid first = running();
-        m_bench->revokeGrants(m_bench->dora);
+        m_fixture->revokeGrants(m_fixture->dora);
         QCOMPARE(codeOf(again(first)), u"missing_permission"_s);
-        m_bench->grant(m_bench->dora, u"developer"_s);
-        m_bench->sql("UPDATE access_requests SET fresh_login_seconds = 60");
+        m_fixture->grant(m_fixture->dora, u"developer"_s);
+        m_fixture->sql("UPDATE access_requests SET fresh_login_seconds = 60");
         QCOMPARE(codeOf(again(first)), u"fresh_login_required"_s);
     }
 
@@ -235,14 +240,16 @@ private Q_SLOTS:
         const QUuid halfRevealed = executed(again(first).value().id);
         QCOMPARE(reveal(halfRevealed), u"none"_s);
         const QUuid queued = again(first).value().id;
-        QVERIFY(m_access->end(m_bench->as(m_bench->dora), first));
-        QCOMPARE(m_bench->count("secret_wraps WHERE shredded_at IS NULL"), 0);
-        QCOMPARE(m_bench->statusOf(unrevealed) + m_bench->statusOf(queued),
+        QVERIFY(m_access->end(m_fixture->as(m_fixture->dora), first));
+        QCOMPARE(m_fixture->count("secret_wraps WHERE shredded_at IS NULL"), 0);
+        QCOMPARE(m_fixture->statusOf(unrevealed) + m_fixture->statusOf(queued),
                  u"cancelledcancelled"_s);
-        QCOMPARE(m_bench->statusOf(first) + m_bench->statusOf(halfRevealed), u"executedexecuted"_s);
-        QCOMPARE(m_bench->jobStatus(m_bench->jobOf(queued)), u"expired"_s);
+        QCOMPARE(m_fixture->statusOf(first) + m_fixture->statusOf(halfRevealed),
+                 u"executedexecuted"_s);
+        QCOMPARE(m_fixture->jobStatus(m_fixture->jobOf(queued)), u"expired"_s);
         QCOMPARE(codeOf(again(first)), u"wrong_state"_s);
-        QCOMPARE(m_bench->statusOf(m_bench->submitted(m_bench->dora, readFor(3600))), u"pending"_s);
+        QCOMPARE(m_fixture->statusOf(m_fixture->submitted(m_fixture->dora, readFor(3600))),
+                 u"pending"_s);
     }
 
     void noValueOpensAfterItsTime()
@@ -250,8 +257,9 @@ private Q_SLOTS:
         const QUuid first = running();
         const QUuid look = executed(again(first).value().id);
         QCOMPARE(
-            m_bench->count("secret_wraps w, request_accesses a WHERE w.expires_at > a.ends_at"), 0);
-        m_bench->sql("UPDATE request_accesses SET ends_at = now()");
+            m_fixture->count("secret_wraps w, request_accesses a WHERE w.expires_at > a.ends_at"),
+            0);
+        m_fixture->sql("UPDATE request_accesses SET ends_at = now()");
         QCOMPARE(reveal(first, "L") + reveal(look), u"wrap_expiredwrap_expired"_s);
         QCOMPARE(codeOf(again(first)), u"wrong_state"_s);
     }
@@ -260,14 +268,14 @@ private Q_SLOTS:
     {
         const QUuid first = running();
         {
-            storage::Transaction tx(m_bench->db.database.connection());
-            const auto stopped = services::endRequestsOfDisabled(tx, m_bench->dora);
+            storage::Transaction tx(m_fixture->db.database.connection());
+            const auto stopped = services::endRequestsOfDisabled(tx, m_fixture->dora);
             QCOMPARE(stopped.events.at(0).action, u"request.end_access"_s);
         }
         // That was rolled back. Version 0.2.0 changes only the user.
-        QVERIFY(m_bench->stored(first)->accessIsRunning == true);
-        m_bench->sql("UPDATE users SET enabled = false WHERE id = " + quoted(m_bench->dora));
-        m_bench->sql("UPDATE users SET enabled = true");
+        QVERIFY(m_fixture->stored(first)->accessIsRunning == true);
+        m_fixture->sql("UPDATE users SET enabled = false WHERE id = " + quoted(m_fixture->dora));
+        m_fixture->sql("UPDATE users SET enabled = true");
         QCOMPARE(codeOf(again(first)) + reveal(first, "L"), u"wrong_statewrap_expired"_s);
     }
 
@@ -275,13 +283,13 @@ private Q_SLOTS:
     {
         QCOMPARE(reveal(running(), "L"), u"none"_s);
         const auto old = [&] {
-            storage::Transaction tx(m_bench->db.database.connection());
+            storage::Transaction tx(m_fixture->db.database.connection());
             return storage::ArchiveRepository(QDate::currentDate().addDays(2))
                 .list(tx, domain::ArchiveKind::Request, {}, 10)
                 .size();
         };
         QCOMPARE(old(), 0U);
-        m_bench->sql("UPDATE request_accesses SET ends_at = now()");
+        m_fixture->sql("UPDATE request_accesses SET ends_at = now()");
         QCOMPARE(old(), 1U);
     }
 
@@ -290,23 +298,23 @@ private Q_SLOTS:
         std::vector<QUuid> firsts;
         for (int round = 0; round < test::rounds; ++round) {
             // Otherwise the next request would be a further look.
-            m_bench->sql("UPDATE request_accesses SET is_stopped = true");
+            m_fixture->sql("UPDATE request_accesses SET is_stopped = true");
             firsts.push_back(running());
         }
-        m_bench->sql("UPDATE request_accesses SET is_stopped = false");
-        const auto dora = m_bench->as(m_bench->dora);
-        const auto abe = m_bench->as(m_bench->abe);
+        m_fixture->sql("UPDATE request_accesses SET is_stopped = false");
+        const auto dora = m_fixture->as(m_fixture->dora);
+        const auto abe = m_fixture->as(m_fixture->abe);
         std::atomic<int> ends = 0;
         std::atomic<int> looks = 0;
         std::atomic<int> surprises = 0;
         std::mutex connecting;
         std::latch connected(test::racers);
-        test::race(*m_bench, [&](int racer, int round) {
+        test::race(*m_fixture, [&](int racer, int round) {
             // On a busy machine, connections time out while other racers work already.
             if (round == 0) {
                 {
                     const std::scoped_lock turn(connecting);
-                    (void)m_bench->stored(firsts.front());
+                    (void)m_fixture->stored(firsts.front());
                 }
                 connected.arrive_and_wait();
             }
@@ -320,10 +328,10 @@ private Q_SLOTS:
                 ++surprises;
         });
         QCOMPARE(std::pair(ends.load(), surprises.load()), std::pair(test::rounds, 0));
-        QCOMPARE(m_bench->count("access_requests WHERE status IN ('cancelled', 'rejected')"),
+        QCOMPARE(m_fixture->count("access_requests WHERE status IN ('cancelled', 'rejected')"),
                  looks.load());
-        QCOMPARE(m_bench->count("access_requests WHERE status IN ('pending', 'approved')"), 0);
-        QCOMPARE(m_bench->count("secret_wraps WHERE shredded_at IS NULL"), 0);
+        QCOMPARE(m_fixture->count("access_requests WHERE status IN ('pending', 'approved')"), 0);
+        QCOMPARE(m_fixture->count("secret_wraps WHERE shredded_at IS NULL"), 0);
     }
 };
 

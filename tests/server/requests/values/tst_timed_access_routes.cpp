@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace sb;
-using test::BrokerBench;
+using test::BrokerFixture;
 using test::Reply;
 
 class TestRequestAccess : public QObject
@@ -15,12 +15,12 @@ class TestRequestAccess : public QObject
     Q_OBJECT
 
 private:
-    std::unique_ptr<BrokerBench> m_bench;
+    std::unique_ptr<BrokerFixture> m_fixture;
 
     Reply ask(int seconds, const QString &route = u"requests/read"_s,
               const QString &who = u"developer"_s)
     {
-        return m_bench->post(
+        return m_fixture->post(
             u"/api/v1/"_s + route, who,
             R"({"target_provider_type":"file","target_secret_ref":"app/db","justification":"move","target_keys":["K"],"access_seconds":)" +
                 QByteArray::number(seconds) + '}');
@@ -29,41 +29,45 @@ private:
     Reply act(const QString &id, const QString &verb, const QString &who,
               const QByteArray &body = {})
     {
-        return m_bench->post(u"/api/v1/requests/%1/%2"_s.arg(id, verb), who, body);
+        return m_fixture->post(u"/api/v1/requests/%1/%2"_s.arg(id, verb), who, body);
     }
 
     qsizetype runningFor(const QString &who)
     {
-        return m_bench->get(u"/api/v1/requests?running_access=true"_s, who).json().toArray().size();
+        return m_fixture->get(u"/api/v1/requests?running_access=true"_s, who)
+            .json()
+            .toArray()
+            .size();
     }
 
 private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<BrokerBench>();
-        m_bench->addUser(u"neighbour"_s, {u"developer"_s});
+        m_fixture = std::make_unique<BrokerFixture>();
+        m_fixture->addUser(u"neighbour"_s, {u"developer"_s});
     }
 
-    void cleanupTestCase() { m_bench.reset(); }
+    void cleanupTestCase() { m_fixture.reset(); }
 
     void theWorkflowSetsTheLimit()
     {
         QVERIFY(ask(3600).body.contains("allows one reveal only"));
         QVERIFY(!ask(0).object().contains(u"access_seconds"));
-        const QString path = u"/api/v1/workflows/"_s +
-                             m_bench->value("SELECT id FROM workflow_definitions WHERE is_default");
-        QJsonObject workflow = m_bench->get(path, u"admin"_s).object();
+        const QString path =
+            u"/api/v1/workflows/"_s +
+            m_fixture->value("SELECT id FROM workflow_definitions WHERE is_default");
+        QJsonObject workflow = m_fixture->get(path, u"admin"_s).object();
         QCOMPARE(workflow[u"max_access_seconds"], 0);
         const auto put = [&](const QJsonValue &seconds) {
             workflow.insert(u"max_access_seconds"_s, seconds);
-            return m_bench->call("PUT", path, u"admin"_s, QJsonDocument(workflow).toJson());
+            return m_fixture->call("PUT", path, u"admin"_s, QJsonDocument(workflow).toJson());
         };
         for (const int seconds : {-1, 59, 604'801})
             QCOMPARE(put(seconds).status, 422);
         QCOMPARE(put(5400).status, 204);
         QCOMPARE(put(QJsonValue::Undefined).status, 204);
-        QCOMPARE(m_bench->get(path, u"admin"_s).object()[u"max_access_seconds"], 5400);
+        QCOMPARE(m_fixture->get(path, u"admin"_s).object()[u"max_access_seconds"], 5400);
         QVERIFY(ask(5401).body.contains("at most 1 hour 30 minutes"));
         QCOMPARE(ask(-1).status, 422);
         const QJsonObject simulated = ask(5401, u"policies/simulate"_s, u"admin"_s).object();
@@ -73,17 +77,17 @@ private Q_SLOTS:
 
     void onlyThoseInvolvedSeeUseAndEndIt()
     {
-        m_bench->sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
+        m_fixture->sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
         const QString id = ask(3600).object()[u"id"].toString();
         const QString again = u"reveal-again"_s;
         const QString end = u"end-access"_s;
-        QVERIFY(m_bench->get(u"/api/v1/requests/"_s + id, u"approver"_s)
+        QVERIFY(m_fixture->get(u"/api/v1/requests/"_s + id, u"approver"_s)
                     .body.contains("allows_repeated_reveals"));
-        m_bench->approve(id);
+        m_fixture->approve(id);
         for (const QString &verb : {again, end})
             QCOMPARE(act(id, verb, u"developer"_s).error(), u"wrong_state"_s);
-        m_bench->sql("INSERT INTO request_accesses VALUES ('" + id.toUtf8() +
-                     "', now(), now() + interval '1 hour')");
+        m_fixture->sql("INSERT INTO request_accesses VALUES ('" + id.toUtf8() +
+                       "', now(), now() + interval '1 hour')");
         QCOMPARE(runningFor(u"developer"_s) + runningFor(u"approver"_s), 2);
         QCOMPARE(runningFor(u"neighbour"_s), 0);
         for (const QString &verb : {again, end}) {
@@ -105,16 +109,16 @@ private Q_SLOTS:
     /// Comes last, because it spoils the rules of the server.
     void aFurtherLookIsRefusedLikeAnyRead()
     {
-        m_bench->sql(
+        m_fixture->sql(
             "DELETE FROM access_requests;"
             "UPDATE workflow_definitions SET max_access_seconds = 3600, fresh_login_seconds = 900");
         const QString id = ask(3600).object()[u"id"].toString();
-        m_bench->approve(id);
-        m_bench->sql("INSERT INTO request_accesses VALUES ('" + id.toUtf8() +
-                     "', now(), now() + interval '1 hour')");
+        m_fixture->approve(id);
+        m_fixture->sql("INSERT INTO request_accesses VALUES ('" + id.toUtf8() +
+                       "', now(), now() + interval '1 hour')");
         // Each fault is found before those above it.
         const auto refusalAfter = [&](const char *fault) {
-            m_bench->sql(fault);
+            m_fixture->sql(fault);
             return act(id, u"reveal-again"_s, u"developer"_s).error();
         };
         // As if the access ended while the server stores the look.
@@ -151,7 +155,7 @@ private Q_SLOTS:
         QCOMPARE(refusalAfter("DELETE FROM user_roles WHERE user_id IN (SELECT requester_id FROM "
                               "access_requests)"),
                  u"missing_permission"_s);
-        QCOMPARE(m_bench->count("access_requests"), 1);
+        QCOMPARE(m_fixture->count("access_requests"), 1);
     }
 };
 

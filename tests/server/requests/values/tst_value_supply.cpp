@@ -14,7 +14,7 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using test::codeOf;
-using test::JobBench;
+using test::JobFixture;
 using test::quoted;
 
 class TestValueSupply : public QObject
@@ -22,8 +22,8 @@ class TestValueSupply : public QObject
     Q_OBJECT
 
 private:
-    const services::AskMeans m_means{.hasMailServer = true, .pagesUrl = u"https://sb"_s};
-    std::unique_ptr<JobBench> m_bench;
+    const services::AskCapabilities m_means{.hasMailServer = true, .pagesUrl = u"https://sb"_s};
+    std::unique_ptr<JobFixture> m_fixture;
     std::unique_ptr<services::ValueSupply> m_supply;
     QString m_email;
 
@@ -31,27 +31,27 @@ private:
 
     static services::Submission asking(const QString &email)
     {
-        services::Submission submission = JobBench::aPatch({{u"OTHER"_s, "v"}});
+        services::Submission submission = JobFixture::aPatch({{u"OTHER"_s, "v"}});
         submission.values.push_back({.keyName = u"K"_s, .ask = api::ValueAsk{.email = email}});
         return submission;
     }
 
     QUuid ask(const QString &email)
     {
-        const services::RequestSubmission submission(m_bench->unitOfWork, m_bench->kms,
-                                                     m_bench->query, m_means);
-        return submission.submit(m_bench->as(m_bench->dora), asking(email)).value().id;
+        const services::RequestSubmission submission(m_fixture->unitOfWork, m_fixture->kms,
+                                                     m_fixture->query, m_means);
+        return submission.submit(m_fixture->as(m_fixture->dora), asking(email)).value().id;
     }
 
     QString enter(const QUuid &id)
     {
-        return codeOf(m_supply->enter(m_bench->as(m_bench->admin), id, u"K"_s, bytes("v")));
+        return codeOf(m_supply->enter(m_fixture->as(m_fixture->admin), id, u"K"_s, bytes("v")));
     }
 
     /// Returns the text of the only mail that is due.
     QString mail()
     {
-        storage::Transaction tx(m_bench->db.database.connection());
+        storage::Transaction tx(m_fixture->db.database.connection());
         const auto due = storage::NotificationOutboxRepository().claimDue(
             tx, QUuid::createUuid(), {.overall = 9, .each = 9}, {});
         tx.execute(u"DELETE FROM notification_outbox"_s, {});
@@ -63,87 +63,88 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_bench = std::make_unique<JobBench>();
-        m_supply = std::make_unique<services::ValueSupply>(m_bench->unitOfWork, m_bench->kms,
-                                                           m_bench->random, m_means);
-        m_email = m_bench->value("SELECT email FROM users WHERE id = " + quoted(m_bench->admin));
+        m_fixture = std::make_unique<JobFixture>();
+        m_supply = std::make_unique<services::ValueSupply>(m_fixture->unitOfWork, m_fixture->kms,
+                                                           m_fixture->random, m_means);
+        m_email =
+            m_fixture->value("SELECT email FROM users WHERE id = " + quoted(m_fixture->admin));
     }
 
     void cleanupTestCase()
     {
         m_supply.reset();
-        m_bench.reset();
+        m_fixture.reset();
     }
 
     void init()
     {
-        m_bench->sql("DELETE FROM access_requests");
-        m_bench->setWorkflow("min_approvers = 1, notification_channels = '[]'");
-        m_bench->kms.available = true;
+        m_fixture->sql("DELETE FROM access_requests");
+        m_fixture->setWorkflow("min_approvers = 1, notification_channels = '[]'");
+        m_fixture->kms.available = true;
     }
 
     /// These are the statements of a server that knows no asked values.
     void theDatabaseRefusesVotesAndApproval()
     {
         const QUuid id = ask(m_email);
-        m_bench->sql("UPDATE access_requests SET status = 'approved'");
-        QCOMPARE(m_bench->statusOf(id), u"pending"_s);
-        storage::Transaction tx(m_bench->db.database.connection());
+        m_fixture->sql("UPDATE access_requests SET status = 'approved'");
+        QCOMPARE(m_fixture->statusOf(id), u"pending"_s);
+        storage::Transaction tx(m_fixture->db.database.connection());
         QVERIFY_THROWS_EXCEPTION(
             storage::StorageError,
             tx.execute(
                 u"INSERT INTO approvals (request_id, approver_id, decision) VALUES (?, ?, 'approve')"_s,
-                {id, m_bench->abe}));
+                {id, m_fixture->abe}));
     }
 
     void noEmergencyAndNoReminderComeBeforeTheValues()
     {
-        m_bench->setWorkflow("remind_after_seconds = 3600, emergency_role_id = (SELECT id FROM "
-                             "roles WHERE name = 'approver')");
+        m_fixture->setWorkflow("remind_after_seconds = 3600, emergency_role_id = (SELECT id FROM "
+                               "roles WHERE name = 'approver')");
         const QUuid id = ask(m_email);
-        m_bench->setWorkflow("remind_after_seconds = 0, emergency_role_id = NULL");
+        m_fixture->setWorkflow("remind_after_seconds = 0, emergency_role_id = NULL");
         const auto mayUse = [&] {
-            return codeOf(domain::checkMayUseEmergency(m_bench->as(m_bench->abe).actor,
-                                                       m_bench->stored(id).value()));
+            return codeOf(domain::checkMayUseEmergency(m_fixture->as(m_fixture->abe).actor,
+                                                       m_fixture->stored(id).value()));
         };
         const auto remind = [&] {
-            m_bench->sql("UPDATE request_reminders SET due_at = now()");
-            storage::Transaction tx(m_bench->db.database.connection());
+            m_fixture->sql("UPDATE request_reminders SET due_at = now()");
+            storage::Transaction tx(m_fixture->db.database.connection());
             QCOMPARE(storage::ReminderRepository().queueDue(tx, 9), 1);
             tx.commit();
         };
         QCOMPARE(mayUse(), u"wrong_state"_s);
         remind();
-        QCOMPARE(m_bench->count("notification_outbox WHERE topic = 'waiting'"), 0);
+        QCOMPARE(m_fixture->count("notification_outbox WHERE topic = 'waiting'"), 0);
         // A reminder of other requests does not stand for this one.
-        m_bench->sql("INSERT INTO notification_outbox (request_id, topic, actor_id, channel, "
-                     "finished_at) VALUES (" +
-                     quoted(id) + ", 'waiting', " + quoted(m_bench->abe) +
-                     ", 'email:abe@example.org', now())");
+        m_fixture->sql("INSERT INTO notification_outbox (request_id, topic, actor_id, channel, "
+                       "finished_at) VALUES (" +
+                       quoted(id) + ", 'waiting', " + quoted(m_fixture->abe) +
+                       ", 'email:abe@example.org', now())");
         QCOMPARE(enter(id), u"none"_s);
         QCOMPARE(mayUse(), u"none"_s);
         remind();
-        QCOMPARE(m_bench->count("notification_outbox WHERE topic = 'waiting'"), 2);
+        QCOMPARE(m_fixture->count("notification_outbox WHERE topic = 'waiting'"), 2);
     }
 
     void withoutApproversTheLastValueApproves()
     {
-        m_bench->setWorkflow("min_approvers = 0");
+        m_fixture->setWorkflow("min_approvers = 0");
         const QUuid id = ask(m_email);
-        QCOMPARE(m_bench->decision.approveComplete(JobBench::asSystem(), 9), 0);
-        m_bench->kms.available = false;
+        QCOMPARE(m_fixture->decision.approveComplete(JobFixture::asSystem(), 9), 0);
+        m_fixture->kms.available = false;
         QCOMPARE(enter(id), u"unavailable"_s);
-        QCOMPARE(m_bench->count("sync_jobs"), 0);
-        m_bench->kms.available = true;
+        QCOMPARE(m_fixture->count("sync_jobs"), 0);
+        m_fixture->kms.available = true;
         QCOMPARE(enter(id), u"none"_s);
-        QCOMPARE(m_bench->statusOf(id), u"approved"_s);
-        QCOMPARE(m_bench->value("SELECT jsonb_array_length(payload -> 'wraps') FROM sync_jobs"),
+        QCOMPARE(m_fixture->statusOf(id), u"approved"_s);
+        QCOMPARE(m_fixture->value("SELECT jsonb_array_length(payload -> 'wraps') FROM sync_jobs"),
                  u"2"_s);
     }
 
     void mailsNameTheSupplier()
     {
-        m_bench->setWorkflow(R"(notification_channels = '["email:ops@example.org"]')");
+        m_fixture->setWorkflow(R"(notification_channels = '["email:ops@example.org"]')");
         const QUuid answered = ask(m_email);
         const QString asked = mail();
         QVERIFY2(asked.contains(u"needs a value from you"_s) && asked.contains(u"Keys: K\n"_s) &&
@@ -154,9 +155,10 @@ private Q_SLOTS:
 
         const QUuid ignored = ask(m_email);
         QVERIFY(!mail().isEmpty());
-        m_bench->sql("UPDATE access_requests SET expires_at = now() WHERE id = " + quoted(ignored));
+        m_fixture->sql("UPDATE access_requests SET expires_at = now() WHERE id = " +
+                       quoted(ignored));
         QCOMPARE(enter(ignored), u"not_found"_s);
-        QCOMPARE(m_bench->expiry.expireOverdue(JobBench::asSystem(), 9), 1);
+        QCOMPARE(m_fixture->expiry.expireOverdue(JobFixture::asSystem(), 9), 1);
         QVERIFY(mail().contains(u"No value came from: "_s + m_email));
     }
 
@@ -164,17 +166,17 @@ private Q_SLOTS:
     {
         const QUuid id = ask(m_email);
         const QUuid linked = ask({});
-        const auto made = m_supply->createLink(m_bench->as(m_bench->dora), linked, u"K"_s);
+        const auto made = m_supply->createLink(m_fixture->as(m_fixture->dora), linked, u"K"_s);
         const auto token = bytes(QByteArrayView(made.value().url.view()).last(43).toByteArray());
-        m_bench->revokeGrants(m_bench->dora);
+        m_fixture->revokeGrants(m_fixture->dora);
         QCOMPARE(enter(id), u"not_found"_s);
         QCOMPARE(codeOf(m_supply->enterByLink({}, token, bytes("v"))), u"not_found"_s);
-        m_bench->grant(m_bench->dora, u"developer"_s);
+        m_fixture->grant(m_fixture->dora, u"developer"_s);
         QVERIFY(m_supply->openLink({}, token));
-        const QByteArray ofDora = " WHERE id = " + quoted(m_bench->dora);
-        m_bench->sql("UPDATE users SET enabled = false" + ofDora);
+        const QByteArray ofDora = " WHERE id = " + quoted(m_fixture->dora);
+        m_fixture->sql("UPDATE users SET enabled = false" + ofDora);
         QCOMPARE(enter(id), u"not_found"_s);
-        m_bench->sql("UPDATE users SET enabled = true" + ofDora);
+        m_fixture->sql("UPDATE users SET enabled = true" + ofDora);
         QVERIFY(!m_supply->openLink({}, token));
         QCOMPARE(enter(id), u"none"_s);
     }
@@ -182,17 +184,17 @@ private Q_SLOTS:
     void aCorrectionLosesNoValueThatArrivesMeanwhile()
     {
         for (int round = 0; round < 10; ++round) {
-            m_bench->sql("DELETE FROM access_requests");
-            services::Submission correction = JobBench::aPatch({{u"NEW"_s, "v"}});
+            m_fixture->sql("DELETE FROM access_requests");
+            services::Submission correction = JobFixture::aPatch({{u"NEW"_s, "v"}});
             correction.correctsId = ask(m_email);
             correction.values.push_back({.keyName = u"K"_s, .isKept = true});
             QString entered;
             std::jthread colleague([&] {
                 entered = enter(*correction.correctsId);
-                m_bench->db.database.closeThreadConnection();
+                m_fixture->db.database.closeThreadConnection();
             });
             const auto correct = [&] {
-                return m_bench->submission.submit(m_bench->as(m_bench->dora), correction);
+                return m_fixture->submission.submit(m_fixture->as(m_fixture->dora), correction);
             };
             auto made = correct();
             colleague.join();
@@ -200,14 +202,14 @@ private Q_SLOTS:
                 made = correct();
             const bool isEntered = entered == "none"_L1;
             QCOMPARE(made.value().lacksValues(), !isEntered);
-            QCOMPARE(m_bench->count("secret_wraps WHERE key_name = 'K' AND shredded_at IS NULL"),
+            QCOMPARE(m_fixture->count("secret_wraps WHERE key_name = 'K' AND shredded_at IS NULL"),
                      isEntered ? 1 : 0);
         }
     }
 
     void aServerWithoutPagesMakesNoLinks()
     {
-        QCOMPARE(codeOf(m_bench->submission.submit(m_bench->as(m_bench->dora), asking({}))),
+        QCOMPARE(codeOf(m_fixture->submission.submit(m_fixture->as(m_fixture->dora), asking({}))),
                  u"invalid_value"_s);
     }
 
@@ -239,12 +241,12 @@ private Q_SLOTS:
         // Later rounds would only cost time.
         std::vector<core::SecretBytes> tokens;
         for (int round = 0; round < 3; ++round) {
-            const auto made = m_supply->createLink(m_bench->as(m_bench->dora), ask({}), u"K"_s);
+            const auto made = m_supply->createLink(m_fixture->as(m_fixture->dora), ask({}), u"K"_s);
             tokens.push_back(bytes(QByteArrayView(made.value().url.view()).last(43).toByteArray()));
         }
         std::atomic<int> winners = 0;
         std::atomic<int> losers = 0;
-        test::race(*m_bench, [&](int racer, int round) {
+        test::race(*m_fixture, [&](int racer, int round) {
             if (round >= std::ssize(tokens))
                 return;
             const QString code =
@@ -254,7 +256,7 @@ private Q_SLOTS:
             losers += code == "not_found"_L1 ? 1 : 0;
         });
         QCOMPARE(std::pair(winners.load(), losers.load()), std::pair(3, 3 * (test::racers - 1)));
-        QCOMPARE(m_bench->count("secret_wraps WHERE key_name = 'K'"), 3);
+        QCOMPARE(m_fixture->count("secret_wraps WHERE key_name = 'K'"), 3);
     }
 };
 

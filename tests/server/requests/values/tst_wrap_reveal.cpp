@@ -8,19 +8,19 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using core::ErrorCode;
 using test::quoted;
-using test::RequestBench;
+using test::RequestFixture;
 
 namespace {
 
 /// An approved read of Dora with one value.
-struct ReadBench : RequestBench
+struct ReadFixture : RequestFixture
 {
     QUuid dora = addUser(u"Dora"_s, {u"developer"_s});
     QUuid abe = addUser(u"Abe"_s, {u"approver"_s});
     QUuid request = submitted(dora, aRead());
     QUuid wrap = {};
 
-    ReadBench()
+    ReadFixture()
     {
         if (!decision.approve(as(abe), request, {}))
             qFatal("approve failed");
@@ -54,71 +54,75 @@ private Q_SLOTS:
 
 void TestWrapReveal::valueComesOnce()
 {
-    ReadBench bench;
-    bench.complete(bench.request);
-    const auto revealed = bench.reveal.reveal(bench.as(bench.dora), bench.request, bench.wrap);
+    ReadFixture fixture;
+    fixture.complete(fixture.request);
+    const auto revealed =
+        fixture.reveal.reveal(fixture.as(fixture.dora), fixture.request, fixture.wrap);
     QVERIFY2(revealed, qPrintable(revealed ? QString() : revealed.error().message));
     QCOMPARE(revealed->keyName, u"K"_s);
     QVERIFY(revealed->value.view() == "s3cr3t-canary");
     QCOMPARE(revealed->contentHash,
              QCryptographicHash::hash("s3cr3t-canary", QCryptographicHash::Sha256).toHex());
-    QCOMPARE(bench.count("secret_wraps WHERE encrypted_value IS NULL AND shredded_at IS NOT NULL "
-                         "AND consumed_by_user = " +
-                         quoted(bench.dora)),
-             1);
-    QCOMPARE(bench.reveal.reveal(bench.as(bench.dora), bench.request, bench.wrap).error().code,
-             ErrorCode::WrapConsumed);
-    QCOMPARE(bench.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'success' AND "
-                         "correlation_id = " +
-                         quoted(bench.request)),
-             1);
-    QCOMPARE(bench.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'denied' AND "
-                         "correlation_id = " +
-                         quoted(bench.request)),
+    QCOMPARE(fixture.count("secret_wraps WHERE encrypted_value IS NULL AND shredded_at IS NOT NULL "
+                           "AND consumed_by_user = " +
+                           quoted(fixture.dora)),
              1);
     QCOMPARE(
-        bench.count("audit_events WHERE metadata::text LIKE '%canary%' OR metadata::text LIKE '%" +
-                    revealed->contentHash + "%'"),
-        0);
+        fixture.reveal.reveal(fixture.as(fixture.dora), fixture.request, fixture.wrap).error().code,
+        ErrorCode::WrapConsumed);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'success' AND "
+                           "correlation_id = " +
+                           quoted(fixture.request)),
+             1);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'denied' AND "
+                           "correlation_id = " +
+                           quoted(fixture.request)),
+             1);
+    QCOMPARE(fixture.count(
+                 "audit_events WHERE metadata::text LIKE '%canary%' OR metadata::text LIKE '%" +
+                 revealed->contentHash + "%'"),
+             0);
 }
 
 void TestWrapReveal::theSameCallGetsItAgainForAMinute()
 {
-    ReadBench bench;
-    bench.complete(bench.request);
-    const domain::CallContext call = bench.loggedIn(bench.dora);
-    const auto reveal = [&] { return bench.reveal.reveal(call, bench.request, bench.wrap, "key"); };
+    ReadFixture fixture;
+    fixture.complete(fixture.request);
+    const domain::CallContext call = fixture.loggedIn(fixture.dora);
+    const auto reveal = [&] {
+        return fixture.reveal.reveal(call, fixture.request, fixture.wrap, "key");
+    };
     QVERIFY(reveal());
     QCOMPARE(
-        bench.count("secret_wraps WHERE consumed_at IS NOT NULL AND encrypted_value IS NOT NULL "
-                    "AND expires_at BETWEEN now() + interval '50 s' AND now() + interval '60 s'"),
+        fixture.count("secret_wraps WHERE consumed_at IS NOT NULL AND encrypted_value IS NOT NULL "
+                      "AND expires_at BETWEEN now() + interval '50 s' AND now() + interval '60 s'"),
         1);
-    QCOMPARE(bench.count("secret_wraps WHERE encode(encrypted_value, 'escape') LIKE '%canary%'"),
+    QCOMPARE(fixture.count("secret_wraps WHERE encode(encrypted_value, 'escape') LIKE '%canary%'"),
              0);
     const auto again = reveal();
     QVERIFY2(again, qPrintable(again ? QString() : again.error().message));
     QVERIFY(again->value.view() == "s3cr3t-canary");
-    QCOMPARE(bench.value("SELECT string_agg(action, ' ' ORDER BY seq) FROM audit_events WHERE "
-                         "action LIKE 'wrap.re%'"),
+    QCOMPARE(fixture.value("SELECT string_agg(action, ' ' ORDER BY seq) FROM audit_events WHERE "
+                           "action LIKE 'wrap.re%'"),
              u"wrap.retrieve wrap.refetch"_s);
-    QCOMPARE(bench.reveal.probe(call, bench.request, bench.wrap).error().code,
+    QCOMPARE(fixture.reveal.probe(call, fixture.request, fixture.wrap).error().code,
              ErrorCode::WrapConsumed);
 
-    bench.sql("UPDATE secret_wraps SET expires_at = now() - interval '1 second'");
+    fixture.sql("UPDATE secret_wraps SET expires_at = now() - interval '1 second'");
     QCOMPARE(reveal().error().code, ErrorCode::WrapConsumed);
-    QCOMPARE(bench.expiry.shredExpiredWraps(RequestBench::asSystem(), 100), 1);
-    QCOMPARE(bench.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
-    QVERIFY2(bench.count("audit_events WHERE action = 'wrap.expire'") == 0, "it was used");
+    QCOMPARE(fixture.expiry.shredExpiredWraps(RequestFixture::asSystem(), 100), 1);
+    QCOMPARE(fixture.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
+    QVERIFY2(fixture.count("audit_events WHERE action = 'wrap.expire'") == 0, "it was used");
     QCOMPARE(reveal().error().code, ErrorCode::WrapConsumed);
 }
 
 void TestWrapReveal::onlyTheSameCallGetsItAgain()
 {
-    ReadBench bench;
-    bench.complete(bench.request);
-    const domain::CallContext call = bench.loggedIn(bench.dora);
+    ReadFixture fixture;
+    fixture.complete(fixture.request);
+    const domain::CallContext call = fixture.loggedIn(fixture.dora);
     const auto reveal = [&](const domain::CallContext &caller, const QByteArray &key) {
-        const auto revealed = bench.reveal.reveal(caller, bench.request, bench.wrap, key);
+        const auto revealed = fixture.reveal.reveal(caller, fixture.request, fixture.wrap, key);
         return revealed ? u"revealed"_s : core::errorCodeName(revealed.error().code).toString();
     };
     QCOMPARE(reveal(call, "key"), u"revealed"_s);
@@ -127,12 +131,12 @@ void TestWrapReveal::onlyTheSameCallGetsItAgain()
     domain::CallContext elsewhere = call;
     elsewhere.actor.sessionId = QUuid::createUuid();
     QCOMPARE(reveal(elsewhere, "key"), u"wrap_consumed"_s);
-    domain::CallContext token = bench.as(bench.dora);
+    domain::CallContext token = fixture.as(fixture.dora);
     token.actor.tokenId = QUuid::createUuid();
     QCOMPARE(reveal(token, "key"), u"wrap_consumed"_s);
     // A user who has lost the role does not get it again.
-    bench.revokeGrants(bench.dora);
-    domain::CallContext later = bench.as(bench.dora);
+    fixture.revokeGrants(fixture.dora);
+    domain::CallContext later = fixture.as(fixture.dora);
     later.actor.sessionId = call.actor.sessionId;
     QCOMPARE(reveal(later, "key"), u"missing_permission"_s);
     QCOMPARE(reveal(call, "key"), u"missing_permission"_s);
@@ -140,10 +144,10 @@ void TestWrapReveal::onlyTheSameCallGetsItAgain()
 
 void TestWrapReveal::emptyValueIsAValue()
 {
-    ReadBench bench;
-    const QUuid empty = bench.postWrap(bench.request, u"E"_s, "");
-    bench.complete(bench.request);
-    const auto revealed = bench.reveal.reveal(bench.as(bench.dora), bench.request, empty);
+    ReadFixture fixture;
+    const QUuid empty = fixture.postWrap(fixture.request, u"E"_s, "");
+    fixture.complete(fixture.request);
+    const auto revealed = fixture.reveal.reveal(fixture.as(fixture.dora), fixture.request, empty);
     QVERIFY(revealed);
     QVERIFY(revealed->value.isEmpty());
 }
@@ -163,150 +167,161 @@ void TestWrapReveal::onlyWhenExecuted()
 {
     QFETCH(QString, status);
     QFETCH(ErrorCode, code);
-    ReadBench bench;
-    bench.sql("UPDATE access_requests SET status = '" + status.toLatin1() + "'");
-    QCOMPARE(bench.reveal.reveal(bench.as(bench.dora), bench.request, bench.wrap).error().code,
-             code);
-    QCOMPARE(bench.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
+    ReadFixture fixture;
+    fixture.sql("UPDATE access_requests SET status = '" + status.toLatin1() + "'");
+    QCOMPARE(
+        fixture.reveal.reveal(fixture.as(fixture.dora), fixture.request, fixture.wrap).error().code,
+        code);
+    QCOMPARE(fixture.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
 }
 
 void TestWrapReveal::onlyForTheRequester()
 {
-    ReadBench bench;
-    bench.complete(bench.request);
-    const QUuid sam = bench.addUser(u"Sam"_s, {u"developer"_s});
-    const QUuid audrey = bench.addUser(u"Audrey"_s, {u"auditor"_s});
-    for (const QUuid &seer : {bench.abe, audrey}) {
-        QCOMPARE(bench.reveal.reveal(bench.as(seer), bench.request, bench.wrap).error().code,
-                 ErrorCode::Forbidden);
-        QCOMPARE(bench.reveal.list(bench.as(seer), bench.request).error().code,
+    ReadFixture fixture;
+    fixture.complete(fixture.request);
+    const QUuid sam = fixture.addUser(u"Sam"_s, {u"developer"_s});
+    const QUuid audrey = fixture.addUser(u"Audrey"_s, {u"auditor"_s});
+    for (const QUuid &seer : {fixture.abe, audrey}) {
+        QCOMPARE(
+            fixture.reveal.reveal(fixture.as(seer), fixture.request, fixture.wrap).error().code,
+            ErrorCode::Forbidden);
+        QCOMPARE(fixture.reveal.list(fixture.as(seer), fixture.request).error().code,
                  ErrorCode::Forbidden);
     }
-    QCOMPARE(bench.reveal.reveal(bench.as(sam), bench.request, bench.wrap).error().code,
+    QCOMPARE(fixture.reveal.reveal(fixture.as(sam), fixture.request, fixture.wrap).error().code,
              ErrorCode::NotFound);
-    QCOMPARE(bench.reveal.list(bench.as(sam), bench.request).error().code, ErrorCode::NotFound);
-    QCOMPARE(
-        bench.reveal.reveal(bench.as(bench.dora), QUuid::createUuid(), bench.wrap).error().code,
-        ErrorCode::NotFound);
-    const QUuid other = bench.submitted(bench.dora, RequestBench::aRead());
-    bench.complete(other);
-    QCOMPARE(bench.reveal.reveal(bench.as(bench.dora), other, bench.wrap).error().code,
+    QCOMPARE(fixture.reveal.list(fixture.as(sam), fixture.request).error().code,
              ErrorCode::NotFound);
-    QCOMPARE(bench.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
-    QCOMPARE(bench.count("audit_events WHERE status = 'denied' AND correlation_id = " +
-                         quoted(bench.request)),
+    QCOMPARE(fixture.reveal.reveal(fixture.as(fixture.dora), QUuid::createUuid(), fixture.wrap)
+                 .error()
+                 .code,
+             ErrorCode::NotFound);
+    const QUuid other = fixture.submitted(fixture.dora, RequestFixture::aRead());
+    fixture.complete(other);
+    QCOMPARE(fixture.reveal.reveal(fixture.as(fixture.dora), other, fixture.wrap).error().code,
+             ErrorCode::NotFound);
+    QCOMPARE(fixture.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
+    QCOMPARE(fixture.count("audit_events WHERE status = 'denied' AND correlation_id = " +
+                           quoted(fixture.request)),
              4);
 }
 
 /// A user who has lost the role can no longer reveal values requested with it.
 void TestWrapReveal::onlyWhileTheyMayAsk()
 {
-    ReadBench bench;
-    bench.complete(bench.request);
-    bench.revokeGrants(bench.dora);
+    ReadFixture fixture;
+    fixture.complete(fixture.request);
+    fixture.revokeGrants(fixture.dora);
     const auto reveal = [&] {
-        return bench.reveal.reveal(bench.as(bench.dora), bench.request, bench.wrap);
+        return fixture.reveal.reveal(fixture.as(fixture.dora), fixture.request, fixture.wrap);
     };
     QCOMPARE(reveal().error().code, ErrorCode::MissingPermission);
-    QCOMPARE(bench.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'denied'"), 1);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'denied'"), 1);
     // The failed call did not consume the value.
-    bench.grant(bench.dora, u"developer"_s);
+    fixture.grant(fixture.dora, u"developer"_s);
     QVERIFY(reveal());
 }
 
 void TestWrapReveal::patchWrapsAreNeverRevealed()
 {
-    ReadBench bench;
-    const QUuid patch = bench.submitted(bench.dora, RequestBench::aPatch());
-    bench.complete(patch);
+    ReadFixture fixture;
+    const QUuid patch = fixture.submitted(fixture.dora, RequestFixture::aPatch());
+    fixture.complete(patch);
     const QUuid wrap(
-        bench.value("SELECT id FROM secret_wraps WHERE request_id = " + quoted(patch)));
-    QCOMPARE(bench.reveal.reveal(bench.as(bench.dora), patch, wrap).error().code,
+        fixture.value("SELECT id FROM secret_wraps WHERE request_id = " + quoted(patch)));
+    QCOMPARE(fixture.reveal.reveal(fixture.as(fixture.dora), patch, wrap).error().code,
              ErrorCode::NotFound);
-    QCOMPARE(bench.reveal.list(bench.as(bench.dora), patch)->size(), 1U);
+    QCOMPARE(fixture.reveal.list(fixture.as(fixture.dora), patch)->size(), 1U);
 }
 
 void TestWrapReveal::expiredIsGone()
 {
-    ReadBench bench;
-    bench.complete(bench.request);
-    bench.sql("UPDATE secret_wraps SET expires_at = now() - interval '1 second'");
-    QCOMPARE(bench.reveal.reveal(bench.as(bench.dora), bench.request, bench.wrap).error().code,
-             ErrorCode::WrapExpired);
-    QCOMPARE(bench.expiry.shredExpiredWraps(RequestBench::asSystem(), 100), 1);
-    QCOMPARE(bench.expiry.shredExpiredWraps(RequestBench::asSystem(), 100), 0);
-    QCOMPARE(bench.reveal.reveal(bench.as(bench.dora), bench.request, bench.wrap).error().code,
-             ErrorCode::WrapExpired);
-    QCOMPARE(bench.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
+    ReadFixture fixture;
+    fixture.complete(fixture.request);
+    fixture.sql("UPDATE secret_wraps SET expires_at = now() - interval '1 second'");
     QCOMPARE(
-        bench.count(
+        fixture.reveal.reveal(fixture.as(fixture.dora), fixture.request, fixture.wrap).error().code,
+        ErrorCode::WrapExpired);
+    QCOMPARE(fixture.expiry.shredExpiredWraps(RequestFixture::asSystem(), 100), 1);
+    QCOMPARE(fixture.expiry.shredExpiredWraps(RequestFixture::asSystem(), 100), 0);
+    QCOMPARE(
+        fixture.reveal.reveal(fixture.as(fixture.dora), fixture.request, fixture.wrap).error().code,
+        ErrorCode::WrapExpired);
+    QCOMPARE(fixture.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
+    QCOMPARE(
+        fixture.count(
             "audit_events WHERE action = 'wrap.expire' AND actor = 'system' AND correlation_id = " +
-            quoted(bench.request)),
+            quoted(fixture.request)),
         1);
 }
 
 void TestWrapReveal::supersededIsUnknown()
 {
-    ReadBench bench;
-    storage::Transaction tx(bench.db.database.connection());
-    QVERIFY(storage::SecretWrapRepository().supersede(tx, bench.request, u"K"_s));
+    ReadFixture fixture;
+    storage::Transaction tx(fixture.db.database.connection());
+    QVERIFY(storage::SecretWrapRepository().supersede(tx, fixture.request, u"K"_s));
     tx.commit();
-    const QUuid later = bench.postWrap(bench.request, u"K"_s, "newer");
-    bench.complete(bench.request);
-    QCOMPARE(bench.reveal.reveal(bench.as(bench.dora), bench.request, bench.wrap).error().code,
-             ErrorCode::NotFound);
-    QCOMPARE(bench.reveal.list(bench.as(bench.dora), bench.request)->size(), 1U);
-    QVERIFY(bench.reveal.reveal(bench.as(bench.dora), bench.request, later)->value.view() ==
+    const QUuid later = fixture.postWrap(fixture.request, u"K"_s, "newer");
+    fixture.complete(fixture.request);
+    QCOMPARE(
+        fixture.reveal.reveal(fixture.as(fixture.dora), fixture.request, fixture.wrap).error().code,
+        ErrorCode::NotFound);
+    QCOMPARE(fixture.reveal.list(fixture.as(fixture.dora), fixture.request)->size(), 1U);
+    QVERIFY(fixture.reveal.reveal(fixture.as(fixture.dora), fixture.request, later)->value.view() ==
             "newer");
 }
 
 void TestWrapReveal::withoutKmsNothingIsConsumed()
 {
-    ReadBench bench;
-    bench.complete(bench.request);
-    bench.kms.available = false;
-    QCOMPARE(bench.reveal.reveal(bench.as(bench.dora), bench.request, bench.wrap).error().code,
-             ErrorCode::Unavailable);
-    bench.kms.available = true;
-    QVERIFY(bench.reveal.reveal(bench.as(bench.dora), bench.request, bench.wrap));
+    ReadFixture fixture;
+    fixture.complete(fixture.request);
+    fixture.kms.available = false;
+    QCOMPARE(
+        fixture.reveal.reveal(fixture.as(fixture.dora), fixture.request, fixture.wrap).error().code,
+        ErrorCode::Unavailable);
+    fixture.kms.available = true;
+    QVERIFY(fixture.reveal.reveal(fixture.as(fixture.dora), fixture.request, fixture.wrap));
 }
 
 void TestWrapReveal::movedCiphertextDoesNotOpen()
 {
-    ReadBench bench;
-    const QUuid other = bench.postWrap(bench.request, u"L"_s, "other");
-    bench.complete(bench.request);
-    bench.sql("UPDATE secret_wraps w SET encrypted_value = o.encrypted_value, nonce = o.nonce, "
-              "data_key_ciphertext = o.data_key_ciphertext FROM secret_wraps o WHERE w.id = " +
-              quoted(bench.wrap) + " AND o.id = " + quoted(other));
-    QCOMPARE(bench.reveal.reveal(bench.as(bench.dora), bench.request, bench.wrap).error().code,
+    ReadFixture fixture;
+    const QUuid other = fixture.postWrap(fixture.request, u"L"_s, "other");
+    fixture.complete(fixture.request);
+    fixture.sql("UPDATE secret_wraps w SET encrypted_value = o.encrypted_value, nonce = o.nonce, "
+                "data_key_ciphertext = o.data_key_ciphertext FROM secret_wraps o WHERE w.id = " +
+                quoted(fixture.wrap) + " AND o.id = " + quoted(other));
+    QCOMPARE(
+        fixture.reveal.reveal(fixture.as(fixture.dora), fixture.request, fixture.wrap).error().code,
+        ErrorCode::Internal);
+    fixture.sql("UPDATE secret_wraps SET key_name = 'M' WHERE id = " + quoted(other));
+    QCOMPARE(fixture.reveal.reveal(fixture.as(fixture.dora), fixture.request, other).error().code,
              ErrorCode::Internal);
-    bench.sql("UPDATE secret_wraps SET key_name = 'M' WHERE id = " + quoted(other));
-    QCOMPARE(bench.reveal.reveal(bench.as(bench.dora), bench.request, other).error().code,
-             ErrorCode::Internal);
-    QCOMPARE(bench.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
+    QCOMPARE(fixture.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
 }
 
 void TestWrapReveal::probeConsumesNothing()
 {
-    ReadBench bench;
-    QCOMPARE(bench.reveal.probe(bench.as(bench.dora), bench.request, bench.wrap).error().code,
-             ErrorCode::NotReady);
-    bench.complete(bench.request);
-    QVERIFY(bench.reveal.probe(bench.as(bench.dora), bench.request, bench.wrap));
-    QVERIFY(bench.reveal.probe(bench.as(bench.dora), bench.request, bench.wrap));
-    QVERIFY(bench.reveal.reveal(bench.as(bench.dora), bench.request, bench.wrap));
-    QCOMPARE(bench.reveal.probe(bench.as(bench.dora), bench.request, bench.wrap).error().code,
-             ErrorCode::WrapConsumed);
+    ReadFixture fixture;
+    QCOMPARE(
+        fixture.reveal.probe(fixture.as(fixture.dora), fixture.request, fixture.wrap).error().code,
+        ErrorCode::NotReady);
+    fixture.complete(fixture.request);
+    QVERIFY(fixture.reveal.probe(fixture.as(fixture.dora), fixture.request, fixture.wrap));
+    QVERIFY(fixture.reveal.probe(fixture.as(fixture.dora), fixture.request, fixture.wrap));
+    QVERIFY(fixture.reveal.reveal(fixture.as(fixture.dora), fixture.request, fixture.wrap));
+    QCOMPARE(
+        fixture.reveal.probe(fixture.as(fixture.dora), fixture.request, fixture.wrap).error().code,
+        ErrorCode::WrapConsumed);
 }
 
 void TestWrapReveal::listShowsMetadataOnly()
 {
-    ReadBench bench;
-    const auto wraps = bench.reveal.list(bench.as(bench.dora), bench.request);
+    ReadFixture fixture;
+    const auto wraps = fixture.reveal.list(fixture.as(fixture.dora), fixture.request);
     QVERIFY(wraps);
     QCOMPARE(wraps->size(), 1U);
-    QCOMPARE(wraps->at(0).id, bench.wrap);
+    QCOMPARE(wraps->at(0).id, fixture.wrap);
     QVERIFY(wraps->at(0).encryptedValue.isEmpty());
     QVERIFY(!wraps->at(0).consumedAt);
 }
