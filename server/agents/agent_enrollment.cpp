@@ -52,9 +52,9 @@ Result<AuditEvent> AgentEnrollment::create(Transaction &tx, const api::Agent &ag
     const storage::AgentScopeColumns columns{.providers = scope.providers,
                                              .clusters = scope.clusters};
     QJsonArray replaced;
-    for (const QUuid &id : m_agents.forgetExpiredEnrollment(tx, agent.name))
+    for (const QUuid &id : storage::agents::forgetExpiredEnrollment(tx, agent.name))
         replaced.append(enrolledResource(id));
-    if (!m_agents.insert(tx, agent, columns, crypto::hashAgentSecret(secret)))
+    if (!storage::agents::insert(tx, agent, columns, crypto::hashAgentSecret(secret)))
         return failure(ErrorCode::Conflict,
                        u"An agent named %1 already exists."_s.arg(core::quoted(agent.name)),
                        u"/name"_s);
@@ -96,7 +96,7 @@ Result<InvitedAgent> AgentEnrollment::invite(const domain::CallContext &call,
         if (!event)
             return failure(event);
         auto token = crypto::makeEnrollmentToken(m_random);
-        const core::Timestamp until = m_agents.allowEnrollment(
+        const core::Timestamp until = storage::agents::allowEnrollment(
             tx, agent->id, crypto::hashApiToken(viewOf(token)), validSeconds);
         event->metadata.insert(u"token_valid_seconds"_s, validSeconds);
         return Audited<InvitedAgent>(
@@ -111,7 +111,7 @@ Result<storage::EnrolledAgent> AgentEnrollment::enroll(const domain::CallContext
 {
     auto enrolled = m_unitOfWork.write(
         call, [&](Transaction &tx) -> Result<MaybeAudited<storage::EnrolledAgent>> {
-            const auto agent = m_agents.enroll(tx, crypto::hashApiToken(token), secretHash);
+            const auto agent = storage::agents::enroll(tx, crypto::hashApiToken(token), secretHash);
             if (!agent)
                 return failure(ErrorCode::AgentAuthRejected,
                                u"The enrolment token is unknown, used or expired."_s);
@@ -134,7 +134,7 @@ Result<void> AgentEnrollment::renew(const domain::CallContext &call, QByteArrayV
 {
     const auto renewed =
         m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-            const QByteArray current = m_agents.secretHashForUpdate(tx, call.actor.id);
+            const QByteArray current = storage::agents::secretHashForUpdate(tx, call.actor.id);
             // The agent repeats a call whose answer was lost.
             if (current == secretHash)
                 return MaybeAudited<bool>{};
@@ -146,8 +146,8 @@ Result<void> AgentEnrollment::renew(const domain::CallContext &call, QByteArrayV
                      .message = u"This secret was already replaced, so it cannot be renewed."_s,
                      .auditAction = u"agent.rotate"_s,
                      .auditResource = enrolledResource(call.actor.id)});
-            (void)m_agents.rotateSecret(tx, call.actor.id, secretHash, renewalGraceSeconds);
-            m_agents.keepPublicKey(tx, call.actor.id);
+            (void)storage::agents::rotateSecret(tx, call.actor.id, secretHash, renewalGraceSeconds);
+            storage::agents::keepPublicKey(tx, call.actor.id);
             return MaybeAudited<bool>{
                 .value = true,
                 .events = {{.action = u"agent.rotate"_s,
@@ -161,14 +161,14 @@ Result<RotatedSecret> AgentEnrollment::rotate(const domain::CallContext &call, c
                                               int graceSeconds) const
 {
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<RotatedSecret>> {
-        const auto agent = m_agents.findForUpdate(tx, agentId);
+        const auto agent = storage::agents::findForUpdate(tx, agentId);
         if (!agent)
             return notFound(u"agent");
         if (agent->status == api::AgentStatus::Revoked)
             return failure(ErrorCode::WrongState, u"This agent is revoked."_s);
         auto secret = crypto::makeAgentSecret(m_random);
-        const auto until =
-            m_agents.rotateSecret(tx, agentId, crypto::hashAgentSecret(secret), graceSeconds);
+        const auto until = storage::agents::rotateSecret(
+            tx, agentId, crypto::hashAgentSecret(secret), graceSeconds);
         AuditEvent event{
             .action = u"agent.rotate"_s,
             .resource = u"agent:"_s + agentId.toString(QUuid::WithoutBraces),

@@ -77,7 +77,6 @@ private:
     const UnitOfWork &m_unitOfWork;
     crypto::RandomSource &m_random;
     const FailedAttempts *m_failedAttempts;
-    storage::AgentRepository m_agents;
 };
 
 } // namespace sb::services

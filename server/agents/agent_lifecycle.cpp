@@ -1,5 +1,6 @@
 #include "server/agents/agent_lifecycle.h"
 
+#include "server/agents/job_repository.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/crypto/agent_secret.h"
 #include "shared/crypto/sha256.h"
@@ -33,14 +34,14 @@ QString shortFingerprint(const QByteArray &key)
 Result<domain::Page<api::Agent>> AgentLifecycle::list(const domain::PageRequest &page) const
 {
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<domain::Page<api::Agent>> {
-        return m_agents.list(tx, page);
+        return storage::agents::list(tx, page);
     });
 }
 
 Result<api::Agent> AgentLifecycle::get(const QUuid &id) const
 {
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<api::Agent> {
-        auto agent = m_agents.find(tx, id);
+        auto agent = storage::agents::find(tx, id);
         if (!agent)
             return notFound(u"agent");
         return std::move(*agent);
@@ -55,7 +56,8 @@ Result<void> AgentLifecycle::setPublicKey(const domain::CallContext &call, const
                        u"/public_key"_s);
     const auto set = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
         // Otherwise whoever has the old secret could keep the agent from reading its values.
-        if (!m_agents.setPublicKey(tx, call.actor.id, key, crypto::hashAgentSecret(usedSecret)))
+        if (!storage::agents::setPublicKey(tx, call.actor.id, key,
+                                           crypto::hashAgentSecret(usedSecret)))
             return failure({.code = ErrorCode::AgentAuthRejected,
                             .message = u"This secret was replaced, and the agent already uses the "
                                        "new one."_s,
@@ -75,7 +77,7 @@ Result<void> AgentLifecycle::heartbeat(const domain::CallContext &call,
 {
     const auto seen = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<bool>> {
         return Unaudited<bool>{AuditExemption::LastSeen,
-                               m_agents.heartbeat(tx, call.actor.id, beat)};
+                               storage::agents::heartbeat(tx, call.actor.id, beat)};
     });
     if (!seen)
         return failure(seen);
@@ -93,12 +95,12 @@ Result<void> AgentLifecycle::revoke(const domain::CallContext &call, const QUuid
         m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
             // The row lock blocks claims until the commit, so that `freeJobs` finds all jobs of the
             // agent.
-            const auto agent = m_agents.findForUpdate(tx, agentId);
+            const auto agent = storage::agents::findForUpdate(tx, agentId);
             if (!agent)
                 return notFound(u"agent");
             if (agent->status == api::AgentStatus::Revoked)
                 return MaybeAudited<bool>{};
-            m_agents.revoke(tx, agentId);
+            storage::agents::revoke(tx, agentId);
             QJsonObject metadata{{u"name"_s, agent->name}};
             if (reason)
                 metadata.insert(u"reason"_s, *reason);
@@ -115,13 +117,13 @@ Result<void> AgentLifecycle::revoke(const domain::CallContext &call, const QUuid
 std::vector<AuditEvent> AgentLifecycle::freeJobs(Transaction &tx, const QUuid &agentId) const
 {
     std::vector<AuditEvent> events;
-    for (const api::Job &held : m_jobs.listClaimedBy(tx, agentId)) {
+    for (const api::Job &held : storage::jobs::listClaimedBy(tx, agentId)) {
         // The job was completed, or its lease expired, after it was listed.
-        const auto job = m_jobs.findForUpdate(tx, held.id);
+        const auto job = storage::jobs::findForUpdate(tx, held.id);
         if (!job || job->status != api::JobStatus::Claimed || job->claimedBy != agentId)
             continue;
-        m_jobs.requeue(tx, job->id, job->attempts, job->idleClaims,
-                       storage::JobRepository::Claim::Forget);
+        storage::jobs::requeue(tx, job->id, job->attempts, job->idleClaims,
+                               storage::jobs::Claim::Forget);
         events.push_back({.action = u"job.release"_s,
                           .resource = jobResource(job->id),
                           .metadata = {{u"because"_s, u"agent revoked"_s}},

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "server/agents/agent_repository.h"
-#include "server/agents/job_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
 
 #include <optional>
@@ -41,8 +40,6 @@ private:
                                                    const QUuid &agentId) const;
 
     const UnitOfWork &m_unitOfWork;
-    storage::AgentRepository m_agents;
-    storage::JobRepository m_jobs;
 };
 
 } // namespace sb::services

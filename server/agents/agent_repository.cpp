@@ -32,8 +32,8 @@ std::optional<api::Agent> agentFrom(const std::optional<Row> &row)
 
 } // namespace
 
-bool AgentRepository::insert(Transaction &tx, const api::Agent &agent,
-                             const AgentScopeColumns &columns, const QByteArray &secretHash) const
+bool agents::insert(Transaction &tx, const api::Agent &agent, const AgentScopeColumns &columns,
+                    const QByteArray &secretHash)
 {
     static const QString insertAgent = uR"(
         INSERT INTO agents (id, name, scope, scope_providers, scope_clusters, secret_hash, public_key,
@@ -53,9 +53,8 @@ bool AgentRepository::insert(Transaction &tx, const api::Agent &agent,
                        hasKey ? std::optional(keyAlgorithm) : std::nullopt}) == 1;
 }
 
-core::Timestamp AgentRepository::allowEnrollment(Transaction &tx, const QUuid &id,
-                                                 const QByteArray &tokenHash,
-                                                 int validSeconds) const
+core::Timestamp agents::allowEnrollment(Transaction &tx, const QUuid &id,
+                                        const QByteArray &tokenHash, int validSeconds)
 {
     static const QString allow = uR"(
         UPDATE agents SET enrollment_hash = ?, enrollment_until = now() + ? * interval '1 second'
@@ -64,8 +63,7 @@ core::Timestamp AgentRepository::allowEnrollment(Transaction &tx, const QUuid &i
     return tx.queryRow(allow, {tokenHash, validSeconds, id}).value().time("valid_until"_L1);
 }
 
-std::vector<QUuid> AgentRepository::forgetExpiredEnrollment(Transaction &tx,
-                                                            const QString &name) const
+std::vector<QUuid> agents::forgetExpiredEnrollment(Transaction &tx, const QString &name)
 {
     static const QString forget = uR"(
         DELETE FROM agents
@@ -78,8 +76,8 @@ std::vector<QUuid> AgentRepository::forgetExpiredEnrollment(Transaction &tx,
     return ids;
 }
 
-std::optional<EnrolledAgent> AgentRepository::enroll(Transaction &tx, const QByteArray &tokenHash,
-                                                     const QByteArray &secretHash) const
+std::optional<EnrolledAgent> agents::enroll(Transaction &tx, const QByteArray &tokenHash,
+                                            const QByteArray &secretHash)
 {
     static const QString useToken = uR"(
         UPDATE agents SET secret_hash = ?, enrolled_at = now()
@@ -98,27 +96,26 @@ std::optional<EnrolledAgent> AgentRepository::enroll(Transaction &tx, const QByt
     return known ? std::optional(read(*known, false)) : std::nullopt;
 }
 
-std::optional<api::Agent> AgentRepository::find(Transaction &tx, const QUuid &id) const
+std::optional<api::Agent> agents::find(Transaction &tx, const QUuid &id)
 {
     static const QString findAgent = selectAgent + u"WHERE a.id = ?"_s;
     return agentFrom(tx.queryRow(findAgent, {id}));
 }
 
-std::optional<api::Agent> AgentRepository::findForUpdate(Transaction &tx, const QUuid &id) const
+std::optional<api::Agent> agents::findForUpdate(Transaction &tx, const QUuid &id)
 {
     static const QString lockAgent = selectAgent + u"WHERE a.id = ? FOR UPDATE"_s;
     return agentFrom(tx.queryRow(lockAgent, {id}));
 }
 
-QByteArray AgentRepository::publicKeyOf(Transaction &tx, const QUuid &id) const
+QByteArray agents::publicKeyOf(Transaction &tx, const QUuid &id)
 {
     static const QString findKey = u"SELECT public_key FROM agents WHERE id = ?"_s;
     const auto row = tx.queryRow(findKey, {id});
     return row ? row->bytes("public_key"_L1) : QByteArray();
 }
 
-domain::Page<api::Agent> AgentRepository::list(Transaction &tx,
-                                               const domain::PageRequest &page) const
+domain::Page<api::Agent> agents::list(Transaction &tx, const domain::PageRequest &page)
 {
     static const QString listAgents = selectAgent + uR"(
         WHERE ?::bigint IS NULL OR (a.created_at, a.id) > (sb_ts(?::bigint), ?::uuid)
@@ -138,8 +135,8 @@ domain::Page<api::Agent> AgentRepository::list(Transaction &tx,
     return found;
 }
 
-bool AgentRepository::setPublicKey(Transaction &tx, const QUuid &id, const QByteArray &key,
-                                   const QByteArray &usedSecretHash) const
+bool agents::setPublicKey(Transaction &tx, const QUuid &id, const QByteArray &key,
+                          const QByteArray &usedSecretHash)
 {
     static const QString setKey = uR"(
         UPDATE agents a
@@ -152,14 +149,14 @@ bool AgentRepository::setPublicKey(Transaction &tx, const QUuid &id, const QByte
     return tx.execute(setKey, {keyAlgorithm, id, key, usedSecretHash}) == 1;
 }
 
-void AgentRepository::keepPublicKey(Transaction &tx, const QUuid &id) const
+void agents::keepPublicKey(Transaction &tx, const QUuid &id)
 {
     static const QString keep =
         u"UPDATE agents SET public_key_set_with = secret_hash WHERE id = ?"_s;
     tx.execute(keep, {id});
 }
 
-bool AgentRepository::heartbeat(Transaction &tx, const QUuid &id, const Heartbeat &beat) const
+bool agents::heartbeat(Transaction &tx, const QUuid &id, const Heartbeat &beat)
 {
     static const QString storeBeat = uR"(
         UPDATE agents
@@ -172,22 +169,21 @@ bool AgentRepository::heartbeat(Transaction &tx, const QUuid &id, const Heartbea
                        jsonText(beat.abilities), id}) == 1;
 }
 
-void AgentRepository::revoke(Transaction &tx, const QUuid &id) const
+void agents::revoke(Transaction &tx, const QUuid &id)
 {
     static const QString revokeAgent = u"UPDATE agents SET status = 'revoked' WHERE id = ?"_s;
     tx.execute(revokeAgent, {id});
 }
 
-QByteArray AgentRepository::secretHashForUpdate(Transaction &tx, const QUuid &id) const
+QByteArray agents::secretHashForUpdate(Transaction &tx, const QUuid &id)
 {
     static const QString lockSecret = u"SELECT secret_hash FROM agents WHERE id = ? FOR UPDATE"_s;
     const auto row = tx.queryRow(lockSecret, {id});
     return row ? row->bytes("secret_hash"_L1) : QByteArray();
 }
 
-std::optional<core::Timestamp> AgentRepository::rotateSecret(Transaction &tx, const QUuid &id,
-                                                             const QByteArray &secretHash,
-                                                             int graceSeconds) const
+std::optional<core::Timestamp> agents::rotateSecret(Transaction &tx, const QUuid &id,
+                                                    const QByteArray &secretHash, int graceSeconds)
 {
     static const QString rotate = uR"(
         UPDATE agents a
@@ -203,8 +199,8 @@ std::optional<core::Timestamp> AgentRepository::rotateSecret(Transaction &tx, co
     return row ? row->optionalTime("valid_until"_L1) : std::nullopt;
 }
 
-AgentMatches AgentRepository::countMatching(Transaction &tx, const QString &provider,
-                                            const std::optional<QString> &cluster) const
+AgentMatches agents::countMatching(Transaction &tx, const QString &provider,
+                                   const std::optional<QString> &cluster)
 {
     static const QString countAgents = uR"(
         SELECT count(*) AS matching,
@@ -217,7 +213,7 @@ AgentMatches AgentRepository::countMatching(Transaction &tx, const QString &prov
             .live = static_cast<int>(row.integer("live"_L1))};
 }
 
-QStringList AgentRepository::storeNames(Transaction &tx, const QString &provider) const
+QStringList agents::storeNames(Transaction &tx, const QString &provider)
 {
     static const QString listNames =
         u"SELECT DISTINCT name FROM known_stores WHERE provider_type = ? ORDER BY name"_s;
@@ -228,7 +224,7 @@ QStringList AgentRepository::storeNames(Transaction &tx, const QString &provider
     return names;
 }
 
-api::AgentStats AgentRepository::countByStatus(Transaction &tx) const
+api::AgentStats agents::countByStatus(Transaction &tx)
 {
     static const QString countAgents = uR"(
         SELECT count(*) FILTER (WHERE status = 'active') AS active,
@@ -238,7 +234,7 @@ api::AgentStats AgentRepository::countByStatus(Transaction &tx) const
     return objectFrom<api::AgentStats>(tx.queryRow(countAgents).value());
 }
 
-std::vector<QUuid> AgentRepository::revokeUnenrolled(Transaction &tx) const
+std::vector<QUuid> agents::revokeUnenrolled(Transaction &tx)
 {
     static const QString revokeExpired = uR"(
         UPDATE agents SET status = 'revoked'
@@ -251,7 +247,7 @@ std::vector<QUuid> AgentRepository::revokeUnenrolled(Transaction &tx) const
     return ids;
 }
 
-std::vector<QUuid> AgentRepository::markStale(Transaction &tx, int seconds) const
+std::vector<QUuid> agents::markStale(Transaction &tx, int seconds)
 {
     static const QString markStaleAgents = uR"(
         UPDATE agents SET status = 'stale'
@@ -265,8 +261,8 @@ std::vector<QUuid> AgentRepository::markStale(Transaction &tx, int seconds) cons
     return ids;
 }
 
-void AgentRepository::rememberDek(Transaction &tx, const IssuedDek &dek, const QUuid &agentId,
-                                  int validSeconds) const
+void agents::rememberDek(Transaction &tx, const IssuedDek &dek, const QUuid &agentId,
+                         int validSeconds)
 {
     static const QString insertDek = uR"(
         INSERT INTO issued_deks (fingerprint, kms_key_id, kms_mark, agent_id, expires_at)
@@ -274,9 +270,8 @@ void AgentRepository::rememberDek(Transaction &tx, const IssuedDek &dek, const Q
     tx.execute(insertDek, {dek.fingerprint, dek.kmsKeyId, dek.kmsMark, agentId, validSeconds});
 }
 
-AgentRepository::DekSpending AgentRepository::spendDek(Transaction &tx,
-                                                       const QByteArray &fingerprint,
-                                                       const QUuid &agentId) const
+agents::DekSpending agents::spendDek(Transaction &tx, const QByteArray &fingerprint,
+                                     const QUuid &agentId)
 {
     static const QString spend = uR"(
         UPDATE issued_deks SET spent_at = now()

@@ -94,78 +94,73 @@ struct IssuedDek
     QByteArray kmsMark = {};
 };
 
-class AgentRepository
+namespace agents {
+
+/// Returns false if the name is taken.
+[[nodiscard]] bool insert(Transaction &tx, const api::Agent &agent,
+                          const AgentScopeColumns &columns, const QByteArray &secretHash);
+/// Lets an agent that insert() has just created replace its secret once, with the token of this
+/// hash. Returns until when.
+[[nodiscard]] core::Timestamp allowEnrollment(Transaction &tx, const QUuid &id,
+                                              const QByteArray &tokenHash, int validSeconds);
+/// Removes agents with this name whose token has expired unused, so that the name is free.
+/// Returns their ids.
+[[nodiscard]] std::vector<QUuid> forgetExpiredEnrollment(Transaction &tx, const QString &name);
+/// Sets the first own secret of an agent, and ends its token. Returns the agent's ID and name.
+/// The same call with the same secret has the same result, also after the token has expired.
+/// Returns nullopt for a token that is unknown, used or expired.
+[[nodiscard]] std::optional<EnrolledAgent> enroll(Transaction &tx, const QByteArray &tokenHash,
+                                                  const QByteArray &secretHash);
+[[nodiscard]] std::optional<api::Agent> find(Transaction &tx, const QUuid &id);
+[[nodiscard]] std::optional<api::Agent> findForUpdate(Transaction &tx, const QUuid &id);
+/// Empty without a key.
+[[nodiscard]] QByteArray publicKeyOf(Transaction &tx, const QUuid &id);
+/// Oldest first, keyset (created_at, id).
+[[nodiscard]] domain::Page<api::Agent> list(Transaction &tx, const domain::PageRequest &page);
+/// Returns false if the secret with this hash was replaced, and the agent has already set
+/// another key with its current secret.
+[[nodiscard]] bool setPublicKey(Transaction &tx, const QUuid &id, const QByteArray &key,
+                                const QByteArray &usedSecretHash);
+/// The agent has replaced its secret itself, and keeps its key.
+void keepPublicKey(Transaction &tx, const QUuid &id);
+/// Sets last_seen_at to now, makes a stale agent active and stores what it reports. Returns
+/// false for a revoked or unknown agent.
+[[nodiscard]] bool heartbeat(Transaction &tx, const QUuid &id, const Heartbeat &beat);
+void revoke(Transaction &tx, const QUuid &id);
+/// Returns the hash of the current secret, and locks the agent. Empty for an unknown agent.
+[[nodiscard]] QByteArray secretHashForUpdate(Transaction &tx, const QUuid &id);
+/// Sets a new secret. The current secret stays valid for `graceSeconds`, and a still older one
+/// ends at once. Returns the end of the grace period, or nullopt if `graceSeconds` is 0.
+/// Changes nothing if the agent already has this secret.
+[[nodiscard]] std::optional<core::Timestamp>
+rotateSecret(Transaction &tx, const QUuid &id, const QByteArray &secretHash, int graceSeconds);
+/// Counts the agents whose scope admits jobs for the provider and cluster.
+[[nodiscard]] AgentMatches countMatching(Transaction &tx, const QString &provider,
+                                         const std::optional<QString> &cluster);
+/// Returns the names of the stores of this type, sorted. The empty name is a store without one.
+[[nodiscard]] QStringList storeNames(Transaction &tx, const QString &provider);
+[[nodiscard]] api::AgentStats countByStatus(Transaction &tx);
+/// Marks active agents as stale that were last seen, or created and never seen, more than
+/// `seconds` ago. Returns their ids.
+[[nodiscard]] std::vector<QUuid> markStale(Transaction &tx, int seconds);
+/// Revokes agents whose enrolment token has expired unused. Returns their ids.
+[[nodiscard]] std::vector<QUuid> revokeUnenrolled(Transaction &tx);
+
+void rememberDek(Transaction &tx, const IssuedDek &dek, const QUuid &agentId, int validSeconds);
+enum class DekUse { Spent, Unknown, Now };
+
+struct DekSpending
 {
-public:
-    /// Returns false if the name is taken.
-    [[nodiscard]] bool insert(Transaction &tx, const api::Agent &agent,
-                              const AgentScopeColumns &columns, const QByteArray &secretHash) const;
-    /// Lets an agent that insert() has just created replace its secret once, with the token of this
-    /// hash. Returns until when.
-    [[nodiscard]] core::Timestamp allowEnrollment(Transaction &tx, const QUuid &id,
-                                                  const QByteArray &tokenHash,
-                                                  int validSeconds) const;
-    /// Removes agents with this name whose token has expired unused, so that the name is free.
-    /// Returns their ids.
-    [[nodiscard]] std::vector<QUuid> forgetExpiredEnrollment(Transaction &tx,
-                                                             const QString &name) const;
-    /// Sets the first own secret of an agent, and ends its token. Returns the agent's ID and name.
-    /// The same call with the same secret has the same result, also after the token has expired.
-    /// Returns nullopt for a token that is unknown, used or expired.
-    [[nodiscard]] std::optional<EnrolledAgent> enroll(Transaction &tx, const QByteArray &tokenHash,
-                                                      const QByteArray &secretHash) const;
-    [[nodiscard]] std::optional<api::Agent> find(Transaction &tx, const QUuid &id) const;
-    [[nodiscard]] std::optional<api::Agent> findForUpdate(Transaction &tx, const QUuid &id) const;
-    /// Empty without a key.
-    [[nodiscard]] QByteArray publicKeyOf(Transaction &tx, const QUuid &id) const;
-    /// Oldest first, keyset (created_at, id).
-    [[nodiscard]] domain::Page<api::Agent> list(Transaction &tx,
-                                                const domain::PageRequest &page) const;
-    /// Returns false if the secret with this hash was replaced, and the agent has already set
-    /// another key with its current secret.
-    [[nodiscard]] bool setPublicKey(Transaction &tx, const QUuid &id, const QByteArray &key,
-                                    const QByteArray &usedSecretHash) const;
-    /// The agent has replaced its secret itself, and keeps its key.
-    void keepPublicKey(Transaction &tx, const QUuid &id) const;
-    /// Sets last_seen_at to now, makes a stale agent active and stores what it reports. Returns
-    /// false for a revoked or unknown agent.
-    [[nodiscard]] bool heartbeat(Transaction &tx, const QUuid &id, const Heartbeat &beat) const;
-    void revoke(Transaction &tx, const QUuid &id) const;
-    /// Returns the hash of the current secret, and locks the agent. Empty for an unknown agent.
-    [[nodiscard]] QByteArray secretHashForUpdate(Transaction &tx, const QUuid &id) const;
-    /// Sets a new secret. The current secret stays valid for `graceSeconds`, and a still older one
-    /// ends at once. Returns the end of the grace period, or nullopt if `graceSeconds` is 0.
-    /// Changes nothing if the agent already has this secret.
-    [[nodiscard]] std::optional<core::Timestamp> rotateSecret(Transaction &tx, const QUuid &id,
-                                                              const QByteArray &secretHash,
-                                                              int graceSeconds) const;
-    /// Counts the agents whose scope admits jobs for the provider and cluster.
-    [[nodiscard]] AgentMatches countMatching(Transaction &tx, const QString &provider,
-                                             const std::optional<QString> &cluster) const;
-    /// Returns the names of the stores of this type, sorted. The empty name is a store without one.
-    [[nodiscard]] QStringList storeNames(Transaction &tx, const QString &provider) const;
-    [[nodiscard]] api::AgentStats countByStatus(Transaction &tx) const;
-    /// Marks active agents as stale that were last seen, or created and never seen, more than
-    /// `seconds` ago. Returns their ids.
-    [[nodiscard]] std::vector<QUuid> markStale(Transaction &tx, int seconds) const;
-    /// Revokes agents whose enrolment token has expired unused. Returns their ids.
-    [[nodiscard]] std::vector<QUuid> revokeUnenrolled(Transaction &tx) const;
-
-    void rememberDek(Transaction &tx, const IssuedDek &dek, const QUuid &agentId,
-                     int validSeconds) const;
-    enum class DekUse { Spent, Unknown, Now };
-
-    struct DekSpending
-    {
-        DekUse use = DekUse::Unknown;
-        /// For `Now`: key of the KMS that unwraps the data key. Empty if it was not recorded.
-        QString kmsKeyId = {};
-    };
-
-    /// Marks the key as used if it belongs to this agent, is valid and unused. The row lock decides
-    /// between concurrent posts.
-    [[nodiscard]] DekSpending spendDek(Transaction &tx, const QByteArray &fingerprint,
-                                       const QUuid &agentId) const;
+    DekUse use = DekUse::Unknown;
+    /// For `Now`: key of the KMS that unwraps the data key. Empty if it was not recorded.
+    QString kmsKeyId = {};
 };
+
+/// Marks the key as used if it belongs to this agent, is valid and unused. The row lock decides
+/// between concurrent posts.
+[[nodiscard]] DekSpending spendDek(Transaction &tx, const QByteArray &fingerprint,
+                                   const QUuid &agentId);
+
+} // namespace agents
 
 } // namespace sb::storage

@@ -138,7 +138,7 @@ QString claimStatement()
 
 } // namespace
 
-void JobRepository::insert(Transaction &tx, const api::Job &job) const
+void jobs::insert(Transaction &tx, const api::Job &job)
 {
     static const QString insertJob = uR"(
         INSERT INTO sync_jobs (id, job_type, agent_scope, scope_provider, scope_cluster, scope_agent, payload,
@@ -150,8 +150,8 @@ void JobRepository::insert(Transaction &tx, const api::Job &job) const
                            job.correlationId, job.location, job.generates});
 }
 
-bool JobRepository::insertScheduled(Transaction &tx, const api::Job &job, const QString &target,
-                                    std::chrono::milliseconds recent) const
+bool jobs::insertScheduled(Transaction &tx, const api::Job &job, const QString &target,
+                           std::chrono::milliseconds recent)
 {
     static const QString insertScheduledJob = uR"(
         INSERT INTO sync_jobs (id, job_type, agent_scope, scope_provider, scope_cluster, payload, correlation_id,
@@ -169,28 +169,27 @@ bool JobRepository::insertScheduled(Transaction &tx, const api::Job &job, const 
                        recent.count()}) == 1;
 }
 
-std::optional<api::Job> JobRepository::find(Transaction &tx, const QUuid &id) const
+std::optional<api::Job> jobs::find(Transaction &tx, const QUuid &id)
 {
     static const QString findJob = selectJob + u"WHERE j.id = ?"_s;
     return objectFrom<api::Job>(tx.queryRow(findJob, {id}));
 }
 
-std::optional<api::Job> JobRepository::findForUpdate(Transaction &tx, const QUuid &id) const
+std::optional<api::Job> jobs::findForUpdate(Transaction &tx, const QUuid &id)
 {
     static const QString lockJob = selectJob + u"WHERE j.id = ? FOR UPDATE"_s;
     return objectFrom<api::Job>(tx.queryRow(lockJob, {id}));
 }
 
-std::optional<api::Job> JobRepository::findLiveByRequestForUpdate(Transaction &tx,
-                                                                  const QUuid &requestId) const
+std::optional<api::Job> jobs::findLiveByRequestForUpdate(Transaction &tx, const QUuid &requestId)
 {
     static const QString lockLiveJob =
         selectJob + u"WHERE j.request_id = ? AND j.status IN ('queued', 'claimed') FOR UPDATE"_s;
     return objectFrom<api::Job>(tx.queryRow(lockLiveJob, {requestId}));
 }
 
-domain::Page<api::Job> JobRepository::list(Transaction &tx, const JobFilter &filter,
-                                           const domain::PageRequest &page) const
+domain::Page<api::Job> jobs::list(Transaction &tx, const JobFilter &filter,
+                                  const domain::PageRequest &page)
 {
     // Reads one row more than requested, to detect a next page.
     static const QString listJobs = selectJob + uR"(
@@ -216,7 +215,7 @@ domain::Page<api::Job> JobRepository::list(Transaction &tx, const JobFilter &fil
     return pageOf<api::Job>(rows, page.limit, &api::Job::createdAt);
 }
 
-std::optional<ClaimedJob> JobRepository::claim(Transaction &tx, const Claimer &claimer) const
+std::optional<ClaimedJob> jobs::claim(Transaction &tx, const Claimer &claimer)
 {
     static const QString claimOldest = claimStatement();
 
@@ -232,26 +231,25 @@ std::optional<ClaimedJob> JobRepository::claim(Transaction &tx, const Claimer &c
                       .wrapTtlClaimedSeconds = row->integer("wrap_ttl_claimed_seconds"_L1)};
 }
 
-std::optional<api::Job>
-JobRepository::findLeasedByRequestForUpdate(Transaction &tx, const QUuid &requestId,
-                                            const QUuid &agentId,
-                                            const std::optional<QUuid> &claimId) const
+std::optional<api::Job> jobs::findLeasedByRequestForUpdate(Transaction &tx, const QUuid &requestId,
+                                                           const QUuid &agentId,
+                                                           const std::optional<QUuid> &claimId)
 {
     static const QString lockLeasedJob = selectLeasedJob + u" FOR UPDATE"_s;
     return objectFrom<api::Job>(tx.queryRow(lockLeasedJob, {requestId, agentId, claimId, claimId}));
 }
 
-std::optional<api::Job>
-JobRepository::findLeasedByRequest(Transaction &tx, const QUuid &requestId, const QUuid &agentId,
-                                   const std::optional<QUuid> &claimId) const
+std::optional<api::Job> jobs::findLeasedByRequest(Transaction &tx, const QUuid &requestId,
+                                                  const QUuid &agentId,
+                                                  const std::optional<QUuid> &claimId)
 {
     return objectFrom<api::Job>(
         tx.queryRow(selectLeasedJob, {requestId, agentId, claimId, claimId}));
 }
 
-std::optional<core::Timestamp> JobRepository::renew(Transaction &tx, const QUuid &jobId,
-                                                    const QUuid &agentId, const QUuid &claimId,
-                                                    int leaseSeconds, int maxSeconds) const
+std::optional<core::Timestamp> jobs::renew(Transaction &tx, const QUuid &jobId,
+                                           const QUuid &agentId, const QUuid &claimId,
+                                           int leaseSeconds, int maxSeconds)
 {
     static const QString renewLease = uR"(
         UPDATE sync_jobs
@@ -263,7 +261,7 @@ std::optional<core::Timestamp> JobRepository::renew(Transaction &tx, const QUuid
     return row ? std::optional(row->time("claim_expires_at"_L1)) : std::nullopt;
 }
 
-void JobRepository::markUsed(Transaction &tx, const QUuid &jobId) const
+void jobs::markUsed(Transaction &tx, const QUuid &jobId)
 {
     static const QString useClaim = uR"(
         UPDATE sync_jobs
@@ -273,9 +271,8 @@ void JobRepository::markUsed(Transaction &tx, const QUuid &jobId) const
     tx.execute(useClaim, {jobId});
 }
 
-JobRepository::Recorded JobRepository::recordWrite(Transaction &tx, const QUuid &jobId,
-                                                   const QUuid &agentId, const QUuid &claimId,
-                                                   const WriteRecord &record) const
+jobs::Recorded jobs::recordWrite(Transaction &tx, const QUuid &jobId, const QUuid &agentId,
+                                 const QUuid &claimId, const WriteRecord &record)
 {
     static const QString keepRecord = uR"(
         UPDATE sync_jobs
@@ -294,14 +291,14 @@ JobRepository::Recorded JobRepository::recordWrite(Transaction &tx, const QUuid 
     return creates && row->flag("found_secret"_L1) ? Recorded::Deleted : Recorded::Yes;
 }
 
-void JobRepository::settleWrite(Transaction &tx, const QUuid &jobId) const
+void jobs::settleWrite(Transaction &tx, const QUuid &jobId)
 {
     static const QString settle = uR"(
         UPDATE sync_jobs SET write_version = NULL, write_mark = NULL, handed_out = unrecorded WHERE id = ?)"_s;
     tx.execute(settle, {jobId});
 }
 
-std::optional<QString> JobRepository::versionIfWritten(Transaction &tx, const QUuid &jobId) const
+std::optional<QString> jobs::versionIfWritten(Transaction &tx, const QUuid &jobId)
 {
     static const QString findHandedOut = uR"(
         SELECT CASE WHEN unrecorded THEN '' ELSE coalesce(write_version, '') END AS version_before
@@ -310,8 +307,7 @@ std::optional<QString> JobRepository::versionIfWritten(Transaction &tx, const QU
     return row ? std::optional(row->text("version_before"_L1)) : std::nullopt;
 }
 
-void JobRepository::requeue(Transaction &tx, const QUuid &jobId, int attempts, int idleClaims,
-                            Claim claim) const
+void jobs::requeue(Transaction &tx, const QUuid &jobId, int attempts, int idleClaims, Claim claim)
 {
     static const QString requeueJob = uR"(
         UPDATE sync_jobs
@@ -323,8 +319,7 @@ void JobRepository::requeue(Transaction &tx, const QUuid &jobId, int attempts, i
     tx.execute(requeueJob, {attempts, idleClaims, keep, keep, jobId});
 }
 
-void JobRepository::postpone(Transaction &tx, const QUuid &jobId, int pauseSeconds,
-                             const QString &note) const
+void jobs::postpone(Transaction &tx, const QUuid &jobId, int pauseSeconds, const QString &note)
 {
     static const QString postponeJob = uR"(
         UPDATE sync_jobs
@@ -333,8 +328,7 @@ void JobRepository::postpone(Transaction &tx, const QUuid &jobId, int pauseSecon
     tx.execute(postponeJob, {pauseSeconds, note, jobId});
 }
 
-bool JobRepository::finish(Transaction &tx, const QUuid &jobId, api::JobStatus status,
-                           const QString &text) const
+bool jobs::finish(Transaction &tx, const QUuid &jobId, api::JobStatus status, const QString &text)
 {
     static const QString finishJob = uR"(
         UPDATE sync_jobs
@@ -346,7 +340,7 @@ bool JobRepository::finish(Transaction &tx, const QUuid &jobId, api::JobStatus s
                                   hasFailed ? none : text, jobId}) == 1;
 }
 
-bool JobRepository::expireByRequest(Transaction &tx, const QUuid &requestId) const
+bool jobs::expireByRequest(Transaction &tx, const QUuid &requestId)
 {
     static const QString expireLiveJob = uR"(
         UPDATE sync_jobs SET status = 'expired', finished_at = now(), claim_expires_at = NULL
@@ -354,7 +348,7 @@ bool JobRepository::expireByRequest(Transaction &tx, const QUuid &requestId) con
     return tx.execute(expireLiveJob, {requestId}) > 0;
 }
 
-std::vector<QUuid> JobRepository::listLapsed(Transaction &tx, int limit) const
+std::vector<QUuid> jobs::listLapsed(Transaction &tx, int limit)
 {
     static const QString lapsedJobs = uR"(
         SELECT id FROM sync_jobs WHERE status = 'claimed' AND claim_expires_at <= now()
@@ -365,14 +359,14 @@ std::vector<QUuid> JobRepository::listLapsed(Transaction &tx, int limit) const
     return ids;
 }
 
-bool JobRepository::leaseHasLapsed(Transaction &tx, const QUuid &jobId) const
+bool jobs::leaseHasLapsed(Transaction &tx, const QUuid &jobId)
 {
     static const QString findLapsed =
         u"SELECT FROM sync_jobs WHERE id = ? AND status = 'claimed' AND claim_expires_at <= now()"_s;
     return tx.queryRow(findLapsed, {jobId}).has_value();
 }
 
-std::vector<api::Job> JobRepository::listClaimedBy(Transaction &tx, const QUuid &agentId) const
+std::vector<api::Job> jobs::listClaimedBy(Transaction &tx, const QUuid &agentId)
 {
     static const QString heldJobs =
         selectJob +

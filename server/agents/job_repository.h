@@ -82,96 +82,94 @@ struct JobFilter
     std::optional<QUuid> requestId = {};
 };
 
-class JobRepository
-{
-public:
-    /// Inserts a queued job with the id, type, scopes, payload, request, correlation id and
-    /// location of `job`.
-    void insert(Transaction &tx, const api::Job &job) const;
-    /// Same for a scheduled discovery. Inserts nothing if a job for the target is queued or
-    /// claimed, or was created within `recent`. Returns whether the job was inserted. The database
-    /// decides between two servers.
-    [[nodiscard]] bool insertScheduled(Transaction &tx, const api::Job &job, const QString &target,
-                                       std::chrono::milliseconds recent) const;
-    [[nodiscard]] std::optional<api::Job> find(Transaction &tx, const QUuid &id) const;
-    [[nodiscard]] std::optional<api::Job> findForUpdate(Transaction &tx, const QUuid &id) const;
-    /// Returns the queued or claimed job of a request and locks it. The caller must lock the
-    /// request first. All transactions lock request, job and wraps in this order.
-    [[nodiscard]] std::optional<api::Job> findLiveByRequestForUpdate(Transaction &tx,
-                                                                     const QUuid &requestId) const;
-    /// Newest first, keyset (created_at, id).
-    [[nodiscard]] domain::Page<api::Job> list(Transaction &tx, const JobFilter &filter,
-                                              const domain::PageRequest &page) const;
+namespace jobs {
 
-    /// Claims the oldest job that the agent may run. Returns nullopt for a revoked agent. A job
-    /// must meet these conditions:
-    /// - It is queued, or claimed with a lapsed lease and attempts left.
-    /// - It is inside the agent's scope.
-    /// - One of the agent's stores is the one for it, and the agent can do what it asks for.
-    /// - No other patch of its secret is claimed.
-    /// - No patch of its secret that became due earlier waits. That one would overwrite this change
-    ///   later. Patches for the same time go by their approval.
-    /// - Its request is approved and not overdue, and the requester is not disabled.
-    /// Of two concurrent claims for one location, one fails with a unique violation (StorageError)
-    /// and can be repeated.
-    [[nodiscard]] std::optional<ClaimedJob> claim(Transaction &tx, const Claimer &claimer) const;
-    /// Returns the request's job and locks it, if `agentId` holds a live lease. If `claimId` is
-    /// given, the lease must belong to that claim.
-    [[nodiscard]] std::optional<api::Job>
-    findLeasedByRequestForUpdate(Transaction &tx, const QUuid &requestId, const QUuid &agentId,
-                                 const std::optional<QUuid> &claimId) const;
-    /// Same without the lock, for reading only.
-    [[nodiscard]] std::optional<api::Job>
-    findLeasedByRequest(Transaction &tx, const QUuid &requestId, const QUuid &agentId,
-                        const std::optional<QUuid> &claimId) const;
-    /// Extends a live lease to now + `leaseSeconds`, but at most to `maxSeconds` after the
-    /// claim. Returns the new end, or nullopt if the claim is not live or cannot be extended.
-    [[nodiscard]] std::optional<core::Timestamp> renew(Transaction &tx, const QUuid &jobId,
-                                                       const QUuid &agentId, const QUuid &claimId,
-                                                       int leaseSeconds, int maxSeconds) const;
-    /// Counts the claim as an attempt, and notes that an agent may write the values of a patch.
-    /// Called when the claim is first used to fetch or post a value.
-    void markUsed(Transaction &tx, const QUuid &jobId) const;
-    enum class Recorded {
-        Yes,
-        /// There is no live lease under this claim.
-        ClaimLost,
-        /// The agent would create a secret that an earlier claim has found. Roll back.
-        Deleted,
-    };
-    /// Stores what an agent records before it writes, like a use of the claim.
-    [[nodiscard]] Recorded recordWrite(Transaction &tx, const QUuid &jobId, const QUuid &agentId,
-                                       const QUuid &claimId, const WriteRecord &record) const;
-    /// The agent of the present claim reports that the job has written nothing.
-    void settleWrite(Transaction &tx, const QUuid &jobId) const;
-    /// Returns nullopt if no agent can have written the values of the job. Otherwise returns the
-    /// version of the secret before that, which is empty if no agent has recorded it.
-    [[nodiscard]] std::optional<QString> versionIfWritten(Transaction &tx,
-                                                          const QUuid &jobId) const;
+/// Inserts a queued job with the id, type, scopes, payload, request, correlation id and
+/// location of `job`.
+void insert(Transaction &tx, const api::Job &job);
+/// Same for a scheduled discovery. Inserts nothing if a job for the target is queued or
+/// claimed, or was created within `recent`. Returns whether the job was inserted. The database
+/// decides between two servers.
+[[nodiscard]] bool insertScheduled(Transaction &tx, const api::Job &job, const QString &target,
+                                   std::chrono::milliseconds recent);
+[[nodiscard]] std::optional<api::Job> find(Transaction &tx, const QUuid &id);
+[[nodiscard]] std::optional<api::Job> findForUpdate(Transaction &tx, const QUuid &id);
+/// Returns the queued or claimed job of a request and locks it. The caller must lock the
+/// request first. All transactions lock request, job and wraps in this order.
+[[nodiscard]] std::optional<api::Job> findLiveByRequestForUpdate(Transaction &tx,
+                                                                 const QUuid &requestId);
+/// Newest first, keyset (created_at, id).
+[[nodiscard]] domain::Page<api::Job> list(Transaction &tx, const JobFilter &filter,
+                                          const domain::PageRequest &page);
 
-    enum class Claim { Forget, KeepClaimer };
-    /// Returns the job to the queue with the given counters. With `KeepClaimer`, the agent may
-    /// still complete it until another agent claims it.
-    void requeue(Transaction &tx, const QUuid &jobId, int attempts, int idleClaims,
-                 Claim claim) const;
-    /// Delays a job after `requeue`, because its secret store has a problem. `note` describes it.
-    /// No agent can claim the job for `pauseSeconds`.
-    void postpone(Transaction &tx, const QUuid &jobId, int pauseSeconds, const QString &note) const;
-    /// Ends a live job. `text` is the error of a failed job, otherwise its note. Returns false if
-    /// the job was not live.
-    [[nodiscard]] bool finish(Transaction &tx, const QUuid &jobId, api::JobStatus status,
-                              const QString &text) const;
-    /// Ends the live job of an expired or withdrawn request with the status `expired`. Returns
-    /// whether there was one.
-    bool expireByRequest(Transaction &tx, const QUuid &requestId) const;
-
-    /// Lists jobs with a lapsed lease, oldest lease first. The rows are not locked.
-    [[nodiscard]] std::vector<QUuid> listLapsed(Transaction &tx, int limit) const;
-    /// Returns whether the job is claimed and its lease has lapsed, by the database's clock. The
-    /// caller must lock the row.
-    [[nodiscard]] bool leaseHasLapsed(Transaction &tx, const QUuid &jobId) const;
-    /// Lists the jobs that the agent holds, including lapsed leases. The rows are not locked.
-    [[nodiscard]] std::vector<api::Job> listClaimedBy(Transaction &tx, const QUuid &agentId) const;
+/// Claims the oldest job that the agent may run. Returns nullopt for a revoked agent. A job
+/// must meet these conditions:
+/// - It is queued, or claimed with a lapsed lease and attempts left.
+/// - It is inside the agent's scope.
+/// - One of the agent's stores is the one for it, and the agent can do what it asks for.
+/// - No other patch of its secret is claimed.
+/// - No patch of its secret that became due earlier waits. That one would overwrite this change
+///   later. Patches for the same time go by their approval.
+/// - Its request is approved and not overdue, and the requester is not disabled.
+/// Of two concurrent claims for one location, one fails with a unique violation (StorageError)
+/// and can be repeated.
+[[nodiscard]] std::optional<ClaimedJob> claim(Transaction &tx, const Claimer &claimer);
+/// Returns the request's job and locks it, if `agentId` holds a live lease. If `claimId` is
+/// given, the lease must belong to that claim.
+[[nodiscard]] std::optional<api::Job>
+findLeasedByRequestForUpdate(Transaction &tx, const QUuid &requestId, const QUuid &agentId,
+                             const std::optional<QUuid> &claimId);
+/// Same without the lock, for reading only.
+[[nodiscard]] std::optional<api::Job> findLeasedByRequest(Transaction &tx, const QUuid &requestId,
+                                                          const QUuid &agentId,
+                                                          const std::optional<QUuid> &claimId);
+/// Extends a live lease to now + `leaseSeconds`, but at most to `maxSeconds` after the
+/// claim. Returns the new end, or nullopt if the claim is not live or cannot be extended.
+[[nodiscard]] std::optional<core::Timestamp> renew(Transaction &tx, const QUuid &jobId,
+                                                   const QUuid &agentId, const QUuid &claimId,
+                                                   int leaseSeconds, int maxSeconds);
+/// Counts the claim as an attempt, and notes that an agent may write the values of a patch.
+/// Called when the claim is first used to fetch or post a value.
+void markUsed(Transaction &tx, const QUuid &jobId);
+enum class Recorded {
+    Yes,
+    /// There is no live lease under this claim.
+    ClaimLost,
+    /// The agent would create a secret that an earlier claim has found. Roll back.
+    Deleted,
 };
+/// Stores what an agent records before it writes, like a use of the claim.
+[[nodiscard]] Recorded recordWrite(Transaction &tx, const QUuid &jobId, const QUuid &agentId,
+                                   const QUuid &claimId, const WriteRecord &record);
+/// The agent of the present claim reports that the job has written nothing.
+void settleWrite(Transaction &tx, const QUuid &jobId);
+/// Returns nullopt if no agent can have written the values of the job. Otherwise returns the
+/// version of the secret before that, which is empty if no agent has recorded it.
+[[nodiscard]] std::optional<QString> versionIfWritten(Transaction &tx, const QUuid &jobId);
+
+enum class Claim { Forget, KeepClaimer };
+/// Returns the job to the queue with the given counters. With `KeepClaimer`, the agent may
+/// still complete it until another agent claims it.
+void requeue(Transaction &tx, const QUuid &jobId, int attempts, int idleClaims, Claim claim);
+/// Delays a job after `requeue`, because its secret store has a problem. `note` describes it.
+/// No agent can claim the job for `pauseSeconds`.
+void postpone(Transaction &tx, const QUuid &jobId, int pauseSeconds, const QString &note);
+/// Ends a live job. `text` is the error of a failed job, otherwise its note. Returns false if
+/// the job was not live.
+[[nodiscard]] bool finish(Transaction &tx, const QUuid &jobId, api::JobStatus status,
+                          const QString &text);
+/// Ends the live job of an expired or withdrawn request with the status `expired`. Returns
+/// whether there was one.
+bool expireByRequest(Transaction &tx, const QUuid &requestId);
+
+/// Lists jobs with a lapsed lease, oldest lease first. The rows are not locked.
+[[nodiscard]] std::vector<QUuid> listLapsed(Transaction &tx, int limit);
+/// Returns whether the job is claimed and its lease has lapsed, by the database's clock. The
+/// caller must lock the row.
+[[nodiscard]] bool leaseHasLapsed(Transaction &tx, const QUuid &jobId);
+/// Lists the jobs that the agent holds, including lapsed leases. The rows are not locked.
+[[nodiscard]] std::vector<api::Job> listClaimedBy(Transaction &tx, const QUuid &agentId);
+
+} // namespace jobs
 
 } // namespace sb::storage

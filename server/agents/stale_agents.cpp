@@ -1,5 +1,7 @@
 #include "server/agents/stale_agents.h"
 
+#include "server/agents/agent_repository.h"
+
 namespace sb::sweepers {
 
 using namespace Qt::StringLiterals;
@@ -10,14 +12,15 @@ Swept StaleAgents::sweep()
     const auto stale = m_unitOfWork.write(
         systemCall(), [&](storage::Transaction &tx) -> core::Result<MaybeAudited<int>> {
             MaybeAudited<int> outcome;
-            for (const QUuid &id : m_agents.revokeUnenrolled(tx)) {
+            for (const QUuid &id : storage::agents::revokeUnenrolled(tx)) {
                 outcome.events.push_back(
                     {.action = u"agent.revoke"_s,
                      .resource = u"agent:"_s + id.toString(QUuid::WithoutBraces),
                      .metadata = {{u"reason"_s, u"The enrolment token has expired."_s}}});
                 ++outcome.value;
             }
-            for (const QUuid &id : m_agents.markStale(tx, static_cast<int>(m_staleAfter.count()))) {
+            for (const QUuid &id :
+                 storage::agents::markStale(tx, static_cast<int>(m_staleAfter.count()))) {
                 outcome.events.push_back(
                     {.action = u"agent.stale"_s,
                      .resource = u"agent:"_s + id.toString(QUuid::WithoutBraces)});

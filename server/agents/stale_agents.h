@@ -2,7 +2,6 @@
 // one, the time counts from their creation.
 #pragma once
 
-#include "server/agents/agent_repository.h"
 #include "server/platform/sweepers/sweeper.h"
 #include "server/platform/transactions/unit_of_work.h"
 
@@ -24,7 +23,6 @@ public:
 
 private:
     const services::UnitOfWork &m_unitOfWork;
-    storage::AgentRepository m_agents;
     std::chrono::seconds m_staleAfter;
     std::chrono::milliseconds m_interval;
 };

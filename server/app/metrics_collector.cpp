@@ -1,5 +1,7 @@
 #include "server/app/metrics_collector.h"
 
+#include "server/maintenance/metrics_repository.h"
+
 #include <QLoggingCategory>
 
 namespace sb::app {
@@ -57,7 +59,7 @@ void MetricsCollector::collect() const
 {
     try {
         storage::Transaction tx(m_database.connection(), storage::Access::ReadOnly);
-        const storage::DatabaseMetrics figures = storage::MetricsRepository().read(tx);
+        const storage::DatabaseMetrics figures = storage::stats::read(tx);
         tx.commit();
         m_metrics.setDatabaseStats(
             {.requests = countsOf(figures.requests),

@@ -3,7 +3,6 @@
 // grows.
 #pragma once
 
-#include "server/maintenance/metrics_repository.h"
 #include "server/platform/database/database.h"
 #include "server/platform/metrics/metrics.h"
 

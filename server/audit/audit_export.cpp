@@ -34,11 +34,11 @@ Result<void> AuditExport::check() const
                            u"The database was moved, so the export would miss events. An "
                            "administrator must run sb-server migrate."_s);
         // A position with `seq` 0 lies between rows, as at the beginning of an event stream.
-        const bool isKnown =
-            m_position.seq == 0
-                ? m_position <= m_rows.horizon(tx)
-                : m_rows.hasRowAt(tx, m_position) ||
-                      m_rows.hasGapAfter(tx, {.xid = m_position.xid, .seq = m_position.seq - 1});
+        const bool isKnown = m_position.seq == 0
+                                 ? m_position <= storage::audit_stream::horizon(tx)
+                                 : storage::audit_stream::hasRowAt(tx, m_position) ||
+                                       storage::audit_stream::hasGapAfter(
+                                           tx, {.xid = m_position.xid, .seq = m_position.seq - 1});
         if (!isKnown)
             return failure(ErrorCode::InvalidQuery,
                            u"names no event of this database, which may have been restored or "
@@ -57,7 +57,7 @@ Result<std::vector<domain::ChangeEvent>> AuditExport::next()
         return domain::lacksGlobally(model::permissions::auditRead);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<std::vector<domain::ChangeEvent>> {
         if (!m_end)
-            m_end = m_rows.horizon(tx);
+            m_end = storage::audit_stream::horizon(tx);
         if (m_bounds != Bounds::Measuring)
             return list(tx);
         measure(tx);
@@ -67,14 +67,15 @@ Result<std::vector<domain::ChangeEvent>> AuditExport::next()
 
 std::vector<domain::ChangeEvent> AuditExport::list(Transaction &tx)
 {
-    const auto looked = m_rows.lookAhead(tx, m_position, *m_end, rowsPerLook);
+    const auto looked = storage::audit_stream::lookAhead(tx, m_position, *m_end, rowsPerLook);
     if (!looked) {
         m_isOver = true;
         return {};
     }
     const qint64 room = m_request.limit.value_or(m_given + rowsPerPage) - m_given;
     const int limit = static_cast<int>(std::min(room, rowsPerPage));
-    auto events = m_rows.listMatching(tx, m_request.filter, m_position, *looked, limit);
+    auto events =
+        storage::audit_stream::listMatching(tx, m_request.filter, m_position, *looked, limit);
     m_given += std::ssize(events);
     m_position = std::ssize(events) < limit ? *looked : events.back().position;
     m_isOver = m_request.limit && m_given >= *m_request.limit;
@@ -91,7 +92,7 @@ std::vector<domain::ChangeEvent> AuditExport::list(Transaction &tx)
 void AuditExport::measure(Transaction &tx)
 {
     const auto from = m_span ? m_span->next : std::nullopt;
-    const auto slice = m_rows.sliceOfTime(tx, m_request.filter, from, rowsPerSlice);
+    const auto slice = storage::audit_stream::sliceOfTime(tx, m_request.filter, from, rowsPerSlice);
     if (slice && m_span)
         m_span = {.begin = std::min(m_span->begin, slice->begin),
                   .end = std::max(m_span->end, slice->end),

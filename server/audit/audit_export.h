@@ -57,7 +57,6 @@ private:
     std::optional<storage::TimeSlice> m_span;
     qint64 m_given = 0;
     bool m_isOver = false;
-    storage::AuditStreamRepository m_rows;
 };
 
 } // namespace sb::services

@@ -18,7 +18,7 @@ public:
         using storage::Transaction;
         return m_unitOfWork.read(
             [&](Transaction &tx) -> core::Result<domain::Page<api::AuditEvent>> {
-                return m_events.list(tx, filter, page);
+                return storage::audit_events::list(tx, filter, page);
             });
     }
 
@@ -29,13 +29,12 @@ public:
         using storage::Transaction;
         return m_unitOfWork.read(
             [&](Transaction &tx) -> core::Result<domain::KeyPage<api::AuditActor>> {
-                return m_events.listActors(tx, page);
+                return storage::audit_events::listActors(tx, page);
             });
     }
 
 private:
     const UnitOfWork &m_unitOfWork;
-    storage::AuditEventRepository m_events;
 };
 
 } // namespace sb::services

@@ -30,7 +30,7 @@ domain::ChangeEvent eventFrom(const Row &row)
 
 } // namespace
 
-domain::EventPosition AuditStreamRepository::horizon(Transaction &tx) const
+domain::EventPosition audit_stream::horizon(Transaction &tx)
 {
     static const QString readHorizon = uR"(
         SELECT sb_position(pg_snapshot_xmin(pg_current_snapshot()))::text AS xid, 0 AS seq)"_s;
@@ -38,14 +38,14 @@ domain::EventPosition AuditStreamRepository::horizon(Transaction &tx) const
     return positionFrom(tx.queryRow(readHorizon).value());
 }
 
-domain::EventPosition AuditStreamRepository::origin(Transaction &tx) const
+domain::EventPosition audit_stream::origin(Transaction &tx)
 {
     static const QString readOrigin = u"SELECT sb_position('0')::text AS xid, 0 AS seq"_s;
 
     return positionFrom(tx.queryRow(readOrigin).value());
 }
 
-bool AuditStreamRepository::hasRowAt(Transaction &tx, domain::EventPosition position) const
+bool audit_stream::hasRowAt(Transaction &tx, domain::EventPosition position)
 {
     static const QString findRow =
         u"SELECT 1 FROM audit_events WHERE xid = ?::xid8 AND seq = ?::bigint"_s;
@@ -53,8 +53,8 @@ bool AuditStreamRepository::hasRowAt(Transaction &tx, domain::EventPosition posi
     return tx.queryRow(findRow, {xidText(position), position.seq}).has_value();
 }
 
-std::vector<domain::ChangeEvent>
-AuditStreamRepository::listChanges(Transaction &tx, domain::EventPosition after, int limit) const
+std::vector<domain::ChangeEvent> audit_stream::listChanges(Transaction &tx,
+                                                           domain::EventPosition after, int limit)
 {
     // Looks up the related request only for the rows of the page.
     static const QString listEvents = selectEvents + uR"(,
@@ -86,7 +86,7 @@ AuditStreamRepository::listChanges(Transaction &tx, domain::EventPosition after,
     return events;
 }
 
-int AuditStreamRepository::countBehind(Transaction &tx, domain::EventPosition after, int most) const
+int audit_stream::countBehind(Transaction &tx, domain::EventPosition after, int most)
 {
     static const QString countEvents = uR"(
         SELECT count(*) AS behind FROM (
@@ -96,10 +96,9 @@ int AuditStreamRepository::countBehind(Transaction &tx, domain::EventPosition af
     return static_cast<int>(row.value().integer("behind"_L1));
 }
 
-std::optional<domain::EventPosition> AuditStreamRepository::lookAhead(Transaction &tx,
-                                                                      domain::EventPosition after,
-                                                                      domain::EventPosition end,
-                                                                      int rows) const
+std::optional<domain::EventPosition> audit_stream::lookAhead(Transaction &tx,
+                                                             domain::EventPosition after,
+                                                             domain::EventPosition end, int rows)
 {
     static const QString findLast = uR"(
         SELECT e.xid::text AS xid, e.seq FROM (
@@ -113,9 +112,9 @@ std::optional<domain::EventPosition> AuditStreamRepository::lookAhead(Transactio
     return row ? std::optional(positionFrom(*row)) : std::nullopt;
 }
 
-std::optional<TimeSlice>
-AuditStreamRepository::sliceOfTime(Transaction &tx, const AuditFilter &filter,
-                                   const std::optional<domain::PageCursor> &after, int rows) const
+std::optional<TimeSlice> audit_stream::sliceOfTime(Transaction &tx, const AuditFilter &filter,
+                                                   const std::optional<domain::PageCursor> &after,
+                                                   int rows)
 {
     static const QString measureSlice = uR"(
         WITH slice AS MATERIALIZED (
@@ -143,11 +142,10 @@ AuditStreamRepository::sliceOfTime(Transaction &tx, const AuditFilter &filter,
     return slice;
 }
 
-std::vector<domain::ChangeEvent> AuditStreamRepository::listMatching(Transaction &tx,
-                                                                     const AuditFilter &filter,
-                                                                     domain::EventPosition after,
-                                                                     domain::EventPosition last,
-                                                                     int limit) const
+std::vector<domain::ChangeEvent> audit_stream::listMatching(Transaction &tx,
+                                                            const AuditFilter &filter,
+                                                            domain::EventPosition after,
+                                                            domain::EventPosition last, int limit)
 {
     static const QString listEvents = selectEvents +
                                       uR"(, coalesce(u.email, a.name, s.name) AS actor_display
@@ -174,7 +172,7 @@ std::vector<domain::ChangeEvent> AuditStreamRepository::listMatching(Transaction
     return events;
 }
 
-bool AuditStreamRepository::hasGapAfter(Transaction &tx, domain::EventPosition position) const
+bool audit_stream::hasGapAfter(Transaction &tx, domain::EventPosition position)
 {
     // Only later archives count, because a restore gives all rows new positions.
     static const QString listLater = uR"(

@@ -22,36 +22,35 @@ struct TimeSlice
     std::optional<domain::PageCursor> next = {};
 };
 
-class AuditStreamRepository
-{
-public:
-    /// Returns the position after which no row is visible yet. Call this before listing.
-    [[nodiscard]] domain::EventPosition horizon(Transaction &tx) const;
-    /// Returns the position at which the trail has continued after the database's last move.
-    [[nodiscard]] domain::EventPosition origin(Transaction &tx) const;
-    [[nodiscard]] bool hasRowAt(Transaction &tx, domain::EventPosition position) const;
-    /// Lists changes after `after`. Leaves out refused attempts.
-    [[nodiscard]] std::vector<domain::ChangeEvent>
-    listChanges(Transaction &tx, domain::EventPosition after, int limit) const;
-    /// Counts the rows after `after`, up to `most`.
-    [[nodiscard]] int countBehind(Transaction &tx, domain::EventPosition after, int most) const;
-    /// Returns the position of the row that is `rows` after `after`, or of the last row before
-    /// `end`. Returns nullopt if there is none.
-    [[nodiscard]] std::optional<domain::EventPosition> lookAhead(Transaction &tx,
-                                                                 domain::EventPosition after,
-                                                                 domain::EventPosition end,
-                                                                 int rows) const;
-    /// Returns the range of the next `rows` rows after `after`, by time, between the filter's
-    /// `since` and `until`. Returns nullopt if there is none.
-    [[nodiscard]] std::optional<TimeSlice>
-    sliceOfTime(Transaction &tx, const AuditFilter &filter,
-                const std::optional<domain::PageCursor> &after, int rows) const;
-    /// Lists matching rows after `after` up to `last`, with refused attempts and display names.
-    [[nodiscard]] std::vector<domain::ChangeEvent>
-    listMatching(Transaction &tx, const AuditFilter &filter, domain::EventPosition after,
-                 domain::EventPosition last, int limit) const;
-    /// Returns whether audit events after `position` may have gone into an archive.
-    [[nodiscard]] bool hasGapAfter(Transaction &tx, domain::EventPosition position) const;
-};
+namespace audit_stream {
+
+/// Returns the position after which no row is visible yet. Call this before listing.
+[[nodiscard]] domain::EventPosition horizon(Transaction &tx);
+/// Returns the position at which the trail has continued after the database's last move.
+[[nodiscard]] domain::EventPosition origin(Transaction &tx);
+[[nodiscard]] bool hasRowAt(Transaction &tx, domain::EventPosition position);
+/// Lists changes after `after`. Leaves out refused attempts.
+[[nodiscard]] std::vector<domain::ChangeEvent> listChanges(Transaction &tx,
+                                                           domain::EventPosition after, int limit);
+/// Counts the rows after `after`, up to `most`.
+[[nodiscard]] int countBehind(Transaction &tx, domain::EventPosition after, int most);
+/// Returns the position of the row that is `rows` after `after`, or of the last row before
+/// `end`. Returns nullopt if there is none.
+[[nodiscard]] std::optional<domain::EventPosition>
+lookAhead(Transaction &tx, domain::EventPosition after, domain::EventPosition end, int rows);
+/// Returns the range of the next `rows` rows after `after`, by time, between the filter's
+/// `since` and `until`. Returns nullopt if there is none.
+[[nodiscard]] std::optional<TimeSlice> sliceOfTime(Transaction &tx, const AuditFilter &filter,
+                                                   const std::optional<domain::PageCursor> &after,
+                                                   int rows);
+/// Lists matching rows after `after` up to `last`, with refused attempts and display names.
+[[nodiscard]] std::vector<domain::ChangeEvent> listMatching(Transaction &tx,
+                                                            const AuditFilter &filter,
+                                                            domain::EventPosition after,
+                                                            domain::EventPosition last, int limit);
+/// Returns whether audit events after `position` may have gone into an archive.
+[[nodiscard]] bool hasGapAfter(Transaction &tx, domain::EventPosition position);
+
+} // namespace audit_stream
 
 } // namespace sb::storage

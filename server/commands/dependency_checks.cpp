@@ -51,7 +51,7 @@ void checkSigning(CheckReport &report, const config::ServerConfig &config,
     if (config.jwtSecret.isEmpty())
         return;
     Transaction tx(database.connection(), storage::Access::ReadOnly);
-    const bool isAnother = storage::SigningSecretRepository().isAnotherInUse(
+    const bool isAnother = storage::signing_secrets::isAnotherInUse(
         tx, key.ofSigningSecrets(config.jwtSecret, config.jwtSecretPrevious));
     tx.commit();
     if (isAnother)
@@ -113,7 +113,7 @@ void checkKeyService(CheckReport &report, const config::ServerConfig &config,
     if (!database)
         return;
     Transaction tx(database->connection(), storage::Access::ReadOnly);
-    const auto stored = storage::FingerprintKeyRepository().find(tx);
+    const auto stored = storage::fingerprint_keys::find(tx);
     tx.commit();
     if (!stored)
         return;

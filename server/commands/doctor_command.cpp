@@ -120,7 +120,7 @@ void checkStoreNames(CheckReport &report, const storage::Database &database)
     Transaction tx(database.connection(), storage::Access::ReadOnly);
     domain::PageRequest wanted{.limit = 1000};
     do {
-        const auto page = storage::AgentRepository().list(tx, wanted);
+        const auto page = storage::agents::list(tx, wanted);
         agents.insert(agents.end(), page.items.begin(), page.items.end());
         wanted.after = page.next;
     } while (wanted.after);
@@ -139,7 +139,7 @@ void checkSweepers(CheckReport &report, const config::ServerConfig &config,
                                                    config.notifications.interval});
     const auto seconds = std::chrono::ceil<std::chrono::seconds>(tolerance);
     Transaction tx(database.connection(), storage::Access::ReadOnly);
-    const storage::OverdueWork overdue = storage::OverdueWorkRepository().count(tx, seconds);
+    const storage::OverdueWork overdue = storage::overdue_work::count(tx, seconds);
     tx.commit();
     if (overdue.total() == 0)
         report.good(u"sweepers"_s, u"no overdue work"_s);

@@ -1,6 +1,6 @@
 #include "server/events/event_feed.h"
 
-#include "server/maintenance/archive_repository.h"
+#include "server/audit/audit_stream_repository.h"
 
 #include <algorithm>
 
@@ -51,8 +51,8 @@ bool EventFeed::readPage()
     auto [horizon, page] = valueOf(m_unitOfWork.read(
         [&](Transaction &tx)
             -> core::Result<std::pair<EventPosition, std::vector<domain::ChangeEvent>>> {
-            const EventPosition reached = m_rows.horizon(tx);
-            return std::pair(reached, m_rows.listChanges(tx, m_end, pageOfRefresh));
+            const EventPosition reached = storage::audit_stream::horizon(tx);
+            return std::pair(reached, storage::audit_stream::listChanges(tx, m_end, pageOfRefresh));
         }));
     for (domain::ChangeEvent &event : page)
         m_events.push_back(std::make_shared<const domain::ChangeEvent>(std::move(event)));
@@ -73,8 +73,10 @@ bool EventFeed::readPage()
 void EventFeed::beginAnew()
 {
     // If the read fails, the memory stays as it is.
-    const EventPosition now = valueOf(m_unitOfWork.readOnce(
-        [&](Transaction &tx) -> core::Result<EventPosition> { return m_rows.horizon(tx); }));
+    const EventPosition now =
+        valueOf(m_unitOfWork.readOnce([&](Transaction &tx) -> core::Result<EventPosition> {
+            return storage::audit_stream::horizon(tx);
+        }));
     m_events.clear();
     m_begin = m_end = now;
 }
@@ -102,8 +104,8 @@ EventBatch EventFeed::listAfter(EventPosition after, int limit)
     auto [horizon, page] = valueOf(m_unitOfWork.read(
         [&](Transaction &tx)
             -> core::Result<std::pair<EventPosition, std::vector<domain::ChangeEvent>>> {
-            const EventPosition reached = m_rows.horizon(tx);
-            return std::pair(reached, m_rows.listChanges(tx, after, limit));
+            const EventPosition reached = storage::audit_stream::horizon(tx);
+            return std::pair(reached, storage::audit_stream::listChanges(tx, after, limit));
         }));
     batch.upTo = std::max(after, std::ssize(page) < limit ? horizon : page.back().position);
     if (!page.empty())
@@ -132,10 +134,10 @@ bool EventFeed::canResume(EventPosition position)
     }
     return m_unitOfWork.read([&](Transaction &tx) {
         // The dump of a moved or restored database may lack changes that the client has seen.
-        return position >= m_rows.origin(tx) &&
-               (position.seq == 0 || m_rows.hasRowAt(tx, position)) &&
-               m_rows.countBehind(tx, position, maxBacklog + 1) <= maxBacklog &&
-               !storage::ArchiveRepository::hasGapAfter(tx, position);
+        return position >= storage::audit_stream::origin(tx) &&
+               (position.seq == 0 || storage::audit_stream::hasRowAt(tx, position)) &&
+               storage::audit_stream::countBehind(tx, position, maxBacklog + 1) <= maxBacklog &&
+               !storage::audit_stream::hasGapAfter(tx, position);
     });
 }
 

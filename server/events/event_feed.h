@@ -2,7 +2,6 @@
 // database read serves any number of listeners.
 #pragma once
 
-#include "server/audit/audit_stream_repository.h"
 #include "server/audit/change_event.h"
 #include "server/platform/transactions/unit_of_work.h"
 
@@ -51,7 +50,6 @@ private:
     void beginAnew();
 
     const UnitOfWork &m_unitOfWork;
-    storage::AuditStreamRepository m_rows;
     std::atomic<quint64> m_changes = 1;
 
     std::mutex m_mutex;

@@ -70,7 +70,7 @@ QSet<QUuid> EventListener::visibleAmong(const QSet<QUuid> &requests,
         return {};
     return m_parts.unitOfWork
         .read([&](Transaction &tx) -> Result<QSet<QUuid>> {
-            return m_requests.visibleAmong(tx, requests, viewer);
+            return storage::requests::visibleAmong(tx, requests, viewer);
         })
         .value();
 }

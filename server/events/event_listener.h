@@ -49,7 +49,6 @@ private:
     domain::EventPosition m_position;
     bool m_isBehind = false;
     std::chrono::steady_clock::time_point m_checked = std::chrono::steady_clock::now();
-    storage::AccessRequestRepository m_requests;
 };
 
 } // namespace sb::services

@@ -32,7 +32,7 @@ Result<api::Job> JobAdmin::enqueue(const domain::CallContext &call, const Discov
                  .payload = wanted.payload,
                  .correlationId = wanted.correlationId.value_or(call.correlationId)};
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::Job>> {
-        m_jobs.insert(tx, job);
+        storage::jobs::insert(tx, job);
         return Audited<api::Job>(job, AuditEvent{.action = u"job.enqueue"_s,
                                                  .resource = jobResource(id),
                                                  .metadata = {{u"job_type"_s, job.type.text()}},
@@ -52,7 +52,7 @@ Result<bool> JobAdmin::enqueueScheduled(const domain::CallContext &call,
                        .payload = domain::payloadOf(target),
                        .correlationId = call.correlationId};
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-        if (!m_jobs.insertScheduled(tx, job, target.name, recent))
+        if (!storage::jobs::insertScheduled(tx, job, target.name, recent))
             return MaybeAudited<bool>{};
         return MaybeAudited<bool>{.value = true,
                                   .events = {{.action = u"job.enqueue"_s,
@@ -66,7 +66,7 @@ Result<bool> JobAdmin::enqueueScheduled(const domain::CallContext &call,
 Result<api::Job> JobAdmin::get(const domain::CallContext &call, const QUuid &id) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<api::Job> {
-        auto job = m_jobs.find(tx, id);
+        auto job = storage::jobs::find(tx, id);
         if (!job)
             return notFound(u"job");
         std::vector<api::Job> found{std::move(*job)};
@@ -80,7 +80,7 @@ Result<domain::Page<api::Job>> JobAdmin::list(const domain::CallContext &call,
                                               const domain::PageRequest &page) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::Job>> {
-        domain::Page<api::Job> jobs = m_jobs.list(tx, filter, page);
+        domain::Page<api::Job> jobs = storage::jobs::list(tx, filter, page);
         addSubjects(tx, call, jobs.items);
         return jobs;
     });
@@ -96,7 +96,7 @@ void JobAdmin::addSubjects(Transaction &tx, const domain::CallContext &call,
     }
     if (ids.isEmpty())
         return;
-    const auto subjects = m_requests.subjectsOf(tx, ids, viewerOf(call.actor));
+    const auto subjects = storage::requests::subjectsOf(tx, ids, viewerOf(call.actor));
     for (api::Job &job : jobs) {
         const auto subject = subjects.constFind(job.requestId.value_or(QUuid()));
         if (subject == subjects.constEnd())

@@ -4,7 +4,6 @@
 #include "server/agents/job_repository.h"
 #include "server/inventory/discovery.h"
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/requests/access_request_repository.h"
 
 #include <chrono>
 #include <optional>
@@ -48,8 +47,6 @@ private:
                      std::vector<api::Job> &jobs) const;
 
     const UnitOfWork &m_unitOfWork;
-    storage::JobRepository m_jobs;
-    storage::AccessRequestRepository m_requests;
 };
 
 } // namespace sb::services

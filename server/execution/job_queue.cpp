@@ -5,6 +5,7 @@
 #include "server/platform/common/not_found.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/request_audit.h"
+#include "server/requests/values/secret_wrap_repository.h"
 #include "server/requests/values/wrap_state.h"
 
 namespace sb::services {
@@ -72,8 +73,8 @@ struct JobQueue::Locked
 
 std::optional<JobQueue::Locked> JobQueue::lock(Transaction &tx, const QUuid &jobId) const
 {
-    auto request = m_requests.findByJobForUpdate(tx, jobId);
-    auto job = m_jobs.findForUpdate(tx, jobId);
+    auto request = storage::requests::findByJobForUpdate(tx, jobId);
+    auto job = storage::jobs::findForUpdate(tx, jobId);
     if (!job)
         return std::nullopt;
     return Locked{.job = std::move(*job), .request = std::move(request)};
@@ -86,23 +87,23 @@ Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
         return m_unitOfWork.write(
             call, [&](Transaction &tx) -> Result<MaybeAudited<std::optional<api::Job>>> {
                 const auto claimed =
-                    m_jobs.claim(tx, {.agentId = call.actor.id,
-                                      .newClaimId = QUuid::createUuid(),
-                                      .leaseSeconds = m_limits.leaseSeconds,
-                                      .maxAttempts = m_limits.maxAttempts,
-                                      .maxIdleClaims = m_limits.maxIdleClaims,
-                                      .exceptProviders = wish.exceptProviders,
-                                      .exceptPatchesOf = wish.exceptPatchesOf,
-                                      .stores = wish.stores,
-                                      .records = wish.abilities.contains(u"versions"_s),
-                                      .generates = wish.abilities.contains(u"generate"_s),
-                                      .removes = wish.abilities.contains(u"remove"_s),
-                                      .undoes = wish.abilities.contains(u"undo"_s)});
+                    storage::jobs::claim(tx, {.agentId = call.actor.id,
+                                              .newClaimId = QUuid::createUuid(),
+                                              .leaseSeconds = m_limits.leaseSeconds,
+                                              .maxAttempts = m_limits.maxAttempts,
+                                              .maxIdleClaims = m_limits.maxIdleClaims,
+                                              .exceptProviders = wish.exceptProviders,
+                                              .exceptPatchesOf = wish.exceptPatchesOf,
+                                              .stores = wish.stores,
+                                              .records = wish.abilities.contains(u"versions"_s),
+                                              .generates = wish.abilities.contains(u"generate"_s),
+                                              .removes = wish.abilities.contains(u"remove"_s),
+                                              .undoes = wish.abilities.contains(u"undo"_s)});
                 if (!claimed)
                     return MaybeAudited<std::optional<api::Job>>{};
                 if (claimed->job.requestId)
-                    m_wraps.extendExpiry(tx, *claimed->job.requestId,
-                                         claimed->wrapTtlClaimedSeconds);
+                    storage::wraps::extendExpiry(tx, *claimed->job.requestId,
+                                                 claimed->wrapTtlClaimedSeconds);
                 return MaybeAudited<std::optional<api::Job>>{
                     .value = claimed->job, .events = {eventFor(claimed->job, u"job.claim"_s)}};
             });
@@ -124,17 +125,18 @@ Result<Lease> JobQueue::renew(const domain::CallContext &call, const QUuid &jobI
                               const QUuid &claimId) const
 {
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<Lease>> {
-        const auto job = m_jobs.find(tx, jobId);
+        const auto job = storage::jobs::find(tx, jobId);
         if (!job)
             return notFound(u"job");
-        const auto until = m_jobs.renew(tx, jobId, call.actor.id, claimId, m_limits.leaseSeconds,
-                                        m_limits.maxLeaseSeconds);
+        const auto until = storage::jobs::renew(tx, jobId, call.actor.id, claimId,
+                                                m_limits.leaseSeconds, m_limits.maxLeaseSeconds);
         if (!until)
             return claimLost(*job, u"job.renew"_s);
         if (job->requestId) {
-            const auto request = m_requests.find(tx, *job->requestId);
+            const auto request = storage::requests::find(tx, *job->requestId);
             if (request)
-                m_wraps.extendExpiry(tx, request->id, request->snapshot.wrapTtlClaimedSeconds);
+                storage::wraps::extendExpiry(tx, request->id,
+                                             request->snapshot.wrapTtlClaimedSeconds);
         }
         return Unaudited<Lease>{AuditExemption::LeaseRenewal, {claimId, *until}};
     });
@@ -144,16 +146,16 @@ Result<void> JobQueue::recordWrite(const domain::CallContext &call, const QUuid 
                                    const QUuid &claimId, const storage::WriteRecord &record) const
 {
     const auto recorded = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-        const auto job = m_jobs.find(tx, jobId);
+        const auto job = storage::jobs::find(tx, jobId);
         if (!job)
             return notFound(u"job");
-        switch (
-            m_jobs.recordWrite(tx, jobId, call.actor.id, claimId, withExistence(*job, record))) {
-        case storage::JobRepository::Recorded::Yes:
+        switch (storage::jobs::recordWrite(tx, jobId, call.actor.id, claimId,
+                                           withExistence(*job, record))) {
+        case storage::jobs::Recorded::Yes:
             break;
-        case storage::JobRepository::Recorded::ClaimLost:
+        case storage::jobs::Recorded::ClaimLost:
             return claimLost(*job, u"job.write"_s);
-        case storage::JobRepository::Recorded::Deleted:
+        case storage::jobs::Recorded::Deleted:
             // With the new keys alone, it would lack all others.
             return refused(*job, u"job.write"_s,
                            {.code = ErrorCode::WrongState,
@@ -184,15 +186,16 @@ Result<void> JobQueue::release(const domain::CallContext &call, const QUuid &job
         if (storeTrouble)
             event.metadata.insert(u"store_trouble"_s, trouble);
         if (given.wroteNothing)
-            m_jobs.settleWrite(tx, jobId);
+            storage::jobs::settleWrite(tx, jobId);
         auto events = giveBack(tx, *locked,
                                storeTrouble ? domain::afterStoreTrouble(job)
                                             : domain::afterRelease(job, claimLimits()),
-                               std::move(event), storage::JobRepository::Claim::Forget);
+                               std::move(event), storage::jobs::Claim::Forget);
         if (!events)
             return failure(events);
         if (storeTrouble)
-            m_jobs.postpone(tx, jobId, domain::pauseAfterTrouble(job.storeTroubles + 1), trouble);
+            storage::jobs::postpone(tx, jobId, domain::pauseAfterTrouble(job.storeTroubles + 1),
+                                    trouble);
         return Audited<bool>(true, std::move(*events));
     });
     return released ? Result<void>() : Result<void>(failure(released));
@@ -258,8 +261,8 @@ storage::TransitionFields JobQueue::endingOf(Transaction &tx, const Locked &lock
     if (outcome.succeeded || !isPatch)
         return fields;
     if (outcome.wroteNothing)
-        m_jobs.settleWrite(tx, locked.job.id);
-    if (const auto before = m_jobs.versionIfWritten(tx, locked.job.id)) {
+        storage::jobs::settleWrite(tx, locked.job.id);
+    if (const auto before = storage::jobs::versionIfWritten(tx, locked.job.id)) {
         fields.outcome = domain::unknownOutcome;
         fields.versionBefore = *before;
     }
@@ -272,20 +275,20 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const Locked &loc
 {
     const api::Job &job = locked.job;
     const bool succeeded = outcome.succeeded;
-    if (!m_jobs.finish(tx, job.id, succeeded ? JobStatus::Succeeded : JobStatus::Failed,
-                       succeeded ? outcome.note : outcome.error))
+    if (!storage::jobs::finish(tx, job.id, succeeded ? JobStatus::Succeeded : JobStatus::Failed,
+                               succeeded ? outcome.note : outcome.error))
         return claimLost(job, u"job.complete"_s);
     if (!locked.request)
         return std::vector<AuditEvent>{};
 
     const auto to = succeeded ? RequestStatus::Executed : RequestStatus::Failed;
     const storage::TransitionFields fields = endingOf(tx, locked, outcome);
-    if (!m_requests.transition(tx, locked.request->id, RequestStatus::Approved, to, fields))
+    if (!storage::requests::transition(tx, locked.request->id, RequestStatus::Approved, to, fields))
         return claimLost(job, u"job.complete"_s);
     // The requester can still reveal the values of an executed read. All other values are no longer
     // needed.
     if (domain::shredsWraps(locked.request->type, to))
-        m_wraps.shredByRequest(tx, locked.request->id);
+        storage::wraps::shredByRequest(tx, locked.request->id);
     std::vector<AuditEvent> events{
         {.action = u"request.transition"_s,
          .resource = requestResource(locked.request->id),
@@ -307,19 +310,19 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const Locked &loc
 Result<std::vector<AuditEvent>> JobQueue::giveBack(Transaction &tx, const Locked &locked,
                                                    const domain::LapseVerdict &verdict,
                                                    AuditEvent event,
-                                                   storage::JobRepository::Claim claim) const
+                                                   storage::jobs::Claim claim) const
 {
     event.metadata.insert(u"attempts"_s, verdict.attempts);
     event.metadata.insert(u"idle_claims"_s, verdict.idleClaims);
     std::vector<AuditEvent> events{std::move(event)};
     if (!verdict.failureReason) {
-        m_jobs.requeue(tx, locked.job.id, verdict.attempts, verdict.idleClaims, claim);
+        storage::jobs::requeue(tx, locked.job.id, verdict.attempts, verdict.idleClaims, claim);
         return events;
     }
     // Clear the claimer first. Otherwise a late `complete` would count as a repeat of an accepted
     // one.
-    m_jobs.requeue(tx, locked.job.id, verdict.attempts, verdict.idleClaims,
-                   storage::JobRepository::Claim::Forget);
+    storage::jobs::requeue(tx, locked.job.id, verdict.attempts, verdict.idleClaims,
+                           storage::jobs::Claim::Forget);
     auto ended = end(tx, locked, {.error = *verdict.failureReason});
     if (!ended)
         return ended;
@@ -335,7 +338,7 @@ Result<std::vector<AuditEvent>> JobQueue::giveBack(Transaction &tx, const Locked
 int JobQueue::recoverLapsed(const domain::CallContext &system) const
 {
     const auto lapsed = m_unitOfWork.readOnce([&](Transaction &tx) -> Result<std::vector<QUuid>> {
-        return m_jobs.listLapsed(tx, recoveryBatch);
+        return storage::jobs::listLapsed(tx, recoveryBatch);
     });
     int recovered = 0;
     for (const QUuid &jobId : *lapsed) {
@@ -351,11 +354,11 @@ Result<bool> JobQueue::recover(const domain::CallContext &system, const QUuid &j
     return m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
         const auto locked = lock(tx, jobId);
         // The job was completed, renewed or claimed again after it was listed.
-        if (!locked || !m_jobs.leaseHasLapsed(tx, jobId))
+        if (!locked || !storage::jobs::leaseHasLapsed(tx, jobId))
             return MaybeAudited<bool>{};
-        auto events = giveBack(tx, *locked, domain::afterLapse(locked->job, claimLimits()),
-                               eventFor(locked->job, u"job.lapse"_s),
-                               storage::JobRepository::Claim::KeepClaimer);
+        auto events =
+            giveBack(tx, *locked, domain::afterLapse(locked->job, claimLimits()),
+                     eventFor(locked->job, u"job.lapse"_s), storage::jobs::Claim::KeepClaimer);
         if (!events)
             return failure(events);
         return MaybeAudited<bool>{.value = true, .events = std::move(*events)};

@@ -6,7 +6,6 @@
 #include "server/gitops/gitops_fan_out.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/requests/access_request_repository.h"
-#include "server/requests/values/secret_wrap_repository.h"
 #include "shared/api/job.h"
 
 #include <optional>
@@ -127,16 +126,13 @@ private:
                                                      const JobOutcome &outcome) const;
     [[nodiscard]] core::Result<std::vector<AuditEvent>>
     giveBack(storage::Transaction &tx, const Locked &locked, const domain::LapseVerdict &verdict,
-             AuditEvent event, storage::JobRepository::Claim claim) const;
+             AuditEvent event, storage::jobs::Claim claim) const;
     [[nodiscard]] core::Result<bool> recover(const domain::CallContext &system,
                                              const QUuid &jobId) const;
 
     const UnitOfWork &m_unitOfWork;
     JobLimits m_limits;
     const GitopsFanOut *m_fanOut;
-    storage::JobRepository m_jobs;
-    storage::AccessRequestRepository m_requests;
-    storage::SecretWrapRepository m_wraps;
 };
 
 } // namespace sb::services

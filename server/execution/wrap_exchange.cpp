@@ -1,11 +1,15 @@
 #include "server/execution/wrap_exchange.h"
 
+#include "server/agents/agent_repository.h"
+#include "server/agents/job_repository.h"
 #include "server/agents/job_state.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/crypto/storage_envelope.h"
+#include "server/requests/access_request_repository.h"
 #include "server/requests/expiry.h"
 #include "server/requests/key_rules.h"
 #include "server/requests/request_audit.h"
+#include "server/requests/values/secret_wrap_repository.h"
 #include "shared/crypto/sha256.h"
 
 namespace sb::services {
@@ -43,16 +47,17 @@ Result<api::Job> WrapExchange::heldJob(Transaction &tx, const domain::CallContex
                                        const std::optional<QUuid> &claimId, const QString &action,
                                        Lock lock) const
 {
-    auto held = lock == Lock::Rows
-                    ? m_jobs.findLeasedByRequestForUpdate(tx, request.id, call.actor.id, claimId)
-                    : m_jobs.findLeasedByRequest(tx, request.id, call.actor.id, claimId);
+    auto held =
+        lock == Lock::Rows
+            ? storage::jobs::findLeasedByRequestForUpdate(tx, request.id, call.actor.id, claimId)
+            : storage::jobs::findLeasedByRequest(tx, request.id, call.actor.id, claimId);
     if (held)
         return std::move(*held);
     const auto refused = [&](ErrorCode code, const QString &message) {
         return auditedRefusal({.code = code, .message = message}, action,
                               requestResource(request.id), request.id);
     };
-    const auto job = request.jobId ? m_jobs.find(tx, *request.jobId) : std::nullopt;
+    const auto job = request.jobId ? storage::jobs::find(tx, *request.jobId) : std::nullopt;
     if (!job || job->claimedBy != call.actor.id)
         return refused(ErrorCode::NotFound, u"There is no wrap with this ID."_s);
     // The status `expired` means that the request was stopped or has expired.
@@ -68,15 +73,15 @@ WrapExchange::fetchable(Transaction &tx, const domain::CallContext &call, const 
                         const std::optional<QUuid> &claimId, Lock lock) const
 {
     const QString retrieve = u"wrap.retrieve"_s;
-    const auto seen = m_wraps.find(tx, wrapId);
-    const auto request = seen ? m_requests.find(tx, seen->requestId) : std::nullopt;
+    const auto seen = storage::wraps::find(tx, wrapId);
+    const auto request = seen ? storage::requests::find(tx, seen->requestId) : std::nullopt;
     if (!request || request->type != domain::RequestType::Patch)
         return notFound(u"wrap");
     auto job = heldJob(tx, call, *request, claimId, retrieve, lock);
     if (!job)
         return failure(job);
 
-    auto wrap = lock == Lock::Rows ? m_wraps.findForUpdate(tx, wrapId) : seen;
+    auto wrap = lock == Lock::Rows ? storage::wraps::findForUpdate(tx, wrapId) : seen;
     if (!wrap)
         return notFound(u"wrap");
     const auto allowed = domain::checkAgentFetch(*wrap, *job, claimId);
@@ -96,8 +101,8 @@ Result<FetchedWrap> WrapExchange::fetch(const domain::CallContext &call, const Q
         if (!opened)
             return failure(opened);
 
-        m_wraps.markConsumedByAgent(tx, wrapId, call.actor.id, *claimed->job.claimId);
-        m_jobs.markUsed(tx, claimed->job.id);
+        storage::wraps::markConsumedByAgent(tx, wrapId, call.actor.id, *claimed->job.claimId);
+        storage::jobs::markUsed(tx, claimed->job.id);
         return Audited<FetchedWrap>(std::move(*opened),
                                     AuditEvent{.action = domain::auditAction(claimed->kind),
                                                .resource = wrapResource(wrapId),
@@ -131,7 +136,7 @@ Result<FetchedWrap> WrapExchange::open(Transaction &tx, const QUuid &agentId,
                         .keyName = wrap.keyName,
                         .byteLength = wrap.byteLength,
                         .contentHash = hashOf(*value)};
-    const QByteArray publicKey = m_agents.publicKeyOf(tx, agentId);
+    const QByteArray publicKey = storage::agents::publicKeyOf(tx, agentId);
     if (!publicKey.isEmpty()) {
         auto sealed = crypto::sealEnvelope(publicKey, *value);
         if (!sealed)
@@ -149,11 +154,11 @@ Result<crypto::DataKey> WrapExchange::issueDek(const domain::CallContext &call) 
         auto key = m_kms.generateDataKey();
         if (!key)
             return failure(key);
-        m_agents.rememberDek(tx,
-                             {.fingerprint = m_fingerprintKey.ofDataKey(key->wrapped),
-                              .kmsKeyId = key->keyId,
-                              .kmsMark = m_kms.generationMark(key->wrapped)},
-                             call.actor.id, dekValidSeconds);
+        storage::agents::rememberDek(tx,
+                                     {.fingerprint = m_fingerprintKey.ofDataKey(key->wrapped),
+                                      .kmsKeyId = key->keyId,
+                                      .kmsMark = m_kms.generationMark(key->wrapped)},
+                                     call.actor.id, dekValidSeconds);
         AuditEvent event{.action = u"dek.issue"_s,
                          .resource = u"agent:"_s + call.actor.id.toString(QUuid::WithoutBraces),
                          .metadata = {{u"kms_key_id"_s, key->keyId}}};
@@ -165,7 +170,7 @@ Result<StoredWrap> WrapExchange::post(const domain::CallContext &call,
                                       const PostedWrap &posted) const
 {
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<StoredWrap>> {
-        const auto request = m_requests.find(tx, posted.requestId);
+        const auto request = storage::requests::find(tx, posted.requestId);
         if (!request)
             return notFound(u"wrap");
         const auto job = heldJob(tx, call, *request, posted.claimId, u"wrap.create"_s);
@@ -183,7 +188,7 @@ Result<StoredWrap> WrapExchange::post(const domain::CallContext &call,
         if (!stored)
             return failure(stored);
 
-        m_jobs.markUsed(tx, job->id);
+        storage::jobs::markUsed(tx, job->id);
         AuditEvent event{
             .action = u"wrap.create"_s,
             .resource = wrapResource(stored->wrapId),
@@ -206,7 +211,7 @@ Result<void> WrapExchange::checkKey(Transaction &tx, const domain::AccessRequest
         return failure(ErrorCode::InvalidField, u"The request does not name this key."_s,
                        u"/key_name"_s);
     }
-    const auto wraps = m_wraps.listByRequest(tx, request.id);
+    const auto wraps = storage::wraps::listByRequest(tx, request.id);
     const bool known = std::any_of(wraps.begin(), wraps.end(),
                                    [&](const auto &wrap) { return wrap.keyName == keyName; });
     if (!known && wraps.size() >= maxKeysOfOpenRead)
@@ -223,16 +228,16 @@ Result<SecretBytes> WrapExchange::openPosted(Transaction &tx, const QUuid &agent
         return posted.value->clone();
     const crypto::DekEnvelope &envelope = posted.envelope.value();
     const auto spending =
-        m_agents.spendDek(tx, m_fingerprintKey.ofDataKey(envelope.dekCiphertext), agentId);
+        storage::agents::spendDek(tx, m_fingerprintKey.ofDataKey(envelope.dekCiphertext), agentId);
     switch (spending.use) {
-    case storage::AgentRepository::DekUse::Spent:
+    case storage::agents::DekUse::Spent:
         return failure(ErrorCode::DekSpent,
                        u"This data key was already used. Ask for a new one."_s);
-    case storage::AgentRepository::DekUse::Unknown:
+    case storage::agents::DekUse::Unknown:
         return failure(ErrorCode::InvalidField,
                        u"must be a data key that this agent received and that has not expired"_s,
                        u"/envelope/dek_ciphertext"_s);
-    case storage::AgentRepository::DekUse::Now:
+    case storage::agents::DekUse::Now:
         break;
     }
     // Use the stored key ID, not the one from the agent: it selects the key, and for some key
@@ -278,9 +283,9 @@ Result<StoredWrap> WrapExchange::store(Transaction &tx, const domain::AccessRequ
     wrap.dataKeyCiphertext = envelope->wrappedKey;
     wrap.kmsKeyId = envelope->kmsKeyId;
 
-    m_wraps.supersede(tx, request.id, keyName);
-    m_wraps.insert(tx, {&wrap, 1}, domain::revealTtlSeconds(request.snapshot));
-    const auto stored = m_wraps.find(tx, wrap.id);
+    storage::wraps::supersede(tx, request.id, keyName);
+    storage::wraps::insert(tx, {&wrap, 1}, domain::revealTtlSeconds(request.snapshot));
+    const auto stored = storage::wraps::find(tx, wrap.id);
     return StoredWrap{.wrapId = wrap.id,
                       .requestId = request.id,
                       .keyName = keyName,

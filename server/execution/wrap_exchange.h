@@ -2,13 +2,9 @@
 // data keys, and post the values of a read.
 #pragma once
 
-#include "server/agents/agent_repository.h"
-#include "server/agents/job_repository.h"
 #include "server/platform/crypto/kms.h"
 #include "server/platform/transactions/fingerprint_key.h"
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/requests/access_request_repository.h"
-#include "server/requests/values/secret_wrap_repository.h"
 #include "server/requests/values/wrap_state.h"
 #include "shared/crypto/dek_envelope.h"
 #include "shared/crypto/sealed_envelope.h"
@@ -113,10 +109,6 @@ private:
     const UnitOfWork &m_unitOfWork;
     crypto::Kms &m_kms;
     const FingerprintKey &m_fingerprintKey;
-    storage::AgentRepository m_agents;
-    storage::JobRepository m_jobs;
-    storage::AccessRequestRepository m_requests;
-    storage::SecretWrapRepository m_wraps;
 };
 
 } // namespace sb::services

@@ -38,8 +38,8 @@ AuditEvent discoverEvent(const QUuid &endpointId, const QString &project,
 Result<ApplicationDiscovery::Opened> ApplicationDiscovery::open(const QUuid &endpointId) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<Opened> {
-        const auto endpoint = m_endpoints.find(tx, endpointId);
-        const auto token = m_endpoints.findToken(tx, endpointId);
+        const auto endpoint = storage::argocd_endpoints::find(tx, endpointId);
+        const auto token = storage::argocd_endpoints::findToken(tx, endpointId);
         if (!endpoint || !token)
             return notFound(u"ArgoCD server");
         return Opened{.endpoint = *endpoint, .token = *token};
@@ -67,7 +67,7 @@ ApplicationDiscovery::discover(const domain::CallContext &call, const QUuid &end
     const auto opened = open(endpointId);
     if (!opened)
         return failure(opened);
-    const ScopeTarget place = m_places.take();
+    const Slot place = m_places.take();
     if (!place)
         return failure(
             core::Error{.code = ErrorCode::Unavailable,
@@ -82,7 +82,8 @@ ApplicationDiscovery::discover(const domain::CallContext &call, const QUuid &end
     const auto told = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
         // An abort by the shutdown is no sign of a problem with ArgoCD.
         if (!isOff && (found || !m_stop.stop_requested()))
-            m_endpoints.recordHealth(tx, endpointId, found ? QString() : found.error().message);
+            storage::argocd_endpoints::recordHealth(tx, endpointId,
+                                                    found ? QString() : found.error().message);
         return Audited<bool>(true, discoverEvent(endpointId, project, found));
     });
     if (!told)

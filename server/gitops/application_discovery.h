@@ -51,7 +51,6 @@ private:
     const UnitOfWork &m_unitOfWork;
     crypto::Kms &m_kms;
     const gitops::ReadOnlyTransport &m_transport;
-    storage::ArgocdEndpointRepository m_endpoints;
     ConcurrencyLimit m_places;
     std::stop_source m_stop;
 };

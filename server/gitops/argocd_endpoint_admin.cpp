@@ -2,11 +2,13 @@
 
 #include "server/gitops/argocd_access.h"
 #include "server/gitops/argocd_endpoint_rules.h"
+#include "server/gitops/gitops_app_mapping_repository.h"
 #include "server/gitops/gitops_audit.h"
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/crypto/ca_certificates.h"
 #include "server/platform/transactions/change_record.h"
+#include "server/projects/environment_repository.h"
 #include "shared/core/wording.h"
 
 namespace sb::services {
@@ -78,19 +80,20 @@ Result<ArgocdEndpoint> ArgocdEndpointAdmin::create(const domain::CallContext &ca
     endpoint->kmsKeyId = sealed->kmsKeyId;
 
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<ArgocdEndpoint>> {
-        if (endpoint->environmentId && !m_environments.lockExisting(tx, *endpoint->environmentId))
+        if (endpoint->environmentId &&
+            !storage::environments::lockExisting(tx, *endpoint->environmentId))
             return failure(ErrorCode::InvalidValue, u"There is no environment with this ID."_s,
                            u"/environment_id"_s);
-        if (!m_endpoints.insert(tx, *endpoint,
-                                {.ciphertext = sealed->ciphertext,
-                                 .nonce = sealed->nonce,
-                                 .wrappedKey = sealed->wrappedKey,
-                                 .kmsKeyId = sealed->kmsKeyId}))
+        if (!storage::argocd_endpoints::insert(tx, *endpoint,
+                                               {.ciphertext = sealed->ciphertext,
+                                                .nonce = sealed->nonce,
+                                                .wrappedKey = sealed->wrappedKey,
+                                                .kmsKeyId = sealed->kmsKeyId}))
             return failure(
                 ErrorCode::Conflict,
                 u"An ArgoCD server named %1 already exists."_s.arg(core::quoted(endpoint->name)),
                 u"/name"_s);
-        return Audited<ArgocdEndpoint>(m_endpoints.find(tx, endpoint->id).value(),
+        return Audited<ArgocdEndpoint>(storage::argocd_endpoints::find(tx, endpoint->id).value(),
                                        createEvent(*endpoint));
     });
 }
@@ -99,14 +102,14 @@ Result<domain::Page<ArgocdEndpoint>>
 ArgocdEndpointAdmin::list(const domain::PageRequest &page) const
 {
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<domain::Page<ArgocdEndpoint>> {
-        return m_endpoints.list(tx, page);
+        return storage::argocd_endpoints::list(tx, page);
     });
 }
 
 Result<ArgocdEndpoint> ArgocdEndpointAdmin::get(const QUuid &id) const
 {
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<ArgocdEndpoint> {
-        auto endpoint = m_endpoints.find(tx, id);
+        auto endpoint = storage::argocd_endpoints::find(tx, id);
         if (!endpoint)
             return notFound(u"ArgoCD server");
         return std::move(*endpoint);
@@ -116,7 +119,7 @@ Result<ArgocdEndpoint> ArgocdEndpointAdmin::get(const QUuid &id) const
 Result<ArgocdEndpoint> ArgocdEndpointAdmin::liveForUpdate(Transaction &tx, const QUuid &id,
                                                           const domain::RevisionMatch &match) const
 {
-    auto endpoint = m_endpoints.findForUpdate(tx, id);
+    auto endpoint = storage::argocd_endpoints::findForUpdate(tx, id);
     if (!endpoint || endpoint->deletedAt)
         return notFound(u"ArgoCD server");
     if (const auto matches = domain::checkRevision(match, endpoint->revision); !matches)
@@ -134,14 +137,14 @@ Result<ArgocdEndpoint> ArgocdEndpointAdmin::setEnabled(const domain::CallContext
             return failure(endpoint);
         if (endpoint->enabled == enabled)
             return MaybeAudited<ArgocdEndpoint>{.value = *endpoint, .events = {}};
-        m_endpoints.setEnabled(tx, id, enabled);
+        storage::argocd_endpoints::setEnabled(tx, id, enabled);
         AuditEvent event =
             changeEvent(u"argocd_endpoint.set_enabled"_s, endpointResource(id),
                         {{u"name"_s, endpoint->name}, {u"enabled"_s, endpoint->enabled}},
                         {{u"name"_s, endpoint->name}, {u"enabled"_s, enabled}});
         event.metadata.insert(u"enabled"_s, enabled);
-        return MaybeAudited<ArgocdEndpoint>{.value = m_endpoints.find(tx, id).value(),
-                                            .events = {std::move(event)}};
+        return MaybeAudited<ArgocdEndpoint>{
+            .value = storage::argocd_endpoints::find(tx, id).value(), .events = {std::move(event)}};
     });
 }
 
@@ -152,11 +155,12 @@ Result<void> ArgocdEndpointAdmin::remove(const domain::CallContext &call, const 
         const auto endpoint = liveForUpdate(tx, id, match);
         if (!endpoint)
             return failure(endpoint);
-        m_endpoints.remove(tx, id);
+        storage::argocd_endpoints::remove(tx, id);
         std::vector<AuditEvent> events{{.action = u"argocd_endpoint.delete"_s,
                                         .resource = endpointResource(id),
                                         .metadata = {{u"name"_s, endpoint->name}}}};
-        for (const api::GitopsAppMapping &mapping : m_mappings.removeByEndpoint(tx, id)) {
+        for (const api::GitopsAppMapping &mapping :
+             storage::app_mappings::removeByEndpoint(tx, id)) {
             AuditEvent event = mappingEvent(u"gitops_app_mapping.delete"_s, mapping);
             event.metadata.insert(u"because"_s, u"endpoint deleted"_s);
             events.push_back(std::move(event));

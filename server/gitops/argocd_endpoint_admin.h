@@ -1,12 +1,11 @@
 // Administration of ArgoCD endpoints.
 #pragma once
 
-#include "server/gitops/argocd_endpoint_repository.h"
-#include "server/gitops/gitops_app_mapping_repository.h"
+#include "server/platform/common/page.h"
 #include "server/platform/common/revision_match.h"
 #include "server/platform/crypto/kms.h"
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/projects/environment_repository.h"
+#include "shared/api/argocd.h"
 
 namespace sb::services {
 
@@ -45,9 +44,6 @@ private:
 
     const UnitOfWork &m_unitOfWork;
     crypto::Kms &m_kms;
-    storage::ArgocdEndpointRepository m_endpoints;
-    storage::EnvironmentRepository m_environments;
-    storage::GitopsAppMappingRepository m_mappings;
 };
 
 } // namespace sb::services

@@ -13,8 +13,8 @@ const QString selectEndpoint = u"SELECT "_s + columnsOf<api::ArgocdEndpoint>() +
 
 } // namespace
 
-bool ArgocdEndpointRepository::insert(Transaction &tx, const api::ArgocdEndpoint &endpoint,
-                                      const SealedToken &token) const
+bool argocd_endpoints::insert(Transaction &tx, const api::ArgocdEndpoint &endpoint,
+                              const SealedToken &token)
 {
     static const QString insertEndpoint = uR"(
         INSERT INTO argocd_endpoints (id, name, environment_id, base_url, tls_ca_pem, tls_server_name, token_ciphertext,
@@ -28,21 +28,19 @@ bool ArgocdEndpointRepository::insert(Transaction &tx, const api::ArgocdEndpoint
                        token.wrappedKey, token.kmsKeyId}) == 1;
 }
 
-std::optional<api::ArgocdEndpoint> ArgocdEndpointRepository::find(Transaction &tx,
-                                                                  const QUuid &id) const
+std::optional<api::ArgocdEndpoint> argocd_endpoints::find(Transaction &tx, const QUuid &id)
 {
     static const QString findEndpoint = selectEndpoint + u"WHERE e.id = ?"_s;
     return objectFrom<api::ArgocdEndpoint>(tx.queryRow(findEndpoint, {id}));
 }
 
-std::optional<api::ArgocdEndpoint> ArgocdEndpointRepository::findForUpdate(Transaction &tx,
-                                                                           const QUuid &id) const
+std::optional<api::ArgocdEndpoint> argocd_endpoints::findForUpdate(Transaction &tx, const QUuid &id)
 {
     static const QString lockEndpoint = selectEndpoint + u"WHERE e.id = ? FOR UPDATE"_s;
     return objectFrom<api::ArgocdEndpoint>(tx.queryRow(lockEndpoint, {id}));
 }
 
-bool ArgocdEndpointRepository::lockLive(Transaction &tx, const QUuid &id) const
+bool argocd_endpoints::lockLive(Transaction &tx, const QUuid &id)
 {
     // Stronger than the lock of a foreign key, because deletion is an update of this row.
     static const QString lockLiveEndpoint = uR"(
@@ -50,8 +48,8 @@ bool ArgocdEndpointRepository::lockLive(Transaction &tx, const QUuid &id) const
     return tx.queryRow(lockLiveEndpoint, {id}).has_value();
 }
 
-domain::Page<api::ArgocdEndpoint>
-ArgocdEndpointRepository::list(Transaction &tx, const domain::PageRequest &page) const
+domain::Page<api::ArgocdEndpoint> argocd_endpoints::list(Transaction &tx,
+                                                         const domain::PageRequest &page)
 {
     // The cursor's row remains after a deletion, so its name can still be read.
     static const QString listEndpoints = selectEndpoint + uR"(
@@ -65,8 +63,7 @@ ArgocdEndpointRepository::list(Transaction &tx, const domain::PageRequest &page)
                                        page.limit, &api::ArgocdEndpoint::createdAt);
 }
 
-std::optional<SealedToken> ArgocdEndpointRepository::findToken(Transaction &tx,
-                                                               const QUuid &id) const
+std::optional<SealedToken> argocd_endpoints::findToken(Transaction &tx, const QUuid &id)
 {
     static const QString findSealedToken = uR"(
         SELECT token_ciphertext, token_nonce, token_data_key_ciphertext, token_kms_key_id
@@ -81,14 +78,14 @@ std::optional<SealedToken> ArgocdEndpointRepository::findToken(Transaction &tx,
                        .kmsKeyId = row->text("token_kms_key_id"_L1)};
 }
 
-void ArgocdEndpointRepository::setEnabled(Transaction &tx, const QUuid &id, bool enabled) const
+void argocd_endpoints::setEnabled(Transaction &tx, const QUuid &id, bool enabled)
 {
     static const QString switchEndpoint = uR"(
         UPDATE argocd_endpoints SET enabled = ?, revision = revision + 1 WHERE id = ?)"_s;
     tx.execute(switchEndpoint, {enabled, id});
 }
 
-void ArgocdEndpointRepository::remove(Transaction &tx, const QUuid &id) const
+void argocd_endpoints::remove(Transaction &tx, const QUuid &id)
 {
     static const QString removeEndpoint = uR"(
         UPDATE argocd_endpoints
@@ -98,8 +95,7 @@ void ArgocdEndpointRepository::remove(Transaction &tx, const QUuid &id) const
     tx.execute(removeEndpoint, {id});
 }
 
-void ArgocdEndpointRepository::recordHealth(Transaction &tx, const QUuid &id,
-                                            const QString &error) const
+void argocd_endpoints::recordHealth(Transaction &tx, const QUuid &id, const QString &error)
 {
     static const QString recordEndpointHealth = uR"(
         UPDATE argocd_endpoints SET last_health_at = now(), last_health_error = ?

@@ -12,7 +12,7 @@ const QString mappingColumns = columnsOf<api::GitopsAppMapping>(u"m"_s);
 
 } // namespace
 
-bool GitopsAppMappingRepository::insert(Transaction &tx, const api::GitopsAppMapping &mapping) const
+bool app_mappings::insert(Transaction &tx, const api::GitopsAppMapping &mapping)
 {
     static const QString insertMapping =
         insertInto<api::GitopsAppMapping>(u"gitops_app_mappings"_s) + u" ON CONFLICT DO NOTHING"_s;
@@ -20,8 +20,8 @@ bool GitopsAppMappingRepository::insert(Transaction &tx, const api::GitopsAppMap
     return tx.execute(insertMapping, newRowOf(mapping)) == 1;
 }
 
-domain::Page<api::GitopsAppMapping>
-GitopsAppMappingRepository::list(Transaction &tx, const domain::PageRequest &page) const
+domain::Page<api::GitopsAppMapping> app_mappings::list(Transaction &tx,
+                                                       const domain::PageRequest &page)
 {
     static const QString listMappings = u"SELECT "_s + mappingColumns + uR"(
         FROM gitops_app_mappings m
@@ -36,9 +36,9 @@ GitopsAppMappingRepository::list(Transaction &tx, const domain::PageRequest &pag
                                          page.limit, &api::GitopsAppMapping::createdAt);
 }
 
-std::vector<api::GitopsAppMapping>
-GitopsAppMappingRepository::listCandidates(Transaction &tx, const QString &providerType,
-                                           const QString &effectiveRef) const
+std::vector<api::GitopsAppMapping> app_mappings::listCandidates(Transaction &tx,
+                                                                const QString &providerType,
+                                                                const QString &effectiveRef)
 {
     static const QString listMappingCandidates = u"SELECT "_s + mappingColumns + uR"(
         FROM gitops_app_mappings m JOIN argocd_endpoints e ON e.id = m.argocd_endpoint_id
@@ -51,8 +51,7 @@ GitopsAppMappingRepository::listCandidates(Transaction &tx, const QString &provi
         tx.query(listMappingCandidates, {providerType, effectiveRef}));
 }
 
-std::optional<api::GitopsAppMapping> GitopsAppMappingRepository::remove(Transaction &tx,
-                                                                        const QUuid &id) const
+std::optional<api::GitopsAppMapping> app_mappings::remove(Transaction &tx, const QUuid &id)
 {
     static const QString removeMapping = uR"(
         UPDATE gitops_app_mappings m SET deleted_at = now()
@@ -62,8 +61,8 @@ std::optional<api::GitopsAppMapping> GitopsAppMappingRepository::remove(Transact
     return objectFrom<api::GitopsAppMapping>(tx.queryRow(removeMapping, {id}));
 }
 
-std::vector<api::GitopsAppMapping>
-GitopsAppMappingRepository::removeByEndpoint(Transaction &tx, const QUuid &endpointId) const
+std::vector<api::GitopsAppMapping> app_mappings::removeByEndpoint(Transaction &tx,
+                                                                  const QUuid &endpointId)
 {
     static const QString removeMappings = uR"(
         UPDATE gitops_app_mappings m SET deleted_at = now()

@@ -12,26 +12,25 @@
 
 namespace sb::storage {
 
-class GitopsAppMappingRepository
-{
-public:
-    /// Returns false if a live mapping of the same application has the same rules.
-    [[nodiscard]] bool insert(Transaction &tx, const api::GitopsAppMapping &mapping) const;
-    /// Lists live mappings by application name. The cursor identifies the last row of the previous
-    /// page.
-    [[nodiscard]] domain::Page<api::GitopsAppMapping> list(Transaction &tx,
-                                                           const domain::PageRequest &page) const;
-    /// Lists live mappings of live endpoints that may match this provider and reference.
-    /// domain::mappingMatches makes the decision.
-    [[nodiscard]] std::vector<api::GitopsAppMapping>
-    listCandidates(Transaction &tx, const QString &providerType, const QString &effectiveRef) const;
+namespace app_mappings {
 
-    /// Deletes a live mapping and returns it. Returns nullopt if there is none.
-    [[nodiscard]] std::optional<api::GitopsAppMapping> remove(Transaction &tx,
-                                                              const QUuid &id) const;
-    /// Deletes all live mappings of an endpoint and returns them.
-    [[nodiscard]] std::vector<api::GitopsAppMapping>
-    removeByEndpoint(Transaction &tx, const QUuid &endpointId) const;
-};
+/// Returns false if a live mapping of the same application has the same rules.
+[[nodiscard]] bool insert(Transaction &tx, const api::GitopsAppMapping &mapping);
+/// Lists live mappings by application name. The cursor identifies the last row of the previous
+/// page.
+[[nodiscard]] domain::Page<api::GitopsAppMapping> list(Transaction &tx,
+                                                       const domain::PageRequest &page);
+/// Lists live mappings of live endpoints that may match this provider and reference.
+/// domain::mappingMatches makes the decision.
+[[nodiscard]] std::vector<api::GitopsAppMapping>
+listCandidates(Transaction &tx, const QString &providerType, const QString &effectiveRef);
+
+/// Deletes a live mapping and returns it. Returns nullopt if there is none.
+[[nodiscard]] std::optional<api::GitopsAppMapping> remove(Transaction &tx, const QUuid &id);
+/// Deletes all live mappings of an endpoint and returns them.
+[[nodiscard]] std::vector<api::GitopsAppMapping> removeByEndpoint(Transaction &tx,
+                                                                  const QUuid &endpointId);
+
+} // namespace app_mappings
 
 } // namespace sb::storage

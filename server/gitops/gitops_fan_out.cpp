@@ -1,7 +1,9 @@
 #include "server/gitops/gitops_fan_out.h"
 
 #include "server/gitops/gitops_app_mapping.h"
+#include "server/gitops/gitops_app_mapping_repository.h"
 #include "server/gitops/gitops_audit.h"
+#include "server/gitops/gitops_observation_repository.h"
 #include "shared/core/timestamp_text.h"
 
 #include <QJsonArray>
@@ -25,12 +27,13 @@ std::vector<AuditEvent> GitopsFanOut::start(storage::Transaction &tx,
     const domain::ScopeTarget place = domain::placeOf(request);
     QJsonArray applications;
     core::Timestamp timeoutAt;
-    for (const api::GitopsAppMapping &mapping :
-         m_mappings.listCandidates(tx, place.location.providerType, place.location.effectiveRef)) {
+    for (const api::GitopsAppMapping &mapping : storage::app_mappings::listCandidates(
+             tx, place.location.providerType, place.location.effectiveRef)) {
         if (!domain::mappingMatches(mapping, place))
             continue;
         // Two mappings can name the same application.
-        const auto observation = m_observations.insert(tx, request.id, mapping, timeoutSeconds);
+        const auto observation =
+            storage::observations::insert(tx, request.id, mapping, timeoutSeconds);
         if (!observation)
             continue;
         applications.append(mapping.applicationName);

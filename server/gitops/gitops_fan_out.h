@@ -1,8 +1,6 @@
 // Starts the observation of applications after a patch was executed.
 #pragma once
 
-#include "server/gitops/gitops_app_mapping_repository.h"
-#include "server/gitops/gitops_observation_repository.h"
 #include "server/platform/transactions/audit_log.h"
 #include "server/requests/access_request.h"
 
@@ -18,10 +16,6 @@ public:
     /// nothing for read requests, because they cause no rollout.
     [[nodiscard]] std::vector<AuditEvent> start(storage::Transaction &tx,
                                                 const domain::AccessRequest &request) const;
-
-private:
-    storage::GitopsAppMappingRepository m_mappings;
-    storage::GitopsObservationRepository m_observations;
 };
 
 } // namespace sb::services

@@ -1,9 +1,12 @@
 #include "server/gitops/gitops_mapping_admin.h"
 
+#include "server/gitops/argocd_endpoint_repository.h"
 #include "server/gitops/gitops_app_mapping.h"
+#include "server/gitops/gitops_app_mapping_repository.h"
 #include "server/gitops/gitops_audit.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/prefix_lint.h"
+#include "server/projects/project_repository.h"
 
 namespace sb::services {
 
@@ -22,13 +25,13 @@ GitopsMappingAdmin::create(const domain::CallContext &call, const GitopsAppMappi
     GitopsAppMapping mapping = wanted;
     mapping.id = QUuid::createUuid();
     const auto created = [&](Transaction &tx) -> Result<Audited<GitopsAppMapping>> {
-        if (!m_endpoints.lockLive(tx, mapping.endpointId))
+        if (!storage::argocd_endpoints::lockLive(tx, mapping.endpointId))
             return failure(ErrorCode::InvalidValue, u"There is no ArgoCD server with this ID."_s,
                            u"/argocd_endpoint_id"_s);
-        if (mapping.projectId && !m_projects.find(tx, *mapping.projectId))
+        if (mapping.projectId && !storage::projects::find(tx, *mapping.projectId))
             return failure(ErrorCode::InvalidValue, u"There is no project with this ID."_s,
                            u"/project_id"_s);
-        if (!m_mappings.insert(tx, mapping))
+        if (!storage::app_mappings::insert(tx, mapping))
             return failure(ErrorCode::Conflict, u"The same mapping already exists."_s,
                            u"/application_name"_s);
         return Audited<GitopsAppMapping>(mapping,
@@ -45,14 +48,14 @@ Result<domain::Page<GitopsAppMapping>>
 GitopsMappingAdmin::list(const domain::PageRequest &page) const
 {
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<domain::Page<GitopsAppMapping>> {
-        return m_mappings.list(tx, page);
+        return storage::app_mappings::list(tx, page);
     });
 }
 
 Result<void> GitopsMappingAdmin::remove(const domain::CallContext &call, const QUuid &id) const
 {
     const auto removed = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-        const auto mapping = m_mappings.remove(tx, id);
+        const auto mapping = storage::app_mappings::remove(tx, id);
         if (!mapping)
             return notFound(u"GitOps mapping");
         return Audited<bool>(true, mappingEvent(u"gitops_app_mapping.delete"_s, *mapping));

@@ -1,10 +1,9 @@
 // Administration of the mappings that assign ArgoCD applications to secrets.
 #pragma once
 
-#include "server/gitops/argocd_endpoint_repository.h"
-#include "server/gitops/gitops_app_mapping_repository.h"
+#include "server/platform/common/page.h"
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/projects/project_repository.h"
+#include "shared/api/gitops.h"
 
 namespace sb::services {
 
@@ -26,9 +25,6 @@ public:
 
 private:
     const UnitOfWork &m_unitOfWork;
-    storage::ArgocdEndpointRepository m_endpoints;
-    storage::GitopsAppMappingRepository m_mappings;
-    storage::ProjectRepository m_projects;
 };
 
 } // namespace sb::services

@@ -12,10 +12,9 @@ const QString observationColumns = columnsOf<api::GitopsObservation>(u"o"_s);
 
 } // namespace
 
-std::optional<api::GitopsObservation>
-GitopsObservationRepository::insert(Transaction &tx, const QUuid &requestId,
-                                    const api::GitopsAppMapping &mapping,
-                                    qint64 timeoutSeconds) const
+std::optional<api::GitopsObservation> observations::insert(Transaction &tx, const QUuid &requestId,
+                                                           const api::GitopsAppMapping &mapping,
+                                                           qint64 timeoutSeconds)
 {
     static const QString insertObservation = uR"(
         INSERT INTO gitops_observations AS o (request_id, argocd_endpoint_id, application_name, application_namespace,
@@ -29,8 +28,8 @@ GitopsObservationRepository::insert(Transaction &tx, const QUuid &requestId,
                             mapping.applicationNamespace, mapping.projectName, timeoutSeconds}));
 }
 
-std::vector<api::GitopsObservation>
-GitopsObservationRepository::listByRequest(Transaction &tx, const QUuid &requestId) const
+std::vector<api::GitopsObservation> observations::listByRequest(Transaction &tx,
+                                                                const QUuid &requestId)
 {
     static const QString listObservations = u"SELECT "_s + observationColumns + uR"(
         FROM gitops_observations o
@@ -40,8 +39,7 @@ GitopsObservationRepository::listByRequest(Transaction &tx, const QUuid &request
     return objectsFrom<api::GitopsObservation>(tx.query(listObservations, {requestId}));
 }
 
-std::vector<ClaimedObservation> GitopsObservationRepository::claim(Transaction &tx,
-                                                                   const PollClaim &wanted) const
+std::vector<ClaimedObservation> observations::claim(Transaction &tx, const PollClaim &wanted)
 {
     // Claimed observations count as turns of their endpoint, so its next turn comes later.
     static const QString claimObservations = uR"(
@@ -76,8 +74,8 @@ std::vector<ClaimedObservation> GitopsObservationRepository::claim(Transaction &
     return claimed;
 }
 
-bool GitopsObservationRepository::store(Transaction &tx, const QUuid &id, const QUuid &claimId,
-                                        const PollOutcome &outcome) const
+bool observations::store(Transaction &tx, const QUuid &id, const QUuid &claimId,
+                         const PollOutcome &outcome)
 {
     static const QString storePoll = uR"(
         UPDATE gitops_observations
@@ -95,16 +93,14 @@ bool GitopsObservationRepository::store(Transaction &tx, const QUuid &id, const 
                                   claimId}) == 1;
 }
 
-void GitopsObservationRepository::release(Transaction &tx, const QUuid &id,
-                                          const QUuid &claimId) const
+void observations::release(Transaction &tx, const QUuid &id, const QUuid &claimId)
 {
     static const QString releaseObservation = uR"(
         UPDATE gitops_observations SET claim_id = NULL, claim_expires_at = NULL WHERE id = ? AND claim_id = ?)"_s;
     tx.execute(releaseObservation, {id, claimId});
 }
 
-std::vector<api::GitopsObservation> GitopsObservationRepository::endOverdue(Transaction &tx,
-                                                                            int limit) const
+std::vector<api::GitopsObservation> observations::endOverdue(Transaction &tx, int limit)
 {
     static const QString endOverdueObservations = uR"(
         UPDATE gitops_observations o

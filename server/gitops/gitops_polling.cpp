@@ -2,6 +2,7 @@
 
 #include "server/gitops/argocd_access.h"
 #include "server/gitops/gitops_audit.h"
+#include "server/gitops/gitops_observation_repository.h"
 #include "server/platform/database/storage_error.h"
 
 #include <algorithm>
@@ -134,10 +135,10 @@ std::vector<GitopsPolling::Group> GitopsPolling::claimGroups(const domain::CallC
         m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<Claimed>> {
             return Unaudited<Claimed>{
                 AuditExemption::PollResult,
-                m_observations.claim(tx, {.claimId = claimId,
-                                          .limit = m_limits.batch,
-                                          .leaseSeconds = leaseSeconds(m_limits),
-                                          .restMillis = restMillis(m_limits.interval)})};
+                storage::observations::claim(tx, {.claimId = claimId,
+                                                  .limit = m_limits.batch,
+                                                  .leaseSeconds = leaseSeconds(m_limits),
+                                                  .restMillis = restMillis(m_limits.interval)})};
         });
     std::map<QUuid, Group> byEndpoint;
     for (const ClaimedObservation &each : *claimed)
@@ -147,8 +148,8 @@ std::vector<GitopsPolling::Group> GitopsPolling::claimGroups(const domain::CallC
         const QUuid &id = entry.first;
         Group &group = entry.second;
         const auto found = m_unitOfWork.read([&](Transaction &tx) -> Result<bool> {
-            group.endpoint = m_endpoints.find(tx, id);
-            group.token = m_endpoints.findToken(tx, id);
+            group.endpoint = storage::argocd_endpoints::find(tx, id);
+            group.token = storage::argocd_endpoints::findToken(tx, id);
             return true;
         });
         if (found)
@@ -228,7 +229,7 @@ void GitopsPolling::storeHealth(const domain::CallContext &system, const Group &
         return;
     const auto recorded =
         m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<bool>> {
-            m_endpoints.recordHealth(tx, group.endpoint->id, *group.health);
+            storage::argocd_endpoints::recordHealth(tx, group.endpoint->id, *group.health);
             return Unaudited<bool>{AuditExemption::PollResult, true};
         });
     Q_ASSERT(recorded);
@@ -256,10 +257,10 @@ void GitopsPolling::storeLook(const domain::CallContext &system, const QUuid &cl
         m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
             MaybeAudited<bool> told{.whyNone = AuditExemption::PollResult};
             if (!look.isDone) {
-                m_observations.release(tx, observation.id, claimId);
+                storage::observations::release(tx, observation.id, claimId);
                 return told;
             }
-            told.value = m_observations.store(tx, observation.id, claimId, outcome);
+            told.value = storage::observations::store(tx, observation.id, claimId, outcome);
             if (told.value && outcome.state != PollingState::Active)
                 told.events.push_back(
                     finishedEvent(observation, outcome.state, outcome.evidence, look.error));
@@ -274,7 +275,7 @@ int GitopsPolling::endOverdue(const domain::CallContext &system) const
         m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<int>> {
             MaybeAudited<int> told{.whyNone = AuditExemption::NothingChanged};
             for (const api::GitopsObservation &observation :
-                 m_observations.endOverdue(tx, overdueBatch)) {
+                 storage::observations::endOverdue(tx, overdueBatch)) {
                 told.events.push_back(finishedEvent(observation, PollingState::AppliedUnverified,
                                                     std::nullopt, u"no verdict in time"_s));
                 ++told.value;

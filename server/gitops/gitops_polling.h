@@ -1,8 +1,6 @@
 // Polls the applications of executed patches until each rollout has a result.
 #pragma once
 
-#include "server/gitops/argocd_endpoint_repository.h"
-#include "server/gitops/gitops_observation_repository.h"
 #include "server/gitops/rollout_observer.h"
 #include "server/platform/crypto/kms.h"
 #include "server/platform/transactions/unit_of_work.h"
@@ -64,8 +62,6 @@ private:
     const gitops::ReadOnlyTransport &m_transport;
     GitopsPollLimits m_limits;
     std::stop_source m_stop;
-    storage::ArgocdEndpointRepository m_endpoints;
-    storage::GitopsObservationRepository m_observations;
 };
 
 } // namespace sb::services

@@ -1,5 +1,6 @@
 #include "server/gitops/gitops_status.h"
 
+#include "server/gitops/gitops_observation_repository.h"
 #include "server/platform/common/not_found.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
@@ -18,11 +19,11 @@ Result<std::vector<GitopsObservation>> GitopsStatus::list(const domain::CallCont
                                                           const QUuid &requestId) const
 {
     return m_unitOfWork.read(call, [&](Transaction &tx) -> Result<std::vector<GitopsObservation>> {
-        const auto request = ifVisible(m_requests.find(tx, requestId), call.actor);
+        const auto request = ifVisible(storage::requests::find(tx, requestId), call.actor);
         if (!request)
             return failure(request);
         if (domain::maySeeRollout(call.actor, request->requesterId))
-            return m_observations.listByRequest(tx, requestId);
+            return storage::observations::listByRequest(tx, requestId);
         if (request->requesterId != call.actor.id)
             return auditedRefusal(
                 {.code = ErrorCode::Forbidden,

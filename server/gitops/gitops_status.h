@@ -1,9 +1,8 @@
 // Returns the rollout status of a patch to its requester.
 #pragma once
 
-#include "server/gitops/gitops_observation_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/requests/access_request_repository.h"
+#include "shared/api/gitops.h"
 
 #include <vector>
 
@@ -22,8 +21,6 @@ public:
 
 private:
     const UnitOfWork &m_unitOfWork;
-    storage::AccessRequestRepository m_requests;
-    storage::GitopsObservationRepository m_observations;
 };
 
 } // namespace sb::services

@@ -2,6 +2,7 @@
 
 #include "server/agents/agent_targeting.h"
 #include "server/platform/common/not_found.h"
+#include "server/projects/environment_repository.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
@@ -79,8 +80,8 @@ Result<std::vector<QUuid>> SecretInventory::report(const domain::CallContext &ca
         return std::vector<QUuid>{};
     const auto sightings = domain::foldedByRef(report.items);
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<std::vector<QUuid>>> {
-        const auto idsByRef = m_secrets.upsert(tx, report, sightings);
-        m_secrets.excuse(tx, report, report.notListed);
+        const auto idsByRef = storage::secrets::upsert(tx, report, sightings);
+        storage::secrets::excuse(tx, report, report.notListed);
         std::vector<QUuid> ids;
         ids.reserve(report.items.size());
         for (const domain::SecretSighting &item : report.items)
@@ -99,10 +100,10 @@ Result<storage::SecretPage> SecretInventory::list(const domain::CallContext &cal
     const storage::SecretViewer viewer = secretViewerOf(call.actor);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<storage::SecretPage> {
         // The cursor stays valid even when its secret is no longer visible to the caller.
-        if (page.after && !m_secrets.find(tx, {.all = true}, *page.after))
+        if (page.after && !storage::secrets::find(tx, {.all = true}, *page.after))
             return failure(ErrorCode::InvalidQuery,
                            u"must come from the Link header of an earlier response"_s, u"cursor"_s);
-        storage::SecretPage secrets = m_secrets.list(tx, viewer, filter, page);
+        storage::SecretPage secrets = storage::secrets::list(tx, viewer, filter, page);
         addBelongings(tx, secrets.items);
         return secrets;
     });
@@ -113,7 +114,7 @@ Result<api::DiscoveredSecret> SecretInventory::get(const domain::CallContext &ca
 {
     const storage::SecretViewer viewer = secretViewerOf(call.actor);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<api::DiscoveredSecret> {
-        auto secret = m_secrets.find(tx, viewer, id);
+        auto secret = storage::secrets::find(tx, viewer, id);
         if (!secret)
             return notVisible(u"secret");
         std::vector<api::DiscoveredSecret> found{std::move(*secret)};
@@ -128,7 +129,7 @@ void SecretInventory::addBelongings(Transaction &tx,
     QStringList refs;
     for (const api::DiscoveredSecret &secret : secrets)
         refs.append(secret.secretRef);
-    const auto claims = m_environments.listClaimsOn(tx, refs);
+    const auto claims = storage::environments::listClaimsOn(tx, refs);
     for (api::DiscoveredSecret &secret : secrets) {
         const domain::ScopeTarget place = domain::placeOf(secret, claims);
         secret.projectId = place.projectId;

@@ -3,7 +3,6 @@
 
 #include "server/inventory/secret_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/projects/environment_repository.h"
 
 #include <vector>
 
@@ -36,8 +35,6 @@ private:
     void addBelongings(storage::Transaction &tx, std::vector<api::DiscoveredSecret> &secrets) const;
 
     const UnitOfWork &m_unitOfWork;
-    storage::SecretRepository m_secrets;
-    storage::EnvironmentRepository m_environments;
 };
 
 } // namespace sb::services

@@ -249,8 +249,8 @@ SecretPage listSeen(Transaction &tx, const SecretViewer &viewer, const SecretFil
 
 } // namespace
 
-QStringList SecretRepository::clustersHolding(Transaction &tx, const QString &providerType,
-                                              const QString &effectiveRef, int limit) const
+QStringList secrets::clustersHolding(Transaction &tx, const QString &providerType,
+                                     const QString &effectiveRef, int limit)
 {
     static const QString listClusters = uR"(
         SELECT DISTINCT cluster_name FROM secrets
@@ -267,9 +267,8 @@ QStringList SecretRepository::clustersHolding(Transaction &tx, const QString &pr
     return clusters;
 }
 
-std::map<QString, QUuid>
-SecretRepository::upsert(Transaction &tx, const domain::DiscoveryReport &place,
-                         const std::vector<domain::SecretSighting> &sightings) const
+std::map<QString, QUuid> secrets::upsert(Transaction &tx, const domain::DiscoveryReport &place,
+                                         const std::vector<domain::SecretSighting> &sightings)
 {
     // Sorted, so that two reports for the same place wait for each other instead of deadlocking.
     static const QString upsertSecrets = uR"(
@@ -300,8 +299,7 @@ SecretRepository::upsert(Transaction &tx, const domain::DiscoveryReport &place,
     return ids;
 }
 
-void SecretRepository::excuse(Transaction &tx, const domain::DiscoveryReport &place,
-                              const QStringList &refs) const
+void secrets::excuse(Transaction &tx, const domain::DiscoveryReport &place, const QStringList &refs)
 {
     // Same order as in `upsert`.
     static const QString excuseSecrets = uR"(
@@ -321,16 +319,16 @@ void SecretRepository::excuse(Transaction &tx, const domain::DiscoveryReport &pl
                                    place.providerType, jsonText(place.providerConfig)});
 }
 
-SecretPage SecretRepository::list(Transaction &tx, const SecretViewer &viewer,
-                                  const SecretFilter &filter, const SecretPageRequest &page) const
+SecretPage secrets::list(Transaction &tx, const SecretViewer &viewer, const SecretFilter &filter,
+                         const SecretPageRequest &page)
 {
     tx.planForTheseValues();
     const auto within = withinOf(viewer);
     return within ? listWithin(tx, *within, filter, page) : listSeen(tx, viewer, filter, page);
 }
 
-std::optional<api::DiscoveredSecret>
-SecretRepository::find(Transaction &tx, const SecretViewer &viewer, const QUuid &id) const
+std::optional<api::DiscoveredSecret> secrets::find(Transaction &tx, const SecretViewer &viewer,
+                                                   const QUuid &id)
 {
     static const QString findSecret =
         placesOfViewer + u"SELECT"_s + secretColumns +
@@ -341,8 +339,8 @@ SecretRepository::find(Transaction &tx, const SecretViewer &viewer, const QUuid 
         tx.queryRow(findSecret, {jsonText(viewer.scopes), id, viewer.all}));
 }
 
-std::vector<SecretRepository::GoneMissing>
-SecretRepository::markMissing(Transaction &tx, std::int64_t seconds, int limit) const
+std::vector<secrets::GoneMissing> secrets::markMissing(Transaction &tx, std::int64_t seconds,
+                                                       int limit)
 {
     // Skips rows that an agent's report is updating at this moment.
     static const QString markSecretsMissing = uR"(

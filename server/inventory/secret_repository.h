@@ -59,43 +59,41 @@ struct SecretPage
     std::optional<QUuid> next = {};
 };
 
-class SecretRepository
+namespace secrets {
+
+/// Returns the clusters that hold this secret, sorted by name, at most `limit`. Clusters where
+/// it is missing count only if it is present in none.
+[[nodiscard]] QStringList clustersHolding(Transaction &tx, const QString &providerType,
+                                          const QString &effectiveRef, int limit);
+
+/// Inserts or updates reported secrets: present, and seen now. `sightings` must contain each
+/// reference once. Returns the ids by reference.
+[[nodiscard]] std::map<QString, QUuid> upsert(Transaction &tx, const domain::DiscoveryReport &place,
+                                              const std::vector<domain::SecretSighting> &sightings);
+
+/// Records that an agent has no access to these secrets, or to whole folders (with a slash at
+/// the end). Known secrets there do not become missing for another period.
+void excuse(Transaction &tx, const domain::DiscoveryReport &place, const QStringList &refs);
+
+[[nodiscard]] SecretPage list(Transaction &tx, const SecretViewer &viewer,
+                              const SecretFilter &filter, const SecretPageRequest &page);
+/// Returns nullopt if the secret does not exist or the viewer may not see it.
+[[nodiscard]] std::optional<api::DiscoveredSecret> find(Transaction &tx, const SecretViewer &viewer,
+                                                        const QUuid &id);
+
+/// Number of secrets that became missing, by cluster and provider.
+struct GoneMissing
 {
-public:
-    /// Returns the clusters that hold this secret, sorted by name, at most `limit`. Clusters where
-    /// it is missing count only if it is present in none.
-    [[nodiscard]] QStringList clustersHolding(Transaction &tx, const QString &providerType,
-                                              const QString &effectiveRef, int limit) const;
-
-    /// Inserts or updates reported secrets: present, and seen now. `sightings` must contain each
-    /// reference once. Returns the ids by reference.
-    [[nodiscard]] std::map<QString, QUuid>
-    upsert(Transaction &tx, const domain::DiscoveryReport &place,
-           const std::vector<domain::SecretSighting> &sightings) const;
-
-    /// Records that an agent has no access to these secrets, or to whole folders (with a slash at
-    /// the end). Known secrets there do not become missing for another period.
-    void excuse(Transaction &tx, const domain::DiscoveryReport &place,
-                const QStringList &refs) const;
-
-    [[nodiscard]] SecretPage list(Transaction &tx, const SecretViewer &viewer,
-                                  const SecretFilter &filter, const SecretPageRequest &page) const;
-    /// Returns nullopt if the secret does not exist or the viewer may not see it.
-    [[nodiscard]] std::optional<api::DiscoveredSecret>
-    find(Transaction &tx, const SecretViewer &viewer, const QUuid &id) const;
-
-    /// Number of secrets that became missing, by cluster and provider.
-    struct GoneMissing
-    {
-        QString clusterName = {};
-        QString providerType = {};
-        int count = 0;
-    };
-
-    /// Marks at most `limit` present secrets as missing that were neither seen nor excused for
-    /// `seconds`.
-    [[nodiscard]] std::vector<GoneMissing> markMissing(Transaction &tx, std::int64_t seconds,
-                                                       int limit) const;
+    QString clusterName = {};
+    QString providerType = {};
+    int count = 0;
 };
+
+/// Marks at most `limit` present secrets as missing that were neither seen nor excused for
+/// `seconds`.
+[[nodiscard]] std::vector<GoneMissing> markMissing(Transaction &tx, std::int64_t seconds,
+                                                   int limit);
+
+} // namespace secrets
 
 } // namespace sb::storage

@@ -1,5 +1,7 @@
 #include "server/inventory/stale_secrets.h"
 
+#include "server/inventory/secret_repository.h"
+
 namespace sb::sweepers {
 
 using namespace Qt::StringLiterals;
@@ -17,7 +19,7 @@ Swept StaleSecrets::sweep()
             // One audit event per cluster and provider: thousands of secrets can go missing at
             // once.
             for (const auto &gone :
-                 m_secrets.markMissing(tx, m_staleAfter.count(), secretsAtOnce)) {
+                 storage::secrets::markMissing(tx, m_staleAfter.count(), secretsAtOnce)) {
                 outcome.events.push_back({.action = u"discovery.missing"_s,
                                           .resource = u"cluster:"_s + gone.clusterName,
                                           .metadata = {{u"provider_type"_s, gone.providerType},

@@ -1,7 +1,6 @@
 // Marks discovered secrets as missing when no agent has reported them for a while.
 #pragma once
 
-#include "server/inventory/secret_repository.h"
 #include "server/platform/sweepers/sweeper.h"
 #include "server/platform/transactions/unit_of_work.h"
 
@@ -23,7 +22,6 @@ public:
 
 private:
     const services::UnitOfWork &m_unitOfWork;
-    storage::SecretRepository m_secrets;
     std::chrono::seconds m_staleAfter;
     std::chrono::milliseconds m_interval;
 };

@@ -1,5 +1,7 @@
 #include "server/maintenance/archive_repository.h"
 
+#include "server/platform/transactions/audit_event_repository.h"
+
 #include <algorithm>
 
 namespace sb::storage {

@@ -5,7 +5,6 @@
 #include "server/maintenance/archive.h"
 #include "server/platform/common/page.h"
 #include "server/platform/database/transaction.h"
-#include "server/platform/transactions/audit_event_repository.h"
 
 #include <optional>
 #include <vector>

@@ -1,5 +1,7 @@
 #include "server/maintenance/archiver.h"
 
+#include "server/platform/transactions/audit_event_repository.h"
+
 #include <QFileInfo>
 
 namespace sb::services {

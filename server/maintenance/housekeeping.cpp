@@ -1,6 +1,7 @@
 #include "server/maintenance/housekeeping.h"
 
 #include "server/identity/login/failed_attempts.h"
+#include "server/maintenance/housekeeping_repository.h"
 
 namespace sb::sweepers {
 
@@ -24,7 +25,7 @@ Swept Housekeeping::tellOfAttempts() const
 {
     const auto minutes = m_unitOfWork.write(
         systemCall(), [&](storage::Transaction &tx) -> core::Result<MaybeAudited<int>> {
-            const auto finished = m_attempts.takeFinished(tx, rowsAtOnce);
+            const auto finished = storage::failed_attempts::takeFinished(tx, rowsAtOnce);
             return MaybeAudited<int>{.value = finished.minutes,
                                      .events = services::untoldEvents(finished),
                                      .whyNone = services::AuditExemption::LoginCounters};
@@ -37,8 +38,8 @@ Swept Housekeeping::forgetOld() const
     const auto forgotten = m_unitOfWork.write(
         systemCall(),
         [&](storage::Transaction &tx) -> core::Result<MaybeAudited<storage::Forgotten>> {
-            MaybeAudited<storage::Forgotten> outcome{.value =
-                                                         m_repository.forgetOld(tx, rowsAtOnce)};
+            MaybeAudited<storage::Forgotten> outcome{
+                .value = storage::housekeeping::forgetOld(tx, rowsAtOnce)};
             // Counters and stored responses are exempt from the audit trail.
             if (outcome.value.sessions > 0 || outcome.value.issuedDeks > 0)
                 outcome.events.push_back(

@@ -2,8 +2,6 @@
 // Failed attempts are deleted once the audit trail contains their count.
 #pragma once
 
-#include "server/identity/login/failed_attempt_repository.h"
-#include "server/maintenance/housekeeping_repository.h"
 #include "server/platform/sweepers/sweeper.h"
 #include "server/platform/transactions/unit_of_work.h"
 
@@ -27,8 +25,6 @@ private:
     [[nodiscard]] Swept forgetOld() const;
     [[nodiscard]] Swept tellOfAttempts() const;
 
-    storage::HousekeepingRepository m_repository;
-    storage::FailedAttemptRepository m_attempts;
     std::chrono::milliseconds m_interval;
 };
 

@@ -4,7 +4,7 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-Forgotten HousekeepingRepository::forgetOld(Transaction &tx, int limit) const
+Forgotten housekeeping::forgetOld(Transaction &tx, int limit)
 {
     static const QString forgetSessions = uR"(
         DELETE FROM sessions WHERE id IN (

@@ -22,14 +22,14 @@ struct Forgotten
     }
 };
 
-class HousekeepingRepository
-{
-public:
-    /// Deletes at most `limit` rows of each table. Stored responses and call rates go when they
-    /// expire. Data keys go a day after their expiry and sessions a week after it. Login counters
-    /// go a day after the last attempt, or 90 days after a successful login. Messages go a month
-    /// after delivery or after the server gave up.
-    [[nodiscard]] Forgotten forgetOld(Transaction &tx, int limit) const;
-};
+namespace housekeeping {
+
+/// Deletes at most `limit` rows of each table. Stored responses and call rates go when they
+/// expire. Data keys go a day after their expiry and sessions a week after it. Login counters
+/// go a day after the last attempt, or 90 days after a successful login. Messages go a month
+/// after delivery or after the server gave up.
+[[nodiscard]] Forgotten forgetOld(Transaction &tx, int limit);
+
+} // namespace housekeeping
 
 } // namespace sb::storage

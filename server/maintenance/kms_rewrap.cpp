@@ -37,11 +37,11 @@ Result<storage::CurrentKey> KmsRewrap::currentKey() const
 api::KmsStatus KmsRewrap::lookedUp(Transaction &tx, const storage::CurrentKey &key) const
 {
     api::KmsStatus status{.keyId = key.keyId,
-                          .wraps = m_stored.countWraps(tx, key),
-                          .endpointTokens = m_stored.countTokens(tx, key),
-                          .secondFactors = m_stored.countSecondFactors(tx, key),
-                          .issuedKeys = m_stored.countIssuedKeys(tx, key)};
-    if (const auto stored = m_fingerprintKeys.find(tx)) {
+                          .wraps = storage::stored_keys::countWraps(tx, key),
+                          .endpointTokens = storage::stored_keys::countTokens(tx, key),
+                          .secondFactors = storage::stored_keys::countSecondFactors(tx, key),
+                          .issuedKeys = storage::stored_keys::countIssuedKeys(tx, key)};
+    if (const auto stored = storage::fingerprint_keys::find(tx)) {
         ++(isCurrent(*stored, key) ? status.fingerprintKeys.current
                                    : status.fingerprintKeys.outdated);
         status.fingerprintKeyId = stored->kmsKeyId;
@@ -75,15 +75,19 @@ Result<api::Rewrapped> KmsRewrap::rewrap(const domain::CallContext &call, const 
         api::Rewrapped outcome{
             .keyId = key->keyId, .failed = sealed->failed, .next = outdated->next};
         for (const MovedWrap &wrap : sealed->wraps)
-            outcome.wraps += m_stored.replaceWrap(tx, wrap.now, wrap.keyBefore) ? 1 : 0;
+            outcome.wraps +=
+                storage::stored_keys::replaceWrap(tx, wrap.now, wrap.keyBefore) ? 1 : 0;
         for (const MovedSecondFactor &factor : sealed->secondFactors)
             outcome.secondFactors +=
-                m_stored.replaceSecondFactor(tx, factor.now, factor.keyBefore) ? 1 : 0;
+                storage::stored_keys::replaceSecondFactor(tx, factor.now, factor.keyBefore) ? 1 : 0;
         for (const MovedToken &token : sealed->tokens)
             outcome.endpointTokens +=
-                m_stored.replaceToken(tx, token.endpointId, token.now, token.keyBefore) ? 1 : 0;
-        if (sealed->fingerprintKey && m_fingerprintKeys.replace(tx, *sealed->fingerprintKey,
-                                                                outdated->fingerprintKey->wrapped))
+                storage::stored_keys::replaceToken(tx, token.endpointId, token.now, token.keyBefore)
+                    ? 1
+                    : 0;
+        if (sealed->fingerprintKey &&
+            storage::fingerprint_keys::replace(tx, *sealed->fingerprintKey,
+                                               outdated->fingerprintKey->wrapped))
             outcome.fingerprintKeys = 1;
         if (!outcome.next) {
             const api::KmsStatus now = lookedUp(tx, *key);
@@ -110,8 +114,9 @@ Result<KmsRewrap::Outdated> KmsRewrap::findOutdated(const storage::CurrentKey &k
                                                     const QUuid &after, int limit) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<Outdated> {
-        Outdated found{.wraps = m_stored.nextWraps(tx, key, after, limit),
-                       .secondFactors = m_stored.nextSecondFactors(tx, key, after, limit)};
+        Outdated found{.wraps = storage::stored_keys::nextWraps(tx, key, after, limit),
+                       .secondFactors =
+                           storage::stored_keys::nextSecondFactors(tx, key, after, limit)};
         // The next batch begins behind the same ID in both tables.
         const auto limitTo = [&](const auto &rows) {
             if (static_cast<int>(rows.size()) == limit &&
@@ -126,16 +131,16 @@ Result<KmsRewrap::Outdated> KmsRewrap::findOutdated(const storage::CurrentKey &k
             std::erase_if(found.secondFactors, isLater);
             return found;
         }
-        for (const QUuid &id : m_stored.outdatedTokens(tx, key)) {
-            const auto endpoint = m_endpoints.find(tx, id);
-            const auto token = m_endpoints.findToken(tx, id);
+        for (const QUuid &id : storage::stored_keys::outdatedTokens(tx, key)) {
+            const auto endpoint = storage::argocd_endpoints::find(tx, id);
+            const auto token = storage::argocd_endpoints::findToken(tx, id);
             if (endpoint && token)
                 found.tokens.push_back({.endpoint = *endpoint, .token = *token});
         }
-        found.fingerprintKey = m_fingerprintKeys.find(tx);
+        found.fingerprintKey = storage::fingerprint_keys::find(tx);
         if (found.fingerprintKey && isCurrent(*found.fingerprintKey, key))
             found.fingerprintKey.reset();
-        found.fingerprintProof = m_fingerprintKeys.findProof(tx).value_or(QByteArray());
+        found.fingerprintProof = storage::fingerprint_keys::findProof(tx).value_or(QByteArray());
         return found;
     });
 }

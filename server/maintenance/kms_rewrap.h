@@ -98,9 +98,6 @@ private:
 
     const UnitOfWork &m_unitOfWork;
     crypto::Kms &m_kms;
-    storage::StoredKeyRepository m_stored;
-    storage::ArgocdEndpointRepository m_endpoints;
-    storage::FingerprintKeyRepository m_fingerprintKeys;
 };
 
 } // namespace sb::services

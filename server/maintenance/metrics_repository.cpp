@@ -18,7 +18,7 @@ std::vector<WordCount> countsOf(Transaction &tx, const QString &sql)
 
 } // namespace
 
-DatabaseMetrics MetricsRepository::read(Transaction &tx) const
+DatabaseMetrics stats::read(Transaction &tx)
 {
     static const QString countRequests = uR"(
         SELECT status AS word, '' AS second, count(*) AS how_many FROM access_requests GROUP BY status)"_s;

@@ -39,10 +39,10 @@ struct DatabaseMetrics
     std::int64_t openReviews = 0;
 };
 
-class MetricsRepository
-{
-public:
-    [[nodiscard]] DatabaseMetrics read(Transaction &tx) const;
-};
+namespace stats {
+
+[[nodiscard]] DatabaseMetrics read(Transaction &tx);
+
+} // namespace stats
 
 } // namespace sb::storage

@@ -4,7 +4,7 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-OverdueWork OverdueWorkRepository::count(Transaction &tx, std::chrono::seconds tolerance) const
+OverdueWork overdue_work::count(Transaction &tx, std::chrono::seconds tolerance)
 {
     // A request with a running job does not expire. Wraps of an open request are shredded with it.
     static const QString count = uR"(

@@ -19,11 +19,11 @@ struct OverdueWork
     [[nodiscard]] qint64 total() const { return requests + wraps + notifications; }
 };
 
-class OverdueWorkRepository
-{
-public:
-    /// Counts work that is overdue by more than `tolerance`.
-    [[nodiscard]] OverdueWork count(Transaction &tx, std::chrono::seconds tolerance) const;
-};
+namespace overdue_work {
+
+/// Counts work that is overdue by more than `tolerance`.
+[[nodiscard]] OverdueWork count(Transaction &tx, std::chrono::seconds tolerance);
+
+} // namespace overdue_work
 
 } // namespace sb::storage

@@ -108,7 +108,7 @@ bool Readiness::canAppendAudit() const
     try {
         const api::AuditEvent probe{
             .actor = u"system"_s, .action = u"readiness"_s, .resource = u"audit:probe"_s};
-        storage::AuditEventRepository().insert(tx, {&probe, 1});
+        storage::audit_events::insert(tx, {&probe, 1});
         return true;
     } catch (const storage::StorageError &error) {
         if (error.isUnavailable())
@@ -124,7 +124,7 @@ bool Readiness::opensWhatIsStored()
     try {
         const auto stored = [&] {
             storage::Transaction tx(m_database.connection(), storage::Access::ReadOnly);
-            return storage::FingerprintKeyRepository().find(tx);
+            return storage::fingerprint_keys::find(tx);
         }();
         return !stored || m_kms.decryptDataKey(stored->wrapped, stored->kmsKeyId);
     } catch (const storage::StorageError &) {

@@ -6,7 +6,7 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-api::KeyCounts StoredKeyRepository::countWraps(Transaction &tx, const CurrentKey &key) const
+api::KeyCounts stored_keys::countWraps(Transaction &tx, const CurrentKey &key)
 {
     static const QString count = uR"(
         SELECT count(*) FILTER (WHERE is_current) AS current, count(*) FILTER (WHERE NOT is_current) AS outdated
@@ -17,7 +17,7 @@ api::KeyCounts StoredKeyRepository::countWraps(Transaction &tx, const CurrentKey
     return objectFrom<api::KeyCounts>(tx.queryRow(count, {key.keyId, key.mark}).value());
 }
 
-api::KeyCounts StoredKeyRepository::countTokens(Transaction &tx, const CurrentKey &key) const
+api::KeyCounts stored_keys::countTokens(Transaction &tx, const CurrentKey &key)
 {
     static const QString count = uR"(
         SELECT count(*) FILTER (WHERE is_current) AS current, count(*) FILTER (WHERE NOT is_current) AS outdated
@@ -28,7 +28,7 @@ api::KeyCounts StoredKeyRepository::countTokens(Transaction &tx, const CurrentKe
     return objectFrom<api::KeyCounts>(tx.queryRow(count, {key.keyId, key.mark}).value());
 }
 
-api::KeyCounts StoredKeyRepository::countSecondFactors(Transaction &tx, const CurrentKey &key) const
+api::KeyCounts stored_keys::countSecondFactors(Transaction &tx, const CurrentKey &key)
 {
     static const QString count = uR"(
         SELECT count(*) FILTER (WHERE is_current) AS current, count(*) FILTER (WHERE NOT is_current) AS outdated
@@ -38,7 +38,7 @@ api::KeyCounts StoredKeyRepository::countSecondFactors(Transaction &tx, const Cu
     return objectFrom<api::KeyCounts>(tx.queryRow(count, {key.keyId, key.mark}).value());
 }
 
-api::KeyCounts StoredKeyRepository::countIssuedKeys(Transaction &tx, const CurrentKey &key) const
+api::KeyCounts stored_keys::countIssuedKeys(Transaction &tx, const CurrentKey &key)
 {
     // The key of some issued data keys was not recorded. They count as outdated.
     static const QString count = uR"(
@@ -48,9 +48,8 @@ api::KeyCounts StoredKeyRepository::countIssuedKeys(Transaction &tx, const Curre
     return objectFrom<api::KeyCounts>(tx.queryRow(count, {key.keyId, key.mark}).value());
 }
 
-std::vector<domain::SecretWrap> StoredKeyRepository::nextWraps(Transaction &tx,
-                                                               const CurrentKey &key,
-                                                               const QUuid &after, int limit) const
+std::vector<domain::SecretWrap> stored_keys::nextWraps(Transaction &tx, const CurrentKey &key,
+                                                       const QUuid &after, int limit)
 {
     static const QString next = uR"(
         SELECT w.id, w.request_id, w.key_name, w.encrypted_value, w.nonce, w.data_key_ciphertext, w.kms_key_id
@@ -70,10 +69,8 @@ std::vector<domain::SecretWrap> StoredKeyRepository::nextWraps(Transaction &tx,
     return wraps;
 }
 
-std::vector<SealedTotpSecret> StoredKeyRepository::nextSecondFactors(Transaction &tx,
-                                                                     const CurrentKey &key,
-                                                                     const QUuid &after,
-                                                                     int limit) const
+std::vector<SealedTotpSecret> stored_keys::nextSecondFactors(Transaction &tx, const CurrentKey &key,
+                                                             const QUuid &after, int limit)
 {
     static const QString next = uR"(
         SELECT s.id, s.user_id, s.ciphertext, s.nonce, s.data_key_ciphertext, s.kms_key_id
@@ -92,7 +89,7 @@ std::vector<SealedTotpSecret> StoredKeyRepository::nextSecondFactors(Transaction
     return secrets;
 }
 
-std::vector<QUuid> StoredKeyRepository::outdatedTokens(Transaction &tx, const CurrentKey &key) const
+std::vector<QUuid> stored_keys::outdatedTokens(Transaction &tx, const CurrentKey &key)
 {
     static const QString outdated = uR"(
         SELECT e.id FROM argocd_endpoints e, (VALUES (?::text, ?::bytea)) AS k (id, mark)
@@ -106,8 +103,8 @@ std::vector<QUuid> StoredKeyRepository::outdatedTokens(Transaction &tx, const Cu
     return ids;
 }
 
-bool StoredKeyRepository::replaceWrap(Transaction &tx, const domain::SecretWrap &wrap,
-                                      const QByteArray &before) const
+bool stored_keys::replaceWrap(Transaction &tx, const domain::SecretWrap &wrap,
+                              const QByteArray &before)
 {
     static const QString replace = uR"(
         UPDATE secret_wraps SET encrypted_value = ?, nonce = ?, data_key_ciphertext = ?, kms_key_id = ?
@@ -118,8 +115,8 @@ bool StoredKeyRepository::replaceWrap(Transaction &tx, const domain::SecretWrap 
                                 wrap.kmsKeyId, wrap.id, before}) == 1;
 }
 
-bool StoredKeyRepository::replaceSecondFactor(Transaction &tx, const SealedTotpSecret &secret,
-                                              const QByteArray &before) const
+bool stored_keys::replaceSecondFactor(Transaction &tx, const SealedTotpSecret &secret,
+                                      const QByteArray &before)
 {
     static const QString replace = uR"(
         UPDATE totp_secrets SET ciphertext = ?, nonce = ?, data_key_ciphertext = ?, kms_key_id = ?
@@ -128,8 +125,8 @@ bool StoredKeyRepository::replaceSecondFactor(Transaction &tx, const SealedTotpS
                                 secret.id, before}) == 1;
 }
 
-bool StoredKeyRepository::replaceToken(Transaction &tx, const QUuid &endpointId,
-                                       const SealedToken &token, const QByteArray &before) const
+bool stored_keys::replaceToken(Transaction &tx, const QUuid &endpointId, const SealedToken &token,
+                               const QByteArray &before)
 {
     static const QString replace = uR"(
         UPDATE argocd_endpoints

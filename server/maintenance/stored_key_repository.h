@@ -24,37 +24,37 @@ struct CurrentKey
     QByteArray mark = {};
 };
 
-class StoredKeyRepository
-{
-public:
-    /// Counts the wraps that still have their value.
-    [[nodiscard]] api::KeyCounts countWraps(Transaction &tx, const CurrentKey &key) const;
-    /// Counts the tokens of live ArgoCD endpoints.
-    [[nodiscard]] api::KeyCounts countTokens(Transaction &tx, const CurrentKey &key) const;
-    /// Counts the secrets of authenticator apps.
-    [[nodiscard]] api::KeyCounts countSecondFactors(Transaction &tx, const CurrentKey &key) const;
-    /// Counts the data keys that agents have received and may still use.
-    [[nodiscard]] api::KeyCounts countIssuedKeys(Transaction &tx, const CurrentKey &key) const;
-    /// Returns the next `limit` outdated wraps after `after`, in order of id. The rows are not
-    /// locked.
-    [[nodiscard]] std::vector<domain::SecretWrap> nextWraps(Transaction &tx, const CurrentKey &key,
-                                                            const QUuid &after, int limit) const;
-    /// The same for the secrets of authenticator apps.
-    [[nodiscard]] std::vector<SealedTotpSecret>
-    nextSecondFactors(Transaction &tx, const CurrentKey &key, const QUuid &after, int limit) const;
-    /// Lists live endpoints with an outdated token.
-    [[nodiscard]] std::vector<QUuid> outdatedTokens(Transaction &tx, const CurrentKey &key) const;
-    /// Stores the same value under another data key. `wrap` holds the new ciphertext. `before` is
-    /// the wrapped data key that it was read with. Returns false without waiting if another
-    /// transaction has changed or locked the wrap.
-    [[nodiscard]] bool replaceWrap(Transaction &tx, const domain::SecretWrap &wrap,
-                                   const QByteArray &before) const;
-    /// Same for the secret of an authenticator app.
-    [[nodiscard]] bool replaceSecondFactor(Transaction &tx, const SealedTotpSecret &secret,
-                                           const QByteArray &before) const;
-    /// Same for a token. This is no edit, so the revision stays the same.
-    [[nodiscard]] bool replaceToken(Transaction &tx, const QUuid &endpointId,
-                                    const SealedToken &token, const QByteArray &before) const;
-};
+namespace stored_keys {
+
+/// Counts the wraps that still have their value.
+[[nodiscard]] api::KeyCounts countWraps(Transaction &tx, const CurrentKey &key);
+/// Counts the tokens of live ArgoCD endpoints.
+[[nodiscard]] api::KeyCounts countTokens(Transaction &tx, const CurrentKey &key);
+/// Counts the secrets of authenticator apps.
+[[nodiscard]] api::KeyCounts countSecondFactors(Transaction &tx, const CurrentKey &key);
+/// Counts the data keys that agents have received and may still use.
+[[nodiscard]] api::KeyCounts countIssuedKeys(Transaction &tx, const CurrentKey &key);
+/// Returns the next `limit` outdated wraps after `after`, in order of id. The rows are not
+/// locked.
+[[nodiscard]] std::vector<domain::SecretWrap> nextWraps(Transaction &tx, const CurrentKey &key,
+                                                        const QUuid &after, int limit);
+/// The same for the secrets of authenticator apps.
+[[nodiscard]] std::vector<SealedTotpSecret>
+nextSecondFactors(Transaction &tx, const CurrentKey &key, const QUuid &after, int limit);
+/// Lists live endpoints with an outdated token.
+[[nodiscard]] std::vector<QUuid> outdatedTokens(Transaction &tx, const CurrentKey &key);
+/// Stores the same value under another data key. `wrap` holds the new ciphertext. `before` is
+/// the wrapped data key that it was read with. Returns false without waiting if another
+/// transaction has changed or locked the wrap.
+[[nodiscard]] bool replaceWrap(Transaction &tx, const domain::SecretWrap &wrap,
+                               const QByteArray &before);
+/// Same for the secret of an authenticator app.
+[[nodiscard]] bool replaceSecondFactor(Transaction &tx, const SealedTotpSecret &secret,
+                                       const QByteArray &before);
+/// Same for a token. This is no edit, so the revision stays the same.
+[[nodiscard]] bool replaceToken(Transaction &tx, const QUuid &endpointId, const SealedToken &token,
+                                const QByteArray &before);
+
+} // namespace stored_keys
 
 } // namespace sb::storage

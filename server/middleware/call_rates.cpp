@@ -1,5 +1,7 @@
 #include "server/middleware/call_rates.h"
 
+#include "server/identity/login/call_rate_repository.h"
+
 namespace sb::services {
 
 using core::Result;
@@ -16,7 +18,7 @@ TokenBuckets::Taken CallRates::take(const domain::CallContext &call)
             m_unitOfWork.write(call, [&](storage::Transaction &tx) -> Result<Unaudited<Micros>> {
                 // Exempt from the audit trail, like the login counters.
                 return Unaudited<Micros>{AuditExemption::LoginCounters,
-                                         m_everywhere.spend(tx, key, perMinute(), calls)};
+                                         storage::call_rates::spend(tx, key, perMinute(), calls)};
             });
         // Recording used calls cannot fail with an error.
         const std::chrono::duration<double, std::ratio<60>> minutes = untilFull.value();

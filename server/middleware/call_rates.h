@@ -3,7 +3,6 @@
 // shared counter, and each server learns what the others admitted.
 #pragma once
 
-#include "server/identity/login/call_rate_repository.h"
 #include "server/platform/common/token_buckets.h"
 #include "server/platform/transactions/unit_of_work.h"
 
@@ -24,7 +23,6 @@ public:
 
 private:
     const UnitOfWork &m_unitOfWork;
-    storage::CallRateRepository m_everywhere;
     TokenBuckets m_here;
 };
 

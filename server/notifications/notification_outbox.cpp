@@ -1,5 +1,7 @@
 #include "server/notifications/notification_outbox.h"
 
+#include "server/notifications/reminder_repository.h"
+
 #include <QRandomGenerator>
 
 namespace sb::services {
@@ -16,7 +18,7 @@ constexpr storage::DeliveryLease lease{.call = std::chrono::minutes(1),
 int NotificationOutbox::remindApprovers(const domain::CallContext &system, int limit) const
 {
     const auto taken = m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<int>> {
-        return Unaudited<int>{AuditExemption::Outbox, m_reminders.queueDue(tx, limit)};
+        return Unaudited<int>{AuditExemption::Outbox, storage::reminders::queueDue(tx, limit)};
     });
     return taken.value_or(0);
 }
@@ -27,12 +29,12 @@ NotificationOutbox::claimCurrent(Transaction &tx, const QUuid &claimId,
 {
     // A claim has one message of each channel. Outdated ones must not hold up those behind them.
     while (true) {
-        auto claimed = m_outbox.claimDue(tx, claimId, room, lease);
+        auto claimed = storage::deliveries::claimDue(tx, claimId, room, lease);
         for (domain::Notification &one : claimed) {
             if (one.event == domain::NotificationEvent::Waiting)
-                one.reminder = m_reminders.takeList(tx, one.actorId.value());
+                one.reminder = storage::reminders::takeList(tx, one.actorId.value());
             if (domain::isOutdated(one))
-                m_outbox.markDelivered(tx, one.id, claimId);
+                storage::deliveries::markDelivered(tx, one.id, claimId);
         }
         if (std::erase_if(claimed, domain::isOutdated) == 0 || !claimed.empty())
             return claimed;
@@ -62,7 +64,7 @@ void NotificationOutbox::markDelivered(const domain::CallContext &system, const 
     // detect that by the message ID.
     (void)m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<bool>> {
         return Unaudited<bool>{AuditExemption::Outbox,
-                               m_outbox.markDelivered(tx, notification.id, claimId)};
+                               storage::deliveries::markDelivered(tx, notification.id, claimId)};
     });
 }
 
@@ -80,10 +82,11 @@ NotificationOutbox::markFailed(const domain::CallContext &system, const QUuid &c
                                  m_maxAge, std::chrono::seconds(fault.retryAfterSeconds));
     (void)m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<bool>> {
         const bool isKept =
-            pause ? m_outbox.postpone(tx, notification.id, claimId, *pause, fault.message)
-                  : m_outbox.giveUp(tx, notification.id, claimId, fault.message);
+            pause
+                ? storage::deliveries::postpone(tx, notification.id, claimId, *pause, fault.message)
+                : storage::deliveries::giveUp(tx, notification.id, claimId, fault.message);
         if (isGone)
-            m_outbox.leaveOut(tx, notification.channel);
+            storage::deliveries::leaveOut(tx, notification.channel);
         return Unaudited<bool>{AuditExemption::Outbox, isKept};
     });
     return pause;
@@ -93,10 +96,10 @@ void NotificationOutbox::release(const domain::CallContext &system, const QUuid 
                                  const domain::Notification &notification) const
 {
     (void)m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<bool>> {
-        return Unaudited<bool>{AuditExemption::Outbox,
-                               m_outbox.postpone(tx, notification.id, claimId,
-                                                 std::chrono::seconds(0),
-                                                 QStringLiteral("the server stopped meanwhile"))};
+        return Unaudited<bool>{
+            AuditExemption::Outbox,
+            storage::deliveries::postpone(tx, notification.id, claimId, std::chrono::seconds(0),
+                                          QStringLiteral("the server stopped meanwhile"))};
     });
 }
 

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "server/notifications/notification_outbox_repository.h"
-#include "server/notifications/reminder_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
 
 #include <vector>
@@ -54,8 +53,6 @@ private:
 
     const UnitOfWork &m_unitOfWork;
     std::chrono::seconds m_maxAge;
-    storage::NotificationOutboxRepository m_outbox;
-    storage::ReminderRepository m_reminders;
 };
 
 } // namespace sb::services

@@ -69,9 +69,9 @@ domain::Notification notificationFrom(const Row &row)
 
 } // namespace
 
-std::vector<domain::Notification>
-NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
-                                       const DeliveryRoom &room, const DeliveryLease &lease) const
+std::vector<domain::Notification> deliveries::claimDue(Transaction &tx, const QUuid &claimId,
+                                                       const DeliveryRoom &room,
+                                                       const DeliveryLease &lease)
 {
     // Finds each receiver with waiting messages by one step in the index. Reads no more rows per
     // receiver than may be delivered. `turn_at` puts the requesters in turns (sb_take_turn). A
@@ -140,8 +140,7 @@ NotificationOutboxRepository::claimDue(Transaction &tx, const QUuid &claimId,
     return notifications;
 }
 
-bool NotificationOutboxRepository::markDelivered(Transaction &tx, const QUuid &id,
-                                                 const QUuid &claimId) const
+bool deliveries::markDelivered(Transaction &tx, const QUuid &id, const QUuid &claimId)
 {
     static const QString finish = uR"(
         UPDATE notification_outbox SET finished_at = now(), fault = NULL
@@ -150,8 +149,8 @@ bool NotificationOutboxRepository::markDelivered(Transaction &tx, const QUuid &i
     return tx.execute(finish, {id, claimId}) == 1;
 }
 
-bool NotificationOutboxRepository::postpone(Transaction &tx, const QUuid &id, const QUuid &claimId,
-                                            std::chrono::seconds pause, const QString &fault) const
+bool deliveries::postpone(Transaction &tx, const QUuid &id, const QUuid &claimId,
+                          std::chrono::seconds pause, const QString &fault)
 {
     static const QString waitMore = uR"(
         UPDATE notification_outbox SET next_attempt_at = now() + ?::bigint * interval '1 second', fault = ?
@@ -160,8 +159,8 @@ bool NotificationOutboxRepository::postpone(Transaction &tx, const QUuid &id, co
     return tx.execute(waitMore, {pause.count(), fault, id, claimId}) == 1;
 }
 
-bool NotificationOutboxRepository::giveUp(Transaction &tx, const QUuid &id, const QUuid &claimId,
-                                          const QString &fault) const
+bool deliveries::giveUp(Transaction &tx, const QUuid &id, const QUuid &claimId,
+                        const QString &fault)
 {
     static const QString finish = uR"(
         UPDATE notification_outbox SET finished_at = now(), fault = ?
@@ -170,7 +169,7 @@ bool NotificationOutboxRepository::giveUp(Transaction &tx, const QUuid &id, cons
     return tx.execute(finish, {fault, id, claimId}) == 1;
 }
 
-void NotificationOutboxRepository::leaveOut(Transaction &tx, const QString &channel) const
+void deliveries::leaveOut(Transaction &tx, const QString &channel)
 {
     static const QString remember =
         u"INSERT INTO gone_channels (channel) VALUES (?) ON CONFLICT (channel) DO NOTHING"_s;

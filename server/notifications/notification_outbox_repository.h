@@ -1,5 +1,5 @@
 // Table notification_outbox. A trigger on access_requests inserts the rows in the transaction of
-// the change. This class supports their delivery. A server whose claim has lapsed can change
+// the change. These functions support their delivery. A server whose claim has lapsed can change
 // nothing.
 #pragma once
 
@@ -34,23 +34,23 @@ struct DeliveryLease
     std::chrono::seconds mail{0};
 };
 
-class NotificationOutboxRepository
-{
-public:
-    /// Claims due messages within `room` for the duration of `lease`, and counts the attempt. Other
-    /// servers skip them. Messages with the fewest attempts come first, then the longest overdue.
-    /// Claims one message per channel.
-    [[nodiscard]] std::vector<domain::Notification> claimDue(Transaction &tx, const QUuid &claimId,
-                                                             const DeliveryRoom &room,
-                                                             const DeliveryLease &lease) const;
-    /// Returns false if another server has taken over the claim.
-    bool markDelivered(Transaction &tx, const QUuid &id, const QUuid &claimId) const;
-    bool postpone(Transaction &tx, const QUuid &id, const QUuid &claimId,
-                  std::chrono::seconds pause, const QString &fault) const;
-    bool giveUp(Transaction &tx, const QUuid &id, const QUuid &claimId, const QString &fault) const;
+namespace deliveries {
 
-    /// The receiver accepts no more messages. Gives up the waiting ones and prevents new ones.
-    void leaveOut(Transaction &tx, const QString &channel) const;
-};
+/// Claims due messages within `room` for the duration of `lease`, and counts the attempt. Other
+/// servers skip them. Messages with the fewest attempts come first, then the longest overdue.
+/// Claims one message per channel.
+[[nodiscard]] std::vector<domain::Notification> claimDue(Transaction &tx, const QUuid &claimId,
+                                                         const DeliveryRoom &room,
+                                                         const DeliveryLease &lease);
+/// Returns false if another server has taken over the claim.
+bool markDelivered(Transaction &tx, const QUuid &id, const QUuid &claimId);
+bool postpone(Transaction &tx, const QUuid &id, const QUuid &claimId, std::chrono::seconds pause,
+              const QString &fault);
+bool giveUp(Transaction &tx, const QUuid &id, const QUuid &claimId, const QString &fault);
+
+/// The receiver accepts no more messages. Gives up the waiting ones and prevents new ones.
+void leaveOut(Transaction &tx, const QString &channel);
+
+} // namespace deliveries
 
 } // namespace sb::storage

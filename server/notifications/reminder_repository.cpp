@@ -11,7 +11,7 @@ namespace {
 const QString remindersLock = u"(hashtextextended('secret-broker: reminders', 0))"_s;
 } // namespace
 
-int ReminderRepository::queueDue(Transaction &tx, int limit) const
+int reminders::queueDue(Transaction &tx, int limit)
 {
     // Two servers with different requests would each write to the same person.
     static const QString takeTurn =
@@ -43,7 +43,7 @@ int ReminderRepository::queueDue(Transaction &tx, int limit) const
     return static_cast<int>(tx.queryRow(queue, {limit}).value().integer("how_many"_L1));
 }
 
-domain::Reminder ReminderRepository::takeList(Transaction &tx, const QUuid &userId) const
+domain::Reminder reminders::takeList(Transaction &tx, const QUuid &userId)
 {
     static const QString awaitTurn = u"SELECT 1 FROM pg_advisory_xact_lock"_s + remindersLock;
     static const QString listWaiting = uR"(

@@ -6,16 +6,16 @@
 
 namespace sb::storage {
 
-class ReminderRepository
-{
-public:
-    /// Takes up to `limit` due rows, and queues one message for each person for whom one of their
-    /// requests waits. Nobody gets one for a request that an earlier reminder has listed. A pending
-    /// request is due again in a minute, for people who can decide it by then. Returns the number
-    /// of rows.
-    [[nodiscard]] int queueDue(Transaction &tx, int limit) const;
-    /// Returns what waits for the person now, and notes that they are reminded of it.
-    [[nodiscard]] domain::Reminder takeList(Transaction &tx, const QUuid &userId) const;
-};
+namespace reminders {
+
+/// Takes up to `limit` due rows, and queues one message for each person for whom one of their
+/// requests waits. Nobody gets one for a request that an earlier reminder has listed. A pending
+/// request is due again in a minute, for people who can decide it by then. Returns the number
+/// of rows.
+[[nodiscard]] int queueDue(Transaction &tx, int limit);
+/// Returns what waits for the person now, and notes that they are reminded of it.
+[[nodiscard]] domain::Reminder takeList(Transaction &tx, const QUuid &userId);
+
+} // namespace reminders
 
 } // namespace sb::storage

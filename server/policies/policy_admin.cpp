@@ -4,7 +4,10 @@
 #include "server/platform/common/not_found.h"
 #include "server/platform/transactions/change_record.h"
 #include "server/policies/policy_resolution.h"
+#include "server/policies/policy_rule_repository.h"
 #include "server/policies/policy_voters.h"
+#include "server/policies/workflow_repository.h"
+#include "server/projects/environment_repository.h"
 #include "server/projects/project_rules.h"
 #include "shared/core/wording.h"
 
@@ -60,10 +63,10 @@ Result<Policy> checkPolicy(const Policy &draft, const Policy &kept = {})
 Result<void> PolicyAdmin::checkReferences(Transaction &tx, const Policy &policy) const
 {
     // Keeps the workflow from being deleted or disabled before the commit.
-    if (!m_workflows.holdAsItIs(tx, policy.workflowId))
+    if (!storage::workflows::holdAsItIs(tx, policy.workflowId))
         return failure(ErrorCode::InvalidValue, u"There is no workflow with this ID."_s,
                        u"/workflow_id"_s);
-    if (m_policies.isNameTaken(tx, policy.name, policy.id))
+    if (storage::policies::isNameTaken(tx, policy.name, policy.id))
         return failure(ErrorCode::Conflict,
                        u"A policy named %1 already exists."_s.arg(core::quoted(policy.name)),
                        u"/name"_s);
@@ -72,7 +75,7 @@ Result<void> PolicyAdmin::checkReferences(Transaction &tx, const Policy &policy)
 
 WrittenPolicy PolicyAdmin::written(Transaction &tx, const QUuid &id) const
 {
-    return {m_policies.find(tx, id).value(), m_findings.ofPolicy(tx, id)};
+    return {storage::policies::find(tx, id).value(), m_findings.ofPolicy(tx, id)};
 }
 
 Result<WrittenPolicy> PolicyAdmin::create(const domain::CallContext &call,
@@ -83,10 +86,10 @@ Result<WrittenPolicy> PolicyAdmin::create(const domain::CallContext &call,
         return failure(policy);
     policy->id = QUuid::createUuid();
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<WrittenPolicy>> {
-        m_policies.lockEdits(tx);
+        storage::policies::lockEdits(tx);
         if (const auto sound = checkReferences(tx, *policy); !sound)
             return failure(sound);
-        m_policies.insert(tx, *policy);
+        storage::policies::insert(tx, *policy);
         return Audited<WrittenPolicy>(written(tx, policy->id),
                                       changeEvent(u"policy.create"_s, policyResource(policy->id),
                                                   {}, changeableRecordOf(*policy)));
@@ -99,7 +102,7 @@ Result<domain::KeyPage<Policy>> PolicyAdmin::list(const domain::CallContext &cal
     if (domain::scopesOf(call.actor).empty())
         return domain::KeyPage<Policy>();
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<domain::KeyPage<Policy>> {
-        return m_policies.page(tx, page);
+        return storage::policies::page(tx, page);
     });
 }
 
@@ -108,7 +111,7 @@ Result<Policy> PolicyAdmin::get(const domain::CallContext &call, const QUuid &id
     if (domain::scopesOf(call.actor).empty())
         return notVisible(u"policy");
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<Policy> {
-        auto policy = m_policies.find(tx, id);
+        auto policy = storage::policies::find(tx, id);
         if (!policy)
             return notFound(u"policy");
         return std::move(*policy);
@@ -120,8 +123,8 @@ Result<WrittenPolicy> PolicyAdmin::update(const domain::CallContext &call, const
                                           const domain::RevisionMatch &match) const
 {
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<WrittenPolicy>> {
-        m_policies.lockEdits(tx);
-        const auto current = m_policies.find(tx, id);
+        storage::policies::lockEdits(tx);
+        const auto current = storage::policies::find(tx, id);
         if (!current)
             return notFound(u"policy");
         if (const auto fresh = domain::checkRevision(match, current->revision); !fresh)
@@ -136,7 +139,7 @@ Result<WrittenPolicy> PolicyAdmin::update(const domain::CallContext &call, const
         const QJsonObject after = changeableRecordOf(*policy);
         if (before == after)
             return MaybeAudited<WrittenPolicy>{.value = written(tx, id)};
-        m_policies.update(tx, *policy);
+        storage::policies::update(tx, *policy);
         return MaybeAudited<WrittenPolicy>{
             .value = written(tx, id),
             .events = {changeEvent(u"policy.update"_s, policyResource(id), before, after)}};
@@ -147,8 +150,8 @@ Result<void> PolicyAdmin::remove(const domain::CallContext &call, const QUuid &i
                                  const domain::RevisionMatch &match) const
 {
     const auto removed = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<QUuid>> {
-        m_policies.lockEdits(tx);
-        const auto current = m_policies.find(tx, id);
+        storage::policies::lockEdits(tx);
+        const auto current = storage::policies::find(tx, id);
         if (!current)
             return notFound(u"policy");
         if (const auto fresh = domain::checkRevision(match, current->revision); !fresh)
@@ -156,7 +159,7 @@ Result<void> PolicyAdmin::remove(const domain::CallContext &call, const QUuid &i
         if (current->isSystem)
             return failure(ErrorCode::Conflict,
                            u"A system policy cannot be deleted. Edit it instead."_s);
-        m_policies.remove(tx, id);
+        storage::policies::remove(tx, id);
         return Audited<QUuid>(id, changeEvent(u"policy.delete"_s, policyResource(id),
                                               changeableRecordOf(*current), {}));
     });
@@ -176,14 +179,14 @@ Result<std::vector<api::PolicyApprover>> PolicyAdmin::approvers(const QUuid &id)
 {
     using Approvers = std::vector<api::PolicyApprover>;
     return m_unitOfWork.read([&](Transaction &tx) -> Result<Approvers> {
-        const auto policy = m_policies.find(tx, id);
+        const auto policy = storage::policies::find(tx, id);
         if (!policy)
             return notFound(u"policy");
-        const auto workflow = m_workflows.find(tx, policy->workflowId);
+        const auto workflow = storage::workflows::find(tx, policy->workflowId);
         if (!workflow || workflow->minApprovers == 0)
             return Approvers();
-        const auto voters = m_policies.possibleVoters(tx);
-        const auto environments = m_environments.listAll(tx);
+        const auto voters = storage::policies::possibleVoters(tx);
+        const auto environments = storage::environments::listAll(tx);
         Approvers approvers =
             domain::approversOf(policy->selector, *workflow, voters, environments);
         approvers.resize(std::min(approvers.size(), std::size_t{domain::maxApproversNamed}));

@@ -1,6 +1,7 @@
 // Administration of policies, and the lint for them.
 #pragma once
 
+#include "server/platform/common/key_page.h"
 #include "server/platform/common/revision_match.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/policies/policy_findings.h"
@@ -42,9 +43,6 @@ private:
     [[nodiscard]] api::WrittenPolicy written(storage::Transaction &tx, const QUuid &id) const;
 
     const UnitOfWork &m_unitOfWork;
-    storage::PolicyRuleRepository m_policies;
-    storage::WorkflowRepository m_workflows;
-    storage::EnvironmentRepository m_environments;
     PolicyFindings m_findings;
 };
 

@@ -1,5 +1,10 @@
 #include "server/policies/policy_findings.h"
 
+#include "server/policies/policy_rule_repository.h"
+#include "server/policies/workflow_repository.h"
+#include "server/projects/environment_repository.h"
+#include "server/projects/project_repository.h"
+
 #include <algorithm>
 
 namespace sb::services {
@@ -24,11 +29,11 @@ std::vector<LintFinding> about(const domain::LintInput &input, const IsMeant &is
 
 domain::LintInput PolicyFindings::input(Transaction &tx) const
 {
-    return {.policies = m_policies.listInOrder(tx),
-            .workflows = m_workflows.list(tx),
-            .projects = m_projects.listAll(tx),
-            .environments = m_environments.listAll(tx),
-            .voters = m_policies.possibleVoters(tx)};
+    return {.policies = storage::policies::listInOrder(tx),
+            .workflows = storage::workflows::list(tx),
+            .projects = storage::projects::listAll(tx),
+            .environments = storage::environments::listAll(tx),
+            .voters = storage::policies::possibleVoters(tx)};
 }
 
 std::vector<LintFinding> PolicyFindings::all(Transaction &tx) const

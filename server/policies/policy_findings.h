@@ -3,10 +3,6 @@
 #pragma once
 
 #include "server/policies/policy_lint.h"
-#include "server/policies/policy_rule_repository.h"
-#include "server/policies/workflow_repository.h"
-#include "server/projects/environment_repository.h"
-#include "server/projects/project_repository.h"
 
 #include <vector>
 
@@ -25,11 +21,6 @@ public:
 
 private:
     [[nodiscard]] domain::LintInput input(storage::Transaction &tx) const;
-
-    storage::PolicyRuleRepository m_policies;
-    storage::WorkflowRepository m_workflows;
-    storage::ProjectRepository m_projects;
-    storage::EnvironmentRepository m_environments;
 };
 
 } // namespace sb::services

@@ -15,7 +15,7 @@ const QString selectPolicy = u"SELECT "_s + columnsOf<Policy>() + u" FROM policy
 
 } // namespace
 
-std::vector<Policy> PolicyRuleRepository::listInOrder(Transaction &tx) const
+std::vector<Policy> policies::listInOrder(Transaction &tx)
 {
     static const QString listPolicies =
         selectPolicy + u"ORDER BY priority DESC, policy_rules.created_at, policy_rules.id"_s;
@@ -23,8 +23,7 @@ std::vector<Policy> PolicyRuleRepository::listInOrder(Transaction &tx) const
     return objectsFrom<Policy>(tx.query(listPolicies));
 }
 
-domain::KeyPage<Policy> PolicyRuleRepository::page(Transaction &tx,
-                                                   const domain::KeyPageRequest &page) const
+domain::KeyPage<Policy> policies::page(Transaction &tx, const domain::KeyPageRequest &page)
 {
     // Reads one row more than requested, to detect a next page.
     static const QString pageOfPolicies = selectPolicy + uR"(
@@ -43,15 +42,14 @@ domain::KeyPage<Policy> PolicyRuleRepository::page(Transaction &tx,
     });
 }
 
-std::optional<Policy> PolicyRuleRepository::find(Transaction &tx, const QUuid &id) const
+std::optional<Policy> policies::find(Transaction &tx, const QUuid &id)
 {
     static const QString findPolicy = selectPolicy + u"WHERE id = ?"_s;
 
     return objectFrom<Policy>(tx.queryRow(findPolicy, {id}));
 }
 
-QStringList PolicyRuleRepository::namesUsing(Transaction &tx, const QUuid &workflowId,
-                                             PoliciesCounted counted) const
+QStringList policies::namesUsing(Transaction &tx, const QUuid &workflowId, PoliciesCounted counted)
 {
     static const QString listUsers = uR"(
         SELECT name FROM policy_rules WHERE workflow_id = ? AND (enabled OR ?::boolean) ORDER BY name)"_s;
@@ -62,7 +60,7 @@ QStringList PolicyRuleRepository::namesUsing(Transaction &tx, const QUuid &workf
     return names;
 }
 
-void PolicyRuleRepository::lockEdits(Transaction &tx) const
+void policies::lockEdits(Transaction &tx)
 {
     static const QString lockPolicies =
         u"SELECT pg_advisory_xact_lock(hashtextextended('policy edits', 0))"_s;
@@ -70,8 +68,7 @@ void PolicyRuleRepository::lockEdits(Transaction &tx) const
     (void)tx.query(lockPolicies);
 }
 
-bool PolicyRuleRepository::isNameTaken(Transaction &tx, const QString &name,
-                                       const QUuid &exceptBy) const
+bool policies::isNameTaken(Transaction &tx, const QString &name, const QUuid &exceptBy)
 {
     // A policy may keep its name, even if an older version of the server accepted a similar one.
     static const QString findName = uR"(
@@ -81,14 +78,14 @@ bool PolicyRuleRepository::isNameTaken(Transaction &tx, const QString &name,
     return tx.queryRow(findName, {name, exceptBy, name, exceptBy}).value().flag("taken"_L1);
 }
 
-void PolicyRuleRepository::insert(Transaction &tx, const Policy &policy) const
+void policies::insert(Transaction &tx, const Policy &policy)
 {
     static const QString insertPolicy = insertInto<Policy>(u"policy_rules"_s);
 
     tx.execute(insertPolicy, newRowOf(policy));
 }
 
-void PolicyRuleRepository::update(Transaction &tx, const Policy &policy) const
+void policies::update(Transaction &tx, const Policy &policy)
 {
     static const QString updatePolicy =
         u"UPDATE policy_rules SET looks_like_older = looks_like_older AND name = ?, "_s +
@@ -100,14 +97,14 @@ void PolicyRuleRepository::update(Transaction &tx, const Policy &policy) const
     tx.execute(updatePolicy, values);
 }
 
-void PolicyRuleRepository::remove(Transaction &tx, const QUuid &id) const
+void policies::remove(Transaction &tx, const QUuid &id)
 {
     static const QString deletePolicy = u"DELETE FROM policy_rules WHERE id = ?"_s;
 
     tx.execute(deletePolicy, {id});
 }
 
-std::vector<domain::PossibleVoter> PolicyRuleRepository::possibleVoters(Transaction &tx) const
+std::vector<domain::PossibleVoter> policies::possibleVoters(Transaction &tx)
 {
     static const QString listGrants = uR"(
         SELECT u.id AS user_id, coalesce(nullif(u.display_name, ''), u.email) AS display_name,

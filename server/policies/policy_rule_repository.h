@@ -16,31 +16,30 @@ namespace sb::storage {
 
 enum class PoliciesCounted { All, EnabledOnly };
 
-class PolicyRuleRepository
-{
-public:
-    /// Lists all rules, including disabled ones, in the order of evaluation: highest priority
-    /// first, then oldest first.
-    [[nodiscard]] std::vector<api::Policy> listInOrder(Transaction &tx) const;
-    /// Same order, page by page. Sort keys: priority, microseconds of created_at, id.
-    [[nodiscard]] domain::KeyPage<api::Policy> page(Transaction &tx,
-                                                    const domain::KeyPageRequest &page) const;
-    [[nodiscard]] std::optional<api::Policy> find(Transaction &tx, const QUuid &id) const;
-    /// Returns the names of the rules that select the workflow, sorted by name.
-    [[nodiscard]] QStringList namesUsing(Transaction &tx, const QUuid &workflowId,
-                                         PoliciesCounted counted) const;
+namespace policies {
 
-    /// Serializes edits of policies until the transaction ends.
-    void lockEdits(Transaction &tx) const;
-    [[nodiscard]] bool isNameTaken(Transaction &tx, const QString &name,
-                                   const QUuid &exceptBy) const;
-    void insert(Transaction &tx, const api::Policy &policy) const;
-    /// Writes every column except is_system and increases the revision.
-    void update(Transaction &tx, const api::Policy &policy) const;
-    void remove(Transaction &tx, const QUuid &id) const;
-    /// Lists every enabled person who may approve in some scope, also in an emergency, with all
-    /// their permissions.
-    [[nodiscard]] std::vector<domain::PossibleVoter> possibleVoters(Transaction &tx) const;
-};
+/// Lists all rules, including disabled ones, in the order of evaluation: highest priority
+/// first, then oldest first.
+[[nodiscard]] std::vector<api::Policy> listInOrder(Transaction &tx);
+/// Same order, page by page. Sort keys: priority, microseconds of created_at, id.
+[[nodiscard]] domain::KeyPage<api::Policy> page(Transaction &tx,
+                                                const domain::KeyPageRequest &page);
+[[nodiscard]] std::optional<api::Policy> find(Transaction &tx, const QUuid &id);
+/// Returns the names of the rules that select the workflow, sorted by name.
+[[nodiscard]] QStringList namesUsing(Transaction &tx, const QUuid &workflowId,
+                                     PoliciesCounted counted);
+
+/// Serializes edits of policies until the transaction ends.
+void lockEdits(Transaction &tx);
+[[nodiscard]] bool isNameTaken(Transaction &tx, const QString &name, const QUuid &exceptBy);
+void insert(Transaction &tx, const api::Policy &policy);
+/// Writes every column except is_system and increases the revision.
+void update(Transaction &tx, const api::Policy &policy);
+void remove(Transaction &tx, const QUuid &id);
+/// Lists every enabled person who may approve in some scope, also in an emergency, with all
+/// their permissions.
+[[nodiscard]] std::vector<domain::PossibleVoter> possibleVoters(Transaction &tx);
+
+} // namespace policies
 
 } // namespace sb::storage

@@ -1,7 +1,10 @@
 #include "server/policies/workflow_admin.h"
 
+#include "server/identity/roles/role_repository.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/transactions/change_record.h"
+#include "server/policies/policy_rule_repository.h"
+#include "server/policies/workflow_repository.h"
 #include "server/policies/workflow_rules.h"
 #include "shared/core/wording.h"
 
@@ -112,25 +115,25 @@ Result<void> WorkflowAdmin::nameGroups(Transaction &tx, Workflow &workflow) cons
 {
     for (std::size_t at = 0; at < workflow.furtherGroups.size(); ++at) {
         api::ApproverGroup &group = workflow.furtherGroups[at];
-        if (!m_roles.lockForUse(tx, group.roleId))
+        if (!storage::roles::lockForUse(tx, group.roleId))
             return failure(ErrorCode::InvalidValue, u"There is no role with this ID."_s,
                            u"/further_groups/%1/role_id"_s.arg(at));
-        group.roleName = m_roles.find(tx, group.roleId).value().name;
+        group.roleName = storage::roles::find(tx, group.roleId).value().name;
     }
     return {};
 }
 
 Result<void> WorkflowAdmin::checkReferences(Transaction &tx, const Workflow &workflow) const
 {
-    if (workflow.approverRoleId && !m_roles.lockForUse(tx, *workflow.approverRoleId))
+    if (workflow.approverRoleId && !storage::roles::lockForUse(tx, *workflow.approverRoleId))
         return failure(ErrorCode::InvalidValue, u"There is no role with this ID."_s,
                        u"/approver_role_id"_s);
-    if (workflow.emergencyRoleId && !m_roles.lockForUse(tx, *workflow.emergencyRoleId))
+    if (workflow.emergencyRoleId && !storage::roles::lockForUse(tx, *workflow.emergencyRoleId))
         return failure(ErrorCode::InvalidValue, u"There is no role with this ID."_s,
                        u"/emergency_role_id"_s);
     if (!workflow.isDefault)
         return {};
-    const auto other = m_workflows.holdDefault(tx);
+    const auto other = storage::workflows::holdDefault(tx);
     if (other && *other != workflow.id)
         return failure(ErrorCode::Conflict,
                        u"Another workflow is already the default. Change that one first."_s,
@@ -141,12 +144,14 @@ Result<void> WorkflowAdmin::checkReferences(Transaction &tx, const Workflow &wor
 /// Saving a workflow enables its channels again, including those whose receiver was gone.
 WrittenWorkflow WorkflowAdmin::written(Transaction &tx, const QUuid &id) const
 {
-    WrittenWorkflow written{m_workflows.find(tx, id).value(), m_findings.ofWorkflow(tx, id)};
+    WrittenWorkflow written{storage::workflows::find(tx, id).value(),
+                            m_findings.ofWorkflow(tx, id)};
     for (const QString &fault : domain::validateChannels(written.notificationChannels, m_means))
         written.warnings.push_back({.code = api::LintCode::ChannelNotServed, .detail = fault});
     for (const QString &fault : validateMails(written, m_means))
         written.warnings.push_back({.code = api::LintCode::ChannelNotServed, .detail = fault});
-    for (const QString &channel : m_workflows.resumeChannels(tx, written.notificationChannels))
+    for (const QString &channel :
+         storage::workflows::resumeChannels(tx, written.notificationChannels))
         written.warnings.push_back(
             {.code = api::LintCode::ChannelNotServed,
              .detail =
@@ -167,7 +172,7 @@ Result<WrittenWorkflow> WorkflowAdmin::create(const domain::CallContext &call,
             return failure(named);
         if (const auto sound = checkReferences(tx, *workflow); !sound)
             return failure(sound);
-        if (!m_workflows.insert(tx, *workflow))
+        if (!storage::workflows::insert(tx, *workflow))
             return failure(
                 ErrorCode::Conflict,
                 u"A workflow named %1 already exists."_s.arg(core::quoted(workflow->name)),
@@ -182,14 +187,14 @@ Result<WrittenWorkflow> WorkflowAdmin::create(const domain::CallContext &call,
 Result<domain::KeyPage<Workflow>> WorkflowAdmin::list(const domain::KeyPageRequest &page) const
 {
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<domain::KeyPage<Workflow>> {
-        return m_workflows.page(tx, page);
+        return storage::workflows::page(tx, page);
     });
 }
 
 Result<Workflow> WorkflowAdmin::get(const QUuid &id) const
 {
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<Workflow> {
-        auto workflow = m_workflows.find(tx, id);
+        auto workflow = storage::workflows::find(tx, id);
         if (!workflow)
             return notFound(u"workflow");
         return std::move(*workflow);
@@ -201,7 +206,7 @@ Result<WrittenWorkflow> WorkflowAdmin::update(const domain::CallContext &call, c
                                               const domain::RevisionMatch &match) const
 {
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<WrittenWorkflow>> {
-        const auto current = m_workflows.findForUpdate(tx, id);
+        const auto current = storage::workflows::findForUpdate(tx, id);
         if (!current)
             return notFound(u"workflow");
         if (const auto fresh = domain::checkRevision(match, current->revision); !fresh)
@@ -217,11 +222,11 @@ Result<WrittenWorkflow> WorkflowAdmin::update(const domain::CallContext &call, c
         if (const auto sound = checkReferences(tx, *workflow); !sound)
             return failure(sound);
         if (current->enabled && !workflow->enabled) {
-            const auto users = m_policies.namesUsing(tx, id, PoliciesCounted::EnabledOnly);
+            const auto users = storage::policies::namesUsing(tx, id, PoliciesCounted::EnabledOnly);
             if (!users.isEmpty())
                 return stillUsed(u"Enabled policies use this workflow: "_s, users);
         }
-        m_workflows.update(tx, *workflow);
+        storage::workflows::update(tx, *workflow);
         return MaybeAudited<WrittenWorkflow>{.value = written(tx, id),
                                              .events = {updateEvent(*current, *workflow)}};
     });
@@ -231,7 +236,7 @@ Result<void> WorkflowAdmin::remove(const domain::CallContext &call, const QUuid 
                                    const domain::RevisionMatch &match) const
 {
     const auto removed = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<QUuid>> {
-        const auto current = m_workflows.findForUpdate(tx, id);
+        const auto current = storage::workflows::findForUpdate(tx, id);
         if (!current)
             return notFound(u"workflow");
         if (const auto fresh = domain::checkRevision(match, current->revision); !fresh)
@@ -239,10 +244,10 @@ Result<void> WorkflowAdmin::remove(const domain::CallContext &call, const QUuid 
         if (current->isSystem)
             return failure(ErrorCode::Conflict,
                            u"A system workflow cannot be deleted. Edit it instead."_s);
-        const auto users = m_policies.namesUsing(tx, id, PoliciesCounted::All);
+        const auto users = storage::policies::namesUsing(tx, id, PoliciesCounted::All);
         if (!users.isEmpty())
             return stillUsed(u"Policies use this workflow: "_s, users);
-        m_workflows.remove(tx, id);
+        storage::workflows::remove(tx, id);
         return Audited<QUuid>(
             id, changeEvent(u"workflow.delete"_s, workflowResource(id), recordOf(*current), {}));
     });

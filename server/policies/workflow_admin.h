@@ -2,13 +2,11 @@
 // requests.
 #pragma once
 
-#include "server/identity/roles/role_repository.h"
+#include "server/platform/common/key_page.h"
 #include "server/platform/common/revision_match.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/policies/notification_channel.h"
 #include "server/policies/policy_findings.h"
-#include "server/policies/policy_rule_repository.h"
-#include "server/policies/workflow_repository.h"
 
 namespace sb::services {
 
@@ -58,9 +56,6 @@ private:
 
     const UnitOfWork &m_unitOfWork;
     domain::ChannelCapabilities m_means;
-    storage::WorkflowRepository m_workflows;
-    storage::PolicyRuleRepository m_policies;
-    storage::RoleRepository m_roles;
     PolicyFindings m_findings;
 };
 

@@ -41,15 +41,14 @@ std::vector<Workflow> workflowsFrom(const std::vector<Row> &rows)
 
 } // namespace
 
-std::vector<Workflow> WorkflowRepository::list(Transaction &tx) const
+std::vector<Workflow> workflows::list(Transaction &tx)
 {
     static const QString listWorkflows = selectWorkflow + u"ORDER BY w.name"_s;
 
     return workflowsFrom(tx.query(listWorkflows));
 }
 
-domain::KeyPage<Workflow> WorkflowRepository::page(Transaction &tx,
-                                                   const domain::KeyPageRequest &page) const
+domain::KeyPage<Workflow> workflows::page(Transaction &tx, const domain::KeyPageRequest &page)
 {
     // Reads one row more than requested, to detect a next page.
     static const QString pageOfWorkflows = selectWorkflow + uR"(
@@ -65,21 +64,21 @@ domain::KeyPage<Workflow> WorkflowRepository::page(Transaction &tx,
                      });
 }
 
-std::optional<Workflow> WorkflowRepository::find(Transaction &tx, const QUuid &id) const
+std::optional<Workflow> workflows::find(Transaction &tx, const QUuid &id)
 {
     static const QString findWorkflow = selectWorkflow + u"WHERE w.id = ?"_s;
 
     return workflowFrom(tx.queryRow(findWorkflow, {id}));
 }
 
-std::optional<Workflow> WorkflowRepository::findForUpdate(Transaction &tx, const QUuid &id) const
+std::optional<Workflow> workflows::findForUpdate(Transaction &tx, const QUuid &id)
 {
     static const QString lockWorkflow = selectWorkflow + u"WHERE w.id = ? FOR UPDATE OF w"_s;
 
     return workflowFrom(tx.queryRow(lockWorkflow, {id}));
 }
 
-bool WorkflowRepository::holdAsItIs(Transaction &tx, const QUuid &id) const
+bool workflows::holdAsItIs(Transaction &tx, const QUuid &id)
 {
     static const QString shareWorkflow =
         u"SELECT FROM workflow_definitions WHERE id = ? FOR SHARE"_s;
@@ -87,7 +86,7 @@ bool WorkflowRepository::holdAsItIs(Transaction &tx, const QUuid &id) const
     return tx.queryRow(shareWorkflow, {id}).has_value();
 }
 
-bool WorkflowRepository::insert(Transaction &tx, const Workflow &workflow) const
+bool workflows::insert(Transaction &tx, const Workflow &workflow)
 {
     static const QString insertWorkflow =
         insertInto<Workflow>(u"workflow_definitions"_s) + u" ON CONFLICT DO NOTHING"_s;
@@ -95,7 +94,7 @@ bool WorkflowRepository::insert(Transaction &tx, const Workflow &workflow) const
     return tx.execute(insertWorkflow, newRowOf(workflow)) == 1;
 }
 
-void WorkflowRepository::update(Transaction &tx, const Workflow &workflow) const
+void workflows::update(Transaction &tx, const Workflow &workflow)
 {
     static const QString updateWorkflow = u"UPDATE workflow_definitions SET "_s +
                                           changedColumns<Workflow>() +
@@ -106,14 +105,14 @@ void WorkflowRepository::update(Transaction &tx, const Workflow &workflow) const
     tx.execute(updateWorkflow, values);
 }
 
-void WorkflowRepository::remove(Transaction &tx, const QUuid &id) const
+void workflows::remove(Transaction &tx, const QUuid &id)
 {
     static const QString deleteWorkflow = u"DELETE FROM workflow_definitions WHERE id = ?"_s;
 
     tx.execute(deleteWorkflow, {id});
 }
 
-std::optional<QUuid> WorkflowRepository::holdDefault(Transaction &tx) const
+std::optional<QUuid> workflows::holdDefault(Transaction &tx)
 {
     // A row that does not exist cannot be locked. Every transaction that sets a default takes this
     // lock first.
@@ -126,7 +125,7 @@ std::optional<QUuid> WorkflowRepository::holdDefault(Transaction &tx) const
     return row ? std::optional(row->uuid("id"_L1)) : std::nullopt;
 }
 
-QStringList WorkflowRepository::resumeChannels(Transaction &tx, const QStringList &channels) const
+QStringList workflows::resumeChannels(Transaction &tx, const QStringList &channels)
 {
     static const QString forget =
         u"DELETE FROM gone_channels WHERE jsonb_exists(?::jsonb, channel) RETURNING channel"_s;

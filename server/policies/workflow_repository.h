@@ -10,34 +10,33 @@
 
 namespace sb::storage {
 
-class WorkflowRepository
-{
-public:
-    /// Lists all workflows, including disabled ones, by name. Each has the name of its approver
-    /// role.
-    [[nodiscard]] std::vector<api::Workflow> list(Transaction &tx) const;
-    /// Same order, page by page. Sort keys: name, id.
-    [[nodiscard]] domain::KeyPage<api::Workflow> page(Transaction &tx,
-                                                      const domain::KeyPageRequest &page) const;
-    [[nodiscard]] std::optional<api::Workflow> find(Transaction &tx, const QUuid &id) const;
-    /// Locks the row against edits, and against policies that start to use it.
-    [[nodiscard]] std::optional<api::Workflow> findForUpdate(Transaction &tx,
-                                                             const QUuid &id) const;
-    /// Prevents changes of the workflow until the transaction ends. Returns false if it does not
-    /// exist.
-    [[nodiscard]] bool holdAsItIs(Transaction &tx, const QUuid &id) const;
+namespace workflows {
 
-    /// Returns false if the name is taken. The caller must check first whether another workflow is
-    /// the default.
-    [[nodiscard]] bool insert(Transaction &tx, const api::Workflow &workflow) const;
-    /// Writes every column except the name and increases the revision.
-    void update(Transaction &tx, const api::Workflow &workflow) const;
-    void remove(Transaction &tx, const QUuid &id) const;
+/// Lists all workflows, including disabled ones, by name. Each has the name of its approver
+/// role.
+[[nodiscard]] std::vector<api::Workflow> list(Transaction &tx);
+/// Same order, page by page. Sort keys: name, id.
+[[nodiscard]] domain::KeyPage<api::Workflow> page(Transaction &tx,
+                                                  const domain::KeyPageRequest &page);
+[[nodiscard]] std::optional<api::Workflow> find(Transaction &tx, const QUuid &id);
+/// Locks the row against edits, and against policies that start to use it.
+[[nodiscard]] std::optional<api::Workflow> findForUpdate(Transaction &tx, const QUuid &id);
+/// Prevents changes of the workflow until the transaction ends. Returns false if it does not
+/// exist.
+[[nodiscard]] bool holdAsItIs(Transaction &tx, const QUuid &id);
 
-    /// Returns the default workflow. No other transaction can set a default until this one ends.
-    [[nodiscard]] std::optional<QUuid> holdDefault(Transaction &tx) const;
-    /// Resumes messages to these channels. Returns the channels that had been left out.
-    QStringList resumeChannels(Transaction &tx, const QStringList &channels) const;
-};
+/// Returns false if the name is taken. The caller must check first whether another workflow is
+/// the default.
+[[nodiscard]] bool insert(Transaction &tx, const api::Workflow &workflow);
+/// Writes every column except the name and increases the revision.
+void update(Transaction &tx, const api::Workflow &workflow);
+void remove(Transaction &tx, const QUuid &id);
+
+/// Returns the default workflow. No other transaction can set a default until this one ends.
+[[nodiscard]] std::optional<QUuid> holdDefault(Transaction &tx);
+/// Resumes messages to these channels. Returns the channels that had been left out.
+QStringList resumeChannels(Transaction &tx, const QStringList &channels);
+
+} // namespace workflows
 
 } // namespace sb::storage

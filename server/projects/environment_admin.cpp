@@ -5,6 +5,8 @@
 #include "server/platform/common/prefix_lint.h"
 #include "server/platform/common/visible_text.h"
 #include "server/platform/transactions/change_record.h"
+#include "server/projects/environment_repository.h"
+#include "server/projects/project_repository.h"
 #include "server/projects/project_rules.h"
 #include "shared/core/json_pointer.h"
 #include "shared/core/wording.h"
@@ -93,7 +95,7 @@ Result<Environment> EnvironmentAdmin::create(const domain::CallContext &call,
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<Environment>> {
         const auto scopes = domain::scopesOf(call.actor);
         if (!domain::maySeeProject(scopes, draft.projectId) ||
-            !m_projects.holdForUse(tx, draft.projectId))
+            !storage::projects::holdForUse(tx, draft.projectId))
             return failure(ErrorCode::InvalidValue,
                            u"There is no project with this ID, or you may not see it."_s,
                            u"/project_id"_s);
@@ -101,12 +103,12 @@ Result<Environment> EnvironmentAdmin::create(const domain::CallContext &call,
             domain::checkMayEditEnvironment(call.actor, draft.projectId, environment.name);
         if (!may)
             return failure(may);
-        if (!m_environments.insert(tx, environment))
+        if (!storage::environments::insert(tx, environment))
             return failure(
                 ErrorCode::Conflict,
                 u"This project already has an environment named %1."_s.arg(core::quoted(*name)),
                 u"/name"_s);
-        return Audited<Environment>(m_environments.find(tx, environment.id).value(),
+        return Audited<Environment>(storage::environments::find(tx, environment.id).value(),
                                     changeEvent(u"environment.create"_s,
                                                 environmentResource(environment.id), {},
                                                 recordOf(environment)));
@@ -119,14 +121,14 @@ EnvironmentAdmin::list(const domain::CallContext &call, const std::optional<QUui
 {
     const auto scopes = domain::scopesOf(call.actor);
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<domain::KeyPage<Environment>> {
-        return m_environments.page(tx, scopes, projectId, page);
+        return storage::environments::page(tx, scopes, projectId, page);
     });
 }
 
 Result<Environment> EnvironmentAdmin::get(const domain::CallContext &call, const QUuid &id) const
 {
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<Environment> {
-        auto environment = m_environments.find(tx, id);
+        auto environment = storage::environments::find(tx, id);
         if (!environment || !maySee(call, *environment))
             return noSuchEnvironment();
         return std::move(*environment);
@@ -137,7 +139,7 @@ Result<Environment> EnvironmentAdmin::toEdit(Transaction &tx, const domain::Call
                                              const QUuid &id,
                                              const domain::RevisionMatch &match) const
 {
-    auto environment = m_environments.findForUpdate(tx, id);
+    auto environment = storage::environments::findForUpdate(tx, id);
     if (!environment || !maySee(call, *environment))
         return noSuchEnvironment();
     const auto may =
@@ -156,7 +158,7 @@ Result<void> EnvironmentAdmin::remove(const domain::CallContext &call, const QUu
         const auto current = toEdit(tx, call, id, match);
         if (!current)
             return failure(current);
-        m_environments.remove(tx, id);
+        storage::environments::remove(tx, id);
         return Audited<QUuid>(id, changeEvent(u"environment.delete"_s, environmentResource(id),
                                               recordOf(*current), {}));
     });
@@ -169,7 +171,7 @@ Result<void> EnvironmentAdmin::checkClaims(Transaction &tx, const domain::CallCo
                                            const Environment &environment,
                                            const std::vector<EnvironmentTarget> &targets) const
 {
-    const auto claims = m_environments.listAllClaims(tx);
+    const auto claims = storage::environments::listAllClaims(tx);
     for (std::size_t at = 0; at < targets.size(); ++at) {
         const EnvironmentTarget &target = targets[at];
         // An existing claim of this environment may stay.
@@ -201,7 +203,7 @@ EnvironmentAdmin::setTargets(const domain::CallContext &call, const QUuid &id,
                              const domain::RevisionMatch &match) const
 {
     const auto replaced = [&](Transaction &tx) -> Result<MaybeAudited<Environment>> {
-        m_environments.lockClaims(tx);
+        storage::environments::lockClaims(tx);
         auto current = toEdit(tx, call, id, match);
         if (!current)
             return failure(current);
@@ -213,8 +215,8 @@ EnvironmentAdmin::setTargets(const domain::CallContext &call, const QUuid &id,
                                                 current->targets.begin(), current->targets.end());
         if (isSame)
             return MaybeAudited<Environment>{.value = *current};
-        m_environments.replaceTargets(tx, id, targets);
-        Environment after = m_environments.find(tx, id).value();
+        storage::environments::replaceTargets(tx, id, targets);
+        Environment after = storage::environments::find(tx, id).value();
         AuditEvent event = changeEvent(u"environment.update"_s, environmentResource(id),
                                        recordOf(*current), recordOf(after));
         return MaybeAudited<Environment>{.value = std::move(after), .events = {std::move(event)}};
@@ -237,8 +239,8 @@ Result<Environment> EnvironmentAdmin::setType(const domain::CallContext &call, c
             return failure(may);
         if (current->type == type)
             return MaybeAudited<Environment>{.value = *current};
-        m_environments.setType(tx, id, type);
-        Environment after = m_environments.find(tx, id).value();
+        storage::environments::setType(tx, id, type);
+        Environment after = storage::environments::find(tx, id).value();
         AuditEvent event = changeEvent(u"environment.update"_s, environmentResource(id),
                                        recordOf(*current), recordOf(after));
         return MaybeAudited<Environment>{.value = std::move(after), .events = {std::move(event)}};

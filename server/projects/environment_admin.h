@@ -1,10 +1,10 @@
 // Administration of environments and the locations that they claim.
 #pragma once
 
+#include "server/platform/common/key_page.h"
 #include "server/platform/common/revision_match.h"
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/projects/environment_repository.h"
-#include "server/projects/project_repository.h"
+#include "shared/api/project.h"
 
 namespace sb::services {
 
@@ -58,8 +58,6 @@ private:
                 const std::vector<api::EnvironmentTarget> &targets) const;
 
     const UnitOfWork &m_unitOfWork;
-    storage::EnvironmentRepository m_environments;
-    storage::ProjectRepository m_projects;
 };
 
 } // namespace sb::services

@@ -62,7 +62,7 @@ std::vector<domain::EnvironmentClaim> claimsFrom(const std::vector<Row> &rows)
 
 } // namespace
 
-EnvironmentTypes EnvironmentRepository::typesByName(Transaction &tx, const QUuid &projectId) const
+EnvironmentTypes environments::typesByName(Transaction &tx, const QUuid &projectId)
 {
     static const QString listTypes = u"SELECT name, type FROM environments WHERE project_id = ?"_s;
 
@@ -72,8 +72,7 @@ EnvironmentTypes EnvironmentRepository::typesByName(Transaction &tx, const QUuid
     return types;
 }
 
-bool EnvironmentRepository::hasTargets(Transaction &tx, const QUuid &projectId,
-                                       const QString &name) const
+bool environments::hasTargets(Transaction &tx, const QUuid &projectId, const QString &name)
 {
     static const QString findTargets = uR"(
         SELECT EXISTS (SELECT FROM environment_targets t JOIN environments e ON e.id = t.environment_id
@@ -82,7 +81,7 @@ bool EnvironmentRepository::hasTargets(Transaction &tx, const QUuid &projectId,
     return tx.queryRow(findTargets, {projectId, name}).value().flag("has_targets"_L1);
 }
 
-bool EnvironmentRepository::lockExisting(Transaction &tx, const QUuid &id) const
+bool environments::lockExisting(Transaction &tx, const QUuid &id)
 {
     static const QString lockEnvironmentKey =
         u"SELECT FROM environments WHERE id = ? FOR KEY SHARE"_s;
@@ -90,8 +89,7 @@ bool EnvironmentRepository::lockExisting(Transaction &tx, const QUuid &id) const
 }
 
 std::vector<domain::EnvironmentClaim>
-EnvironmentRepository::listClaims(Transaction &tx, const QString &providerType,
-                                  const QString &effectiveRef) const
+environments::listClaims(Transaction &tx, const QString &providerType, const QString &effectiveRef)
 {
     static const QString listTargets = selectClaim + uR"(
         WHERE t.provider_type = ? AND starts_with(?, t.secret_ref_prefix)
@@ -100,8 +98,8 @@ EnvironmentRepository::listClaims(Transaction &tx, const QString &providerType,
     return claimsFrom(tx.query(listTargets, {providerType, effectiveRef}));
 }
 
-std::vector<domain::EnvironmentClaim>
-EnvironmentRepository::listClaimsOn(Transaction &tx, const QStringList &secretRefs) const
+std::vector<domain::EnvironmentClaim> environments::listClaimsOn(Transaction &tx,
+                                                                 const QStringList &secretRefs)
 {
     // Looks up the prefixes of the references, because comparing each reference with each target
     // takes long.
@@ -115,22 +113,21 @@ EnvironmentRepository::listClaimsOn(Transaction &tx, const QStringList &secretRe
     return claimsFrom(tx.query(listTargets, {jsonText(secretRefs)}));
 }
 
-std::vector<domain::EnvironmentClaim> EnvironmentRepository::listAllClaims(Transaction &tx) const
+std::vector<domain::EnvironmentClaim> environments::listAllClaims(Transaction &tx)
 {
     static const QString listTargets = selectClaim + u"ORDER BY t.id"_s;
 
     return claimsFrom(tx.query(listTargets));
 }
 
-std::optional<Environment> EnvironmentRepository::find(Transaction &tx, const QUuid &id) const
+std::optional<Environment> environments::find(Transaction &tx, const QUuid &id)
 {
     static const QString findEnvironment = selectEnvironment + u"WHERE e.id = ?"_s;
 
     return environmentFrom(tx.queryRow(findEnvironment, {id}));
 }
 
-std::optional<Environment> EnvironmentRepository::findForUpdate(Transaction &tx,
-                                                                const QUuid &id) const
+std::optional<Environment> environments::findForUpdate(Transaction &tx, const QUuid &id)
 {
     static const QString lockEnvironment = u"SELECT FROM environments WHERE id = ? FOR UPDATE"_s;
 
@@ -140,7 +137,7 @@ std::optional<Environment> EnvironmentRepository::findForUpdate(Transaction &tx,
     return find(tx, id);
 }
 
-std::vector<Environment> EnvironmentRepository::listAll(Transaction &tx) const
+std::vector<Environment> environments::listAll(Transaction &tx)
 {
     // With thousands of environments, one list of all targets is much faster than a query for those
     // of each environment.
@@ -165,10 +162,10 @@ std::vector<Environment> EnvironmentRepository::listAll(Transaction &tx) const
     return environments;
 }
 
-domain::KeyPage<Environment> EnvironmentRepository::page(Transaction &tx,
-                                                         const std::vector<domain::Scope> &scopes,
-                                                         const std::optional<QUuid> &projectId,
-                                                         const domain::KeyPageRequest &page) const
+domain::KeyPage<Environment> environments::page(Transaction &tx,
+                                                const std::vector<domain::Scope> &scopes,
+                                                const std::optional<QUuid> &projectId,
+                                                const domain::KeyPageRequest &page)
 {
     // Reads one row more than requested, to detect a next page. The scope conditions are those of
     // domain/tenancy_rules.
@@ -191,7 +188,7 @@ domain::KeyPage<Environment> EnvironmentRepository::page(Transaction &tx,
     });
 }
 
-bool EnvironmentRepository::insert(Transaction &tx, const Environment &environment) const
+bool environments::insert(Transaction &tx, const Environment &environment)
 {
     static const QString insertEnvironment =
         insertInto<Environment>(u"environments"_s) + u" ON CONFLICT DO NOTHING"_s;
@@ -199,15 +196,14 @@ bool EnvironmentRepository::insert(Transaction &tx, const Environment &environme
     return tx.execute(insertEnvironment, newRowOf(environment)) == 1;
 }
 
-void EnvironmentRepository::remove(Transaction &tx, const QUuid &id) const
+void environments::remove(Transaction &tx, const QUuid &id)
 {
     static const QString deleteEnvironment = u"DELETE FROM environments WHERE id = ?"_s;
 
     tx.execute(deleteEnvironment, {id});
 }
 
-void EnvironmentRepository::setType(Transaction &tx, const QUuid &id,
-                                    api::EnvironmentType type) const
+void environments::setType(Transaction &tx, const QUuid &id, api::EnvironmentType type)
 {
     static const QString changeType =
         u"UPDATE environments SET type = ?, revision = revision + 1 WHERE id = ?"_s;
@@ -215,7 +211,7 @@ void EnvironmentRepository::setType(Transaction &tx, const QUuid &id,
     tx.execute(changeType, {api::toWord(type), id});
 }
 
-void EnvironmentRepository::lockClaims(Transaction &tx) const
+void environments::lockClaims(Transaction &tx)
 {
     static const QString lockTargets =
         u"SELECT pg_advisory_xact_lock(hashtextextended('environment targets', 0))"_s;
@@ -223,8 +219,8 @@ void EnvironmentRepository::lockClaims(Transaction &tx) const
     (void)tx.query(lockTargets);
 }
 
-void EnvironmentRepository::replaceTargets(Transaction &tx, const QUuid &id,
-                                           const std::vector<EnvironmentTarget> &targets) const
+void environments::replaceTargets(Transaction &tx, const QUuid &id,
+                                  const std::vector<EnvironmentTarget> &targets)
 {
     static const QString raiseRevision =
         u"UPDATE environments SET revision = revision + 1 WHERE id = ?"_s;

@@ -18,52 +18,50 @@ namespace sb::storage {
 
 using EnvironmentTypes = QMap<QString, api::Word<api::EnvironmentType>>;
 
-class EnvironmentRepository
-{
-public:
-    /// Returns the types of a project's environments. Empty for an unknown project.
-    [[nodiscard]] EnvironmentTypes typesByName(Transaction &tx, const QUuid &projectId) const;
-    /// Returns whether the environment claims any location.
-    [[nodiscard]] bool hasTargets(Transaction &tx, const QUuid &projectId,
-                                  const QString &name) const;
-    /// Prevents deletion until the transaction ends. Returns false if the environment does not
-    /// exist.
-    [[nodiscard]] bool lockExisting(Transaction &tx, const QUuid &id) const;
-    /// Lists the targets of this provider whose prefix matches the reference.
-    /// domain/environment_match checks the other conditions.
-    [[nodiscard]] std::vector<domain::EnvironmentClaim>
-    listClaims(Transaction &tx, const QString &providerType, const QString &effectiveRef) const;
-    /// Lists the targets that match any of the references, for all providers.
-    [[nodiscard]] std::vector<domain::EnvironmentClaim>
-    listClaimsOn(Transaction &tx, const QStringList &secretRefs) const;
-    [[nodiscard]] std::vector<domain::EnvironmentClaim> listAllClaims(Transaction &tx) const;
+namespace environments {
 
-    // The functions below return environments with the locations that they claim.
-    [[nodiscard]] std::optional<api::Environment> find(Transaction &tx, const QUuid &id) const;
-    /// Locks the row until the transaction ends.
-    [[nodiscard]] std::optional<api::Environment> findForUpdate(Transaction &tx,
-                                                                const QUuid &id) const;
-    /// Sorted by project and name.
-    [[nodiscard]] std::vector<api::Environment> listAll(Transaction &tx) const;
-    /// Lists the environments that at least one scope admits, of one project if `projectId` is
-    /// given. Sort keys: project, name.
-    [[nodiscard]] domain::KeyPage<api::Environment> page(Transaction &tx,
-                                                         const std::vector<domain::Scope> &scopes,
-                                                         const std::optional<QUuid> &projectId,
-                                                         const domain::KeyPageRequest &page) const;
+/// Returns the types of a project's environments. Empty for an unknown project.
+[[nodiscard]] EnvironmentTypes typesByName(Transaction &tx, const QUuid &projectId);
+/// Returns whether the environment claims any location.
+[[nodiscard]] bool hasTargets(Transaction &tx, const QUuid &projectId, const QString &name);
+/// Prevents deletion until the transaction ends. Returns false if the environment does not
+/// exist.
+[[nodiscard]] bool lockExisting(Transaction &tx, const QUuid &id);
+/// Lists the targets of this provider whose prefix matches the reference.
+/// domain/environment_match checks the other conditions.
+[[nodiscard]] std::vector<domain::EnvironmentClaim>
+listClaims(Transaction &tx, const QString &providerType, const QString &effectiveRef);
+/// Lists the targets that match any of the references, for all providers.
+[[nodiscard]] std::vector<domain::EnvironmentClaim> listClaimsOn(Transaction &tx,
+                                                                 const QStringList &secretRefs);
+[[nodiscard]] std::vector<domain::EnvironmentClaim> listAllClaims(Transaction &tx);
 
-    /// Inserts the environment without targets. Returns false if the project already has one with
-    /// this name.
-    [[nodiscard]] bool insert(Transaction &tx, const api::Environment &environment) const;
-    void setType(Transaction &tx, const QUuid &id, api::EnvironmentType type) const;
-    /// Also deletes its targets.
-    void remove(Transaction &tx, const QUuid &id) const;
-    /// Serializes changes of targets until the transaction ends.
-    void lockClaims(Transaction &tx) const;
-    /// The caller must check that no other environment claims these targets. Increases the
-    /// revision.
-    void replaceTargets(Transaction &tx, const QUuid &id,
-                        const std::vector<api::EnvironmentTarget> &targets) const;
-};
+// The functions below return environments with the locations that they claim.
+[[nodiscard]] std::optional<api::Environment> find(Transaction &tx, const QUuid &id);
+/// Locks the row until the transaction ends.
+[[nodiscard]] std::optional<api::Environment> findForUpdate(Transaction &tx, const QUuid &id);
+/// Sorted by project and name.
+[[nodiscard]] std::vector<api::Environment> listAll(Transaction &tx);
+/// Lists the environments that at least one scope admits, of one project if `projectId` is
+/// given. Sort keys: project, name.
+[[nodiscard]] domain::KeyPage<api::Environment> page(Transaction &tx,
+                                                     const std::vector<domain::Scope> &scopes,
+                                                     const std::optional<QUuid> &projectId,
+                                                     const domain::KeyPageRequest &page);
+
+/// Inserts the environment without targets. Returns false if the project already has one with
+/// this name.
+[[nodiscard]] bool insert(Transaction &tx, const api::Environment &environment);
+void setType(Transaction &tx, const QUuid &id, api::EnvironmentType type);
+/// Also deletes its targets.
+void remove(Transaction &tx, const QUuid &id);
+/// Serializes changes of targets until the transaction ends.
+void lockClaims(Transaction &tx);
+/// The caller must check that no other environment claims these targets. Increases the
+/// revision.
+void replaceTargets(Transaction &tx, const QUuid &id,
+                    const std::vector<api::EnvironmentTarget> &targets);
+
+} // namespace environments
 
 } // namespace sb::storage

@@ -4,6 +4,7 @@
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
 #include "server/platform/transactions/change_record.h"
+#include "server/projects/project_repository.h"
 #include "server/projects/project_rules.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
@@ -54,12 +55,12 @@ Result<Project> ProjectAdmin::create(const domain::CallContext &call, const Proj
         project.ownerTeamId = *owner;
     }
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<Project>> {
-        if (!m_projects.insert(tx, project))
+        if (!storage::projects::insert(tx, project))
             return failure(ErrorCode::Conflict,
                            u"A project named %1 already exists."_s.arg(core::quoted(project.name)),
                            u"/name"_s);
         return Audited<Project>(
-            m_projects.find(tx, project.id).value(),
+            storage::projects::find(tx, project.id).value(),
             changeEvent(u"project.create"_s, projectResource(project.id), {}, recordOf(project)));
     });
 }
@@ -69,7 +70,7 @@ Result<domain::Page<Project>> ProjectAdmin::list(const domain::CallContext &call
 {
     const auto scopes = domain::scopesOf(call.actor);
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<domain::Page<Project>> {
-        return m_projects.page(tx, scopes, page);
+        return storage::projects::page(tx, scopes, page);
     });
 }
 
@@ -78,7 +79,7 @@ Result<Project> ProjectAdmin::get(const domain::CallContext &call, const QUuid &
     if (!domain::maySeeProject(domain::scopesOf(call.actor), id))
         return noSuchProject();
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<Project> {
-        auto project = m_projects.find(tx, id);
+        auto project = storage::projects::find(tx, id);
         if (!project)
             return noSuchProject();
         return std::move(*project);
@@ -92,14 +93,14 @@ Result<void> ProjectAdmin::setStatus(const domain::CallContext &call, const QUui
         return noSuchProject();
     const auto changed =
         m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<QUuid>> {
-            const auto current = m_projects.findForUpdate(tx, id);
+            const auto current = storage::projects::findForUpdate(tx, id);
             if (!current)
                 return noSuchProject();
             if (const auto may = domain::checkMayEditProject(call.actor, id); !may)
                 return failure(may);
             if (current->status == status)
                 return MaybeAudited<QUuid>{.value = id};
-            m_projects.setStatus(tx, id, status);
+            storage::projects::setStatus(tx, id, status);
             Project after = *current;
             after.status = status;
             return MaybeAudited<QUuid>{

@@ -2,8 +2,9 @@
 // those.
 #pragma once
 
+#include "server/platform/common/page.h"
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/projects/project_repository.h"
+#include "shared/api/project.h"
 
 namespace sb::services {
 
@@ -28,7 +29,6 @@ public:
 
 private:
     const UnitOfWork &m_unitOfWork;
-    storage::ProjectRepository m_projects;
 };
 
 } // namespace sb::services

@@ -14,37 +14,36 @@ const QString selectProject = u"SELECT "_s + columnsOf<Project>() + u" FROM proj
 
 } // namespace
 
-std::optional<Project> ProjectRepository::find(Transaction &tx, const QUuid &id) const
+std::optional<Project> projects::find(Transaction &tx, const QUuid &id)
 {
     static const QString findProject = selectProject + u"WHERE id = ?"_s;
 
     return objectFrom<Project>(tx.queryRow(findProject, {id}));
 }
 
-std::optional<Project> ProjectRepository::findForUpdate(Transaction &tx, const QUuid &id) const
+std::optional<Project> projects::findForUpdate(Transaction &tx, const QUuid &id)
 {
     static const QString lockProject = selectProject + u"WHERE id = ? FOR NO KEY UPDATE"_s;
 
     return objectFrom<Project>(tx.queryRow(lockProject, {id}));
 }
 
-bool ProjectRepository::holdForUse(Transaction &tx, const QUuid &id) const
+bool projects::holdForUse(Transaction &tx, const QUuid &id)
 {
     static const QString shareProject = u"SELECT FROM projects WHERE id = ? FOR KEY SHARE"_s;
 
     return tx.queryRow(shareProject, {id}).has_value();
 }
 
-std::vector<Project> ProjectRepository::listAll(Transaction &tx) const
+std::vector<Project> projects::listAll(Transaction &tx)
 {
     static const QString listProjects = selectProject + u"ORDER BY created_at, id"_s;
 
     return objectsFrom<Project>(tx.query(listProjects));
 }
 
-domain::Page<Project> ProjectRepository::page(Transaction &tx,
-                                              const std::vector<domain::Scope> &scopes,
-                                              const domain::PageRequest &page) const
+domain::Page<Project> projects::page(Transaction &tx, const std::vector<domain::Scope> &scopes,
+                                     const domain::PageRequest &page)
 {
     // Reads one row more than requested, to detect a next page. The scope conditions are those of
     // domain/tenancy_rules.
@@ -62,7 +61,7 @@ domain::Page<Project> ProjectRepository::page(Transaction &tx,
                            page.limit, &Project::createdAt);
 }
 
-bool ProjectRepository::insert(Transaction &tx, const Project &project) const
+bool projects::insert(Transaction &tx, const Project &project)
 {
     static const QString insertProject =
         insertInto<Project>(u"projects"_s) + u" ON CONFLICT DO NOTHING"_s;
@@ -70,7 +69,7 @@ bool ProjectRepository::insert(Transaction &tx, const Project &project) const
     return tx.execute(insertProject, newRowOf(project)) == 1;
 }
 
-void ProjectRepository::setStatus(Transaction &tx, const QUuid &id, api::ProjectStatus status) const
+void projects::setStatus(Transaction &tx, const QUuid &id, api::ProjectStatus status)
 {
     static const QString setProjectStatus = u"UPDATE projects SET status = ? WHERE id = ?"_s;
 

@@ -13,22 +13,21 @@
 
 namespace sb::storage {
 
-class ProjectRepository
-{
-public:
-    [[nodiscard]] std::optional<api::Project> find(Transaction &tx, const QUuid &id) const;
-    /// Locks the row until the transaction ends.
-    [[nodiscard]] std::optional<api::Project> findForUpdate(Transaction &tx, const QUuid &id) const;
-    /// Prevents deletion until the transaction ends. Returns false if the project does not exist.
-    [[nodiscard]] bool holdForUse(Transaction &tx, const QUuid &id) const;
-    [[nodiscard]] std::vector<api::Project> listAll(Transaction &tx) const;
-    /// Lists the projects that at least one scope admits, oldest first.
-    [[nodiscard]] domain::Page<api::Project> page(Transaction &tx,
-                                                  const std::vector<domain::Scope> &scopes,
-                                                  const domain::PageRequest &page) const;
-    /// Returns false if the name is taken.
-    [[nodiscard]] bool insert(Transaction &tx, const api::Project &project) const;
-    void setStatus(Transaction &tx, const QUuid &id, api::ProjectStatus status) const;
-};
+namespace projects {
+
+[[nodiscard]] std::optional<api::Project> find(Transaction &tx, const QUuid &id);
+/// Locks the row until the transaction ends.
+[[nodiscard]] std::optional<api::Project> findForUpdate(Transaction &tx, const QUuid &id);
+/// Prevents deletion until the transaction ends. Returns false if the project does not exist.
+[[nodiscard]] bool holdForUse(Transaction &tx, const QUuid &id);
+[[nodiscard]] std::vector<api::Project> listAll(Transaction &tx);
+/// Lists the projects that at least one scope admits, oldest first.
+[[nodiscard]] domain::Page<api::Project>
+page(Transaction &tx, const std::vector<domain::Scope> &scopes, const domain::PageRequest &page);
+/// Returns false if the name is taken.
+[[nodiscard]] bool insert(Transaction &tx, const api::Project &project);
+void setStatus(Transaction &tx, const QUuid &id, api::ProjectStatus status);
+
+} // namespace projects
 
 } // namespace sb::storage

@@ -164,8 +164,8 @@ bool isFinal(domain::RequestStatus status)
 
 } // namespace
 
-void AccessRequestRepository::insert(Transaction &tx, const domain::AccessRequest &request,
-                                     qint64 expiresInSeconds) const
+void requests::insert(Transaction &tx, const domain::AccessRequest &request,
+                      qint64 expiresInSeconds)
 {
     static const QString insertRequest = insertStatement();
 
@@ -177,15 +177,14 @@ void AccessRequestRepository::insert(Transaction &tx, const domain::AccessReques
     tx.execute(insertRequest, row);
 }
 
-std::optional<domain::AccessRequest> AccessRequestRepository::find(Transaction &tx,
-                                                                   const QUuid &id) const
+std::optional<domain::AccessRequest> requests::find(Transaction &tx, const QUuid &id)
 {
     static const QString findRequest = selectRequest + u"WHERE r.id = ?"_s;
 
     return storedRequestFrom(tx.queryRow(findRequest, {id}));
 }
 
-std::optional<OpenedRequest> AccessRequestRepository::open(Transaction &tx, const QUuid &id) const
+std::optional<OpenedRequest> requests::open(Transaction &tx, const QUuid &id)
 {
     static const QString openRequest = openStatement(allColumns);
 
@@ -193,8 +192,7 @@ std::optional<OpenedRequest> AccessRequestRepository::open(Transaction &tx, cons
     return row ? std::optional(openedFrom(*row, storedRequestFrom(*row))) : std::nullopt;
 }
 
-std::optional<OpenedRequest> AccessRequestRepository::openToRead(Transaction &tx,
-                                                                 const QUuid &id) const
+std::optional<OpenedRequest> requests::openToRead(Transaction &tx, const QUuid &id)
 {
     static const QString openRequest = openStatement(
         requestColumns +
@@ -212,8 +210,8 @@ std::optional<OpenedRequest> AccessRequestRepository::openToRead(Transaction &tx
     return openedFrom(*row, std::move(request));
 }
 
-std::optional<RequestToDecide>
-AccessRequestRepository::openToDecide(Transaction &tx, const QUuid &id, const QUuid &voterId) const
+std::optional<RequestToDecide> requests::openToDecide(Transaction &tx, const QUuid &id,
+                                                      const QUuid &voterId)
 {
     static const QString openRequest =
         u"SELECT "_s + allColumns + u", "_s + approveCount + u", "_s + quorumColumn +
@@ -231,7 +229,7 @@ AccessRequestRepository::openToDecide(Transaction &tx, const QUuid &id, const QU
     return found;
 }
 
-bool AccessRequestRepository::lock(Transaction &tx, const QUuid &id) const
+bool requests::lock(Transaction &tx, const QUuid &id)
 {
     // An agent that posts a value holds the lock of the job and inserts a row that refers to the
     // request. A stronger lock here would block it, while this transaction waits for the job.
@@ -241,8 +239,8 @@ bool AccessRequestRepository::lock(Transaction &tx, const QUuid &id) const
     return tx.queryRow(lockRequest, {id}).has_value();
 }
 
-std::optional<domain::AccessRequest>
-AccessRequestRepository::findByJobForUpdate(Transaction &tx, const QUuid &jobId) const
+std::optional<domain::AccessRequest> requests::findByJobForUpdate(Transaction &tx,
+                                                                  const QUuid &jobId)
 {
     static const QString lockRequestOfJob =
         selectRequest +
@@ -251,16 +249,14 @@ AccessRequestRepository::findByJobForUpdate(Transaction &tx, const QUuid &jobId)
     return storedRequestFrom(tx.queryRow(lockRequestOfJob, {jobId}));
 }
 
-std::optional<domain::AccessRequest> AccessRequestRepository::findForUpdate(Transaction &tx,
-                                                                            const QUuid &id) const
+std::optional<domain::AccessRequest> requests::findForUpdate(Transaction &tx, const QUuid &id)
 {
     static const QString lockRequest = selectRequest + u"WHERE r.id = ? FOR NO KEY UPDATE OF r"_s;
 
     return storedRequestFrom(tx.queryRow(lockRequest, {id}));
 }
 
-std::vector<QUuid> AccessRequestRepository::lockOpenOf(Transaction &tx,
-                                                       const QUuid &requesterId) const
+std::vector<QUuid> requests::lockOpenOf(Transaction &tx, const QUuid &requesterId)
 {
     static const QString lockOpen = uR"(
         SELECT r.id FROM access_requests r
@@ -284,9 +280,8 @@ std::vector<QUuid> AccessRequestRepository::lockOpenOf(Transaction &tx,
     return ids;
 }
 
-QHash<QUuid, RequestSubject> AccessRequestRepository::subjectsOf(Transaction &tx,
-                                                                 const QSet<QUuid> &ids,
-                                                                 const RequestViewer &viewer) const
+QHash<QUuid, RequestSubject> requests::subjectsOf(Transaction &tx, const QSet<QUuid> &ids,
+                                                  const RequestViewer &viewer)
 {
     static const QString listSubjects = u"SELECT r.id, r.effective_ref, "_s + requesterName +
                                         fromRequests + u"WHERE r.id = ANY (?::uuid[]) AND "_s +
@@ -300,8 +295,8 @@ QHash<QUuid, RequestSubject> AccessRequestRepository::subjectsOf(Transaction &tx
     return subjects;
 }
 
-QSet<QUuid> AccessRequestRepository::visibleAmong(Transaction &tx, const QSet<QUuid> &ids,
-                                                  const RequestViewer &viewer) const
+QSet<QUuid> requests::visibleAmong(Transaction &tx, const QSet<QUuid> &ids,
+                                   const RequestViewer &viewer)
 {
     static const QString listVisible =
         u"SELECT r.id FROM access_requests r WHERE r.id = ANY (?::uuid[]) AND "_s + maySee;
@@ -313,9 +308,9 @@ QSet<QUuid> AccessRequestRepository::visibleAmong(Transaction &tx, const QSet<QU
     return visible;
 }
 
-domain::Page<api::AccessRequest>
-AccessRequestRepository::list(Transaction &tx, const RequestViewer &viewer,
-                              const RequestFilter &filter, const domain::PageRequest &page) const
+domain::Page<api::AccessRequest> requests::list(Transaction &tx, const RequestViewer &viewer,
+                                                const RequestFilter &filter,
+                                                const domain::PageRequest &page)
 {
     // Rows found with the filter `may_decide` need no second check.
     static const QString listRequests =
@@ -352,9 +347,8 @@ AccessRequestRepository::list(Transaction &tx, const RequestViewer &viewer,
     return requests;
 }
 
-bool AccessRequestRepository::transition(Transaction &tx, const QUuid &id,
-                                         domain::RequestStatus from, domain::RequestStatus to,
-                                         const TransitionFields &fields) const
+bool requests::transition(Transaction &tx, const QUuid &id, domain::RequestStatus from,
+                          domain::RequestStatus to, const TransitionFields &fields)
 {
     static const QString moveRequest = uR"(
         UPDATE access_requests
@@ -376,16 +370,15 @@ bool AccessRequestRepository::transition(Transaction &tx, const QUuid &id,
                                     isFinal(to), id, api::toWord(from)}) == 1;
 }
 
-void AccessRequestRepository::nameCorrection(Transaction &tx, const QUuid &id,
-                                             const QUuid &correctionId) const
+void requests::nameCorrection(Transaction &tx, const QUuid &id, const QUuid &correctionId)
 {
     static const QString name = u"UPDATE access_requests SET corrected_by_id = ? WHERE id = ?"_s;
 
     tx.execute(name, {correctionId, id});
 }
 
-bool AccessRequestRepository::approveAtQuorum(Transaction &tx, const QUuid &id, const QUuid &jobId,
-                                              qint64 expiresInSeconds) const
+bool requests::approveAtQuorum(Transaction &tx, const QUuid &id, const QUuid &jobId,
+                               qint64 expiresInSeconds)
 {
     static const QString approveRequest = uR"(
         UPDATE access_requests r
@@ -398,8 +391,7 @@ bool AccessRequestRepository::approveAtQuorum(Transaction &tx, const QUuid &id, 
     return tx.execute(approveRequest, {jobId, expiresInSeconds, id}) == 1;
 }
 
-bool AccessRequestRepository::isEligible(Transaction &tx, const QUuid &id,
-                                         const QUuid &voterId) const
+bool requests::isEligible(Transaction &tx, const QUuid &id, const QUuid &voterId)
 {
     static const QString mayVote = uR"(
         SELECT sb_may_vote(r, ?::uuid) AS eligible FROM access_requests r WHERE r.id = ?)"_s;
@@ -408,7 +400,7 @@ bool AccessRequestRepository::isEligible(Transaction &tx, const QUuid &id,
     return row && row->flag("eligible"_L1);
 }
 
-std::vector<QUuid> AccessRequestRepository::listAtQuorum(Transaction &tx, int limit) const
+std::vector<QUuid> requests::listAtQuorum(Transaction &tx, int limit)
 {
     // Counts all votes first, which is cheap. Checks the voters only for requests with enough
     // votes.
@@ -427,7 +419,7 @@ std::vector<QUuid> AccessRequestRepository::listAtQuorum(Transaction &tx, int li
     return ids;
 }
 
-std::vector<QUuid> AccessRequestRepository::listOverdue(Transaction &tx, int limit) const
+std::vector<QUuid> requests::listOverdue(Transaction &tx, int limit)
 {
     static const QString listOverdueRequests = uR"(
         SELECT r.id FROM access_requests r
@@ -443,7 +435,7 @@ std::vector<QUuid> AccessRequestRepository::listOverdue(Transaction &tx, int lim
     return ids;
 }
 
-bool AccessRequestRepository::expireIfOverdue(Transaction &tx, const QUuid &id) const
+bool requests::expireIfOverdue(Transaction &tx, const QUuid &id)
 {
     static const QString expireRequest = uR"(
         UPDATE access_requests r

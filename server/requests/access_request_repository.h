@@ -99,76 +99,72 @@ struct RequestSubject
     QString requesterName = {};
 };
 
-class AccessRequestRepository
-{
-public:
-    /// Sets created_at to now and expires_at to `expiresInSeconds` after now, or after the
-    /// request's `notBefore`.
-    void insert(Transaction &tx, const domain::AccessRequest &request,
-                qint64 expiresInSeconds) const;
-    // These return a request without its number of approvals.
+namespace requests {
 
-    [[nodiscard]] std::optional<domain::AccessRequest> find(Transaction &tx, const QUuid &id) const;
-    [[nodiscard]] std::optional<domain::AccessRequest> findForUpdate(Transaction &tx,
-                                                                     const QUuid &id) const;
-    /// Same by the request's job.
-    [[nodiscard]] std::optional<domain::AccessRequest> findByJobForUpdate(Transaction &tx,
-                                                                          const QUuid &jobId) const;
-    [[nodiscard]] std::optional<OpenedRequest> open(Transaction &tx, const QUuid &id) const;
-    /// Like `open`, but of the snapshot only the rules about who may vote. Each column that nobody
-    /// needs would cost time.
-    [[nodiscard]] std::optional<OpenedRequest> openToRead(Transaction &tx, const QUuid &id) const;
+/// Sets created_at to now and expires_at to `expiresInSeconds` after now, or after the
+/// request's `notBefore`.
+void insert(Transaction &tx, const domain::AccessRequest &request, qint64 expiresInSeconds);
+// These return a request without its number of approvals.
 
-    [[nodiscard]] std::optional<RequestToDecide> openToDecide(Transaction &tx, const QUuid &id,
-                                                              const QUuid &voterId) const;
+[[nodiscard]] std::optional<domain::AccessRequest> find(Transaction &tx, const QUuid &id);
+[[nodiscard]] std::optional<domain::AccessRequest> findForUpdate(Transaction &tx, const QUuid &id);
+/// Same by the request's job.
+[[nodiscard]] std::optional<domain::AccessRequest> findByJobForUpdate(Transaction &tx,
+                                                                      const QUuid &jobId);
+[[nodiscard]] std::optional<OpenedRequest> open(Transaction &tx, const QUuid &id);
+/// Like `open`, but of the snapshot only the rules about who may vote. Each column that nobody
+/// needs would cost time.
+[[nodiscard]] std::optional<OpenedRequest> openToRead(Transaction &tx, const QUuid &id);
 
-    /// Returns false if the row does not exist.
-    [[nodiscard]] bool lock(Transaction &tx, const QUuid &id) const;
-    /// Locks a user's requests that are still in progress: pending and approved ones, and reads
-    /// whose values are still stored. Returns their ids.
-    [[nodiscard]] std::vector<QUuid> lockOpenOf(Transaction &tx, const QUuid &requesterId) const;
-    /// Returns the secret and the requester of those of `ids` that the viewer may see, by id.
-    [[nodiscard]] QHash<QUuid, RequestSubject> subjectsOf(Transaction &tx, const QSet<QUuid> &ids,
-                                                          const RequestViewer &viewer) const;
-    /// Returns those of `ids` that the viewer may see.
-    [[nodiscard]] QSet<QUuid> visibleAmong(Transaction &tx, const QSet<QUuid> &ids,
-                                           const RequestViewer &viewer) const;
-    /// Lists the requests that the viewer may see, newest first. Keyset (created_at, id).
-    [[nodiscard]] domain::Page<api::AccessRequest> list(Transaction &tx,
-                                                        const RequestViewer &viewer,
-                                                        const RequestFilter &filter,
-                                                        const domain::PageRequest &page) const;
+[[nodiscard]] std::optional<RequestToDecide> openToDecide(Transaction &tx, const QUuid &id,
+                                                          const QUuid &voterId);
 
-    /// Changes the row only if its status is `from`, so that the database decides races. Sets
-    /// decided_at or finished_at to match the new status. Returns false if the status was another.
-    [[nodiscard]] bool transition(Transaction &tx, const QUuid &id, domain::RequestStatus from,
-                                  domain::RequestStatus to,
-                                  const TransitionFields &fields = {}) const;
+/// Returns false if the row does not exist.
+[[nodiscard]] bool lock(Transaction &tx, const QUuid &id);
+/// Locks a user's requests that are still in progress: pending and approved ones, and reads
+/// whose values are still stored. Returns their ids.
+[[nodiscard]] std::vector<QUuid> lockOpenOf(Transaction &tx, const QUuid &requesterId);
+/// Returns the secret and the requester of those of `ids` that the viewer may see, by id.
+[[nodiscard]] QHash<QUuid, RequestSubject> subjectsOf(Transaction &tx, const QSet<QUuid> &ids,
+                                                      const RequestViewer &viewer);
+/// Returns those of `ids` that the viewer may see.
+[[nodiscard]] QSet<QUuid> visibleAmong(Transaction &tx, const QSet<QUuid> &ids,
+                                       const RequestViewer &viewer);
+/// Lists the requests that the viewer may see, newest first. Keyset (created_at, id).
+[[nodiscard]] domain::Page<api::AccessRequest> list(Transaction &tx, const RequestViewer &viewer,
+                                                    const RequestFilter &filter,
+                                                    const domain::PageRequest &page);
 
-    void nameCorrection(Transaction &tx, const QUuid &id, const QUuid &correctionId) const;
+/// Changes the row only if its status is `from`, so that the database decides races. Sets
+/// decided_at or finished_at to match the new status. Returns false if the status was another.
+[[nodiscard]] bool transition(Transaction &tx, const QUuid &id, domain::RequestStatus from,
+                              domain::RequestStatus to, const TransitionFields &fields = {});
 
-    /// Approves a pending request that is not overdue if it has a quorum (sb_is_complete). Only
-    /// voters who are enabled and eligible now count. Sets job_id, and expires_at to now +
-    /// `expiresInSeconds`. The caller must lock the row first, otherwise two concurrent last votes
-    /// may miss each other. Returns false without a quorum or if the status was another.
-    [[nodiscard]] bool approveAtQuorum(Transaction &tx, const QUuid &id, const QUuid &jobId,
-                                       qint64 expiresInSeconds) const;
-    /// Returns whether the user may vote on the request, whether or not they have voted already.
-    /// approveAtQuorum counts votes by the same rule (sb_may_vote).
-    [[nodiscard]] bool isEligible(Transaction &tx, const QUuid &id, const QUuid &voterId) const;
+void nameCorrection(Transaction &tx, const QUuid &id, const QUuid &correctionId);
 
-    /// Lists pending requests that have a quorum by the rule of approveAtQuorum. An earlier vote
-    /// can count again later: its voter was disabled, or lacked a role, when the last vote was
-    /// cast.
-    [[nodiscard]] std::vector<QUuid> listAtQuorum(Transaction &tx, int limit) const;
-    /// Lists pending and approved requests past expires_at, longest overdue first. Leaves out
-    /// requests whose job has a live lease, because an agent is working on them. The rows are not
-    /// locked.
-    [[nodiscard]] std::vector<QUuid> listOverdue(Transaction &tx, int limit) const;
-    /// Expires a pending or approved request under the same condition as listOverdue. The caller
-    /// must lock request and job first. Returns false if the condition does not hold. The outcome
-    /// is unknown if an agent may have written the values of a patch.
-    [[nodiscard]] bool expireIfOverdue(Transaction &tx, const QUuid &id) const;
-};
+/// Approves a pending request that is not overdue if it has a quorum (sb_is_complete). Only
+/// voters who are enabled and eligible now count. Sets job_id, and expires_at to now +
+/// `expiresInSeconds`. The caller must lock the row first, otherwise two concurrent last votes
+/// may miss each other. Returns false without a quorum or if the status was another.
+[[nodiscard]] bool approveAtQuorum(Transaction &tx, const QUuid &id, const QUuid &jobId,
+                                   qint64 expiresInSeconds);
+/// Returns whether the user may vote on the request, whether or not they have voted already.
+/// approveAtQuorum counts votes by the same rule (sb_may_vote).
+[[nodiscard]] bool isEligible(Transaction &tx, const QUuid &id, const QUuid &voterId);
+
+/// Lists pending requests that have a quorum by the rule of approveAtQuorum. An earlier vote
+/// can count again later: its voter was disabled, or lacked a role, when the last vote was
+/// cast.
+[[nodiscard]] std::vector<QUuid> listAtQuorum(Transaction &tx, int limit);
+/// Lists pending and approved requests past expires_at, longest overdue first. Leaves out
+/// requests whose job has a live lease, because an agent is working on them. The rows are not
+/// locked.
+[[nodiscard]] std::vector<QUuid> listOverdue(Transaction &tx, int limit);
+/// Expires a pending or approved request under the same condition as listOverdue. The caller
+/// must lock request and job first. Returns false if the condition does not hold. The outcome
+/// is unknown if an agent may have written the values of a patch.
+[[nodiscard]] bool expireIfOverdue(Transaction &tx, const QUuid &id);
+
+} // namespace requests
 
 } // namespace sb::storage

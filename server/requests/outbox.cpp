@@ -6,8 +6,8 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-void OutboxRepository::add(Transaction &tx, const QUuid &requestId, domain::NotificationEvent topic,
-                           const QStringList &channels, const std::optional<QUuid> &actorId) const
+void outbox::add(Transaction &tx, const QUuid &requestId, domain::NotificationEvent topic,
+                 const QStringList &channels, const std::optional<QUuid> &actorId)
 {
     static const QString addMessages = uR"(
         INSERT INTO notification_outbox (request_id, topic, actor_id, channel)

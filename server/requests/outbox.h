@@ -6,13 +6,13 @@
 
 namespace sb::storage {
 
-class OutboxRepository
-{
-public:
-    /// Adds a message that is no change of the request's status, for each channel. It may repeat an
-    /// earlier one.
-    void add(Transaction &tx, const QUuid &requestId, domain::NotificationEvent topic,
-             const QStringList &channels, const std::optional<QUuid> &actorId = {}) const;
-};
+namespace outbox {
+
+/// Adds a message that is no change of the request's status, for each channel. It may repeat an
+/// earlier one.
+void add(Transaction &tx, const QUuid &requestId, domain::NotificationEvent topic,
+         const QStringList &channels, const std::optional<QUuid> &actorId = {});
+
+} // namespace outbox
 
 } // namespace sb::storage

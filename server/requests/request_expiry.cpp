@@ -1,6 +1,9 @@
 #include "server/requests/request_expiry.h"
 
+#include "server/agents/job_repository.h"
+#include "server/requests/access_request_repository.h"
 #include "server/requests/request_audit.h"
+#include "server/requests/values/secret_wrap_repository.h"
 
 namespace sb::services {
 
@@ -11,7 +14,7 @@ using storage::Transaction;
 int RequestExpiry::expireOverdue(const domain::CallContext &system, int limit) const
 {
     const auto overdue = m_unitOfWork.readOnce([&](Transaction &tx) -> Result<std::vector<QUuid>> {
-        return m_requests.listOverdue(tx, limit);
+        return storage::requests::listOverdue(tx, limit);
     });
     int expired = 0;
     for (const QUuid &id : overdue.value()) {
@@ -26,12 +29,12 @@ Result<bool> RequestExpiry::expire(const domain::CallContext &system, const QUui
     return m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
         // All code locks in this order: request, job, wraps. If an agent has claimed the job since
         // it was listed, the guarded UPDATE sees the active lease.
-        const auto request = m_requests.findForUpdate(tx, requestId);
-        const auto job = m_jobs.findLiveByRequestForUpdate(tx, requestId);
-        if (!request || !m_requests.expireIfOverdue(tx, requestId))
+        const auto request = storage::requests::findForUpdate(tx, requestId);
+        const auto job = storage::jobs::findLiveByRequestForUpdate(tx, requestId);
+        if (!request || !storage::requests::expireIfOverdue(tx, requestId))
             return MaybeAudited<bool>{.value = false};
-        const bool jobExpired = job && m_jobs.expireByRequest(tx, requestId);
-        const int shredded = m_wraps.shredByRequest(tx, requestId);
+        const bool jobExpired = job && storage::jobs::expireByRequest(tx, requestId);
+        const int shredded = storage::wraps::shredByRequest(tx, requestId);
         QJsonObject told{{u"from"_s, domain::toWord(request->status)},
                          {u"job_expired"_s, jobExpired},
                          {u"shredded_wraps"_s, shredded}};
@@ -47,7 +50,7 @@ int RequestExpiry::shredExpiredWraps(const domain::CallContext &system, int limi
     const auto shredded =
         m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<int>> {
             MaybeAudited<int> outcome{.value = 0};
-            for (const domain::SecretWrap &wrap : m_wraps.shredExpired(tx, limit)) {
+            for (const domain::SecretWrap &wrap : storage::wraps::shredExpired(tx, limit)) {
                 ++outcome.value;
                 if (wrap.consumedByUser) {
                     outcome.whyNone = AuditExemption::RevealedValue;
@@ -67,7 +70,8 @@ int RequestExpiry::remindOfValues(const domain::CallContext &system, int limit) 
 {
     const auto reminded =
         m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<int>> {
-            return Unaudited<int>{AuditExemption::Outbox, m_wraps.remindOfValues(tx, limit)};
+            return Unaudited<int>{AuditExemption::Outbox,
+                                  storage::wraps::remindOfValues(tx, limit)};
         });
     return reminded.value_or(0);
 }

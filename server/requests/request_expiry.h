@@ -1,10 +1,7 @@
 // Expires requests and values.
 #pragma once
 
-#include "server/agents/job_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/requests/access_request_repository.h"
-#include "server/requests/values/secret_wrap_repository.h"
 
 namespace sb::services {
 
@@ -29,9 +26,6 @@ private:
                                             const QUuid &requestId) const;
 
     const UnitOfWork &m_unitOfWork;
-    storage::AccessRequestRepository m_requests;
-    storage::JobRepository m_jobs;
-    storage::SecretWrapRepository m_wraps;
 };
 
 } // namespace sb::services

@@ -5,6 +5,7 @@
 #include "server/platform/rest/query_values.h"
 #include "server/requests/decide/comment_rules.h"
 #include "server/requests/key_rules.h"
+#include "server/requests/notification_event.h"
 #include "server/requests/request_body.h"
 #include "shared/api/request_text.h"
 #include "shared/contract/routes.h"

@@ -1,9 +1,13 @@
 #include "server/requests/request_stop.h"
 
+#include "server/agents/job_repository.h"
 #include "server/identity/users/user_repository.h"
+#include "server/requests/access_request_repository.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_state.h"
 #include "server/requests/values/open_ask_repository.h"
+#include "server/requests/values/secret_wrap_repository.h"
+#include "server/requests/values/timed_access_repository.h"
 
 namespace sb::services {
 
@@ -17,8 +21,8 @@ using storage::Transaction;
 Result<void> RequestStop::checkInTime(Transaction &tx, const AccessRequest &request) const
 {
     // All code locks in this order: request, job, wraps.
-    (void)m_jobs.findLiveByRequestForUpdate(tx, request.id);
-    return domain::checkCanBeEnded(request, m_wraps.lockTraces(tx, request.id));
+    (void)storage::jobs::findLiveByRequestForUpdate(tx, request.id);
+    return domain::checkCanBeEnded(request, storage::wraps::lockTraces(tx, request.id));
 }
 
 Result<QJsonObject> RequestStop::end(Transaction &tx, const AccessRequest &request,
@@ -28,15 +32,16 @@ Result<QJsonObject> RequestStop::end(Transaction &tx, const AccessRequest &reque
         return failure(inTime);
     const storage::TransitionFields fields{
         .rejectReason = to == RequestStatus::Rejected ? std::optional(rejectReason) : std::nullopt};
-    if (!m_requests.transition(tx, request.id, request.status, to, fields))
+    if (!storage::requests::transition(tx, request.id, request.status, to, fields))
         return failure(core::ErrorCode::NotPending,
                        u"Somebody else has just changed this request. Look at it again."_s);
-    QJsonObject told{{u"shredded_wraps"_s, m_wraps.shredByRequest(tx, request.id)}};
+    QJsonObject told{{u"shredded_wraps"_s, storage::wraps::shredByRequest(tx, request.id)}};
     if (request.status != RequestStatus::Pending)
         told.insert(u"from"_s, domain::toWord(request.status));
     if (request.status == RequestStatus::Approved && request.jobId)
-        told.insert(u"job_expired"_s, m_jobs.finish(tx, *request.jobId, api::JobStatus::Expired,
-                                                    u"The request was stopped."_s));
+        told.insert(u"job_expired"_s,
+                    storage::jobs::finish(tx, *request.jobId, api::JobStatus::Expired,
+                                          u"The request was stopped."_s));
     return told;
 }
 
@@ -44,18 +49,19 @@ std::vector<AuditEvent> RequestStop::endAccess(Transaction &tx, const AccessRequ
                                                AccessEnder by) const
 {
     // Takes turns with disabling the requester, which can lock an access after its requests.
-    storage::UserRepository().holdUnchanged(tx, first.requesterId);
-    if (!m_accesses.stop(tx, first.id))
+    storage::users::holdUnchanged(tx, first.requesterId);
+    if (!storage::timed_access::stop(tx, first.id))
         return {};
     const auto to =
         by == AccessEnder::Requester ? RequestStatus::Cancelled : RequestStatus::Rejected;
     std::vector<AuditEvent> events;
     int shredded = 0;
-    for (const QUuid &id : m_accesses.lockOpenLooks(tx, first.id)) {
-        auto told = end(tx, m_requests.find(tx, id).value(), to, u"The access was ended."_s);
+    for (const QUuid &id : storage::timed_access::lockOpenLooks(tx, first.id)) {
+        auto told =
+            end(tx, storage::requests::find(tx, id).value(), to, u"The access was ended."_s);
         // A request with a revealed value stays executed.
         if (!told) {
-            shredded += m_wraps.shredByRequest(tx, id);
+            shredded += storage::wraps::shredByRequest(tx, id);
             continue;
         }
         shredded += told->value("shredded_wraps"_L1).toInt();
@@ -76,18 +82,16 @@ EndedRequests endRequestsOfDisabled(Transaction &tx, const QUuid &userId)
     EndedRequests ended;
     std::vector<AuditEvent> accessEvents;
     const auto endAccesses = [&] {
-        for (const QUuid &id :
-             storage::TimedAccessRepository().listRunning(tx, userId, std::nullopt)) {
+        for (const QUuid &id : storage::timed_access::listRunning(tx, userId, std::nullopt)) {
             for (AuditEvent &event : RequestStop().endAccess(
-                     tx, storage::AccessRequestRepository().find(tx, id).value(),
-                     AccessEnder::Disabling))
+                     tx, storage::requests::find(tx, id).value(), AccessEnder::Disabling))
                 accessEvents.push_back(std::move(event));
         }
     };
     // First, because accesses are locked before requests.
     endAccesses();
-    for (const QUuid &id : storage::AccessRequestRepository().lockOpenOf(tx, userId)) {
-        const auto request = storage::AccessRequestRepository().find(tx, id);
+    for (const QUuid &id : storage::requests::lockOpenOf(tx, userId)) {
+        const auto request = storage::requests::find(tx, id);
         // A pending request needs no action: it cannot be approved while its requester is disabled.
         if (!request || request->status == RequestStatus::Pending)
             continue;
@@ -107,7 +111,7 @@ EndedRequests endRequestsOfDisabled(Transaction &tx, const QUuid &userId)
     endAccesses();
     ended.stopped = static_cast<int>(ended.events.size());
     ended.events.insert(ended.events.end(), accessEvents.begin(), accessEvents.end());
-    ended.links = storage::OpenAskRepository().endLinksOf(tx, userId);
+    ended.links = storage::open_asks::endLinksOf(tx, userId);
     return ended;
 }
 

@@ -2,13 +2,9 @@
 // read can be stopped until one of its values has been revealed.
 #pragma once
 
-#include "server/agents/job_repository.h"
 #include "server/identity/users/account_switch.h"
 #include "server/platform/transactions/audit_log.h"
 #include "server/requests/access_request.h"
-#include "server/requests/access_request_repository.h"
-#include "server/requests/values/secret_wrap_repository.h"
-#include "server/requests/values/timed_access_repository.h"
 #include "shared/core/result.h"
 
 #include <vector>
@@ -43,12 +39,6 @@ public:
     /// Returns the audit events, or none if the access does not run.
     [[nodiscard]] std::vector<AuditEvent>
     endAccess(storage::Transaction &tx, const domain::AccessRequest &first, AccessEnder by) const;
-
-private:
-    storage::TimedAccessRepository m_accesses;
-    storage::AccessRequestRepository m_requests;
-    storage::JobRepository m_jobs;
-    storage::SecretWrapRepository m_wraps;
 };
 
 /// Rejects all approved requests of a user or service account, and executed reads without a

@@ -14,8 +14,8 @@ const QString selectToken = u"SELECT "_s + columnsOf<api::ApiToken>() + uR"(
 
 } // namespace
 
-void ApiTokenRepository::insert(Transaction &tx, const api::ApiToken &token, const QByteArray &hash,
-                                qint64 seconds) const
+void api_tokens::insert(Transaction &tx, const api::ApiToken &token, const QByteArray &hash,
+                        qint64 seconds)
 {
     static const QString insertToken = uR"(
         INSERT INTO api_tokens (id, user_id, name, token_hash, permissions, expires_at)
@@ -25,15 +25,15 @@ void ApiTokenRepository::insert(Transaction &tx, const api::ApiToken &token, con
                {token.id, token.userId, token.name, hash, jsonText(token.permissions), seconds});
 }
 
-std::optional<api::ApiToken> ApiTokenRepository::find(Transaction &tx, const QUuid &id) const
+std::optional<api::ApiToken> api_tokens::find(Transaction &tx, const QUuid &id)
 {
     static const QString findToken = selectToken + u"WHERE id = ?"_s;
 
     return objectFrom<api::ApiToken>(tx.queryRow(findToken, {id}));
 }
 
-domain::Page<api::ApiToken> ApiTokenRepository::listOf(Transaction &tx, const QUuid &userId,
-                                                       const domain::PageRequest &page) const
+domain::Page<api::ApiToken> api_tokens::listOf(Transaction &tx, const QUuid &userId,
+                                               const domain::PageRequest &page)
 {
     static const QString listTokens = selectToken + uR"(
         WHERE user_id = ? AND (?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid))
@@ -47,8 +47,7 @@ domain::Page<api::ApiToken> ApiTokenRepository::listOf(Transaction &tx, const QU
         &api::ApiToken::createdAt);
 }
 
-std::vector<api::ApiToken> ApiTokenRepository::listLive(Transaction &tx, const QUuid &userId,
-                                                        int limit) const
+std::vector<api::ApiToken> api_tokens::listLive(Transaction &tx, const QUuid &userId, int limit)
 {
     static const QString listTokens = selectToken + uR"(
         WHERE user_id = ? AND expires_at > now()
@@ -61,7 +60,7 @@ std::vector<api::ApiToken> ApiTokenRepository::listLive(Transaction &tx, const Q
     return tokens;
 }
 
-bool ApiTokenRepository::revoke(Transaction &tx, const QUuid &id) const
+bool api_tokens::revoke(Transaction &tx, const QUuid &id)
 {
     static const QString revokeToken =
         u"UPDATE api_tokens SET revoked_at = now() WHERE id = ? AND revoked_at IS NULL"_s;
@@ -69,7 +68,7 @@ bool ApiTokenRepository::revoke(Transaction &tx, const QUuid &id) const
     return tx.execute(revokeToken, {id}) == 1;
 }
 
-int ApiTokenRepository::revokeAllOf(Transaction &tx, const QUuid &userId) const
+int api_tokens::revokeAllOf(Transaction &tx, const QUuid &userId)
 {
     static const QString revokeTokens = uR"(
         UPDATE api_tokens SET revoked_at = now()
@@ -78,7 +77,7 @@ int ApiTokenRepository::revokeAllOf(Transaction &tx, const QUuid &userId) const
     return tx.execute(revokeTokens, {userId});
 }
 
-void ApiTokenRepository::rememberUse(Transaction &tx, const QUuid &id) const
+void api_tokens::rememberUse(Transaction &tx, const QUuid &id)
 {
     static const QString touchToken = uR"(
         UPDATE api_tokens SET last_used_at = now()

@@ -13,27 +13,25 @@
 
 namespace sb::storage {
 
-class ApiTokenRepository
-{
-public:
-    /// `hash` is the SHA-256 of the token's text. The token expires `seconds` from now.
-    void insert(Transaction &tx, const api::ApiToken &token, const QByteArray &hash,
-                qint64 seconds) const;
-    /// Returns nullopt for an unknown or revoked token.
-    [[nodiscard]] std::optional<api::ApiToken> find(Transaction &tx, const QUuid &id) const;
-    /// Lists the user's tokens, oldest first. Includes expired tokens but no revoked ones.
-    [[nodiscard]] domain::Page<api::ApiToken> listOf(Transaction &tx, const QUuid &userId,
-                                                     const domain::PageRequest &page) const;
-    /// Returns the user's tokens that still work, newest first.
-    [[nodiscard]] std::vector<api::ApiToken> listLive(Transaction &tx, const QUuid &userId,
-                                                      int limit) const;
-    /// Returns false if the token was already revoked.
-    [[nodiscard]] bool revoke(Transaction &tx, const QUuid &id) const;
-    /// Returns the number of tokens that were live.
-    int revokeAllOf(Transaction &tx, const QUuid &userId) const;
-    /// Records that the token is used. Skips the write if the last one is less than a minute old or
-    /// another session is making it.
-    void rememberUse(Transaction &tx, const QUuid &id) const;
-};
+namespace api_tokens {
+
+/// `hash` is the SHA-256 of the token's text. The token expires `seconds` from now.
+void insert(Transaction &tx, const api::ApiToken &token, const QByteArray &hash, qint64 seconds);
+/// Returns nullopt for an unknown or revoked token.
+[[nodiscard]] std::optional<api::ApiToken> find(Transaction &tx, const QUuid &id);
+/// Lists the user's tokens, oldest first. Includes expired tokens but no revoked ones.
+[[nodiscard]] domain::Page<api::ApiToken> listOf(Transaction &tx, const QUuid &userId,
+                                                 const domain::PageRequest &page);
+/// Returns the user's tokens that still work, newest first.
+[[nodiscard]] std::vector<api::ApiToken> listLive(Transaction &tx, const QUuid &userId, int limit);
+/// Returns false if the token was already revoked.
+[[nodiscard]] bool revoke(Transaction &tx, const QUuid &id);
+/// Returns the number of tokens that were live.
+int revokeAllOf(Transaction &tx, const QUuid &userId);
+/// Records that the token is used. Skips the write if the last one is less than a minute old or
+/// another session is making it.
+void rememberUse(Transaction &tx, const QUuid &id);
+
+} // namespace api_tokens
 
 } // namespace sb::storage

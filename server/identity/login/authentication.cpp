@@ -1,5 +1,6 @@
 #include "server/identity/login/authentication.h"
 
+#include "server/identity/login/api_token_repository.h"
 #include "server/platform/crypto/agent_secret.h"
 #include "shared/crypto/constant_time.h"
 
@@ -37,7 +38,7 @@ bool isSecretOf(const QByteArray &hash, const QByteArray &current, const QByteAr
 Result<domain::Caller> Authentication::session(const QUuid &sessionId, const QUuid &userId) const
 {
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<domain::Caller> {
-        auto identity = m_identities.findBySession(tx, sessionId, userId);
+        auto identity = storage::callers::findBySession(tx, sessionId, userId);
         if (identity && !m_requiresSecondFactor)
             identity->mustSetUpSecondFactor = false;
         return found(identity);
@@ -61,7 +62,7 @@ Result<domain::Caller> Authentication::token(const domain::CallContext &call,
     const QByteArray hash = crypto::hashApiToken(credential);
     using Found = std::optional<storage::TokenIdentity>;
     const auto known = m_unitOfWork.readOnce(
-        [&](Transaction &tx) -> Result<Found> { return m_identities.findByToken(tx, hash); });
+        [&](Transaction &tx) -> Result<Found> { return storage::callers::findByToken(tx, hash); });
     if (!known)
         return failure(known);
     if (!*known) {
@@ -73,7 +74,7 @@ Result<domain::Caller> Authentication::token(const domain::CallContext &call,
     if ((*known)->useIsDue) {
         const auto written =
             m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<bool>> {
-                m_tokens.rememberUse(tx, identity.tokenId.value());
+                storage::api_tokens::rememberUse(tx, identity.tokenId.value());
                 return Unaudited<bool>{AuditExemption::LastSeen, true};
             });
         if (!written)
@@ -86,7 +87,7 @@ Result<domain::Caller> Authentication::renewed(const domain::Caller &identity) c
 {
     if (identity.tokenId)
         return m_unitOfWork.readOnce([&](Transaction &tx) {
-            return found(m_identities.findByTokenId(tx, *identity.tokenId));
+            return found(storage::callers::findByTokenId(tx, *identity.tokenId));
         });
     if (!identity.sessionId)
         return found(std::nullopt);
@@ -98,14 +99,14 @@ Result<domain::Caller> Authentication::renewed(const domain::Caller &identity) c
 Result<domain::Caller> Authentication::byUserId(const QUuid &userId) const
 {
     return m_unitOfWork.readOnce(
-        [&](Transaction &tx) { return found(m_identities.findByUserId(tx, userId)); });
+        [&](Transaction &tx) { return found(storage::callers::findByUserId(tx, userId)); });
 }
 
 Result<domain::Caller> Authentication::agent(const domain::CallContext &call, const QUuid &agentId,
                                              const QByteArray &secret) const
 {
     const QByteArray hash = crypto::hashAgentSecret(secret);
-    // Like users, agents are looked up twice before they are refused (CallerRepository). Those
+    // Like users, agents are looked up twice before they are refused (storage::callers). Those
     // with a wrong secret too, so that the time does not tell who exists (invariant S10).
     for (int looks = 0; looks < 2; ++looks) {
         const auto known = findAgent(agentId).value_or(storage::AgentCredential());
@@ -119,8 +120,9 @@ std::optional<storage::AgentCredential> Authentication::findAgent(const QUuid &a
 {
     using Found = std::optional<storage::AgentCredential>;
     return m_unitOfWork
-        .readOnce(
-            [&](Transaction &tx) -> Result<Found> { return m_identities.findAgent(tx, agentId); })
+        .readOnce([&](Transaction &tx) -> Result<Found> {
+            return storage::callers::findAgent(tx, agentId);
+        })
         .value();
 }
 

@@ -1,7 +1,6 @@
 // Resolves a credential to an identity. Every call checks the current state in the database.
 #pragma once
 
-#include "server/identity/login/api_token_repository.h"
 #include "server/identity/login/failed_attempts.h"
 #include "server/platform/crypto/jwt.h"
 #include "server/platform/transactions/caller_repository.h"
@@ -53,8 +52,6 @@ private:
     const core::Clock &m_clock;
     const FailedAttempts &m_failedAttempts;
     bool m_requiresSecondFactor;
-    storage::CallerRepository m_identities;
-    storage::ApiTokenRepository m_tokens;
 };
 
 } // namespace sb::services

@@ -16,8 +16,7 @@ qint64 microsPerCall(int perMinute)
 
 } // namespace
 
-std::optional<int> CallRateRepository::take(Transaction &tx, const QString &subject,
-                                            int perMinute) const
+std::optional<int> call_rates::take(Transaction &tx, const QString &subject, int perMinute)
 {
     static const QString takeCall = uR"(
         INSERT INTO call_rates AS r (subject, full_at) VALUES (?, now() + ? * interval '1 microsecond')
@@ -36,7 +35,7 @@ std::optional<int> CallRateRepository::take(Transaction &tx, const QString &subj
     return std::max(1, row ? static_cast<int>(row->integer("seconds"_L1)) : 1);
 }
 
-void CallRateRepository::giveBack(Transaction &tx, const QString &subject, int perMinute) const
+void call_rates::giveBack(Transaction &tx, const QString &subject, int perMinute)
 {
     static const QString giveCallBack =
         u"UPDATE call_rates SET full_at = full_at - ? * interval '1 microsecond' WHERE subject = ?"_s;
@@ -44,8 +43,8 @@ void CallRateRepository::giveBack(Transaction &tx, const QString &subject, int p
     tx.execute(giveCallBack, {microsPerCall(perMinute), subject});
 }
 
-std::chrono::microseconds CallRateRepository::spend(Transaction &tx, const QString &subject,
-                                                    int perMinute, int calls) const
+std::chrono::microseconds call_rates::spend(Transaction &tx, const QString &subject, int perMinute,
+                                            int calls)
 {
     static const QString spendCalls = uR"(
         INSERT INTO call_rates AS r (subject, full_at) VALUES (?, now() + ? * interval '1 microsecond')

@@ -4,8 +4,7 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-std::optional<int> FailedAttemptRepository::count(Transaction &tx,
-                                                  const FailedAttempt &attempt) const
+std::optional<int> failed_attempts::count(Transaction &tx, const FailedAttempt &attempt)
 {
     static const QString countAttempt = uR"(
         INSERT INTO failed_attempts AS f (subject, address, minute, action, resource)
@@ -27,7 +26,7 @@ std::optional<int> FailedAttemptRepository::count(Transaction &tx,
         tx.queryRow(takeUntold, {attempt.subject, attempt.address}).value().integer("untold"_L1));
 }
 
-FinishedAttempts FailedAttemptRepository::takeFinished(Transaction &tx, int limit) const
+FinishedAttempts failed_attempts::takeFinished(Transaction &tx, int limit)
 {
     // If attempts continue, the next one has taken over the unreported attempts of earlier minutes.
     static const QString takeOld = uR"(

@@ -37,16 +37,16 @@ struct FinishedAttempts
     std::vector<Untold> untold = {};
 };
 
-class FailedAttemptRepository
-{
-public:
-    /// Counts an attempt in the current minute. Returns nullopt if this minute already has an audit
-    /// row. Otherwise returns the number of attempts in earlier minutes that no row has reported.
-    /// The caller's row must report them.
-    [[nodiscard]] std::optional<int> count(Transaction &tx, const FailedAttempt &attempt) const;
-    /// Deletes at most `limit` minutes that no further attempts followed. The caller must report
-    /// their remaining attempts.
-    [[nodiscard]] FinishedAttempts takeFinished(Transaction &tx, int limit) const;
-};
+namespace failed_attempts {
+
+/// Counts an attempt in the current minute. Returns nullopt if this minute already has an audit
+/// row. Otherwise returns the number of attempts in earlier minutes that no row has reported.
+/// The caller's row must report them.
+[[nodiscard]] std::optional<int> count(Transaction &tx, const FailedAttempt &attempt);
+/// Deletes at most `limit` minutes that no further attempts followed. The caller must report
+/// their remaining attempts.
+[[nodiscard]] FinishedAttempts takeFinished(Transaction &tx, int limit);
+
+} // namespace failed_attempts
 
 } // namespace sb::storage

@@ -28,7 +28,7 @@ void FailedAttempts::record(const domain::CallContext &call, const QString &subj
                                          .resource = event.resource};
     // The counter update returns no errors.
     (void)m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-        const auto untold = m_attempts.count(tx, attempt);
+        const auto untold = storage::failed_attempts::count(tx, attempt);
         if (!untold)
             return MaybeAudited<bool>{.whyNone = AuditExemption::LoginCounters};
         AuditEvent told = event;

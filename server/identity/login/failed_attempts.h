@@ -26,7 +26,6 @@ public:
 private:
     const UnitOfWork &m_unitOfWork;
     const FingerprintKey &m_key;
-    storage::FailedAttemptRepository m_attempts;
 };
 
 /// Returns the events for attempts that no later attempt has reported.

@@ -6,8 +6,7 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-CountedLogin LoginCounterRepository::raise(Transaction &tx, const LoginPlace &place,
-                                           const LockRule &rule) const
+CountedLogin login_counters::raise(Transaction &tx, const LoginPlace &place, const LockRule &rule)
 {
     // After the end of a lock, or when the count is too old, a new count starts.
     static const QString raiseCounter = uR"(
@@ -31,7 +30,7 @@ CountedLogin LoginCounterRepository::raise(Transaction &tx, const LoginPlace &pl
     return {.lockedSeconds = lockOf(tx, place).value_or(1)};
 }
 
-void LoginCounterRepository::takeBack(Transaction &tx, const LoginPlace &place) const
+void login_counters::takeBack(Transaction &tx, const LoginPlace &place)
 {
     static const QString lowerCounter = uR"(
         UPDATE login_counters SET failures = failures - 1, locked_until = NULL
@@ -40,7 +39,7 @@ void LoginCounterRepository::takeBack(Transaction &tx, const LoginPlace &place) 
     tx.execute(lowerCounter, {place.subject, place.place});
 }
 
-std::optional<int> LoginCounterRepository::lockOf(Transaction &tx, const LoginPlace &place) const
+std::optional<int> login_counters::lockOf(Transaction &tx, const LoginPlace &place)
 {
     static const QString findLock = uR"(
         SELECT ceil(extract(epoch FROM locked_until - now()))::bigint AS seconds
@@ -51,7 +50,7 @@ std::optional<int> LoginCounterRepository::lockOf(Transaction &tx, const LoginPl
                : std::nullopt;
 }
 
-bool LoginCounterRepository::isKnown(Transaction &tx, const LoginPlace &place) const
+bool login_counters::isKnown(Transaction &tx, const LoginPlace &place)
 {
     static const QString findLogin = uR"(
         SELECT EXISTS (SELECT FROM login_counters
@@ -60,7 +59,7 @@ bool LoginCounterRepository::isKnown(Transaction &tx, const LoginPlace &place) c
     return tx.queryRow(findLogin, {place.subject, place.place}).value().flag("known"_L1);
 }
 
-void LoginCounterRepository::rememberLogin(Transaction &tx, const LoginPlace &place) const
+void login_counters::rememberLogin(Transaction &tx, const LoginPlace &place)
 {
     static const QString keepPlace = uR"(
         INSERT INTO login_counters (subject, place, signed_in_at) VALUES (?, ?, now())
@@ -71,7 +70,7 @@ void LoginCounterRepository::rememberLogin(Transaction &tx, const LoginPlace &pl
     tx.execute(keepPlace, {place.subject, place.place});
 }
 
-void LoginCounterRepository::forget(Transaction &tx, const LoginPlace &place) const
+void login_counters::forget(Transaction &tx, const LoginPlace &place)
 {
     static const QString forgetPlace =
         u"DELETE FROM login_counters WHERE subject = ? AND place = ?"_s;
@@ -79,7 +78,7 @@ void LoginCounterRepository::forget(Transaction &tx, const LoginPlace &place) co
     tx.execute(forgetPlace, {place.subject, place.place});
 }
 
-void LoginCounterRepository::forgetLoginsElsewhere(Transaction &tx, const LoginPlace &place) const
+void login_counters::forgetLoginsElsewhere(Transaction &tx, const LoginPlace &place)
 {
     static const QString forgetLogins = uR"(
         UPDATE login_counters SET signed_in_at = NULL
@@ -89,7 +88,7 @@ void LoginCounterRepository::forgetLoginsElsewhere(Transaction &tx, const LoginP
 }
 
 std::map<QByteArray, core::Timestamp>
-LoginCounterRepository::locksOf(Transaction &tx, const std::vector<QByteArray> &subjects) const
+login_counters::locksOf(Transaction &tx, const std::vector<QByteArray> &subjects)
 {
     static const QString listLocks = uR"(
         SELECT subject, sb_us(max(locked_until)) AS locked_until
@@ -107,7 +106,7 @@ LoginCounterRepository::locksOf(Transaction &tx, const std::vector<QByteArray> &
     return locks;
 }
 
-bool LoginCounterRepository::clear(Transaction &tx, const QByteArray &subject) const
+bool login_counters::clear(Transaction &tx, const QByteArray &subject)
 {
     // Origins with a successful login stay recorded. Their owners can log in while an attacker
     // guesses passwords from elsewhere.

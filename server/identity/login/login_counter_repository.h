@@ -39,29 +39,28 @@ struct CountedLogin
     bool isLocking = false;
 };
 
-class LoginCounterRepository
-{
-public:
-    /// Counts an attempt before it is verified. The row lock decides between concurrent attempts.
-    [[nodiscard]] CountedLogin raise(Transaction &tx, const LoginPlace &place,
-                                     const LockRule &rule) const;
-    /// Takes back one attempt that was no failure, and the lock that it may have triggered.
-    void takeBack(Transaction &tx, const LoginPlace &place) const;
-    /// Returns the seconds until the lock ends, or nullopt without a lock.
-    [[nodiscard]] std::optional<int> lockOf(Transaction &tx, const LoginPlace &place) const;
-    /// Returns whether a login has succeeded from there.
-    [[nodiscard]] bool isKnown(Transaction &tx, const LoginPlace &place) const;
-    /// Resets the count and the lock, and records that a login succeeded from there.
-    void rememberLogin(Transaction &tx, const LoginPlace &place) const;
-    void forget(Transaction &tx, const LoginPlace &place) const;
-    /// Forgets that logins of the account have succeeded from other places.
-    void forgetLoginsElsewhere(Transaction &tx, const LoginPlace &place) const;
+namespace login_counters {
 
-    /// Returns the end of the longest lock of each subject. Leaves out subjects without a lock.
-    [[nodiscard]] std::map<QByteArray, core::Timestamp>
-    locksOf(Transaction &tx, const std::vector<QByteArray> &subjects) const;
-    /// Resets counts and locks for all origins. Returns whether there were any.
-    bool clear(Transaction &tx, const QByteArray &subject) const;
-};
+/// Counts an attempt before it is verified. The row lock decides between concurrent attempts.
+[[nodiscard]] CountedLogin raise(Transaction &tx, const LoginPlace &place, const LockRule &rule);
+/// Takes back one attempt that was no failure, and the lock that it may have triggered.
+void takeBack(Transaction &tx, const LoginPlace &place);
+/// Returns the seconds until the lock ends, or nullopt without a lock.
+[[nodiscard]] std::optional<int> lockOf(Transaction &tx, const LoginPlace &place);
+/// Returns whether a login has succeeded from there.
+[[nodiscard]] bool isKnown(Transaction &tx, const LoginPlace &place);
+/// Resets the count and the lock, and records that a login succeeded from there.
+void rememberLogin(Transaction &tx, const LoginPlace &place);
+void forget(Transaction &tx, const LoginPlace &place);
+/// Forgets that logins of the account have succeeded from other places.
+void forgetLoginsElsewhere(Transaction &tx, const LoginPlace &place);
+
+/// Returns the end of the longest lock of each subject. Leaves out subjects without a lock.
+[[nodiscard]] std::map<QByteArray, core::Timestamp>
+locksOf(Transaction &tx, const std::vector<QByteArray> &subjects);
+/// Resets counts and locks for all origins. Returns whether there were any.
+bool clear(Transaction &tx, const QByteArray &subject);
+
+} // namespace login_counters
 
 } // namespace sb::storage

@@ -26,15 +26,16 @@ GuardedLogin LoginGuard::count(storage::Transaction &tx, const QString &email,
 {
     const LoginPlace here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
     const LoginPlace everywhere{here.subject, allAddresses};
-    const bool isKnown = m_counters.isKnown(tx, here);
+    const bool isKnown = storage::login_counters::isKnown(tx, here);
     // Check this lock first. Attempts that it rejects are not verified and must not count against
     // the address.
-    if (const auto seconds = isKnown ? std::nullopt : m_counters.lockOf(tx, everywhere))
+    if (const auto seconds =
+            isKnown ? std::nullopt : storage::login_counters::lockOf(tx, everywhere))
         return {.lockedSeconds = seconds};
-    const auto own = m_counters.raise(tx, here, lockRule);
+    const auto own = storage::login_counters::raise(tx, here, lockRule);
     if (own.lockedSeconds || isKnown)
         return {.lockedSeconds = own.lockedSeconds, .locksAddress = own.isLocking};
-    const auto all = m_counters.raise(tx, everywhere, m_everywhere);
+    const auto all = storage::login_counters::raise(tx, everywhere, m_everywhere);
     return {.lockedSeconds = all.lockedSeconds,
             .locksAddress = own.isLocking,
             .locksStrangers = all.isLocking};
@@ -44,45 +45,47 @@ storage::CountedLogin LoginGuard::countCode(storage::Transaction &tx, const QStr
                                             const QString &address) const
 {
     const LoginPlace here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
-    return m_counters.raise(tx, placeOfCodes(here, m_counters.isKnown(tx, here)), codeRule);
+    return storage::login_counters::raise(
+        tx, placeOfCodes(here, storage::login_counters::isKnown(tx, here)), codeRule);
 }
 
 void LoginGuard::takeBack(storage::Transaction &tx, const QString &email,
                           const QString &address) const
 {
     const LoginPlace here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
-    m_counters.takeBack(tx, here);
-    if (!m_counters.isKnown(tx, here))
-        m_counters.takeBack(tx, {here.subject, allAddresses});
+    storage::login_counters::takeBack(tx, here);
+    if (!storage::login_counters::isKnown(tx, here))
+        storage::login_counters::takeBack(tx, {here.subject, allAddresses});
 }
 
 void LoginGuard::takeBackCode(storage::Transaction &tx, const QString &email,
                               const QString &address) const
 {
     const LoginPlace here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
-    m_counters.takeBack(tx, placeOfCodes(here, m_counters.isKnown(tx, here)));
+    storage::login_counters::takeBack(
+        tx, placeOfCodes(here, storage::login_counters::isKnown(tx, here)));
 }
 
 void LoginGuard::succeeded(storage::Transaction &tx, const QString &email,
                            const QString &address) const
 {
     const LoginPlace here{m_fingerprints.ofLoginSubject(email), addressBlock(address)};
-    const bool wasKnown = m_counters.isKnown(tx, here);
+    const bool wasKnown = storage::login_counters::isKnown(tx, here);
     // Use the address row first, in the same order as count(), to prevent deadlocks.
-    m_counters.rememberLogin(tx, here);
+    storage::login_counters::rememberLogin(tx, here);
     // An address with an earlier login does not use the shared counters. Only the first login from
     // an address resets them. Otherwise regular logins would keep them from ever reaching the
     // limit.
-    m_counters.forget(tx, placeOfCodes(here, wasKnown));
+    storage::login_counters::forget(tx, placeOfCodes(here, wasKnown));
     if (!wasKnown)
-        m_counters.forget(tx, {here.subject, allAddresses});
+        storage::login_counters::forget(tx, {here.subject, allAddresses});
 }
 
 void LoginGuard::distrustOthers(storage::Transaction &tx, const QString &email,
                                 const QString &address) const
 {
-    m_counters.forgetLoginsElsewhere(tx,
-                                     {m_fingerprints.ofLoginSubject(email), addressBlock(address)});
+    storage::login_counters::forgetLoginsElsewhere(
+        tx, {m_fingerprints.ofLoginSubject(email), addressBlock(address)});
 }
 
 } // namespace sb::services

@@ -55,7 +55,6 @@ public:
 private:
     const FingerprintKey &m_fingerprints;
     storage::LockRule m_everywhere;
-    storage::LoginCounterRepository m_counters;
 };
 
 /// For an attempt that was no failure. `undo(tx)` lowers its counters.

@@ -1,5 +1,6 @@
 #include "server/identity/login/login_throttle.h"
 
+#include "server/identity/login/call_rate_repository.h"
 #include "server/platform/common/address_block.h"
 
 namespace sb::services {
@@ -24,7 +25,7 @@ Result<void> LoginThrottle::admit(const domain::CallContext &call) const
     const auto wait =
         m_unitOfWork.write(call, [&](storage::Transaction &tx) -> Result<Unaudited<Wait>> {
             return Unaudited<Wait>{AuditExemption::LoginCounters,
-                                   m_rates.take(tx, subject, m_perMinute)};
+                                   storage::call_rates::take(tx, subject, m_perMinute)};
         });
     if (!wait)
         return failure(wait);
@@ -37,7 +38,7 @@ Result<void> LoginThrottle::admit(const domain::CallContext &call) const
 
 void LoginThrottle::succeeded(storage::Transaction &tx, const QString &address) const
 {
-    m_rates.giveBack(tx, subjectOf(address), m_perMinute);
+    storage::call_rates::giveBack(tx, subjectOf(address), m_perMinute);
 }
 
 } // namespace sb::services

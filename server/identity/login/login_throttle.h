@@ -2,7 +2,6 @@
 // before the password check.
 #pragma once
 
-#include "server/identity/login/call_rate_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
 
 namespace sb::services {
@@ -24,7 +23,6 @@ public:
 private:
     const UnitOfWork &m_unitOfWork;
     int m_perMinute;
-    storage::CallRateRepository m_rates;
 };
 
 } // namespace sb::services

@@ -1,6 +1,7 @@
 #include "server/identity/login/password_service.h"
 
 #include "server/identity/login/password_rules.h"
+#include "server/identity/login/session_repository.h"
 #include "server/platform/common/email_rules.h"
 #include "server/platform/crypto/password_hash.h"
 #include "server/platform/transactions/current_actor.h"
@@ -137,7 +138,7 @@ Result<PasswordService::Account> PasswordService::countLogin(const domain::CallC
         Account account;
         account.counted = m_parts.guard.count(tx, email, call.peerAddress);
         // Also during a lock, because the audit event names the account.
-        account.stored = m_users.findByEmail(tx, email);
+        account.stored = storage::users::findByEmail(tx, email);
         return Unaudited<Account>{AuditExemption::LoginCounters, std::move(account)};
     });
 }
@@ -252,10 +253,10 @@ Result<PasswordService::Attempt> PasswordService::countChange(const domain::Call
     return m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<Attempt>> {
         // Limits password guesses from a stolen session.
         const auto counted =
-            m_counters.raise(tx, placeOf(m_parts.fingerprints, call.actor), lockRule);
+            storage::login_counters::raise(tx, placeOf(m_parts.fingerprints, call.actor), lockRule);
         if (counted.lockedSeconds)
             return failure(lockedOut(*counted.lockedSeconds));
-        auto user = m_users.find(tx, call.actor.id);
+        auto user = storage::users::find(tx, call.actor.id);
         if (!user)
             return failure(ErrorCode::Unauthenticated, u"This account no longer exists."_s);
         return Unaudited<Attempt>{AuditExemption::LoginCounters,
@@ -270,7 +271,7 @@ Result<ProvenUser> PasswordService::proveAgain(const domain::CallContext &call,
     if (!call.actor.hasPasswordLogin)
         return failure(ErrorCode::WrongState,
                        u"You logged in with the identity provider, not with a password."_s);
-    const ScopeTarget place = m_places.take(call.actor.id);
+    const Slot place = m_places.take(call.actor.id);
     if (!place)
         return isBusy();
     const auto attempt = countChange(call);
@@ -292,7 +293,7 @@ Result<ProvenUser> PasswordService::proveAgain(const domain::CallContext &call,
             return refused(right.error());
         if (!right) {
             takeBackAttempt(m_parts.unitOfWork, call, [&](Transaction &tx) {
-                m_counters.takeBack(tx, placeOf(m_parts.fingerprints, call.actor));
+                storage::login_counters::takeBack(tx, placeOf(m_parts.fingerprints, call.actor));
             });
             return failure(right);
         }
@@ -303,7 +304,7 @@ Result<ProvenUser> PasswordService::proveAgain(const domain::CallContext &call,
                        Transaction &tx, const storage::UserWithPassword &now) {
         if (!isSame(verified, now) || !useCode(tx))
             return false;
-        m_counters.forget(tx, place);
+        storage::login_counters::forget(tx, place);
         m_parts.guard.succeeded(tx, verified.user.email, address);
         return true;
     };
@@ -319,7 +320,7 @@ Result<void> PasswordService::change(const domain::CallContext &call,
     if (wanted.equals(current))
         return failure(ErrorCode::InvalidValue, u"must differ from the current password"_s,
                        u"/new_password"_s);
-    const ScopeTarget place = m_places.take(call.actor.id);
+    const Slot place = m_places.take(call.actor.id);
     if (!place)
         return isBusy();
     const auto attempt = countChange(call);
@@ -333,15 +334,15 @@ Result<void> PasswordService::change(const domain::CallContext &call,
 
     const auto changed =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-            const auto now = m_users.findForUpdate(tx, call.actor.id);
+            const auto now = storage::users::findForUpdate(tx, call.actor.id);
             if (const auto actor = currentActor(tx, call); !actor)
                 return failure(actor);
             // Of two concurrent changes, the second was verified against the old password.
             if (!isRight || !now || now->passwordHash != known)
                 return refuseOwner(call, wrongPassword(u"/current_password"_s), u"auth.password"_s);
-            m_users.setPassword(tx, call.actor.id, hash, false);
-            const int ended = m_sessions.revokeAllOf(tx, call.actor.id);
-            m_counters.forget(tx, placeOf(m_parts.fingerprints, call.actor));
+            storage::users::setPassword(tx, call.actor.id, hash, false);
+            const int ended = storage::sessions::revokeAllOf(tx, call.actor.id);
+            storage::login_counters::forget(tx, placeOf(m_parts.fingerprints, call.actor));
             return Audited<bool>(true, AuditEvent{.action = u"auth.password"_s,
                                                   .resource = call.actor.actor(),
                                                   .metadata = {{u"sessions_ended"_s, ended}}});

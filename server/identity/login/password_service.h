@@ -102,9 +102,6 @@ private:
     PasswordParts m_parts;
     /// Accounts whose logged-in owner proves a password. As many as there are threads for it.
     ConcurrencyLimit m_places{2, 1};
-    storage::LoginCounterRepository m_counters;
-    storage::SessionRepository m_sessions;
-    storage::UserRepository m_users;
 };
 
 } // namespace sb::services

@@ -1,5 +1,7 @@
 #include "server/identity/login/session_admin.h"
 
+#include "server/identity/login/session_repository.h"
+#include "server/identity/users/user_repository.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/transactions/current_actor.h"
 #include "shared/core/uuid_text.h"
@@ -37,7 +39,7 @@ Result<void> SessionAdmin::lockSessions(Transaction &tx, const domain::CallConte
 {
     if (const auto may = checkMayManageSessions(call.actor, userId); !may)
         return may;
-    const bool isKnown = m_users.findForUpdate(tx, userId).has_value();
+    const bool isKnown = storage::users::findForUpdate(tx, userId).has_value();
     const auto actor = currentActor(tx, call);
     if (!actor)
         return failure(actor);
@@ -53,8 +55,8 @@ Result<domain::Page<UserSession>> SessionAdmin::list(const domain::CallContext &
     return m_unitOfWork.read(call, [&](Transaction &tx) -> Result<domain::Page<UserSession>> {
         if (const auto may = checkMayManageSessions(call.actor, userId); !may)
             return failure(may);
-        auto sessions = m_sessions.listOf(tx, userId, page);
-        if (sessions.items.empty() && !m_users.find(tx, userId))
+        auto sessions = storage::sessions::listOf(tx, userId, page);
+        if (sessions.items.empty() && !storage::users::find(tx, userId))
             return notVisible(u"user");
         for (UserSession &session : sessions.items)
             session.isCurrent = session.id == call.actor.sessionId;
@@ -68,7 +70,7 @@ Result<void> SessionAdmin::end(const domain::CallContext &call, const QUuid &use
     const auto ended = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
         if (const auto may = lockSessions(tx, call, userId); !may)
             return failure(may);
-        const auto session = m_sessions.revokeOf(tx, userId, sessionId);
+        const auto session = storage::sessions::revokeOf(tx, userId, sessionId);
         if (!session)
             return notFound(u"session");
         return Audited<bool>(true,
@@ -88,7 +90,7 @@ Result<int> SessionAdmin::endOthers(const domain::CallContext &call, const QUuid
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<int>> {
         if (const auto may = lockSessions(tx, call, userId); !may)
             return failure(may);
-        const int ended = m_sessions.revokeAllOf(tx, userId, call.actor.sessionId);
+        const int ended = storage::sessions::revokeAllOf(tx, userId, call.actor.sessionId);
         if (ended == 0)
             return MaybeAudited<int>{};
         return MaybeAudited<int>{.value = ended,

@@ -1,8 +1,7 @@
 // The sessions of a user, to look at and to end.
 #pragma once
 
-#include "server/identity/login/session_repository.h"
-#include "server/identity/users/user_repository.h"
+#include "server/platform/common/page.h"
 #include "server/platform/transactions/unit_of_work.h"
 
 namespace sb::services {
@@ -33,8 +32,6 @@ private:
                                                   const QUuid &userId) const;
 
     const UnitOfWork &m_unitOfWork;
-    storage::SessionRepository m_sessions;
-    storage::UserRepository m_users;
 };
 
 } // namespace sb::services

@@ -8,8 +8,8 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-void SessionRepository::insert(Transaction &tx, const QUuid &id, const QUuid &userId,
-                               core::Timestamp expiresAt) const
+void sessions::insert(Transaction &tx, const QUuid &id, const QUuid &userId,
+                      core::Timestamp expiresAt)
 {
     static const QString insertSession = uR"(
         INSERT INTO sessions (id, user_id, expires_at, method, address, program, host, provider_session, proven_at)
@@ -22,8 +22,8 @@ void SessionRepository::insert(Transaction &tx, const QUuid &id, const QUuid &us
                 client.host, call.providerSession, call.loginMethod == api::LoginMethod::Password});
 }
 
-domain::Page<api::UserSession> SessionRepository::listOf(Transaction &tx, const QUuid &userId,
-                                                         const domain::PageRequest &page) const
+domain::Page<api::UserSession> sessions::listOf(Transaction &tx, const QUuid &userId,
+                                                const domain::PageRequest &page)
 {
     static const QString listSessions = u"SELECT "_s + columnsOf<api::UserSession>() + uR"(
         FROM sessions
@@ -39,8 +39,8 @@ domain::Page<api::UserSession> SessionRepository::listOf(Transaction &tx, const 
         &api::UserSession::createdAt);
 }
 
-bool SessionRepository::renewProof(Transaction &tx, const QUuid &id,
-                                   const std::optional<core::Timestamp> &provenAt) const
+bool sessions::renewProof(Transaction &tx, const QUuid &id,
+                          const std::optional<core::Timestamp> &provenAt)
 {
     // The clock of the identity provider may be a little ahead.
     static const QString renewSession = uR"(
@@ -50,7 +50,7 @@ bool SessionRepository::renewProof(Transaction &tx, const QUuid &id,
     return tx.execute(renewSession, {provenAt, id}) == 1;
 }
 
-bool SessionRepository::revoke(Transaction &tx, const QUuid &id) const
+bool sessions::revoke(Transaction &tx, const QUuid &id)
 {
     static const QString revokeSession =
         u"UPDATE sessions SET revoked_at = now() WHERE id = ? AND revoked_at IS NULL"_s;
@@ -58,8 +58,8 @@ bool SessionRepository::revoke(Transaction &tx, const QUuid &id) const
     return tx.execute(revokeSession, {id}) == 1;
 }
 
-std::optional<api::UserSession> SessionRepository::revokeOf(Transaction &tx, const QUuid &userId,
-                                                            const QUuid &id) const
+std::optional<api::UserSession> sessions::revokeOf(Transaction &tx, const QUuid &userId,
+                                                   const QUuid &id)
 {
     static const QString revokeSessionOfUser = uR"(
         UPDATE sessions SET revoked_at = now()
@@ -69,8 +69,7 @@ std::optional<api::UserSession> SessionRepository::revokeOf(Transaction &tx, con
     return objectFrom<api::UserSession>(tx.queryRow(revokeSessionOfUser, {id, userId}));
 }
 
-int SessionRepository::revokeAllOf(Transaction &tx, const QUuid &userId,
-                                   const std::optional<QUuid> &except) const
+int sessions::revokeAllOf(Transaction &tx, const QUuid &userId, const std::optional<QUuid> &except)
 {
     static const QString removeLoginCodes = u"DELETE FROM login_codes WHERE user_id = ?"_s;
 
@@ -79,8 +78,7 @@ int SessionRepository::revokeAllOf(Transaction &tx, const QUuid &userId,
     return revokeOpenOf(tx, userId, except);
 }
 
-int SessionRepository::revokeOpenOf(Transaction &tx, const QUuid &userId,
-                                    const std::optional<QUuid> &except) const
+int sessions::revokeOpenOf(Transaction &tx, const QUuid &userId, const std::optional<QUuid> &except)
 {
     static const QString revokeSessions = uR"(
         UPDATE sessions SET revoked_at = now()
@@ -90,9 +88,8 @@ int SessionRepository::revokeOpenOf(Transaction &tx, const QUuid &userId,
     return tx.execute(revokeSessions, {userId, except});
 }
 
-std::vector<QUuid> SessionRepository::revokeOfProvider(Transaction &tx,
-                                                       const QString &providerSession,
-                                                       const std::optional<QUuid> &userId) const
+std::vector<QUuid> sessions::revokeOfProvider(Transaction &tx, const QString &providerSession,
+                                              const std::optional<QUuid> &userId)
 {
     static const QString removeCodesOfProvider = uR"(
         DELETE FROM login_codes
@@ -111,7 +108,7 @@ std::vector<QUuid> SessionRepository::revokeOfProvider(Transaction &tx,
     return users;
 }
 
-void SessionRepository::rememberUse(Transaction &tx, const QUuid &id) const
+void sessions::rememberUse(Transaction &tx, const QUuid &id)
 {
     static const QString touchSession = uR"(
         UPDATE sessions SET last_used_at = now()

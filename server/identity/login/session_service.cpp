@@ -1,5 +1,8 @@
 #include "server/identity/login/session_service.h"
 
+#include "server/identity/login/session_repository.h"
+#include "server/identity/oidc/refresh_token_repository.h"
+
 namespace sb::services {
 
 using namespace Qt::StringLiterals;
@@ -35,15 +38,15 @@ Result<OpenedSession> SessionService::open(const domain::CallContext &call,
     auto opened = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::User>> {
         // The lock orders this login with a change of the password and with disabling the user.
         // Both end all sessions, so this one must not open after them with an old proof.
-        auto now = m_users.findForUpdate(tx, user.id);
+        auto now = storage::users::findForUpdate(tx, user.id);
         if (!now || !now->user.enabled || !user.confirm(tx, *now))
             return refuseProof(user, u"auth.login"_s);
-        m_sessions.insert(tx, sessionId, user.id, {expiresAt * microsPerSecond});
+        storage::sessions::insert(tx, sessionId, user.id, {expiresAt * microsPerSecond});
         if (user.provenAt)
-            (void)m_sessions.renewProof(tx, sessionId, user.provenAt);
+            (void)storage::sessions::renewProof(tx, sessionId, user.provenAt);
         if (!user.refreshToken.isEmpty())
-            m_refreshTokens.insert(tx, sessionId, user.refreshToken);
-        m_users.rememberLogin(tx, user.id);
+            storage::refresh_tokens::insert(tx, sessionId, user.refreshToken);
+        storage::users::rememberLogin(tx, user.id);
         AuditEvent event{.action = u"auth.login"_s,
                          .resource = resource,
                          .metadata = user.metadata,
@@ -68,9 +71,9 @@ Result<void> SessionService::renew(const domain::CallContext &call, const Proven
 {
     static const QString action = u"auth.prove"_s;
     const auto renewed = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-        const auto now = m_users.findForUpdate(tx, user.id);
+        const auto now = storage::users::findForUpdate(tx, user.id);
         if (user.id != call.actor.id || !now || !now->user.enabled || !user.confirm(tx, *now) ||
-            !m_sessions.renewProof(tx, call.actor.sessionId.value(), user.provenAt))
+            !storage::sessions::renewProof(tx, call.actor.sessionId.value(), user.provenAt))
             return refuseProof(user, action);
         return Audited<bool>(true, AuditEvent{.action = action, .resource = call.actor.actor()});
     });
@@ -82,7 +85,7 @@ Result<void> SessionService::end(const domain::CallContext &call) const
     const auto ended = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
         // The session may have ended since it was checked.
         tx.noteCallerRead();
-        if (!m_sessions.revoke(tx, call.actor.sessionId.value()))
+        if (!storage::sessions::revoke(tx, call.actor.sessionId.value()))
             return MaybeAudited<bool>{};
         return MaybeAudited<bool>{
             .value = true,

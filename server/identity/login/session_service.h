@@ -1,8 +1,6 @@
 // Login sessions. Every way to log in proves who a user is and opens the session here.
 #pragma once
 
-#include "server/identity/login/session_repository.h"
-#include "server/identity/oidc/refresh_token_repository.h"
 #include "server/identity/users/user_repository.h"
 #include "server/platform/crypto/jwt.h"
 #include "server/platform/transactions/unit_of_work.h"
@@ -71,9 +69,6 @@ private:
     const crypto::Jwt &m_jwt;
     const core::Clock &m_clock;
     std::chrono::seconds m_lifetime;
-    storage::SessionRepository m_sessions;
-    storage::RefreshTokenRepository m_refreshTokens;
-    storage::UserRepository m_users;
 };
 
 } // namespace sb::services

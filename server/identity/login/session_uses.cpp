@@ -1,5 +1,7 @@
 #include "server/identity/login/session_uses.h"
 
+#include "server/identity/login/session_repository.h"
+
 #include <QLoggingCategory>
 
 namespace sb::services {
@@ -37,7 +39,7 @@ void SessionUses::note(const domain::CallContext &call)
         return;
     try {
         (void)m_unitOfWork.write(call, [&](storage::Transaction &tx) -> Result<Unaudited<bool>> {
-            m_sessions.rememberUse(tx, *call.actor.sessionId);
+            storage::sessions::rememberUse(tx, *call.actor.sessionId);
             return Unaudited<bool>{AuditExemption::LastSeen, true};
         });
     } catch (const storage::StorageError &error) {

@@ -1,7 +1,6 @@
 // Records when sessions were last used, for the lists that people see. Most calls write nothing.
 #pragma once
 
-#include "server/identity/login/session_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
 
 #include <chrono>
@@ -29,7 +28,6 @@ private:
     [[nodiscard]] bool isDue(const QUuid &sessionId);
 
     const UnitOfWork &m_unitOfWork;
-    storage::SessionRepository m_sessions;
     std::mutex m_mutex;
     QHash<QUuid, Clock::time_point> m_noted;
 };

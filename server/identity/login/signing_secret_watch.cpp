@@ -12,9 +12,10 @@ Swept SigningSecretWatch::sweep()
 {
     const auto isAnother = m_unitOfWork.write(
         systemCall(), [&](storage::Transaction &tx) -> core::Result<services::Unaudited<bool>> {
-            m_repository.use(tx, m_secrets.current, m_isStart);
-            return services::Unaudited<bool>{.why = services::AuditExemption::LastSeen,
-                                             .value = m_repository.isAnotherInUse(tx, m_secrets)};
+            storage::signing_secrets::use(tx, m_secrets.current, m_isStart);
+            return services::Unaudited<bool>{
+                .why = services::AuditExemption::LastSeen,
+                .value = storage::signing_secrets::isAnotherInUse(tx, m_secrets)};
         });
     m_isStart = false;
     if (!isAnother.value_or(false))

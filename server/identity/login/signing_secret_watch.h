@@ -31,7 +31,6 @@ public:
 private:
     const services::UnitOfWork &m_unitOfWork;
     storage::SigningSecrets m_secrets;
-    storage::SigningSecretRepository m_repository;
     bool m_isStart = true;
 };
 

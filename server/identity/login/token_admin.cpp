@@ -1,5 +1,8 @@
 #include "server/identity/login/token_admin.h"
 
+#include "server/identity/login/api_token_repository.h"
+#include "server/identity/roles/user_role_repository.h"
+#include "server/identity/users/user_repository.h"
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
@@ -46,7 +49,7 @@ Result<api::User> TokenAdmin::findManaged(Transaction &tx, const domain::Caller 
                                           const QUuid &userId) const
 {
     const bool managesUsers = manager.holdsGlobally(model::permissions::userEdit);
-    const auto user = m_users.find(tx, userId);
+    const auto user = storage::users::find(tx, userId);
     if (!user || (userId != manager.id && !managesUsers))
         return notVisible(u"user");
     if (userId != manager.id && user->user.kind == api::UserKind::Person)
@@ -60,9 +63,9 @@ Result<QStringList> TokenAdmin::permissionsFor(Transaction &tx, const domain::Ca
 {
     // A token of their own may keep what its maker holds only within a scope.
     if (owner.id == maker.id && !wanted.permissions)
-        return m_grants.permissionsOf(tx, owner.id);
+        return storage::user_roles::permissionsOf(tx, owner.id);
     QStringList permissions =
-        wanted.permissions ? *wanted.permissions : m_grants.permissionsOf(tx, owner.id);
+        wanted.permissions ? *wanted.permissions : storage::user_roles::permissionsOf(tx, owner.id);
     const auto may = owner.id == maker.id
                          ? domain::checkNoEscalation(maker, permissions)
                          : domain::checkMayTakeOver(maker, {.permissions = permissions});
@@ -74,7 +77,7 @@ Result<QStringList> TokenAdmin::permissionsFor(Transaction &tx, const domain::Ca
 void TokenAdmin::addPermissions(Transaction &tx, ApiToken &token) const
 {
     if (token.hasAllPermissions)
-        token.permissions = m_grants.permissionsOf(tx, token.userId);
+        token.permissions = storage::user_roles::permissionsOf(tx, token.userId);
 }
 
 Result<MadeToken> TokenAdmin::add(const domain::CallContext &call, const QUuid &userId,
@@ -94,7 +97,7 @@ Result<MadeToken> TokenAdmin::add(const domain::CallContext &call, const QUuid &
     const QUuid id = QUuid::createUuid();
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<MadeToken>> {
         // The lock keeps the account from gaining permissions between this check and the new token.
-        m_grants.lockChanges(tx);
+        storage::user_roles::lockChanges(tx);
         const auto actor = currentActor(tx, call);
         if (!actor)
             return failure(actor);
@@ -105,10 +108,10 @@ Result<MadeToken> TokenAdmin::add(const domain::CallContext &call, const QUuid &
         if (!permissions)
             return failure(permissions);
         auto secret = crypto::makeApiToken(m_random);
-        m_tokens.insert(tx,
-                        {.id = id, .userId = userId, .name = *name, .permissions = *permissions},
-                        crypto::hashApiToken(secret.view()), wanted.lifetimeSeconds);
-        ApiToken made = m_tokens.find(tx, id).value();
+        storage::api_tokens::insert(
+            tx, {.id = id, .userId = userId, .name = *name, .permissions = *permissions},
+            crypto::hashApiToken(secret.view()), wanted.lifetimeSeconds);
+        ApiToken made = storage::api_tokens::find(tx, id).value();
         AuditEvent event = eventOf(u"token.create"_s, made);
         event.metadata.insert(u"expires_at"_s, QString::fromLatin1(core::toTextTs(made.expiresAt)));
         return Audited<MadeToken>({.token = std::move(made), .secret = std::move(secret)},
@@ -123,7 +126,7 @@ Result<domain::Page<ApiToken>> TokenAdmin::list(const domain::CallContext &call,
     return m_unitOfWork.read(call, [&](Transaction &tx) -> Result<domain::Page<ApiToken>> {
         if (const auto owner = findManaged(tx, call.actor, userId); !owner)
             return failure(owner);
-        auto tokens = m_tokens.listOf(tx, userId, page);
+        auto tokens = storage::api_tokens::listOf(tx, userId, page);
         for (ApiToken &token : tokens.items)
             addPermissions(tx, token);
         return tokens;
@@ -134,7 +137,7 @@ Result<void> TokenAdmin::revoke(const domain::CallContext &call, const QUuid &us
                                 const QUuid &tokenId) const
 {
     const auto revoked = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-        m_grants.lockChanges(tx);
+        storage::user_roles::lockChanges(tx);
         const auto actor = currentActor(tx, call);
         if (!actor)
             return failure(actor);
@@ -142,8 +145,8 @@ Result<void> TokenAdmin::revoke(const domain::CallContext &call, const QUuid &us
             return failure(owner);
         if (actor->tokenId && userId == actor->id && tokenId != *actor->tokenId)
             return failure(onlyItself());
-        const auto token = m_tokens.find(tx, tokenId);
-        if (!token || token->userId != userId || !m_tokens.revoke(tx, tokenId))
+        const auto token = storage::api_tokens::find(tx, tokenId);
+        if (!token || token->userId != userId || !storage::api_tokens::revoke(tx, tokenId))
             return notFound(u"API token");
         return Audited<bool>(true, eventOf(u"token.revoke"_s, *token));
     });
@@ -154,7 +157,7 @@ Result<int> TokenAdmin::revokeAll(const domain::CallContext &call, const QUuid &
 {
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<int>> {
         // Waits for a token that is being created.
-        m_grants.lockChanges(tx);
+        storage::user_roles::lockChanges(tx);
         const auto actor = currentActor(tx, call);
         if (!actor)
             return failure(actor);
@@ -162,7 +165,7 @@ Result<int> TokenAdmin::revokeAll(const domain::CallContext &call, const QUuid &
             return failure(owner);
         if (actor->tokenId && userId == actor->id)
             return failure(onlyItself());
-        const int revoked = m_tokens.revokeAllOf(tx, userId);
+        const int revoked = storage::api_tokens::revokeAllOf(tx, userId);
         if (revoked == 0)
             return MaybeAudited<int>{};
         return MaybeAudited<int>{.value = revoked,

@@ -1,9 +1,7 @@
 // Creates, lists and revokes API tokens, the credentials for programs.
 #pragma once
 
-#include "server/identity/login/api_token_repository.h"
-#include "server/identity/roles/user_role_repository.h"
-#include "server/identity/users/user_repository.h"
+#include "server/platform/common/page.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "shared/core/secret_bytes.h"
 #include "shared/crypto/random_source.h"
@@ -61,9 +59,6 @@ private:
 
     const UnitOfWork &m_unitOfWork;
     crypto::RandomSource &m_random;
-    storage::ApiTokenRepository m_tokens;
-    storage::UserRepository m_users;
-    storage::UserRoleRepository m_grants;
 };
 
 } // namespace sb::services

@@ -1,5 +1,10 @@
 #include "server/identity/oidc/external_accounts.h"
 
+#include "server/identity/login/api_token_repository.h"
+#include "server/identity/login/session_repository.h"
+#include "server/identity/oidc/user_identity_repository.h"
+#include "server/identity/scim/scim_token_repository.h"
+#include "server/identity/second_factor/second_factor_repository.h"
 #include "shared/core/uuid_text.h"
 
 namespace sb::services {
@@ -51,10 +56,10 @@ core::Failure taken(const QString &why)
 FoundAccount ExternalAccounts::find(Transaction &tx, const ExternalPerson &person,
                                     const std::optional<LastAdmin> &lastAdmin) const
 {
-    const auto provisioned = m_scimUsers.findByExternalId(tx, person.externalId);
+    const auto provisioned = storage::scim_users::findByExternalId(tx, person.externalId);
     if (isShutOut(tx, provisioned))
         return {.fault = LoginFault::Disabled};
-    if (const auto userId = m_identities.findUser(tx, person.issuer, person.subject)) {
+    if (const auto userId = storage::user_identities::findUser(tx, person.issuer, person.subject)) {
         FoundAccount found = known(tx, *userId, person);
         if (!found.fault && provisioned && provisioned->userId != *userId && lastAdmin)
             unite(tx, *provisioned, found, *lastAdmin);
@@ -68,7 +73,7 @@ FoundAccount ExternalAccounts::find(Transaction &tx, const ExternalPerson &perso
         newcomer.isEmailVerified = false;
     }
     const auto sameEmail =
-        newcomer.email.isEmpty() ? std::nullopt : m_users.findByEmail(tx, newcomer.email);
+        newcomer.email.isEmpty() ? std::nullopt : storage::users::findByEmail(tx, newcomer.email);
     if (sameEmail)
         return sameAddress(tx, *sameEmail, newcomer);
     if (!m_rules.createsUsers)
@@ -81,13 +86,13 @@ FoundAccount ExternalAccounts::find(Transaction &tx, const ExternalPerson &perso
 FoundAccount ExternalAccounts::known(Transaction &tx, const QUuid &userId,
                                      const ExternalPerson &person) const
 {
-    const api::User before = m_users.findForUpdate(tx, userId).value().user;
+    const api::User before = storage::users::findForUpdate(tx, userId).value().user;
     // The link may have ended while this login waited for the lock.
-    if (m_identities.findUser(tx, person.issuer, person.subject) != userId)
+    if (storage::user_identities::findUser(tx, person.issuer, person.subject) != userId)
         return {.fault = LoginFault::Busy};
-    if (!before.enabled || isShutOut(tx, m_scimUsers.findByAccount(tx, userId)))
+    if (!before.enabled || isShutOut(tx, storage::scim_users::findByAccount(tx, userId)))
         return {.fault = LoginFault::Disabled};
-    m_identities.setExternalId(tx, person.issuer, userId, person.externalId);
+    storage::user_identities::setExternalId(tx, person.issuer, userId, person.externalId);
     return {.userId = userId, .events = follow(tx, before, person, providerAsCause)};
 }
 
@@ -103,11 +108,11 @@ std::vector<AuditEvent> ExternalAccounts::follow(Transaction &tx, const api::Use
     if (email == user.email && name == user.displayName)
         return {};
     std::vector<AuditEvent> events;
-    const auto holder = email == user.email ? std::nullopt : m_users.findByEmail(tx, email);
+    const auto holder = email == user.email ? std::nullopt : storage::users::findByEmail(tx, email);
     if (holder && isLeaverWithAddress(tx, holder->user, person))
         events.push_back(freeAddress(tx, holder->user));
-    m_identities.follow(tx, user.id, email, name);
-    const api::User after = m_users.find(tx, user.id).value().user;
+    storage::user_identities::follow(tx, user.id, email, name);
+    const api::User after = storage::users::find(tx, user.id).value().user;
     if (after.email == user.email && after.displayName == user.displayName)
         return events;
     const auto labels = [](const api::User &labelled) {
@@ -128,17 +133,17 @@ FoundAccount ExternalAccounts::created(Transaction &tx, const ExternalPerson &pe
 {
     const api::User user{
         .id = QUuid::createUuid(), .email = person.email, .displayName = person.displayName};
-    if (!m_users.insert(tx, user, {})) {
+    if (!storage::users::insert(tx, user, {})) {
         // Another login has created a user with this address since the search. If it was the same
         // person, the account is there now.
-        const auto userId = m_identities.findUser(tx, person.issuer, person.subject);
+        const auto userId = storage::user_identities::findUser(tx, person.issuer, person.subject);
         return userId ? known(tx, *userId, person)
                       : FoundAccount{.fault = LoginFault::AddressTaken};
     }
     // The same person has logged in at the same moment with another address.
-    if (!m_identities.insert(tx, person.issuer, person.subject, user.id))
+    if (!storage::user_identities::insert(tx, person.issuer, person.subject, user.id))
         return {.fault = LoginFault::Busy};
-    m_identities.setExternalId(tx, person.issuer, user.id, person.externalId);
+    storage::user_identities::setExternalId(tx, person.issuer, user.id, person.externalId);
     return {.userId = user.id,
             .events = {{.action = u"user.create"_s,
                         .resource = userResource(user.id),
@@ -154,7 +159,7 @@ FoundAccount ExternalAccounts::created(Transaction &tx, const ExternalPerson &pe
 FoundAccount ExternalAccounts::firstLogin(Transaction &tx, const QUuid &userId,
                                           const ExternalPerson &person) const
 {
-    const api::User user = m_users.findForUpdate(tx, userId).value().user;
+    const api::User user = storage::users::findForUpdate(tx, userId).value().user;
     if (!user.enabled)
         return {.fault = LoginFault::Disabled};
     auto event = isForEmergencies(user)
@@ -175,12 +180,13 @@ void ExternalAccounts::unite(Transaction &tx, storage::ProvisionedUser provision
                              FoundAccount &found, const LastAdmin &lastAdmin) const
 {
     const QUuid unused = std::exchange(provisioned.userId, found.userId);
-    if (isForEmergencies(m_users.find(tx, found.userId).value().user) ||
-        m_scimUsers.findByAccount(tx, found.userId) || m_identities.isLinked(tx, unused))
+    if (isForEmergencies(storage::users::find(tx, found.userId).value().user) ||
+        storage::scim_users::findByAccount(tx, found.userId) ||
+        storage::user_identities::isLinked(tx, unused))
         return;
-    m_scimUsers.save(tx, provisioned);
+    storage::scim_users::save(tx, provisioned);
     found.closed = unused;
-    const api::User user = m_users.findForUpdate(tx, unused).value().user;
+    const api::User user = storage::users::findForUpdate(tx, unused).value().user;
     if (!user.enabled)
         return;
     auto events = m_switch.turn(tx, user, false, lastAdmin);
@@ -204,7 +210,8 @@ FoundAccount ExternalAccounts::sameAddress(Transaction &tx, const storage::UserW
         found.events.insert(found.events.begin(), std::move(freed));
         return found;
     }
-    if (user.user.kind != api::UserKind::Person || m_identities.find(tx, person.issuer, userId) ||
+    if (user.user.kind != api::UserKind::Person ||
+        storage::user_identities::find(tx, person.issuer, userId) ||
         isSomebodyElse(tx, userId, person))
         return {.fault = LoginFault::AddressTaken};
     if (!user.user.enabled)
@@ -215,7 +222,7 @@ FoundAccount ExternalAccounts::sameAddress(Transaction &tx, const storage::UserW
         if (!event)
             return {.fault = LoginFault::AddressTaken};
         event->actor = userResource(userId);
-        m_identities.setExternalId(tx, person.issuer, userId, person.externalId);
+        storage::user_identities::setExternalId(tx, person.issuer, userId, person.externalId);
         return {.userId = userId, .events = {std::move(*event)}};
     }
     if (user.passwordHash.isEmpty())
@@ -226,22 +233,22 @@ FoundAccount ExternalAccounts::sameAddress(Transaction &tx, const storage::UserW
 Result<FoundAccount> ExternalAccounts::provision(Transaction &tx,
                                                  const ExternalPerson &person) const
 {
-    auto userId = m_identities.findByExternalId(tx, person.issuer, person.externalId);
+    auto userId = storage::user_identities::findByExternalId(tx, person.issuer, person.externalId);
     if (!userId)
-        userId = m_identities.findUser(tx, person.issuer, person.subject);
+        userId = storage::user_identities::findUser(tx, person.issuer, person.subject);
     if (userId) {
-        const api::User user = m_users.findForUpdate(tx, *userId).value().user;
-        if (isForEmergencies(user) || m_scimUsers.findByAccount(tx, *userId))
+        const api::User user = storage::users::findForUpdate(tx, *userId).value().user;
+        if (isForEmergencies(user) || storage::scim_users::findByAccount(tx, *userId))
             return taken(u"SCIM cannot manage the account of this person."_s);
         return FoundAccount{.userId = *userId, .events = follow(tx, user, person, u"SCIM"_s)};
     }
     FoundAccount found{.userId = QUuid::createUuid()};
-    const auto holder = m_users.findByEmail(tx, person.email);
+    const auto holder = storage::users::findByEmail(tx, person.email);
     if (holder && isLeaverWithAddress(tx, holder->user, person))
         found.events.push_back(freeAddress(tx, holder->user));
     const api::User user{
         .id = found.userId, .email = person.email, .displayName = person.displayName};
-    if (!m_users.insert(tx, user, {}))
+    if (!storage::users::insert(tx, user, {}))
         return taken(
             u"Another account has the address %1. If it belongs to this person, they must "
             "log in with the identity provider once. SCIM can manage the account then. If it "
@@ -258,7 +265,7 @@ Result<FoundAccount> ExternalAccounts::provision(Transaction &tx,
 bool ExternalAccounts::isShutOut(Transaction &tx,
                                  const std::optional<storage::ProvisionedUser> &user) const
 {
-    return user && !user->scim.active && m_scimTokens.hasAny(tx);
+    return user && !user->scim.active && storage::scim_tokens::hasAny(tx);
 }
 
 /// Returns whether the account was closed for another person, who had the address before.
@@ -273,20 +280,21 @@ bool ExternalAccounts::isLeaverWithAddress(Transaction &tx, const api::User &hol
 bool ExternalAccounts::isSomebodyElse(Transaction &tx, const QUuid &userId,
                                       const ExternalPerson &person) const
 {
-    const auto provisioned = m_scimUsers.findByAccount(tx, userId);
-    const QString externalId = provisioned && !provisioned->scim.externalId.isEmpty()
-                                   ? provisioned->scim.externalId
-                                   : m_identities.externalIdOf(tx, person.issuer, userId);
+    const auto provisioned = storage::scim_users::findByAccount(tx, userId);
+    const QString externalId =
+        provisioned && !provisioned->scim.externalId.isEmpty()
+            ? provisioned->scim.externalId
+            : storage::user_identities::externalIdOf(tx, person.issuer, userId);
     if (!externalId.isEmpty() && !person.externalId.isEmpty())
         return externalId != person.externalId;
-    const auto identity = m_identities.find(tx, person.issuer, userId);
+    const auto identity = storage::user_identities::find(tx, person.issuer, userId);
     return identity && !person.subject.isEmpty() && identity->subject != person.subject;
 }
 
 AuditEvent ExternalAccounts::freeAddress(Transaction &tx, const api::User &leaver) const
 {
     const QString former = formerAddress(leaver);
-    m_identities.follow(tx, leaver.id, former, leaver.displayName);
+    storage::user_identities::follow(tx, leaver.id, former, leaver.displayName);
     return {.action = u"user.update"_s,
             .resource = userResource(leaver.id),
             .metadata = {{u"cause"_s, u"address given to another person"_s},
@@ -297,25 +305,25 @@ AuditEvent ExternalAccounts::freeAddress(Transaction &tx, const api::User &leave
 
 void ExternalAccounts::endAccess(Transaction &tx, const QUuid &userId, QJsonObject &metadata) const
 {
-    m_identities.removePassword(tx, userId);
+    storage::user_identities::removePassword(tx, userId);
     // It protected only that password.
-    metadata.insert(u"second_factor_removed"_s, m_factors.remove(tx, userId));
-    metadata.insert(u"sessions_ended"_s, m_sessions.revokeAllOf(tx, userId));
-    metadata.insert(u"tokens_revoked"_s, m_tokens.revokeAllOf(tx, userId));
+    metadata.insert(u"second_factor_removed"_s, storage::second_factors::remove(tx, userId));
+    metadata.insert(u"sessions_ended"_s, storage::sessions::revokeAllOf(tx, userId));
+    metadata.insert(u"tokens_revoked"_s, storage::api_tokens::revokeAllOf(tx, userId));
 }
 
 std::optional<AuditEvent> ExternalAccounts::link(Transaction &tx, const QUuid &userId,
                                                  const QString &issuer, const QString &subject,
                                                  LinkReason reason) const
 {
-    if (!m_identities.insert(tx, issuer, subject, userId))
+    if (!storage::user_identities::insert(tx, issuer, subject, userId))
         return std::nullopt;
     QJsonObject metadata{
         {u"issuer"_s, issuer}, {u"subject"_s, subject}, {u"cause"_s, causeOf(reason)}};
     if (reason == LinkReason::OwnersPassword) {
         // Logins with such a password could only change it. Without it, they would not be limited.
-        if (m_identities.removeInitialPassword(tx, userId))
-            metadata.insert(u"sessions_ended"_s, m_sessions.revokeOpenOf(tx, userId));
+        if (storage::user_identities::removeInitialPassword(tx, userId))
+            metadata.insert(u"sessions_ended"_s, storage::sessions::revokeOpenOf(tx, userId));
     } else {
         // The account may get the roles of the person's groups now.
         endAccess(tx, userId, metadata);

@@ -2,14 +2,9 @@
 // own IDs find an account. An e-mail address does not, because it can be given to somebody else.
 #pragma once
 
-#include "server/identity/login/api_token_repository.h"
-#include "server/identity/login/session_repository.h"
 #include "server/identity/oidc/id_token_rules.h"
 #include "server/identity/oidc/oidc_rules.h"
-#include "server/identity/oidc/user_identity_repository.h"
-#include "server/identity/scim/scim_token_repository.h"
 #include "server/identity/scim/scim_user_repository.h"
-#include "server/identity/second_factor/second_factor_repository.h"
 #include "server/identity/users/account_switch.h"
 #include "server/identity/users/user_repository.h"
 #include "server/platform/transactions/audit_log.h"
@@ -54,7 +49,10 @@ public:
     {}
 
     /// Returns whether `find` needs a LastAdmin.
-    [[nodiscard]] bool followScim(storage::Transaction &tx) const { return m_scimUsers.isUsed(tx); }
+    [[nodiscard]] bool followScim(storage::Transaction &tx) const
+    {
+        return storage::scim_users::isUsed(tx);
+    }
 
     /// Finds, creates or links the account of a person who logs in, and updates its name and
     /// address. The caller writes the events in the same transaction, and rolls it back after a
@@ -110,14 +108,7 @@ private:
     [[nodiscard]] AuditEvent freeAddress(storage::Transaction &tx, const api::User &leaver) const;
 
     AccountRules m_rules;
-    storage::UserRepository m_users;
-    storage::UserIdentityRepository m_identities;
-    storage::SessionRepository m_sessions;
-    storage::ApiTokenRepository m_tokens;
-    storage::ScimUserRepository m_scimUsers;
-    storage::ScimTokenRepository m_scimTokens;
     AccountSwitch m_switch;
-    storage::SecondFactorRepository m_factors;
 };
 
 } // namespace sb::services

@@ -68,12 +68,13 @@ Result<api::WrittenGroupRole> GroupRoleAdmin::add(const domain::CallContext &cal
         const auto role = grantedRole(tx, *actor, made.roleId, made.scope);
         if (!role)
             return failure(role);
-        if (!m_roles.insert(tx, made))
-            return MaybeAudited<api::GroupRole>{.value = m_roles.findSame(tx, made).value()};
+        if (!storage::group_roles::insert(tx, made))
+            return MaybeAudited<api::GroupRole>{
+                .value = storage::group_roles::findSame(tx, made).value()};
         std::vector<AuditEvent> events = m_effects.apply(tx, std::nullopt, lastAdmin);
         events.insert(events.begin(), groupRoleEvent(u"group_role.create"_s, made));
-        return MaybeAudited<api::GroupRole>{.value = m_roles.find(tx, made.id).value(),
-                                            .events = std::move(events)};
+        return MaybeAudited<api::GroupRole>{
+            .value = storage::group_roles::find(tx, made.id).value(), .events = std::move(events)};
     };
     auto stored = m_unitOfWork.write(call, added);
     if (!stored)
@@ -84,7 +85,7 @@ Result<api::WrittenGroupRole> GroupRoleAdmin::add(const domain::CallContext &cal
 Result<domain::Page<api::GroupRole>> GroupRoleAdmin::list(const domain::PageRequest &page) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::GroupRole>> {
-        return m_roles.list(tx, page);
+        return storage::group_roles::list(tx, page);
     });
 }
 
@@ -94,8 +95,8 @@ Result<void> GroupRoleAdmin::remove(const domain::CallContext &call, const QUuid
         const LastAdmin lastAdmin(tx);
         if (const auto actor = currentActor(tx, call, model::permissions::userRoleEdit); !actor)
             return failure(actor);
-        const auto role = m_roles.find(tx, id);
-        if (!role || !m_roles.remove(tx, id))
+        const auto role = storage::group_roles::find(tx, id);
+        if (!role || !storage::group_roles::remove(tx, id))
             return notFound(u"group role");
         std::vector<AuditEvent> events = m_effects.apply(tx, std::nullopt, lastAdmin);
         events.insert(events.begin(), groupRoleEvent(u"group_role.delete"_s, *role));

@@ -26,7 +26,6 @@ public:
 private:
     const UnitOfWork &m_unitOfWork;
     GroupRoles m_effects;
-    storage::GroupRoleRepository m_roles;
 };
 
 } // namespace sb::services

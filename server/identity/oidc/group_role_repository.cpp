@@ -28,7 +28,7 @@ std::optional<api::GroupRole> groupRoleFrom(const std::optional<Row> &row)
 
 } // namespace
 
-bool GroupRoleRepository::insert(Transaction &tx, const api::GroupRole &role) const
+bool group_roles::insert(Transaction &tx, const api::GroupRole &role)
 {
     static const QString insertGroupRole = uR"(
         INSERT INTO group_roles (id, group_name, role_id, scope, created_by, scim_group_id)
@@ -40,15 +40,14 @@ bool GroupRoleRepository::insert(Transaction &tx, const api::GroupRole &role) co
                                         role.createdBy, role.group}) == 1;
 }
 
-std::optional<api::GroupRole> GroupRoleRepository::find(Transaction &tx, const QUuid &id) const
+std::optional<api::GroupRole> group_roles::find(Transaction &tx, const QUuid &id)
 {
     static const QString findGroupRole = selectGroupRole + u"WHERE id = ?"_s;
 
     return groupRoleFrom(tx.queryRow(findGroupRole, {id}));
 }
 
-std::optional<api::GroupRole> GroupRoleRepository::findSame(Transaction &tx,
-                                                            const api::GroupRole &role) const
+std::optional<api::GroupRole> group_roles::findSame(Transaction &tx, const api::GroupRole &role)
 {
     static const QString findSameGroupRole =
         selectGroupRole + u"WHERE group_name = ? AND role_id = ? AND scope = ?::jsonb"_s;
@@ -57,8 +56,7 @@ std::optional<api::GroupRole> GroupRoleRepository::findSame(Transaction &tx,
         tx.queryRow(findSameGroupRole, {role.group, role.roleId, jsonText(role.scope)}));
 }
 
-domain::Page<api::GroupRole> GroupRoleRepository::list(Transaction &tx,
-                                                       const domain::PageRequest &page) const
+domain::Page<api::GroupRole> group_roles::list(Transaction &tx, const domain::PageRequest &page)
 {
     static const QString listGroupRoles = selectGroupRole + uR"(
         WHERE ?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid)
@@ -72,8 +70,7 @@ domain::Page<api::GroupRole> GroupRoleRepository::list(Transaction &tx,
         &api::GroupRole::createdAt);
 }
 
-std::vector<api::GroupRole> GroupRoleRepository::listOfRole(Transaction &tx,
-                                                            const QUuid &roleId) const
+std::vector<api::GroupRole> group_roles::listOfRole(Transaction &tx, const QUuid &roleId)
 {
     static const QString listGroupsOfRole =
         selectGroupRole + u"WHERE role_id = ? ORDER BY group_roles.created_at, group_roles.id"_s;
@@ -84,14 +81,14 @@ std::vector<api::GroupRole> GroupRoleRepository::listOfRole(Transaction &tx,
     return roles;
 }
 
-bool GroupRoleRepository::remove(Transaction &tx, const QUuid &id) const
+bool group_roles::remove(Transaction &tx, const QUuid &id)
 {
     static const QString removeGroupRole = u"DELETE FROM group_roles WHERE id = ?"_s;
 
     return tx.execute(removeGroupRole, {id}) == 1;
 }
 
-void GroupRoleRepository::bind(Transaction &tx, const domain::ScimGroup &group) const
+void group_roles::bind(Transaction &tx, const domain::ScimGroup &group)
 {
     static const QString bindGroupRoles =
         u"UPDATE group_roles SET scim_group_id = ? WHERE group_name = ? AND scim_group_id IS NULL"_s;
@@ -99,8 +96,7 @@ void GroupRoleRepository::bind(Transaction &tx, const domain::ScimGroup &group) 
     tx.execute(bindGroupRoles, {group.id, group.displayName});
 }
 
-void GroupRoleRepository::rename(Transaction &tx, const domain::ScimGroup &group,
-                                 const QString &before) const
+void group_roles::rename(Transaction &tx, const domain::ScimGroup &group, const QString &before)
 {
     // A role that the new name gives already is not needed twice. Another group may get the old
     // name.
@@ -117,7 +113,7 @@ void GroupRoleRepository::rename(Transaction &tx, const domain::ScimGroup &group
     tx.execute(removeOldName, {group.id, before});
 }
 
-bool GroupRoleRepository::isUsed(Transaction &tx) const
+bool group_roles::isUsed(Transaction &tx)
 {
     static const QString findGroupRole = uR"(
         SELECT EXISTS (SELECT FROM group_roles)
@@ -126,8 +122,8 @@ bool GroupRoleRepository::isUsed(Transaction &tx) const
     return tx.queryRow(findGroupRole).value().flag("used"_L1);
 }
 
-void GroupRoleRepository::setGroups(Transaction &tx, const QString &issuer, const QUuid &userId,
-                                    const QStringList &groups) const
+void group_roles::setGroups(Transaction &tx, const QString &issuer, const QUuid &userId,
+                            const QStringList &groups)
 {
     // The last login counts. After a change of the provider, the groups of the old one end.
     static const QString setGroupsOfUser = uR"(
@@ -137,8 +133,8 @@ void GroupRoleRepository::setGroups(Transaction &tx, const QString &issuer, cons
     tx.execute(setGroupsOfUser, {issuer, jsonText(groups), userId});
 }
 
-std::vector<NamedGrant> GroupRoleRepository::removeLapsed(Transaction &tx,
-                                                          const std::optional<QUuid> &userId) const
+std::vector<NamedGrant> group_roles::removeLapsed(Transaction &tx,
+                                                  const std::optional<QUuid> &userId)
 {
     static const QString removeLapsedGrants = uR"(
         WITH lapsed AS (
@@ -156,8 +152,7 @@ std::vector<NamedGrant> GroupRoleRepository::removeLapsed(Transaction &tx,
     return namedGrantsFrom(tx.query(removeLapsedGrants, {userId, userId}));
 }
 
-std::vector<NamedGrant> GroupRoleRepository::addMissing(Transaction &tx,
-                                                        const std::optional<QUuid> &userId) const
+std::vector<NamedGrant> group_roles::addMissing(Transaction &tx, const std::optional<QUuid> &userId)
 {
     static const QString addMissingGrants = uR"(
         WITH missing AS (
@@ -176,7 +171,7 @@ std::vector<NamedGrant> GroupRoleRepository::addMissing(Transaction &tx,
     return namedGrantsFrom(tx.query(addMissingGrants, {userId, userId}));
 }
 
-void GroupRoleRepository::restore(Transaction &tx, const api::UserRole &grant) const
+void group_roles::restore(Transaction &tx, const api::UserRole &grant)
 {
     static const QString restoreGrant = uR"(
         INSERT INTO user_roles (id, user_id, role_id, scope, granted_by, granted_at, from_group)

@@ -31,11 +31,11 @@ bool GroupRoles::keepsLastAdmin(storage::Transaction &tx, const api::UserRole &l
     if (!lapsed.scope.empty() || lastAdmin.check())
         return false;
     const bool canBeGranted = lastAdmin.checkGranting().has_value();
-    m_roles.restore(tx, lapsed);
+    storage::group_roles::restore(tx, lapsed);
     // All permissions may come from several roles. The one that can grant the others is enough.
     if (lastAdmin.check() || (!canBeGranted && lastAdmin.checkGranting()))
         return true;
-    (void)m_grants.remove(tx, lapsed.id);
+    (void)storage::user_roles::remove(tx, lapsed.id);
     return false;
 }
 
@@ -46,9 +46,9 @@ void GroupRoles::follow(storage::Transaction &tx, const domain::ScimGroup &group
     if (!group.externalId.isEmpty() || group.displayName == before)
         return;
     if (before.isEmpty())
-        m_roles.bind(tx, group);
+        storage::group_roles::bind(tx, group);
     else
-        m_roles.rename(tx, group, before);
+        storage::group_roles::rename(tx, group, before);
 }
 
 std::vector<AuditEvent> GroupRoles::apply(storage::Transaction &tx,
@@ -56,9 +56,9 @@ std::vector<AuditEvent> GroupRoles::apply(storage::Transaction &tx,
                                           const LastAdmin &lastAdmin, GroupSource source) const
 {
     std::vector<AuditEvent> events;
-    for (const auto &[grant, roleName] : m_roles.addMissing(tx, userId))
+    for (const auto &[grant, roleName] : storage::group_roles::addMissing(tx, userId))
         events.push_back(withGroupAsCause(grantEvent(grant, roleName), source));
-    for (const auto &[grant, roleName] : m_roles.removeLapsed(tx, userId)) {
+    for (const auto &[grant, roleName] : storage::group_roles::removeLapsed(tx, userId)) {
         if (keepsLastAdmin(tx, grant, lastAdmin)) {
             qCWarning(groupRolesLog,
                       "%s keeps the role %s without its group, because no other administrator "

@@ -18,13 +18,16 @@ class GroupRoles
 {
 public:
     /// Returns whether groups give any roles. Without that, nothing here has an effect.
-    [[nodiscard]] bool areUsed(storage::Transaction &tx) const { return m_roles.isUsed(tx); }
+    [[nodiscard]] bool areUsed(storage::Transaction &tx) const
+    {
+        return storage::group_roles::isUsed(tx);
+    }
 
     /// Stores the groups that a login has told.
     void remember(storage::Transaction &tx, const QString &issuer, const QUuid &userId,
                   const QStringList &groups) const
     {
-        m_roles.setGroups(tx, issuer, userId, groups);
+        storage::group_roles::setGroups(tx, issuer, userId, groups);
     }
 
     /// The roles of a group of SCIM stay with it when it gets another name. `before` is empty for a
@@ -44,9 +47,6 @@ private:
     /// Restores the lapsed grant if its user is the last administrator, and returns whether it did.
     [[nodiscard]] bool keepsLastAdmin(storage::Transaction &tx, const api::UserRole &lapsed,
                                       const LastAdmin &lastAdmin) const;
-
-    storage::GroupRoleRepository m_roles;
-    storage::UserRoleRepository m_grants;
 };
 
 } // namespace sb::services

@@ -1,6 +1,8 @@
 #include "server/identity/oidc/identity_admin.h"
 
+#include "server/identity/login/session_repository.h"
 #include "server/identity/oidc/id_token_rules.h"
+#include "server/identity/oidc/user_identity_repository.h"
 #include "server/identity/users/account_takeover.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/transactions/current_actor.h"
@@ -27,9 +29,9 @@ core::Failure notLinked()
 Result<api::UserIdentity> IdentityAdmin::get(const QUuid &userId) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<api::UserIdentity> {
-        if (!m_users.find(tx, userId))
+        if (!storage::users::find(tx, userId))
             return notFound(u"user");
-        auto identity = m_identities.find(tx, m_issuer, userId);
+        auto identity = storage::user_identities::find(tx, m_issuer, userId);
         if (!identity)
             return notLinked();
         return std::move(*identity);
@@ -56,7 +58,7 @@ Result<void> IdentityAdmin::link(const domain::CallContext &call, const QUuid &u
             const auto actor = currentActor(tx, call, model::permissions::userEdit);
             if (!actor)
                 return failure(actor);
-            const auto user = m_users.findForUpdate(tx, userId);
+            const auto user = storage::users::findForUpdate(tx, userId);
             if (!user)
                 return notFound(u"user");
             if (user->user.isService())
@@ -64,13 +66,13 @@ Result<void> IdentityAdmin::link(const domain::CallContext &call, const QUuid &u
                                u"A service account cannot log in. Create an API token for it."_s);
             if (const auto may = checkMayTakeOver(tx, *actor, userId); !may)
                 return failure(may);
-            const auto before = m_identities.find(tx, m_issuer, userId);
+            const auto before = storage::user_identities::find(tx, m_issuer, userId);
             if (before && before->subject == subject)
                 return MaybeAudited<bool>{};
             int ended = 0;
             std::vector<AuditEvent> events;
-            if (before && m_identities.remove(tx, m_issuer, userId)) {
-                ended = m_sessions.revokeAllOf(tx, userId);
+            if (before && storage::user_identities::remove(tx, m_issuer, userId)) {
+                ended = storage::sessions::revokeAllOf(tx, userId);
                 events = m_groupRoles.apply(tx, userId, lastAdmin);
             }
             auto event = m_accounts.link(tx, userId, m_issuer, subject, LinkReason::Administrator);
@@ -95,16 +97,16 @@ Result<void> IdentityAdmin::unlink(const domain::CallContext &call, const QUuid 
         const auto actor = currentActor(tx, call, model::permissions::userEdit);
         if (!actor)
             return failure(actor);
-        if (!m_users.findForUpdate(tx, userId))
+        if (!storage::users::findForUpdate(tx, userId))
             return notFound(u"user");
         // Without the link, the account has no roles of groups and can get a password. The next
         // login with the provider can bring the roles back.
         if (const auto may = checkMayTakeOver(tx, *actor, userId); !may)
             return failure(may);
-        const auto identity = m_identities.find(tx, m_issuer, userId);
-        if (!identity || !m_identities.remove(tx, m_issuer, userId))
+        const auto identity = storage::user_identities::find(tx, m_issuer, userId);
+        if (!identity || !storage::user_identities::remove(tx, m_issuer, userId))
             return notLinked();
-        const int ended = m_sessions.revokeAllOf(tx, userId);
+        const int ended = storage::sessions::revokeAllOf(tx, userId);
         std::vector<AuditEvent> events = m_groupRoles.apply(tx, userId, lastAdmin);
         events.insert(events.begin(), {.action = u"user.unlink"_s,
                                        .resource = userResource(userId),

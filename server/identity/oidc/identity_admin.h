@@ -1,7 +1,6 @@
 // Links between users and their identities at the company's identity provider.
 #pragma once
 
-#include "server/identity/login/session_repository.h"
 #include "server/identity/oidc/external_accounts.h"
 #include "server/identity/oidc/group_roles.h"
 #include "server/platform/transactions/unit_of_work.h"
@@ -36,9 +35,6 @@ private:
     QString m_issuer;
     ExternalAccounts m_accounts;
     GroupRoles m_groupRoles;
-    storage::UserRepository m_users;
-    storage::UserIdentityRepository m_identities;
-    storage::SessionRepository m_sessions;
 };
 
 } // namespace sb::services

@@ -26,10 +26,9 @@ core::Failure withoutLinks(const QString &issuer, const QStringList &known)
 Result<MovedLinks> moveLinks(const UnitOfWork &unitOfWork, const domain::CallContext &system,
                              const QString &from, const QString &to)
 {
-    const storage::UserIdentityRepository identities;
     return unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<MovedLinks>> {
         MaybeAudited<MovedLinks> done;
-        for (const auto &[userId, subject] : identities.moveAll(tx, from, to))
+        for (const auto &[userId, subject] : storage::user_identities::moveAll(tx, from, to))
             done.events.push_back({.action = u"user.link"_s,
                                    .resource = userResource(userId),
                                    .metadata = {{u"issuer"_s, to},
@@ -37,9 +36,9 @@ Result<MovedLinks> moveLinks(const UnitOfWork &unitOfWork, const domain::CallCon
                                                 {u"cause"_s, u"new address of the provider"_s},
                                                 {u"issuer_before"_s, from}}});
         done.value.moved = static_cast<int>(done.events.size());
-        done.value.left = identities.emailsAt(tx, from);
+        done.value.left = storage::user_identities::emailsAt(tx, from);
         if (done.events.empty() && done.value.left.isEmpty())
-            return withoutLinks(from, identities.issuers(tx));
+            return withoutLinks(from, storage::user_identities::issuers(tx));
         return done;
     });
 }

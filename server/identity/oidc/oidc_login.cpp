@@ -1,6 +1,7 @@
 #include "server/identity/oidc/oidc_login.h"
 
 #include "server/identity/oidc/oidc_tokens.h"
+#include "server/identity/oidc/user_identity_repository.h"
 #include "shared/core/base64_text.h"
 #include "shared/core/wording.h"
 #include "shared/crypto/constant_time.h"
@@ -96,9 +97,9 @@ LoginStep OidcLogin::begin(const domain::CallContext &call, const AskingProgram 
     const QByteArray secret = browser.isEmpty() ? randomText() : browser;
     const auto begun =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<bool>> {
-            m_logins.begin(tx, crypto::sha256(state),
-                           {.program = program, .browserHash = crypto::sha256(secret)},
-                           loginSeconds);
+            storage::oidc_logins::begin(tx, crypto::sha256(state),
+                                        {.program = program, .browserHash = crypto::sha256(secret)},
+                                        loginSeconds);
             return Unaudited<bool>{AuditExemption::LoginCounters, true};
         });
     if (!begun)
@@ -119,8 +120,9 @@ LoginStep OidcLogin::finish(const domain::CallContext &call, const ProviderRespo
     using Asked = std::optional<storage::BegunLogin>;
     const auto asked =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<Asked>> {
-            return Unaudited<Asked>{AuditExemption::LoginCounters,
-                                    m_logins.take(tx, crypto::sha256(answer.state.toUtf8()))};
+            return Unaudited<Asked>{
+                AuditExemption::LoginCounters,
+                storage::oidc_logins::take(tx, crypto::sha256(answer.state.toUtf8()))};
         });
     if (!asked || !*asked)
         return {.fault = LoginFault::Expired};
@@ -270,8 +272,8 @@ std::optional<LoginFault> OidcLogin::admit(const domain::CallContext &call,
                 }
             }
             const bool isTyped = !program.port || account.needsPassword;
-            m_logins.insertCode(tx, crypto::sha256(code), stored,
-                                isTyped ? typedCodeSeconds : codeSeconds);
+            storage::oidc_logins::insertCode(tx, crypto::sha256(code), stored,
+                                             isTyped ? typedCodeSeconds : codeSeconds);
             return MaybeAudited<bool>{.value = true,
                                       .events = std::move(account.events),
                                       .whyNone = AuditExemption::LoginCounters};
@@ -290,7 +292,7 @@ Result<ProvenPerson> OidcLogin::prove(const domain::CallContext &call, const QBy
     const QByteArray codeHash = crypto::sha256(code);
     const auto found = m_parts.unitOfWork
                            .read([&](Transaction &tx) -> Result<std::optional<storage::LoginCode>> {
-                               return m_logins.findCode(tx, codeHash);
+                               return storage::oidc_logins::findCode(tx, codeHash);
                            })
                            .value();
     if (!found || !crypto::equalInConstantTime(core::toBase64Url(crypto::sha256(verifier)),
@@ -308,8 +310,8 @@ Result<ProvenPerson> OidcLogin::prove(const domain::CallContext &call, const QBy
     }
     ProvenUser user{.id = found->userId,
                     .confirm =
-                        [this, codeHash](Transaction &tx, const storage::UserWithPassword &) {
-                            return m_logins.useCode(tx, codeHash);
+                        [codeHash](Transaction &tx, const storage::UserWithPassword &) {
+                            return storage::oidc_logins::useCode(tx, codeHash);
                         },
                     .provenAt = found->provenAt,
                     .refreshToken = found->refreshToken,
@@ -326,7 +328,7 @@ Result<void> OidcLogin::link(const domain::CallContext &call, const storage::Log
 {
     const auto user = m_parts.unitOfWork.read(
         [&](Transaction &tx) -> Result<std::optional<storage::UserWithPassword>> {
-            return m_users.find(tx, code.userId);
+            return storage::users::find(tx, code.userId);
         });
     if (!user || !*user)
         return expiredCode();
@@ -337,14 +339,14 @@ Result<void> OidcLogin::link(const domain::CallContext &call, const storage::Log
     const auto linked =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
             const std::optional<LastAdmin> lastAdmin = lastAdminFor(tx);
-            const auto now = m_users.findForUpdate(tx, code.userId);
+            const auto now = storage::users::findForUpdate(tx, code.userId);
             if (owner->id != code.userId || !now || !owner->confirm(tx, *now))
                 return expiredCode();
             auto event = m_accounts.link(tx, code.userId, *code.issuer, *code.subject,
                                          LinkReason::OwnersPassword);
             if (!event)
                 return expiredCode();
-            m_identities.setExternalId(tx, *code.issuer, code.userId, code.externalId);
+            storage::user_identities::setExternalId(tx, *code.issuer, code.userId, code.externalId);
             event->actor = userResource(code.userId);
             std::vector<AuditEvent> events = followGroups(tx, code.userId, code.groups, lastAdmin);
             events.insert(events.begin(), std::move(*event));

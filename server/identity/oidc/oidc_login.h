@@ -146,9 +146,6 @@ private:
     GroupRoles m_groupRoles;
     /// Calls to the provider at the same time. A slow provider must not occupy all worker threads.
     ConcurrencyLimit m_places;
-    storage::OidcLoginRepository m_logins;
-    storage::UserRepository m_users;
-    storage::UserIdentityRepository m_identities;
 };
 
 } // namespace sb::services

@@ -7,8 +7,8 @@ namespace sb::storage {
 using namespace Qt::StringLiterals;
 using domain::AskingProgram;
 
-void OidcLoginRepository::begin(Transaction &tx, const QByteArray &stateHash,
-                                const BegunLogin &login, int lifetimeSeconds) const
+void oidc_logins::begin(Transaction &tx, const QByteArray &stateHash, const BegunLogin &login,
+                        int lifetimeSeconds)
 {
     // Each new login removes some that nobody has finished, so the table stays small.
     static const QString forgetLogins = uR"(
@@ -26,8 +26,7 @@ void OidcLoginRepository::begin(Transaction &tx, const QByteArray &stateHash,
                              program.returnTo, lifetimeSeconds});
 }
 
-std::optional<BegunLogin> OidcLoginRepository::take(Transaction &tx,
-                                                    const QByteArray &stateHash) const
+std::optional<BegunLogin> oidc_logins::take(Transaction &tx, const QByteArray &stateHash)
 {
     static const QString takeLogin = uR"(
         DELETE FROM provider_logins WHERE state_hash = ? AND expires_at > now()
@@ -48,8 +47,8 @@ std::optional<BegunLogin> OidcLoginRepository::take(Transaction &tx,
     return BegunLogin{.program = std::move(program), .browserHash = row->bytes("browser_hash"_L1)};
 }
 
-void OidcLoginRepository::insertCode(Transaction &tx, const QByteArray &codeHash,
-                                     const LoginCode &code, int lifetimeSeconds) const
+void oidc_logins::insertCode(Transaction &tx, const QByteArray &codeHash, const LoginCode &code,
+                             int lifetimeSeconds)
 {
     static const QString forgetCodes = uR"(
         DELETE FROM login_codes WHERE ctid IN (
@@ -66,8 +65,7 @@ void OidcLoginRepository::insertCode(Transaction &tx, const QByteArray &codeHash
                 groups, code.externalId, code.providerSession, code.refreshToken, lifetimeSeconds});
 }
 
-std::optional<LoginCode> OidcLoginRepository::findCode(Transaction &tx,
-                                                       const QByteArray &codeHash) const
+std::optional<LoginCode> oidc_logins::findCode(Transaction &tx, const QByteArray &codeHash)
 {
     static const QString findLoginCode = uR"(
         SELECT challenge, user_id, issuer, subject, proven_at, groups, external_id, provider_session,
@@ -90,7 +88,7 @@ std::optional<LoginCode> OidcLoginRepository::findCode(Transaction &tx,
     return code;
 }
 
-bool OidcLoginRepository::useCode(Transaction &tx, const QByteArray &codeHash) const
+bool oidc_logins::useCode(Transaction &tx, const QByteArray &codeHash)
 {
     static const QString useLoginCode =
         u"DELETE FROM login_codes WHERE code_hash = ? AND expires_at > now()"_s;

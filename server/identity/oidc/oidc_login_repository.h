@@ -40,22 +40,20 @@ struct BegunLogin
     QByteArray browserHash = {};
 };
 
-class OidcLoginRepository
-{
-public:
-    void begin(Transaction &tx, const QByteArray &stateHash, const BegunLogin &login,
-               int lifetimeSeconds) const;
-    /// Returns the login and forgets it, so that each state works once. Returns nullopt for an
-    /// unknown or expired state.
-    [[nodiscard]] std::optional<BegunLogin> take(Transaction &tx,
-                                                 const QByteArray &stateHash) const;
+namespace oidc_logins {
 
-    void insertCode(Transaction &tx, const QByteArray &codeHash, const LoginCode &code,
-                    int lifetimeSeconds) const;
-    [[nodiscard]] std::optional<LoginCode> findCode(Transaction &tx,
-                                                    const QByteArray &codeHash) const;
-    /// Returns false if another call has used the code, or if it has expired.
-    [[nodiscard]] bool useCode(Transaction &tx, const QByteArray &codeHash) const;
-};
+void begin(Transaction &tx, const QByteArray &stateHash, const BegunLogin &login,
+           int lifetimeSeconds);
+/// Returns the login and forgets it, so that each state works once. Returns nullopt for an
+/// unknown or expired state.
+[[nodiscard]] std::optional<BegunLogin> take(Transaction &tx, const QByteArray &stateHash);
+
+void insertCode(Transaction &tx, const QByteArray &codeHash, const LoginCode &code,
+                int lifetimeSeconds);
+[[nodiscard]] std::optional<LoginCode> findCode(Transaction &tx, const QByteArray &codeHash);
+/// Returns false if another call has used the code, or if it has expired.
+[[nodiscard]] bool useCode(Transaction &tx, const QByteArray &codeHash);
+
+} // namespace oidc_logins
 
 } // namespace sb::storage

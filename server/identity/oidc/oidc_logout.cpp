@@ -1,6 +1,9 @@
 #include "server/identity/oidc/oidc_logout.h"
 
+#include "server/identity/login/session_repository.h"
 #include "server/identity/oidc/oidc_tokens.h"
+#include "server/identity/oidc/user_identity_repository.h"
+#include "server/identity/users/user_repository.h"
 
 #include <QLoggingCategory>
 #include <QUrlQuery>
@@ -59,17 +62,18 @@ Result<void> OidcLogout::end(const domain::CallContext &call, const core::Secret
 std::vector<QUuid> OidcLogout::endSessions(storage::Transaction &tx,
                                            const domain::LoggedOut &out) const
 {
-    const auto userId = out.subject.isEmpty()
-                            ? std::nullopt
-                            : m_identities.findUser(tx, m_provider.settings().issuer, out.subject);
+    const auto userId =
+        out.subject.isEmpty()
+            ? std::nullopt
+            : storage::user_identities::findUser(tx, m_provider.settings().issuer, out.subject);
     // The person stays logged in with other browsers and on other machines.
     if (!out.session.isEmpty())
-        return m_sessions.revokeOfProvider(tx, out.session, userId);
+        return storage::sessions::revokeOfProvider(tx, out.session, userId);
     if (!userId)
         return {};
     // The lock waits for a session that is being opened.
-    (void)m_users.findForUpdate(tx, *userId);
-    return std::vector<QUuid>(static_cast<std::size_t>(m_sessions.revokeAllOf(tx, *userId)),
+    (void)storage::users::findForUpdate(tx, *userId);
+    return std::vector<QUuid>(static_cast<std::size_t>(storage::sessions::revokeAllOf(tx, *userId)),
                               *userId);
 }
 

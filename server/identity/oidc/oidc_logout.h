@@ -1,10 +1,7 @@
 // Logouts that the identity provider reports (OpenID Connect Back-Channel Logout 1.0).
 #pragma once
 
-#include "server/identity/login/session_repository.h"
 #include "server/identity/oidc/id_token_rules.h"
-#include "server/identity/oidc/user_identity_repository.h"
-#include "server/identity/users/user_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "shared/core/clock.h"
 #include "shared/outbound/oidc/provider.h"
@@ -37,9 +34,6 @@ private:
     const UnitOfWork &m_unitOfWork;
     const oidc::Provider &m_provider;
     const core::Clock &m_clock;
-    storage::UserIdentityRepository m_identities;
-    storage::UserRepository m_users;
-    storage::SessionRepository m_sessions;
 };
 
 } // namespace sb::services

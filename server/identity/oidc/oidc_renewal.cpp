@@ -1,5 +1,7 @@
 #include "server/identity/oidc/oidc_renewal.h"
 
+#include "server/identity/login/session_repository.h"
+
 #include <stdexcept>
 
 namespace sb::services {
@@ -16,7 +18,8 @@ int OidcRenewal::renewDue(const domain::CallContext &system, int most) const
     using Due = std::optional<RefreshToken>;
     for (int done = 0; done < most; ++done) {
         const auto due = m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<Due>> {
-            return Unaudited<Due>{AuditExemption::LeaseRenewal, m_tokens.takeDue(tx, m_pause)};
+            return Unaudited<Due>{AuditExemption::LeaseRenewal,
+                                  storage::refresh_tokens::takeDue(tx, m_pause)};
         });
         if (!due || !*due)
             return done;
@@ -33,7 +36,7 @@ int OidcRenewal::renewDue(const domain::CallContext &system, int most) const
             continue;
         (void)m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<bool>> {
             return Unaudited<bool>{AuditExemption::LeaseRenewal,
-                                   m_tokens.replace(tx, token, *sealed)};
+                                   storage::refresh_tokens::replace(tx, token, *sealed)};
         });
     }
     return most;
@@ -56,7 +59,8 @@ void OidcRenewal::end(const domain::CallContext &system, const RefreshToken &tok
 {
     (void)m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
         // The session may have ended meanwhile.
-        if (!m_tokens.remove(tx, token) || !m_sessions.revoke(tx, token.sessionId))
+        if (!storage::refresh_tokens::remove(tx, token) ||
+            !storage::sessions::revoke(tx, token.sessionId))
             return MaybeAudited<bool>{.whyNone = AuditExemption::LeaseRenewal};
         return MaybeAudited<bool>{.value = true,
                                   .events = {{.action = u"auth.logout"_s,

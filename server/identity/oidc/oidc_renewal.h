@@ -2,7 +2,6 @@
 // in there. Not every provider reports that somebody has left.
 #pragma once
 
-#include "server/identity/login/session_repository.h"
 #include "server/identity/oidc/refresh_token_repository.h"
 #include "server/platform/transactions/fingerprint_key.h"
 #include "server/platform/transactions/unit_of_work.h"
@@ -38,8 +37,6 @@ private:
     const FingerprintKey &m_fingerprints;
     const oidc::Provider &m_provider;
     std::chrono::seconds m_pause;
-    storage::RefreshTokenRepository m_tokens;
-    storage::SessionRepository m_sessions;
 };
 
 } // namespace sb::services

@@ -4,8 +4,7 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-void RefreshTokenRepository::insert(Transaction &tx, const QUuid &sessionId,
-                                    const QByteArray &sealed) const
+void refresh_tokens::insert(Transaction &tx, const QUuid &sessionId, const QByteArray &sealed)
 {
     static const QString insertToken =
         u"INSERT INTO refresh_tokens (session_id, sealed) VALUES (?, ?)"_s;
@@ -13,8 +12,7 @@ void RefreshTokenRepository::insert(Transaction &tx, const QUuid &sessionId,
     tx.execute(insertToken, {sessionId, sealed});
 }
 
-std::optional<RefreshToken> RefreshTokenRepository::takeDue(Transaction &tx,
-                                                            std::chrono::seconds pause) const
+std::optional<RefreshToken> refresh_tokens::takeDue(Transaction &tx, std::chrono::seconds pause)
 {
     static const QString forgetEnded = uR"(
         DELETE FROM refresh_tokens t USING sessions s
@@ -36,8 +34,7 @@ std::optional<RefreshToken> RefreshTokenRepository::takeDue(Transaction &tx,
                         .sealed = row->bytes("sealed"_L1)};
 }
 
-bool RefreshTokenRepository::replace(Transaction &tx, const RefreshToken &token,
-                                     const QByteArray &sealed) const
+bool refresh_tokens::replace(Transaction &tx, const RefreshToken &token, const QByteArray &sealed)
 {
     static const QString replaceToken =
         u"UPDATE refresh_tokens SET sealed = ? WHERE session_id = ? AND sealed = ?"_s;
@@ -45,7 +42,7 @@ bool RefreshTokenRepository::replace(Transaction &tx, const RefreshToken &token,
     return tx.execute(replaceToken, {sealed, token.sessionId, token.sealed}) == 1;
 }
 
-bool RefreshTokenRepository::remove(Transaction &tx, const RefreshToken &token) const
+bool refresh_tokens::remove(Transaction &tx, const RefreshToken &token)
 {
     static const QString removeToken =
         u"DELETE FROM refresh_tokens WHERE session_id = ? AND sealed = ?"_s;

@@ -6,8 +6,8 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-std::optional<QUuid> UserIdentityRepository::findUser(Transaction &tx, const QString &issuer,
-                                                      const QString &subject) const
+std::optional<QUuid> user_identities::findUser(Transaction &tx, const QString &issuer,
+                                               const QString &subject)
 {
     static const QString findIdentity =
         u"SELECT user_id FROM user_identities WHERE issuer = ? AND subject = ?"_s;
@@ -16,8 +16,8 @@ std::optional<QUuid> UserIdentityRepository::findUser(Transaction &tx, const QSt
     return row ? std::optional(row->uuid("user_id"_L1)) : std::nullopt;
 }
 
-std::optional<api::UserIdentity>
-UserIdentityRepository::find(Transaction &tx, const QString &issuer, const QUuid &userId) const
+std::optional<api::UserIdentity> user_identities::find(Transaction &tx, const QString &issuer,
+                                                       const QUuid &userId)
 {
     static const QString findIdentityOfUser =
         u"SELECT "_s + columnsOf<api::UserIdentity>() +
@@ -27,9 +27,8 @@ UserIdentityRepository::find(Transaction &tx, const QString &issuer, const QUuid
     return row ? std::optional(objectFrom<api::UserIdentity>(*row)) : std::nullopt;
 }
 
-std::optional<QUuid> UserIdentityRepository::findByExternalId(Transaction &tx,
-                                                              const QString &issuer,
-                                                              const QString &externalId) const
+std::optional<QUuid> user_identities::findByExternalId(Transaction &tx, const QString &issuer,
+                                                       const QString &externalId)
 {
     static const QString findByExternal = uR"(
         SELECT user_id FROM user_identities WHERE issuer = ? AND external_id = ? ORDER BY created_at DESC LIMIT 1)"_s;
@@ -38,8 +37,7 @@ std::optional<QUuid> UserIdentityRepository::findByExternalId(Transaction &tx,
     return row ? std::optional(row->uuid("user_id"_L1)) : std::nullopt;
 }
 
-QString UserIdentityRepository::externalIdOf(Transaction &tx, const QString &issuer,
-                                             const QUuid &userId) const
+QString user_identities::externalIdOf(Transaction &tx, const QString &issuer, const QUuid &userId)
 {
     static const QString findExternalId =
         u"SELECT external_id FROM user_identities WHERE issuer = ? AND user_id = ?"_s;
@@ -48,8 +46,8 @@ QString UserIdentityRepository::externalIdOf(Transaction &tx, const QString &iss
     return row ? row->text("external_id"_L1) : QString();
 }
 
-void UserIdentityRepository::setExternalId(Transaction &tx, const QString &issuer,
-                                           const QUuid &userId, const QString &externalId) const
+void user_identities::setExternalId(Transaction &tx, const QString &issuer, const QUuid &userId,
+                                    const QString &externalId)
 {
     static const QString storeExternalId = uR"(
         UPDATE user_identities SET external_id = nullif(?, subject)
@@ -59,8 +57,8 @@ void UserIdentityRepository::setExternalId(Transaction &tx, const QString &issue
         tx.execute(storeExternalId, {externalId, issuer, userId, externalId});
 }
 
-bool UserIdentityRepository::insert(Transaction &tx, const QString &issuer, const QString &subject,
-                                    const QUuid &userId) const
+bool user_identities::insert(Transaction &tx, const QString &issuer, const QString &subject,
+                             const QUuid &userId)
 {
     static const QString insertIdentity = uR"(
         INSERT INTO user_identities (issuer, subject, user_id) VALUES (?, ?, ?)
@@ -69,7 +67,7 @@ bool UserIdentityRepository::insert(Transaction &tx, const QString &issuer, cons
     return tx.execute(insertIdentity, {issuer, subject, userId}) == 1;
 }
 
-bool UserIdentityRepository::isLinked(Transaction &tx, const QUuid &userId) const
+bool user_identities::isLinked(Transaction &tx, const QUuid &userId)
 {
     static const QString findAnyIdentity =
         u"SELECT EXISTS (SELECT FROM user_identities WHERE user_id = ?) AS found"_s;
@@ -77,8 +75,7 @@ bool UserIdentityRepository::isLinked(Transaction &tx, const QUuid &userId) cons
     return tx.queryRow(findAnyIdentity, {userId}).value().flag("found"_L1);
 }
 
-bool UserIdentityRepository::remove(Transaction &tx, const QString &issuer,
-                                    const QUuid &userId) const
+bool user_identities::remove(Transaction &tx, const QString &issuer, const QUuid &userId)
 {
     static const QString removeIdentity =
         u"DELETE FROM user_identities WHERE issuer = ? AND user_id = ?"_s;
@@ -93,7 +90,7 @@ bool UserIdentityRepository::remove(Transaction &tx, const QString &issuer,
 }
 
 std::vector<std::pair<QUuid, QString>>
-UserIdentityRepository::moveAll(Transaction &tx, const QString &from, const QString &to) const
+user_identities::moveAll(Transaction &tx, const QString &from, const QString &to)
 {
     static const QString moveIdentities = uR"(
         UPDATE user_identities i SET issuer = ?
@@ -107,7 +104,7 @@ UserIdentityRepository::moveAll(Transaction &tx, const QString &from, const QStr
     return moved;
 }
 
-QStringList UserIdentityRepository::emailsAt(Transaction &tx, const QString &issuer) const
+QStringList user_identities::emailsAt(Transaction &tx, const QString &issuer)
 {
     static const QString findEmails = uR"(
         SELECT u.email FROM user_identities i JOIN users u ON u.id = i.user_id WHERE i.issuer = ? ORDER BY u.email)"_s;
@@ -118,7 +115,7 @@ QStringList UserIdentityRepository::emailsAt(Transaction &tx, const QString &iss
     return emails;
 }
 
-QStringList UserIdentityRepository::issuers(Transaction &tx) const
+QStringList user_identities::issuers(Transaction &tx)
 {
     static const QString findIssuers =
         u"SELECT DISTINCT issuer FROM user_identities ORDER BY issuer"_s;
@@ -129,8 +126,8 @@ QStringList UserIdentityRepository::issuers(Transaction &tx) const
     return issuers;
 }
 
-void UserIdentityRepository::follow(Transaction &tx, const QUuid &userId, const QString &email,
-                                    const QString &displayName) const
+void user_identities::follow(Transaction &tx, const QUuid &userId, const QString &email,
+                             const QString &displayName)
 {
     static const QString followProvider = uR"(
         UPDATE users SET display_name = ?,
@@ -141,7 +138,7 @@ void UserIdentityRepository::follow(Transaction &tx, const QUuid &userId, const 
     tx.execute(followProvider, {displayName, email, email, userId});
 }
 
-bool UserIdentityRepository::removeInitialPassword(Transaction &tx, const QUuid &userId) const
+bool user_identities::removeInitialPassword(Transaction &tx, const QUuid &userId)
 {
     static const QString removeUnchangedPassword = uR"(
         UPDATE users SET password_hash = NULL, must_change_password = false
@@ -150,7 +147,7 @@ bool UserIdentityRepository::removeInitialPassword(Transaction &tx, const QUuid 
     return tx.execute(removeUnchangedPassword, {userId}) == 1;
 }
 
-void UserIdentityRepository::removePassword(Transaction &tx, const QUuid &userId) const
+void user_identities::removePassword(Transaction &tx, const QUuid &userId)
 {
     static const QString removePasswordOfUser =
         u"UPDATE users SET password_hash = NULL, must_change_password = false WHERE id = ?"_s;

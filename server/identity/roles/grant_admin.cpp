@@ -3,6 +3,8 @@
 #include "server/identity/roles/grant_audit.h"
 #include "server/identity/roles/grant_parts.h"
 #include "server/identity/roles/last_admin.h"
+#include "server/identity/roles/role_repository.h"
+#include "server/identity/users/user_repository.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
 #include "server/platform/common/prefix_lint.h"
@@ -36,12 +38,12 @@ QString endText(const api::UserRole &grant)
 }
 
 /// Of a lasting grant and an equal one with an end, a change can leave only `stored`.
-void addRevocations(Transaction &tx, const storage::UserRoleRepository::Same &same,
+void addRevocations(Transaction &tx, const storage::user_roles::Same &same,
                     const api::UserRole &stored, const QString &roleName,
                     std::vector<AuditEvent> &events)
 {
     for (const auto &other : {same.lasting, same.ending}) {
-        if (!other || other->id == stored.id || storage::UserRoleRepository().find(tx, other->id))
+        if (!other || other->id == stored.id || storage::user_roles::find(tx, other->id))
             continue;
         const AuditEvent event = revokeEvent(*other, roleName);
         if (std::ranges::count(events, event.resource, &AuditEvent::resource) == 0)
@@ -63,13 +65,13 @@ Result<std::optional<QUuid>> GrantAdmin::putEnding(Transaction &tx, api::UserRol
         return std::optional<QUuid>();
     if (wasByHand) {
         const LastAdmin lastAdmin(tx);
-        (void)m_grants.remove(tx, same.lasting->id);
+        (void)storage::user_roles::remove(tx, same.lasting->id);
         if (const auto left = lastAdmin.check(); !left)
             return failure(left);
     }
     if (same.ending || wasByHand)
         grant.id = same.ending ? same.ending->id : same.lasting->id;
-    m_grants.putEnding(tx, grant);
+    storage::user_roles::putEnding(tx, grant);
     return std::optional(grant.id);
 }
 
@@ -80,14 +82,15 @@ std::optional<QUuid> GrantAdmin::putLasting(Transaction &tx, api::UserRole grant
         // A program that knows no ends must not remove one.
         if (grant.neverEnds != true)
             return std::nullopt;
-        (void)m_grants.remove(tx, same.ending->id);
+        (void)storage::user_roles::remove(tx, same.ending->id);
         grant.id = same.ending->id;
     }
-    if (m_grants.insert(tx, grant))
+    if (storage::user_roles::insert(tx, grant))
         return grant.id;
     const QUuid id = same.lasting.value().id;
-    return m_grants.keepWithoutGroup(tx, id, grant.grantedBy) || same.ending ? std::optional(id)
-                                                                             : std::nullopt;
+    return storage::user_roles::keepWithoutGroup(tx, id, grant.grantedBy) || same.ending
+               ? std::optional(id)
+               : std::nullopt;
 }
 
 int GrantAdmin::removeEnded(const domain::CallContext &system, int limit) const
@@ -119,11 +122,11 @@ Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
                        u"/never_ends"_s);
     const auto added = [&](Transaction &tx) -> Result<MaybeAudited<api::UserRole>> {
         // The lock keeps the role from gaining permissions between this check and the grant.
-        m_grants.lockChanges(tx);
+        storage::user_roles::lockChanges(tx);
         const auto actor = currentActor(tx, call, model::permissions::userRoleEdit);
         if (!actor)
             return failure(actor);
-        if (!m_users.find(tx, grant.userId))
+        if (!storage::users::find(tx, grant.userId))
             return failure(ErrorCode::InvalidValue, u"There is no user with this ID."_s,
                            u"/user_id"_s);
         const auto role = grantedRole(tx, *actor, grant.roleId, grant.scope, grant.endsAt);
@@ -131,7 +134,7 @@ Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
             return failure(role);
         // In this order, a grant that ends between the two statements is seen by both. In the
         // other, neither would see it.
-        const Same same = m_grants.findSame(tx, grant);
+        const Same same = storage::user_roles::findSame(tx, grant);
         auto events = removeEndedGrants(tx);
         const auto id = grant.endsAt ? putEnding(tx, grant, same) : putLasting(tx, grant, same);
         if (!id)
@@ -140,7 +143,7 @@ Result<api::WrittenUserRole> GrantAdmin::add(const domain::CallContext &call,
         if (!*id)
             return MaybeAudited<api::UserRole>{.value = before.value(), .events = events};
         // The clock of the database decides whether a grant holds.
-        const auto stored = m_grants.find(tx, **id);
+        const auto stored = storage::user_roles::find(tx, **id);
         if (!stored)
             return failure(ErrorCode::InvalidValue, u"This time has passed. Name a later end."_s,
                            u"/ends_at"_s);
@@ -166,7 +169,7 @@ Result<domain::Page<api::UserRole>> GrantAdmin::list(const domain::CallContext &
         return domain::Page<api::UserRole>{};
     const auto whose = seesAll(call.actor) ? userId : std::optional(call.actor.id);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::UserRole>> {
-        return m_grants.list(tx, whose, page);
+        return storage::user_roles::list(tx, whose, page);
     });
 }
 
@@ -176,17 +179,17 @@ Result<void> GrantAdmin::remove(const domain::CallContext &call, const QUuid &id
         const LastAdmin lastAdmin(tx);
         if (const auto actor = currentActor(tx, call, model::permissions::userRoleEdit); !actor)
             return failure(actor);
-        const auto grant = m_grants.find(tx, id);
+        const auto grant = storage::user_roles::find(tx, id);
         // The next login would add it again.
         if (grant && grant->fromGroup)
             return failure(ErrorCode::WrongState,
                            u"A group of the identity provider gives this role. Remove the role "
                            "from the group, or the user from the group."_s);
-        if (!grant || !m_grants.remove(tx, id))
+        if (!grant || !storage::user_roles::remove(tx, id))
             return notFound(u"grant");
         if (const auto left = lastAdmin.check(); !left)
             return failure(left);
-        const auto role = m_roles.find(tx, grant->roleId);
+        const auto role = storage::roles::find(tx, grant->roleId);
         return Audited<bool>(true, revokeEvent(*grant, role ? role->name : QString()));
     });
     return removed ? Result<void>() : Result<void>(failure(removed));

@@ -1,9 +1,7 @@
 // Administration of role assignments.
 #pragma once
 
-#include "server/identity/roles/role_repository.h"
 #include "server/identity/roles/user_role_repository.h"
-#include "server/identity/users/user_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
 
 #include <optional>
@@ -33,7 +31,7 @@ public:
     int removeEnded(const domain::CallContext &system, int limit) const;
 
 private:
-    using Same = storage::UserRoleRepository::Same;
+    using Same = storage::user_roles::Same;
 
     /// These store the grant, whose ID is new. They return the ID that it has then, or nothing if
     /// `same` needs no change.
@@ -43,9 +41,6 @@ private:
                                                   const Same &same) const;
 
     const UnitOfWork &m_unitOfWork;
-    storage::UserRoleRepository m_grants;
-    storage::RoleRepository m_roles;
-    storage::UserRepository m_users;
 };
 
 } // namespace sb::services

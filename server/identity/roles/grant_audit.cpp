@@ -47,9 +47,8 @@ AuditEvent revokeEvent(const api::UserRole &grant, const QString &roleName)
 std::vector<AuditEvent> removeEndedGrants(storage::Transaction &tx, int limit)
 {
     std::vector<AuditEvent> events;
-    for (const api::UserRole &grant : storage::UserRoleRepository().removeEnded(tx, limit)) {
-        events.push_back(
-            revokeEvent(grant, storage::RoleRepository().find(tx, grant.roleId).value().name));
+    for (const api::UserRole &grant : storage::user_roles::removeEnded(tx, limit)) {
+        events.push_back(revokeEvent(grant, storage::roles::find(tx, grant.roleId).value().name));
         events.back().metadata.insert(u"cause"_s, u"the grant has ended"_s);
         events.back().actor = u"system"_s;
     }

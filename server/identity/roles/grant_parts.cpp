@@ -27,17 +27,17 @@ core::Result<api::Role> grantedRole(storage::Transaction &tx, const domain::Call
                                     const QUuid &roleId, const api::Scope &scope,
                                     const std::optional<core::Timestamp> &endsAt)
 {
-    auto role = storage::RoleRepository().findForUpdate(tx, roleId);
+    auto role = storage::roles::findForUpdate(tx, roleId);
     if (!role)
         return failure(ErrorCode::InvalidValue, u"There is no role with this ID."_s, u"/role_id"_s);
     if (const auto project = scope.find(u"project_id"_s); project != scope.end()) {
         const auto id = core::uuidFromText(project->second);
-        if (!id || !storage::ProjectRepository().find(tx, *id))
+        if (!id || !storage::projects::find(tx, *id))
             return failure(ErrorCode::InvalidValue, u"There is no project with this ID."_s,
                            u"/scope/project_id"_s);
     }
     QStringList powers = role->permissions;
-    if (storage::RoleRepository().useOf(tx, roleId).isForEmergencies)
+    if (storage::roles::useOf(tx, roleId).isForEmergencies)
         powers.append(model::permissions::secretApprove);
     if (const auto held = domain::checkNoEscalation(actor, powers); !held)
         return failure(held);

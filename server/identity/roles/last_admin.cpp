@@ -5,23 +5,23 @@
 namespace sb::services {
 
 using namespace Qt::StringLiterals;
-using storage::UserRoleRepository;
 
 namespace {
 
-UserRoleRepository::Holders holdersNow(storage::Transaction &tx, const UserRoleRepository &grants)
+storage::user_roles::Holders holdersNow(storage::Transaction &tx)
 {
-    return grants.holdersOf(tx, model::permissions::userRoleEdit, model::allPermissions());
+    return storage::user_roles::holdersOf(tx, model::permissions::userRoleEdit,
+                                          model::allPermissions());
 }
 
-UserRoleRepository::Holders lockAndLook(storage::Transaction &tx, const UserRoleRepository &grants)
+storage::user_roles::Holders lockAndLook(storage::Transaction &tx)
 {
-    grants.lockChanges(tx);
-    return holdersNow(tx, grants);
+    storage::user_roles::lockChanges(tx);
+    return holdersNow(tx);
 }
 
-core::Result<void> checkGranters(const UserRoleRepository::Holders &before,
-                                 const UserRoleRepository::Holders &now)
+core::Result<void> checkGranters(const storage::user_roles::Holders &before,
+                                 const storage::user_roles::Holders &now)
 {
     if (!before.ofFirst || now.ofFirst)
         return {};
@@ -33,17 +33,17 @@ core::Result<void> checkGranters(const UserRoleRepository::Holders &before,
 
 } // namespace
 
-LastAdmin::LastAdmin(storage::Transaction &tx) : m_tx(tx), m_before(lockAndLook(tx, m_grants))
+LastAdmin::LastAdmin(storage::Transaction &tx) : m_tx(tx), m_before(lockAndLook(tx))
 {}
 
 core::Result<void> LastAdmin::checkGranting() const
 {
-    return checkGranters(m_before, holdersNow(m_tx, m_grants));
+    return checkGranters(m_before, holdersNow(m_tx));
 }
 
 core::Result<void> LastAdmin::check() const
 {
-    const UserRoleRepository::Holders now = holdersNow(m_tx, m_grants);
+    const storage::user_roles::Holders now = holdersNow(m_tx);
     if (const auto granters = checkGranters(m_before, now); !granters)
         return granters;
     if (!m_before.ofAll || now.ofAll)

@@ -24,8 +24,7 @@ public:
 
 private:
     storage::Transaction &m_tx;
-    storage::UserRoleRepository m_grants;
-    storage::UserRoleRepository::Holders m_before;
+    storage::user_roles::Holders m_before;
 };
 
 } // namespace sb::services

@@ -1,7 +1,9 @@
 #include "server/identity/roles/role_admin.h"
 
+#include "server/identity/oidc/group_role_repository.h"
 #include "server/identity/roles/grant_audit.h"
 #include "server/identity/roles/last_admin.h"
+#include "server/identity/roles/role_repository.h"
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
@@ -85,14 +87,14 @@ Result<api::Role> RoleAdmin::add(const domain::CallContext &call, const api::Rol
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::Role>> {
         if (const auto held = domain::checkNoEscalation(call.actor, wanted.permissions); !held)
             return failure(held);
-        if (!m_roles.insert(tx, {.id = id,
-                                 .name = *name,
-                                 .description = *description,
-                                 .permissions = wanted.permissions}))
+        if (!storage::roles::insert(tx, {.id = id,
+                                         .name = *name,
+                                         .description = *description,
+                                         .permissions = wanted.permissions}))
             return failure(ErrorCode::Conflict,
                            u"A role named %1 already exists."_s.arg(core::quoted(*name)),
                            u"/name"_s);
-        return Audited<api::Role>(m_roles.find(tx, id).value(),
+        return Audited<api::Role>(storage::roles::find(tx, id).value(),
                                   AuditEvent{.action = u"role.create"_s,
                                              .resource = roleResource(id),
                                              .metadata = recordOf(*name, wanted.permissions)});
@@ -102,7 +104,7 @@ Result<api::Role> RoleAdmin::add(const domain::CallContext &call, const api::Rol
 Result<api::Role> RoleAdmin::get(const QUuid &id) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<api::Role> {
-        auto role = m_roles.find(tx, id);
+        auto role = storage::roles::find(tx, id);
         if (!role)
             return notFound(u"role");
         return std::move(*role);
@@ -111,14 +113,15 @@ Result<api::Role> RoleAdmin::get(const QUuid &id) const
 
 Result<domain::Page<api::Role>> RoleAdmin::list(const domain::PageRequest &page) const
 {
-    return m_unitOfWork.read(
-        [&](Transaction &tx) -> Result<domain::Page<api::Role>> { return m_roles.list(tx, page); });
+    return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::Role>> {
+        return storage::roles::list(tx, page);
+    });
 }
 
 Result<api::Role> RoleAdmin::findForEdit(Transaction &tx, const QUuid &id,
                                          const domain::RevisionMatch &match) const
 {
-    auto role = m_roles.findForUpdate(tx, id);
+    auto role = storage::roles::findForUpdate(tx, id);
     if (!role)
         return notFound(u"role");
     if (const auto current = domain::checkRevision(match, role->revision); !current)
@@ -128,7 +131,8 @@ Result<api::Role> RoleAdmin::findForEdit(Transaction &tx, const QUuid &id,
 
 bool RoleAdmin::isGranted(Transaction &tx, const QUuid &id) const
 {
-    return !m_grants.listOfRole(tx, id).empty() || !m_groupRoles.listOfRole(tx, id).empty();
+    return !storage::user_roles::listOfRole(tx, id).empty() ||
+           !storage::group_roles::listOfRole(tx, id).empty();
 }
 
 Result<void> RoleAdmin::checkTaking(Transaction &tx, const domain::Caller &actor, const QUuid &id,
@@ -141,7 +145,7 @@ Result<void> RoleAdmin::checkTaking(Transaction &tx, const domain::Caller &actor
 /// granted again.
 Result<void> RoleAdmin::checkNoneLost(Transaction &tx, const QStringList &removed) const
 {
-    const QStringList lost = m_roles.withoutRole(tx, removed);
+    const QStringList lost = storage::roles::withoutRole(tx, removed);
     if (lost.isEmpty())
         return {};
     return failure(
@@ -180,13 +184,13 @@ Result<api::Role> RoleAdmin::setPermissions(const domain::CallContext &call, con
         const QStringList removed = without(role->permissions, permissions);
         if (const auto held = checkTaking(tx, *actor, id, removed); !held)
             return failure(held);
-        m_roles.setPermissions(tx, id, permissions);
+        storage::roles::setPermissions(tx, id, permissions);
         if (const auto kept = checkNoneLost(tx, removed); !kept)
             return failure(kept);
         if (const auto left = lastAdmin.checkGranting(); !left)
             return failure(left);
         return MaybeAudited<api::Role>{
-            .value = m_roles.find(tx, id).value(),
+            .value = storage::roles::find(tx, id).value(),
             .events = {changeEvent(u"role.set_permissions"_s, roleResource(id),
                                    recordOf(role->name, role->permissions),
                                    recordOf(role->name, permissions))}};
@@ -204,20 +208,20 @@ Result<void> RoleAdmin::remove(const domain::CallContext &call, const QUuid &id,
         const auto role = findForEdit(tx, id, match);
         if (!role)
             return failure(role);
-        if (const auto unused = checkUnused(*role, m_roles.useOf(tx, id)); !unused)
+        if (const auto unused = checkUnused(*role, storage::roles::useOf(tx, id)); !unused)
             return failure(unused);
         if (const auto held = checkTaking(tx, *actor, id, role->permissions); !held)
             return failure(held);
         // In this order, no grant can end unseen between the two statements.
-        const auto grants = m_grants.listOfRole(tx, id);
+        const auto grants = storage::user_roles::listOfRole(tx, id);
         std::vector<AuditEvent> events = removeEndedGrants(tx);
         for (const api::UserRole &grant : grants) {
             // The database deletes no role that a grant with an end has.
-            if (!grant.endsAt || m_grants.remove(tx, grant.id))
+            if (!grant.endsAt || storage::user_roles::remove(tx, grant.id))
                 events.push_back(revokeEvent(grant, role->name));
         }
-        const auto groups = static_cast<qint64>(m_groupRoles.listOfRole(tx, id).size());
-        m_roles.remove(tx, id);
+        const auto groups = static_cast<qint64>(storage::group_roles::listOfRole(tx, id).size());
+        storage::roles::remove(tx, id);
         if (const auto kept = checkNoneLost(tx, role->permissions); !kept)
             return failure(kept);
         if (const auto left = lastAdmin.check(); !left)

@@ -1,11 +1,10 @@
 // Creates, changes and deletes roles: named sets of permissions.
 #pragma once
 
-#include "server/identity/oidc/group_role_repository.h"
-#include "server/identity/roles/role_repository.h"
-#include "server/identity/roles/user_role_repository.h"
+#include "server/platform/common/page.h"
 #include "server/platform/common/revision_match.h"
 #include "server/platform/transactions/unit_of_work.h"
+#include "shared/api/role.h"
 
 namespace sb::services {
 
@@ -48,9 +47,6 @@ private:
                                                       const domain::RevisionMatch &match) const;
 
     const UnitOfWork &m_unitOfWork;
-    storage::RoleRepository m_roles;
-    storage::UserRoleRepository m_grants;
-    storage::GroupRoleRepository m_groupRoles;
 };
 
 } // namespace sb::services

@@ -12,7 +12,7 @@ const QString selectRole = u"SELECT "_s + columnsOf<api::Role>() + u" FROM roles
 
 } // namespace
 
-bool RoleRepository::insert(Transaction &tx, const api::Role &role) const
+bool roles::insert(Transaction &tx, const api::Role &role)
 {
     static const QString insertRole =
         insertInto<api::Role>(u"roles"_s) + u" ON CONFLICT DO NOTHING"_s;
@@ -20,7 +20,7 @@ bool RoleRepository::insert(Transaction &tx, const api::Role &role) const
     return tx.execute(insertRole, newRowOf(role)) == 1;
 }
 
-std::optional<api::Role> RoleRepository::find(Transaction &tx, const QUuid &id) const
+std::optional<api::Role> roles::find(Transaction &tx, const QUuid &id)
 {
     static const QString findRole = selectRole + u"WHERE id = ?"_s;
 
@@ -28,7 +28,7 @@ std::optional<api::Role> RoleRepository::find(Transaction &tx, const QUuid &id) 
     return row ? std::optional(objectFrom<api::Role>(*row)) : std::nullopt;
 }
 
-std::optional<api::Role> RoleRepository::findForUpdate(Transaction &tx, const QUuid &id) const
+std::optional<api::Role> roles::findForUpdate(Transaction &tx, const QUuid &id)
 {
     static const QString lockRole = selectRole + u"WHERE id = ? FOR UPDATE"_s;
 
@@ -36,14 +36,14 @@ std::optional<api::Role> RoleRepository::findForUpdate(Transaction &tx, const QU
     return row ? std::optional(objectFrom<api::Role>(*row)) : std::nullopt;
 }
 
-bool RoleRepository::lockForUse(Transaction &tx, const QUuid &id) const
+bool roles::lockForUse(Transaction &tx, const QUuid &id)
 {
     static const QString shareRole = u"SELECT id FROM roles WHERE id = ? FOR KEY SHARE"_s;
 
     return tx.queryRow(shareRole, {id}).has_value();
 }
 
-domain::Page<api::Role> RoleRepository::list(Transaction &tx, const domain::PageRequest &page) const
+domain::Page<api::Role> roles::list(Transaction &tx, const domain::PageRequest &page)
 {
     static const QString listRoles = selectRole + uR"(
         WHERE ?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid)
@@ -56,7 +56,7 @@ domain::Page<api::Role> RoleRepository::list(Transaction &tx, const domain::Page
                              page.limit, &api::Role::createdAt);
 }
 
-QStringList RoleRepository::withoutRole(Transaction &tx, const QStringList &permissions) const
+QStringList roles::withoutRole(Transaction &tx, const QStringList &permissions)
 {
     static const QString listLost = uR"(
         SELECT wanted.name FROM jsonb_array_elements_text(?::jsonb) AS wanted (name)
@@ -68,8 +68,7 @@ QStringList RoleRepository::withoutRole(Transaction &tx, const QStringList &perm
     return lost;
 }
 
-void RoleRepository::setPermissions(Transaction &tx, const QUuid &id,
-                                    const QStringList &permissions) const
+void roles::setPermissions(Transaction &tx, const QUuid &id, const QStringList &permissions)
 {
     static const QString replacePermissions =
         u"UPDATE roles SET permissions = ?::jsonb, revision = revision + 1 WHERE id = ?"_s;
@@ -77,7 +76,7 @@ void RoleRepository::setPermissions(Transaction &tx, const QUuid &id,
     tx.execute(replacePermissions, {jsonText(permissions), id});
 }
 
-RoleUse RoleRepository::useOf(Transaction &tx, const QUuid &id) const
+RoleUse roles::useOf(Transaction &tx, const QUuid &id)
 {
     static const QString findUse = uR"(
         SELECT (SELECT name FROM workflow_definitions WHERE approver_role_id = ? OR further_groups @> ?::jsonb
@@ -97,7 +96,7 @@ RoleUse RoleRepository::useOf(Transaction &tx, const QUuid &id) const
             .byOpenReview = row.flag("for_reviews"_L1)};
 }
 
-void RoleRepository::remove(Transaction &tx, const QUuid &id) const
+void roles::remove(Transaction &tx, const QUuid &id)
 {
     static const QString deleteRole = u"DELETE FROM roles WHERE id = ?"_s;
 

@@ -28,27 +28,26 @@ struct RoleUse
     bool byOpenReview = false;
 };
 
-class RoleRepository
-{
-public:
-    /// Returns false if the name is taken.
-    [[nodiscard]] bool insert(Transaction &tx, const api::Role &role) const;
-    [[nodiscard]] std::optional<api::Role> find(Transaction &tx, const QUuid &id) const;
-    /// Locks the row until the transaction ends, so that no new request can refer to the role.
-    [[nodiscard]] std::optional<api::Role> findForUpdate(Transaction &tx, const QUuid &id) const;
-    /// Prevents the deletion of the role until the transaction ends. Returns false if there is no
-    /// such role.
-    [[nodiscard]] bool lockForUse(Transaction &tx, const QUuid &id) const;
-    /// Oldest first.
-    [[nodiscard]] domain::Page<api::Role> list(Transaction &tx,
-                                               const domain::PageRequest &page) const;
-    /// Returns the permissions that no role has.
-    [[nodiscard]] QStringList withoutRole(Transaction &tx, const QStringList &permissions) const;
-    /// Increments the revision.
-    void setPermissions(Transaction &tx, const QUuid &id, const QStringList &permissions) const;
-    [[nodiscard]] RoleUse useOf(Transaction &tx, const QUuid &id) const;
-    /// Also deletes the assignments to users.
-    void remove(Transaction &tx, const QUuid &id) const;
-};
+namespace roles {
+
+/// Returns false if the name is taken.
+[[nodiscard]] bool insert(Transaction &tx, const api::Role &role);
+[[nodiscard]] std::optional<api::Role> find(Transaction &tx, const QUuid &id);
+/// Locks the row until the transaction ends, so that no new request can refer to the role.
+[[nodiscard]] std::optional<api::Role> findForUpdate(Transaction &tx, const QUuid &id);
+/// Prevents the deletion of the role until the transaction ends. Returns false if there is no
+/// such role.
+[[nodiscard]] bool lockForUse(Transaction &tx, const QUuid &id);
+/// Oldest first.
+[[nodiscard]] domain::Page<api::Role> list(Transaction &tx, const domain::PageRequest &page);
+/// Returns the permissions that no role has.
+[[nodiscard]] QStringList withoutRole(Transaction &tx, const QStringList &permissions);
+/// Increments the revision.
+void setPermissions(Transaction &tx, const QUuid &id, const QStringList &permissions);
+[[nodiscard]] RoleUse useOf(Transaction &tx, const QUuid &id);
+/// Also deletes the assignments to users.
+void remove(Transaction &tx, const QUuid &id);
+
+} // namespace roles
 
 } // namespace sb::storage

@@ -15,7 +15,7 @@ const QString selectGrant = u"SELECT "_s + columnsOf<api::UserRole>() + u" FROM 
 
 } // namespace
 
-std::optional<QUuid> UserRoleRepository::findRole(Transaction &tx, const QString &name) const
+std::optional<QUuid> user_roles::findRole(Transaction &tx, const QString &name)
 {
     static const QString findByName = u"SELECT id FROM roles WHERE name = ?"_s;
 
@@ -23,7 +23,7 @@ std::optional<QUuid> UserRoleRepository::findRole(Transaction &tx, const QString
     return row ? std::optional(row->uuid("id"_L1)) : std::nullopt;
 }
 
-bool UserRoleRepository::insert(Transaction &tx, const api::UserRole &grant) const
+bool user_roles::insert(Transaction &tx, const api::UserRole &grant)
 {
     static const QString insertGrant = uR"(
         INSERT INTO user_roles (id, user_id, role_id, scope, granted_by) VALUES (?, ?, ?, ?::jsonb, ?)
@@ -33,7 +33,7 @@ bool UserRoleRepository::insert(Transaction &tx, const api::UserRole &grant) con
                                     grant.grantedBy}) == 1;
 }
 
-void UserRoleRepository::putEnding(Transaction &tx, const api::UserRole &grant) const
+void user_roles::putEnding(Transaction &tx, const api::UserRole &grant)
 {
     static const QString putGrant = insertInto<api::UserRole>(u"ending_roles"_s) + uR"(
         ON CONFLICT (user_id, role_id, sb_scope_key(scope))
@@ -42,7 +42,7 @@ void UserRoleRepository::putEnding(Transaction &tx, const api::UserRole &grant) 
     tx.execute(putGrant, newRowOf(grant));
 }
 
-std::vector<api::UserRole> UserRoleRepository::removeEnded(Transaction &tx, int limit) const
+std::vector<api::UserRole> user_roles::removeEnded(Transaction &tx, int limit)
 {
     // The clock of held_roles. now() is from before the wait for a lock.
     static const QString deleteEnded = uR"(
@@ -56,7 +56,7 @@ std::vector<api::UserRole> UserRoleRepository::removeEnded(Transaction &tx, int 
     return objectsFrom<api::UserRole>(tx.query(deleteEnded, {limit}));
 }
 
-std::optional<api::UserRole> UserRoleRepository::find(Transaction &tx, const QUuid &id) const
+std::optional<api::UserRole> user_roles::find(Transaction &tx, const QUuid &id)
 {
     static const QString findGrant = selectGrant + u"WHERE id = ?"_s;
 
@@ -64,8 +64,7 @@ std::optional<api::UserRole> UserRoleRepository::find(Transaction &tx, const QUu
     return row ? std::optional(objectFrom<api::UserRole>(*row)) : std::nullopt;
 }
 
-UserRoleRepository::Same UserRoleRepository::findSame(Transaction &tx,
-                                                      const api::UserRole &grant) const
+user_roles::Same user_roles::findSame(Transaction &tx, const api::UserRole &grant)
 {
     static const QString findEqual =
         selectGrant + u"WHERE user_id = ? AND role_id = ? AND scope = ?::jsonb"_s;
@@ -76,8 +75,7 @@ UserRoleRepository::Same UserRoleRepository::findSame(Transaction &tx,
     return same;
 }
 
-bool UserRoleRepository::keepWithoutGroup(Transaction &tx, const QUuid &id,
-                                          const QString &grantedBy) const
+bool user_roles::keepWithoutGroup(Transaction &tx, const QUuid &id, const QString &grantedBy)
 {
     static const QString keepGrant =
         u"UPDATE user_roles SET from_group = false, granted_by = ? WHERE id = ? AND from_group"_s;
@@ -85,8 +83,7 @@ bool UserRoleRepository::keepWithoutGroup(Transaction &tx, const QUuid &id,
     return tx.execute(keepGrant, {grantedBy, id}) == 1;
 }
 
-std::vector<api::UserRole> UserRoleRepository::listOfRole(Transaction &tx,
-                                                          const QUuid &roleId) const
+std::vector<api::UserRole> user_roles::listOfRole(Transaction &tx, const QUuid &roleId)
 {
     static const QString listGrants =
         selectGrant + u"WHERE role_id = ? ORDER BY held_roles.granted_at, held_roles.id"_s;
@@ -97,9 +94,8 @@ std::vector<api::UserRole> UserRoleRepository::listOfRole(Transaction &tx,
     return grants;
 }
 
-domain::Page<api::UserRole> UserRoleRepository::list(Transaction &tx,
-                                                     const std::optional<QUuid> &userId,
-                                                     const domain::PageRequest &page) const
+domain::Page<api::UserRole> user_roles::list(Transaction &tx, const std::optional<QUuid> &userId,
+                                             const domain::PageRequest &page)
 {
     static const QString listGrants = selectGrant + uR"(
         WHERE (?::uuid IS NULL OR user_id = ?::uuid)
@@ -115,7 +111,7 @@ domain::Page<api::UserRole> UserRoleRepository::list(Transaction &tx,
         page.limit, &api::UserRole::grantedAt);
 }
 
-bool UserRoleRepository::remove(Transaction &tx, const QUuid &id) const
+bool user_roles::remove(Transaction &tx, const QUuid &id)
 {
     static const QString deleteGrant = u"DELETE FROM user_roles WHERE id = ?"_s;
     static const QString deleteEnding = u"DELETE FROM ending_roles WHERE id = ?"_s;
@@ -123,7 +119,7 @@ bool UserRoleRepository::remove(Transaction &tx, const QUuid &id) const
     return tx.execute(deleteGrant, {id}) == 1 || tx.execute(deleteEnding, {id}) == 1;
 }
 
-QStringList UserRoleRepository::permissionsOf(Transaction &tx, const QUuid &userId) const
+QStringList user_roles::permissionsOf(Transaction &tx, const QUuid &userId)
 {
     static const QString listPermissions = uR"(
         SELECT DISTINCT held.permission
@@ -139,7 +135,7 @@ QStringList UserRoleRepository::permissionsOf(Transaction &tx, const QUuid &user
     return permissions;
 }
 
-QStringList UserRoleRepository::powersOf(Transaction &tx, const QUuid &userId) const
+QStringList user_roles::powersOf(Transaction &tx, const QUuid &userId)
 {
     static const QString findEmergencyRole =
         u"SELECT FROM held_roles WHERE user_id = ? AND sb_is_emergency_role(role_id) LIMIT 1"_s;
@@ -151,7 +147,7 @@ QStringList UserRoleRepository::powersOf(Transaction &tx, const QUuid &userId) c
     return powers;
 }
 
-bool UserRoleRepository::hasGrantByHand(Transaction &tx, const QUuid &userId) const
+bool user_roles::hasGrantByHand(Transaction &tx, const QUuid &userId)
 {
     static const QString findGrantByHand = uR"(
         SELECT EXISTS (SELECT FROM held_roles WHERE user_id = ? AND NOT from_group) AS found)"_s;
@@ -159,7 +155,7 @@ bool UserRoleRepository::hasGrantByHand(Transaction &tx, const QUuid &userId) co
     return tx.queryRow(findGrantByHand, {userId}).value().flag("found"_L1);
 }
 
-bool UserRoleRepository::isHeld(Transaction &tx, const QUuid &roleId) const
+bool user_roles::isHeld(Transaction &tx, const QUuid &roleId)
 {
     static const QString findHolder = uR"(
         SELECT EXISTS (SELECT FROM user_roles WHERE role_id = ? AND scope = '{}'::jsonb) AS held)"_s;
@@ -167,7 +163,7 @@ bool UserRoleRepository::isHeld(Transaction &tx, const QUuid &roleId) const
     return tx.queryRow(findHolder, {roleId}).value().flag("held"_L1);
 }
 
-void UserRoleRepository::lockChanges(Transaction &tx) const
+void user_roles::lockChanges(Transaction &tx)
 {
     static const QString takeLock =
         u"SELECT pg_advisory_xact_lock(hashtextextended('secret-broker: who may do what', 0))"_s;
@@ -175,8 +171,8 @@ void UserRoleRepository::lockChanges(Transaction &tx) const
     (void)tx.query(takeLock);
 }
 
-UserRoleRepository::Holders UserRoleRepository::holdersOf(Transaction &tx, const QString &first,
-                                                          const QStringList &all) const
+user_roles::Holders user_roles::holdersOf(Transaction &tx, const QString &first,
+                                          const QStringList &all)
 {
     // Few people hold the first permission, so the other roles of all others are not read.
     static const QString findHolders = uR"(

@@ -41,7 +41,7 @@ ScimGroup groupFrom(const Row &row)
 
 } // namespace
 
-void ScimGroupRepository::save(Transaction &tx, const ScimGroup &group) const
+void scim_groups::save(Transaction &tx, const ScimGroup &group)
 {
     static const QString saveScimGroup = uR"(
         INSERT INTO scim_groups (id, display_name, external_id) VALUES (?, ?, nullif(?, ''))
@@ -50,7 +50,7 @@ void ScimGroupRepository::save(Transaction &tx, const ScimGroup &group) const
     tx.execute(saveScimGroup, {group.id, group.displayName, group.externalId});
 }
 
-std::optional<ScimGroup> ScimGroupRepository::find(Transaction &tx, const QUuid &id) const
+std::optional<ScimGroup> scim_groups::find(Transaction &tx, const QUuid &id)
 {
     static const QString findScimGroup = selectScimGroup + u"WHERE id = ?"_s;
 
@@ -58,7 +58,7 @@ std::optional<ScimGroup> ScimGroupRepository::find(Transaction &tx, const QUuid 
     return row ? std::optional(groupFrom(*row)) : std::nullopt;
 }
 
-bool ScimGroupRepository::isTaken(Transaction &tx, const ScimGroup &group) const
+bool scim_groups::isTaken(Transaction &tx, const ScimGroup &group)
 {
     static const QString findSameScimGroup = uR"(
         SELECT EXISTS (SELECT FROM scim_groups
@@ -70,8 +70,8 @@ bool ScimGroupRepository::isTaken(Transaction &tx, const ScimGroup &group) const
 }
 
 std::optional<ScimList<ScimGroup>>
-ScimGroupRepository::list(Transaction &tx, const std::optional<domain::ScimFilter> &filter,
-                          const ScimSlice &slice) const
+scim_groups::list(Transaction &tx, const std::optional<domain::ScimFilter> &filter,
+                  const ScimSlice &slice)
 {
     static const QString listScimGroups =
         selectScimGroup + u"ORDER BY created_at, id LIMIT ? OFFSET ?"_s;
@@ -109,14 +109,14 @@ ScimGroupRepository::list(Transaction &tx, const std::optional<domain::ScimFilte
     return found;
 }
 
-void ScimGroupRepository::remove(Transaction &tx, const QUuid &id) const
+void scim_groups::remove(Transaction &tx, const QUuid &id)
 {
     static const QString removeScimGroup = u"DELETE FROM scim_groups WHERE id = ?"_s;
 
     tx.execute(removeScimGroup, {id});
 }
 
-QStringList ScimGroupRepository::membersOf(Transaction &tx, const QUuid &groupId) const
+QStringList scim_groups::membersOf(Transaction &tx, const QUuid &groupId)
 {
     static const QString listScimMembers =
         u"SELECT scim_user_id FROM scim_members WHERE group_id = ? ORDER BY scim_user_id"_s;
@@ -127,8 +127,7 @@ QStringList ScimGroupRepository::membersOf(Transaction &tx, const QUuid &groupId
     return ids;
 }
 
-std::optional<QString> ScimGroupRepository::findUnknown(Transaction &tx,
-                                                        const QStringList &ids) const
+std::optional<QString> scim_groups::findUnknown(Transaction &tx, const QStringList &ids)
 {
     static const QString findUnknownMember = uR"(
         SELECT wanted.id FROM jsonb_array_elements_text(?::jsonb) AS wanted (id)
@@ -139,8 +138,7 @@ std::optional<QString> ScimGroupRepository::findUnknown(Transaction &tx,
     return row ? std::optional(row->text("id"_L1)) : std::nullopt;
 }
 
-int ScimGroupRepository::addMembers(Transaction &tx, const QUuid &groupId,
-                                    const QStringList &ids) const
+int scim_groups::addMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids)
 {
     static const QString addScimMembers = uR"(
         INSERT INTO scim_members (group_id, scim_user_id)
@@ -150,8 +148,7 @@ int ScimGroupRepository::addMembers(Transaction &tx, const QUuid &groupId,
     return tx.execute(addScimMembers, {groupId, jsonText(ids)});
 }
 
-int ScimGroupRepository::removeMembers(Transaction &tx, const QUuid &groupId,
-                                       const QStringList &ids) const
+int scim_groups::removeMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids)
 {
     static const QString removeScimMembers = removalWhere(
         u"m.scim_user_id IN (SELECT id::uuid FROM jsonb_array_elements_text(?::jsonb) AS named (id))"_s);
@@ -160,8 +157,7 @@ int ScimGroupRepository::removeMembers(Transaction &tx, const QUuid &groupId,
     return static_cast<int>(row.value().integer("removed"_L1));
 }
 
-int ScimGroupRepository::removeOtherMembers(Transaction &tx, const QUuid &groupId,
-                                            const QStringList &ids) const
+int scim_groups::removeOtherMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids)
 {
     static const QString removeOtherScimMembers = removalWhere(
         u"m.scim_user_id NOT IN (SELECT id::uuid FROM jsonb_array_elements_text(?::jsonb) AS named (id))"_s);
@@ -170,7 +166,7 @@ int ScimGroupRepository::removeOtherMembers(Transaction &tx, const QUuid &groupI
     return static_cast<int>(row.value().integer("removed"_L1));
 }
 
-void ScimGroupRepository::removeFromAll(Transaction &tx, const QUuid &userId) const
+void scim_groups::removeFromAll(Transaction &tx, const QUuid &userId)
 {
     static const QString removeMembership = uR"(
         WITH gone AS (DELETE FROM scim_members WHERE scim_user_id = ?)

@@ -7,32 +7,31 @@
 namespace sb::storage {
 
 /// All writers hold the lock of LastAdmin, so that checks and changes of several calls do not mix.
-class ScimGroupRepository
-{
-public:
-    /// Stores a new group, or changes the stored one with the same ID.
-    void save(Transaction &tx, const domain::ScimGroup &group) const;
-    [[nodiscard]] std::optional<domain::ScimGroup> find(Transaction &tx, const QUuid &id) const;
-    /// Returns whether another group has the name, in any letter case, or the external ID.
-    [[nodiscard]] bool isTaken(Transaction &tx, const domain::ScimGroup &group) const;
-    /// Returns nullopt for an attribute that no filter can use. Oldest first.
-    [[nodiscard]] std::optional<ScimList<domain::ScimGroup>>
-    list(Transaction &tx, const std::optional<domain::ScimFilter> &filter,
-         const ScimSlice &slice) const;
-    void remove(Transaction &tx, const QUuid &id) const;
+namespace scim_groups {
 
-    /// Returns the IDs of the members.
-    [[nodiscard]] QStringList membersOf(Transaction &tx, const QUuid &groupId) const;
-    /// Returns an ID in the list that no user has.
-    [[nodiscard]] std::optional<QString> findUnknown(Transaction &tx, const QStringList &ids) const;
-    /// Returns the number of new members.
-    int addMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids) const;
-    /// Removes these members, or all others. The users also lose the group if only their last login
-    /// has named it. Returns the number of removed members.
-    int removeMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids) const;
-    int removeOtherMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids) const;
-    /// Also forgets the groups that the user's last login has named.
-    void removeFromAll(Transaction &tx, const QUuid &userId) const;
-};
+/// Stores a new group, or changes the stored one with the same ID.
+void save(Transaction &tx, const domain::ScimGroup &group);
+[[nodiscard]] std::optional<domain::ScimGroup> find(Transaction &tx, const QUuid &id);
+/// Returns whether another group has the name, in any letter case, or the external ID.
+[[nodiscard]] bool isTaken(Transaction &tx, const domain::ScimGroup &group);
+/// Returns nullopt for an attribute that no filter can use. Oldest first.
+[[nodiscard]] std::optional<ScimList<domain::ScimGroup>>
+list(Transaction &tx, const std::optional<domain::ScimFilter> &filter, const ScimSlice &slice);
+void remove(Transaction &tx, const QUuid &id);
+
+/// Returns the IDs of the members.
+[[nodiscard]] QStringList membersOf(Transaction &tx, const QUuid &groupId);
+/// Returns an ID in the list that no user has.
+[[nodiscard]] std::optional<QString> findUnknown(Transaction &tx, const QStringList &ids);
+/// Returns the number of new members.
+int addMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids);
+/// Removes these members, or all others. The users also lose the group if only their last login
+/// has named it. Returns the number of removed members.
+int removeMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids);
+int removeOtherMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids);
+/// Also forgets the groups that the user's last login has named.
+void removeFromAll(Transaction &tx, const QUuid &userId);
+
+} // namespace scim_groups
 
 } // namespace sb::storage

@@ -1,5 +1,6 @@
 #include "server/identity/scim/scim_groups.h"
 
+#include "server/identity/scim/scim_group_repository.h"
 #include "server/identity/scim/scim_tokens.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/transactions/change_record.h"
@@ -35,23 +36,23 @@ Result<std::vector<AuditEvent>> ScimGroups::settle(Transaction &tx, const ScimGr
                                                    const LastAdmin &lastAdmin) const
 {
     const ScimGroup &after = change.group;
-    if (m_groups.isTaken(tx, after))
+    if (storage::scim_groups::isTaken(tx, after))
         return failure(ErrorCode::Conflict, u"Another group has this displayName or externalId."_s);
-    m_groups.save(tx, after);
+    storage::scim_groups::save(tx, after);
     m_groupRoles.follow(tx, after, before.displayName);
     int added = 0;
     int removed = 0;
     for (const domain::ScimMembers &members : change.members) {
         if (members.action == ScimAction::Remove) {
-            removed += m_groups.removeMembers(tx, after.id, members.ids);
+            removed += storage::scim_groups::removeMembers(tx, after.id, members.ids);
             continue;
         }
-        if (const auto unknown = m_groups.findUnknown(tx, members.ids))
+        if (const auto unknown = storage::scim_groups::findUnknown(tx, members.ids))
             return failure(ErrorCode::InvalidField,
                            u"There is no user %1."_s.arg(core::quoted(*unknown)));
         if (members.action == ScimAction::Replace)
-            removed += m_groups.removeOtherMembers(tx, after.id, members.ids);
-        added += m_groups.addMembers(tx, after.id, members.ids);
+            removed += storage::scim_groups::removeOtherMembers(tx, after.id, members.ids);
+        added += storage::scim_groups::addMembers(tx, after.id, members.ids);
     }
     QJsonObject metadata = changesBetween(recordOf(before), recordOf(after));
     if (metadata.isEmpty() && added == 0 && removed == 0)
@@ -71,7 +72,8 @@ Result<std::vector<AuditEvent>> ScimGroups::settle(Transaction &tx, const ScimGr
 
 ScimGroups::WithMembers ScimGroups::groupIn(Transaction &tx, const QUuid &id) const
 {
-    return {.group = m_groups.find(tx, id).value(), .members = m_groups.membersOf(tx, id)};
+    return {.group = storage::scim_groups::find(tx, id).value(),
+            .members = storage::scim_groups::membersOf(tx, id)};
 }
 
 Result<ScimGroups::WithMembers> ScimGroups::create(const domain::CallContext &call,
@@ -99,7 +101,7 @@ ScimGroups::changeIn(Transaction &tx, const domain::CallContext &call, const QUu
     const LastAdmin lastAdmin(tx);
     if (const auto live = checkScimCaller(tx, call); !live)
         return failure(live);
-    const auto before = m_groups.find(tx, id);
+    const auto before = storage::scim_groups::find(tx, id);
     if (!before)
         return notFound(u"group");
     const auto change = withOperations(*before, operations);
@@ -139,11 +141,11 @@ Result<void> ScimGroups::remove(const domain::CallContext &call, const QUuid &id
         const LastAdmin lastAdmin(tx);
         if (const auto live = checkScimCaller(tx, call); !live)
             return failure(live);
-        const auto group = m_groups.find(tx, id);
+        const auto group = storage::scim_groups::find(tx, id);
         if (!group)
             return notFound(u"group");
-        const int members = m_groups.removeOtherMembers(tx, id, {});
-        m_groups.remove(tx, id);
+        const int members = storage::scim_groups::removeOtherMembers(tx, id, {});
+        storage::scim_groups::remove(tx, id);
         std::vector<AuditEvent> events =
             m_groupRoles.apply(tx, std::nullopt, lastAdmin, GroupSource::Scim);
         events.insert(events.begin(), {.action = u"scim_group.delete"_s,
@@ -159,7 +161,7 @@ Result<void> ScimGroups::remove(const domain::CallContext &call, const QUuid &id
 Result<ScimGroups::WithMembers> ScimGroups::get(const QUuid &id) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<WithMembers> {
-        if (!m_groups.find(tx, id))
+        if (!storage::scim_groups::find(tx, id))
             return notFound(u"group");
         return groupIn(tx, id);
     });
@@ -170,7 +172,7 @@ ScimGroups::list(const std::optional<domain::ScimFilter> &filter,
                  const storage::ScimSlice &slice) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<storage::ScimList<ScimGroup>> {
-        auto found = m_groups.list(tx, filter, slice);
+        auto found = storage::scim_groups::list(tx, filter, slice);
         if (!found)
             return failure(ErrorCode::InvalidQuery, u"Use id, displayName or externalId."_s,
                            u"filter"_s);

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/identity/oidc/group_roles.h"
-#include "server/identity/scim/scim_group_repository.h"
+#include "server/identity/scim/scim_user_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
 
 namespace sb::services {
@@ -54,7 +54,6 @@ private:
 
     const UnitOfWork &m_unitOfWork;
     GroupRoles m_groupRoles;
-    storage::ScimGroupRepository m_groups;
 };
 
 } // namespace sb::services

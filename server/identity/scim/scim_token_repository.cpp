@@ -13,8 +13,7 @@ const QString fromLiveScimTokens = u" FROM scim_tokens WHERE revoked_at IS NULL 
 
 } // namespace
 
-void ScimTokenRepository::insert(Transaction &tx, const api::ScimToken &token,
-                                 const QByteArray &hash) const
+void scim_tokens::insert(Transaction &tx, const api::ScimToken &token, const QByteArray &hash)
 {
     static const QString insertScimToken =
         u"INSERT INTO scim_tokens (id, name, token_hash, created_by) VALUES (?, ?, ?, ?)"_s;
@@ -22,15 +21,14 @@ void ScimTokenRepository::insert(Transaction &tx, const api::ScimToken &token,
     tx.execute(insertScimToken, {token.id, token.name, hash, token.createdBy});
 }
 
-std::optional<api::ScimToken> ScimTokenRepository::find(Transaction &tx, const QUuid &id) const
+std::optional<api::ScimToken> scim_tokens::find(Transaction &tx, const QUuid &id)
 {
     static const QString findScimToken = selectScimToken + fromLiveScimTokens + u"AND id = ?"_s;
 
     return objectFrom<api::ScimToken>(tx.queryRow(findScimToken, {id}));
 }
 
-std::optional<UsedScimToken> ScimTokenRepository::findByHash(Transaction &tx,
-                                                             const QByteArray &hash) const
+std::optional<UsedScimToken> scim_tokens::findByHash(Transaction &tx, const QByteArray &hash)
 {
     static const QString findScimTokenByHash = selectScimToken + uR"(,
         coalesce(last_used_at < now() - interval '1 minute', true) AS use_is_due)"_s +
@@ -43,8 +41,7 @@ std::optional<UsedScimToken> ScimTokenRepository::findByHash(Transaction &tx,
                          .useIsDue = row->flag("use_is_due"_L1)};
 }
 
-domain::Page<api::ScimToken> ScimTokenRepository::list(Transaction &tx,
-                                                       const domain::PageRequest &page) const
+domain::Page<api::ScimToken> scim_tokens::list(Transaction &tx, const domain::PageRequest &page)
 {
     static const QString listScimTokens = selectScimToken + fromLiveScimTokens + uR"(
         AND (?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid))
@@ -58,7 +55,7 @@ domain::Page<api::ScimToken> ScimTokenRepository::list(Transaction &tx,
         &api::ScimToken::createdAt);
 }
 
-bool ScimTokenRepository::hasAny(Transaction &tx) const
+bool scim_tokens::hasAny(Transaction &tx)
 {
     static const QString findLiveScimToken =
         u"SELECT EXISTS (SELECT"_s + fromLiveScimTokens + u") AS found"_s;
@@ -66,7 +63,7 @@ bool ScimTokenRepository::hasAny(Transaction &tx) const
     return tx.queryRow(findLiveScimToken).value().flag("found"_L1);
 }
 
-bool ScimTokenRepository::revoke(Transaction &tx, const QUuid &id) const
+bool scim_tokens::revoke(Transaction &tx, const QUuid &id)
 {
     static const QString revokeScimToken =
         u"UPDATE scim_tokens SET revoked_at = now() WHERE id = ? AND revoked_at IS NULL"_s;
@@ -74,7 +71,7 @@ bool ScimTokenRepository::revoke(Transaction &tx, const QUuid &id) const
     return tx.execute(revokeScimToken, {id}) == 1;
 }
 
-void ScimTokenRepository::rememberUse(Transaction &tx, const QUuid &id) const
+void scim_tokens::rememberUse(Transaction &tx, const QUuid &id)
 {
     static const QString touchScimToken = uR"(
         UPDATE scim_tokens SET last_used_at = now()

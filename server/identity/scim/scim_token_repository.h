@@ -19,23 +19,21 @@ struct UsedScimToken
     bool useIsDue = false;
 };
 
-class ScimTokenRepository
-{
-public:
-    /// `hash` is the SHA-256 of the token's text.
-    void insert(Transaction &tx, const api::ScimToken &token, const QByteArray &hash) const;
-    /// Each of these returns nullopt for an unknown or revoked token.
-    [[nodiscard]] std::optional<api::ScimToken> find(Transaction &tx, const QUuid &id) const;
-    [[nodiscard]] std::optional<UsedScimToken> findByHash(Transaction &tx,
-                                                          const QByteArray &hash) const;
-    /// Lists the live tokens, oldest first.
-    [[nodiscard]] domain::Page<api::ScimToken> list(Transaction &tx,
-                                                    const domain::PageRequest &page) const;
-    /// Returns whether any token is live.
-    [[nodiscard]] bool hasAny(Transaction &tx) const;
-    /// Returns false if the token was already revoked.
-    [[nodiscard]] bool revoke(Transaction &tx, const QUuid &id) const;
-    void rememberUse(Transaction &tx, const QUuid &id) const;
-};
+namespace scim_tokens {
+
+/// `hash` is the SHA-256 of the token's text.
+void insert(Transaction &tx, const api::ScimToken &token, const QByteArray &hash);
+/// Each of these returns nullopt for an unknown or revoked token.
+[[nodiscard]] std::optional<api::ScimToken> find(Transaction &tx, const QUuid &id);
+[[nodiscard]] std::optional<UsedScimToken> findByHash(Transaction &tx, const QByteArray &hash);
+/// Lists the live tokens, oldest first.
+[[nodiscard]] domain::Page<api::ScimToken> list(Transaction &tx, const domain::PageRequest &page);
+/// Returns whether any token is live.
+[[nodiscard]] bool hasAny(Transaction &tx);
+/// Returns false if the token was already revoked.
+[[nodiscard]] bool revoke(Transaction &tx, const QUuid &id);
+void rememberUse(Transaction &tx, const QUuid &id);
+
+} // namespace scim_tokens
 
 } // namespace sb::storage

@@ -1,5 +1,7 @@
 #include "server/identity/scim/scim_tokens.h"
 
+#include "server/identity/roles/user_role_repository.h"
+#include "server/identity/scim/scim_token_repository.h"
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
@@ -40,16 +42,17 @@ Result<MadeScimToken> ScimTokens::add(const domain::CallContext &call, const QSt
         return failure(checked);
     const QUuid id = QUuid::createUuid();
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<MadeScimToken>> {
-        m_grants.lockChanges(tx);
+        storage::user_roles::lockChanges(tx);
         const auto actor = currentActor(tx, call, model::permissions::userRoleEdit);
         if (!actor)
             return failure(actor);
         if (const auto may = domain::checkHoldsAll(*actor); !may)
             return failure(may);
         auto secret = crypto::makeScimToken(m_random);
-        m_tokens.insert(tx, {.id = id, .name = *checked, .createdBy = call.actor.actor()},
-                        crypto::hashApiToken(secret.view()));
-        ScimToken made = m_tokens.find(tx, id).value();
+        storage::scim_tokens::insert(tx,
+                                     {.id = id, .name = *checked, .createdBy = call.actor.actor()},
+                                     crypto::hashApiToken(secret.view()));
+        ScimToken made = storage::scim_tokens::find(tx, id).value();
         AuditEvent event = scimTokenEvent(u"scim_token.create"_s, made);
         return Audited<MadeScimToken>({.token = std::move(made), .secret = std::move(secret)},
                                       std::move(event));
@@ -59,15 +62,15 @@ Result<MadeScimToken> ScimTokens::add(const domain::CallContext &call, const QSt
 Result<domain::Page<ScimToken>> ScimTokens::list(const domain::PageRequest &page) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<ScimToken>> {
-        return m_tokens.list(tx, page);
+        return storage::scim_tokens::list(tx, page);
     });
 }
 
 Result<void> ScimTokens::revoke(const domain::CallContext &call, const QUuid &id) const
 {
     const auto revoked = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-        const auto token = m_tokens.find(tx, id);
-        if (!token || !m_tokens.revoke(tx, id))
+        const auto token = storage::scim_tokens::find(tx, id);
+        if (!token || !storage::scim_tokens::revoke(tx, id))
             return notFound(u"SCIM token");
         return Audited<bool>(true, scimTokenEvent(u"scim_token.revoke"_s, *token));
     });
@@ -81,8 +84,9 @@ Result<domain::Caller> ScimTokens::identify(const domain::CallContext &call,
         return unknownScimToken();
     const QByteArray hash = crypto::hashApiToken(credential);
     using Found = std::optional<storage::UsedScimToken>;
-    const auto found = m_unitOfWork.readOnce(
-        [&](Transaction &tx) -> Result<Found> { return m_tokens.findByHash(tx, hash); });
+    const auto found = m_unitOfWork.readOnce([&](Transaction &tx) -> Result<Found> {
+        return storage::scim_tokens::findByHash(tx, hash);
+    });
     if (!found)
         return failure(found);
     if (!*found) {
@@ -94,7 +98,7 @@ Result<domain::Caller> ScimTokens::identify(const domain::CallContext &call,
     if ((*found)->useIsDue) {
         const auto written =
             m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<bool>> {
-                m_tokens.rememberUse(tx, token.id);
+                storage::scim_tokens::rememberUse(tx, token.id);
                 return Unaudited<bool>{AuditExemption::LastSeen, true};
             });
         if (!written)
@@ -105,8 +109,7 @@ Result<domain::Caller> ScimTokens::identify(const domain::CallContext &call,
 
 Result<void> checkScimCaller(Transaction &tx, const domain::CallContext &call)
 {
-    static const storage::ScimTokenRepository tokens;
-    if (!tokens.find(tx, call.actor.id))
+    if (!storage::scim_tokens::find(tx, call.actor.id))
         return unknownScimToken();
     return {};
 }

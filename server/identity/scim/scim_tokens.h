@@ -2,9 +2,9 @@
 #pragma once
 
 #include "server/identity/login/failed_attempts.h"
-#include "server/identity/roles/user_role_repository.h"
-#include "server/identity/scim/scim_token_repository.h"
+#include "server/platform/common/page.h"
 #include "server/platform/transactions/unit_of_work.h"
+#include "shared/api/scim_token.h"
 #include "shared/core/secret_bytes.h"
 #include "shared/crypto/random_source.h"
 
@@ -46,8 +46,6 @@ private:
     const UnitOfWork &m_unitOfWork;
     crypto::RandomSource &m_random;
     const FailedAttempts &m_failedAttempts;
-    storage::ScimTokenRepository m_tokens;
-    storage::UserRoleRepository m_grants;
 };
 
 /// Returns Unauthenticated if the caller's SCIM token was revoked while the call waited for a lock.

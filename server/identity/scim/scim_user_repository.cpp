@@ -39,7 +39,7 @@ std::optional<ProvisionedUser> provisionedFrom(const std::optional<Row> &row)
 
 } // namespace
 
-void ScimUserRepository::save(Transaction &tx, const ProvisionedUser &user) const
+void scim_users::save(Transaction &tx, const ProvisionedUser &user)
 {
     static const QString saveScimUser = uR"(
         INSERT INTO scim_users (id, user_id, external_id, user_name, display_name, given_name, family_name, formatted_name,
@@ -57,23 +57,22 @@ void ScimUserRepository::save(Transaction &tx, const ProvisionedUser &user) cons
                               scim.email, scim.active, user.hasDisabled, user.isDeleted});
 }
 
-std::optional<ProvisionedUser> ScimUserRepository::find(Transaction &tx, const QUuid &id) const
+std::optional<ProvisionedUser> scim_users::find(Transaction &tx, const QUuid &id)
 {
     static const QString findScimUser = selectScimUser + u"WHERE id = ?"_s;
 
     return provisionedFrom(tx.queryRow(findScimUser, {id}));
 }
 
-std::optional<ProvisionedUser> ScimUserRepository::findByAccount(Transaction &tx,
-                                                                 const QUuid &userId) const
+std::optional<ProvisionedUser> scim_users::findByAccount(Transaction &tx, const QUuid &userId)
 {
     static const QString findScimUserOfAccount = selectScimUser + u"WHERE user_id = ?"_s;
 
     return provisionedFrom(tx.queryRow(findScimUserOfAccount, {userId}));
 }
 
-std::optional<ProvisionedUser> ScimUserRepository::findByExternalId(Transaction &tx,
-                                                                    const QString &externalId) const
+std::optional<ProvisionedUser> scim_users::findByExternalId(Transaction &tx,
+                                                            const QString &externalId)
 {
     static const QString findScimUserByExternalId = selectScimUser + u"WHERE external_id = ?"_s;
 
@@ -82,7 +81,7 @@ std::optional<ProvisionedUser> ScimUserRepository::findByExternalId(Transaction 
     return provisionedFrom(tx.queryRow(findScimUserByExternalId, {externalId}));
 }
 
-bool ScimUserRepository::isNameTaken(Transaction &tx, const ScimUser &user) const
+bool scim_users::isNameTaken(Transaction &tx, const ScimUser &user)
 {
     static const QString findOtherHolder = uR"(
         SELECT EXISTS (SELECT FROM scim_users WHERE lower(user_name) = lower(?) AND active AND id <> ?) AS found)"_s;
@@ -90,9 +89,9 @@ bool ScimUserRepository::isNameTaken(Transaction &tx, const ScimUser &user) cons
     return tx.queryRow(findOtherHolder, {user.userName, user.id}).value().flag("found"_L1);
 }
 
-std::optional<ScimList<ScimUser>>
-ScimUserRepository::list(Transaction &tx, const std::optional<domain::ScimFilter> &filter,
-                         const ScimSlice &slice) const
+std::optional<ScimList<ScimUser>> scim_users::list(Transaction &tx,
+                                                   const std::optional<domain::ScimFilter> &filter,
+                                                   const ScimSlice &slice)
 {
     // After a name was given to another person, only that person is found by it.
     static const QHash<QString, QString> conditions{
@@ -137,14 +136,14 @@ ScimUserRepository::list(Transaction &tx, const std::optional<domain::ScimFilter
     return found;
 }
 
-bool ScimUserRepository::isUsed(Transaction &tx) const
+bool scim_users::isUsed(Transaction &tx)
 {
     static const QString findAnyScimUser = u"SELECT EXISTS (SELECT FROM scim_users) AS found"_s;
 
     return tx.queryRow(findAnyScimUser).value().flag("found"_L1);
 }
 
-bool ScimUserRepository::setDisabling(Transaction &tx, const QUuid &userId, bool hasDisabled) const
+bool scim_users::setDisabling(Transaction &tx, const QUuid &userId, bool hasDisabled)
 {
     static const QString setScimDisabling = uR"(
         UPDATE scim_users SET has_disabled = ? WHERE user_id = ? AND has_disabled <> ?)"_s;

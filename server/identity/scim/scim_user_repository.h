@@ -34,30 +34,28 @@ template <typename T> struct ScimList
 };
 
 /// All writers hold the lock of LastAdmin, so that checks and changes of several calls do not mix.
-class ScimUserRepository
-{
-public:
-    /// Stores a new user, or changes the stored one with the same ID.
-    void save(Transaction &tx, const ProvisionedUser &user) const;
-    // Each of these also finds deleted users.
-    [[nodiscard]] std::optional<ProvisionedUser> find(Transaction &tx, const QUuid &id) const;
-    [[nodiscard]] std::optional<ProvisionedUser> findByAccount(Transaction &tx,
-                                                               const QUuid &userId) const;
-    [[nodiscard]] std::optional<ProvisionedUser> findByExternalId(Transaction &tx,
-                                                                  const QString &externalId) const;
-    /// Returns whether another active user has the name, in any letter case.
-    [[nodiscard]] bool isNameTaken(Transaction &tx, const domain::ScimUser &user) const;
-    /// Returns nullopt for an attribute that no filter can use. Leaves out deleted users. Oldest
-    /// first.
-    [[nodiscard]] std::optional<ScimList<domain::ScimUser>>
-    list(Transaction &tx, const std::optional<domain::ScimFilter> &filter,
-         const ScimSlice &slice) const;
+namespace scim_users {
 
-    /// Returns whether SCIM manages any user.
-    [[nodiscard]] bool isUsed(Transaction &tx) const;
-    /// Stores whether SCIM has disabled the account, and may therefore enable it. Returns false if
-    /// that is no change.
-    bool setDisabling(Transaction &tx, const QUuid &userId, bool hasDisabled) const;
-};
+/// Stores a new user, or changes the stored one with the same ID.
+void save(Transaction &tx, const ProvisionedUser &user);
+// Each of these also finds deleted users.
+[[nodiscard]] std::optional<ProvisionedUser> find(Transaction &tx, const QUuid &id);
+[[nodiscard]] std::optional<ProvisionedUser> findByAccount(Transaction &tx, const QUuid &userId);
+[[nodiscard]] std::optional<ProvisionedUser> findByExternalId(Transaction &tx,
+                                                              const QString &externalId);
+/// Returns whether another active user has the name, in any letter case.
+[[nodiscard]] bool isNameTaken(Transaction &tx, const domain::ScimUser &user);
+/// Returns nullopt for an attribute that no filter can use. Leaves out deleted users. Oldest
+/// first.
+[[nodiscard]] std::optional<ScimList<domain::ScimUser>>
+list(Transaction &tx, const std::optional<domain::ScimFilter> &filter, const ScimSlice &slice);
+
+/// Returns whether SCIM manages any user.
+[[nodiscard]] bool isUsed(Transaction &tx);
+/// Stores whether SCIM has disabled the account, and may therefore enable it. Returns false if
+/// that is no change.
+bool setDisabling(Transaction &tx, const QUuid &userId, bool hasDisabled);
+
+} // namespace scim_users
 
 } // namespace sb::storage

@@ -1,5 +1,7 @@
 #include "server/identity/scim/scim_users.h"
 
+#include "server/identity/oidc/user_identity_repository.h"
+#include "server/identity/scim/scim_group_repository.h"
 #include "server/identity/scim/scim_tokens.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/transactions/change_record.h"
@@ -55,7 +57,7 @@ Result<ScimUser> ScimUsers::create(const domain::CallContext &call,
         if (const auto live = checkScimCaller(tx, call); !live)
             return failure(live);
         // A person who was deleted or deactivated comes back to the same account.
-        auto known = m_scimUsers.findByExternalId(tx, wanted->externalId);
+        auto known = storage::scim_users::findByExternalId(tx, wanted->externalId);
         if (known && known->scim.active && !known->isDeleted)
             return userExists(u"externalId"_s);
         Events events;
@@ -65,7 +67,7 @@ Result<ScimUser> ScimUsers::create(const domain::CallContext &call,
         } else {
             known.emplace(ProvisionedUser{.scim = *wanted});
             known->scim.id = QUuid::createUuid();
-            if (wanted->active && m_scimUsers.isNameTaken(tx, known->scim))
+            if (wanted->active && storage::scim_users::isNameTaken(tx, known->scim))
                 return userExists(u"userName"_s);
             auto account = m_accounts.provision(tx, personOf(*wanted));
             if (!account)
@@ -74,7 +76,7 @@ Result<ScimUser> ScimUsers::create(const domain::CallContext &call,
                 return failure(fit);
             known->userId = account->userId;
             events = std::move(account->events);
-            m_scimUsers.save(tx, *known);
+            storage::scim_users::save(tx, *known);
         }
         ScimUser after = *wanted;
         after.id = known->scim.id;
@@ -88,7 +90,8 @@ Result<ScimUser> ScimUsers::create(const domain::CallContext &call,
         if (!settled)
             return failure(settled);
         events.insert(events.end(), settled->begin(), settled->end());
-        return Audited<ScimUser>(m_scimUsers.find(tx, after.id).value().scim, std::move(events));
+        return Audited<ScimUser>(storage::scim_users::find(tx, after.id).value().scim,
+                                 std::move(events));
     });
 }
 
@@ -96,23 +99,23 @@ Result<ScimUser> ScimUsers::create(const domain::CallContext &call,
 /// nullopt if nobody can log in with the identity provider.
 std::optional<QString> ScimUsers::ownerOf(Transaction &tx, const ProvisionedUser &user) const
 {
-    const auto identity = m_identities.find(tx, m_rules.issuer, user.userId);
+    const auto identity = storage::user_identities::find(tx, m_rules.issuer, user.userId);
     if (!identity)
         return std::nullopt;
     if (m_rules.isSubject)
         return identity->subject;
-    const QString told = m_identities.externalIdOf(tx, m_rules.issuer, user.userId);
+    const QString told = storage::user_identities::externalIdOf(tx, m_rules.issuer, user.userId);
     return told.isEmpty() ? user.scim.externalId : told;
 }
 
 Result<void> ScimUsers::checkChange(Transaction &tx, const ProvisionedUser &before,
                                     const ScimUser &after) const
 {
-    if (after.active && m_scimUsers.isNameTaken(tx, after))
+    if (after.active && storage::scim_users::isNameTaken(tx, after))
         return userExists(u"userName"_s);
     if (after.externalId == before.scim.externalId)
         return {};
-    if (m_scimUsers.findByExternalId(tx, after.externalId))
+    if (storage::scim_users::findByExternalId(tx, after.externalId))
         return userExists(u"externalId"_s);
     const auto owner = ownerOf(tx, before);
     // Entra ID finds users by their userName, which somebody else can get after a person has left.
@@ -121,7 +124,7 @@ Result<void> ScimUsers::checkChange(Transaction &tx, const ProvisionedUser &befo
                        u"The account of this user belongs to a person with another externalId. "
                        "Delete this user, and create a new one."_s);
     // Otherwise the next person to log in could get what an administrator has granted to another.
-    if (!owner && m_grants.hasGrantByHand(tx, before.userId))
+    if (!owner && storage::user_roles::hasGrantByHand(tx, before.userId))
         return failure(ErrorCode::Forbidden,
                        u"The externalId of this user cannot change before the first login, because "
                        "an administrator has granted roles to the user."_s);
@@ -134,7 +137,8 @@ Result<void> ScimUsers::checkAddress(Transaction &tx, const QUuid &accountId,
 {
     const QString email = personOf(user).email;
     // Who leaves must be locked out in any case.
-    if (!user.active || email.isEmpty() || m_users.find(tx, accountId).value().user.email == email)
+    if (!user.active || email.isEmpty() ||
+        storage::users::find(tx, accountId).value().user.email == email)
         return {};
     return failure(ErrorCode::Conflict, u"Another account has the address %1."_s.arg(email));
 }
@@ -142,14 +146,14 @@ Result<void> ScimUsers::checkAddress(Transaction &tx, const QUuid &accountId,
 Result<ScimUsers::Events> ScimUsers::settle(Transaction &tx, const ProvisionedUser &before,
                                             const ScimUser &after, const LastAdmin &lastAdmin) const
 {
-    const api::User user = m_users.findForUpdate(tx, before.userId).value().user;
+    const api::User user = storage::users::findForUpdate(tx, before.userId).value().user;
     if (m_accounts.isForEmergencies(user))
         return failure(
             ErrorCode::Forbidden,
             u"This is an account for emergencies (SB_PASSWORD_LOGIN_USERS). SCIM cannot change it."_s);
     ProvisionedUser stored = before;
     stored.scim = after;
-    m_scimUsers.save(tx, stored);
+    storage::scim_users::save(tx, stored);
     Events events;
     // The account may go to another person, and the one before must not stay in it.
     if (after.externalId != before.scim.externalId && !ownerOf(tx, before)) {
@@ -183,7 +187,7 @@ Result<ScimUsers::Events> ScimUsers::settle(Transaction &tx, const ProvisionedUs
 ScimUsers::Events ScimUsers::leaveGroups(Transaction &tx, const ProvisionedUser &user,
                                          const LastAdmin &lastAdmin) const
 {
-    m_groups.removeFromAll(tx, user.scim.id);
+    storage::scim_groups::removeFromAll(tx, user.scim.id);
     return m_groupRoles.apply(tx, user.userId, lastAdmin, GroupSource::Scim);
 }
 
@@ -194,7 +198,7 @@ Result<ScimUser> ScimUsers::change(const domain::CallContext &call, const QUuid 
         const LastAdmin lastAdmin(tx);
         if (const auto live = checkScimCaller(tx, call); !live)
             return failure(live);
-        const auto before = m_scimUsers.find(tx, id);
+        const auto before = storage::scim_users::find(tx, id);
         if (!before || before->isDeleted)
             return notFound(u"user");
         const auto after = withOperations(before->scim, operations);
@@ -213,7 +217,7 @@ Result<ScimUser> ScimUsers::change(const domain::CallContext &call, const QUuid 
             event.metadata.insert(u"cause"_s, u"SCIM"_s);
             events->insert(events->begin(), std::move(event));
         }
-        return MaybeAudited<ScimUser>{.value = m_scimUsers.find(tx, id).value().scim,
+        return MaybeAudited<ScimUser>{.value = storage::scim_users::find(tx, id).value().scim,
                                       .events = std::move(*events)};
     });
 }
@@ -224,7 +228,7 @@ Result<void> ScimUsers::remove(const domain::CallContext &call, const QUuid &id)
         const LastAdmin lastAdmin(tx);
         if (const auto live = checkScimCaller(tx, call); !live)
             return failure(live);
-        auto before = m_scimUsers.find(tx, id);
+        auto before = storage::scim_users::find(tx, id);
         if (!before || before->isDeleted)
             return notFound(u"user");
         before->isDeleted = true;
@@ -247,7 +251,7 @@ Result<void> ScimUsers::remove(const domain::CallContext &call, const QUuid &id)
 Result<ScimUser> ScimUsers::get(const QUuid &id) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<ScimUser> {
-        auto user = m_scimUsers.find(tx, id);
+        auto user = storage::scim_users::find(tx, id);
         if (!user || user->isDeleted)
             return notFound(u"user");
         return std::move(user->scim);
@@ -258,7 +262,7 @@ Result<storage::ScimList<ScimUser>> ScimUsers::list(const std::optional<domain::
                                                     const storage::ScimSlice &slice) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<storage::ScimList<ScimUser>> {
-        auto found = m_scimUsers.list(tx, filter, slice);
+        auto found = storage::scim_users::list(tx, filter, slice);
         if (!found)
             return failure(ErrorCode::InvalidQuery,
                            u"Use id, userName, externalId, displayName or emails."_s, u"filter"_s);

@@ -3,8 +3,6 @@
 
 #include "server/identity/oidc/external_accounts.h"
 #include "server/identity/oidc/group_roles.h"
-#include "server/identity/roles/user_role_repository.h"
-#include "server/identity/scim/scim_group_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
 
 #include <functional>
@@ -75,11 +73,6 @@ private:
     ExternalAccounts m_accounts;
     AccountSwitch m_switch;
     GroupRoles m_groupRoles;
-    storage::ScimUserRepository m_scimUsers;
-    storage::ScimGroupRepository m_groups;
-    storage::UserRepository m_users;
-    storage::UserRoleRepository m_grants;
-    storage::UserIdentityRepository m_identities;
 };
 
 } // namespace sb::services

@@ -1,5 +1,9 @@
 #include "server/identity/second_factor/second_factor_admin.h"
 
+#include "server/identity/login/api_token_repository.h"
+#include "server/identity/login/session_repository.h"
+#include "server/identity/oidc/user_identity_repository.h"
+#include "server/identity/roles/user_role_repository.h"
 #include "server/identity/users/account_takeover.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
@@ -69,7 +73,7 @@ SecretBytes withoutDashes(const SecretBytes &code)
 Result<api::SecondFactor> SecondFactorAdmin::get(const domain::CallContext &call) const
 {
     return m_parts.unitOfWork.readOnce([&](Transaction &tx) -> Result<api::SecondFactor> {
-        api::SecondFactor factor = m_factors.find(tx, call.actor.id);
+        api::SecondFactor factor = storage::second_factors::find(tx, call.actor.id);
         factor.isRequired = m_rules.isRequired;
         return factor;
     });
@@ -99,8 +103,9 @@ Result<NewSecondFactor> SecondFactorAdmin::begin(const domain::CallContext &call
                                   .kmsKeyId = sealed->kmsKeyId};
     const auto begun =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-            const auto now = m_users.findForUpdate(tx, owner->id);
-            if (!now || !owner->confirm(tx, *now) || !m_factors.insertSecret(tx, stored))
+            const auto now = storage::users::findForUpdate(tx, owner->id);
+            if (!now || !owner->confirm(tx, *now) ||
+                !storage::second_factors::insertSecret(tx, stored))
                 return failure(ErrorCode::WrongState,
                                u"Your account has just changed. Begin again."_s);
             return Audited<bool>(true, AuditEvent{.action = u"second_factor.begin"_s,
@@ -125,8 +130,8 @@ Result<std::int64_t> SecondFactorAdmin::stepOfFirstCode(const domain::CallContex
     const auto place = placeOfKey(m_parts.fingerprints, call.actor, sealed);
     const auto counted = m_parts.unitOfWork.write(
         call, [&](Transaction &tx) -> Result<Unaudited<storage::CountedLogin>> {
-            return Unaudited<storage::CountedLogin>{AuditExemption::LoginCounters,
-                                                    m_counters.raise(tx, place, lockRule)};
+            return Unaudited<storage::CountedLogin>{
+                AuditExemption::LoginCounters, storage::login_counters::raise(tx, place, lockRule)};
         });
     if (!counted)
         return failure(counted);
@@ -138,7 +143,7 @@ Result<std::int64_t> SecondFactorAdmin::stepOfFirstCode(const domain::CallContex
     const auto step = m_parts.codes.stepOf(sealed, typed->text);
     if (!step) {
         takeBackAttempt(m_parts.unitOfWork, call,
-                        [&](Transaction &tx) { m_counters.takeBack(tx, place); });
+                        [&](Transaction &tx) { storage::login_counters::takeBack(tx, place); });
         return failure(step);
     }
     if (!*step)
@@ -149,10 +154,10 @@ Result<std::int64_t> SecondFactorAdmin::stepOfFirstCode(const domain::CallContex
 std::vector<api::ApiToken> SecondFactorAdmin::liveTokensOf(Transaction &tx,
                                                            const QUuid &userId) const
 {
-    Tokens tokens = m_tokens.listLive(tx, userId, maxTokens);
+    Tokens tokens = storage::api_tokens::listLive(tx, userId, maxTokens);
     for (api::ApiToken &token : tokens) {
         if (token.hasAllPermissions)
-            token.permissions = m_grants.permissionsOf(tx, userId);
+            token.permissions = storage::user_roles::permissionsOf(tx, userId);
     }
     return tokens;
 }
@@ -163,7 +168,7 @@ Result<EnabledSecondFactor> SecondFactorAdmin::confirm(const domain::CallContext
     const auto sealed =
         m_parts.unitOfWork
             .readOnce([&](Transaction &tx) -> Result<std::optional<SealedTotpSecret>> {
-                return m_factors.findSecret(tx, call.actor.id);
+                return storage::second_factors::findSecret(tx, call.actor.id);
             })
             .value();
     if (!sealed)
@@ -182,16 +187,16 @@ Result<EnabledSecondFactor> SecondFactorAdmin::confirm(const domain::CallContext
             m_parts.fingerprints.ofRecoveryCode(call.actor.id, withoutDashes(codes.back())));
     }
     auto enabled = m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<Tokens>> {
-        const auto now = m_users.findForUpdate(tx, call.actor.id);
+        const auto now = storage::users::findForUpdate(tx, call.actor.id);
         // A new password may have ended this session while it waited for the lock.
         if (const auto actor = currentActor(tx, call); !actor)
             return failure(actor);
-        if (!now || !m_factors.confirmSecret(tx, *sealed, *step, hashes))
+        if (!now || !storage::second_factors::confirmSecret(tx, *sealed, *step, hashes))
             return notBegun();
-        m_counters.forget(tx, placeOfKey(m_parts.fingerprints, call.actor, *sealed));
+        storage::login_counters::forget(tx, placeOfKey(m_parts.fingerprints, call.actor, *sealed));
         // Somebody who knows only the password may have logged in elsewhere.
         m_parts.guard.distrustOthers(tx, call.actor.email, call.peerAddress);
-        const int ended = m_sessions.revokeAllOf(tx, call.actor.id, call.actor.sessionId);
+        const int ended = storage::sessions::revokeAllOf(tx, call.actor.id, call.actor.sessionId);
         Tokens tokens = liveTokensOf(tx, call.actor.id);
         const QJsonObject metadata{{u"sessions_ended"_s, ended},
                                    {u"tokens_kept"_s, static_cast<qint64>(tokens.size())}};
@@ -217,10 +222,10 @@ Result<void> SecondFactorAdmin::disable(const domain::CallContext &call,
         return failure(owner);
     const auto disabled =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-            const auto now = m_users.findForUpdate(tx, owner->id);
+            const auto now = storage::users::findForUpdate(tx, owner->id);
             if (!now || !owner->confirm(tx, *now))
                 return failure(wrongCode());
-            if (!m_factors.remove(tx, owner->id))
+            if (!storage::second_factors::remove(tx, owner->id))
                 return notEnabled();
             return Audited<bool>(true, AuditEvent{.action = u"second_factor.disable"_s,
                                                   .resource = call.actor.actor()});
@@ -237,23 +242,23 @@ Result<void> SecondFactorAdmin::reset(const domain::CallContext &call, const QUu
     const auto done =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
             // The lock keeps the user from gaining permissions between this check and the change.
-            m_grants.lockChanges(tx);
+            storage::user_roles::lockChanges(tx);
             const auto actor = currentActor(tx, call, model::permissions::userEdit);
             if (!actor)
                 return failure(actor);
-            const auto user = m_users.findForUpdate(tx, userId);
+            const auto user = storage::users::findForUpdate(tx, userId);
             if (!user)
                 return notFound(u"user");
             // The password of a linked user works, too, and each login with the provider can bring
             // roles of groups.
-            const auto may = m_identities.isLinked(tx, userId)
+            const auto may = storage::user_identities::isLinked(tx, userId)
                                  ? domain::checkMayTakeOver(*actor, {.followsGroups = true})
                                  : checkMayTakeOver(tx, *actor, userId);
             if (!may)
                 return failure(may);
-            if (!m_factors.remove(tx, userId))
+            if (!storage::second_factors::remove(tx, userId))
                 return MaybeAudited<bool>{};
-            const int sessions = m_sessions.revokeAllOf(tx, userId);
+            const int sessions = storage::sessions::revokeAllOf(tx, userId);
             return MaybeAudited<bool>{.value = true,
                                       .events = {{.action = u"second_factor.reset"_s,
                                                   .resource = userResource(userId),

@@ -1,10 +1,7 @@
 // People enable and disable their second factor, and administrators reset it.
 #pragma once
 
-#include "server/identity/login/api_token_repository.h"
 #include "server/identity/login/password_service.h"
-#include "server/identity/oidc/user_identity_repository.h"
-#include "server/identity/roles/user_role_repository.h"
 #include "shared/api/second_factor.h"
 #include "shared/crypto/random_source.h"
 
@@ -86,13 +83,6 @@ private:
 
     SecondFactorParts m_parts;
     SecondFactorRules m_rules;
-    storage::SecondFactorRepository m_factors;
-    storage::LoginCounterRepository m_counters;
-    storage::UserRepository m_users;
-    storage::UserRoleRepository m_grants;
-    storage::SessionRepository m_sessions;
-    storage::ApiTokenRepository m_tokens;
-    storage::UserIdentityRepository m_identities;
 };
 
 } // namespace sb::services

@@ -31,8 +31,9 @@ core::Error SecondFactorCheck::missingCode(const QUuid &userId) const
     error.details.push_back({pointer, error.message});
     if (m_securityKeyPage.isEmpty())
         return error;
-    const auto factor = m_unitOfWork.readOnce(
-        [&](Transaction &tx) -> Result<api::SecondFactor> { return m_factors.find(tx, userId); });
+    const auto factor = m_unitOfWork.readOnce([&](Transaction &tx) -> Result<api::SecondFactor> {
+        return storage::second_factors::find(tx, userId);
+    });
     if (factor->securityKeys > 0)
         error.details.push_back(
             {pointer, u"Your security key gives you a code at %1"_s.arg(m_securityKeyPage)});
@@ -61,7 +62,7 @@ Result<RightCode> SecondFactorCheck::check(const QUuid &userId,
     const auto sealed =
         m_unitOfWork
             .readOnce([&](Transaction &tx) -> Result<std::optional<SealedTotpSecret>> {
-                return m_factors.findSecret(tx, userId);
+                return storage::second_factors::findSecret(tx, userId);
             })
             .value();
     if (!sealed || !sealed->isConfirmed)
@@ -71,9 +72,8 @@ Result<RightCode> SecondFactorCheck::check(const QUuid &userId,
         return failure(step);
     if (!*step)
         return failure(wrongCode());
-    return RightCode{.kind = u"app"_s,
-                     .use = [this, id = sealed->id, step = **step](Transaction &tx) {
-                         return m_factors.useStep(tx, id, step);
+    return RightCode{.kind = u"app"_s, .use = [id = sealed->id, step = **step](Transaction &tx) {
+                         return storage::second_factors::useStep(tx, id, step);
                      }};
 }
 
@@ -84,15 +84,15 @@ Result<RightCode> SecondFactorCheck::checkRecoveryCode(const QUuid &userId,
     const auto source =
         m_unitOfWork
             .readOnce([&](Transaction &tx) -> Result<std::optional<storage::CodeSource>> {
-                return m_factors.findRecoveryCode(tx, userId, hash);
+                return storage::second_factors::findRecoveryCode(tx, userId, hash);
             })
             .value();
     if (!source)
         return failure(wrongCode());
     const bool isOfKey = *source == storage::CodeSource::SecurityKey;
     return RightCode{.kind = isOfKey ? u"security key"_s : u"recovery code"_s,
-                     .use = [this, userId, hash](Transaction &tx) {
-                         return m_factors.useRecoveryCode(tx, userId, hash);
+                     .use = [userId, hash](Transaction &tx) {
+                         return storage::second_factors::useRecoveryCode(tx, userId, hash);
                      }};
 }
 

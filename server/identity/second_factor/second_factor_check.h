@@ -55,7 +55,6 @@ private:
     const FingerprintKey &m_fingerprints;
     const core::Clock &m_clock;
     QString m_securityKeyPage;
-    storage::SecondFactorRepository m_factors;
 };
 
 /// InvalidCredentials at `/code`.

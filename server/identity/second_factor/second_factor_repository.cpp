@@ -4,7 +4,7 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-api::SecondFactor SecondFactorRepository::find(Transaction &tx, const QUuid &userId) const
+api::SecondFactor second_factors::find(Transaction &tx, const QUuid &userId)
 {
     static const QString findFactor = uR"(
         SELECT u.second_factor,
@@ -21,8 +21,7 @@ api::SecondFactor SecondFactorRepository::find(Transaction &tx, const QUuid &use
             .securityKeys = row->integer("security_keys"_L1)};
 }
 
-std::optional<SealedTotpSecret> SecondFactorRepository::findSecret(Transaction &tx,
-                                                                   const QUuid &userId) const
+std::optional<SealedTotpSecret> second_factors::findSecret(Transaction &tx, const QUuid &userId)
 {
     static const QString findTotpSecret = uR"(
         SELECT id, ciphertext, nonce, data_key_ciphertext, kms_key_id, confirmed_at IS NOT NULL AS confirmed
@@ -40,7 +39,7 @@ std::optional<SealedTotpSecret> SecondFactorRepository::findSecret(Transaction &
                             .isConfirmed = row->flag("confirmed"_L1)};
 }
 
-bool SecondFactorRepository::insertSecret(Transaction &tx, const SealedTotpSecret &secret) const
+bool second_factors::insertSecret(Transaction &tx, const SealedTotpSecret &secret)
 {
     static const QString insertTotpSecret = uR"(
         INSERT INTO totp_secrets AS known (id, user_id, ciphertext, nonce, data_key_ciphertext, kms_key_id)
@@ -54,9 +53,8 @@ bool SecondFactorRepository::insertSecret(Transaction &tx, const SealedTotpSecre
                                          secret.wrappedKey, secret.kmsKeyId}) == 1;
 }
 
-bool SecondFactorRepository::confirmSecret(Transaction &tx, const SealedTotpSecret &secret,
-                                           std::int64_t step,
-                                           const std::vector<QByteArray> &recoveryHashes) const
+bool second_factors::confirmSecret(Transaction &tx, const SealedTotpSecret &secret,
+                                   std::int64_t step, const std::vector<QByteArray> &recoveryHashes)
 {
     static const QString confirmTotpSecret = uR"(
         UPDATE totp_secrets SET confirmed_at = now(), used_steps = ARRAY[?::bigint]
@@ -73,8 +71,7 @@ bool SecondFactorRepository::confirmSecret(Transaction &tx, const SealedTotpSecr
     return true;
 }
 
-bool SecondFactorRepository::useStep(Transaction &tx, const QUuid &secretId,
-                                     std::int64_t step) const
+bool second_factors::useStep(Transaction &tx, const QUuid &secretId, std::int64_t step)
 {
     // Three codes are valid at a time. More are kept in case the clock jumps back.
     static const QString useTimeStep = uR"(
@@ -84,9 +81,8 @@ bool SecondFactorRepository::useStep(Transaction &tx, const QUuid &secretId,
     return tx.execute(useTimeStep, {step, secretId, step}) == 1;
 }
 
-std::optional<CodeSource> SecondFactorRepository::findRecoveryCode(Transaction &tx,
-                                                                   const QUuid &userId,
-                                                                   const QByteArray &hash) const
+std::optional<CodeSource> second_factors::findRecoveryCode(Transaction &tx, const QUuid &userId,
+                                                           const QByteArray &hash)
 {
     static const QString findCode = uR"(
         SELECT expires_at IS NOT NULL AS by_key FROM recovery_codes
@@ -98,8 +94,8 @@ std::optional<CodeSource> SecondFactorRepository::findRecoveryCode(Transaction &
     return row->flag("by_key"_L1) ? CodeSource::SecurityKey : CodeSource::List;
 }
 
-void SecondFactorRepository::insertKeyCode(Transaction &tx, const QUuid &userId,
-                                           const QByteArray &hash, int lifetimeSeconds) const
+void second_factors::insertKeyCode(Transaction &tx, const QUuid &userId, const QByteArray &hash,
+                                   int lifetimeSeconds)
 {
     static const QString forgetExpired =
         u"DELETE FROM recovery_codes WHERE user_id = ? AND expires_at < now()"_s;
@@ -111,8 +107,7 @@ void SecondFactorRepository::insertKeyCode(Transaction &tx, const QUuid &userId,
     tx.execute(insertExpiring, {userId, hash, lifetimeSeconds});
 }
 
-bool SecondFactorRepository::useRecoveryCode(Transaction &tx, const QUuid &userId,
-                                             const QByteArray &hash) const
+bool second_factors::useRecoveryCode(Transaction &tx, const QUuid &userId, const QByteArray &hash)
 {
     static const QString useCode = uR"(
         DELETE FROM recovery_codes
@@ -121,7 +116,7 @@ bool SecondFactorRepository::useRecoveryCode(Transaction &tx, const QUuid &userI
     return tx.execute(useCode, {userId, hash}) == 1;
 }
 
-bool SecondFactorRepository::remove(Transaction &tx, const QUuid &userId) const
+bool second_factors::remove(Transaction &tx, const QUuid &userId)
 {
     static const QString removeSecret = u"DELETE FROM totp_secrets WHERE user_id = ?"_s;
     static const QString removeCodes = u"DELETE FROM recovery_codes WHERE user_id = ?"_s;

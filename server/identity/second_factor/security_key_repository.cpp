@@ -4,10 +4,9 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-std::optional<QUuid> SecurityKeyRepository::insert(Transaction &tx, const QUuid &totpSecretId,
-                                                   const QByteArray &id,
-                                                   const QByteArray &publicKey,
-                                                   const QByteArray &challenge) const
+std::optional<QUuid> security_keys::insert(Transaction &tx, const QUuid &totpSecretId,
+                                           const QByteArray &id, const QByteArray &publicKey,
+                                           const QByteArray &challenge)
 {
     // The lock waits for a call that disables the second factor.
     static const QString insertKey = uR"(
@@ -23,8 +22,7 @@ std::optional<QUuid> SecurityKeyRepository::insert(Transaction &tx, const QUuid 
     return row ? std::optional(row->uuid("user_id"_L1)) : std::nullopt;
 }
 
-std::optional<StoredSecurityKey> SecurityKeyRepository::find(Transaction &tx,
-                                                             const QByteArray &id) const
+std::optional<StoredSecurityKey> security_keys::find(Transaction &tx, const QByteArray &id)
 {
     static const QString findKey = uR"(
         SELECT s.user_id, k.public_key
@@ -38,9 +36,8 @@ std::optional<StoredSecurityKey> SecurityKeyRepository::find(Transaction &tx,
                              .publicKey = row->bytes("public_key"_L1)};
 }
 
-bool SecurityKeyRepository::useChallenge(Transaction &tx, const QByteArray &id,
-                                         const QByteArray &challenge,
-                                         std::int64_t signatureCount) const
+bool security_keys::useChallenge(Transaction &tx, const QByteArray &id, const QByteArray &challenge,
+                                 std::int64_t signatureCount)
 {
     // Challenges expire long before a person has signed so many.
     static const QString useKey = uR"(

@@ -17,21 +17,20 @@ struct StoredSecurityKey
     QByteArray publicKey = {};
 };
 
-class SecurityKeyRepository
-{
-public:
-    /// Adds a key to the second factor with this secret, and returns the user. Returns nullopt if
-    /// the second factor was disabled, or the challenge or the key was used before.
-    [[nodiscard]] std::optional<QUuid> insert(Transaction &tx, const QUuid &totpSecretId,
-                                              const QByteArray &id, const QByteArray &publicKey,
-                                              const QByteArray &challenge) const;
-    /// Returns nullopt if no enabled user has such a key.
-    [[nodiscard]] std::optional<StoredSecurityKey> find(Transaction &tx,
-                                                        const QByteArray &id) const;
-    /// Returns false if the key has signed the challenge before, or was removed. Also if its count
-    /// of signatures has not grown, because then two devices have the key.
-    [[nodiscard]] bool useChallenge(Transaction &tx, const QByteArray &id,
-                                    const QByteArray &challenge, std::int64_t signatureCount) const;
-};
+namespace security_keys {
+
+/// Adds a key to the second factor with this secret, and returns the user. Returns nullopt if
+/// the second factor was disabled, or the challenge or the key was used before.
+[[nodiscard]] std::optional<QUuid> insert(Transaction &tx, const QUuid &totpSecretId,
+                                          const QByteArray &id, const QByteArray &publicKey,
+                                          const QByteArray &challenge);
+/// Returns nullopt if no enabled user has such a key.
+[[nodiscard]] std::optional<StoredSecurityKey> find(Transaction &tx, const QByteArray &id);
+/// Returns false if the key has signed the challenge before, or was removed. Also if its count
+/// of signatures has not grown, because then two devices have the key.
+[[nodiscard]] bool useChallenge(Transaction &tx, const QByteArray &id, const QByteArray &challenge,
+                                std::int64_t signatureCount);
+
+} // namespace security_keys
 
 } // namespace sb::storage

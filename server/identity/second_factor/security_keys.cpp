@@ -1,5 +1,6 @@
 #include "server/identity/second_factor/security_keys.h"
 
+#include "server/identity/second_factor/security_key_repository.h"
 #include "server/identity/second_factor/security_key_rules.h"
 #include "shared/core/base64_text.h"
 #include "shared/crypto/constant_time.h"
@@ -102,7 +103,7 @@ Result<SecretBytes> SecurityKeys::begin(const domain::CallContext &call,
                        "SB_PUBLIC_URL."_s);
     const auto factor =
         m_parts.unitOfWork.readOnce([&](Transaction &tx) -> Result<api::SecondFactor> {
-            return m_factors.find(tx, call.actor.id);
+            return storage::second_factors::find(tx, call.actor.id);
         });
     if (!factor->enabled)
         return noSecondFactor();
@@ -111,10 +112,10 @@ Result<SecretBytes> SecurityKeys::begin(const domain::CallContext &call,
         return failure(owner);
     const auto begun =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<QUuid>> {
-            const auto now = m_users.findForUpdate(tx, owner->id);
+            const auto now = storage::users::findForUpdate(tx, owner->id);
             if (!now || !owner->confirm(tx, *now))
                 return failure(wrongCode());
-            const auto secret = m_factors.findSecret(tx, owner->id);
+            const auto secret = storage::second_factors::findSecret(tx, owner->id);
             if (!secret || !secret->isConfirmed)
                 return noSecondFactor();
             return Audited<QUuid>(secret->id,
@@ -147,7 +148,8 @@ Result<void> SecurityKeys::add(const domain::CallContext &call, const QByteArray
                        u"/authenticator_data"_s);
     const auto added =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-            const auto userId = m_keys.insert(tx, *secretId, key->id, key->publicKey, challenge);
+            const auto userId =
+                storage::security_keys::insert(tx, *secretId, key->id, key->publicKey, challenge);
             if (!userId)
                 return spentAddress();
             const QString user = userResource(*userId);
@@ -179,7 +181,7 @@ Result<SecretBytes> SecurityKeys::codeFor(const domain::CallContext &call, const
     const auto key =
         m_parts.unitOfWork
             .readOnce([&](Transaction &tx) -> Result<std::optional<storage::StoredSecurityKey>> {
-                return m_keys.find(tx, keyId);
+                return storage::security_keys::find(tx, keyId);
             })
             .value();
     if (!key)
@@ -193,9 +195,9 @@ Result<SecretBytes> SecurityKeys::codeFor(const domain::CallContext &call, const
         key->userId, domain::secondFactorCodeFrom(code).value().text);
     const auto stored =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-            if (!m_keys.useChallenge(tx, keyId, challenge, *count))
+            if (!storage::security_keys::useChallenge(tx, keyId, challenge, *count))
                 return unknownSignature();
-            m_factors.insertKeyCode(tx, key->userId, hash, keyCodeSeconds);
+            storage::second_factors::insertKeyCode(tx, key->userId, hash, keyCodeSeconds);
             const QString user = userResource(key->userId);
             return Audited<bool>(true,
                                  AuditEvent{.action = useAction, .resource = user, .actor = user});

@@ -4,7 +4,6 @@
 #pragma once
 
 #include "server/identity/login/password_service.h"
-#include "server/identity/second_factor/security_key_repository.h"
 #include "server/platform/crypto/security_key.h"
 #include "shared/crypto/random_source.h"
 
@@ -65,9 +64,6 @@ private:
     QString m_page;
     QString m_origin;
     QByteArray m_host;
-    storage::SecurityKeyRepository m_keys;
-    storage::SecondFactorRepository m_factors;
-    storage::UserRepository m_users;
 };
 
 } // namespace sb::services

@@ -1,5 +1,10 @@
 #include "server/identity/users/account_switch.h"
 
+#include "server/identity/login/api_token_repository.h"
+#include "server/identity/login/session_repository.h"
+#include "server/identity/scim/scim_user_repository.h"
+#include "server/identity/users/user_repository.h"
+
 namespace sb::services {
 
 using namespace Qt::StringLiterals;
@@ -11,8 +16,8 @@ Result<std::vector<AuditEvent>> AccountSwitch::turn(storage::Transaction &tx, co
                                                     SwitchedBy by) const
 {
     const bool isByScim = by == SwitchedBy::Scim;
-    m_users.setEnabled(tx, user.id, enabled);
-    m_scimUsers.setDisabling(tx, user.id, isByScim && !enabled);
+    storage::users::setEnabled(tx, user.id, enabled);
+    storage::scim_users::setDisabling(tx, user.id, isByScim && !enabled);
     QJsonObject metadata{{u"email"_s, user.email},
                          {u"before"_s, QJsonObject{{u"enabled"_s, !enabled}}},
                          {u"after"_s, QJsonObject{{u"enabled"_s, enabled}}}};
@@ -24,8 +29,8 @@ Result<std::vector<AuditEvent>> AccountSwitch::turn(storage::Transaction &tx, co
         metadata.insert(u"requests_stopped"_s, ended.stopped);
         metadata.insert(u"requests_too_late"_s, ended.tooLate);
         metadata.insert(u"links_ended"_s, ended.links);
-        metadata.insert(u"sessions_ended"_s, m_sessions.revokeAllOf(tx, user.id));
-        metadata.insert(u"tokens_revoked"_s, m_tokens.revokeAllOf(tx, user.id));
+        metadata.insert(u"sessions_ended"_s, storage::sessions::revokeAllOf(tx, user.id));
+        metadata.insert(u"tokens_revoked"_s, storage::api_tokens::revokeAllOf(tx, user.id));
         if (const auto left = lastAdmin.check(); !left)
             return failure(left);
     }

@@ -1,11 +1,7 @@
 // Enables and disables accounts, with everything that ends at that moment.
 #pragma once
 
-#include "server/identity/login/api_token_repository.h"
-#include "server/identity/login/session_repository.h"
 #include "server/identity/roles/last_admin.h"
-#include "server/identity/scim/scim_user_repository.h"
-#include "server/identity/users/user_repository.h"
 #include "server/platform/transactions/audit_log.h"
 
 #include <functional>
@@ -43,10 +39,6 @@ public:
          SwitchedBy by = SwitchedBy::Administrator) const;
 
 private:
-    storage::UserRepository m_users;
-    storage::SessionRepository m_sessions;
-    storage::ApiTokenRepository m_tokens;
-    storage::ScimUserRepository m_scimUsers;
     RequestEnder m_endRequests;
 };
 

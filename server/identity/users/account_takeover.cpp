@@ -10,9 +10,8 @@ core::Result<void> checkMayTakeOver(storage::Transaction &tx, const domain::Call
                                     const QUuid &userId)
 {
     return domain::checkMayTakeOver(
-        taker,
-        {.permissions = storage::UserRoleRepository().powersOf(tx, userId),
-         .followsGroups = storage::ScimUserRepository().findByAccount(tx, userId).has_value()});
+        taker, {.permissions = storage::user_roles::powersOf(tx, userId),
+                .followsGroups = storage::scim_users::findByAccount(tx, userId).has_value()});
 }
 
 } // namespace sb::services

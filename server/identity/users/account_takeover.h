@@ -8,8 +8,8 @@
 
 namespace sb::services {
 
-/// Fails with Escalation. Call it after UserRoleRepository::lockChanges, so that the account cannot
-/// gain permissions before the change.
+/// Fails with Escalation. Call it after storage::user_roles::lockChanges, so that the account
+/// cannot gain permissions before the change.
 [[nodiscard]] core::Result<void> checkMayTakeOver(storage::Transaction &tx,
                                                   const domain::Caller &taker, const QUuid &userId);
 

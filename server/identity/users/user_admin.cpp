@@ -1,7 +1,13 @@
 #include "server/identity/users/user_admin.h"
 
+#include "server/identity/login/api_token_repository.h"
+#include "server/identity/login/login_counter_repository.h"
 #include "server/identity/login/password_rules.h"
+#include "server/identity/login/session_repository.h"
+#include "server/identity/oidc/user_identity_repository.h"
+#include "server/identity/scim/scim_user_repository.h"
 #include "server/identity/users/account_takeover.h"
+#include "server/identity/users/user_repository.h"
 #include "server/platform/common/email_rules.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
@@ -64,9 +70,10 @@ domain::Page<api::User> UserAdmin::found(Transaction &tx, const domain::PageRequ
                                          const std::optional<QString> &email) const
 {
     if (!email)
-        return m_users.list(tx, page);
+        return storage::users::list(tx, page);
     domain::Page<api::User> found;
-    if (auto user = m_users.findByEmail(tx, domain::normalisedEmail(*email)); user && !page.after)
+    if (auto user = storage::users::findByEmail(tx, domain::normalisedEmail(*email));
+        user && !page.after)
         found.items.push_back(std::move(user->user));
     return found;
 }
@@ -77,7 +84,7 @@ void UserAdmin::addLocks(Transaction &tx, std::vector<api::User> &users) const
     subjects.reserve(users.size());
     for (const api::User &user : users)
         subjects.push_back(m_fingerprints.ofLoginSubject(user.email));
-    const auto locks = m_counters.locksOf(tx, subjects);
+    const auto locks = storage::login_counters::locksOf(tx, subjects);
     for (std::size_t at = 0; at < users.size(); ++at) {
         if (const auto lock = locks.find(subjects[at]); lock != locks.end())
             users[at].lockedUntil = lock->second;
@@ -97,7 +104,7 @@ Result<domain::Page<api::User>> UserAdmin::list(const domain::PageRequest &page,
 Result<api::User> UserAdmin::get(const QUuid &id) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<api::User> {
-        const auto user = m_users.find(tx, id);
+        const auto user = storage::users::find(tx, id);
         if (!user)
             return noSuchUser();
         std::vector<api::User> found{user->user};
@@ -114,10 +121,11 @@ Result<void> UserAdmin::setEnabled(const domain::CallContext &call, const QUuid 
         const auto actor = currentActor(tx, call, model::permissions::userEdit);
         if (!actor)
             return failure(actor);
-        const auto user = m_users.findForUpdate(tx, id);
+        const auto user = storage::users::findForUpdate(tx, id);
         if (!user)
             return noSuchUser();
-        if (user->user.enabled == enabled && !enabled && m_scimUsers.setDisabling(tx, id, false))
+        if (user->user.enabled == enabled && !enabled &&
+            storage::scim_users::setDisabling(tx, id, false))
             return MaybeAudited<bool>{
                 .value = true,
                 .events = {
@@ -131,7 +139,8 @@ Result<void> UserAdmin::setEnabled(const domain::CallContext &call, const QUuid 
         // It may be the caller's own old account. Groups can only give more to a person who logs in
         // with the identity provider, which this does not change.
         if (enabled) {
-            const domain::AccountPower asBefore{.permissions = m_grants.powersOf(tx, id)};
+            const domain::AccountPower asBefore{.permissions =
+                                                    storage::user_roles::powersOf(tx, id)};
             if (const auto may = domain::checkMayTakeOver(*actor, asBefore); !may)
                 return failure(may);
         }
@@ -162,23 +171,23 @@ Result<void> UserAdmin::setPassword(const domain::CallContext &call, const QUuid
 
     return done(m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
         // The lock keeps the user from gaining permissions between this check and the new password.
-        m_grants.lockChanges(tx);
+        storage::user_roles::lockChanges(tx);
         const auto actor = currentActor(tx, call, model::permissions::userEdit);
         if (!actor)
             return failure(actor);
-        if (!m_users.findForUpdate(tx, id))
+        if (!storage::users::findForUpdate(tx, id))
             return noSuchUser();
         if (const auto may = checkMayTakeOver(tx, *actor, id); !may)
             return failure(may);
         // The account can gain permissions through groups at any login.
-        if (m_identities.isLinked(tx, id))
+        if (storage::user_identities::isLinked(tx, id))
             return failure(ErrorCode::WrongState,
                            u"This user logs in with the identity provider. To set a password, "
                            "unlink the user first."_s);
-        m_users.setPassword(tx, id, hash, true);
-        m_counters.clear(tx, m_fingerprints.ofLoginSubject(user->email));
-        const int sessions = m_sessions.revokeAllOf(tx, id);
-        const int tokens = m_tokens.revokeAllOf(tx, id);
+        storage::users::setPassword(tx, id, hash, true);
+        storage::login_counters::clear(tx, m_fingerprints.ofLoginSubject(user->email));
+        const int sessions = storage::sessions::revokeAllOf(tx, id);
+        const int tokens = storage::api_tokens::revokeAllOf(tx, id);
         return Audited<bool>(true, AuditEvent{.action = u"user.set_password"_s,
                                               .resource = userResource(id),
                                               .metadata = {{u"email"_s, user->email},
@@ -190,10 +199,10 @@ Result<void> UserAdmin::setPassword(const domain::CallContext &call, const QUuid
 Result<void> UserAdmin::unlock(const domain::CallContext &call, const QUuid &id) const
 {
     return done(m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-        const auto user = m_users.find(tx, id);
+        const auto user = storage::users::find(tx, id);
         if (!user)
             return noSuchUser();
-        if (!m_counters.clear(tx, m_fingerprints.ofLoginSubject(user->user.email)))
+        if (!storage::login_counters::clear(tx, m_fingerprints.ofLoginSubject(user->user.email)))
             return MaybeAudited<bool>{};
         return MaybeAudited<bool>{.value = true,
                                   .events = {{.action = u"user.unlock"_s,

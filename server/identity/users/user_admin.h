@@ -1,10 +1,6 @@
 // Administration of users and service accounts.
 #pragma once
 
-#include "server/identity/login/api_token_repository.h"
-#include "server/identity/login/login_counter_repository.h"
-#include "server/identity/login/session_repository.h"
-#include "server/identity/oidc/user_identity_repository.h"
 #include "server/identity/users/account_switch.h"
 #include "server/identity/users/user_service.h"
 #include "server/platform/transactions/fingerprint_key.h"
@@ -68,13 +64,6 @@ private:
     crypto::RandomSource &m_random;
     const FingerprintKey &m_fingerprints;
     UserService m_making;
-    storage::UserRepository m_users;
-    storage::UserRoleRepository m_grants;
-    storage::SessionRepository m_sessions;
-    storage::ApiTokenRepository m_tokens;
-    storage::LoginCounterRepository m_counters;
-    storage::UserIdentityRepository m_identities;
-    storage::ScimUserRepository m_scimUsers;
     AccountSwitch m_switch;
 };
 

@@ -1,5 +1,7 @@
 #include "server/identity/users/user_details_admin.h"
 
+#include "server/identity/oidc/user_identity_repository.h"
+#include "server/identity/scim/scim_token_repository.h"
 #include "server/identity/users/account_takeover.h"
 #include "server/platform/common/email_rules.h"
 #include "server/platform/common/name_rules.h"
@@ -56,8 +58,8 @@ bool UserDetailsAdmin::followsProvider(Transaction &tx, const api::User &user) c
 {
     if (!user.enabled || m_accounts.isForEmergencies(user))
         return false;
-    return (!m_issuer.isEmpty() && m_identities.find(tx, m_issuer, user.id)) ||
-           (m_scimUsers.findByAccount(tx, user.id) && m_scimTokens.hasAny(tx));
+    return (!m_issuer.isEmpty() && storage::user_identities::find(tx, m_issuer, user.id)) ||
+           (storage::scim_users::findByAccount(tx, user.id) && storage::scim_tokens::hasAny(tx));
 }
 
 Result<void> UserDetailsAdmin::checkNewAddress(Transaction &tx, const domain::CallContext &call,
@@ -81,11 +83,11 @@ Result<MaybeAudited<bool>> UserDetailsAdmin::changeIn(Transaction &tx,
                                                       const QUuid &id,
                                                       const api::UserEdit &edit) const
 {
-    m_grants.lockChanges(tx);
+    storage::user_roles::lockChanges(tx);
     const auto actor = currentActor(tx, call, model::permissions::userEdit);
     if (!actor)
         return failure(actor);
-    const auto found = m_users.findForUpdate(tx, id);
+    const auto found = storage::users::findForUpdate(tx, id);
     if (!found)
         return notFound(u"user");
     const api::User &before = found->user;
@@ -102,7 +104,7 @@ Result<MaybeAudited<bool>> UserDetailsAdmin::changeIn(Transaction &tx,
         if (const auto may = checkNewAddress(tx, call, *actor, before, after->email); !may)
             return failure(may);
     }
-    m_users.setDetails(tx, *after);
+    storage::users::setDetails(tx, *after);
     return MaybeAudited<bool>{.value = true,
                               .events = {changeEvent(u"user.update"_s, userResource(id),
                                                      recordOf(before), recordOf(*after))}};

@@ -38,11 +38,6 @@ private:
     const UnitOfWork &m_unitOfWork;
     QString m_issuer;
     ExternalAccounts m_accounts;
-    storage::UserRepository m_users;
-    storage::UserRoleRepository m_grants;
-    storage::UserIdentityRepository m_identities;
-    storage::ScimUserRepository m_scimUsers;
-    storage::ScimTokenRepository m_scimTokens;
 };
 
 } // namespace sb::services

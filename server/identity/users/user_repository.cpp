@@ -22,8 +22,7 @@ std::optional<UserWithPassword> userFrom(const std::optional<Row> &row)
 
 } // namespace
 
-bool UserRepository::insert(Transaction &tx, const api::User &user,
-                            const QString &passwordHash) const
+bool users::insert(Transaction &tx, const api::User &user, const QString &passwordHash)
 {
     static const QString insertUser = uR"(
         INSERT INTO users (id, email, display_name, kind, password_hash, must_change_password)
@@ -34,37 +33,35 @@ bool UserRepository::insert(Transaction &tx, const api::User &user,
                                    passwordHash, user.mustChangePassword}) == 1;
 }
 
-std::optional<UserWithPassword> UserRepository::findByEmail(Transaction &tx,
-                                                            const QString &email) const
+std::optional<UserWithPassword> users::findByEmail(Transaction &tx, const QString &email)
 {
     static const QString findUser = selectUser + u"WHERE email = ?"_s;
 
     return userFrom(tx.queryRow(findUser, {email}));
 }
 
-std::optional<UserWithPassword> UserRepository::find(Transaction &tx, const QUuid &id) const
+std::optional<UserWithPassword> users::find(Transaction &tx, const QUuid &id)
 {
     static const QString findUser = selectUser + u"WHERE id = ?"_s;
 
     return userFrom(tx.queryRow(findUser, {id}));
 }
 
-std::optional<UserWithPassword> UserRepository::findForUpdate(Transaction &tx,
-                                                              const QUuid &id) const
+std::optional<UserWithPassword> users::findForUpdate(Transaction &tx, const QUuid &id)
 {
     static const QString lockUser = selectUser + u"WHERE id = ? FOR NO KEY UPDATE"_s;
 
     return userFrom(tx.queryRow(lockUser, {id}));
 }
 
-void UserRepository::holdUnchanged(Transaction &tx, const QUuid &id) const
+void users::holdUnchanged(Transaction &tx, const QUuid &id)
 {
     static const QString shareUser = u"SELECT FROM users WHERE id = ? FOR SHARE"_s;
 
     (void)tx.query(shareUser, {id});
 }
 
-domain::Page<api::User> UserRepository::list(Transaction &tx, const domain::PageRequest &page) const
+domain::Page<api::User> users::list(Transaction &tx, const domain::PageRequest &page)
 {
     static const QString listUsers = selectUser + uR"(
         WHERE ?::bigint IS NULL OR (created_at, id) > (sb_ts(?::bigint), ?::uuid)
@@ -78,22 +75,22 @@ domain::Page<api::User> UserRepository::list(Transaction &tx, const domain::Page
                              page.limit, &api::User::createdAt);
 }
 
-void UserRepository::setEnabled(Transaction &tx, const QUuid &id, bool enabled) const
+void users::setEnabled(Transaction &tx, const QUuid &id, bool enabled)
 {
     static const QString switchUser = u"UPDATE users SET enabled = ? WHERE id = ?"_s;
 
     tx.execute(switchUser, {enabled, id});
 }
 
-void UserRepository::setDetails(Transaction &tx, const api::User &user) const
+void users::setDetails(Transaction &tx, const api::User &user)
 {
     static const QString setNames = u"UPDATE users SET email = ?, display_name = ? WHERE id = ?"_s;
 
     tx.execute(setNames, {user.email, user.displayName, user.id});
 }
 
-void UserRepository::setPassword(Transaction &tx, const QUuid &id, const QString &passwordHash,
-                                 bool mustChange) const
+void users::setPassword(Transaction &tx, const QUuid &id, const QString &passwordHash,
+                        bool mustChange)
 {
     static const QString setPasswordHash =
         u"UPDATE users SET password_hash = ?, must_change_password = ? WHERE id = ?"_s;
@@ -101,14 +98,14 @@ void UserRepository::setPassword(Transaction &tx, const QUuid &id, const QString
     tx.execute(setPasswordHash, {passwordHash, mustChange, id});
 }
 
-void UserRepository::rememberLogin(Transaction &tx, const QUuid &id) const
+void users::rememberLogin(Transaction &tx, const QUuid &id)
 {
     static const QString touchLogin = u"UPDATE users SET last_login_at = now() WHERE id = ?"_s;
 
     tx.execute(touchLogin, {id});
 }
 
-bool UserRepository::isEmpty(Transaction &tx) const
+bool users::isEmpty(Transaction &tx)
 {
     static const QString findAny = u"SELECT EXISTS (SELECT FROM users) AS any_user"_s;
 

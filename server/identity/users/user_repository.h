@@ -19,31 +19,26 @@ struct UserWithPassword
     QString passwordHash = {};
 };
 
-class UserRepository
-{
-public:
-    /// Returns false if the e-mail address is taken. Stores an empty hash as NULL.
-    [[nodiscard]] bool insert(Transaction &tx, const api::User &user,
-                              const QString &passwordHash) const;
-    [[nodiscard]] std::optional<UserWithPassword> findByEmail(Transaction &tx,
-                                                              const QString &email) const;
-    [[nodiscard]] std::optional<UserWithPassword> find(Transaction &tx, const QUuid &id) const;
-    /// Locks the row until the transaction ends.
-    [[nodiscard]] std::optional<UserWithPassword> findForUpdate(Transaction &tx,
-                                                                const QUuid &id) const;
-    /// Prevents changes of the user until the transaction ends. Waits for a change in progress.
-    void holdUnchanged(Transaction &tx, const QUuid &id) const;
-    /// Oldest first.
-    [[nodiscard]] domain::Page<api::User> list(Transaction &tx,
-                                               const domain::PageRequest &page) const;
-    void setEnabled(Transaction &tx, const QUuid &id, bool enabled) const;
-    /// Stores the e-mail address and the display name. Throws a unique violation if another user
-    /// has the address.
-    void setDetails(Transaction &tx, const api::User &user) const;
-    void setPassword(Transaction &tx, const QUuid &id, const QString &passwordHash,
-                     bool mustChange) const;
-    void rememberLogin(Transaction &tx, const QUuid &id) const;
-    [[nodiscard]] bool isEmpty(Transaction &tx) const;
-};
+namespace users {
+
+/// Returns false if the e-mail address is taken. Stores an empty hash as NULL.
+[[nodiscard]] bool insert(Transaction &tx, const api::User &user, const QString &passwordHash);
+[[nodiscard]] std::optional<UserWithPassword> findByEmail(Transaction &tx, const QString &email);
+[[nodiscard]] std::optional<UserWithPassword> find(Transaction &tx, const QUuid &id);
+/// Locks the row until the transaction ends.
+[[nodiscard]] std::optional<UserWithPassword> findForUpdate(Transaction &tx, const QUuid &id);
+/// Prevents changes of the user until the transaction ends. Waits for a change in progress.
+void holdUnchanged(Transaction &tx, const QUuid &id);
+/// Oldest first.
+[[nodiscard]] domain::Page<api::User> list(Transaction &tx, const domain::PageRequest &page);
+void setEnabled(Transaction &tx, const QUuid &id, bool enabled);
+/// Stores the e-mail address and the display name. Throws a unique violation if another user
+/// has the address.
+void setDetails(Transaction &tx, const api::User &user);
+void setPassword(Transaction &tx, const QUuid &id, const QString &passwordHash, bool mustChange);
+void rememberLogin(Transaction &tx, const QUuid &id);
+[[nodiscard]] bool isEmpty(Transaction &tx);
+
+} // namespace users
 
 } // namespace sb::storage

@@ -2,6 +2,8 @@
 
 #include "server/identity/login/password_rules.h"
 #include "server/identity/roles/grant_audit.h"
+#include "server/identity/roles/user_role_repository.h"
+#include "server/identity/users/user_repository.h"
 #include "server/platform/common/email_rules.h"
 #include "server/platform/common/name_rules.h"
 #include "server/platform/crypto/password_hash.h"
@@ -39,14 +41,14 @@ Result<api::User> UserService::add(const domain::CallContext &call, const NewUse
     const QString hash = isPerson ? crypto::hashPassword(wanted.password) : QString();
 
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::User>> {
-        if (!m_users.insert(tx, user, hash))
+        if (!storage::users::insert(tx, user, hash))
             return domain::addressTaken(user.email);
         std::vector<AuditEvent> events{
             {.action = u"user.create"_s,
              .resource = userResource(user.id),
              .metadata = {{u"email"_s, user.email}, {u"kind"_s, user.kind.text()}}}};
         if (!wanted.role.isEmpty()) {
-            const auto role = m_roles.findRole(tx, wanted.role);
+            const auto role = storage::user_roles::findRole(tx, wanted.role);
             if (!role)
                 return failure(ErrorCode::InvalidValue,
                                u"There is no role %1."_s.arg(core::quoted(wanted.role)),
@@ -56,10 +58,11 @@ Result<api::User> UserService::add(const domain::CallContext &call, const NewUse
                                       .roleId = *role,
                                       .grantedBy = call.actor.actor()};
             // A new user has no assignments yet, so this insert cannot conflict.
-            (void)m_roles.insert(tx, grant);
+            (void)storage::user_roles::insert(tx, grant);
             events.push_back(grantEvent(grant, wanted.role));
         }
-        return Audited<api::User>(m_users.find(tx, user.id).value().user, std::move(events));
+        return Audited<api::User>(storage::users::find(tx, user.id).value().user,
+                                  std::move(events));
     });
 }
 
@@ -79,7 +82,7 @@ UserService::findByPassword(const QString &email, const core::SecretBytes &passw
     const auto stored =
         m_unitOfWork
             .read([&](Transaction &tx) -> Result<std::optional<storage::UserWithPassword>> {
-                return m_users.findByEmail(tx, email);
+                return storage::users::findByEmail(tx, email);
             })
             .value();
     if (!stored)
@@ -91,7 +94,7 @@ UserService::findByPassword(const QString &email, const core::SecretBytes &passw
 bool UserService::isEmpty() const
 {
     return m_unitOfWork
-        .readOnce([&](Transaction &tx) -> Result<bool> { return m_users.isEmpty(tx); })
+        .readOnce([&](Transaction &tx) -> Result<bool> { return storage::users::isEmpty(tx); })
         .value();
 }
 
@@ -100,17 +103,17 @@ Result<bool> UserService::grantFirstAdmin(const domain::CallContext &call,
 {
     const QString adminRole = u"admin"_s;
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-        const QUuid role = m_roles.findRole(tx, adminRole).value();
-        if (m_roles.isHeld(tx, role))
+        const QUuid role = storage::user_roles::findRole(tx, adminRole).value();
+        if (storage::user_roles::isHeld(tx, role))
             return MaybeAudited<bool>{};
-        if (!m_users.findForUpdate(tx, userId))
+        if (!storage::users::findForUpdate(tx, userId))
             return failure(ErrorCode::NotFound, u"There is no user with this ID."_s);
         const api::UserRole grant{.id = QUuid::createUuid(),
                                   .userId = userId,
                                   .roleId = role,
                                   .grantedBy = call.actor.actor()};
         // Another server may have inserted the assignment first.
-        if (!m_roles.insert(tx, grant))
+        if (!storage::user_roles::insert(tx, grant))
             return MaybeAudited<bool>{};
         return MaybeAudited<bool>{.value = true, .events = {grantEvent(grant, adminRole)}};
     });

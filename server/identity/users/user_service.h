@@ -1,8 +1,6 @@
 // Creates users. It is used for the first administrator, for development and by UserAdmin.
 #pragma once
 
-#include "server/identity/roles/user_role_repository.h"
-#include "server/identity/users/user_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "shared/core/secret_bytes.h"
 #include "shared/crypto/random_source.h"
@@ -53,8 +51,6 @@ public:
 
 private:
     const UnitOfWork &m_unitOfWork;
-    storage::UserRepository m_users;
-    storage::UserRoleRepository m_roles;
 };
 
 } // namespace sb::services

@@ -20,7 +20,7 @@ api::AuditEvent auditEventFrom(const Row &row)
     return event;
 }
 
-void AuditEventRepository::insert(Transaction &tx, std::span<const api::AuditEvent> events) const
+void audit_events::insert(Transaction &tx, std::span<const api::AuditEvent> events)
 {
     static const RowInserts insertEvents(
         u"INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata, request_id) VALUES "_s,
@@ -36,8 +36,8 @@ void AuditEventRepository::insert(Transaction &tx, std::span<const api::AuditEve
     insertEvents.run(tx, values);
 }
 
-domain::Page<api::AuditEvent> AuditEventRepository::list(Transaction &tx, const AuditFilter &filter,
-                                                         const domain::PageRequest &page) const
+domain::Page<api::AuditEvent> audit_events::list(Transaction &tx, const AuditFilter &filter,
+                                                 const domain::PageRequest &page)
 {
     // Finds the page in an index alone, if there is one for the filter. Joins rows and display
     // names by key.
@@ -74,8 +74,8 @@ domain::Page<api::AuditEvent> AuditEventRepository::list(Transaction &tx, const 
     return events;
 }
 
-domain::KeyPage<api::AuditActor>
-AuditEventRepository::listActors(Transaction &tx, const domain::KeyPageRequest &page) const
+domain::KeyPage<api::AuditActor> audit_events::listActors(Transaction &tx,
+                                                          const domain::KeyPageRequest &page)
 {
     // Jumps from actor to actor in an index. DISTINCT would read every event.
     static const QString listActors = uR"(

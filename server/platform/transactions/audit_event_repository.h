@@ -47,18 +47,18 @@ inline const QString joinActors =
 /// Reads `columnsOf<api::AuditEvent>` and the actor's name as `actor_display`.
 [[nodiscard]] api::AuditEvent auditEventFrom(const Row &row);
 
-class AuditEventRepository
-{
-public:
-    /// Oldest event first. The database sets id, order and time. A null correlation id becomes a
-    /// random one.
-    void insert(Transaction &tx, std::span<const api::AuditEvent> events) const;
-    /// Newest first, keyset (occurred_at, id).
-    [[nodiscard]] domain::Page<api::AuditEvent> list(Transaction &tx, const AuditFilter &filter,
-                                                     const domain::PageRequest &page) const;
-    /// Lists every actor once, sorted by the actor's text.
-    [[nodiscard]] domain::KeyPage<api::AuditActor>
-    listActors(Transaction &tx, const domain::KeyPageRequest &page) const;
-};
+namespace audit_events {
+
+/// Oldest event first. The database sets id, order and time. A null correlation id becomes a
+/// random one.
+void insert(Transaction &tx, std::span<const api::AuditEvent> events);
+/// Newest first, keyset (occurred_at, id).
+[[nodiscard]] domain::Page<api::AuditEvent> list(Transaction &tx, const AuditFilter &filter,
+                                                 const domain::PageRequest &page);
+/// Lists every actor once, sorted by the actor's text.
+[[nodiscard]] domain::KeyPage<api::AuditActor> listActors(Transaction &tx,
+                                                          const domain::KeyPageRequest &page);
+
+} // namespace audit_events
 
 } // namespace sb::storage

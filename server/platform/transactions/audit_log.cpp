@@ -60,7 +60,6 @@ QString userResource(const QUuid &userId)
 void AuditLog::append(storage::Transaction &tx, const domain::CallContext &call,
                       std::span<const AuditEvent> events) const
 {
-    static const storage::AuditEventRepository repository;
     std::vector<api::AuditEvent> rows;
     rows.reserve(events.size());
     for (const AuditEvent &event : events) {
@@ -77,7 +76,7 @@ void AuditLog::append(storage::Transaction &tx, const domain::CallContext &call,
                                 .status = event.status,
                                 .decidedAfter = event.decidedAfter});
     }
-    repository.insert(tx, rows);
+    storage::audit_events::insert(tx, rows);
 }
 
 void AuditLog::announce() const

@@ -82,8 +82,8 @@ domain::Caller tokenIdentityFrom(const std::vector<Row> &rows)
 
 } // namespace
 
-std::optional<domain::Caller>
-CallerRepository::findBySession(Transaction &tx, const QUuid &sessionId, const QUuid &userId) const
+std::optional<domain::Caller> callers::findBySession(Transaction &tx, const QUuid &sessionId,
+                                                     const QUuid &userId)
 {
     static const QString findSession = selectPerson + uR"(, s.expires_at, s.proven_at,
                s.method IS DISTINCT FROM 'identity_provider' AS by_password,
@@ -105,8 +105,7 @@ CallerRepository::findBySession(Transaction &tx, const QUuid &sessionId, const Q
     return identity;
 }
 
-std::optional<domain::Caller> CallerRepository::findByUserId(Transaction &tx,
-                                                             const QUuid &userId) const
+std::optional<domain::Caller> callers::findByUserId(Transaction &tx, const QUuid &userId)
 {
     static const QString findPerson = selectPerson + u" FROM users u"_s + joinGrants +
                                       u" WHERE u.id = ? AND u.enabled AND u.kind = 'person'"_s;
@@ -115,8 +114,7 @@ std::optional<domain::Caller> CallerRepository::findByUserId(Transaction &tx,
     return rows.empty() ? std::nullopt : std::optional(personFrom(rows));
 }
 
-std::optional<TokenIdentity> CallerRepository::findByToken(Transaction &tx,
-                                                           const QByteArray &tokenHash) const
+std::optional<TokenIdentity> callers::findByToken(Transaction &tx, const QByteArray &tokenHash)
 {
     static const QString findToken = selectPerson + fromLiveTokens + u" AND t.token_hash = ?"_s;
 
@@ -127,8 +125,7 @@ std::optional<TokenIdentity> CallerRepository::findByToken(Transaction &tx,
                          .useIsDue = rows.front().flag("use_is_due"_L1)};
 }
 
-std::optional<domain::Caller> CallerRepository::findByTokenId(Transaction &tx,
-                                                              const QUuid &tokenId) const
+std::optional<domain::Caller> callers::findByTokenId(Transaction &tx, const QUuid &tokenId)
 {
     static const QString findTokenById = selectPerson + fromLiveTokens + u" AND t.id = ?"_s;
 
@@ -136,8 +133,7 @@ std::optional<domain::Caller> CallerRepository::findByTokenId(Transaction &tx,
     return rows.empty() ? std::nullopt : std::optional(tokenIdentityFrom(rows));
 }
 
-std::optional<AgentCredential> CallerRepository::findAgent(Transaction &tx,
-                                                           const QUuid &agentId) const
+std::optional<AgentCredential> callers::findAgent(Transaction &tx, const QUuid &agentId)
 {
     static const QString findLiveAgent = uR"(
         SELECT id, name, scope::text AS scope, secret_hash,

@@ -28,28 +28,25 @@ struct TokenIdentity
     bool useIsDue = false;
 };
 
-class CallerRepository
-{
-public:
-    /// Returns nullopt unless the session is live, belongs to the user, and the user is enabled.
-    /// `mustSetUpSecondFactor` is set for logins with a password alone, whether or not the server
-    /// requires more.
-    [[nodiscard]] std::optional<domain::Caller>
-    findBySession(Transaction &tx, const QUuid &sessionId, const QUuid &userId) const;
-    /// Returns an enabled person by their id alone. Only for SB_ALLOW_USER_ID_PARAM, which
-    /// production refuses.
-    [[nodiscard]] std::optional<domain::Caller> findByUserId(Transaction &tx,
-                                                             const QUuid &userId) const;
-    /// Looks up an API token by its SHA-256. Returns nullopt unless it is live and its owner
-    /// enabled.
-    [[nodiscard]] std::optional<TokenIdentity> findByToken(Transaction &tx,
-                                                           const QByteArray &tokenHash) const;
-    /// Same by the token's id, for a call that was already authenticated with it.
-    [[nodiscard]] std::optional<domain::Caller> findByTokenId(Transaction &tx,
-                                                              const QUuid &tokenId) const;
-    /// Returns nullopt for an unknown or revoked agent.
-    [[nodiscard]] std::optional<AgentCredential> findAgent(Transaction &tx,
-                                                           const QUuid &agentId) const;
-};
+namespace callers {
+
+/// Returns nullopt unless the session is live, belongs to the user, and the user is enabled.
+/// `mustSetUpSecondFactor` is set for logins with a password alone, whether or not the server
+/// requires more.
+[[nodiscard]] std::optional<domain::Caller> findBySession(Transaction &tx, const QUuid &sessionId,
+                                                          const QUuid &userId);
+/// Returns an enabled person by their id alone. Only for SB_ALLOW_USER_ID_PARAM, which
+/// production refuses.
+[[nodiscard]] std::optional<domain::Caller> findByUserId(Transaction &tx, const QUuid &userId);
+/// Looks up an API token by its SHA-256. Returns nullopt unless it is live and its owner
+/// enabled.
+[[nodiscard]] std::optional<TokenIdentity> findByToken(Transaction &tx,
+                                                       const QByteArray &tokenHash);
+/// Same by the token's id, for a call that was already authenticated with it.
+[[nodiscard]] std::optional<domain::Caller> findByTokenId(Transaction &tx, const QUuid &tokenId);
+/// Returns nullopt for an unknown or revoked agent.
+[[nodiscard]] std::optional<AgentCredential> findAgent(Transaction &tx, const QUuid &agentId);
+
+} // namespace callers
 
 } // namespace sb::storage

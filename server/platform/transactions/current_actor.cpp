@@ -1,6 +1,7 @@
 #include "server/platform/transactions/current_actor.h"
 
 #include "server/platform/common/permission_rules.h"
+#include "server/platform/transactions/caller_repository.h"
 
 #include <algorithm>
 
@@ -21,9 +22,9 @@ bool hasLogin(const domain::Caller &actor)
 
 Result<domain::Caller> readAgain(storage::Transaction &tx, const domain::Caller &actor)
 {
-    const storage::CallerRepository identities;
-    auto now = actor.tokenId ? identities.findByTokenId(tx, *actor.tokenId)
-                             : identities.findBySession(tx, actor.sessionId.value(), actor.id);
+    auto now = actor.tokenId
+                   ? storage::callers::findByTokenId(tx, *actor.tokenId)
+                   : storage::callers::findBySession(tx, actor.sessionId.value(), actor.id);
     if (!now)
         return core::failure(ErrorCode::Unauthenticated,
                              u"The login or API token is unknown, has expired or was revoked."_s);

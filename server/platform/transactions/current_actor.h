@@ -4,7 +4,6 @@
 
 #include "server/platform/common/caller.h"
 #include "server/platform/database/transaction.h"
-#include "server/platform/transactions/caller_repository.h"
 #include "shared/core/result.h"
 
 namespace sb::services {

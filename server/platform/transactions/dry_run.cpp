@@ -15,7 +15,7 @@ constexpr int dryRunAttempts = 3;
 core::Result<void> DryRun::perform(const domain::CallContext &call,
                                    const std::function<void()> &work) const
 {
-    const ScopeTarget place = m_places.take(call.actor.id);
+    const Slot place = m_places.take(call.actor.id);
     if (!place)
         return core::failure(core::Error{.code = core::ErrorCode::Unavailable,
                                          .message = u"Another dry run is in progress. Try again."_s,

@@ -11,7 +11,6 @@ using namespace Qt::StringLiterals;
 using core::failure;
 using core::Result;
 using core::SecretBytes;
-using storage::FingerprintKeyRepository;
 using storage::Transaction;
 using storage::WrappedKey;
 
@@ -34,12 +33,12 @@ core::Failure exchanged()
 Result<QByteArray> keptProof(const UnitOfWork &unitOfWork, const domain::CallContext &system,
                              const QByteArray &proof)
 {
-    const FingerprintKeyRepository keys;
     return unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<QByteArray>> {
-        if (const auto known = keys.findProof(tx))
+        if (const auto known = storage::fingerprint_keys::findProof(tx))
             return MaybeAudited<QByteArray>{.value = *known};
-        if (!keys.insertProof(tx, proof))
-            return MaybeAudited<QByteArray>{.value = keys.findProof(tx).value()};
+        if (!storage::fingerprint_keys::insertProof(tx, proof))
+            return MaybeAudited<QByteArray>{.value =
+                                                storage::fingerprint_keys::findProof(tx).value()};
         return MaybeAudited<QByteArray>{
             .value = proof,
             .events = {{.action = u"fingerprint_key.prove"_s, .resource = keyResource}}};
@@ -51,18 +50,18 @@ Result<QByteArray> keptProof(const UnitOfWork &unitOfWork, const domain::CallCon
 Result<FingerprintKey> FingerprintKey::open(const UnitOfWork &unitOfWork, crypto::Kms &kms,
                                             const domain::CallContext &system)
 {
-    const FingerprintKeyRepository keys;
     const auto stored =
         unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<WrappedKey>> {
-            if (const auto known = keys.find(tx))
+            if (const auto known = storage::fingerprint_keys::find(tx))
                 return MaybeAudited<WrappedKey>{.value = *known};
             const auto made = kms.generateDataKey();
             if (!made)
                 return failure(made);
             const WrappedKey mine{.wrapped = made->wrapped, .kmsKeyId = made->keyId};
-            if (!keys.insert(tx, mine))
-                return MaybeAudited<WrappedKey>{.value = keys.find(tx).value()};
-            if (!keys.insertProof(tx, proofOf(made->plaintext)))
+            if (!storage::fingerprint_keys::insert(tx, mine))
+                return MaybeAudited<WrappedKey>{.value =
+                                                    storage::fingerprint_keys::find(tx).value()};
+            if (!storage::fingerprint_keys::insertProof(tx, proofOf(made->plaintext)))
                 return exchanged();
             return MaybeAudited<WrappedKey>{
                 .value = mine,

@@ -4,7 +4,7 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-std::optional<WrappedKey> FingerprintKeyRepository::find(Transaction &tx) const
+std::optional<WrappedKey> fingerprint_keys::find(Transaction &tx)
 {
     static const QString findKey =
         u"SELECT wrapped_key, kms_key_id, sealed_key, nonce FROM fingerprint_keys WHERE id = 1"_s;
@@ -17,7 +17,7 @@ std::optional<WrappedKey> FingerprintKeyRepository::find(Transaction &tx) const
                       .nonce = row->bytes("nonce"_L1)};
 }
 
-bool FingerprintKeyRepository::insert(Transaction &tx, const WrappedKey &key) const
+bool fingerprint_keys::insert(Transaction &tx, const WrappedKey &key)
 {
     static const QString insertKey = uR"(
         INSERT INTO fingerprint_keys (id, wrapped_key, kms_key_id) VALUES (1, ?, ?)
@@ -25,8 +25,7 @@ bool FingerprintKeyRepository::insert(Transaction &tx, const WrappedKey &key) co
     return tx.execute(insertKey, {key.wrapped, key.kmsKeyId}) == 1;
 }
 
-bool FingerprintKeyRepository::replace(Transaction &tx, const WrappedKey &key,
-                                       const QByteArray &before) const
+bool fingerprint_keys::replace(Transaction &tx, const WrappedKey &key, const QByteArray &before)
 {
     static const QString replaceKey = uR"(
         UPDATE fingerprint_keys SET wrapped_key = ?, kms_key_id = ?, sealed_key = ?, nonce = ?
@@ -34,14 +33,14 @@ bool FingerprintKeyRepository::replace(Transaction &tx, const WrappedKey &key,
     return tx.execute(replaceKey, {key.wrapped, key.kmsKeyId, key.sealed, key.nonce, before}) == 1;
 }
 
-std::optional<QByteArray> FingerprintKeyRepository::findProof(Transaction &tx) const
+std::optional<QByteArray> fingerprint_keys::findProof(Transaction &tx)
 {
     static const QString findProof = u"SELECT proof FROM fingerprint_key_proofs WHERE id = 1"_s;
     const auto row = tx.queryRow(findProof);
     return row ? std::optional(row->bytes("proof"_L1)) : std::nullopt;
 }
 
-bool FingerprintKeyRepository::insertProof(Transaction &tx, const QByteArray &proof) const
+bool fingerprint_keys::insertProof(Transaction &tx, const QByteArray &proof)
 {
     static const QString insertProof = uR"(
         INSERT INTO fingerprint_key_proofs (id, proof) VALUES (1, ?) ON CONFLICT (id) DO NOTHING)"_s;

@@ -20,19 +20,18 @@ struct WrappedKey
     QByteArray nonce = {};
 };
 
-class FingerprintKeyRepository
-{
-public:
-    [[nodiscard]] std::optional<WrappedKey> find(Transaction &tx) const;
-    /// Returns false if another server has stored a key before. That key is the valid one.
-    [[nodiscard]] bool insert(Transaction &tx, const WrappedKey &key) const;
-    /// Stores the same key in a newly wrapped form. `before` is the wrapped data key that it was
-    /// read with. Returns false if another server has replaced it since.
-    [[nodiscard]] bool replace(Transaction &tx, const WrappedKey &key,
-                               const QByteArray &before) const;
-    [[nodiscard]] std::optional<QByteArray> findProof(Transaction &tx) const;
-    /// Returns false if a proof exists.
-    [[nodiscard]] bool insertProof(Transaction &tx, const QByteArray &proof) const;
-};
+namespace fingerprint_keys {
+
+[[nodiscard]] std::optional<WrappedKey> find(Transaction &tx);
+/// Returns false if another server has stored a key before. That key is the valid one.
+[[nodiscard]] bool insert(Transaction &tx, const WrappedKey &key);
+/// Stores the same key in a newly wrapped form. `before` is the wrapped data key that it was
+/// read with. Returns false if another server has replaced it since.
+[[nodiscard]] bool replace(Transaction &tx, const WrappedKey &key, const QByteArray &before);
+[[nodiscard]] std::optional<QByteArray> findProof(Transaction &tx);
+/// Returns false if a proof exists.
+[[nodiscard]] bool insertProof(Transaction &tx, const QByteArray &proof);
+
+} // namespace fingerprint_keys
 
 } // namespace sb::storage

@@ -4,8 +4,7 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-bool IdempotencyKeyRepository::lock(Transaction &tx, const IdempotencyKey &key,
-                                    int waitMilliseconds) const
+bool idempotency_keys::lock(Transaction &tx, const IdempotencyKey &key, int waitMilliseconds)
 {
     static const QString limitWait = u"SELECT set_config('lock_timeout', ?, true)"_s;
     static const QString takeLock = uR"(
@@ -24,8 +23,7 @@ bool IdempotencyKeyRepository::lock(Transaction &tx, const IdempotencyKey &key,
     return true;
 }
 
-std::optional<KeptResponse> IdempotencyKeyRepository::find(Transaction &tx,
-                                                           const IdempotencyKey &key) const
+std::optional<KeptResponse> idempotency_keys::find(Transaction &tx, const IdempotencyKey &key)
 {
     static const QString findAnswer = uR"(
         SELECT fingerprint, status, answer, resource_id, entity_tag FROM idempotency_keys
@@ -41,8 +39,8 @@ std::optional<KeptResponse> IdempotencyKeyRepository::find(Transaction &tx,
                         .entityTag = row->text("entity_tag"_L1)};
 }
 
-void IdempotencyKeyRepository::keep(Transaction &tx, const IdempotencyKey &key,
-                                    const KeptResponse &answer, int seconds) const
+void idempotency_keys::keep(Transaction &tx, const IdempotencyKey &key, const KeptResponse &answer,
+                            int seconds)
 {
     // An expired row with the same key may still exist.
     static const QString keepAnswer = uR"(

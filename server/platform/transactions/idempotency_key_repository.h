@@ -31,16 +31,14 @@ struct KeptResponse
     QString entityTag = {};
 };
 
-class IdempotencyKeyRepository
-{
-public:
-    /// Blocks other calls with the same key until the transaction ends. Returns false if another
-    /// call held the lock for all of `waitMilliseconds`. The transaction is unusable then.
-    [[nodiscard]] bool lock(Transaction &tx, const IdempotencyKey &key, int waitMilliseconds) const;
-    [[nodiscard]] std::optional<KeptResponse> find(Transaction &tx,
-                                                   const IdempotencyKey &key) const;
-    void keep(Transaction &tx, const IdempotencyKey &key, const KeptResponse &answer,
-              int seconds) const;
-};
+namespace idempotency_keys {
+
+/// Blocks other calls with the same key until the transaction ends. Returns false if another
+/// call held the lock for all of `waitMilliseconds`. The transaction is unusable then.
+[[nodiscard]] bool lock(Transaction &tx, const IdempotencyKey &key, int waitMilliseconds);
+[[nodiscard]] std::optional<KeptResponse> find(Transaction &tx, const IdempotencyKey &key);
+void keep(Transaction &tx, const IdempotencyKey &key, const KeptResponse &answer, int seconds);
+
+} // namespace idempotency_keys
 
 } // namespace sb::storage

@@ -1,6 +1,7 @@
 #include "server/platform/transactions/idempotent_calls.h"
 
 #include "server/platform/database/transaction.h"
+#include "server/platform/transactions/idempotency_key_repository.h"
 
 namespace sb::services {
 
@@ -68,11 +69,11 @@ IdempotentCalls::performOnce(const domain::CallContext &call, const IdempotentCa
     storage::EnclosingTransaction whole(m_database.connection());
     storage::Transaction &tx = whole.transaction();
     m_auditLog.forget();
-    if (!m_keys.lock(tx, key, maxWaitMilliseconds))
+    if (!storage::idempotency_keys::lock(tx, key, maxWaitMilliseconds))
         return failure(core::Error{.code = ErrorCode::InProgress,
                                    .message = u"The same call is still running. Try again."_s,
                                    .retryAfterSeconds = 1});
-    if (const auto kept = m_keys.find(tx, key))
+    if (const auto kept = storage::idempotency_keys::find(tx, key))
         return replay(*kept, fingerprint);
     auto answer = run();
     if (!answer)
@@ -83,7 +84,7 @@ IdempotentCalls::performOnce(const domain::CallContext &call, const IdempotentCa
                                .entityTag = answer->entityTag};
     if (!wanted.isSecret)
         kept.body = QString::fromUtf8(answer->body);
-    m_keys.keep(tx, key, kept, keptSeconds);
+    storage::idempotency_keys::keep(tx, key, kept, keptSeconds);
     whole.commit();
     m_auditLog.announce();
     if (m_observer)

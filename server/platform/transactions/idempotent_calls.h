@@ -3,7 +3,6 @@
 #pragma once
 
 #include "server/platform/transactions/fingerprint_key.h"
-#include "server/platform/transactions/idempotency_key_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
 
 #include <functional>
@@ -61,7 +60,6 @@ private:
     const FingerprintKey &m_fingerprints;
     const AuditLog &m_auditLog;
     CommitObserver *m_observer;
-    storage::IdempotencyKeyRepository m_keys;
 };
 
 } // namespace sb::services

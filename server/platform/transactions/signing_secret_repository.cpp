@@ -4,8 +4,7 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-void SigningSecretRepository::use(Transaction &tx, const QByteArray &fingerprint,
-                                  bool isStart) const
+void signing_secrets::use(Transaction &tx, const QByteArray &fingerprint, bool isStart)
 {
     static const QString use = uR"(
         INSERT INTO signing_secrets AS known (fingerprint, since, used_at) VALUES (?, now(), now())
@@ -18,7 +17,7 @@ void SigningSecretRepository::use(Transaction &tx, const QByteArray &fingerprint
     tx.execute(forget, {});
 }
 
-bool SigningSecretRepository::isAnotherInUse(Transaction &tx, const SigningSecrets &known) const
+bool signing_secrets::isAnotherInUse(Transaction &tx, const SigningSecrets &known)
 {
     // A server that was restarted with a new secret leaves the row of the old one behind.
     static const QString find = uR"(

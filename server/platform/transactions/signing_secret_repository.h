@@ -16,15 +16,15 @@ struct SigningSecrets
     QByteArray previous = {};
 };
 
-class SigningSecretRepository
-{
-public:
-    /// Records that a server signs with `fingerprint` now. `isStart` marks the first call after its
-    /// start.
-    void use(Transaction &tx, const QByteArray &fingerprint, bool isStart) const;
-    /// Returns whether a running server signs with a secret other than these two. Its last record
-    /// must be at most 90 seconds old and later than the latest start of a server with `current`.
-    [[nodiscard]] bool isAnotherInUse(Transaction &tx, const SigningSecrets &known) const;
-};
+namespace signing_secrets {
+
+/// Records that a server signs with `fingerprint` now. `isStart` marks the first call after its
+/// start.
+void use(Transaction &tx, const QByteArray &fingerprint, bool isStart);
+/// Returns whether a running server signs with a secret other than these two. Its last record
+/// must be at most 90 seconds old and later than the latest start of a server with `current`.
+[[nodiscard]] bool isAnotherInUse(Transaction &tx, const SigningSecrets &known);
+
+} // namespace signing_secrets
 
 } // namespace sb::storage

@@ -6,7 +6,7 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-bool ApprovalRepository::insert(Transaction &tx, const domain::Approval &vote) const
+bool approvals::insert(Transaction &tx, const domain::Approval &vote)
 {
     static const QString insertVote = uR"(
         INSERT INTO approvals (id, request_id, approver_id, decision, comment, knows_access)
@@ -20,8 +20,7 @@ bool ApprovalRepository::insert(Transaction &tx, const domain::Approval &vote) c
                                    vote.comment}) == 1;
 }
 
-std::vector<domain::Approval> ApprovalRepository::listByRequest(Transaction &tx,
-                                                                const QUuid &requestId) const
+std::vector<domain::Approval> approvals::listByRequest(Transaction &tx, const QUuid &requestId)
 {
     static const QString listVotes =
         u"SELECT "_s + columnsOf<domain::Approval>(u"a"_s) +

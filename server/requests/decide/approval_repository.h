@@ -15,15 +15,14 @@ namespace sb::storage {
 inline const QString voteCounts = QStringLiteral(
     "CASE WHEN r.status = 'pending' THEN sb_may_vote(r, a.approver_id) ELSE a.counted END");
 
-class ApprovalRepository
-{
-public:
-    /// A rejection replaces an approval by the same user. Returns false and writes nothing for any
-    /// other second vote.
-    [[nodiscard]] bool insert(Transaction &tx, const domain::Approval &vote) const;
-    /// Oldest vote first.
-    [[nodiscard]] std::vector<domain::Approval> listByRequest(Transaction &tx,
-                                                              const QUuid &requestId) const;
-};
+namespace approvals {
+
+/// A rejection replaces an approval by the same user. Returns false and writes nothing for any
+/// other second vote.
+[[nodiscard]] bool insert(Transaction &tx, const domain::Approval &vote);
+/// Oldest vote first.
+[[nodiscard]] std::vector<domain::Approval> listByRequest(Transaction &tx, const QUuid &requestId);
+
+} // namespace approvals
 
 } // namespace sb::storage

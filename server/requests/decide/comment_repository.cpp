@@ -8,7 +8,7 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-core::Timestamp CommentRepository::insert(Transaction &tx, const api::Comment &comment) const
+core::Timestamp comments::insert(Transaction &tx, const api::Comment &comment)
 {
     static const QString insertComment = uR"(
         WITH counted AS (UPDATE access_requests SET comment_count = comment_count + 1 WHERE id = ?)
@@ -22,7 +22,7 @@ core::Timestamp CommentRepository::insert(Transaction &tx, const api::Comment &c
         .time("created_at"_L1);
 }
 
-int CommentRepository::countOf(Transaction &tx, const QUuid &requestId, const QUuid &authorId) const
+int comments::countOf(Transaction &tx, const QUuid &requestId, const QUuid &authorId)
 {
     static const QString countComments =
         u"SELECT count(*) AS how_many FROM request_comments WHERE request_id = ? AND author_id = ?"_s;
@@ -31,8 +31,7 @@ int CommentRepository::countOf(Transaction &tx, const QUuid &requestId, const QU
         tx.queryRow(countComments, {requestId, authorId}).value().integer("how_many"_L1));
 }
 
-std::vector<api::Comment> CommentRepository::listByRequest(Transaction &tx,
-                                                           const QUuid &requestId) const
+std::vector<api::Comment> comments::listByRequest(Transaction &tx, const QUuid &requestId)
 {
     static const QString listComments = u"SELECT "_s + columnsOf<api::Comment>(u"c"_s) + uR"(,
                coalesce(nullif(u.display_name, ''), u.email) AS author_name, u.email AS author_email
@@ -49,10 +48,9 @@ std::vector<api::Comment> CommentRepository::listByRequest(Transaction &tx,
     return comments;
 }
 
-std::optional<QUuid> CommentRepository::overwrite(Transaction &tx, const QUuid &requestId,
-                                                  domain::TextPart part,
-                                                  const std::optional<QUuid> &commentId,
-                                                  const QString &text) const
+std::optional<QUuid> comments::overwrite(Transaction &tx, const QUuid &requestId,
+                                         domain::TextPart part,
+                                         const std::optional<QUuid> &commentId, const QString &text)
 {
     using enum domain::TextPart;
     static const QString given =
@@ -86,7 +84,7 @@ std::optional<QUuid> CommentRepository::overwrite(Transaction &tx, const QUuid &
     return row->optionalUuid("author"_L1).value_or(QUuid());
 }
 
-QStringList CommentRepository::askingSuppliers(Transaction &tx, const QUuid &requestId) const
+QStringList comments::askingSuppliers(Transaction &tx, const QUuid &requestId)
 {
     static const QString listSuppliers = uR"(
         SELECT DISTINCT 'email:' || u.email AS channel
@@ -99,7 +97,7 @@ QStringList CommentRepository::askingSuppliers(Transaction &tx, const QUuid &req
     return channels;
 }
 
-QStringList CommentRepository::channelsToTell(Transaction &tx, const api::Comment &comment) const
+QStringList comments::channelsToTell(Transaction &tx, const api::Comment &comment)
 {
     // Approvers who have commented or voted follow the conversation. If there are none, the
     // requester's comment goes to those who were asked.

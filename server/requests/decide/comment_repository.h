@@ -9,27 +9,26 @@
 
 namespace sb::storage {
 
-class CommentRepository
-{
-public:
-    /// Also counts it in its request, which the caller must have locked. Returns its time.
-    [[nodiscard]] core::Timestamp insert(Transaction &tx, const api::Comment &comment) const;
-    [[nodiscard]] int countOf(Transaction &tx, const QUuid &requestId, const QUuid &authorId) const;
-    /// Oldest first.
-    [[nodiscard]] std::vector<api::Comment> listByRequest(Transaction &tx,
-                                                          const QUuid &requestId) const;
-    /// Replaces a text of the request. `commentId` names a comment or a vote, for that part.
-    /// Returns its author, who is null for a rejection without a vote, or nothing if there is no
-    /// such text.
-    [[nodiscard]] std::optional<QUuid> overwrite(Transaction &tx, const QUuid &requestId,
-                                                 domain::TextPart part,
-                                                 const std::optional<QUuid> &commentId,
-                                                 const QString &text) const;
-    /// Returns the addresses of the colleagues who are asked for a value and have commented.
-    [[nodiscard]] QStringList askingSuppliers(Transaction &tx, const QUuid &requestId) const;
-    /// Returns the channels that hear of a comment, with addresses in place of people. The author
-    /// and webhooks do not.
-    [[nodiscard]] QStringList channelsToTell(Transaction &tx, const api::Comment &comment) const;
-};
+namespace comments {
+
+/// Also counts it in its request, which the caller must have locked. Returns its time.
+[[nodiscard]] core::Timestamp insert(Transaction &tx, const api::Comment &comment);
+[[nodiscard]] int countOf(Transaction &tx, const QUuid &requestId, const QUuid &authorId);
+/// Oldest first.
+[[nodiscard]] std::vector<api::Comment> listByRequest(Transaction &tx, const QUuid &requestId);
+/// Replaces a text of the request. `commentId` names a comment or a vote, for that part.
+/// Returns its author, who is null for a rejection without a vote, or nothing if there is no
+/// such text.
+[[nodiscard]] std::optional<QUuid> overwrite(Transaction &tx, const QUuid &requestId,
+                                             domain::TextPart part,
+                                             const std::optional<QUuid> &commentId,
+                                             const QString &text);
+/// Returns the addresses of the colleagues who are asked for a value and have commented.
+[[nodiscard]] QStringList askingSuppliers(Transaction &tx, const QUuid &requestId);
+/// Returns the channels that hear of a comment, with addresses in place of people. The author
+/// and webhooks do not.
+[[nodiscard]] QStringList channelsToTell(Transaction &tx, const api::Comment &comment);
+
+} // namespace comments
 
 } // namespace sb::storage

@@ -15,8 +15,8 @@ std::optional<api::Emergency> emergencyFrom(const Row &row)
     return api::objectFrom<api::Emergency>(stored.root()).value();
 }
 
-bool EmergencyRepository::insert(Transaction &tx, const QUuid &requestId, const QUuid &userId,
-                                 const QString &reason) const
+bool emergencies::insert(Transaction &tx, const QUuid &requestId, const QUuid &userId,
+                         const QString &reason)
 {
     static const QString insertEmergency = uR"(
         WITH marked AS (
@@ -28,7 +28,7 @@ bool EmergencyRepository::insert(Transaction &tx, const QUuid &requestId, const 
     return tx.execute(insertEmergency, {requestId, userId, userId, reason}) == 1;
 }
 
-void EmergencyRepository::tell(Transaction &tx, const QUuid &requestId) const
+void emergencies::tell(Transaction &tx, const QUuid &requestId)
 {
     // Webhooks are for programs, which know a closed list of events. Their `request.approved` names
     // the emergency.
@@ -47,8 +47,8 @@ void EmergencyRepository::tell(Transaction &tx, const QUuid &requestId) const
     tx.execute(addMessages, {requestId});
 }
 
-bool EmergencyRepository::closeReview(Transaction &tx, const QUuid &requestId, const QUuid &userId,
-                                      const QString &comment) const
+bool emergencies::closeReview(Transaction &tx, const QUuid &requestId, const QUuid &userId,
+                              const QString &comment)
 {
     static const QString close = uR"(
         UPDATE emergencies e SET reviewer_id = ?, review_comment = ?, reviewed_at = now()

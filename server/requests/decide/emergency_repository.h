@@ -14,19 +14,19 @@ inline const QString emergencyColumn =
 
 [[nodiscard]] std::optional<api::Emergency> emergencyFrom(const Row &row);
 
-class EmergencyRepository
-{
-public:
-    /// Records the emergency, after which the request needs no votes. Approve it in the same
-    /// transaction. Returns false if the user may not (sb_may_use_emergency).
-    [[nodiscard]] bool insert(Transaction &tx, const QUuid &requestId, const QUuid &userId,
-                              const QString &reason) const;
-    /// Queues a message for everybody who may vote, and for the channels of the workflow that
-    /// people read. For them, it replaces the message that the request was approved.
-    void tell(Transaction &tx, const QUuid &requestId) const;
-    /// Returns false if the user may not (sb_may_review).
-    [[nodiscard]] bool closeReview(Transaction &tx, const QUuid &requestId, const QUuid &userId,
-                                   const QString &comment) const;
-};
+namespace emergencies {
+
+/// Records the emergency, after which the request needs no votes. Approve it in the same
+/// transaction. Returns false if the user may not (sb_may_use_emergency).
+[[nodiscard]] bool insert(Transaction &tx, const QUuid &requestId, const QUuid &userId,
+                          const QString &reason);
+/// Queues a message for everybody who may vote, and for the channels of the workflow that
+/// people read. For them, it replaces the message that the request was approved.
+void tell(Transaction &tx, const QUuid &requestId);
+/// Returns false if the user may not (sb_may_review).
+[[nodiscard]] bool closeReview(Transaction &tx, const QUuid &requestId, const QUuid &userId,
+                               const QString &comment);
+
+} // namespace emergencies
 
 } // namespace sb::storage

@@ -1,8 +1,10 @@
 #include "server/requests/decide/request_comments.h"
 
 #include "server/platform/common/not_found.h"
+#include "server/requests/decide/comment_repository.h"
 #include "server/requests/decide/comment_rules.h"
 #include "server/requests/key_rules.h"
+#include "server/requests/outbox.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_visibility.h"
@@ -35,12 +37,13 @@ Result<api::Comment> RequestComments::add(const domain::CallContext &call, const
         return failure(readable);
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::Comment>> {
         const domain::Caller &author = call.actor;
-        const auto request = ifVisibleOrSupplied(m_requests.findForUpdate(tx, requestId), author);
+        const auto request =
+            ifVisibleOrSupplied(storage::requests::findForUpdate(tx, requestId), author);
         if (!request)
             return failure(request);
         if (const auto may = domain::checkMayComment(*request, author); !may)
             return auditedRefusal(may.error(), action, requestResource(requestId), requestId);
-        if (m_comments.countOf(tx, requestId, author.id) >= domain::maxCommentsEach)
+        if (storage::comments::countOf(tx, requestId, author.id) >= domain::maxCommentsEach)
             return failure(
                 core::ErrorCode::WrongState,
                 u"You have written %1 comments on this request, which is the limit."_s.arg(
@@ -51,14 +54,17 @@ Result<api::Comment> RequestComments::add(const domain::CallContext &call, const
                              .authorName = author.name.isEmpty() ? author.email : author.name,
                              .authorEmail = author.email,
                              .text = text};
-        comment.createdAt = m_comments.insert(tx, comment);
-        const QStringList channels = m_comments.channelsToTell(tx, comment);
-        m_outbox.add(tx, requestId, domain::NotificationEvent::Commented, channels, author.id);
+        comment.createdAt = storage::comments::insert(tx, comment);
+        const QStringList channels = storage::comments::channelsToTell(tx, comment);
+        storage::outbox::add(tx, requestId, domain::NotificationEvent::Commented, channels,
+                             author.id);
         // Whatever channels the workflow has, as for the mail that has asked them.
         const bool isAnswer = author.id == request->requesterId && !request->askedValues.empty();
-        const QStringList suppliers =
-            isAnswer && m_hasMailServer ? m_comments.askingSuppliers(tx, requestId) : QStringList();
-        m_outbox.add(tx, requestId, domain::NotificationEvent::Answered, suppliers, author.id);
+        const QStringList suppliers = isAnswer && m_hasMailServer
+                                          ? storage::comments::askingSuppliers(tx, requestId)
+                                          : QStringList();
+        storage::outbox::add(tx, requestId, domain::NotificationEvent::Answered, suppliers,
+                             author.id);
         if (channels.isEmpty() && suppliers.isEmpty())
             comment.nobodyIsTold = true;
         // The audit trail leaves the server and cannot be changed, so it gets no free text.
@@ -72,10 +78,11 @@ Result<std::vector<api::Comment>> RequestComments::list(const domain::CallContex
                                                         const QUuid &requestId) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<std::vector<api::Comment>> {
-        const auto request = ifVisibleOrSupplied(m_requests.find(tx, requestId), call.actor);
+        const auto request =
+            ifVisibleOrSupplied(storage::requests::find(tx, requestId), call.actor);
         if (!request)
             return failure(request);
-        auto comments = m_comments.listByRequest(tx, requestId);
+        auto comments = storage::comments::listByRequest(tx, requestId);
         if (domain::maySee(call.actor, *request))
             return comments;
         return domain::commentsForSupplier(std::move(comments), *request, call.actor.id);
@@ -88,11 +95,11 @@ Result<void> RequestComments::redact(const domain::CallContext &call, const QUui
 {
     static const QString action = u"request.redact"_s;
     const auto done = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-        const auto request = ifVisible(m_requests.findForUpdate(tx, requestId), call.actor);
+        const auto request = ifVisible(storage::requests::findForUpdate(tx, requestId), call.actor);
         if (!request)
             return failure(request);
-        const auto author = m_comments.overwrite(tx, requestId, part, commentId,
-                                                 u"[Removed by an administrator]"_s);
+        const auto author = storage::comments::overwrite(tx, requestId, part, commentId,
+                                                         u"[Removed by an administrator]"_s);
         if (!author)
             return commentId
                        ? notFound(u"comment")

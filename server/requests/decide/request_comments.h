@@ -2,9 +2,7 @@
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/requests/access_request_repository.h"
-#include "server/requests/decide/comment_repository.h"
-#include "server/requests/outbox.h"
+#include "server/requests/decide/comment_rules.h"
 
 namespace sb::services {
 
@@ -32,9 +30,6 @@ public:
 private:
     const UnitOfWork &m_unitOfWork;
     bool m_hasMailServer;
-    storage::AccessRequestRepository m_requests;
-    storage::CommentRepository m_comments;
-    storage::OutboxRepository m_outbox;
 };
 
 } // namespace sb::services

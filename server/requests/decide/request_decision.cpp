@@ -2,6 +2,7 @@
 
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/reauthentication_rules.h"
+#include "server/requests/decide/approval_repository.h"
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
@@ -60,8 +61,9 @@ Result<RequestDecision::Locked> RequestDecision::lockVisible(Transaction &tx,
 {
     // Lock before reading, so that the checks see the last committed state. The identity was read
     // at the start of the call, but a vote depends on the permissions after the lock.
-    auto locked =
-        m_requests.lock(tx, id) ? m_requests.openToDecide(tx, id, call.actor.id) : std::nullopt;
+    auto locked = storage::requests::lock(tx, id)
+                      ? storage::requests::openToDecide(tx, id, call.actor.id)
+                      : std::nullopt;
     if (!locked || !domain::maySee(call.actor, locked->request))
         return notVisible(u"request");
     return std::move(*locked);
@@ -93,11 +95,11 @@ bool RequestDecision::castVote(Transaction &tx, const domain::CallContext &call,
                                const AccessRequest &request, domain::Decision decision,
                                const QString &comment) const
 {
-    return m_approvals.insert(tx, {.id = QUuid::createUuid(),
-                                   .requestId = request.id,
-                                   .approverId = call.actor.id,
-                                   .decision = decision,
-                                   .comment = comment});
+    return storage::approvals::insert(tx, {.id = QUuid::createUuid(),
+                                           .requestId = request.id,
+                                           .approverId = call.actor.id,
+                                           .decision = decision,
+                                           .comment = comment});
 }
 
 Result<AccessRequest> RequestDecision::approve(const domain::CallContext &call, const QUuid &id,
@@ -145,13 +147,13 @@ Result<AccessRequest> RequestDecision::approve(const domain::CallContext &call, 
 int RequestDecision::approveComplete(const domain::CallContext &system, int limit) const
 {
     const auto complete = m_unitOfWork.readOnce([&](Transaction &tx) -> Result<std::vector<QUuid>> {
-        return m_requests.listAtQuorum(tx, limit);
+        return storage::requests::listAtQuorum(tx, limit);
     });
     int approved = 0;
     for (const QUuid &id : complete.value()) {
         const auto done =
             m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-                const auto request = m_requests.findForUpdate(tx, id);
+                const auto request = storage::requests::findForUpdate(tx, id);
                 const auto enqueued =
                     request ? m_dispatch.dispatchAtQuorum(tx, *request) : std::nullopt;
                 if (!enqueued)
@@ -173,7 +175,7 @@ Result<AuditEvent> RequestDecision::endByVote(Transaction &tx, const domain::Cal
     const AccessRequest &request = locked.request;
     auto allowed = m_stop.checkInTime(tx, request);
     // That may have waited for the locks of the job and its values.
-    locked.isEligible = m_requests.isEligible(tx, request.id, call.actor.id);
+    locked.isEligible = storage::requests::isEligible(tx, request.id, call.actor.id);
     if (allowed)
         allowed = domain::checkIsVoter(call.actor, request);
     if (allowed)
@@ -219,7 +221,7 @@ Result<void> RequestDecision::decline(const domain::CallContext &call, const QUu
     if (auto carried = domain::checkActsAsRequester(call.actor); !carried)
         return carried;
     const auto done = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-        const auto request = m_requests.findForUpdate(tx, id);
+        const auto request = storage::requests::findForUpdate(tx, id);
         if (!request || !domain::isSupplier(*request, call.actor.id))
             return failure(ErrorCode::NotFound, u"No request with this ID asks you for a value."_s);
         auto event = endForSupplier(tx, call, *request, reason);

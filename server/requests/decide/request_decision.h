@@ -3,7 +3,6 @@
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/requests/decide/approval_repository.h"
 #include "server/requests/decide/request_dispatch.h"
 #include "server/requests/query/request_query.h"
 #include "server/requests/request_stop.h"
@@ -68,8 +67,6 @@ private:
     const RequestQuery &m_query;
     RequestDispatch m_dispatch;
     RequestStop m_stop;
-    storage::AccessRequestRepository m_requests;
-    storage::ApprovalRepository m_approvals;
 };
 
 } // namespace sb::services

@@ -2,12 +2,8 @@
 // values get the expiry that its workflow sets for approved requests.
 #pragma once
 
-#include "server/agents/job_repository.h"
 #include "server/platform/transactions/audit_log.h"
 #include "server/requests/access_request.h"
-#include "server/requests/access_request_repository.h"
-#include "server/requests/query/request_warnings_repository.h"
-#include "server/requests/values/secret_wrap_repository.h"
 
 #include <optional>
 
@@ -21,12 +17,6 @@ public:
     /// not reached.
     [[nodiscard]] std::optional<AuditEvent>
     dispatchAtQuorum(storage::Transaction &tx, const domain::AccessRequest &request) const;
-
-private:
-    storage::AccessRequestRepository m_requests;
-    storage::RequestWarningsRepository m_standings;
-    storage::SecretWrapRepository m_wraps;
-    storage::JobRepository m_jobs;
 };
 
 } // namespace sb::services

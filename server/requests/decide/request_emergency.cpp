@@ -2,6 +2,7 @@
 
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/reauthentication_rules.h"
+#include "server/requests/decide/emergency_repository.h"
 #include "server/requests/decide/emergency_rules.h"
 #include "server/requests/key_rules.h"
 #include "server/requests/request_audit.h"
@@ -31,7 +32,7 @@ Result<storage::OpenedRequest> RequestEmergency::lockVisible(Transaction &tx,
                                                              const QUuid &id) const
 {
     // Lock before reading, so that the checks see the last committed state.
-    auto opened = m_requests.lock(tx, id) ? m_requests.open(tx, id) : std::nullopt;
+    auto opened = storage::requests::lock(tx, id) ? storage::requests::open(tx, id) : std::nullopt;
     if (!opened || !domain::maySee(call.actor, opened->request))
         return notVisible(u"request");
     return std::move(*opened);
@@ -62,13 +63,13 @@ Result<AccessRequest> RequestEmergency::approve(const domain::CallContext &call,
                 domain::checkFreshLogin(call, domain::emergencyLoginSeconds(request.snapshot));
             !fresh)
             return failure(fresh);
-        if (!m_emergencies.insert(tx, id, call.actor.id, reason))
+        if (!storage::emergencies::insert(tx, id, call.actor.id, reason))
             return refuse(rightsHaveChanged());
         const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request);
         if (!enqueued)
             return refuse(
                 {.code = ErrorCode::NotPending, .message = u"This request has expired."_s});
-        m_emergencies.tell(tx, id);
+        storage::emergencies::tell(tx, id);
         auto details = m_query.details(tx, call, id);
         if (!details)
             return failure(details);
@@ -99,7 +100,7 @@ Result<AccessRequest> RequestEmergency::closeReview(const domain::CallContext &c
         if (const auto fresh = domain::checkFreshLogin(call, request.snapshot.freshLoginSeconds);
             !fresh)
             return failure(fresh);
-        if (!m_emergencies.closeReview(tx, id, call.actor.id, comment))
+        if (!storage::emergencies::closeReview(tx, id, call.actor.id, comment))
             return auditedRefusal(rightsHaveChanged(), action, requestResource(id), id);
         auto details = m_query.details(tx, call, id);
         if (!details)

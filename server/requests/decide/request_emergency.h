@@ -2,7 +2,6 @@
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/requests/decide/emergency_repository.h"
 #include "server/requests/decide/request_dispatch.h"
 #include "server/requests/query/request_query.h"
 
@@ -32,8 +31,6 @@ private:
     const UnitOfWork &m_unitOfWork;
     const RequestQuery &m_query;
     RequestDispatch m_dispatch;
-    storage::AccessRequestRepository m_requests;
-    storage::EmergencyRepository m_emergencies;
 };
 
 } // namespace sb::services

@@ -67,8 +67,8 @@ QString rowText(const domain::AccessRequest &request)
 
 } // namespace
 
-std::vector<api::EligibleApprover>
-VoterRepository::eligible(Transaction &tx, const QUuid &requestId, int limit) const
+std::vector<api::EligibleApprover> voters::eligible(Transaction &tx, const QUuid &requestId,
+                                                    int limit)
 {
     static const QString listEligible = selectEligible + u"access_requests"_s + whoMayVote +
                                         uR"( AND r.id = ?
@@ -79,7 +79,7 @@ VoterRepository::eligible(Transaction &tx, const QUuid &requestId, int limit) co
 }
 
 std::vector<api::EligibleApprover>
-VoterRepository::eligibleFor(Transaction &tx, const domain::AccessRequest &request, int limit) const
+voters::eligibleFor(Transaction &tx, const domain::AccessRequest &request, int limit)
 {
     static const QString listEligible =
         selectEligible + u"jsonb_populate_record(NULL::access_requests, ?::jsonb)"_s + whoMayVote +
@@ -88,8 +88,7 @@ VoterRepository::eligibleFor(Transaction &tx, const domain::AccessRequest &reque
     return objectsFrom<api::EligibleApprover>(tx.query(listEligible, {rowText(request), limit}));
 }
 
-std::optional<api::Quorum> VoterRepository::quorumFor(Transaction &tx,
-                                                      const domain::AccessRequest &request) const
+std::optional<api::Quorum> voters::quorumFor(Transaction &tx, const domain::AccessRequest &request)
 {
     static const QString findQuorum =
         u"SELECT "_s + quorumColumn +
@@ -100,9 +99,8 @@ std::optional<api::Quorum> VoterRepository::quorumFor(Transaction &tx,
     return quorumFrom(tx.queryRow(findQuorum, {rowText(request)}).value(), true);
 }
 
-QStringList VoterRepository::emergencyApprovers(Transaction &tx,
-                                                const domain::AccessRequest &request,
-                                                int limit) const
+QStringList voters::emergencyApprovers(Transaction &tx, const domain::AccessRequest &request,
+                                       int limit)
 {
     static const QString listHolders = uR"(
         SELECT coalesce(nullif(u.display_name, ''), u.email) AS name

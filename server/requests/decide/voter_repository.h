@@ -12,25 +12,25 @@
 
 namespace sb::storage {
 
-class VoterRepository
-{
-public:
-    /// Lists the users who may vote on the request now and have not voted, by name. At most
-    /// `limit`.
-    [[nodiscard]] std::vector<api::EligibleApprover>
-    eligible(Transaction &tx, const QUuid &requestId, int limit) const;
-    /// Same for a request that was not submitted. Uses its requester, location, groups and
-    /// self-approval rule.
-    [[nodiscard]] std::vector<api::EligibleApprover>
-    eligibleFor(Transaction &tx, const domain::AccessRequest &request, int limit) const;
-    /// Returns the quorum of a request without votes, which need not be stored. Returns nothing if
-    /// it has one group.
-    [[nodiscard]] std::optional<api::Quorum> quorumFor(Transaction &tx,
-                                                       const domain::AccessRequest &request) const;
-    /// Returns the names of up to `limit` people who can approve the request in an emergency. It
-    /// need not be stored.
-    [[nodiscard]] QStringList
-    emergencyApprovers(Transaction &tx, const domain::AccessRequest &request, int limit) const;
-};
+namespace voters {
+
+/// Lists the users who may vote on the request now and have not voted, by name. At most
+/// `limit`.
+[[nodiscard]] std::vector<api::EligibleApprover> eligible(Transaction &tx, const QUuid &requestId,
+                                                          int limit);
+/// Same for a request that was not submitted. Uses its requester, location, groups and
+/// self-approval rule.
+[[nodiscard]] std::vector<api::EligibleApprover>
+eligibleFor(Transaction &tx, const domain::AccessRequest &request, int limit);
+/// Returns the quorum of a request without votes, which need not be stored. Returns nothing if
+/// it has one group.
+[[nodiscard]] std::optional<api::Quorum> quorumFor(Transaction &tx,
+                                                   const domain::AccessRequest &request);
+/// Returns the names of up to `limit` people who can approve the request in an emergency. It
+/// need not be stored.
+[[nodiscard]] QStringList emergencyApprovers(Transaction &tx, const domain::AccessRequest &request,
+                                             int limit);
+
+} // namespace voters
 
 } // namespace sb::storage

@@ -1,5 +1,6 @@
 #include "server/requests/query/overview_query.h"
 
+#include "server/agents/agent_repository.h"
 #include "server/platform/common/permission_rules.h"
 #include "server/requests/query/calendar_days.h"
 #include "server/requests/query/request_search.h"
@@ -64,7 +65,7 @@ core::Result<api::Overview> OverviewQuery::read(const domain::CallContext &call,
                 overview.durations.at(static_cast<std::size_t>(*each.duration)).count += each.count;
         }
         if (domain::hasRoutePermission(call.actor, model::permissions::agentList))
-            overview.agents = m_agents.countByStatus(tx);
+            overview.agents = storage::agents::countByStatus(tx);
         return overview;
     });
 }

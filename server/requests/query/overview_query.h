@@ -1,7 +1,6 @@
 // Counts the requests that a user may see, for a dashboard.
 #pragma once
 
-#include "server/agents/agent_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "shared/api/overview.h"
 #include "shared/core/clock.h"
@@ -25,7 +24,6 @@ public:
 private:
     const UnitOfWork &m_unitOfWork;
     const core::Clock &m_clock;
-    storage::AgentRepository m_agents;
 };
 
 } // namespace sb::services

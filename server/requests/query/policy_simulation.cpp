@@ -2,6 +2,7 @@
 
 #include "server/policies/policy_voters.h"
 #include "server/requests/decide/approval_rules.h"
+#include "server/requests/decide/voter_repository.h"
 #include "server/requests/key_rules.h"
 #include "server/requests/values/timed_access_rules.h"
 
@@ -38,8 +39,9 @@ Result<api::Explanation> PolicySimulation::simulate(const domain::CallContext &c
         const auto snapshot = domain::snapshotOf(resolved->resolution);
         if (snapshot)
             request.snapshot = *snapshot;
-        api::Explanation explanation = explanationOf(
-            request, m_agents.countMatching(tx, request.targetProviderType, request.clusterName));
+        api::Explanation explanation =
+            explanationOf(request, storage::agents::countMatching(tx, request.targetProviderType,
+                                                                  request.clusterName));
         explanation.considered = resolved->resolution.considered;
         if (explanation.agents.live == 0)
             explanation.warnings.append(u"no_live_agent"_s);
@@ -48,10 +50,10 @@ Result<api::Explanation> PolicySimulation::simulate(const domain::CallContext &c
             return explanation;
         }
         explanation.eligibleApprovers =
-            m_voters.eligibleFor(tx, request, domain::maxApproversNamed);
+            storage::voters::eligibleFor(tx, request, domain::maxApproversNamed);
         explanation.emergencyApprovers =
-            m_voters.emergencyApprovers(tx, request, domain::maxApproversNamed);
-        explanation.quorum = m_voters.quorumFor(tx, request);
+            storage::voters::emergencyApprovers(tx, request, domain::maxApproversNamed);
+        explanation.quorum = storage::voters::quorumFor(tx, request);
         if (explanation.quorum)
             domain::markGroupsOf(call.actor, resolved->place, *explanation.quorum);
         else

@@ -2,8 +2,6 @@
 // returns the same structure as an explanation.
 #pragma once
 
-#include "server/agents/agent_repository.h"
-#include "server/requests/decide/voter_repository.h"
 #include "server/requests/query/request_explanation.h"
 #include "server/requests/submit/request_submission.h"
 
@@ -27,8 +25,6 @@ public:
 private:
     const UnitOfWork &m_unitOfWork;
     const RequestSubmission &m_submission;
-    storage::VoterRepository m_voters;
-    storage::AgentRepository m_agents;
 };
 
 } // namespace sb::services

@@ -7,9 +7,9 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-domain::KeyPage<api::AuditEvent>
-RequestEventRepository::pageOfRequest(Transaction &tx, const QUuid &requestId,
-                                      const domain::KeyPageRequest &page) const
+domain::KeyPage<api::AuditEvent> request_events::pageOfRequest(Transaction &tx,
+                                                               const QUuid &requestId,
+                                                               const domain::KeyPageRequest &page)
 {
     // Reads one row more than requested, to detect a next page.
     static const QString listEvents = u"SELECT "_s + columnsOf<api::AuditEvent>(u"e"_s) +

@@ -1,6 +1,9 @@
 #include "server/requests/query/request_explanation.h"
 
+#include "server/policies/policy_rule_repository.h"
 #include "server/policies/policy_voters.h"
+#include "server/policies/workflow_repository.h"
+#include "server/requests/decide/voter_repository.h"
 #include "server/requests/expiry.h"
 
 #include <algorithm>
@@ -78,15 +81,16 @@ Result<api::Explanation> RequestExplainer::explain(const domain::CallContext &ca
         if (!request)
             return failure(request);
         api::Explanation explanation =
-            explanationOf(*request, m_agents.countMatching(tx, request->targetProviderType,
-                                                           request->clusterName));
-        const auto policies = m_policies.listInOrder(tx);
-        const auto workflows = m_workflows.list(tx);
+            explanationOf(*request, storage::agents::countMatching(tx, request->targetProviderType,
+                                                                   request->clusterName));
+        const auto policies = storage::policies::listInOrder(tx);
+        const auto workflows = storage::workflows::list(tx);
         explanation.votes.approve = request->approveCount;
         explanation.votes.reject = countRejects(*request->approvals);
-        explanation.eligibleApprovers = m_voters.eligible(tx, id, domain::maxApproversNamed);
+        explanation.eligibleApprovers =
+            storage::voters::eligible(tx, id, domain::maxApproversNamed);
         explanation.emergencyApprovers =
-            m_voters.emergencyApprovers(tx, *request, domain::maxApproversNamed);
+            storage::voters::emergencyApprovers(tx, *request, domain::maxApproversNamed);
         domain::Resolution today =
             domain::resolvePolicy(policies, workflows, domain::placeOf(*request), request->type);
         explanation.warnings = request->warnings;

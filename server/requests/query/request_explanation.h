@@ -4,9 +4,6 @@
 #include "server/agents/agent_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/policies/policy_resolution.h"
-#include "server/policies/policy_rule_repository.h"
-#include "server/policies/workflow_repository.h"
-#include "server/requests/decide/voter_repository.h"
 #include "server/requests/query/request_query.h"
 
 #include <vector>
@@ -39,10 +36,6 @@ public:
 private:
     const UnitOfWork &m_unitOfWork;
     const RequestQuery &m_query;
-    storage::AgentRepository m_agents;
-    storage::PolicyRuleRepository m_policies;
-    storage::WorkflowRepository m_workflows;
-    storage::VoterRepository m_voters;
 };
 
 } // namespace sb::services

@@ -1,9 +1,11 @@
 #include "server/requests/query/request_query.h"
 
 #include "server/platform/common/not_found.h"
+#include "server/requests/decide/approval_repository.h"
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/decide/comment_rules.h"
 #include "server/requests/decide/emergency_rules.h"
+#include "server/requests/decide/voter_repository.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_state.h"
@@ -68,7 +70,7 @@ Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, co
     if (!request || !request->mayDecide || request->requesterId == call.actor.id)
         return request;
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<api::AccessRequest> {
-        request->history = m_standings.findHistory(tx, id);
+        request->history = storage::request_warnings::findHistory(tx, id);
         return *request;
     });
 }
@@ -78,7 +80,7 @@ Result<api::AccessRequest> RequestQuery::find(const domain::CallContext &call,
 {
     using Opened = std::optional<storage::OpenedRequest>;
     auto opened = m_unitOfWork.readOnce(
-        [&](Transaction &tx) -> Result<Opened> { return m_requests.openToRead(tx, id); });
+        [&](Transaction &tx) -> Result<Opened> { return storage::requests::openToRead(tx, id); });
     if (!opened)
         return failure(opened);
     if (!*opened || !domain::maySee(call.actor, (*opened)->request))
@@ -100,7 +102,7 @@ Result<domain::Page<api::AccessRequest>> RequestQuery::list(const domain::CallCo
                                                             const domain::PageRequest &page) const
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::AccessRequest>> {
-        auto found = m_requests.list(tx, viewerOf(call.actor), filter, page);
+        auto found = storage::requests::list(tx, viewerOf(call.actor), filter, page);
         for (api::AccessRequest &request : found.items)
             markGroups(call.actor, request);
         return found;
@@ -110,20 +112,20 @@ Result<domain::Page<api::AccessRequest>> RequestQuery::list(const domain::CallCo
 Result<AccessRequest> RequestQuery::details(Transaction &tx, const domain::CallContext &call,
                                             const QUuid &id) const
 {
-    auto opened = m_requests.open(tx, id);
+    auto opened = storage::requests::open(tx, id);
     if (!opened || !domain::maySee(call.actor, opened->request))
         return notVisible(u"request");
     opened->request.approvals =
-        opened->hasVotes ? m_approvals.listByRequest(tx, id) : std::vector<Approval>();
-    const auto standing =
-        dependsOnOthers(*opened) ? m_standings.find(tx, id) : storage::RequestWarnings();
+        opened->hasVotes ? storage::approvals::listByRequest(tx, id) : std::vector<Approval>();
+    const auto standing = dependsOnOthers(*opened) ? storage::request_warnings::find(tx, id)
+                                                   : storage::RequestWarnings();
     return complete(std::move(*opened), call.actor, standing);
 }
 
 AccessRequest RequestQuery::detailsOfNew(Transaction &tx, const domain::CallContext &call,
                                          const AccessRequest &submitted) const
 {
-    const auto stored = m_standings.findNew(tx, submitted.id);
+    const auto stored = storage::request_warnings::findNew(tx, submitted.id);
     storage::OpenedRequest opened{.request = submitted,
                                   .isRequesterEnabled = true,
                                   .hasLiveAgent = stored.hasLiveAgent,
@@ -134,7 +136,7 @@ AccessRequest RequestQuery::detailsOfNew(Transaction &tx, const domain::CallCont
     request.policyId = request.snapshot.policyId;
     request.workflowId = request.snapshot.workflowId;
     request.requiredApprovals = api::approvalsNeeded(request.snapshot);
-    request.quorum = m_voters.quorumFor(tx, request);
+    request.quorum = storage::voters::quorumFor(tx, request);
     request.expiresAt = stored.expiresAt;
     request.createdAt = request.updatedAt = stored.createdAt;
     request.approvals.emplace();

@@ -3,8 +3,6 @@
 
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/requests/access_request_repository.h"
-#include "server/requests/decide/approval_repository.h"
-#include "server/requests/decide/voter_repository.h"
 #include "server/requests/query/request_warnings_repository.h"
 
 namespace sb::services {
@@ -45,10 +43,6 @@ private:
                             const storage::RequestWarnings &standing);
 
     const UnitOfWork &m_unitOfWork;
-    storage::AccessRequestRepository m_requests;
-    storage::ApprovalRepository m_approvals;
-    storage::RequestWarningsRepository m_standings;
-    storage::VoterRepository m_voters;
 };
 
 } // namespace sb::services

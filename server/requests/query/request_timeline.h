@@ -1,9 +1,8 @@
 // History of a request, based on its audit events.
 #pragma once
 
+#include "server/platform/common/key_page.h"
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/requests/access_request_repository.h"
-#include "server/requests/query/request_event_repository.h"
 #include "shared/api/audit_event.h"
 
 namespace sb::services {
@@ -22,8 +21,6 @@ public:
 
 private:
     const UnitOfWork &m_unitOfWork;
-    storage::AccessRequestRepository m_requests;
-    storage::RequestEventRepository m_events;
 };
 
 } // namespace sb::services

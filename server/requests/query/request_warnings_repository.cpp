@@ -139,7 +139,7 @@ RequestWarnings standingFrom(const Row &row)
 
 } // namespace
 
-RequestWarnings RequestWarningsRepository::find(Transaction &tx, const QUuid &requestId) const
+RequestWarnings request_warnings::find(Transaction &tx, const QUuid &requestId)
 {
     static const QString findStanding =
         uR"(
@@ -160,7 +160,7 @@ RequestWarnings RequestWarningsRepository::find(Transaction &tx, const QUuid &re
     return standingFrom(tx.queryRow(findStanding, {requestId}).value());
 }
 
-NewRequest RequestWarningsRepository::findNew(Transaction &tx, const QUuid &requestId) const
+NewRequest request_warnings::findNew(Transaction &tx, const QUuid &requestId)
 {
     static const QString findNewRequest =
         u"SELECT r.created_at, r.expires_at, "_s + agentColumns + u", "_s + shared + u", "_s +
@@ -176,8 +176,7 @@ NewRequest RequestWarningsRepository::findNew(Transaction &tx, const QUuid &requ
             .standing = sharedFrom(row)};
 }
 
-api::RequestHistory RequestWarningsRepository::findHistory(Transaction &tx,
-                                                           const QUuid &requestId) const
+api::RequestHistory request_warnings::findHistory(Transaction &tx, const QUuid &requestId)
 {
     // No index has both requester and project. So this reads at most the requester's last thousand
     // requests, and calls nobody new who has that many. Changes can end in another order than they
@@ -213,7 +212,7 @@ api::RequestHistory RequestWarningsRepository::findHistory(Transaction &tx,
             .lastChangeBy = row->text("changed_by"_L1)};
 }
 
-bool RequestWarningsRepository::hasChangedSince(Transaction &tx, const QUuid &requestId) const
+bool request_warnings::hasChangedSince(Transaction &tx, const QUuid &requestId)
 {
     static const QString findChange = uR"(
         SELECT r.id FROM access_requests r WHERE r.id = ? AND sb_changed_since(r, r.version_after, r.finished_at))"_s;

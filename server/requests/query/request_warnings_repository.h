@@ -60,15 +60,15 @@ struct NewRequest
     RequestWarnings standing = {};
 };
 
-class RequestWarningsRepository
-{
-public:
-    [[nodiscard]] RequestWarnings find(Transaction &tx, const QUuid &requestId) const;
-    /// For a request that this transaction has stored.
-    [[nodiscard]] NewRequest findNew(Transaction &tx, const QUuid &requestId) const;
-    [[nodiscard]] api::RequestHistory findHistory(Transaction &tx, const QUuid &requestId) const;
-    /// Whether the server knows of a change of the secret after this executed patch.
-    [[nodiscard]] bool hasChangedSince(Transaction &tx, const QUuid &requestId) const;
-};
+namespace request_warnings {
+
+[[nodiscard]] RequestWarnings find(Transaction &tx, const QUuid &requestId);
+/// For a request that this transaction has stored.
+[[nodiscard]] NewRequest findNew(Transaction &tx, const QUuid &requestId);
+[[nodiscard]] api::RequestHistory findHistory(Transaction &tx, const QUuid &requestId);
+/// Whether the server knows of a change of the secret after this executed patch.
+[[nodiscard]] bool hasChangedSince(Transaction &tx, const QUuid &requestId);
+
+} // namespace request_warnings
 
 } // namespace sb::storage

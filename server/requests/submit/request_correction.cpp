@@ -6,6 +6,7 @@
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/submit/request_submission.h"
+#include "server/requests/values/secret_wrap_repository.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -45,7 +46,7 @@ Result<AccessRequest> RequestCorrection::findCorrectable(Transaction &tx,
                                                          const domain::CallContext &call,
                                                          const QUuid &id) const
 {
-    auto opened = m_requests.open(tx, id);
+    auto opened = storage::requests::open(tx, id);
     if (!opened || !domain::maySee(call.actor, opened->request))
         return notVisible(u"request");
     if (const auto may = domain::checkMayCorrect(opened->request, opened->isOverdue, call.actor);
@@ -62,8 +63,8 @@ Result<std::vector<SecretWrap>> RequestCorrection::findKept(Transaction &tx,
     if (!corrected)
         return failure(corrected);
     // The wraps of a read are what an agent has found in the store.
-    const auto stored =
-        corrected->isPatch() ? m_wraps.listByRequest(tx, corrected->id) : std::vector<SecretWrap>();
+    const auto stored = corrected->isPatch() ? storage::wraps::listByRequest(tx, corrected->id)
+                                             : std::vector<SecretWrap>();
     std::vector<SecretWrap> kept;
     for (const SubmittedValue &value : submission.values) {
         if (!value.isKept || waitsForKey(*corrected, value.keyName))
@@ -76,7 +77,7 @@ Result<std::vector<SecretWrap>> RequestCorrection::findKept(Transaction &tx,
                            u"The corrected request has no value for %1. Enter one."_s.arg(
                                core::quoted(value.keyName)),
                            value.pointer);
-        kept.push_back(m_wraps.find(tx, same->id).value());
+        kept.push_back(storage::wraps::find(tx, same->id).value());
         // Inside an enclosing transaction, the request can end between two statements.
         if (kept.back().shreddedAt)
             return failure(core::ErrorCode::NotPending, u"This request has just ended."_s);
@@ -111,7 +112,7 @@ Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::Ca
                                                const AccessRequest &correction) const
 {
     const QUuid id = submission.correctsId.value();
-    if (!m_requests.lock(tx, id))
+    if (!storage::requests::lock(tx, id))
         return notVisible(u"request");
     const auto corrected = findCorrectable(tx, call, id);
     if (!corrected)
@@ -127,7 +128,7 @@ Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::Ca
     auto told = m_stop.end(tx, *corrected, domain::RequestStatus::Cancelled);
     if (!told)
         return refusedCorrection(told.error(), id);
-    m_requests.nameCorrection(tx, id, correction.id);
+    storage::requests::nameCorrection(tx, id, correction.id);
     told->insert(u"corrected_by_id"_s, core::toText(correction.id));
     told->insert(u"kept_keys"_s, keptKeys);
     return decisionEvent(withdrawalAction, *corrected, *told);

@@ -4,6 +4,7 @@
 #include "server/platform/crypto/kms.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/requests/request_stop.h"
+#include "server/requests/values/secret_wrap.h"
 
 #include <vector>
 
@@ -44,8 +45,6 @@ private:
     const UnitOfWork &m_unitOfWork;
     crypto::Kms &m_kms;
     RequestStop m_stop;
-    storage::AccessRequestRepository m_requests;
-    storage::SecretWrapRepository m_wraps;
 };
 
 } // namespace sb::services

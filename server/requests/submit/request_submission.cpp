@@ -1,5 +1,13 @@
 #include "server/requests/submit/request_submission.h"
 
+#include "server/agents/agent_repository.h"
+#include "server/identity/roles/role_repository.h"
+#include "server/identity/users/user_repository.h"
+#include "server/inventory/secret_repository.h"
+#include "server/policies/policy_rule_repository.h"
+#include "server/policies/workflow_repository.h"
+#include "server/projects/environment_repository.h"
+#include "server/projects/project_repository.h"
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/decide/comment_rules.h"
 #include "server/requests/expiry.h"
@@ -7,6 +15,7 @@
 #include "server/requests/request_audit.h"
 #include "server/requests/submit/request_values.h"
 #include "server/requests/values/asked_value_rules.h"
+#include "server/requests/values/secret_wrap_repository.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/clock.h"
 #include "shared/core/json_pointer.h"
@@ -367,10 +376,10 @@ Result<ResolvedSubmission> RequestSubmission::resolve(Transaction &tx,
 domain::StoreCandidates RequestSubmission::storesFor(Transaction &tx,
                                                      const domain::Location &sent) const
 {
-    domain::StoreCandidates stores{.holding = m_secrets.clustersHolding(
+    domain::StoreCandidates stores{.holding = storage::secrets::clustersHolding(
                                        tx, sent.providerType, sent.effectiveRef, maxClusters)};
     if (stores.holding.isEmpty())
-        stores.known = m_agents.storeNames(tx, sent.providerType);
+        stores.known = storage::agents::storeNames(tx, sent.providerType);
     return stores;
 }
 
@@ -383,13 +392,13 @@ Result<std::optional<QString>> RequestSubmission::clusterOf(Transaction &tx,
     if (sent.clusterName || submission.accessRequestId)
         return sent.clusterName;
     if (submission.correctsId && std::ranges::any_of(submission.values, &SubmittedValue::isKept)) {
-        if (const auto corrected = m_requests.find(tx, *submission.correctsId))
+        if (const auto corrected = storage::requests::find(tx, *submission.correctsId))
             return corrected->clusterName;
     }
     if (!submission.undoesId)
         return domain::fillCluster(storesFor(tx, sent));
     // If a store has no name, the change was written there, whatever a discovery has found since.
-    if (m_agents.storeNames(tx, sent.providerType).contains(QString()))
+    if (storage::agents::storeNames(tx, sent.providerType).contains(QString()))
         return std::optional<QString>();
     const auto filled = domain::fillCluster(storesFor(tx, sent));
     if (!filled)
@@ -407,16 +416,18 @@ Result<ResolvedSubmission> RequestSubmission::resolveAt(Transaction &tx,
     if (!cluster)
         return failure(cluster);
     location.clusterName = *cluster;
-    const auto claims = m_environments.listClaims(tx, location.providerType, location.effectiveRef);
+    const auto claims =
+        storage::environments::listClaims(tx, location.providerType, location.effectiveRef);
     const bool isOwned = domain::winningClaim(claims, location) != nullptr;
     auto belonging = domain::completeBelonging(belongingOf(submission), location, claims);
     if (!belonging)
         return failure(belonging);
     if (belonging->projectId || belonging->environment) {
-        const auto project =
-            belonging->projectId ? m_projects.find(tx, *belonging->projectId) : std::nullopt;
-        const auto types =
-            project ? m_environments.typesByName(tx, project->id) : storage::EnvironmentTypes();
+        const auto project = belonging->projectId
+                                 ? storage::projects::find(tx, *belonging->projectId)
+                                 : std::nullopt;
+        const auto types = project ? storage::environments::typesByName(tx, project->id)
+                                   : storage::EnvironmentTypes();
         const QStringList environments = types.keys();
         if (belonging->environment)
             belonging->environment = domain::spelledAsStored(*belonging->environment, environments);
@@ -428,7 +439,7 @@ Result<ResolvedSubmission> RequestSubmission::resolveAt(Transaction &tx,
         // An environment that claims locations accepts only these. Otherwise its grants and rules
         // could be used for any other location.
         if (!isOwned && belonging->environment &&
-            m_environments.hasTargets(tx, *belonging->projectId, *belonging->environment))
+            storage::environments::hasTargets(tx, *belonging->projectId, *belonging->environment))
             return failure(ErrorCode::EnvironmentMismatch,
                            u"This secret does not belong to this environment."_s,
                            u"/environment"_s);
@@ -438,8 +449,9 @@ Result<ResolvedSubmission> RequestSubmission::resolveAt(Transaction &tx,
                                           .location = std::move(location),
                                           .isOwned = isOwned,
                                           .environmentType = belonging->environmentType}};
-    resolved.resolution = domain::resolvePolicy(m_policies.listInOrder(tx), m_workflows.list(tx),
-                                                resolved.place, submission.type);
+    resolved.resolution =
+        domain::resolvePolicy(storage::policies::listInOrder(tx), storage::workflows::list(tx),
+                              resolved.place, submission.type);
     return resolved;
 }
 
@@ -460,10 +472,10 @@ bool RequestSubmission::mayMeanTheirOwn(Transaction &tx, const domain::CallConte
             locations.back().clusterName = cluster;
         }
     }
-    const auto claims = m_environments.listClaims(tx, sent.providerType, sent.effectiveRef);
+    const auto claims = storage::environments::listClaims(tx, sent.providerType, sent.effectiveRef);
     domain::ProjectEnvironment named = belongingOf(submission);
     if (named.projectId && named.environment) {
-        const auto types = m_environments.typesByName(tx, *named.projectId);
+        const auto types = storage::environments::typesByName(tx, *named.projectId);
         if (const auto type = types.find(*named.environment); type != types.end())
             named.environmentType = *type;
     }
@@ -511,14 +523,14 @@ Result<AccessRequest> RequestSubmission::authorizeAndResolve(Transaction &tx,
     // Since the workflow was read, another transaction may have removed the role from it and
     // deleted the role.
     for (const api::ApproverGroup &group : api::groupsOf(*rules)) {
-        if (!group.roleId.isNull() && !m_roles.lockForUse(tx, group.roleId))
+        if (!group.roleId.isNull() && !storage::roles::lockForUse(tx, group.roleId))
             return failure(ErrorCode::Conflict,
                            u"The workflow has just changed. Send the request again."_s);
     }
     // This request is approved on submission. A concurrent transaction that disables the requester
     // cannot see it yet and so cannot stop it. The lock orders the two transactions.
     if (domain::approvesItself(request->snapshot))
-        m_users.holdUnchanged(tx, call.actor.id);
+        storage::users::holdUnchanged(tx, call.actor.id);
     if (const auto lasts = domain::checkRightLasts(*request, call.actor); !lasts)
         return failure(lasts);
     const auto justified = domain::checkJustification(
@@ -556,12 +568,13 @@ Result<void> RequestSubmission::checkRoom(Transaction &tx, const AccessRequest &
 std::vector<AuditEvent> RequestSubmission::store(Transaction &tx, const AccessRequest &request,
                                                  const std::vector<SecretWrap> &wraps) const
 {
-    m_requests.insert(tx, request, domain::pendingTtlSeconds(request.snapshot, request.type));
+    storage::requests::insert(tx, request,
+                              domain::pendingTtlSeconds(request.snapshot, request.type));
     std::vector<AuditEvent> events{
         requestEvent(u"request.submit"_s, request.id,
                      submitMetadata(request, static_cast<std::size_t>(request.targetKeys.size())))};
     const qint64 wrapTtl = std::min(request.snapshot.wrapTtlCreatedSeconds, domain::maxTtlSeconds);
-    m_wraps.insert(tx, wraps, wrapTtl);
+    storage::wraps::insert(tx, wraps, wrapTtl);
     for (const SecretWrap &wrap : wraps)
         events.push_back(wrapCreated(wrap, wrapTtl));
     for (AuditEvent &event : m_asks.open(tx, request))

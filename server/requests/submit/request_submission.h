@@ -2,27 +2,17 @@
 // values of a request.
 #pragma once
 
-#include "server/agents/agent_repository.h"
-#include "server/identity/roles/role_repository.h"
-#include "server/identity/users/user_repository.h"
-#include "server/inventory/secret_repository.h"
 #include "server/platform/common/location.h"
 #include "server/platform/crypto/kms.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/policies/policy_resolution.h"
-#include "server/policies/policy_rule_repository.h"
-#include "server/policies/workflow_repository.h"
 #include "server/projects/environment_match.h"
-#include "server/projects/environment_repository.h"
-#include "server/projects/project_repository.h"
-#include "server/requests/access_request_repository.h"
 #include "server/requests/decide/request_dispatch.h"
 #include "server/requests/query/request_query.h"
 #include "server/requests/submit/cluster_fill.h"
 #include "server/requests/submit/request_correction.h"
 #include "server/requests/values/repeat_reveals.h"
 #include "server/requests/values/request_asks.h"
-#include "server/requests/values/secret_wrap_repository.h"
 #include "shared/core/secret_bytes.h"
 
 #include <vector>
@@ -125,16 +115,6 @@ private:
     RequestCorrection m_correction{m_unitOfWork, m_kms};
     RepeatReveals m_looks;
     RequestDispatch m_dispatch;
-    storage::AgentRepository m_agents;
-    storage::AccessRequestRepository m_requests;
-    storage::SecretWrapRepository m_wraps;
-    storage::PolicyRuleRepository m_policies;
-    storage::WorkflowRepository m_workflows;
-    storage::ProjectRepository m_projects;
-    storage::EnvironmentRepository m_environments;
-    storage::SecretRepository m_secrets;
-    storage::RoleRepository m_roles;
-    storage::UserRepository m_users;
 };
 
 } // namespace sb::services

@@ -16,7 +16,7 @@ using storage::Transaction;
 Result<AccessRequest> RequestUndo::findUndoable(Transaction &tx, const domain::CallContext &call,
                                                 const QUuid &id) const
 {
-    auto request = m_requests.find(tx, id);
+    auto request = storage::requests::find(tx, id);
     if (!request || !domain::maySee(call.actor, *request))
         return notVisible(u"request");
     const auto may = domain::checkMayUndo(*request, call.actor);
@@ -34,7 +34,7 @@ Result<api::UndoPreview> RequestUndo::preview(const domain::CallContext &call,
         if (const auto undone = findUndoable(tx, call, id); !undone)
             return failure(undone);
         api::UndoPreview preview;
-        if (m_standings.hasChangedSince(tx, id))
+        if (storage::request_warnings::hasChangedSince(tx, id))
             preview.warnings.append(u"changed_since"_s);
         return preview;
     });

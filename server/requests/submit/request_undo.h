@@ -2,7 +2,6 @@
 // other, without values: an agent takes them from the version that the patch has replaced.
 #pragma once
 
-#include "server/requests/query/request_warnings_repository.h"
 #include "server/requests/submit/request_submission.h"
 
 namespace sb::services {
@@ -31,8 +30,6 @@ private:
 
     const UnitOfWork &m_unitOfWork;
     const RequestSubmission &m_submission;
-    storage::AccessRequestRepository m_requests;
-    storage::RequestWarningsRepository m_standings;
 };
 
 } // namespace sb::services

@@ -33,8 +33,7 @@ bool hasRoomFor(storage::Transaction &tx, const QUuid &requesterId, qint64 bytes
     // once.
     constexpr qint64 smallRequestBytes = 64LL * 1024;
     return bytes <= smallRequestBytes ||
-           bytes + storage::SecretWrapRepository().bytesStoredFor(tx, requesterId) <=
-               maxBytesStored;
+           bytes + storage::wraps::bytesStoredFor(tx, requesterId) <= maxBytesStored;
 }
 
 AuditEvent wrapCreated(const domain::SecretWrap &wrap, qint64 ttlSeconds)

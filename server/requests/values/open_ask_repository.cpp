@@ -28,7 +28,7 @@ const QString selectWanted = uR"(
 
 } // namespace
 
-void OpenAskRepository::insert(Transaction &tx, const api::AccessRequest &request) const
+void open_asks::insert(Transaction &tx, const api::AccessRequest &request)
 {
     static const QString insertAsks = uR"(
         INSERT INTO open_asks (request_id, key_name, user_id)
@@ -39,7 +39,7 @@ void OpenAskRepository::insert(Transaction &tx, const api::AccessRequest &reques
     tx.execute(insertAsks, {request.id});
 }
 
-std::vector<api::WantedValue> OpenAskRepository::listFor(Transaction &tx, const QUuid &userId) const
+std::vector<api::WantedValue> open_asks::listFor(Transaction &tx, const QUuid &userId)
 {
     static const QString listWanted =
         selectWanted + u" AND a.user_id = ? ORDER BY r.created_at, r.id, a.key_name LIMIT 1000"_s;
@@ -47,8 +47,7 @@ std::vector<api::WantedValue> OpenAskRepository::listFor(Transaction &tx, const 
     return objectsFrom<api::WantedValue>(tx.query(listWanted, {userId}));
 }
 
-std::optional<api::WantedValue> OpenAskRepository::findByLink(Transaction &tx,
-                                                              const QByteArray &linkHash) const
+std::optional<api::WantedValue> open_asks::findByLink(Transaction &tx, const QByteArray &linkHash)
 {
     static const QString findWanted =
         selectWanted + u" AND a.link_hash = ? AND a.link_expires_at > clock_timestamp()"_s;
@@ -56,10 +55,9 @@ std::optional<api::WantedValue> OpenAskRepository::findByLink(Transaction &tx,
     return objectFrom<api::WantedValue>(tx.queryRow(findWanted, {linkHash}));
 }
 
-std::optional<core::Timestamp> OpenAskRepository::setLink(Transaction &tx, const QUuid &requestId,
-                                                          const QString &keyName,
-                                                          const QByteArray &linkHash,
-                                                          qint64 seconds) const
+std::optional<core::Timestamp> open_asks::setLink(Transaction &tx, const QUuid &requestId,
+                                                  const QString &keyName,
+                                                  const QByteArray &linkHash, qint64 seconds)
 {
     static const QString replaceLink = uR"(
         UPDATE open_asks a SET link_hash = ?, link_expires_at = least(r.expires_at, now() + ?::bigint * interval '1 second')
@@ -71,8 +69,8 @@ std::optional<core::Timestamp> OpenAskRepository::setLink(Transaction &tx, const
     return row ? std::optional(row->time("link_expires_at"_L1)) : std::nullopt;
 }
 
-bool OpenAskRepository::take(Transaction &tx, const QUuid &requestId, const QString &keyName,
-                             const QUuid &userId, const QByteArray &linkHash) const
+bool open_asks::take(Transaction &tx, const QUuid &requestId, const QString &keyName,
+                     const QUuid &userId, const QByteArray &linkHash)
 {
     static const QString deleteAsk = uR"(
         DELETE FROM open_asks a USING access_requests r
@@ -83,7 +81,7 @@ bool OpenAskRepository::take(Transaction &tx, const QUuid &requestId, const QStr
     return tx.execute(deleteAsk, {requestId, keyName, userId, linkHash}) == 1;
 }
 
-int OpenAskRepository::endLinksOf(Transaction &tx, const QUuid &requesterId) const
+int open_asks::endLinksOf(Transaction &tx, const QUuid &requesterId)
 {
     static const QString endLinks = uR"(
         UPDATE open_asks a SET link_hash = NULL FROM access_requests r
@@ -92,7 +90,7 @@ int OpenAskRepository::endLinksOf(Transaction &tx, const QUuid &requesterId) con
     return static_cast<int>(tx.execute(endLinks, {requesterId}));
 }
 
-void OpenAskRepository::noteEntered(Transaction &tx, const api::AccessRequest &request) const
+void open_asks::noteEntered(Transaction &tx, const api::AccessRequest &request)
 {
     static const QString setAsked =
         u"UPDATE access_requests SET asked_values = ?::jsonb WHERE id = ?"_s;
@@ -100,7 +98,7 @@ void OpenAskRepository::noteEntered(Transaction &tx, const api::AccessRequest &r
     tx.execute(setAsked, {jsonText(request.askedValues), request.id});
 }
 
-void OpenAskRepository::tellApprovers(Transaction &tx, const QUuid &requestId) const
+void open_asks::tellApprovers(Transaction &tx, const QUuid &requestId)
 {
     // As sb_notify_of_request does for other requests.
     static const QString addMessages = uR"(

@@ -2,8 +2,10 @@
 
 #include "server/agents/agent_repository.h"
 #include "server/platform/common/reauthentication_rules.h"
+#include "server/requests/access_request_repository.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
+#include "server/requests/values/timed_access_repository.h"
 #include "server/requests/values/timed_access_rules.h"
 #include "shared/core/uuid_text.h"
 
@@ -18,9 +20,10 @@ std::optional<AccessRequest> RepeatReveals::findCovering(storage::Transaction &t
 {
     if (wanted.isPatch() || wanted.correctsId)
         return std::nullopt;
-    for (const QUuid &id : m_accesses.listRunning(tx, wanted.requesterId, wanted.effectiveRef)) {
-        auto first =
-            wanted.accessRequestId.value_or(id) == id ? m_requests.find(tx, id) : std::nullopt;
+    for (const QUuid &id :
+         storage::timed_access::listRunning(tx, wanted.requesterId, wanted.effectiveRef)) {
+        auto first = wanted.accessRequestId.value_or(id) == id ? storage::requests::find(tx, id)
+                                                               : std::nullopt;
         if (first && domain::accessCovers(*first, wanted))
             return first;
     }
@@ -54,7 +57,7 @@ void RepeatReveals::keepUnnamedStore(storage::Transaction &tx, const domain::Cal
     unnamed.clusterName.reset();
     if (wanted.clusterName && domain::checkMayRequest(call.actor, domain::placeOf(unnamed)) &&
         findCovering(tx, unnamed) &&
-        storage::AgentRepository().countMatching(tx, wanted.targetProviderType, {}).matching > 0)
+        storage::agents::countMatching(tx, wanted.targetProviderType, {}).matching > 0)
         wanted.clusterName.reset();
 }
 

@@ -3,8 +3,6 @@
 
 #include "server/platform/transactions/audit_log.h"
 #include "server/requests/access_request.h"
-#include "server/requests/access_request_repository.h"
-#include "server/requests/values/timed_access_repository.h"
 #include "shared/core/result.h"
 
 namespace sb::services {
@@ -30,9 +28,6 @@ public:
 private:
     [[nodiscard]] std::optional<domain::AccessRequest>
     findCovering(storage::Transaction &tx, const domain::AccessRequest &wanted) const;
-
-    storage::TimedAccessRepository m_accesses;
-    storage::AccessRequestRepository m_requests;
 };
 
 } // namespace sb::services

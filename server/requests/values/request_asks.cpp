@@ -1,8 +1,11 @@
 #include "server/requests/values/request_asks.h"
 
+#include "server/identity/users/user_repository.h"
 #include "server/platform/common/email_rules.h"
+#include "server/requests/outbox.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/submit/request_submission.h"
+#include "server/requests/values/open_ask_repository.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
@@ -37,7 +40,7 @@ Result<api::AskedValue> RequestAsks::askedOf(Transaction &tx, const domain::Acce
             return failure(possible);
         return asked;
     }
-    const auto found = m_users.findByEmail(tx, asked.email);
+    const auto found = storage::users::findByEmail(tx, asked.email);
     // One answer for all three, and a row in the audit trail against the guessing of addresses.
     if (!found || !found->user.enabled || found->user.isService())
         return auditedRefusal(
@@ -59,8 +62,9 @@ Result<api::AskedValues> RequestAsks::resolve(Transaction &tx, const domain::Acc
                                               const Submission &submission) const
 {
     // With the lock, no value arrives between this look and the withdrawal.
-    const auto corrected =
-        submission.correctsId ? m_requests.findForUpdate(tx, *submission.correctsId) : std::nullopt;
+    const auto corrected = submission.correctsId
+                               ? storage::requests::findForUpdate(tx, *submission.correctsId)
+                               : std::nullopt;
     const api::AskedValues earlier = corrected ? corrected->askedValues : api::AskedValues();
     api::AskedValues all;
     for (const SubmittedValue &value : submission.values) {
@@ -91,7 +95,7 @@ std::vector<AuditEvent> RequestAsks::open(Transaction &tx,
 {
     if (!request.lacksValues())
         return {};
-    m_asks.insert(tx, request);
+    storage::open_asks::insert(tx, request);
     std::vector<AuditEvent> events;
     QStringList channels;
     for (const api::AskedValue &value : request.askedValues) {
@@ -105,7 +109,7 @@ std::vector<AuditEvent> RequestAsks::open(Transaction &tx,
                           .metadata = {{u"access_request_id"_s, core::toText(request.id)}}});
     }
     if (m_means.hasMailServer)
-        m_outbox.add(tx, request.id, domain::NotificationEvent::ValueAsked, channels);
+        storage::outbox::add(tx, request.id, domain::NotificationEvent::ValueAsked, channels);
     return events;
 }
 

@@ -1,12 +1,8 @@
 // The steps by which a submission asks others for values.
 #pragma once
 
-#include "server/identity/users/user_repository.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/requests/access_request.h"
-#include "server/requests/access_request_repository.h"
-#include "server/requests/outbox.h"
-#include "server/requests/values/open_ask_repository.h"
 
 namespace sb::services {
 
@@ -45,10 +41,6 @@ private:
                                                         const SubmittedValue &value) const;
 
     AskCapabilities m_means;
-    storage::AccessRequestRepository m_requests;
-    storage::OutboxRepository m_outbox;
-    storage::OpenAskRepository m_asks;
-    storage::UserRepository m_users;
 };
 
 } // namespace sb::services

@@ -59,8 +59,7 @@ domain::ValueTraces tracesFrom(const Row &row)
     return {.areUsed = row.flag("used"_L1), .areKept = row.flag("kept"_L1)};
 }
 
-void SecretWrapRepository::insert(Transaction &tx, std::span<const domain::SecretWrap> wraps,
-                                  qint64 ttlSeconds) const
+void wraps::insert(Transaction &tx, std::span<const domain::SecretWrap> wraps, qint64 ttlSeconds)
 {
     static const RowInserts insertWraps(
         u"INSERT INTO secret_wraps (id, request_id, key_name, encrypted_value, nonce, "
@@ -76,7 +75,7 @@ void SecretWrapRepository::insert(Transaction &tx, std::span<const domain::Secre
     insertWraps.run(tx, values);
 }
 
-qint64 SecretWrapRepository::bytesStoredFor(Transaction &tx, const QUuid &requesterId) const
+qint64 wraps::bytesStoredFor(Transaction &tx, const QUuid &requesterId)
 {
     // Each value counts as in domain::countedBytes().
     static const QString sum = uR"(
@@ -87,20 +86,19 @@ qint64 SecretWrapRepository::bytesStoredFor(Transaction &tx, const QUuid &reques
     return tx.queryRow(sum, {requesterId})->integer("bytes"_L1);
 }
 
-std::optional<domain::SecretWrap> SecretWrapRepository::find(Transaction &tx, const QUuid &id) const
+std::optional<domain::SecretWrap> wraps::find(Transaction &tx, const QUuid &id)
 {
     static const QString findWrap = selectWrap + u"WHERE w.id = ?"_s;
     return maybeWrap(tx.queryRow(findWrap, {id}));
 }
 
-std::optional<domain::SecretWrap> SecretWrapRepository::findForUpdate(Transaction &tx,
-                                                                      const QUuid &id) const
+std::optional<domain::SecretWrap> wraps::findForUpdate(Transaction &tx, const QUuid &id)
 {
     static const QString lockWrap = selectWrap + u"WHERE w.id = ? FOR UPDATE"_s;
     return maybeWrap(tx.queryRow(lockWrap, {id}));
 }
 
-domain::ValueTraces SecretWrapRepository::lockTraces(Transaction &tx, const QUuid &requestId) const
+domain::ValueTraces wraps::lockTraces(Transaction &tx, const QUuid &requestId)
 {
     // Locks first, so that each row is read as the last writer left it.
     static const QString lockThenCount = selectTraces.arg(u"?"_s, u"ORDER BY id FOR UPDATE"_s);
@@ -108,8 +106,7 @@ domain::ValueTraces SecretWrapRepository::lockTraces(Transaction &tx, const QUui
     return tracesFrom(tx.queryRow(lockThenCount, {requestId, requestId}).value());
 }
 
-std::vector<domain::SecretWrap> SecretWrapRepository::listByRequest(Transaction &tx,
-                                                                    const QUuid &requestId) const
+std::vector<domain::SecretWrap> wraps::listByRequest(Transaction &tx, const QUuid &requestId)
 {
     static const QString listWraps = u"SELECT "_s + wrapMetadata + uR"(
         FROM secret_wraps w
@@ -122,8 +119,7 @@ std::vector<domain::SecretWrap> SecretWrapRepository::listByRequest(Transaction 
     return wraps;
 }
 
-bool SecretWrapRepository::supersede(Transaction &tx, const QUuid &requestId,
-                                     const QString &keyName) const
+bool wraps::supersede(Transaction &tx, const QUuid &requestId, const QString &keyName)
 {
     static const QString supersedeWrap = uR"(
         UPDATE secret_wraps
@@ -134,8 +130,8 @@ bool SecretWrapRepository::supersede(Transaction &tx, const QUuid &requestId,
     return tx.execute(supersedeWrap, {requestId, keyName}) > 0;
 }
 
-void SecretWrapRepository::markConsumedByAgent(Transaction &tx, const QUuid &id,
-                                               const QUuid &agentId, const QUuid &claimId) const
+void wraps::markConsumedByAgent(Transaction &tx, const QUuid &id, const QUuid &agentId,
+                                const QUuid &claimId)
 {
     static const QString consumeByAgent = uR"(
         UPDATE secret_wraps
@@ -145,8 +141,7 @@ void SecretWrapRepository::markConsumedByAgent(Transaction &tx, const QUuid &id,
     tx.execute(consumeByAgent, {agentId, claimId, id});
 }
 
-bool SecretWrapRepository::consumeByUser(Transaction &tx, const QUuid &id,
-                                         const QUuid &userId) const
+bool wraps::consumeByUser(Transaction &tx, const QUuid &id, const QUuid &userId)
 {
     static const QString consumeOnce = uR"(
         UPDATE secret_wraps
@@ -158,8 +153,8 @@ bool SecretWrapRepository::consumeByUser(Transaction &tx, const QUuid &id,
     return tx.execute(consumeOnce, {userId, id}) == 1;
 }
 
-bool SecretWrapRepository::consumeByCall(Transaction &tx, const QUuid &id, const QUuid &userId,
-                                         const QByteArray &mark) const
+bool wraps::consumeByCall(Transaction &tx, const QUuid &id, const QUuid &userId,
+                          const QByteArray &mark)
 {
     static const QString consumeAndKeep = uR"(
         UPDATE secret_wraps
@@ -171,8 +166,7 @@ bool SecretWrapRepository::consumeByCall(Transaction &tx, const QUuid &id, const
     return tx.execute(consumeAndKeep, {userId, mark, id}) == 1;
 }
 
-void SecretWrapRepository::extendExpiry(Transaction &tx, const QUuid &requestId,
-                                        qint64 atLeastSeconds) const
+void wraps::extendExpiry(Transaction &tx, const QUuid &requestId, qint64 atLeastSeconds)
 {
     static const QString liftExpiry = uR"(
         UPDATE secret_wraps
@@ -182,7 +176,7 @@ void SecretWrapRepository::extendExpiry(Transaction &tx, const QUuid &requestId,
     tx.execute(liftExpiry, {atLeastSeconds, requestId});
 }
 
-void SecretWrapRepository::setExpiry(Transaction &tx, const QUuid &requestId, qint64 seconds) const
+void wraps::setExpiry(Transaction &tx, const QUuid &requestId, qint64 seconds)
 {
     static const QString setWrapExpiry = uR"(
         UPDATE secret_wraps
@@ -192,7 +186,7 @@ void SecretWrapRepository::setExpiry(Transaction &tx, const QUuid &requestId, qi
     tx.execute(setWrapExpiry, {seconds, requestId});
 }
 
-int SecretWrapRepository::shredByRequest(Transaction &tx, const QUuid &requestId) const
+int wraps::shredByRequest(Transaction &tx, const QUuid &requestId)
 {
     static const QString shredWraps = uR"(
         UPDATE secret_wraps
@@ -202,7 +196,7 @@ int SecretWrapRepository::shredByRequest(Transaction &tx, const QUuid &requestId
     return tx.execute(shredWraps, {requestId});
 }
 
-void SecretWrapRepository::shred(Transaction &tx, const QUuid &id) const
+void wraps::shred(Transaction &tx, const QUuid &id)
 {
     static const QString shredWrap = uR"(
         UPDATE secret_wraps
@@ -212,7 +206,7 @@ void SecretWrapRepository::shred(Transaction &tx, const QUuid &id) const
     tx.execute(shredWrap, {id});
 }
 
-int SecretWrapRepository::remindOfValues(Transaction &tx, int limit) const
+int wraps::remindOfValues(Transaction &tx, int limit)
 {
     // Servers of older versions tell the `event` instead of the `topic`. Another value of the
     // request may have caused the reminder already.
@@ -242,7 +236,7 @@ int SecretWrapRepository::remindOfValues(Transaction &tx, int limit) const
     return static_cast<int>(tx.queryRow(remind, {limit}).value().integer("reminded"_L1));
 }
 
-std::vector<domain::SecretWrap> SecretWrapRepository::shredExpired(Transaction &tx, int limit) const
+std::vector<domain::SecretWrap> wraps::shredExpired(Transaction &tx, int limit)
 {
     // Wraps of an open request are shredded with it. Its expiry locks the request first, so that no
     // approval finds its values deleted.

@@ -36,54 +36,52 @@ inline const QString valuesExpireAt = QStringLiteral(uR"(
 /// Returns what `selectTraces` has found.
 [[nodiscard]] domain::ValueTraces tracesFrom(const Row &row);
 
-class SecretWrapRepository
-{
-public:
-    /// Sets expires_at to now + `ttlSeconds`.
-    void insert(Transaction &tx, std::span<const domain::SecretWrap> wraps,
-                qint64 ttlSeconds) const;
-    /// Returns the size of all values that are stored for requests of this user.
-    [[nodiscard]] qint64 bytesStoredFor(Transaction &tx, const QUuid &requesterId) const;
-    [[nodiscard]] std::optional<domain::SecretWrap> find(Transaction &tx, const QUuid &id) const;
-    [[nodiscard]] std::optional<domain::SecretWrap> findForUpdate(Transaction &tx,
-                                                                  const QUuid &id) const;
-    /// Returns the state of the request's values and locks them. The caller must lock request and
-    /// job first.
-    [[nodiscard]] domain::ValueTraces lockTraces(Transaction &tx, const QUuid &requestId) const;
-    /// Lists wraps in order of creation, without superseded ones. Leaves out the ciphertext.
-    [[nodiscard]] std::vector<domain::SecretWrap> listByRequest(Transaction &tx,
-                                                                const QUuid &requestId) const;
+namespace wraps {
 
-    /// Marks the wrap that a later post for the same key replaces, and shreds it. Returns whether
-    /// there was one.
-    bool supersede(Transaction &tx, const QUuid &requestId, const QString &keyName) const;
-    void markConsumedByAgent(Transaction &tx, const QUuid &id, const QUuid &agentId,
-                             const QUuid &claimId) const;
-    /// Marks the wrap as consumed and shreds it, so that its value is revealed only once. Returns
-    /// false and changes nothing if it is already consumed, shredded, superseded or expired. The
-    /// caller must decrypt the value first.
-    [[nodiscard]] bool consumeByUser(Transaction &tx, const QUuid &id, const QUuid &userId) const;
-    /// Like `consumeByUser`, but keeps the encrypted value for a minute, in which the call with
-    /// this mark can be repeated.
-    [[nodiscard]] bool consumeByCall(Transaction &tx, const QUuid &id, const QUuid &userId,
-                                     const QByteArray &mark) const;
-    /// Raises expires_at to at least now + `atLeastSeconds` for all wraps of the request that still
-    /// have their ciphertext.
-    void extendExpiry(Transaction &tx, const QUuid &requestId, qint64 atLeastSeconds) const;
-    /// Sets expires_at to exactly now + `seconds` for the same wraps. Used when a request is
-    /// approved.
-    void setExpiry(Transaction &tx, const QUuid &requestId, qint64 seconds) const;
-    /// Sets ciphertext, nonce and wrapped key to NULL and keeps the row. Returns the number of
-    /// wraps that still had a value.
-    int shredByRequest(Transaction &tx, const QUuid &requestId) const;
-    void shred(Transaction &tx, const QUuid &id) const;
-    /// Queues a reminder for each request with values that were not revealed in three quarters of
-    /// their time. Each value causes one. Returns the number of values, at most `limit`.
-    [[nodiscard]] int remindOfValues(Transaction &tx, int limit) const;
-    /// Shreds at most `limit` expired wraps, longest overdue first, and returns their metadata.
-    /// Wraps of pending and approved requests are shredded when the request expires. Skips wraps
-    /// that another transaction has locked.
-    [[nodiscard]] std::vector<domain::SecretWrap> shredExpired(Transaction &tx, int limit) const;
-};
+/// Sets expires_at to now + `ttlSeconds`.
+void insert(Transaction &tx, std::span<const domain::SecretWrap> wraps, qint64 ttlSeconds);
+/// Returns the size of all values that are stored for requests of this user.
+[[nodiscard]] qint64 bytesStoredFor(Transaction &tx, const QUuid &requesterId);
+[[nodiscard]] std::optional<domain::SecretWrap> find(Transaction &tx, const QUuid &id);
+[[nodiscard]] std::optional<domain::SecretWrap> findForUpdate(Transaction &tx, const QUuid &id);
+/// Returns the state of the request's values and locks them. The caller must lock request and
+/// job first.
+[[nodiscard]] domain::ValueTraces lockTraces(Transaction &tx, const QUuid &requestId);
+/// Lists wraps in order of creation, without superseded ones. Leaves out the ciphertext.
+[[nodiscard]] std::vector<domain::SecretWrap> listByRequest(Transaction &tx,
+                                                            const QUuid &requestId);
+
+/// Marks the wrap that a later post for the same key replaces, and shreds it. Returns whether
+/// there was one.
+bool supersede(Transaction &tx, const QUuid &requestId, const QString &keyName);
+void markConsumedByAgent(Transaction &tx, const QUuid &id, const QUuid &agentId,
+                         const QUuid &claimId);
+/// Marks the wrap as consumed and shreds it, so that its value is revealed only once. Returns
+/// false and changes nothing if it is already consumed, shredded, superseded or expired. The
+/// caller must decrypt the value first.
+[[nodiscard]] bool consumeByUser(Transaction &tx, const QUuid &id, const QUuid &userId);
+/// Like `consumeByUser`, but keeps the encrypted value for a minute, in which the call with
+/// this mark can be repeated.
+[[nodiscard]] bool consumeByCall(Transaction &tx, const QUuid &id, const QUuid &userId,
+                                 const QByteArray &mark);
+/// Raises expires_at to at least now + `atLeastSeconds` for all wraps of the request that still
+/// have their ciphertext.
+void extendExpiry(Transaction &tx, const QUuid &requestId, qint64 atLeastSeconds);
+/// Sets expires_at to exactly now + `seconds` for the same wraps. Used when a request is
+/// approved.
+void setExpiry(Transaction &tx, const QUuid &requestId, qint64 seconds);
+/// Sets ciphertext, nonce and wrapped key to NULL and keeps the row. Returns the number of
+/// wraps that still had a value.
+int shredByRequest(Transaction &tx, const QUuid &requestId);
+void shred(Transaction &tx, const QUuid &id);
+/// Queues a reminder for each request with values that were not revealed in three quarters of
+/// their time. Each value causes one. Returns the number of values, at most `limit`.
+[[nodiscard]] int remindOfValues(Transaction &tx, int limit);
+/// Shreds at most `limit` expired wraps, longest overdue first, and returns their metadata.
+/// Wraps of pending and approved requests are shredded when the request expires. Skips wraps
+/// that another transaction has locked.
+[[nodiscard]] std::vector<domain::SecretWrap> shredExpired(Transaction &tx, int limit);
+
+} // namespace wraps
 
 } // namespace sb::storage

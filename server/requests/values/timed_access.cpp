@@ -15,14 +15,15 @@ using storage::Transaction;
 
 AccessRequest TimedAccess::firstOf(Transaction &tx, const AccessRequest &request) const
 {
-    return request.accessRequestId ? m_requests.find(tx, *request.accessRequestId).value_or(request)
-                                   : request;
+    return request.accessRequestId
+               ? storage::requests::find(tx, *request.accessRequestId).value_or(request)
+               : request;
 }
 
 Result<Submission> TimedAccess::lookLike(Transaction &tx, const domain::CallContext &call,
                                          const QUuid &id, const QStringList &keys) const
 {
-    const auto named = ifVisible(m_requests.find(tx, id), call.actor);
+    const auto named = ifVisible(storage::requests::find(tx, id), call.actor);
     if (!named)
         return failure(named);
     const AccessRequest first = firstOf(tx, *named);
@@ -64,7 +65,7 @@ Result<AccessRequest> TimedAccess::revealAgain(const domain::CallContext &call, 
 Result<AccessRequest> TimedAccess::end(const domain::CallContext &call, const QUuid &id) const
 {
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<AccessRequest>> {
-        const auto named = ifVisible(m_requests.find(tx, id), call.actor);
+        const auto named = ifVisible(storage::requests::find(tx, id), call.actor);
         if (!named)
             return failure(named);
         const AccessRequest first = firstOf(tx, *named);

@@ -37,7 +37,6 @@ private:
     const RequestSubmission &m_submission;
     const RequestQuery &m_query;
     RequestStop m_stop;
-    storage::AccessRequestRepository m_requests;
 };
 
 } // namespace sb::services

@@ -4,9 +4,8 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-std::vector<QUuid>
-TimedAccessRepository::listRunning(Transaction &tx, const QUuid &requesterId,
-                                   const std::optional<QString> &effectiveRef) const
+std::vector<QUuid> timed_access::listRunning(Transaction &tx, const QUuid &requesterId,
+                                             const std::optional<QString> &effectiveRef)
 {
     // Begins with the running accesses, which are few. A user can have any number of requests.
     static const QString listAccesses = uR"(
@@ -21,7 +20,7 @@ TimedAccessRepository::listRunning(Transaction &tx, const QUuid &requesterId,
     return ids;
 }
 
-bool TimedAccessRepository::stop(Transaction &tx, const QUuid &id) const
+bool timed_access::stop(Transaction &tx, const QUuid &id)
 {
     static const QString stopAccess = uR"(
         UPDATE running_accesses SET is_stopped = true, ends_at = clock_timestamp() WHERE request_id = ?)"_s;
@@ -29,7 +28,7 @@ bool TimedAccessRepository::stop(Transaction &tx, const QUuid &id) const
     return tx.execute(stopAccess, {id}) == 1;
 }
 
-std::vector<QUuid> TimedAccessRepository::lockOpenLooks(Transaction &tx, const QUuid &id) const
+std::vector<QUuid> timed_access::lockOpenLooks(Transaction &tx, const QUuid &id)
 {
     // Chooses the rows before it waits, so that it keeps a look that an agent finishes meanwhile.
     static const QString lockLooks = uR"(

@@ -11,18 +11,18 @@
 
 namespace sb::storage {
 
-class TimedAccessRepository
-{
-public:
-    /// Lists the running accesses of a user, the last to end first. With `effectiveRef`, only those
-    /// to secrets of this name.
-    [[nodiscard]] std::vector<QUuid> listRunning(Transaction &tx, const QUuid &requesterId,
-                                                 const std::optional<QString> &effectiveRef) const;
-    /// Ends the access now. Waits for further looks that are being approved, and none is approved
-    /// afterwards. Returns false if it does not run.
-    [[nodiscard]] bool stop(Transaction &tx, const QUuid &id) const;
-    /// Locks and lists the requests of an access that wait for an agent or have values.
-    [[nodiscard]] std::vector<QUuid> lockOpenLooks(Transaction &tx, const QUuid &id) const;
-};
+namespace timed_access {
+
+/// Lists the running accesses of a user, the last to end first. With `effectiveRef`, only those
+/// to secrets of this name.
+[[nodiscard]] std::vector<QUuid> listRunning(Transaction &tx, const QUuid &requesterId,
+                                             const std::optional<QString> &effectiveRef);
+/// Ends the access now. Waits for further looks that are being approved, and none is approved
+/// afterwards. Returns false if it does not run.
+[[nodiscard]] bool stop(Transaction &tx, const QUuid &id);
+/// Locks and lists the requests of an access that wait for an agent or have values.
+[[nodiscard]] std::vector<QUuid> lockOpenLooks(Transaction &tx, const QUuid &id);
+
+} // namespace timed_access
 
 } // namespace sb::storage

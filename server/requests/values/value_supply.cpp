@@ -8,6 +8,8 @@
 #include "server/requests/request_visibility.h"
 #include "server/requests/submit/request_values.h"
 #include "server/requests/values/asked_value_rules.h"
+#include "server/requests/values/open_ask_repository.h"
+#include "server/requests/values/secret_wrap_repository.h"
 #include "shared/contract/browser_routes.h"
 #include "shared/core/base64_text.h"
 #include "shared/core/clock.h"
@@ -49,7 +51,7 @@ Result<std::vector<api::WantedValue>> ValueSupply::listWanted(const domain::Call
     if (!domain::checkActsAsRequester(call.actor))
         return std::vector<api::WantedValue>();
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<std::vector<api::WantedValue>> {
-        return m_asks.listFor(tx, call.actor.id);
+        return storage::open_asks::listFor(tx, call.actor.id);
     });
 }
 
@@ -60,7 +62,7 @@ Result<void> ValueSupply::enter(const domain::CallContext &call, const QUuid &re
         return carried;
     // Others must neither occupy the KMS nor lock the request.
     const auto asked = m_unitOfWork.read([&](Transaction &tx) -> Result<void> {
-        const auto request = m_requests.find(tx, requestId);
+        const auto request = storage::requests::find(tx, requestId);
         if (!request || !domain::isSupplier(*request, call.actor.id))
             return notAsked();
         return {};
@@ -80,7 +82,7 @@ Result<CreatedLink> ValueSupply::createLink(const domain::CallContext &call, con
     auto url = core::SecretBytes::takeFrom(address);
 
     auto link = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::ValueLink>> {
-        const auto request = ifVisible(m_requests.findForUpdate(tx, requestId), call.actor);
+        const auto request = ifVisible(storage::requests::findForUpdate(tx, requestId), call.actor);
         if (!request)
             return failure(request);
         if (request->requesterId != call.actor.id || !domain::checkActsAsRequester(call.actor))
@@ -91,7 +93,8 @@ Result<CreatedLink> ValueSupply::createLink(const domain::CallContext &call, con
             return failure(may);
         if (const auto possible = checkHasLinks(m_means, u"/key_name"_s); !possible)
             return failure(possible);
-        const auto end = m_asks.setLink(tx, requestId, keyName, hash, domain::linkSeconds);
+        const auto end =
+            storage::open_asks::setLink(tx, requestId, keyName, hash, domain::linkSeconds);
         if (!end)
             return failure(
                 ErrorCode::WrongState,
@@ -112,7 +115,7 @@ Result<api::WantedValue> ValueSupply::findLink(const domain::CallContext &call,
                                    .message = u"Too many attempts. Try again in a minute."_s,
                                    .retryAfterSeconds = taken.secondsToNext});
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<api::WantedValue> {
-        auto wanted = m_asks.findByLink(tx, linkHash);
+        auto wanted = storage::open_asks::findByLink(tx, linkHash);
         if (!wanted)
             return deadLink();
         return std::move(*wanted);
@@ -166,11 +169,12 @@ Result<void> ValueSupply::accept(const domain::CallContext &call, const Offer &o
 Result<AccessRequest> ValueSupply::claim(Transaction &tx, const domain::CallContext &call,
                                          const Offer &offer, const core::SecretBytes &value) const
 {
-    auto request = m_requests.findForUpdate(tx, offer.requestId);
-    if (!request || !m_asks.take(tx, offer.requestId, offer.keyName, call.actor.id, offer.linkHash))
+    auto request = storage::requests::findForUpdate(tx, offer.requestId);
+    if (!request || !storage::open_asks::take(tx, offer.requestId, offer.keyName, call.actor.id,
+                                              offer.linkHash))
         return offer.linkHash.isEmpty() ? notAsked() : deadLink();
     qint64 bytesStored = 0;
-    for (const domain::SecretWrap &other : m_wraps.listByRequest(tx, offer.requestId))
+    for (const domain::SecretWrap &other : storage::wraps::listByRequest(tx, offer.requestId))
         bytesStored += domain::countedBytes(*request, other.keyName, other.byteLength);
     if (const auto valid = domain::checkEntered(*request, offer.keyName, value, bytesStored);
         !valid)
@@ -195,10 +199,10 @@ std::vector<AuditEvent> ValueSupply::store(Transaction &tx, const domain::CallCo
                       [&](const api::AskedValue &value) { return value.keyName == wrap.keyName; });
     asked.enteredAt = now;
     asked.name = call.actor.name;
-    m_asks.noteEntered(tx, request);
+    storage::open_asks::noteEntered(tx, request);
     // As long as the request, like its other values.
     const qint64 ttl = std::max<qint64>(request.expiresAt.seconds() - now.seconds(), 0) + 1;
-    m_wraps.insert(tx, {&wrap, 1}, ttl);
+    storage::wraps::insert(tx, {&wrap, 1}, ttl);
     std::vector<AuditEvent> events{
         requestEvent(u"value.enter"_s, request.id,
                      {{u"key_name"_s, wrap.keyName}, {u"by_link"_s, asked.isByLink()}}),
@@ -206,7 +210,7 @@ std::vector<AuditEvent> ValueSupply::store(Transaction &tx, const domain::CallCo
     if (request.lacksValues())
         return events;
     if (!domain::approvesItself(request.snapshot))
-        m_asks.tellApprovers(tx, request.id);
+        storage::open_asks::tellApprovers(tx, request.id);
     else if (const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request))
         events.insert(events.end(), {approvedWithoutVotes(request.id), *enqueued});
     return events;

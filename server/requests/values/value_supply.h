@@ -5,6 +5,7 @@
 #include "server/platform/crypto/kms.h"
 #include "server/requests/decide/request_dispatch.h"
 #include "server/requests/values/request_asks.h"
+#include "server/requests/values/secret_wrap.h"
 #include "shared/crypto/random_source.h"
 
 namespace sb::services {
@@ -78,9 +79,6 @@ private:
     AskCapabilities m_means;
     mutable TokenBuckets m_linkCalls{linkCallsPerMinute};
     RequestDispatch m_dispatch;
-    storage::AccessRequestRepository m_requests;
-    storage::OpenAskRepository m_asks;
-    storage::SecretWrapRepository m_wraps;
 };
 
 } // namespace sb::services

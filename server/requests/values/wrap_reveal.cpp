@@ -6,6 +6,7 @@
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_visibility.h"
+#include "server/requests/values/secret_wrap_repository.h"
 #include "server/requests/values/wrap_state.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/crypto/sha256.h"
@@ -46,7 +47,7 @@ Result<domain::AccessRequest> WrapReveal::visibleRequest(Transaction &tx,
                                                          const domain::CallContext &call,
                                                          const QUuid &requestId) const
 {
-    return ifVisible(m_requests.find(tx, requestId), call.actor);
+    return ifVisible(storage::requests::find(tx, requestId), call.actor);
 }
 
 Result<std::vector<SecretWrap>> WrapReveal::list(const domain::CallContext &call,
@@ -64,7 +65,7 @@ Result<std::vector<SecretWrap>> WrapReveal::list(const domain::CallContext &call
         if (const auto carried = domain::checkActsAsRequester(call.actor); !carried)
             return auditedRefusal(carried.error(), u"wrap.list"_s, requestResource(requestId),
                                   requestId);
-        return m_wraps.listByRequest(tx, requestId);
+        return storage::wraps::listByRequest(tx, requestId);
     });
 }
 
@@ -84,7 +85,8 @@ Result<WrapReveal::Revealable> WrapReveal::revealable(Transaction &tx,
         if (!may)
             return auditedRefusal(may.error(), retrieve, wrapResource(wrapId), requestId);
     }
-    auto wrap = lock == Lock::Row ? m_wraps.findForUpdate(tx, wrapId) : m_wraps.find(tx, wrapId);
+    auto wrap = lock == Lock::Row ? storage::wraps::findForUpdate(tx, wrapId)
+                                  : storage::wraps::find(tx, wrapId);
     if (!wrap)
         return notFound(u"wrap");
     const auto allowed = domain::checkMayReveal(*wrap, *request, call.actor.id, mark);
@@ -109,8 +111,8 @@ Result<RevealedWrap> WrapReveal::reveal(const domain::CallContext &call, const Q
 {
     const QByteArray mark = markOf(call, key);
     const auto consume = [&](Transaction &tx) {
-        return mark.isEmpty() ? m_wraps.consumeByUser(tx, wrapId, call.actor.id)
-                              : m_wraps.consumeByCall(tx, wrapId, call.actor.id, mark);
+        return mark.isEmpty() ? storage::wraps::consumeByUser(tx, wrapId, call.actor.id)
+                              : storage::wraps::consumeByCall(tx, wrapId, call.actor.id, mark);
     };
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<RevealedWrap>> {
         const auto found = revealable(tx, call, requestId, wrapId, mark, Lock::Row);
@@ -133,8 +135,9 @@ Result<RevealedWrap> WrapReveal::reveal(const domain::CallContext &call, const Q
 
         QJsonObject told{{u"key_name"_s, wrap->keyName}};
         // The database has started the access with the first reveal.
-        const auto end =
-            found->hasAccess ? m_requests.find(tx, requestId).value().accessEndsAt : std::nullopt;
+        const auto end = found->hasAccess
+                             ? storage::requests::find(tx, requestId).value().accessEndsAt
+                             : std::nullopt;
         if (end)
             told.insert(u"access_ends_at"_s, QString::fromLatin1(core::toTextTn(*end)));
         RevealedWrap revealed{.wrapId = wrap->id,

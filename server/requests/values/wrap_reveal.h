@@ -3,8 +3,8 @@
 
 #include "server/platform/crypto/kms.h"
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/requests/access_request_repository.h"
-#include "server/requests/values/secret_wrap_repository.h"
+#include "server/requests/access_request.h"
+#include "server/requests/values/secret_wrap.h"
 #include "shared/core/secret_bytes.h"
 
 #include <vector>
@@ -65,8 +65,6 @@ private:
 
     const UnitOfWork &m_unitOfWork;
     crypto::Kms &m_kms;
-    storage::AccessRequestRepository m_requests;
-    storage::SecretWrapRepository m_wraps;
 };
 
 } // namespace sb::services

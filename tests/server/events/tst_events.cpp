@@ -204,10 +204,9 @@ void TestEvents::nothingOvertakesALongTransaction()
     BrokerFixture fixture;
     EventReader reader = listen(fixture, u"admin"_s);
     QVERIFY(reader.isOpen());
-    const storage::AuditEventRepository rows;
     std::optional<storage::Transaction> slow(std::in_place, fixture.db.database.connection());
     const auto row = aRow(u"test.slow"_s);
-    rows.insert(*slow, {&row, 1});
+    storage::audit_events::insert(*slow, {&row, 1});
     // This event is written later but committed first. Listeners continue after the last event that
     // they received. They would miss the other event if this one came first.
     (void)fixture.mintAgent();

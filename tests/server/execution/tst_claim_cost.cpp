@@ -47,7 +47,6 @@ private Q_SLOTS:
                                   "pg_stat_user_tables WHERE relname = 'sync_jobs'")
                 .toLongLong();
         };
-        const storage::JobRepository jobs;
         const QJsonArray mine{
             QJsonObject{{u"provider_type"_s, u"vault"_s}, {u"cluster_name"_s, u"mine"_s}}};
         const QJsonArray none{QJsonObject{{u"provider_type"_s, u"file"_s}}};
@@ -58,9 +57,9 @@ private Q_SLOTS:
                 bool hasJob = false;
                 {
                     Transaction tx(db.database.connection());
-                    hasJob = jobs.claim(tx, {.agentId = agentId,
-                                             .newClaimId = QUuid::createUuid(),
-                                             .stores = stores})
+                    hasJob = storage::jobs::claim(tx, {.agentId = agentId,
+                                                       .newClaimId = QUuid::createUuid(),
+                                                       .stores = stores})
                                  .has_value();
                     tx.query(u"SELECT pg_stat_force_next_flush()"_s);
                     tx.commit();

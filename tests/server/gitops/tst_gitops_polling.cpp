@@ -2,6 +2,7 @@
 // another server continues after a crash.
 #include "server/gitops/argocd_endpoint_admin.h"
 #include "server/gitops/gitops_mapping_admin.h"
+#include "server/gitops/gitops_observation_repository.h"
 #include "server/gitops/gitops_polling.h"
 #include "tests/support/fakes/argocd_server.h"
 #include "tests/support/services/job_fixture.h"
@@ -162,25 +163,26 @@ void TestGitopsPolling::aLostClaimStoresNothing()
 {
     PollFixture fixture;
     const QUuid request = fixture.watched(1);
-    const storage::GitopsObservationRepository observations;
     const QUuid mine = QUuid::createUuid();
     QUuid id;
     {
         storage::Transaction tx(fixture.db.database.connection());
-        const auto claimed = observations.claim(tx, {.claimId = mine, .restMillis = 0});
+        const auto claimed = storage::observations::claim(tx, {.claimId = mine, .restMillis = 0});
         QCOMPARE(claimed.size(), std::size_t(1));
         id = claimed.at(0).observation.id;
         tx.commit();
     }
     const storage::PollOutcome outcome{.state = api::PollingState::Applied};
     storage::Transaction tx(fixture.db.database.connection());
-    QVERIFY(!observations.store(tx, id, QUuid::createUuid(), outcome));
-    QCOMPARE(observations.listByRequest(tx, request).at(0).state, api::PollingState::Active);
-    QVERIFY(observations.store(tx, id, mine, outcome));
+    QVERIFY(!storage::observations::store(tx, id, QUuid::createUuid(), outcome));
+    QCOMPARE(storage::observations::listByRequest(tx, request).at(0).state,
+             api::PollingState::Active);
+    QVERIFY(storage::observations::store(tx, id, mine, outcome));
     // A final state does not change.
-    QVERIFY(!observations.store(tx, id, mine, {.state = api::PollingState::Failed}));
-    QCOMPARE(observations.listByRequest(tx, request).at(0).state, api::PollingState::Applied);
-    QVERIFY(observations.claim(tx, {.claimId = mine, .restMillis = 0}).empty());
+    QVERIFY(!storage::observations::store(tx, id, mine, {.state = api::PollingState::Failed}));
+    QCOMPARE(storage::observations::listByRequest(tx, request).at(0).state,
+             api::PollingState::Applied);
+    QVERIFY(storage::observations::claim(tx, {.claimId = mine, .restMillis = 0}).empty());
     tx.commit();
 }
 

@@ -2,6 +2,7 @@
 // comparison of signing secrets between servers.
 #include "server/execution/discover_schedule.h"
 #include "server/identity/login/signing_secret_watch.h"
+#include "server/inventory/secret_repository.h"
 #include "server/inventory/stale_secrets.h"
 #include "tests/support/services/job_fixture.h"
 
@@ -67,12 +68,11 @@ void TestDiscoverySweepers::whatIsOutOfSightIsNotMissing()
         SELECT cluster, 'vault', ref, config::jsonb, now() - interval '25 hours'
         FROM (VALUES ('eu', 'hr/pay', '{}'), ('eu', 'hr/deep/er', '{}'), ('eu', 'key', '{}'), ('eu', 'keys', '{}'), ('eu', 'hrx', '{}'),
                      ('us', 'hr/us', '{}'), ('eu', 'hr/other', '{"kvMount": "other"}')) AS known (cluster, ref, config))");
-    const storage::SecretRepository secrets;
     const domain::DiscoveryReport place{.clusterName = u"eu"_s, .providerType = u"vault"_s};
     const auto excused = fixture.unitOfWork.write(
         sweepers::systemCall(),
         [&](storage::Transaction &tx) -> core::Result<services::MaybeAudited<bool>> {
-            secrets.excuse(tx, place, {u"hr/"_s, u"key"_s});
+            storage::secrets::excuse(tx, place, {u"hr/"_s, u"key"_s});
             return services::MaybeAudited<bool>{};
         });
     QVERIFY(excused.has_value());

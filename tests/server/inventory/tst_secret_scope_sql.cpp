@@ -160,7 +160,6 @@ private Q_SLOTS:
         for (int world = 0; world < 4; ++world) {
             test::TestDatabase db;
             const World known = randomWorld(chance, PostgresFixture::ownerUrl(db.url));
-            const storage::SecretRepository repository;
             for (int each = 0; each < 40; ++each) {
                 std::vector<domain::Scope> scopes{randomScope(chance)};
                 if (chance.now(2))
@@ -169,7 +168,7 @@ private Q_SLOTS:
                 const storage::SecretViewer viewer = services::secretViewerOf(identity);
                 std::set<QUuid> seen;
                 storage::Transaction tx(db.database.connection(), storage::Access::ReadOnly);
-                const auto page = repository.list(tx, viewer, {}, {.limit = 1000});
+                const auto page = storage::secrets::list(tx, viewer, {}, {.limit = 1000});
                 for (const api::DiscoveredSecret &secret : page.items)
                     seen.insert(secret.id);
                 QCOMPARE(page.total, static_cast<std::int64_t>(page.items.size()));
@@ -183,7 +182,7 @@ private Q_SLOTS:
                 for (std::size_t at = static_cast<std::size_t>(each) % 7; at < known.secrets.size();
                      at += 7) {
                     const QUuid id = known.secrets[at].id;
-                    QCOMPARE(repository.find(tx, viewer, id).has_value(), seen.contains(id));
+                    QCOMPARE(storage::secrets::find(tx, viewer, id).has_value(), seen.contains(id));
                 }
                 tx.commit();
             }

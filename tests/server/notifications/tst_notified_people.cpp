@@ -125,7 +125,7 @@ private Q_SLOTS:
             "email:ops@example.org rejected"_s);
         fixture.sql("UPDATE notification_outbox SET finished_at = now() WHERE topic IS NULL");
         storage::Transaction tx(fixture.db.database.connection());
-        const auto claimed = storage::NotificationOutboxRepository().claimDue(
+        const auto claimed = storage::deliveries::claimDue(
             tx, QUuid::createUuid(), {.overall = 100, .each = 100},
             {.call = std::chrono::minutes(1), .mail = std::chrono::minutes(1)});
         QCOMPARE(claimed.size(), std::size_t(3));

@@ -36,7 +36,7 @@ private Q_SLOTS:
             // Its first query still finds the target. The second one waits for the deletion.
             reader = std::thread([&] {
                 Transaction tx(db.database.connection());
-                listed = storage::EnvironmentRepository().listAll(tx).size();
+                listed = storage::environments::listAll(tx).size();
                 tx.commit();
             });
             const auto isWaiting = [&] {

@@ -1,6 +1,8 @@
 // Random schedules of votes, cancellations, expiry, lost permissions and crashes (invariants S1,
 // S2). The database is checked after every step. SB_SCHEDULES sets the number of schedules,
 // SB_SCHEDULE_SEED repeats one.
+#include "server/requests/decide/approval_repository.h"
+#include "server/requests/values/secret_wrap_repository.h"
 #include "tests/support/services/published_rule.h"
 #include "tests/support/services/request_fixture.h"
 
@@ -89,12 +91,11 @@ private:
     void crashWhileVoting(const domain::CallContext &call)
     {
         storage::Transaction tx(m_fixture.db.database.connection());
-        const storage::AccessRequestRepository requests;
-        const auto request = requests.findForUpdate(tx, m_request).value();
-        (void)storage::ApprovalRepository().insert(
+        const auto request = storage::requests::findForUpdate(tx, m_request).value();
+        (void)storage::approvals::insert(
             tx, {.id = QUuid::createUuid(), .requestId = m_request, .approverId = call.actor.id});
         (void)services::RequestDispatch().dispatchAtQuorum(tx, request);
-        (void)storage::SecretWrapRepository().shredByRequest(tx, m_request);
+        (void)storage::wraps::shredByRequest(tx, m_request);
     }
 
     /// Counts the votes with the published rule and the current state of the database.
@@ -109,9 +110,8 @@ private:
                               .grants = call.actor.grants});
         }
         storage::Transaction tx(m_fixture.db.database.connection());
-        const auto request = storage::AccessRequestRepository().find(tx, m_request).value();
-        return test::tallyVotes(request, storage::ApprovalRepository().listByRequest(tx, m_request),
-                                voters);
+        const auto request = storage::requests::find(tx, m_request).value();
+        return test::tallyVotes(request, storage::approvals::listByRequest(tx, m_request), voters);
     }
 
     QString fault()

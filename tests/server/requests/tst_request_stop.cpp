@@ -1,5 +1,6 @@
 // An approved patch can be stopped until an agent has fetched one of its values. A read can be
 // stopped until its value is revealed.
+#include "server/requests/decide/approval_repository.h"
 #include "tests/support/services/job_fixture.h"
 
 #include <algorithm>
@@ -324,8 +325,8 @@ void TestRequestStop::anApprovalOnItsWayIsSeenByDisabling()
     services::EndedRequests stopped;
     {
         storage::Transaction vote(fixture.db.database.connection());
-        const auto locked = storage::AccessRequestRepository().findForUpdate(vote, request);
-        const auto isNew = storage::ApprovalRepository().insert(
+        const auto locked = storage::requests::findForUpdate(vote, request);
+        const auto isNew = storage::approvals::insert(
             vote, {.id = QUuid::createUuid(), .requestId = request, .approverId = fixture.abe});
         QVERIFY(isNew);
         QVERIFY(services::RequestDispatch().dispatchAtQuorum(vote, locked.value()));
@@ -347,7 +348,7 @@ void TestRequestStop::aReadThatEndsMeanwhileIsTakenBack()
     services::EndedRequests stopped;
     {
         storage::Transaction first(fixture.db.database.connection());
-        QVERIFY(storage::AccessRequestRepository().lock(first, requests[0]));
+        QVERIFY(storage::requests::lock(first, requests[0]));
         disableBehind(fixture, first, stopped, [&] {
             (void)fixture.postWrap(requests[1], u"K"_s, "value");
             fixture.complete(requests[1]);
@@ -433,7 +434,7 @@ void TestRequestStop::endingSuchAnAccessCausesNoDeadlock()
     {
         // Holds the disabling up after it has locked both requests.
         storage::Transaction agent(fixture.db.database.connection());
-        QVERIFY(storage::JobRepository().findLiveByRequestForUpdate(agent, patch));
+        QVERIFY(storage::jobs::findLiveByRequestForUpdate(agent, patch));
         disabling = runOnce(fixture, disableDora);
         QVERIFY(QTest::qWaitFor([&] { return countWaiting(agent) == 1; }, 20'000));
         fixture.sql("UPDATE secret_wraps SET consumed_at = now(), consumed_by_user = " +

@@ -2,6 +2,7 @@
 
 #include "server/platform/common/scope_match.h"
 #include "server/platform/crypto/storage_envelope.h"
+#include "server/requests/values/secret_wrap_repository.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -45,7 +46,7 @@ int RequestFixture::count(const QByteArray &fromAndWhere) const
 std::optional<domain::AccessRequest> RequestFixture::stored(const QUuid &request)
 {
     storage::Transaction tx(db.database.connection(), storage::Access::ReadOnly);
-    return storage::AccessRequestRepository().find(tx, request);
+    return storage::requests::find(tx, request);
 }
 
 QString RequestFixture::statusOf(const QUuid &request) const
@@ -197,7 +198,7 @@ QUuid RequestFixture::postWrap(const QUuid &request, const QString &key, const Q
                                   .dataKeyCiphertext = envelope->wrappedKey,
                                   .kmsKeyId = envelope->kmsKeyId,
                                   .byteLength = static_cast<int>(plain.size())};
-    storage::SecretWrapRepository().insert(tx, {&wrap, 1}, 3600);
+    storage::wraps::insert(tx, {&wrap, 1}, 3600);
     tx.commit();
     return id;
 }

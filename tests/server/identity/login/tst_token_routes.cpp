@@ -346,12 +346,11 @@ void TestTokenRoutes::allIncludesOneThatIsBeingCreated()
     std::thread creation([&] {
         {
             storage::Transaction tx(fixture.db.database.connection());
-            storage::UserRoleRepository().lockChanges(tx);
-            const storage::ApiTokenRepository tokens;
+            storage::user_roles::lockChanges(tx);
             const QUuid id = QUuid::createUuid();
-            tokens.insert(tx, {.id = id, .userId = developer, .name = u"new"_s},
-                          QByteArray(32, 'h'), 3600);
-            isCreated = tokens.find(tx, id).has_value();
+            storage::api_tokens::insert(tx, {.id = id, .userId = developer, .name = u"new"_s},
+                                        QByteArray(32, 'h'), 3600);
+            isCreated = storage::api_tokens::find(tx, id).has_value();
             while (!isAnswered &&
                    fixture.count("pg_stat_activity WHERE wait_event_type = 'Lock' AND "
                                  "datname = current_database()") == 0)

@@ -1,8 +1,10 @@
 // The rules in C++ and the SQL agree on what the scope of a grant covers, for everything that a
 // person can do with a request: make it, see it, decide it. Checked with random targets, grants and
 // requests.
+#include "server/inventory/discovered_secret.h"
 #include "server/platform/common/scope_match.h"
 #include "server/requests/decide/approval_rules.h"
+#include "server/requests/decide/voter_repository.h"
 #include "server/requests/request_visibility.h"
 #include "tests/support/services/request_fixture.h"
 
@@ -184,7 +186,6 @@ void TestGrantReach::rulesAndSqlAgree()
     std::vector<domain::CallContext> calls;
     for (const QUuid &person : world.people)
         calls.push_back(fixture.as(person));
-    const storage::AccessRequestRepository requests;
     int covered = 0;
     int hidden = 0;
     for (int each = 0; each < 60; ++each) {
@@ -196,12 +197,10 @@ void TestGrantReach::rulesAndSqlAgree()
         const domain::AccessRequest request = fixture.stored(made->id).value();
         storage::Transaction tx(fixture.db.database.connection(), storage::Access::ReadOnly);
         QSet<QUuid> approvers;
-        for (const api::EligibleApprover &one :
-             storage::VoterRepository().eligible(tx, made->id, 100))
+        for (const api::EligibleApprover &one : storage::voters::eligible(tx, made->id, 100))
             approvers.insert(one.userId);
         QSet<QUuid> foretold;
-        for (const api::EligibleApprover &one :
-             storage::VoterRepository().eligibleFor(tx, request, 100))
+        for (const api::EligibleApprover &one : storage::voters::eligibleFor(tx, request, 100))
             foretold.insert(one.userId);
         QCOMPARE(foretold, approvers);
         for (const domain::CallContext &call : calls) {
@@ -210,13 +209,16 @@ void TestGrantReach::rulesAndSqlAgree()
                 domain::holdsFor(call.actor, u"secret.approve"_s, domain::placeOf(request));
             const QByteArray description = described(call.actor, request);
             const char *what = description.constData();
-            QVERIFY2(requests.isEligible(tx, made->id, person) == isCovered, what);
+            QVERIFY2(storage::requests::isEligible(tx, made->id, person) == isCovered, what);
             QVERIFY2(approvers.contains(person) == isCovered, what);
             const storage::RequestViewer viewer = services::viewerOf(call.actor);
-            QVERIFY2(requests.visibleAmong(tx, {made->id}, viewer).contains(made->id) == isCovered,
+            QVERIFY2(storage::requests::visibleAmong(tx, {made->id}, viewer).contains(made->id) ==
+                         isCovered,
                      what);
             const core::UuidRange only{made->id, made->id};
-            QVERIFY2(requests.list(tx, viewer, {.ids = only}, {}).items.empty() != isCovered, what);
+            QVERIFY2(storage::requests::list(tx, viewer, {.ids = only}, {}).items.empty() !=
+                         isCovered,
+                     what);
             ++(isCovered ? covered : hidden);
         }
         tx.commit();

@@ -231,11 +231,10 @@ private Q_SLOTS:
 
     void requestLists()
     {
-        const storage::AccessRequestRepository repository;
         const auto few = [&](const char *name, std::size_t least, const RequestViewer &viewer,
                              const RequestFilter &filter, const PageRequest &page = {}) {
             checkFew(name, least, [&](Transaction &tx) {
-                return repository.list(tx, viewer, filter, page).items.size();
+                return storage::requests::list(tx, viewer, filter, page).items.size();
             });
         };
         const core::Timestamp monthsAgo{QDateTime::currentMSecsSinceEpoch() * 1000 -
@@ -262,13 +261,12 @@ private Q_SLOTS:
     /// An approver of one team with almost no own requests.
     void requestListsOfAnApprover()
     {
-        const storage::AccessRequestRepository repository;
         const auto few = [&](const char *name, std::size_t least, const QJsonArray &scopes,
                              const RequestFilter &filter = {}) {
             const RequestViewer viewer{
                 .userId = approver, .approveScopes = scopes, .canVote = true};
             checkFew(name, least, [&](Transaction &tx) {
-                return repository.list(tx, viewer, filter, {}).items.size();
+                return storage::requests::list(tx, viewer, filter, {}).items.size();
             });
         };
         const QJsonObject team{{u"secret_ref_prefix"_s, u"team/599"_s}};
@@ -287,11 +285,10 @@ private Q_SLOTS:
 
     void auditLists()
     {
-        const storage::AuditEventRepository repository;
         const auto few = [&](const char *name, std::size_t least, const AuditFilter &filter,
                              const PageRequest &page = {}) {
             checkFew(name, least, [&](Transaction &tx) {
-                return repository.list(tx, filter, page).items.size();
+                return storage::requests::list(tx, filter, page).items.size();
             });
         };
         const core::Timestamp monthsAgo{QDateTime::currentMSecsSinceEpoch() * 1000 -
@@ -309,7 +306,7 @@ private Q_SLOTS:
         few("actor and action", 8,
             {.actor = u"user:0a000000-0000-4000-8000-000000000002"_s, .action = u"role.edit"_s});
         checkFew("actors", 2, [&](Transaction &tx) {
-            return repository.listActors(tx, {.limit = 1000}).items.size();
+            return storage::audit_events::listActors(tx, {.limit = 1000}).items.size();
         });
     }
 
@@ -330,10 +327,10 @@ private Q_SLOTS:
 
     void jobLists()
     {
-        const storage::JobRepository repository;
         const auto few = [&](const char *name, std::size_t least, const JobFilter &filter) {
-            checkFew(name, least,
-                     [&](Transaction &tx) { return repository.list(tx, filter, {}).items.size(); });
+            checkFew(name, least, [&](Transaction &tx) {
+                return storage::requests::list(tx, filter, {}).items.size();
+            });
         };
         few("jobs", 100, {});
         few("beginning of an id", 1, {.ids = core::uuidsBeginningWith(u"d68")});
@@ -347,11 +344,10 @@ private Q_SLOTS:
     /// The list returns its total, so only selective filters are cheap.
     void secretLists()
     {
-        const storage::SecretRepository repository;
         const auto few = [&](const char *name, std::size_t least,
                              const storage::SecretFilter &filter) {
             checkFew(name, least, [&](Transaction &tx) {
-                return repository.list(tx, {.all = true}, filter, {}).items.size();
+                return storage::requests::list(tx, {.all = true}, filter, {}).items.size();
             });
         };
         few("label", 6, {.labels = {{u"team"_s, u"t77"_s}}});
@@ -362,10 +358,9 @@ private Q_SLOTS:
     /// A user whose permission to list secrets has a scope.
     void secretListsOfATeam()
     {
-        const storage::SecretRepository repository;
         const auto few = [&](const char *name, std::size_t least, const QJsonArray &scopes) {
             checkFew(name, least, [&](Transaction &tx) {
-                return repository.list(tx, {.scopes = scopes}, {}, {}).items.size();
+                return storage::requests::list(tx, {.scopes = scopes}, {}, {}).items.size();
             });
         };
         const QJsonObject team{{u"secret_ref_prefix"_s, u"team/77"_s}};
@@ -378,20 +373,19 @@ private Q_SLOTS:
 
     void identityLists()
     {
-        const storage::UserRepository users;
-        const storage::UserRoleRepository grants;
         const core::Timestamp daysAgo{QDateTime::currentMSecsSinceEpoch() * 1000 -
                                       7LL * 86'400'000'000};
         const PageRequest behind{.after = PageCursor{.time = daysAgo, .id = QUuid::createUuid()}};
         for (const PageRequest &page : {PageRequest(), behind}) {
             checkFew("users", 100,
-                     [&](Transaction &tx) { return users.list(tx, page).items.size(); });
+                     [&](Transaction &tx) { return storage::users::list(tx, page).items.size(); });
             checkFew("grants", 100, [&](Transaction &tx) {
-                return grants.list(tx, std::nullopt, page).items.size();
+                return storage::user_roles::list(tx, std::nullopt, page).items.size();
             });
         }
-        checkFew("grants of one", 1,
-                 [&](Transaction &tx) { return grants.list(tx, approver, {}).items.size(); });
+        checkFew("grants of one", 1, [&](Transaction &tx) {
+            return storage::user_roles::list(tx, approver, {}).items.size();
+        });
     }
 
     /// PostgreSQL counts one scan for each process that takes part.
@@ -403,7 +397,7 @@ private Q_SLOTS:
         rowsRead([](Transaction &tx) {
             // It plans as for a much larger table.
             tx.query(u"SELECT set_config('parallel_setup_cost', '0', true)"_s);
-            QVERIFY(!storage::MetricsRepository().read(tx).requests.empty());
+            QVERIFY(!storage::stats::read(tx).requests.empty());
         });
         QCOMPARE(test::sqlValue(m_owner, scans).toInt(), before + 1);
     }

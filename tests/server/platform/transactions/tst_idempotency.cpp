@@ -104,7 +104,7 @@ void TestIdempotency::repeatWhileTheFirstRuns()
     BrokerFixture fixture;
     // Holds the lock of the key, as a running call does.
     storage::Transaction first(fixture.db.database.connection());
-    QVERIFY(storage::IdempotencyKeyRepository().lock(
+    QVERIFY(storage::idempotency_keys::lock(
         first,
         {.identity = u"user:"_s + fixture.idOf(u"developer"_s).toString(QUuid::WithoutBraces),
          .method = u"POST"_s,

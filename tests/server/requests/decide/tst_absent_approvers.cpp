@@ -247,7 +247,7 @@ private Q_SLOTS:
         QCOMPARE(grant(m_admin, m_ana, "approver", inDays(2)).status, 201);
         storage::Transaction tx(m_fixture->db.database.connection());
         QCOMPARE(tx.execute(u"UPDATE ending_roles SET ends_at = clock_timestamp()"_s, {}), 1);
-        QCOMPARE(storage::UserRoleRepository().removeEnded(tx, 10).size(), 1U);
+        QCOMPARE(storage::user_roles::removeEnded(tx, 10).size(), 1U);
     }
 
     void aGrantThatEndsBetweenTwoStatementsLeavesNoGapInTheTrail()
@@ -399,7 +399,7 @@ private Q_SLOTS:
 
         const auto openAndOld = [&] {
             storage::Transaction tx(m_fixture->db.database.connection());
-            return std::pair(storage::MetricsRepository().read(tx).openReviews,
+            return std::pair(storage::stats::read(tx).openReviews,
                              storage::ArchiveRepository(QDate::currentDate().addDays(2))
                                  .list(tx, domain::ArchiveKind::Request, {}, 10)
                                  .size());

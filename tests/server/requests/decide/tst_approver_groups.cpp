@@ -213,7 +213,7 @@ private:
     {
         storage::Transaction tx(m_fixture.db.database.connection(), storage::Access::ReadOnly);
         for (const test::Voter &voter : m_voters) {
-            if (storage::AccessRequestRepository().isEligible(tx, request.id, voter.id) !=
+            if (storage::requests::isEligible(tx, request.id, voter.id) !=
                 test::isEligible(voter, request))
                 return u"another voter"_s;
         }
@@ -392,7 +392,7 @@ void TestApproverGroups::olderServersDoNothingWeaker()
     QCOMPARE(fixture.refusalOf(removeRole), u"53000"_s);
     {
         storage::Transaction tx(fixture.db.database.connection(), storage::Access::ReadOnly);
-        QVERIFY(storage::RoleRepository().useOf(tx, fixture.roles[1]).byOpenRequest);
+        QVERIFY(storage::roles::useOf(tx, fixture.roles[1]).byOpenRequest);
     }
     QVERIFY(fixture.decision.cancel(fixture.as(fixture.dora), id));
     QCOMPARE(fixture.refusalOf(removeRole), QString());

@@ -225,7 +225,6 @@ private Q_SLOTS:
             "channel) "
             "SELECT id, 'of a later version', 'email:ops@example.org' FROM access_requests");
         QCOMPARE(say(u"approver"_s).status, 201);
-        const storage::NotificationOutboxRepository outbox;
         // The second round follows failed attempts.
         for (int attempt = 1; attempt <= 2; ++attempt) {
             QCOMPARE(m_fixture->count(oldDue), 0);
@@ -233,13 +232,15 @@ private Q_SLOTS:
             const QUuid claim = QUuid::createUuid();
             const storage::DeliveryLease lease{.call = std::chrono::minutes(1),
                                                .mail = std::chrono::minutes(1)};
-            const auto claimed = outbox.claimDue(tx, claim, {.overall = 9, .each = 9}, lease);
+            const auto claimed =
+                storage::deliveries::claimDue(tx, claim, {.overall = 9, .each = 9}, lease);
             QCOMPARE(claimed.size(), std::size_t(2));
-            QVERIFY(outbox.claimDue(tx, claim, {.overall = 9, .each = 9}, lease).empty());
+            QVERIFY(
+                storage::deliveries::claimDue(tx, claim, {.overall = 9, .each = 9}, lease).empty());
             for (const domain::Notification &each : claimed) {
                 QCOMPARE(each.event, domain::NotificationEvent::Commented);
                 QVERIFY(each.actor.contains(u"approver@example.org"_s));
-                QVERIFY(outbox.postpone(tx, each.id, claim, {}, u"away"_s));
+                QVERIFY(storage::deliveries::postpone(tx, each.id, claim, {}, u"away"_s));
             }
             tx.commit();
         }

@@ -1,4 +1,5 @@
 // Votes on a request, and its cancellation.
+#include "server/agents/job_repository.h"
 #include "tests/support/services/published_rule.h"
 #include "tests/support/services/request_fixture.h"
 
@@ -57,7 +58,7 @@ void TestRequestDecision::oneVoteApprovesAndQueuesTheJob()
     QCOMPARE(decided->approvals->at(0).comment, u"fine"_s);
 
     storage::Transaction tx(fixture.db.database.connection());
-    const auto job = storage::JobRepository().find(tx, decided->jobId.value()).value();
+    const auto job = storage::jobs::find(tx, decided->jobId.value()).value();
     QCOMPARE(job.type, api::JobType::Patch);
     QCOMPARE(job.status, api::JobStatus::Queued);
     QCOMPARE(job.scopeProvider, u"file"_s);
@@ -374,8 +375,7 @@ void TestRequestDecision::databaseAndProgramAgreeOnVoters()
                                     .enabled = enabled,
                                     .grants = call.actor.grants};
             storage::Transaction tx(fixture.db.database.connection());
-            const bool inDatabase =
-                storage::AccessRequestRepository().isEligible(tx, request.id, person);
+            const bool inDatabase = storage::requests::isEligible(tx, request.id, person);
             QCOMPARE(inDatabase, test::isEligible(voter, request));
             eligible += inDatabase;
         }

@@ -131,7 +131,7 @@ std::vector<api::AccessRequest> walk(Transaction &tx, const RequestViewer &viewe
     std::vector<api::AccessRequest> all;
     domain::PageRequest page{.limit = limit};
     do {
-        auto found = storage::AccessRequestRepository().list(tx, viewer, filter, page);
+        auto found = storage::requests::list(tx, viewer, filter, page);
         all.insert(all.end(), found.items.begin(), found.items.end());
         page.after = found.next;
     } while (page.after);

@@ -1,6 +1,7 @@
 // Corrections replace a request in one step, and later changes wait for their time (invariant S13).
 #include "server/maintenance/metrics_repository.h"
 #include "server/platform/crypto/storage_envelope.h"
+#include "server/requests/values/secret_wrap_repository.h"
 #include "shared/core/clock.h"
 #include "tests/support/services/job_fixture.h"
 #include "tests/support/services/race.h"
@@ -55,8 +56,7 @@ private:
     QByteArray storedValue(const QUuid &request, const QByteArray &key)
     {
         storage::Transaction tx(m_fixture->db.database.connection());
-        const auto wrap =
-            storage::SecretWrapRepository().find(tx, m_fixture->wrapOf(request, key)).value();
+        const auto wrap = storage::wraps::find(tx, m_fixture->wrapOf(request, key)).value();
         const auto value = crypto::openFromStorage(
             m_fixture->kms, {.wrapId = wrap.id, .requestId = request, .keyName = wrap.keyName},
             {wrap.encryptedValue, wrap.nonce, wrap.dataKeyCiphertext, wrap.kmsKeyId});
@@ -292,7 +292,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.claim(agent).id, fixture.jobOf(urgent));
         {
             storage::Transaction tx(fixture.db.database.connection());
-            QCOMPARE(storage::MetricsRepository().read(tx).oldestJobs.at(0).count, 0);
+            QCOMPARE(storage::stats::read(tx).oldestJobs.at(0).count, 0);
         }
         QVERIFY(fixture.decision.cancel(fixture.as(fixture.dora), later));
         QCOMPARE(fixture.jobStatus(fixture.jobOf(later)), u"expired"_s);

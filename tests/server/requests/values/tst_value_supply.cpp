@@ -52,8 +52,8 @@ private:
     QString mail()
     {
         storage::Transaction tx(m_fixture->db.database.connection());
-        const auto due = storage::NotificationOutboxRepository().claimDue(
-            tx, QUuid::createUuid(), {.overall = 9, .each = 9}, {});
+        const auto due =
+            storage::deliveries::claimDue(tx, QUuid::createUuid(), {.overall = 9, .each = 9}, {});
         tx.execute(u"DELETE FROM notification_outbox"_s, {});
         tx.commit();
         return due.size() == 1 ? notify::mailTextOf(due.front(), {}) : QString();
@@ -110,7 +110,7 @@ private Q_SLOTS:
         const auto remind = [&] {
             m_fixture->sql("UPDATE request_reminders SET due_at = now()");
             storage::Transaction tx(m_fixture->db.database.connection());
-            QCOMPARE(storage::ReminderRepository().queueDue(tx, 9), 1);
+            QCOMPARE(storage::reminders::queueDue(tx, 9), 1);
             tx.commit();
         };
         QCOMPARE(mayUse(), u"wrong_state"_s);

@@ -1,4 +1,5 @@
 // Reveal of the values that a read returned (invariants S3, S5).
+#include "server/requests/values/secret_wrap_repository.h"
 #include "tests/support/services/request_fixture.h"
 
 #include <QCryptographicHash>
@@ -259,7 +260,7 @@ void TestWrapReveal::supersededIsUnknown()
 {
     ReadFixture fixture;
     storage::Transaction tx(fixture.db.database.connection());
-    QVERIFY(storage::SecretWrapRepository().supersede(tx, fixture.request, u"K"_s));
+    QVERIFY(storage::wraps::supersede(tx, fixture.request, u"K"_s));
     tx.commit();
     const QUuid later = fixture.postWrap(fixture.request, u"K"_s, "newer");
     fixture.complete(fixture.request);
