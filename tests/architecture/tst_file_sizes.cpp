@@ -3,6 +3,7 @@
 #include "tests/architecture/source_tree.h"
 
 #include <QFileInfo>
+#include <QMap>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -27,6 +28,22 @@ private Q_SLOTS:
                 tooLong.append(u"%1: %2"_s.arg(path).arg(lines));
         }
         QCOMPARE(tooLong, QStringList());
+    }
+
+    void foldersHaveAtMost50Files()
+    {
+        QMap<QString, int> counts;
+        for (const QString &path :
+             sourcePaths({u"server"_s, u"cli"_s, u"console"_s, u"tests"_s},
+                         {u"h"_s, u"cpp"_s, u"txt"_s, u"py"_s, u"sh"_s, u"json"_s}))
+            ++counts[QFileInfo(path).path()];
+        QVERIFY(counts.size() > 50);
+        QStringList tooFull;
+        for (const auto &[folder, count] : counts.asKeyValueRange()) {
+            if (count > 50)
+                tooFull.append(u"%1: %2"_s.arg(folder).arg(count));
+        }
+        QCOMPARE(tooFull, QStringList());
     }
 
     void namesDescribeTheContent()

@@ -1,5 +1,5 @@
-// Allowed dependencies between folders. Link errors do not reveal the use of a header alone, so
-// this test reads every #include.
+// Allowed dependencies between folders and between layers. Link errors do not reveal the use of a
+// header alone, so this test reads every #include.
 #include "tests/architecture/source_tree.h"
 
 #include <QMap>
@@ -11,109 +11,118 @@ using namespace sb::test;
 
 namespace {
 
-/// Maps each folder to the folders that its files may include from, besides itself. A name with a
-/// final `/` includes all subfolders.
-const QMap<QString, QStringList> &allowedEdges()
-{
-    static const QMap<QString, QStringList> edges{
-        {u"shared/core"_s, {}},
-        {u"shared/model"_s, {u"shared/core"_s, u"shared/codec"_s}},
-        {u"shared/codec"_s, {u"shared/core"_s, u"shared/model"_s}},
-        {u"shared/api"_s, {u"shared/core"_s, u"shared/codec"_s}},
-        {u"shared/contract"_s, {u"shared/core"_s}},
-        {u"shared/crypto"_s, {u"shared/core"_s}},
-        {u"shared/qr"_s, {}},
-        {u"shared/process"_s, {u"shared/core"_s, u"shared/codec"_s}},
-        {u"shared/outbound"_s,
-         {u"shared/core"_s, u"shared/codec"_s, u"shared/crypto"_s, u"shared/process"_s}},
-        {u"shared/client"_s, {u"shared/"_s}},
-        {u"server/domain"_s, {u"shared/"_s}},
-        {u"server/crypto"_s, {u"shared/"_s}},
-        {u"server/metrics"_s, {u"shared/"_s}},
-        {u"server/cluster"_s, {u"shared/"_s}},
-        {u"server/gitops"_s, {u"shared/"_s, u"server/domain"_s}},
-        {u"server/kms"_s, {u"shared/"_s, u"server/crypto"_s, u"server/config"_s}},
-        {u"server/notify"_s, {u"shared/"_s, u"server/domain"_s}},
-        // The domain rules validate configured values, such as discovery targets.
-        {u"server/config"_s, {u"shared/"_s, u"server/crypto"_s, u"server/domain"_s}},
-        {u"server/storage"_s, {u"shared/"_s, u"server/domain"_s}},
-        {u"server/services"_s,
-         {u"shared/"_s, u"server/domain"_s, u"server/storage"_s, u"server/crypto"_s,
-          u"server/gitops"_s}},
-        {u"server/http"_s, {u"shared/"_s, u"server/domain"_s}},
-        {u"server/middleware"_s,
-         {u"shared/"_s, u"server/http"_s, u"server/services"_s, u"server/domain"_s,
-          u"server/crypto"_s, u"server/metrics"_s}},
-        {u"server/handlers"_s,
-         {u"shared/"_s, u"server/services"_s, u"server/domain"_s, u"server/http"_s}},
-        {u"server/openapi"_s, {u"shared/"_s, u"server/http"_s}},
-        {u"server/sweepers"_s,
-         {u"shared/"_s, u"server/services"_s, u"server/storage"_s, u"server/domain"_s,
-          u"server/metrics"_s, u"server/notify"_s}},
-        {u"server/app"_s, {u"shared/"_s, u"server/"_s}},
-        {u"agent"_s, {u"shared/"_s}},
-        {u"cli"_s, {u"shared/"_s}},
-        {u"console"_s, {u"console/"_s, u"shared/"_s, u"cmake"_s}},
-        {u"console/look"_s, {u"shared/core"_s}},
-        {u"console/models"_s, {u"shared/"_s, u"console/look"_s}},
-        {u"console/session"_s, {u"shared/"_s, u"console/look"_s}},
-        {u"console/widgets"_s, {u"shared/"_s, u"console/look"_s, u"console/models"_s}},
-        {u"console/dialogs"_s,
-         {u"shared/"_s, u"console/look"_s, u"console/models"_s, u"console/session"_s,
-          u"console/widgets"_s}},
-        {u"console/pages"_s,
-         {u"shared/"_s, u"console/look"_s, u"console/models"_s, u"console/session"_s,
-          u"console/widgets"_s, u"console/dialogs"_s}},
-        {u"console/records"_s,
-         {u"shared/"_s, u"console/look"_s, u"console/models"_s, u"console/session"_s,
-          u"console/widgets"_s, u"console/dialogs"_s, u"console/pages"_s}},
-        {u"console/app"_s, {u"shared/"_s, u"console/"_s}},
-    };
-    return edges;
-}
+/// Maps each folder of shared/ to the others that its files may include from.
+const QMap<QString, QStringList> sharedEdges{
+    {u"core"_s, {}},
+    {u"model"_s, {u"core"_s, u"codec"_s}},
+    {u"codec"_s, {u"core"_s, u"model"_s}},
+    {u"api"_s, {u"core"_s, u"codec"_s}},
+    {u"contract"_s, {u"core"_s}},
+    {u"crypto"_s, {u"core"_s}},
+    {u"qr"_s, {}},
+    {u"process"_s, {u"core"_s, u"codec"_s}},
+    {u"outbound"_s, {u"core"_s, u"codec"_s, u"crypto"_s, u"process"_s}},
+    {u"client"_s,
+     {u"core"_s, u"model"_s, u"codec"_s, u"api"_s, u"contract"_s, u"crypto"_s, u"qr"_s,
+      u"process"_s, u"outbound"_s}}};
 
-/// Returns the folder name used in the table above: two levels in shared, server and console, one
-/// level elsewhere.
-QString boxOf(const QString &path)
-{
-    const QStringList parts = path.split(u'/');
-    static const QStringList withBoxes{u"shared"_s, u"server"_s, u"console"_s};
-    const bool hasBoxes = withBoxes.contains(parts.first());
-    return hasBoxes && parts.size() > 2 ? parts[0] + u'/' + parts[1] : parts.first();
-}
+/// The subjects of each program. A subject may include only itself and those before an earlier `<`.
+const QMap<QString, QString> subjectOrders{
+    {u"server"_s, u"platform < projects openapi < identity < policies agents audit middleware < "
+                  "inventory < requests < notifications gitops config < execution maintenance kms "
+                  "< events < app < commands"_s},
+    {u"cli"_s, u"terminal < core < login requests conformance < admin < config < app"_s},
+    {u"console"_s, u"style < texts session < widgets < tables < forms < pages < login dashboard "
+                   "requests < agents policies audit identity < app"_s}};
 
-bool isAllowed(const QString &from, const QString &to)
+/// Maps each layer of the server to the others that it may include. A file's layer is its
+/// namespace.
+const QMap<QString, QStringList> layerEdges{
+    {u"domain"_s, {}},
+    {u"crypto"_s, {}},
+    {u"metrics"_s, {}},
+    {u"cluster"_s, {}},
+    {u"gitops"_s, {u"domain"_s}},
+    {u"kms"_s, {u"crypto"_s, u"config"_s}},
+    {u"notify"_s, {u"domain"_s}},
+    // The domain rules validate configured values, such as discovery targets.
+    {u"config"_s, {u"crypto"_s, u"domain"_s}},
+    {u"storage"_s, {u"domain"_s}},
+    {u"services"_s, {u"domain"_s, u"storage"_s, u"crypto"_s, u"gitops"_s}},
+    {u"http"_s, {u"domain"_s}},
+    {u"middleware"_s, {u"http"_s, u"services"_s, u"domain"_s, u"crypto"_s, u"metrics"_s}},
+    {u"handlers"_s, {u"services"_s, u"domain"_s, u"http"_s}},
+    {u"openapi"_s, {u"http"_s}},
+    {u"sweepers"_s, {u"services"_s, u"storage"_s, u"domain"_s, u"metrics"_s, u"notify"_s}}};
+
+/// Returns -1 for a folder that is no subject.
+qsizetype rankOf(const QString &program, const QString &subject)
 {
-    if (from == to)
-        return true;
-    for (const QString &allowed : allowedEdges().value(from)) {
-        if (allowed == to || (allowed.endsWith(u'/') && to.startsWith(allowed)))
-            return true;
+    const QStringList ranks = subjectOrders.value(program).split(u'<');
+    for (qsizetype rank = 0; rank < ranks.size(); ++rank) {
+        if (ranks[rank].split(u' ').contains(subject))
+            return rank;
     }
-    return false;
+    return -1;
+}
+
+/// Returns the last namespace below `sb` that the text opens. Earlier ones only declare names.
+QString layerOf(const QString &text)
+{
+    static const QRegularExpression opening(uR"(^namespace sb::(\w+) \{)"_s,
+                                            QRegularExpression::MultilineOption);
+    QString layer;
+    for (const QRegularExpressionMatch &match : opening.globalMatch(text))
+        layer = match.captured(1);
+    // Only main.cpp has none.
+    return layer.isEmpty() ? u"app"_s : layer;
+}
+
+bool mayIncludeLayer(const QString &from, const QString &to)
+{
+    return from == to || from == "app"_L1 || layerEdges.value(from).contains(to);
+}
+
+bool mayIncludeFolder(const QStringList &from, const QStringList &to)
+{
+    if (from[0] != to[0])
+        return (to[0] == "shared"_L1) || (from[0] == "console"_L1 && to[0] == "cmake"_L1);
+    // The agent has no subjects, and a file beside the subjects stands above them.
+    if (from[1] == to[1] || from[0] == "agent"_L1 || from.size() == 2)
+        return true;
+    if (from[0] == "shared"_L1)
+        return sharedEdges.value(from[1]).contains(to[1]);
+    const qsizetype rank = rankOf(to[0], to[1]);
+    return rank >= 0 && rank < rankOf(from[0], from[1]);
 }
 
 /// Returns the forbidden includes of one file, one per line.
-QStringList errorTextsOf(const QString &path, const QString &text)
+QStringList forbiddenIncludes(const QString &path, const QString &text)
 {
     static const QRegularExpression include(u"^\\s*#\\s*include\\s*\"([^\"]+)\""_s,
                                             QRegularExpression::MultilineOption);
-    const QString from = boxOf(path);
-    QStringList faults;
-    if (!allowedEdges().contains(from))
-        faults.append(u"%1: the folder %2 is not in the table of this test"_s.arg(path, from));
-    auto matches = include.globalMatch(text);
-    while (matches.hasNext()) {
-        const QString target = matches.next().captured(1);
+    const QStringList from = path.split(u'/');
+    QStringList errors;
+    const bool isUnknown =
+        from[0] == "shared"_L1
+            ? !sharedEdges.contains(from[1])
+            : subjectOrders.contains(from[0]) && from.size() > 2 && rankOf(from[0], from[1]) < 0;
+    if (isUnknown)
+        errors.append(u"%1: the folder is not in the tables of this test"_s.arg(path));
+    for (const QRegularExpressionMatch &match : include.globalMatch(text)) {
+        const QString target = match.captured(1);
         // Code that moc makes has no path.
         if (target.endsWith(".moc"_L1) || target.startsWith("moc_"_L1))
             continue;
         if (!target.contains(u'/') || target.contains(".."_L1))
-            faults.append(u"%1: \"%2\" is not a path from the root"_s.arg(path, target));
-        else if (!isAllowed(from, boxOf(target)))
-            faults.append(u"%1: %2 may not include \"%3\""_s.arg(path, from, target));
+            errors.append(u"%1: \"%2\" is not a path from the root"_s.arg(path, target));
+        else if (!mayIncludeFolder(from, target.split(u'/')))
+            errors.append(u"%1: its folder may not include \"%2\""_s.arg(path, target));
+        else if (target.startsWith("server/"_L1) &&
+                 !mayIncludeLayer(layerOf(text), layerOf(sourceText(target))))
+            errors.append(u"%1: its layer may not include \"%2\""_s.arg(path, target));
     }
-    return faults;
+    return errors;
 }
 
 } // namespace
@@ -131,7 +140,7 @@ private Q_SLOTS:
         QVERIFY(paths.size() > 50);
         QStringList faults;
         for (const QString &path : paths)
-            faults += errorTextsOf(path, sourceText(path));
+            faults += forbiddenIncludes(path, sourceText(path));
         QVERIFY2(faults.isEmpty(), qPrintable(u'\n' + faults.join(u'\n')));
     }
 
@@ -148,41 +157,51 @@ private Q_SLOTS:
     void aPlantedEdgeIsFound_data()
     {
         QTest::addColumn<QString>("path");
-        QTest::addColumn<QString>("line");
+        QTest::addColumn<QString>("layer");
+        QTest::addColumn<QString>("target");
         QTest::addColumn<bool>("isForbidden");
-        const auto row = [](const char *path, const char *line, bool isForbidden) {
-            QTest::addRow("%s: %s", path, line)
-                << QString::fromLatin1(path) << QString::fromLatin1(line) << isForbidden;
+        const auto row = [](const char *path, const char *layer, const char *target,
+                            bool isForbidden) {
+            QTest::addRow("%s (%s): %s", path, layer, target)
+                << QString::fromLatin1(path) << QString::fromLatin1(layer)
+                << QString::fromLatin1(target) << isForbidden;
         };
-        row("shared/core/x.h", "#include \"shared/model/y.h\"", true);
-        row("shared/model/x.h", "#include \"server/domain/y.h\"", true);
-        row("server/domain/x.h", "#include \"server/storage/y.h\"", true);
-        row("server/storage/x.cpp", "#include \"server/services/y.h\"", true);
-        row("server/services/x.cpp", "  #  include  \"server/http/y.h\"", true);
-        row("server/handlers/x.cpp", "#include \"server/storage/y.h\"", true);
-        row("server/handlers/x.cpp", "#include \"server/crypto/y.h\"", true);
-        row("server/http/x.cpp", "#include \"server/middleware/y.h\"", true);
-        row("server/middleware/x.cpp", "#include \"server/storage/y.h\"", true);
-        row("agent/loop/x.cpp", "#include \"server/domain/y.h\"", true);
-        row("cli/x.cpp", "#include \"agent/loop/y.h\"", true);
-        row("server/domain/x.cpp", "#include \"../storage/y.h\"", true);
-        row("console/pages/x.cpp", "#include \"console/app/y.h\"", true);
-        row("console/widgets/x.cpp", "#include \"console/session/y.h\"", true);
-        row("console/app/x.cpp", "#include \"server/domain/y.h\"", true);
-        row("server/novel/x.cpp", "#include \"shared/core/y.h\"", true);
-        row("server/domain/x.cpp", "#include \"shared/core/y.h\"", false);
-        row("server/app/x.cpp", "#include \"server/storage/y.h\"", false);
-        row("agent/loop/x.cpp", "#include \"agent/providers/y.h\"", false);
-        row("server/domain/x.cpp", "#include <QString>", false);
+        const char *rule = "server/platform/common/name_rules.h";
+        const char *sql = "server/platform/database/transaction.h";
+        const char *http = "server/platform/http/request.h";
+        row("shared/core/x.h", "core", "shared/model/y.h", true);
+        row("shared/model/x.h", "model", rule, true);
+        row("server/requests/x.h", "domain", sql, true);
+        row("server/requests/x.cpp", "storage", "server/platform/transactions/unit_of_work.h",
+            true);
+        row("server/requests/x.cpp", "services", http, true);
+        row("server/requests/x.cpp", "handlers", sql, true);
+        row("server/requests/x.cpp", "novel", rule, true);
+        row("server/platform/common/x.cpp", "domain", "server/requests/expiry.h", true);
+        row("server/agents/x.cpp", "domain", "server/policies/snapshot.h", true);
+        row("server/requests/x.cpp", "domain", "../platform/y.h", true);
+        row("server/novel/x.cpp", "domain", "shared/core/y.h", true);
+        row("agent/loop/x.cpp", "agent", rule, true);
+        row("cli/core/x.cpp", "cli", "agent/loop/y.h", true);
+        row("cli/core/x.cpp", "cli", "cli/requests/y.h", true);
+        row("console/pages/x.cpp", "console", "console/app/y.h", true);
+        row("console/app/x.cpp", "console", rule, true);
+        row("server/requests/x.cpp", "domain", "shared/core/y.h", false);
+        row("server/requests/submit/x.cpp", "services", "server/requests/expiry.h", false);
+        row("server/requests/x.cpp", "handlers", http, false);
+        row("server/app/x.cpp", "app", sql, false);
+        row("agent/loop/x.cpp", "agent", "agent/providers/y.h", false);
     }
 
     void aPlantedEdgeIsFound()
     {
         QFETCH(QString, path);
-        QFETCH(QString, line);
+        QFETCH(QString, layer);
+        QFETCH(QString, target);
         QFETCH(bool, isForbidden);
-        const QString text = u"// a comment\n"_s + line + u'\n';
-        QCOMPARE(!errorTextsOf(path, text).isEmpty(), isForbidden);
+        const QString text =
+            u"// a comment\n  #  include  \"%1\"\nnamespace sb::%2 {\n"_s.arg(target, layer);
+        QCOMPARE(!forbiddenIncludes(path, text).isEmpty(), isForbidden);
     }
 };
 
