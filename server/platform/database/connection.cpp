@@ -2,10 +2,13 @@
 
 #include "server/platform/database/conninfo.h"
 
+#include <algorithm>
 #include <libpq-fe.h>
+#include <stdexcept>
 #include <string>
 #include <utility>
 
+#include <QRegularExpression>
 #include <QSqlDriver>
 #include <QSqlError>
 #include <QSqlResult>
@@ -33,6 +36,47 @@ std::vector<Row> rowsOf(const QSqlQuery &query)
     for (int index = 0; index < count; ++index)
         rows.emplace_back(copy, index);
     return rows;
+}
+
+/// Returns the statement with `$1`, `$2`, … for its placeholders, and lists their names. QtSql
+/// would make a parameter of each occurrence of a name, and bind a misspelt name as NULL.
+QString numbered(const QString &sql, QStringList &parameters)
+{
+    static const QRegularExpression token(uR"('[^']*'|--.*|::|(\?|:([a-z_]+)))"_s);
+    QString text;
+    qsizetype copied = 0;
+    for (const QRegularExpressionMatch &match : token.globalMatch(sql)) {
+        if (!match.hasCaptured(1))
+            continue;
+        const QString name = match.captured(2);
+        if (name.isEmpty() || !parameters.contains(name))
+            parameters.append(name);
+        const qsizetype number = name.isEmpty() ? parameters.size() : parameters.indexOf(name) + 1;
+        text += sql.sliced(copied, match.capturedStart() - copied) + u'$' + QString::number(number);
+        copied = match.capturedEnd();
+    }
+    return text + sql.sliced(copied);
+}
+
+/// Returns the values in the order of the parameters.
+std::vector<const SqlValue *> inOrder(const QStringList &parameters,
+                                      std::span<const SqlValue> values)
+{
+    if (parameters.size() != std::ssize(values))
+        throw std::logic_error("a statement has another number of parameters than of values");
+    std::vector<const SqlValue *> ordered;
+    auto unnamed = values.begin();
+    for (const QString &name : parameters) {
+        const auto found =
+            std::find_if(name.isEmpty() ? unnamed : values.begin(), values.end(),
+                         [&](const SqlValue &value) { return value.name() == name; });
+        if (found == values.end())
+            throw std::logic_error("no value for the parameter :" + name.toStdString());
+        if (name.isEmpty())
+            unnamed = found + 1;
+        ordered.push_back(&*found);
+    }
+    return ordered;
 }
 
 } // namespace
@@ -181,23 +225,23 @@ void Connection::run(const QString &statements)
         throw errorOf(query.lastError());
 }
 
-QSqlQuery &Connection::prepared(const QString &sql)
+Connection::Prepared &Connection::prepared(const QString &sql)
 {
     const auto known = m_prepared.find(sql);
     if (known != m_prepared.end())
         return known->second;
     // Belongs to the connection, so it does not count as a round trip of the first call.
-    QSqlQuery query(m_database);
-    if (!query.prepare(sql))
-        throw errorOf(query.lastError());
-    return m_prepared.emplace(sql, std::move(query)).first->second;
+    Prepared statement{.query = QSqlQuery(m_database)};
+    if (!statement.query.prepare(numbered(sql, statement.parameters)))
+        throw errorOf(statement.query.lastError());
+    return m_prepared.emplace(sql, std::move(statement)).first->second;
 }
 
 QueryResult Connection::run(const QString &sql, std::span<const SqlValue> values)
 {
-    QSqlQuery &query = prepared(sql);
-    for (int place = 0; const SqlValue &value : values) {
-        const QVariant &bound = value.variant();
+    auto &[query, parameters] = prepared(sql);
+    for (int place = 0; const SqlValue *value : inOrder(parameters, values)) {
+        const QVariant &bound = value->variant();
         // The statement would end there.
         if (bound.typeId() == QMetaType::QString && bound.toString().contains(QChar::Null))
             throw StorageError(u"22021"_s, u"U+0000 in a bound text"_s);

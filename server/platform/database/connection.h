@@ -12,7 +12,7 @@
 #include <QByteArray>
 #include <QSqlDatabase>
 #include <QSqlQuery>
-#include <QString>
+#include <QStringList>
 
 struct pg_conn;
 
@@ -38,7 +38,7 @@ public:
     void ensureOpen();
     /// Runs constant statements without values. Throws StorageError.
     void run(const QString &statements);
-    /// Runs a statement with `?` placeholders. It is prepared on first use. Throws StorageError.
+    /// Runs a statement with placeholders. It is prepared on first use. Throws StorageError.
     QueryResult run(const QString &sql, std::span<const SqlValue> values);
 
     // These connect if needed. A connection that was lost since its last use is replaced without an
@@ -76,11 +76,18 @@ public:
     [[nodiscard]] ConnectionCounters &counters() { return *m_counters; }
 
 private:
+    struct Prepared
+    {
+        QSqlQuery query = {};
+        /// The name of each parameter. Empty for a `?`.
+        QStringList parameters = {};
+    };
+
     template <typename Work> auto onLiveConnection(const Work &work);
     void open();
     void drop();
     [[nodiscard]] pg_conn *handle() const;
-    [[nodiscard]] QSqlQuery &prepared(const QString &sql);
+    [[nodiscard]] Prepared &prepared(const QString &sql);
     [[nodiscard]] StorageError errorOf(const QSqlError &error);
 
     const DatabaseOptions &m_options;
@@ -88,7 +95,7 @@ private:
     std::shared_ptr<ConnectionCounters> m_counters;
     QSqlDatabase m_database;
     /// By their SQL.
-    std::unordered_map<QString, QSqlQuery> m_prepared;
+    std::unordered_map<QString, Prepared> m_prepared;
     bool m_isEnclosed = false;
     /// The server rejected a write. A new connection may reach the primary, or find the server
     /// writable.

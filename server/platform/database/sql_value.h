@@ -47,13 +47,20 @@ public:
 
     SqlValue(std::nullopt_t) {}
 
+    /// The value for each `:name` of a statement. `name` must be a literal.
+    SqlValue(const char *name, const SqlValue &value) : m_value(value.m_value), m_name(name) {}
+
     SqlValue(const char *) = delete;
     SqlValue(const QVariant &) = delete;
 
     [[nodiscard]] const QVariant &variant() const { return m_value; }
 
+    /// Empty for the value of a `?`.
+    [[nodiscard]] QLatin1StringView name() const { return m_name; }
+
 private:
     QVariant m_value;
+    QLatin1StringView m_name = {};
 };
 
 } // namespace sb::storage

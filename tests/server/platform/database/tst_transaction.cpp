@@ -43,6 +43,7 @@ private Q_SLOTS:
     void valuesArriveAsTheyAre_data();
     void valuesArriveAsTheyAre();
     void otherValuesArriveAsTheyAre();
+    void aNamedValueIsGivenOnce();
     void aTextWithNulIsRefused();
     void errorsQuoteNoValues();
     void anErrorPreventsTheCommit();
@@ -112,6 +113,19 @@ void TestTransaction::otherValuesArriveAsTheyAre()
     QCOMPARE(row->bytes("bytes"_L1), bytes);
     QCOMPARE(row->time("time"_L1).micros, time.micros);
     QVERIFY(row->isNull("absent"_L1));
+}
+
+void TestTransaction::aNamedValueIsGivenOnce()
+{
+    const QString sql = uR"(
+        SELECT :word::text || ? || ':word?' || :word || ? || :other AS text)"_s;
+    Transaction tx(connection());
+    const auto row = tx.queryRow(sql, {{"other", u"o"_s}, u"1"_s, {"word", u"w"_s}, u"2"_s});
+    QCOMPARE(row.value().text("text"_L1), u"w1:word?w2o"_s);
+    QVERIFY_THROWS_EXCEPTION(std::logic_error,
+                             tx.query(sql, {{"otter", u"o"_s}, u"1"_s, {"word", u"w"_s}, u"2"_s}));
+    QVERIFY_THROWS_EXCEPTION(std::logic_error,
+                             tx.query(sql, {{"other", u"o"_s}, u"1"_s, {"word", u"w"_s}}));
 }
 
 void TestTransaction::aTextWithNulIsRefused()
