@@ -236,6 +236,9 @@ struct AccessRequest
     std::optional<bool> mayUndo = {};
     /// Codes for the voters. shared/model/request_warning.h has their texts.
     QStringList warnings = {};
+    QStringList warningTexts = {};
+    QString progressText = {};
+    QString approvalEffect = {};
     core::Timestamp expiresAt = {};
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
@@ -348,6 +351,9 @@ struct AccessRequest
             field("may_comment", &R::mayComment).readableIfSet().computed(),
             field("may_undo", &R::mayUndo).readableIfSet().computed(),
             field("warnings", &R::warnings).readable().computed(),
+            field("warning_texts", &R::warningTexts).readableIfSet().computed(),
+            field("progress_text", &R::progressText).readableIfSet().computed(),
+            field("approval_effect", &R::approvalEffect).readableIfSet().computed(),
             field("expires_at", &R::expiresAt).readable(),
             field("created_at", &R::createdAt).readable(),
             field("updated_at", &R::updatedAt).readable(),
