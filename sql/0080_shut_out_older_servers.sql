@@ -1,0 +1,2 @@
+-- Makes servers up to version 0.3.0 fail.
+SELECT 1;

@@ -1,0 +1,2 @@
+-- Grants with and without an end share one table.
+SELECT 1;

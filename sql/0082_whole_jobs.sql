@@ -1,0 +1,2 @@
+-- The server builds whole jobs.
+SELECT 1;

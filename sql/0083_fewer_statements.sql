@@ -1,0 +1,2 @@
+-- Functions that save round trips.
+SELECT 1;
