@@ -1,4 +1,2 @@
-# Baseline for the static probe. benchmarks/run builds and uses it.
-sb_add_program(sb-bench-static SOURCES static_server.cpp LIBS Qt6::Core Qt6::HttpServer)
 # Measures the console from inside its process.
 sb_add_program(sb-bench-console PRECOMPILED sb_console_precompiled SOURCES console_bench.cpp LIBS sb_console_app sb_wiping_heap)

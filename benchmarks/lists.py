@@ -13,7 +13,6 @@ import tempfile
 import time
 import urllib.parse
 
-from measure import login
 from processes import Server, psql
 
 AIM_MS = 50
@@ -39,7 +38,7 @@ def seed(server, requests, audit, secrets):
             SELECT ('0b000000-0000-4000-8002-' || lpad(n::text, 12, '0'))::uuid, 'bench ' || n, decode(repeat('00', 32), 'hex')
             FROM generate_series(0, 9) n;
         INSERT INTO access_requests (requester_id, type, status, target_provider_type, target_secret_ref, effective_ref,
-            cluster_name, project_id, environment, workflow_id, workflow_name, min_approvers, allow_self_approval,
+            cluster_name, project_id, environment, environment_type, workflow_id, workflow_name, min_approvers, further_groups, allow_self_approval,
             require_justification, wrap_ttl_created_seconds, wrap_ttl_approved_seconds, wrap_ttl_claimed_seconds,
             request_ttl_seconds, expires_at, decided_at, finished_at, created_at)
         SELECT ('0b000000-0000-4000-8000-' || lpad((n % 100)::text, 12, '0'))::uuid,
@@ -49,10 +48,11 @@ def seed(server, requests, audit, secrets):
                CASE WHEN n % 3 = 0 THEN 'file' ELSE 'vault' END, 'team/' || n % 9000, 'team/' || n % 9000,
                CASE WHEN n % 2 = 0 THEN 'eu' ELSE 'us' END,
                CASE WHEN n % 4 = 0 THEN ('0b000000-0000-4000-8001-' || lpad((n / 4 % 20)::text, 12, '0'))::uuid END,
-               CASE WHEN n % 4 = 0 THEN CASE WHEN n % 8 = 0 THEN 'prod' ELSE 'dev' END END,
-               gen_random_uuid(), 'standard', 1, false, true, 60, 60, 60, 60, now() + interval '30 days', now(), now(),
+               environment, environment,
+               gen_random_uuid(), 'standard', 1, '[]', false, true, 60, 60, 60, 60, now() + interval '30 days', now(), now(),
                now() - n * (2 * interval '{YEAR}' / {requests})
-        FROM generate_series(1, {requests}) n;
+        FROM generate_series(1, {requests}) n,
+             LATERAL (SELECT CASE n % 8 WHEN 0 THEN 'prod' WHEN 4 THEN 'dev' END) e (environment);
         INSERT INTO sync_jobs (job_type, status, request_id, correlation_id, claimed_by, finished_at, created_at)
         SELECT type, CASE status WHEN 'failed' THEN 'failed' ELSE 'succeeded' END, id, id,
                ('0b000000-0000-4000-8002-' || lpad((extract(epoch FROM created_at)::bigint % 10)::text, 12, '0'))::uuid, now(), created_at
@@ -158,7 +158,7 @@ class Client:
     def __init__(self, server):
         url = urllib.parse.urlsplit(server.url)
         self.connection = http.client.HTTPConnection(url.hostname, url.port)
-        self.headers = {role: login(server, role) for role in server.users}
+        self.headers = {role: server.login(role) for role in server.users}
 
     def get(self, role, path):
         """Returns (milliseconds, Link header)."""
@@ -230,7 +230,9 @@ def main():
                 rows.append((name, role, [math.inf]))
         missed = sum(late(times) >= AIM_MS for _, _, times in rows)
         print(table(rows))
-        print(f"\n{missed} of {len(rows)} missed the aim." if missed else f"\nAll {len(rows)} met the aim.")
+        if missed:
+            raise SystemExit(f"\n{missed} of {len(rows)} missed the aim.")
+        print(f"\nAll {len(rows)} met the aim.")
     finally:
         server.stop()
         shutil.rmtree(directory, ignore_errors=True)

@@ -1,0 +1,154 @@
+"""The calls that measure.py compares. All data is created through the API, so it fits every version of the schema."""
+
+import base64
+import itertools
+import json
+import os
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+
+from load import CONNECTIONS, Caller, Headers, encode, post, send, send_all, senders
+from processes import Server, psql
+
+SECRETS = 1000
+CROWD = 8000
+REQUESTS = "/api/v1/requests"
+# What sb-agent says about itself in each heartbeat and claim.
+AGENT = {"stores": [{"provider_type": "vault", "cluster_name": "eu"}], "abilities": ["versions", "generate", "remove", "undo"]}
+
+# Returns the callers for one round of so many calls.
+Round = Callable[[int], list[Caller]]
+
+
+class Company:
+    """A project whose environment claims the secrets of a store, and an agent that has discovered them."""
+
+    def __init__(self, server: Server):
+        self.port = server.port
+        self.database = server.owner
+        self.admin, self.developer, self.approver = map(server.login, ("admin", "developer", "approver"))
+        self.project = send(self.port, post("/api/v1/projects", self.admin, {"name": "shop"}))["id"]
+        environment = send(self.port, post("/api/v1/environments", self.admin, {"project_id": self.project, "name": "prod", "type": "prod"}))
+        targets = [{"provider_type": "vault", "secret_ref_prefix": "shop/"}]
+        send(self.port, encode("PUT", f"/api/v1/environments/{environment['id']}/targets", self.admin, {"targets": targets}))
+
+        self.agent_path, self.agent = self.add_agent("vault")
+        send(self.port, encode("POST", self.agent_path + "/heartbeat", self.agent, AGENT))
+        items = [{"secret_ref": f"shop/{number}", "version": "1"} for number in range(SECRETS)]
+        report = {"cluster_name": "eu", "provider_type": "vault", "items": items}
+        send(self.port, encode("POST", self.agent_path + "/secrets/bulk", self.agent, report))
+
+        # Each pass over the secrets changes other keys, so that no request has a warning about another one.
+        self.patches = (self.patch(f"shop/{number}", str(turn)) for turn in itertools.count() for number in range(SECRETS))
+
+    def analyze(self) -> None:
+        """Does now what PostgreSQL would otherwise do at some time during the rounds."""
+        psql(self.database, "VACUUM ANALYZE; CHECKPOINT")
+
+    def add_agent(self, provider: str) -> tuple[str, Headers]:
+        """Returns the path of the agent and the headers of its calls."""
+        body = {"name": f"{provider} {os.urandom(8).hex()}", "scope": {"provider_type": provider},
+                "public_key": base64.b64encode(os.urandom(32)).decode(), "public_key_algorithm": "x25519"}
+        agent = send(self.port, post("/api/v1/agents", self.admin, body))
+        return "/api/v1/agents/" + agent["id"], {"X-Agent-Secret": agent["agent_secret"]}
+
+    def patch(self, secret: str, suffix: str = "") -> bytes:
+        return post(REQUESTS, self.developer, {
+            "target_provider_type": "vault", "target_secret_ref": secret, "project_id": self.project, "environment": "prod",
+            "justification": "benchmark", "key_values": {key + suffix: os.urandom(16).hex() for key in ("USER", "PASSWORD", "TOKEN")}})
+
+    def submit(self, count: int) -> list[str]:
+        """Returns the IDs of new pending patches."""
+        return [request["id"] for request in send_all(self.port, itertools.islice(self.patches, count))]
+
+    def approvals(self, ids: Iterable[str]) -> Iterator[bytes]:
+        return (post(f"{REQUESTS}/{each}/approve", self.approver, {"approve_count": 0}) for each in ids)
+
+    def reads(self, count: int) -> Iterator[bytes]:
+        """Submits patches, and returns calls that read them in turn."""
+        return itertools.cycle([encode("GET", f"{REQUESTS}/{each}", self.developer) for each in self.submit(count)])
+
+
+def rounds_of(calls: Iterator[bytes]) -> Round:
+    return lambda count: senders(itertools.islice(calls, count))
+
+
+# Each function below creates the data for `total` calls.
+
+def read(company: Company, total: int) -> Round:
+    reads = company.reads(SECRETS)
+    company.analyze()
+    return rounds_of(reads)
+
+
+def read_in_crowd(company: Company, total: int) -> Round:
+    send_all(company.port, (company.patch("shop/crowded") for _ in range(CROWD)))
+    # The worst case: statistics that know only this secret make a scan of the table look cheaper than the index.
+    company.analyze()
+    # Autovacuum would renew the statistics after a tenth more rows.
+    return rounds_of(company.reads(CROWD // 20))
+
+
+def list_requests(company: Company, total: int) -> Round:
+    company.submit(SECRETS)
+    company.analyze()
+    return rounds_of(itertools.repeat(encode("GET", REQUESTS + "?limit=50", company.developer)))
+
+
+def submit(company: Company, total: int) -> Round:
+    company.submit(SECRETS)
+    company.analyze()
+    return rounds_of(company.patches)
+
+
+def approve(company: Company, total: int) -> Round:
+    ids = company.submit(total + SECRETS)
+    # Statistics of empty tables of votes and jobs would lead to plans that no server in use has.
+    send_all(company.port, company.approvals(ids[:SECRETS]))
+    company.analyze()
+    return rounds_of(company.approvals(ids[SECRETS:]))
+
+
+def claim_and_complete(company: Company, total: int) -> Round:
+    # With some jobs to spare, no claim waits in the last round.
+    send_all(company.port, company.approvals(company.submit(max(SECRETS, total + 100))))
+    company.analyze()
+    claim = encode("POST", company.agent_path + "/jobs/claim", {**company.agent, "Prefer": "wait=25"}, AGENT)
+    result = {"status": "succeeded", "version_before": "1", "version_after": "2"}
+
+    def agent(turns: Iterator[int]) -> Caller:
+        for _ in turns:
+            body = yield claim
+            if not body:
+                raise SystemExit("The agent got no job, although the queue has some.")
+            job = json.loads(body)
+            yield encode("POST", f"{company.agent_path}/jobs/{job['id']}/complete", {**company.agent, "X-Claim-Id": job["claim_id"]}, result)
+
+    def agents(count: int) -> list[Caller]:
+        turns = iter(range(count))
+        return [agent(turns) for _ in range(CONNECTIONS)]
+
+    return agents
+
+
+@dataclass(frozen=True)
+class Case:
+    name: str
+    title: str
+    # The lowest accepted ratio of calls per second.
+    floor: float
+    # About the calls per second on 2 cores. It sets the number of calls in a round.
+    rate: int
+    prepare: Callable[[Company, int], Round]
+    # If set, the baseline is the measured server itself, with this data.
+    prepare_baseline: Callable[[Company, int], Round] | None = None
+
+
+CASES = [
+    Case("read", "a pending patch by ID", 2.2, 1500, read),
+    Case("submit", "submit a patch with 3 values", 1.5, 500, submit),
+    Case("approve", "approve a patch", 1.4, 400, approve),
+    Case("list", "list of 50 requests", 1.2, 700, list_requests),
+    Case("claim", "claim and complete a job", 1.1, 400, claim_and_complete),
+    Case("crowd", f"a pending patch by ID, beside {CROWD:,} of another secret (baseline: without them)", 0.9, 1500, read_in_crowd, read),
+]
