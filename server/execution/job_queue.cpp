@@ -5,6 +5,7 @@
 #include "server/platform/common/not_found.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/request_audit.h"
+#include "server/requests/request_transitions.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "server/requests/values/wrap_state.h"
 

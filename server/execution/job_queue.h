@@ -6,6 +6,7 @@
 #include "server/gitops/gitops_fan_out.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/requests/access_request_repository.h"
+#include "server/requests/request_transitions.h"
 #include "shared/api/job.h"
 
 #include <optional>

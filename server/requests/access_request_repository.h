@@ -17,21 +17,6 @@
 
 namespace sb::storage {
 
-/// Columns that a transition changes besides the status. Empty members leave their column
-/// unchanged.
-struct TransitionFields
-{
-    std::optional<QString> rejectReason = {};
-    std::optional<QString> failureReason = {};
-    /// `unknown` if an agent may have written the values of a patch that did not succeed.
-    std::optional<QString> outcome = {};
-    std::optional<QString> versionBefore = {};
-    std::optional<QString> versionAfter = {};
-    std::optional<QUuid> jobId = {};
-    /// Sets expires_at to this many seconds from now.
-    std::optional<qint64> expiresInSeconds = {};
-};
-
 /// User for whom a query runs. The SQL decides which requests they may see: their own, those that a
 /// `secret.approve` grant covers, or all with `request.read_all`.
 struct RequestViewer
@@ -135,35 +120,9 @@ void insert(Transaction &tx, const domain::AccessRequest &request, qint64 expire
                                                     const RequestFilter &filter,
                                                     const domain::PageRequest &page);
 
-/// Changes the row only if its status is `from`, so that the database decides races. Sets
-/// decided_at or finished_at to match the new status. Returns false if the status was another.
-[[nodiscard]] bool transition(Transaction &tx, const QUuid &id, domain::RequestStatus from,
-                              domain::RequestStatus to, const TransitionFields &fields = {});
-
-void nameCorrection(Transaction &tx, const QUuid &id, const QUuid &correctionId);
-
-/// Approves a pending request that is not overdue if it has a quorum (sb_is_complete). Only
-/// voters who are enabled and eligible now count. Sets job_id, and expires_at to now +
-/// `expiresInSeconds`. The caller must lock the row first, otherwise two concurrent last votes
-/// may miss each other. Returns false without a quorum or if the status was another.
-[[nodiscard]] bool approveAtQuorum(Transaction &tx, const QUuid &id, const QUuid &jobId,
-                                   qint64 expiresInSeconds);
 /// Returns whether the user may vote on the request, whether or not they have voted already.
 /// approveAtQuorum counts votes by the same rule (sb_may_vote).
 [[nodiscard]] bool isEligible(Transaction &tx, const QUuid &id, const QUuid &voterId);
-
-/// Lists pending requests that have a quorum by the rule of approveAtQuorum. An earlier vote
-/// can count again later: its voter was disabled, or lacked a role, when the last vote was
-/// cast.
-[[nodiscard]] std::vector<QUuid> listAtQuorum(Transaction &tx, int limit);
-/// Lists pending and approved requests past expires_at, longest overdue first. Leaves out
-/// requests whose job has a live lease, because an agent is working on them. The rows are not
-/// locked.
-[[nodiscard]] std::vector<QUuid> listOverdue(Transaction &tx, int limit);
-/// Expires a pending or approved request under the same condition as listOverdue. The caller
-/// must lock request and job first. Returns false if the condition does not hold. The outcome
-/// is unknown if an agent may have written the values of a patch.
-[[nodiscard]] bool expireIfOverdue(Transaction &tx, const QUuid &id);
 
 } // namespace requests
 

@@ -3,6 +3,7 @@
 #include "server/agents/job_repository.h"
 #include "server/requests/access_request_repository.h"
 #include "server/requests/request_audit.h"
+#include "server/requests/request_transitions.h"
 #include "server/requests/values/secret_wrap_repository.h"
 
 namespace sb::services {

@@ -5,6 +5,7 @@
 #include "server/requests/access_request_repository.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_state.h"
+#include "server/requests/request_transitions.h"
 #include "server/requests/values/open_ask_repository.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "server/requests/values/timed_access_repository.h"

@@ -78,7 +78,7 @@ public:
 private:
     struct Prepared
     {
-        QSqlQuery query = {};
+        QSqlQuery query;
         /// The name of each parameter. Empty for a `?`.
         QStringList parameters = {};
     };

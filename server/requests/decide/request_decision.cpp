@@ -7,6 +7,7 @@
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_state.h"
+#include "server/requests/request_transitions.h"
 #include "server/requests/request_visibility.h"
 #include "server/requests/values/asked_value_rules.h"
 

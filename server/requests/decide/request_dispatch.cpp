@@ -6,6 +6,7 @@
 #include "server/requests/expiry.h"
 #include "server/requests/query/request_warnings_repository.h"
 #include "server/requests/request_audit.h"
+#include "server/requests/request_transitions.h"
 #include "server/requests/values/secret_wrap_repository.h"
 
 namespace sb::services {

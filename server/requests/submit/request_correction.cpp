@@ -5,6 +5,7 @@
 #include "server/requests/decide/comment_rules.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
+#include "server/requests/request_transitions.h"
 #include "server/requests/submit/request_submission.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "shared/core/wording.h"
