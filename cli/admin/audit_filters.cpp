@@ -45,8 +45,8 @@ bool isActor(const QString &text)
 /// Both may follow the type, as in `agent:edge-1`.
 std::vector<QJsonValue> actorsNamed(const QJsonArray &all, const QString &text)
 {
-    constexpr qsizetype minIdPartLength = 4;
-    const bool isIdPart = text.section(u':', -1).size() >= minIdPartLength;
+    constexpr qsizetype minAuditIdLength = 4;
+    const bool isIdPart = text.section(u':', -1).size() >= minAuditIdLength;
     std::vector<QJsonValue> named;
     std::vector<QJsonValue> begun;
     for (const QJsonValue &each : all) {

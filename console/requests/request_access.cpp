@@ -12,7 +12,7 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-TimedAccess::TimedAccess(Session &session, QWidget *parent)
+RequestAccess::RequestAccess(Session &session, QWidget *parent)
     : QWidget(parent), m_session(session), m_text(makeLabel(TextRole::Body, {}, this)),
       m_first(new QPushButton(tr("Show first request"), this)),
       m_end(new QPushButton(tr("End access…"), this))
@@ -40,10 +40,10 @@ TimedAccess::TimedAccess(Session &session, QWidget *parent)
     }
     connect(m_first, &QPushButton::clicked, this,
             [this] { Q_EMIT firstWanted(m_request.accessRequestId.value_or(QUuid())); });
-    connect(m_end, &QPushButton::clicked, this, &TimedAccess::confirmEnd);
+    connect(m_end, &QPushButton::clicked, this, &RequestAccess::confirmEnd);
 }
 
-void TimedAccess::follow(const api::AccessRequest &request)
+void RequestAccess::follow(const api::AccessRequest &request)
 {
     m_request = request;
     m_text->setText(api::accessText(request, currentTime()));
@@ -54,7 +54,7 @@ void TimedAccess::follow(const api::AccessRequest &request)
     m_end->setEnabled(m_session.isSignedIn() && !m_session.offlineSince());
 }
 
-void TimedAccess::confirmEnd()
+void RequestAccess::confirmEnd()
 {
     const auto action = [this, id = m_request.id, key = client::makeIdempotencyKey()](
                             QObject *context, const client::PeopleCallback<void> &done) {
@@ -77,10 +77,10 @@ void TimedAccess::confirmEnd()
         action, window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     // It may have succeeded even if its reply was lost.
-    connect(dialog, &QDialog::finished, this, &TimedAccess::changed);
+    connect(dialog, &QDialog::finished, this, &RequestAccess::changed);
     dialog->open();
 }
 
 } // namespace sb::console
 
-#include "moc_timed_access.cpp"
+#include "moc_request_access.cpp"

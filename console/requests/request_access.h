@@ -8,13 +8,13 @@
 
 namespace sb::console {
 
-class TimedAccess : public QWidget
+class RequestAccess : public QWidget
 {
     Q_OBJECT
 
 public:
     /// `session` must outlive the widget.
-    TimedAccess(Session &session, QWidget *parent);
+    RequestAccess(Session &session, QWidget *parent);
 
     /// Hides the line for a request without access.
     void follow(const api::AccessRequest &request);

@@ -128,8 +128,8 @@ RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidge
     m_later->setWordWrap(true);
     column->addWidget(m_later);
     column->addWidget(m_access);
-    connect(m_access, &TimedAccess::changed, this, &RequestDetail::refresh);
-    connect(m_access, &TimedAccess::firstWanted, this, &RequestDetail::otherWanted);
+    connect(m_access, &RequestAccess::changed, this, &RequestDetail::refresh);
+    connect(m_access, &RequestAccess::firstWanted, this, &RequestDetail::otherWanted);
     column->addWidget(m_history);
     column->addWidget(m_outcome);
     m_valueLink = new ValueLinkBanner(session, this);

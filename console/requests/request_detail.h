@@ -142,7 +142,7 @@ private:
     QPushButton *m_comment;
     QPushButton *m_other;
     RequestComments *m_comments;
-    TimedAccess *m_access = new TimedAccess(m_session, this);
+    RequestAccess *m_access = new RequestAccess(m_session, this);
     /// The button to reveal asks for a further look.
     bool m_revealsAgain = false;
     QPushButton *m_undo = nullptr;

@@ -518,10 +518,10 @@ int TableView::heightFor(int rows) const
 
 QSize TableView::sizeHint() const
 {
-    constexpr int minRows = 3;
+    constexpr int minVisibleRows = 3;
     constexpr int maxRows = 40;
     const int rows = m_table ? m_table->table().rowCount() : 0;
-    return {QTableView::sizeHint().width(), heightFor(std::clamp(rows, minRows, maxRows))};
+    return {QTableView::sizeHint().width(), heightFor(std::clamp(rows, minVisibleRows, maxRows))};
 }
 
 QSize TableView::minimumSizeHint() const

@@ -16,7 +16,7 @@ const QMap<QString, QStringList> sharedEdges{
     {u"core"_s, {}},
     {u"model"_s, {u"core"_s, u"codec"_s}},
     {u"codec"_s, {u"core"_s, u"model"_s}},
-    {u"api"_s, {u"core"_s, u"codec"_s}},
+    {u"api"_s, {u"core"_s, u"model"_s, u"codec"_s}},
     {u"contract"_s, {u"core"_s}},
     {u"crypto"_s, {u"core"_s}},
     {u"qr"_s, {}},

@@ -14,7 +14,7 @@ inline const QByteArray arn = "arn:aws:kms:eu-central-1:111122223333:key/1234abc
 inline const QByteArray plaintext = QByteArray(32, 'k').toBase64();
 inline const QByteArray wrapped = "a wrapped key"_ba;
 
-inline core::SecretBytes secretOf(std::string_view text)
+inline core::SecretBytes secretBytesOf(std::string_view text)
 {
     return core::SecretBytes::copyOf(text);
 }
@@ -46,7 +46,7 @@ inline bool isSigned(const ScriptedRequest &request, const aws::Credentials &cre
 inline aws::Credentials credentials(const QByteArray &session = {})
 {
     return {.accessKeyId = "AKIDEXAMPLE",
-            .secretAccessKey = secretOf("a secret"),
+            .secretAccessKey = secretBytesOf("a secret"),
             .sessionToken = session};
 }
 
@@ -55,7 +55,7 @@ inline config::AwsKmsSettings settingsFor(const ScriptedHttpServer &server)
     config::AwsKmsSettings settings{
         .region = u"eu-central-1"_s, .keyId = u"alias/broker"_s, .endpoint = server.url()};
     settings.credentials.accessKeyId = u"AKIDEXAMPLE"_s;
-    settings.credentials.secretAccessKey = secretOf("a secret");
+    settings.credentials.secretAccessKey = secretBytesOf("a secret");
     settings.credentials.metadataUrl = {};
     return settings;
 }

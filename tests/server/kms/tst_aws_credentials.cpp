@@ -73,7 +73,8 @@ const QByteArray answerOfAService =
 void TestAwsCredentials::ofASession()
 {
     const Seen seen = seenWith(
-        [](aws::CredentialSettings &from) { from.sessionToken = secretOf("session"); }, "session");
+        [](aws::CredentialSettings &from) { from.sessionToken = secretBytesOf("session"); },
+        "session");
     QVERIFY(seen.isSigned);
     QCOMPARE(seen.session, "session"_ba);
 }
@@ -165,7 +166,7 @@ void TestAwsCredentials::ofTheContainer()
         [&](aws::CredentialSettings &from) {
             forgetKeys(from);
             from.containerUrl = QUrl(container.url().toString() + u"/v2/credentials/1"_s);
-            from.containerToken = secretOf("proof");
+            from.containerToken = secretBytesOf("proof");
         },
         "session");
     QVERIFY(seen.isSigned);

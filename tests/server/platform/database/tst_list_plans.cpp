@@ -288,7 +288,7 @@ private Q_SLOTS:
         const auto few = [&](const char *name, std::size_t least, const AuditFilter &filter,
                              const PageRequest &page = {}) {
             checkFew(name, least, [&](Transaction &tx) {
-                return storage::requests::list(tx, filter, page).items.size();
+                return storage::audit_events::list(tx, filter, page).items.size();
             });
         };
         const core::Timestamp monthsAgo{QDateTime::currentMSecsSinceEpoch() * 1000 -
@@ -329,7 +329,7 @@ private Q_SLOTS:
     {
         const auto few = [&](const char *name, std::size_t least, const JobFilter &filter) {
             checkFew(name, least, [&](Transaction &tx) {
-                return storage::requests::list(tx, filter, {}).items.size();
+                return storage::jobs::list(tx, filter, {}).items.size();
             });
         };
         few("jobs", 100, {});
@@ -347,7 +347,7 @@ private Q_SLOTS:
         const auto few = [&](const char *name, std::size_t least,
                              const storage::SecretFilter &filter) {
             checkFew(name, least, [&](Transaction &tx) {
-                return storage::requests::list(tx, {.all = true}, filter, {}).items.size();
+                return storage::secrets::list(tx, {.all = true}, filter, {}).items.size();
             });
         };
         few("label", 6, {.labels = {{u"team"_s, u"t77"_s}}});
@@ -360,7 +360,7 @@ private Q_SLOTS:
     {
         const auto few = [&](const char *name, std::size_t least, const QJsonArray &scopes) {
             checkFew(name, least, [&](Transaction &tx) {
-                return storage::requests::list(tx, {.scopes = scopes}, {}, {}).items.size();
+                return storage::secrets::list(tx, {.scopes = scopes}, {}, {}).items.size();
             });
         };
         const QJsonObject team{{u"secret_ref_prefix"_s, u"team/77"_s}};
