@@ -143,7 +143,7 @@ private:
     QPushButton *m_other;
     RequestComments *m_comments;
     RequestAccess *m_access = new RequestAccess(m_session, this);
-    /// The button to reveal asks for a further look.
+    /// The button to reveal asks for a repeat reveal.
     bool m_revealsAgain = false;
     QPushButton *m_undo = nullptr;
     QPushButton *m_undone = nullptr;

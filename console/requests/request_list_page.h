@@ -79,7 +79,7 @@ private:
     void decide(const api::AccessRequest &request, DecideRequestDialog::Decision decision);
     void withdraw(const api::AccessRequest &request);
     void reveal(const api::AccessRequest &request);
-    /// Submits a further look, and lists its values when an agent has read them.
+    /// Submits a repeat reveal, and lists its values when an agent has read them.
     void revealAgain(const api::AccessRequest &request);
     void openUndo(UndoDialog *dialog);
     void requestAgain(const api::AccessRequest &request);

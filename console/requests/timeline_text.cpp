@@ -37,7 +37,7 @@ const QMap<QString, ActionText> &actions()
         {u"request.cancel"_s, {"%1 withdrew the request", "cancel"}},
         {u"request.comment"_s, {"%1 commented", "info", Tone::Info}},
         {u"request.redact"_s, {"%1 removed a text", "info"}},
-        {u"request.reveal_again"_s, {"%1 asked for a further look", "reveal", Tone::Info}},
+        {u"request.reveal_again"_s, {"%1 asked for a repeat reveal", "reveal", Tone::Info}},
         {u"request.end_access"_s, {"%1 ended the access", "cancel"}},
         {u"request.emergency"_s, {"%1 approved in an emergency", "warning", Tone::Warning}},
         {u"request.review"_s, {"%1 closed the review", "done", Tone::Good}},

@@ -25,7 +25,7 @@ function canStart(request) {
 
 /** @param {AccessRequest} request */
 export function accessTag(request) {
-  if (!request.access_seconds) return request.access_request_id && tag('Further look', 'muted');
+  if (!request.access_seconds) return request.access_request_id && tag('Repeat reveal', 'muted');
   if (accessLeft(request)) return tag(`Access ends in ${accessLeft(request)}`, 'accent');
   return canStart(request) && tag(`Access for ${lengthText(request.access_seconds)}`, 'accent');
 }
@@ -33,7 +33,7 @@ export function accessTag(request) {
 /** @param {AccessRequest} request */
 export function accessText(request) {
   if (!request.access_seconds && !request.access_request_id) return '';
-  const what = request.access_seconds ? `Access for ${lengthText(request.access_seconds)}` : 'Further look within an access';
+  const what = request.access_seconds ? `Access for ${lengthText(request.access_seconds)}` : 'Repeat reveal within an access';
   if (accessLeft(request)) return `${what}. It ends in ${accessLeft(request)}.`;
   if (request.access_ends_at || request.access_request_id) return `${what}. It has ended.`;
   return canStart(request) ? `${what}, from the first reveal.` : `${what}. It never started.`;

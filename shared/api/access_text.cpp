@@ -35,7 +35,7 @@ QString accessText(const AccessRequest &request, core::Timestamp now)
         return {};
     const QString what = request.accessSeconds
                              ? u"Access for "_s + accessLengthText(*request.accessSeconds)
-                             : u"Further look within an access"_s;
+                             : u"Repeat reveal within an access"_s;
     if (hasRunningAccess(request, now))
         return u"%1. It ends in %2."_s.arg(what, accessLeftText(request, now));
     if (request.accessEndsAt || request.accessRequestId)

@@ -1,10 +1,41 @@
 #include "shared/api/request_text.h"
 
+#include "shared/api/later_text.h"
+#include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
+#include "shared/model/request_warning.h"
+
+#include <QRegularExpression>
 
 namespace sb::api {
 
 using namespace Qt::StringLiterals;
+
+QString withLocalTimes(const QString &text)
+{
+    static const QRegularExpression placeholder(uR"(\{\{|\{time:([^{}]*)\})"_s);
+    QString filled;
+    qsizetype copied = 0;
+    for (const QRegularExpressionMatch &match : placeholder.globalMatch(text)) {
+        filled += text.sliced(copied, match.capturedStart() - copied);
+        copied = match.capturedEnd();
+        if (const auto time = core::timestampFromText(match.captured(1)))
+            filled += laterText(*time);
+        else
+            filled += match.captured() == "{{"_L1 ? u"{"_s : match.captured();
+    }
+    return filled + text.sliced(copied);
+}
+
+QStringList warningLines(const AccessRequest &request)
+{
+    QStringList lines;
+    for (const QString &text : request.warningTexts)
+        lines.append(withLocalTimes(text));
+    for (const QString &code : request.warnings.mid(lines.size()))
+        lines.append(model::warningText(code, request.quorum.value_or(Quorum()).warning));
+    return lines;
+}
 
 QString historyText(const AccessRequest &request,
                     const std::function<QString(core::Timestamp)> &ago)

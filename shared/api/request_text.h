@@ -7,6 +7,13 @@
 
 namespace sb::api {
 
+/// Fills the placeholders in `progressText`, `approvalEffect` or one of `warningTexts`.
+/// `{time:2027-01-09T21:00:00Z}` becomes that time in the reader's clock, and `{{` becomes `{`.
+[[nodiscard]] QString withLocalTimes(const QString &text);
+
+/// Returns a text for each warning of the request, even if the server has sent only its code.
+[[nodiscard]] QStringList warningLines(const AccessRequest &request);
+
 /// Returns one line about what came before the request, or nothing. It has names that users chose.
 /// `ago` returns a text such as `3 days ago`.
 [[nodiscard]] QString historyText(const AccessRequest &request,

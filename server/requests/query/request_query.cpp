@@ -7,6 +7,7 @@
 #include "server/requests/decide/emergency_rules.h"
 #include "server/requests/decide/voter_repository.h"
 #include "server/requests/query/patch_outcome.h"
+#include "server/requests/query/request_sentences.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_state.h"
 #include "server/requests/request_visibility.h"
@@ -14,6 +15,7 @@
 #include "server/requests/values/asked_value_rules.h"
 #include "server/requests/values/timed_access_rules.h"
 #include "shared/api/store_rules.h"
+#include "shared/core/clock.h"
 
 #include <algorithm>
 
@@ -143,9 +145,9 @@ AccessRequest RequestQuery::detailsOfNew(Transaction &tx, const domain::CallCont
     AccessRequest details = complete(std::move(opened), call.actor, stored.standing);
     // These are for the requester. To find them takes too long for each read of a request.
     if (stored.isAskedTwice)
-        details.warnings.append(u"asked_twice"_s);
+        domain::addWarning(details, u"asked_twice"_s);
     if (!stored.isQuorumReachable && !details.quorum)
-        details.warnings.append(u"quorum_unreachable"_s);
+        domain::addWarning(details, u"quorum_unreachable"_s);
     return details;
 }
 
@@ -167,6 +169,7 @@ AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain
     }
     addActions(caller, opened, standing.values);
     addWarnings(opened, standing);
+    domain::addSentences(request, caller.id, core::SystemClock().now());
     return std::move(request);
 }
 
@@ -208,7 +211,7 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened,
         return;
     const auto warn = [&](bool holds, const QString &code) {
         if (holds)
-            request.warnings.append(code);
+            domain::addWarning(request, code);
     };
     warn(request.lacksValues(), u"values_missing"_s);
     warn(standing.isColleagueDisabled, u"colleague_disabled"_s);

@@ -149,7 +149,7 @@ private Q_SLOTS:
         const auto *reveal = ConsoleFixture::child<QPushButton>(page, u"reveal"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return reveal->text() == u"&Reveal again"_s; }));
         press(page, u"reveal"_s);
-        QVERIFY(says(u"Further look"_s));
+        QVERIFY(says(u"Repeat reveal"_s));
         test::answerRead(fixture.broker, agent, newest(), {{u"A"_s, "new"}});
         auto *dialog = fixture.dialog<RevealDialog>();
         ConsoleFixture::click(buttonOf(dialog, u"A"_s));

@@ -1,3 +1,4 @@
+#include "shared/api/later_text.h"
 #include "shared/api/request_text.h"
 
 #include <QTest>
@@ -10,9 +11,44 @@ class TestRequestText : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void timesAreFilledIn_data();
+    void timesAreFilledIn();
+    void everyWarningHasALine();
     void historyHasOnlyWhatIsKnown();
     void linkNeedsPages();
 };
+
+void TestRequestText::timesAreFilledIn_data()
+{
+    QTest::addColumn<QString>("text");
+    QTest::addColumn<QString>("shown");
+    const QString time = u"{time:2027-01-09T21:00:00Z}"_s;
+    const QString local = api::laterText(core::Timestamp::fromSeconds(1'799'528'400));
+    const auto row = [](const char *name, const QString &text, const QString &shown) {
+        QTest::newRow(name) << text << shown;
+    };
+    row("none", u"An agent writes."_s, u"An agent writes."_s);
+    row("two", u"From %1 to %1."_s.arg(time), u"From %1 to %1."_s.arg(local));
+    row("a user's text", u'{' + time, time);
+    row("after a user's brace", u"{{"_s + time, u'{' + local);
+    row("no time", u"{time:soon} {other:1}"_s, u"{time:soon} {other:1}"_s);
+}
+
+void TestRequestText::timesAreFilledIn()
+{
+    QFETCH(const QString, text);
+    QFETCH(const QString, shown);
+    QCOMPARE(api::withLocalTimes(text), shown);
+}
+
+void TestRequestText::everyWarningHasALine()
+{
+    api::AccessRequest request{.warnings = {u"no_live_agent"_s, u"unknown_code"_s}};
+    QCOMPARE(api::warningLines(request),
+             (QStringList{u"No online agent can carry this out."_s, u"unknown_code"_s}));
+    request.warningTexts = QStringList{u"First."_s, u"Second {{."_s};
+    QCOMPARE(api::warningLines(request), (QStringList{u"First."_s, u"Second {."_s}));
+}
 
 void TestRequestText::historyHasOnlyWhatIsKnown()
 {

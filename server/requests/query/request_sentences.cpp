@@ -1,0 +1,213 @@
+#include "server/requests/query/request_sentences.h"
+
+#include "server/requests/query/patch_outcome.h"
+#include "shared/api/access_text.h"
+#include "shared/api/change_text.h"
+#include "shared/api/later_text.h"
+#include "shared/core/person_text.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/core/wording.h"
+#include "shared/model/request_warning.h"
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Every text of a user passes through here, so that no client takes it for a placeholder.
+QString withDoubledBraces(QString text)
+{
+    return text.replace(u'{', "{{"_L1);
+}
+
+QString timePlaceholder(core::Timestamp time)
+{
+    return u"{time:"_s + QString::fromLatin1(core::toTextTs(time)) + u'}';
+}
+
+struct SentenceReader
+{
+    bool isRequester = false;
+    core::Timestamp now = {};
+};
+
+QString requesterText(const api::AccessRequest &request)
+{
+    return withDoubledBraces(core::personText(request.requesterName, request.requesterEmail));
+}
+
+QString valueCountText(const api::AccessRequest &request)
+{
+    const qsizetype count = request.targetKeys.size();
+    if (count == 0)
+        return u"all values"_s;
+    return QString::number(count) + (count == 1 ? u" value"_s : u" values"_s);
+}
+
+/// Returns e.g. `writes 2 values to “prod”`.
+QString workText(const api::AccessRequest &request, SentenceReader reader)
+{
+    if (!request.isPatch())
+        return u"reads %1 for %2"_s.arg(valueCountText(request),
+                                        reader.isRequester ? u"you"_s : requesterText(request));
+    const QString change = api::changeText(request, api::Tense::Present);
+    QString text = change.isEmpty() ? u"writes "_s + valueCountText(request) : change;
+    if (request.environment && !request.environment->isEmpty())
+        text += (change.isEmpty() ? u" to "_s : u" in "_s) +
+                withDoubledBraces(core::quoted(*request.environment));
+    return text;
+}
+
+QString accessSentence(const api::AccessRequest &request)
+{
+    if (!request.accessSeconds)
+        return {};
+    return u" The access lasts %1."_s.arg(api::accessLengthText(*request.accessSeconds));
+}
+
+QString missingApprovalsText(const api::AccessRequest &request)
+{
+    const int missing = request.requiredApprovals - request.approveCount;
+    if (missing <= 0)
+        return u"It has all approvals."_s;
+    return QString::number(missing) + (request.approveCount > 0 ? u" more"_s : QString()) +
+           (missing == 1 ? u" approval is needed"_s : u" approvals are needed"_s) +
+           withDoubledBraces(api::fromOpenGroups(request.quorum)) + u'.';
+}
+
+QString pendingText(const api::AccessRequest &request, SentenceReader reader)
+{
+    if (request.lacksValues())
+        return u"It waits for a value from %1."_s.arg(
+            withDoubledBraces(api::missingSuppliers(request.askedValues)));
+    QString text = missingApprovalsText(request);
+    if (request.mayDecide || request.mayUseEmergency.value_or(false))
+        text += u" Then an agent "_s + workText(request, reader) + u'.' + accessSentence(request);
+    if (const auto time = api::waitsUntil(request, reader.now))
+        text += u" Nothing is written before "_s + timePlaceholder(*time) + u'.';
+    return text;
+}
+
+/// Says what an agent does after the last approval, or why none can.
+QString executionText(const api::AccessRequest &request, SentenceReader reader)
+{
+    const auto warns = [&](QLatin1StringView code) { return request.warnings.contains(code); };
+    const QString work = workText(request, reader);
+    if (warns("requester_disabled"_L1))
+        return u"Nothing happens until the account of the requester is enabled again."_s;
+    if (warns("no_agent_for_store"_L1))
+        return u"Nothing happens until an agent serves its cluster."_s;
+    if (const auto time = api::waitsUntil(request, reader.now))
+        return u"An agent %1 on %2."_s.arg(work, timePlaceholder(*time));
+    if (warns("earlier_change_waits"_L1))
+        return u"An agent %1 after the earlier change."_s.arg(work);
+    if (warns("no_generating_agent"_L1) || warns("no_removing_agent"_L1) ||
+        warns("no_undoing_agent"_L1))
+        return u"No online agent can do this yet. The first agent that can do it %1."_s.arg(work);
+    if (warns("no_live_agent"_L1))
+        return u"No agent is online. The first one that connects %1."_s.arg(work);
+    // The note of an approved request says what is wrong with the store.
+    if (!request.note.isEmpty())
+        return u"An agent %1 as soon as the secret store works again."_s.arg(work);
+    return u"An agent %1 now."_s.arg(work);
+}
+
+QString executedText(const api::AccessRequest &request, SentenceReader reader)
+{
+    if (request.isPatch()) {
+        const QString change = api::changeText(request, api::Tense::Perfect);
+        return u"An agent has %1."_s.arg(change.isEmpty() ? u"written "_s + valueCountText(request)
+                                                          : change);
+    }
+    const QString done = u"An agent has read %1. "_s.arg(valueCountText(request));
+    if (request.valuesExpireAt)
+        return done + u"%1 can reveal each value once, until %2."_s.arg(
+                          reader.isRequester ? u"You"_s : requesterText(request),
+                          timePlaceholder(*request.valuesExpireAt));
+    if (request.accessIsRunning.value_or(false))
+        return done +
+               u"While the access runs, the values can be revealed again without a new approval."_s;
+    return done + u"No value is left to reveal."_s;
+}
+
+QString rejectedText(const api::AccessRequest &request)
+{
+    QString text = u"Rejected"_s;
+    // A request can be rejected without a vote, e.g. when its requester is disabled.
+    for (const api::Approval &vote : request.approvals.value_or(std::vector<api::Approval>())) {
+        if (vote.decision == api::Decision::Reject)
+            text = u"Rejected by "_s + core::personText(vote.approverName, vote.approverEmail);
+    }
+    text += request.rejectReason.isEmpty() ? u"."_s : u". Reason: "_s + request.rejectReason;
+    return withDoubledBraces(text);
+}
+
+QString expiredText(const api::AccessRequest &request)
+{
+    if (request.lacksValues())
+        return u"Expired. No value came from %1."_s.arg(
+            withDoubledBraces(api::missingSuppliers(request.askedValues)));
+    // A request has a job as soon as it is approved.
+    if (!request.jobId)
+        return u"Expired. Nobody decided in time."_s;
+    if (request.outcome == unknownOutcome)
+        return u"Expired. An agent has taken the values, but reported no result."_s;
+    return u"Expired. It was approved, but no agent executed it in time."_s;
+}
+
+QString progressText(const api::AccessRequest &request, SentenceReader reader)
+{
+    using Status = api::RequestStatus;
+    if (request.isPending())
+        return pendingText(request, reader);
+    if (request.status == Status::Approved)
+        return executionText(request, reader);
+    if (request.status == Status::Executed)
+        return executedText(request, reader);
+    if (request.status == Status::Rejected)
+        return rejectedText(request);
+    if (request.status == Status::Expired)
+        return expiredText(request);
+    if (request.status == Status::Cancelled)
+        return request.correctedById
+                   ? u"%1 has replaced it with a corrected request."_s.arg(requesterText(request))
+                   : u"Withdrawn by %1."_s.arg(requesterText(request));
+    return (request.outcome == unknownOutcome
+                ? u"Failed. The agent could not confirm the change: "_s
+                : u"Failed: "_s) +
+           withDoubledBraces(request.failureReason);
+}
+
+QString approvalEffect(const api::AccessRequest &request, SentenceReader reader)
+{
+    const int number = request.approveCount + 1;
+    QString text;
+    if (!api::needsCaller(request.quorum))
+        text = u"Your group has approved already. "_s + missingApprovalsText(request);
+    else if (number >= request.requiredApprovals)
+        text = u"This is the last approval. "_s + executionText(request, reader);
+    else
+        text = u"This is approval %1 of %2. Nothing is %3 before the last one."_s.arg(
+            QString::number(number), QString::number(request.requiredApprovals),
+            request.isPatch() ? u"written"_s : u"read"_s);
+    return text + accessSentence(request);
+}
+
+} // namespace
+
+void addWarning(api::AccessRequest &request, const QString &code)
+{
+    request.warnings.append(code);
+    request.warningTexts.append(withDoubledBraces(
+        model::warningText(code, request.quorum ? request.quorum->warning : QString())));
+}
+
+void addSentences(api::AccessRequest &request, const QUuid &readerId, core::Timestamp now)
+{
+    const SentenceReader reader{.isRequester = request.requesterId == readerId, .now = now};
+    request.progressText = progressText(request, reader);
+    request.approvalEffect = request.mayDecide ? approvalEffect(request, reader) : QString();
+}
+
+} // namespace sb::domain

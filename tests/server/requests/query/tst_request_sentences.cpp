@@ -1,0 +1,326 @@
+// The sentences about a request that all clients show.
+#include "server/requests/query/request_sentences.h"
+#include "shared/api/request_text.h"
+#include "tests/support/services/job_fixture.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using Request = api::AccessRequest;
+using Status = api::RequestStatus;
+
+namespace {
+
+const QUuid dora(u"3f2504e0-4f89-41d3-9a0c-0305e82c3301"_s);
+const core::Timestamp noon = core::Timestamp::fromSeconds(1'799'496'000);
+const core::Timestamp evening = noon.plusSeconds(32'400);
+const QString eveningText = u"{time:2027-01-09T21:00:00Z}"_s;
+
+/// Adds a row for Dora's patch of two keys, which needs two approvals, after `change`.
+template <typename Change>
+void row(const char *name, Status status, Change change, const QString &text, bool isOwn = false)
+{
+    Request request{.requesterId = dora,
+                    .requesterName = u"Dora"_s,
+                    .status = status,
+                    .targetKeys = {u"A"_s, u"B"_s},
+                    .requiredApprovals = 2};
+    change(request);
+    QTest::newRow(name) << request << isOwn << text;
+}
+
+void addColumns()
+{
+    QTest::addColumn<Request>("request");
+    QTest::addColumn<bool>("isOwn");
+    QTest::addColumn<QString>("text");
+}
+
+void unchanged(Request &)
+{}
+
+void asRead(Request &request)
+{
+    request.type = api::RequestType::Read;
+}
+
+auto warning(const QString &code)
+{
+    return [code](Request &request) { request.warnings.append(code); };
+}
+
+void addPendingRows()
+{
+    const Status status = Status::Pending;
+    row("no vote", status, unchanged, u"2 approvals are needed."_s);
+    row(
+        "one vote", status, [](Request &r) { r.approveCount = 1; },
+        u"1 more approval is needed."_s);
+    row(
+        "all votes", status, [](Request &r) { r.approveCount = 2; }, u"It has all approvals."_s);
+    row(
+        "groups", status, [](Request &r) { r.quorum = {.waitsFor = u"“security”"_s}; },
+        u"2 approvals are needed from “security”."_s);
+    row(
+        "for a voter", status, [](Request &r) { r.mayDecide = true; },
+        u"2 approvals are needed. Then an agent writes 2 values."_s);
+    row(
+        "in an emergency", status,
+        [](Request &r) {
+            asRead(r);
+            r.accessSeconds = 3600;
+            r.mayUseEmergency = true;
+        },
+        u"2 approvals are needed. Then an agent reads 2 values for Dora. The access lasts 1 hour."_s);
+    row(
+        "not before", status, [](Request &r) { r.notBefore = evening; },
+        u"2 approvals are needed. Nothing is written before %1."_s.arg(eveningText));
+    row(
+        "a value is missing", status, [](Request &r) { r.askedValues = {{.keyName = u"A"_s}}; },
+        u"It waits for a value from somebody with a link."_s);
+}
+
+void addApprovedRows()
+{
+    const Status status = Status::Approved;
+    row(
+        "write", status, [](Request &r) { r.environment = u"prod"_s; },
+        u"An agent writes 2 values to “prod” now."_s);
+    row(
+        "remove", status,
+        [](Request &r) {
+            r.environment = u"prod"_s;
+            r.removedKeys = QStringList{u"A"_s};
+        },
+        u"An agent writes 1 value and removes 1 key in “prod” now."_s);
+    row("read", status, asRead, u"An agent reads 2 values for Dora now."_s);
+    row(
+        "own read of all", status,
+        [](Request &r) {
+            asRead(r);
+            r.targetKeys.clear();
+        },
+        u"An agent reads all values for you now."_s, true);
+    row(
+        "later", status, [](Request &r) { r.notBefore = evening; },
+        u"An agent writes 2 values on %1."_s.arg(eveningText));
+    row(
+        "the time has come", status, [](Request &r) { r.notBefore = noon; },
+        u"An agent writes 2 values now."_s);
+    row("disabled", status, warning(u"requester_disabled"_s),
+        u"Nothing happens until the account of the requester is enabled again."_s);
+    row("unknown store", status, warning(u"no_agent_for_store"_s),
+        u"Nothing happens until an agent serves its cluster."_s);
+    row("queued", status, warning(u"earlier_change_waits"_s),
+        u"An agent writes 2 values after the earlier change."_s);
+    for (const char *code : {"no_generating_agent", "no_removing_agent", "no_undoing_agent"})
+        row(code, status, warning(QString::fromLatin1(code)),
+            u"No online agent can do this yet. The first agent that can do it writes 2 values."_s);
+    row("offline", status, warning(u"no_live_agent"_s),
+        u"No agent is online. The first one that connects writes 2 values."_s);
+    row(
+        "store in trouble", status, [](Request &r) { r.note = u"Vault is sealed."_s; },
+        u"An agent writes 2 values as soon as the secret store works again."_s);
+}
+
+void addExecutedRows()
+{
+    const Status status = Status::Executed;
+    const auto ready = [](Request &r) {
+        asRead(r);
+        r.valuesExpireAt = evening;
+    };
+    const QString read = u"An agent has read 2 values. "_s;
+    row("written", status, unchanged, u"An agent has written 2 values."_s);
+    row(
+        "undone", status, [](Request &r) { r.undoesId = dora; },
+        u"An agent has undone a change of 2 keys."_s);
+    row("ready", status, ready,
+        read + u"Dora can reveal each value once, until %1."_s.arg(eveningText));
+    row("own values", status, ready,
+        read + u"You can reveal each value once, until %1."_s.arg(eveningText), true);
+    row("revealed", status, asRead, read + u"No value is left to reveal."_s);
+    row(
+        "access", status,
+        [](Request &r) {
+            asRead(r);
+            r.accessIsRunning = true;
+        },
+        read +
+            u"While the access runs, the values can be revealed again without a new approval."_s);
+}
+
+void addEndedRows()
+{
+    const auto unknown = [](Request &r) {
+        r.jobId = dora;
+        r.outcome = u"unknown"_s;
+        r.failureReason = u"Timeout."_s;
+    };
+    row(
+        "rejected", Status::Rejected,
+        [](Request &r) {
+            r.approvals = {{.approverName = u"Ben"_s},
+                           {.approverName = u"Abe"_s,
+                            .approverEmail = u"abe@example.org"_s,
+                            .decision = api::Decision::Reject}};
+            r.rejectReason = u"wrong cluster"_s;
+        },
+        u"Rejected by Abe (abe@example.org). Reason: wrong cluster"_s);
+    row(
+        "rejected without a vote", Status::Rejected,
+        [](Request &r) { r.rejectReason = u"The access was ended."_s; },
+        u"Rejected. Reason: The access was ended."_s);
+    row("withdrawn", Status::Cancelled, unchanged, u"Withdrawn by Dora."_s);
+    row(
+        "corrected", Status::Cancelled, [](Request &r) { r.correctedById = dora; },
+        u"Dora has replaced it with a corrected request."_s);
+    row(
+        "failed", Status::Failed, [](Request &r) { r.failureReason = u"No access."_s; },
+        u"Failed: No access."_s);
+    row("failed, unknown", Status::Failed, unknown,
+        u"Failed. The agent could not confirm the change: Timeout."_s);
+    row("undecided", Status::Expired, unchanged, u"Expired. Nobody decided in time."_s);
+    row(
+        "no value came", Status::Expired, [](Request &r) { r.askedValues = {{.keyName = u"A"_s}}; },
+        u"Expired. No value came from somebody with a link."_s);
+    row(
+        "no agent came", Status::Expired, [](Request &r) { r.jobId = dora; },
+        u"Expired. It was approved, but no agent executed it in time."_s);
+    row("expired, unknown", Status::Expired, unknown,
+        u"Expired. An agent has taken the values, but reported no result."_s);
+}
+
+} // namespace
+
+class TestRequestSentences : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void progress_data()
+    {
+        addColumns();
+        addPendingRows();
+        addApprovedRows();
+        addExecutedRows();
+        addEndedRows();
+    }
+
+    void progress()
+    {
+        QFETCH(Request, request);
+        QFETCH(const bool, isOwn);
+        domain::addSentences(request, isOwn ? dora : QUuid(), noon);
+        QTEST(request.progressText, "text");
+        QCOMPARE(request.approvalEffect.isEmpty(), !request.mayDecide);
+    }
+
+    void approvalEffect_data()
+    {
+        addColumns();
+        const Status status = Status::Pending;
+        row("first", status, unchanged,
+            u"This is approval 1 of 2. Nothing is written before the last one."_s);
+        row(
+            "last", status,
+            [](Request &r) {
+                r.approveCount = 1;
+                r.notBefore = evening;
+            },
+            u"This is the last approval. An agent writes 2 values on %1."_s.arg(eveningText));
+        row(
+            "access", status,
+            [](Request &r) {
+                asRead(r);
+                r.accessSeconds = 14'400;
+            },
+            u"This is approval 1 of 2. Nothing is read before the last one. The access lasts 4 hours."_s);
+        row(
+            "own group is complete", status,
+            [](Request &r) {
+                r.approveCount = 1;
+                r.quorum = {.groups = {{.includesCaller = true}, {.isOpen = true}},
+                            .missing = 1,
+                            .waitsFor = u"“security”"_s};
+            },
+            u"Your group has approved already. 1 more approval is needed from “security”."_s);
+    }
+
+    void approvalEffect()
+    {
+        QFETCH(Request, request);
+        request.mayDecide = true;
+        domain::addSentences(request, {}, noon);
+        QTEST(request.approvalEffect, "text");
+    }
+
+    void aUsersTextStaysText_data()
+    {
+        addColumns();
+        const QString text = u"%2 {"_s + eveningText;
+        const auto asked = [text](Request &r) { r.askedValues = {{.userId = dora, .name = text}}; };
+        row(
+            "requester", Status::Cancelled, [&](Request &r) { r.requesterName = text; }, text);
+        row(
+            "environment", Status::Approved,
+            [&](Request &r) {
+                r.environment = text;
+                r.notBefore = evening;
+            },
+            text);
+        row(
+            "role", Status::Pending, [&](Request &r) { r.quorum = {.waitsFor = text}; }, text);
+        row("colleague", Status::Pending, asked, text);
+        row("late colleague", Status::Expired, asked, text);
+        row(
+            "voter", Status::Rejected,
+            [&](Request &r) {
+                r.approvals = {{.approverName = text, .decision = api::Decision::Reject}};
+            },
+            text);
+        row(
+            "reason", Status::Rejected, [&](Request &r) { r.rejectReason = text; }, text);
+        row(
+            "failure", Status::Failed, [&](Request &r) { r.failureReason = text; }, text);
+    }
+
+    void aUsersTextStaysText()
+    {
+        QFETCH(Request, request);
+        QFETCH(const QString, text);
+        domain::addSentences(request, {}, noon);
+        const QString shown = api::withLocalTimes(request.progressText);
+        QVERIFY2(shown.contains(text), qPrintable(shown));
+    }
+
+    void theWarningAboutGroupsNamesThem()
+    {
+        Request request{.quorum = api::Quorum{.warning = u"Nobody has “{{”."_s}};
+        domain::addWarning(request, u"quorum_unreachable"_s);
+        QCOMPARE(api::warningLines(request), QStringList{u"Nobody has “{{”."_s});
+    }
+
+    void responsesWithOneRequestHaveThem()
+    {
+        test::JobFixture fixture;
+        fixture.setWorkflow("min_approvers = 20");
+        const auto made =
+            fixture.submission.submit(fixture.as(fixture.dora), test::JobFixture::aPatch());
+        QCOMPARE(made->progressText, u"20 approvals are needed."_s);
+        QCOMPARE(made->warningTexts.value(made->warnings.indexOf(u"quorum_unreachable"_s)),
+                 u"More approvals are missing than people can give."_s);
+        const auto abe = fixture.as(fixture.abe);
+        QVERIFY(fixture.query.get(abe, made->id)
+                    ->approvalEffect.startsWith(u"This is approval 1 of 20."_s));
+        // A list has no warnings, so its sentences could be wrong.
+        QCOMPARE(fixture.query.list(abe, {}, {})->items.at(0).progressText, QString());
+        QCOMPARE(fixture.decision.approve(abe, made->id, {})->progressText,
+                 u"19 more approvals are needed."_s);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestRequestSentences)
+#include "tst_request_sentences.moc"
