@@ -118,14 +118,14 @@ QByteArray agents::publicKeyOf(Transaction &tx, const QUuid &id)
 domain::Page<api::Agent> agents::list(Transaction &tx, const domain::PageRequest &page)
 {
     static const QString listAgents = selectAgent + uR"(
-        WHERE ?::bigint IS NULL OR (a.created_at, a.id) > (sb_ts(?::bigint), ?::uuid)
+        WHERE :after::bigint IS NULL OR (a.created_at, a.id) > (sb_ts(:after), ?::uuid)
         ORDER BY a.created_at, a.id
         LIMIT ?)"_s;
 
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
     domain::Page<api::Agent> found;
-    for (const Row &row : tx.query(listAgents, {afterTime, afterTime, afterId, page.limit + 1})) {
+    for (const Row &row : tx.query(listAgents, {{"after", afterTime}, afterId, page.limit + 1})) {
         if (found.items.size() == static_cast<std::size_t>(page.limit)) {
             found.next = {found.items.back().createdAt, found.items.back().id};
             break;

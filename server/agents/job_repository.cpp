@@ -13,28 +13,32 @@ const QString jobColumns = columnsOf<api::Job>(u"j"_s);
 
 const QString selectJob = u"SELECT "_s + jobColumns + u" FROM sync_jobs j "_s;
 
+/// Ends with `j.request_id =`.
 const QString selectLeasedJob = selectJob + uR"(
-        WHERE j.request_id = ? AND j.status = 'claimed' AND j.claimed_by = ? AND j.claim_expires_at > now()
-          AND (?::uuid IS NULL OR j.claim_id = ?::uuid))"_s;
+        WHERE j.status = 'claimed' AND j.claimed_by = :agent AND j.claim_expires_at > now()
+          AND (:claim::uuid IS NULL OR j.claim_id = :claim) AND j.request_id = )"_s;
 
-/// Index expression of job `c` (0044_job_lanes.sql).
+/// Index expression of job `c` (0082_whole_jobs.sql).
 const QString laneOf = uR"(
-    sb_job_lane(c.scope_provider, c.scope_cluster, c.scope_agent, c.payload, c.job_type, c.generates, c.write_version)
-    COLLATE "C")"_s;
+    sb_job_lane(c.scope_provider, c.scope_cluster, c.scope_agent, c.payload, c.job_type, c.generates, c.write_version,
+                c.required_ability) COLLATE "C")"_s;
 
-/// Whether agent `me` may run job `c`. The same for all jobs of a lane. The two IDs stand for
-/// abilities (0070_remove_and_undo.sql).
+/// The lane of job `c`, and the columns that `isForMe` reads.
+const QString laneColumns = uR"(
+    %lane AS lane, c.scope_provider, c.scope_cluster, c.scope_agent, c.payload, c.job_type, c.generates, c.write_version,
+    c.required_ability)"_s;
+
+/// Whether agent `me` may run job `c`. The same for all jobs of a lane.
 const QString isForMe = uR"(
     (c.scope_provider IS NULL OR me.scope_providers IS NULL OR c.scope_provider = ANY (me.scope_providers))
     AND (c.scope_cluster IS NULL OR me.scope_clusters IS NULL OR c.scope_cluster = ANY (me.scope_clusters))
-    AND (c.scope_agent IS NULL OR c.scope_agent = me.id
-         OR (me.removes AND c.scope_agent = '00000000-0000-0000-0000-000000000001')
-         OR (me.undoes AND c.scope_agent = '00000000-0000-0000-0000-000000000002'))
-    AND (c.write_version IS NULL OR me.records)
-    AND (me.generates OR NOT c.generates)
-    AND jsonb_exists(me.no_jobs_of, coalesce(c.scope_provider, c.payload ->> 'target_provider_type', '')) IS FALSE
+    AND (c.scope_agent IS NULL OR c.scope_agent = me.id)
+    AND (c.required_ability IS NULL OR jsonb_exists(:abilities, c.required_ability))
+    AND (c.write_version IS NULL OR jsonb_exists(:abilities, 'versions'))
+    AND (NOT c.generates OR jsonb_exists(:abilities, 'generate'))
+    AND NOT jsonb_exists(:no_jobs_of, coalesce(c.scope_provider, c.payload ->> 'target_provider_type', ''))
     AND (c.job_type <> 'patch'
-         OR jsonb_exists(me.no_patches_of, coalesce(c.scope_provider, c.payload ->> 'target_provider_type', '')) IS FALSE)
+         OR NOT jsonb_exists(:no_patches_of, coalesce(c.scope_provider, c.payload ->> 'target_provider_type', '')))
     AND )"_s + hasStore.arg(
                    u"me.stores"_s, u"me.scope_clusters"_s,
                    u"coalesce(c.scope_provider, c.payload ->> 'target_provider_type', '')"_s,
@@ -73,31 +77,30 @@ QString claimStatement()
 {
     QString statement = uR"(
         WITH RECURSIVE me AS (
-            SELECT id, scope_providers, scope_clusters, coalesce(told.claimed_stores, agents.stores) AS stores, told.*
-            FROM agents, (VALUES (?::uuid, ?::jsonb, ?::boolean, ?::boolean, ?::boolean, ?::boolean, ?::jsonb, ?::jsonb))
-                         AS told (agent_id, claimed_stores, records, generates, removes, undoes, no_jobs_of, no_patches_of)
-            WHERE id = told.agent_id AND status <> 'revoked'
+            SELECT id, scope_providers, scope_clusters, coalesce(:stores::jsonb, stores) AS stores
+            FROM agents WHERE id = :agent AND status <> 'revoked'
         ), lanes AS (
-            (SELECT %lane AS lane, c.id FROM sync_jobs c
+            (SELECT %columns FROM sync_jobs c
              WHERE c.status = 'queued' ORDER BY %lane, c.created_at, c.id LIMIT 1)
             UNION ALL
-            SELECT further.lane, further.id
+            SELECT further.*
             FROM lanes CROSS JOIN LATERAL (
-                SELECT %lane AS lane, c.id FROM sync_jobs c
+                SELECT %columns FROM sync_jobs c
                 WHERE c.status = 'queued' AND %lane > lanes.lane
                 ORDER BY %lane, c.created_at, c.id LIMIT 1) further
+        ), served AS MATERIALIZED (
+            SELECT c.lane FROM lanes c CROSS JOIN me WHERE %mine
         ), heads AS (
-            SELECT lanes.lane, head.created_at, head.id
-            FROM lanes JOIN sync_jobs c ON c.id = lanes.id CROSS JOIN me CROSS JOIN LATERAL (
+            SELECT served.lane, head.created_at, head.id
+            FROM served CROSS JOIN LATERAL (
                 SELECT c.created_at, c.id FROM sync_jobs c
-                WHERE c.status = 'queued' AND %lane = lanes.lane AND %ready
+                WHERE c.status = 'queued' AND %lane = served.lane AND %ready
                 ORDER BY c.created_at, c.id LIMIT 1) head
-            WHERE %mine
             UNION ALL
             SELECT NULL, c.created_at, c.id
             FROM me CROSS JOIN sync_jobs c
-            WHERE c.status = 'claimed' AND c.claim_expires_at <= now() AND c.attempts < ?
-              AND c.idle_claims + (NOT c.claim_used)::integer < ? AND %mine AND %ready
+            WHERE c.status = 'claimed' AND c.claim_expires_at <= now() AND c.attempts < :max_attempts
+              AND c.idle_claims + (NOT c.claim_used)::integer < :max_idle_claims AND %mine AND %ready
         ), next AS (
             SELECT picked.id
             FROM (SELECT * FROM heads ORDER BY created_at, id) oldest CROSS JOIN LATERAL (
@@ -117,20 +120,28 @@ QString claimStatement()
             LIMIT 1
         ), held AS (
             SELECT a.id FROM agents a
-            WHERE a.id = (SELECT id FROM me) AND a.status <> 'revoked' AND EXISTS (SELECT FROM next)
+            WHERE a.id = :agent AND a.status <> 'revoked' AND EXISTS (SELECT FROM next)
             FOR KEY SHARE
+        ), claimed AS (
+            UPDATE sync_jobs j
+            SET status = 'claimed', claimed_by = held.id, claim_id = :claim, claimed_at = now(),
+                claim_expires_at = now() + :lease_seconds * interval '1 second', claim_used = false, note = NULL,
+                claim_records = jsonb_exists(:abilities, 'versions'),
+                idle_claims = j.idle_claims + (j.status = 'claimed' AND NOT j.claim_used)::integer
+            FROM next, held
+            WHERE j.id = next.id
+            RETURNING j.*, (SELECT now() + wrap_ttl_claimed_seconds * interval '1 second'
+                            FROM access_requests WHERE id = j.request_id) AS values_needed_until
+        ), kept AS (
+            UPDATE secret_wraps w SET expires_at = claimed.values_needed_until
+            FROM claimed
+            WHERE w.request_id = claimed.request_id AND w.encrypted_value IS NOT NULL
+              AND w.expires_at < claimed.values_needed_until
         )
-        UPDATE sync_jobs j
-        SET status = 'claimed', claimed_by = held.id, claim_id = ?, claimed_at = now(),
-            claim_expires_at = now() + ? * interval '1 second', claim_used = false, note = NULL,
-            claim_records = (SELECT records FROM me),
-            idle_claims = j.idle_claims + (j.status = 'claimed' AND NOT j.claim_used)::integer
-        FROM next, held
-        WHERE j.id = next.id
-        RETURNING coalesce((SELECT wrap_ttl_claimed_seconds FROM access_requests WHERE id = j.request_id), 0)
-                      AS wrap_ttl_claimed_seconds, )"_s +
-                        jobColumns;
-    return statement.replace(u"%mine"_s, isForMe)
+        SELECT %job FROM claimed j)"_s;
+    return statement.replace(u"%job"_s, jobColumns)
+        .replace(u"%columns"_s, laneColumns)
+        .replace(u"%mine"_s, isForMe)
         .replace(u"%ready"_s, isReady)
         .replace(u"%same"_s, isSameSecret)
         .replace(u"%lane"_s, laneOf);
@@ -141,13 +152,12 @@ QString claimStatement()
 void jobs::insert(Transaction &tx, const api::Job &job)
 {
     static const QString insertJob = uR"(
-        INSERT INTO sync_jobs (id, job_type, agent_scope, scope_provider, scope_cluster, scope_agent, payload,
-                               request_id, correlation_id, location, generates)
-        VALUES (?, ?, ?::jsonb, ?, ?, ?, ?::jsonb, ?, ?, ?, ?))"_s;
+        INSERT INTO sync_jobs (id, job_type, agent_scope, scope_provider, scope_cluster, scope_agent, payload, correlation_id)
+        VALUES (?, ?, ?::jsonb, ?, ?, ?, ?::jsonb, ?))"_s;
 
-    tx.execute(insertJob, {job.id, job.type.text(), jsonText(job.agentScope), job.scopeProvider,
-                           job.scopeCluster, job.scopeAgent, jsonText(job.payload), job.requestId,
-                           job.correlationId, job.location, job.generates});
+    tx.execute(insertJob,
+               {job.id, job.type.text(), jsonText(job.agentScope), job.scopeProvider,
+                job.scopeCluster, job.scopeAgent, jsonText(job.payload), job.correlationId});
 }
 
 bool jobs::insertScheduled(Transaction &tx, const api::Job &job, const QString &target,
@@ -181,6 +191,16 @@ std::optional<api::Job> jobs::findForUpdate(Transaction &tx, const QUuid &id)
     return objectFrom<api::Job>(tx.queryRow(lockJob, {id}));
 }
 
+std::optional<api::Job> jobs::lockWithRequest(Transaction &tx, const QUuid &id)
+{
+    // PostgreSQL evaluates the WHERE before it locks the job, and returns the job's newest version.
+    static const QString lockJob = selectJob + uR"(
+        WHERE j.id = ?
+          AND (j.request_id IS NULL OR EXISTS (SELECT FROM access_requests r WHERE r.id = j.request_id FOR NO KEY UPDATE))
+        FOR UPDATE)"_s;
+    return objectFrom<api::Job>(tx.queryRow(lockJob, {id}));
+}
+
 std::optional<api::Job> jobs::findLiveByRequestForUpdate(Transaction &tx, const QUuid &requestId)
 {
     static const QString lockLiveJob =
@@ -193,12 +213,12 @@ domain::Page<api::Job> jobs::list(Transaction &tx, const JobFilter &filter,
 {
     // Reads one row more than requested, to detect a next page.
     static const QString listJobs = selectJob + uR"(
-        WHERE (?::uuid IS NULL OR j.id BETWEEN ?::uuid AND ?::uuid)
-          AND (?::text IS NULL OR j.status = ?::text)
-          AND (?::text IS NULL OR j.job_type = ?::text)
-          AND (?::uuid IS NULL OR j.claimed_by = ?::uuid)
-          AND (?::uuid IS NULL OR j.request_id = ?::uuid)
-          AND (?::bigint IS NULL OR (j.created_at, j.id) < (sb_ts(?::bigint), ?::uuid))
+        WHERE (:first_id::uuid IS NULL OR j.id BETWEEN :first_id AND :last_id::uuid)
+          AND (:status::text IS NULL OR j.status = :status)
+          AND (:type::text IS NULL OR j.job_type = :type)
+          AND (:agent::uuid IS NULL OR j.claimed_by = :agent)
+          AND (:request::uuid IS NULL OR j.request_id = :request)
+          AND (:after_time::bigint IS NULL OR (j.created_at, j.id) < (sb_ts(:after_time), :after_id::uuid))
         ORDER BY j.created_at DESC, j.id DESC
         LIMIT ?)"_s;
 
@@ -208,43 +228,53 @@ domain::Page<api::Job> jobs::list(Transaction &tx, const JobFilter &filter,
     const auto afterId = after ? std::optional(after->id) : std::nullopt;
     const auto firstId = filter.ids ? std::optional(filter.ids->first) : std::nullopt;
     const auto lastId = filter.ids ? std::optional(filter.ids->last) : std::nullopt;
-    const auto rows =
-        tx.query(listJobs, {firstId, firstId, lastId, filter.status, filter.status, filter.jobType,
-                            filter.jobType, filter.agentId, filter.agentId, filter.requestId,
-                            filter.requestId, afterTime, afterTime, afterId, page.limit + 1});
+    const auto rows = tx.query(listJobs, {{"first_id", firstId},
+                                          {"last_id", lastId},
+                                          {"status", filter.status},
+                                          {"type", filter.jobType},
+                                          {"agent", filter.agentId},
+                                          {"request", filter.requestId},
+                                          {"after_time", afterTime},
+                                          {"after_id", afterId},
+                                          page.limit + 1});
     return pageOf<api::Job>(rows, page.limit, &api::Job::createdAt);
 }
 
-std::optional<ClaimedJob> jobs::claim(Transaction &tx, const Claimer &claimer)
+std::optional<api::Job> jobs::claim(Transaction &tx, const Claimer &claimer)
 {
     static const QString claimOldest = claimStatement();
 
-    const auto row = tx.queryRow(
-        claimOldest,
-        {claimer.agentId, claimer.stores ? std::optional(jsonText(*claimer.stores)) : std::nullopt,
-         claimer.records, claimer.generates, claimer.removes, claimer.undoes,
-         jsonText(claimer.exceptProviders), jsonText(claimer.exceptPatchesOf), claimer.maxAttempts,
-         claimer.maxIdleClaims, claimer.newClaimId, claimer.leaseSeconds});
-    if (!row)
-        return std::nullopt;
-    return ClaimedJob{.job = objectFrom<api::Job>(*row),
-                      .wrapTtlClaimedSeconds = row->integer("wrap_ttl_claimed_seconds"_L1)};
+    const auto stores = claimer.stores ? std::optional(jsonText(*claimer.stores)) : std::nullopt;
+    return objectFrom<api::Job>(
+        tx.queryRow(claimOldest, {{"agent", claimer.agentId},
+                                  {"stores", stores},
+                                  {"abilities", jsonText(claimer.abilities)},
+                                  {"no_jobs_of", jsonText(claimer.exceptProviders)},
+                                  {"no_patches_of", jsonText(claimer.exceptPatchesOf)},
+                                  {"max_attempts", claimer.maxAttempts},
+                                  {"max_idle_claims", claimer.maxIdleClaims},
+                                  {"claim", claimer.newClaimId},
+                                  {"lease_seconds", claimer.leaseSeconds}}));
 }
 
 std::optional<api::Job> jobs::findLeasedByRequestForUpdate(Transaction &tx, const QUuid &requestId,
                                                            const QUuid &agentId,
                                                            const std::optional<QUuid> &claimId)
 {
-    static const QString lockLeasedJob = selectLeasedJob + u" FOR UPDATE"_s;
-    return objectFrom<api::Job>(tx.queryRow(lockLeasedJob, {requestId, agentId, claimId, claimId}));
+    static const QString lockLeasedJob = selectLeasedJob + u"? FOR UPDATE"_s;
+    return objectFrom<api::Job>(
+        tx.queryRow(lockLeasedJob, {{"agent", agentId}, {"claim", claimId}, requestId}));
 }
 
-std::optional<api::Job> jobs::findLeasedByRequest(Transaction &tx, const QUuid &requestId,
-                                                  const QUuid &agentId,
-                                                  const std::optional<QUuid> &claimId)
+std::optional<api::Job> jobs::findLeasedByWrap(Transaction &tx, const QUuid &wrapId,
+                                               const QUuid &agentId,
+                                               const std::optional<QUuid> &claimId, Lock lock)
 {
-    return objectFrom<api::Job>(
-        tx.queryRow(selectLeasedJob, {requestId, agentId, claimId, claimId}));
+    static const QString findJob =
+        selectLeasedJob + u"(SELECT request_id FROM secret_wraps WHERE id = ?)"_s;
+    static const QString lockJob = findJob + u" FOR UPDATE"_s;
+    return objectFrom<api::Job>(tx.queryRow(lock == Lock::Row ? lockJob : findJob,
+                                            {{"agent", agentId}, {"claim", claimId}, wrapId}));
 }
 
 std::optional<core::Timestamp> jobs::renew(Transaction &tx, const QUuid &jobId,
@@ -312,11 +342,10 @@ void jobs::requeue(Transaction &tx, const QUuid &jobId, int attempts, int idleCl
     static const QString requeueJob = uR"(
         UPDATE sync_jobs
         SET status = 'queued', claim_used = false, attempts = ?, idle_claims = ?, claim_expires_at = NULL,
-            claimed_by = CASE WHEN ? THEN claimed_by END, claim_id = CASE WHEN ? THEN claim_id END,
+            claimed_by = CASE WHEN :keep THEN claimed_by END, claim_id = CASE WHEN :keep THEN claim_id END,
             claimed_at = NULL
         WHERE id = ? AND status = 'claimed')"_s;
-    const bool keep = claim == Claim::KeepClaimer;
-    tx.execute(requeueJob, {attempts, idleClaims, keep, keep, jobId});
+    tx.execute(requeueJob, {attempts, idleClaims, {"keep", claim == Claim::KeepClaimer}, jobId});
 }
 
 void jobs::postpone(Transaction &tx, const QUuid &jobId, int pauseSeconds, const QString &note)

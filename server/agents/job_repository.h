@@ -46,13 +46,8 @@ struct Claimer
     /// The agent's stores (`hasStore`). Unset: those of its last heartbeat. An older agent has
     /// none, and serves all of its scope.
     std::optional<QJsonArray> stores = {};
-    /// The agent records the version that it has read before it writes.
-    bool records = false;
-    /// The agent can make random values.
-    bool generates = false;
-    /// The agent can remove keys, and undo a change.
-    bool removes = false;
-    bool undoes = false;
+    /// Words of docs/agent-protocol.md.
+    QStringList abilities = {};
 };
 
 /// What an agent records before it writes.
@@ -63,14 +58,6 @@ struct WriteRecord
     std::optional<bool> exists = {};
     /// Empty if the agent has none.
     QString mark = {};
-};
-
-/// A claimed job with the wrap TTL of its request's snapshot. The TTL is 0 for jobs without a
-/// request.
-struct ClaimedJob
-{
-    api::Job job = {};
-    qint64 wrapTtlClaimedSeconds = 0;
 };
 
 struct JobFilter
@@ -84,8 +71,8 @@ struct JobFilter
 
 namespace jobs {
 
-/// Inserts a queued job with the id, type, scopes, payload, request, correlation id and
-/// location of `job`.
+/// Inserts a queued discovery with the id, scopes, payload and correlation id of `job`. The job of
+/// a request is inserted with its approval (requests::approveAtQuorum).
 void insert(Transaction &tx, const api::Job &job);
 /// Same for a scheduled discovery. Inserts nothing if a job for the target is queued or
 /// claimed, or was created within `recent`. Returns whether the job was inserted. The database
@@ -94,6 +81,8 @@ void insert(Transaction &tx, const api::Job &job);
                                    std::chrono::milliseconds recent);
 [[nodiscard]] std::optional<api::Job> find(Transaction &tx, const QUuid &id);
 [[nodiscard]] std::optional<api::Job> findForUpdate(Transaction &tx, const QUuid &id);
+/// Locks the job's request, if it has one, and then the job.
+[[nodiscard]] std::optional<api::Job> lockWithRequest(Transaction &tx, const QUuid &id);
 /// Returns the queued or claimed job of a request and locks it. The caller must lock the
 /// request first. All transactions lock request, job and wraps in this order.
 [[nodiscard]] std::optional<api::Job> findLiveByRequestForUpdate(Transaction &tx,
@@ -112,17 +101,20 @@ void insert(Transaction &tx, const api::Job &job);
 ///   later. Patches for the same time go by their approval.
 /// - Its request is approved and not overdue, and the requester is not disabled.
 /// Of two concurrent claims for one location, one fails with a unique violation (StorageError)
-/// and can be repeated.
-[[nodiscard]] std::optional<ClaimedJob> claim(Transaction &tx, const Claimer &claimer);
+/// and can be repeated. The values of the request are kept for at least the time that its workflow
+/// allows for claimed jobs.
+[[nodiscard]] std::optional<api::Job> claim(Transaction &tx, const Claimer &claimer);
 /// Returns the request's job and locks it, if `agentId` holds a live lease. If `claimId` is
 /// given, the lease must belong to that claim.
 [[nodiscard]] std::optional<api::Job>
 findLeasedByRequestForUpdate(Transaction &tx, const QUuid &requestId, const QUuid &agentId,
                              const std::optional<QUuid> &claimId);
-/// Same without the lock, for reading only.
-[[nodiscard]] std::optional<api::Job> findLeasedByRequest(Transaction &tx, const QUuid &requestId,
-                                                          const QUuid &agentId,
-                                                          const std::optional<QUuid> &claimId);
+enum class Lock { None, Row };
+/// The same for the request of a wrap.
+[[nodiscard]] std::optional<api::Job> findLeasedByWrap(Transaction &tx, const QUuid &wrapId,
+                                                       const QUuid &agentId,
+                                                       const std::optional<QUuid> &claimId,
+                                                       Lock lock);
 /// Extends a live lease to now + `leaseSeconds`, but at most to `maxSeconds` after the
 /// claim. Returns the new end, or nullopt if the claim is not live or cannot be extended.
 [[nodiscard]] std::optional<core::Timestamp> renew(Transaction &tx, const QUuid &jobId,

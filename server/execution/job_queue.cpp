@@ -3,6 +3,7 @@
 #include "server/agents/job_state.h"
 #include "server/platform/common/failure_reason.h"
 #include "server/platform/common/not_found.h"
+#include "server/requests/access_request_repository.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_transitions.h"
@@ -64,23 +65,6 @@ core::Failure claimLost(const api::Job &job, const QString &action)
 
 } // namespace
 
-/// A job and its request, both locked. The request is always locked first, which prevents
-/// deadlocks.
-struct JobQueue::Locked
-{
-    api::Job job = {};
-    std::optional<domain::AccessRequest> request = {};
-};
-
-std::optional<JobQueue::Locked> JobQueue::lock(Transaction &tx, const QUuid &jobId) const
-{
-    auto request = storage::requests::findByJobForUpdate(tx, jobId);
-    auto job = storage::jobs::findForUpdate(tx, jobId);
-    if (!job)
-        return std::nullopt;
-    return Locked{.job = std::move(*job), .request = std::move(request)};
-}
-
 Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
                                                 const ClaimFilter &wish) const
 {
@@ -96,17 +80,11 @@ Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
                                               .exceptProviders = wish.exceptProviders,
                                               .exceptPatchesOf = wish.exceptPatchesOf,
                                               .stores = wish.stores,
-                                              .records = wish.abilities.contains(u"versions"_s),
-                                              .generates = wish.abilities.contains(u"generate"_s),
-                                              .removes = wish.abilities.contains(u"remove"_s),
-                                              .undoes = wish.abilities.contains(u"undo"_s)});
+                                              .abilities = wish.abilities});
                 if (!claimed)
                     return MaybeAudited<std::optional<api::Job>>{};
-                if (claimed->job.requestId)
-                    storage::wraps::extendExpiry(tx, *claimed->job.requestId,
-                                                 claimed->wrapTtlClaimedSeconds);
                 return MaybeAudited<std::optional<api::Job>>{
-                    .value = claimed->job, .events = {eventFor(claimed->job, u"job.claim"_s)}};
+                    .value = claimed, .events = {eventFor(*claimed, u"job.claim"_s)}};
             });
     };
     for (int tried = 1;; ++tried) {
@@ -175,10 +153,10 @@ Result<void> JobQueue::release(const domain::CallContext &call, const QUuid &job
 {
     const std::optional<QString> &storeTrouble = given.storeTrouble;
     const auto released = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
-        const auto locked = lock(tx, jobId);
+        const auto locked = storage::jobs::lockWithRequest(tx, jobId);
         if (!locked)
             return notFound(u"job");
-        const api::Job &job = locked->job;
+        const api::Job &job = *locked;
         if (job.status != JobStatus::Claimed || job.claimedBy != call.actor.id ||
             job.claimId != claimId)
             return claimLost(job, u"job.release"_s);
@@ -188,7 +166,7 @@ Result<void> JobQueue::release(const domain::CallContext &call, const QUuid &job
             event.metadata.insert(u"store_trouble"_s, trouble);
         if (given.wroteNothing)
             storage::jobs::settleWrite(tx, jobId);
-        auto events = giveBack(tx, *locked,
+        auto events = giveBack(tx, job,
                                storeTrouble ? domain::afterStoreTrouble(job)
                                             : domain::afterRelease(job, claimLimits()),
                                std::move(event), storage::jobs::Claim::Forget);
@@ -207,10 +185,10 @@ Result<void> JobQueue::complete(const domain::CallContext &call, const QUuid &jo
 {
     const auto completed =
         m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-            const auto locked = lock(tx, jobId);
+            const auto locked = storage::jobs::lockWithRequest(tx, jobId);
             if (!locked)
                 return notFound(u"job");
-            const api::Job &job = locked->job;
+            const api::Job &job = *locked;
             const auto may = domain::checkMayComplete(job, call.actor.id, outcome.claimId,
                                                       outcome.succeeded ? JobStatus::Succeeded
                                                                         : JobStatus::Failed);
@@ -225,7 +203,7 @@ Result<void> JobQueue::complete(const domain::CallContext &call, const QUuid &jo
                                   .versionBefore = domain::failureReason(outcome.versionBefore),
                                   .versionAfter = domain::failureReason(outcome.versionAfter),
                                   .wroteNothing = outcome.wroteNothing};
-            auto ended = end(tx, *locked, told);
+            auto ended = end(tx, job, told);
             if (!ended)
                 return failure(ended);
             AuditEvent event =
@@ -248,10 +226,10 @@ Result<void> JobQueue::complete(const domain::CallContext &call, const QUuid &jo
 /// Returns what the request keeps of the job's result. A patch whose values were handed out has
 /// failed for certain only if the agent says that it wrote nothing, and no agent before it could
 /// have written without a record.
-storage::TransitionFields JobQueue::endingOf(Transaction &tx, const Locked &locked,
+storage::TransitionFields JobQueue::endingOf(Transaction &tx, const api::Job &job,
                                              const JobOutcome &outcome) const
 {
-    const bool isPatch = locked.job.type == api::JobType::Patch;
+    const bool isPatch = job.type == api::JobType::Patch;
     storage::TransitionFields fields;
     if (!outcome.succeeded)
         fields.failureReason = outcome.error;
@@ -262,8 +240,8 @@ storage::TransitionFields JobQueue::endingOf(Transaction &tx, const Locked &lock
     if (outcome.succeeded || !isPatch)
         return fields;
     if (outcome.wroteNothing)
-        storage::jobs::settleWrite(tx, locked.job.id);
-    if (const auto before = storage::jobs::versionIfWritten(tx, locked.job.id)) {
+        storage::jobs::settleWrite(tx, job.id);
+    if (const auto before = storage::jobs::versionIfWritten(tx, job.id)) {
         fields.outcome = domain::unknownOutcome;
         fields.versionBefore = *before;
     }
@@ -271,36 +249,39 @@ storage::TransitionFields JobQueue::endingOf(Transaction &tx, const Locked &lock
 }
 
 /// Ends the job and its request in one transaction.
-Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const Locked &locked,
+Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &job,
                                               const JobOutcome &outcome) const
 {
-    const api::Job &job = locked.job;
     const bool succeeded = outcome.succeeded;
     if (!storage::jobs::finish(tx, job.id, succeeded ? JobStatus::Succeeded : JobStatus::Failed,
                                succeeded ? outcome.note : outcome.error))
         return claimLost(job, u"job.complete"_s);
-    if (!locked.request)
+    if (!job.requestId)
         return std::vector<AuditEvent>{};
 
+    const QUuid requestId = *job.requestId;
+    const auto type =
+        job.type == api::JobType::Patch ? domain::RequestType::Patch : domain::RequestType::Read;
     const auto to = succeeded ? RequestStatus::Executed : RequestStatus::Failed;
-    const storage::TransitionFields fields = endingOf(tx, locked, outcome);
-    if (!storage::requests::transition(tx, locked.request->id, RequestStatus::Approved, to, fields))
+    const storage::TransitionFields fields = endingOf(tx, job, outcome);
+    if (!storage::requests::transition(tx, requestId, RequestStatus::Approved, to, fields))
         return claimLost(job, u"job.complete"_s);
     // The requester can still reveal the values of an executed read. All other values are no longer
     // needed.
-    if (domain::shredsWraps(locked.request->type, to))
-        storage::wraps::shredByRequest(tx, locked.request->id);
+    if (domain::shredsWraps(type, to))
+        storage::wraps::shredByRequest(tx, requestId);
     std::vector<AuditEvent> events{
         {.action = u"request.transition"_s,
-         .resource = requestResource(locked.request->id),
+         .resource = requestResource(requestId),
          .metadata = {{u"target"_s, domain::toWord(to)},
                       {u"job_id"_s, job.id.toString(QUuid::WithoutBraces)}},
-         .correlationId = locked.request->id,
+         .correlationId = requestId,
          .actor = u"system"_s}};
     if (fields.outcome)
         events.front().metadata.insert(u"outcome"_s, *fields.outcome);
     if (succeeded && m_fanOut) {
-        for (AuditEvent &event : m_fanOut->start(tx, *locked.request))
+        const auto request = storage::requests::find(tx, requestId).value();
+        for (AuditEvent &event : m_fanOut->start(tx, request))
             events.push_back(std::move(event));
     }
     return events;
@@ -308,7 +289,7 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const Locked &loc
 
 /// Ends a claim without a result. The job returns to the queue, or fails when its attempts are used
 /// up.
-Result<std::vector<AuditEvent>> JobQueue::giveBack(Transaction &tx, const Locked &locked,
+Result<std::vector<AuditEvent>> JobQueue::giveBack(Transaction &tx, const api::Job &job,
                                                    const domain::LapseVerdict &verdict,
                                                    AuditEvent event,
                                                    storage::jobs::Claim claim) const
@@ -317,18 +298,17 @@ Result<std::vector<AuditEvent>> JobQueue::giveBack(Transaction &tx, const Locked
     event.metadata.insert(u"idle_claims"_s, verdict.idleClaims);
     std::vector<AuditEvent> events{std::move(event)};
     if (!verdict.failureReason) {
-        storage::jobs::requeue(tx, locked.job.id, verdict.attempts, verdict.idleClaims, claim);
+        storage::jobs::requeue(tx, job.id, verdict.attempts, verdict.idleClaims, claim);
         return events;
     }
     // Clear the claimer first. Otherwise a late `complete` would count as a repeat of an accepted
     // one.
-    storage::jobs::requeue(tx, locked.job.id, verdict.attempts, verdict.idleClaims,
+    storage::jobs::requeue(tx, job.id, verdict.attempts, verdict.idleClaims,
                            storage::jobs::Claim::Forget);
-    auto ended = end(tx, locked, {.error = *verdict.failureReason});
+    auto ended = end(tx, job, {.error = *verdict.failureReason});
     if (!ended)
         return ended;
-    AuditEvent failed =
-        eventFor(locked.job, u"job.fail"_s, {{u"reason"_s, *verdict.failureReason}});
+    AuditEvent failed = eventFor(job, u"job.fail"_s, {{u"reason"_s, *verdict.failureReason}});
     failed.status = AuditStatus::Failure;
     failed.actor = u"system"_s;
     events.push_back(std::move(failed));
@@ -353,13 +333,13 @@ int JobQueue::recoverLapsed(const domain::CallContext &system) const
 Result<bool> JobQueue::recover(const domain::CallContext &system, const QUuid &jobId) const
 {
     return m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-        const auto locked = lock(tx, jobId);
+        const auto locked = storage::jobs::lockWithRequest(tx, jobId);
         // The job was completed, renewed or claimed again after it was listed.
         if (!locked || !storage::jobs::leaseHasLapsed(tx, jobId))
             return MaybeAudited<bool>{};
         auto events =
-            giveBack(tx, *locked, domain::afterLapse(locked->job, claimLimits()),
-                     eventFor(locked->job, u"job.lapse"_s), storage::jobs::Claim::KeepClaimer);
+            giveBack(tx, *locked, domain::afterLapse(*locked, claimLimits()),
+                     eventFor(*locked, u"job.lapse"_s), storage::jobs::Claim::KeepClaimer);
         if (!events)
             return failure(events);
         return MaybeAudited<bool>{.value = true, .events = std::move(*events)};

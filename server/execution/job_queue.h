@@ -5,7 +5,6 @@
 #include "server/agents/job_state.h"
 #include "server/gitops/gitops_fan_out.h"
 #include "server/platform/transactions/unit_of_work.h"
-#include "server/requests/access_request_repository.h"
 #include "server/requests/request_transitions.h"
 #include "shared/api/job.h"
 
@@ -113,20 +112,18 @@ public:
     int recoverLapsed(const domain::CallContext &system) const;
 
 private:
-    struct Locked;
-
     [[nodiscard]] domain::ClaimLimits claimLimits() const
     {
         return {.maxAttempts = m_limits.maxAttempts, .maxIdleClaims = m_limits.maxIdleClaims};
     }
 
-    [[nodiscard]] std::optional<Locked> lock(storage::Transaction &tx, const QUuid &jobId) const;
+    /// These three take a job that is locked with its request.
     [[nodiscard]] core::Result<std::vector<AuditEvent>>
-    end(storage::Transaction &tx, const Locked &locked, const JobOutcome &outcome) const;
-    [[nodiscard]] storage::TransitionFields endingOf(storage::Transaction &tx, const Locked &locked,
+    end(storage::Transaction &tx, const api::Job &job, const JobOutcome &outcome) const;
+    [[nodiscard]] storage::TransitionFields endingOf(storage::Transaction &tx, const api::Job &job,
                                                      const JobOutcome &outcome) const;
     [[nodiscard]] core::Result<std::vector<AuditEvent>>
-    giveBack(storage::Transaction &tx, const Locked &locked, const domain::LapseVerdict &verdict,
+    giveBack(storage::Transaction &tx, const api::Job &job, const domain::LapseVerdict &verdict,
              AuditEvent event, storage::jobs::Claim claim) const;
     [[nodiscard]] core::Result<bool> recover(const domain::CallContext &system,
                                              const QUuid &jobId) const;

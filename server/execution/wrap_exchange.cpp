@@ -38,21 +38,11 @@ QByteArray hashOf(const SecretBytes &value)
     return crypto::sha256(value.span()).toHex();
 }
 
-} // namespace
-
-/// Returns the job of the request if the caller holds an active claim on it. An agent that never
+/// Returns the error for a caller who holds no live claim on the request's job. An agent that never
 /// held the job gets NotFound, which reveals nothing. An agent that held it gets the reason.
-Result<api::Job> WrapExchange::heldJob(Transaction &tx, const domain::CallContext &call,
-                                       const domain::AccessRequest &request,
-                                       const std::optional<QUuid> &claimId, const QString &action,
-                                       Lock lock) const
+core::Failure jobNotHeld(Transaction &tx, const domain::CallContext &call,
+                         const domain::AccessRequest &request, const QString &action)
 {
-    auto held =
-        lock == Lock::Rows
-            ? storage::jobs::findLeasedByRequestForUpdate(tx, request.id, call.actor.id, claimId)
-            : storage::jobs::findLeasedByRequest(tx, request.id, call.actor.id, claimId);
-    if (held)
-        return std::move(*held);
     const auto refused = [&](ErrorCode code, const QString &message) {
         return auditedRefusal({.code = code, .message = message}, action,
                               requestResource(request.id), request.id);
@@ -67,26 +57,28 @@ Result<api::Job> WrapExchange::heldJob(Transaction &tx, const domain::CallContex
     return refused(ErrorCode::WrongState, u"The request of this wrap is not approved."_s);
 }
 
+} // namespace
+
 /// Returns the wrap that the caller may fetch now, with its job.
 Result<WrapExchange::Claimed>
 WrapExchange::fetchable(Transaction &tx, const domain::CallContext &call, const QUuid &wrapId,
                         const std::optional<QUuid> &claimId, Lock lock) const
 {
     const QString retrieve = u"wrap.retrieve"_s;
-    const auto seen = storage::wraps::find(tx, wrapId);
-    const auto request = seen ? storage::requests::find(tx, seen->requestId) : std::nullopt;
-    if (!request || request->type != domain::RequestType::Patch)
+    auto job = storage::jobs::findLeasedByWrap(tx, wrapId, call.actor.id, claimId, lock);
+    auto wrap = job && lock == Lock::Row ? storage::wraps::findForUpdate(tx, wrapId)
+                                         : storage::wraps::find(tx, wrapId);
+    if (!wrap || (job && job->type != api::JobType::Patch))
         return notFound(u"wrap");
-    auto job = heldJob(tx, call, *request, claimId, retrieve, lock);
-    if (!job)
-        return failure(job);
-
-    auto wrap = lock == Lock::Rows ? storage::wraps::findForUpdate(tx, wrapId) : seen;
-    if (!wrap)
-        return notFound(u"wrap");
+    if (!job) {
+        const auto request = storage::requests::find(tx, wrap->requestId);
+        if (!request || !request->isPatch())
+            return notFound(u"wrap");
+        return jobNotHeld(tx, call, *request, retrieve);
+    }
     const auto allowed = domain::checkAgentFetch(*wrap, *job, claimId);
     if (!allowed)
-        return auditedRefusal(allowed.error(), retrieve, wrapResource(wrapId), request->id);
+        return auditedRefusal(allowed.error(), retrieve, wrapResource(wrapId), wrap->requestId);
     return Claimed{.job = std::move(*job), .wrap = std::move(*wrap), .kind = *allowed};
 }
 
@@ -94,7 +86,7 @@ Result<FetchedWrap> WrapExchange::fetch(const domain::CallContext &call, const Q
                                         const std::optional<QUuid> &claimId) const
 {
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<FetchedWrap>> {
-        const auto claimed = fetchable(tx, call, wrapId, claimId, Lock::Rows);
+        const auto claimed = fetchable(tx, call, wrapId, claimId, Lock::Row);
         if (!claimed)
             return failure(claimed);
         auto opened = open(tx, call.actor.id, claimed->wrap);
@@ -102,7 +94,8 @@ Result<FetchedWrap> WrapExchange::fetch(const domain::CallContext &call, const Q
             return failure(opened);
 
         storage::wraps::markConsumedByAgent(tx, wrapId, call.actor.id, *claimed->job.claimId);
-        storage::jobs::markUsed(tx, claimed->job.id);
+        if (!claimed->job.claimUsed)
+            storage::jobs::markUsed(tx, claimed->job.id);
         return Audited<FetchedWrap>(std::move(*opened),
                                     AuditEvent{.action = domain::auditAction(claimed->kind),
                                                .resource = wrapResource(wrapId),
@@ -173,9 +166,10 @@ Result<StoredWrap> WrapExchange::post(const domain::CallContext &call,
         const auto request = storage::requests::find(tx, posted.requestId);
         if (!request)
             return notFound(u"wrap");
-        const auto job = heldJob(tx, call, *request, posted.claimId, u"wrap.create"_s);
+        const auto job = storage::jobs::findLeasedByRequestForUpdate(tx, request->id, call.actor.id,
+                                                                     posted.claimId);
         if (!job)
-            return failure(job);
+            return jobNotHeld(tx, call, *request, u"wrap.create"_s);
         if (request->type != domain::RequestType::Read)
             return failure(ErrorCode::InvalidField, u"must be the ID of a read request"_s,
                            u"/request_id"_s);
@@ -188,7 +182,8 @@ Result<StoredWrap> WrapExchange::post(const domain::CallContext &call,
         if (!stored)
             return failure(stored);
 
-        storage::jobs::markUsed(tx, job->id);
+        if (!job->claimUsed)
+            storage::jobs::markUsed(tx, job->id);
         AuditEvent event{
             .action = u"wrap.create"_s,
             .resource = wrapResource(stored->wrapId),

@@ -2,6 +2,7 @@
 // data keys, and post the values of a read.
 #pragma once
 
+#include "server/agents/job_repository.h"
 #include "server/platform/crypto/kms.h"
 #include "server/platform/transactions/fingerprint_key.h"
 #include "server/platform/transactions/unit_of_work.h"
@@ -78,7 +79,7 @@ public:
                                                 const PostedWrap &posted) const;
 
 private:
-    enum class Lock { None, Rows };
+    using Lock = storage::jobs::Lock;
 
     struct Claimed
     {
@@ -87,10 +88,6 @@ private:
         domain::FetchKind kind = domain::FetchKind::First;
     };
 
-    [[nodiscard]] core::Result<api::Job>
-    heldJob(storage::Transaction &tx, const domain::CallContext &call,
-            const domain::AccessRequest &request, const std::optional<QUuid> &claimId,
-            const QString &action, Lock lock = Lock::Rows) const;
     [[nodiscard]] core::Result<Claimed>
     fetchable(storage::Transaction &tx, const domain::CallContext &call, const QUuid &wrapId,
               const std::optional<QUuid> &claimId, Lock lock) const;

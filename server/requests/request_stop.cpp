@@ -106,12 +106,14 @@ EndedRequests endRequestsOfDisabled(Transaction &tx, const QUuid &userId)
         told->insert(u"cause"_s, u"requester disabled"_s);
         ended.events.push_back(requestEvent(u"request.transition"_s, id, *told));
     }
-    // A reveal that the loop has waited for can have started an access. A trigger would end it at
-    // the commit, but without an audit event. The order of locks is reversed here, but cannot
-    // deadlock: whoever locks a running access has locked its requester first.
+    // A reveal that the loop has waited for can have started an access. The order of locks is
+    // reversed here, but cannot deadlock: whoever locks a running access has locked its requester
+    // first.
     endAccesses();
     ended.stopped = static_cast<int>(ended.events.size());
     ended.events.insert(ended.events.end(), accessEvents.begin(), accessEvents.end());
+    // After the locks of the requests, so that this sees a link that was being created. A link that
+    // was made with a stolen login must not work again when the account is enabled.
     ended.links = storage::open_asks::endLinksOf(tx, userId);
     return ended;
 }

@@ -1,5 +1,7 @@
 #include "server/requests/request_transitions.h"
 
+#include "server/platform/database/json_text.h"
+
 namespace sb::storage {
 
 using namespace Qt::StringLiterals;
@@ -29,16 +31,13 @@ bool requests::transition(Transaction &tx, const QUuid &id, domain::RequestStatu
             outcome = coalesce(?::text, outcome),
             version_before = coalesce(?::text, version_before),
             version_after = coalesce(?::text, version_after),
-            job_id = coalesce(?::uuid, job_id),
-            expires_at = coalesce(now() + ?::bigint * interval '1 second', expires_at),
             decided_at = CASE WHEN ?::boolean THEN coalesce(decided_at, now()) ELSE decided_at END,
             finished_at = CASE WHEN ?::boolean THEN now() ELSE finished_at END
         WHERE id = ? AND status = ?)"_s;
 
     return tx.execute(moveRequest, {api::toWord(to), fields.rejectReason, fields.failureReason,
                                     fields.outcome, fields.versionBefore, fields.versionAfter,
-                                    fields.jobId, fields.expiresInSeconds, isDecision(to),
-                                    isFinal(to), id, api::toWord(from)}) == 1;
+                                    isDecision(to), isFinal(to), id, api::toWord(from)}) == 1;
 }
 
 void requests::nameCorrection(Transaction &tx, const QUuid &id, const QUuid &correctionId)
@@ -48,18 +47,43 @@ void requests::nameCorrection(Transaction &tx, const QUuid &id, const QUuid &cor
     tx.execute(name, {correctionId, id});
 }
 
-bool requests::approveAtQuorum(Transaction &tx, const QUuid &id, const QUuid &jobId,
+bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
                                qint64 expiresInSeconds)
 {
+    // The parts of a WITH do not see each other's changes in the tables, so both read `approved`.
+    // The job's created_at is its place in the queue. With today's time, a change for next week
+    // would hold up every change of its secret until then. `shredded_at IS NULL` would let
+    // PostgreSQL read the index of all stored values, which its statistics often show as empty.
     static const QString approveRequest = uR"(
-        UPDATE access_requests r
-        SET status = 'approved', job_id = ?, decided_at = now(),
-            expires_at = now() + ?::bigint * interval '1 second'
-        WHERE r.id = ? AND r.status = 'pending' AND r.expires_at > clock_timestamp()
-          AND EXISTS (SELECT FROM users u WHERE u.id = r.requester_id AND u.enabled)
-          AND sb_is_complete(r))"_s;
+        WITH approved AS (
+            UPDATE access_requests r
+            SET status = 'approved', job_id = :job, decided_at = now(),
+                expires_at = greatest(now(), r.not_before) + :seconds::bigint * interval '1 second'
+            WHERE r.id = :request AND r.status = 'pending' AND r.expires_at > clock_timestamp()
+              AND (SELECT u.enabled FROM users u WHERE u.id = r.requester_id) AND sb_is_complete(r)
+            RETURNING r.expires_at, greatest(now(), r.not_before) AS due_at
+        ), kept AS (
+            UPDATE secret_wraps w SET expires_at = approved.expires_at
+            FROM approved WHERE w.request_id = :request AND w.encrypted_value IS NOT NULL
+        )
+        INSERT INTO sync_jobs (id, request_id, correlation_id, job_type, agent_scope, scope_provider, scope_cluster,
+                               payload, location, generates, required_ability, created_at, not_before)
+        SELECT :job::uuid, :request::uuid, ?::uuid, ?::text, ?::jsonb, ?::text, ?::text,
+               ?::jsonb, ?::text, ?::boolean, ?::text, due_at, nullif(due_at, now())
+        FROM approved)"_s;
 
-    return tx.execute(approveRequest, {jobId, expiresInSeconds, id}) == 1;
+    return tx.execute(approveRequest, {{"job", job.id},
+                                       {"request", job.requestId},
+                                       {"seconds", expiresInSeconds},
+                                       job.correlationId,
+                                       job.type.text(),
+                                       jsonText(job.agentScope),
+                                       job.scopeProvider,
+                                       job.scopeCluster,
+                                       jsonText(job.payload),
+                                       job.location,
+                                       job.generates,
+                                       job.requiredAbility}) == 1;
 }
 
 std::vector<QUuid> requests::listAtQuorum(Transaction &tx, int limit)
@@ -68,7 +92,7 @@ std::vector<QUuid> requests::listAtQuorum(Transaction &tx, int limit)
     // votes.
     static const QString listComplete = uR"(
         SELECT r.id FROM access_requests r
-        WHERE r.status = 'pending' AND r.expires_at > now() AND NOT sb_lacks_values(r)
+        WHERE r.status = 'pending' AND r.expires_at > now()
           AND EXISTS (SELECT FROM users u WHERE u.id = r.requester_id AND u.enabled)
           AND CASE WHEN r.min_approvers <= (SELECT count(*) FROM approvals a
                                             WHERE a.request_id = r.id AND a.decision = 'approve')

@@ -3,6 +3,7 @@
 
 #include "server/platform/database/transaction.h"
 #include "server/requests/access_request.h"
+#include "server/requests/decide/request_job.h"
 
 #include <optional>
 #include <vector>
@@ -19,9 +20,6 @@ struct TransitionFields
     std::optional<QString> outcome = {};
     std::optional<QString> versionBefore = {};
     std::optional<QString> versionAfter = {};
-    std::optional<QUuid> jobId = {};
-    /// Sets expires_at to this many seconds from now.
-    std::optional<qint64> expiresInSeconds = {};
 };
 
 namespace requests {
@@ -33,11 +31,12 @@ namespace requests {
 
 void nameCorrection(Transaction &tx, const QUuid &id, const QUuid &correctionId);
 
-/// Approves a pending request that is not overdue if it has a quorum (sb_is_complete). Only
-/// voters who are enabled and eligible now count. Sets job_id, and expires_at to now +
-/// `expiresInSeconds`. The caller must lock the row first, otherwise two concurrent last votes
-/// may miss each other. Returns false without a quorum or if the status was another.
-[[nodiscard]] bool approveAtQuorum(Transaction &tx, const QUuid &id, const QUuid &jobId,
+/// Approves the request of `job` and queues the job, if the request is pending, not overdue and
+/// complete (sb_is_complete). Only voters who are enabled and eligible now count. The request and
+/// its values then expire `expiresInSeconds` after the job is due: now, or at `not_before`. The
+/// caller must lock the row first, otherwise two concurrent last votes may miss each other. Returns
+/// false if nothing has changed.
+[[nodiscard]] bool approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
                                    qint64 expiresInSeconds);
 
 /// Lists pending requests that have a quorum by the rule of approveAtQuorum. An earlier vote

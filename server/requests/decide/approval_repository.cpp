@@ -9,8 +9,8 @@ using namespace Qt::StringLiterals;
 bool approvals::insert(Transaction &tx, const domain::Approval &vote)
 {
     static const QString insertVote = uR"(
-        INSERT INTO approvals (id, request_id, approver_id, decision, comment, knows_access)
-        VALUES (?, ?, ?, ?, ?, true)
+        INSERT INTO approvals (id, request_id, approver_id, decision, comment)
+        VALUES (?, ?, ?, ?, ?)
         ON CONFLICT (request_id, approver_id) DO UPDATE
         SET id = EXCLUDED.id, decision = EXCLUDED.decision, comment = EXCLUDED.comment, created_at = EXCLUDED.created_at,
             counted = true

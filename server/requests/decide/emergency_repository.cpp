@@ -21,11 +21,11 @@ bool emergencies::insert(Transaction &tx, const QUuid &requestId, const QUuid &u
     static const QString insertEmergency = uR"(
         WITH marked AS (
             UPDATE access_requests r SET is_emergency = true
-            WHERE r.id = ? AND r.status = 'pending' AND sb_may_use_emergency(r, ?::uuid)
+            WHERE r.id = ? AND r.status = 'pending' AND sb_may_use_emergency(r, :user::uuid)
             RETURNING r.id)
-        INSERT INTO emergencies (request_id, user_id, reason) SELECT id, ?::uuid, ?::text FROM marked)"_s;
+        INSERT INTO emergencies (request_id, user_id, reason) SELECT id, :user, ?::text FROM marked)"_s;
 
-    return tx.execute(insertEmergency, {requestId, userId, userId, reason}) == 1;
+    return tx.execute(insertEmergency, {requestId, {"user", userId}, reason}) == 1;
 }
 
 void emergencies::tell(Transaction &tx, const QUuid &requestId)
@@ -51,11 +51,11 @@ bool emergencies::closeReview(Transaction &tx, const QUuid &requestId, const QUu
                               const QString &comment)
 {
     static const QString close = uR"(
-        UPDATE emergencies e SET reviewer_id = ?, review_comment = ?, reviewed_at = now()
+        UPDATE emergencies e SET reviewer_id = :user, review_comment = ?, reviewed_at = now()
         FROM access_requests r
-        WHERE e.request_id = ? AND e.reviewed_at IS NULL AND r.id = e.request_id AND sb_may_review(r, ?::uuid))"_s;
+        WHERE e.request_id = ? AND e.reviewed_at IS NULL AND r.id = e.request_id AND sb_may_review(r, :user::uuid))"_s;
 
-    return tx.execute(close, {userId, comment, requestId, userId}) == 1;
+    return tx.execute(close, {{"user", userId}, comment, requestId}) == 1;
 }
 
 } // namespace sb::storage

@@ -60,11 +60,9 @@ Result<RequestDecision::Locked> RequestDecision::lockVisible(Transaction &tx,
                                                              const domain::CallContext &call,
                                                              const QUuid &id) const
 {
-    // Lock before reading, so that the checks see the last committed state. The identity was read
-    // at the start of the call, but a vote depends on the permissions after the lock.
-    auto locked = storage::requests::lock(tx, id)
-                      ? storage::requests::openToDecide(tx, id, call.actor.id)
-                      : std::nullopt;
+    // The identity was read at the start of the call, but a vote depends on the permissions after
+    // the lock.
+    auto locked = storage::requests::lockToDecide(tx, id, call.actor.id);
     if (!locked || !domain::maySee(call.actor, locked->request))
         return notVisible(u"request");
     return std::move(*locked);
@@ -128,7 +126,7 @@ Result<AccessRequest> RequestDecision::approve(const domain::CallContext &call, 
 
         if (!castVote(tx, call, request, domain::Decision::Approve, comment))
             return refused(alreadyVoted(), action, request);
-        const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request);
+        const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request, locked->jobInputs);
         auto details = m_query.details(tx, call, id);
         if (!details)
             return failure(details);
@@ -137,10 +135,10 @@ Result<AccessRequest> RequestDecision::approve(const domain::CallContext &call, 
                           {{u"approves"_s, details->approveCount},
                            {u"required"_s, request.requiredApprovals},
                            {u"became_approved"_s, enqueued.has_value()}})};
-        if (enqueued)
-            events.push_back(*enqueued);
-        if (enqueued)
+        if (enqueued) {
             events.front().decidedAfter = timeToDecision(*details);
+            events.push_back(*enqueued);
+        }
         return Audited<AccessRequest>(std::move(*details), std::move(events));
     });
 }

@@ -4,6 +4,7 @@
 
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/requests/decide/request_dispatch.h"
+#include "server/requests/decide/request_to_decide.h"
 #include "server/requests/query/request_query.h"
 #include "server/requests/request_stop.h"
 
@@ -44,8 +45,7 @@ public:
     int approveComplete(const domain::CallContext &system, int limit) const;
 
 private:
-    /// A request as it is while its row is locked.
-    using Locked = storage::RequestToDecide;
+    using Locked = storage::LockedRequest;
 
     [[nodiscard]] core::Result<Locked>
     lockVisible(storage::Transaction &tx, const domain::CallContext &call, const QUuid &id) const;

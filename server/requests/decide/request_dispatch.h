@@ -4,6 +4,7 @@
 
 #include "server/platform/transactions/audit_log.h"
 #include "server/requests/access_request.h"
+#include "server/requests/decide/request_job.h"
 
 #include <optional>
 
@@ -17,6 +18,10 @@ public:
     /// not reached.
     [[nodiscard]] std::optional<AuditEvent>
     dispatchAtQuorum(storage::Transaction &tx, const domain::AccessRequest &request) const;
+    /// The same, for a caller who has read the inputs under the lock.
+    [[nodiscard]] std::optional<AuditEvent> dispatchAtQuorum(storage::Transaction &tx,
+                                                             const domain::AccessRequest &request,
+                                                             const domain::JobInputs &inputs) const;
 };
 
 } // namespace sb::services

@@ -2,8 +2,6 @@
 
 #include "server/platform/common/scope_match.h"
 
-#include <QJsonArray>
-
 namespace sb::domain {
 
 using namespace Qt::StringLiterals;
@@ -15,7 +13,7 @@ QString textOf(const QUuid &id)
     return id.toString(QUuid::WithoutBraces);
 }
 
-QJsonObject payloadOf(const AccessRequest &request, const std::vector<SecretWrap> &wraps)
+QJsonObject payloadOf(const AccessRequest &request)
 {
     QJsonObject payload{
         {u"request_id"_s, textOf(request.id)},
@@ -29,40 +27,47 @@ QJsonObject payloadOf(const AccessRequest &request, const std::vector<SecretWrap
     };
     if (request.clusterName)
         payload.insert(u"cluster_name"_s, *request.clusterName);
-    if (request.type == RequestType::Patch) {
-        QJsonArray references;
-        for (const SecretWrap &wrap : wraps) {
-            references.append(
-                QJsonObject{{u"wrap_id"_s, textOf(wrap.id)}, {u"key_name"_s, wrap.keyName}});
-        }
-        payload.insert(u"wraps"_s, references);
-        if (!request.generatedValues.isEmpty())
-            payload.insert(u"generate"_s, request.generatedValues);
-    }
     return payload;
+}
+
+/// Adds what a patch writes and removes (docs/agent-protocol.md).
+void addChange(RequestJob &job, const AccessRequest &request, const JobInputs &inputs)
+{
+    job.location = locationText(placeOf(request).location);
+    job.payload.insert(u"wraps"_s, inputs.wraps);
+    job.generates = !request.generatedValues.isEmpty();
+    if (job.generates)
+        job.payload.insert(u"generate"_s, request.generatedValues);
+    if (request.undoesId) {
+        job.requiredAbility = u"undo"_s;
+        job.payload.insert(u"undo"_s, request.undone);
+        // Only those who were warned of newer values have agreed to overwrite them.
+        if (!inputs.isChangedSince)
+            job.payload.insert(u"keep_newer"_s, true);
+    } else if (!request.removedKeys.isEmpty()) {
+        job.requiredAbility = u"remove"_s;
+        job.payload.insert(u"remove"_s, QJsonArray::fromStringList(request.removedKeys));
+    }
 }
 
 } // namespace
 
-api::Job jobFor(const AccessRequest &request, const std::vector<SecretWrap> &wraps,
-                const QUuid &jobId)
+RequestJob jobFor(const AccessRequest &request, const JobInputs &inputs, const QUuid &jobId)
 {
-    const bool patch = request.type == RequestType::Patch;
-    api::Job job{
+    RequestJob job{api::Job{
         .id = jobId,
-        .type = patch ? api::JobType::Patch : api::JobType::Read,
+        .type = request.isPatch() ? api::JobType::Patch : api::JobType::Read,
         .agentScope = {{u"provider"_s, request.targetProviderType}},
         .scopeProvider = request.targetProviderType,
         .scopeCluster = request.clusterName,
-        .payload = payloadOf(request, wraps),
+        .payload = payloadOf(request),
         .requestId = request.id,
         .correlationId = request.id,
-        .generates = !request.generatedValues.isEmpty(),
-    };
+    }};
     if (request.clusterName)
         job.agentScope.insert(u"cluster_name"_s, *request.clusterName);
-    if (patch)
-        job.location = locationText(placeOf(request).location);
+    if (request.isPatch())
+        addChange(job, request, inputs);
     return job;
 }
 

@@ -2,18 +2,33 @@
 #pragma once
 
 #include "server/requests/access_request.h"
-#include "server/requests/values/secret_wrap.h"
 #include "shared/api/job.h"
 
-#include <vector>
+#include <optional>
 
+#include <QJsonArray>
 #include <QUuid>
 
 namespace sb::domain {
 
+/// What a job needs besides its request.
+struct JobInputs
+{
+    /// `wrap_id` and `key_name` of each stored value of a patch.
+    QJsonArray wraps = {};
+    /// For an undo: the secret has changed since the undone request, and approvers were warned.
+    bool isChangedSince = false;
+};
+
+struct RequestJob : api::Job
+{
+    /// Only an agent that names this ability in its claim gets the job. Any other agent would skip
+    /// the part of the payload that it does not know.
+    std::optional<QString> requiredAbility = {};
+};
+
 /// Returns a queued job. Only agents for the request's provider and cluster, if known, may claim
-/// it. `wraps` are the values of a patch. A read has none.
-api::Job jobFor(const AccessRequest &request, const std::vector<SecretWrap> &wraps,
-                const QUuid &jobId);
+/// it.
+RequestJob jobFor(const AccessRequest &request, const JobInputs &inputs, const QUuid &jobId);
 
 } // namespace sb::domain

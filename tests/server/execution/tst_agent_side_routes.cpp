@@ -113,7 +113,7 @@ void TestAgentSideRoutes::storesInTrouble()
              200);
 }
 
-/// Servers of older versions have named the cluster only in the job's scope.
+/// Jobs in upgraded databases may name the cluster only in their scope.
 void TestAgentSideRoutes::theClusterOfAnOlderJob()
 {
     BrokerFixture fixture;

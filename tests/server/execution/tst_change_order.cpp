@@ -208,7 +208,7 @@ private Q_SLOTS:
         const qint64 before = tx.queryRow(countRows).value().integer("how_many"_L1);
         const auto claimed =
             storage::jobs::claim(tx, {.agentId = m_agent, .newClaimId = QUuid::createUuid()});
-        QCOMPARE(claimed.value().job.requestId, first);
+        QCOMPARE(claimed.value().requestId, first);
         const qint64 read = tx.queryRow(countRows).value().integer("how_many"_L1) - before;
         QVERIFY2(read > 0 && read < 5000, qPrintable(QString::number(read)));
     }

@@ -22,7 +22,7 @@ const QByteArray otherJobs = R"(
     INSERT INTO sync_jobs (job_type, scope_provider, scope_cluster, payload, correlation_id, created_at)
     SELECT 'discover', 'vault', 'other' || n % 40, jsonb_build_object('target_provider_type', 'vault'), gen_random_uuid(),
            now() - interval '1 day' + n * interval '1 second'
-    FROM generate_series(1, 40000) n;
+    FROM generate_series(1, :count) n;
     INSERT INTO sync_jobs (job_type, scope_provider, scope_cluster, payload, correlation_id)
     SELECT 'discover', 'vault', 'mine', jsonb_build_object('target_provider_type', 'vault'), gen_random_uuid()
     FROM generate_series(1, 20) n;)";
@@ -35,11 +35,19 @@ class TestClaimCost : public QObject
 
 private Q_SLOTS:
 
+    void jobsOfOtherStoresCostNothing_data()
+    {
+        QTest::addColumn<int>("count");
+        QTest::newRow("few enough for PostgreSQL to prefer a scan") << 2'000;
+        QTest::newRow("many") << 40'000;
+    }
+
     void jobsOfOtherStoresCostNothing()
     {
+        QFETCH(const int, count);
         test::TestDatabase db;
         const QString owner = PostgresFixture::ownerUrl(db.url);
-        test::runSql(owner, otherJobs);
+        test::runSql(owner, QByteArray(otherJobs).replace(":count", QByteArray::number(count)));
         test::runSql(owner, "VACUUM ANALYZE");
         const auto rowsRead = [&] {
             return test::sqlValue(owner,

@@ -37,6 +37,7 @@ private Q_SLOTS:
     void scopeDecides();
     void onePatchPerLocation();
     void expiredRequestsAreNotClaimed();
+    void aClaimOnlyLengthensTheLifeOfItsValues();
     void claimLiftsTheWraps();
     void renewIsBounded();
     void renewNeedsTheLiveClaim();
@@ -134,6 +135,21 @@ void TestJobQueue::onePatchPerLocation()
         fixture.value("SELECT id FROM sync_jobs WHERE request_id = " + quoted(first)));
     QVERIFY(fixture.queue.complete(JobFixture::asAgent(agent), job, {.succeeded = true}));
     QCOMPARE(fixture.claimed(agent).requestId, second);
+}
+
+void TestJobQueue::aClaimOnlyLengthensTheLifeOfItsValues()
+{
+    JobFixture fixture;
+    fixture.setWorkflow("wrap_ttl_approved_seconds = 3600, wrap_ttl_claimed_seconds = 600");
+    fixture.approvedPatch({{u"EARLY"_s, "v"}, {u"LATE"_s, "v"}});
+    fixture.approvedPatch({{u"OTHER"_s, "v"}});
+    fixture.sql("UPDATE secret_wraps SET expires_at = now() + interval '5 minutes' WHERE key_name "
+                "<> 'LATE'");
+    fixture.claimed(fixture.mint());
+    QCOMPARE(fixture.value(R"(
+                 SELECT string_agg(w.key_name, ' ') FROM secret_wraps w, sync_jobs j
+                 WHERE w.expires_at = j.claimed_at + interval '600 seconds')"),
+             u"EARLY"_s);
 }
 
 void TestJobQueue::expiredRequestsAreNotClaimed()

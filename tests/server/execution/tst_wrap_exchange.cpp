@@ -285,7 +285,7 @@ void TestWrapExchange::agentHasNoSayInTheKmsKey()
         posted.envelope->dekKmsKeyId = said;
         QVERIFY(fixture.exchange.post(call, posted));
     }
-    // Rows of older servers have no key id.
+    // Rows in upgraded databases may have no key id.
     const auto dek = fixture.exchange.issueDek(call);
     fixture.sql("UPDATE issued_deks SET kms_key_id = NULL, kms_mark = NULL");
     QVERIFY(fixture.exchange.post(call, underDek(request, *dek, "v")));

@@ -71,6 +71,7 @@ private Q_SLOTS:
     void whatNeedsNoVoteWaitsForDisabling();
     void anAccessThatStartsMeanwhileEndsWithItsEvent();
     void endingSuchAnAccessCausesNoDeadlock();
+    void aCompletionWaitsForTheRequestBeforeItLocksTheJob();
 
 private:
     static void disable(JobFixture &fixture, const QUuid &user, services::EndedRequests &stopped);
@@ -449,6 +450,28 @@ void TestRequestStop::endingSuchAnAccessCausesNoDeadlock()
     QCOMPARE(std::ssize(stopped.events), stopped.stopped + 1);
     QVERIFY(ended.empty());
     QCOMPARE(fixture.count("secret_wraps WHERE shredded_at IS NULL"), 0);
+}
+
+void TestRequestStop::aCompletionWaitsForTheRequestBeforeItLocksTheJob()
+{
+    JobFixture fixture;
+    const QUuid agent = fixture.mint();
+    const QUuid request = fixture.approvedPatch();
+    const QUuid job = fixture.claimed(agent).id;
+    std::optional<api::Job> seen;
+    std::future<QString> completing;
+    {
+        storage::Transaction stop(fixture.db.database.connection());
+        const auto locked = storage::requests::findForUpdate(stop, request).value();
+        completing = runOnce(fixture, [&](storage::Transaction &tx) {
+            seen = storage::jobs::lockWithRequest(tx, job);
+        });
+        QVERIFY(QTest::qWaitFor([&] { return countWaiting(stop) == 1; }, 20'000));
+        QVERIFY(services::RequestStop().end(stop, locked, RequestStatus::Cancelled));
+        stop.commit();
+    }
+    QCOMPARE(completing.get(), QString());
+    QCOMPARE(seen.value().status.text(), u"expired"_s);
 }
 
 QTEST_GUILESS_MAIN(TestRequestStop)

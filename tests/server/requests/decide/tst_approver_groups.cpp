@@ -240,7 +240,7 @@ private Q_SLOTS:
     void theDatabaseAgreesWithThePublishedRule();
     void tooFewPeopleAreNamed();
     void aLargeGroupDoesNotCrowdOutASmallOne();
-    void olderServersDoNothingWeaker();
+    void aRequestKeepsTheGroupsOfItsSubmission();
 };
 
 void TestApproverGroups::eachGroupMustApprove()
@@ -361,41 +361,23 @@ void TestApproverGroups::aLargeGroupDoesNotCrowdOutASmallOne()
         u"12 from “team”: open. Can approve: T100, T101, T102, T103, T104, T105, T106, T107 and others"_s);
 }
 
-/// The statements are those of version 0.2.0, reduced to what matters.
-void TestApproverGroups::olderServersDoNothingWeaker()
+void TestApproverGroups::aRequestKeepsTheGroupsOfItsSubmission()
 {
     GroupFixture fixture;
     fixture.need({1, 1});
     const QUuid id = fixture.submitted(fixture.dora, RequestFixture::aRead());
-    const auto voteThere = [&](const QString &role) {
-        fixture.sql("INSERT INTO approvals (request_id, approver_id, decision) VALUES (" +
-                    quoted(id) + ", " + quoted(fixture.addUser(role, {role})) + ", 'approve')");
-        return fixture.value("WITH changed AS (UPDATE access_requests r SET status = 'approved' "
-                             "WHERE r.status = 'pending' "
-                             "AND r.min_approvers <= (SELECT count(*) FROM approvals a WHERE "
-                             "sb_may_vote(r, a.approver_id)) "
-                             "RETURNING 1) SELECT count(*) FROM changed");
-    };
-    QCOMPARE(voteThere(u"team"_s), u"0"_s);
-    QCOMPARE(voteThere(u"security"_s), u"1"_s);
-
-    const QString submit =
-        u"INSERT INTO access_requests SELECT (jsonb_populate_record(r, "
-        "jsonb_build_object('id', gen_random_uuid(), 'further_groups', NULL))).* FROM access_requests r"_s;
-    const QString removeRole = u"DELETE FROM roles WHERE name = 'security'"_s;
-    QCOMPARE(fixture.refusalOf(submit), u"53000"_s);
-    QCOMPARE(fixture.refusalOf(removeRole), u"53000"_s);
     QCOMPARE(fixture.refusalOf(u"UPDATE workflow_definitions SET min_approvers = 0"_s), u"23514"_s);
-
     fixture.need({1});
-    QCOMPARE(fixture.refusalOf(submit), QString());
-    QCOMPARE(fixture.refusalOf(removeRole), u"53000"_s);
+
+    QVERIFY(fixture.approve(fixture.addUser(u"Tom"_s, {u"team"_s}), id).isPending());
+    QCOMPARE(fixture.decision.approveComplete(RequestFixture::asSystem(), 10), 0);
+    QCOMPARE(fixture.count("sync_jobs"), 0);
     {
         storage::Transaction tx(fixture.db.database.connection(), storage::Access::ReadOnly);
         QVERIFY(storage::roles::useOf(tx, fixture.roles[1]).byOpenRequest);
     }
-    QVERIFY(fixture.decision.cancel(fixture.as(fixture.dora), id));
-    QCOMPARE(fixture.refusalOf(removeRole), QString());
+    fixture.approve(fixture.addUser(u"Sam"_s, {u"security"_s}), id);
+    QCOMPARE(fixture.statusOf(id), u"approved"_s);
 }
 
 QTEST_GUILESS_MAIN(TestApproverGroups)

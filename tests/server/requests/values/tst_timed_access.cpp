@@ -100,11 +100,7 @@ private Q_SLOTS:
     {
         const QUuid id = readyToReveal();
         QCOMPARE(codeOf(again(id)), u"wrong_state"_s);
-        // This is how version 0.2.0 reveals.
-        m_fixture->sql(
-            "UPDATE secret_wraps SET consumed_at = clock_timestamp(), consumed_by_user = " +
-            quoted(m_fixture->dora) +
-            ", encrypted_value = NULL, shredded_at = now() WHERE key_name = 'K'");
+        QCOMPARE(reveal(id), u"none"_s);
         QCOMPARE(m_fixture->count(
                      "request_accesses a JOIN secret_wraps w USING (request_id) WHERE w.expires_at "
                      "= a.ends_at AND "
@@ -115,19 +111,6 @@ private Q_SLOTS:
         QCOMPARE(reveal(executed(again(id).value().id)), u"none"_s);
         QVERIFY(end && m_fixture->stored(id)->accessEndsAt == end);
         QCOMPARE(m_fixture->count("request_accesses"), 1);
-    }
-
-    void anOlderServerTakesNoApproval()
-    {
-        const auto vote = [&](const QUuid &id) {
-            storage::Transaction tx(m_fixture->db.database.connection());
-            tx.execute(
-                u"INSERT INTO approvals (request_id, approver_id, decision) VALUES (?, ?, 'approve')"_s,
-                {id, m_fixture->abe});
-        };
-        vote(m_fixture->submitted(m_fixture->dora, readFor({})));
-        const QUuid lasting = m_fixture->submitted(m_fixture->dora, readFor(3600));
-        QVERIFY_THROWS_EXCEPTION(storage::StorageError, vote(lasting));
     }
 
     void withoutARevealItNeverStarts()
@@ -269,12 +252,11 @@ private Q_SLOTS:
         const QUuid first = running();
         {
             storage::Transaction tx(m_fixture->db.database.connection());
+            tx.execute(u"UPDATE users SET enabled = false WHERE id = ?"_s, {m_fixture->dora});
             const auto stopped = services::endRequestsOfDisabled(tx, m_fixture->dora);
             QCOMPARE(stopped.events.at(0).action, u"request.end_access"_s);
+            tx.commit();
         }
-        // That was rolled back. Version 0.2.0 changes only the user.
-        QVERIFY(m_fixture->stored(first)->accessIsRunning == true);
-        m_fixture->sql("UPDATE users SET enabled = false WHERE id = " + quoted(m_fixture->dora));
         m_fixture->sql("UPDATE users SET enabled = true");
         QCOMPARE(codeOf(again(first)) + reveal(first, "L"), u"wrong_statewrap_expired"_s);
     }

@@ -1,4 +1,5 @@
-// The database lets a request wait for its values, and gives each value one supplier.
+// A request waits for its values, and each value has one supplier.
+#include "server/notifications/notification_outbox_repository.h"
 #include "server/notifications/notification_text.h"
 #include "server/notifications/reminder_repository.h"
 #include "server/requests/decide/emergency_rules.h"
@@ -48,6 +49,14 @@ private:
         return codeOf(m_supply->enter(m_fixture->as(m_fixture->admin), id, u"K"_s, bytes("v")));
     }
 
+    void disableDora()
+    {
+        storage::Transaction tx(m_fixture->db.database.connection());
+        tx.execute(u"UPDATE users SET enabled = false WHERE id = ?"_s, {m_fixture->dora});
+        (void)services::endRequestsOfDisabled(tx, m_fixture->dora);
+        tx.commit();
+    }
+
     /// Returns the text of the only mail that is due.
     QString mail()
     {
@@ -83,18 +92,63 @@ private Q_SLOTS:
         m_fixture->kms.available = true;
     }
 
-    /// These are the statements of a server that knows no asked values.
-    void theDatabaseRefusesVotesAndApproval()
+    void noVoteAndNoSweeperApproveWithoutTheValues()
     {
         const QUuid id = ask(m_email);
-        m_fixture->sql("UPDATE access_requests SET status = 'approved'");
-        QCOMPARE(m_fixture->statusOf(id), u"pending"_s);
+        QCOMPARE(codeOf(m_fixture->decision.approve(m_fixture->as(m_fixture->abe), id, {})),
+                 u"wrong_state"_s);
+        QCOMPARE(m_fixture->count("approvals"), 0);
+        m_fixture->sql("UPDATE access_requests SET min_approvers = 0");
+        QCOMPARE(m_fixture->decision.approveComplete(JobFixture::asSystem(), 10), 0);
         storage::Transaction tx(m_fixture->db.database.connection());
-        QVERIFY_THROWS_EXCEPTION(
-            storage::StorageError,
-            tx.execute(
-                u"INSERT INTO approvals (request_id, approver_id, decision) VALUES (?, ?, 'approve')"_s,
-                {id, m_fixture->abe}));
+        const auto request = storage::requests::findForUpdate(tx, id).value();
+        QVERIFY(!services::RequestDispatch().dispatchAtQuorum(tx, request));
+    }
+
+    void aVoteThatRacesWithTheLastValueQueuesAllValuesOrNothing()
+    {
+        std::vector<QUuid> ids;
+        for (int round = 0; round < test::rounds; ++round)
+            ids.push_back(ask(m_email));
+        const auto abe = m_fixture->as(m_fixture->abe);
+        std::atomic<int> entered = 0;
+        std::atomic<int> approved = 0;
+        test::race(*m_fixture, [&](int racer, int round) {
+            const QUuid &id = ids[static_cast<std::size_t>(round)];
+            if (racer == 0)
+                entered += enter(id) == "none"_L1;
+            // Some of these attempts come before the value, and some after it.
+            for (int attempt = 0; racer > 0 && racer < 4 && attempt < 5; ++attempt)
+                approved += m_fixture->decision.approve(abe, id, {}).has_value();
+        });
+        QCOMPARE(entered.load(), test::rounds);
+        QCOMPARE(m_fixture->count("approvals"), approved.load());
+        QCOMPARE(m_fixture->count("sync_jobs"), approved.load());
+        QCOMPARE(m_fixture->count("sync_jobs WHERE jsonb_array_length(payload -> 'wraps') <> 2"),
+                 0);
+    }
+
+    void noLinkOutlivesADisablingThatRacesWithIt()
+    {
+        const QUuid id = ask({});
+        const auto dora = m_fixture->as(m_fixture->dora);
+        for (int round = 0; round < test::rounds; ++round) {
+            std::atomic<bool> hasLink = false;
+            QByteArray token;
+            std::jthread requester([&] {
+                while (const auto made = m_supply->createLink(dora, id, u"K"_s)) {
+                    token = QByteArrayView(made->url.view()).last(43).toByteArray();
+                    hasLink = true;
+                }
+                m_fixture->db.database.closeThreadConnection();
+            });
+            const bool hadLink = QTest::qWaitFor([&] { return hasLink.load(); }, 60'000);
+            disableDora();
+            requester.join();
+            m_fixture->sql("UPDATE users SET enabled = true");
+            QVERIFY(hadLink);
+            QCOMPARE(codeOf(m_supply->openLink({}, bytes(token))), u"not_found"_s);
+        }
     }
 
     void noEmergencyAndNoReminderComeBeforeTheValues()
@@ -173,10 +227,9 @@ private Q_SLOTS:
         QCOMPARE(codeOf(m_supply->enterByLink({}, token, bytes("v"))), u"not_found"_s);
         m_fixture->grant(m_fixture->dora, u"developer"_s);
         QVERIFY(m_supply->openLink({}, token));
-        const QByteArray ofDora = " WHERE id = " + quoted(m_fixture->dora);
-        m_fixture->sql("UPDATE users SET enabled = false" + ofDora);
+        disableDora();
         QCOMPARE(enter(id), u"not_found"_s);
-        m_fixture->sql("UPDATE users SET enabled = true" + ofDora);
+        m_fixture->sql("UPDATE users SET enabled = true");
         QVERIFY(!m_supply->openLink({}, token));
         QCOMPARE(enter(id), u"none"_s);
     }

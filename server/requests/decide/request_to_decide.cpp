@@ -1,0 +1,70 @@
+#include "server/requests/decide/request_to_decide.h"
+
+#include "server/platform/database/object_rows.h"
+#include "server/requests/access_request_repository.h"
+#include "server/requests/decide/emergency_repository.h"
+#include "server/requests/quorum_column.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// SQL columns for a row `r` of access_requests.
+const QString jobInputColumns = uR"(
+    jsonb_build_object('wraps', ARRAY(
+        SELECT jsonb_build_object('wrap_id', w.id, 'key_name', w.key_name) FROM secret_wraps w
+        WHERE w.request_id = r.id AND w.superseded_at IS NULL ORDER BY w.created_at, w.id)) AS job_values,
+    r.undoes_id IS NOT NULL
+        AND sb_changed_since(r, r.undone ->> 'version_after', (r.undone ->> 'executed_at')::timestamptz) AS changed_since)"_s;
+
+domain::JobInputs jobInputsFrom(const Row &row)
+{
+    return {.wraps = row.jsonObject("job_values"_L1).value("wraps"_L1).toArray(),
+            .isChangedSince = row.flag("changed_since"_L1)};
+}
+
+} // namespace
+
+std::optional<LockedRequest> requests::lockToDecide(Transaction &tx, const QUuid &id,
+                                                    const QUuid &voterId)
+{
+    static const QString readRequest =
+        u"SELECT "_s +
+        QStringList{columnsOf<api::AccessRequest>(u"r"_s), columnsOf<domain::Snapshot>(u"r"_s),
+                    emergencyColumn, quorumColumn, jobInputColumns}
+            .join(u", "_s) +
+        uR"(, cardinality(array_remove(sb_approvals(r), 0)) AS approve_count,
+            CASE WHEN r.access_seconds IS NOT NULL OR r.access_request_id IS NOT NULL
+                 THEN sb_access_runs(coalesce(r.access_request_id, r.id)) END AS access_is_running,
+            r.expires_at <= clock_timestamp() AS overdue, sb_may_vote(r, ?::uuid) AS eligible
+        FROM access_requests r WHERE r.id = ?)"_s;
+
+    // Two statements: one that waits for the lock does not see votes that commit during the wait.
+    if (!lock(tx, id))
+        return std::nullopt;
+    const Row row = tx.queryRow(readRequest, {voterId, id}).value();
+    auto request = objectFrom<domain::AccessRequest>(row);
+    request.snapshot = objectFrom<domain::Snapshot>(row);
+    request.emergency = emergencyFrom(row);
+    readColumn(row, "access_is_running"_L1, request.accessIsRunning);
+    request.requiredApprovals = api::approvalsNeeded(request.snapshot);
+    request.approveCount = static_cast<int>(row.integer("approve_count"_L1));
+    if (auto quorum = quorumFrom(row, request.isPending()))
+        domain::setQuorum(request, std::move(*quorum));
+    return LockedRequest{.request = std::move(request),
+                         .jobInputs = jobInputsFrom(row),
+                         .isOverdue = row.flag("overdue"_L1),
+                         .isEligible = row.flag("eligible"_L1)};
+}
+
+domain::JobInputs requests::readJobInputs(Transaction &tx, const QUuid &id)
+{
+    static const QString readInputs =
+        u"SELECT "_s + jobInputColumns + u" FROM access_requests r WHERE r.id = ?"_s;
+
+    return jobInputsFrom(tx.queryRow(readInputs, {id}).value());
+}
+
+} // namespace sb::storage
