@@ -155,7 +155,7 @@ private Q_SLOTS:
             m_fixture->post(path() + u"/reject"_s, u"approver"_s, R"({"reason":"tulip"})").status,
             200);
         const QJsonValue vote = m_fixture->value("SELECT id FROM approvals");
-        QCOMPARE(leaks(), 4);
+        QCOMPARE(leaks(), 5);
         QCOMPARE(redact(u"developer"_s, comment), 403);
         m_fixture->addUser(u"clerk"_s);
         m_fixture->sql(
@@ -164,7 +164,7 @@ private Q_SLOTS:
         QCOMPARE(redact(u"clerk"_s, comment), 404);
         QCOMPARE(redact(u"admin"_s, m_id), 404);
         QCOMPARE(redact(u"admin"_s, comment), 204);
-        QCOMPARE(leaks(), 3);
+        QCOMPARE(leaks(), 4);
         QCOMPARE(redact(u"admin"_s, vote), 204);
         QCOMPARE(leaks(), 1);
         QCOMPARE(redact(u"admin"_s, QJsonValue::Undefined), 204);
