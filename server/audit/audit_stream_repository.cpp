@@ -64,7 +64,7 @@ std::vector<domain::ChangeEvent> audit_stream::listChanges(Transaction &tx,
                    WHEN 'wrap' THEN w.request_id
                    WHEN 'job' THEN j.request_id
                END AS access_request
-        FROM (SELECT * FROM audit_events
+        FROM (SELECT *, call_id AS request_id FROM audit_events
               WHERE (xid, seq) > (?::xid8, ?::bigint) AND status <> 'denied'
                 AND xid < sb_position(pg_snapshot_xmin(pg_current_snapshot()))
               ORDER BY xid, seq
@@ -149,7 +149,7 @@ std::vector<domain::ChangeEvent> audit_stream::listMatching(Transaction &tx,
 {
     static const QString listEvents = selectEvents +
                                       uR"(, coalesce(u.email, a.name, s.name) AS actor_display
-        FROM (SELECT * FROM audit_events
+        FROM (SELECT *, call_id AS request_id FROM audit_events
               WHERE (xid, seq) > (?::xid8, ?::bigint) AND (xid, seq) <= (?::xid8, ?::bigint)
                 AND (?::text IS NULL OR actor = ?) AND (?::text IS NULL OR action = ?)
                 AND (?::text IS NULL OR resource = ?) AND (?::uuid IS NULL OR correlation_id = ?)

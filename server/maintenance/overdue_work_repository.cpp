@@ -18,7 +18,7 @@ OverdueWork overdue_work::count(Transaction &tx, std::chrono::seconds tolerance)
                 WHERE w.shredded_at IS NULL AND w.expires_at < line.at
                   AND r.status NOT IN ('pending', 'approved')) AS wraps,
                (SELECT count(*) FROM notification_outbox n, line
-                WHERE n.finished_at IS NULL AND least(n.next_attempt_at, n.due_at) < line.at) AS notifications)"_s;
+                WHERE n.finished_at IS NULL AND n.due_at < line.at) AS notifications)"_s;
     const Row row = tx.queryRow(count, {qint64(tolerance.count())}).value();
     return {.requests = row.integer("requests"_L1),
             .wraps = row.integer("wraps"_L1),

@@ -75,7 +75,7 @@ std::vector<domain::Notification> deliveries::claimDue(Transaction &tx, const QU
 {
     // Finds each receiver with waiting messages by one step in the index. Reads no more rows per
     // receiver than may be delivered. `turn_at` puts the requesters in turns (sb_take_turn). A
-    // topic of a later version waits for a server that knows it.
+    // message of a later version waits for a server that knows it.
     static const QString claim = uR"(
         WITH RECURSIVE waiting (receiver) AS (
             (SELECT receiver FROM notification_outbox WHERE finished_at IS NULL ORDER BY receiver LIMIT 1)
@@ -86,8 +86,8 @@ std::vector<domain::Notification> deliveries::claimDue(Transaction &tx, const QU
         due AS (
             SELECT d.id FROM (SELECT DISTINCT ON (l.channel) l.* FROM waiting w CROSS JOIN LATERAL (
                 SELECT o.id, o.channel, o.attempts, o.turn_at FROM notification_outbox o
-                WHERE o.receiver = w.receiver AND o.finished_at IS NULL AND least(o.next_attempt_at, o.due_at) <= now()
-                  AND jsonb_exists(?::jsonb, coalesce(o.topic, o.event))
+                WHERE o.receiver = w.receiver AND o.finished_at IS NULL AND o.due_at <= now()
+                  AND jsonb_exists(?::jsonb, o.event)
                   AND NOT jsonb_exists(?::jsonb, o.channel)
                   AND (split_part(o.channel, ':', 1) <> ALL (?::text[]) OR o.created_at < now() - interval '5 minutes')
                 ORDER BY o.attempts, o.turn_at
@@ -96,14 +96,14 @@ std::vector<domain::Notification> deliveries::claimDue(Transaction &tx, const QU
             ORDER BY d.attempts, d.turn_at LIMIT ?),
         free AS (
             SELECT o.id FROM notification_outbox o
-            WHERE o.id IN (SELECT id FROM due) AND o.finished_at IS NULL AND least(o.next_attempt_at, o.due_at) <= now()
+            WHERE o.id IN (SELECT id FROM due) AND o.finished_at IS NULL AND o.due_at <= now()
             FOR UPDATE SKIP LOCKED),
         claimed AS (
             UPDATE notification_outbox
             SET claim_id = ?, attempts = attempts + 1,
-                next_attempt_at = now() + CASE WHEN starts_with(channel, 'email:') THEN ?::bigint ELSE ?::bigint END * interval '1 second'
+                due_at = now() + CASE WHEN starts_with(channel, 'email:') THEN ?::bigint ELSE ?::bigint END * interval '1 second'
             WHERE id IN (SELECT id FROM free)
-            RETURNING id, request_id, coalesce(topic, event) AS event, channel, receiver, attempts, created_at, actor_id)
+            RETURNING id, request_id, event, channel, receiver, attempts, created_at, actor_id)
         SELECT c.id, c.request_id, c.event, c.channel, c.receiver, c.attempts, sb_us(c.created_at) AS at,
                floor(extract(epoch FROM now() - c.created_at))::bigint AS age, r.type,
                coalesce(nullif(u.display_name, ''), u.email) AS requester_name, u.email AS requester_email, r.target_provider_type,
@@ -153,7 +153,7 @@ bool deliveries::postpone(Transaction &tx, const QUuid &id, const QUuid &claimId
                           std::chrono::seconds pause, const QString &fault)
 {
     static const QString waitMore = uR"(
-        UPDATE notification_outbox SET next_attempt_at = now() + ?::bigint * interval '1 second', fault = ?
+        UPDATE notification_outbox SET due_at = now() + ?::bigint * interval '1 second', fault = ?
         WHERE id = ? AND claim_id = ? AND finished_at IS NULL)"_s;
 
     return tx.execute(waitMore, {pause.count(), fault, id, claimId}) == 1;

@@ -32,10 +32,10 @@ int reminders::queueDue(Transaction &tx, int limit)
         done AS (
             DELETE FROM request_reminders m USING due WHERE m.request_id = due.id AND NOT due.is_pending),
         queued AS (
-            INSERT INTO notification_outbox (request_id, topic, actor_id, channel)
+            INSERT INTO notification_outbox (request_id, event, actor_id, channel)
             SELECT DISTINCT ON (u.id) due.id, 'waiting', u.id, 'email:' || u.email
             FROM due JOIN users u ON u.id = ANY (due.people)
-            WHERE NOT EXISTS (SELECT FROM notification_outbox o WHERE o.topic = 'waiting' AND o.actor_id = u.id AND o.finished_at IS NULL))
+            WHERE NOT EXISTS (SELECT FROM notification_outbox o WHERE o.event = 'waiting' AND o.actor_id = u.id AND o.finished_at IS NULL))
         SELECT count(*) AS how_many FROM due)"_s;
 
     if (!tx.queryRow(takeTurn).value().flag("has_turn"_L1))

@@ -10,7 +10,7 @@ void outbox::add(Transaction &tx, const QUuid &requestId, domain::NotificationEv
                  const QStringList &channels, const std::optional<QUuid> &actorId)
 {
     static const QString addMessages = uR"(
-        INSERT INTO notification_outbox (request_id, topic, actor_id, channel)
+        INSERT INTO notification_outbox (request_id, event, actor_id, channel)
         SELECT ?::uuid, ?::text, ?::uuid, jsonb_array_elements_text(?::jsonb))"_s;
 
     if (!channels.isEmpty())

@@ -209,7 +209,7 @@ static void askBackAndDecline(Visitor &person, WebFixture &fixture)
     };
     for (const QString &who : {u"developer"_s, u"carla"_s, u"approver"_s})
         QCOMPARE(comment(who), 201);
-    const QByteArray answers = "notification_outbox WHERE topic = 'answered'";
+    const QByteArray answers = "notification_outbox WHERE event = 'answered'";
     QCOMPARE(broker.count(answers), 0);
     QCOMPARE(comment(u"developer"_s), 201);
     QCOMPARE(broker.value("SELECT string_agg(channel, ' ') FROM " + answers),

@@ -143,7 +143,7 @@ std::vector<NamedGrant> group_roles::removeLapsed(Transaction &tx,
               AND NOT EXISTS (SELECT FROM user_groups i
                               JOIN group_roles r ON r.group_name = i.group_name
                               WHERE i.user_id = g.user_id AND r.role_id = g.role_id AND r.scope = g.scope)
-            RETURNING *, NULL::timestamptz AS ends_at)
+            RETURNING *)
         SELECT )"_s + columnsOf<api::UserRole>() +
                                               uR"(,
                (SELECT name FROM roles WHERE roles.id = lapsed.role_id) AS role_name
@@ -162,7 +162,7 @@ std::vector<NamedGrant> group_roles::addMissing(Transaction &tx, const std::opti
             JOIN group_roles r ON r.group_name = i.group_name
             WHERE ?::uuid IS NULL OR i.user_id = ?::uuid
             ON CONFLICT DO NOTHING
-            RETURNING *, NULL::timestamptz AS ends_at)
+            RETURNING *)
         SELECT )"_s + columnsOf<api::UserRole>() +
                                             uR"(,
                (SELECT name FROM roles WHERE roles.id = missing.role_id) AS role_name

@@ -216,7 +216,7 @@ Result<void> RoleAdmin::remove(const domain::CallContext &call, const QUuid &id,
         const auto grants = storage::user_roles::listOfRole(tx, id);
         std::vector<AuditEvent> events = removeEndedGrants(tx);
         for (const api::UserRole &grant : grants) {
-            // The database deletes no role that a grant with an end has.
+            // A grant that has ended since the list was read has its event already.
             if (!grant.endsAt || storage::user_roles::remove(tx, grant.id))
                 events.push_back(revokeEvent(grant, role->name));
         }

@@ -27,7 +27,7 @@ bool user_roles::insert(Transaction &tx, const api::UserRole &grant)
 {
     static const QString insertGrant = uR"(
         INSERT INTO user_roles (id, user_id, role_id, scope, granted_by) VALUES (?, ?, ?, ?::jsonb, ?)
-        ON CONFLICT (user_id, role_id, sb_scope_key(scope)) DO NOTHING)"_s;
+        ON CONFLICT (user_id, role_id, sb_scope_key(scope), (ends_at IS NULL)) DO NOTHING)"_s;
 
     return tx.execute(insertGrant, {grant.id, grant.userId, grant.roleId, jsonText(grant.scope),
                                     grant.grantedBy}) == 1;
@@ -35,8 +35,8 @@ bool user_roles::insert(Transaction &tx, const api::UserRole &grant)
 
 void user_roles::putEnding(Transaction &tx, const api::UserRole &grant)
 {
-    static const QString putGrant = insertInto<api::UserRole>(u"ending_roles"_s) + uR"(
-        ON CONFLICT (user_id, role_id, sb_scope_key(scope))
+    static const QString putGrant = insertInto<api::UserRole>(u"user_roles"_s) + uR"(
+        ON CONFLICT (user_id, role_id, sb_scope_key(scope), (ends_at IS NULL))
         DO UPDATE SET id = excluded.id, granted_by = excluded.granted_by, granted_at = now(), ends_at = excluded.ends_at)"_s;
 
     tx.execute(putGrant, newRowOf(grant));
@@ -47,9 +47,9 @@ std::vector<api::UserRole> user_roles::removeEnded(Transaction &tx, int limit)
     // The clock of held_roles. now() is from before the wait for a lock.
     static const QString deleteEnded = uR"(
         WITH ended AS (
-            DELETE FROM ending_roles
-            WHERE id = ANY (ARRAY(SELECT id FROM ending_roles WHERE ends_at <= statement_timestamp() LIMIT ? FOR UPDATE SKIP LOCKED))
-            RETURNING *, false AS from_group)
+            DELETE FROM user_roles
+            WHERE id = ANY (ARRAY(SELECT id FROM user_roles WHERE ends_at <= statement_timestamp() LIMIT ? FOR UPDATE SKIP LOCKED))
+            RETURNING *)
         SELECT )"_s + columnsOf<api::UserRole>() +
                                        u" FROM ended"_s;
 
@@ -114,9 +114,8 @@ domain::Page<api::UserRole> user_roles::list(Transaction &tx, const std::optiona
 bool user_roles::remove(Transaction &tx, const QUuid &id)
 {
     static const QString deleteGrant = u"DELETE FROM user_roles WHERE id = ?"_s;
-    static const QString deleteEnding = u"DELETE FROM ending_roles WHERE id = ?"_s;
 
-    return tx.execute(deleteGrant, {id}) == 1 || tx.execute(deleteEnding, {id}) == 1;
+    return tx.execute(deleteGrant, {id}) == 1;
 }
 
 QStringList user_roles::permissionsOf(Transaction &tx, const QUuid &userId)
@@ -158,7 +157,7 @@ bool user_roles::hasGrantByHand(Transaction &tx, const QUuid &userId)
 bool user_roles::isHeld(Transaction &tx, const QUuid &roleId)
 {
     static const QString findHolder = uR"(
-        SELECT EXISTS (SELECT FROM user_roles WHERE role_id = ? AND scope = '{}'::jsonb) AS held)"_s;
+        SELECT EXISTS (SELECT FROM user_roles WHERE role_id = ? AND scope = '{}'::jsonb AND ends_at IS NULL) AS held)"_s;
 
     return tx.queryRow(findHolder, {roleId}).value().flag("held"_L1);
 }
@@ -179,12 +178,12 @@ user_roles::Holders user_roles::holdersOf(Transaction &tx, const QString &first,
         SELECT count(*) > 0 AS of_first, coalesce(bool_or(held.permissions @> ?::jsonb), false) AS of_all
         FROM (SELECT jsonb_agg(each.permission) AS permissions
               FROM users u
-              JOIN user_roles g ON g.user_id = u.id AND g.scope = '{}'::jsonb
+              JOIN user_roles g ON g.user_id = u.id AND g.scope = '{}'::jsonb AND g.ends_at IS NULL
               JOIN roles r ON r.id = g.role_id
               CROSS JOIN LATERAL jsonb_array_elements_text(r.permissions) AS each (permission)
               WHERE u.enabled AND u.kind = 'person'
                 AND u.id IN (SELECT h.user_id FROM user_roles h JOIN roles s ON s.id = h.role_id
-                             WHERE h.scope = '{}'::jsonb AND jsonb_exists(s.permissions, ?))
+                             WHERE h.scope = '{}'::jsonb AND h.ends_at IS NULL AND jsonb_exists(s.permissions, ?))
               GROUP BY u.id) AS held)"_s;
 
     const Row row = tx.queryRow(findHolders, {jsonText(all), first}).value();

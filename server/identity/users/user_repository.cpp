@@ -10,7 +10,8 @@ namespace {
 
 /// In ORDER BY, a time column needs its table name. The bare name refers to the converted number in
 /// this list, which has no index.
-const QString selectUser = u"SELECT "_s + columnsOf<api::User>() + u", password_hash FROM users "_s;
+const QString selectUser = u"SELECT "_s + columnsOf<api::User>() + uR"(, password_hash
+    FROM (SELECT *, password_is_temporary AS must_change_password FROM users) AS users )"_s;
 
 std::optional<UserWithPassword> userFrom(const std::optional<Row> &row)
 {
@@ -25,7 +26,7 @@ std::optional<UserWithPassword> userFrom(const std::optional<Row> &row)
 bool users::insert(Transaction &tx, const api::User &user, const QString &passwordHash)
 {
     static const QString insertUser = uR"(
-        INSERT INTO users (id, email, display_name, kind, password_hash, must_change_password)
+        INSERT INTO users (id, email, display_name, kind, password_hash, password_is_temporary)
         VALUES (?, ?, ?, ?, nullif(?, ''), ?)
         ON CONFLICT (email) DO NOTHING)"_s;
 
@@ -93,7 +94,7 @@ void users::setPassword(Transaction &tx, const QUuid &id, const QString &passwor
                         bool mustChange)
 {
     static const QString setPasswordHash =
-        u"UPDATE users SET password_hash = ?, must_change_password = ? WHERE id = ?"_s;
+        u"UPDATE users SET password_hash = ?, password_is_temporary = ? WHERE id = ?"_s;
 
     tx.execute(setPasswordHash, {passwordHash, mustChange, id});
 }

@@ -22,10 +22,6 @@ QString checksumOf(const Migration &migration)
         QCryptographicHash::hash(migration.sql, QCryptographicHash::Sha256).toHex());
 }
 
-/// Servers of version 0.2.0 know the migrations up to this one, and refuse a schema_migrations with
-/// more. Later ones are in schema_additions.
-constexpr int lastThatAllMustKnow = 49;
-
 bool hasTable(Transaction &tx, const QString &name)
 {
     static const QString findTable = u"SELECT to_regclass(?) IS NOT NULL AS present"_s;
@@ -275,14 +271,15 @@ void Migrator::applyOne(Transaction &tx, const Migration &migration) const
             u"CREATE TABLE schema_migrations (number integer PRIMARY KEY, name text NOT NULL, "
             "sha256 text NOT NULL, applied_at timestamptz NOT NULL DEFAULT now())"_s);
     }
+    // Recorded first, so that a migration which moves the additions also moves its own row.
+    tx.execute(hasTable(tx, u"schema_additions"_s) ? rememberAddition : rememberForAll,
+               {migration.number, migration.name, checksumOf(migration)});
     try {
         const QByteArray &sql = migration.gentleSql.isEmpty() ? migration.sql : migration.gentleSql;
         connection.run(QString::fromUtf8(sql));
     } catch (const StorageError &error) {
         throw StorageError(error.sqlState(), migration.name + u": "_s + error.text());
     }
-    tx.execute(migration.number <= lastThatAllMustKnow ? rememberForAll : rememberAddition,
-               {migration.number, migration.name, checksumOf(migration)});
 }
 
 QStringList Migrator::appRoles() const

@@ -23,7 +23,7 @@ api::AuditEvent auditEventFrom(const Row &row)
 void audit_events::insert(Transaction &tx, std::span<const api::AuditEvent> events)
 {
     static const RowInserts insertEvents(
-        u"INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata, request_id) VALUES "_s,
+        u"INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata, call_id) VALUES "_s,
         u"(?, ?, ?, ?, ?, ?::jsonb, ?)"_s);
 
     std::vector<SqlValue> values;
@@ -51,7 +51,7 @@ domain::Page<api::AuditEvent> audit_events::list(Transaction &tx, const AuditFil
                 AND (?::bigint IS NULL OR (occurred_at, id) < (sb_ts(?), ?::uuid))
               ORDER BY occurred_at DESC, id DESC
               LIMIT ?) page
-        JOIN audit_events e ON e.id = page.id)"_s +
+        JOIN (SELECT *, call_id AS request_id FROM audit_events) e ON e.id = page.id)"_s +
                                       joinActors + uR"(
         ORDER BY e.occurred_at DESC, e.id DESC)"_s;
 

@@ -7,9 +7,9 @@ using namespace Qt::StringLiterals;
 void signing_secrets::use(Transaction &tx, const QByteArray &fingerprint, bool isStart)
 {
     static const QString use = uR"(
-        INSERT INTO signing_secrets AS known (fingerprint, since, used_at) VALUES (?, now(), now())
+        INSERT INTO signing_secrets AS known (fingerprint, started_at, used_at) VALUES (?, now(), now())
         ON CONFLICT (fingerprint) DO UPDATE
-            SET used_at = now(), since = CASE WHEN ? THEN now() ELSE known.since END)"_s;
+            SET used_at = now(), started_at = CASE WHEN ? THEN now() ELSE known.started_at END)"_s;
     static const QString forget =
         u"DELETE FROM signing_secrets WHERE used_at < now() - interval '1 day'"_s;
 
@@ -24,7 +24,7 @@ bool signing_secrets::isAnotherInUse(Transaction &tx, const SigningSecrets &know
         SELECT EXISTS (
             SELECT FROM signing_secrets
             WHERE fingerprint NOT IN (?, ?) AND used_at > now() - interval '90 seconds'
-              AND used_at > coalesce((SELECT since FROM signing_secrets WHERE fingerprint = ?), '-infinity')) AS another)"_s;
+              AND used_at > coalesce((SELECT started_at FROM signing_secrets WHERE fingerprint = ?), '-infinity')) AS another)"_s;
 
     return tx.queryRow(find, {known.current, known.previous, known.current})
         .value()

@@ -34,7 +34,7 @@ void emergencies::tell(Transaction &tx, const QUuid &requestId)
     // the emergency.
     static const QString addMessages = uR"(
         WITH added AS (
-            INSERT INTO notification_outbox (request_id, topic, actor_id, channel)
+            INSERT INTO notification_outbox (request_id, event, actor_id, channel)
             SELECT r.id, 'emergency', e.user_id, told.channel
             FROM access_requests r JOIN emergencies e ON e.request_id = r.id CROSS JOIN LATERAL (
                 SELECT 'email:' || u.email FROM users u WHERE u.id IN (SELECT sb_all_voters(r)) AND u.id <> e.user_id

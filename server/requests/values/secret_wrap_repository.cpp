@@ -208,8 +208,7 @@ void wraps::shred(Transaction &tx, const QUuid &id)
 
 int wraps::remindOfValues(Transaction &tx, int limit)
 {
-    // Servers of older versions tell the `event` instead of the `topic`. Another value of the
-    // request may have caused the reminder already.
+    // Another value of the request may have caused the reminder already.
     static const QString remind = uR"(
         WITH due AS (
             SELECT w.id FROM secret_wraps w JOIN access_requests r ON r.id = w.request_id
@@ -222,15 +221,15 @@ int wraps::remindOfValues(Transaction &tx, int limit)
         reminded AS (
             UPDATE secret_wraps SET reminded_at = now() WHERE id IN (SELECT id FROM due) RETURNING request_id),
         told AS (
-            INSERT INTO notification_outbox (request_id, event, topic, channel)
-            SELECT r.id, 'expired', 'expiring',
+            INSERT INTO notification_outbox (request_id, event, channel)
+            SELECT r.id, 'expiring',
                    CASE channel.name WHEN 'email:requester' THEN 'email:' || u.email ELSE channel.name END
             FROM access_requests r JOIN users u ON u.id = r.requester_id
             CROSS JOIN LATERAL jsonb_array_elements_text(r.notification_channels) AS channel (name)
             WHERE r.id IN (SELECT request_id FROM reminded)
               AND channel.name <> 'email:approvers' AND NOT starts_with(channel.name, 'webhook:')
               AND (channel.name <> 'email:requester' OR (u.enabled AND u.kind = 'person'))
-            ON CONFLICT (request_id, event, channel) DO NOTHING)
+            ON CONFLICT DO NOTHING)
         SELECT count(*) AS reminded FROM reminded)"_s;
 
     return static_cast<int>(tx.queryRow(remind, {limit}).value().integer("reminded"_L1));

@@ -365,7 +365,7 @@ private Q_SLOTS:
         clickOn(form, u"send"_s);
         test::waitUntilClosed(form.data());
         QCOMPARE(
-            fixture.broker.value("SELECT extract(epoch FROM ends_at)::bigint FROM ending_roles")
+            fixture.broker.value("SELECT extract(epoch FROM max(ends_at))::bigint FROM user_roles")
                 .toLongLong(),
             QDate(2097, 1, 11).startOfDay().toSecsSinceEpoch());
     }

@@ -138,7 +138,7 @@ void TestInit::firstRun()
     QCOMPARE(sqlValue(url, "SELECT count(*) FROM pg_class WHERE pg_get_userbyid(relowner) = "
                            "current_user"),
              u"0"_s);
-    QCOMPARE(sqlValue(url, "SELECT email || must_change_password FROM users"),
+    QCOMPARE(sqlValue(url, "SELECT email || password_is_temporary FROM users"),
              u"ada@example.orgtrue"_s);
 }
 

@@ -109,9 +109,8 @@ void TestNotificationOutbox::whatFailedComesAfterWhatIsNew()
     fixture.setWorkflow("notification_channels = '[\"webhook:https://localhost/hook\"]'");
     for (int i = 0; i < 3; ++i)
         (void)fixture.submitted(dora, RequestFixture::aRead({u"K"_s}));
-    fixture.sql(
-        "UPDATE notification_outbox SET attempts = 3, next_attempt_at = now() - interval '1 "
-        "hour'");
+    fixture.sql("UPDATE notification_outbox SET attempts = 3, due_at = now() - interval '1 "
+                "hour'");
     const QUuid fresh = fixture.submitted(dora, RequestFixture::aRead({u"K"_s}));
     const services::NotificationOutbox outbox(fixture.unitOfWork, 24h);
     const storage::DeliveryRoom room{.overall = 9, .each = 9};
@@ -193,8 +192,8 @@ void TestNotificationOutbox::mailsAreClaimedForLonger()
     QCOMPARE(outbox.claimDue(RequestFixture::asSystem(), room).notifications.size(),
              std::size_t(2));
     const auto due = [&](const QByteArray &receiver, const QByteArray &when) {
-        return fixture.count("notification_outbox WHERE receiver = '" + receiver +
-                             "' AND next_attempt_at " + when);
+        return fixture.count("notification_outbox WHERE receiver = '" + receiver + "' AND due_at " +
+                             when);
     };
     QCOMPARE(due("one.example", "< now() + interval '2 minutes'"), 1);
     QCOMPARE(due("email", "> now() + interval '5 minutes'"), 1);
@@ -269,8 +268,8 @@ void TestNotificationOutbox::nobodyIsAskedForWhatIsOver()
     const QUuid id = fixture.submitted(fixture.dora, RequestFixture::aRead());
     fixture.end(id, "rejected");
     // The request has no values to reveal.
-    fixture.sql("INSERT INTO notification_outbox (request_id, event, topic, channel) VALUES (" +
-                test::quoted(id) + ", 'expired', 'expiring', 'email:dora@example.org')");
+    fixture.sql("INSERT INTO notification_outbox (request_id, event, channel) VALUES (" +
+                test::quoted(id) + ", 'expiring', 'email:dora@example.org')");
     QCOMPARE(fixture.told(),
              (QStringList{u"teams rejected"_s, u"webhook rejected"_s, u"webhook submitted"_s}));
     QCOMPARE(fixture.count("notification_outbox WHERE finished_at IS NULL OR fault IS NOT NULL"),
@@ -284,7 +283,7 @@ void TestNotificationOutbox::aClosedReviewIsNotAskedFor()
     fixture.sql("INSERT INTO emergencies (request_id, user_id, reason) SELECT id, requester_id, "
                 "'down' FROM access_requests");
     const auto mail = [&] {
-        fixture.sql("INSERT INTO notification_outbox (request_id, topic, channel) SELECT id, "
+        fixture.sql("INSERT INTO notification_outbox (request_id, event, channel) SELECT id, "
                     "'emergency', 'email:ops@example.org' FROM access_requests");
         return notify::mailTextOf(fixture.deliver().at(0));
     };
@@ -390,7 +389,7 @@ void TestNotificationOutbox::approversAreWarnedOfAnUndoOverNewerValues()
     const QString warning = model::warningText(u"changed_since"_s);
     QVERIFY(textsForPeople(fixture.deliver().at(0)).filter(warning).isEmpty());
     fixture.sql("UPDATE secrets SET version = '5'; UPDATE notification_outbox SET finished_at = "
-                "NULL, next_attempt_at = now()");
+                "NULL, due_at = now()");
     QCOMPARE(textsForPeople(fixture.deliver().at(0)).filter(warning).size(), 4);
     fixture.remind();
     QVERIFY(notify::mailTextOf(fixture.deliver().at(0)).contains(warning));

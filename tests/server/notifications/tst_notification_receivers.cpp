@@ -250,7 +250,7 @@ void TestNotificationReceivers::anEndBetweenTwoRunsReleasesTheClaims()
     runner.start();
     QTRY_VERIFY_WITH_TIMEOUT(end.stop_requested(), 60'000);
     runner.stop();
-    QCOMPARE(fixture.count("notification_outbox WHERE next_attempt_at <= now()"), 1);
+    QCOMPARE(fixture.count("notification_outbox WHERE due_at <= now()"), 1);
 }
 
 QTEST_GUILESS_MAIN(TestNotificationReceivers)

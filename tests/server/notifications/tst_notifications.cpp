@@ -27,7 +27,7 @@ namespace {
 /// Makes all waiting messages due for their next attempt.
 void hurry(const BrokerFixture &fixture)
 {
-    fixture.sql("UPDATE notification_outbox SET next_attempt_at = now() WHERE finished_at IS NULL");
+    fixture.sql("UPDATE notification_outbox SET due_at = now() WHERE finished_at IS NULL");
 }
 
 QStringList typesOf(const std::vector<ScriptedRequest> &requests)
@@ -156,8 +156,7 @@ void TestNotifications::aFailureIsTriedAgain()
                           QByteArray::number(attempt)),
             1, 60'000);
         // Without hurry(), the next attempt is at least 5 s after the last one.
-        QVERIFY(
-            fixture.count("notification_outbox WHERE next_attempt_at > now() + interval '2 s'"));
+        QVERIFY(fixture.count("notification_outbox WHERE due_at > now() + interval '2 s'"));
         hurry(fixture);
     }
     QTRY_COMPARE_WITH_TIMEOUT(fixture.count("notification_outbox WHERE finished_at IS NOT NULL"), 1,
@@ -245,7 +244,7 @@ void TestNotifications::whoDiedIsFollowedUp()
     // State of a message whose server was killed during the delivery.
     fixture.sql("CREATE FUNCTION claim_at_once() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN "
                 "NEW.claim_id := gen_random_uuid(); NEW.attempts := 1; "
-                "NEW.next_attempt_at := now() + interval '3 s'; RETURN NEW; END $$;"
+                "NEW.due_at := now() + interval '3 s'; RETURN NEW; END $$;"
                 "CREATE TRIGGER test_claim BEFORE INSERT ON notification_outbox FOR EACH ROW "
                 "EXECUTE FUNCTION claim_at_once()");
     (void)fixture.submitPatch();

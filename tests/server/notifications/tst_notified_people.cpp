@@ -117,13 +117,11 @@ private Q_SLOTS:
         const QString id = fixture.submitPatch();
         QCOMPARE(fixture.post(u"/api/v1/requests/"_s + id + u"/cancel"_s, u"developer"_s).status,
                  200);
-        QCOMPARE(
-            fixture.value("SELECT string_agg(channel || ' ' || event, ', ' ORDER BY channel) FROM "
-                          "notification_outbox WHERE topic = 'cancelled'"),
-            // Servers of version 0.2.0 know this event.
-            u"email:admin@example.org rejected, email:approver@example.org rejected, "
-            "email:ops@example.org rejected"_s);
-        fixture.sql("UPDATE notification_outbox SET finished_at = now() WHERE topic IS NULL");
+        QCOMPARE(fixture.value("SELECT string_agg(channel, ', ' ORDER BY channel) FROM "
+                               "notification_outbox WHERE event = 'cancelled'"),
+                 u"email:admin@example.org, email:approver@example.org, email:ops@example.org"_s);
+        fixture.sql(
+            "UPDATE notification_outbox SET finished_at = now() WHERE event <> 'cancelled'");
         storage::Transaction tx(fixture.db.database.connection());
         const auto claimed = storage::deliveries::claimDue(
             tx, QUuid::createUuid(), {.overall = 100, .each = 100},
@@ -168,9 +166,9 @@ private Q_SLOTS:
             server.join();
         reminded += expiry.remindOfValues(system, 100);
         QCOMPARE(reminded.load(), 2);
-        QCOMPARE(fixture.value("SELECT string_agg(channel || ' ' || topic, ', ') FROM "
-                               "notification_outbox WHERE topic IS NOT NULL"),
-                 u"email:developer@example.org expiring"_s);
+        QCOMPARE(fixture.value("SELECT string_agg(channel, ', ') FROM "
+                               "notification_outbox WHERE event = 'expiring'"),
+                 u"email:developer@example.org"_s);
     }
 
     void workflowsMayNameThem()

@@ -267,7 +267,7 @@ void TestMigrator::gapsInTheProgramAreRefused()
     QVERIFY_THROWS_EXCEPTION(std::logic_error, Migrator(db.database, {first, first}));
 }
 
-/// Two servers are upgraded one after the other. The older one serves calls until its turn.
+/// In a release without a pause, a server serves calls until it is its turn to be replaced.
 void TestMigrator::olderServersGoOnWithANewerSchema()
 {
     const EmptyDatabase db;
@@ -278,12 +278,13 @@ void TestMigrator::olderServersGoOnWithANewerSchema()
     const Migrator older(db.database, today);
     QCOMPARE(older.state().fit, SchemaFit::Current);
     QCOMPARE(older.apply(), 0);
-    // Version 0.2.0 reads only this table, and must find what it knows.
-    QCOMPARE(db.value("SELECT max(number) FROM schema_migrations"), u"49"_s);
 
-    // A migration that removes something says in this way which ones every server must know.
-    test::runSql(db.url, R"(
-        WITH known AS (DELETE FROM schema_additions RETURNING *) INSERT INTO schema_migrations SELECT * FROM known)");
+    // The first migration of a release with a pause.
+    const Migrator previous(db.database, next);
+    next.push_back({int(next.size()) + 1, u"9999_pause.sql"_s, R"(
+        WITH moved AS (DELETE FROM schema_additions RETURNING *) INSERT INTO schema_migrations SELECT * FROM moved)"});
+    QCOMPARE(Migrator(db.database, next).apply(), 1);
+    QCOMPARE(previous.state().fit, SchemaFit::Foreign);
     QCOMPARE(older.state().fit, SchemaFit::Foreign);
     QCOMPARE(Migrator(db.database, next).state().fit, SchemaFit::Current);
 }

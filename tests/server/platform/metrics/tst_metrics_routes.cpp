@@ -123,13 +123,12 @@ void TestMetricsRoutes::figuresOfTheDatabase()
     (void)fixture.mintAgent();
     (void)fixture.submitPatch();
     fixture.approve(fixture.submitPatch());
-    fixture.sql(
-        "UPDATE sync_jobs SET created_at = now() - interval '100 seconds';"
-        "INSERT INTO secrets (cluster_name, provider_type, secret_ref, status) "
-        "VALUES ('eu', 'file', 'a', 'missing'), ('eu', 'file', 'b', 'present');"
-        "INSERT INTO notification_outbox (request_id, event, channel, created_at, next_attempt_at) "
-        "SELECT id, 'submitted', 'email:a@example.org', now() - interval '200 seconds', "
-        "now() + interval '1 hour' FROM access_requests; ANALYZE audit_events");
+    fixture.sql("UPDATE sync_jobs SET created_at = now() - interval '100 seconds';"
+                "INSERT INTO secrets (cluster_name, provider_type, secret_ref, status) "
+                "VALUES ('eu', 'file', 'a', 'missing'), ('eu', 'file', 'b', 'present');"
+                "INSERT INTO notification_outbox (request_id, event, channel, created_at, due_at) "
+                "SELECT id, 'submitted', 'email:a@example.org', now() - interval '200 seconds', "
+                "now() + interval '1 hour' FROM access_requests; ANALYZE audit_events");
     QByteArray text;
     const auto shows = [&](const QByteArray &series, double value) {
         return QTest::qWaitFor(
