@@ -3,6 +3,7 @@
 #include "console/style/icon.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
+#include "console/tables/table_model.h"
 #include "shared/api/provider_types.h"
 #include "shared/client/base_url.h"
 #include "shared/core/private_file.h"

@@ -5,6 +5,7 @@
 #include "console/pages/record_panel.h"
 #include "console/pages/records.h"
 #include "console/tables/columns.h"
+#include "shared/model/permission.h"
 
 #include <QPlainTextEdit>
 

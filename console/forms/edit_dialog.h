@@ -3,10 +3,13 @@
 // keeps the typed text. Only a second press of the button overwrites them.
 #pragma once
 
+#include "console/forms/bound_fields.h"
 #include "console/forms/form_dialog.h"
 #include "console/session/error_text.h"
 #include "console/widgets/fact_list.h"
 #include "shared/client/typed_answer.h"
+
+#include <any>
 
 namespace sb::console {
 
@@ -14,7 +17,20 @@ namespace sb::console {
 [[nodiscard]] QStringList differencesOf(const std::vector<Fact> &before,
                                         const std::vector<Fact> &after);
 
-/// Part that does not depend on the edited type.
+/// A reason why an object would not have the effect that its form promises.
+template <typename T> struct Doubt
+{
+    /// Empty: there is none.
+    QString text = {};
+    /// Text of a button that applies `remedy` to the form.
+    QString action = {};
+    std::function<void(T &)> remedy{};
+};
+
+template <typename T>
+using DoubtCall = std::function<void(const T &, QObject *, client::PeopleCallback<Doubt<T>>)>;
+
+/// The part of RecordForm that does not depend on the type of the object, which is a std::any here.
 class EditDialogBase : public FormDialog
 {
     Q_OBJECT
@@ -24,117 +40,52 @@ public:
     [[nodiscard]] QString conflict() const;
 
 protected:
+    struct Version
+    {
+        QByteArray entityTag = {};
+        std::any object = {};
+    };
+
+    using IsEqual = bool (*)(const std::any &, const std::any &);
+
     EditDialogBase(const QString &title, const QString &sendText, bool isNew, QWidget *parent);
 
-    [[nodiscard]] bool isNew() const { return m_isNew; }
+    /// Called once, after the fields are added.
+    void begin(BoundFields &fields, const std::any &object);
+    void setDoubtCall(DoubtCall<std::any> doubt, IsEqual isEqual);
+    void send() override;
 
-    void showConflict(const QStringList &differences);
-    void hideConflict();
-    /// Enables the form once its content is loaded.
-    void setReady(bool isReady);
-    /// Gives a field the focus, if none has it. Call it after `fill`, which may replace fields.
-    void ensureFocus();
-
-    [[nodiscard]] bool isReady() const { return m_isReady; }
-
-Q_SIGNALS:
-    /// The user discards the typed text and takes the other user's version.
-    void theirsWanted();
+    /// Fetches the current version from the server.
+    virtual void fetch(QObject *context, const client::PeopleCallback<Version> &done) = 0;
+    virtual void create(const std::any &object, QObject *context,
+                        const client::PeopleCallback<void> &done) = 0;
+    virtual void replace(const std::any &object, const QByteArray &entityTag, QObject *context,
+                         const client::PeopleCallback<void> &done) = 0;
 
 private:
+    void load();
+    /// Enables the form once its content is loaded.
+    void setReady(bool isReady);
+    void saveUnlessDoubted();
+    void applyRemedy();
+    void save();
+    /// Fetches the other user's version and shows its changes. The form stays as it is.
+    void lookAgain();
+    void showConflict(const QStringList &differences);
+    void takeTheirVersion();
+
+    BoundFields *m_bound = nullptr;
+    /// The version that the user's changes apply to.
+    Version m_base;
     bool m_isNew;
     bool m_isReady = false;
     Banner *m_conflict;
-};
-
-template <typename T> class EditDialog : public EditDialogBase
-{
-protected:
-    using Versioned = client::Versioned<T>;
-
-    EditDialog(const QString &title, const QString &sendText, bool isNew, QWidget *parent)
-        : EditDialogBase(title, sendText, isNew, parent)
-    {
-        connect(this, &EditDialogBase::theirsWanted, this, [this] {
-            fill(m_base.value);
-            hideConflict();
-        });
-    }
-
-    /// Fetches the current version from the server.
-    virtual void fetch(QObject *context, client::PeopleCallback<Versioned> callback) = 0;
-    /// Writes the value into the form.
-    virtual void fill(const T &value) = 0;
-    /// Returns `base` with the changes of the form. Returns nothing and shows the problem when the
-    /// input is invalid.
-    virtual std::optional<T> read(const T &base) = 0;
-    /// Returns the value as readable facts, used to compare two versions.
-    [[nodiscard]] virtual std::vector<Fact> describe(const T &value) const = 0;
-    virtual void create(const T &value, QObject *context, client::PeopleCallback<void> done) = 0;
-    virtual void replace(const T &value, const QByteArray &entityTag, QObject *context,
-                         client::PeopleCallback<void> done) = 0;
-
-    /// Called at the end of the constructor of each derived class.
-    void begin(const T &initial)
-    {
-        m_base.value = initial;
-        fill(initial);
-        if (isNew())
-            return setReady(true);
-        setReady(false);
-        load();
-    }
-
-    void send() override
-    {
-        if (!isReady())
-            return load();
-        const std::optional<T> value = read(m_base.value);
-        if (!value)
-            return;
-        QObject *context = call().start();
-        auto done = call().template ending<void>([this](client::ApiResult<void> answer) {
-            if (answer)
-                return accept();
-            if (answer.error().status == 412)
-                return lookAgain();
-            fail(answer.error());
-        });
-        if (isNew())
-            create(*value, context, std::move(done));
-        else
-            replace(*value, m_base.entityTag, context, std::move(done));
-    }
-
-private:
-    void load()
-    {
-        QObject *context = call().start();
-        fetch(context,
-              call().template ending<Versioned>([this](client::ApiResult<Versioned> answer) {
-                  if (!answer)
-                      return fail(answer.error());
-                  m_base = std::move(*answer);
-                  setReady(true);
-                  fill(m_base.value);
-                  ensureFocus();
-              }));
-    }
-
-    /// Fetches the other user's version and shows its changes. The form stays as it is.
-    void lookAgain()
-    {
-        QObject *context = call().start();
-        fetch(context,
-              call().template ending<Versioned>([this](client::ApiResult<Versioned> answer) {
-                  if (!answer)
-                      return fail(answer.error());
-                  showConflict(differencesOf(describe(m_base.value), describe(answer->value)));
-                  m_base = std::move(*answer);
-              }));
-    }
-
-    Versioned m_base;
+    DoubtCall<std::any> m_doubt;
+    IsEqual m_isEqual = nullptr;
+    Banner *m_doubtBanner = nullptr;
+    /// What the user has been warned about.
+    std::any m_doubted;
+    std::function<void(std::any &)> m_remedy;
 };
 
 } // namespace sb::console

@@ -124,6 +124,8 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
+    friend class BoundFields;
+
     struct Field
     {
         QString pointer = {};

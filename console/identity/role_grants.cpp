@@ -4,6 +4,7 @@
 #include "console/pages/records.h"
 #include "console/tables/columns.h"
 #include "shared/api/grant_end.h"
+#include "shared/model/permission.h"
 
 #include <algorithm>
 

@@ -1,6 +1,7 @@
 #include "console/forms/record_form.h"
 #include "console/pages/records.h"
 #include "console/tables/columns.h"
+#include "shared/model/permission.h"
 
 #include <iterator>
 

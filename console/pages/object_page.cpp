@@ -14,7 +14,7 @@ ObjectPage::ObjectPage(const PageInfo &info, const PageContext &context, QWidget
     : TablePage(info, context, parent), m_detail(new ObjectDetail(this))
 {}
 
-void ObjectPage::showObjects(TableModel &model, const EmptyStateText &empty)
+void ObjectPage::showObjects(RowTableModelBase &model, const EmptyStateText &empty)
 {
     showTable(model);
     setDetail(m_detail);

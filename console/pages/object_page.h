@@ -22,7 +22,7 @@ public:
 
 protected:
     /// Called once, after the model was created.
-    void showObjects(TableModel &model, const EmptyStateText &empty);
+    void showObjects(RowTableModelBase &model, const EmptyStateText &empty);
 
     [[nodiscard]] ObjectDetail &detail() { return *m_detail; }
 

@@ -35,7 +35,7 @@ TablePage::TablePage(const PageInfo &info, const PageContext &context, QWidget *
     connect(&m_session, &Session::stateChanged, &m_rest, &QTimer::stop);
 }
 
-void TablePage::showTable(TableModel &model)
+void TablePage::showTable(RowTableModelBase &model)
 {
     m_model = &model;
     // With its final parent, since Qt styles all widgets in it again when that changes.
@@ -159,7 +159,7 @@ void TablePage::fetchAgain(int rows)
     m_isFurther = false;
     m_isAskedAgain = false;
     m_rowsWanted = rows;
-    m_comingRows.reset();
+    m_model->dropCollected();
     fetchRelated();
     fetch({.limit = limitFor(rows)});
 }
@@ -169,7 +169,32 @@ void TablePage::fetchMore(int rows)
     if (m_nextCursor.isEmpty() || m_call.isRunning())
         return;
     m_isFurther = true;
+    // A failed refresh may have left rows.
+    m_model->dropCollected();
     fetch({.limit = rows, .cursor = m_nextCursor});
+}
+
+client::PeopleCallback<QString> TablePage::showingCollected()
+{
+    return [this, isFurther = m_isFurther](const client::ApiResult<QString> &nextCursor) {
+        if (!nextCursor)
+            return fail(nextCursor.error());
+        forgetProblem();
+        if (isFurther) {
+            m_model->appendCollected();
+        } else {
+            const int missing = m_rowsWanted - m_model->collectedCount();
+            if (missing > 0 && !nextCursor->isEmpty())
+                return fetch({.limit = limitFor(missing), .cursor = *nextCursor});
+            m_model->showCollected();
+            if (m_model->rowCount() <= largestPage)
+                m_rest.stop();
+        }
+        m_nextCursor = *nextCursor;
+        m_model->setHasMore(!m_nextCursor.isEmpty());
+        received();
+        refreshIfAsked();
+    };
 }
 
 void TablePage::forgetProblem()

@@ -10,12 +10,26 @@
 #include "console/tables/table_panel.h"
 #include "shared/client/typed_answer.h"
 
-#include <any>
-
 #include <QSplitter>
 #include <QVBoxLayout>
 
 namespace sb::console {
+
+/// Returns the callback of the call for a page of a list, which `call.start()` began. It collects
+/// the rows in the model. Then `done` gets the cursor of the next page.
+template <typename Row>
+client::PeopleCallback<client::Page<Row>>
+collecting(CallSlot &call, RowTableModel<Row> &model, const client::PeopleCallback<QString> &done,
+           const typename RowTableModel<Row>::IsFirst &isFirst = {})
+{
+    return call.ending<client::Page<Row>>(
+        [&model, done, isFirst](client::ApiResult<client::Page<Row>> response) {
+            if (!response)
+                return done(client::noAnswer(response));
+            model.collect(std::move(response->items), isFirst);
+            done(response->nextCursor);
+        });
+}
 
 class TablePage : public Page
 {
@@ -40,7 +54,7 @@ protected:
     void clearFilters();
 
     /// Called once, by the constructor of the derived class. `model` must be a child of the page.
-    void showTable(TableModel &model);
+    void showTable(RowTableModelBase &model);
     /// Adds a widget below the table with a splitter. The table gets all height that the widget
     /// does not need. Call it after showTable.
     void setDetail(QWidget *detail);
@@ -70,35 +84,15 @@ protected:
     /// which `isFirst` holds come before the others.
     template <typename Row>
     client::PeopleCallback<client::Page<Row>>
-    receiving(RowTableModel<Row> &model,
-              const std::type_identity_t<std::function<bool(const Row &)>> &isFirst = {})
+    receiving(RowTableModel<Row> &model, const typename RowTableModel<Row>::IsFirst &isFirst = {})
     {
-        const bool isFurther = m_isFurther;
-        return m_call.ending<client::Page<Row>>([this, &model, isFurther, isFirst](
-                                                    client::ApiResult<client::Page<Row>> answer) {
-            if (!answer)
-                return fail(answer.error());
-            forgetProblem();
-            if (isFurther) {
-                model.appendRows(std::move(answer->items));
-            } else {
-                auto &coming = comingRows<Row>();
-                std::move(answer->items.begin(), answer->items.end(), std::back_inserter(coming));
-                const int missing = m_rowsWanted - static_cast<int>(coming.size());
-                if (missing > 0 && !answer->nextCursor.isEmpty())
-                    return fetch({.limit = limitFor(missing), .cursor = answer->nextCursor});
-                if (isFirst)
-                    std::stable_partition(coming.begin(), coming.end(), isFirst);
-                model.setRows(std::exchange(coming, {}));
-                if (model.rowCount() <= largestPage)
-                    m_rest.stop();
-            }
-            m_nextCursor = answer->nextCursor;
-            model.setHasMore(!m_nextCursor.isEmpty());
-            received();
-            refreshIfAsked();
-        });
+        return collecting(m_call, model, showingCollected(), isFirst);
     }
+
+    [[nodiscard]] CallSlot &call() { return m_call; }
+
+    /// Returns the `done` for `collecting`. It shows the rows, or first fetches further ones.
+    [[nodiscard]] client::PeopleCallback<QString> showingCollected();
 
     /// Called after rows have arrived.
     virtual void received() {}
@@ -119,14 +113,6 @@ protected:
     [[nodiscard]] ProfileStore &store() { return m_store; }
 
 private:
-    /// Rows collected from several pages, to be shown together.
-    template <typename Row> std::vector<Row> &comingRows()
-    {
-        if (!m_comingRows.has_value())
-            m_comingRows = std::vector<Row>();
-        return *std::any_cast<std::vector<Row>>(&m_comingRows);
-    }
-
     /// Returns the page size for that many rows, up to the largest page.
     [[nodiscard]] static int limitFor(int rows);
     void fail(const client::ApiError &error);
@@ -140,7 +126,7 @@ private:
 
     Session &m_session;
     ProfileStore &m_store;
-    TableModel *m_model = nullptr;
+    RowTableModelBase *m_model = nullptr;
     CallSlot m_call{this};
     DetailSplitter *m_splitter;
     QSplitter *m_across = nullptr;
@@ -148,7 +134,6 @@ private:
     QString m_nextCursor;
     bool m_isFurther = false;
     int m_rowsWanted = 0;
-    std::any m_comingRows;
     /// Pause between refreshes of a long list, and after a reply with Retry-After.
     QTimer m_rest;
     bool m_isAskedAgain = false;

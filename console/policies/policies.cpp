@@ -6,6 +6,7 @@
 #include "console/tables/columns.h"
 #include "console/tables/row_mover.h"
 #include "shared/core/wording.h"
+#include "shared/model/permission.h"
 
 #include <algorithm>
 
@@ -640,15 +641,15 @@ QDialog *editPolicy(Session &session, NameDirectory &names, const Policy &policy
             return grantApproverRole(
                 session, names, names.workflow(typed.workflowId).value_or(api::Workflow()), owner);
         });
+    form->checkBeforeSaving([&session](const Policy &typed, QObject *context,
+                                       const client::PeopleCallback<Doubt<Policy>> &done) {
+        doubtPolicy(session.apis().rules, typed, context, done);
+    });
     names.refresh(Kind::Grants);
     return form->start(
         640, {.get = callOf(session, &BrokerApis::rules, &client::RuleApi::policy),
               .create = callOf(session, &BrokerApis::rules, &client::RuleApi::createPolicy),
-              .replace = callOf(session, &BrokerApis::rules, &client::RuleApi::replacePolicy),
-              .doubt = [&session](const Policy &typed, QObject *context,
-                                  const client::PeopleCallback<Doubt<Policy>> &done) {
-                  doubtPolicy(session.apis().rules, typed, context, done);
-              }});
+              .replace = callOf(session, &BrokerApis::rules, &client::RuleApi::replacePolicy)});
 }
 
 } // namespace sb::console

@@ -5,6 +5,7 @@
 #include "console/policies/targets_editor.h"
 #include "console/tables/columns.h"
 #include "console/texts/scope_text.h"
+#include "shared/model/permission.h"
 
 #include <QRegularExpression>
 

@@ -3,7 +3,9 @@
 #include "console/policies/channels_editor.h"
 #include "console/requests/submit/access_field.h"
 #include "console/tables/columns.h"
+#include "console/texts/workflow_text.h"
 #include "shared/api/access_text.h"
+#include "shared/model/permission.h"
 
 #include <set>
 

@@ -1,0 +1,143 @@
+// A Record with its rows. Through RecordTable, pages and panels use it without knowing the type of
+// the objects, so their code is compiled once.
+#pragma once
+
+#include "console/pages/record.h"
+#include "console/pages/table_page.h"
+
+namespace sb::console {
+
+/// An `action` is an index in `actions`, and a `row` one in the model.
+class RecordTable
+{
+public:
+    /// The members of a RecordAction that are no functions.
+    struct Button
+    {
+        QString name = {};
+        QString text = {};
+        QString what = {};
+        QString icon = {};
+        bool isUsual = false;
+        bool isDangerous = false;
+        bool isForAll = false;
+    };
+
+    /// An action that has begun. It has no dialog if it has already run.
+    struct Begun
+    {
+        QDialog *dialog = nullptr;
+        QString notice = {};
+    };
+
+    virtual ~RecordTable() = default;
+
+    [[nodiscard]] virtual RowTableModelBase &model() = 0;
+    /// Starts the call for that page of the list. See `collecting` for `done`.
+    virtual void fetch(const client::PageRequest &page, CallSlot &call,
+                       const client::PeopleCallback<QString> &done) = 0;
+
+    [[nodiscard]] virtual QString title(int row) const = 0;
+    [[nodiscard]] virtual std::vector<Fact> facts(int row) const = 0;
+    [[nodiscard]] virtual bool isShown(std::size_t action, int row) const = 0;
+    [[nodiscard]] virtual bool isPossible(std::size_t action, int row) const = 0;
+    /// With the row -1, the action gets an empty object.
+    [[nodiscard]] virtual Begun begin(std::size_t action, int row, QWidget *parent) const = 0;
+    [[nodiscard]] virtual Begun beginCreation(QWidget *parent) const = 0;
+
+    // As in the Record.
+    QString one;
+    QString many;
+    EmptyStateText empty;
+    std::vector<NameDirectory::Kind> names;
+    Button creation;
+    std::vector<Button> actions;
+};
+
+template <typename T> class RecordTableOf final : public RowTableModel<T>, public RecordTable
+{
+public:
+    RecordTableOf(Record<T> record, QObject *parent)
+        : RowTableModel<T>(std::move(record.columns), parent), m_record(std::move(record))
+    {
+        one = m_record.one;
+        many = m_record.many;
+        empty = m_record.empty;
+        names = m_record.names;
+        creation = buttonOf(m_record.creation);
+        for (const RecordAction<T> &action : m_record.actions)
+            actions.push_back(buttonOf(action));
+    }
+
+    [[nodiscard]] RowTableModel<T> &model() override { return *this; }
+
+    void fetch(const client::PageRequest &page, CallSlot &call,
+               const client::PeopleCallback<QString> &done) override
+    {
+        QObject *context = call.start();
+        m_record.list(page, context, collecting(call, model(), done));
+    }
+
+    [[nodiscard]] QString title(int row) const override { return m_record.title(this->at(row)); }
+
+    [[nodiscard]] std::vector<Fact> facts(int row) const override
+    {
+        return m_record.facts(this->at(row));
+    }
+
+    [[nodiscard]] bool isShown(std::size_t action, int row) const override
+    {
+        const auto &holds = m_record.actions[action].isShown;
+        return !holds || holds(this->at(row));
+    }
+
+    [[nodiscard]] bool isPossible(std::size_t action, int row) const override
+    {
+        const auto &holds = m_record.actions[action].isPossible;
+        return !holds || holds(this->at(row));
+    }
+
+    [[nodiscard]] Begun begin(std::size_t action, int row, QWidget *parent) const override
+    {
+        // A copy, because the list may change meanwhile.
+        const T object = row < 0 ? T() : this->at(row);
+        return beginFor(object, m_record.actions[action], parent);
+    }
+
+    [[nodiscard]] Begun beginCreation(QWidget *parent) const override
+    {
+        return beginFor(T(), m_record.creation, parent);
+    }
+
+private:
+    static Button buttonOf(const RecordAction<T> &action)
+    {
+        return {.name = action.name,
+                .text = action.text,
+                .what = action.what,
+                .icon = action.icon,
+                .isUsual = action.isUsual,
+                .isDangerous = action.isDangerous,
+                .isForAll = action.isForAll};
+    }
+
+    static Begun beginFor(const T &object, const RecordAction<T> &action, QWidget *parent)
+    {
+        if (action.run) {
+            action.run(object);
+            return {};
+        }
+        const auto call = [object, make = action.call](QObject *context,
+                                                       client::PeopleCallback<void> done) {
+            make(object, context, std::move(done));
+        };
+        return {.dialog = action.dialog ? action.dialog(object, parent)
+                                        : new ConfirmDialog(action.question(object), call, parent),
+                .notice = action.notice ? action.notice(object) : QString()};
+    }
+
+    /// Without its columns, which the model has.
+    Record<T> m_record;
+};
+
+} // namespace sb::console

@@ -1,0 +1,304 @@
+#include "console/tables/row_table_model_base.h"
+
+#include "console/style/icon.h"
+#include "console/style/text_style.h"
+
+#include <algorithm>
+#include <utility>
+
+#include <QFont>
+#include <QHash>
+
+namespace sb::console {
+
+void RowTableModelBase::addCollected(const QString &id, bool isFirst)
+{
+    m_collected.push_back({.id = id, .place = m_collected.size(), .isFirst = isFirst});
+}
+
+void RowTableModelBase::dropCollected()
+{
+    m_collected.clear();
+    dropCollectedValues();
+}
+
+std::vector<RowTableModelBase::Collected> RowTableModelBase::takeCollected(QSet<QString> known)
+{
+    std::vector<Collected> rows;
+    for (const Collected &row : std::exchange(m_collected, {})) {
+        // A row may move to a later page between two calls and then arrives twice.
+        if (!known.contains(row.id))
+            rows.push_back(row);
+        known.insert(row.id);
+    }
+    return rows;
+}
+
+void RowTableModelBase::showCollected()
+{
+    std::stable_partition(m_collected.begin(), m_collected.end(),
+                          [](const Collected &row) { return row.isFirst; });
+    const std::vector<Collected> wanted = takeCollected({});
+    if (differsLittleFrom(wanted)) {
+        updateInPlace(wanted);
+    } else {
+        beginResetModel();
+        removeAll();
+        for (const Collected &row : wanted)
+            insertAt(rowCount(), row);
+        endResetModel();
+    }
+    dropCollected();
+    setState(m_ids.isEmpty() ? State::Empty : State::Ready);
+}
+
+void RowTableModelBase::appendCollected()
+{
+    const std::vector<Collected> added = takeCollected(m_idSet);
+    if (!added.empty()) {
+        beginInsertRows({}, rowCount(), rowCount() + static_cast<int>(added.size()) - 1);
+        for (const Collected &row : added)
+            insertAt(rowCount(), row);
+        endInsertRows();
+    }
+    dropCollected();
+    setState(m_ids.isEmpty() ? State::Empty : State::Ready);
+}
+
+bool RowTableModelBase::differsLittleFrom(const std::vector<Collected> &wanted) const
+{
+    constexpr qsizetype maxSingleSteps = 64;
+    QHash<QString, qsizetype> positions;
+    for (const Collected &row : wanted)
+        positions.insert(row.id, positions.size());
+    qsizetype kept = 0;
+    qsizetype last = 0;
+    for (const QString &id : m_ids) {
+        const auto position = positions.constFind(id);
+        if (position == positions.constEnd())
+            continue;
+        if (*position < last)
+            return false;
+        last = *position;
+        ++kept;
+    }
+    return kept > 0 && m_ids.size() + positions.size() - 2 * kept <= maxSingleSteps;
+}
+
+void RowTableModelBase::updateInPlace(const std::vector<Collected> &wanted)
+{
+    QSet<QString> staying;
+    for (const Collected &row : wanted)
+        staying.insert(row.id);
+    for (int row = rowCount() - 1; row >= 0; --row) {
+        if (!staying.contains(m_ids.at(row)))
+            removeAt(row);
+    }
+    int firstChanged = -1;
+    int lastChanged = -1;
+    for (int row = 0; row < static_cast<int>(wanted.size()); ++row) {
+        const Collected &collected = wanted[static_cast<std::size_t>(row)];
+        if (row >= rowCount() || m_ids.at(row) != collected.id) {
+            beginInsertRows({}, row, row);
+            insertAt(row, collected);
+            endInsertRows();
+        } else if (updateValue(row, collected.place)) {
+            firstChanged = firstChanged < 0 ? row : firstChanged;
+            lastChanged = row;
+        }
+    }
+    // One signal for all rows, because sorting and filtering process the whole list each time.
+    if (firstChanged >= 0)
+        rowsChanged(firstChanged, lastChanged);
+}
+
+void RowTableModelBase::insertAt(int row, const Collected &collected)
+{
+    m_ids.insert(row, collected.id);
+    m_idSet.insert(collected.id);
+    insertValue(row, collected.place);
+}
+
+void RowTableModelBase::removeAll()
+{
+    removeValues(0, rowCount());
+    m_ids.clear();
+    m_idSet.clear();
+}
+
+void RowTableModelBase::removeAt(int row)
+{
+    beginRemoveRows({}, row, row);
+    m_idSet.remove(m_ids.takeAt(row));
+    removeValues(row, 1);
+    endRemoveRows();
+}
+
+void RowTableModelBase::rowsChanged(int first, int last)
+{
+    Q_EMIT dataChanged(index(first, 0), index(last, columnCount() - 1));
+}
+
+void RowTableModelBase::refreshTexts()
+{
+    if (!m_ids.isEmpty())
+        rowsChanged(0, rowCount() - 1);
+}
+
+void RowTableModelBase::removeRow(const QString &id)
+{
+    if (const int row = rowOf(id); row >= 0)
+        removeAt(row);
+    if (m_ids.isEmpty())
+        setState(State::Empty);
+}
+
+void RowTableModelBase::clear()
+{
+    beginResetModel();
+    removeAll();
+    endResetModel();
+    setHasMore(false);
+    setState(State::Empty);
+}
+
+int RowTableModelBase::rowCount(const QModelIndex &parent) const
+{
+    return parent.isValid() ? 0 : static_cast<int>(m_ids.size());
+}
+
+int RowTableModelBase::columnCount(const QModelIndex &parent) const
+{
+    return parent.isValid() ? 0 : static_cast<int>(m_looks.size());
+}
+
+QVariant RowTableModelBase::data(const QModelIndex &index, int role) const
+{
+    // Longest text of a cell. Tool tips and exported files contain the whole text.
+    constexpr int maxShown = 400;
+    if (!checkIndex(index, CheckIndexOption::IndexIsValid))
+        return {};
+    const int row = index.row();
+    const int column = index.column();
+    switch (role) {
+    case Qt::DisplayRole:
+        return oneLine(cellText(row, column).left(maxShown));
+    case Qt::ToolTipRole: {
+        const std::optional<QString> tip = cellToolTip(row, column);
+        return unhidden(tip ? *tip : cellText(row, column)).toHtmlEscaped();
+    }
+    case Qt::TextAlignmentRole:
+        return static_cast<int>(lookOf(column).alignment);
+    case Qt::FontRole:
+        return lookOf(column).isMono ? QVariant(fontOf(TextRole::Mono)) : QVariant();
+    case Qt::ForegroundRole: {
+        const std::optional<Tone> tone = cellTone(row, column);
+        return tone ? QVariant(toneColour(*tone, currentPalette())) : QVariant();
+    }
+    case Qt::DecorationRole:
+        return decorationOf(row, column);
+    case IdRole:
+        return rowId(row);
+    case ExactRole:
+        return exactText(row, column);
+    case CutRole:
+        return static_cast<int>(lookOf(column).cut);
+    case ToneRole:
+        return static_cast<int>(cellTone(row, column).value_or(Tone::Neutral));
+    default:
+        return {};
+    }
+}
+
+QVariant RowTableModelBase::decorationOf(int row, int column) const
+{
+    const QString name = cellIcon(row, column).value_or(QString());
+    if (name.isEmpty())
+        return {};
+    return icon(name, cellTone(row, column).value_or(Tone::Muted));
+}
+
+QString RowTableModelBase::exactText(int row, int column) const
+{
+    const std::optional<QString> exact = cellExact(row, column);
+    return exact ? *exact : cellText(row, column);
+}
+
+QVariant RowTableModelBase::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (orientation == Qt::Vertical)
+        return role == Qt::DisplayRole ? QVariant(section + 1) : QVariant();
+    if (section < 0 || section >= columnCount())
+        return {};
+    if (role == Qt::DisplayRole)
+        return lookOf(section).title;
+    if (role == Qt::TextAlignmentRole)
+        return static_cast<int>(lookOf(section).alignment);
+    return {};
+}
+
+const RowTableModelBase::ColumnLook &RowTableModelBase::lookOf(int column) const
+{
+    return m_looks[static_cast<std::size_t>(column)];
+}
+
+QString RowTableModelBase::columnId(int column) const
+{
+    return lookOf(column).id;
+}
+
+int RowTableModelBase::columnWidth(int column) const
+{
+    return lookOf(column).width;
+}
+
+bool RowTableModelBase::isNameColumn(int column) const
+{
+    return lookOf(column).isName;
+}
+
+int RowTableModelBase::columnRank(int column) const
+{
+    return lookOf(column).rank;
+}
+
+bool RowTableModelBase::isHiddenAtFirst(int column) const
+{
+    return lookOf(column).isHidden;
+}
+
+int RowTableModelBase::firstOrder() const
+{
+    for (int column = 0; column < columnCount(); ++column) {
+        if (lookOf(column).isFirstOrder)
+            return column;
+    }
+    return -1;
+}
+
+QString RowTableModelBase::rowId(int row) const
+{
+    return m_ids.at(row);
+}
+
+int RowTableModelBase::rowOf(const QString &id) const
+{
+    return m_idSet.contains(id) ? static_cast<int>(m_ids.indexOf(id)) : -1;
+}
+
+QString RowTableModelBase::cellSearchText(int row, int column) const
+{
+    const QString text = cellText(row, column);
+    const std::optional<QString> exact = cellExact(row, column);
+    return (exact ? text + u'\n' + *exact : text).toLower();
+}
+
+QJsonObject RowTableModelBase::rowJson(int row) const
+{
+    QJsonObject object;
+    for (int column = 0; column < columnCount(); ++column)
+        object.insert(columnId(column), exactText(row, column));
+    return object;
+}
+
+} // namespace sb::console
