@@ -1,16 +1,12 @@
 // Dashboard figure as a chart, with its title and total.
 #pragma once
 
-#include "console/dashboard/dashboard_figures.h"
+#include "console/dashboard/figure_chart.h"
 #include "console/widgets/icon_label.h"
 
 #include <QFrame>
-#include <QStackedWidget>
 
 namespace sb::console {
-
-class DayChart;
-class FigureChart;
 
 class FigureView : public QFrame
 {
@@ -21,15 +17,12 @@ public:
 
     void show(const DashboardFigure &figure);
 
-    [[nodiscard]] const DashboardFigure &shown() const { return m_figure; }
+    [[nodiscard]] const DashboardFigure &shown() const { return m_chart->shown(); }
 
 private:
-    DashboardFigure m_figure;
     IconLabel *m_icon;
     QLabel *m_title;
-    QStackedWidget *m_stack;
-    DayChart *m_curve;
-    FigureChart *m_bars;
+    FigureChart *m_chart;
 };
 
 } // namespace sb::console

@@ -8,11 +8,11 @@
 #include "console/requests/requests_page.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/console_fixture.h"
+#include "tests/console/support/cut_texts.h"
+#include "tests/console/support/painted_texts.h"
 #include "tests/support/broker/executed_change.h"
 
 #include <QDir>
-#include <QGraphicsTextItem>
-#include <QGraphicsView>
 #include <QHeaderView>
 #include <QProcess>
 #include <QStandardPaths>
@@ -39,13 +39,9 @@ std::shared_ptr<std::vector<DesktopNotice>> collect(ConsoleFixture &fixture)
 QStringList textsIn(const console::FigureView &figure)
 {
     QStringList texts;
-    for (const QGraphicsView *chart : figure.findChildren<QGraphicsView *>()) {
-        for (const QGraphicsItem *item :
-             chart->isVisible() ? chart->items() : QList<QGraphicsItem *>()) {
-            if (const auto *text = qgraphicsitem_cast<const QGraphicsTextItem *>(item))
-                texts.append(text->toPlainText());
-        }
-    }
+    for (const test::PaintedText &each :
+         test::textsPaintedBy(*figure.findChild<console::FigureChart *>()))
+        texts.append(each.text);
     return texts;
 }
 
@@ -378,6 +374,16 @@ private Q_SLOTS:
                 return drawn.contains(u"%1: %2"_s.arg(each.first).arg(each.second));
             });
         }));
+        // A curve names its scale and today. Its tool tip and screen readers have each day.
+        const console::FigureView &created = *page->figure(u"created"_s);
+        const QString today = created.shown().counts.back().first;
+        QCOMPARE(textsIn(created).mid(0, 3), (QStringList{u"0"_s, u"1"_s, u"2"_s}));
+        QCOMPARE(textsIn(created).back(), today);
+        const auto *curve = created.findChild<console::FigureChart *>();
+        QCOMPARE(curve->accessibleName(), u"Created"_s);
+        QVERIFY(curve->accessibleDescription().endsWith(u": 0, %1: 1"_s.arg(today)));
+        QVERIFY(curve->toolTip().endsWith(u": 0\n%1: 1"_s.arg(today)));
+        QTRY_COMPARE(test::cutTextsIn(*page), QStringList());
         // Clicks through the widget, because its position still changes during the layout.
         ConsoleFixture::child<QCheckBox>(page, u"asTables"_s)->click();
         QVERIFY(ConsoleFixture::waitFor([&] { return days.isVisible(); }));

@@ -1,11 +1,11 @@
 #include "tests/console/support/cut_texts.h"
 
+#include "console/dashboard/figure_chart.h"
 #include "console/tables/table_view.h"
+#include "tests/console/support/painted_texts.h"
 
 #include <QAbstractButton>
 #include <QComboBox>
-#include <QGraphicsTextItem>
-#include <QGraphicsView>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
@@ -43,11 +43,14 @@ template <typename Widget> std::vector<Widget *> visibleIn(const QWidget &window
 QStringList cutInCharts(const QWidget &window)
 {
     QStringList cut;
-    for (const QGraphicsView *chart : visibleIn<QGraphicsView>(window)) {
-        for (const QGraphicsItem *item : chart->items()) {
-            const auto *text = qgraphicsitem_cast<const QGraphicsTextItem *>(item);
-            if (text && text->isVisible() && text->toPlainText().endsWith("..."_L1))
-                cut.append(u"“%1” in a chart"_s.arg(text->toPlainText()));
+    for (console::FigureChart *chart : visibleIn<console::FigureChart>(window)) {
+        QRectF before;
+        for (const PaintedText &each : textsPaintedBy(*chart)) {
+            // Letters do not fill their box.
+            const QRectF ink = each.place.adjusted(1, 1, -1, -1);
+            if (!QRectF(chart->rect()).contains(ink) || ink.intersects(before))
+                cut.append(u"“%1” in a chart"_s.arg(each.text));
+            before = ink;
         }
     }
     return cut;
