@@ -171,9 +171,6 @@ void CreateAgentDialog::send()
         agent.name, agent.providers, clustersOf(agent), std::chrono::seconds(agent.validSeconds),
         key().text(), context,
         call().ending<client::InvitedAgent>([this](ApiResult<client::InvitedAgent> answer) {
-            if (!answer && (answer.error().status == 404 || answer.error().status == 405))
-                return showFault(u"/login"_s,
-                                 tr("This server is too old for tokens. Choose a secret."));
             if (!answer)
                 return fail(answer.error());
             showToken(std::move(*answer));

@@ -365,9 +365,6 @@ void FormDialog::focusFirstMarked()
 
 void FormDialog::showRefusal(const client::ApiError &error)
 {
-    // The input is not at fault then.
-    if (const QString tooOld = tooOldText(error); !tooOld.isEmpty())
-        return showProblem(tooOld);
     client::ApiError rest = error;
     rest.error.details.clear();
     bool isMarked = false;

@@ -324,15 +324,8 @@ QDialog *editStage(Session &session, const Project &project, const Environment &
     });
     const auto replace = [&session](const Environment &changed, const QByteArray &tag,
                                     QObject *context, client::PeopleCallback<void> done) {
-        session.apis().projects.setEnvironmentType(
-            changed.id, changed.type, tag, context,
-            [done = std::move(done)](client::ApiResult<void> answer) {
-                if (answer || answer.error().status != 404)
-                    return done(std::move(answer));
-                answer.error().error.message =
-                    tr("The environment is gone, or this server is too old to change a stage.");
-                done(client::noAnswer(withOwnMessage(answer.error())));
-            });
+        session.apis().projects.setEnvironmentType(changed.id, changed.type, tag, context,
+                                                   std::move(done));
     };
     return form->start(
         520, {.get = callOf(session, &BrokerApis::projects, &client::ProjectApi::environment),
