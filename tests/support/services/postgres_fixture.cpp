@@ -165,9 +165,10 @@ void createCluster(const QString &directory)
 {
     QProcess initdb;
     runUnprivileged(initdb);
+    // Small WAL files, because each test program copies the cluster.
     runToEnd(initdb, postgresProgram(u"initdb"_s),
              {u"-D"_s, directory + u"/data"_s, u"-U"_s, u"sb_owner"_s, u"-A"_s, u"trust"_s, u"-E"_s,
-              u"UTF8"_s, u"--no-locale"_s, u"--no-sync"_s});
+              u"UTF8"_s, u"--no-locale"_s, u"--no-sync"_s, u"--wal-segsize=1"_s});
 }
 
 /// PostgreSQL requires the right owner and mode, so the copy keeps both.
@@ -322,11 +323,14 @@ void PostgresFixture::start()
     runUnprivileged(m_server);
     m_server.setStandardOutputFile(QProcess::nullDevice());
     m_server.setStandardErrorFile(m_dir.filePath(u"log"_s));
-    m_server.start(postgresProgram(u"postgres"_s),
-                   {u"-D"_s, m_dir.filePath(u"data"_s), u"-k"_s, m_dir.path(), u"-c"_s,
-                    u"listen_addresses="_s, u"-c"_s, u"fsync=off"_s, u"-c"_s,
-                    u"full_page_writes=off"_s, u"-c"_s, u"max_connections=200"_s, u"-c"_s,
-                    u"shared_buffers=64MB"_s});
+    // Events and audit exports wait for each open transaction, also for those of autovacuum.
+    m_server.start(
+        postgresProgram(u"postgres"_s),
+        {u"-D"_s, m_dir.filePath(u"data"_s), u"-k"_s, m_dir.path(),
+         u"-c"_s, u"listen_addresses="_s,    u"-c"_s, u"fsync=off"_s,
+         u"-c"_s, u"full_page_writes=off"_s, u"-c"_s, u"max_connections=200"_s,
+         u"-c"_s, u"shared_buffers=64MB"_s,  u"-c"_s, u"autovacuum=off"_s,
+         u"-c"_s, u"max_wal_size=1GB"_s,     u"-c"_s, u"shared_preload_libraries=plpgsql"_s});
     QElapsedTimer since;
     since.start();
     for (;;) {
@@ -371,11 +375,15 @@ void PostgresFixture::migrateTemplate()
     test::migrateTemplate(m_dir.path(), QString::fromLatin1(templateName()));
 }
 
+bool PostgresFixture::usesSharedCluster()
+{
+    return !qEnvironmentVariableIsEmpty("SB_TEST_POSTGRES") && !wantsOwnCluster;
+}
+
 QString PostgresFixture::freshDatabase()
 {
-    const QString shared = qEnvironmentVariable("SB_TEST_POSTGRES");
-    if (!shared.isEmpty() && !wantsOwnCluster) {
-        static SharedCluster cluster(shared);
+    if (usesSharedCluster()) {
+        static SharedCluster cluster(qEnvironmentVariable("SB_TEST_POSTGRES"));
         return cluster.freshDatabase();
     }
     if (m_databases == 0)

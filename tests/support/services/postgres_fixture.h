@@ -1,6 +1,6 @@
-// A real PostgreSQL for tests. Each test program has a private cluster that listens on a unix
-// socket only. Each test gets a new database, copied from a migrated template. A test that runs as
-// root starts PostgreSQL as another user.
+// A real PostgreSQL for tests: the cluster of with_postgres, or a private one of the test program.
+// Both listen on a unix socket only. Each test gets a database that equals a migrated template. A
+// test that runs as root starts PostgreSQL as another user.
 #pragma once
 
 #include "server/platform/database/database.h"
@@ -29,6 +29,9 @@ public:
     /// Returns the URL of the same database for the owner of the tables.
     [[nodiscard]] static QString ownerUrl(const QString &url);
 
+    /// Returns whether new databases are created in the cluster of with_postgres.
+    [[nodiscard]] static bool usesSharedCluster();
+
     /// Kills PostgreSQL with SIGKILL and starts it again, like a power failure.
     void crash();
     void stop();
@@ -45,10 +48,37 @@ private:
     int m_databases = 0;
 };
 
-/// A new database with an open Database object, for one test function.
+/// A database that equals a new one, for as long as this object lives. Then it is reset for the
+/// next borrower, which takes much less CPU than a new copy. A database that cannot be reset, for
+/// example after a change of its schema, is not used again.
+class BorrowedDatabase
+{
+public:
+    BorrowedDatabase();
+    BorrowedDatabase(const BorrowedDatabase &) = delete;
+    BorrowedDatabase &operator=(const BorrowedDatabase &) = delete;
+    ~BorrowedDatabase();
+
+    [[nodiscard]] QString url() const { return m_original.url; }
+
+    /// The state of the database when it was new.
+    struct Original
+    {
+        QString url;
+        bool isInSharedCluster = false;
+        QString catalogFingerprint;
+        QByteArray resetScript;
+    };
+
+private:
+    Original m_original;
+};
+
+/// A database with an open Database object, for one test function.
 struct TestDatabase
 {
-    QString url = PostgresFixture::instance().freshDatabase();
+    BorrowedDatabase borrowed;
+    QString url = borrowed.url();
     /// The last of 64 racers waits for all others. Beside other tests, that takes longer than the
     /// server would allow.
     storage::Database database{{.url = url,
