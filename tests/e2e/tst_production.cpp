@@ -3,6 +3,7 @@
 #include "tests/support/fakes/fake_vault.h"
 #include "tests/support/fakes/test_authority.h"
 #include "tests/support/programs/program_fixture.h"
+#include "tests/support/programs/serve_process.h"
 #include "tests/support/services/own_cluster.h"
 #include "tests/support/services/postgres_fixture.h"
 
@@ -13,7 +14,6 @@
 #include <QJsonDocument>
 #include <QSslKey>
 #include <QSslSocket>
-#include <QTcpServer>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -35,12 +35,6 @@ QProcessEnvironment environmentOf(const Settings &settings)
     for (const auto &[name, value] : settings)
         environment.insert(name, value);
     return environment;
-}
-
-quint16 freePort()
-{
-    QTcpServer server;
-    return server.listen(QHostAddress::LocalHost) ? server.serverPort() : quint16(0);
 }
 
 QSslConfiguration tlsOf(const Issued &issued)

@@ -2,9 +2,12 @@
 
 #include "tests/support/programs/program_fixture.h"
 
+#include <netinet/in.h>
+#include <sys/socket.h>
+
 #include <QElapsedTimer>
 #include <QFile>
-#include <QTcpServer>
+#include <QtEndian>
 
 namespace sb::test {
 
@@ -18,10 +21,19 @@ constexpr int startMilliseconds = 60'000;
 
 quint16 freePort()
 {
-    QTcpServer server;
-    if (!server.listen(QHostAddress::LocalHost))
+    // The socket stays bound until the test ends, so the kernel gives its port to no other test.
+    // It does not listen, so a server that also sets SO_REUSEADDR can use the port.
+    const int holder = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    const int on = 1;
+    sockaddr_in address{};
+    address.sin_family = AF_INET;
+    address.sin_addr.s_addr = qToBigEndian<quint32>(INADDR_LOOPBACK);
+    socklen_t size = sizeof address;
+    auto *const generic = reinterpret_cast<sockaddr *>(&address);
+    if (holder < 0 || ::setsockopt(holder, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0 ||
+        ::bind(holder, generic, size) != 0 || ::getsockname(holder, generic, &size) != 0)
         qFatal("no free port");
-    return server.serverPort();
+    return qFromBigEndian(address.sin_port);
 }
 
 ServeProcess::ServeProcess(const QString &databaseUrl, quint16 port, const Environment &more)
