@@ -160,15 +160,20 @@ private Q_SLOTS:
         m_fixture->plane.setLease(lease);
         m_fixture->start();
         *agent = static_cast<pid_t>(m_fixture->agent->pid());
-        const QUuid job = addPatch();
-        QTRY_VERIFY_WITH_TIMEOUT(isFrozen->load(), 30'000);
+        // A frozen agent does not serve its metrics, so its log tells.
+        const auto lostJobs = [&] { return m_fixture->agent->output().count(R"(:"lost")"); };
+        // On a busy machine, the short lease can end before the write. Then the next job is frozen.
+        QUuid job;
+        qsizetype jobs = 0;
+        while (!*isFrozen) {
+            job = addPatch();
+            QVERIFY(++jobs <= 10);
+            QTRY_VERIFY_WITH_TIMEOUT(*isFrozen || lostJobs() == jobs, 60'000);
+        }
         m_fixture->plane.takeAway(job);
         QTest::qWait(std::chrono::milliseconds(lease).count());
         ::kill(*agent, SIGCONT);
-        QTRY_VERIFY_WITH_TIMEOUT(
-            m_fixture->agent->probe(u"/metrics"_s)
-                .second.contains(R"(sb_agent_jobs_total{outcome="lost",type="patch"} 1)"),
-            30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(lostJobs(), jobs, 60'000);
         QCOMPARE(writes->load(), 1);
         QCOMPARE(m_vault->content(path), R"({"K":"old"})"_ba);
     }
