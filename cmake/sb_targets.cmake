@@ -138,9 +138,12 @@ endfunction()
 # sb_add_test([FOLDER/]NAME LIBS … [SOURCES …] [LABELS …] [TIMEOUT s] [PRECOMPILED …] [ALONE]): adds the Qt Test program NAME.cpp.
 #
 # Labels:
-#   slow      not part of the fast pass
-#   serial    runs alone, because it measures time or loads the machine
-#   threads   also runs under TSan
+#   slow       not part of `scripts/test --fast`
+#   long       left to `scripts/test --long`
+#   all-only   left to `scripts/test --all`
+#   serial     runs alone, because it measures time or loads the machine
+#   threads    also runs under TSan
+#   invariant  gets no second try. sb_apply_labels adds it
 #
 # Run a test with `ctest --preset quick -R NAME`, or one function of it with `build/quick/tests/NAME FUNCTION`.
 #
@@ -154,6 +157,10 @@ function(sb_add_test path)
     cmake_parse_arguments(ARG "ALONE" "TIMEOUT;PRECOMPILED" "LIBS;SOURCES;LABELS" ${ARGN})
     cmake_path(GET path FILENAME name)
     set(source ${CMAKE_CURRENT_SOURCE_DIR}/${path}.cpp)
+    get_property(earlier DIRECTORY PROPERTY SB_TEST_PATHS)
+    if(NOT earlier)
+        cmake_language(DEFER CALL sb_apply_labels)
+    endif()
     set_property(DIRECTORY APPEND PROPERTY SB_TEST_PATHS ${path})
     if(SB_JOIN_TESTS AND NOT ARG_ALONE)
         get_property(others DIRECTORY PROPERTY SB_JOINED)
@@ -183,16 +190,51 @@ function(sb_add_test path)
     # Without QTEST_FUNCTION_TIMEOUT, Qt Test ends each test function after five minutes.
     set_tests_properties(${name} PROPERTIES TIMEOUT ${ARG_TIMEOUT} LABELS "${ARG_LABELS}"
         ENVIRONMENT "QTEST_FUNCTION_TIMEOUT=${ARG_TIMEOUT}000;QT_QPA_PLATFORM=offscreen;TZ=UTC;SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
-    if("slow" IN_LIST ARG_LABELS)
-        # ctest starts these tests first if it has no times of an earlier run.
-        set_tests_properties(${name} PROPERTIES COST 60)
-    endif()
+    _sb_add_time_limits(${name} ${source})
     if("threads" IN_LIST ARG_LABELS)
         add_dependencies(sb_thread_tests ${name})
     endif()
-    if("serial" IN_LIST ARG_LABELS)
-        set_tests_properties(${name} PROPERTIES RUN_SERIAL ON)
+endfunction()
+
+# Adds the test NAME_alone for the functions that have an upper time limit (tests/support/time_limit.h).
+function(_sb_add_time_limits name source)
+    file(STRINGS ${source} lines REGEX "^ *void [A-Za-z0-9_:]+\\(\\)$|isInTime\\(")
+    foreach(line IN LISTS lines)
+        if(line MATCHES "([A-Za-z0-9_]+)\\(\\)$")
+            set(function ${CMAKE_MATCH_1})
+        else()
+            list(APPEND functions ${function})
+        endif()
+    endforeach()
+    if(functions)
+        list(REMOVE_DUPLICATES functions)
+        add_test(NAME ${name}_alone COMMAND ${SB_TESTS_DIR}/${name} ${functions})
+        get_test_property(${name} ENVIRONMENT environment)
+        set_tests_properties(${name}_alone PROPERTIES LABELS "long;serial" TIMEOUT 600 ENVIRONMENT "${environment};SB_TEST_ALONE=1")
     endif()
+endfunction()
+
+# sb_apply_labels(): sets what follows from the labels of the tests of this CMakeLists.txt. Without sb_add_test, call it at the end.
+#
+# The label "invariant" goes to each test that SECURITY.md names, to races, schedules, kills and canaries, and to their long forms.
+function(sb_apply_labels)
+    file(READ ${PROJECT_SOURCE_DIR}/SECURITY.md security)
+    get_property(tests DIRECTORY PROPERTY TESTS)
+    foreach(test IN LISTS tests)
+        string(REGEX REPLACE "_[0-9]+$" "" short_form ${test})
+        if(security MATCHES "`${short_form}`" OR test MATCHES "racers|schedules|kill_runs|canary")
+            set_property(TEST ${test} APPEND PROPERTY LABELS invariant)
+        endif()
+        get_test_property(${test} LABELS labels)
+        # ctest starts the tests with the highest cost first.
+        if("serial" IN_LIST labels)
+            set_tests_properties(${test} PROPERTIES RUN_SERIAL ON)
+        elseif("long" IN_LIST labels)
+            set_tests_properties(${test} PROPERTIES COST 300)
+        elseif("slow" IN_LIST labels)
+            set_tests_properties(${test} PROPERTIES COST 60)
+        endif()
+    endforeach()
 endfunction()
 
 # sb_add_other_tests(ARGUMENTS…): calls sb_add_test with these arguments for each test in and below this folder that is not added yet.

@@ -20,7 +20,10 @@ add_library(sb_console_test_precompiled STATIC ${PROJECT_SOURCE_DIR}/cmake/preco
 target_link_libraries(sb_console_test_precompiled PRIVATE sb_options Qt6::Widgets Qt6::Svg sb_test_options Qt6::Network tl::expected)
 target_precompile_headers(sb_console_test_precompiled PRIVATE console/precompiled.h)
 
-# ctest starts the tests in this order, after those labelled slow. The short ones come last, so that no core waits at the end.
+# sb_apply_labels reads it.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/SECURITY.md)
+
+# ctest starts the tests in this order, after those labelled long or slow. The short ones come last, so that no core waits at the end.
 foreach(folder support e2e console cli web agent server shared architecture packaging clients stores providers)
     add_subdirectory(${folder})
 endforeach()

@@ -1,6 +1,7 @@
 // Secrets as files: never outside the root, never partly written, and never over a concurrent
 // change.
 #include "agent/providers/file_provider.h"
+#include "tests/support/time_limit.h"
 
 #include <cerrno>
 #include <csignal>
@@ -419,7 +420,7 @@ private Q_SLOTS:
         const auto written =
             provider.write({.secretRef = u"app"_s}, {}, SecretBytes::copyOf("1"), stop.get_token());
         QCOMPARE(written.error().code, ErrorCode::Unavailable);
-        QVERIFY(since.elapsed() < 5'000);
+        QVERIFY(test::isInTime(since.elapsed(), 5'000));
         QVERIFY(!QFile::exists(path(u"app.json"_s)));
         ::close(lock);
     }

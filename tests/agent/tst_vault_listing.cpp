@@ -1,6 +1,7 @@
 // Listing of a KV version 2 mount with a slow, interrupted or unsuitable Vault.
 #include "agent/providers/vault_provider.h"
 #include "tests/agent/vault_fixture.h"
+#include "tests/support/time_limit.h"
 
 #include <algorithm>
 #include <atomic>
@@ -132,7 +133,7 @@ private Q_SLOTS:
         since.start();
         QCOMPARE(refsOf(provider.list({}, {})).size(), 6);
         // Sequential calls would take 12 s.
-        QVERIFY2(since.elapsed() < 10'000, qPrintable(QString::number(since.elapsed())));
+        QVERIFY(test::isInTime(since.elapsed(), 10'000));
     }
 
     /// An empty result would clear the inventory.

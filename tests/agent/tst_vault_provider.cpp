@@ -1,6 +1,7 @@
 // KV version 2 provider of sb-agent: check-and-set, logins and errors of Vault.
 #include "agent/providers/vault_provider.h"
 #include "tests/agent/vault_fixture.h"
+#include "tests/support/time_limit.h"
 
 #include <thread>
 
@@ -269,7 +270,7 @@ private Q_SLOTS:
         QElapsedTimer since;
         since.start();
         QCOMPARE(provider.read(app, stop.get_token()).error().code, ErrorCode::Unavailable);
-        QVERIFY(since.elapsed() < 10'000);
+        QVERIFY(test::isInTime(since.elapsed(), 10'000));
     }
 
     void aRoleLogsInOnceAndAgainWhenItsTokenIsRefused()

@@ -1,6 +1,11 @@
 # Real programs: sb-server with a private PostgreSQL, and sb-agent with files.
 sb_add_library(sb_test_e2e TEST FOLDERS . PUBLIC sb_test_broker)
-foreach(test tst_kill_runs tst_memory_limits tst_moody_stores tst_several_servers tst_two_stores)
+foreach(test tst_kill_runs tst_sb_server tst_two_stores)
+    sb_add_test(${test} LIBS sb_test_e2e LABELS long)
+endforeach()
+# It measures how long calls take while others load the server.
+sb_add_test(tst_memory_limits LIBS sb_test_e2e LABELS long serial)
+foreach(test tst_moody_stores tst_several_servers)
     sb_add_test(${test} LIBS sb_test_e2e LABELS slow)
 endforeach()
 sb_add_other_tests(LIBS sb_test_e2e)
@@ -12,11 +17,12 @@ if(NOT SB_SANITIZE)
         add_test(NAME ${test} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${test}.py)
         set_tests_properties(${test} PROPERTIES TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
     endforeach()
+    set_tests_properties(test_console_keys PROPERTIES LABELS long)
 endif()
 
 if(NOT SB_SANITIZE)
     add_test(NAME test_nginx COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_nginx.py)
-    set_tests_properties(test_nginx PROPERTIES LABELS slow TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+    set_tests_properties(test_nginx PROPERTIES LABELS long TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endif()
 
 # The long form for `scripts/test --all`.
@@ -38,11 +44,19 @@ if(preset MATCHES "^(quick|release)$")
         ENVIRONMENT "SB_DEMO_PRESET=${preset};SB_DEMO_DIR=${PROJECT_BINARY_DIR}/tests/demo;SB_DEMO_LISTEN=127.0.0.1:0")
 endif()
 
-# These build the server of an earlier version first, in the same folder.
+# Migrations, with a database and sb-server.
+if(NOT SB_SANITIZE)
+    foreach(test test_role_deletion test_schema_dump test_waiting_work)
+        add_test(NAME ${test} COMMAND ${PROJECT_SOURCE_DIR}/tests/support/with_postgres ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${test}.py)
+        set_tests_properties(${test} PROPERTIES TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
+    endforeach()
+endif()
+
+# test_mixed_servers builds the last release first.
 if(NOT SB_SANITIZE)
     foreach(test test_rolling_upgrade test_mixed_servers)
         add_test(NAME ${test} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${test}.py)
-        set_tests_properties(${test} PROPERTIES LABELS all-only TIMEOUT 3600 SKIP_RETURN_CODE 77 RESOURCE_LOCK released_server
+        set_tests_properties(${test} PROPERTIES LABELS all-only TIMEOUT 3600 SKIP_RETURN_CODE 77
             ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
     endforeach()
 endif()

@@ -7,3 +7,4 @@ foreach(test test_glewlwyd test_keycloak)
     set_tests_properties(${test} PROPERTIES TIMEOUT 1200 COST 60 LABELS all-only SKIP_RETURN_CODE 77
         ENVIRONMENT "SB_BUILD_DIR=${PROJECT_BINARY_DIR};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/stores;LC_ALL=C.UTF-8")
 endforeach()
+sb_apply_labels()

@@ -1,7 +1,10 @@
 sb_add_library(sb_test_server TEST FOLDERS . SOURCES ../architecture/source_tree.cpp PUBLIC sb_test_broker sb_agent PkgConfig::libpq PkgConfig::sodium)
 set(server LIBS sb_test_server)
 
-foreach(test audit/tst_audit_export_size commands/tst_restore events/tst_event_listeners kms/tst_kms_faults platform/database/tst_list_plans
+foreach(test commands/tst_restore gitops/tst_gitops_rollout identity/login/tst_auth_routes notifications/tst_notifications)
+    sb_add_test(${test} ${server} LABELS long)
+endforeach()
+foreach(test audit/tst_audit_export_size events/tst_event_listeners kms/tst_kms_faults platform/database/tst_list_plans
         requests/tst_request_schedules)
     sb_add_test(${test} ${server} LABELS slow)
 endforeach()
@@ -12,7 +15,7 @@ foreach(test execution/tst_job_claim kms/tst_pkcs11_kms maintenance/tst_sweepers
         platform/http/tst_http_stream)
     sb_add_test(${test} ${server} LABELS threads)
 endforeach()
-sb_add_test(platform/http/tst_http_abuse ${server} LABELS slow threads)
+sb_add_test(platform/http/tst_http_abuse ${server} LABELS long threads)
 sb_add_test(identity/login/tst_login_timing ${server} LABELS serial)
 sb_add_other_tests(${server})
 foreach(test tst_agent_certificates tst_archive tst_dependency_checks tst_documented_responses tst_init tst_kms_routes tst_provider_commands
@@ -20,8 +23,8 @@ foreach(test tst_agent_certificates tst_archive tst_dependency_checks tst_docume
     add_dependencies(${test} sb-server sb-agent sbctl)
 endforeach()
 
-# tst_documented_responses checks that the other tests receive every documented response. Slow tests do not count, because the fast pass
-# runs this check too.
+# tst_documented_responses checks that the other tests receive every documented response. Slow and long tests do not count, because
+# this check also runs without them.
 get_property(paths DIRECTORY PROPERTY SB_TEST_PATHS)
 list(REMOVE_ITEM paths openapi/tst_documented_responses)
 set(seen ${PROJECT_BINARY_DIR}/seen_answers)
@@ -30,7 +33,7 @@ foreach(path IN LISTS paths)
     cmake_path(GET path FILENAME test)
     file(STRINGS ${path}.cpp uses_broker REGEX "tests/support/broker/")
     get_test_property(${test} LABELS labels)
-    if(uses_broker AND NOT labels MATCHES "slow")
+    if(uses_broker AND NOT labels MATCHES "slow|long")
         list(APPEND answering ${test})
         set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT SB_SEEN_ANSWERS=${seen}/${test})
     endif()

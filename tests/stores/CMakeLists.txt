@@ -9,3 +9,4 @@ foreach(test test_aws test_kubernetes test_manifests test_openbao)
     set_tests_properties(${test} PROPERTIES TIMEOUT 1200 COST 60 LABELS all-only SKIP_RETURN_CODE 77
         ENVIRONMENT "SB_BUILD_DIR=${PROJECT_BINARY_DIR};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};LC_ALL=C.UTF-8")
 endforeach()
+sb_apply_labels()
