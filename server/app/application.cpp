@@ -1,32 +1,42 @@
 #include "server/app/application.h"
 
-#include "server/agents/stale_agents.h"
+#include "server/agents/sweepers.h"
+#include "server/app/audit_metrics.h"
 #include "server/app/browser_pages.h"
+#include "server/app/change_signal.h"
 #include "server/app/exception_response.h"
 #include "server/app/kms_factory.h"
 #include "server/app/log_setup.h"
 #include "server/app/metered_kms.h"
+#include "server/app/metrics_collector.h"
+#include "server/app/route_table.h"
+#include "server/app/service_set.h"
+#include "server/app/tls_reloader.h"
 #include "server/app/upgrade_notes.h"
-#include "server/execution/discover_schedule.h"
-#include "server/execution/job_recovery.h"
-#include "server/gitops/gitops_poll.h"
-#include "server/gitops/gitops_timeout.h"
+#include "server/execution/sweepers.h"
+#include "server/gitops/sweepers.h"
 #include "server/identity/login/signing_secret_watch.h"
-#include "server/inventory/stale_secrets.h"
-#include "server/maintenance/housekeeping.h"
+#include "server/identity/sweepers.h"
+#include "server/identity/users/user_service.h"
+#include "server/inventory/sweepers.h"
+#include "server/maintenance/routes.h"
+#include "server/maintenance/sweepers.h"
 #include "server/notifications/notification_delivery.h"
-#include "server/openapi/body_schemas.h"
-#include "server/openapi/openapi_document.h"
+#include "server/notifications/notification_outbox.h"
+#include "server/notifications/notifier.h"
+#include "server/notifications/sweepers.h"
 #include "server/platform/database/embedded_migrations.h"
 #include "server/platform/database/full_disk.h"
 #include "server/platform/http/error_mapping.h"
-#include "server/platform/sweepers/batch_sweeper.h"
+#include "server/platform/metrics/metrics.h"
+#include "server/platform/sweepers/sweeper_runner.h"
+#include "server/requests/sweepers.h"
 #include "shared/core/wording.h"
 #include "shared/process/json_log.h"
 
 #include <algorithm>
+#include <stop_token>
 
-#include <QJsonDocument>
 #include <QTimer>
 
 namespace sb::app {
@@ -42,9 +52,6 @@ namespace {
 /// one each for sweepers, deliveries, the change channel, metrics and the start.
 constexpr int otherConnections = 9;
 constexpr int maxWorkers = 16;
-constexpr std::chrono::minutes housekeepingInterval{10};
-/// Between two searches for sessions that are due for a check.
-constexpr std::chrono::minutes maxCheckPause{1};
 
 storage::DatabaseOptions databaseOptions(const config::ServerConfig &config)
 {
@@ -85,41 +92,90 @@ QString wordOf(sweepers::SweepOutcome outcome)
 
 } // namespace
 
-Application::Application(config::ServerConfig config)
-    : m_config(std::move(config)), m_database(databaseOptions(m_config)),
+class Application::Parts
+{
+public:
+    Parts(Application &owner, config::ServerConfig config);
+    ~Parts();
+
+    [[nodiscard]] Result<void> start();
+    void stop();
+    void reloadTls();
+
+private:
+    friend Application;
+
+    [[nodiscard]] Result<void> prepareSchema();
+    [[nodiscard]] Result<void> makeFirstAdmin();
+    [[nodiscard]] Result<void> listen();
+    [[nodiscard]] Result<void> loadTls();
+    [[nodiscard]] Result<void> listenForMetrics();
+    [[nodiscard]] http::ServerOptions serverOptions(const process::ListenAddress &address) const;
+    void startSweepers();
+    void startSlowSweepers();
+    void run(sweepers::Sweepers all);
+    void drain();
+    [[nodiscard]] QByteArray metricsText();
+
+    Application &m_owner;
+    config::ServerConfig m_config;
+    crypto::SystemRandom m_random;
+    storage::Database m_database;
+    storage::Migrator m_migrator;
+    ChangeSignal m_changes;
+    metrics::Metrics m_metrics;
+    AuditMetrics m_auditMetrics{m_metrics};
+    services::AuditLog m_auditLog{&m_auditMetrics};
+    services::UnitOfWork m_unitOfWork;
+    services::UserService m_users;
+    std::unique_ptr<crypto::Kms> m_kms;
+    std::unique_ptr<ServiceSet> m_services;
+    handlers::Routes m_routes;
+    /// The same routes, also at their paths of earlier versions.
+    handlers::Routes m_servedRoutes;
+    handlers::Routes m_metricsRoutes;
+    MetricsCollector m_figures;
+    std::unique_ptr<TlsReloader> m_tlsReloader;
+    std::optional<QSslConfiguration> m_tls;
+    notify::Notifier m_notifier;
+    services::NotificationOutbox m_outbox;
+    /// Aborts running calls to receivers.
+    std::stop_source m_deliveryStop;
+    /// Each has a thread.
+    std::vector<std::unique_ptr<sweepers::SweeperRunner>> m_runners;
+    std::unique_ptr<http::Server> m_server;
+    std::unique_ptr<http::Server> m_metricsServer;
+    bool m_isStopping = false;
+    bool m_isDraining = false;
+};
+
+Application::Parts::Parts(Application &owner, config::ServerConfig config)
+    : m_owner(owner), m_config(std::move(config)), m_database(databaseOptions(m_config)),
       m_migrator(m_database, storage::embeddedMigrations()), m_changes(databaseOptions(m_config)),
       m_unitOfWork(m_database, m_auditLog, &m_changes), m_users(m_unitOfWork),
       m_figures(m_database, m_metrics, m_config.metricsRefresh),
       m_notifier(notifierSettings(m_config)), m_outbox(m_unitOfWork, m_config.notifications.maxAge)
 {}
 
-Application::~Application()
+Application::Parts::~Parts()
 {
     // Stop all callers first, then destroy what they use.
     m_deliveryStop.request_stop();
-    if (m_deliveries)
-        m_deliveries->stop();
-    if (m_gitopsSweepers) {
-        m_services->gitops.polling.stop();
-        m_gitopsSweepers->stop();
-    }
-    if (m_sessionChecks)
-        m_sessionChecks->stop();
-    if (m_sweepers)
-        m_sweepers->stop();
+    if (m_services)
+        m_services->gitopsPolling.stop();
+    // Deliveries come last and stop first, so that other servers can take over their messages.
+    while (!m_runners.empty())
+        m_runners.pop_back();
     m_figures.stop();
     m_changes.stop();
     if (m_services)
-        m_services->gitops.discovery.stop();
+        m_services->applicationDiscovery.stop();
     m_tlsReloader.reset();
     m_metricsServer.reset();
     m_server.reset();
-    m_sweepers.reset();
-    m_gitopsSweepers.reset();
-    m_sessionChecks.reset();
 }
 
-Result<void> Application::start()
+Result<void> Application::Parts::start()
 {
     if (const auto ready = prepareSchema(); !ready)
         return ready;
@@ -161,14 +217,12 @@ Result<void> Application::start()
     if (m_config.hasPeriodicWork) {
         m_figures.start([this] { return m_services->readiness.check(); });
         startSweepers();
-        startDeliveries();
     }
-    startGitopsSweepers();
-    startSessionChecks();
+    startSlowSweepers();
     return {};
 }
 
-Result<void> Application::prepareSchema()
+Result<void> Application::Parts::prepareSchema()
 {
     m_database.refuseSharedSessions();
     const storage::SchemaState state = m_migrator.state();
@@ -188,7 +242,7 @@ Result<void> Application::prepareSchema()
     return {};
 }
 
-Result<void> Application::loadTls()
+Result<void> Application::Parts::loadTls()
 {
     if (!m_config.tls)
         return {};
@@ -201,13 +255,13 @@ Result<void> Application::loadTls()
     return {};
 }
 
-void Application::reloadTls()
+void Application::Parts::reloadTls()
 {
     if (m_tlsReloader)
         m_tlsReloader->reload();
 }
 
-Result<void> Application::makeFirstAdmin()
+Result<void> Application::Parts::makeFirstAdmin()
 {
     const config::BootstrapAdmin &admin = m_config.bootstrapAdmin;
     const domain::CallContext system = sweepers::systemCall();
@@ -231,16 +285,16 @@ Result<void> Application::makeFirstAdmin()
     return {};
 }
 
-http::ServerOptions Application::serverOptions(const process::ListenAddress &address) const
+http::ServerOptions Application::Parts::serverOptions(const process::ListenAddress &address) const
 {
     http::ServerOptions options;
     options.address = address.host;
     options.port = address.port;
     options.isBehindProxy = m_config.tlsTerminated || !m_config.trustedProxies.empty();
-    options.workers.workers = std::clamp(m_config.databaseMaxConnections - otherConnections -
-                                             (m_config.gitops.enabled ? 1 : 0) -
-                                             (m_services->providerLogin.logins.isOn() ? 1 : 0),
-                                         1, maxWorkers);
+    options.workers.workers =
+        std::clamp(m_config.databaseMaxConnections - otherConnections -
+                       (m_config.gitops.enabled ? 1 : 0) - (m_services->oidcLogin.isOn() ? 1 : 0),
+                   1, maxWorkers);
     options.pipeline = [&pipeline = m_services->pipeline](http::Request &request) {
         return pipeline.handle(request);
     };
@@ -258,21 +312,10 @@ http::ServerOptions Application::serverOptions(const process::ListenAddress &add
     return options;
 }
 
-Result<void> Application::listen()
+Result<void> Application::Parts::listen()
 {
-    const auto place = m_config.metricsListen ? MetricsPlace::OwnPort : MetricsPlace::MainPort;
-    m_routes = routeTable(m_services->handlers(), place,
-                          m_config.gitops.enabled ? Gitops::On : Gitops::Off);
-    openapi::holdBodiesToSchemas(m_routes);
-    m_services->openApiHandler.publish([this] {
-        return QJsonDocument(openapi::openApiDocument(m_routes, openapi::embeddedDescription()))
-            .toJson(QJsonDocument::Compact);
-    });
-    m_services->dryRunHandler.open(m_routes, &middleware::Pipeline::refuseInner,
-                                   [&pipeline = m_services->pipeline](http::Request &request) {
-                                       return pipeline.handleInner(request);
-                                   });
-    m_servedRoutes = withFormerPaths(m_routes);
+    addApiRoutes(m_routes, *m_services);
+    m_servedRoutes.table = withFormerPaths(m_routes.table);
     if (m_config.hasPages)
         addPages(m_servedRoutes);
     http::ServerOptions options = serverOptions(m_config.listen);
@@ -285,10 +328,10 @@ Result<void> Application::listen()
         logRequest(record);
     };
     options.tls = m_tls;
-    m_server = std::make_unique<http::Server>(std::move(options), m_servedRoutes);
+    m_server = std::make_unique<http::Server>(std::move(options), m_servedRoutes.table);
     if (m_tlsReloader)
         m_tlsReloader->keep(*m_server);
-    connect(m_server.get(), &http::Server::drained, this, &Application::stopped);
+    QObject::connect(m_server.get(), &http::Server::drained, &m_owner, &Application::stopped);
     if (const auto port = m_server->listen(); !port)
         return failure(
             ErrorCode::Unavailable,
@@ -298,9 +341,9 @@ Result<void> Application::listen()
 }
 
 /// Uses plain HTTP on a loopback address, otherwise the TLS settings of the main listener.
-Result<void> Application::listenForMetrics()
+Result<void> Application::Parts::listenForMetrics()
 {
-    m_metricsRoutes = metricsRouteTable(m_services->healthHandler);
+    addMetricsRoute(m_metricsRoutes, m_services->metricsText);
     http::ServerOptions own = serverOptions(*m_config.metricsListen);
     own.workers.workers = 0;
     own.workers.passwordWorkers = 0;
@@ -308,7 +351,7 @@ Result<void> Application::listenForMetrics()
     if (!m_config.metricsListen->isLoopback())
         own.tls = m_tls;
     const bool isTls = own.tls.has_value();
-    m_metricsServer = std::make_unique<http::Server>(std::move(own), m_metricsRoutes);
+    m_metricsServer = std::make_unique<http::Server>(std::move(own), m_metricsRoutes.table);
     if (isTls)
         m_tlsReloader->keep(*m_metricsServer);
     if (const auto port = m_metricsServer->listen(); !port)
@@ -318,101 +361,58 @@ Result<void> Application::listenForMetrics()
     return {};
 }
 
-QString Application::url() const
+void Application::Parts::run(sweepers::Sweepers all)
 {
-    return m_server->url();
+    const auto count = [this](const sweepers::SweepReport &report) {
+        m_metrics.countSweep(report.name, wordOf(report.outcome), report.took, report.changed);
+    };
+    m_runners.push_back(
+        std::make_unique<sweepers::SweeperRunner>(m_database, std::move(all.list), count));
+    m_runners.back()->start();
 }
 
-void Application::startSweepers()
+void Application::Parts::startSweepers()
 {
-    using namespace sweepers;
     const config::SweepTimes &times = m_config.sweeps;
-    ServiceSet &set = *m_services;
-    std::vector<std::unique_ptr<Sweeper>> all;
-    const auto add = [&all](const QString &name, std::chrono::milliseconds interval,
-                            BatchSweeper::Work work) {
-        all.push_back(std::make_unique<BatchSweeper>(name, interval, std::move(work)));
-    };
-    add(u"requests-overdue"_s, times.requestsExpired,
-        [&set](const auto &system, int most) { return set.expiry.expireOverdue(system, most); });
-    add(u"quorums-complete"_s, times.requestsExpired, [&set](const auto &system, int most) {
-        return set.decision.approveComplete(system, most);
-    });
-    add(u"approvers-reminded"_s, times.requestsExpired,
-        [this](const auto &system, int most) { return m_outbox.remindApprovers(system, most); });
-    add(u"grants-ended"_s, times.requestsExpired,
-        [&set](const auto &system, int most) { return set.grantAdmin.removeEnded(system, most); });
-    add(u"wraps-expired"_s, times.wrapsExpired, [&set](const auto &system, int most) {
-        return set.expiry.shredExpiredWraps(system, most);
-    });
-    add(u"values-reminded"_s, times.wrapsExpired,
-        [&set](const auto &system, int most) { return set.expiry.remindOfValues(system, most); });
-    all.push_back(std::make_unique<JobRecovery>(
-        [&set](const domain::CallContext &system) { return set.jobQueue.recoverLapsed(system); },
-        times.jobsRecovery));
-    all.push_back(
-        std::make_unique<StaleAgents>(m_unitOfWork, times.agentsStaleAfter, times.agentsStale));
-    all.push_back(
-        std::make_unique<StaleSecrets>(m_unitOfWork, times.secretsStaleAfter, times.secretsStale));
-    if (!m_config.discoverTargets.empty())
-        all.push_back(std::make_unique<DiscoverSchedule>(set.jobAdmin, m_config.discoverTargets,
-                                                         times.discover));
-    all.push_back(std::make_unique<Housekeeping>(m_unitOfWork, housekeepingInterval));
-    all.push_back(std::make_unique<SigningSecretWatch>(
+    const ServiceSet &set = *m_services;
+    sweepers::Sweepers all;
+    addRequestSweepers(all, set.expiry, set.decision, times.requestsExpired, times.wrapsExpired);
+    addApproverReminders(all, m_outbox, times.requestsExpired);
+    addGrantSweepers(all, set.grantAdmin, times.requestsExpired);
+    addJobRecovery(all, set.jobQueue, times.jobsRecovery);
+    addAgentSweepers(all, m_unitOfWork, times.agentsStaleAfter, times.agentsStale);
+    addInventorySweepers(all, m_unitOfWork, times.secretsStaleAfter, times.secretsStale);
+    addDiscoverSchedule(all, set.jobAdmin, m_config.discoverTargets, times.discover);
+    addHousekeeping(all, m_unitOfWork);
+    all.list.push_back(std::make_unique<sweepers::SigningSecretWatch>(
         m_unitOfWork,
         set.fingerprints.ofSigningSecrets(m_config.jwtSecret, m_config.jwtSecretPrevious)));
-    m_sweepers = std::make_unique<SweeperRunner>(
-        m_database, std::move(all), [this](const SweepReport &report) { countSweep(report); });
-    m_sweepers->start();
+    run(std::move(all));
 }
 
-void Application::startGitopsSweepers()
+/// Each of these has a thread of its own, because it waits for other servers.
+void Application::Parts::startSlowSweepers()
 {
-    using namespace sweepers;
-    if (!m_config.gitops.enabled)
-        return;
-    const services::GitopsPolling &polling = m_services->gitops.polling;
-    std::vector<std::unique_ptr<Sweeper>> all;
-    all.push_back(std::make_unique<GitopsPoll>(polling, m_config.gitops.pollInterval));
-    all.push_back(std::make_unique<GitopsTimeout>(polling, m_config.gitops.timeoutInterval));
-    m_gitopsSweepers = std::make_unique<SweeperRunner>(
-        m_database, std::move(all), [this](const SweepReport &report) { countSweep(report); });
-    m_gitopsSweepers->start();
+    if (m_services->oidcLogin.isOn() && m_config.providerLogin.sessionCheck.count() != 0) {
+        sweepers::Sweepers checks;
+        addSessionChecks(checks, m_services->oidcRenewal, m_config.providerLogin.sessionCheck);
+        run(std::move(checks));
+    }
+    if (m_config.gitops.enabled) {
+        sweepers::Sweepers polls;
+        addGitopsSweepers(polls, m_services->gitopsPolling, m_config.gitops.pollInterval,
+                          m_config.gitops.timeoutInterval);
+        run(std::move(polls));
+    }
+    if (m_config.hasPeriodicWork) {
+        sweepers::Sweepers deliveries;
+        deliveries.list.push_back(std::make_unique<sweepers::NotificationDelivery>(
+            m_outbox, m_notifier, m_config.notifications.interval, m_deliveryStop.get_token()));
+        run(std::move(deliveries));
+    }
 }
 
-void Application::startSessionChecks()
-{
-    const OidcServices &login = m_services->providerLogin;
-    if (!login.logins.isOn() || m_config.providerLogin.sessionCheck.count() == 0)
-        return;
-    std::vector<std::unique_ptr<sweepers::Sweeper>> all;
-    all.push_back(std::make_unique<sweepers::BatchSweeper>(
-        u"provider-sessions"_s,
-        std::min<std::chrono::milliseconds>(m_config.providerLogin.sessionCheck, maxCheckPause),
-        [&login](const auto &system, int most) { return login.renewal.renewDue(system, most); }));
-    m_sessionChecks = std::make_unique<sweepers::SweeperRunner>(
-        m_database, std::move(all),
-        [this](const sweepers::SweepReport &report) { countSweep(report); });
-    m_sessionChecks->start();
-}
-
-void Application::countSweep(const sweepers::SweepReport &report)
-{
-    m_metrics.countSweep(report.name, wordOf(report.outcome), report.took, report.changed);
-}
-
-void Application::startDeliveries()
-{
-    std::vector<std::unique_ptr<sweepers::Sweeper>> all;
-    all.push_back(std::make_unique<sweepers::NotificationDelivery>(
-        m_outbox, m_notifier, m_config.notifications.interval, m_deliveryStop.get_token()));
-    m_deliveries = std::make_unique<sweepers::SweeperRunner>(
-        m_database, std::move(all),
-        [this](const sweepers::SweepReport &report) { countSweep(report); });
-    m_deliveries->start();
-}
-
-void Application::stop()
+void Application::Parts::stop()
 {
     if (!m_server || m_isDraining)
         return;
@@ -422,18 +422,18 @@ void Application::stop()
     }
     m_isStopping = true;
     m_services->readiness.beginDrain();
-    QTimer::singleShot(m_config.drainDelay, this, &Application::drain);
+    QTimer::singleShot(m_config.drainDelay, &m_owner, [this] { drain(); });
 }
 
-void Application::drain()
+void Application::Parts::drain()
 {
     if (std::exchange(m_isDraining, true))
         return;
-    m_services->gitops.discovery.stop();
+    m_services->applicationDiscovery.stop();
     m_server->beginDrain(m_config.shutdownGrace);
 }
 
-QByteArray Application::metricsText()
+QByteArray Application::Parts::metricsText()
 {
     const http::ServerStats edge = m_server->figures();
     const storage::ConnectionStats pool = m_database.figures();
@@ -453,6 +453,42 @@ QByteArray Application::metricsText()
                            .failed = pool.failed,
                            .outOfRoom = storage::fullDiskRefusals,
                            .roundTrips = pool.roundTrips});
+}
+
+Application::Application(config::ServerConfig config)
+    : m_parts(std::make_unique<Parts>(*this, std::move(config)))
+{}
+
+Application::~Application() = default;
+
+Result<void> Application::start()
+{
+    return m_parts->start();
+}
+
+QString Application::url() const
+{
+    return m_parts->m_server->url();
+}
+
+const services::UserService &Application::users() const
+{
+    return m_parts->m_users;
+}
+
+const http::RouteTable &Application::routes() const
+{
+    return m_parts->m_routes.table;
+}
+
+void Application::stop()
+{
+    m_parts->stop();
+}
+
+void Application::reloadTls()
+{
+    m_parts->reloadTls();
 }
 
 } // namespace sb::app

@@ -1,16 +1,78 @@
 #include "server/app/browser_pages.h"
 
-#include "server/app/page_handler.h"
-#include "server/app/route_binding.h"
 #include "server/identity/login/login_page.h"
 #include "server/identity/second_factor/security_key_rules.h"
 #include "shared/contract/browser_routes.h"
+#include "shared/crypto/sha256.h"
 
+#include <stdexcept>
+
+#include <QDir>
+#include <QFile>
+#include <QHash>
 #include <QUrl>
+
+// Qt wants this outside of all namespaces.
+static void initWebFiles()
+{
+    Q_INIT_RESOURCE(web);
+}
 
 namespace sb::app {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// With trusted types, the browser refuses every text that a script passes as HTML.
+constexpr char pagePolicy[] =
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
+    "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
+    "require-trusted-types-for 'script'; trusted-types 'none'";
+
+QByteArray contentOfWebFile(const QString &name)
+{
+    QFile file(u":/web/"_s + name);
+    if (!file.open(QIODevice::ReadOnly))
+        throw std::logic_error("the program lacks the file " + name.toStdString());
+    return file.readAll();
+}
+
+http::Response webAnswer(const QByteArray &body, const QByteArray &type)
+{
+    // A 304 does not renew the policy that a browser has stored.
+    const QByteArray tag = crypto::sha256(QByteArray(pagePolicy + body)).toHex().first(32);
+    return {.body = body,
+            .contentType = type + "; charset=utf-8",
+            .headers = {{"ETag", '"' + tag + '"'},
+                        {"Content-Security-Policy", pagePolicy},
+                        {"Referrer-Policy", "same-origin"},
+                        {"X-Content-Type-Options", "nosniff"}}};
+}
+
+QHash<QString, http::Response> webFiles()
+{
+    QHash<QString, http::Response> files;
+    for (const auto &[pattern, type] :
+         {std::pair(u"*.js"_s, "text/javascript"_ba), std::pair(u"*.css"_s, "text/css"_ba),
+          std::pair(u"*.svg"_s, "image/svg+xml"_ba)}) {
+        for (const QString &name : QDir(u":/web"_s).entryList({pattern}))
+            files.insert(name, webAnswer(contentOfWebFile(name), type));
+    }
+    return files;
+}
+
+/// All pages are one document. Its script shows what the address names.
+QByteArray webDocument()
+{
+    // Otherwise the browser learns of each module only from the one that imports it.
+    QByteArray modules;
+    for (const QString &name : QDir(u":/web"_s).entryList({u"*.js"_s}))
+        modules += R"(<link rel="modulepreload" href="@root@web/)" + name.toLatin1() + "\">\n";
+    return contentOfWebFile(u"index.html"_s).replace("<!-- modules -->\n", modules);
+}
+
+} // namespace
 
 http::SessionCookie sessionCookieFrom(const config::ServerConfig &config)
 {
@@ -20,24 +82,35 @@ http::SessionCookie sessionCookieFrom(const config::ServerConfig &config)
             .publicOrigin = url.isEmpty() ? QByteArray() : domain::originOf(url).toLatin1()};
 }
 
-void addPages(http::RouteTable &table)
+void addPages(handlers::Routes &routes)
 {
-    static const handlers::PageHandler pages;
-    const auto add = [&table](const char *path, http::Handler handler) {
-        table.push_back({.method = http::Method::Get,
-                         .path = path,
-                         .auth = http::AuthClass::Public,
-                         .handler = std::move(handler),
-                         .lane = http::WorkerPool::Loop,
-                         .bodyLimit = 0,
-                         // Mail programs add parameters of their own to links.
-                         .anyQuery = true,
-                         .cacheControl = "no-cache"});
+    initWebFiles();
+    static const QByteArray document = webDocument();
+    static const QHash<QString, http::Response> files = webFiles();
+    const http::Route anyone{.auth = http::AuthClass::Public,
+                             .lane = http::WorkerPool::Loop,
+                             .bodyLimit = 0,
+                             // Mail programs add parameters of their own to links.
+                             .anyQuery = true,
+                             .cacheControl = "no-cache"};
+
+    const auto page = [](const http::Request &request) {
+        // Relative addresses also work behind a proxy that removes the path of SB_PUBLIC_URL.
+        const QByteArray root = "../"_ba.repeated(request.path.count('/') - 1);
+        return webAnswer(QByteArray(document).replace("@root@", root), "text/html"_ba);
     };
     for (const char *path : contract::routes::pages)
-        add(path, to(pages, &handlers::PageHandler::page));
-    add(contract::routes::enterPage, to(pages, &handlers::PageHandler::page));
-    add(contract::routes::pageFile, to(pages, &handlers::PageHandler::file));
+        routes.get(path, anyone, page);
+    routes.get(contract::routes::enterPage, anyone, page);
+
+    routes.get(contract::routes::pageFile, anyone,
+               [](const http::Request &request) -> core::Result<http::Response> {
+                   const auto found = files.constFind(request.pathText(u"file"));
+                   if (found == files.constEnd())
+                       return core::failure(core::ErrorCode::NotFound,
+                                            u"The pages have no such file."_s);
+                   return *found;
+               });
 }
 
 std::optional<http::Response> pageForUnknownPath(const http::Request &request)

@@ -7,6 +7,13 @@
 
 namespace sb::app {
 
+using namespace Qt::StringLiterals;
+
+QString callbackUrlFrom(const config::ServerConfig &config)
+{
+    return config.publicUrl + QString::fromLatin1(contract::routes::oidcCallback);
+}
+
 namespace {
 
 crypto::Jwt jwtFrom(const config::ServerConfig &config)
@@ -78,156 +85,93 @@ services::ConcurrencyLimit listenerPlaces(const config::ServerConfig &config)
     return {std::max(1, config.maxConnections * 3 / 4), config.listenersPerUser};
 }
 
+services::AccountRules accountRulesFrom(const config::ServerConfig &config)
+{
+    return {.createsUsers = config.providerLogin.createsUsers,
+            .linksVerifiedEmail = config.providerLogin.linksVerifiedEmail,
+            .emergencyUsers = config.passwordLoginOnlyFor.value_or(QStringList()),
+            .endRequests = services::endRequestsOfDisabled};
+}
+
+services::OidcLoginRules oidcRulesFrom(const config::ServerConfig &config)
+{
+    const config::ProviderLoginSettings &settings = config.providerLogin;
+    return {.callbackUrl = callbackUrlFrom(config),
+            .scopes = settings.scopes,
+            .groupsClaim = settings.groupsClaim,
+            .externalIdClaim = settings.externalIdClaim,
+            .accounts = accountRulesFrom(config)};
+}
+
+services::GitopsPollLimits pollLimitsFrom(const config::GitopsSettings &settings)
+{
+    return {.batch = settings.batchSize,
+            .interval = settings.pollInterval,
+            .httpTimeout = settings.httpTimeout,
+            .soak = settings.soak};
+}
+
 } // namespace
 
 ServiceSet::ServiceSet(const Foundation &base, services::FingerprintKey fingerprintKey)
-    : fingerprints(std::move(fingerprintKey)), jwt(jwtFrom(base.config)),
-      failedAttempts(base.unitOfWork, fingerprints),
-      authentication(base.unitOfWork, jwt, clock, failedAttempts, base.config.requiresSecondFactor),
-      throttle(base.unitOfWork, base.config.loginsPerMinute),
-      loginGuard(fingerprints, base.config.loginFailureLimit),
-      secondFactorCheck(base.unitOfWork, base.kms, fingerprints, clock,
-                        securityKeyPageOf(base.config)),
-      passwords({.unitOfWork = base.unitOfWork,
-                 .fingerprints = fingerprints,
-                 .failedAttempts = failedAttempts,
-                 .throttle = throttle,
-                 .guard = loginGuard,
-                 .secondFactors = secondFactorCheck,
-                 .onlyFor = base.config.passwordLoginOnlyFor}),
-      secondFactors({.unitOfWork = base.unitOfWork,
-                     .kms = base.kms,
+    : config(base.config), unitOfWork(base.unitOfWork), kms(base.kms), random(base.random),
+      metricsText(base.metricsText), fingerprints(std::move(fingerprintKey)),
+      jwt(jwtFrom(config)), loginOffer{.providerName = config.providerLogin.name,
+                                       .publicUrl = config.publicUrl,
+                                       .hasPasswords = !config.passwordLoginOnlyFor,
+                                       .cookie = sessionCookieFrom(config)},
+      secondFactorCheck(unitOfWork, kms, fingerprints, clock, securityKeyPageOf(config)),
+      secondFactors({.unitOfWork = unitOfWork,
+                     .kms = kms,
                      .fingerprints = fingerprints,
                      .guard = loginGuard,
                      .passwords = passwords,
                      .codes = secondFactorCheck,
-                     .random = base.random},
-                    secondFactorRulesFrom(base.config)),
-      securityKeys({.unitOfWork = base.unitOfWork,
+                     .random = random},
+                    secondFactorRulesFrom(config)),
+      securityKeys({.unitOfWork = unitOfWork,
                     .fingerprints = fingerprints,
                     .failedAttempts = failedAttempts,
                     .throttle = throttle,
                     .passwords = passwords,
-                    .random = base.random,
+                    .random = random,
                     .clock = clock},
-                   securityKeyPageOf(base.config)),
-      sessions(base.unitOfWork, jwt, clock, base.config.tokenLifetime),
-      providerLogin({.config = base.config,
-                     .unitOfWork = base.unitOfWork,
-                     .fingerprints = fingerprints,
-                     .throttle = throttle,
-                     .passwords = passwords,
-                     .jwt = jwt,
-                     .random = base.random,
-                     .clock = clock}),
-      scim(base.config, base.unitOfWork, base.random, failedAttempts),
-      userAdmin(base.unitOfWork, base.random, fingerprints, services::endRequestsOfDisabled),
-      userDetailsAdmin(base.unitOfWork, base.config.providerLogin.client.issuer,
-                       accountRulesFrom(base.config)),
-      tokenAdmin(base.unitOfWork, base.random), sessionAdmin(base.unitOfWork),
-      sessionUses(base.unitOfWork), roleAdmin(base.unitOfWork), grantAdmin(base.unitOfWork),
-      auditQuery(base.unitOfWork), eventFeed(base.unitOfWork), requestQuery(base.unitOfWork),
-      overviewQuery(base.unitOfWork, clock),
-      submission(base.unitOfWork, base.kms, requestQuery, askCapabilitiesFrom(base.config)),
-      undo(base.unitOfWork, submission), decision(base.unitOfWork, requestQuery),
-      emergency(base.unitOfWork, requestQuery), explainer(base.unitOfWork, requestQuery),
-      timeline(base.unitOfWork),
-      comments(base.unitOfWork, askCapabilitiesFrom(base.config).hasMailServer),
-      requestAccess(base.unitOfWork, submission, requestQuery), expiry(base.unitOfWork),
-      reveal(base.unitOfWork, base.kms),
-      valueSupply(base.unitOfWork, base.kms, base.random, askCapabilitiesFrom(base.config)),
-      workflowAdmin(base.unitOfWork, channelCapabilitiesFrom(base.config.notifications)),
-      policyAdmin(base.unitOfWork), policySimulation(base.unitOfWork, submission),
-      projectAdmin(base.unitOfWork), environmentAdmin(base.unitOfWork), jobAdmin(base.unitOfWork),
-      gitops(base.config, base.unitOfWork, base.kms),
-      jobQueue(base.unitOfWork, jobLimitsFrom(base.config), gitops.fanOutIfEnabled()),
-      wrapExchange(base.unitOfWork, base.kms, fingerprints), kmsRewrap(base.unitOfWork, base.kms),
-      enrollment(base.unitOfWork, base.random, &failedAttempts), agents(base.unitOfWork),
-      secretInventory(base.unitOfWork),
-      readiness(base.database, base.migrator, base.kms, base.config.kms.checkInterval),
+                   securityKeyPageOf(config)),
+      oidcLogin({.unitOfWork = unitOfWork,
+                 .fingerprints = fingerprints,
+                 .throttle = throttle,
+                 .passwords = passwords,
+                 .provider = provider,
+                 .random = random,
+                 .clock = clock},
+                oidcRulesFrom(config)),
+      scimUsers(unitOfWork, {.accounts = accountRulesFrom(config),
+                             .issuer = config.providerLogin.client.issuer,
+                             .isSubject = config.providerLogin.externalIdClaim == "sub"_L1}),
+      userAdmin(unitOfWork, random, fingerprints, services::endRequestsOfDisabled),
+      userDetailsAdmin(unitOfWork, config.providerLogin.client.issuer, accountRulesFrom(config)),
+      workflowAdmin(unitOfWork, channelCapabilitiesFrom(config.notifications)),
+      submission(unitOfWork, kms, requestQuery, askCapabilitiesFrom(config)),
+      comments(unitOfWork, askCapabilitiesFrom(config).hasMailServer),
+      valueSupply(unitOfWork, kms, random, askCapabilitiesFrom(config)),
+      gitopsPolling(unitOfWork, kms, argocd, pollLimitsFrom(config.gitops)),
+      jobQueue(unitOfWork, jobLimitsFrom(config), config.gitops.enabled ? &gitopsFanOut : nullptr),
+      readiness(base.database, base.migrator, kms, config.kms.checkInterval),
+      listeners(listenerPlaces(config)),
       idempotentCalls(base.database, fingerprints, base.auditLog, &base.observer),
       dryRun(base.database, base.auditLog),
-      admission(authentication, scim.tokens,
-                {.proxies = trustedProxiesFrom(base.config),
-                 .allowUserId = base.config.allowUserIdParameter,
-                 .agentCertificates = agentCertificatesFrom(base.config),
-                 .freshLoginSeconds = base.config.adminFreshLogin.count(),
-                 .cookie = sessionCookieFrom(base.config)}),
-      rateLimit(base.unitOfWork, base.config.requestsPerMinute),
+      admission(authentication, scimTokens,
+                {.proxies = trustedProxiesFrom(config),
+                 .allowUserId = config.allowUserIdParameter,
+                 .agentCertificates = agentCertificatesFrom(config),
+                 .freshLoginSeconds = config.adminFreshLogin.count(),
+                 .cookie = loginOffer.cookie}),
       pipeline({.admission = admission,
                 .rateLimit = rateLimit,
                 .sessionUses = sessionUses,
                 .idempotentCalls = idempotentCalls,
-                .unitOfWork = base.unitOfWork,
-                .errorOf = faultAnswer}),
-      healthHandler(readiness, base.metricsText),
-      authHandler(passwords, sessions, sessionCookieFrom(base.config)),
-      secondFactorHandler(secondFactors), securityKeyHandler(securityKeys),
-      userHandler(userAdmin, userDetailsAdmin), userTokenHandler(tokenAdmin),
-      userSessionHandler(sessionAdmin), roleHandler(roleAdmin), userRoleHandler(grantAdmin),
-      auditEventHandler(auditQuery, base.unitOfWork, authentication),
-      eventHandler(
-          {.unitOfWork = base.unitOfWork, .authentication = authentication, .feed = eventFeed},
-          listenerPlaces(base.config)),
-      emergencyHandler(emergency, base.config.pagesUrl), requestHandler({.submission = submission,
-                                                                         .query = requestQuery,
-                                                                         .decision = decision,
-                                                                         .explainer = explainer,
-                                                                         .timeline = timeline},
-                                                                        base.config.pagesUrl),
-      requestAccessHandler(requestAccess, base.config.pagesUrl),
-      requestUndoHandler(undo, base.config.pagesUrl), requestWrapHandler(reveal),
-      overviewHandler(overviewQuery), workflowHandler(workflowAdmin), policyHandler(policyAdmin),
-      projectHandler(projectAdmin), environmentHandler(environmentAdmin), jobHandler(jobAdmin),
-      agentHandler(enrollment, agents), kmsHandler(kmsRewrap), agentJobHandler(jobQueue),
-      agentWrapHandler(wrapExchange), agentSecretHandler(secretInventory),
-      secretHandler(secretInventory), dryRunHandler(dryRun, policyAdmin)
+                .unitOfWork = unitOfWork,
+                .errorOf = faultAnswer})
 {}
-
-Handlers ServiceSet::handlers() const
-{
-    return {.health = healthHandler,
-            .auth = authHandler,
-            .providerLogin = providerLogin.handler,
-            .secondFactors = secondFactorHandler,
-            .securityKeys = securityKeyHandler,
-            .users = userHandler,
-            .userIdentities = providerLogin.identityHandler,
-            .userTokens = userTokenHandler,
-            .userSessions = userSessionHandler,
-            .roles = roleHandler,
-            .userRoles = userRoleHandler,
-            .groupRoles = providerLogin.groupRoleHandler,
-            .scim = scim.handler,
-            .scimTokens = scim.tokenHandler,
-            .permissions = permissionHandler,
-            .auditEvents = auditEventHandler,
-            .events = eventHandler,
-            .emergencies = emergencyHandler,
-            .requests = requestHandler,
-            .requestComments = requestCommentHandler,
-            .requestAccess = requestAccessHandler,
-            .requestUndo = requestUndoHandler,
-            .requestWraps = requestWrapHandler,
-            .valueSupply = valueSupplyHandler,
-            .overview = overviewHandler,
-            .workflows = workflowHandler,
-            .policies = policyHandler,
-            .simulation = simulationHandler,
-            .projects = projectHandler,
-            .environments = environmentHandler,
-            .jobs = jobHandler,
-            .agents = agentHandler,
-            .kms = kmsHandler,
-            .agentJobs = agentJobHandler,
-            .agentWraps = agentWrapHandler,
-            .argocdEndpoints = gitops.endpointHandler,
-            .gitopsAppMappings = gitops.mappingHandler,
-            .requestGitops = gitops.requestHandler,
-            .agentSecrets = agentSecretHandler,
-            .secrets = secretHandler,
-            .dryRun = dryRunHandler,
-            .openApi = openApiHandler};
-}
 
 } // namespace sb::app

@@ -1,35 +1,88 @@
-// Creates and connects all services and handlers of a server.
+// Creates and connects all services of a server.
 #pragma once
 
-#include "server/app/gitops_services.h"
-#include "server/app/oidc_services.h"
-#include "server/app/route_table.h"
-#include "server/app/scim_services.h"
+#include "server/agents/agent_enrollment.h"
+#include "server/agents/agent_lifecycle.h"
+#include "server/audit/audit_query.h"
 #include "server/config/server_config.h"
 #include "server/events/event_feed.h"
+#include "server/events/event_listener.h"
+#include "server/execution/idle_agents.h"
+#include "server/execution/job_admin.h"
 #include "server/execution/job_queue.h"
 #include "server/execution/wrap_exchange.h"
+#include "server/gitops/application_discovery.h"
+#include "server/gitops/argocd_endpoint_admin.h"
+#include "server/gitops/gitops_fan_out.h"
+#include "server/gitops/gitops_mapping_admin.h"
+#include "server/gitops/gitops_polling.h"
+#include "server/gitops/gitops_status.h"
+#include "server/gitops/read_only_transport.h"
 #include "server/identity/login/authentication.h"
+#include "server/identity/login/failed_attempts.h"
+#include "server/identity/login/login_guard.h"
+#include "server/identity/login/login_throttle.h"
 #include "server/identity/login/password_service.h"
+#include "server/identity/login/session_admin.h"
+#include "server/identity/login/session_service.h"
 #include "server/identity/login/session_uses.h"
 #include "server/identity/login/token_admin.h"
+#include "server/identity/oidc/group_role_admin.h"
+#include "server/identity/oidc/identity_admin.h"
+#include "server/identity/oidc/oidc_login.h"
+#include "server/identity/oidc/oidc_logout.h"
+#include "server/identity/oidc/oidc_renewal.h"
 #include "server/identity/roles/grant_admin.h"
 #include "server/identity/roles/role_admin.h"
+#include "server/identity/routes.h"
+#include "server/identity/scim/scim_groups.h"
+#include "server/identity/scim/scim_tokens.h"
+#include "server/identity/scim/scim_users.h"
 #include "server/identity/second_factor/second_factor_admin.h"
+#include "server/identity/second_factor/second_factor_check.h"
 #include "server/identity/second_factor/security_keys.h"
 #include "server/identity/users/user_admin.h"
 #include "server/identity/users/user_details_admin.h"
+#include "server/inventory/secret_inventory.h"
 #include "server/maintenance/kms_rewrap.h"
 #include "server/maintenance/readiness.h"
+#include "server/middleware/admission.h"
 #include "server/middleware/pipeline.h"
+#include "server/middleware/rate_limit.h"
+#include "server/platform/common/concurrency_limit.h"
 #include "server/platform/crypto/jwt.h"
 #include "server/platform/crypto/kms.h"
+#include "server/platform/database/migrator.h"
+#include "server/platform/transactions/dry_run.h"
+#include "server/platform/transactions/fingerprint_key.h"
+#include "server/platform/transactions/idempotent_calls.h"
+#include "server/platform/transactions/unit_of_work.h"
+#include "server/policies/policy_admin.h"
 #include "server/policies/workflow_admin.h"
+#include "server/projects/environment_admin.h"
+#include "server/projects/project_admin.h"
+#include "server/requests/decide/request_comments.h"
+#include "server/requests/decide/request_decision.h"
+#include "server/requests/decide/request_emergency.h"
 #include "server/requests/query/overview_query.h"
+#include "server/requests/query/policy_simulation.h"
+#include "server/requests/query/request_explanation.h"
+#include "server/requests/query/request_query.h"
+#include "server/requests/query/request_timeline.h"
 #include "server/requests/request_expiry.h"
+#include "server/requests/submit/request_submission.h"
+#include "server/requests/submit/request_undo.h"
+#include "server/requests/values/timed_access.h"
+#include "server/requests/values/value_supply.h"
 #include "server/requests/values/wrap_reveal.h"
 #include "shared/core/clock.h"
 #include "shared/crypto/random_source.h"
+#include "shared/outbound/https_client.h"
+#include "shared/outbound/network_rules.h"
+#include "shared/outbound/oidc/provider.h"
+
+#include <algorithm>
+#include <functional>
 
 namespace sb::app {
 
@@ -48,106 +101,115 @@ struct Foundation
     std::function<QByteArray()> metricsText;
 };
 
-/// Members are constructed in this order, and later ones use earlier ones. Do not reorder them.
+/// Returns the address to which the identity provider sends browsers back.
+[[nodiscard]] QString callbackUrlFrom(const config::ServerConfig &config);
+
+/// Members are constructed in this order, and later ones use earlier ones. The constructor creates
+/// those whose settings need more than a line.
 struct ServiceSet
 {
     ServiceSet(const Foundation &base, services::FingerprintKey fingerprintKey);
     ServiceSet(const ServiceSet &) = delete;
     ServiceSet &operator=(const ServiceSet &) = delete;
 
-    [[nodiscard]] Handlers handlers() const;
-
+    const config::ServerConfig &config;
+    const services::UnitOfWork &unitOfWork;
+    crypto::Kms &kms;
+    crypto::RandomSource &random;
+    std::function<QByteArray()> metricsText;
     services::FingerprintKey fingerprints;
     core::SystemClock clock;
+
     crypto::Jwt jwt;
-    services::FailedAttempts failedAttempts;
-    services::Authentication authentication;
-    services::LoginThrottle throttle;
-    services::LoginGuard loginGuard;
+    handlers::LoginOffer loginOffer;
+    services::FailedAttempts failedAttempts{unitOfWork, fingerprints};
+    services::Authentication authentication{unitOfWork, jwt, clock, failedAttempts,
+                                            config.requiresSecondFactor};
+    services::LoginThrottle throttle{unitOfWork, config.loginsPerMinute};
+    services::LoginGuard loginGuard{fingerprints, config.loginFailureLimit};
     services::SecondFactorCheck secondFactorCheck;
-    services::PasswordService passwords;
+    services::PasswordService passwords{{.unitOfWork = unitOfWork,
+                                         .fingerprints = fingerprints,
+                                         .failedAttempts = failedAttempts,
+                                         .throttle = throttle,
+                                         .guard = loginGuard,
+                                         .secondFactors = secondFactorCheck,
+                                         .onlyFor = config.passwordLoginOnlyFor}};
     services::SecondFactorAdmin secondFactors;
     services::SecurityKeys securityKeys;
-    services::SessionService sessions;
-    OidcServices providerLogin;
-    ScimServices scim;
+    services::SessionService sessions{unitOfWork, jwt, clock, config.tokenLifetime};
+
+    oidc::Provider provider{config.providerLogin.client.clone()};
+    services::OidcLogin oidcLogin;
+    services::OidcLogout oidcLogout{unitOfWork, provider, clock};
+    services::OidcRenewal oidcRenewal{unitOfWork, fingerprints, provider,
+                                      config.providerLogin.sessionCheck};
+    services::SessionService oidcSessions{
+        unitOfWork, jwt, clock, std::min(config.tokenLifetime, config.providerLogin.maxSessionAge)};
+    services::IdentityAdmin identities{unitOfWork, provider.settings().issuer};
+    services::GroupRoleAdmin groupRoles{unitOfWork};
+    services::ScimTokens scimTokens{unitOfWork, random, failedAttempts};
+    services::ScimUsers scimUsers;
+    services::ScimGroups scimGroups{unitOfWork};
+
     services::UserAdmin userAdmin;
     services::UserDetailsAdmin userDetailsAdmin;
-    services::TokenAdmin tokenAdmin;
-    services::SessionAdmin sessionAdmin;
-    services::SessionUses sessionUses;
-    services::RoleAdmin roleAdmin;
-    services::GrantAdmin grantAdmin;
-    services::AuditQuery auditQuery;
-    services::EventFeed eventFeed;
-    services::RequestQuery requestQuery;
-    services::OverviewQuery overviewQuery;
-    services::RequestSubmission submission;
-    services::RequestUndo undo;
-    services::RequestDecision decision;
-    services::RequestEmergency emergency;
-    services::RequestExplainer explainer;
-    services::RequestTimeline timeline;
-    services::RequestComments comments;
-    services::TimedAccess requestAccess;
-    services::RequestExpiry expiry;
-    services::WrapReveal reveal;
-    services::ValueSupply valueSupply;
+    services::TokenAdmin tokenAdmin{unitOfWork, random};
+    services::SessionAdmin sessionAdmin{unitOfWork};
+    services::SessionUses sessionUses{unitOfWork};
+    services::RoleAdmin roleAdmin{unitOfWork};
+    services::GrantAdmin grantAdmin{unitOfWork};
+
+    services::ProjectAdmin projectAdmin{unitOfWork};
+    services::EnvironmentAdmin environmentAdmin{unitOfWork};
     services::WorkflowAdmin workflowAdmin;
-    services::PolicyAdmin policyAdmin;
-    services::PolicySimulation policySimulation;
-    services::ProjectAdmin projectAdmin;
-    services::EnvironmentAdmin environmentAdmin;
-    services::JobAdmin jobAdmin;
-    GitopsServices gitops;
+    services::PolicyAdmin policyAdmin{unitOfWork};
+    services::AgentEnrollment enrollment{unitOfWork, random, &failedAttempts};
+    services::AgentLifecycle agents{unitOfWork};
+    services::AuditQuery auditQuery{unitOfWork};
+    services::SecretInventory secretInventory{unitOfWork};
+
+    services::RequestQuery requestQuery{unitOfWork};
+    services::OverviewQuery overviewQuery{unitOfWork, clock};
+    services::RequestSubmission submission;
+    services::RequestUndo undo{unitOfWork, submission};
+    services::PolicySimulation policySimulation{unitOfWork, submission};
+    services::RequestDecision decision{unitOfWork, requestQuery};
+    services::RequestEmergency emergency{unitOfWork, requestQuery};
+    services::RequestExplainer explainer{unitOfWork, requestQuery};
+    services::RequestTimeline timeline{unitOfWork};
+    services::RequestComments comments;
+    services::TimedAccess timedAccess{unitOfWork, submission, requestQuery};
+    services::RequestExpiry expiry{unitOfWork};
+    services::WrapReveal reveal{unitOfWork, kms};
+    services::ValueSupply valueSupply;
+
+    // These exist, but are unused, when SB_GITOPS_ENABLED is off.
+    outbound::HttpsClient https{outbound::NetworkRules{.allowed = config.outboundAllow}};
+    gitops::ReadOnlyTransport argocd{https, config.gitops.httpTimeout};
+    services::GitopsFanOut gitopsFanOut;
+    services::ArgocdEndpointAdmin argocdEndpoints{unitOfWork, kms};
+    services::GitopsMappingAdmin gitopsMappings{unitOfWork};
+    services::ApplicationDiscovery applicationDiscovery{unitOfWork, kms, argocd};
+    services::GitopsStatus gitopsStatus{unitOfWork};
+    services::GitopsPolling gitopsPolling;
+
+    services::JobAdmin jobAdmin{unitOfWork};
     services::JobQueue jobQueue;
-    services::WrapExchange wrapExchange;
-    services::KmsRewrap kmsRewrap;
-    services::AgentEnrollment enrollment;
-    services::AgentLifecycle agents;
-    services::SecretInventory secretInventory;
+    services::IdleAgents idleAgents;
+    services::WrapExchange wrapExchange{unitOfWork, kms, fingerprints};
+    services::KmsRewrap kmsRewrap{unitOfWork, kms};
     services::Readiness readiness;
+    services::EventFeed eventFeed{unitOfWork};
+    services::ListenerParts listenerParts{
+        .unitOfWork = unitOfWork, .authentication = authentication, .feed = eventFeed};
+    services::ConcurrencyLimit listeners;
+
     services::IdempotentCalls idempotentCalls;
     services::DryRun dryRun;
-
     middleware::Admission admission;
-    middleware::RateLimit rateLimit;
+    middleware::RateLimit rateLimit{unitOfWork, config.requestsPerMinute};
     middleware::Pipeline pipeline;
-
-    handlers::HealthHandler healthHandler;
-    handlers::AuthHandler authHandler;
-    handlers::SecondFactorHandler secondFactorHandler;
-    handlers::SecurityKeyHandler securityKeyHandler;
-    handlers::UserHandler userHandler;
-    handlers::UserTokenHandler userTokenHandler;
-    handlers::UserSessionHandler userSessionHandler;
-    handlers::RoleHandler roleHandler;
-    handlers::UserRoleHandler userRoleHandler;
-    handlers::PermissionHandler permissionHandler;
-    handlers::AuditEventHandler auditEventHandler;
-    handlers::EventHandler eventHandler;
-    handlers::EmergencyHandler emergencyHandler;
-    handlers::RequestHandler requestHandler;
-    handlers::RequestCommentHandler requestCommentHandler{comments};
-    handlers::TimedAccessHandler requestAccessHandler;
-    handlers::RequestUndoHandler requestUndoHandler;
-    handlers::RequestWrapHandler requestWrapHandler;
-    handlers::ValueSupplyHandler valueSupplyHandler{valueSupply};
-    handlers::OverviewHandler overviewHandler;
-    handlers::WorkflowHandler workflowHandler;
-    handlers::PolicyHandler policyHandler;
-    handlers::SimulationHandler simulationHandler{policySimulation};
-    handlers::ProjectHandler projectHandler;
-    handlers::EnvironmentHandler environmentHandler;
-    handlers::JobHandler jobHandler;
-    handlers::AgentHandler agentHandler;
-    handlers::KmsHandler kmsHandler;
-    handlers::AgentJobHandler agentJobHandler;
-    handlers::AgentWrapHandler agentWrapHandler;
-    handlers::AgentSecretHandler agentSecretHandler;
-    handlers::SecretHandler secretHandler;
-    handlers::DryRunHandler dryRunHandler;
-    handlers::OpenApiHandler openApiHandler;
 };
 
 } // namespace sb::app

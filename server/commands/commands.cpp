@@ -6,9 +6,13 @@
 #include "server/commands/service_settings.h"
 #include "server/config/environment_reader.h"
 #include "server/config/serve_refusals.h"
+#include "server/config/tls_configuration.h"
+#include "server/identity/users/user_service.h"
 #include "server/platform/database/conninfo.h"
 #include "server/platform/sweepers/sweeper.h"
+#include "server/platform/transactions/unit_of_work.h"
 #include "shared/core/wording.h"
+#include "shared/crypto/random_source.h"
 #include "shared/process/process_signals.h"
 #include "shared/process/service_notifier.h"
 

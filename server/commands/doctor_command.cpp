@@ -1,6 +1,6 @@
 // `sb-server doctor`: checks the environment of this server and prints one line per check.
 #include "server/agents/agent_repository.h"
-#include "server/app/oidc_services.h"
+#include "server/app/service_set.h"
 #include "server/app/tls_reloader.h"
 #include "server/commands/dependency_checks.h"
 #include "server/commands/service_settings.h"

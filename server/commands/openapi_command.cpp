@@ -1,4 +1,4 @@
-#include "server/app/service_set.h"
+#include "server/app/route_table.h"
 #include "server/commands/commands.h"
 #include "server/openapi/api_page.h"
 #include "server/openapi/openapi_document.h"
@@ -31,19 +31,19 @@ QJsonObject wholeDocument()
     const services::UnitOfWork unitOfWork(database, auditLog);
     NoObserver observer;
     const auto kms = crypto::LocalKms::make(random.bytes(32), random);
-    const ServiceSet services({.config = config,
-                               .database = database,
-                               .migrator = migrator,
-                               .kms = *kms.value(),
-                               .random = random,
-                               .unitOfWork = unitOfWork,
-                               .auditLog = auditLog,
-                               .observer = observer,
-                               .metricsText = [] { return QByteArray(); }},
-                              services::FingerprintKey(random.bytes(32)));
-    return openapi::openApiDocument(
-        routeTable(services.handlers(), MetricsPlace::MainPort, Gitops::On),
-        openapi::embeddedDescription());
+    ServiceSet services({.config = config,
+                         .database = database,
+                         .migrator = migrator,
+                         .kms = *kms.value(),
+                         .random = random,
+                         .unitOfWork = unitOfWork,
+                         .auditLog = auditLog,
+                         .observer = observer,
+                         .metricsText = [] { return QByteArray(); }},
+                        services::FingerprintKey(random.bytes(32)));
+    handlers::Routes routes;
+    addApiRoutes(routes, services);
+    return openapi::openApiDocument(routes.table, openapi::embeddedDescription());
 }
 
 } // namespace

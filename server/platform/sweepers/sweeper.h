@@ -4,6 +4,9 @@
 #include "server/platform/common/caller.h"
 
 #include <chrono>
+#include <functional>
+#include <memory>
+#include <vector>
 
 #include <QString>
 
@@ -17,6 +20,7 @@ struct Swept
     bool more = false;
 };
 
+/// Derive from it only for work with a state. `Sweepers` makes one from a lambda.
 class Sweeper
 {
 public:
@@ -38,6 +42,19 @@ public:
 
     /// Ends work that outlasts a run. Called on the runner's thread after the last one. May throw.
     virtual void finish() {}
+};
+
+/// Collects the sweepers of one thread. They keep references to the services that their
+/// `add…Sweepers` got.
+struct Sweepers
+{
+    void add(const QString &name, std::chrono::milliseconds interval, std::function<Swept()> sweep);
+    /// For work that becomes due item by item. `work` processes at most `max` items and returns
+    /// their number. After a full batch it runs again at once.
+    void addBatches(const QString &name, std::chrono::milliseconds interval,
+                    std::function<int(const domain::CallContext &system, int max)> work);
+
+    std::vector<std::unique_ptr<Sweeper>> list;
 };
 
 /// Returns a call context for the system actor with a new correlation ID.

@@ -1,6 +1,5 @@
 // Limits of dry runs. tst_dry_run_routes covers their results.
-#include "server/app/dry_run_handler.h"
-#include "server/platform/http/refusal.h"
+#include "server/app/dry_run_routes.h"
 #include "shared/contract/routes.h"
 #include "tests/support/services/request_fixture.h"
 
@@ -9,6 +8,19 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using test::RequestFixture;
+
+namespace {
+
+/// Returns the response of a server whose only other route creates roles.
+QByteArray dryRunBody(const handlers::DryRunParts &parts, const http::Request &request)
+{
+    handlers::Routes routes;
+    routes.post(contract::routes::roles, {});
+    addDryRunRoute(routes, parts);
+    return routes.table.back().handler(request).value().body;
+}
+
+} // namespace
 
 class TestDryRunHandler : public QObject
 {
@@ -22,17 +34,17 @@ private Q_SLOTS:
         RequestFixture fixture;
         const services::DryRun dryRun(fixture.db.database, fixture.auditLog);
         const services::PolicyAdmin policies(fixture.unitOfWork);
-        const http::RouteTable table{
-            {.method = http::Method::Post, .path = contract::routes::roles}};
         const http::Request request{.body =
                                         R"({"calls":[{"method":"POST","path":"/api/v1/roles"}]})",
                                     .call = fixture.as(fixture.addUser(u"Ada"_s, {u"admin"_s}))};
-        const auto answerWithin = [&](std::chrono::milliseconds longest) {
-            handlers::DryRunHandler handler(dryRun, policies, longest);
-            handler.open(
-                table, [](const http::Request &) { return std::nullopt; },
-                [](http::Request &) { return http::Response::noContent(); });
-            return handler.perform(request).body;
+        const auto answerWithin = [&](std::chrono::milliseconds timeout) {
+            return dryRunBody(
+                {.dryRun = dryRun,
+                 .policies = policies,
+                 .refusal = [](const http::Request &) { return std::nullopt; },
+                 .pipeline = [](http::Request &) { return http::Response::noContent(); },
+                 .timeout = timeout},
+                request);
         };
         QCOMPARE(answerWithin(std::chrono::minutes(1)),
                  R"({"answers":[{"status":204}],"findings":[]})"_ba);
@@ -45,17 +57,16 @@ private Q_SLOTS:
         RequestFixture fixture;
         const services::DryRun dryRun(fixture.db.database, fixture.auditLog);
         const services::PolicyAdmin policies(fixture.unitOfWork);
-        const http::RouteTable table{
-            {.method = http::Method::Post, .path = contract::routes::roles}};
-        handlers::DryRunHandler handler(dryRun, policies);
-        handler.open(
-            table, [](const http::Request &) { return http::Response::json("{}", 403); },
-            [](http::Request &) -> http::Response { qFatal("must not run"); });
+        const handlers::DryRunParts parts{
+            .dryRun = dryRun,
+            .policies = policies,
+            .refusal = [](const http::Request &) { return http::Response::json("{}", 403); },
+            .pipeline = [](http::Request &) -> http::Response { qFatal("must not run"); }};
         const http::Request request{.body =
                                         R"({"calls":[{"method":"POST","path":"/api/v1/roles"}]})",
                                     .call = fixture.as(fixture.addUser(u"Ada"_s))};
         QByteArray answer;
-        QVERIFY(dryRun.perform(request.call, [&] { answer = handler.perform(request).body; }));
+        QVERIFY(dryRun.perform(request.call, [&] { answer = dryRunBody(parts, request); }));
         QCOMPARE(answer, R"({"answers":[{"status":403}]})"_ba);
     }
 

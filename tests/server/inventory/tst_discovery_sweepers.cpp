@@ -1,9 +1,9 @@
 // Regular work on discovered secrets: marking them as missing and queueing discover jobs. Also the
 // comparison of signing secrets between servers.
-#include "server/execution/discover_schedule.h"
+#include "server/execution/sweepers.h"
 #include "server/identity/login/signing_secret_watch.h"
 #include "server/inventory/secret_repository.h"
-#include "server/inventory/stale_secrets.h"
+#include "server/inventory/sweepers.h"
 #include "tests/support/services/job_fixture.h"
 
 #include <thread>
@@ -44,8 +44,9 @@ void TestDiscoverySweepers::secretsGoMissing()
     fixture.sql(R"(INSERT INTO secrets (cluster_name, provider_type, secret_ref, last_seen_at)
         VALUES ('eu', 'vault', 'old', now() - interval '25 hours'), ('eu', 'vault', 'older', now() - interval '9 days'),
                ('us', 'file', 'old', now() - interval '25 hours'), ('eu', 'vault', 'fresh', now() - interval '23 hours'))");
-    sweepers::StaleSecrets sweeper(fixture.unitOfWork, 24h, 5min);
-    QCOMPARE(sweeper.sweep().changed, 3);
+    sweepers::Sweepers all;
+    addInventorySweepers(all, fixture.unitOfWork, 24h, 5min);
+    QCOMPARE(all.list.front()->sweep().changed, 3);
     QCOMPARE(
         fixture.value("SELECT string_agg(secret_ref, ' ') FROM secrets WHERE status = 'present'"),
         u"fresh"_s);
@@ -55,9 +56,9 @@ void TestDiscoverySweepers::secretsGoMissing()
             "WHERE action = 'discovery.missing' AND actor = 'system'"),
         uR"(cluster:eu{"count": 2, "provider_type": "vault"} cluster:us{"count": 1, "provider_type": "file"})"_s);
     // The second run finds no change and writes no audit row.
-    QCOMPARE(sweeper.sweep().changed, 0);
+    QCOMPARE(all.list.front()->sweep().changed, 0);
     QCOMPARE(fixture.count("audit_events WHERE action = 'discovery.missing'"), 2);
-    QVERIFY(!sweeper.sweep().more);
+    QVERIFY(!all.list.front()->sweep().more);
 }
 
 void TestDiscoverySweepers::whatIsOutOfSightIsNotMissing()
@@ -76,23 +77,24 @@ void TestDiscoverySweepers::whatIsOutOfSightIsNotMissing()
             return services::MaybeAudited<bool>{};
         });
     QVERIFY(excused.has_value());
-    sweepers::StaleSecrets sweeper(fixture.unitOfWork, 24h, 5min);
-    QCOMPARE(sweeper.sweep().changed, 4);
+    sweepers::Sweepers all;
+    addInventorySweepers(all, fixture.unitOfWork, 24h, 5min);
+    QCOMPARE(all.list.front()->sweep().changed, 4);
     QCOMPARE(
         fixture.value("SELECT string_agg(secret_ref, ' ' ORDER BY secret_ref) FROM secrets WHERE "
                       "status = 'present'"),
         u"hr/deep/er hr/pay key"_s);
     // The excuse expires if no agent repeats it.
     fixture.sql("UPDATE secrets SET excused_at = now() - interval '25 hours'");
-    QCOMPARE(sweeper.sweep().changed, 3);
+    QCOMPARE(all.list.front()->sweep().changed, 3);
 }
 
 void TestDiscoverySweepers::targetsAreQueuedOnceWhileOneWaits()
 {
     JobFixture fixture;
-    sweepers::DiscoverSchedule sweeper(fixture.board, {targetNamed(u"a"_s), targetNamed(u"b"_s)},
-                                       100ms);
-    QCOMPARE(sweeper.sweep().changed, 2);
+    sweepers::Sweepers all;
+    addDiscoverSchedule(all, fixture.board, {targetNamed(u"a"_s), targetNamed(u"b"_s)}, 100ms);
+    QCOMPARE(all.list.front()->sweep().changed, 2);
     QCOMPARE(
         fixture.value("SELECT concat_ws('|', job_type, status, agent_scope, scope_provider, "
                       "scope_cluster, payload, "
@@ -103,28 +105,29 @@ void TestDiscoverySweepers::targetsAreQueuedOnceWhileOneWaits()
                            "metadata ->> 'discover_target' IN ('a', 'b')"),
              2);
     QTest::qWait(150);
-    QCOMPARE(sweeper.sweep().changed, 0);
+    QCOMPARE(all.list.front()->sweep().changed, 0);
     QCOMPARE(fixture.count("audit_events WHERE action = 'job.enqueue'"), 2);
     // A claimed job still counts as waiting. A finished one does not.
     fixture.sql("UPDATE sync_jobs SET status = 'claimed' WHERE discover_target = 'a'");
-    QCOMPARE(sweeper.sweep().changed, 0);
+    QCOMPARE(all.list.front()->sweep().changed, 0);
     fixture.sql("UPDATE sync_jobs SET status = 'succeeded' WHERE discover_target = 'a'");
-    QCOMPARE(sweeper.sweep().changed, 1);
+    QCOMPARE(all.list.front()->sweep().changed, 1);
     fixture.sql("UPDATE sync_jobs SET status = 'failed'");
     QTest::qWait(150);
-    QCOMPARE(sweeper.sweep().changed, 2);
+    QCOMPARE(all.list.front()->sweep().changed, 2);
 }
 
 void TestDiscoverySweepers::anotherServersJobWillDo()
 {
     JobFixture fixture;
-    sweepers::DiscoverSchedule sweeper(fixture.board, {targetNamed(u"a"_s)}, 1h);
-    QCOMPARE(sweeper.sweep().changed, 1);
+    sweepers::Sweepers all;
+    addDiscoverSchedule(all, fixture.board, {targetNamed(u"a"_s)}, 1h);
+    QCOMPARE(all.list.front()->sweep().changed, 1);
     fixture.sql("UPDATE sync_jobs SET status = 'succeeded'");
     // A second server, or this one after a restart, runs again within the interval.
-    QCOMPARE(sweeper.sweep().changed, 0);
+    QCOMPARE(all.list.front()->sweep().changed, 0);
     fixture.sql("UPDATE sync_jobs SET created_at = now() - interval '55 minutes'");
-    QCOMPARE(sweeper.sweep().changed, 1);
+    QCOMPARE(all.list.front()->sweep().changed, 1);
 }
 
 void TestDiscoverySweepers::twoServersAtOnce()
@@ -136,8 +139,9 @@ void TestDiscoverySweepers::twoServersAtOnce()
         std::vector<std::thread> servers;
         for (int server = 0; server < 3; ++server)
             servers.emplace_back([&] {
-                sweepers::DiscoverSchedule sweeper(fixture.board, {targetNamed(name)}, 1ms);
-                queued += sweeper.sweep().changed;
+                sweepers::Sweepers all;
+                addDiscoverSchedule(all, fixture.board, {targetNamed(name)}, 1ms);
+                queued += all.list.front()->sweep().changed;
                 fixture.db.database.closeThreadConnection();
             });
         for (std::thread &server : servers)
@@ -151,8 +155,9 @@ void TestDiscoverySweepers::twoServersAtOnce()
 void TestDiscoverySweepers::agentsGetWhatTheyServe()
 {
     JobFixture fixture;
-    sweepers::DiscoverSchedule sweeper(fixture.board, {targetNamed(u"a"_s)}, 1h);
-    QCOMPARE(sweeper.sweep().changed, 1);
+    sweepers::Sweepers all;
+    addDiscoverSchedule(all, fixture.board, {targetNamed(u"a"_s)}, 1h);
+    QCOMPARE(all.list.front()->sweep().changed, 1);
     QVERIFY(fixture.claim(fixture.mint({{u"cluster"_s, u"us"_s}})).id.isNull());
     QVERIFY(fixture.claim(fixture.mint({{u"provider"_s, u"file"_s}})).id.isNull());
     const api::Job job = fixture.claim(fixture.mint({{u"cluster"_s, u"eu"_s}}));

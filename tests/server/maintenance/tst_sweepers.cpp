@@ -1,12 +1,11 @@
-// Periodic jobs such as expiry, job recovery and housekeeping, and the thread that runs them.
-#include "server/agents/stale_agents.h"
-#include "server/execution/job_recovery.h"
-#include "server/maintenance/housekeeping.h"
+// Periodic jobs such as expiry and housekeeping, and the thread that runs them.
+#include "server/agents/sweepers.h"
+#include "server/maintenance/sweepers.h"
 #include "server/platform/database/advisory_lock.h"
-#include "server/platform/sweepers/batch_sweeper.h"
 #include "server/platform/sweepers/sweeper_runner.h"
 #include "tests/support/services/request_fixture.h"
 
+#include <algorithm>
 #include <atomic>
 
 #include <QElapsedTimer>
@@ -68,7 +67,7 @@ private Q_SLOTS:
     void unusedEnrolmentTokensEndTheirAgents();
     void housekeepingForgetsOnlyTheOld();
     void housekeepingTellsOfFailedAttempts();
-    void jobRecoveryCallsTheService();
+    void aFullBatchAsksForMore();
     void runnerSurvivesFailuresAndStopsQuickly();
     void oneServerAtATime();
 };
@@ -93,11 +92,12 @@ void TestSweepers::overdueRequestsExpire()
     fixture.sql("UPDATE access_requests SET expires_at = now() - interval '1 second' WHERE id = " +
                 quoted(id));
 
-    sweepers::BatchSweeper sweeper(u"requests"_s, 1s, [&](const auto &system, int most) {
+    sweepers::Sweepers all;
+    all.addBatches(u"requests"_s, 1s, [&](const auto &system, int most) {
         return fixture.expiry.expireOverdue(system, most);
     });
-    QCOMPARE(sweeper.sweep().changed, 1);
-    QCOMPARE(sweeper.sweep().changed, 0);
+    QCOMPARE(all.list.front()->sweep().changed, 1);
+    QCOMPARE(all.list.front()->sweep().changed, 0);
     QCOMPARE(fixture.statusOf(id), u"expired"_s);
     QCOMPARE(fixture.statusOf(fresh), u"pending"_s);
     QCOMPARE(fixture.count("sync_jobs WHERE status = 'expired'"), approved ? 1 : 0);
@@ -123,12 +123,13 @@ void TestSweepers::liveLeaseHoldsARequest()
     fixture.sql(
         "UPDATE access_requests SET expires_at = now() - interval '1 second';"
         "UPDATE sync_jobs SET status = 'claimed', claim_expires_at = now() + interval '1 minute'");
-    sweepers::BatchSweeper sweeper(u"requests"_s, 1s, [&](const auto &system, int most) {
+    sweepers::Sweepers all;
+    all.addBatches(u"requests"_s, 1s, [&](const auto &system, int most) {
         return fixture.expiry.expireOverdue(system, most);
     });
-    QCOMPARE(sweeper.sweep().changed, 0);
+    QCOMPARE(all.list.front()->sweep().changed, 0);
     fixture.sql("UPDATE sync_jobs SET claim_expires_at = now() - interval '1 second'");
-    QCOMPARE(sweeper.sweep().changed, 1);
+    QCOMPARE(all.list.front()->sweep().changed, 1);
     QCOMPARE(fixture.count("sync_jobs WHERE status = 'expired'"), 1);
 }
 
@@ -139,12 +140,13 @@ void TestSweepers::wrapsOfOpenRequestsWaitForTheRequest()
     const QUuid id = fixture.submitted(dora, RequestFixture::aRead());
     (void)fixture.postWrap(id, u"K"_s, "v");
     fixture.sql("UPDATE secret_wraps SET expires_at = now() - interval '1 second'");
-    sweepers::BatchSweeper sweeper(u"wraps"_s, 1s, [&](const auto &system, int most) {
+    sweepers::Sweepers all;
+    all.addBatches(u"wraps"_s, 1s, [&](const auto &system, int most) {
         return fixture.expiry.shredExpiredWraps(system, most);
     });
-    QCOMPARE(sweeper.sweep().changed, 0);
+    QCOMPARE(all.list.front()->sweep().changed, 0);
     fixture.complete(id);
-    QCOMPARE(sweeper.sweep().changed, 1);
+    QCOMPARE(all.list.front()->sweep().changed, 1);
     QCOMPARE(fixture.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
     QCOMPARE(fixture.count("secret_wraps"), 1);
 }
@@ -160,9 +162,10 @@ void TestSweepers::agentsBecomeStale()
         "('never seen', 'active', NULL, now() - interval '6 minutes'), "
         "('just minted', 'active', NULL, now()), "
         "('revoked', 'revoked', NULL, now() - interval '1 day')) AS v (n, s, seen, made)");
-    sweepers::StaleAgents sweeper(fixture.unitOfWork, 300s, 1s);
-    QCOMPARE(sweeper.sweep().changed, 2);
-    QCOMPARE(sweeper.sweep().changed, 0);
+    sweepers::Sweepers all;
+    addAgentSweepers(all, fixture.unitOfWork, 300s, 1s);
+    QCOMPARE(all.list.front()->sweep().changed, 2);
+    QCOMPARE(all.list.front()->sweep().changed, 0);
     QCOMPARE(fixture.value(
                  "SELECT string_agg(name, ',' ORDER BY name) FROM agents WHERE status = 'stale'"),
              u"never seen,silent"_s);
@@ -180,8 +183,9 @@ void TestSweepers::unusedEnrolmentTokensEndTheirAgents()
                 "('in time', now() + interval '1 hour', NULL), "
                 "('enrolled', now() - interval '1 second', now() - interval '1 hour')) "
                 "AS v (n, until, used)");
-    sweepers::StaleAgents sweeper(fixture.unitOfWork, 300s, 1s);
-    QCOMPARE(sweeper.sweep().changed, 1);
+    sweepers::Sweepers all;
+    addAgentSweepers(all, fixture.unitOfWork, 300s, 1s);
+    QCOMPARE(all.list.front()->sweep().changed, 1);
     QCOMPARE(fixture.value("SELECT string_agg(name, ',') FROM agents WHERE status = 'revoked'"),
              u"late"_s);
     QCOMPARE(fixture.count("audit_events WHERE action = 'agent.revoke' AND actor = 'system' AND "
@@ -206,9 +210,10 @@ void TestSweepers::housekeepingForgetsOnlyTheOld()
         "('\\x04', '', now() - interval '91 days', now() - interval '91 days');"
         "INSERT INTO failed_attempts (subject, address, minute) VALUES ('\\x01', '', now() - "
         "interval '2 days'), ('\\x02', '', now())");
-    sweepers::Housekeeping sweeper(fixture.unitOfWork, 1s);
-    QCOMPARE(sweeper.sweep().changed, 5);
-    QCOMPARE(sweeper.sweep().changed, 0);
+    sweepers::Sweepers all;
+    addHousekeeping(all, fixture.unitOfWork);
+    QCOMPARE(all.list.front()->sweep().changed, 5);
+    QCOMPARE(all.list.front()->sweep().changed, 0);
     QCOMPARE(fixture.count("sessions"), 2);
     QCOMPARE(fixture.count("login_counters"), 2);
     QCOMPARE(fixture.count("audit_events WHERE action = 'housekeeping.sweep'"), 1);
@@ -226,26 +231,32 @@ void TestSweepers::housekeepingTellsOfFailedAttempts()
         "('\\x01', '192.0.2.1', 20, 8), ('\\x01', '192.0.2.1', 10, 5), "
         "('\\x01', '192.0.2.2', 10, 1), ('\\x02', '192.0.2.1', 0, 9)) "
         "AS v (subject, address, minutes, attempts)");
-    sweepers::Housekeeping sweeper(fixture.unitOfWork, 1s);
-    QCOMPARE(sweeper.sweep().changed, 3);
+    sweepers::Sweepers all;
+    addHousekeeping(all, fixture.unitOfWork);
+    QCOMPARE(all.list.front()->sweep().changed, 3);
     QCOMPARE(fixture.value("SELECT string_agg(concat_ws(' ', actor, action, resource, status, "
                            "metadata->>'address', metadata->>'attempts_before'), ',') "
                            "FROM audit_events WHERE action = 'agent.auth'"),
              u"anonymous agent.auth agent:x denied 192.0.2.1 11"_s);
-    QCOMPARE(sweeper.sweep().changed, 0);
+    QCOMPARE(all.list.front()->sweep().changed, 0);
     QCOMPARE(fixture.value("SELECT sum(attempts) FROM failed_attempts"), u"9"_s);
 }
 
-void TestSweepers::jobRecoveryCallsTheService()
+void TestSweepers::aFullBatchAsksForMore()
 {
     domain::IdentityKind kind = domain::IdentityKind::Anonymous;
-    sweepers::JobRecovery sweeper(
-        [&](const domain::CallContext &call) {
-            kind = call.actor.kind;
-            return 3;
-        },
-        1s);
-    QCOMPARE(sweeper.sweep().changed, 3);
+    int due = 103;
+    sweepers::Sweepers all;
+    all.addBatches(u"batches"_s, 1s, [&](const domain::CallContext &call, int max) {
+        kind = call.actor.kind;
+        const int done = std::min(due, max);
+        due -= done;
+        return done;
+    });
+    QVERIFY(all.list.front()->sweep().more);
+    const Swept last = all.list.front()->sweep();
+    QCOMPARE(last.changed, 3);
+    QVERIFY(!last.more);
     QCOMPARE(kind, domain::IdentityKind::System);
 }
 

@@ -1,8 +1,10 @@
 // Requests over HTTP: parsing and validation of the input, and the JSON of the answers.
-#include "server/platform/http/refusal.h"
-#include "server/requests/request_handler.h"
-#include "server/requests/values/request_wrap_handler.h"
+#include "server/platform/rest/routes.h"
+#include "server/requests/routes.h"
+#include "server/requests/submit/request_undo.h"
 #include "tests/support/services/request_fixture.h"
+
+#include <algorithm>
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -11,30 +13,39 @@
 using namespace Qt::StringLiterals;
 using namespace sb;
 using core::ErrorCode;
-using handlers::RequestHandler;
-using handlers::RequestWrapHandler;
 using http::Method;
 using test::RequestFixture;
+namespace paths = contract::routes;
 
 namespace {
 
-/// Calls a handler. Returns the error that ended the call, as the pipeline does.
-template <typename Handler>
-core::Result<http::Response> callOf(const Handler &handler,
-                                    http::Response (Handler::*method)(const http::Request &) const,
-                                    const http::Request &request)
-{
-    try {
-        return (handler.*method)(request);
-    } catch (const http::Refusal &refusal) {
-        return core::failure(refusal.error());
-    }
-}
-
 struct HandlerFixture : RequestFixture
 {
-    RequestHandler requestHandler{{submission, query, decision, explainer, timeline}};
-    RequestWrapHandler wrapHandler{reveal};
+    HandlerFixture()
+    {
+        addSubmitRoutes(routes, submission, requestUndo, pagesUrl);
+        addRequestQueryRoutes(routes, query, explainer, timeline, pagesUrl);
+        addDecisionRoutes(routes, decision, query, pagesUrl);
+        addRevealRoutes(routes, reveal);
+    }
+
+    /// Calls the handler of a route. Returns the error that ended the call, as the pipeline does.
+    core::Result<http::Response> handle(Method method, const char *path,
+                                        const http::Request &input) const
+    {
+        const auto route = std::ranges::find_if(routes.table, [&](const http::Route &one) {
+            return one.method == method && one.path == path;
+        });
+        try {
+            return route->handler(input);
+        } catch (const http::Refusal &refusal) {
+            return core::failure(refusal.error());
+        }
+    }
+
+    const QString pagesUrl;
+    services::RequestUndo requestUndo{unitOfWork, submission};
+    handlers::Routes routes;
     QUuid dora = addUser(u"Dora"_s, {u"developer"_s});
     QUuid abe = addUser(u"Abe"_s, {u"approver"_s});
 
@@ -89,9 +100,9 @@ private Q_SLOTS:
 void TestRequestHandler::submitShowsTheRequest()
 {
     HandlerFixture fixture;
-    const auto made =
-        callOf(fixture.requestHandler, &RequestHandler::submitPatch,
-               fixture.request(fixture.dora, patchBody(R"(,"key_values":{"A":"canary-1"})")));
+    const auto made = fixture.handle(
+        Method::Post, paths::requests,
+        fixture.request(fixture.dora, patchBody(R"(,"key_values":{"A":"canary-1"})")));
     QVERIFY2(made, qPrintable(made ? QString() : made.error().message));
     QCOMPARE(made->status, 201);
     QVERIFY(!made->body.contains("canary"));
@@ -132,18 +143,18 @@ void TestRequestHandler::submitShowsTheRequest()
 void TestRequestHandler::valuesOfEveryKindArrive()
 {
     HandlerFixture fixture;
-    QVERIFY(
-        callOf(fixture.requestHandler, &RequestHandler::submitPatch,
-               fixture.request(
-                   fixture.dora,
-                   patchBody(R"(,"key_values":{"E":"","U":"\u00e4"},"key_values_b64":{"B":"AP8="})")
-                       .replace("file", "kubernetes"))));
+    QVERIFY(fixture.handle(
+        Method::Post, paths::requests,
+        fixture.request(
+            fixture.dora,
+            patchBody(R"(,"key_values":{"E":"","U":"\u00e4"},"key_values_b64":{"B":"AP8="})")
+                .replace("file", "kubernetes"))));
     QCOMPARE(
         fixture.value(
             "SELECT string_agg(key_name || byte_length, ',' ORDER BY key_name) FROM secret_wraps"),
         u"B2,E0,U2"_s);
-    const auto twice = callOf(
-        fixture.requestHandler, &RequestHandler::submitPatch,
+    const auto twice = fixture.handle(
+        Method::Post, paths::requests,
         fixture.request(fixture.dora,
                         patchBody(R"(,"key_values":{"A":"1"},"key_values_b64":{"A":"AA=="})")));
     QCOMPARE(twice.error().code, ErrorCode::InvalidValue);
@@ -152,10 +163,10 @@ void TestRequestHandler::valuesOfEveryKindArrive()
 void TestRequestHandler::nullMembersCountAsAbsent()
 {
     HandlerFixture fixture;
-    const auto made =
-        callOf(fixture.requestHandler, &RequestHandler::submitRead,
-               fixture.request(fixture.dora, patchBody(R"(,"cluster_name":null,"environment":null,)"
-                                                       R"("project_id":null,"target_keys":null)")));
+    const auto made = fixture.handle(
+        Method::Post, paths::requestsRead,
+        fixture.request(fixture.dora, patchBody(R"(,"cluster_name":null,"environment":null,)"
+                                                R"("project_id":null,"target_keys":null)")));
     QVERIFY2(made, qPrintable(made ? QString() : made.error().message));
 }
 
@@ -189,8 +200,8 @@ void TestRequestHandler::badBodies()
     QFETCH(QByteArray, body);
     QFETCH(ErrorCode, code);
     HandlerFixture fixture;
-    const auto refused = callOf(fixture.requestHandler, &RequestHandler::submitPatch,
-                                fixture.request(fixture.dora, body));
+    const auto refused =
+        fixture.handle(Method::Post, paths::requests, fixture.request(fixture.dora, body));
     QVERIFY(!refused);
     if (body == "[]")
         QVERIFY(refused.error().code == code || refused.error().code == ErrorCode::InvalidJson);
@@ -217,57 +228,60 @@ void TestRequestHandler::identityIsThatOfTheCredential()
         return own ? response.has_value()
                    : !response && response.error().code == ErrorCode::IdentityMismatch;
     };
-    QVERIFY(check(callOf(fixture.requestHandler, &RequestHandler::submitRead,
-                         fixture.request(fixture.dora, patchBody(",\"requester_id\":\"" +
-                                                                 claimed(fixture.dora) + "\"")))));
+    QVERIFY(check(fixture.handle(
+        Method::Post, paths::requestsRead,
+        fixture.request(fixture.dora,
+                        patchBody(",\"requester_id\":\"" + claimed(fixture.dora) + "\"")))));
     const QUuid first = fixture.submitted(fixture.dora, RequestFixture::aRead());
     const QUuid second = fixture.submitted(fixture.dora, RequestFixture::aRead());
     const QUuid third = fixture.submitted(fixture.dora, RequestFixture::aRead());
-    QVERIFY(check(
-        callOf(fixture.requestHandler, &RequestHandler::approve,
-               fixture.request(fixture.abe, "{\"approver_id\":\"" + claimed(fixture.abe) + "\"}",
-                               first))));
-    QVERIFY(check(callOf(
-        fixture.requestHandler, &RequestHandler::reject,
+    QVERIFY(check(fixture.handle(
+        Method::Post, paths::requestApprove,
+        fixture.request(fixture.abe, "{\"approver_id\":\"" + claimed(fixture.abe) + "\"}",
+                        first))));
+    QVERIFY(check(fixture.handle(
+        Method::Post, paths::requestReject,
         fixture.request(fixture.abe,
                         "{\"reason\":\"no\",\"approver_id\":\"" + claimed(fixture.abe) + "\"}",
                         second))));
-    QVERIFY(check(callOf(
-        fixture.requestHandler, &RequestHandler::cancel,
+    QVERIFY(check(fixture.handle(
+        Method::Post, paths::requestCancel,
         fixture.request(fixture.dora, "{\"actor_id\":\"" + claimed(fixture.dora) + "\"}", third))));
     http::Request list = fixture.request(fixture.dora, {}, first);
     list.query = {{u"user_id"_s, QString::fromLatin1(claimed(fixture.dora))}};
-    QVERIFY(check(callOf(fixture.wrapHandler, &RequestWrapHandler::list, list)));
+    QVERIFY(check(fixture.handle(Method::Get, paths::requestWraps, list)));
 }
 
 void TestRequestHandler::decisions()
 {
     HandlerFixture fixture;
     const QUuid id = fixture.submitted(fixture.dora, RequestFixture::aPatch());
-    QCOMPARE(callOf(fixture.requestHandler, &RequestHandler::reject,
-                    fixture.request(fixture.abe, R"({"reason":"  "})", id))
+    QCOMPARE(fixture
+                 .handle(Method::Post, paths::requestReject,
+                         fixture.request(fixture.abe, R"({"reason":"  "})", id))
                  .error()
                  .code,
              ErrorCode::InvalidValue);
-    QCOMPARE(callOf(fixture.requestHandler, &RequestHandler::reject,
-                    fixture.request(fixture.abe, "{}", id))
-                 .error()
-                 .code,
-             ErrorCode::InvalidField);
-    const auto approved = callOf(fixture.requestHandler, &RequestHandler::approve,
-                                 fixture.request(fixture.abe, {}, id));
+    QCOMPARE(
+        fixture.handle(Method::Post, paths::requestReject, fixture.request(fixture.abe, "{}", id))
+            .error()
+            .code,
+        ErrorCode::InvalidField);
+    const auto approved =
+        fixture.handle(Method::Post, paths::requestApprove, fixture.request(fixture.abe, {}, id));
     QVERIFY(approved);
     QCOMPARE(objectOf(approved).value(u"status"_s).toString(), u"approved"_s);
     QVERIFY(objectOf(approved).contains(u"job_id"_s));
-    const QJsonObject seen = objectOf(callOf(fixture.requestHandler, &RequestHandler::get,
-                                             fixture.request(fixture.dora, {}, id)));
+    const QJsonObject seen = objectOf(
+        fixture.handle(Method::Get, paths::request, fixture.request(fixture.dora, {}, id)));
     QCOMPARE(seen.value(u"approvals"_s).toArray().size(), 1);
     http::Request malformed = fixture.request(fixture.dora);
     malformed.pathArguments = {{u"id"_s, u"{x}"_s}};
-    QCOMPARE(callOf(fixture.requestHandler, &RequestHandler::get, malformed).error().code,
+    QCOMPARE(fixture.handle(Method::Get, paths::request, malformed).error().code,
              ErrorCode::InvalidId);
-    QCOMPARE(callOf(fixture.requestHandler, &RequestHandler::get,
-                    fixture.request(fixture.dora, {}, QUuid::createUuid()))
+    QCOMPARE(fixture
+                 .handle(Method::Get, paths::request,
+                         fixture.request(fixture.dora, {}, QUuid::createUuid()))
                  .error()
                  .code,
              ErrorCode::NotFound);
@@ -287,7 +301,7 @@ void TestRequestHandler::listFiltersAndPages()
                             const std::vector<std::pair<QString, QString>> &query) {
         http::Request request = fixture.request(user);
         request.query = query;
-        const auto answer = callOf(fixture.requestHandler, &RequestHandler::list, request);
+        const auto answer = fixture.handle(Method::Get, paths::requests, request);
         return answer ? QJsonDocument::fromJson(answer->body).array().size() : -1;
     };
     QCOMPARE(listed(fixture.dora, {}), 6);
@@ -314,7 +328,7 @@ void TestRequestHandler::listFiltersAndPages()
 
     http::Request page = fixture.request(fixture.dora);
     page.query = {{u"limit"_s, u"4"_s}};
-    const auto first = callOf(fixture.requestHandler, &RequestHandler::list, page);
+    const auto first = fixture.handle(Method::Get, paths::requests, page);
     QCOMPARE(QJsonDocument::fromJson(first->body).array().size(), 4);
     QCOMPARE(first->headers.size(), 1U);
     const QByteArray link = first->headers.front().second;
@@ -323,7 +337,7 @@ void TestRequestHandler::listFiltersAndPages()
     const qsizetype from = link.indexOf("cursor=") + 7;
     page.query.emplace_back(u"cursor"_s,
                             QString::fromLatin1(link.mid(from, link.indexOf('>') - from)));
-    const auto second = callOf(fixture.requestHandler, &RequestHandler::list, page);
+    const auto second = fixture.handle(Method::Get, paths::requests, page);
     QCOMPARE(QJsonDocument::fromJson(second->body).array().size(), 2);
     QVERIFY(second->headers.empty());
 }
@@ -349,7 +363,7 @@ void TestRequestHandler::badQueries()
     HandlerFixture fixture;
     http::Request request = fixture.request(fixture.dora);
     request.query = {{name, value}};
-    const auto refused = callOf(fixture.requestHandler, &RequestHandler::list, request);
+    const auto refused = fixture.handle(Method::Get, paths::requests, request);
     QVERIFY(!refused);
     QCOMPARE(refused.error().code, ErrorCode::InvalidQuery);
     QCOMPARE(refused.error().details.at(0).pointer, name);
@@ -360,8 +374,8 @@ void TestRequestHandler::explainAndTimeline()
     HandlerFixture fixture;
     const QUuid id =
         fixture.submitted(fixture.dora, RequestFixture::aPatch({{u"K"_s, "canary-2"}}));
-    const QJsonObject explained = objectOf(callOf(fixture.requestHandler, &RequestHandler::explain,
-                                                  fixture.request(fixture.dora, {}, id)));
+    const QJsonObject explained = objectOf(
+        fixture.handle(Method::Get, paths::requestExplain, fixture.request(fixture.dora, {}, id)));
     QCOMPARE(explained.value(u"votes"_s).toObject(),
              (QJsonObject{{u"required"_s, 1}, {u"approve"_s, 0}, {u"reject"_s, 0}}));
     QCOMPARE(explained.value(u"eligible_approvers"_s).toArray().size(), 1);
@@ -379,8 +393,8 @@ void TestRequestHandler::explainAndTimeline()
     QCOMPARE(explained.value(u"warnings"_s).toArray(), QJsonArray{u"no_live_agent"_s});
     fixture.sql("UPDATE policy_rules SET enabled = false; DELETE FROM user_roles WHERE role_id = "
                 "(SELECT id FROM roles WHERE name = 'approver')");
-    const QJsonArray warnings = objectOf(callOf(fixture.requestHandler, &RequestHandler::explain,
-                                                fixture.request(fixture.dora, {}, id)))
+    const QJsonArray warnings = objectOf(fixture.handle(Method::Get, paths::requestExplain,
+                                                        fixture.request(fixture.dora, {}, id)))
                                     .value(u"warnings"_s)
                                     .toArray();
     QVERIFY(warnings.contains(u"rules_changed"_s));
@@ -390,10 +404,10 @@ void TestRequestHandler::explainAndTimeline()
     fixture.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id) VALUES "
                 "('user:x', 'auth.login', 'auth:login', 'success', '" +
                 textOf(id) + "')");
-    QVERIFY(callOf(fixture.requestHandler, &RequestHandler::cancel,
-                   fixture.request(fixture.dora, {}, id)));
-    const auto told = callOf(fixture.requestHandler, &RequestHandler::timeline,
-                             fixture.request(fixture.dora, {}, id));
+    QVERIFY(
+        fixture.handle(Method::Post, paths::requestCancel, fixture.request(fixture.dora, {}, id)));
+    const auto told =
+        fixture.handle(Method::Get, paths::requestTimeline, fixture.request(fixture.dora, {}, id));
     QVERIFY(told);
     QVERIFY(!told->body.contains("canary"));
     QStringList types;
@@ -401,11 +415,11 @@ void TestRequestHandler::explainAndTimeline()
         types.append(event.toObject().value(u"type"_s).toString());
     QCOMPARE(types, (QStringList{u"request.submit"_s, u"wrap.create"_s, u"request.cancel"_s}));
     const QUuid sam = fixture.addUser(u"Sam"_s, {u"developer"_s});
-    QCOMPARE(callOf(fixture.requestHandler, &RequestHandler::timeline, fixture.request(sam, {}, id))
+    QCOMPARE(fixture.handle(Method::Get, paths::requestTimeline, fixture.request(sam, {}, id))
                  .error()
                  .code,
              ErrorCode::NotFound);
-    QCOMPARE(callOf(fixture.requestHandler, &RequestHandler::explain, fixture.request(sam, {}, id))
+    QCOMPARE(fixture.handle(Method::Get, paths::requestExplain, fixture.request(sam, {}, id))
                  .error()
                  .code,
              ErrorCode::NotFound);
@@ -420,9 +434,9 @@ void TestRequestHandler::revealOverTheWire()
     http::Request request = fixture.request(fixture.dora, {}, id);
     request.pathArguments.emplace_back(u"wrap_id"_s, wrap.toString(QUuid::WithoutBraces));
     request.method = Method::Head;
-    QVERIFY(callOf(fixture.wrapHandler, &RequestWrapHandler::get, request));
+    QVERIFY(fixture.handle(Method::Get, paths::requestWrap, request));
     request.method = Method::Get;
-    const auto revealed = callOf(fixture.wrapHandler, &RequestWrapHandler::get, request);
+    const auto revealed = fixture.handle(Method::Get, paths::requestWrap, request);
     QVERIFY(revealed);
     QVERIFY(revealed->secretBody);
     const QJsonObject object = objectOf(revealed);
@@ -430,14 +444,14 @@ void TestRequestHandler::revealOverTheWire()
     QCOMPARE(object.value(u"byte_length"_s).toInt(), 5);
     QCOMPARE(object.value(u"algorithm"_s).toString(), u"AES-256-GCM"_s);
     QCOMPARE(object.value(u"content_hash"_s).toString().size(), 64);
-    QCOMPARE(callOf(fixture.wrapHandler, &RequestWrapHandler::consume, request).error().code,
+    QCOMPARE(fixture.handle(Method::Post, paths::requestWrapConsume, request).error().code,
              ErrorCode::WrapConsumed);
-    QCOMPARE(callOf(fixture.wrapHandler, &RequestWrapHandler::get, request).error().code,
+    QCOMPARE(fixture.handle(Method::Get, paths::requestWrap, request).error().code,
              ErrorCode::WrapConsumed);
     const QJsonArray list =
-        QJsonDocument::fromJson(callOf(fixture.wrapHandler, &RequestWrapHandler::list,
-                                       fixture.request(fixture.dora, {}, id))
-                                    ->body)
+        QJsonDocument::fromJson(
+            fixture.handle(Method::Get, paths::requestWraps, fixture.request(fixture.dora, {}, id))
+                ->body)
             .array();
     QCOMPARE(list.at(0).toObject().value(u"consumed"_s).toBool(), true);
 }

@@ -1,4 +1,5 @@
 // Cache-Control of all responses, and HEAD requests for values, which must not consume them.
+#include "server/platform/http/limits.h"
 #include "tests/support/broker/broker_fixture.h"
 
 #include <QTest>

@@ -1,0 +1,18 @@
+// Options of the routes that agents call.
+#pragma once
+
+#include "server/platform/http/route.h"
+
+namespace sb::handlers {
+
+/// A call that belongs to running work. It has a reserved share of the queue and no rate limit.
+inline const http::Route agentWork{.auth = http::AuthClass::Agent,
+                                   .lane = http::WorkerPool::Reserved,
+                                   .overRate = http::OverRate::Serve};
+
+/// A heartbeat or claim. Above its rate limit an agent gets 204, which it treats as no work.
+inline const http::Route agentPoll{.auth = http::AuthClass::Agent,
+                                   .lane = http::WorkerPool::Asking,
+                                   .overRate = http::OverRate::NoContent};
+
+} // namespace sb::handlers

@@ -1,0 +1,17 @@
+#pragma once
+
+namespace sb::services {
+class AuditQuery;
+class Authentication;
+class UnitOfWork;
+} // namespace sb::services
+
+namespace sb::handlers {
+
+class Routes;
+
+void addAuditRoutes(Routes &routes, const services::AuditQuery &query,
+                    const services::UnitOfWork &unitOfWork,
+                    const services::Authentication &authentication);
+
+} // namespace sb::handlers

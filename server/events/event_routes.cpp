@@ -1,0 +1,150 @@
+// Live event stream (docs/events.md).
+#include "server/events/event_listener.h"
+#include "server/events/routes.h"
+#include "server/platform/common/concurrency_limit.h"
+#include "server/platform/rest/routes.h"
+#include "shared/codec/json_writer.h"
+#include "shared/core/clock.h"
+
+#include <chrono>
+
+namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
+using codec::JsonWriter;
+using codec::TimeFormat;
+
+namespace {
+
+constexpr int retryAfterSeconds = 10;
+
+/// The stream is never silent for more than 15 s. A wake-up may be 2 s late.
+constexpr std::chrono::seconds heartbeat{12};
+
+QByteArray dataOf(const domain::ChangeEvent &event)
+{
+    JsonWriter json;
+    json.beginObject()
+        .field(u"id", domain::toText(event.position))
+        .field(u"type", event.audit.action)
+        .field(u"resource", event.audit.resource)
+        .field(u"at", event.audit.occurredAt, TimeFormat::Tn)
+        .field(u"actor", event.audit.actor)
+        .fieldIfPresent(u"actor_display", event.audit.actorDisplay)
+        .field(u"status", event.audit.status.text());
+    if (event.accessRequest)
+        json.field(u"request_id", *event.accessRequest);
+    json.field(u"data", event.audit.metadata).endObject();
+    return json.take();
+}
+
+/// The JSON contains no line breaks, so it fits one `data` line.
+QByteArray framed(const QString &id, const QString &type, const QByteArray &data)
+{
+    return "id: " + id.toLatin1() + "\nevent: " + type.toUtf8() + "\ndata: " + data + "\n\n";
+}
+
+/// Without `data` this is no event, but a client that reconnects resumes at this position.
+QByteArray positionLine(domain::EventPosition position)
+{
+    return "id: " + domain::toText(position).toLatin1() + "\n\n";
+}
+
+/// Events as `text/event-stream` (docs/events.md).
+class EventStream final : public http::StreamSource
+{
+public:
+    /// `place` is released when the stream ends for any reason. `mustReset`: the server cannot
+    /// resume at the position that the client requested.
+    EventStream(services::EventListener listener, services::Slot place, bool mustReset);
+
+    [[nodiscard]] http::Piece next() override;
+
+private:
+    [[nodiscard]] QByteArray opening() const;
+
+    services::EventListener m_listener;
+    services::Slot m_place;
+    bool m_mustReset;
+    bool m_isOpen = false;
+    std::chrono::steady_clock::time_point m_spoke;
+};
+
+EventStream::EventStream(services::EventListener listener, services::Slot place, bool mustReset)
+    : m_listener(std::move(listener)), m_place(std::move(place)), m_mustReset(mustReset)
+{}
+
+QByteArray EventStream::opening() const
+{
+    const QString id = domain::toText(m_listener.position());
+    QByteArray bytes = "retry: 2000\n";
+    if (!m_mustReset)
+        return bytes + positionLine(m_listener.position());
+    JsonWriter json;
+    json.beginObject()
+        .field(u"id", id)
+        .field(u"type", u"reset"_s)
+        .field(u"resource", u"events"_s)
+        .field(u"at", core::SystemClock().now(), TimeFormat::Tn)
+        .key(u"data")
+        .beginObject()
+        .endObject()
+        .endObject();
+    return bytes + framed(id, u"reset"_s, json.take());
+}
+
+http::Piece EventStream::next()
+{
+    const auto now = std::chrono::steady_clock::now();
+    if (!m_isOpen) {
+        m_isOpen = true;
+        m_spoke = now;
+        return {.bytes = opening()};
+    }
+    const auto events = m_listener.listNew();
+    // The caller may no longer listen. The status of the next attempt shows the reason.
+    if (!events)
+        return {.isLast = true};
+    http::Piece piece;
+    for (const services::SharedEvent &event : *events)
+        piece.bytes += framed(domain::toText(event->position), event->audit.action, dataOf(*event));
+    const auto silence = now - m_spoke;
+    if (piece.bytes.isEmpty() && silence >= heartbeat)
+        piece.bytes = ": heartbeat\n" + positionLine(m_listener.position());
+    if (!piece.bytes.isEmpty())
+        m_spoke = now;
+    else if (!m_listener.isBehind())
+        piece.timeout = std::chrono::ceil<std::chrono::milliseconds>(heartbeat - silence);
+    return piece;
+}
+
+} // namespace
+
+void addEventRoutes(Routes &routes, const services::ListenerParts &parts,
+                    const services::ConcurrencyLimit &places)
+{
+    routes.get(paths::events, [&](const Request &request) {
+        services::Slot place = places.take(request.call.actor.id);
+        if (!place)
+            throw http::Refusal(core::Error{.code = core::ErrorCode::RateLimited,
+                                            .message = u"Too many event streams are open. The "
+                                                       u"limit is %1 for each user and %2 for the "
+                                                       "server."_s.arg(places.each())
+                                                           .arg(places.overall()),
+                                            .retryAfterSeconds = retryAfterSeconds});
+        const QByteArray lastId = request.header("last-event-id").value_or(QByteArray());
+        auto after = domain::eventPositionFromText(QString::fromLatin1(lastId));
+        if (after && !parts.feed.canResume(*after))
+            after.reset();
+        services::EventListener listener(parts, request.call.actor, after);
+        Response response{.contentType = "text/event-stream"};
+        // Keeps nginx from buffering the stream.
+        response.headers.emplace_back("X-Accel-Buffering", "no");
+        response.stream = {.source = std::make_shared<EventStream>(
+                               std::move(listener), std::move(place), !lastId.isEmpty() && !after),
+                           .isEndless = true};
+        return response;
+    });
+}
+
+} // namespace sb::handlers

@@ -1,0 +1,155 @@
+// Calls with which an agent claims, renews, releases and completes jobs (docs/agent-protocol.md).
+#include "server/agents/agent_calls.h"
+#include "server/agents/agent_report.h"
+#include "server/execution/claim_header.h"
+#include "server/execution/idle_agents.h"
+#include "server/execution/job_queue.h"
+#include "server/execution/routes.h"
+#include "server/platform/common/name_rules.h"
+#include "server/platform/rest/routes.h"
+
+namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
+using codec::JsonWriter;
+using codec::ObjectReader;
+using codec::Strictness;
+using codec::TimeFormat;
+
+namespace {
+
+constexpr qsizetype maxExceptions = 100;
+constexpr qsizetype maxVersionTextLength = 200;
+
+/// Agents choose among their stores by the cluster in the payload. Some jobs name it only in their
+/// scope. Agents that report no stores have just one, under whose name they list secrets.
+QJsonObject payloadFor(const services::ClaimFilter &wish, const api::Job &job)
+{
+    QJsonObject payload = job.payload;
+    if (wish.stores && job.scopeCluster && !payload.contains("cluster_name"_L1))
+        payload.insert(u"cluster_name"_s, *job.scopeCluster);
+    return payload;
+}
+
+QByteArray claimJson(const services::ClaimFilter &wish, const api::Job &job)
+{
+    JsonWriter json;
+    json.beginObject()
+        .field(u"id", job.id)
+        .field(u"job_type", job.type.text())
+        .field(u"payload", payloadFor(wish, job))
+        .field(u"correlation_id", job.correlationId)
+        .field(u"claim_expires_at", job.claimExpiresAt.value(), TimeFormat::T9)
+        .field(u"claim_id", job.claimId.value());
+    if (job.writeVersion)
+        json.key(u"earlier_write")
+            .beginObject()
+            .field(u"version", *job.writeVersion)
+            .fieldIfPresent(u"mark", job.writeMark.value_or(QString()))
+            .endObject();
+    json.endObject();
+    return json.take();
+}
+
+services::JobOutcome outcomeFrom(const Request &request)
+{
+    const auto body = orRefuse(request.jsonObject());
+    ObjectReader reader(body.root(), Strictness::Lenient);
+    const QString status = reader.requiredText(u"status");
+    services::JobOutcome outcome{.succeeded = status == "succeeded"_L1,
+                                 .error = reader.text(u"error").value_or(QString()),
+                                 .note = reader.text(u"note").value_or(QString()),
+                                 .versionBefore =
+                                     reader.text(u"version_before").value_or(QString()),
+                                 .versionAfter = reader.text(u"version_after").value_or(QString()),
+                                 .wroteNothing = reader.boolean(u"wrote_nothing").value_or(false)};
+    orRefuse(reader.finish());
+    if (!outcome.succeeded && status != "failed"_L1)
+        http::refuse(core::ErrorCode::InvalidField, u"must be succeeded or failed"_s, u"/status"_s);
+    return outcome;
+}
+
+QStringList exceptionsAt(ObjectReader &reader, QStringView member)
+{
+    const auto providers = reader.textList(member);
+    if (providers && providers->size() > maxExceptions)
+        reader.fault(reader.pointerTo(member), u"must have at most 100 entries"_s);
+    return providers.value_or(QStringList());
+}
+
+} // namespace
+
+void addClaimRoutes(Routes &routes, const services::JobQueue &jobs,
+                    services::IdleAgents &idleAgents)
+{
+    routes.post(paths::agentClaim, agentPoll, [&](const Request &request) {
+        services::ClaimFilter wish;
+        readOptionalBody(request, Strictness::Lenient, [&](ObjectReader &body) {
+            wish.exceptProviders = exceptionsAt(body, u"except_providers");
+            wish.exceptPatchesOf = exceptionsAt(body, u"except_patches_of");
+            wish.stores = storesFrom(body);
+            wish.abilities = abilitiesFrom(body);
+        });
+        const auto job = orRefuse(jobs.claim(request.call, wish));
+        if (job)
+            return Response::json(claimJson(wish, *job));
+        Response idle = Response::noContent();
+        idle.wait.timeout = waitPreferenceOf(request);
+        if (idle.wait.timeout.count() == 0)
+            idle.pause = idleAgents.pauseFor(request.call.actor.id);
+        return idle;
+    });
+
+    routes.post(paths::agentJobRenew, agentWork, [&](const Request &request) {
+        const QUuid jobId = orRefuse(request.pathUuid(u"job_id"));
+        const auto lease =
+            orRefuse(jobs.renew(request.call, jobId, orRefuse(requiredClaimIdOf(request))));
+        JsonWriter json;
+        json.beginObject()
+            .field(u"claim_id", lease.claimId)
+            .field(u"claim_expires_at", lease.expiresAt, TimeFormat::T9)
+            .endObject();
+        return Response::json(json.take());
+    });
+
+    routes.post(paths::agentJobWrite, agentWork, [&](const Request &request) {
+        const QUuid jobId = orRefuse(request.pathUuid(u"job_id"));
+        const auto body = orRefuse(request.jsonObject());
+        ObjectReader reader(body.root(), Strictness::Lenient);
+        const storage::WriteRecord record{.version = reader.text(u"version").value_or(QString()),
+                                          .exists = reader.boolean(u"exists"),
+                                          .mark = reader.text(u"mark").value_or(QString())};
+        reader.require(u"version");
+        for (const auto &[member, text] :
+             {std::pair(u"version"_s, record.version), std::pair(u"mark"_s, record.mark)}) {
+            if (text.size() > maxVersionTextLength || domain::containsControlCharacter(text))
+                reader.fault(reader.pointerTo(member),
+                             u"must have at most 200 characters and no control characters"_s);
+        }
+        orRefuse(reader.finish());
+        orRefuse(
+            jobs.recordWrite(request.call, jobId, orRefuse(requiredClaimIdOf(request)), record));
+        return Response::noContent();
+    });
+
+    routes.post(paths::agentJobRelease, agentWork, [&](const Request &request) {
+        const QUuid jobId = orRefuse(request.pathUuid(u"job_id"));
+        services::JobReturn given;
+        readOptionalBody(request, Strictness::Lenient, [&](ObjectReader &body) {
+            given.storeTrouble = body.text(u"store_trouble");
+            given.wroteNothing = body.boolean(u"wrote_nothing").value_or(false);
+        });
+        orRefuse(jobs.release(request.call, jobId, orRefuse(requiredClaimIdOf(request)), given));
+        return Response::noContent();
+    });
+
+    routes.post(paths::agentJobComplete, agentWork, [&](const Request &request) {
+        const QUuid jobId = orRefuse(request.pathUuid(u"job_id"));
+        services::JobOutcome outcome = outcomeFrom(request);
+        outcome.claimId = orRefuse(claimIdOf(request));
+        orRefuse(jobs.complete(request.call, jobId, outcome));
+        return Response::noContent();
+    });
+}
+
+} // namespace sb::handlers

@@ -1,0 +1,19 @@
+#pragma once
+
+namespace sb::services {
+class IdleAgents;
+class JobAdmin;
+class JobQueue;
+class WrapExchange;
+} // namespace sb::services
+
+namespace sb::handlers {
+
+class Routes;
+
+void addJobRoutes(Routes &routes, const services::JobAdmin &jobs);
+void addClaimRoutes(Routes &routes, const services::JobQueue &jobs,
+                    services::IdleAgents &idleAgents);
+void addAgentWrapRoutes(Routes &routes, const services::WrapExchange &exchange);
+
+} // namespace sb::handlers

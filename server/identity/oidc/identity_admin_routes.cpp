@@ -1,0 +1,61 @@
+// Links from accounts and groups of the identity provider to users and roles.
+#include "server/identity/oidc/group_role_admin.h"
+#include "server/identity/oidc/identity_admin.h"
+#include "server/identity/routes.h"
+#include "server/platform/rest/routes.h"
+
+namespace sb::handlers {
+
+void addUserIdentityRoutes(Routes &routes, const services::IdentityAdmin &identities)
+{
+    const Route userEdit{.permission = permissions::userEdit};
+
+    routes.get(paths::userIdentity, userEdit, [&](const Request &request) {
+        return respondWith(orRefuse(identities.get(idOf(request))));
+    });
+
+    // Whoever links an account decides who can log in as its owner, so this needs the same as
+    // setting a password.
+    routes.put(paths::userIdentity,
+               {.auth = AuthClass::Session, .permission = permissions::userEdit},
+               [&](const Request &request) {
+                   const QUuid id = idOf(request);
+                   const auto wanted = newObjectFrom<api::UserIdentity>(request);
+                   orRefuse(identities.link(request.call, id, wanted.subject));
+                   return Response::noContent();
+               });
+
+    routes.remove(paths::userIdentity, userEdit, [&](const Request &request) {
+        orRefuse(identities.unlink(request.call, idOf(request)));
+        return Response::noContent();
+    });
+}
+
+void addGroupRoleRoutes(Routes &routes, const services::GroupRoleAdmin &roles)
+{
+    routes.post(
+        paths::groupRoles,
+        {.auth = AuthClass::Session,
+         .permission = permissions::userRoleEdit,
+         .idempotency = Idempotency::Replay},
+        [&](const Request &request) {
+            return respondWith(
+                orRefuse(roles.add(request.call, newObjectFrom<api::WrittenGroupRole>(request))),
+                201);
+        });
+
+    routes.get(paths::groupRoles,
+               {.permission = permissions::userEdit, .query = {names::limit, names::cursor}},
+               [&](const Request &request) {
+                   return respondWithPage(request,
+                                          orRefuse(roles.list(orRefuse(pageRequestOf(request)))));
+               });
+
+    routes.remove(paths::groupRole, {.permission = permissions::userRoleEdit},
+                  [&](const Request &request) {
+                      orRefuse(roles.remove(request.call, idOf(request)));
+                      return Response::noContent();
+                  });
+}
+
+} // namespace sb::handlers

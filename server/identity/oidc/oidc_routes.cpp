@@ -1,0 +1,365 @@
+// Login with an identity provider. The routes always exist, but reject calls without
+// SB_OIDC_ISSUER.
+#include "server/identity/login/login_page.h"
+#include "server/identity/login/login_response.h"
+#include "server/identity/oidc/oidc_login.h"
+#include "server/identity/oidc/oidc_logout.h"
+#include "server/identity/routes.h"
+#include "server/platform/http/session_cookie.h"
+#include "server/platform/rest/routes.h"
+#include "shared/codec/json_writer.h"
+#include "shared/contract/browser_routes.h"
+#include "shared/contract/fresh_login_routes.h"
+
+#include <QRegularExpression>
+#include <QUrl>
+#include <QUrlQuery>
+
+namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+
+namespace {
+
+/// Carries a code to the page that shows it, because addresses stay in the browser's history.
+const QByteArray codeCookie = "sb_login_code";
+constexpr int codeCookieSeconds = 300;
+/// Binds a login to the browser that began it.
+const QByteArray browserCookie = "sb_login_browser";
+constexpr int browserCookieSeconds = 600;
+/// The provider's ID token, because some providers need it to log a browser out.
+const QByteArray personCookie = "sb_login_person";
+constexpr int personCookieSeconds = 24 * 3600;
+/// Browsers ignore cookies of more than 4096 bytes.
+constexpr qsizetype maxCookieLength = 3800;
+const QString loggedIn = QStringLiteral("ok");
+const QString showsCode = QStringLiteral("code");
+const QString loggedOut = QStringLiteral("logged_out");
+
+using LoginQuery = std::vector<std::pair<QString, QString>>;
+
+QByteArray withQuery(const QString &address, const LoginQuery &query)
+{
+    QByteArray location = address.toLatin1();
+    for (const auto &[name, value] : query) {
+        if (value.isEmpty())
+            continue;
+        location += (location.contains('?') ? "&" : "?") + name.toLatin1() + '=' +
+                    QUrl::toPercentEncoding(value);
+    }
+    return location;
+}
+
+/// Status 303 makes the browser send a GET.
+Response redirectTo(const QString &address, const LoginQuery &query = {})
+{
+    return {
+        .status = 303,
+        .contentType = {},
+        .headers = {{"Location", withQuery(address, query)}, {"Referrer-Policy", "no-referrer"}}};
+}
+
+/// What the program or page that has asked learns about the end of its login.
+LoginQuery outcomeOf(const Request &request, const services::LoginStep &step)
+{
+    const QString &state = step.program.value().state;
+    if (!step.fault)
+        return {{u"code"_s, QString::fromLatin1(step.code)}, {u"state"_s, state}};
+    return {{u"error"_s, domain::wordOf(*step.fault)},
+            {u"error_description"_s, domain::textOf(*step.fault)},
+            {u"request_id"_s, request.call.requestId},
+            {u"state"_s, state}};
+}
+
+domain::AskingProgram programOf(const Request &request)
+{
+    domain::AskingProgram program{.challenge = request.queryText(names::challenge).value_or(u""_s),
+                                  .state = request.queryText(names::state).value_or(u""_s),
+                                  .name = request.queryText(names::program).value_or(u""_s),
+                                  .host = request.queryText(names::host).value_or(u""_s),
+                                  .returnTo = request.queryText(names::returnTo).value_or(u""_s)};
+    if (const auto port = request.queryText(names::port)) {
+        bool isNumber = false;
+        program.port = port->toInt(&isNumber);
+        if (!isNumber)
+            http::refuse(ErrorCode::InvalidQuery, u"must be a number"_s, names::port);
+    }
+    if (const auto maxAge = request.queryText(names::maxAge)) {
+        bool isNumber = false;
+        program.maxAgeSeconds = maxAge->toInt(&isNumber);
+        if (!isNumber || *program.maxAgeSeconds < 0)
+            http::refuse(ErrorCode::InvalidQuery, u"must be a number of seconds"_s, names::maxAge);
+    }
+    if (const auto fit = domain::checkProgram(program); !fit) {
+        core::Error error = fit.error();
+        error.code = ErrorCode::InvalidQuery;
+        throw http::Refusal(std::move(error));
+    }
+    return program;
+}
+
+/// Returns a text that this server put into a cookie, or an empty string. By default, a secret.
+QString cookieIn(const Request &request, const QByteArray &name,
+                 const QString &form = u"[A-Za-z0-9_-]{43}"_s)
+{
+    const QRegularExpression cookie(
+        u"(?:\\A|;\\s*)%1=(%2)(?:;|\\z)"_s.arg(QString::fromLatin1(name), form));
+    return cookie.match(QString::fromLatin1(request.header("cookie").value_or(QByteArray())))
+        .captured(1);
+}
+
+/// The browser sends the cookie only to this address, and also when another site leads there.
+void setCookie(Response &response, const QByteArray &name, const QByteArray &value, int seconds,
+               const QUrl &address)
+{
+    response.headers.emplace_back(
+        "Set-Cookie", name + '=' + value + "; Path=" + address.path().toLatin1() +
+                          "; Max-Age=" + QByteArray::number(seconds) + "; HttpOnly; SameSite=Lax" +
+                          (address.scheme() == "https"_L1 ? "; Secure" : ""));
+}
+
+void requireProvider(const services::OidcLogin &logins)
+{
+    if (!logins.isOn())
+        throw http::Refusal({.code = ErrorCode::NotFound,
+                             .message = u"This server has no login with an identity provider."_s});
+}
+
+Response redirectToResult(const LoginOffer &offer, const Request &request,
+                          const services::LoginStep &step)
+{
+    const QString page = offer.publicUrl + QString::fromLatin1(paths::oidcResult);
+    if (step.fault)
+        return redirectTo(page, {{names::outcome, domain::wordOf(*step.fault)},
+                                 {names::reference, request.call.requestId}});
+    Response response = redirectTo(page, {{names::outcome, showsCode},
+                                          {names::program, step.program->name},
+                                          {names::host, step.program->host}});
+    setCookie(response, codeCookie, step.code, codeCookieSeconds, QUrl(page));
+    return response;
+}
+
+Response redirect(const LoginOffer &offer, const Request &request, const services::LoginStep &step)
+{
+    if (!step.provider.isEmpty()) {
+        Response response = redirectTo(step.provider.toString(QUrl::FullyEncoded));
+        // The start and the callback are beside each other.
+        const QUrl start(offer.publicUrl + QString::fromLatin1(paths::oidcStart));
+        setCookie(response, browserCookie, step.browser, browserCookieSeconds,
+                  start.resolved(QUrl(u"."_s)));
+        return response;
+    }
+    if (step.program && !step.program->returnTo.isEmpty()) {
+        // Browsers do not send the part behind # to servers and proxies, so no log has the code.
+        const QByteArray outcome = withQuery({}, outcomeOf(request, step)).sliced(1);
+        return redirectTo(offer.publicUrl + step.program->returnTo + u'#' +
+                          QString::fromLatin1(outcome));
+    }
+    if (!step.program || !step.program->port)
+        return redirectToResult(offer, request, step);
+    // RFC 8252, section 8.3: the address, because the name localhost can lead elsewhere.
+    return redirectTo(u"http://127.0.0.1:%1/"_s.arg(*step.program->port), outcomeOf(request, step));
+}
+
+Response resultPage(const LoginOffer &offer, const Request &request)
+{
+    const QString outcome = request.queryText(names::outcome).value_or(QString());
+    if (const auto fault = domain::loginFaultFrom(outcome)) {
+        // The server no longer knows whether a program or a page has begun an expired login.
+        const bool mayBeOfPage = *fault == domain::LoginFault::Expired && offer.cookie.isOn;
+        return loginPage({.title = u"You are not logged in"_s,
+                          .text = domain::textOf(*fault),
+                          .startPage = mayBeOfPage ? QString(offer.publicUrl + u'/') : QString(),
+                          .requestId = request.queryText(names::reference).value_or(QString())});
+    }
+    if (outcome == loggedIn)
+        return loginPage(
+            {.title = u"Continue in the program"_s,
+             .text = u"You can close this page and continue in the program that opened it."_s});
+    if (outcome == loggedOut)
+        return loginPage({.title = u"You are logged out here"_s,
+                          .text = u"You may still be logged in at the identity provider. Log out "
+                                  "there, too, if others use this browser."_s});
+    const QString code = cookieIn(request, codeCookie);
+    if (outcome != showsCode || code.isEmpty())
+        return loginPage({.title = u"You are not logged in"_s,
+                          .text = domain::textOf(domain::LoginFault::Expired)});
+    const QString program = request.queryText(names::program).value_or(u"A program"_s);
+    const QString host = request.queryText(names::host).value_or(u"an unknown machine"_s);
+    return loginPage(
+        {.title = u"Did you start this login?"_s,
+         .text =
+             u"%1 on %2 wants to log in as you. If you started this there, enter the code within "
+             "5 minutes. If not, close this page: whoever has the code can act as you."_s.arg(
+                 program, host),
+         .code = code});
+}
+
+services::OpenedSession openProviderSession(const services::OidcLogin &logins,
+                                            const services::SessionService &sessions,
+                                            const Request &request)
+{
+    const auto body = orRefuse(request.jsonObject());
+    codec::ObjectReader reader(body.root());
+    const QString code = reader.requiredText(u"code");
+    const QString verifier = reader.requiredText(u"verifier");
+    const auto password = reader.secret(u"password");
+    orRefuse(reader.finish());
+    requireProvider(logins);
+    const auto person =
+        orRefuse(logins.prove(request.call, code.toUtf8(), verifier.toUtf8(), password));
+    domain::CallContext call = request.call;
+    call.loginMethod = api::LoginMethod::IdentityProvider;
+    call.providerSession = person.providerSession;
+    auto session = sessions.open(call, person.user);
+    // The message of the service is about passwords.
+    if (!session && session.error().code == ErrorCode::InvalidCredentials)
+        session.error().message =
+            u"This login has expired or was already used. Start the login again."_s;
+    return orRefuse(std::move(session));
+}
+
+/// Adds the routes that a browser opens during a login.
+void addBrowserSteps(Routes &routes, const services::OidcLogin &logins, const LoginOffer &offer)
+{
+    routes.get(paths::oidcStart,
+               {.auth = AuthClass::Public,
+                .query = {names::challenge, names::port, names::state, names::program, names::host,
+                          names::maxAge, names::returnTo},
+                .errorFormat = loginErrorPage,
+                .bodyLimit = smallBodyLimit},
+               [&](const Request &request) {
+                   requireProvider(logins);
+                   const QByteArray browser = cookieIn(request, browserCookie).toLatin1();
+                   const domain::AskingProgram program = programOf(request);
+                   if (!program.returnTo.isEmpty() && !offer.cookie.isOn)
+                       http::refuse(ErrorCode::InvalidQuery,
+                                    u"needs the pages, which SB_WEB switches off"_s,
+                                    names::returnTo);
+                   return redirect(offer, request, logins.begin(request.call, program, browser));
+               });
+
+    // Providers add parameters of their own.
+    routes.get(paths::oidcCallback,
+               {.auth = AuthClass::Public,
+                .errorFormat = loginErrorPage,
+                .bodyLimit = smallBodyLimit,
+                .anyQuery = true},
+               [&](const Request &request) {
+                   requireProvider(logins);
+                   const auto text = [&](QStringView name) {
+                       return request.queryText(name).value_or(QString());
+                   };
+                   const services::LoginStep step = logins.finish(
+                       request.call, {.state = text(u"state"),
+                                      .code = text(u"code"),
+                                      .error = text(u"error"),
+                                      .errorDescription = text(u"error_description"),
+                                      .issuer = text(u"iss"),
+                                      .browser = cookieIn(request, browserCookie).toLatin1()});
+                   Response response = redirect(offer, request, step);
+                   if (!step.idToken.isEmpty()) {
+                       // Otherwise, the token of the person before would stay.
+                       const bool fits = step.idToken.size() <= maxCookieLength;
+                       setCookie(
+                           response, personCookie, fits ? step.idToken : QByteArray(),
+                           fits ? personCookieSeconds : 0,
+                           QUrl(offer.publicUrl + QString::fromLatin1(paths::oidcEndSession)));
+                   }
+                   return response;
+               });
+
+    routes.get(paths::oidcResult,
+               {.auth = AuthClass::Public,
+                .query = {names::outcome, names::program, names::host, names::reference},
+                .errorFormat = loginErrorPage,
+                .bodyLimit = smallBodyLimit},
+               [&](const Request &request) { return resultPage(offer, request); });
+}
+
+} // namespace
+
+void addOidcLoginRoutes(Routes &routes, const services::OidcLogin &logins,
+                        const services::SessionService &sessions, const LoginOffer &offer)
+{
+    const Route login{
+        .auth = AuthClass::Public, .lane = WorkerPool::Password, .bodyLimit = smallBodyLimit};
+
+    routes.get(paths::authMethods, {.auth = AuthClass::Public, .bodyLimit = smallBodyLimit},
+               [&](const Request &) {
+                   codec::JsonWriter json;
+                   json.beginObject().field(u"password", offer.hasPasswords);
+                   if (logins.isOn())
+                       json.field(u"identity_provider", offer.providerName)
+                           .field(u"public_url", offer.publicUrl);
+                   json.endObject();
+                   return Response::json(json.take());
+               });
+
+    addBrowserSteps(routes, logins, offer);
+
+    routes.post(paths::oidcToken, login, [&](const Request &request) {
+        return loginAnswer(openProviderSession(logins, sessions, request));
+    });
+
+    // The pages get a cookie in place of the token.
+    routes.post(paths::oidcBrowserLogin, login, [&](const Request &request) {
+        requireOwnPage(offer.cookie, request);
+        return cookieAnswer(offer.cookie, request, openProviderSession(logins, sessions, request));
+    });
+
+    routes.post(
+        paths::oidcFreshLogin, {.auth = AuthClass::Session, .bodyLimit = smallBodyLimit},
+        [&](const Request &request) {
+            const auto body = orRefuse(request.jsonObject());
+            codec::ObjectReader reader(body.root());
+            const QString code = reader.requiredText(u"code");
+            const QString verifier = reader.requiredText(u"verifier");
+            orRefuse(reader.finish());
+            requireProvider(logins);
+            auto user =
+                orRefuse(logins.prove(request.call, code.toUtf8(), verifier.toUtf8(), {})).user;
+            // Without a time, the login may be of any age.
+            if (!user.provenAt)
+                throw http::Refusal(
+                    {.code = ErrorCode::InvalidCredentials,
+                     .message = u"The identity provider did not tell when you logged in. Ask "
+                                "an administrator."_s});
+            user.refusal =
+                core::Error{.code = ErrorCode::InvalidCredentials,
+                            .message = u"You logged in as another person. Start again."_s};
+            orRefuse(sessions.renew(request.call, user));
+            return Response::noContent();
+        });
+}
+
+void addOidcLogoutRoutes(Routes &routes, const services::OidcLogin &logins,
+                         const services::OidcLogout &logouts, const LoginOffer &offer)
+{
+    routes.post(paths::oidcLogout, {.auth = AuthClass::Public, .bodyLimit = smallBodyLimit},
+                [&](const Request &request) -> Response {
+                    requireProvider(logins);
+                    const QUrlQuery form(QString::fromUtf8(request.body));
+                    QByteArray token =
+                        form.queryItemValue(u"logout_token"_s, QUrl::FullyDecoded).toUtf8();
+                    orRefuse(logouts.end(request.call, core::SecretBytes::takeFrom(token)));
+                    // The standard wants this status.
+                    return {.status = 200, .contentType = {}};
+                });
+
+    routes.get(
+        paths::oidcEndSession,
+        {.auth = AuthClass::Public, .errorFormat = loginErrorPage, .bodyLimit = smallBodyLimit},
+        [&](const Request &request) {
+            requireProvider(logins);
+            const QUrl page =
+                logouts.page(request.call, cookieIn(request, personCookie, u"[A-Za-z0-9_.-]+"_s));
+            if (!page.isEmpty())
+                return redirectTo(page.toString(QUrl::FullyEncoded));
+            return redirectTo(offer.publicUrl + QString::fromLatin1(paths::oidcResult),
+                              {{names::outcome, loggedOut}});
+        });
+}
+
+} // namespace sb::handlers

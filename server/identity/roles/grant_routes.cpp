@@ -1,0 +1,53 @@
+#include "server/identity/roles/grant_admin.h"
+#include "server/identity/routes.h"
+#include "server/platform/rest/claimed_identity.h"
+#include "server/platform/rest/routes.h"
+
+namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+api::UserRole grantFrom(const Request &request)
+{
+    auto grant = newObjectFrom<api::WrittenUserRole>(request);
+    if (!grant.grantedBy.isNull())
+        orRefuse(checkClaimedIdentity(request.call.actor, grant.grantedBy, u"/granted_by"_s));
+    return grant;
+}
+
+Response grantPage(const services::GrantAdmin &grants, const Request &request,
+                   const std::optional<QUuid> &userId)
+{
+    const auto page = orRefuse(pageRequestOf(request));
+    return respondWithPage(request, orRefuse(grants.list(request.call, userId, page)));
+}
+
+} // namespace
+
+void addGrantRoutes(Routes &routes, const services::GrantAdmin &grants)
+{
+    // API tokens may revoke assignments but not create them.
+    routes.post(paths::userRoles,
+                {.auth = AuthClass::Session,
+                 .permission = permissions::userRoleEdit,
+                 .idempotency = Idempotency::Replay},
+                [&](const Request &request) {
+                    return respondWith(orRefuse(grants.add(request.call, grantFrom(request))), 201);
+                });
+
+    routes.get(paths::userRoles, paged,
+               [&](const Request &request) { return grantPage(grants, request, std::nullopt); });
+
+    routes.remove(paths::userRole, {.permission = permissions::userRoleEdit},
+                  [&](const Request &request) {
+                      orRefuse(grants.remove(request.call, idOf(request)));
+                      return Response::noContent();
+                  });
+
+    routes.get(paths::userRolesOf, paged,
+               [&](const Request &request) { return grantPage(grants, request, idOf(request)); });
+}
+
+} // namespace sb::handlers

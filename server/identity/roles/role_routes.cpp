@@ -1,0 +1,55 @@
+#include "server/identity/roles/role_admin.h"
+#include "server/identity/routes.h"
+#include "server/platform/rest/routes.h"
+#include "shared/codec/json_writer.h"
+
+namespace sb::handlers {
+
+void addRoleRoutes(Routes &routes, const services::RoleAdmin &roles)
+{
+    const Route roleEdit{.permission = permissions::roleEdit};
+
+    routes.get(paths::permissions, {.cacheControl = "private, max-age=300"}, [&](const Request &) {
+        codec::JsonWriter json;
+        json.beginArray();
+        for (const model::Permission &permission : model::permissionCatalogue()) {
+            json.beginObject()
+                .field(u"key", permission.key)
+                .field(u"group", permission.group)
+                .field(u"description", permission.description)
+                .endObject();
+        }
+        json.endArray();
+        return Response::json(json.take());
+    });
+
+    // API tokens may edit roles, so that configuration can be kept as code. The service does not
+    // let them add permissions to a role that a user holds, because that would grant permissions.
+    routes.post(paths::roles,
+                {.permission = permissions::roleEdit, .idempotency = Idempotency::Replay},
+                [&](const Request &request) {
+                    return respondWith(
+                        orRefuse(roles.add(request.call, newObjectFrom<api::Role>(request))), 201);
+                });
+
+    routes.get(paths::roles, paged, [&](const Request &request) {
+        return respondWithPage(request, orRefuse(roles.list(orRefuse(pageRequestOf(request)))));
+    });
+
+    routes.get(paths::role, [&](const Request &request) {
+        return respondWith(orRefuse(roles.get(idOf(request))));
+    });
+
+    routes.put(paths::rolePermissions, roleEdit, [&](const Request &request) {
+        const QUuid id = idOf(request);
+        const auto match = orRefuse(ifMatchOf(request));
+        const auto wanted = changeFrom<api::Role>(request).permissions;
+        const auto role = orRefuse(roles.setPermissions(request.call, id, wanted, match));
+        return changedTo(role.revision);
+    });
+
+    routes.remove(paths::role, roleEdit,
+                  [&](const Request &request) { return removeFrom(roles, request); });
+}
+
+} // namespace sb::handlers

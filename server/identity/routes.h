@@ -1,0 +1,64 @@
+#pragma once
+
+#include "server/platform/http/session_cookie.h"
+
+#include <QString>
+
+namespace sb::services {
+class GrantAdmin;
+class GroupRoleAdmin;
+class IdentityAdmin;
+class OidcLogin;
+class OidcLogout;
+class PasswordService;
+class RoleAdmin;
+class ScimGroups;
+class ScimTokens;
+class ScimUsers;
+class SecondFactorAdmin;
+class SecurityKeys;
+class SessionAdmin;
+class SessionService;
+class TokenAdmin;
+class UserAdmin;
+class UserDetailsAdmin;
+} // namespace sb::services
+
+namespace sb::handlers {
+
+class Routes;
+
+/// What the server tells people about the ways to log in.
+struct LoginOffer
+{
+    /// Name of the identity provider for people.
+    QString providerName = {};
+    /// The server's address for people. Empty if it is not configured.
+    QString publicUrl = {};
+    /// Whether everybody can use a password.
+    bool hasPasswords = true;
+    http::SessionCookie cookie = {};
+};
+
+void addLoginRoutes(Routes &routes, const services::PasswordService &passwords,
+                    const services::SessionService &sessions, const http::SessionCookie &cookie);
+void addTokenRoutes(Routes &routes, const services::TokenAdmin &tokens);
+void addSessionRoutes(Routes &routes, const services::SessionAdmin &sessions);
+void addSecondFactorRoutes(Routes &routes, const services::SecondFactorAdmin &factors);
+void addSecurityKeyRoutes(Routes &routes, const services::SecurityKeys &keys);
+void addOidcLoginRoutes(Routes &routes, const services::OidcLogin &logins,
+                        const services::SessionService &sessions, const LoginOffer &offer);
+void addOidcLogoutRoutes(Routes &routes, const services::OidcLogin &logins,
+                         const services::OidcLogout &logouts, const LoginOffer &offer);
+void addUserIdentityRoutes(Routes &routes, const services::IdentityAdmin &identities);
+void addGroupRoleRoutes(Routes &routes, const services::GroupRoleAdmin &roles);
+void addUserRoutes(Routes &routes, const services::UserAdmin &users,
+                   const services::UserDetailsAdmin &details);
+void addRoleRoutes(Routes &routes, const services::RoleAdmin &roles);
+void addGrantRoutes(Routes &routes, const services::GrantAdmin &grants);
+void addScimTokenRoutes(Routes &routes, const services::ScimTokens &tokens);
+/// `server` is SB_PUBLIC_URL, or empty.
+void addScimRoutes(Routes &routes, const services::ScimUsers &users,
+                   const services::ScimGroups &groups, const QString &server);
+
+} // namespace sb::handlers

@@ -1,0 +1,133 @@
+// Inventory reports of agents (docs/agent-protocol.md).
+#include "server/agents/agent_calls.h"
+#include "server/inventory/routes.h"
+#include "server/inventory/secret_inventory.h"
+#include "server/platform/common/name_rules.h"
+#include "server/platform/rest/body_schema.h"
+#include "server/platform/rest/routes.h"
+#include "shared/codec/json_writer.h"
+
+#include <algorithm>
+
+namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
+using codec::JsonNode;
+using codec::ObjectReader;
+using codec::Strictness;
+
+namespace {
+
+// Limits in bytes of UTF-8. The three columns share a unique index, so their sum must stay below
+// PostgreSQL's limit for an index row (2,704 bytes).
+constexpr qsizetype maxClusterLength = 253;
+constexpr qsizetype maxProviderTypeLength = 64;
+constexpr qsizetype maxRefLength = 1024;
+/// Enough for 50,000 secrets with 40 values each. The parsed document stays below 100 MiB.
+constexpr qsizetype maxValues = 2'000'000;
+
+bool isName(const QString &text, qsizetype longest)
+{
+    return !text.trimmed().isEmpty() && text.toUtf8().size() <= longest &&
+           !domain::containsControlCharacter(text);
+}
+
+QString nameRule(qsizetype longest)
+{
+    return u"must have 1 to %1 bytes and no control characters"_s.arg(longest);
+}
+
+QString nameFrom(ObjectReader &reader, QStringView member, qsizetype longest)
+{
+    const QString name = reader.requiredText(member);
+    if (!name.isNull() && !isName(name, longest))
+        reader.fault(reader.pointerTo(member), nameRule(longest));
+    return name;
+}
+
+QStringList notListedFrom(ObjectReader &reader)
+{
+    QStringList refs = reader.textList(u"not_listed").value_or(QStringList());
+    if (!std::all_of(refs.begin(), refs.end(),
+                     [](const QString &ref) { return isName(ref, maxRefLength); }))
+        reader.fault(reader.pointerTo(u"not_listed"), nameRule(maxRefLength));
+    return refs;
+}
+
+QJsonObject labelsFrom(ObjectReader &reader)
+{
+    QJsonObject labels;
+    const auto object = reader.object(u"labels");
+    if (!object)
+        return labels;
+    for (const auto &[name, node] : object->members()) {
+        if (node.isString())
+            labels.insert(name, node.toText());
+        else if (!node.isNull())
+            reader.fault(node.pointer(), u"must be a string"_s);
+    }
+    return labels;
+}
+
+domain::SecretSighting sightingFrom(const JsonNode &node)
+{
+    ObjectReader reader(node, Strictness::Lenient);
+    domain::SecretSighting sighting;
+    sighting.secretRef = nameFrom(reader, u"secret_ref", maxRefLength);
+    sighting.labels = labelsFrom(reader);
+    sighting.version = reader.text(u"version").value_or(QString());
+    sighting.checksum = reader.text(u"checksum").value_or(QString());
+    sighting.createdAtSource = reader.time(u"created_at_source");
+    sighting.updatedAtSource = reader.time(u"updated_at_source");
+    orRefuse(reader.finish());
+    return sighting;
+}
+
+domain::DiscoveryReport reportFrom(const JsonNode &root)
+{
+    ObjectReader reader(root, Strictness::Lenient);
+    domain::DiscoveryReport report;
+    report.clusterName = nameFrom(reader, u"cluster_name", maxClusterLength);
+    report.providerType = nameFrom(reader, u"provider_type", maxProviderTypeLength);
+    const auto config = reader.object(u"provider_config");
+    const auto items = reader.array(u"items");
+    report.notListed = notListedFrom(reader);
+    orRefuse(reader.finish());
+    if (config)
+        report.providerConfig =
+            domain::knownProviderConfig(report.providerType, config->toQJson().toObject());
+    if (!items)
+        return report;
+    for (const JsonNode &item : items->elements())
+        report.items.push_back(sightingFrom(item));
+    return report;
+}
+
+} // namespace
+
+void addDiscoveryRoutes(Routes &routes, const services::SecretInventory &inventory)
+{
+    Route bulk = agentWork;
+    // An agent reports its whole inventory in one call: about 50,000 secrets in 32 MiB.
+    bulk.bodyLimit = 32 * 1024 * 1024;
+    routes.post(paths::agentSecretsBulk, bulk, [&](const Request &request) {
+        const auto body = orRefuse(codec::JsonDocument::parseObject(request.body, maxValues));
+        const auto report = reportFrom(body.root());
+        orRefuse(checkBodySchema(request, body));
+        const auto ids = orRefuse(inventory.report(request.call, report));
+        codec::JsonWriter json;
+        json.beginObject().key(u"upserted_ids");
+        if (ids.empty()) {
+            json.null();
+        } else {
+            json.beginArray();
+            for (const QUuid &id : ids)
+                json.text(id.toString(QUuid::WithoutBraces));
+            json.endArray();
+        }
+        json.field(u"count", static_cast<std::int64_t>(ids.size())).endObject();
+        return Response::json(json.take());
+    });
+}
+
+} // namespace sb::handlers

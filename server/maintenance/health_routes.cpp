@@ -1,0 +1,53 @@
+#include "server/maintenance/readiness.h"
+#include "server/maintenance/routes.h"
+#include "server/platform/rest/routes.h"
+#include "shared/codec/json_writer.h"
+
+#include <functional>
+
+namespace sb::handlers {
+
+namespace {
+
+Response readinessAnswer(const services::Readiness::Failures &failures)
+{
+    if (failures.empty())
+        return Response::json(R"({"status":"ready"})");
+    codec::JsonWriter json;
+    json.beginObject().field(u"status", u"not_ready").key(u"failures").beginObject();
+    for (const auto &[check, reason] : failures)
+        json.field(check, reason);
+    json.endObject().endObject();
+    Response response = Response::json(json.take(), 503);
+    response.headers.emplace_back("Retry-After", "1");
+    return response;
+}
+
+Route probe(WorkerPool pool)
+{
+    return {.auth = AuthClass::Public, .lane = pool, .bodyLimit = 0, .anyQuery = true};
+}
+
+} // namespace
+
+void addHealthRoutes(Routes &routes, services::Readiness &readiness)
+{
+    routes.get(paths::healthz, probe(WorkerPool::Loop),
+               [&](const Request &) { return Response::json(R"({"status":"ok"})"); });
+
+    // Readiness does not wait in the request queue, because a busy server is not down.
+    routes.get(paths::readyz, probe(WorkerPool::Stream),
+               [&](const Request &) { return readinessAnswer(readiness.check()); });
+
+    routes.get(paths::routez, probe(WorkerPool::Stream),
+               [&](const Request &) { return readinessAnswer(readiness.checkForRouting()); });
+}
+
+void addMetricsRoute(Routes &routes, const std::function<QByteArray()> &metricsText)
+{
+    routes.get(paths::metrics, probe(WorkerPool::Loop), [&](const Request &) -> Response {
+        return {.body = metricsText(), .contentType = "text/plain; version=0.0.4; charset=utf-8"};
+    });
+}
+
+} // namespace sb::handlers

@@ -1,0 +1,64 @@
+#include "server/maintenance/sweepers.h"
+
+#include "server/identity/login/failed_attempts.h"
+#include "server/maintenance/housekeeping_repository.h"
+
+namespace sb::sweepers {
+
+using namespace Qt::StringLiterals;
+using services::MaybeAudited;
+
+namespace {
+
+constexpr int rowsAtOnce = 1000;
+
+/// Attempts are audited once a minute, with the count of the attempts before. The count of the last
+/// minute has no later attempt to report it, so it is written here.
+Swept tellOfAttempts(const services::UnitOfWork &unitOfWork)
+{
+    const auto minutes = unitOfWork.write(
+        systemCall(), [&](storage::Transaction &tx) -> core::Result<MaybeAudited<int>> {
+            const auto finished = storage::failed_attempts::takeFinished(tx, rowsAtOnce);
+            return MaybeAudited<int>{.value = finished.minutes,
+                                     .events = services::untoldEvents(finished),
+                                     .whyNone = services::AuditExemption::LoginCounters};
+        });
+    return {.changed = minutes.value_or(0), .more = minutes.value_or(0) == rowsAtOnce};
+}
+
+Swept forgetOld(const services::UnitOfWork &unitOfWork)
+{
+    const auto forgotten = unitOfWork.write(
+        systemCall(),
+        [&](storage::Transaction &tx) -> core::Result<MaybeAudited<storage::Forgotten>> {
+            MaybeAudited<storage::Forgotten> outcome{
+                .value = storage::housekeeping::forgetOld(tx, rowsAtOnce)};
+            // Counters and stored responses are exempt from the audit trail.
+            if (outcome.value.sessions > 0 || outcome.value.issuedDeks > 0)
+                outcome.events.push_back(
+                    {.action = u"housekeeping.sweep"_s,
+                     .resource = u"database:self"_s,
+                     .metadata = {{u"sessions"_s, outcome.value.sessions},
+                                  {u"issued_deks"_s, outcome.value.issuedDeks}}});
+            return outcome;
+        });
+    const storage::Forgotten counts = forgotten.value_or(storage::Forgotten{});
+    const bool more = counts.sessions == rowsAtOnce || counts.idempotencyKeys == rowsAtOnce ||
+                      counts.loginCounters == rowsAtOnce || counts.callRates == rowsAtOnce ||
+                      counts.issuedDeks == rowsAtOnce || counts.notifications == rowsAtOnce;
+    return {.changed = counts.total(), .more = more};
+}
+
+} // namespace
+
+void addHousekeeping(Sweepers &sweepers, const services::UnitOfWork &unitOfWork)
+{
+    sweepers.add(u"housekeeping"_s, std::chrono::minutes(10), [&unitOfWork] {
+        const Swept attempts = tellOfAttempts(unitOfWork);
+        const Swept others = forgetOld(unitOfWork);
+        return Swept{.changed = attempts.changed + others.changed,
+                     .more = attempts.more || others.more};
+    });
+}
+
+} // namespace sb::sweepers

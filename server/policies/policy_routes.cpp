@@ -1,0 +1,54 @@
+#include "server/platform/rest/routes.h"
+#include "server/policies/policy_admin.h"
+#include "server/policies/routes.h"
+
+namespace sb::handlers {
+
+using api::WrittenPolicy;
+
+namespace {
+
+const std::vector<domain::KeyKind> policySortKeys{domain::KeyKind::Integer,
+                                                  domain::KeyKind::Integer, domain::KeyKind::Uuid};
+
+} // namespace
+
+void addPolicyRoutes(Routes &routes, const services::PolicyAdmin &policies)
+{
+    const Route policyEdit{.permission = permissions::policyEdit};
+
+    routes.post(paths::policies,
+                {.permission = permissions::policyEdit, .idempotency = Idempotency::Replay},
+                [&](const Request &request) {
+                    const auto policy = newObjectFrom<WrittenPolicy>(request);
+                    return respondWith(orRefuse(policies.create(request.call, policy)), 201);
+                });
+
+    routes.get(paths::policies, paged, [&](const Request &request) {
+        const auto page = orRefuse(keyPageRequestOf(request, policySortKeys));
+        return respondWithPage(request, orRefuse(policies.list(request.call, page)));
+    });
+
+    routes.get(paths::policy, [&](const Request &request) {
+        return respondWith(orRefuse(policies.get(request.call, idOf(request))));
+    });
+
+    routes.put(paths::policy, policyEdit, [&](const Request &request) {
+        const QUuid id = idOf(request);
+        const auto match = orRefuse(ifMatchOf(request));
+        const auto policy = replacementFrom<WrittenPolicy>(request);
+        return respondReplaced(request, orRefuse(policies.update(request.call, id, policy, match)));
+    });
+
+    routes.remove(paths::policy, policyEdit,
+                  [&](const Request &request) { return removeFrom(policies, request); });
+
+    routes.get(paths::policiesLint, policyEdit,
+               [&](const Request &) { return respondWith(orRefuse(policies.lint())); });
+
+    routes.get(paths::policyApprovers, policyEdit, [&](const Request &request) {
+        return respondWith(orRefuse(policies.approvers(idOf(request))));
+    });
+}
+
+} // namespace sb::handlers

@@ -1,0 +1,113 @@
+// The right to decide depends on the request, so the services check it, and the routes name no
+// permission.
+#include "server/platform/rest/claimed_identity.h"
+#include "server/platform/rest/routes.h"
+#include "server/requests/decide/request_decision.h"
+#include "server/requests/decide/request_emergency.h"
+#include "server/requests/key_rules.h"
+#include "server/requests/request_response.h"
+#include "server/requests/routes.h"
+
+namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
+using codec::ObjectReader;
+
+namespace {
+
+struct VoteBody
+{
+    /// The comment of an approval, or the reason of a rejection.
+    QString text = {};
+    /// Only approvals have it.
+    std::optional<std::int64_t> seenApprovals = {};
+};
+
+VoteBody voteFrom(const Request &request, domain::Decision decision)
+{
+    const bool isApproval = decision == domain::Decision::Approve;
+    const QString member = isApproval ? u"comment"_s : u"reason"_s;
+    const bool isAbsent = request.body.isEmpty() && isApproval;
+    const auto body =
+        orRefuse(isAbsent ? codec::JsonDocument::parseObject("{}") : request.jsonObject());
+    ObjectReader reader(body.root());
+    const auto approver = reader.text(u"approver_id");
+    VoteBody vote;
+    if (isApproval) {
+        vote.text = reader.text(member).value_or(u""_s);
+        vote.seenApprovals = reader.integer(u"approve_count");
+    } else {
+        vote.text = reader.requiredText(member);
+    }
+    orRefuse(reader.finish());
+    orRefuse(checkClaimedIdentity(request.call.actor, approver, u"/approver_id"_s));
+    orRefuse(domain::checkJustification(vote.text, !isApproval, u'/' + member));
+    return vote;
+}
+
+QString onlyTextOf(const Request &request, QStringView member)
+{
+    const auto body = orRefuse(request.jsonObject());
+    codec::ObjectReader reader(body.root());
+    QString text = reader.requiredText(member);
+    orRefuse(reader.finish());
+    return text;
+}
+
+} // namespace
+
+void addDecisionRoutes(Routes &routes, const services::RequestDecision &decisions,
+                       const services::RequestQuery &query, const QString &pagesUrl)
+{
+    routes.post(paths::requestApprove, replayedIfVisible(query), [&](const Request &request) {
+        const QUuid id = idOf(request);
+        const VoteBody vote = voteFrom(request, domain::Decision::Approve);
+        return respondWithoutApprovals(
+            pagesUrl, orRefuse(decisions.approve(request.call, id, vote.text, vote.seenApprovals)));
+    });
+
+    routes.post(paths::requestReject, replayedIfVisible(query), [&](const Request &request) {
+        const QUuid id = idOf(request);
+        const VoteBody vote = voteFrom(request, domain::Decision::Reject);
+        return respondWithoutApprovals(pagesUrl,
+                                       orRefuse(decisions.reject(request.call, id, vote.text)));
+    });
+
+    routes.post(paths::requestCancel, replayedIfVisible(query), [&](const Request &request) {
+        const QUuid id = idOf(request);
+        std::optional<QString> actor;
+        readOptionalBody(request, codec::Strictness::Strict,
+                         [&](ObjectReader &reader) { actor = reader.text(u"actor_id"); });
+        orRefuse(checkClaimedIdentity(request.call.actor, actor, u"/actor_id"_s));
+        return respondWithoutApprovals(pagesUrl, orRefuse(decisions.cancel(request.call, id)));
+    });
+
+    routes.post(paths::requestDecline, {.idempotency = Idempotency::Replay},
+                [&](const Request &request) {
+                    const QUuid id = idOf(request);
+                    const QString reason = onlyTextOf(request, u"reason");
+                    orRefuse(domain::checkJustification(reason, true, u"/reason"_s));
+                    orRefuse(decisions.decline(request.call, id, reason));
+                    return Response::noContent();
+                });
+}
+
+void addEmergencyRoutes(Routes &routes, const services::RequestEmergency &emergency,
+                        const services::RequestQuery &query, const QString &pagesUrl)
+{
+    routes.post(paths::requestEmergency, replayedIfVisible(query), [&](const Request &request) {
+        const QUuid id = idOf(request);
+        return respondWithoutApprovals(
+            pagesUrl,
+            orRefuse(emergency.approve(request.call, id, onlyTextOf(request, u"reason"))));
+    });
+
+    routes.post(paths::requestReview, replayedIfVisible(query), [&](const Request &request) {
+        const QUuid id = idOf(request);
+        return respondWithoutApprovals(
+            pagesUrl,
+            orRefuse(emergency.closeReview(request.call, id, onlyTextOf(request, u"comment"))));
+    });
+}
+
+} // namespace sb::handlers

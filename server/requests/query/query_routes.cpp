@@ -1,0 +1,93 @@
+#include "server/platform/rest/query_values.h"
+#include "server/platform/rest/routes.h"
+#include "server/requests/query/policy_simulation.h"
+#include "server/requests/query/request_explanation.h"
+#include "server/requests/query/request_query.h"
+#include "server/requests/query/request_timeline.h"
+#include "server/requests/request_body.h"
+#include "server/requests/routes.h"
+#include "shared/api/request_text.h"
+
+namespace sb::handlers {
+
+namespace {
+
+storage::RequestFilter requestFilterFrom(const Request &request)
+{
+    return {.ids = orRefuse(idPrefixQuery(request)),
+            .requesterId = orRefuse(uuidQuery(request, names::requesterId)),
+            .status = orRefuse(wordQuery<api::RequestStatus>(request, names::status)),
+            .type = orRefuse(wordQuery<api::RequestType>(request, names::type)),
+            .projectId = orRefuse(uuidQuery(request, names::projectId)),
+            .environment = request.queryText(names::environment),
+            .since = orRefuse(timeQuery(request, names::since)),
+            .until = orRefuse(timeQuery(request, names::until)),
+            .mayDecide = orRefuse(flagQuery(request, names::mayDecide)),
+            .runningAccess = orRefuse(flagQuery(request, names::runningAccess)),
+            .withReviews = orRefuse(flagQuery(request, names::withReviews)),
+            .toReview = orRefuse(flagQuery(request, names::toReview))};
+}
+
+void writeEvent(codec::JsonWriter &json, const api::AuditEvent &event)
+{
+    api::writeObject(json, api::TimelineEvent{.id = event.id,
+                                              .type = event.action,
+                                              .at = event.occurredAt,
+                                              .actor = event.actor,
+                                              .actorDisplay = event.actorDisplay,
+                                              .resource = event.resource,
+                                              .status = domain::toWord(event.status),
+                                              .data = event.metadata});
+}
+
+} // namespace
+
+void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
+                           const services::RequestExplainer &explainer,
+                           const services::RequestTimeline &timeline, const QString &pagesUrl)
+{
+    routes.get(paths::requests,
+               {.query = {names::idPrefix, names::requesterId, names::status, names::type,
+                          names::projectId, names::environment, names::since, names::until,
+                          names::mayDecide, names::runningAccess, names::withReviews,
+                          names::toReview, names::limit, names::cursor}},
+               [&](const Request &request) {
+                   const auto filter = requestFilterFrom(request);
+                   const auto page = orRefuse(pageRequestOf(request));
+                   auto found = orRefuse(query.list(request.call, filter, page));
+                   for (api::AccessRequest &item : found.items)
+                       item.url = api::requestUrl(pagesUrl, item.id);
+                   return respondWithPage(request, found);
+               });
+
+    routes.get(paths::request, [&](const Request &request) {
+        auto found = orRefuse(query.get(request.call, idOf(request)));
+        found.url = api::requestUrl(pagesUrl, found.id);
+        return respondWith(found);
+    });
+
+    routes.get(paths::requestExplain, [&](const Request &request) {
+        return respondWith(orRefuse(explainer.explain(request.call, idOf(request))));
+    });
+
+    routes.get(paths::requestTimeline, paged, [&](const Request &request) {
+        const QUuid id = idOf(request);
+        auto page = orRefuse(
+            keyPageRequestOf(request, {domain::KeyKind::Integer, domain::KeyKind::Integer}));
+        // Almost every request's timeline fits one page of the largest size.
+        if (!request.queryText(names::limit))
+            page.limit = maxPageSize;
+        return pageResponse(request, orRefuse(timeline.page(request.call, id, page)), writeEvent);
+    });
+}
+
+void addSimulationRoutes(Routes &routes, const services::PolicySimulation &simulation)
+{
+    routes.post(paths::policiesSimulate, {.permission = permissions::policyEdit},
+                [&](const Request &request) {
+                    return respondWith(
+                        orRefuse(simulation.simulate(request.call, simulationFrom(request))));
+                });
+}
+
+} // namespace sb::handlers

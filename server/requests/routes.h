@@ -1,0 +1,43 @@
+#pragma once
+
+#include <QString>
+
+namespace sb::services {
+class OverviewQuery;
+class PolicySimulation;
+class RequestComments;
+class RequestDecision;
+class RequestEmergency;
+class RequestExplainer;
+class RequestQuery;
+class RequestSubmission;
+class RequestTimeline;
+class RequestUndo;
+class TimedAccess;
+class ValueSupply;
+class WrapReveal;
+} // namespace sb::services
+
+namespace sb::handlers {
+
+class Routes;
+
+// With an empty `pagesUrl`, requests have no link.
+void addSubmitRoutes(Routes &routes, const services::RequestSubmission &submission,
+                     const services::RequestUndo &undo, const QString &pagesUrl);
+void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
+                           const services::RequestExplainer &explainer,
+                           const services::RequestTimeline &timeline, const QString &pagesUrl);
+void addSimulationRoutes(Routes &routes, const services::PolicySimulation &simulation);
+void addOverviewRoutes(Routes &routes, const services::OverviewQuery &query);
+void addDecisionRoutes(Routes &routes, const services::RequestDecision &decisions,
+                       const services::RequestQuery &query, const QString &pagesUrl);
+void addEmergencyRoutes(Routes &routes, const services::RequestEmergency &emergency,
+                        const services::RequestQuery &query, const QString &pagesUrl);
+void addCommentRoutes(Routes &routes, const services::RequestComments &comments);
+void addRevealRoutes(Routes &routes, const services::WrapReveal &reveal);
+void addTimedAccessRoutes(Routes &routes, const services::TimedAccess &access,
+                          const services::RequestQuery &query, const QString &pagesUrl);
+void addValueSupplyRoutes(Routes &routes, const services::ValueSupply &supply);
+
+} // namespace sb::handlers

@@ -1,0 +1,69 @@
+#include "server/platform/rest/claimed_identity.h"
+#include "server/platform/rest/routes.h"
+#include "server/requests/decide/comment_rules.h"
+#include "server/requests/key_rules.h"
+#include "server/requests/request_body.h"
+#include "server/requests/request_response.h"
+#include "server/requests/routes.h"
+#include "server/requests/submit/request_submission.h"
+#include "server/requests/submit/request_undo.h"
+
+#include <algorithm>
+
+namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Response submitRequest(const services::RequestSubmission &submission, const QString &pagesUrl,
+                       const Request &request, domain::RequestType type)
+{
+    const auto wanted = submissionFrom(request, type);
+    auto made = orRefuse(submission.submit(request.call, wanted));
+    // Only the values of this call. For stored ones, the warning would confirm a guess.
+    if (std::ranges::any_of(wanted.values, [&](const services::SubmittedValue &one) {
+            return domain::showsValue(wanted.justification, one.value);
+        }))
+        made.warnings.append(u"value_in_justification"_s);
+    return respondWithoutApprovals(pagesUrl, std::move(made), 201);
+}
+
+} // namespace
+
+void addSubmitRoutes(Routes &routes, const services::RequestSubmission &submission,
+                     const services::RequestUndo &undo, const QString &pagesUrl)
+{
+    const Route submit{.permission = permissions::secretRequest,
+                       .idempotency = Idempotency::Replay};
+
+    routes.post(paths::requests, submit, [&](const Request &request) {
+        return submitRequest(submission, pagesUrl, request, domain::RequestType::Patch);
+    });
+
+    routes.post(paths::requestsRead, submit, [&](const Request &request) {
+        return submitRequest(submission, pagesUrl, request, domain::RequestType::Read);
+    });
+
+    routes.get(paths::requestUndo, {.permission = permissions::secretRequest},
+               [&](const Request &request) {
+                   return respondWith(orRefuse(undo.preview(request.call, idOf(request))));
+               });
+
+    routes.post(paths::requestUndo, submit, [&](const Request &request) {
+        const QUuid id = idOf(request);
+        const auto body = orRefuse(request.jsonObject());
+        codec::ObjectReader reader(body.root());
+        const auto requester = reader.text(u"requester_id");
+        api::AccessRequest wanted;
+        api::readValue(reader, u"justification"_s, wanted.justification);
+        api::readValue(reader, u"not_before"_s, wanted.notBefore);
+        api::readValue(reader, u"corrects_id"_s, wanted.correctsId);
+        orRefuse(reader.finish());
+        orRefuse(checkClaimedIdentity(request.call.actor, requester, u"/requester_id"_s));
+        return respondWithoutApprovals(pagesUrl, orRefuse(undo.submit(request.call, id, wanted)),
+                                       201);
+    });
+}
+
+} // namespace sb::handlers

@@ -1,0 +1,100 @@
+// Values that a read returned, for its requester.
+#include "server/platform/rest/claimed_identity.h"
+#include "server/platform/rest/routes.h"
+#include "server/requests/request_response.h"
+#include "server/requests/routes.h"
+#include "server/requests/values/timed_access.h"
+#include "server/requests/values/wrap_reveal.h"
+#include "shared/api/request_text.h"
+
+namespace sb::handlers {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+void checkUserId(const Request &request)
+{
+    const QString &name = names::userId;
+    orRefuse(checkClaimedIdentity(request.call.actor, request.queryText(name), name));
+}
+
+/// The response contains a secret value.
+Response answerWithValue(const services::RevealedWrap &revealed)
+{
+    const QByteArrayView value(reinterpret_cast<const char *>(revealed.value.data()),
+                               static_cast<qsizetype>(revealed.value.size()));
+    codec::JsonWriter json;
+    json.beginObject()
+        .field(u"wrap_id", revealed.wrapId)
+        .field(u"request_id", revealed.requestId)
+        .fieldIfPresent(u"key_name", revealed.keyName)
+        .base64(u"value", value)
+        .field(u"byte_length", static_cast<std::int64_t>(revealed.value.size()))
+        .field(u"content_hash", QString::fromLatin1(revealed.contentHash))
+        .field(u"algorithm", u"AES-256-GCM")
+        .endObject();
+    Response response = Response::json(json.take());
+    response.resourceId = core::toText(revealed.wrapId);
+    response.secretBody = true;
+    return response;
+}
+
+} // namespace
+
+void addRevealRoutes(Routes &routes, const services::WrapReveal &reveal)
+{
+    routes.get(paths::requestWraps, {.query = {names::userId}, .takesUserId = true},
+               [&](const Request &request) {
+                   const QUuid id = idOf(request);
+                   checkUserId(request);
+                   std::vector<api::WrapInfo> wraps;
+                   for (const domain::SecretWrap &wrap : orRefuse(reveal.list(request.call, id)))
+                       wraps.push_back({.id = wrap.id,
+                                        .keyName = wrap.keyName,
+                                        .consumed = wrap.consumedAt.has_value(),
+                                        .expiresAt = wrap.expiresAt});
+                   return respondWith(wraps);
+               });
+
+    // Consumes the wrap, except for HEAD.
+    routes.get(paths::requestWrap, {.query = {names::userId}, .takesUserId = true},
+               [&](const Request &request) -> Response {
+                   const QUuid id = idOf(request);
+                   const QUuid wrapId = orRefuse(request.pathUuid(u"wrap_id"));
+                   checkUserId(request);
+                   if (request.method != http::Method::Head)
+                       return answerWithValue(orRefuse(reveal.reveal(request.call, id, wrapId)));
+                   orRefuse(reveal.probe(request.call, id, wrapId));
+                   return {};
+               });
+
+    routes.post(paths::requestWrapConsume, {.idempotency = Idempotency::Handler},
+                [&](const Request &request) {
+                    const QUuid id = idOf(request);
+                    const QUuid wrapId = orRefuse(request.pathUuid(u"wrap_id"));
+                    checkUserId(request);
+                    const QByteArray key = request.header("idempotency-key").value_or(QByteArray());
+                    return answerWithValue(orRefuse(reveal.reveal(request.call, id, wrapId, key)));
+                });
+}
+
+void addTimedAccessRoutes(Routes &routes, const services::TimedAccess &access,
+                          const services::RequestQuery &query, const QString &pagesUrl)
+{
+    routes.post(paths::requestRevealAgain, replayedIfVisible(query), [&](const Request &request) {
+        const QUuid id = idOf(request);
+        QStringList keys;
+        readOptionalBody(request, codec::Strictness::Strict, [&](codec::ObjectReader &reader) {
+            api::readValue(reader, u"target_keys"_s, keys);
+        });
+        return respondWithoutApprovals(pagesUrl,
+                                       orRefuse(access.revealAgain(request.call, id, keys)), 201);
+    });
+
+    routes.post(paths::requestEndAccess, replayedIfVisible(query), [&](const Request &request) {
+        return respondWithoutApprovals(pagesUrl, orRefuse(access.end(request.call, idOf(request))));
+    });
+}
+
+} // namespace sb::handlers
