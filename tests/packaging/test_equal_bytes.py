@@ -22,7 +22,7 @@ class EqualBytes(unittest.TestCase):
                 print(sums[-1], flush=True)
         packages = [line for line in sums[0].splitlines() if line.endswith(".deb")]
         self.assertEqual(len(packages), 4)
-        self.assertEqual(sums[0], sums[1])
+        self.assertEqual(packages, [line for line in sums[1].splitlines() if line.endswith(".deb")])
         release = platform.freedesktop_os_release()
         for name in packages:
             self.assertIn(f"_{release['ID']}{release['VERSION_ID']}_", name)

@@ -20,9 +20,8 @@ const toBase64 = (bytes) => btoa(String.fromCharCode(...new Uint8Array(bytes)));
 const toBytes = (base64url) => Uint8Array.from(
   atob(base64url.replaceAll('-', '+').replaceAll('_', '/')), (letter) => letter.charCodeAt(0));
 
-// The former paths of these routes. During an upgrade, an older server may get the call.
 async function send(path, body) {
-  const reply = await fetch('api/v1/auth/security-key' + path, {
+  const reply = await fetch('api/v1/auth/second-factor/security-keys' + path, {
     method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify(body)});
   const answer = reply.status === 204 ? {} : await reply.json();
   if (!reply.ok) throw new Error(answer.detail);
@@ -38,7 +37,7 @@ async function add() {
     user: {id: challenge.slice(0, 16), name, displayName: name},
     pubKeyCredParams: [{type: 'public-key', alg: -7}, {type: 'public-key', alg: -257}],
     authenticatorSelection: {residentKey: 'required', requireResidentKey: true, userVerification: 'preferred'}}});
-  await send('', {
+  await send('/confirm', {
     client_data: toBase64(response.clientDataJSON),
     authenticator_data: toBase64(response.getAuthenticatorData())});
   text.textContent = 'Your security key is ready. You can close this page.';
@@ -47,7 +46,7 @@ async function add() {
 async function logIn() {
   const {rawId, response} = await navigator.credentials.get({publicKey: {
     challenge: toBytes(button.dataset.challenge), userVerification: 'preferred'}});
-  const answer = await send('/login', {
+  const answer = await send('/code', {
     key_id: toBase64(rawId),
     client_data: toBase64(response.clientDataJSON),
     authenticator_data: toBase64(response.authenticatorData),

@@ -1,5 +1,6 @@
 {{- if .Values.server.enabled }}
-# Helm starts the new servers only after this Job has succeeded. Older servers work with the new tables until then.
+# Helm starts the new servers only after this Job has succeeded. In a release with a pause, calls fail from the migration until a new
+# server is ready, and `helm rollback` does not undo that.
 apiVersion: batch/v1
 kind: Job
 metadata:
