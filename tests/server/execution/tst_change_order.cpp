@@ -217,7 +217,7 @@ private Q_SLOTS:
     {
         const QUuid guest = m_fixture->addUser(u"Gil"_s);
         m_fixture->sql(
-            "INSERT INTO ending_roles (user_id, role_id, scope, ends_at) SELECT " + quoted(guest) +
+            "INSERT INTO user_roles (user_id, role_id, scope, ends_at) SELECT " + quoted(guest) +
             ", id, '{}', now() + interval '2 hours' FROM roles WHERE name = 'developer'");
         const auto tried = [&](qint64 hours) {
             return test::codeOf(

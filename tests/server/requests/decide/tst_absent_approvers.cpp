@@ -75,13 +75,13 @@ private:
             .toArray();
     }
 
-    [[nodiscard]] QString toldOf(const QByteArray &topic) const
+    [[nodiscard]] QString toldOf(const QByteArray &event) const
     {
         return m_fixture->value(
             "SELECT coalesce(string_agg(split_part(substr(channel, 7), '@', 1), "
             "' ' ORDER BY channel), '') "
-            "FROM notification_outbox WHERE topic = '" +
-            topic + "'");
+            "FROM notification_outbox WHERE event = '" +
+            event + "'");
     }
 
     void nameEmergencyRole() const
@@ -133,7 +133,7 @@ private Q_SLOTS:
     void init()
     {
         m_fixture->sql(
-            "DELETE FROM access_requests; DELETE FROM ending_roles;"
+            "DELETE FROM access_requests; DELETE FROM user_roles WHERE ends_at IS NOT NULL;"
             "DELETE FROM user_roles WHERE user_id IN (SELECT id FROM users WHERE email IN "
             "('ana@example.org', 'olli@example.org'));"
             "UPDATE sessions SET proven_at = now();"
@@ -160,10 +160,8 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->post(requestAt(voted, u"/approve"_s), m_ana).object()[u"approve_count"],
                  1);
         QVERIFY(m_fixture->get(u"/api/v1/user-roles"_s, m_ana).body.contains("ends_at"));
-        // Servers of version 0.2.0 read only this table.
-        QCOMPARE(m_fixture->count("user_roles JOIN ending_roles USING (user_id)"), 0);
 
-        m_fixture->sql("UPDATE ending_roles SET ends_at = now()");
+        m_fixture->sql("UPDATE user_roles SET ends_at = now() WHERE ends_at IS NOT NULL");
         QCOMPARE(listedByToken(), 0);
         QVERIFY(inboxOf(m_ana).isEmpty());
         QCOMPARE(m_fixture->post(requestAt(waiting, u"/approve"_s), m_ana).status, 404);
@@ -193,14 +191,14 @@ private Q_SLOTS:
         QCOMPARE(grant(m_admin, m_ana, "approver").object().value(u"ends_at"),
                  inDays(2).value(u"ends_at"));
         QVERIFY(!grant(m_admin, m_ana, "approver", never).object().contains(u"ends_at"));
-        QCOMPARE(m_fixture->count("ending_roles"), 0);
+        QCOMPARE(m_fixture->count("user_roles WHERE ends_at IS NOT NULL"), 0);
         m_fixture->sql("UPDATE user_roles SET from_group = true WHERE id = '" +
                        id.toString().toUtf8() + "'");
         QCOMPARE(grant(m_admin, m_ana, "approver", inDays(2)).error(), u"wrong_state"_s);
         const QString other =
             grant(m_admin, m_ana, "auditor", inDays(2)).object()[u"id"].toString();
         QCOMPARE(m_fixture->call("DELETE", u"/api/v1/user-roles/"_s + other, m_admin).status, 204);
-        QCOMPARE(m_fixture->count("ending_roles"), 0);
+        QCOMPARE(m_fixture->count("user_roles WHERE ends_at IS NOT NULL"), 0);
     }
 
     void aGrantThatJoinsThatOfAGroupLeavesWithItsEvent()
@@ -208,9 +206,9 @@ private Q_SLOTS:
         const QByteArray ending =
             grant(m_admin, m_ana, "approver", inDays(2)).object()[u"id"].toString().toLatin1();
         m_fixture->sql("INSERT INTO user_roles (user_id, role_id, from_group) SELECT user_id, "
-                       "role_id, true FROM ending_roles");
+                       "role_id, true FROM user_roles WHERE ends_at IS NOT NULL");
         QCOMPARE(grant(m_admin, m_ana, "approver", {{u"never_ends"_s, true}}).status, 201);
-        QCOMPARE(m_fixture->count("ending_roles"), 0);
+        QCOMPARE(m_fixture->count("user_roles WHERE ends_at IS NOT NULL"), 0);
         QCOMPARE(m_fixture->count(
                      "audit_events WHERE action = 'user_role.revoke' AND resource = 'user_role:" +
                      ending + "'"),
@@ -227,7 +225,7 @@ private Q_SLOTS:
                                 .object()[u"id"]
                                 .toString()
                                 .toLatin1();
-            m_fixture->sql("UPDATE ending_roles SET ends_at = now() WHERE id = '" + id + "'");
+            m_fixture->sql("UPDATE user_roles SET ends_at = now() WHERE id = '" + id + "'");
             return id;
         };
         const QByteArray replaced = endedGrant();
@@ -246,7 +244,11 @@ private Q_SLOTS:
     {
         QCOMPARE(grant(m_admin, m_ana, "approver", inDays(2)).status, 201);
         storage::Transaction tx(m_fixture->db.database.connection());
-        QCOMPARE(tx.execute(u"UPDATE ending_roles SET ends_at = clock_timestamp()"_s, {}), 1);
+        QCOMPARE(
+            tx.execute(
+                u"UPDATE user_roles SET ends_at = clock_timestamp() WHERE ends_at IS NOT NULL"_s,
+                {}),
+            1);
         QCOMPARE(storage::user_roles::removeEnded(tx, 10).size(), 1U);
     }
 
@@ -264,8 +266,8 @@ private Q_SLOTS:
         const QString first = idOfGrant(m_ana, 2);
         // Each grant ends right after the server has looked for ended ones.
         m_fixture->sql(R"(CREATE FUNCTION end_grants() RETURNS trigger LANGUAGE plpgsql AS
-                            'BEGIN UPDATE ending_roles SET ends_at = clock_timestamp(); RETURN NULL; END';
-                        CREATE TRIGGER end_grants AFTER DELETE ON ending_roles EXECUTE FUNCTION end_grants())");
+                            'BEGIN UPDATE user_roles SET ends_at = clock_timestamp() WHERE ends_at IS NOT NULL; RETURN NULL; END';
+                        CREATE TRIGGER end_grants AFTER DELETE ON user_roles EXECUTE FUNCTION end_grants())");
         const QString second = idOfGrant(m_ana, 3);
         const int deleted =
             m_fixture->call("DELETE", u"/api/v1/roles/"_s + roleId("short"), m_admin).status;
@@ -491,9 +493,9 @@ private Q_SLOTS:
         QCOMPARE(grant(m_admin, m_olli, "security", inDays(2)).status, 201);
         remind();
         QCOMPARE(toldOf("waiting"), u"ana olli"_s);
-        QCOMPARE(m_fixture->count("notification_outbox WHERE next_attempt_at <> 'infinity'"), 0);
-        m_fixture->sql("UPDATE ending_roles SET ends_at = now() WHERE user_id = '" +
-                       m_fixture->idOf(m_olli).toByteArray() + "'");
+        m_fixture->sql(
+            "UPDATE user_roles SET ends_at = now() WHERE ends_at IS NOT NULL AND user_id = '" +
+            m_fixture->idOf(m_olli).toByteArray() + "'");
         const auto mails = deliver();
         QCOMPARE(mails.size(), 1);
         QCOMPARE(notify::subjectOf(mails[0]), u"2 requests wait for your decision"_s);

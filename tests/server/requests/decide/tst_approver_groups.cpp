@@ -137,7 +137,7 @@ private:
     {
         QByteArray sql =
             "DELETE FROM user_roles WHERE role_id IN (SELECT id FROM roles WHERE NOT is_system);"
-            "DELETE FROM ending_roles;"
+            "DELETE FROM user_roles WHERE ends_at IS NOT NULL;"
             "UPDATE access_requests SET allow_self_approval = " +
             QByteArray(m_random.bounded(2) == 0 ? "true" : "false") +
             " WHERE id = " + quoted(request) + ';';
@@ -175,7 +175,7 @@ private:
                                   (isElsewhere ? R"(, '{"secret_ref_prefix":"x/"}')" : ", '{}'");
         if (hours == 0)
             return "INSERT INTO user_roles (user_id, role_id, scope) VALUES (" + values + ");";
-        return "INSERT INTO ending_roles (user_id, role_id, scope, ends_at) VALUES (" + values +
+        return "INSERT INTO user_roles (user_id, role_id, scope, ends_at) VALUES (" + values +
                ", now() + interval '" + QByteArray::number(hours) + " hour');";
     }
 

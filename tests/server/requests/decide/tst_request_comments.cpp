@@ -36,14 +36,14 @@ private:
                 m_id.toUtf8() + "\"" + more + '}');
     }
 
-    /// Returns the names of those who get a message with this topic, and forgets all messages.
-    QString toldOf(const QByteArray &topic)
+    /// Returns the names of those who get a message with this event, and forgets all messages.
+    QString toldOf(const QByteArray &event)
     {
         return m_fixture->value(
             "WITH gone AS (DELETE FROM notification_outbox RETURNING *) SELECT "
             "coalesce(string_agg(split_part("
-            "substr(channel, 7), '@', 1), ' ' ORDER BY channel), '') FROM gone WHERE topic = '" +
-            topic + "'");
+            "substr(channel, 7), '@', 1), ' ' ORDER BY channel), '') FROM gone WHERE event = '" +
+            event + "'");
     }
 
 private Q_SLOTS:
@@ -217,17 +217,13 @@ private Q_SLOTS:
 
     void onlyServersThatKnowAMessageClaimIt()
     {
-        // What servers of version 0.2.0 claim.
-        const QByteArray oldDue =
-            "notification_outbox WHERE finished_at IS NULL AND next_attempt_at <= now()";
         m_fixture->sql(
-            "DELETE FROM notification_outbox; INSERT INTO notification_outbox (request_id, topic, "
+            "DELETE FROM notification_outbox; INSERT INTO notification_outbox (request_id, event, "
             "channel) "
             "SELECT id, 'of a later version', 'email:ops@example.org' FROM access_requests");
         QCOMPARE(say(u"approver"_s).status, 201);
         // The second round follows failed attempts.
         for (int attempt = 1; attempt <= 2; ++attempt) {
-            QCOMPARE(m_fixture->count(oldDue), 0);
             storage::Transaction tx(m_fixture->db.database.connection());
             const QUuid claim = QUuid::createUuid();
             const storage::DeliveryLease lease{.call = std::chrono::minutes(1),

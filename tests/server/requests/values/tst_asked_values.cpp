@@ -88,8 +88,7 @@ private:
     {
         return m_fixture->value(
             "SELECT coalesce(string_agg(split_part(substr(channel, 7), '@', 1), ' ' "
-            "ORDER BY channel), '') FROM notification_outbox WHERE coalesce(topic, "
-            "event) = '" +
+            "ORDER BY channel), '') FROM notification_outbox WHERE event = '" +
             what + "'");
     }
 
@@ -238,7 +237,7 @@ private Q_SLOTS:
         QCOMPARE(decline(u"carla"_s, "tulip").status, 204);
         QCOMPARE(redact("rejection"), 204);
         const QByteArray left = m_fixture->get(path(), u"developer"_s).body;
-        QVERIFY2(left.count("[Removed") == 2 && !left.contains("tulip") &&
+        QVERIFY2(left.count("[Removed") == 3 && !left.contains("tulip") &&
                      left.contains(R"("key_name":"L")"),
                  left.constData());
     }
@@ -384,7 +383,7 @@ private Q_SLOTS:
     {
         QCOMPARE(submit(R"("K":)" + byLink).status, 201);
         QByteArrayList dead{"unknown", newLink(), newLink()};
-        m_fixture->sql("UPDATE open_asks SET link_expires_at = now()");
+        m_fixture->sql("UPDATE open_asks SET link_ends_at = now()");
         const QJsonValue detail = use(dead.back()).object()[u"detail"];
         dead.append(newLink());
         QCOMPARE(submit(R"("K":)" + byLink, R"(,"corrects_id":")" + m_id.toUtf8() + '"').status,

@@ -169,16 +169,16 @@ private Q_SLOTS:
         };
         QCOMPARE(mayUse(), u"wrong_state"_s);
         remind();
-        QCOMPARE(m_fixture->count("notification_outbox WHERE topic = 'waiting'"), 0);
+        QCOMPARE(m_fixture->count("notification_outbox WHERE event = 'waiting'"), 0);
         // A reminder of other requests does not stand for this one.
-        m_fixture->sql("INSERT INTO notification_outbox (request_id, topic, actor_id, channel, "
+        m_fixture->sql("INSERT INTO notification_outbox (request_id, event, actor_id, channel, "
                        "finished_at) VALUES (" +
                        quoted(id) + ", 'waiting', " + quoted(m_fixture->abe) +
                        ", 'email:abe@example.org', now())");
         QCOMPARE(enter(id), u"none"_s);
         QCOMPARE(mayUse(), u"none"_s);
         remind();
-        QCOMPARE(m_fixture->count("notification_outbox WHERE topic = 'waiting'"), 2);
+        QCOMPARE(m_fixture->count("notification_outbox WHERE event = 'waiting'"), 2);
     }
 
     void withoutApproversTheLastValueApproves()
