@@ -4,6 +4,7 @@
 #include "shared/crypto/sha256.h"
 #include "tests/server/agents/public_agent.h"
 #include "tests/support/broker/broker_fixture.h"
+#include "tests/support/time_limit.h"
 
 #include <QDateTime>
 #include <QElapsedTimer>
@@ -138,7 +139,7 @@ void TestPublicAgent::bootAndIdle()
     const WireReply idle = agent.send("POST", u"/jobs/claim"_s);
     QCOMPARE(idle.status, 204);
     QVERIFY(idle.body.isEmpty());
-    QVERIFY2(since.elapsed() < 2000, "without Prefer the answer is at once");
+    QVERIFY2(test::isInTime(since.elapsed(), 2000), "without Prefer the answer is at once");
     QCOMPARE(agent.connections(), 1);
     QCOMPARE(fixture.value("SELECT agent_version FROM agents"), u"1.9.0"_s);
     QCOMPARE(fixture.count("audit_events WHERE action = 'agent.public_key.set'"), 1);

@@ -1,6 +1,7 @@
 // An agent that asks for work again and again without a pause must not keep the server busy.
 #include "server/execution/idle_agents.h"
 #include "tests/support/broker/broker_fixture.h"
+#include "tests/support/time_limit.h"
 
 #include <QElapsedTimer>
 #include <QJsonObject>
@@ -29,7 +30,7 @@ private Q_SLOTS:
         timer.start();
         // Others are not slowed down.
         QCOMPARE(claim(other), 204);
-        QVERIFY(std::chrono::milliseconds(timer.elapsed()) < services::IdleAgents::soon);
+        QVERIFY(test::isInTime(timer.elapsed(), services::IdleAgents::soon.count()));
         timer.restart();
         QCOMPARE(claim(agent), 204);
         QVERIFY(std::chrono::milliseconds(timer.elapsed()) >= services::IdleAgents::soon);
@@ -37,7 +38,7 @@ private Q_SLOTS:
         fixture.approve(fixture.submitPatch());
         timer.restart();
         QCOMPARE(claim(agent), 200);
-        QVERIFY(std::chrono::milliseconds(timer.elapsed()) < services::IdleAgents::soon);
+        QVERIFY(test::isInTime(timer.elapsed(), services::IdleAgents::soon.count()));
     }
 
     void manyInAHurryWaitLonger()
