@@ -2,6 +2,7 @@
 #include "server/platform/rest/routes.h"
 #include "server/requests/decide/comment_rules.h"
 #include "server/requests/key_rules.h"
+#include "server/requests/query/request_sentences.h"
 #include "server/requests/request_body.h"
 #include "server/requests/request_response.h"
 #include "server/requests/routes.h"
@@ -25,7 +26,7 @@ Response submitRequest(const services::RequestSubmission &submission, const QStr
     if (std::ranges::any_of(wanted.values, [&](const services::SubmittedValue &one) {
             return domain::showsValue(wanted.justification, one.value);
         }))
-        made.warnings.append(u"value_in_justification"_s);
+        domain::addWarning(made, u"value_in_justification"_s);
     return respondWithoutApprovals(pagesUrl, std::move(made), 201);
 }
 
