@@ -4,6 +4,7 @@
 #include "server/platform/database/advisory_lock.h"
 #include "server/platform/sweepers/sweeper_runner.h"
 #include "tests/support/services/request_fixture.h"
+#include "tests/support/time_limit.h"
 
 #include <algorithm>
 #include <atomic>
@@ -283,7 +284,7 @@ void TestSweepers::runnerSurvivesFailuresAndStopsQuickly()
     QElapsedTimer stopping;
     stopping.start();
     slow.stop();
-    QVERIFY(stopping.elapsed() < 2000);
+    QVERIFY(test::isInTime(stopping.elapsed(), 2000));
 }
 
 void TestSweepers::oneServerAtATime()

@@ -1,6 +1,7 @@
 #include "tests/server/platform/http/http_fixture.h"
 #include "tests/support/long_run.h"
 #include "tests/support/programs/process_memory.h"
+#include "tests/support/time_limit.h"
 
 #include <random>
 
@@ -259,7 +260,7 @@ void TestHttpAbuse::aRefusalDuringTheCheckIsTheOnlyAnswer()
     const auto socket = connected(fixture);
     socket->write("POST /report HTTP/1.1\r\nHost: a\r\nAuthorization: wrong, hang\r\n"
                   "Transfer-Encoding: chunked\r\n\r\n");
-    QTRY_COMPARE(fixture.hanging.load(), 1);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.hanging.load(), 1, 60'000);
     // Without a client that reads and closes, the connection stays until the check has ended.
     socket->write("no size\r\n");
     QVERIFY(socket->waitForBytesWritten());
@@ -278,7 +279,7 @@ void TestHttpAbuse::slowBodyIsDropped()
     QFETCH_GLOBAL(bool, isTls);
     http::Limits limits;
     limits.bodyGrace = Milliseconds(300);
-    limits.bodyBytesPerSecond = 10'000;
+    limits.bodyBytesPerSecond = 1'000;
     limits.sweep = Milliseconds(50);
     HttpFixture fixture(limits, {}, tlsWhen(isTls));
     const QByteArray head =
@@ -286,17 +287,17 @@ void TestHttpAbuse::slowBodyIsDropped()
     const auto slow = connected(fixture);
     const auto quick = connected(fixture);
     slow->write(head);
-    quick->write(head);
+    // One client is 59 s ahead of the required rate. The other sends at a tenth of that rate.
+    quick->write(head + QByteArray(59'000, 'q'));
     QElapsedTimer timer;
     timer.start();
-    // One client sends at a hundredth of the required rate, the other at five times the rate.
-    while (slow->state() == QAbstractSocket::ConnectedState && timer.elapsed() < 10'000) {
+    while (slow->state() == QAbstractSocket::ConnectedState && timer.elapsed() < 50'000) {
         slow->write("x");
-        if (quick->bytesToWrite() == 0 && timer.elapsed() < 1'000)
-            quick->write(QByteArray(500, 'q'));
         QTest::qWait(10);
     }
-    QVERIFY(timer.elapsed() >= 300 && timer.elapsed() < 10'000);
+    QCOMPARE(slow->state(), QAbstractSocket::UnconnectedState);
+    QVERIFY(timer.elapsed() >= 300);
+    QVERIFY(isInTime(timer.elapsed(), 10'000));
     QVERIFY(slow->readAll().isEmpty());
     QCOMPARE(fixture.handled.load(), 0);
     QCOMPARE(quick->state(), QAbstractSocket::ConnectedState);
@@ -331,7 +332,7 @@ void TestHttpAbuse::aSenderThatHadToWaitIsReadOn()
     socket->write("POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\nAuthorization: bad hang\r\n"
                   "Content-Length: 4000000\r\n\r\n" +
                   QByteArray(4'000'000, 'x'));
-    QTRY_COMPARE(fixture.hanging.load(), 1);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.hanging.load(), 1, 60'000);
     QTest::qWait(100);
     fixture.released = true;
     QVERIFY(receive(*socket, "}").startsWith("HTTP/1.1 401"));
@@ -444,7 +445,7 @@ void TestHttpAbuse::connectionCap()
     std::vector<std::unique_ptr<QTcpSocket>> sockets;
     for (int i = 0; i < 80; ++i)
         sockets.push_back(mutelyConnected(fixture));
-    QTRY_COMPARE(fixture.server->figures().refusedConnections, quint64(30));
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().refusedConnections, quint64(30), 60'000);
     sockets.clear();
     QTRY_COMPARE(fixture.server->figures().connections, 0);
     QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));

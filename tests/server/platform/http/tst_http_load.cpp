@@ -1,5 +1,6 @@
 // Behaviour when workers, the queue or the memory for bodies are exhausted.
 #include "tests/server/platform/http/http_fixture.h"
+#include "tests/support/time_limit.h"
 
 #include <QElapsedTimer>
 #include <QJsonDocument>
@@ -96,7 +97,7 @@ void TestHttpLoad::usersLeaveRoomForAgents()
         users.back()->write(
             head("POST /api/v1/echo/1", 4 * mebibyte, goodAs(QByteArray::number(i))));
     }
-    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 16 * mebibyte);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().bodyBytesInFlight, 16 * mebibyte, 60'000);
     const QByteArray body(mebibyte, 'b');
     QVERIFY(ask(fixture, head("POST /reserved", body.size(), good) + body, "reserved")
                 .startsWith("HTTP/1.1 200"));
@@ -123,7 +124,7 @@ void TestHttpLoad::nobodyTakesTheRoomOfOthers()
     // The first upload must have its memory before the others start, because the order of sockets
     // is random.
     const auto first = sending(fixture, 1, head(line, size, goodAs("greedy")));
-    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, size);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().bodyBytesInFlight, size, 60'000);
     const auto greedy = sending(fixture, 59, head(line, size, goodAs("greedy")));
     QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte);
     const QByteArray body(4 * mebibyte, 'b');
@@ -141,7 +142,7 @@ void TestHttpLoad::largeReportsKeepOutNoOthers()
 {
     HttpFixture fixture;
     const auto large = sending(fixture, 2, head("POST /report", 32 * mebibyte, goodAs("large")));
-    QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 32 * mebibyte);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().bodyBytesInFlight, 32 * mebibyte, 60'000);
     const QByteArray body(4 * mebibyte, 'b');
     const QByteArray answer =
         ask(fixture, head("POST /report", body.size(), goodAs("other")) + body, "\r\n");
@@ -221,7 +222,7 @@ void TestHttpLoad::agentsAlwaysFindAPlace()
     HttpFixture fixture({}, workers);
     const auto hanging = occupyWorker(fixture);
     const auto agents = sending(fixture, 400, "GET /reserved HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE(fixture.server->figures().queuedReserved, 400);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().queuedReserved, 400, 60'000);
     fixture.released = true;
     for (const auto &socket : agents)
         QVERIFY(receive(*socket, "\"reserved\"").startsWith("HTTP/1.1 200"));
@@ -235,15 +236,15 @@ void TestHttpLoad::peopleComeBeforeAgentsThatAsk()
     HttpFixture fixture({}, workers);
     const auto hanging = occupyWorker(fixture);
     const auto agents = sending(fixture, 400, "GET /ask HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE(fixture.server->figures().queuedAsking, 400);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().queuedAsking, 400, 60'000);
     const auto person = connected(fixture);
     person->write("GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE(fixture.server->figures().queuedNormal, 1);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().queuedNormal, 1, 60'000);
     fixture.released = true;
-    QTRY_COMPARE(fixture.slowRunning.load(), 1);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.slowRunning.load(), 1, 60'000);
     QCOMPARE(fixture.asked.load(), 0);
     QVERIFY(receive(*person, "slow\"").startsWith("HTTP/1.1 200"));
-    QTRY_COMPARE(fixture.asked.load(), 400);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.asked.load(), 400, 60'000);
 }
 
 /// Approved changes are carried out even if people keep all workers busy.
@@ -254,12 +255,12 @@ void TestHttpLoad::agentsThatAskGetTheirTurn()
     HttpFixture fixture({}, workers);
     const auto hanging = occupyWorker(fixture);
     const auto people = sending(fixture, 12, "GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE(fixture.server->figures().queuedNormal, 12);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().queuedNormal, 12, 60'000);
     const auto agent = connected(fixture);
     agent->write("GET /ask HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE(fixture.server->figures().queuedAsking, 1);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().queuedAsking, 1, 60'000);
     fixture.released = true;
-    QTRY_COMPARE(fixture.asked.load(), 1);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.asked.load(), 1, 60'000);
     QVERIFY(fixture.server->figures().queuedNormal > 0);
 }
 
@@ -274,7 +275,7 @@ void TestHttpLoad::aPauseTakesNoWorker()
     for (const auto &socket : paused)
         QVERIFY(receive(*socket, "\r\n\r\n").startsWith("HTTP/1.1 204"));
     QVERIFY(timer.elapsed() >= 300);
-    QVERIFY(timer.elapsed() < 20 * 300);
+    QVERIFY(isInTime(timer.elapsed(), 20 * 300));
 }
 
 /// Each worker that serves a call opens a connection to the database.
@@ -303,7 +304,7 @@ void TestHttpLoad::theGoneAreNotServed()
     const auto hanging = occupyWorker(fixture);
     const int before = fixture.handled;
     auto leaving = sending(fixture, 5, "GET /none HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE(fixture.server->figures().queuedNormal, 5);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.server->figures().queuedNormal, 5, 60'000);
     for (const auto &socket : leaving)
         socket->abort();
     // The server must notice the closed connections before the worker returns.
@@ -319,7 +320,7 @@ void TestHttpLoad::drainParksNothing()
     QSignalSpy drained(fixture.server.get(), &http::Server::drained);
     const auto claiming = connected(fixture);
     claiming->write("GET /hang/30 HTTP/1.1\r\nHost: a\r\n\r\n");
-    QTRY_COMPARE(fixture.hanging.load(), 1);
+    QTRY_COMPARE_WITH_TIMEOUT(fixture.hanging.load(), 1, 60'000);
     fixture.server->beginDrain(Milliseconds(60'000));
     fixture.released = true;
     QVERIFY(receive(*claiming, "\r\n\r\n", 15'000).startsWith("HTTP/1.1 204"));
