@@ -249,24 +249,6 @@ SecretPage listSeen(Transaction &tx, const SecretViewer &viewer, const SecretFil
 
 } // namespace
 
-QStringList secrets::clustersHolding(Transaction &tx, const QString &providerType,
-                                     const QString &effectiveRef, int limit)
-{
-    static const QString listClusters = uR"(
-        SELECT DISTINCT cluster_name FROM secrets
-        WHERE provider_type = ? AND secret_ref = ?
-          AND (status = 'present' OR NOT EXISTS (SELECT FROM secrets
-                                                 WHERE provider_type = ? AND secret_ref = ? AND status = 'present'))
-        ORDER BY cluster_name
-        LIMIT ?)"_s;
-
-    QStringList clusters;
-    for (const Row &row :
-         tx.query(listClusters, {providerType, effectiveRef, providerType, effectiveRef, limit}))
-        clusters.append(row.text("cluster_name"_L1));
-    return clusters;
-}
-
 std::map<QString, QUuid> secrets::upsert(Transaction &tx, const domain::DiscoveryReport &place,
                                          const std::vector<domain::SecretSighting> &sightings)
 {

@@ -61,11 +61,6 @@ struct SecretPage
 
 namespace secrets {
 
-/// Returns the clusters that hold this secret, sorted by name, at most `limit`. Clusters where
-/// it is missing count only if it is present in none.
-[[nodiscard]] QStringList clustersHolding(Transaction &tx, const QString &providerType,
-                                          const QString &effectiveRef, int limit);
-
 /// Inserts or updates reported secrets: present, and seen now. `sightings` must contain each
 /// reference once. Returns the ids by reference.
 [[nodiscard]] std::map<QString, QUuid> upsert(Transaction &tx, const domain::DiscoveryReport &place,

@@ -11,11 +11,11 @@ using api::Workflow;
 
 namespace {
 
-const QString selectWorkflow =
-    u"SELECT "_s + columnsOf<Workflow>(u"w"_s) +
-    u", r.name AS approver_role_name,"
-    " (SELECT name FROM roles WHERE id = w.emergency_role_id) AS emergency_role_name"
-    " FROM workflow_definitions w LEFT JOIN roles r ON r.id = w.approver_role_id "_s;
+const QString workflowColumns = columnsOf<Workflow>(u"w"_s) + uR"(,
+    (SELECT name FROM roles WHERE id = w.approver_role_id) AS approver_role_name,
+    (SELECT name FROM roles WHERE id = w.emergency_role_id) AS emergency_role_name)"_s;
+
+const QString selectWorkflow = u"SELECT "_s + workflowColumns + u" FROM workflow_definitions w "_s;
 
 Workflow workflowFrom(const Row &row)
 {
@@ -40,6 +40,32 @@ std::vector<Workflow> workflowsFrom(const std::vector<Row> &rows)
 }
 
 } // namespace
+
+PoliciesAndWorkflows workflows::listWithPolicies(Transaction &tx)
+{
+    // Each row is either a workflow or a policy.
+    static const QString listBoth = u"SELECT "_s + workflowColumns + uR"(,
+               p.id AS policy_id, p.name AS policy_name, p.selector, p.workflow_id, p.priority,
+               p.enabled AS policy_enabled, p.created_at AS policy_created_at
+        FROM workflow_definitions w FULL JOIN policy_rules p ON false)"_s;
+
+    PoliciesAndWorkflows found;
+    for (const Row &row : tx.query(listBoth)) {
+        if (!row.isNull("id"_L1)) {
+            found.workflows.push_back(workflowFrom(row));
+            continue;
+        }
+        api::Policy &policy = found.policies.emplace_back();
+        readColumn(row, "policy_id"_L1, policy.id);
+        readColumn(row, "policy_name"_L1, policy.name);
+        readColumn(row, "selector"_L1, policy.selector);
+        readColumn(row, "workflow_id"_L1, policy.workflowId);
+        readColumn(row, "priority"_L1, policy.priority);
+        readColumn(row, "policy_enabled"_L1, policy.enabled);
+        readColumn(row, "policy_created_at"_L1, policy.createdAt);
+    }
+    return found;
+}
 
 std::vector<Workflow> workflows::list(Transaction &tx)
 {

@@ -3,6 +3,7 @@
 
 #include "server/platform/common/key_page.h"
 #include "server/platform/database/transaction.h"
+#include "shared/api/policy.h"
 #include "shared/api/workflow.h"
 
 #include <optional>
@@ -10,8 +11,18 @@
 
 namespace sb::storage {
 
+/// All that domain::resolvePolicy needs. Of a policy, that is not `isSystem`, `revision` and
+/// `updatedAt`.
+struct PoliciesAndWorkflows
+{
+    std::vector<api::Policy> policies = {};
+    std::vector<api::Workflow> workflows = {};
+};
+
 namespace workflows {
 
+/// In no order.
+[[nodiscard]] PoliciesAndWorkflows listWithPolicies(Transaction &tx);
 /// Lists all workflows, including disabled ones, by name. Each has the name of its approver
 /// role.
 [[nodiscard]] std::vector<api::Workflow> list(Transaction &tx);

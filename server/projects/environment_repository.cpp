@@ -62,40 +62,11 @@ std::vector<domain::EnvironmentClaim> claimsFrom(const std::vector<Row> &rows)
 
 } // namespace
 
-EnvironmentTypes environments::typesByName(Transaction &tx, const QUuid &projectId)
-{
-    static const QString listTypes = u"SELECT name, type FROM environments WHERE project_id = ?"_s;
-
-    EnvironmentTypes types;
-    for (const Row &row : tx.query(listTypes, {projectId}))
-        readColumn(row, "type"_L1, types[row.text("name"_L1)]);
-    return types;
-}
-
-bool environments::hasTargets(Transaction &tx, const QUuid &projectId, const QString &name)
-{
-    static const QString findTargets = uR"(
-        SELECT EXISTS (SELECT FROM environment_targets t JOIN environments e ON e.id = t.environment_id
-                       WHERE e.project_id = ? AND e.name = ?) AS has_targets)"_s;
-
-    return tx.queryRow(findTargets, {projectId, name}).value().flag("has_targets"_L1);
-}
-
 bool environments::lockExisting(Transaction &tx, const QUuid &id)
 {
     static const QString lockEnvironmentKey =
         u"SELECT FROM environments WHERE id = ? FOR KEY SHARE"_s;
     return tx.queryRow(lockEnvironmentKey, {id}).has_value();
-}
-
-std::vector<domain::EnvironmentClaim>
-environments::listClaims(Transaction &tx, const QString &providerType, const QString &effectiveRef)
-{
-    static const QString listTargets = selectClaim + uR"(
-        WHERE t.provider_type = ? AND starts_with(?, t.secret_ref_prefix)
-        ORDER BY t.id)"_s;
-
-    return claimsFrom(tx.query(listTargets, {providerType, effectiveRef}));
 }
 
 std::vector<domain::EnvironmentClaim> environments::listClaimsOn(Transaction &tx,

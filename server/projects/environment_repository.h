@@ -9,28 +9,17 @@
 #include <optional>
 #include <vector>
 
-#include <QMap>
 #include <QString>
 #include <QStringList>
 #include <QUuid>
 
 namespace sb::storage {
 
-using EnvironmentTypes = QMap<QString, api::Word<api::EnvironmentType>>;
-
 namespace environments {
 
-/// Returns the types of a project's environments. Empty for an unknown project.
-[[nodiscard]] EnvironmentTypes typesByName(Transaction &tx, const QUuid &projectId);
-/// Returns whether the environment claims any location.
-[[nodiscard]] bool hasTargets(Transaction &tx, const QUuid &projectId, const QString &name);
 /// Prevents deletion until the transaction ends. Returns false if the environment does not
 /// exist.
 [[nodiscard]] bool lockExisting(Transaction &tx, const QUuid &id);
-/// Lists the targets of this provider whose prefix matches the reference.
-/// domain/environment_match checks the other conditions.
-[[nodiscard]] std::vector<domain::EnvironmentClaim>
-listClaims(Transaction &tx, const QString &providerType, const QString &effectiveRef);
 /// Lists the targets that match any of the references, for all providers.
 [[nodiscard]] std::vector<domain::EnvironmentClaim> listClaimsOn(Transaction &tx,
                                                                  const QStringList &secretRefs);

@@ -1,6 +1,5 @@
 #include "server/requests/access_request_repository.h"
 
-#include "server/agents/agent_repository.h"
 #include "server/platform/database/object_rows.h"
 #include "server/requests/decide/approval_repository.h"
 #include "server/requests/decide/emergency_repository.h"
@@ -20,7 +19,7 @@ namespace {
 const QString requesterName = u"coalesce(nullif(u.display_name, ''), u.email) AS requester_name"_s;
 const QString requesterColumns = requesterName + u", u.email AS requester_email"_s;
 
-/// Other requests cost no call.
+/// CASE skips the functions for requests without timed access.
 const QString accessColumns = uR"(
     CASE WHEN r.access_seconds IS NOT NULL OR r.access_request_id IS NOT NULL
          THEN sb_us(sb_access_end(coalesce(r.access_request_id, r.id))) END AS access_ends_at,
@@ -98,28 +97,23 @@ std::optional<domain::AccessRequest> storedRequestFrom(const std::optional<Row> 
     return row ? std::optional(storedRequestFrom(*row)) : std::nullopt;
 }
 
-/// Returns the statement that finds `columns` of a request and how things stand with it.
-QString openStatement(const QString &columns)
-{
-    return u"SELECT "_s + columns + u", "_s + quorumColumn +
-           uR"(, r.expires_at <= clock_timestamp() AS overdue,
-               CASE WHEN j.status IN ('queued', 'succeeded') THEN j.note END AS note,
-               u.enabled AS requester_enabled, EXISTS (SELECT FROM approvals a WHERE a.request_id = r.id) AS has_votes,
-               )"_s +
-           agentColumns + fromRequests +
-           u"LEFT JOIN sync_jobs j ON j.id = r.job_id WHERE r.id = ?"_s;
-}
+/// Oldest vote first.
+const QString votesColumn = uR"(
+    to_json(ARRAY(
+        SELECT json_build_object('id', a.id, 'approver_id', a.approver_id, 'decision', a.decision, 'comment', a.comment,
+                                 'approver_name', coalesce(nullif(u.display_name, ''), u.email), 'approver_email', u.email,
+                                 'created_at', a.created_at, 'counts', )"_s +
+                            voteCounts + uR"()
+        FROM approvals a JOIN users u ON u.id = a.approver_id
+        WHERE a.request_id = r.id
+        ORDER BY a.created_at, a.id)) AS votes)"_s;
 
-OpenedRequest openedFrom(const Row &row, domain::AccessRequest request)
+QString openStatement(RequestExtras extras)
 {
-    request.note = row.text("note"_L1);
-    addQuorum(row, request);
-    return {.request = std::move(request),
-            .isOverdue = row.flag("overdue"_L1),
-            .isRequesterEnabled = row.flag("requester_enabled"_L1),
-            .hasVotes = row.flag("has_votes"_L1),
-            .hasLiveAgent = row.flag("has_live_agent"_L1),
-            .isUnserved = row.flag("is_unserved"_L1)};
+    return u"SELECT "_s + allColumns + u", "_s + quorumColumn + u", "_s + votesColumn +
+           uR"(, r.expires_at <= clock_timestamp() AS overdue, u.enabled AS requester_enabled,
+               (SELECT j.note FROM sync_jobs j WHERE j.id = r.job_id AND j.status IN ('queued', 'succeeded')) AS note, )"_s +
+           request_warnings::columns(extras) + fromRequests + u"WHERE r.id = ?"_s;
 }
 
 /// Calls `visit` with the columns of a new row. The database sets the times that every request has.
@@ -141,30 +135,42 @@ template <api::HasFields Object, typename Visit> void forEachInserted(Visit visi
 QString insertStatement()
 {
     QStringList columns{u"expires_at"_s};
-    QStringList places{u"now() + ?::bigint * interval '1 second'"_s};
+    QStringList places{endOfLifetime};
     const auto add = [&]<typename Field>(const Field &field) {
         columns.append(field.name);
         places.append(placeholderOf<typename Field::Type>());
     };
     forEachInserted<api::AccessRequest>(add);
     forEachInserted<domain::Snapshot>(add);
-    return u"INSERT INTO access_requests (%1) VALUES (%2)"_s.arg(columns.join(u", "_s),
-                                                                 places.join(u", "_s));
+    return uR"(
+        INSERT INTO access_requests (%1) VALUES (%2)
+        RETURNING (SELECT count(*) FROM (SELECT FROM roles WHERE id = ANY (?::uuid[]) FOR KEY SHARE) locked) AS roles)"_s
+        .arg(columns.join(u", "_s), places.join(u", "_s));
 }
 
 } // namespace
 
-void requests::insert(Transaction &tx, const domain::AccessRequest &request,
-                      qint64 expiresInSeconds)
+bool requests::insert(Transaction &tx, const domain::AccessRequest &request, qint64 ttlSeconds,
+                      std::span<const domain::SecretWrap> values, qint64 valuesTtlSeconds)
 {
     static const QString insertRequest = insertStatement();
 
-    std::vector<SqlValue> row{expiresInSeconds};
+    std::vector<SqlValue> row{request.notBefore, ttlSeconds};
     forEachInserted<api::AccessRequest>(
         [&](const auto &field) { row.push_back(sqlValueOf(request.*field.member)); });
     forEachInserted<domain::Snapshot>(
         [&](const auto &field) { row.push_back(sqlValueOf(request.snapshot.*field.member)); });
-    tx.execute(insertRequest, row);
+    QSet<QUuid> roles;
+    for (const api::ApproverGroup &group : api::groupsOf(request.snapshot)) {
+        if (!group.roleId.isNull())
+            roles.insert(group.roleId);
+    }
+    row.emplace_back(arrayOf(roles));
+    const Lifetime lifetime{.start = request.notBefore,
+                            .seconds = request.notBefore ? ttlSeconds : valuesTtlSeconds};
+    return wraps::insertWith(tx, values, lifetime, insertRequest, row)
+               .front()
+               .integer("roles"_L1) == roles.size();
 }
 
 std::optional<domain::AccessRequest> requests::find(Transaction &tx, const QUuid &id)
@@ -174,49 +180,28 @@ std::optional<domain::AccessRequest> requests::find(Transaction &tx, const QUuid
     return storedRequestFrom(tx.queryRow(findRequest, {id}));
 }
 
-std::optional<OpenedRequest> requests::open(Transaction &tx, const QUuid &id)
+std::optional<OpenedRequest> requests::open(Transaction &tx, const QUuid &id, RequestExtras extras)
 {
-    static const QString openRequest = openStatement(allColumns);
+    static const std::array statements{openStatement(RequestExtras::None),
+                                       openStatement(RequestExtras::ForRequester),
+                                       openStatement(RequestExtras::ForVoter)};
 
-    const auto row = tx.queryRow(openRequest, {id});
-    return row ? std::optional(openedFrom(*row, storedRequestFrom(*row))) : std::nullopt;
-}
-
-std::optional<OpenedRequest> requests::openToRead(Transaction &tx, const QUuid &id)
-{
-    static const QString openRequest = openStatement(
-        requestColumns +
-        u", r.approver_role_id, r.approver_role_name, r.further_groups, r.allow_self_approval, r.emergency_role_id"_s);
-
-    const auto row = tx.queryRow(openRequest, {id});
+    const auto row = tx.queryRow(statements.at(static_cast<std::size_t>(extras)), {id});
     if (!row)
         return std::nullopt;
-    auto request = requestFrom<domain::AccessRequest>(*row);
-    request.snapshot.approverRoleId = row->optionalUuid("approver_role_id"_L1);
-    request.snapshot.approverRoleName = row->text("approver_role_name"_L1);
-    readColumn(*row, "further_groups"_L1, request.snapshot.furtherGroups);
-    request.snapshot.allowSelfApproval = row->flag("allow_self_approval"_L1);
-    request.snapshot.emergencyRoleId = row->optionalUuid("emergency_role_id"_L1);
-    return openedFrom(*row, std::move(request));
-}
-
-std::optional<RequestToDecide> requests::openToDecide(Transaction &tx, const QUuid &id,
-                                                      const QUuid &voterId)
-{
-    static const QString openRequest =
-        u"SELECT "_s + allColumns + u", "_s + approveCount + u", "_s + quorumColumn +
-        u", r.expires_at <= clock_timestamp() AS overdue, sb_may_vote(r, ?::uuid) AS eligible"_s +
-        fromRequests + u"WHERE r.id = ?"_s;
-
-    const auto row = tx.queryRow(openRequest, {voterId, id});
-    if (!row)
-        return std::nullopt;
-    RequestToDecide found{.request = storedRequestFrom(*row),
-                          .isOverdue = row->flag("overdue"_L1),
-                          .isEligible = row->flag("eligible"_L1)};
-    found.request.approveCount = static_cast<int>(row->integer("approve_count"_L1));
-    addQuorum(*row, found.request);
-    return found;
+    OpenedRequest opened{.request = storedRequestFrom(*row),
+                         .isOverdue = row->flag("overdue"_L1),
+                         .isRequesterEnabled = row->flag("requester_enabled"_L1),
+                         .warnings = request_warnings::from(*row, extras)};
+    domain::AccessRequest &request = opened.request;
+    request.note = row->text("note"_L1);
+    readColumn(*row, "votes"_L1, request.approvals.emplace());
+    for (domain::Approval &vote : *request.approvals)
+        vote.requestId = id;
+    addQuorum(*row, request);
+    if (extras == RequestExtras::ForVoter)
+        request.history = request_warnings::historyFrom(*row);
+    return opened;
 }
 
 bool requests::lock(Transaction &tx, const QUuid &id)
@@ -227,16 +212,6 @@ bool requests::lock(Transaction &tx, const QUuid &id)
         SELECT FROM access_requests WHERE id = ? FOR NO KEY UPDATE)"_s;
 
     return tx.queryRow(lockRequest, {id}).has_value();
-}
-
-std::optional<domain::AccessRequest> requests::findByJobForUpdate(Transaction &tx,
-                                                                  const QUuid &jobId)
-{
-    static const QString lockRequestOfJob =
-        selectRequest +
-        u"WHERE r.id = (SELECT j.request_id FROM sync_jobs j WHERE j.id = ?) FOR NO KEY UPDATE OF r"_s;
-
-    return storedRequestFrom(tx.queryRow(lockRequestOfJob, {jobId}));
 }
 
 std::optional<domain::AccessRequest> requests::findForUpdate(Transaction &tx, const QUuid &id)

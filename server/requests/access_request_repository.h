@@ -4,9 +4,12 @@
 #include "server/platform/common/page.h"
 #include "server/platform/database/transaction.h"
 #include "server/requests/access_request.h"
+#include "server/requests/query/request_warnings_repository.h"
+#include "server/requests/values/secret_wrap.h"
 #include "shared/core/uuid_text.h"
 
 #include <optional>
+#include <span>
 #include <vector>
 
 #include <QHash>
@@ -60,20 +63,7 @@ struct OpenedRequest
     /// expires_at has passed.
     bool isOverdue = false;
     bool isRequesterEnabled = false;
-    bool hasVotes = false;
-    /// An agent that could run its job was seen within the last five minutes.
-    bool hasLiveAgent = false;
-    /// There are agents, but none of them may run its job, online or not.
-    bool isUnserved = false;
-};
-
-/// A request with its number of approvals, for a caller who wants to vote on it.
-struct RequestToDecide
-{
-    domain::AccessRequest request = {};
-    bool isOverdue = false;
-    /// As `isEligible`.
-    bool isEligible = false;
+    RequestWarnings warnings = {};
 };
 
 /// What a request is about, for lists of its jobs.
@@ -86,23 +76,20 @@ struct RequestSubject
 
 namespace requests {
 
-/// Sets created_at to now and expires_at to `expiresInSeconds` after now, or after the
-/// request's `notBefore`.
-void insert(Transaction &tx, const domain::AccessRequest &request, qint64 expiresInSeconds);
+/// Stores a new request with its values. It expires `ttlSeconds` after now, or after its
+/// `notBefore`. With that time, the values expire with it. Locks the roles of its groups against
+/// deletion, and returns false if one is gone. The caller must then roll back.
+[[nodiscard]] bool insert(Transaction &tx, const domain::AccessRequest &request, qint64 ttlSeconds,
+                          std::span<const domain::SecretWrap> values, qint64 valuesTtlSeconds);
+
 // These return a request without its number of approvals.
 
 [[nodiscard]] std::optional<domain::AccessRequest> find(Transaction &tx, const QUuid &id);
 [[nodiscard]] std::optional<domain::AccessRequest> findForUpdate(Transaction &tx, const QUuid &id);
-/// Same by the request's job.
-[[nodiscard]] std::optional<domain::AccessRequest> findByJobForUpdate(Transaction &tx,
-                                                                      const QUuid &jobId);
-[[nodiscard]] std::optional<OpenedRequest> open(Transaction &tx, const QUuid &id);
-/// Like `open`, but of the snapshot only the rules about who may vote. Each column that nobody
-/// needs would cost time.
-[[nodiscard]] std::optional<OpenedRequest> openToRead(Transaction &tx, const QUuid &id);
 
-[[nodiscard]] std::optional<RequestToDecide> openToDecide(Transaction &tx, const QUuid &id,
-                                                          const QUuid &voterId);
+/// Returns the request with its votes, and all that its warnings need. One SELECT.
+[[nodiscard]] std::optional<OpenedRequest> open(Transaction &tx, const QUuid &id,
+                                                RequestExtras extras = RequestExtras::None);
 
 /// Returns false if the row does not exist.
 [[nodiscard]] bool lock(Transaction &tx, const QUuid &id);

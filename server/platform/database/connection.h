@@ -69,9 +69,11 @@ public:
     [[nodiscard]] bool takeForeignNotifications();
 
     /// Returns whether new transactions become part of the open one (see EnclosingTransaction).
-    [[nodiscard]] bool isEnclosed() const { return m_isEnclosed; }
+    [[nodiscard]] bool isEnclosed() const { return m_enclosing != nullptr; }
 
-    void setEnclosed(bool isEnclosed) { m_isEnclosed = isEnclosed; }
+    [[nodiscard]] EnclosingTransaction *enclosing() const { return m_enclosing; }
+
+    void setEnclosing(EnclosingTransaction *enclosing) { m_enclosing = enclosing; }
 
     [[nodiscard]] ConnectionCounters &counters() { return *m_counters; }
 
@@ -96,7 +98,7 @@ private:
     QSqlDatabase m_database;
     /// By their SQL.
     std::unordered_map<QString, Prepared> m_prepared;
-    bool m_isEnclosed = false;
+    EnclosingTransaction *m_enclosing = nullptr;
     /// The server rejected a write. A new connection may reach the primary, or find the server
     /// writable.
     bool m_isReadOnly = false;

@@ -26,7 +26,8 @@ qsizetype bytesIn(std::span<const SqlValue> values)
 
 } // namespace
 
-RowInserts::RowInserts(const QString &into, const QString &row) : m_columns(row.count(u'?'))
+RowInserts::RowInserts(const QString &into, const QString &row)
+    : m_columns(static_cast<std::size_t>(row.count(u'?')))
 {
     QStringList rows;
     while (rows.size() < maxRowsTogether) {
@@ -35,16 +36,37 @@ RowInserts::RowInserts(const QString &into, const QString &row) : m_columns(row.
     }
 }
 
+std::size_t RowInserts::rowsTogether(std::span<const SqlValue> values) const
+{
+    std::size_t rows = std::min(values.size() / m_columns, m_statements.size());
+    while (rows > 1 && bytesIn(values.first(rows * m_columns)) > maxBytesTogether)
+        --rows;
+    return rows;
+}
+
 void RowInserts::run(Transaction &tx, std::span<const SqlValue> values) const
 {
-    const auto columns = static_cast<std::size_t>(m_columns);
     while (!values.empty()) {
-        std::size_t rows = std::min(values.size() / columns, m_statements.size());
-        while (rows > 1 && bytesIn(values.first(rows * columns)) > maxBytesTogether)
-            --rows;
-        tx.execute(m_statements.at(rows - 1), values.first(rows * columns));
-        values = values.subspan(rows * columns);
+        const std::size_t rows = rowsTogether(values);
+        tx.execute(m_statements.at(rows - 1), values.first(rows * m_columns));
+        values = values.subspan(rows * m_columns);
     }
+}
+
+std::vector<Row> RowInserts::runWith(Transaction &tx, std::span<const SqlValue> values,
+                                     const QString &statement,
+                                     std::span<const SqlValue> statementValues) const
+{
+    if (values.empty())
+        return tx.query(statement, statementValues);
+    const std::size_t rows = rowsTogether(values);
+    const auto first = values.first(rows * m_columns);
+    std::vector<SqlValue> all(first.begin(), first.end());
+    all.insert(all.end(), statementValues.begin(), statementValues.end());
+    auto result =
+        tx.query(u"WITH inserted AS ("_s + m_statements.at(rows - 1) + u") "_s + statement, all);
+    run(tx, values.subspan(first.size()));
+    return result;
 }
 
 } // namespace sb::storage

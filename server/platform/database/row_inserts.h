@@ -19,9 +19,17 @@ public:
 
     /// `values` has the values of all rows, one row after the other.
     void run(Transaction &tx, std::span<const SqlValue> values) const;
+    /// Like `run`, and runs `statement` together with the first rows. Returns the result of
+    /// `statement`, which does not see the new rows. They may refer to a row that it inserts.
+    std::vector<Row> runWith(Transaction &tx, std::span<const SqlValue> values,
+                             const QString &statement,
+                             std::span<const SqlValue> statementValues) const;
 
 private:
-    qsizetype m_columns;
+    /// Returns how many of the first rows fit into one statement.
+    [[nodiscard]] std::size_t rowsTogether(std::span<const SqlValue> values) const;
+
+    std::size_t m_columns;
     /// The statements for one row, two rows and so on. PostgreSQL prepares each of them once.
     std::vector<QString> m_statements;
 };

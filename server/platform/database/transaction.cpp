@@ -23,7 +23,7 @@ Transaction::Transaction(Connection &connection, Access access)
 {
     if (m_isJoined) {
         if (m_access == Access::ReadWrite)
-            m_connection.run(u"SAVEPOINT sb_part"_s);
+            m_connection.enclosing()->beginPart();
         return;
     }
     if (m_access == Access::ReadWrite)
@@ -42,7 +42,10 @@ Transaction::~Transaction()
     if (!m_isOpen || leavesNothing || m_connection.isLost())
         return;
     try {
-        m_connection.run(m_isJoined ? u"ROLLBACK TO SAVEPOINT sb_part"_s : u"ROLLBACK"_s);
+        if (m_isJoined)
+            m_connection.enclosing()->undoPart();
+        else
+            m_connection.run(u"ROLLBACK"_s);
     } catch (const StorageError &error) {
         // The state of the connection is unknown, so it is not used again.
         qCWarning(storageLog, "rollback failed: %s", error.what());
@@ -113,25 +116,46 @@ void Transaction::commit()
     if (!m_isJoined && m_access != Access::OneSelect)
         m_connection.commit();
     else if (m_isJoined && m_access == Access::ReadWrite)
-        m_connection.run(u"RELEASE SAVEPOINT sb_part"_s);
+        m_connection.enclosing()->keepPart();
 }
 
-EnclosingTransaction::EnclosingTransaction(Connection &connection)
-    : m_connection(connection), m_transaction(connection)
+EnclosingTransaction::EnclosingTransaction(Connection &connection, FailedPart failedPart)
+    : m_connection(connection), m_transaction(connection), m_failedPart(failedPart)
 {
     if (m_transaction.isJoined())
         throw std::logic_error("an enclosing transaction within another");
-    m_connection.setEnclosed(true);
+    m_connection.setEnclosing(this);
 }
 
 EnclosingTransaction::~EnclosingTransaction()
 {
-    m_connection.setEnclosed(false);
+    m_connection.setEnclosing(nullptr);
+}
+
+void EnclosingTransaction::beginPart()
+{
+    if (m_failedPart == FailedPart::UndoesItself)
+        m_connection.run(u"SAVEPOINT sb_part"_s);
+}
+
+void EnclosingTransaction::keepPart()
+{
+    if (m_failedPart == FailedPart::UndoesItself)
+        m_connection.run(u"RELEASE SAVEPOINT sb_part"_s);
+}
+
+void EnclosingTransaction::undoPart()
+{
+    m_isUndone = m_failedPart == FailedPart::UndoesAll;
+    // AND CHAIN begins a new transaction, so that nothing which follows is committed by itself.
+    m_connection.run(m_isUndone ? u"ROLLBACK AND CHAIN"_s : u"ROLLBACK TO SAVEPOINT sb_part"_s);
 }
 
 void EnclosingTransaction::commit()
 {
-    m_connection.setEnclosed(false);
+    if (m_isUndone)
+        throw std::logic_error("a commit after a part has failed");
+    m_connection.setEnclosing(nullptr);
     m_transaction.commit();
 }
 

@@ -2,7 +2,8 @@
 // parameter, so that no statement can run outside a transaction.
 //
 // Within an EnclosingTransaction on the same connection it becomes a part of that one. `commit`
-// then keeps its changes for the common commit. Destruction without `commit` undoes them.
+// then keeps its changes for the common commit. Destruction without `commit` undoes them, and with
+// FailedPart::UndoesAll all other parts too.
 #pragma once
 
 #include "server/platform/database/row.h"
@@ -23,6 +24,7 @@ struct CallContext;
 namespace sb::storage {
 
 class Connection;
+class EnclosingTransaction;
 
 enum class Access {
     ReadWrite,
@@ -30,6 +32,14 @@ enum class Access {
     ReadOnly,
     /// For one SELECT. PostgreSQL needs no separate beginning and end for it.
     OneSelect
+};
+
+/// What a part of an EnclosingTransaction undoes if it ends without a commit.
+enum class FailedPart {
+    /// Each part costs two more round trips, for its savepoint.
+    UndoesItself,
+    /// The enclosing transaction cannot be committed any more.
+    UndoesAll
 };
 
 struct QueryResult
@@ -100,7 +110,8 @@ class EnclosingTransaction
 {
 public:
     /// Throws StorageError, or std::logic_error inside another enclosing transaction.
-    explicit EnclosingTransaction(Connection &connection);
+    explicit EnclosingTransaction(Connection &connection,
+                                  FailedPart failedPart = FailedPart::UndoesItself);
     EnclosingTransaction(const EnclosingTransaction &) = delete;
     EnclosingTransaction &operator=(const EnclosingTransaction &) = delete;
     /// Rolls back everything if not committed.
@@ -108,12 +119,20 @@ public:
 
     [[nodiscard]] Transaction &transaction() { return m_transaction; }
 
-    /// Throws StorageError.
+    /// Throws StorageError, or std::logic_error if a failed part has undone all.
     void commit();
 
 private:
+    friend Transaction;
+
+    void beginPart();
+    void keepPart();
+    void undoPart();
+
     Connection &m_connection;
     Transaction m_transaction;
+    FailedPart m_failedPart;
+    bool m_isUndone = false;
 };
 
 } // namespace sb::storage

@@ -3,6 +3,8 @@
 #include "server/platform/database/object_rows.h"
 #include "server/platform/database/row_inserts.h"
 
+#include <array>
+
 namespace sb::storage {
 
 using namespace Qt::StringLiterals;
@@ -10,6 +12,22 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString nameOfActor = u"coalesce(u.email, a.name, s.name) AS actor_display"_s;
+
+const RowInserts insertEvents(
+    u"INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata, call_id) VALUES "_s,
+    u"(?, ?, ?, ?, ?, ?::jsonb, ?)"_s);
+
+std::vector<SqlValue> valuesOf(std::span<const api::AuditEvent> events)
+{
+    std::vector<SqlValue> values;
+    for (const api::AuditEvent &event : events) {
+        const QUuid correlation =
+            event.correlationId.isNull() ? QUuid::createUuid() : event.correlationId;
+        values.insert(values.end(), {event.actor, event.action, event.resource, event.status.text(),
+                                     correlation, jsonText(event.metadata), event.requestId});
+    }
+    return values;
+}
 
 } // namespace
 
@@ -22,18 +40,17 @@ api::AuditEvent auditEventFrom(const Row &row)
 
 void audit_events::insert(Transaction &tx, std::span<const api::AuditEvent> events)
 {
-    static const RowInserts insertEvents(
-        u"INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata, call_id) VALUES "_s,
-        u"(?, ?, ?, ?, ?, ?::jsonb, ?)"_s);
+    insertEvents.run(tx, valuesOf(events));
+}
 
-    std::vector<SqlValue> values;
-    for (const api::AuditEvent &event : events) {
-        const QUuid correlation =
-            event.correlationId.isNull() ? QUuid::createUuid() : event.correlationId;
-        values.insert(values.end(), {event.actor, event.action, event.resource, event.status.text(),
-                                     correlation, jsonText(event.metadata), event.requestId});
-    }
-    insertEvents.run(tx, values);
+std::optional<LoginRights>
+audit_events::insertAndFindRights(Transaction &tx, std::span<const api::AuditEvent> events,
+                                  const domain::Caller &caller)
+{
+    static const QString findRights = u"SELECT * FROM sb_rights_of_login(?, ?)"_s;
+
+    const std::array<SqlValue, 2> login{caller.sessionId, caller.tokenId};
+    return loginRightsFrom(insertEvents.runWith(tx, valuesOf(events), findRights, login));
 }
 
 domain::Page<api::AuditEvent> audit_events::list(Transaction &tx, const AuditFilter &filter,
@@ -44,11 +61,12 @@ domain::Page<api::AuditEvent> audit_events::list(Transaction &tx, const AuditFil
     static const QString listEvents = u"SELECT "_s + columnsOf<api::AuditEvent>(u"e"_s) + u", "_s +
                                       nameOfActor + uR"(
         FROM (SELECT id FROM audit_events
-              WHERE (?::text IS NULL OR actor = ?) AND (?::text IS NULL OR action = ?)
-                AND (?::text IS NULL OR resource = ?) AND (?::uuid IS NULL OR correlation_id = ?)
-                AND (?::bigint IS NULL OR occurred_at >= sb_ts(?))
-                AND (?::bigint IS NULL OR occurred_at < sb_ts(?))
-                AND (?::bigint IS NULL OR (occurred_at, id) < (sb_ts(?), ?::uuid))
+              WHERE (:actor::text IS NULL OR actor = :actor) AND (:action::text IS NULL OR action = :action)
+                AND (:resource::text IS NULL OR resource = :resource)
+                AND (:correlation::uuid IS NULL OR correlation_id = :correlation)
+                AND (:since::bigint IS NULL OR occurred_at >= sb_ts(:since))
+                AND (:until::bigint IS NULL OR occurred_at < sb_ts(:until))
+                AND (:after::bigint IS NULL OR (occurred_at, id) < (sb_ts(:after), ?::uuid))
               ORDER BY occurred_at DESC, id DESC
               LIMIT ?) page
         JOIN (SELECT *, call_id AS request_id FROM audit_events) e ON e.id = page.id)"_s +
@@ -58,11 +76,15 @@ domain::Page<api::AuditEvent> audit_events::list(Transaction &tx, const AuditFil
     tx.planForTheseValues();
     const auto afterTime = page.after ? std::optional(page.after->time) : std::nullopt;
     const auto afterId = page.after ? std::optional(page.after->id) : std::nullopt;
-    const auto rows =
-        tx.query(listEvents, {filter.actor, filter.actor, filter.action, filter.action,
-                              filter.resource, filter.resource, filter.correlationId,
-                              filter.correlationId, filter.since, filter.since, filter.until,
-                              filter.until, afterTime, afterTime, afterId, page.limit + 1});
+    const auto rows = tx.query(listEvents, {{"actor", filter.actor},
+                                            {"action", filter.action},
+                                            {"resource", filter.resource},
+                                            {"correlation", filter.correlationId},
+                                            {"since", filter.since},
+                                            {"until", filter.until},
+                                            {"after", afterTime},
+                                            afterId,
+                                            page.limit + 1});
     domain::Page<api::AuditEvent> events;
     for (const Row &row : rows) {
         if (events.items.size() == static_cast<std::size_t>(page.limit)) {
@@ -80,7 +102,7 @@ domain::KeyPage<api::AuditActor> audit_events::listActors(Transaction &tx,
     // Jumps from actor to actor in an index. DISTINCT would read every event.
     static const QString listActors = uR"(
         WITH RECURSIVE known (actor, place) AS (
-            (SELECT actor, 1 FROM audit_events WHERE ?::text IS NULL OR actor > ?::text
+            (SELECT actor, 1 FROM audit_events WHERE :after::text IS NULL OR actor > :after
              ORDER BY actor LIMIT 1)
             UNION ALL
             SELECT (SELECT next.actor FROM audit_events next WHERE next.actor > known.actor
@@ -93,9 +115,9 @@ domain::KeyPage<api::AuditActor> audit_events::listActors(Transaction &tx,
 
     tx.planForTheseValues();
     const auto after = page.after ? std::optional(page.after->at(0)) : std::nullopt;
-    return keyPageOf(objectsFrom<api::AuditActor>(tx.query(listActors, {after, after, page.limit})),
-                     page.limit,
-                     [](const api::AuditActor &last) { return QStringList{last.actor}; });
+    return keyPageOf(
+        objectsFrom<api::AuditActor>(tx.query(listActors, {{"after", after}, page.limit})),
+        page.limit, [](const api::AuditActor &last) { return QStringList{last.actor}; });
 }
 
 } // namespace sb::storage

@@ -4,6 +4,7 @@
 #include "server/platform/common/key_page.h"
 #include "server/platform/common/page.h"
 #include "server/platform/database/transaction.h"
+#include "server/platform/transactions/caller_repository.h"
 #include "shared/api/audit_event.h"
 
 #include <optional>
@@ -52,6 +53,11 @@ namespace audit_events {
 /// Oldest event first. The database sets id, order and time. A null correlation id becomes a
 /// random one.
 void insert(Transaction &tx, std::span<const api::AuditEvent> events);
+/// Like `insert`, and returns what the session or token of the caller allows after any wait of the
+/// insert. Returns nullopt if it has ended.
+[[nodiscard]] std::optional<LoginRights>
+insertAndFindRights(Transaction &tx, std::span<const api::AuditEvent> events,
+                    const domain::Caller &caller);
 /// Newest first, keyset (occurred_at, id).
 [[nodiscard]] domain::Page<api::AuditEvent> list(Transaction &tx, const AuditFilter &filter,
                                                  const domain::PageRequest &page);

@@ -1,6 +1,7 @@
 #include "server/platform/transactions/audit_log.h"
 
 #include "server/platform/transactions/audit_event_repository.h"
+#include "server/platform/transactions/current_actor.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
@@ -57,8 +58,8 @@ QString userResource(const QUuid &userId)
     return u"user:"_s + core::toText(userId);
 }
 
-void AuditLog::append(storage::Transaction &tx, const domain::CallContext &call,
-                      std::span<const AuditEvent> events) const
+std::vector<api::AuditEvent> AuditLog::rowsOf(const domain::CallContext &call,
+                                              std::span<const AuditEvent> events) const
 {
     std::vector<api::AuditEvent> rows;
     rows.reserve(events.size());
@@ -76,7 +77,19 @@ void AuditLog::append(storage::Transaction &tx, const domain::CallContext &call,
                                 .status = event.status,
                                 .decidedAfter = event.decidedAfter});
     }
-    storage::audit_events::insert(tx, rows);
+    return rows;
+}
+
+core::Result<void> AuditLog::append(storage::Transaction &tx, const domain::CallContext &call,
+                                    std::span<const AuditEvent> events) const
+{
+    const auto rows = rowsOf(call, events);
+    if (tx.isCallerRead() || !hasLogin(call.actor)) {
+        storage::audit_events::insert(tx, rows);
+        return {};
+    }
+    return checkRightsKept(call.actor,
+                           storage::audit_events::insertAndFindRights(tx, rows, call.actor));
 }
 
 void AuditLog::announce() const
@@ -118,7 +131,7 @@ void AuditLog::appendAlone(const storage::Database &database, const domain::Call
 {
     storage::Transaction tx(database.connection());
     forget();
-    append(tx, call, {&event, 1});
+    storage::audit_events::insert(tx, rowsOf(call, {&event, 1}));
     tx.commit();
     announce();
 }

@@ -5,11 +5,12 @@
 #include "server/platform/common/token_buckets.h"
 #include "server/platform/database/database.h"
 #include "shared/api/audit_event.h"
-#include "shared/core/error.h"
+#include "shared/core/result.h"
 
 #include <chrono>
 #include <optional>
 #include <span>
+#include <vector>
 
 #include <QJsonObject>
 #include <QString>
@@ -68,9 +69,12 @@ public:
     /// `observer` must outlive this object.
     explicit AuditLog(AuditObserver *observer = nullptr) : m_observer(observer) {}
 
-    /// Oldest event first.
-    void append(storage::Transaction &tx, const domain::CallContext &call,
-                std::span<const AuditEvent> events) const;
+    /// Writes the rows of a change, oldest event first. The same statement reads the caller again,
+    /// unless the change has called `currentActor`. Returns the errors of `checkRightsKept`, after
+    /// which the transaction must be rolled back.
+    [[nodiscard]] core::Result<void> append(storage::Transaction &tx,
+                                            const domain::CallContext &call,
+                                            std::span<const AuditEvent> events) const;
 
     /// Audits a rejected call as `denied`, with the error code in the metadata. This covers every
     /// 403 and all errors with an `auditAction`, such as conflicts on a decision and spent wraps.
@@ -90,6 +94,10 @@ public:
     void forget() const;
 
 private:
+    /// Also notes the rows for announce().
+    [[nodiscard]] std::vector<api::AuditEvent> rowsOf(const domain::CallContext &call,
+                                                      std::span<const AuditEvent> events) const;
+
     AuditObserver *m_observer;
     mutable TokenBuckets m_refusals{120};
 };

@@ -67,20 +67,37 @@ const QString fromLiveTokens =
     FROM api_tokens t JOIN users u ON u.id = t.user_id)"_s +
     joinGrants + u" WHERE t.revoked_at IS NULL AND t.expires_at > now() AND u.enabled"_s;
 
+std::optional<QSet<QString>> tokenPermissionsFrom(const Row &row)
+{
+    if (row.isNull("token_permissions"_L1))
+        return std::nullopt;
+    const QStringList permissions = row.textList("token_permissions"_L1);
+    return QSet<QString>(permissions.begin(), permissions.end());
+}
+
 domain::Caller tokenIdentityFrom(const std::vector<Row> &rows)
 {
     domain::Caller identity = personFrom(rows);
     const Row &row = rows.front();
     identity.tokenId = row.uuid("token_id"_L1);
     identity.tokenName = row.text("token_name"_L1);
-    if (!row.isNull("token_permissions"_L1)) {
-        const QStringList permissions = row.textList("token_permissions"_L1);
-        identity.tokenPermissions = QSet<QString>(permissions.begin(), permissions.end());
-    }
+    identity.tokenPermissions = tokenPermissionsFrom(row);
     return identity;
 }
 
 } // namespace
+
+std::optional<LoginRights> loginRightsFrom(const std::vector<Row> &rows)
+{
+    if (rows.empty())
+        return std::nullopt;
+    LoginRights rights{.tokenPermissions = tokenPermissionsFrom(rows.front())};
+    for (const Row &row : rows) {
+        if (!row.isNull("grant_id"_L1))
+            rights.grants.push_back(grantFrom(row));
+    }
+    return rights;
+}
 
 std::optional<domain::Caller> callers::findBySession(Transaction &tx, const QUuid &sessionId,
                                                      const QUuid &userId)

@@ -6,8 +6,10 @@
 #include "server/platform/database/transaction.h"
 
 #include <optional>
+#include <vector>
 
 #include <QByteArray>
+#include <QSet>
 #include <QUuid>
 
 namespace sb::storage {
@@ -27,6 +29,16 @@ struct TokenIdentity
     /// The last recorded use is at least a minute old.
     bool useIsDue = false;
 };
+
+struct LoginRights
+{
+    std::vector<domain::Grant> grants = {};
+    /// nullopt: no token limits the grants.
+    std::optional<QSet<QString>> tokenPermissions = {};
+};
+
+/// Reads the result of sb_rights_of_login.
+[[nodiscard]] std::optional<LoginRights> loginRightsFrom(const std::vector<Row> &rows);
 
 namespace callers {
 

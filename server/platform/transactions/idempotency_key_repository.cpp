@@ -4,39 +4,26 @@ namespace sb::storage {
 
 using namespace Qt::StringLiterals;
 
-bool idempotency_keys::lock(Transaction &tx, const IdempotencyKey &key, int waitMilliseconds)
+LockedKey idempotency_keys::lock(Transaction &tx, const IdempotencyKey &key, int waitMilliseconds)
 {
-    static const QString limitWait = u"SELECT set_config('lock_timeout', ?, true)"_s;
-    static const QString takeLock = uR"(
-        SELECT pg_advisory_xact_lock(hashtextextended(jsonb_build_array(?::text, ?::text, ?::text, ?::text)::text, 1)))"_s;
-    static const QString liftLimit = u"SELECT set_config('lock_timeout', '0', true)"_s;
+    static const QString lockKey = uR"(
+        SELECT fingerprint, status, answer, resource_id, entity_tag FROM sb_lock_idempotency_key(?, ?, ?, ?, ?))"_s;
 
-    tx.execute(limitWait, {QString::number(waitMilliseconds)});
+    std::optional<Row> row;
     try {
-        (void)tx.query(takeLock, {key.identity, key.method, key.path, key.key});
+        row = tx.queryRow(lockKey, {key.identity, key.method, key.path, key.key, waitMilliseconds});
     } catch (const StorageError &error) {
         if (error.sqlState() != "55P03"_L1)
             throw;
-        return false;
+        return {.isTimeout = true};
     }
-    tx.execute(liftLimit);
-    return true;
-}
-
-std::optional<KeptResponse> idempotency_keys::find(Transaction &tx, const IdempotencyKey &key)
-{
-    static const QString findAnswer = uR"(
-        SELECT fingerprint, status, answer, resource_id, entity_tag FROM idempotency_keys
-        WHERE identity = ? AND method = ? AND path = ? AND key = ? AND expires_at > now())"_s;
-
-    const auto row = tx.queryRow(findAnswer, {key.identity, key.method, key.path, key.key});
     if (!row)
-        return std::nullopt;
-    return KeptResponse{.fingerprint = row->bytes("fingerprint"_L1),
-                        .status = static_cast<int>(row->integer("status"_L1)),
-                        .body = row->optionalText("answer"_L1),
-                        .resourceId = row->text("resource_id"_L1),
-                        .entityTag = row->text("entity_tag"_L1)};
+        return {};
+    return {.response = KeptResponse{.fingerprint = row->bytes("fingerprint"_L1),
+                                     .status = static_cast<int>(row->integer("status"_L1)),
+                                     .body = row->optionalText("answer"_L1),
+                                     .resourceId = row->text("resource_id"_L1),
+                                     .entityTag = row->text("entity_tag"_L1)}};
 }
 
 void idempotency_keys::keep(Transaction &tx, const IdempotencyKey &key, const KeptResponse &answer,

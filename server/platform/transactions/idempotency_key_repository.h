@@ -31,12 +31,18 @@ struct KeptResponse
     QString entityTag = {};
 };
 
+struct LockedKey
+{
+    /// Another call has held the lock for too long. The transaction is unusable.
+    bool isTimeout = false;
+    /// The response to an earlier call with the key.
+    std::optional<KeptResponse> response = {};
+};
+
 namespace idempotency_keys {
 
-/// Blocks other calls with the same key until the transaction ends. Returns false if another
-/// call held the lock for all of `waitMilliseconds`. The transaction is unusable then.
-[[nodiscard]] bool lock(Transaction &tx, const IdempotencyKey &key, int waitMilliseconds);
-[[nodiscard]] std::optional<KeptResponse> find(Transaction &tx, const IdempotencyKey &key);
+/// Blocks other calls with the same key until the transaction ends.
+[[nodiscard]] LockedKey lock(Transaction &tx, const IdempotencyKey &key, int waitMilliseconds);
 void keep(Transaction &tx, const IdempotencyKey &key, const KeptResponse &answer, int seconds);
 
 } // namespace idempotency_keys

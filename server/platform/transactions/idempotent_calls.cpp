@@ -66,15 +66,16 @@ IdempotentCalls::performOnce(const domain::CallContext &call, const IdempotentCa
                                       .key = wanted.key};
     const QByteArray fingerprint = m_fingerprints.ofBody(wanted.body);
 
-    storage::EnclosingTransaction whole(m_database.connection());
+    storage::EnclosingTransaction whole(m_database.connection(), storage::FailedPart::UndoesAll);
     storage::Transaction &tx = whole.transaction();
     m_auditLog.forget();
-    if (!storage::idempotency_keys::lock(tx, key, maxWaitMilliseconds))
+    const auto locked = storage::idempotency_keys::lock(tx, key, maxWaitMilliseconds);
+    if (locked.isTimeout)
         return failure(core::Error{.code = ErrorCode::InProgress,
                                    .message = u"The same call is still running. Try again."_s,
                                    .retryAfterSeconds = 1});
-    if (const auto kept = storage::idempotency_keys::find(tx, key))
-        return replay(*kept, fingerprint);
+    if (locked.response)
+        return replay(*locked.response, fingerprint);
     auto answer = run();
     if (!answer)
         return answer;

@@ -42,7 +42,8 @@ public:
     {}
 
     /// Calls `run` unless a response is stored. Everything that `run` writes through UnitOfWork is
-    /// committed together with the response. Errors are not stored.
+    /// committed together with the response. Errors are not stored. If a change fails, `run` must
+    /// fail.
     ///
     /// Returns InProgress when the same call is still running after 5 s. Returns
     /// IdempotencyMismatch when the key was used with another body. Returns AlreadyDone when the

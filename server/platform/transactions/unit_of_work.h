@@ -161,7 +161,7 @@ private:
     template <typename Change> auto writeOnce(const domain::CallContext &call, Change &change) const
     {
         using Outcome = std::invoke_result_t<Change &, storage::Transaction &>;
-        using ApiResult = core::Result<decltype(std::declval<Outcome &>()->value)>;
+        using Returned = core::Result<decltype(std::declval<Outcome &>()->value)>;
         core::Error refusal;
         {
             storage::Transaction tx(m_database.connection());
@@ -170,8 +170,7 @@ private:
                 m_auditLog.forget();
             Outcome outcome = change(tx);
             if (outcome && !eventsOf(*outcome).empty()) {
-                m_auditLog.append(tx, call, eventsOf(*outcome));
-                if (const auto may = checkCallerAgain(tx, call); !may)
+                if (const auto may = m_auditLog.append(tx, call, eventsOf(*outcome)); !may)
                     outcome = core::failure(may);
             }
             if (outcome) {
@@ -181,15 +180,15 @@ private:
                 // Waiting calls only depend on audited changes.
                 if (m_observer && !tx.isJoined() && !eventsOf(*outcome).empty())
                     m_observer->committed();
-                return ApiResult(std::move(outcome->value));
+                return Returned(std::move(outcome->value));
             }
             refusal = outcome.error();
         } // rolled back here, so that the rejection is audited in its own transaction
         if (m_database.isEnclosed())
-            return ApiResult(core::failure(std::move(refusal)));
+            return Returned(core::failure(std::move(refusal)));
         m_auditLog.appendRefusal(m_database, call, refusal);
         refusal.audited = true;
-        return ApiResult(core::failure(std::move(refusal)));
+        return Returned(core::failure(std::move(refusal)));
     }
 
     const storage::Database &m_database;

@@ -21,26 +21,17 @@ public:
     list(const domain::CallContext &call, const storage::RequestFilter &filter,
          const domain::PageRequest &page) const;
 
-    /// Like `get`, but with everything that is stored, without the history, and in a transaction
+    /// Like `get`, but with everything that is stored, and in a transaction
     /// that may have changed the request.
     [[nodiscard]] core::Result<domain::AccessRequest>
-    details(storage::Transaction &tx, const domain::CallContext &call, const QUuid &id) const;
-    /// The same for a request that the caller has submitted in this transaction and that waits for
-    /// votes. Does not read it again.
-    [[nodiscard]] domain::AccessRequest detailsOfNew(storage::Transaction &tx,
-                                                     const domain::CallContext &call,
-                                                     const domain::AccessRequest &submitted) const;
+    details(storage::Transaction &tx, const domain::CallContext &call, const QUuid &id,
+            storage::RequestExtras extras = storage::RequestExtras::None) const;
 
 private:
-    [[nodiscard]] core::Result<api::AccessRequest> find(const domain::CallContext &call,
-                                                        const QUuid &id) const;
     [[nodiscard]] static domain::AccessRequest complete(storage::OpenedRequest opened,
-                                                        const domain::Caller &caller,
-                                                        const storage::RequestWarnings &standing);
-    static void addActions(const domain::Caller &caller, storage::OpenedRequest &opened,
-                           const domain::ValueTraces &values);
-    static void addWarnings(storage::OpenedRequest &opened,
-                            const storage::RequestWarnings &standing);
+                                                        const domain::Caller &caller);
+    static void addActions(const domain::Caller &caller, storage::OpenedRequest &opened);
+    static void addWarnings(storage::OpenedRequest &opened);
 
     const UnitOfWork &m_unitOfWork;
 };

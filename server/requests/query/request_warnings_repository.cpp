@@ -103,113 +103,106 @@ const QString foreignValues = uR"(
     r.asked_values <> '[]' AND EXISTS (SELECT FROM open_asks a JOIN users u ON u.id = a.user_id
                                        WHERE a.request_id = r.id AND NOT u.enabled) AS colleague_disabled)"_s;
 
-/// What both a new request and an older one can have.
-const QString shared =
-    QStringList{rival, generatingAgent, removalAndUndo, foreignValues, unseen}.join(u", "_s);
+/// SQL column: the best that can be said of the agents for an open request `r`. NULL if there are
+/// none.
+const QString agentState = uR"(
+    CASE WHEN r.status NOT IN ('pending', 'approved') THEN NULL
+         WHEN EXISTS (SELECT)"_s +
+                           fromLiveAgents + uR"() THEN 'live'
+         WHEN EXISTS (SELECT FROM agents a WHERE )"_s +
+                           agentServes.arg(u"r.target_provider_type"_s, u"r.cluster_name"_s) +
+                           uR"() THEN 'offline'
+         WHEN EXISTS (SELECT FROM agents WHERE status <> 'revoked') THEN 'unfit' END AS agents)"_s;
 
-RequestWarnings sharedFrom(const Row &row)
-{
-    return {.hasRival = row.flag("rival"_L1),
-            .hasGeneratingAgent = row.flag("has_generating_agent"_L1),
-            .lacksAbleAgent = row.flag("lacks_able_agent"_L1),
-            .isChangedSince = row.flag("changed_since"_L1),
-            .hasRequesterAccess = row.flag("requester_has_access"_L1),
-            .isColleagueDisabled = row.flag("colleague_disabled"_L1),
-            .isUnseen = row.flag("unseen"_L1)};
-}
+/// SQL column: the ValueTraces of request `r`. Nobody can have used a value of a pending request.
+const QString traces = u"CASE WHEN r.status <> 'pending' THEN (SELECT to_json(t) FROM ("_s +
+                       selectTraces.arg(u"r.id"_s, QString()) + u") t) END AS traces"_s;
 
 const QString mayRequest = uR"(
     EXISTS (SELECT FROM held_roles g JOIN roles o ON o.id = g.role_id
             WHERE g.user_id = r.requester_id AND jsonb_exists(o.permissions, 'secret.request')
               AND sb_scope_covers(g.scope, r)) AS may_request)"_s;
 
-RequestWarnings standingFrom(const Row &row)
-{
-    RequestWarnings standing = sharedFrom(row);
-    standing.values = tracesFrom(row);
-    standing.isProjectArchived = row.flag("project_archived"_L1);
-    standing.isEnvironmentGone = row.flag("environment_gone"_L1);
-    standing.hasNewerChange = row.flag("newer_change"_L1);
-    standing.isHeldUp = row.flag("held_up"_L1);
-    standing.storeTrouble = row.text("store_trouble"_L1);
-    standing.valuesExpireAt = row.optionalTime("values_expire_at"_L1);
-    standing.mayRequesterRequest = row.flag("may_request"_L1);
-    return standing;
-}
+const QString ownerGone = uR"(
+    EXISTS (SELECT FROM projects p WHERE p.id = r.project_id AND p.status = 'archived') AS project_archived,
+    r.project_id IS NOT NULL AND r.environment <> ''
+        AND NOT EXISTS (SELECT FROM environments e WHERE e.project_id = r.project_id AND e.name = r.environment) AS environment_gone)"_s;
+
+const QString newerChange =
+    u"r.type = 'patch' AND EXISTS (SELECT "_s + samePatches +
+    u" AND n.status = 'executed' AND n.created_at > r.created_at) AS newer_change"_s;
+
+/// No index has both requester and project. So this reads at most the requester's last thousand
+/// requests, and calls nobody new who has that many. Changes can end in another order than they
+/// were requested, so it compares the newest ones.
+const QString history = uR"(
+    r.status = 'pending' AND r.project_id IS NOT NULL AND NOT EXISTS (
+        SELECT FROM (SELECT n.project_id, n.status, row_number() OVER (ORDER BY n.created_at DESC) AS place
+                     FROM access_requests n WHERE n.requester_id = r.requester_id AND n.created_at < r.created_at
+                     ORDER BY n.created_at DESC LIMIT 1000) AS n
+        WHERE n.place = 1000 OR (n.project_id = r.project_id AND n.status <> 'cancelled')) AS is_first,
+    CASE WHEN r.status = 'pending' THEN (
+        SELECT jsonb_build_object('at', sb_us(newest.finished_at), 'by', (
+                   SELECT coalesce(nullif(u.display_name, ''), u.email) FROM users u WHERE u.id = newest.requester_id))
+        FROM (SELECT n.finished_at, n.requester_id FROM access_requests n
+              WHERE n.effective_ref = r.effective_ref AND n.type = 'patch' AND n.status = 'executed'
+                AND n.target_provider_type = r.target_provider_type
+                AND (n.cluster_name = r.cluster_name) IS NOT FALSE AND (n.kv_mount = r.kv_mount) IS NOT FALSE
+              ORDER BY n.created_at DESC
+              LIMIT 20) AS newest
+        ORDER BY newest.finished_at DESC NULLS LAST
+        LIMIT 1) END AS last_change)"_s;
 
 } // namespace
 
-RequestWarnings request_warnings::find(Transaction &tx, const QUuid &requestId)
+QString request_warnings::columns(RequestExtras extras)
 {
-    static const QString findStanding =
-        uR"(
-        SELECT traces.used,
-               traces.kept,
-               EXISTS (SELECT FROM projects p WHERE p.id = r.project_id AND p.status = 'archived') AS project_archived,
-               r.project_id IS NOT NULL AND r.environment <> ''
-                   AND NOT EXISTS (SELECT FROM environments e
-                                   WHERE e.project_id = r.project_id AND e.name = r.environment) AS environment_gone,
-               r.type = 'patch' AND EXISTS (SELECT )"_s +
-        samePatches + uR"(
-                   AND n.status = 'executed' AND n.created_at > r.created_at) AS newer_change, )"_s +
-        valuesExpireAt + u" AS values_expire_at, "_s + storeTrouble + u", "_s + heldUp + u", "_s +
-        shared + u", "_s + mayRequest + uR"(
-        FROM access_requests r CROSS JOIN LATERAL ()"_s +
-        selectTraces.arg(u"r.id"_s, QString()) + u") traces WHERE r.id = ?"_s;
-
-    return standingFrom(tx.queryRow(findStanding, {requestId}).value());
+    QStringList list{rival,           newerChange,    unseen,
+                     generatingAgent, removalAndUndo, foreignValues,
+                     ownerGone,       mayRequest,     agentState,
+                     storeTrouble,    heldUp,         valuesExpireAt + u" AS values_expire_at"_s,
+                     traces};
+    if (extras == RequestExtras::ForRequester)
+        list += {askedTwice, quorumReachable};
+    if (extras == RequestExtras::ForVoter)
+        list += history;
+    return list.join(u", "_s);
 }
 
-NewRequest request_warnings::findNew(Transaction &tx, const QUuid &requestId)
+RequestWarnings request_warnings::from(const Row &row, RequestExtras extras)
 {
-    static const QString findNewRequest =
-        u"SELECT r.created_at, r.expires_at, "_s + agentColumns + u", "_s + shared + u", "_s +
-        askedTwice + u", "_s + quorumReachable + u" FROM access_requests r WHERE r.id = ?"_s;
-
-    const Row row = tx.queryRow(findNewRequest, {requestId}).value();
-    return {.createdAt = row.time("created_at"_L1),
-            .expiresAt = row.time("expires_at"_L1),
-            .hasLiveAgent = row.flag("has_live_agent"_L1),
-            .isUnserved = row.flag("is_unserved"_L1),
-            .isAskedTwice = row.flag("asked_twice"_L1),
-            .isQuorumReachable = row.flag("quorum_reachable"_L1),
-            .standing = sharedFrom(row)};
+    const bool isForRequester = extras == RequestExtras::ForRequester;
+    const QJsonObject values = row.jsonObject("traces"_L1);
+    return {
+        .values = {.areUsed = values["used"_L1].toBool(), .areKept = values["kept"_L1].toBool()},
+        .isProjectArchived = row.flag("project_archived"_L1),
+        .isEnvironmentGone = row.flag("environment_gone"_L1),
+        .hasNewerChange = row.flag("newer_change"_L1),
+        .hasRival = row.flag("rival"_L1),
+        .isHeldUp = row.flag("held_up"_L1),
+        .hasGeneratingAgent = row.flag("has_generating_agent"_L1),
+        .lacksAbleAgent = row.flag("lacks_able_agent"_L1),
+        .isChangedSince = row.flag("changed_since"_L1),
+        .hasRequesterAccess = row.flag("requester_has_access"_L1),
+        .isColleagueDisabled = row.flag("colleague_disabled"_L1),
+        .isUnseen = row.flag("unseen"_L1),
+        .storeTrouble = row.text("store_trouble"_L1),
+        .valuesExpireAt = row.optionalTime("values_expire_at"_L1),
+        .mayRequesterRequest = row.flag("may_request"_L1),
+        .hasLiveAgent = row.text("agents"_L1) == "live"_L1,
+        .isUnserved = row.text("agents"_L1) == "unfit"_L1,
+        .isAskedTwice = isForRequester && row.flag("asked_twice"_L1),
+        .isQuorumReachable = !isForRequester || row.flag("quorum_reachable"_L1)};
 }
 
-api::RequestHistory request_warnings::findHistory(Transaction &tx, const QUuid &requestId)
+api::RequestHistory request_warnings::historyFrom(const Row &row)
 {
-    // No index has both requester and project. So this reads at most the requester's last thousand
-    // requests, and calls nobody new who has that many. Changes can end in another order than they
-    // were requested, so it compares the newest ones.
-    static const QString findRequestHistory = uR"(
-        SELECT r.project_id IS NOT NULL AND (
-                   SELECT count(*) < 1000
-                          AND count(*) FILTER (WHERE n.project_id = r.project_id AND n.status <> 'cancelled') = 0
-                   FROM (SELECT n.project_id, n.status FROM access_requests n
-                         WHERE n.requester_id = r.requester_id AND n.created_at < r.created_at
-                         ORDER BY n.created_at DESC
-                         LIMIT 1000) AS n) AS is_first,
-               change.finished_at, coalesce(nullif(u.display_name, ''), u.email, '') AS changed_by
-        FROM access_requests r
-        LEFT JOIN LATERAL (
-            SELECT * FROM (
-                SELECT n.finished_at, n.requester_id FROM access_requests n
-                WHERE n.effective_ref = r.effective_ref AND n.type = 'patch' AND n.status = 'executed'
-                  AND n.target_provider_type = r.target_provider_type
-                  AND (n.cluster_name = r.cluster_name) IS NOT FALSE AND (n.kv_mount = r.kv_mount) IS NOT FALSE
-                ORDER BY n.created_at DESC
-                LIMIT 20) AS newest
-            ORDER BY newest.finished_at DESC NULLS LAST
-            LIMIT 1) AS change ON true
-        LEFT JOIN users u ON u.id = change.requester_id
-        WHERE r.id = ?)"_s;
-
-    const auto row = tx.queryRow(findRequestHistory, {requestId});
-    if (!row)
-        return {};
-    return {.isFirstForProject = row->flag("is_first"_L1),
-            .lastChangeAt = row->optionalTime("finished_at"_L1),
-            .lastChangeBy = row->text("changed_by"_L1)};
+    const QJsonObject change = row.jsonObject("last_change"_L1);
+    api::RequestHistory found{.isFirstForProject = row.flag("is_first"_L1),
+                              .lastChangeBy = change["by"_L1].toString()};
+    if (change["at"_L1].isDouble())
+        found.lastChangeAt = core::Timestamp{change["at"_L1].toInteger()};
+    return found;
 }
 
 bool request_warnings::hasChangedSince(Transaction &tx, const QUuid &requestId)

@@ -43,29 +43,36 @@ struct RequestWarnings
     std::optional<core::Timestamp> valuesExpireAt = {};
     /// The requester may still request this secret. Also holds for a disabled account.
     bool mayRequesterRequest = true;
-};
-
-/// What a request has at its start, and what is around it.
-struct NewRequest
-{
-    core::Timestamp createdAt = {};
-    core::Timestamp expiresAt = {};
-    /// As in OpenedRequest.
+    /// An agent that could run its job was seen within the last five minutes.
     bool hasLiveAgent = false;
+    /// There are agents, but none of them may run its job, online or not.
     bool isUnserved = false;
+
+    // The rest needs RequestExtras::ForRequester.
+
     /// For a read: the requester has another request for one of its keys that is still of use.
     bool isAskedTwice = false;
     /// Enough people can vote.
     bool isQuorumReachable = true;
-    RequestWarnings standing = {};
+};
+
+/// What takes too long to find for each read of a request.
+enum class RequestExtras {
+    None,
+    /// Two more warnings, for the response to a submission.
+    ForRequester,
+    /// The history, for somebody who may vote.
+    ForVoter
 };
 
 namespace request_warnings {
 
-[[nodiscard]] RequestWarnings find(Transaction &tx, const QUuid &requestId);
-/// For a request that this transaction has stored.
-[[nodiscard]] NewRequest findNew(Transaction &tx, const QUuid &requestId);
-[[nodiscard]] api::RequestHistory findHistory(Transaction &tx, const QUuid &requestId);
+/// Returns SQL columns about the request `r`.
+[[nodiscard]] QString columns(RequestExtras extras);
+[[nodiscard]] RequestWarnings from(const Row &row, RequestExtras extras);
+/// Needs RequestExtras::ForVoter.
+[[nodiscard]] api::RequestHistory historyFrom(const Row &row);
+
 /// Whether the server knows of a change of the secret after this executed patch.
 [[nodiscard]] bool hasChangedSince(Transaction &tx, const QUuid &requestId);
 

@@ -1,21 +1,15 @@
 #include "server/requests/submit/request_submission.h"
 
-#include "server/agents/agent_repository.h"
-#include "server/identity/roles/role_repository.h"
 #include "server/identity/users/user_repository.h"
-#include "server/inventory/secret_repository.h"
-#include "server/policies/policy_rule_repository.h"
 #include "server/policies/workflow_repository.h"
-#include "server/projects/environment_repository.h"
-#include "server/projects/project_repository.h"
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/decide/comment_rules.h"
 #include "server/requests/expiry.h"
 #include "server/requests/key_rules.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/submit/request_values.h"
+#include "server/requests/submit/secret_context.h"
 #include "server/requests/values/asked_value_rules.h"
-#include "server/requests/values/secret_wrap_repository.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/clock.h"
 #include "shared/core/json_pointer.h"
@@ -39,9 +33,6 @@ using domain::SecretWrap;
 using storage::Transaction;
 
 namespace {
-
-/// Limit for the clusters that are searched for a secret.
-constexpr int maxClusters = 1000;
 
 QStringList keyNames(const Submission &submission)
 {
@@ -275,6 +266,115 @@ QString attemptText(const Submission &submission)
         submission.targetProviderType, submission.targetSecretRef);
 }
 
+storage::SecretContext contextOf(Transaction &tx, const Submission &submission,
+                                 const domain::Location &sent)
+{
+    return storage::findSecretContext(tx, sent, submission.projectId,
+                                      submission.undoesId ? storage::KnownStores::Always
+                                                          : storage::KnownStores::IfNoneHolds);
+}
+
+Result<std::optional<QString>> clusterOf(Transaction &tx, const Submission &submission,
+                                         const domain::Location &sent,
+                                         const domain::StoreCandidates &stores)
+{
+    // A repeat reveal and kept values stay with the store of their first request, even if that had
+    // no name. A name that is filled in today could be that of another store.
+    if (sent.clusterName || submission.accessRequestId)
+        return sent.clusterName;
+    if (submission.correctsId && std::ranges::any_of(submission.values, &SubmittedValue::isKept)) {
+        if (const auto corrected = storage::requests::find(tx, *submission.correctsId))
+            return corrected->clusterName;
+    }
+    if (!submission.undoesId)
+        return domain::fillCluster(stores);
+    // If a store has no name, the change was written there, whatever a discovery has found since.
+    if (stores.known.contains(QString()))
+        return std::optional<QString>();
+    const auto filled = domain::fillCluster(stores);
+    if (!filled)
+        return failure(ErrorCode::ClusterAmbiguous,
+                       u"This change named no store, and there are several now. It cannot be "
+                       "undone. Request the old values as a new change."_s);
+    return filled;
+}
+
+Result<domain::ScopeTarget> targetAt(const Submission &submission, domain::Location location,
+                                     const storage::SecretContext &context)
+{
+    const bool isOwned = domain::winningClaim(context.claims, location) != nullptr;
+    auto owner = domain::completeBelonging(belongingOf(submission), location, context.claims);
+    if (!owner)
+        return failure(owner);
+    const auto [project, environments] = context.projects.value(owner->projectId.value_or(QUuid()));
+    if (owner->environment)
+        owner->environment = domain::spelledAsStored(*owner->environment, environments.keys());
+    if (const auto exists = domain::checkBelonging(*owner, project, environments.keys()); !exists)
+        return failure(exists);
+    if (owner->environment) {
+        const storage::EnvironmentFacts environment = environments.value(*owner->environment);
+        owner->environmentType = environment.type;
+        // An environment that claims locations accepts only these. Otherwise its grants and rules
+        // could be used for any other location.
+        if (!isOwned && environment.hasTargets)
+            return failure(ErrorCode::EnvironmentMismatch,
+                           u"This secret does not belong to this environment."_s,
+                           u"/environment"_s);
+    }
+    return domain::ScopeTarget{.projectId = owner->projectId,
+                               .environment = owner->environment,
+                               .location = std::move(location),
+                               .isOwned = isOwned,
+                               .environmentType = owner->environmentType};
+}
+
+Result<ResolvedSubmission> resolveAt(Transaction &tx, const Submission &submission,
+                                     domain::Location location,
+                                     const storage::SecretContext &context)
+{
+    const auto cluster = clusterOf(tx, submission, location, context.stores);
+    if (!cluster)
+        return failure(cluster);
+    location.clusterName = *cluster;
+    const auto target = targetAt(submission, std::move(location), context);
+    if (!target)
+        return failure(target);
+    auto [policies, workflows] = storage::workflows::listWithPolicies(tx);
+    return ResolvedSubmission{.place = *target,
+                              .resolution = domain::resolvePolicy(std::move(policies), workflows,
+                                                                  *target, submission.type)};
+}
+
+/// Returns whether the caller may request any location that the submission can refer to. The errors
+/// of resolve() reveal which secrets exist and who owns them. Other callers therefore only get
+/// MissingPermission.
+bool mayMeanTheirOwn(const domain::CallContext &call, const Submission &submission,
+                     const domain::Location &sent, const storage::SecretContext &context)
+{
+    std::vector<domain::Location> locations{sent};
+    if (!sent.clusterName) {
+        const QStringList clusters = domain::storesMeant(context.stores);
+        if (!clusters.isEmpty())
+            locations.clear();
+        for (const QString &cluster : clusters) {
+            locations.push_back(sent);
+            locations.back().clusterName = cluster;
+        }
+    }
+    domain::ProjectEnvironment named = belongingOf(submission);
+    if (named.projectId && named.environment) {
+        const auto environments = context.projects.value(*named.projectId).environments;
+        if (environments.contains(*named.environment))
+            named.environmentType = environments.value(*named.environment).type;
+    }
+    return std::any_of(locations.begin(), locations.end(), [&](const domain::Location &location) {
+        const auto places = domain::placesMeant(named, location, context.claims);
+        return std::any_of(places.begin(), places.end(), [&](const domain::ScopeTarget &place) {
+            return domain::holdsFor(call.actor, model::permissions::secretRequest, place);
+        });
+    });
+}
+
 } // namespace
 
 AccessRequest requestAt(const domain::ScopeTarget &place, const Submission &submission,
@@ -319,11 +419,11 @@ Result<AccessRequest> RequestSubmission::submit(const domain::CallContext &call,
         }
         if (const auto room = checkRoom(tx, *request, *wraps); !room)
             return failure(room);
-        for (AuditEvent &event : store(tx, *request, *wraps))
-            events.push_back(std::move(event));
-        auto details = domain::approvesItself(request->snapshot)
-                           ? m_query.details(tx, call, requestId)
-                           : Result<AccessRequest>(m_query.detailsOfNew(tx, call, *request));
+        const auto stored = store(tx, *request, *wraps);
+        if (!stored)
+            return failure(stored);
+        events.insert(events.end(), stored->begin(), stored->end());
+        auto details = m_query.details(tx, call, requestId, storage::RequestExtras::ForRequester);
         if (!details)
             return failure(details);
         if (details->accessRequestId && details->isPending())
@@ -370,121 +470,7 @@ Result<ResolvedSubmission> RequestSubmission::resolve(Transaction &tx,
     auto location = domain::locationOf(targetOf(submission));
     if (!location)
         return failure(location);
-    return resolveAt(tx, submission, std::move(*location));
-}
-
-domain::StoreCandidates RequestSubmission::storesFor(Transaction &tx,
-                                                     const domain::Location &sent) const
-{
-    domain::StoreCandidates stores{.holding = storage::secrets::clustersHolding(
-                                       tx, sent.providerType, sent.effectiveRef, maxClusters)};
-    if (stores.holding.isEmpty())
-        stores.known = storage::agents::storeNames(tx, sent.providerType);
-    return stores;
-}
-
-Result<std::optional<QString>> RequestSubmission::clusterOf(Transaction &tx,
-                                                            const Submission &submission,
-                                                            const domain::Location &sent) const
-{
-    // A further look and kept values stay with the store of their first request, even if that had
-    // no name. A name that is filled in today could be that of another store.
-    if (sent.clusterName || submission.accessRequestId)
-        return sent.clusterName;
-    if (submission.correctsId && std::ranges::any_of(submission.values, &SubmittedValue::isKept)) {
-        if (const auto corrected = storage::requests::find(tx, *submission.correctsId))
-            return corrected->clusterName;
-    }
-    if (!submission.undoesId)
-        return domain::fillCluster(storesFor(tx, sent));
-    // If a store has no name, the change was written there, whatever a discovery has found since.
-    if (storage::agents::storeNames(tx, sent.providerType).contains(QString()))
-        return std::optional<QString>();
-    const auto filled = domain::fillCluster(storesFor(tx, sent));
-    if (!filled)
-        return failure(ErrorCode::ClusterAmbiguous,
-                       u"This change named no store, and there are several now. It cannot be "
-                       "undone. Request the old values as a new change."_s);
-    return filled;
-}
-
-Result<ResolvedSubmission> RequestSubmission::resolveAt(Transaction &tx,
-                                                        const Submission &submission,
-                                                        domain::Location location) const
-{
-    const auto cluster = clusterOf(tx, submission, location);
-    if (!cluster)
-        return failure(cluster);
-    location.clusterName = *cluster;
-    const auto claims =
-        storage::environments::listClaims(tx, location.providerType, location.effectiveRef);
-    const bool isOwned = domain::winningClaim(claims, location) != nullptr;
-    auto belonging = domain::completeBelonging(belongingOf(submission), location, claims);
-    if (!belonging)
-        return failure(belonging);
-    if (belonging->projectId || belonging->environment) {
-        const auto project = belonging->projectId
-                                 ? storage::projects::find(tx, *belonging->projectId)
-                                 : std::nullopt;
-        const auto types = project ? storage::environments::typesByName(tx, project->id)
-                                   : storage::EnvironmentTypes();
-        const QStringList environments = types.keys();
-        if (belonging->environment)
-            belonging->environment = domain::spelledAsStored(*belonging->environment, environments);
-        const auto exists = domain::checkBelonging(*belonging, project, environments);
-        if (!exists)
-            return failure(exists);
-        if (belonging->environment)
-            belonging->environmentType = types.value(*belonging->environment);
-        // An environment that claims locations accepts only these. Otherwise its grants and rules
-        // could be used for any other location.
-        if (!isOwned && belonging->environment &&
-            storage::environments::hasTargets(tx, *belonging->projectId, *belonging->environment))
-            return failure(ErrorCode::EnvironmentMismatch,
-                           u"This secret does not belong to this environment."_s,
-                           u"/environment"_s);
-    }
-    ResolvedSubmission resolved{.place = {.projectId = belonging->projectId,
-                                          .environment = belonging->environment,
-                                          .location = std::move(location),
-                                          .isOwned = isOwned,
-                                          .environmentType = belonging->environmentType}};
-    resolved.resolution =
-        domain::resolvePolicy(storage::policies::listInOrder(tx), storage::workflows::list(tx),
-                              resolved.place, submission.type);
-    return resolved;
-}
-
-/// Returns whether the caller may request any location that the submission can refer to. The errors
-/// of resolve() reveal which secrets exist and who owns them. Other callers therefore only get
-/// MissingPermission.
-bool RequestSubmission::mayMeanTheirOwn(Transaction &tx, const domain::CallContext &call,
-                                        const Submission &submission,
-                                        const domain::Location &sent) const
-{
-    std::vector<domain::Location> locations{sent};
-    if (!sent.clusterName) {
-        const QStringList clusters = domain::storesMeant(storesFor(tx, sent));
-        if (!clusters.isEmpty())
-            locations.clear();
-        for (const QString &cluster : clusters) {
-            locations.push_back(sent);
-            locations.back().clusterName = cluster;
-        }
-    }
-    const auto claims = storage::environments::listClaims(tx, sent.providerType, sent.effectiveRef);
-    domain::ProjectEnvironment named = belongingOf(submission);
-    if (named.projectId && named.environment) {
-        const auto types = storage::environments::typesByName(tx, *named.projectId);
-        if (const auto type = types.find(*named.environment); type != types.end())
-            named.environmentType = *type;
-    }
-    return std::any_of(locations.begin(), locations.end(), [&](const domain::Location &location) {
-        const auto places = domain::placesMeant(named, location, claims);
-        return std::any_of(places.begin(), places.end(), [&](const domain::ScopeTarget &place) {
-            return domain::holdsFor(call.actor, model::permissions::secretRequest, place);
-        });
-    });
+    return resolveAt(tx, submission, *location, contextOf(tx, submission, *location));
 }
 
 Result<AccessRequest> RequestSubmission::authorizeAndResolve(Transaction &tx,
@@ -493,10 +479,11 @@ Result<AccessRequest> RequestSubmission::authorizeAndResolve(Transaction &tx,
                                                              const Submission &submission,
                                                              const domain::Location &sent) const
 {
-    const auto resolved = resolveAt(tx, submission, sent);
+    const auto context = contextOf(tx, submission, sent);
+    const auto resolved = resolveAt(tx, submission, sent, context);
     const bool isAllowed =
         resolved ? domain::holdsFor(call.actor, model::permissions::secretRequest, resolved->place)
-                 : mayMeanTheirOwn(tx, call, submission, sent);
+                 : mayMeanTheirOwn(call, submission, sent, context);
     if (!isAllowed)
         return auditedRefusal(
             {.code = ErrorCode::MissingPermission,
@@ -520,13 +507,6 @@ Result<AccessRequest> RequestSubmission::authorizeAndResolve(Transaction &tx,
     auto request = m_looks.underAccess(tx, call, std::move(wanted));
     if (!request)
         return request;
-    // Since the workflow was read, another transaction may have removed the role from it and
-    // deleted the role.
-    for (const api::ApproverGroup &group : api::groupsOf(*rules)) {
-        if (!group.roleId.isNull() && !storage::roles::lockForUse(tx, group.roleId))
-            return failure(ErrorCode::Conflict,
-                           u"The workflow has just changed. Send the request again."_s);
-    }
     // This request is approved on submission. A concurrent transaction that disables the requester
     // cannot see it yet and so cannot stop it. The lock orders the two transactions.
     if (domain::approvesItself(request->snapshot))
@@ -565,16 +545,20 @@ Result<void> RequestSubmission::checkRoom(Transaction &tx, const AccessRequest &
         .retryAfterSeconds = secondsUntilRoom});
 }
 
-std::vector<AuditEvent> RequestSubmission::store(Transaction &tx, const AccessRequest &request,
-                                                 const std::vector<SecretWrap> &wraps) const
+Result<std::vector<AuditEvent>> RequestSubmission::store(Transaction &tx,
+                                                         const AccessRequest &request,
+                                                         const std::vector<SecretWrap> &wraps) const
 {
-    storage::requests::insert(tx, request,
-                              domain::pendingTtlSeconds(request.snapshot, request.type));
+    const qint64 wrapTtl = std::min(request.snapshot.wrapTtlCreatedSeconds, domain::maxTtlSeconds);
+    // Since the workflow was read, another transaction may have removed a role from it and deleted
+    // the role.
+    if (!storage::requests::insert(
+            tx, request, domain::pendingTtlSeconds(request.snapshot, request.type), wraps, wrapTtl))
+        return failure(ErrorCode::Conflict,
+                       u"The workflow has just changed. Send the request again."_s);
     std::vector<AuditEvent> events{
         requestEvent(u"request.submit"_s, request.id,
                      submitMetadata(request, static_cast<std::size_t>(request.targetKeys.size())))};
-    const qint64 wrapTtl = std::min(request.snapshot.wrapTtlCreatedSeconds, domain::maxTtlSeconds);
-    storage::wraps::insert(tx, wraps, wrapTtl);
     for (const SecretWrap &wrap : wraps)
         events.push_back(wrapCreated(wrap, wrapTtl));
     for (AuditEvent &event : m_asks.open(tx, request))

@@ -85,17 +85,6 @@ private:
     [[nodiscard]] core::Result<std::vector<domain::SecretWrap>>
     sealAll(const domain::CallContext &call, const QUuid &requestId,
             const Submission &submission) const;
-    [[nodiscard]] domain::StoreCandidates storesFor(storage::Transaction &tx,
-                                                    const domain::Location &sent) const;
-    [[nodiscard]] core::Result<std::optional<QString>>
-    clusterOf(storage::Transaction &tx, const Submission &submission,
-              const domain::Location &sent) const;
-    [[nodiscard]] core::Result<ResolvedSubmission> resolveAt(storage::Transaction &tx,
-                                                             const Submission &submission,
-                                                             domain::Location location) const;
-    [[nodiscard]] bool mayMeanTheirOwn(storage::Transaction &tx, const domain::CallContext &call,
-                                       const Submission &submission,
-                                       const domain::Location &sent) const;
     [[nodiscard]] core::Result<domain::AccessRequest>
     authorizeAndResolve(storage::Transaction &tx, const domain::CallContext &call,
                         const QUuid &requestId, const Submission &submission,
@@ -104,9 +93,9 @@ private:
     [[nodiscard]] core::Result<void> checkRoom(storage::Transaction &tx,
                                                const domain::AccessRequest &request,
                                                const std::vector<domain::SecretWrap> &wraps) const;
-    [[nodiscard]] std::vector<AuditEvent> store(storage::Transaction &tx,
-                                                const domain::AccessRequest &request,
-                                                const std::vector<domain::SecretWrap> &wraps) const;
+    [[nodiscard]] core::Result<std::vector<AuditEvent>>
+    store(storage::Transaction &tx, const domain::AccessRequest &request,
+          const std::vector<domain::SecretWrap> &wraps) const;
 
     const UnitOfWork &m_unitOfWork;
     crypto::Kms &m_kms;

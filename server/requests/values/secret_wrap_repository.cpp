@@ -52,6 +52,21 @@ std::optional<domain::SecretWrap> maybeWrap(const std::optional<Row> &row)
     return row ? std::optional(wrapFrom(*row)) : std::nullopt;
 }
 
+const RowInserts insertWraps(u"INSERT INTO secret_wraps (id, request_id, key_name, "
+                             u"encrypted_value, nonce, data_key_ciphertext, kms_key_id, "
+                             "byte_length, expires_at) VALUES "_s,
+                             u"(?, ?, ?, ?, ?, ?, ?, ?, "_s + endOfLifetime + u')');
+
+std::vector<SqlValue> valuesOf(std::span<const domain::SecretWrap> wraps, const Lifetime &lifetime)
+{
+    std::vector<SqlValue> values;
+    for (const domain::SecretWrap &wrap : wraps)
+        values.insert(values.end(), {wrap.id, wrap.requestId, wrap.keyName, wrap.encryptedValue,
+                                     wrap.nonce, wrap.dataKeyCiphertext, wrap.kmsKeyId,
+                                     wrap.byteLength, lifetime.start, lifetime.seconds});
+    return values;
+}
+
 } // namespace
 
 domain::ValueTraces tracesFrom(const Row &row)
@@ -61,18 +76,14 @@ domain::ValueTraces tracesFrom(const Row &row)
 
 void wraps::insert(Transaction &tx, std::span<const domain::SecretWrap> wraps, qint64 ttlSeconds)
 {
-    static const RowInserts insertWraps(
-        u"INSERT INTO secret_wraps (id, request_id, key_name, encrypted_value, nonce, "
-        u"data_key_ciphertext, kms_key_id, "
-        "byte_length, expires_at) VALUES "_s,
-        u"(?, ?, ?, ?, ?, ?, ?, ?, now() + ?::bigint * interval '1 second')"_s);
+    insertWraps.run(tx, valuesOf(wraps, {.seconds = ttlSeconds}));
+}
 
-    std::vector<SqlValue> values;
-    for (const domain::SecretWrap &wrap : wraps)
-        values.insert(values.end(),
-                      {wrap.id, wrap.requestId, wrap.keyName, wrap.encryptedValue, wrap.nonce,
-                       wrap.dataKeyCiphertext, wrap.kmsKeyId, wrap.byteLength, ttlSeconds});
-    insertWraps.run(tx, values);
+std::vector<Row> wraps::insertWith(Transaction &tx, std::span<const domain::SecretWrap> wraps,
+                                   const Lifetime &lifetime, const QString &statement,
+                                   std::span<const SqlValue> statementValues)
+{
+    return insertWraps.runWith(tx, valuesOf(wraps, lifetime), statement, statementValues);
 }
 
 qint64 wraps::bytesStoredFor(Transaction &tx, const QUuid &requesterId)
@@ -101,9 +112,9 @@ std::optional<domain::SecretWrap> wraps::findForUpdate(Transaction &tx, const QU
 domain::ValueTraces wraps::lockTraces(Transaction &tx, const QUuid &requestId)
 {
     // Locks first, so that each row is read as the last writer left it.
-    static const QString lockThenCount = selectTraces.arg(u"?"_s, u"ORDER BY id FOR UPDATE"_s);
+    static const QString lockThenCount = selectTraces.arg(u":id"_s, u"ORDER BY id FOR UPDATE"_s);
 
-    return tracesFrom(tx.queryRow(lockThenCount, {requestId, requestId}).value());
+    return tracesFrom(tx.queryRow(lockThenCount, {{"id", requestId}}).value());
 }
 
 std::vector<domain::SecretWrap> wraps::listByRequest(Transaction &tx, const QUuid &requestId)
@@ -168,30 +179,23 @@ bool wraps::consumeByCall(Transaction &tx, const QUuid &id, const QUuid &userId,
 
 void wraps::extendExpiry(Transaction &tx, const QUuid &requestId, qint64 atLeastSeconds)
 {
+    // `shredded_at IS NULL` means the same, but would let PostgreSQL read the index of all stored
+    // values.
     static const QString liftExpiry = uR"(
         UPDATE secret_wraps
         SET expires_at = greatest(expires_at, now() + ?::bigint * interval '1 second')
-        WHERE request_id = ? AND shredded_at IS NULL)"_s;
+        WHERE request_id = ? AND encrypted_value IS NOT NULL)"_s;
 
     tx.execute(liftExpiry, {atLeastSeconds, requestId});
 }
 
-void wraps::setExpiry(Transaction &tx, const QUuid &requestId, qint64 seconds)
-{
-    static const QString setWrapExpiry = uR"(
-        UPDATE secret_wraps
-        SET expires_at = now() + ?::bigint * interval '1 second'
-        WHERE request_id = ? AND shredded_at IS NULL)"_s;
-
-    tx.execute(setWrapExpiry, {seconds, requestId});
-}
-
 int wraps::shredByRequest(Transaction &tx, const QUuid &requestId)
 {
+    // The condition is that of extendExpiry, for the same reason.
     static const QString shredWraps = uR"(
         UPDATE secret_wraps
         SET encrypted_value = NULL, nonce = NULL, data_key_ciphertext = NULL, shredded_at = now()
-        WHERE request_id = ? AND shredded_at IS NULL)"_s;
+        WHERE request_id = ? AND encrypted_value IS NOT NULL)"_s;
 
     return tx.execute(shredWraps, {requestId});
 }

@@ -33,6 +33,17 @@ inline const QString valuesExpireAt = QStringLiteral(uR"(
         SELECT sb_us(min(w.expires_at)) FROM secret_wraps w WHERE w.request_id = r.id AND )") +
                                       isRevealable + QStringLiteral(") END");
 
+struct Lifetime
+{
+    /// Now, if it is absent or has passed.
+    std::optional<core::Timestamp> start = {};
+    qint64 seconds = 0;
+};
+
+/// SQL: the end of a Lifetime. Its parameters are the two members.
+inline const QString endOfLifetime =
+    QStringLiteral("greatest(now(), sb_ts(?)) + ?::bigint * interval '1 second'");
+
 /// Returns what `selectTraces` has found.
 [[nodiscard]] domain::ValueTraces tracesFrom(const Row &row);
 
@@ -40,6 +51,10 @@ namespace wraps {
 
 /// Sets expires_at to now + `ttlSeconds`.
 void insert(Transaction &tx, std::span<const domain::SecretWrap> wraps, qint64 ttlSeconds);
+/// Inserts them together with the statement that inserts their request, and returns its result.
+std::vector<Row> insertWith(Transaction &tx, std::span<const domain::SecretWrap> wraps,
+                            const Lifetime &lifetime, const QString &statement,
+                            std::span<const SqlValue> statementValues);
 /// Returns the size of all values that are stored for requests of this user.
 [[nodiscard]] qint64 bytesStoredFor(Transaction &tx, const QUuid &requesterId);
 [[nodiscard]] std::optional<domain::SecretWrap> find(Transaction &tx, const QUuid &id);
@@ -67,9 +82,6 @@ void markConsumedByAgent(Transaction &tx, const QUuid &id, const QUuid &agentId,
 /// Raises expires_at to at least now + `atLeastSeconds` for all wraps of the request that still
 /// have their ciphertext.
 void extendExpiry(Transaction &tx, const QUuid &requestId, qint64 atLeastSeconds);
-/// Sets expires_at to exactly now + `seconds` for the same wraps. Used when a request is
-/// approved.
-void setExpiry(Transaction &tx, const QUuid &requestId, qint64 seconds);
 /// Sets ciphertext, nonce and wrapped key to NULL and keeps the row. Returns the number of
 /// wraps that still had a value.
 int shredByRequest(Transaction &tx, const QUuid &requestId);

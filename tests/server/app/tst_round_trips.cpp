@@ -52,7 +52,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/users/me", "", 1},
         {"/api/v1/auth/second-factor", "", 2},
         {"/api/v1/permissions", "", 1},
-        {"/api/v1/requests/{id}", "request", 7},
+        {"/api/v1/requests/{id}", "request", 2},
         {"/api/v1/roles/{id}", "role", 4},
         {"/api/v1/workflows/{id}", "workflow", 2},
         {"/api/v1/policies/{id}", "policy", 2},
@@ -64,7 +64,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/users/{id}", "user", 5},
         {"/api/v1/jobs/{id}", "job", 5},
         {"/api/v1/secrets/{id}", "secret", 5},
-        {"/api/v1/requests/{id}/explain", "request", 9},
+        {"/api/v1/requests/{id}/explain", "request", 8},
         {"/api/v1/requests/{id}/timeline", "request", 5},
         {"/api/v1/requests/{id}/comments", "request", 5},
         {"/api/v1/requests/{id}/undo", "executed", 5},
@@ -220,8 +220,9 @@ void TestRoundTrips::oneRequestInEachState()
     const QString pending = submitted.object().value("id"_L1).toString();
     expect(pending, u"developer"_s, 2);
     // Who may decide gets the history, too.
-    expect(pending, u"admin"_s, 3);
-    expect(m_ids["approved"], u"admin"_s, 7);
+    expect(pending, u"admin"_s, 2);
+    expect(m_ids["approved"], u"admin"_s, 2);
+    expect(m_ids["executed"], u"admin"_s, 2);
 }
 
 void TestRoundTrips::everyReadIsCounted()
@@ -263,10 +264,25 @@ void TestRoundTrips::writes()
     };
     QCOMPARE(asAgent(u"/heartbeat"_s), QString());
 
+    // As the clients send them: with a key, and with a project and an environment.
+    const auto post = [&](const QString &path, const QString &who, const QByteArray &body) {
+        const Reply reply =
+            fixture.post(path, who, body, {{"Idempotency-Key", QUuid::createUuid().toByteArray()}});
+        return reply.status < 300 ? reply.object().value("id"_L1).toString()
+                                  : QString::fromUtf8(reply.body);
+    };
+    const auto submit = [&](const QByteArray &values) {
+        return post(
+            u"/api/v1/requests"_s, u"developer"_s,
+            R"({"target_provider_type":"file","target_secret_ref":"app/db","justification":"test",)"
+            R"("environment":"prod","project_id":")" +
+                m_ids["project"].toLatin1() + R"(","key_values":)" + values + '}');
+    };
+
     // With GitOps, a completed job also looks for the applications that use the secret.
-    const std::map<QByteArray, int> expected{{"submit", 13},  {"submit 3 values", 13},
-                                             {"approve", 15}, {"heartbeat", 4},
-                                             {"claim", 6},    {"complete", 10}};
+    const std::map<QByteArray, int> expected{{"submit", 10},  {"submit 3 values", 10},
+                                             {"approve", 11}, {"heartbeat", 4},
+                                             {"claim", 5},    {"complete", 10}};
     std::map<QByteArray, int> waited;
     const auto count = [&](const char *what, const auto &call) {
         const int trips = during(call);
@@ -277,16 +293,21 @@ void TestRoundTrips::writes()
     for (int round = 0; round < rounds || (waited != expected && !end.hasExpired()); ++round) {
         QString request;
         QString job;
-        count("submit", [&] { request = fixture.submitPatch(R"({"A":"1"})"); });
+        count("submit", [&] { request = submit(R"({"A":"1"})"); });
         count("submit 3 values",
-              [&] { (void)fixture.submitPatch(R"({"A":"1","B":"2","C":"3"})"); });
-        count("approve", [&] { fixture.approve(request); });
+              [&] { QVERIFY(!QUuid(submit(R"({"A":"1","B":"2","C":"3"})")).isNull()); });
+        count("approve", [&] {
+            QCOMPARE(post(u"/api/v1/requests/%1/approve"_s.arg(request), u"approver"_s, "{}"),
+                     request);
+        });
         count("heartbeat", [&] { QCOMPARE(asAgent(u"/heartbeat"_s), QString()); });
         count("claim", [&] { job = asAgent(u"/jobs/claim"_s); });
         const QString done = u"/jobs/%1/complete"_s.arg(job);
         count("complete", [&] { QCOMPARE(asAgent(done, R"({"status":"succeeded"})"), QString()); });
     }
-    QCOMPARE(waited, expected);
+    for (const auto &[what, trips] : expected)
+        QVERIFY2(waited[what] == trips,
+                 (what + ": " + QByteArray::number(waited[what])).constData());
 }
 
 QTEST_GUILESS_MAIN(TestRoundTrips)

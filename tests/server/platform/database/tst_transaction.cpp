@@ -50,6 +50,7 @@ private Q_SLOTS:
     void everyStatementOfAScriptCounts();
     void manyRowsNeedFewStatements();
     void partsOfAnotherAreUndoneAlone();
+    void aFailedPartCanUndoAll();
     void oneSelectLeavesNothingOpen();
     void aReadSeesOneState();
 
@@ -223,6 +224,25 @@ void TestTransaction::partsOfAnotherAreUndoneAlone()
     }
     whole.commit();
     QCOMPARE(projects(), before + 1);
+}
+
+void TestTransaction::aFailedPartCanUndoAll()
+{
+    const int before = projects();
+    {
+        EnclosingTransaction whole(connection(), storage::FailedPart::UndoesAll);
+        const auto insert = [&](const QString &name) {
+            Transaction part(connection());
+            QCOMPARE(part.execute(insertProject, {name}), 1);
+            part.commit();
+        };
+        insert(u"first"_s);
+        QVERIFY_THROWS_EXCEPTION(StorageError, insert(u"first"_s));
+        QCOMPARE(projects(), before);
+        insert(u"later"_s);
+        QVERIFY_THROWS_EXCEPTION(std::logic_error, whole.commit());
+    }
+    QCOMPARE(projects(), before);
 }
 
 void TestTransaction::oneSelectLeavesNothingOpen()

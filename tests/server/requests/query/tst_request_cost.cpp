@@ -1,0 +1,54 @@
+// Requests for other secrets must not slow down the read of a request.
+#include "server/requests/access_request_repository.h"
+#include "tests/support/broker/broker_fixture.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+
+class TestRequestCost : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void aCrowdedSecretCostsOthersNothing()
+    {
+        test::BrokerFixture fixture;
+        const QUuid id(fixture.submitPatch());
+        // The statistics know only the crowded secret.
+        fixture.sql(R"(
+            ALTER TABLE access_requests SET (autovacuum_enabled = false);
+            UPDATE access_requests SET effective_ref = 'crowded';
+            INSERT INTO access_requests
+            SELECT (jsonb_populate_record(r, jsonb_build_object('id', gen_random_uuid()))).*
+            FROM access_requests r, generate_series(1, 2000) n;
+            ANALYZE access_requests)");
+        fixture.sql("UPDATE access_requests SET effective_ref = 'other' WHERE id = '" +
+                    id.toByteArray() + '\'');
+
+        storage::Transaction tx(fixture.db.database.connection());
+        const auto rowsRead = [&] {
+            return tx
+                .queryRow(u"SELECT seq_tup_read + idx_tup_fetch AS n FROM pg_stat_xact_user_tables "
+                          "WHERE relname = 'access_requests'"_s)
+                .value()
+                .integer("n"_L1);
+        };
+        for (const auto extras :
+             {storage::RequestExtras::None, storage::RequestExtras::ForRequester}) {
+            // After five runs PostgreSQL may switch to a generic plan, which must be as good.
+            for (int run = 0; run < 8; ++run) {
+                const auto before = rowsRead();
+                QVERIFY(!storage::requests::open(tx, id, extras).value().warnings.hasRival);
+                const auto read = rowsRead() - before;
+                QVERIFY2(read > 0 && read < 20,
+                         qPrintable(u"run %1 reads %2 rows"_s.arg(run).arg(read)));
+            }
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(TestRequestCost)
+#include "tst_request_cost.moc"
