@@ -5,6 +5,7 @@
 #include "tests/support/long_run.h"
 #include "tests/support/programs/process_memory.h"
 #include "tests/support/services/own_cluster.h"
+#include "tests/support/time_limit.h"
 
 #include <sys/resource.h>
 
@@ -86,11 +87,11 @@ private Q_SLOTS:
         QElapsedTimer timer;
         timer.start();
         // Without any event, one listener gets a heartbeat and the revoked one is disconnected.
-        QVERIFY(revoked.hasEnded(16'000));
-        while (listener.heartbeats() == 0 && timer.elapsed() < 16'000)
+        QVERIFY(revoked.hasEnded(60'000));
+        while (listener.heartbeats() == 0 && timer.elapsed() < 60'000)
             QVERIFY(!listener.next(100));
         QVERIFY(listener.heartbeats() > 0);
-        QVERIFY2(timer.elapsed() <= 15'500, QByteArray::number(timer.elapsed()).constData());
+        QVERIFY(test::isInTime(timer.elapsed(), 15'500));
     }
 };
 

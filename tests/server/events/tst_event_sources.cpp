@@ -3,6 +3,7 @@
 #include "tests/support/broker/broker_fixture.h"
 #include "tests/support/broker/event_reader.h"
 #include "tests/support/services/own_cluster.h"
+#include "tests/support/time_limit.h"
 
 #include <algorithm>
 
@@ -62,14 +63,14 @@ private Q_SLOTS:
         QVERIFY(reader.isOpen());
         QTRY_COMPARE_WITH_TIMEOUT(fixture.count(channels), 2, 20'000);
         qint64 delay = usualDelay(fixture, reader);
-        QVERIFY2(delay >= 0 && delay < muchSoonerThanALook, QByteArray::number(delay).constData());
+        QVERIFY(delay >= 0 && test::isInTime(delay, muchSoonerThanALook));
 
         // The servers reopen a closed notification connection.
         QCOMPARE(fixture.value("SELECT count(pg_terminate_backend(pid)) FROM " + channels), u"2"_s);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.count(channels), 0, 20'000);
         QTRY_COMPARE_WITH_TIMEOUT(fixture.count(channels), 2, 20'000);
         delay = usualDelay(fixture, reader);
-        QVERIFY2(delay >= 0 && delay < muchSoonerThanALook, QByteArray::number(delay).constData());
+        QVERIFY(delay >= 0 && test::isInTime(delay, muchSoonerThanALook));
     }
 
     void theInventoryIsToldToThoseWhoListIt()

@@ -1,6 +1,7 @@
 // An HSM with a PKCS#11 module as key service. SoftHSM2 replaces the HSM.
 #include "server/kms/pkcs11_kms.h"
 #include "tests/support/fakes/soft_hsm.h"
+#include "tests/support/time_limit.h"
 
 #include <atomic>
 #include <dlfcn.h>
@@ -346,12 +347,12 @@ void TestPkcs11Kms::aHangingModuleIsGivenUp()
     }
     QCOMPARE(refused.load(), 20);
     // Not one after the other.
-    QVERIFY2(timer.elapsed() >= 1'000 && timer.elapsed() < 15'000,
-             QByteArray::number(timer.elapsed()).constData());
+    QVERIFY(test::isInTime(timer.elapsed(), 15'000));
+    QVERIFY(timer.elapsed() >= 1'000);
     timer.restart();
     for (int i = 0; i < 100; ++i)
         QVERIFY(!kms.generateDataKey());
-    QVERIFY2(timer.elapsed() < 1'000, QByteArray::number(timer.elapsed()).constData());
+    QVERIFY(test::isInTime(timer.elapsed(), 1'000));
     m_hsm.become(SoftHsm::Mood::Well);
     QTRY_VERIFY_WITH_TIMEOUT(kms.decryptDataKey(made->wrapped, made->keyId), 30'000);
 }

@@ -2,6 +2,7 @@
 #include "server/kms/vault_transit_kms.h"
 #include "tests/support/fakes/fake_vault.h"
 #include "tests/support/fakes/test_authority.h"
+#include "tests/support/time_limit.h"
 
 #include <QElapsedTimer>
 #include <QSslKey>
@@ -149,7 +150,7 @@ void TestVaultTransitKms::faults()
     const auto wrapped = kms.generateDataKey();
     const auto opened = kms.decryptDataKey(made->wrapped, made->keyId);
     QVERIFY(!wrapped && !opened);
-    QVERIFY(timer.elapsed() < 4000);
+    QVERIFY(isInTime(timer.elapsed(), 4000));
     for (const core::Error &error : {wrapped.error(), opened.error()}) {
         QCOMPARE(error.code, ErrorCode::Unavailable);
         QVERIFY(!error.message.contains(u"s.token"_s) && !error.message.contains(u"127.0.0.1"_s));

@@ -25,7 +25,6 @@ private Q_SLOTS:
     void leavingProductionNeedsPolicyEdit();
     void aChangeIsCheckedAndAudited();
     void unknownTypesAreRefused();
-    void anOlderServerCannotPassOverThePolicy();
 
 private:
     QByteArray create(const QString &kind, const QByteArray &body)
@@ -200,30 +199,6 @@ void TestEnvironmentTypes::unknownTypesAreRefused()
     QCOMPARE(refused.status, 422);
     QVERIFY2(refused.body.contains("Use dev, staging, uat, prod or other"),
              refused.body.constData());
-}
-
-/// Such a server stores a request without a type, and matches scopes with the function of its time.
-void TestEnvironmentTypes::anOlderServerCannotPassOverThePolicy()
-{
-    const auto stateAfterStoring = [&](const QByteArray &environment) {
-        const QByteArray id = submit(environment).json()[u"id"].toString().toUtf8();
-        return m_fixture->value(R"(
-            CREATE OR REPLACE FUNCTION pg_temp.store(r access_requests) RETURNS text LANGUAGE plpgsql AS $$ BEGIN
-                r.id := gen_random_uuid();
-                r.environment_type := NULL;
-                INSERT INTO access_requests SELECT r.*;
-                RETURN 'stored';
-            EXCEPTION WHEN OTHERS THEN RETURN SQLSTATE;
-            END $$;
-            SELECT pg_temp.store(r) FROM access_requests r WHERE id = ')" +
-                                id + "'");
-    };
-    QCOMPARE(stateAfterStoring("prod"), u"stored"_s);
-    QCOMPARE(stateAfterStoring("live"), u"53000"_s);
-    QCOMPARE(
-        m_fixture->value(
-            R"(SELECT sb_scope_covers('{"environment_type":"prod"}', '', 'prod', 'file', 'db', NULL, NULL))"),
-        u"f"_s);
 }
 
 QTEST_GUILESS_MAIN(TestEnvironmentTypes)

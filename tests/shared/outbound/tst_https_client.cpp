@@ -3,6 +3,7 @@
 #include "shared/outbound/https_client.h"
 #include "tests/support/fakes/scripted_http_server.h"
 #include "tests/support/fakes/tls_identity.h"
+#include "tests/support/time_limit.h"
 
 #include <thread>
 
@@ -171,7 +172,7 @@ private Q_SLOTS:
         QElapsedTimer timer;
         timer.start();
         QCOMPARE(clientForThisMachine().get(request).error().code, ErrorCode::Unavailable);
-        QVERIFY(timer.elapsed() < 4000);
+        QVERIFY(test::isInTime(timer.elapsed(), 4000));
     }
 
     void aStopEndsTheCall()
@@ -188,7 +189,7 @@ private Q_SLOTS:
         QElapsedTimer timer;
         timer.start();
         QCOMPARE(clientForThisMachine().get(request).error().code, ErrorCode::Unavailable);
-        QVERIFY(timer.elapsed() < 20'000);
+        QVERIFY(test::isInTime(timer.elapsed(), 20'000));
     }
 
     void onlyHttpsWithoutCredentials_data()

@@ -1,6 +1,7 @@
 // Metadata, keys and codes of an identity provider, also while it is away, slow or wrong.
 #include "shared/outbound/oidc/provider.h"
 #include "tests/support/fakes/scripted_provider.h"
+#include "tests/support/time_limit.h"
 
 #include <atomic>
 #include <thread>
@@ -144,7 +145,7 @@ private Q_SLOTS:
         const auto slow = provider.metadata();
         QVERIFY(!slow);
         QCOMPARE(slow.error().code, ErrorCode::Unavailable);
-        QVERIFY(timer.elapsed() < 4'000);
+        QVERIFY(test::isInTime(timer.elapsed(), 4'000));
 
         scripted.behave({.metadata = {{u"issuer"_s, u"https://elsewhere.example"_s}}});
         const auto wrong = provider.metadata();

@@ -1,11 +1,11 @@
 // A real Prometheus scrapes a running server, loads the rules of docs/monitoring and answers
 // queries.
 #include "tests/support/broker/broker_fixture.h"
+#include "tests/support/programs/serve_process.h"
 
 #include <QJsonArray>
 #include <QProcess>
 #include <QStandardPaths>
-#include <QTcpServer>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QUrl>
@@ -18,12 +18,6 @@ using test::HttpCaller;
 using test::Reply;
 
 namespace {
-
-quint16 freePort()
-{
-    QTcpServer probe;
-    return probe.listen(QHostAddress::LocalHost) ? probe.serverPort() : 0;
-}
 
 class Prometheus
 {
@@ -73,7 +67,7 @@ public:
 
 private:
     QTemporaryDir m_dir;
-    quint16 m_port = freePort();
+    quint16 m_port = test::freePort();
     QProcess m_process;
     HttpCaller m_http{QUrl(u"http://127.0.0.1:%1"_s.arg(m_port))};
 };

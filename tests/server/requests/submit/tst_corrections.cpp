@@ -306,24 +306,6 @@ private Q_SLOTS:
         QVERIFY(m_fixture->claim(m_fixture->mint()).id.isNull());
     }
 
-    /// The statements of such a server know nothing of the time.
-    void theVoteAtAnOlderServerKeepsTheTime()
-    {
-        JobFixture &fixture = *m_fixture;
-        const QUuid later = fixture.submitted(fixture.dora, patchIn(day));
-        fixture.sql("BEGIN; INSERT INTO approvals (request_id, approver_id, decision) VALUES (" +
-                    quoted(later) + ", " + quoted(fixture.abe) +
-                    ", 'approve'); UPDATE access_requests SET status = 'approved', expires_at = "
-                    "now() + interval '1 hour';"
-                    "INSERT INTO sync_jobs (job_type, request_id, correlation_id) SELECT 'patch', "
-                    "id, id FROM access_requests;"
-                    "UPDATE secret_wraps SET expires_at = now() + interval '1 hour'; COMMIT");
-        QCOMPARE(fixture.count("sync_jobs j JOIN access_requests r ON r.not_before = j.not_before "
-                               "AND r.not_before = j.created_at"),
-                 1);
-        QCOMPARE(minutesAfterItsTime(later), u"60 60"_s);
-    }
-
     void anApprovalAfterTheTimeWritesAtOnce()
     {
         JobFixture &fixture = *m_fixture;

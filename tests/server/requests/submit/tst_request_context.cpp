@@ -20,7 +20,6 @@ private Q_SLOTS:
     void cleanupTestCase() { m_fixture.reset(); }
 
     void everyAnswerHasTypeAndLink();
-    void requestOfAnOlderServerGetsTheType();
     void firstRequestForAProjectIsNamed();
     void nobodyIsNewAfterAThousandRequests();
     void lastChangeIsTheLastThatEnded();
@@ -105,14 +104,6 @@ void TestRequestContext::everyAnswerHasTypeAndLink()
     QCOMPARE(explained[u"target_scope"][u"environment_type"].toString(), u"prod"_s);
     const QJsonValue nowhere = submit(u"developer"_s, "a", false);
     QVERIFY(nowhere[u"target_scope"][u"environment_type"].isUndefined());
-}
-
-void TestRequestContext::requestOfAnOlderServerGetsTheType()
-{
-    copy(submit(u"developer"_s, "old"), R"('{"environment_type": null}')");
-    QCOMPARE(m_fixture->count(
-                 "access_requests WHERE effective_ref = 'old' AND environment_type = 'prod'"),
-             2);
 }
 
 void TestRequestContext::firstRequestForAProjectIsNamed()

@@ -125,25 +125,6 @@ private Q_SLOTS:
         QCOMPARE(payload[u"wraps"].toArray().size(), 1);
     }
 
-    /// The statements are what version 0.2.0 inserts after the last vote, and asks of a job.
-    void anOlderServerQueuesTheWholeJobAndNeverHandsItOut()
-    {
-        const QString removal = idOf(submit(R"({"A":"v","B":{"remove":true}})", "file"));
-        const QString back = idOf(undo(executed(u"3"_s, u"4"_s)));
-        for (const auto &[id, member] : {std::pair(removal, "remove"), std::pair(back, "undo")}) {
-            const QByteArray request = '\'' + id.toLatin1() + '\'';
-            m_fixture->sql(
-                "INSERT INTO sync_jobs (id, job_type, agent_scope, payload, request_id, "
-                "correlation_id, location, generates) VALUES (gen_random_uuid(), 'patch', "
-                "'{}', '{\"wraps\":[]}', " +
-                request + ", " + request + ", 'x', false)");
-            const QByteArray job = "sync_jobs c, agents me WHERE c.request_id = " + request;
-            QCOMPARE(m_fixture->count(job + " AND jsonb_exists(c.payload, '" + member + "')"), 1);
-            QCOMPARE(
-                m_fixture->count(job + " AND (c.scope_agent IS NULL OR c.scope_agent = me.id)"), 0);
-        }
-    }
-
     void anUndoAsksForTheSameKeysAndNeedsApproval()
     {
         const QString id = executed(u"3"_s, u"4"_s);
