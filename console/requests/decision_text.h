@@ -6,10 +6,10 @@
 
 namespace sb::console {
 
+/// Returns the server's sentences about the request, or only its status if there are none.
+[[nodiscard]] QString progressOf(const api::AccessRequest &request);
 /// True if one more approval is enough, so that an agent starts at once.
 [[nodiscard]] bool isLastApproval(const api::AccessRequest &request);
-/// States what happens as soon as the request is approved.
-[[nodiscard]] QString executionText(const api::AccessRequest &request);
 /// States what one more approval of the pending request causes.
 [[nodiscard]] QString approvalEffect(const api::AccessRequest &request);
 /// The same for an approval without votes.

@@ -1,5 +1,6 @@
 #include "console/requests/request_columns.h"
 
+#include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "shared/api/access_text.h"

@@ -307,11 +307,14 @@ void RequestDetail::show(const api::AccessRequest &request)
     const bool isAnother = request.id != m_request.id;
     if (isAnother)
         clear();
-    // Lists contain neither votes nor warnings. The fetched ones stay until the next reply.
+    // Lists contain no votes, warnings or sentences. The fetched ones stay until the next reply.
     api::AccessRequest fetched = std::exchange(m_request, request);
     if (!isAnother && !fetched.source.isEmpty() && !m_request.approvals) {
         m_request.approvals = std::move(fetched.approvals);
         m_request.warnings = std::move(fetched.warnings);
+        m_request.warningTexts = std::move(fetched.warningTexts);
+        if (m_request.status.text() == fetched.status.text())
+            m_request.progressText = std::move(fetched.progressText);
         m_request.mayCancel = fetched.mayCancel;
         m_request.mayReject = fetched.mayReject;
         m_request.mayCorrect = fetched.mayCorrect;
@@ -531,9 +534,13 @@ void RequestDetail::renderOutcome()
     m_again->setText(mayCorrect ? tr("Corr&ect…") : tr("Re&quest again…"));
     m_again->setToolTip(mayCorrect ? tr("Replaces your request with a new one. Its values can stay")
                                    : tr("Opens a new request for the same secret"));
-    QString outcome = isShown ? outcomeText(m_request) : QString();
-    if (values)
-        outcome += u' ' + revealText(*values, currentTime());
+    api::AccessRequest told = m_request;
+    // Only the events tell why no value is left.
+    if (values && !isRevealable)
+        told.progressText = values->waiting == 0 ? tr("All values have been revealed.")
+                                                 : tr("The time to reveal the values is over. "
+                                                      "Request them again if you still need them.");
+    QString outcome = isShown ? outcomeText(told) : QString();
     // If the outcome is unknown, the text already says what to check.
     if (isOwn && m_request.status == api::RequestStatus::Failed && !isOutcomeUnknown(m_request))
         outcome += u'\n' + tr("Request it again after the cause has been corrected.");

@@ -4,10 +4,8 @@
 #include "console/requests/request_columns.h"
 #include "console/requests/rollout_columns.h"
 #include "console/style/text_style.h"
-#include "console/style/time_text.h"
 #include "console/style/tr.h"
 #include "console/texts/audit_action_text.h"
-#include "shared/api/change_text.h"
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
@@ -170,25 +168,16 @@ EventText rolloutText(const QJsonObject &data)
             .detail = data.value("reason"_L1).toString()};
 }
 
-QString whyExpired(const api::AccessRequest &request)
+QString approvedByText(const api::AccessRequest &request)
 {
-    if (request.lacksValues())
-        return tr("Expired. No value came from %1.")
-            .arg(api::missingSuppliers(request.askedValues));
-    if (!request.jobId)
-        return tr("Expired. Nobody decided in time.");
-    if (isOutcomeUnknown(request))
-        return tr("Expired. An agent has taken the values, but reported no result.");
-    return tr("Expired. It was approved, but no agent executed it in time.");
-}
-
-QString whatWasDone(const api::AccessRequest &request)
-{
-    const QString done = api::changeText(request, api::Tense::Perfect);
-    if (!done.isEmpty())
-        return tr("An agent has %1.").arg(done);
-    return request.isPatch() ? tr("An agent has written the values.")
-                             : tr("An agent has read the values.");
+    if (request.emergency)
+        return tr("Approved in an emergency by %1.").arg(oneLine(request.emergency->userName));
+    QStringList voters;
+    for (const api::Approval &vote : request.approvals.value_or(std::vector<api::Approval>())) {
+        if (vote.decision == api::Decision::Approve)
+            voters.append(approverText(vote));
+    }
+    return voters.isEmpty() ? tr("Approved.") : tr("Approved by %1.").arg(voters.join(u", "_s));
 }
 
 } // namespace
@@ -213,39 +202,13 @@ EventText eventText(const api::TimelineEvent &event, const api::AccessRequest &r
 
 QString outcomeText(const api::AccessRequest &request)
 {
+    using Status = api::RequestStatus;
     if (request.isPending())
         return {};
-    QStringList voters;
-    for (const api::Approval &vote : request.approvals.value_or(std::vector<api::Approval>())) {
-        const bool isDecisive = (vote.decision == api::Decision::Reject) ==
-                                (request.status == api::RequestStatus::Rejected);
-        if (isDecisive)
-            voters.append(approverText(vote));
-    }
-    const QString names = voters.join(u", "_s);
-    QString text;
-    if (request.status == api::RequestStatus::Rejected)
-        text = names.isEmpty() ? tr("Rejected.") : tr("Rejected by %1.").arg(names);
-    else if (request.status == api::RequestStatus::Cancelled)
-        text = (request.correctedById ? tr("%1 has replaced it with a corrected request.")
-                                      : tr("Withdrawn by %1."))
-                   .arg(requesterText(request));
-    else if (request.status == api::RequestStatus::Expired)
-        text = whyExpired(request);
-    else if (request.emergency)
-        text = tr("Approved in an emergency by %1.").arg(oneLine(request.emergency->userName));
-    else
-        text = names.isEmpty() ? tr("Approved.") : tr("Approved by %1.").arg(names);
-    if (request.status == api::RequestStatus::Approved)
-        text += u' ' + executionText(request);
-    if (request.status == api::RequestStatus::Executed)
-        text += u' ' + whatWasDone(request);
-    if (request.status == api::RequestStatus::Failed)
-        text += u' ' + (isOutcomeUnknown(request) ? tr("The agent could not confirm the change: %1")
-                                                  : tr("No agent could execute it: %1"))
-                           .arg(request.failureReason);
-    if (!request.rejectReason.isEmpty())
-        text += u' ' + tr("Reason: %1").arg(request.rejectReason);
+    QString text = progressOf(request);
+    if (request.status == Status::Approved || request.status == Status::Executed ||
+        request.status == Status::Failed)
+        text.prepend(approvedByText(request) + u' ');
     const QString review = request.isToReview() ? tr("Nobody has reviewed it yet.") : QString();
     for (const QString &more : {request.whatToCheck, request.note, review}) {
         if (!more.isEmpty())
@@ -271,16 +234,6 @@ std::optional<ReadValues> readValuesIn(const std::vector<api::TimelineEvent> &ev
     if (end == core::Timestamp())
         return std::nullopt;
     return ReadValues{.waiting = static_cast<int>(waiting.size()), .end = end};
-}
-
-QString revealText(const ReadValues &values, core::Timestamp now)
-{
-    const std::chrono::seconds left(values.end.seconds() - now.seconds());
-    if (values.waiting == 0)
-        return tr("All values have been revealed.");
-    return left.count() > 0 ? tr("You can reveal each value once, within %1.").arg(spanText(left))
-                            : tr("The time to reveal them is over. Request them again if you "
-                                 "still need them.");
 }
 
 } // namespace sb::console

@@ -38,8 +38,5 @@ struct ReadValues
 
 /// `events` are those of a request to read. Returns nothing if they do not tell it.
 [[nodiscard]] std::optional<ReadValues> readValuesIn(const std::vector<api::TimelineEvent> &events);
-/// Says what the requester can do with the values now, e.g. `You can reveal each value once, within
-/// 58 min.`
-[[nodiscard]] QString revealText(const ReadValues &values, core::Timestamp now);
 
 } // namespace sb::console

@@ -7,7 +7,7 @@ import {showGate} from './gate.js';
 import {reloadData} from './router.js';
 import {exact} from './time.js';
 import {valueField} from './value_field.js';
-import {personText, visible, warningTexts} from './words.js';
+import {personText, visible} from './words.js';
 
 /** @param {WantedValue} wanted */
 function askText(wanted) {
@@ -26,7 +26,8 @@ function entry(wanted, mostKiB) {
   value.input.required = true;
   return {
     fields: [h('p', {}, askText(wanted)), wanted.note && h('p', {class: 'note plain prose', dir: 'auto'}, wanted.note),
-      wanted.requester_has_access && h('p', {class: 'remark bad'}, warningTexts.requester_has_access),
+      wanted.requester_has_access && h('p', {class: 'remark bad'},
+        'The requester has an approved access to this secret, and can see the new values without another approval.'),
       h('div', {}, value.element, value.tools),
       h('p', {class: 'hint'}, 'Neither the requester nor the approvers see it here. ',
         // Only a colleague learns where the value goes.

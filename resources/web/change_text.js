@@ -1,26 +1,14 @@
 // What the pages say about a request that removes keys, replaces the whole secret or undoes a change. From shared/api/change_text.cpp.
 import {counted, visible} from './words.js';
 
-const verbs = {
-  order: {write: 'write', remove: 'remove', undo: 'undo', replace: 'Replace'},
-  present: {write: 'writes', remove: 'removes', undo: 'undoes', replace: 'replaces'},
-  perfect: {write: 'written', remove: 'removed', undo: 'undone', replace: 'replaced'},
-};
-
-/**
- * @param {AccessRequest} request
- * @param {keyof typeof verbs} tense
- * @returns {string} Empty if it only writes or reads values.
- */
-export function changeText(request, tense) {
-  const {write, remove, undo, replace} = verbs[tense];
-  if (request.target_provider_config?.wholeValue && !request.undoes_id) return `${replace} the whole content`;
+/** @param {AccessRequest} request Returns nothing if it only writes or reads values. */
+export function changeText(request) {
   const removed = request.removed_keys?.length ?? 0;
   const others = request.target_keys.length - removed;
-  if (!request.undoes_id && removed === 0) return '';
-  const text = request.undoes_id ? `${undo} a change of ${counted(others, 'key')}`
-    : `${others > 0 ? `${write} ${counted(others, 'value')} and ` : ''}${remove} ${counted(removed, 'key')}`;
-  return tense === 'order' ? text[0].toUpperCase() + text.slice(1) : text;
+  if (request.undoes_id) return `Undo a change of ${counted(others, 'key')}`;
+  if (request.target_provider_config?.wholeValue) return 'Replace the whole content';
+  if (removed === 0) return '';
+  return `${others > 0 ? `Write ${counted(others, 'value')} and remove` : 'Remove'} ${counted(removed, 'key')}`;
 }
 
 /** @param {AccessRequest} request Those that are removed come first, so that a list that is cut off still has them. */

@@ -6,14 +6,14 @@ import {h, say} from './dom.js';
 import {Slip, ask, field} from './forms.js';
 import {prose} from './links.js';
 import {factsToDecide} from './request_facts.js';
-import {actionText, approvalEffect, executionText, isOwn, isProduction, laterTag, productionTag, progressText,
+import {actionText, approvalEffect, isOwn, isProduction, laterTag, productionTag, progressText,
   requesterName, secretText} from './request_text.js';
 import {me} from './session.js';
 import {personText} from './words.js';
 
 /** @param {AccessRequest} request */
 function subject(request) {
-  return h('p', {}, `${actionText(request)} ${changeText(request, 'order') ? 'in' : 'of'} `, h('strong', {}, secretText(request)), ' ',
+  return h('p', {}, `${actionText(request)} ${changeText(request) ? 'in' : 'of'} `, h('strong', {}, secretText(request)), ' ',
     productionTag(request), ' ', laterTag(request), accessTag(request));
 }
 
@@ -99,7 +99,8 @@ const noValue = 'Everyone who can see the request reads it. Do not put a value h
 /** @param {AccessRequest} request */
 export function approveInEmergency(request) {
   const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000, required: true});
-  const effect = h('p', {class: 'note bad'}, `${executionText(request)} All approvers are told, and one of them must review what you have done.`);
+  const effect = h('p', {class: 'note bad'},
+    `${progressText(request)} Your approval replaces all missing votes. All approvers are told, and one of them must review what you have done.`);
   const fields = [effect, ...factsToDecide(request), field('Reason', reason, noValue)];
   return confirm(request, {title: 'Approve in an emergency?', submit: 'Approve without votes', isDangerous: true, fields}, (post) => {
     if (!reason.value.trim()) throw new Slip(reason, 'Enter why this cannot wait.');

@@ -6,7 +6,7 @@ import {wantedValues} from './asked_values.js';
 import {markedKeys} from './change_text.js';
 import {button, h, heading, part, say, update} from './dom.js';
 import {faultLine, runner} from './forms.js';
-import {actionText, emergencyTag, isOpen, isOwn, isReadyToReveal, laterTag, missingSuppliers, productionTag, requesterName, secretText,
+import {actionText, emergencyTag, isOpen, isOwn, isReadyToReveal, laterTag, productionTag, requesterName, secretText,
   statusTag} from './request_text.js';
 import {addressOf, reloadData, setTitle} from './router.js';
 import {me} from './session.js';
@@ -72,7 +72,7 @@ async function loadRunning() {
 function timeText(request) {
   if (request.values_expire_at) return `${timeLeft(request.values_expire_at)} left`;
   if (request.status !== 'pending') return ago(request.created_at);
-  if (missingSuppliers(request)) return `waits for a value, expires in ${timeLeft(request.expires_at)}`;
+  if (request.asked_values?.some((each) => !each.entered_at)) return `waits for a value, expires in ${timeLeft(request.expires_at)}`;
   const votes = request.required_approvals > 1 ? `${request.approve_count} of ${request.required_approvals} approvals, ` : '';
   return `${votes}${openText(request)}expires in ${timeLeft(request.expires_at)}`;
 }

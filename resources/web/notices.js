@@ -1,9 +1,8 @@
 // Notices below the page. Each follows a request that the person has created or decided, to its end.
 import {get, isProblem} from './api.js';
 import {button, h, part, update} from './dom.js';
-import {isOpen, progressText, resultTone, secretText} from './request_text.js';
+import {isOpen, progressText, resultTone, secretText, warningText} from './request_text.js';
 import {addressOf, currentPath} from './router.js';
-import {warningTexts} from './words.js';
 
 /** @type {Map<string, AccessRequest>} By ID, the oldest first. */
 const followed = new Map();
@@ -56,8 +55,9 @@ function draw() {
   const others = [...followed.values()].filter((each) => hasGoneWrong(each) || currentPath() !== `requests/${each.id}`);
   others.sort((one, other) => Number(hasGoneWrong(one)) - Number(hasGoneWrong(other)));
   update(part('notices'),
-    ...others.slice(-mostShown).map((each) => notice(each, followed, resultTone(each), `${progressText(each)} ${each.note ?? ''}`.trim())),
-    ...[...exposed.values()].map((each) => notice(each, exposed, 'bad', warningTexts.value_in_justification ?? '')));
+    ...others.slice(-mostShown).map((each) => notice(each, followed, resultTone(each),
+      `${progressText(each)} ${each.what_to_check ?? each.note ?? ''}`.trim())),
+    ...[...exposed.values()].map((each) => notice(each, exposed, 'bad', warningText(each, 'value_in_justification'))));
 }
 
 export async function refreshNotices() {

@@ -144,8 +144,9 @@ interface AccessRequest {
   corrected_by_id?: string;
   comment_count?: number;
   warnings: string[];
-  reject_reason?: string;
-  failure_reason?: string;
+  warning_texts?: string[];
+  progress_text?: string;
+  approval_effect?: string;
   outcome?: string;
   what_to_check?: string;
   note?: string;

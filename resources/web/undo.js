@@ -8,7 +8,9 @@ import {follow} from './notices.js';
 import {productionTag, secretText} from './request_text.js';
 import {navigate} from './router.js';
 import {me} from './session.js';
-import {visible, warningTexts} from './words.js';
+import {visible} from './words.js';
+
+const changedSince = 'Somebody has changed the secret since. The undo may overwrite newer values of its keys.';
 
 /**
  * @param {AccessRequest} request The change to undo, or an undo that the new one repeats.
@@ -31,7 +33,7 @@ async function askForUndo(request, isAgain) {
     h('p', {}, h('code', {}, request.target_keys.map(visible).join(', ')), ' of ', h('strong', {}, secretText(request)), ' ', productionTag(request)),
     h('p', {class: 'note plain'}, undoEffect(isAgain ? request.undone?.version_before : request.version_before),
       ' This needs the same approvals as any change of this secret.'),
-    ...warnings.map((code) => h('p', {class: 'remark bad'}, warningTexts[code] ?? code)),
+    ...warnings.map((code) => h('p', {class: 'remark bad'}, code === 'changed_since' ? changedSince : `Warning: ${code}`)),
     field('Justification', justification, 'Approvers and the audit trail see it. Do not put a value here.'), later.element];
   await ask({title: corrects ? 'Correct request' : 'Undo this change?', submit: corrects ? 'Correct request' : 'Request undo', fields, action: async () => {
     try {

@@ -45,10 +45,12 @@ void answerAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id
              QDateTime(QDate::currentDate().addDays(1), {22, 0}).toSecsSinceEpoch());
     broker.approve(broker.value("SELECT id FROM access_requests WHERE status = 'pending'"));
     person.see(u"An agent writes 1 value to “prod” on "_s);
+    person.expect(
+        u"/“prod” on [^{]*(10|22):00/.test(document.querySelector('p.note').innerText)"_s);
     person.look(u"later"_s);
     person.press(u"Withdraw…"_s);
     person.press(u"Withdraw"_s);
-    person.see(u"The request was withdrawn."_s);
+    person.see(u"Withdrawn by "_s);
 }
 
 void askForHoursAndRevealAgain(Visitor &person, BrokerFixture &broker)
@@ -80,7 +82,7 @@ void askForHoursAndRevealAgain(Visitor &person, BrokerFixture &broker)
     person.browser.evaluate(u"history.back()"_s);
     person.press(u"Reveal again"_s);
     person.see(u"Show the first request of this access"_s);
-    person.see(u"You can reveal the values for "_s);
+    person.see(u"You can reveal each value once, until "_s);
     person.press(u"End access…"_s);
     person.look(u"access-end"_s);
     person.press(u"End access"_s);
@@ -124,7 +126,7 @@ void removeAndUndo(Visitor &person, BrokerFixture &broker)
     QCOMPARE(broker.statusOf(first), u"cancelled"_s);
     person.press(u"Withdraw…"_s);
     person.press(u"Withdraw"_s);
-    person.see(u"The request was withdrawn."_s);
+    person.see(u"Withdrawn by "_s);
     broker.sql("DELETE FROM secrets WHERE provider_type = 'vault' AND version = '5'");
 }
 
@@ -312,7 +314,7 @@ void decideAlike(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.press(u"Approve 4 requests"_s);
     person.see(
         u"You have approved 3 requests. The list says what has happened to shop/staging/b."_s);
-    person.see(u"Left out. The request was withdrawn."_s);
+    person.see(u"Left out. Withdrawn by "_s);
     person.look(u"alike-results"_s);
     person.press(u"Close"_s);
     person.press(u"Reject 2 alike…"_s);

@@ -180,10 +180,10 @@ void TestWebPages::mailLeadsThroughTheProviderToAnApproval()
     person.expect(u"await navigator.clipboard.readText() === '%1'"_s.arg(link));
     QCOMPARE(broker().statusOf(id), u"pending"_s);
     person.press(u"Approve…"_s);
-    person.see(u"This is the last approval. An agent reads 1 value for Sven Okafor now."_s);
+    person.see(u"This is the last approval. An agent reads 1 value for Sven Okafor ("_s);
     person.look(u"approve"_s);
     person.press(u"Approve"_s);
-    person.see(u"Sven Okafor can reveal the values for 23 hours."_s);
+    person.see(u") can reveal each value once, until "_s);
     person.look(u"approved"_s);
 
     person.press(u"Account"_s);
@@ -290,7 +290,7 @@ void TestWebPages::listIsLiveAndKeepsItsPlace()
     person.expect(u"front.querySelector('.danger').getBoundingClientRect().bottom <= 300"_s);
     person.type(u"Reason"_s, u"wrong cluster"_s);
     person.press(u"Reject"_s);
-    person.see(u"Rejected: wrong cluster"_s);
+    person.see(u". Reason: wrong cluster"_s);
     person.press(u"Next request"_s);
     person.expect(u"document.querySelector('h1').innerText === 'shop/staging/service-11'"_s);
 }
@@ -400,7 +400,7 @@ void TestWebPages::textsOfUsersStayText()
     person.type(u"Reason"_s, markup);
     person.look(u"reject"_s);
     person.press(u"Reject"_s);
-    person.see(u"Rejected: "_s + markup);
+    person.see(u". Reason: "_s + markup);
     person.expect(u"!document.querySelector('main :is(img, i, u)')"_s);
     person.open(m_fixture->directUrl + u"/requests/3f2504e0-4f89-41d3-9a0c-0305e82c3301"_s);
     person.see(u"Request not found"_s);
@@ -481,7 +481,7 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     person.see(u"Read 3 keys"_s);
     person.press(u"Withdraw…"_s);
     person.press(u"Withdraw"_s);
-    person.see(u"The request was withdrawn."_s);
+    person.see(u"Withdrawn by "_s);
 }
 
 void TestWebPages::alphabetAndStoreAreNeverOutOfSight()
@@ -625,18 +625,13 @@ void TestWebPages::envFilesAreReadAsInTheConsole()
 
 void TestWebPages::wordsAreThoseOfTheOtherPrograms()
 {
-    const QString words =
-        test::sourceText(u"resources/web/words.js"_s).simplified().remove(u"' + '"_s);
+    const QString words = test::sourceText(u"resources/web/words.js"_s);
     QVERIFY(words.contains(u"['%1']"_s.arg(api::providerTypeNames().join(u"', '"_s))));
-    const QString header = test::sourceText(u"shared/model/request_warning.h"_s);
-    int count = 0;
-    for (const auto &match : QRegularExpression(u"\\{u\"(\\w+)\","_s).globalMatch(header)) {
-        const QString line =
-            u"%1: '%2',"_s.arg(match.captured(1), model::warningText(match.captured(1)));
-        QVERIFY2(words.contains(line), qPrintable(line));
-        ++count;
-    }
-    QVERIFY(count > 10);
+    // These two are no warnings of a request, so the server sends only their codes.
+    QVERIFY(test::sourceText(u"resources/web/undo.js"_s)
+                .contains(model::warningText(u"changed_since"_s)));
+    QVERIFY(test::sourceText(u"resources/web/asked_values.js"_s)
+                .contains(model::warningText(u"requester_has_access"_s)));
 }
 
 void TestWebPages::newcomerSetsUpPasswordAndSecondFactor()

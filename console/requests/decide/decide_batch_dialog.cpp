@@ -13,9 +13,9 @@
 #include "shared/api/change_text.h"
 #include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
+#include "shared/api/request_text.h"
 #include "shared/client/call_series.h"
 #include "shared/core/uuid_text.h"
-#include "shared/model/request_warning.h"
 
 #include <algorithm>
 
@@ -176,10 +176,8 @@ bool DecideBatchDialog::showRequest(Row &row)
         isApproval() && request.requiredApprovals > 1 ? approvalEffect(request) : QString()};
     facts.removeAll(QString());
     QStringList warnings;
-    for (const QString &code : request.warnings)
-        warnings.append(
-            tr("Warning: %1")
-                .arg(model::warningText(code, request.quorum.value_or(api::Quorum()).warning)));
+    for (const QString &line : api::warningLines(request))
+        warnings.append(tr("Warning: %1").arg(line));
     const QString before = row.tick->accessibleDescription();
     row.facts->show(facts.join(u'\n'), true);
     showRemark(*row.warnings, warnings.join(u'\n'), u"bad"_s);

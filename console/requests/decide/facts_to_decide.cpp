@@ -6,17 +6,15 @@
 #include "shared/api/change_text.h"
 #include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
+#include "shared/api/request_text.h"
 #include "shared/core/uuid_text.h"
-#include "shared/model/request_warning.h"
 
 namespace sb::console {
 
 Fact warningsFact(const api::AccessRequest &request)
 {
-    QStringList warnings;
-    for (const QString &code : request.warnings)
-        warnings.append(model::warningText(code, request.quorum.value_or(api::Quorum()).warning));
-    return {.name = tr("Warnings"), .value = warnings.join(u'\n'), .isWarning = true};
+    return {
+        .name = tr("Warnings"), .value = api::warningLines(request).join(u'\n'), .isWarning = true};
 }
 
 std::vector<Fact> factsToDecide(const api::AccessRequest &request, const NameOf &projectName)

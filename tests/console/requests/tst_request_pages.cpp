@@ -207,10 +207,6 @@ private Q_SLOTS:
             QCOMPARE(model.index(0, 2).data(), action);
         }
         QCOMPARE(statusOf({.askedValues = {{.keyName = u"A"_s}}}).text, u"needs a value"_s);
-        QCOMPARE(
-            executionText(
-                {.targetKeys = keys, .removedKeys = keys, .warnings = {u"no_removing_agent"_s}}),
-            u"No online agent can do this yet. The first agent that can do it removes 2 keys."_s);
     }
 
     void theReasonHasRoomAndTheButtonsStay()
@@ -274,18 +270,18 @@ private Q_SLOTS:
         };
         finishJob(fixture, R"({"status":"failed","error":"the secret is not a JSON object"})");
         poll();
-        QVERIFY(tells(inbox, u"failed: the secret is not a JSON object"_s));
+        QVERIFY(tells(inbox, u"Failed: the secret is not a JSON object"_s));
         QCOMPARE(inbox->notices().shown().tone, Tone::Bad);
         // The failure returns after another notice, also after a visit to another page.
         inbox->tell({.text = u"Something else."_s});
         fixture.window().showPage(u"requests"_s);
         fixture.window().showPage(u"inbox"_s);
-        QVERIFY(inbox->notice().contains(u"failed"_s));
+        QVERIFY(inbox->notice().contains(u"Failed"_s));
         ConsoleFixture::click(noticeButton(inbox));
         QCOMPARE(core::toText(inbox->detail().shownId()), first);
         test::answerRead(fixture.broker, fixture.broker.mintAgent(), second, {{u"A"_s, "a"}});
         poll();
-        QVERIFY(tells(inbox, u"An agent has read all values of app/db."_s));
+        QVERIFY(tells(inbox, u"Request for app/db: An agent has read all values."_s));
         QCOMPARE(inbox->notices().shown().tone, Tone::Good);
     }
 
@@ -445,7 +441,9 @@ private Q_SLOTS:
         const QDateTime time(QDate::currentDate().addDays(1), {22, 0});
         QCOMPARE(page->detail().request().notBefore.value().seconds(), time.toSecsSinceEpoch());
         QVERIFY(ConsoleFixture::child<QLabel>(page, u"later"_s)->text().contains(u" 22:00 "_s));
-        QCOMPARE(page->notice(), u"Request corrected. 1 approval is needed."_s);
+        QVERIFY2(page->notice().startsWith(
+                     u"Request corrected. 1 approval is needed. Nothing is written before "_s),
+                 qPrintable(page->notice()));
         // Otherwise a crowded list cuts the action of every request.
         const console::TableView &view = page->panel().view();
         const console::TableModel &table = view.table()->table();

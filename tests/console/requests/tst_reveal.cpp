@@ -173,7 +173,7 @@ private Q_SLOTS:
             return ConsoleFixture::waitFor(
                 [&] { return page->detail().outcome().contains(words); });
         };
-        QVERIFY(says(u"reveal each value once, within"_s));
+        QVERIFY(says(u"reveal each value once, until "_s));
         const auto *again = ConsoleFixture::child<QPushButton>(page, u"again"_s);
         QVERIFY(!again->isVisible());
         QCOMPARE(fixture.broker

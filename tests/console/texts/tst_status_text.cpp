@@ -1,5 +1,6 @@
 // Status texts of requests and agents.
 #include "console/pages/records.h"
+#include "console/requests/decide/facts_to_decide.h"
 #include "console/requests/decision_text.h"
 #include "console/requests/request_columns.h"
 #include "console/requests/timeline_text.h"
@@ -7,6 +8,7 @@
 #include "console/texts/audit_action_text.h"
 #include "console/texts/link_text.h"
 #include "shared/api/generated_text.h"
+#include "shared/api/later_text.h"
 #include "shared/core/uuid_text.h"
 
 #include <QJsonArray>
@@ -22,34 +24,29 @@ class TestStatusText : public QObject
 
 private Q_SLOTS:
 
-    void whoLetARequestExpireIsTold()
-    {
-        api::AccessRequest request{.status = api::RequestStatus::Expired};
-        QCOMPARE(outcomeText(request), u"Expired. Nobody decided in time."_s);
-        // A request has a job as soon as it is approved.
-        request.jobId = QUuid::createUuid();
-        QVERIFY2(outcomeText(request).contains(u"no agent"_s), qPrintable(outcomeText(request)));
-    }
-
-    void aPendingRequestCanHaveAllApprovals()
-    {
-        api::AccessRequest request{.status = api::RequestStatus::Pending};
-        request.requiredApprovals = request.approveCount = 2;
-        QVERIFY(progressText(request, false).text.endsWith(u"It has all approvals."_s));
-    }
-
-    void anUnknownOutcomeSaysWhatToCheck()
+    void theOutcomeHasTheSentencesOfTheServer()
     {
         api::AccessRequest request{.status = api::RequestStatus::Failed,
-                                   .jobId = QUuid::createUuid(),
-                                   .failureReason = u"Vault did not respond."_s,
-                                   .outcome = u"unknown"_s,
-                                   .whatToCheck = u"Look at the secret."_s};
-        QCOMPARE(outcomeText(request), u"Approved. The agent could not confirm the change: Vault "
-                                       u"did not respond.\nLook at the secret."_s);
+                                   .whatToCheck = u"Look at the secret."_s,
+                                   .progressText = u"Failed: {{ at {time:1970-01-01T00:00:00Z}"_s,
+                                   .approvals =
+                                       std::vector{api::Approval{.approverName = u"Abe"_s}}};
+        QCOMPARE(
+            outcomeText(request),
+            u"Approved by Abe. Failed: { at %1\nLook at the secret."_s.arg(api::laterText({})));
         request.status = api::RequestStatus::Expired;
-        QCOMPARE(outcomeText(request), u"Expired. An agent has taken the values, but reported no "
-                                       u"result.\nLook at the secret."_s);
+        request.progressText = u"Expired."_s;
+        QCOMPARE(outcomeText(request), u"Expired.\nLook at the secret."_s);
+    }
+
+    void anOlderServerSendsNoSentences()
+    {
+        api::AccessRequest request{.requiredApprovals = 2, .warnings = {u"no_live_agent"_s}};
+        QCOMPARE(submissionNotice(request), u"Request created. Status: pending."_s);
+        QCOMPARE(warningsFact(request).value, u"No online agent can carry this out."_s);
+        QCOMPARE(approvalEffect(request), u"More approvals are needed after yours."_s);
+        request.approveCount = 1;
+        QCOMPARE(approvalEffect(request), u"This is the last approval."_s);
     }
 
     void versionsAroundAChange()
@@ -107,49 +104,6 @@ private Q_SLOTS:
                  u"A%2 (32 letters and digits), PIN (8 characters of %123)"_s);
     }
 
-    void anApprovalStatesWhatItCauses_data()
-    {
-        QTest::addColumn<api::AccessRequest>("request");
-        QTest::addColumn<QString>("effect");
-        const api::AccessRequest patch{.requesterName = u"Dora"_s,
-                                       .targetKeys = {u"A"_s, u"B"_s},
-                                       .environment = u"prod"_s,
-                                       .requiredApprovals = 2};
-        const auto row = [](const char *name, const api::AccessRequest &request,
-                            const QString &effect) { QTest::newRow(name) << request << effect; };
-        const auto with = [](api::AccessRequest request, auto change) {
-            change(request);
-            return request;
-        };
-        row("first of two", patch,
-            u"This is approval 1 of 2. Nothing is written before the last one."_s);
-        const auto last = with(patch, [](auto &request) { request.approveCount = 1; });
-        row("last", last, u"This is the last approval. An agent writes 2 values to “prod” now."_s);
-        row("without an agent",
-            with(last, [](auto &request) { request.warnings = QStringList{u"no_live_agent"_s}; }),
-            u"This is the last approval. No agent is online. The first one that connects writes 2 "
-            u"values to “prod”."_s);
-        row("for a disabled account",
-            with(last,
-                 [](auto &request) { request.warnings = QStringList{u"requester_disabled"_s}; }),
-            u"This is the last approval. Nothing happens until the account of the requester is "
-            u"enabled again."_s);
-        row("read",
-            with(last,
-                 [](auto &request) {
-                     request.type = api::RequestType::Read;
-                     request.targetKeys.clear();
-                 }),
-            u"This is the last approval. An agent reads all values for Dora now."_s);
-    }
-
-    void anApprovalStatesWhatItCauses()
-    {
-        QFETCH(const api::AccessRequest, request);
-        QFETCH(const QString, effect);
-        QCOMPARE(approvalEffect(request), effect);
-    }
-
     void theTimelineShowsCommentsAndFewFacts()
     {
         const QUuid abe = QUuid::createUuid();
@@ -204,13 +158,10 @@ private Q_SLOTS:
         std::vector<api::TimelineEvent> events{
             event(u"wrap.create"_s, u"A"_s), event(u"wrap.create"_s, u"B"_s),
             event(u"wrap.retrieve"_s, u"A"_s), event(u"wrap.retrieve"_s, u"B"_s, u"denied"_s)};
-        const auto textAfter = [&](int seconds) {
-            return revealText(readValuesIn(events).value(), at.plusSeconds(seconds));
-        };
-        QCOMPARE(textAfter(60), u"You can reveal each value once, within 59 min."_s);
-        QVERIFY2(textAfter(3600).contains(u"is over"_s), qPrintable(textAfter(3600)));
+        QCOMPARE(readValuesIn(events).value().waiting, 1);
+        QCOMPARE(readValuesIn(events).value().end, at.plusSeconds(3600));
         events.push_back(event(u"wrap.retrieve"_s, u"B"_s));
-        QCOMPARE(textAfter(60), u"All values have been revealed."_s);
+        QCOMPARE(readValuesIn(events).value().waiting, 0);
         QVERIFY(!readValuesIn({}));
     }
 
