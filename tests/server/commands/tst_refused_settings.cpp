@@ -7,6 +7,7 @@
 #include "tests/support/programs/serve_process.h"
 #include "tests/support/programs/server_command.h"
 #include "tests/support/services/postgres_fixture.h"
+#include "tests/support/time_limit.h"
 
 #include <QElapsedTimer>
 #include <QFile>
@@ -146,7 +147,7 @@ void TestRefusedSettings::aHungHsmLetsTheServerEnd()
     timer.start();
     server.terminate();
     QCOMPARE(server.exitCode(), 0);
-    QVERIFY2(timer.elapsed() < 5'000, QByteArray::number(timer.elapsed()).constData());
+    QVERIFY(isInTime(timer.elapsed(), 5'000));
     m_hsm.become(SoftHsm::Mood::Well);
 }
 

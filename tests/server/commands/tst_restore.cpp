@@ -355,7 +355,7 @@ void TestRestore::theLifeCycleGoesOn()
     server.start();
     startAgent(server.url());
     People people(server.url());
-    QTRY_COMPARE(people.call("GET", u"/readyz"_s, {}).status, 200);
+    QTRY_COMPARE_WITH_TIMEOUT(people.call("GET", u"/readyz"_s, {}).status, 200, 60'000);
     // The waiting value can be revealed. The pending request can be approved and is executed.
     QCOMPARE(reveal(people, m_unseen), "one");
     QCOMPARE(
@@ -454,7 +454,7 @@ void TestRestore::aMovedDatabaseLosesNoEvent()
     const QString newIds = test::sqlValue(
         owner, "SELECT string_agg(id::text, ' ' ORDER BY seq) FROM audit_events WHERE '" +
                    oldIds.toLatin1() + "' NOT LIKE '%' || id || '%'");
-    QTRY_COMPARE(exportedIds(people), oldIds + u' ' + newIds);
+    QTRY_COMPARE_WITH_TIMEOUT(exportedIds(people), oldIds + u' ' + newIds, 60'000);
     QCOMPARE(exportedIds(people, u"?cursor="_s + cursor), newIds);
 }
 

@@ -1,6 +1,7 @@
 // Calls to ArgoCD and the handling of its answers, including invalid ones.
 #include "server/gitops/rollout_observer.h"
 #include "tests/support/fakes/argocd_server.h"
+#include "tests/support/time_limit.h"
 
 #include <QElapsedTimer>
 #include <QJsonArray>
@@ -219,7 +220,7 @@ void TestArgocdClient::silenceEndsWithTheTime()
     timer.start();
     const auto apps = gitops::ArgocdClient(hasty, access).applications({});
     QCOMPARE(apps.error().code, ErrorCode::Unavailable);
-    QVERIFY(timer.elapsed() < 4000);
+    QVERIFY(test::isInTime(timer.elapsed(), 4000));
 }
 
 void TestArgocdClient::certificates()

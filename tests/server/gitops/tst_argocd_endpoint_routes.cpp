@@ -1,5 +1,6 @@
 // Routes of /argocd-endpoints: every documented status, and responses without the token.
 #include "tests/support/broker/gitops_fixture.h"
+#include "tests/support/time_limit.h"
 
 #include <QElapsedTimer>
 #include <QJsonArray>
@@ -373,7 +374,7 @@ void TestArgocdEndpointRoutes::waitingEndsWithTheServer()
     QElapsedTimer timer;
     timer.start();
     QCOMPARE(m_fixture->get(path, u"admin"_s).status, 503);
-    QVERIFY2(timer.elapsed() < 8'000, QByteArray::number(timer.elapsed()).constData());
+    QVERIFY(test::isInTime(timer.elapsed(), 8'000));
     // The server ended the call, so the endpoint stores no ArgoCD error.
     QCOMPARE(m_fixture->count("argocd_endpoints WHERE last_health_error <> ''"), 0);
 }

@@ -2,6 +2,7 @@
 #include "server/notifications/notifier.h"
 #include "tests/support/fakes/smtp_server.h"
 #include "tests/support/fakes/tls_identity.h"
+#include "tests/support/time_limit.h"
 
 #include <thread>
 
@@ -255,7 +256,7 @@ private Q_SLOTS:
         timer.start();
         QCOMPARE(MailClient(inTheClear(server)).send(aMail, stop.get_token()).error().code,
                  ErrorCode::Unavailable);
-        QVERIFY2(timer.elapsed() < 10'000, QByteArray::number(timer.elapsed()).constData());
+        QVERIFY(test::isInTime(timer.elapsed(), 10'000));
     }
 
     void aServerWithoutGoodbyeHasTheMail()
@@ -270,7 +271,7 @@ private Q_SLOTS:
         QVERIFY(client.send(aMail));
         server.recipientReply = "550 5.1.1 nobody";
         QCOMPARE(client.send(aMail).error().code, ErrorCode::InvalidValue);
-        QVERIFY2(timer.elapsed() < 20'000, QByteArray::number(timer.elapsed()).constData());
+        QVERIFY(test::isInTime(timer.elapsed(), 20'000));
     }
 
     void anAddressCannotBringACommand()

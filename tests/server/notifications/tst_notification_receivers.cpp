@@ -4,6 +4,7 @@
 #include "server/platform/sweepers/sweeper_runner.h"
 #include "tests/support/broker/notified_workflows.h"
 #include "tests/support/fakes/smtp_server.h"
+#include "tests/support/time_limit.h"
 
 #include <mutex>
 #include <thread>
@@ -153,7 +154,7 @@ void TestNotificationReceivers::aSlowReceiverHoldsUpNobody()
     QElapsedTimer timer;
     timer.start();
     fixture.reset();
-    QVERIFY2(timer.elapsed() < 8000, QByteArray::number(timer.elapsed()).constData());
+    QVERIFY(test::isInTime(timer.elapsed(), 8000));
 }
 
 void TestNotificationReceivers::aLostOutcomeConcernsItsMessageAlone()
@@ -215,7 +216,7 @@ void TestNotificationReceivers::aServerThatEndsLeavesItsMailToTheNext()
     QElapsedTimer timer;
     timer.start();
     fixture.application.reset();
-    QVERIFY2(timer.elapsed() < 8000, QByteArray::number(timer.elapsed()).constData());
+    QVERIFY(test::isInTime(timer.elapsed(), 8000));
     QTRY_COMPARE_WITH_TIMEOUT(fixture.count("notification_outbox WHERE finished_at IS NOT NULL"), 1,
                               60'000);
     QCOMPARE(mail.mails().size(), std::size_t(2));
