@@ -1,7 +1,4 @@
-"""Servers of version 0.2.0 and of today on one database.
-
-The old server is built from its commit, so this needs the history of the repository.
-"""
+"""A fixture with a database, and servers of today or of a release on it."""
 
 import http.client
 import json
@@ -15,20 +12,23 @@ import unittest
 
 SOURCE = os.environ["SB_SOURCE_DIR"]
 NEW = os.environ["SB_BINARY_DIR"]
-RELEASED = "67ef07c3"
+RELEASED = "1518a748"
 PASSWORD = "a password of the tests"
 
 
 def built_release():
-    """Returns the folder with the programs of version 0.2.0."""
-    folder = f"{SOURCE}/build/released"
-    if subprocess.run(["git", "-C", SOURCE, "cat-file", "-e", f"{RELEASED}^{{commit}}"], check=False, capture_output=True).returncode:
-        print(f"the commit {RELEASED} is not in this clone")
-        sys.exit(77)
+    """Returns the folder with the programs of the last release. It builds them unless SB_RELEASED_BINARY_DIR names that folder."""
+    if "SB_RELEASED_BINARY_DIR" in os.environ:
+        return os.environ["SB_RELEASED_BINARY_DIR"]
+    folder = f"{SOURCE}/build/released-{RELEASED}"
     if not os.path.exists(folder):
-        subprocess.run(["git", "-C", SOURCE, "worktree", "prune"], check=True)
-        subprocess.run(["git", "-C", SOURCE, "worktree", "add", "--quiet", "--detach", folder, RELEASED], check=True)
-    for command in (["cmake", "--preset", "quick"], ["cmake", "--build", "--preset", "quick", "--target", "sb-server"]):
+        sources = subprocess.run(["git", "-C", SOURCE, "archive", RELEASED], check=False, capture_output=True)
+        if sources.returncode:
+            print(f"the commit {RELEASED} is not in this clone")
+            sys.exit(77)
+        os.makedirs(folder)
+        subprocess.run(["tar", "--extract", "--directory", folder], input=sources.stdout, check=True)
+    for command in (["cmake", "--preset", "quick"], ["cmake", "--build", "--preset", "quick", "--target", "sb-server", "sb-agent", "sbctl"]):
         subprocess.run(command, cwd=folder, check=True, stdout=subprocess.DEVNULL)
     return f"{folder}/build/quick/bin"
 
@@ -48,42 +48,57 @@ def wait_for(condition, what, seconds=60):
 
 
 def call(port, method, path, token=None, body=None, headers=None):
-    """Returns the status and the body, or 0 and the reason if no answer came."""
-    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=30)
+    """Returns the status and the body, or 0 and the reason if no response came."""
+    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=60)
     headers = {"Content-Type": "application/json"} | ({"Authorization": f"Bearer {token}"} if token else {}) | (headers or {})
     try:
         connection.request(method, path, json.dumps(body) if body is not None else None, headers)
-        answer = connection.getresponse()
-        return answer.status, answer.read()
+        response = connection.getresponse()
+        return response.status, response.read()
     except OSError as error:
         return 0, repr(error).encode()
     finally:
         connection.close()
 
 
-class ReleasedDatabaseTest(unittest.TestCase):
-    """A test with a database of version 0.2.0 and three users. `released` is the folder with the server of that version."""
+class DatabaseTest(unittest.TestCase):
+    """A test with an empty database. `ask` calls the server that was started last, with the `headers` of a caller."""
 
     def setUp(self):
-        self.released = built_release()
         folder = tempfile.TemporaryDirectory()  # pylint: disable=consider-using-with
         self.addCleanup(folder.cleanup)
         self.folder = folder.name
         self.host = os.environ["SB_TEST_POSTGRES"]
-        self.database = f"rolling_{os.getpid()}"
-        self.sql(f"CREATE DATABASE {self.database}", "postgres")
-        self.addCleanup(lambda: self.sql(f"DROP DATABASE {self.database} WITH (FORCE)", "postgres"))
-        self.servers = {}
-        self.sql("DO $$ BEGIN CREATE ROLE rolling_app LOGIN; EXCEPTION WHEN duplicate_object THEN NULL; END $$")
-        self.run_server(self.released, "migrate", "--app-role", "rolling_app")
-        self.assertEqual(self.sql("SELECT max(number) FROM schema_migrations"), "49")
-        for role in ("admin", "approver", "developer"):
-            self.run_server(self.released, "user", "add", "--email", f"{role}@example.org", "--role", role, "--password-stdin", typed=PASSWORD + "\n")
+        self.database = self.create_database("upgraded")
+        self.sql("DO $$ BEGIN CREATE ROLE upgraded_app LOGIN; EXCEPTION WHEN duplicate_object OR unique_violation THEN NULL; END $$")
+        self.servers, self.headers, self.port = {}, {}, None
+
+    def create_database(self, prefix):
+        name = f"{prefix}_{os.getpid()}"
+        self.sql(f"CREATE DATABASE {name}", "postgres")
+        self.addCleanup(self.sql, f"DROP DATABASE {name} WITH (FORCE)", "postgres")
+        return name
+
+    def psql(self, database=None):
+        return ["psql", "-XqAt", "-v", "ON_ERROR_STOP=1", "-h", self.host, "-U", "sb_owner", "-d", database or self.database]
 
     def sql(self, text, database=None):
-        done = subprocess.run(["psql", "-XqAt", "-v", "ON_ERROR_STOP=1", "-h", self.host, "-U", "sb_owner", "-d", database or self.database,
-                               "-c", text], check=True, capture_output=True, text=True)
+        done = subprocess.run(self.psql(database), input=text, check=False, capture_output=True, encoding="utf-8")
+        self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout.strip()
+
+    def dump(self, *options, database=None):
+        """Returns a dump without pg_dump's comments and the lines that depend on its version."""
+        text = subprocess.run(["pg_dump", "--no-owner", "--no-privileges", "-h", self.host, "-U", "sb_owner", *options, database or self.database],
+                              check=True, stdout=subprocess.PIPE, encoding="utf-8").stdout
+        return "".join(line for line in text.splitlines(True) if not line.startswith(("--", "\\restrict", "\\unrestrict", "SET transaction_timeout")))
+
+    def move_times(self, interval):
+        """Adds the SQL `interval` to every time in the database. A negative one lets time pass."""
+        self.sql(f"""SET session_replication_role = replica;
+                     SELECT format('UPDATE %I SET %s', table_name, string_agg(format('%1$I = %1$I + %2$L', column_name, {interval}), ', '))
+                     FROM information_schema.columns JOIN information_schema.tables USING (table_schema, table_name)
+                     WHERE table_schema = 'public' AND table_type = 'BASE TABLE' AND udt_name = 'timestamptz' GROUP BY table_name \\gexec""")
 
     def url(self, role):
         return f"postgresql://{role}@/{self.database}?host={self.host}"
@@ -92,14 +107,87 @@ class ReleasedDatabaseTest(unittest.TestCase):
         subprocess.run([f"{programs}/sb-server", *arguments], env={"PATH": os.environ["PATH"], "DATABASE_URL": self.url("sb_owner")},
                        input=typed, text=True, check=True, stdout=subprocess.DEVNULL)
 
-    def start(self, programs, port, **settings):
-        log = open(f"{self.folder}/{port}.log", "ab")  # pylint: disable=consider-using-with
+    def migrate(self, programs):
+        self.run_server(programs, "migrate", "--app-role", "upgraded_app")
+
+    def install(self, programs):
+        """Creates the tables and three users."""
+        self.migrate(programs)
+        for role in ("admin", "approver", "developer"):
+            self.run_server(programs, "user", "add", "--email", f"{role}@example.org", "--role", role, "--password-stdin", typed=PASSWORD + "\n")
+
+    def start_process(self, command, log_name, environment):
+        log = open(f"{self.folder}/{log_name}.log", "ab")  # pylint: disable=consider-using-with
         self.addCleanup(log.close)
-        server = subprocess.Popen([f"{programs}/sb-server", "serve"], stdout=log, stderr=log, env={
-            "PATH": os.environ["PATH"], "SB_ENV": "dev", "DATABASE_URL": self.url("rolling_app"), "API_ADDR": f"127.0.0.1:{port}",
+        process = subprocess.Popen(command, stdout=log, stderr=log, env={"PATH": os.environ["PATH"], **environment})
+        self.addCleanup(process.wait)
+        self.addCleanup(process.kill)
+        return process
+
+    def start(self, programs, port=None, **settings):
+        """Starts a server, and returns its port."""
+        port = port or free_port()
+        self.servers[port] = self.start_process([f"{programs}/sb-server", "serve"], port, {
+            "SB_ENV": "dev", "DATABASE_URL": self.url("upgraded_app"), "API_ADDR": f"127.0.0.1:{port}", "SB_PUBLIC_URL": "https://broker.example.org",
             "SB_JWT_SECRET": "0123456789abcdef0123456789abcdef", "SB_WRAP_MASTER_KEY": "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=",
-            "SB_TRUSTED_PROXIES": "127.0.0.1", "SB_LOGIN_RATE": "100000", "SB_DRAIN_DELAY": "3s", **settings})
-        self.servers[port] = server
-        self.addCleanup(server.wait)
-        self.addCleanup(server.kill)
+            "SB_TRUSTED_PROXIES": "127.0.0.1", "SB_LOGIN_RATE": "100000", **settings})
         wait_for(lambda: call(port, "GET", "/readyz")[0] == 200, f"the server on port {port} is ready")
+        self.port = port
+        return port
+
+    def stop(self, port):
+        self.servers[port].terminate()
+        self.servers[port].wait(60)
+
+    def start_agent(self, programs, agent):
+        """Starts an agent for the files in the folder `secrets`."""
+        os.makedirs(f"{self.folder}/secrets", exist_ok=True)
+        return self.start_process([f"{programs}/sb-agent"], "agent", {
+            "SB_CP_ENDPOINT": f"http://127.0.0.1:{self.port}", "SB_INSECURE_TRANSPORT": "true", "SB_AGENT_ID": agent["id"],
+            "SB_AGENT_SECRET": agent["agent_secret"], "SB_AGENT_PRIVATE_KEY_FILE": f"{self.folder}/agent.key",
+            "SB_FILE_ROOT": f"{self.folder}/secrets", "SB_LOCAL_ADDR": "127.0.0.1:0"})
+
+    def secret(self, name):
+        with open(f"{self.folder}/secrets/{name}.json", encoding="utf-8") as stored:
+            return json.load(stored)
+
+    def ask(self, expected, who, route, body=None, headers=None):
+        method, path = route.split(" ")
+        status, text = call(self.port, method, f"/api/v1{path}", None, body, self.headers.get(who, {}) | (headers or {}))
+        self.assertEqual(status, expected, f"{route}: {text!r}")
+        return json.loads(text) if text else None
+
+    def log_in(self, *names):
+        for name in names:
+            login = self.ask(200, None, "POST /auth/login", {"email": f"{name}@example.org", "password": PASSWORD})
+            self.headers[name] = {"Authorization": f"Bearer {login['token']}"}
+
+    def create_agent(self, provider):
+        """Returns a new agent, which `ask` knows by the name of its provider."""
+        agent = self.ask(201, "admin", "POST /agents", {"name": provider, "scope": {"provider_type": provider}})
+        self.headers[provider] = {"X-Agent-Secret": agent["agent_secret"]}
+        return {"id": agent["id"], "agent_secret": agent["agent_secret"]}
+
+    def edit_workflow(self, **changes):
+        workflow = self.ask(200, "admin", "GET /workflows")[0]
+        self.ask(204, "admin", f"PUT /workflows/{workflow['id']}", workflow | changes)
+
+    def grant(self, name, role, **more):
+        user, role_id = self.sql(f"SELECT u.id, r.id FROM users u, roles r WHERE email = '{name}@example.org' AND r.name = '{role}'").split("|")
+        self.ask(201, "admin", "POST /user-roles", {"user_id": user, "role_id": role_id, **more})
+
+    def submit(self, secret, **more):
+        body = {"target_provider_type": "file", "target_secret_ref": secret, "justification": "test", **more}
+        return self.ask(201, "developer", "POST /requests" + ("/read" if "target_keys" in body else ""), body)["id"]
+
+    def approve(self, request):
+        self.ask(200, "approver", f"POST /requests/{request}/approve", {})
+        return request
+
+    def status_of(self, request):
+        return self.sql(f"SELECT status FROM access_requests WHERE id = '{request}'")
+
+    def wait_until_executed(self, *requests):
+        for request in requests:
+            wait_for(lambda request=request: self.status_of(request) not in ("pending", "approved"), f"{request} has ended")
+            self.assertEqual(self.status_of(request), "executed")

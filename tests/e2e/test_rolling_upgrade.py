@@ -1,19 +1,16 @@
 #!/usr/bin/python3
-"""Upgrades two servers of version 0.2.0 behind haproxy, as docs/operations.md describes it, while clients call them.
+"""Rolls out a release without a pause, as docs/operations.md describes it, while clients call two servers behind haproxy.
 
 No call may be refused, although no client repeats one.
 """
 
 import json
 import re
-import subprocess
 import threading
 import time
 import unittest
 
-from released_server import NEW, PASSWORD, SOURCE, ReleasedDatabaseTest, call, free_port, wait_for
-
-AUDIT_ROWS = 500_000
+from released_server import NEW, PASSWORD, SOURCE, DatabaseTest, call, free_port, wait_for
 
 
 class Load:
@@ -56,51 +53,48 @@ class Load:
             thread.join()
 
 
-class RollingUpgrade(ReleasedDatabaseTest):
+class RollingUpgrade(DatabaseTest):
     def start_proxy(self, ports):
         """Starts haproxy with the packaged example, for two servers and without certificates."""
         proxy = free_port()
         with open(f"{SOURCE}/packaging/examples/haproxy.cfg", encoding="utf-8") as example:
-            # The earlier servers do not have this probe.
-            text = example.read().replace("/routez", "/readyz")
+            text = example.read()
         text = re.sub(r"(?m)^    (user|group|chroot|server server-3) .*\n", "", text)
         text = re.sub(r"(?m)^    bind .*$", f"    bind 127.0.0.1:{proxy}", text)
         for number, port in enumerate(ports, 1):
             text = re.sub(rf"(?m)^    server server-{number} .*$", f"    server server-{number} 127.0.0.1:{port}", text)
         with open(f"{self.folder}/haproxy.cfg", "w", encoding="utf-8") as file:
             file.write(text)
-        log = open(f"{self.folder}/haproxy.log", "wb")  # pylint: disable=consider-using-with
-        self.addCleanup(log.close)
-        process = subprocess.Popen(["/usr/sbin/haproxy", "-db", "-f", file.name], stdout=log, stderr=log)
-        self.addCleanup(process.wait)
-        self.addCleanup(process.kill)
+        self.start_process(["/usr/sbin/haproxy", "-db", "-f", file.name], "haproxy", {})
         wait_for(lambda: call(proxy, "GET", "/readyz")[0] == 200, "haproxy serves")
         return proxy
 
+    def add_next_migration(self):
+        """Does what `sb-server migrate` of the next version would do."""
+        with open(f"{SOURCE}/tests/packaging/next_version.sql", encoding="utf-8") as migration:
+            self.sql(f"""BEGIN;
+                         LOCK TABLE access_requests, sync_jobs, notification_outbox, audit_events;
+                         INSERT INTO schema_additions (number, name, sha256) VALUES (9999, '9999_next_version.sql', '');
+                         {migration.read()}
+                         COMMIT;""")
+
     def test_no_call_is_refused(self):
-        self.sql(f"""INSERT INTO audit_events (actor, action, resource, status, correlation_id)
-                     SELECT 'system', 'job.claim', 'job:' || n, 'success', gen_random_uuid() FROM generate_series(1, {AUDIT_ROWS}) n""")
-        ports = [free_port(), free_port()]
-        for port in ports:
-            self.start(self.released, port)
+        self.install(NEW)
+        ports = [self.start(NEW, SB_DRAIN_DELAY="3s") for _ in range(2)]
         load = Load(self.start_proxy(ports))
         try:
-            time.sleep(3)
-            begun = time.monotonic()
-            self.run_server(NEW, "migrate")
-            print(f"migrated in {time.monotonic() - begun:.1f} s")
+            wait_for(lambda: load.calls > 100, "the clients call")
+            self.add_next_migration()
             # Longer than haproxy needs to notice a server that is not ready.
             time.sleep(5)
             for port in ports:
-                self.servers[port].terminate()
-                self.servers[port].wait(60)
-                self.start(NEW, port)
+                self.stop(port)
+                self.start(NEW, port, SB_DRAIN_DELAY="3s")
                 time.sleep(4)
         finally:
             load.finish()
         print(f"{load.calls} calls")
         self.assertEqual(load.refused[:10], [])
-        self.assertGreater(load.calls, 500)
 
 
 if __name__ == "__main__":

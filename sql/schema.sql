@@ -1,0 +1,2003 @@
+-- The schema after all migrations, for reading. Do not edit it: add a migration, and run scripts/schema.
+
+CREATE FUNCTION sb_access_end(first_id uuid) RETURNS timestamp with time zone
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+        RETURN (SELECT a.ends_at FROM request_accesses a WHERE a.request_id = first_id);
+    END $$;
+
+CREATE FUNCTION sb_access_runs(first_id uuid) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+        RETURN (SELECT NOT a.is_stopped AND a.ends_at > clock_timestamp() FROM request_accesses a WHERE a.request_id = first_id);
+    END $$;
+
+CREATE TABLE access_requests (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    requester_id uuid NOT NULL,
+    type text NOT NULL,
+    justification text DEFAULT ''::text NOT NULL,
+    status text DEFAULT 'pending'::text NOT NULL,
+    target_provider_type text NOT NULL,
+    target_provider_config jsonb DEFAULT '{}'::jsonb NOT NULL,
+    target_secret_ref text NOT NULL,
+    target_keys jsonb DEFAULT '[]'::jsonb NOT NULL,
+    effective_ref text NOT NULL,
+    kv_mount text,
+    cluster_name text,
+    project_id uuid,
+    environment text,
+    policy_id uuid,
+    policy_name text,
+    workflow_id uuid NOT NULL,
+    workflow_name text NOT NULL,
+    min_approvers integer NOT NULL,
+    approver_role_id uuid,
+    approver_role_name text,
+    allow_self_approval boolean NOT NULL,
+    require_justification boolean NOT NULL,
+    wrap_ttl_created_seconds bigint NOT NULL,
+    wrap_ttl_approved_seconds bigint NOT NULL,
+    wrap_ttl_claimed_seconds bigint NOT NULL,
+    request_ttl_seconds bigint NOT NULL,
+    notification_channels jsonb DEFAULT '[]'::jsonb NOT NULL,
+    job_id uuid,
+    reject_reason text,
+    failure_reason text,
+    expires_at timestamp with time zone NOT NULL,
+    decided_at timestamp with time zone,
+    finished_at timestamp with time zone,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    generated_values jsonb DEFAULT '{}'::jsonb NOT NULL,
+    outcome text,
+    version_before text,
+    version_after text,
+    fresh_login_seconds bigint DEFAULT 0 NOT NULL,
+    is_owned boolean DEFAULT false NOT NULL,
+    reveal_ttl_seconds bigint,
+    environment_type text,
+    further_groups jsonb,
+    not_before timestamp with time zone,
+    corrects_id uuid,
+    corrected_by_id uuid,
+    comment_count integer DEFAULT 0 NOT NULL,
+    remind_after_seconds bigint DEFAULT 0 NOT NULL,
+    emergency_role_id uuid,
+    emergency_role_name text DEFAULT ''::text NOT NULL,
+    is_emergency boolean DEFAULT false NOT NULL,
+    asked_values jsonb DEFAULT '[]'::jsonb NOT NULL,
+    max_access_seconds bigint DEFAULT 0 NOT NULL,
+    access_seconds bigint,
+    access_request_id uuid,
+    removed_keys jsonb DEFAULT '[]'::jsonb NOT NULL,
+    undoes_id uuid,
+    undone jsonb DEFAULT '{}'::jsonb NOT NULL,
+    CONSTRAINT access_requests_generated_values_check CHECK ((jsonb_typeof(generated_values) = 'object'::text)),
+    CONSTRAINT access_requests_status_check CHECK ((status = ANY (ARRAY['pending'::text, 'approved'::text, 'rejected'::text, 'cancelled'::text, 'executed'::text, 'failed'::text, 'expired'::text]))),
+    CONSTRAINT access_requests_target_keys_check CHECK ((jsonb_typeof(target_keys) = 'array'::text)),
+    CONSTRAINT access_requests_type_check CHECK ((type = ANY (ARRAY['patch'::text, 'read'::text])))
+);
+ALTER TABLE ONLY access_requests ALTER COLUMN effective_ref SET (n_distinct=-0.1);
+
+CREATE FUNCTION sb_all_voters(request access_requests) RETURNS SETOF uuid
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+        RETURN QUERY
+        SELECT h.user_id
+        FROM (SELECT DISTINCT each.user_id FROM sb_groups(request) g, sb_role_holders(request, g.role_id) AS each) AS h
+        WHERE sb_may_vote(request, h.user_id);
+    END $$;
+
+CREATE FUNCTION sb_approvals(request access_requests) RETURNS integer[]
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+        RETURN ARRAY(
+            SELECT CASE WHEN request.status = 'pending' THEN sb_voter_groups(request, a.approver_id)
+                        ELSE coalesce(a.counted_for, a.counted::integer) END
+            FROM approvals a WHERE a.request_id = request.id AND a.decision = 'approve');
+    END $$;
+
+CREATE FUNCTION sb_changed_since(r access_requests, left_version text, left_at timestamp with time zone) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    SET search_path TO '$user', 'public'
+    AS $$ BEGIN
+        RETURN (
+            WITH later AS (
+                SELECT n.target_keys, n.target_provider_config, n.version_before, n.version_after FROM access_requests n
+                WHERE n.effective_ref = r.effective_ref AND n.type = 'patch' AND n.target_provider_type = r.target_provider_type
+                  AND (n.cluster_name = r.cluster_name) IS NOT FALSE AND (n.kv_mount = r.kv_mount) IS NOT FALSE
+                  AND n.finished_at > left_at AND (n.status = 'executed' OR n.outcome = 'unknown')),
+            writes AS (SELECT * FROM later WHERE (version_before = version_after) IS NOT TRUE),
+            seen (version) AS (
+                SELECT version_before FROM later
+                UNION
+                SELECT s.version FROM secrets s
+                WHERE s.provider_type = r.target_provider_type AND s.secret_ref = r.effective_ref
+                  AND (s.cluster_name = r.cluster_name) IS NOT FALSE AND (s.kv_mount = r.kv_mount) IS NOT FALSE
+                  AND s.last_seen_at > left_at)
+            SELECT EXISTS (SELECT FROM writes w
+                           WHERE jsonb_exists_any(w.target_keys, ARRAY(SELECT jsonb_array_elements_text(r.target_keys)))
+                              OR w.target_provider_config @> '{"wholeValue": true}'
+                              OR r.target_provider_config @> '{"wholeValue": true}')
+                OR EXISTS (SELECT FROM seen
+                           WHERE seen.version NOT IN ('', left_version)
+                             AND NOT EXISTS (SELECT FROM writes w WHERE w.version_after = seen.version))
+                OR EXISTS (SELECT FROM access_requests n
+                           WHERE n.effective_ref = r.effective_ref AND n.undoes_id IN (r.id, r.undoes_id)
+                             AND n.undone ->> 'version_after' = left_version
+                             AND starts_with(n.failure_reason, 'The undo would overwrite newer values')));
+    END $$;
+
+CREATE FUNCTION sb_emergency(request access_requests, most_named integer) RETURNS jsonb
+    LANGUAGE plpgsql STABLE
+    SET "TimeZone" TO 'UTC'
+    AS $$ BEGIN
+        RETURN (
+            SELECT jsonb_strip_nulls(to_jsonb(e) || jsonb_build_object(
+                'user_name', coalesce(nullif(u.display_name, ''), u.email), 'user_email', u.email,
+                'reviewer_name', coalesce(nullif(v.display_name, ''), v.email), 'reviewer_email', v.email,
+                'reviewers', CASE WHEN e.reviewed_at IS NULL THEN ARRAY(
+                    SELECT coalesce(nullif(p.display_name, ''), p.email) FROM users p
+                    WHERE p.id IN (SELECT sb_some_approvers(request, most_named + 2)) AND sb_may_review(request, p.id)
+                    ORDER BY 1 LIMIT most_named) END))
+            FROM emergencies e JOIN users u ON u.id = e.user_id LEFT JOIN users v ON v.id = e.reviewer_id
+            WHERE e.request_id = request.id);
+    END $$;
+
+CREATE FUNCTION sb_groups(request access_requests) RETURNS TABLE(flag integer, role_id uuid, role_name text, needed integer)
+    LANGUAGE sql IMMUTABLE PARALLEL SAFE
+    AS $$
+    SELECT 1, request.approver_role_id, request.approver_role_name, request.min_approvers
+    UNION ALL
+    SELECT 1 << further.place::integer, (further.one ->> 'role_id')::uuid, further.one ->> 'role_name',
+           (further.one ->> 'min_approvers')::integer
+    FROM jsonb_array_elements(request.further_groups) WITH ORDINALITY AS further (one, place)
+    $$;
+
+CREATE FUNCTION sb_groups_by_grants(request access_requests, voter uuid) RETURNS integer
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$ DECLARE
+        one record;
+        flags integer := 0;
+    BEGIN
+        IF ((request.allow_self_approval OR voter <> request.requester_id)
+            AND EXISTS (SELECT FROM users u WHERE u.id = voter AND u.enabled AND u.kind = 'person')
+            AND EXISTS (
+                SELECT FROM held_roles g JOIN roles r ON r.id = g.role_id
+                WHERE g.user_id = voter AND jsonb_exists(r.permissions, 'secret.approve')
+                  AND (g.scope = '{}' OR sb_scope_covers(g.scope, request)))) IS NOT TRUE THEN
+            RETURN 0;
+        END IF;
+        IF request.approver_role_id IS NULL AND coalesce(request.further_groups, '[]') = '[]' THEN
+            RETURN 1;
+        END IF;
+        FOR one IN SELECT * FROM sb_groups(request) LOOP
+            IF one.role_id IS NULL OR EXISTS (
+                SELECT FROM held_roles g
+                WHERE g.user_id = voter AND g.role_id = one.role_id AND (g.scope = '{}' OR sb_scope_covers(g.scope, request))) THEN
+                flags := flags | one.flag;
+            END IF;
+        END LOOP;
+        RETURN flags;
+    END $$;
+
+CREATE FUNCTION sb_guard_further_look() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ DECLARE
+        ending timestamptz;
+    BEGIN
+        SELECT a.ends_at INTO ending
+        FROM request_accesses a JOIN access_requests f ON f.id = a.request_id
+        WHERE a.request_id = NEW.access_request_id AND NOT a.is_stopped AND a.ends_at > clock_timestamp()
+          AND NEW.type = 'read' AND NEW.access_seconds IS NULL
+          AND (f.requester_id, f.target_provider_type, f.target_provider_config, f.effective_ref, f.kv_mount, f.cluster_name,
+               f.project_id, f.environment, f.environment_type, f.is_owned) IS NOT DISTINCT FROM
+              (NEW.requester_id, NEW.target_provider_type, NEW.target_provider_config, NEW.effective_ref, NEW.kv_mount, NEW.cluster_name,
+               NEW.project_id, NEW.environment, NEW.environment_type, NEW.is_owned)
+          AND (f.target_keys = '[]' OR (NEW.target_keys <> '[]' AND f.target_keys @> NEW.target_keys))
+        FOR SHARE OF a;
+        IF NOT FOUND THEN
+            RETURN NULL;
+        END IF;
+        NEW.expires_at := least(NEW.expires_at, ending);
+        RETURN NEW;
+    END $$;
+
+CREATE FUNCTION sb_has_unnamed_store(provider text) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    SET search_path TO '$user', 'public'
+    AS $$ BEGIN
+        RETURN EXISTS (SELECT FROM known_stores k WHERE k.provider_type = provider AND k.name = '');
+    END $$;
+
+CREATE FUNCTION sb_is_complete(request access_requests) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+        IF sb_lacks_values(request) THEN
+            RETURN false;
+        ELSIF request.is_emergency THEN
+            RETURN true;
+        ELSIF request.further_groups <> '[]' THEN
+            RETURN (sb_shortfall(request, sb_approvals(request))).missing = 0;
+        END IF;
+        RETURN cardinality(array_remove(sb_approvals(request), 0)) >= request.min_approvers;
+    END $$;
+
+CREATE FUNCTION sb_is_emergency_role(wanted uuid) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+        RETURN EXISTS (SELECT FROM workflow_definitions w WHERE w.emergency_role_id = wanted)
+            OR EXISTS (SELECT FROM access_requests r WHERE r.status = 'pending' AND r.emergency_role_id = wanted);
+    END $$;
+
+CREATE FUNCTION sb_is_reviewer_role(wanted uuid) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+        RETURN EXISTS (SELECT FROM emergencies e JOIN access_requests r ON r.id = e.request_id
+                       WHERE e.reviewed_at IS NULL
+                         AND (r.approver_role_id = wanted OR r.further_groups @> jsonb_build_array(jsonb_build_object('role_id', wanted))));
+    END $$;
+
+CREATE FUNCTION sb_job_lane(provider text, cluster text, agent uuid, payload jsonb, job_type text, generates boolean, write_version text, required_ability text) RETURNS text
+    LANGUAGE plpgsql IMMUTABLE PARALLEL SAFE
+    AS $$ BEGIN
+        RETURN encode(sha256(convert_to(
+            ROW(provider, payload ->> 'target_provider_type', cluster, payload ->> 'cluster_name', agent, job_type, generates,
+                write_version IS NULL, required_ability)::text, 'UTF8')), 'hex');
+    END $$;
+
+CREATE FUNCTION sb_keep_value_within_access() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ DECLARE
+        first_id uuid;
+        seconds bigint;
+        is_reveal boolean := TG_OP = 'UPDATE' AND NEW.consumed_by_user IS NOT NULL AND OLD.consumed_by_user IS NULL;
+    BEGIN
+        SELECT coalesce(r.access_request_id, r.id), r.access_seconds INTO first_id, seconds
+        FROM access_requests r WHERE r.id = NEW.request_id AND (r.access_seconds IS NOT NULL OR r.access_request_id IS NOT NULL);
+        IF NOT FOUND THEN
+            RETURN NEW;
+        END IF;
+        IF is_reveal AND seconds IS NOT NULL AND sb_access_end(first_id) IS NULL THEN
+            INSERT INTO request_accesses (request_id, started_at, ends_at)
+            VALUES (first_id, NEW.consumed_at, NEW.consumed_at + seconds * interval '1 second') ON CONFLICT DO NOTHING;
+            -- A locked value is being revealed or deleted. To wait for it could be a deadlock.
+            UPDATE secret_wraps SET expires_at = least(expires_at, sb_access_end(first_id))
+            WHERE id IN (SELECT w.id FROM secret_wraps w WHERE w.request_id = first_id AND w.id <> NEW.id AND w.shredded_at IS NULL
+                         FOR UPDATE SKIP LOCKED);
+        END IF;
+        IF is_reveal AND sb_access_runs(first_id) IS NOT TRUE THEN
+            RETURN NULL;
+        END IF;
+        NEW.expires_at := least(NEW.expires_at, sb_access_end(first_id));
+        RETURN NEW;
+    END $$;
+
+CREATE FUNCTION sb_keep_which_votes_counted() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+        UPDATE approvals a SET counted = false
+        WHERE a.request_id = NEW.id AND NOT sb_may_vote(NEW, a.approver_id);
+        IF NEW.further_groups <> '[]' THEN
+            UPDATE approvals a SET counted_for = sb_voter_groups(NEW, a.approver_id) WHERE a.request_id = NEW.id;
+        END IF;
+        RETURN NULL;
+    END $$;
+
+CREATE FUNCTION sb_lacks_values(request access_requests) RETURNS boolean
+    LANGUAGE sql IMMUTABLE PARALLEL SAFE
+    AS $_$ SELECT request.asked_values <> '[]' AND request.asked_values @? '$[*] ? (!exists(@.entered_at))' $_$;
+
+CREATE FUNCTION sb_leave_out_gone_channel() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+        IF EXISTS (SELECT FROM gone_channels g WHERE g.channel = NEW.channel) THEN
+            RETURN NULL;
+        END IF;
+        RETURN NEW;
+    END $$;
+
+CREATE TABLE idempotency_keys (
+    identity text NOT NULL,
+    method text NOT NULL,
+    path text NOT NULL,
+    key text NOT NULL,
+    fingerprint bytea NOT NULL,
+    status integer NOT NULL,
+    answer text,
+    resource_id text DEFAULT ''::text NOT NULL,
+    expires_at timestamp with time zone NOT NULL,
+    entity_tag text DEFAULT ''::text NOT NULL
+);
+
+CREATE FUNCTION sb_lock_idempotency_key(caller text, call_method text, call_path text, call_key text, wait_ms bigint) RETURNS SETOF idempotency_keys
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    lock_id bigint := hashtextextended(jsonb_build_array(caller, call_method, call_path, call_key)::text, 1);
+BEGIN
+    IF NOT pg_try_advisory_xact_lock(lock_id) THEN
+        PERFORM set_config('lock_timeout', wait_ms::text, true);
+        PERFORM pg_advisory_xact_lock(lock_id);
+        SET LOCAL lock_timeout TO DEFAULT;
+    END IF;
+    RETURN QUERY SELECT * FROM idempotency_keys k
+                 WHERE k.identity = caller AND k.method = call_method AND k.path = call_path AND k.key = call_key AND k.expires_at > now();
+END $$;
+
+CREATE FUNCTION sb_looks(first_id uuid) RETURNS SETOF uuid
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+        RETURN NEXT first_id;
+        RETURN QUERY
+        SELECT look.id FROM access_requests f JOIN access_requests look ON look.requester_id = f.requester_id AND look.created_at >= f.created_at
+        WHERE f.id = first_id AND look.access_request_id = first_id;
+    END $$;
+
+CREATE FUNCTION sb_may_review(request access_requests, person uuid) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$ BEGIN
+        RETURN person <> request.requester_id
+           AND EXISTS (SELECT FROM emergencies e WHERE e.request_id = request.id AND e.reviewed_at IS NULL AND e.user_id <> person)
+           AND sb_may_vote(request, person);
+    END $$;
+
+CREATE FUNCTION sb_may_use_emergency(request access_requests, person uuid) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+        RETURN EXISTS (SELECT FROM held_roles g JOIN users u ON u.id = g.user_id
+                       WHERE g.user_id = person AND g.role_id = request.emergency_role_id AND sb_scope_covers(g.scope, request)
+                         AND u.enabled AND u.kind = 'person');
+    END $$;
+
+CREATE FUNCTION sb_may_vote(request access_requests, voter uuid) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$ SELECT sb_voter_groups(request, voter) <> 0 $$;
+
+CREATE FUNCTION sb_name_key(name text) RETURNS text
+    LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
+    AS $$
+    SELECT btrim(normalize(regexp_replace(regexp_replace(name,
+        '[\u00AD\u034F\u061C\u115F\u1160\u17B4\u17B5\u180B-\u180F\u200B-\u200F\u202A-\u202E\u2060-\u206F\u3164\uFE00-\uFE0F\uFEFF\uFFA0\uFFF0-\uFFF8\U0001BCA0-\U0001BCA3\U0001D173-\U0001D17A\U000E0000-\U000E0FFF]',
+        '', 'g'),
+        '[\u00A0\u1680\u2000-\u200A\u202F\u205F\u2800\u3000]', ' ', 'g'), NFC))
+    $$;
+
+CREATE FUNCTION sb_notify_of_request() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ DECLARE
+        happened text := CASE WHEN TG_OP = 'INSERT' THEN 'submitted' ELSE NEW.status END;
+    BEGIN
+        -- Approvers are asked only if they can vote. The server asks them when it takes the last missing value.
+        IF happened = 'submitted' AND (NEW.min_approvers = 0 OR sb_lacks_values(NEW)) THEN
+            RETURN NULL;
+        END IF;
+        INSERT INTO notification_outbox (request_id, event, channel)
+        SELECT NEW.id, happened, told.channel
+        FROM jsonb_array_elements_text(NEW.notification_channels) AS told (channel)
+        WHERE told.channel NOT IN ('email:requester', 'email:approvers')
+        ON CONFLICT DO NOTHING;
+        -- Requesters know that they have submitted. Service accounts have no mailbox.
+        IF happened <> 'submitted' AND jsonb_exists(NEW.notification_channels, 'email:requester') THEN
+            INSERT INTO notification_outbox (request_id, event, channel)
+            SELECT NEW.id, happened, 'email:' || u.email FROM users u
+            WHERE u.id = NEW.requester_id AND u.enabled AND u.kind = 'person'
+            ON CONFLICT DO NOTHING;
+        END IF;
+        IF happened = 'submitted' AND jsonb_exists(NEW.notification_channels, 'email:approvers') THEN
+            INSERT INTO notification_outbox (request_id, event, channel)
+            SELECT NEW.id, happened, 'email:' || u.email FROM users u
+            WHERE u.id IN (SELECT sb_some_approvers(NEW, 50))
+            ON CONFLICT DO NOTHING;
+        END IF;
+        RETURN NULL;
+    END $$;
+
+CREATE FUNCTION sb_notify_of_withdrawal() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+        -- Whoever was asked for a decision learns that none is needed. Webhooks are for programs, which know a closed list of events.
+        INSERT INTO notification_outbox (request_id, event, channel)
+        SELECT NEW.id, 'cancelled', o.channel
+        FROM notification_outbox o
+        WHERE o.request_id = NEW.id AND o.event = 'submitted' AND NOT starts_with(o.channel, 'webhook:')
+        ON CONFLICT DO NOTHING;
+        RETURN NULL;
+    END $$;
+
+CREATE FUNCTION sb_pass_on_look() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $_$ BEGIN
+        EXECUTE format('
+            UPDATE %1$I SET looks_like_older = false
+            WHERE id = (SELECT t.id FROM %1$I t
+                        WHERE t.looks_like_older AND sb_name_key(t.name) = sb_name_key($1.name) %2$s
+                        ORDER BY t.created_at, t.id LIMIT 1)', TG_TABLE_NAME, TG_ARGV[0]) USING OLD;
+        RETURN NULL;
+    END $_$;
+
+CREATE FUNCTION sb_plan_reminder() RETURNS trigger
+    LANGUAGE plpgsql
+    SET search_path TO '$user', 'public'
+    AS $$ BEGIN
+        INSERT INTO request_reminders VALUES (NEW.id, now() + NEW.remind_after_seconds * interval '1 second');
+        RETURN NULL;
+    END $$;
+
+CREATE FUNCTION sb_position(transaction_id xid8) RETURNS xid8
+    LANGUAGE sql STABLE
+    RETURN transaction_id;
+
+CREATE FUNCTION sb_quorum(request access_requests, most_named integer) RETURNS jsonb
+    LANGUAGE plpgsql STABLE
+    AS $$ DECLARE
+        given integer[] := sb_approvals(request);
+        lacking record := sb_shortfall(request, given);
+        one record;
+        person record;
+        people jsonb;
+        listed jsonb := '[]';
+        seen uuid[] := '{}';
+        possible integer[] := given;
+    BEGIN
+        FOR one IN SELECT * FROM sb_groups(request) LOOP
+            people := '[]';
+            IF request.status = 'pending' AND one.flag & lacking.flags <> 0 THEN
+                FOR person IN
+                    SELECT u.id, coalesce(nullif(u.display_name, ''), u.email) AS name
+                    FROM sb_role_holders(request, one.role_id) h JOIN users u ON u.id = h.user_id
+                    WHERE NOT EXISTS (SELECT FROM approvals a WHERE a.request_id = request.id AND a.approver_id = u.id)
+                    ORDER BY 2, 1
+                LOOP
+                    CONTINUE WHEN NOT sb_may_vote(request, person.id);
+                    people := people || to_jsonb(person.name);
+                    IF person.id <> ALL (seen) THEN
+                        seen := seen || person.id;
+                        possible := possible || sb_voter_groups(request, person.id);
+                    END IF;
+                    EXIT WHEN jsonb_array_length(people) >= greatest(most_named, lacking.missing);
+                END LOOP;
+            END IF;
+            listed := listed || jsonb_build_object(
+                'role_id', one.role_id, 'role_name', one.role_name, 'needed', one.needed, 'people', people,
+                'approvals', (SELECT count(*) FROM unnest(given) AS voter WHERE voter & one.flag <> 0));
+        END LOOP;
+        RETURN jsonb_build_object(
+            'groups', listed, 'missing', lacking.missing, 'open', lacking.flags,
+            'unreachable', CASE WHEN request.status = 'pending' THEN (sb_shortfall(request, possible)).flags ELSE 0 END);
+    END $$;
+
+CREATE FUNCTION sb_refuse_change() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+        IF TG_OP = 'DELETE' THEN
+            IF OLD.occurred_at < nullif(pg_catalog.current_setting('sb.archive_before', true), '')::timestamptz
+               AND pg_catalog.pg_has_role((SELECT relowner FROM pg_catalog.pg_class WHERE oid = TG_RELID), 'USAGE') THEN
+                RETURN OLD;
+            END IF;
+        END IF;
+        RAISE EXCEPTION '% on % is refused: audit rows are append-only', TG_OP, TG_TABLE_NAME USING ERRCODE = 'insufficient_privilege';
+    END $$;
+
+CREATE FUNCTION sb_requester_has_access(r access_requests, keys text[]) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    SET search_path TO '$user', 'public'
+    AS $$ BEGIN
+        RETURN EXISTS (
+            SELECT FROM access_requests f
+            WHERE f.access_seconds IS NOT NULL AND f.requester_id = r.requester_id AND f.effective_ref = r.effective_ref
+              AND f.target_provider_type = r.target_provider_type
+              AND (f.cluster_name = r.cluster_name) IS NOT FALSE AND (f.kv_mount = r.kv_mount) IS NOT FALSE
+              AND (f.target_keys = '[]' OR jsonb_exists_any(f.target_keys, keys)
+                   OR r.target_provider_config @> '{"wholeValue": true}' OR f.target_provider_config @> '{"wholeValue": true}')
+              AND coalesce(sb_access_runs(f.id), f.status = 'approved' OR f.status = 'executed' AND EXISTS (
+                      SELECT FROM secret_wraps w WHERE w.request_id = f.id AND w.shredded_at IS NULL AND w.expires_at > now())));
+    END $$;
+
+CREATE FUNCTION sb_rights_of_login(session_id uuid, token_id uuid) RETURNS TABLE(token_permissions jsonb, grant_id uuid, role_id uuid, role_name text, permissions jsonb, scope jsonb, ends_at timestamp with time zone)
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    IF token_id IS NOT NULL THEN
+        RETURN QUERY SELECT t.permissions, g.id, r.id, r.name, r.permissions, g.scope, g.ends_at
+                     FROM api_tokens t JOIN users u ON u.id = t.user_id
+                     LEFT JOIN held_roles g ON g.user_id = u.id LEFT JOIN roles r ON r.id = g.role_id
+                     WHERE t.id = token_id AND t.revoked_at IS NULL AND t.expires_at > now() AND u.enabled;
+    ELSE
+        RETURN QUERY SELECT NULL::jsonb, g.id, r.id, r.name, r.permissions, g.scope, g.ends_at
+                     FROM sessions s JOIN users u ON u.id = s.user_id
+                     LEFT JOIN held_roles g ON g.user_id = u.id LEFT JOIN roles r ON r.id = g.role_id
+                     WHERE s.id = session_id AND s.revoked_at IS NULL AND s.expires_at > now() AND u.enabled AND u.kind = 'person';
+    END IF;
+END $$;
+
+CREATE FUNCTION sb_role_holders(request access_requests, wanted uuid) RETURNS TABLE(user_id uuid)
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+        RETURN QUERY
+        SELECT g.user_id FROM held_roles g JOIN roles r ON r.id = g.role_id
+        WHERE CASE WHEN wanted IS NULL THEN jsonb_exists(r.permissions, 'secret.approve') ELSE r.id = wanted END
+          AND sb_scope_covers(g.scope, request)
+        GROUP BY g.user_id;
+    END $$;
+
+CREATE FUNCTION sb_scope_covers(scope jsonb, request access_requests) RETURNS boolean
+    LANGUAGE sql IMMUTABLE PARALLEL SAFE
+    AS $$
+    SELECT scope = '{}'::jsonb OR (
+        (request.kv_mount IS NULL OR jsonb_exists(scope, 'kv_mount')
+         OR (request.is_owned AND jsonb_exists_any(scope, '{project_id,environment,environment_type}')))
+        AND scope <@ jsonb_strip_nulls(jsonb_object(ARRAY[
+            'project_id', request.project_id::text,
+            'environment', nullif(request.environment, ''),
+            'environment_type', request.environment_type,
+            'provider_type', nullif(request.target_provider_type, ''),
+            'secret_ref_prefix', CASE WHEN starts_with(request.effective_ref, nullif(scope ->> 'secret_ref_prefix', ''))
+                                      THEN scope ->> 'secret_ref_prefix' END,
+            'cluster_name', nullif(request.cluster_name, ''),
+            'kv_mount', nullif(request.kv_mount, '')])))
+    $$;
+
+CREATE FUNCTION sb_scope_key(scope jsonb) RETURNS bytea
+    LANGUAGE sql IMMUTABLE PARALLEL SAFE
+    AS $$ SELECT sha256(convert_to(scope::text, 'UTF8')) $$;
+
+CREATE FUNCTION sb_shortfall(request access_requests, voters integer[], OUT missing integer, OUT flags integer) RETURNS record
+    LANGUAGE plpgsql IMMUTABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$ BEGIN
+        SELECT (SELECT coalesce(sum(g.needed), 0) FROM sb_groups(request) g WHERE g.flag & combination <> 0)
+               - (SELECT count(*) FROM unnest(voters) AS voter WHERE voter & combination <> 0), combination
+        INTO missing, flags
+        FROM generate_series(0, 7) AS combination
+        ORDER BY 1 DESC, 2
+        LIMIT 1;
+    END $$;
+
+CREATE FUNCTION sb_some_approvers(request access_requests, most integer) RETURNS SETOF uuid
+    LANGUAGE plpgsql STABLE
+    AS $$ DECLARE
+        one record;
+        chosen uuid[] := '{}';
+    BEGIN
+        FOR one IN SELECT * FROM sb_groups(request) LOOP
+            chosen := chosen || ARRAY(
+                SELECT candidate.user_id
+                FROM (SELECT h.user_id FROM sb_role_holders(request, one.role_id) h
+                      ORDER BY md5(request.id::text || h.user_id::text)
+                      -- Without OFFSET, PostgreSQL could call sb_may_vote for all of them before it sorts.
+                      OFFSET 0) AS candidate
+                WHERE sb_may_vote(request, candidate.user_id)
+                LIMIT most);
+        END LOOP;
+        RETURN QUERY SELECT DISTINCT unnest(chosen);
+    END $$;
+
+CREATE FUNCTION sb_store_for(stores jsonb, scope_clusters text[], provider text, cluster text, job_type text) RETURNS jsonb
+    LANGUAGE plpgsql STABLE
+    SET search_path TO '$user', 'public'
+    AS $_$
+    DECLARE
+        wanted jsonb := jsonb_build_object('provider', provider, 'cluster', cluster, 'listed', cluster = ANY (scope_clusters));
+        own jsonb := jsonb_path_query_array(stores, '$[*] ? (@.provider_type == $provider)', wanted);
+        chosen jsonb;
+    BEGIN
+        IF cluster IS NULL THEN
+            chosen := coalesce(jsonb_path_query_first(own, '$[*] ? (!exists(@.cluster_name))'),
+                               CASE WHEN jsonb_array_length(own) = 1 THEN own -> 0 END);
+            -- A discovery cannot mean the wrong store, because its report names the one that was listed.
+            IF chosen IS NULL OR sb_store_name(chosen, scope_clusters) = '' OR job_type = 'discover' THEN
+                RETURN chosen;
+            END IF;
+            PERFORM FROM known_stores k
+            WHERE k.provider_type = provider AND k.name IS DISTINCT FROM sb_store_name(chosen, scope_clusters) LIMIT 1;
+        ELSE
+            chosen := jsonb_path_query_first(own, '$[*] ? (@.cluster_name == $cluster)', wanted);
+            IF chosen IS NOT NULL THEN
+                RETURN chosen;
+            END IF;
+            -- A store of another name needs a scope that lists this one. Otherwise a misspelt name would avoid the store's policy.
+            chosen := jsonb_path_query_first(own, '$[*] ? (!exists(@.cluster_name) || (@.serves_scope == true && $listed == true))', wanted);
+            IF chosen IS NULL THEN
+                RETURN NULL;
+            END IF;
+            PERFORM FROM agents a
+            WHERE a.status <> 'revoked' AND a.stores @> jsonb_build_array(jsonb_build_object('provider_type', provider, 'cluster_name', cluster))
+            LIMIT 1;
+        END IF;
+        -- Another store is, or may be, the one that the job means.
+        RETURN CASE WHEN NOT FOUND THEN chosen END;
+    END $_$;
+
+CREATE FUNCTION sb_store_name(store jsonb, scope_clusters text[]) RETURNS text
+    LANGUAGE sql IMMUTABLE PARALLEL SAFE
+    AS $$
+    SELECT CASE WHEN scope_clusters IS NULL THEN coalesce(store ->> 'cluster_name', '')
+                WHEN store ->> 'cluster_name' = ANY (scope_clusters) THEN store ->> 'cluster_name'
+                WHEN store ->> 'cluster_name' IS NULL AND cardinality(scope_clusters) > 1 THEN ''
+                WHEN store ->> 'cluster_name' IS NULL OR store ->> 'serves_scope' = 'true' THEN scope_clusters[1] END
+    $$;
+
+CREATE FUNCTION sb_take_turn() RETURNS trigger
+    LANGUAGE plpgsql
+    SET search_path TO '$user', 'public'
+    AS $$ BEGIN
+        SELECT requester_id INTO NEW.requester_id FROM access_requests WHERE id = NEW.request_id;
+        SELECT greatest(now(), max(o.turn_at) + interval '10 seconds') INTO NEW.turn_at
+        FROM notification_outbox o
+        WHERE o.requester_id = NEW.requester_id AND o.channel = NEW.channel AND o.finished_at IS NULL;
+        RETURN NEW;
+    END $$;
+
+CREATE FUNCTION sb_tell_asked_of_end() RETURNS trigger
+    LANGUAGE plpgsql
+    SET search_path TO '$user', 'public'
+    AS $$ BEGIN
+        -- A colleague who was asked for a value by mail learns that it is no longer needed, unless a correction asks them again. Runs at
+        -- the commit, when that correction is stored.
+        INSERT INTO notification_outbox (request_id, event, channel)
+        SELECT DISTINCT r.id, 'value_unneeded', 'email:' || u.email
+        FROM access_requests r JOIN open_asks a ON a.request_id = r.id JOIN users u ON u.id = a.user_id
+        WHERE r.id = NEW.id AND u.enabled
+          AND EXISTS (SELECT FROM notification_outbox o WHERE o.request_id = r.id AND o.event = 'value_asked')
+          AND NOT EXISTS (SELECT FROM open_asks again WHERE again.request_id = r.corrected_by_id AND again.user_id = u.id);
+        RETURN NULL;
+    END $$;
+
+CREATE FUNCTION sb_tell_correction_once() RETURNS trigger
+    LANGUAGE plpgsql
+    SET search_path TO '$user', 'public'
+    AS $$ BEGIN
+        -- Whoever is asked about the correction needs no message that the first request was withdrawn. Triggers run in the order of
+        -- their names, so this one follows access_requests_notify_submit.
+        DELETE FROM notification_outbox o
+        WHERE o.request_id = NEW.corrects_id AND o.event = 'cancelled'
+          AND o.channel IN (SELECT asked.channel FROM notification_outbox asked WHERE asked.request_id = NEW.id);
+        RETURN NULL;
+    END $$;
+
+CREATE FUNCTION sb_touch_updated_at() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN NEW.updated_at := now(); RETURN NEW; END $$;
+
+CREATE FUNCTION sb_ts(us bigint) RETURNS timestamp with time zone
+    LANGUAGE sql IMMUTABLE PARALLEL SAFE
+    AS $$ SELECT 'epoch'::timestamptz + us * interval '1 microsecond' $$;
+
+CREATE FUNCTION sb_us(t timestamp with time zone) RETURNS bigint
+    LANGUAGE sql STABLE PARALLEL SAFE
+    AS $$ SELECT (extract(epoch FROM t) * 1000000)::bigint $$;
+
+CREATE FUNCTION sb_voter_groups(request access_requests, voter uuid) RETURNS integer
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT CASE WHEN request.asked_values <> '[]' AND request.asked_values @> jsonb_build_array(jsonb_build_object('user_id', voter)) THEN 0
+                ELSE sb_groups_by_grants(request, voter) END
+    $$;
+
+CREATE FUNCTION sb_waits_for(request access_requests, voter uuid) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$ DECLARE
+        flags integer;
+    BEGIN
+        IF request.status <> 'pending' OR request.expires_at <= now()
+           OR EXISTS (SELECT FROM approvals a WHERE a.request_id = request.id AND a.approver_id = voter) THEN
+            RETURN false;
+        END IF;
+        flags := sb_voter_groups(request, voter);
+        RETURN flags <> 0 AND (coalesce(request.further_groups, '[]') = '[]'
+                               OR flags & (sb_shortfall(request, sb_approvals(request))).flags <> 0);
+    END $$;
+
+CREATE TABLE agents (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    name text NOT NULL,
+    scope jsonb DEFAULT '{}'::jsonb NOT NULL,
+    scope_providers text[],
+    scope_clusters text[],
+    status text DEFAULT 'active'::text NOT NULL,
+    secret_hash bytea NOT NULL,
+    public_key bytea,
+    public_key_algorithm text,
+    agent_version text DEFAULT ''::text NOT NULL,
+    last_seen_at timestamp with time zone,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    previous_hash bytea,
+    previous_secret_until timestamp with time zone,
+    looks_like_older boolean DEFAULT false NOT NULL,
+    stores jsonb,
+    abilities jsonb DEFAULT '[]'::jsonb NOT NULL,
+    enrollment_hash bytea,
+    enrollment_until timestamp with time zone,
+    enrolled_at timestamp with time zone,
+    public_key_set_with bytea,
+    CONSTRAINT agents_abilities_check CHECK ((jsonb_typeof(abilities) = 'array'::text)),
+    CONSTRAINT agents_check CHECK (((previous_hash IS NULL) = (previous_secret_until IS NULL))),
+    CONSTRAINT agents_check1 CHECK (((enrollment_hash IS NULL) = (enrollment_until IS NULL))),
+    CONSTRAINT agents_enrollment_hash_check CHECK ((length(enrollment_hash) = 32)),
+    CONSTRAINT agents_name_check CHECK ((btrim(name) <> ''::text)),
+    CONSTRAINT agents_previous_secret_hash_check CHECK ((length(previous_hash) = 32)),
+    CONSTRAINT agents_public_key_algorithm_check CHECK ((public_key_algorithm = 'x25519'::text)),
+    CONSTRAINT agents_public_key_check CHECK ((length(public_key) = 32)),
+    CONSTRAINT agents_scope_check CHECK ((jsonb_typeof(scope) = 'object'::text)),
+    CONSTRAINT agents_secret_hash_check CHECK ((length(secret_hash) = 32)),
+    CONSTRAINT agents_status_check CHECK ((status = ANY (ARRAY['active'::text, 'stale'::text, 'revoked'::text]))),
+    CONSTRAINT agents_stores_check CHECK ((jsonb_typeof(stores) = 'array'::text))
+);
+
+CREATE TABLE api_tokens (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    user_id uuid NOT NULL,
+    name text NOT NULL,
+    token_hash bytea NOT NULL,
+    permissions jsonb,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    expires_at timestamp with time zone NOT NULL,
+    last_used_at timestamp with time zone,
+    revoked_at timestamp with time zone,
+    CONSTRAINT api_tokens_permissions_check CHECK (((permissions IS NULL) OR (jsonb_typeof(permissions) = 'array'::text)))
+);
+
+CREATE TABLE approvals (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    request_id uuid NOT NULL,
+    approver_id uuid NOT NULL,
+    decision text NOT NULL,
+    comment text DEFAULT ''::text NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    counted boolean DEFAULT true NOT NULL,
+    counted_for integer,
+    CONSTRAINT approvals_decision_check CHECK ((decision = ANY (ARRAY['approve'::text, 'reject'::text])))
+);
+
+CREATE TABLE argocd_endpoints (
+    id uuid NOT NULL,
+    name text NOT NULL,
+    environment_id uuid,
+    base_url text NOT NULL,
+    tls_ca_pem text DEFAULT ''::text NOT NULL,
+    tls_server_name text DEFAULT ''::text NOT NULL,
+    token_ciphertext bytea,
+    token_nonce bytea,
+    token_data_key_ciphertext bytea,
+    token_kms_key_id text NOT NULL,
+    enabled boolean DEFAULT true NOT NULL,
+    last_health_at timestamp with time zone,
+    last_health_error text DEFAULT ''::text NOT NULL,
+    revision bigint DEFAULT 1 NOT NULL,
+    deleted_at timestamp with time zone,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    looks_like_older boolean DEFAULT false NOT NULL,
+    CONSTRAINT argocd_endpoints_check CHECK (((token_ciphertext IS NULL) = (deleted_at IS NOT NULL))),
+    CONSTRAINT argocd_endpoints_name_check CHECK ((btrim(name) <> ''::text))
+);
+
+CREATE TABLE audit_events (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    seq bigint NOT NULL,
+    xid xid8 DEFAULT sb_position(pg_current_xact_id()) NOT NULL,
+    actor text NOT NULL,
+    action text NOT NULL,
+    resource text NOT NULL,
+    status text NOT NULL,
+    correlation_id uuid NOT NULL,
+    metadata jsonb DEFAULT '{}'::jsonb NOT NULL,
+    call_id text DEFAULT ''::text NOT NULL,
+    occurred_at timestamp with time zone DEFAULT clock_timestamp() NOT NULL,
+    CONSTRAINT audit_events_status_check CHECK ((status = ANY (ARRAY['success'::text, 'failure'::text, 'denied'::text])))
+);
+
+ALTER TABLE audit_events ALTER COLUMN seq ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME audit_events_seq_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+
+CREATE UNLOGGED TABLE call_rates (
+    subject text NOT NULL,
+    refilled_at timestamp with time zone NOT NULL
+);
+
+CREATE TABLE emergencies (
+    request_id uuid NOT NULL,
+    user_id uuid NOT NULL,
+    reason text NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    reviewer_id uuid,
+    review_comment text,
+    reviewed_at timestamp with time zone,
+    CONSTRAINT emergencies_check CHECK ((reviewer_id <> user_id)),
+    CONSTRAINT emergencies_check1 CHECK ((num_nulls(reviewer_id, review_comment, reviewed_at) = ANY (ARRAY[0, 3])))
+);
+
+CREATE TABLE environment_targets (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    environment_id uuid NOT NULL,
+    provider_type text NOT NULL,
+    cluster_name text,
+    kv_mount text,
+    secret_ref_prefix text NOT NULL
+);
+
+CREATE TABLE environments (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    project_id uuid NOT NULL,
+    name text NOT NULL,
+    type text DEFAULT 'other'::text NOT NULL,
+    revision bigint DEFAULT 1 NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    looks_like_older boolean DEFAULT false NOT NULL,
+    CONSTRAINT environments_name_check CHECK ((btrim(name) <> ''::text)),
+    CONSTRAINT environments_type_check CHECK ((type = ANY (ARRAY['dev'::text, 'staging'::text, 'uat'::text, 'prod'::text, 'other'::text])))
+);
+
+CREATE UNLOGGED TABLE failed_attempts (
+    subject bytea NOT NULL,
+    address text NOT NULL,
+    minute timestamp with time zone NOT NULL,
+    attempts integer DEFAULT 1 NOT NULL,
+    action text DEFAULT 'auth.login'::text NOT NULL,
+    resource text DEFAULT 'auth:login'::text NOT NULL
+);
+
+CREATE TABLE fingerprint_key_proofs (
+    id integer NOT NULL,
+    proof bytea NOT NULL,
+    CONSTRAINT fingerprint_key_proofs_id_check CHECK ((id = 1)),
+    CONSTRAINT fingerprint_key_proofs_proof_check CHECK ((length(proof) = 32))
+);
+
+CREATE TABLE fingerprint_keys (
+    id integer NOT NULL,
+    wrapped_key bytea NOT NULL,
+    kms_key_id text NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    sealed_key bytea,
+    nonce bytea,
+    CONSTRAINT fingerprint_keys_id_check CHECK ((id = 1)),
+    CONSTRAINT fingerprint_keys_nonce_check CHECK ((length(nonce) = 12)),
+    CONSTRAINT fingerprint_keys_sealed_with_nonce CHECK (((sealed_key IS NULL) = (nonce IS NULL)))
+);
+
+CREATE TABLE gitops_app_mappings (
+    id uuid NOT NULL,
+    argocd_endpoint_id uuid NOT NULL,
+    application_name text NOT NULL,
+    application_namespace text DEFAULT ''::text NOT NULL,
+    project_name text DEFAULT ''::text NOT NULL,
+    provider_type text,
+    secret_ref_prefix text,
+    cluster_name text,
+    project_id uuid,
+    environment text,
+    secret_mapping_id uuid,
+    provider_connection_id uuid,
+    enabled boolean DEFAULT true NOT NULL,
+    deleted_at timestamp with time zone,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    CONSTRAINT gitops_app_mappings_check CHECK ((num_nonnulls(provider_type, secret_ref_prefix, cluster_name, project_id, environment) > 0))
+);
+
+CREATE TABLE gitops_observations (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    request_id uuid NOT NULL,
+    argocd_endpoint_id uuid NOT NULL,
+    application_name text NOT NULL,
+    application_namespace text DEFAULT ''::text NOT NULL,
+    project_name text DEFAULT ''::text NOT NULL,
+    polling_state text DEFAULT 'queued'::text NOT NULL,
+    observed_state jsonb DEFAULT '{}'::jsonb NOT NULL,
+    executed_at timestamp with time zone DEFAULT now() NOT NULL,
+    baseline_revision text DEFAULT ''::text NOT NULL,
+    moved_on boolean DEFAULT false NOT NULL,
+    stable_polls integer DEFAULT 0 NOT NULL,
+    evidence text DEFAULT ''::text NOT NULL,
+    claim_id uuid,
+    lease_ends_at timestamp with time zone,
+    last_polled_at timestamp with time zone,
+    polls_count integer DEFAULT 0 NOT NULL,
+    last_error text DEFAULT ''::text NOT NULL,
+    timeout_at timestamp with time zone NOT NULL,
+    terminal_at timestamp with time zone,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    CONSTRAINT gitops_observations_check CHECK (((terminal_at IS NULL) = (polling_state = ANY (ARRAY['queued'::text, 'active'::text])))),
+    CONSTRAINT gitops_observations_polling_state_check CHECK ((polling_state = ANY (ARRAY['queued'::text, 'active'::text, 'applied'::text, 'failed'::text, 'applied_unverified'::text])))
+);
+
+CREATE TABLE gone_channels (
+    channel text NOT NULL,
+    gone_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
+CREATE TABLE group_roles (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    group_name text NOT NULL,
+    role_id uuid NOT NULL,
+    scope jsonb DEFAULT '{}'::jsonb NOT NULL,
+    created_by text DEFAULT ''::text NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    scim_group_id uuid,
+    CONSTRAINT group_roles_group_name_check CHECK ((btrim(group_name) <> ''::text)),
+    CONSTRAINT group_roles_scope_check CHECK ((jsonb_typeof(scope) = 'object'::text))
+);
+
+CREATE TABLE user_roles (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    user_id uuid NOT NULL,
+    role_id uuid NOT NULL,
+    scope jsonb DEFAULT '{}'::jsonb NOT NULL,
+    granted_by text DEFAULT ''::text NOT NULL,
+    granted_at timestamp with time zone DEFAULT now() NOT NULL,
+    from_group boolean DEFAULT false NOT NULL,
+    ends_at timestamp with time zone,
+    CONSTRAINT user_roles_of_groups_last CHECK (((ends_at IS NULL) OR (NOT from_group))),
+    CONSTRAINT user_roles_scope_check CHECK ((jsonb_typeof(scope) = 'object'::text))
+);
+
+CREATE VIEW held_roles AS
+ SELECT user_roles.id,
+    user_roles.user_id,
+    user_roles.role_id,
+    user_roles.scope,
+    user_roles.granted_by,
+    user_roles.granted_at,
+    user_roles.from_group,
+    user_roles.ends_at
+   FROM user_roles
+  WHERE ((user_roles.ends_at IS NULL) OR (user_roles.ends_at > statement_timestamp()));
+
+CREATE TABLE issued_deks (
+    fingerprint bytea NOT NULL,
+    agent_id uuid NOT NULL,
+    expires_at timestamp with time zone NOT NULL,
+    spent_at timestamp with time zone,
+    kms_key_id text,
+    kms_mark bytea
+);
+
+CREATE VIEW known_stores AS
+ WITH reported AS (
+         SELECT (listed.store ->> 'provider_type'::text) AS provider_type,
+            sb_store_name(listed.store, a.scope_clusters) AS name,
+            a.scope_providers
+           FROM (agents a
+             CROSS JOIN LATERAL jsonb_array_elements(a.stores) listed(store))
+          WHERE (a.status <> 'revoked'::text)
+        )
+ SELECT reported.provider_type,
+    reported.name
+   FROM reported
+  WHERE ((reported.name IS NOT NULL) AND ((reported.scope_providers IS NULL) OR (reported.provider_type = ANY (reported.scope_providers))))
+UNION ALL
+ SELECT types.provider_type,
+    ''::text AS name
+   FROM (agents a
+     CROSS JOIN LATERAL unnest(COALESCE(a.scope_providers, ARRAY( SELECT DISTINCT reported.provider_type
+           FROM reported))) types(provider_type))
+  WHERE ((a.stores IS NULL) AND (a.status <> 'revoked'::text) AND (a.last_seen_at > (now() - '1 day'::interval)));
+
+CREATE UNLOGGED TABLE login_codes (
+    code_hash bytea NOT NULL,
+    challenge text NOT NULL,
+    user_id uuid NOT NULL,
+    issuer text,
+    subject text,
+    expires_at timestamp with time zone NOT NULL,
+    groups jsonb,
+    proven_at timestamp with time zone,
+    provider_session text,
+    external_id text,
+    refresh_token bytea
+);
+
+CREATE TABLE login_counters (
+    subject bytea NOT NULL,
+    failures integer DEFAULT 0 NOT NULL,
+    locked_until timestamp with time zone,
+    last_attempt_at timestamp with time zone DEFAULT now() NOT NULL,
+    place text NOT NULL,
+    counted_since timestamp with time zone DEFAULT now() NOT NULL,
+    signed_in_at timestamp with time zone
+);
+
+CREATE TABLE notification_outbox (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    request_id uuid NOT NULL,
+    event text NOT NULL,
+    channel text NOT NULL,
+    attempts integer DEFAULT 0 NOT NULL,
+    due_at timestamp with time zone DEFAULT now() NOT NULL,
+    claim_id uuid,
+    finished_at timestamp with time zone,
+    fault text,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    receiver text GENERATED ALWAYS AS (
+CASE
+    WHEN starts_with(channel, 'email:'::text) THEN 'email'::text
+    ELSE lower(split_part(channel, '/'::text, 3))
+END) STORED NOT NULL,
+    requester_id uuid,
+    turn_at timestamp with time zone DEFAULT '-infinity'::timestamp with time zone NOT NULL,
+    actor_id uuid
+);
+
+CREATE TABLE open_asks (
+    request_id uuid NOT NULL,
+    key_name text NOT NULL,
+    user_id uuid,
+    link_hash bytea,
+    link_ends_at timestamp with time zone,
+    CONSTRAINT open_asks_check CHECK (((user_id IS NULL) OR (link_hash IS NULL)))
+);
+
+CREATE TABLE policy_rules (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    name text NOT NULL,
+    selector jsonb DEFAULT '{}'::jsonb NOT NULL,
+    workflow_id uuid NOT NULL,
+    priority integer DEFAULT 100 NOT NULL,
+    enabled boolean DEFAULT true NOT NULL,
+    is_system boolean DEFAULT false NOT NULL,
+    revision bigint DEFAULT 1 NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    looks_like_older boolean DEFAULT false NOT NULL,
+    CONSTRAINT policy_rules_name_check CHECK ((btrim(name) <> ''::text)),
+    CONSTRAINT policy_rules_selector_check CHECK ((jsonb_typeof(selector) = 'object'::text))
+);
+
+CREATE TABLE projects (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    name text NOT NULL,
+    owner_team_id text DEFAULT ''::text NOT NULL,
+    status text DEFAULT 'active'::text NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    looks_like_older boolean DEFAULT false NOT NULL,
+    CONSTRAINT projects_name_check CHECK ((btrim(name) <> ''::text)),
+    CONSTRAINT projects_status_check CHECK ((status = ANY (ARRAY['active'::text, 'archived'::text])))
+);
+
+CREATE UNLOGGED TABLE provider_logins (
+    hash bytea NOT NULL,
+    challenge text NOT NULL,
+    port integer,
+    client_state text NOT NULL,
+    program text NOT NULL,
+    host text NOT NULL,
+    expires_at timestamp with time zone NOT NULL,
+    browser_hash bytea,
+    max_age integer,
+    return_to text DEFAULT ''::text NOT NULL
+);
+
+CREATE TABLE recovery_codes (
+    user_id uuid NOT NULL,
+    code_hash bytea NOT NULL,
+    expires_at timestamp with time zone
+);
+
+CREATE TABLE refresh_tokens (
+    session_id uuid NOT NULL,
+    sealed bytea NOT NULL,
+    renew_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
+CREATE TABLE request_accesses (
+    request_id uuid NOT NULL,
+    started_at timestamp with time zone NOT NULL,
+    ends_at timestamp with time zone NOT NULL,
+    is_stopped boolean DEFAULT false NOT NULL
+);
+
+CREATE TABLE request_comments (
+    id uuid NOT NULL,
+    request_id uuid NOT NULL,
+    author_id uuid NOT NULL,
+    text text NOT NULL,
+    created_at timestamp with time zone DEFAULT clock_timestamp() NOT NULL
+);
+
+CREATE TABLE request_reminders (
+    request_id uuid NOT NULL,
+    due_at timestamp with time zone NOT NULL,
+    reminded uuid[] DEFAULT '{}'::uuid[] NOT NULL
+);
+
+CREATE TABLE roles (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    name text NOT NULL,
+    description text DEFAULT ''::text NOT NULL,
+    permissions jsonb DEFAULT '[]'::jsonb NOT NULL,
+    is_system boolean DEFAULT false NOT NULL,
+    revision bigint DEFAULT 1 NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    looks_like_older boolean DEFAULT false NOT NULL,
+    CONSTRAINT roles_name_check CHECK ((btrim(name) <> ''::text)),
+    CONSTRAINT roles_permissions_check CHECK ((jsonb_typeof(permissions) = 'array'::text))
+);
+
+CREATE VIEW running_accesses AS
+ SELECT request_accesses.request_id,
+    request_accesses.started_at,
+    request_accesses.ends_at,
+    request_accesses.is_stopped
+   FROM request_accesses
+  WHERE ((NOT request_accesses.is_stopped) AND (request_accesses.ends_at > now()) AND (request_accesses.ends_at > clock_timestamp()));
+
+CREATE TABLE schema_additions (
+    number integer NOT NULL,
+    name text NOT NULL,
+    sha256 text NOT NULL,
+    applied_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
+CREATE TABLE schema_migrations (
+    number integer NOT NULL,
+    name text NOT NULL,
+    sha256 text NOT NULL,
+    applied_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
+CREATE TABLE scim_groups (
+    id uuid NOT NULL,
+    display_name text NOT NULL,
+    external_id text,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    CONSTRAINT scim_groups_display_name_check CHECK ((display_name <> ''::text)),
+    CONSTRAINT scim_groups_external_id_check CHECK ((external_id <> ''::text))
+);
+
+CREATE TABLE scim_members (
+    group_id uuid NOT NULL,
+    scim_user_id uuid NOT NULL
+);
+
+CREATE TABLE scim_tokens (
+    id uuid NOT NULL,
+    name text NOT NULL,
+    secret_hash bytea NOT NULL,
+    created_by text NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    last_used_at timestamp with time zone,
+    revoked_at timestamp with time zone
+);
+
+CREATE TABLE scim_users (
+    id uuid NOT NULL,
+    user_id uuid NOT NULL,
+    external_id text,
+    user_name text NOT NULL,
+    display_name text DEFAULT ''::text NOT NULL,
+    given_name text DEFAULT ''::text NOT NULL,
+    family_name text DEFAULT ''::text NOT NULL,
+    formatted_name text DEFAULT ''::text NOT NULL,
+    email text DEFAULT ''::text NOT NULL,
+    active boolean NOT NULL,
+    has_disabled boolean DEFAULT false NOT NULL,
+    is_deleted boolean DEFAULT false NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    CONSTRAINT scim_users_external_id_check CHECK ((external_id <> ''::text)),
+    CONSTRAINT scim_users_user_name_check CHECK ((user_name <> ''::text))
+);
+
+CREATE TABLE secret_wraps (
+    id uuid NOT NULL,
+    request_id uuid NOT NULL,
+    key_name text NOT NULL,
+    encrypted_value bytea,
+    nonce bytea,
+    data_key_ciphertext bytea,
+    kms_key_id text NOT NULL,
+    algorithm text DEFAULT 'AES-256-GCM'::text NOT NULL,
+    byte_length integer NOT NULL,
+    expires_at timestamp with time zone NOT NULL,
+    consumed_at timestamp with time zone,
+    consumed_by_agent uuid,
+    consumed_by_claim uuid,
+    consumed_by_user uuid,
+    shredded_at timestamp with time zone,
+    superseded_at timestamp with time zone,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    reveal_mark bytea,
+    reminded_at timestamp with time zone,
+    CONSTRAINT secret_wraps_algorithm_check CHECK ((algorithm = 'AES-256-GCM'::text)),
+    CONSTRAINT secret_wraps_byte_length_check CHECK ((byte_length >= 0)),
+    CONSTRAINT secret_wraps_check CHECK (((encrypted_value IS NULL) = (shredded_at IS NOT NULL))),
+    CONSTRAINT secret_wraps_check1 CHECK (((consumed_at IS NOT NULL) OR ((consumed_by_agent IS NULL) AND (consumed_by_user IS NULL))))
+);
+
+CREATE TABLE secrets (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    cluster_name text NOT NULL,
+    provider_type text NOT NULL,
+    secret_ref text NOT NULL,
+    provider_config jsonb DEFAULT '{}'::jsonb NOT NULL,
+    labels jsonb DEFAULT '{}'::jsonb NOT NULL,
+    version text,
+    checksum text,
+    created_at_source timestamp with time zone,
+    updated_at_source timestamp with time zone,
+    status text DEFAULT 'present'::text NOT NULL,
+    first_seen_at timestamp with time zone DEFAULT now() NOT NULL,
+    last_seen_at timestamp with time zone DEFAULT now() NOT NULL,
+    kv_mount text GENERATED ALWAYS AS (NULLIF((provider_config ->> 'kvMount'::text), ''::text)) STORED,
+    excused_at timestamp with time zone,
+    CONSTRAINT secrets_status_check CHECK ((status = ANY (ARRAY['present'::text, 'missing'::text])))
+);
+
+CREATE TABLE security_keys (
+    id bytea NOT NULL,
+    totp_secret_id uuid NOT NULL,
+    public_key bytea NOT NULL,
+    first_challenge bytea NOT NULL,
+    used_challenges bytea[] DEFAULT '{}'::bytea[] NOT NULL,
+    signature_count bigint DEFAULT 0 NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
+CREATE TABLE sessions (
+    id uuid NOT NULL,
+    user_id uuid NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    expires_at timestamp with time zone NOT NULL,
+    revoked_at timestamp with time zone,
+    method text,
+    address text DEFAULT ''::text NOT NULL,
+    program text DEFAULT ''::text NOT NULL,
+    host text DEFAULT ''::text NOT NULL,
+    last_used_at timestamp with time zone,
+    proven_at timestamp with time zone,
+    provider_session text,
+    CONSTRAINT sessions_method_check CHECK ((method = ANY (ARRAY['password'::text, 'identity_provider'::text])))
+);
+
+CREATE UNLOGGED TABLE signing_secrets (
+    fingerprint bytea NOT NULL,
+    started_at timestamp with time zone NOT NULL,
+    used_at timestamp with time zone NOT NULL
+);
+
+CREATE TABLE sync_jobs (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    job_type text NOT NULL,
+    status text DEFAULT 'queued'::text NOT NULL,
+    agent_scope jsonb DEFAULT '{}'::jsonb NOT NULL,
+    scope_provider text,
+    scope_cluster text,
+    scope_agent uuid,
+    payload jsonb DEFAULT '{}'::jsonb NOT NULL,
+    request_id uuid,
+    correlation_id uuid NOT NULL,
+    location text,
+    claimed_by uuid,
+    claim_id uuid,
+    claimed_at timestamp with time zone,
+    claim_expires_at timestamp with time zone,
+    claim_used boolean DEFAULT false NOT NULL,
+    attempts integer DEFAULT 0 NOT NULL,
+    idle_claims integer DEFAULT 0 NOT NULL,
+    error text,
+    finished_at timestamp with time zone,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    discover_target text,
+    store_troubles integer DEFAULT 0 NOT NULL,
+    not_before timestamp with time zone,
+    note text,
+    write_version text,
+    write_mark text,
+    handed_out boolean DEFAULT false NOT NULL,
+    unrecorded boolean DEFAULT false NOT NULL,
+    generates boolean DEFAULT false NOT NULL,
+    claim_records boolean DEFAULT false NOT NULL,
+    found_secret boolean DEFAULT false NOT NULL,
+    required_ability text,
+    CONSTRAINT sync_jobs_agent_scope_check CHECK ((jsonb_typeof(agent_scope) = 'object'::text)),
+    CONSTRAINT sync_jobs_job_type_check CHECK ((job_type = ANY (ARRAY['patch'::text, 'read'::text, 'discover'::text]))),
+    CONSTRAINT sync_jobs_status_check CHECK ((status = ANY (ARRAY['queued'::text, 'claimed'::text, 'succeeded'::text, 'failed'::text, 'expired'::text])))
+);
+
+CREATE TABLE totp_secrets (
+    id uuid NOT NULL,
+    user_id uuid NOT NULL,
+    ciphertext bytea NOT NULL,
+    nonce bytea NOT NULL,
+    data_key_ciphertext bytea NOT NULL,
+    kms_key_id text NOT NULL,
+    confirmed_at timestamp with time zone,
+    used_steps bigint[] DEFAULT '{}'::bigint[] NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+
+CREATE TABLE user_identities (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    user_id uuid NOT NULL,
+    issuer text NOT NULL,
+    subject text NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    groups jsonb,
+    external_id text,
+    CONSTRAINT user_identities_external_id_check CHECK ((external_id <> ''::text)),
+    CONSTRAINT user_identities_groups_check CHECK (((groups IS NULL) OR (jsonb_typeof(groups) = 'array'::text))),
+    CONSTRAINT user_identities_issuer_check CHECK ((issuer <> ''::text)),
+    CONSTRAINT user_identities_subject_check CHECK ((subject <> ''::text))
+);
+
+CREATE VIEW user_groups AS
+ SELECT i.user_id,
+    named.group_name
+   FROM (user_identities i
+     CROSS JOIN LATERAL jsonb_array_elements_text(i.groups) named(group_name))
+UNION
+ SELECT u.user_id,
+    COALESCE(g.external_id, g.display_name) AS group_name
+   FROM ((scim_members m
+     JOIN scim_users u ON ((u.id = m.scim_user_id)))
+     JOIN scim_groups g ON ((g.id = m.group_id)));
+
+CREATE TABLE users (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    email text NOT NULL,
+    display_name text DEFAULT ''::text NOT NULL,
+    kind text DEFAULT 'person'::text NOT NULL,
+    password_hash text,
+    password_is_temporary boolean DEFAULT false NOT NULL,
+    enabled boolean DEFAULT true NOT NULL,
+    last_login_at timestamp with time zone,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    second_factor boolean DEFAULT false NOT NULL,
+    CONSTRAINT users_email_check CHECK (((email = lower(email)) AND (btrim(email) <> ''::text))),
+    CONSTRAINT users_kind_check CHECK ((kind = ANY (ARRAY['person'::text, 'service'::text])))
+);
+
+CREATE TABLE workflow_definitions (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    name text NOT NULL,
+    description text DEFAULT ''::text NOT NULL,
+    min_approvers integer DEFAULT 1 NOT NULL,
+    approver_role_id uuid,
+    wrap_ttl_created_seconds bigint DEFAULT 604800 NOT NULL,
+    wrap_ttl_approved_seconds bigint DEFAULT 3600 NOT NULL,
+    wrap_ttl_claimed_seconds bigint DEFAULT 300 NOT NULL,
+    request_ttl_seconds bigint DEFAULT 1209600 NOT NULL,
+    require_justification boolean DEFAULT true NOT NULL,
+    allow_self_approval boolean DEFAULT false NOT NULL,
+    notification_channels jsonb DEFAULT '[]'::jsonb NOT NULL,
+    is_default boolean DEFAULT false NOT NULL,
+    enabled boolean DEFAULT true NOT NULL,
+    is_system boolean DEFAULT false NOT NULL,
+    revision bigint DEFAULT 1 NOT NULL,
+    created_at timestamp with time zone DEFAULT now() NOT NULL,
+    updated_at timestamp with time zone DEFAULT now() NOT NULL,
+    looks_like_older boolean DEFAULT false NOT NULL,
+    fresh_login_seconds bigint DEFAULT 0 NOT NULL,
+    reveal_ttl_seconds bigint,
+    further_groups jsonb DEFAULT '[]'::jsonb NOT NULL,
+    remind_after_seconds bigint DEFAULT 0 NOT NULL,
+    emergency_role_id uuid,
+    max_access_seconds bigint DEFAULT 0 NOT NULL,
+    CONSTRAINT workflow_definitions_check CHECK (((jsonb_array_length(further_groups) <= 2) AND ((min_approvers > 0) OR (further_groups = '[]'::jsonb)))),
+    CONSTRAINT workflow_definitions_fresh_login_seconds_check CHECK ((fresh_login_seconds >= 0)),
+    CONSTRAINT workflow_definitions_max_access_seconds_check CHECK ((max_access_seconds >= 0)),
+    CONSTRAINT workflow_definitions_min_approvers_check CHECK ((min_approvers >= 0)),
+    CONSTRAINT workflow_definitions_name_check CHECK ((btrim(name) <> ''::text)),
+    CONSTRAINT workflow_definitions_notification_channels_check CHECK ((jsonb_typeof(notification_channels) = 'array'::text)),
+    CONSTRAINT workflow_definitions_request_ttl_seconds_check CHECK ((request_ttl_seconds > 0)),
+    CONSTRAINT workflow_definitions_reveal_ttl_seconds_check CHECK ((reveal_ttl_seconds > 0)),
+    CONSTRAINT workflow_definitions_wrap_ttl_approved_seconds_check CHECK ((wrap_ttl_approved_seconds > 0)),
+    CONSTRAINT workflow_definitions_wrap_ttl_claimed_seconds_check CHECK ((wrap_ttl_claimed_seconds > 0)),
+    CONSTRAINT workflow_definitions_wrap_ttl_created_seconds_check CHECK ((wrap_ttl_created_seconds > 0))
+);
+
+ALTER TABLE ONLY access_requests
+    ADD CONSTRAINT access_requests_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY agents
+    ADD CONSTRAINT agents_enrollment_hash_key UNIQUE (enrollment_hash);
+
+ALTER TABLE ONLY agents
+    ADD CONSTRAINT agents_name_key UNIQUE (name);
+
+ALTER TABLE ONLY agents
+    ADD CONSTRAINT agents_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY api_tokens
+    ADD CONSTRAINT api_tokens_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY api_tokens
+    ADD CONSTRAINT api_tokens_token_hash_key UNIQUE (token_hash);
+
+ALTER TABLE ONLY approvals
+    ADD CONSTRAINT approvals_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY approvals
+    ADD CONSTRAINT approvals_request_id_approver_id_key UNIQUE (request_id, approver_id);
+
+ALTER TABLE ONLY argocd_endpoints
+    ADD CONSTRAINT argocd_endpoints_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY audit_events
+    ADD CONSTRAINT audit_events_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY call_rates
+    ADD CONSTRAINT call_rates_pkey PRIMARY KEY (subject);
+
+ALTER TABLE ONLY emergencies
+    ADD CONSTRAINT emergencies_pkey PRIMARY KEY (request_id);
+
+ALTER TABLE ONLY environment_targets
+    ADD CONSTRAINT environment_targets_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY environments
+    ADD CONSTRAINT environments_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY environments
+    ADD CONSTRAINT environments_project_id_name_key UNIQUE (project_id, name);
+
+ALTER TABLE ONLY failed_attempts
+    ADD CONSTRAINT failed_attempts_pkey PRIMARY KEY (subject, address, minute);
+
+ALTER TABLE ONLY fingerprint_key_proofs
+    ADD CONSTRAINT fingerprint_key_proofs_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY fingerprint_keys
+    ADD CONSTRAINT fingerprint_keys_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY gitops_app_mappings
+    ADD CONSTRAINT gitops_app_mappings_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY gitops_observations
+    ADD CONSTRAINT gitops_observations_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY gitops_observations
+    ADD CONSTRAINT gitops_observations_request_id_argocd_endpoint_id_applicati_key UNIQUE (request_id, argocd_endpoint_id, application_name, application_namespace);
+
+ALTER TABLE ONLY gone_channels
+    ADD CONSTRAINT gone_channels_pkey PRIMARY KEY (channel);
+
+ALTER TABLE ONLY group_roles
+    ADD CONSTRAINT group_roles_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY idempotency_keys
+    ADD CONSTRAINT idempotency_keys_pkey PRIMARY KEY (identity, method, path, key);
+
+ALTER TABLE ONLY issued_deks
+    ADD CONSTRAINT issued_deks_pkey PRIMARY KEY (fingerprint);
+
+ALTER TABLE ONLY login_codes
+    ADD CONSTRAINT login_codes_pkey PRIMARY KEY (code_hash);
+
+ALTER TABLE ONLY login_counters
+    ADD CONSTRAINT login_counters_pkey PRIMARY KEY (subject, place);
+
+ALTER TABLE ONLY notification_outbox
+    ADD CONSTRAINT notification_outbox_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY open_asks
+    ADD CONSTRAINT open_asks_link_hash_key UNIQUE (link_hash);
+
+ALTER TABLE ONLY open_asks
+    ADD CONSTRAINT open_asks_pkey PRIMARY KEY (request_id, key_name);
+
+ALTER TABLE ONLY policy_rules
+    ADD CONSTRAINT policy_rules_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY projects
+    ADD CONSTRAINT projects_name_key UNIQUE (name);
+
+ALTER TABLE ONLY projects
+    ADD CONSTRAINT projects_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY provider_logins
+    ADD CONSTRAINT provider_logins_pkey PRIMARY KEY (hash);
+
+ALTER TABLE ONLY recovery_codes
+    ADD CONSTRAINT recovery_codes_pkey PRIMARY KEY (user_id, code_hash);
+
+ALTER TABLE ONLY refresh_tokens
+    ADD CONSTRAINT refresh_tokens_pkey PRIMARY KEY (session_id);
+
+ALTER TABLE ONLY request_accesses
+    ADD CONSTRAINT request_accesses_pkey PRIMARY KEY (request_id);
+
+ALTER TABLE ONLY request_comments
+    ADD CONSTRAINT request_comments_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY request_reminders
+    ADD CONSTRAINT request_reminders_pkey PRIMARY KEY (request_id);
+
+ALTER TABLE ONLY roles
+    ADD CONSTRAINT roles_name_key UNIQUE (name);
+
+ALTER TABLE ONLY roles
+    ADD CONSTRAINT roles_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY schema_additions
+    ADD CONSTRAINT schema_additions_pkey PRIMARY KEY (number);
+
+ALTER TABLE ONLY schema_migrations
+    ADD CONSTRAINT schema_migrations_pkey PRIMARY KEY (number);
+
+ALTER TABLE ONLY scim_groups
+    ADD CONSTRAINT scim_groups_external_id_key UNIQUE (external_id);
+
+ALTER TABLE ONLY scim_groups
+    ADD CONSTRAINT scim_groups_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY scim_members
+    ADD CONSTRAINT scim_members_pkey PRIMARY KEY (group_id, scim_user_id);
+
+ALTER TABLE ONLY scim_tokens
+    ADD CONSTRAINT scim_tokens_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY scim_tokens
+    ADD CONSTRAINT scim_tokens_token_hash_key UNIQUE (secret_hash);
+
+ALTER TABLE ONLY scim_users
+    ADD CONSTRAINT scim_users_external_id_key UNIQUE (external_id);
+
+ALTER TABLE ONLY scim_users
+    ADD CONSTRAINT scim_users_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY scim_users
+    ADD CONSTRAINT scim_users_user_id_key UNIQUE (user_id);
+
+ALTER TABLE ONLY secret_wraps
+    ADD CONSTRAINT secret_wraps_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY secrets
+    ADD CONSTRAINT secrets_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY secrets
+    ADD CONSTRAINT secrets_place UNIQUE NULLS NOT DISTINCT (cluster_name, provider_type, secret_ref, kv_mount);
+
+ALTER TABLE ONLY security_keys
+    ADD CONSTRAINT security_keys_first_challenge_key UNIQUE (first_challenge);
+
+ALTER TABLE ONLY security_keys
+    ADD CONSTRAINT security_keys_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY sessions
+    ADD CONSTRAINT sessions_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY signing_secrets
+    ADD CONSTRAINT signing_secrets_pkey PRIMARY KEY (fingerprint);
+
+ALTER TABLE ONLY sync_jobs
+    ADD CONSTRAINT sync_jobs_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY totp_secrets
+    ADD CONSTRAINT totp_secrets_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY totp_secrets
+    ADD CONSTRAINT totp_secrets_user_id_key UNIQUE (user_id);
+
+ALTER TABLE ONLY user_identities
+    ADD CONSTRAINT user_identities_issuer_subject_key UNIQUE (issuer, subject);
+
+ALTER TABLE ONLY user_identities
+    ADD CONSTRAINT user_identities_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY user_identities
+    ADD CONSTRAINT user_identities_user_id_issuer_key UNIQUE (user_id, issuer);
+
+ALTER TABLE ONLY user_roles
+    ADD CONSTRAINT user_roles_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY users
+    ADD CONSTRAINT users_email_key UNIQUE (email);
+
+ALTER TABLE ONLY users
+    ADD CONSTRAINT users_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY workflow_definitions
+    ADD CONSTRAINT workflow_definitions_name_key UNIQUE (name);
+
+ALTER TABLE ONLY workflow_definitions
+    ADD CONSTRAINT workflow_definitions_pkey PRIMARY KEY (id);
+
+CREATE INDEX access_requests_by_environment ON access_requests USING btree (environment, created_at DESC, id DESC) WHERE (environment IS NOT NULL);
+
+CREATE INDEX access_requests_by_project ON access_requests USING btree (project_id, created_at DESC, id DESC) WHERE (project_id IS NOT NULL);
+
+CREATE INDEX access_requests_by_project_and_environment ON access_requests USING btree (project_id, environment, created_at DESC, id DESC) WHERE ((project_id IS NOT NULL) AND (environment IS NOT NULL));
+
+CREATE INDEX access_requests_by_ref ON access_requests USING btree (effective_ref text_pattern_ops);
+
+CREATE INDEX access_requests_by_requester ON access_requests USING btree (requester_id, created_at DESC, id DESC);
+
+CREATE INDEX access_requests_by_requester_and_status ON access_requests USING btree (requester_id, status, created_at DESC, id DESC);
+
+CREATE INDEX access_requests_by_status ON access_requests USING btree (status, created_at DESC, id DESC);
+
+CREATE INDEX access_requests_by_type ON access_requests USING btree (type, created_at DESC, id DESC);
+
+CREATE INDEX access_requests_changes ON access_requests USING btree (effective_ref, created_at) WHERE ((type = 'patch'::text) AND (status = 'executed'::text));
+
+CREATE INDEX access_requests_newest ON access_requests USING btree (created_at DESC, id DESC);
+
+CREATE INDEX access_requests_open ON access_requests USING btree (effective_ref) WHERE ((type = 'patch'::text) AND (status = ANY (ARRAY['pending'::text, 'approved'::text])));
+
+CREATE INDEX access_requests_to_expire ON access_requests USING btree (expires_at) WHERE (status = ANY (ARRAY['pending'::text, 'approved'::text]));
+
+CREATE INDEX access_requests_with_access ON access_requests USING btree (requester_id, effective_ref) WHERE (access_seconds IS NOT NULL);
+
+CREATE INDEX agents_by_creation ON agents USING btree (created_at, id);
+
+CREATE UNIQUE INDEX agents_by_look ON agents USING btree (sb_name_key(name)) WHERE ((NOT looks_like_older) AND true);
+
+CREATE INDEX api_tokens_by_user ON api_tokens USING btree (user_id, created_at);
+
+CREATE UNIQUE INDEX argocd_endpoints_by_look ON argocd_endpoints USING btree (sb_name_key(name)) WHERE ((NOT looks_like_older) AND (deleted_at IS NULL));
+
+CREATE UNIQUE INDEX argocd_endpoints_live_name ON argocd_endpoints USING btree (name) WHERE (deleted_at IS NULL);
+
+CREATE INDEX audit_events_by_action ON audit_events USING btree (action, occurred_at DESC, id DESC);
+
+CREATE INDEX audit_events_by_actor ON audit_events USING btree (actor, occurred_at DESC, id DESC) INCLUDE (action);
+
+CREATE INDEX audit_events_by_correlation ON audit_events USING btree (correlation_id, occurred_at DESC, id DESC);
+
+CREATE INDEX audit_events_by_resource ON audit_events USING btree (resource, occurred_at DESC, id DESC);
+
+CREATE INDEX audit_events_in_order ON audit_events USING btree (xid, seq);
+
+CREATE INDEX audit_events_newest ON audit_events USING btree (occurred_at DESC, id DESC);
+
+CREATE INDEX call_rates_by_end ON call_rates USING btree (refilled_at);
+
+CREATE INDEX emergencies_open ON emergencies USING btree (request_id) WHERE (reviewed_at IS NULL);
+
+CREATE INDEX environment_targets_by_environment ON environment_targets USING btree (environment_id);
+
+CREATE UNIQUE INDEX environment_targets_claim_once ON environment_targets USING btree (provider_type, COALESCE(cluster_name, ''::text), COALESCE(kv_mount, ''::text), secret_ref_prefix);
+
+CREATE UNIQUE INDEX environments_by_look ON environments USING btree (project_id, sb_name_key(name)) WHERE ((NOT looks_like_older) AND true);
+
+CREATE INDEX failed_attempts_by_minute ON failed_attempts USING btree (minute);
+
+CREATE INDEX gitops_app_mappings_by_name ON gitops_app_mappings USING btree (application_name, id) WHERE (deleted_at IS NULL);
+
+CREATE UNIQUE INDEX gitops_app_mappings_once ON gitops_app_mappings USING btree (argocd_endpoint_id, application_name, application_namespace, provider_type, secret_ref_prefix, cluster_name, project_id, environment) NULLS NOT DISTINCT WHERE (deleted_at IS NULL);
+
+CREATE INDEX gitops_observations_to_end ON gitops_observations USING btree (timeout_at) WHERE (polling_state = ANY (ARRAY['queued'::text, 'active'::text]));
+
+CREATE INDEX gitops_observations_to_poll ON gitops_observations USING btree (last_polled_at NULLS FIRST, created_at, id) WHERE (polling_state = ANY (ARRAY['queued'::text, 'active'::text]));
+
+CREATE INDEX group_roles_by_role ON group_roles USING btree (role_id);
+
+CREATE UNIQUE INDEX group_roles_once ON group_roles USING btree (group_name, role_id, sb_scope_key(scope));
+
+CREATE INDEX idempotency_keys_by_expiry ON idempotency_keys USING btree (expires_at);
+
+CREATE INDEX issued_deks_by_expiry ON issued_deks USING btree (expires_at);
+
+CREATE INDEX login_codes_by_end ON login_codes USING btree (expires_at);
+
+CREATE INDEX login_counters_by_age ON login_counters USING btree (last_attempt_at);
+
+CREATE INDEX notification_outbox_by_request ON notification_outbox USING btree (request_id);
+
+CREATE INDEX notification_outbox_by_requester ON notification_outbox USING btree (requester_id, channel, turn_at) WHERE (finished_at IS NULL);
+
+CREATE INDEX notification_outbox_by_turn ON notification_outbox USING btree (receiver, attempts, turn_at) WHERE (finished_at IS NULL);
+
+CREATE INDEX notification_outbox_done ON notification_outbox USING btree (finished_at) WHERE (finished_at IS NOT NULL);
+
+CREATE INDEX notification_outbox_due ON notification_outbox USING btree (due_at) WHERE (finished_at IS NULL);
+
+CREATE UNIQUE INDEX notification_outbox_once ON notification_outbox USING btree (request_id, event, channel) WHERE (event = ANY (ARRAY['submitted'::text, 'approved'::text, 'rejected'::text, 'executed'::text, 'failed'::text, 'expired'::text, 'cancelled'::text, 'expiring'::text]));
+
+CREATE INDEX notification_outbox_reminders ON notification_outbox USING btree (actor_id) WHERE ((event = 'waiting'::text) AND (finished_at IS NULL));
+
+CREATE INDEX open_asks_by_user ON open_asks USING btree (user_id) WHERE (user_id IS NOT NULL);
+
+CREATE UNIQUE INDEX policy_rules_by_look ON policy_rules USING btree (sb_name_key(name)) WHERE ((NOT looks_like_older) AND true);
+
+CREATE INDEX policy_rules_by_workflow ON policy_rules USING btree (workflow_id);
+
+CREATE INDEX policy_rules_in_order ON policy_rules USING btree (priority DESC, created_at, id);
+
+CREATE UNIQUE INDEX policy_rules_name ON policy_rules USING btree (name);
+
+CREATE UNIQUE INDEX projects_by_look ON projects USING btree (sb_name_key(name)) WHERE ((NOT looks_like_older) AND true);
+
+CREATE INDEX provider_logins_by_end ON provider_logins USING btree (expires_at);
+
+CREATE INDEX refresh_tokens_by_time ON refresh_tokens USING btree (renew_at);
+
+CREATE INDEX request_accesses_by_end ON request_accesses USING btree (ends_at) WHERE (NOT is_stopped);
+
+CREATE INDEX request_comments_by_request ON request_comments USING btree (request_id, created_at);
+
+CREATE INDEX request_reminders_due ON request_reminders USING btree (due_at);
+
+CREATE UNIQUE INDEX roles_by_look ON roles USING btree (sb_name_key(name)) WHERE ((NOT looks_like_older) AND true);
+
+CREATE INDEX scim_groups_by_age ON scim_groups USING btree (created_at, id);
+
+CREATE UNIQUE INDEX scim_groups_by_name ON scim_groups USING btree (lower(display_name));
+
+CREATE INDEX scim_members_by_user ON scim_members USING btree (scim_user_id);
+
+CREATE INDEX scim_users_by_age ON scim_users USING btree (created_at, id);
+
+CREATE INDEX scim_users_by_any_name ON scim_users USING btree (lower(user_name));
+
+CREATE UNIQUE INDEX scim_users_by_name ON scim_users USING btree (lower(user_name)) WHERE active;
+
+CREATE INDEX secret_wraps_by_request ON secret_wraps USING btree (request_id, created_at, id);
+
+CREATE UNIQUE INDEX secret_wraps_one_per_key ON secret_wraps USING btree (request_id, key_name) WHERE (superseded_at IS NULL);
+
+CREATE INDEX secret_wraps_to_shred ON secret_wraps USING btree (expires_at) WHERE (shredded_at IS NULL);
+
+CREATE INDEX secrets_by_age ON secrets USING btree (GREATEST(last_seen_at, excused_at)) WHERE (status = 'present'::text);
+
+CREATE INDEX secrets_by_labels ON secrets USING gin (labels);
+
+CREATE INDEX secrets_by_place ON secrets USING btree (provider_type, secret_ref);
+
+CREATE INDEX secrets_by_ref ON secrets USING btree (secret_ref text_pattern_ops);
+
+CREATE INDEX secrets_in_order ON secrets USING btree (cluster_name, secret_ref, id) INCLUDE (kv_mount);
+
+CREATE INDEX security_keys_of_secret ON security_keys USING btree (totp_secret_id);
+
+CREATE INDEX sessions_by_expiry ON sessions USING btree (expires_at);
+
+CREATE INDEX sessions_live_by_provider ON sessions USING btree (provider_session) WHERE ((revoked_at IS NULL) AND (provider_session IS NOT NULL));
+
+CREATE INDEX sessions_live_by_user ON sessions USING btree (user_id) WHERE (revoked_at IS NULL);
+
+CREATE INDEX sync_jobs_by_agent ON sync_jobs USING btree (claimed_by) WHERE (status = 'claimed'::text);
+
+CREATE INDEX sync_jobs_by_claimer ON sync_jobs USING btree (claimed_by, created_at DESC, id DESC) WHERE (claimed_by IS NOT NULL);
+
+CREATE INDEX sync_jobs_by_discover_target ON sync_jobs USING btree (discover_target, created_at DESC) WHERE (discover_target IS NOT NULL);
+
+CREATE INDEX sync_jobs_by_request ON sync_jobs USING btree (request_id) WHERE (request_id IS NOT NULL);
+
+CREATE INDEX sync_jobs_by_secret ON sync_jobs USING btree (split_part(location, ''::text, 4), created_at) WHERE ((finished_at IS NULL) AND (location IS NOT NULL));
+
+CREATE INDEX sync_jobs_by_status ON sync_jobs USING btree (status, created_at DESC, id DESC);
+
+CREATE INDEX sync_jobs_by_type ON sync_jobs USING btree (job_type, created_at DESC, id DESC);
+
+CREATE INDEX sync_jobs_by_type_and_status ON sync_jobs USING btree (job_type, status);
+
+CREATE INDEX sync_jobs_lanes ON sync_jobs USING btree (sb_job_lane(scope_provider, scope_cluster, scope_agent, payload, job_type, generates, write_version, required_ability) COLLATE "C", created_at, id) WHERE (status = 'queued'::text);
+
+CREATE INDEX sync_jobs_leases ON sync_jobs USING btree (claim_expires_at) WHERE (status = 'claimed'::text);
+
+CREATE INDEX sync_jobs_newest ON sync_jobs USING btree (created_at DESC, id DESC);
+
+CREATE UNIQUE INDEX sync_jobs_one_claim_per_location ON sync_jobs USING btree (location) WHERE ((status = 'claimed'::text) AND (job_type = 'patch'::text));
+
+CREATE UNIQUE INDEX sync_jobs_one_live_per_discover_target ON sync_jobs USING btree (discover_target) WHERE (status = ANY (ARRAY['queued'::text, 'claimed'::text]));
+
+CREATE UNIQUE INDEX sync_jobs_one_live_per_request ON sync_jobs USING btree (request_id) WHERE (status = ANY (ARRAY['queued'::text, 'claimed'::text]));
+
+CREATE INDEX user_identities_by_external_id ON user_identities USING btree (issuer, external_id);
+
+CREATE INDEX user_roles_by_end ON user_roles USING btree (ends_at) WHERE (ends_at IS NOT NULL);
+
+CREATE INDEX user_roles_by_role ON user_roles USING btree (role_id);
+
+CREATE INDEX user_roles_by_user ON user_roles USING btree (user_id, granted_at);
+
+CREATE INDEX user_roles_oldest ON user_roles USING btree (granted_at, id);
+
+CREATE UNIQUE INDEX user_roles_once ON user_roles USING btree (user_id, role_id, sb_scope_key(scope), ((ends_at IS NULL)));
+
+CREATE INDEX users_oldest ON users USING btree (created_at, id);
+
+CREATE UNIQUE INDEX workflow_definitions_by_look ON workflow_definitions USING btree (sb_name_key(name)) WHERE ((NOT looks_like_older) AND true);
+
+CREATE INDEX workflow_definitions_by_role ON workflow_definitions USING btree (approver_role_id);
+
+CREATE UNIQUE INDEX workflow_definitions_one_default ON workflow_definitions USING btree (is_default) WHERE is_default;
+
+CREATE TRIGGER access_requests_further_look BEFORE UPDATE OF status ON access_requests FOR EACH ROW WHEN (((new.access_request_id IS NOT NULL) AND (old.status = 'pending'::text) AND (new.status = 'approved'::text))) EXECUTE FUNCTION sb_guard_further_look();
+
+CREATE TRIGGER access_requests_notify_change AFTER UPDATE OF status ON access_requests FOR EACH ROW WHEN (((new.notification_channels <> '[]'::jsonb) AND (old.status <> new.status) AND (new.status = ANY (ARRAY['approved'::text, 'rejected'::text, 'executed'::text, 'failed'::text, 'expired'::text])))) EXECUTE FUNCTION sb_notify_of_request();
+
+CREATE TRIGGER access_requests_notify_submit AFTER INSERT ON access_requests FOR EACH ROW WHEN ((new.notification_channels <> '[]'::jsonb)) EXECUTE FUNCTION sb_notify_of_request();
+
+CREATE TRIGGER access_requests_notify_withdrawal AFTER UPDATE OF status ON access_requests FOR EACH ROW WHEN (((new.notification_channels <> '[]'::jsonb) AND (old.status <> new.status) AND (new.status = 'cancelled'::text))) EXECUTE FUNCTION sb_notify_of_withdrawal();
+
+CREATE TRIGGER access_requests_remind AFTER INSERT ON access_requests FOR EACH ROW WHEN (((new.remind_after_seconds > 0) AND (new.min_approvers > 0))) EXECUTE FUNCTION sb_plan_reminder();
+
+CREATE CONSTRAINT TRIGGER access_requests_tell_asked AFTER UPDATE OF status ON access_requests DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (((old.status = 'pending'::text) AND (new.status <> 'pending'::text) AND (new.asked_values <> '[]'::jsonb))) EXECUTE FUNCTION sb_tell_asked_of_end();
+
+CREATE TRIGGER access_requests_tell_correction AFTER INSERT ON access_requests FOR EACH ROW WHEN ((new.corrects_id IS NOT NULL)) EXECUTE FUNCTION sb_tell_correction_once();
+
+CREATE TRIGGER access_requests_touch BEFORE UPDATE ON access_requests FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
+
+CREATE TRIGGER access_requests_which_votes_counted AFTER UPDATE OF status ON access_requests FOR EACH ROW WHEN (((old.status = 'pending'::text) AND (new.status <> 'pending'::text))) EXECUTE FUNCTION sb_keep_which_votes_counted();
+
+CREATE TRIGGER agents_touch BEFORE UPDATE ON agents FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
+
+CREATE TRIGGER argocd_endpoints_pass_on_look AFTER UPDATE OF deleted_at ON argocd_endpoints FOR EACH ROW WHEN (((old.deleted_at IS NULL) AND (new.deleted_at IS NOT NULL) AND (NOT old.looks_like_older))) EXECUTE FUNCTION sb_pass_on_look('AND t.deleted_at IS NULL');
+
+CREATE TRIGGER argocd_endpoints_touch BEFORE UPDATE ON argocd_endpoints FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
+
+CREATE TRIGGER audit_events_no_change BEFORE DELETE OR UPDATE ON audit_events FOR EACH ROW EXECUTE FUNCTION sb_refuse_change();
+
+CREATE TRIGGER audit_events_no_truncate BEFORE TRUNCATE ON audit_events FOR EACH STATEMENT EXECUTE FUNCTION sb_refuse_change();
+
+CREATE TRIGGER environments_pass_on_look AFTER DELETE ON environments FOR EACH ROW WHEN ((NOT old.looks_like_older)) EXECUTE FUNCTION sb_pass_on_look('AND t.project_id = $1.project_id');
+
+CREATE TRIGGER environments_touch BEFORE UPDATE ON environments FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
+
+CREATE TRIGGER gitops_app_mappings_touch BEFORE UPDATE ON gitops_app_mappings FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
+
+CREATE TRIGGER gitops_observations_touch BEFORE UPDATE ON gitops_observations FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
+
+CREATE TRIGGER notification_outbox_gone BEFORE INSERT ON notification_outbox FOR EACH ROW EXECUTE FUNCTION sb_leave_out_gone_channel();
+
+CREATE TRIGGER notification_outbox_turn BEFORE INSERT ON notification_outbox FOR EACH ROW EXECUTE FUNCTION sb_take_turn();
+
+CREATE TRIGGER policy_rules_touch BEFORE UPDATE ON policy_rules FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
+
+CREATE TRIGGER projects_touch BEFORE UPDATE ON projects FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
+
+CREATE TRIGGER roles_pass_on_look AFTER DELETE ON roles FOR EACH ROW WHEN ((NOT old.looks_like_older)) EXECUTE FUNCTION sb_pass_on_look('');
+
+CREATE TRIGGER roles_touch BEFORE UPDATE ON roles FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
+
+CREATE TRIGGER scim_groups_touch BEFORE UPDATE ON scim_groups FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
+
+CREATE TRIGGER scim_users_touch BEFORE UPDATE ON scim_users FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
+
+CREATE TRIGGER secret_wraps_within_access BEFORE INSERT OR UPDATE OF expires_at, consumed_by_user ON secret_wraps FOR EACH ROW EXECUTE FUNCTION sb_keep_value_within_access();
+
+CREATE TRIGGER sync_jobs_touch BEFORE UPDATE ON sync_jobs FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
+
+CREATE TRIGGER users_touch BEFORE UPDATE ON users FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
+
+CREATE TRIGGER workflow_definitions_pass_on_look AFTER DELETE ON workflow_definitions FOR EACH ROW WHEN ((NOT old.looks_like_older)) EXECUTE FUNCTION sb_pass_on_look('');
+
+CREATE TRIGGER workflow_definitions_touch BEFORE UPDATE ON workflow_definitions FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
+
+ALTER TABLE ONLY access_requests
+    ADD CONSTRAINT access_requests_requester_id_fkey FOREIGN KEY (requester_id) REFERENCES users(id);
+
+ALTER TABLE ONLY api_tokens
+    ADD CONSTRAINT api_tokens_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY approvals
+    ADD CONSTRAINT approvals_approver_id_fkey FOREIGN KEY (approver_id) REFERENCES users(id);
+
+ALTER TABLE ONLY approvals
+    ADD CONSTRAINT approvals_request_id_fkey FOREIGN KEY (request_id) REFERENCES access_requests(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY argocd_endpoints
+    ADD CONSTRAINT argocd_endpoints_environment_id_fkey FOREIGN KEY (environment_id) REFERENCES environments(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY emergencies
+    ADD CONSTRAINT emergencies_request_id_fkey FOREIGN KEY (request_id) REFERENCES access_requests(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY emergencies
+    ADD CONSTRAINT emergencies_reviewer_id_fkey FOREIGN KEY (reviewer_id) REFERENCES users(id);
+
+ALTER TABLE ONLY emergencies
+    ADD CONSTRAINT emergencies_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id);
+
+ALTER TABLE ONLY environment_targets
+    ADD CONSTRAINT environment_targets_environment_id_fkey FOREIGN KEY (environment_id) REFERENCES environments(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY environments
+    ADD CONSTRAINT environments_project_id_fkey FOREIGN KEY (project_id) REFERENCES projects(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY gitops_app_mappings
+    ADD CONSTRAINT gitops_app_mappings_argocd_endpoint_id_fkey FOREIGN KEY (argocd_endpoint_id) REFERENCES argocd_endpoints(id) ON DELETE RESTRICT;
+
+ALTER TABLE ONLY gitops_app_mappings
+    ADD CONSTRAINT gitops_app_mappings_project_id_fkey FOREIGN KEY (project_id) REFERENCES projects(id);
+
+ALTER TABLE ONLY gitops_observations
+    ADD CONSTRAINT gitops_observations_argocd_endpoint_id_fkey FOREIGN KEY (argocd_endpoint_id) REFERENCES argocd_endpoints(id) ON DELETE RESTRICT;
+
+ALTER TABLE ONLY gitops_observations
+    ADD CONSTRAINT gitops_observations_request_id_fkey FOREIGN KEY (request_id) REFERENCES access_requests(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY group_roles
+    ADD CONSTRAINT group_roles_role_id_fkey FOREIGN KEY (role_id) REFERENCES roles(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY group_roles
+    ADD CONSTRAINT group_roles_scim_group_id_fkey FOREIGN KEY (scim_group_id) REFERENCES scim_groups(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY issued_deks
+    ADD CONSTRAINT issued_deks_agent_id_fkey FOREIGN KEY (agent_id) REFERENCES agents(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY login_codes
+    ADD CONSTRAINT login_codes_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY notification_outbox
+    ADD CONSTRAINT notification_outbox_request_id_fkey FOREIGN KEY (request_id) REFERENCES access_requests(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY open_asks
+    ADD CONSTRAINT open_asks_request_id_fkey FOREIGN KEY (request_id) REFERENCES access_requests(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY open_asks
+    ADD CONSTRAINT open_asks_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id);
+
+ALTER TABLE ONLY policy_rules
+    ADD CONSTRAINT policy_rules_workflow_id_fkey FOREIGN KEY (workflow_id) REFERENCES workflow_definitions(id) ON DELETE RESTRICT;
+
+ALTER TABLE ONLY recovery_codes
+    ADD CONSTRAINT recovery_codes_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY refresh_tokens
+    ADD CONSTRAINT refresh_tokens_session_id_fkey FOREIGN KEY (session_id) REFERENCES sessions(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY request_accesses
+    ADD CONSTRAINT request_accesses_request_id_fkey FOREIGN KEY (request_id) REFERENCES access_requests(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY request_comments
+    ADD CONSTRAINT request_comments_author_id_fkey FOREIGN KEY (author_id) REFERENCES users(id);
+
+ALTER TABLE ONLY request_comments
+    ADD CONSTRAINT request_comments_request_id_fkey FOREIGN KEY (request_id) REFERENCES access_requests(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY request_reminders
+    ADD CONSTRAINT request_reminders_request_id_fkey FOREIGN KEY (request_id) REFERENCES access_requests(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY scim_members
+    ADD CONSTRAINT scim_members_group_id_fkey FOREIGN KEY (group_id) REFERENCES scim_groups(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY scim_members
+    ADD CONSTRAINT scim_members_scim_user_id_fkey FOREIGN KEY (scim_user_id) REFERENCES scim_users(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY scim_users
+    ADD CONSTRAINT scim_users_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY secret_wraps
+    ADD CONSTRAINT secret_wraps_request_id_fkey FOREIGN KEY (request_id) REFERENCES access_requests(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY security_keys
+    ADD CONSTRAINT security_keys_totp_secret_id_fkey FOREIGN KEY (totp_secret_id) REFERENCES totp_secrets(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY sessions
+    ADD CONSTRAINT sessions_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY sync_jobs
+    ADD CONSTRAINT sync_jobs_claimed_by_fkey FOREIGN KEY (claimed_by) REFERENCES agents(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY sync_jobs
+    ADD CONSTRAINT sync_jobs_request_id_fkey FOREIGN KEY (request_id) REFERENCES access_requests(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY totp_secrets
+    ADD CONSTRAINT totp_secrets_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY user_identities
+    ADD CONSTRAINT user_identities_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY user_roles
+    ADD CONSTRAINT user_roles_role_id_fkey FOREIGN KEY (role_id) REFERENCES roles(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY user_roles
+    ADD CONSTRAINT user_roles_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY workflow_definitions
+    ADD CONSTRAINT workflow_definitions_approver_role_id_fkey FOREIGN KEY (approver_role_id) REFERENCES roles(id) ON DELETE RESTRICT;
+
+ALTER TABLE ONLY workflow_definitions
+    ADD CONSTRAINT workflow_definitions_emergency_role_id_fkey FOREIGN KEY (emergency_role_id) REFERENCES roles(id);

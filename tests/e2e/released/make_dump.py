@@ -1,0 +1,61 @@
+#!/usr/bin/python3
+"""Writes VERSION.sql and VERSION.json into this folder: a database that a released server has left with work that waits.
+
+    SB_SOURCE_DIR=$PWD SB_BINARY_DIR=RELEASED_PROGRAMS tests/support/with_postgres tests/e2e/released/make_dump.py VERSION
+"""
+
+import datetime
+import json
+import os
+import re
+import sys
+import unittest
+
+HERE = os.path.dirname(os.path.abspath(__file__))
+sys.path.insert(0, os.path.dirname(HERE))
+
+from released_server import NEW as PROGRAMS, DatabaseTest  # noqa: E402
+
+VERSION = sys.argv.pop(1)
+
+
+def in_minutes(minutes):
+    return (datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(minutes=minutes)).strftime("%Y-%m-%dT%H:%M:%SZ")
+
+
+class MakeDump(DatabaseTest):
+    def add_work_since_0_3(self, facts):
+        facts["removal"] = self.approve(self.submit("removal", key_values={"OLD": {"remove": True}}))
+        facts["scheduled"] = self.approve(self.submit("scheduled", key_values={"K": "later"}, not_before=in_minutes(90)))
+
+        agent = facts["vault_agent"] = self.create_agent("vault")
+        change = self.approve(self.submit("undone", target_provider_type="vault", key_values={"K": {"generate": {}}}))
+        job = self.ask(200, "vault", f"POST /agents/{agent['id']}/jobs/claim", {"abilities": ["versions", "generate"]})
+        self.ask(204, "vault", f"POST /agents/{agent['id']}/jobs/{job['id']}/complete",
+                 {"status": "succeeded", "version_before": "1", "version_after": "2"}, {"X-Claim-Id": job["claim_id"]})
+        facts["undo"] = self.approve(self.ask(201, "developer", f"POST /requests/{change}/undo", {"justification": "back"})["id"])
+
+        self.ask(201, "approver", f"POST /requests/{facts['pending']}/comments", {"text": "Why?"})
+        self.ask(200, "developer", f"POST /requests/{self.submit('withdrawn', key_values={'K': 'v'})}/cancel")
+        self.grant("developer", "auditor", ends_at=in_minutes(90))
+
+    def test_make_dump(self):
+        self.install(PROGRAMS)
+        self.start(PROGRAMS, SB_WORKER_NOTIFICATIONS_INTERVAL="1h")
+        self.log_in("admin", "approver", "developer")
+        self.edit_workflow(notification_channels=["email:approvers", "email:requester"])
+        facts = {"agent": self.create_agent("file"),
+                 "pending": self.submit("pending", key_values={"K": "typed"}),
+                 "approved": self.approve(self.submit("approved", key_values={"K": "typed", "RANDOM": {"generate": {}}}))}
+        if VERSION != "0.2.0":
+            self.add_work_since_0_3(facts)
+        self.stop(self.port)
+        with open(f"{HERE}/{VERSION}.sql", "w", encoding="utf-8") as file:
+            file.write(f"-- Written by the server of version {VERSION} with make_dump.py. Later versions must open it, so it never changes.\n")
+            file.write(re.sub(r"\n\n+", "\n", self.dump()))
+        with open(f"{HERE}/{VERSION}.json", "w", encoding="utf-8") as file:
+            print(json.dumps(facts, indent=2), file=file)
+
+
+if __name__ == "__main__":
+    unittest.main()
