@@ -8,6 +8,7 @@
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/seeded_data.h"
+#include "tests/console/support/settle.h"
 
 #include <QCompleter>
 #include <QJsonArray>
@@ -247,15 +248,22 @@ private Q_SLOTS:
         typePart(user, u"joann@example.org"_s, u"ann@example.org"_s);
         QCOMPARE(user->currentText(), u"ann@example.org"_s);
         const auto *fault = ConsoleFixture::child<QLabel>(dialog, u"fault-user_id"_s);
+        // The height changes until the names for the effect have arrived.
+        test::settle(fixture.session());
+        const int before = dialog->height();
         clickOn(dialog, u"send"_s);
         // Names that arrive late leave the error where it is.
         ConsoleFixture::child<console::NameField>(dialog, u"user_id"_s)
             ->offer({{fixture.broker.idOf(u"joann"_s), u"joann@example.org"_s}});
         QVERIFY(fault->isVisible());
         QTRY_COMPARE(spareHeightOf(dialog), 0);
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog->height() > before; }));
+        test::settle(fixture.session());
+        const int withError = dialog->height();
         typePart(user, u"joann@example.org"_s, u"jo"_s);
         QVERIFY(comesToSay(dialog, u"joann@example.org can "_s));
         QVERIFY(!fault->isVisible());
+        QVERIFY(ConsoleFixture::waitFor([&] { return dialog->height() < withError; }));
         QTRY_COMPARE(spareHeightOf(dialog), 0);
         // The Enter that has completed the name has granted nothing.
         QCOMPARE(fixture.broker.count("user_roles WHERE scope <> '{}'"), 0);
