@@ -594,12 +594,15 @@ private Q_SLOTS:
         static const QRegularExpression action(u"u\"([a-z_]+\\.[a-z_.]+[a-z])\"_s"_s);
         QStringList unnamed;
         int found = 0;
-        QDirIterator files(qEnvironmentVariable("SB_SOURCE_DIR") + u"/server/services"_s,
-                           {u"*.cpp"_s});
+        QDirIterator files(qEnvironmentVariable("SB_SOURCE_DIR") + u"/server"_s, {u"*.cpp"_s},
+                           QDir::Files, QDirIterator::Subdirectories);
         while (files.hasNext()) {
             QFile file(files.next());
             QVERIFY(file.open(QIODevice::ReadOnly));
-            auto each = action.globalMatch(QString::fromUtf8(file.readAll()));
+            const QString source = QString::fromUtf8(file.readAll());
+            if (!source.contains(u"\nnamespace sb::services {"_s))
+                continue;
+            auto each = action.globalMatch(source);
             while (each.hasNext()) {
                 const QString name = each.next().captured(1);
                 ++found;
