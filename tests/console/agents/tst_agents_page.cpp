@@ -5,6 +5,7 @@
 #include "console/widgets/secret_clipboard.h"
 #include "shared/crypto/sha256.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/settle.h"
 
 #include <QClipboard>
 #include <QFileDialog>
@@ -92,7 +93,11 @@ private Q_SLOTS:
         // It outlasts the time for values.
         console::SecretClipboard::ofProgram().setKeepFor(std::chrono::milliseconds(1));
         test::clickOn(dialog, u"copyConfiguration"_s);
-        QTest::qWait(50);
+        // Timers fire in the order of their ends, so one for values would fire before this one.
+        QTimer later;
+        later.setSingleShot(true);
+        later.start(2 * console::SecretClipboard::ofProgram().keepFor());
+        QVERIFY(ConsoleFixture::waitFor([&] { return !later.isActive(); }));
         QString copied = QGuiApplication::clipboard()->text();
         QVERIFY(copied.contains(u"SB_ENROLLMENT_TOKEN="_s));
         // Only systemd creates the directory of the service.
@@ -206,7 +211,7 @@ private Q_SLOTS:
         QVERIFY(!send->isEnabled());
         typed->setText(name);
         QTest::keyClick(typed, Qt::Key_Return);
-        QTest::qWait(200);
+        test::settle(fixture.session());
         QCOMPARE(fixture.broker.value("SELECT status FROM agents"), u"active"_s);
         ConsoleFixture::click(send);
         QVERIFY(ConsoleFixture::waitFor(

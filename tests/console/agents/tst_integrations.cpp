@@ -8,6 +8,7 @@
 #include "console/requests/timeline_text.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/seeded_data.h"
+#include "tests/console/support/settle.h"
 
 #include <QMenu>
 #include <QPlainTextEdit>
@@ -161,7 +162,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return test::listIn(page, u"applications"_s).shownState() == u"failed"_s; }));
         // Waits until a probe of the server itself has succeeded.
-        QTest::qWait(500);
+        test::settle(fixture.session());
         QVERIFY(!fixture.session().offlineSince());
     }
 
@@ -204,7 +205,7 @@ private Q_SLOTS:
         page = fixture.page<console::RequestsPage>(u"requests"_s);
         page->open(id);
         QVERIFY(ConsoleFixture::waitFor([&] { return !page->detail().outcome().isEmpty(); }));
-        QTest::qWait(300);
+        test::settle(fixture.session());
         tabs = page->detail().findChild<QTabWidget *>();
         QVERIFY(!tabs->isTabVisible(rolloutTabOf(page->detail())));
         QCOMPARE(fixture.broker.count("audit_events WHERE status = 'denied'"), 0);

@@ -9,6 +9,7 @@
 #include "console/widgets/reading_area.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/every_dialog.h"
+#include "tests/console/support/settle.h"
 
 #include <QAccessible>
 #include <QMenuBar>
@@ -154,9 +155,9 @@ QStringList idleMnemonicsIn(QWidget *widget)
 }
 
 /// Returns all problems of the visible widgets.
-QStringList faultsIn(QWidget *widget, const QString &where)
+QStringList faultsIn(ConsoleFixture &fixture, QWidget *widget, const QString &where)
 {
-    QTest::qWait(300);
+    test::settle(fixture.session());
     QStringList faults;
     for (const QString &fault : unspokenIn(widget))
         faults.append(where + u": "_s + fault);
@@ -241,13 +242,14 @@ private Q_SLOTS:
                          qPrintable(entry.info.id));
                 listing->panel().view().selectSourceRow(0);
             }
-            faults += faultsIn(&fixture.window(), entry.info.id);
+            faults += faultsIn(fixture, &fixture.window(), entry.info.id);
             for (QTabWidget *tabs : page->findChildren<QTabWidget *>()) {
                 for (int at = 0; at < tabs->count(); ++at) {
                     if (!tabs->isVisible() || !tabs->isTabVisible(at))
                         continue;
                     tabs->setCurrentIndex(at);
-                    faults += faultsIn(&fixture.window(), entry.info.id + u'/' + tabs->tabText(at));
+                    faults += faultsIn(fixture, &fixture.window(),
+                                       entry.info.id + u'/' + tabs->tabText(at));
                 }
             }
         }
@@ -260,14 +262,15 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         const test::SeededData data = test::seed(fixture.broker);
         fixture.window().askForLogin();
-        QStringList faults = faultsIn(&fixture.window(), u"login"_s);
+        QStringList faults = faultsIn(fixture, &fixture.window(), u"login"_s);
         test::clickOn(fixture.window().loginDialog(), u"advanced"_s);
-        faults += faultsIn(&fixture.window(), u"login, advanced"_s);
+        faults += faultsIn(fixture, &fixture.window(), u"login, advanced"_s);
         fixture.signIn(u"ann"_s);
         console::NameDirectory names(fixture.session());
         for (const auto &dialog : test::everyDialog(fixture, names, data)) {
             dialog->show();
-            faults += faultsIn(dialog.get(), dialog->objectName() + u' ' + dialog->windowTitle());
+            faults += faultsIn(fixture, dialog.get(),
+                               dialog->objectName() + u' ' + dialog->windowTitle());
             dialog->hide();
         }
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
@@ -375,7 +378,8 @@ private Q_SLOTS:
             form->show();
             QVERIFY(QTest::qWaitForWindowActive(form));
             auto *send = ConsoleFixture::child<QPushButton>(form, u"send"_s);
-            if (!QTest::qWaitFor([&] { return send->isVisible() && send->isEnabled(); }, 1000))
+            test::settle(fixture.session());
+            if (!send->isVisible() || !send->isEnabled())
                 continue;
             send->setFocus();
             QTest::keyClick(send, Qt::Key_Space);

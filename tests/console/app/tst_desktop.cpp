@@ -203,8 +203,10 @@ private Q_SLOTS:
             [&] { return fixture.console().tray().trayIcon().toolTip().contains(u'1'); }));
         // The user's own decision causes no notification.
         fixture.broker.approve(id);
-        QTest::qWait(500);
-        QCOMPARE(told->size(), std::size_t{1});
+        // Notifications keep the order of their events.
+        const QString next = fixture.broker.submitPatch();
+        QVERIFY(ConsoleFixture::waitFor([&] { return told->size() > 1; }));
+        QCOMPARE(core::toText(told->at(1).requestId), next);
         Q_EMIT fixture.console().tray().requestWanted(notice.requestId);
         QCOMPARE(fixture.window().currentPage()->info().id, u"requests"_s);
     }

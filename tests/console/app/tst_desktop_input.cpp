@@ -122,14 +122,14 @@ public Q_SLOTS:
     qulonglong GetIdletime() { return 4711; }
 };
 
-/// Returns nullopt if the desktop does not tell within a second.
-std::optional<std::chrono::milliseconds> askedFrom(DesktopInput &input)
+/// Returns nullopt if the desktop does not tell within the timeout.
+std::optional<std::chrono::milliseconds> askedFrom(DesktopInput &input, int timeoutMs = 30'000)
 {
     std::optional<std::chrono::milliseconds> told;
     const auto connection = QObject::connect(&input, &DesktopInput::seen,
                                              [&](std::chrono::milliseconds ago) { told = ago; });
     input.ask();
-    (void)QTest::qWaitFor([&] { return told.has_value(); }, 1000);
+    (void)QTest::qWaitFor([&] { return told.has_value(); }, timeoutMs);
     QObject::disconnect(connection);
     return told;
 }
@@ -153,7 +153,7 @@ private Q_SLOTS:
     {
         qputenv("WAYLAND_DISPLAY", "none");
         DesktopInput input;
-        QVERIFY(!askedFrom(input));
+        QVERIFY(!askedFrom(input, 1000));
         auto bus = QDBusConnection::connectToBus(QDBusConnection::SessionBus, u"mutter"_s);
         FakeMutter mutter;
         QVERIFY(bus.registerObject(u"/org/gnome/Mutter/IdleMonitor/Core"_s, &mutter,

@@ -3,6 +3,7 @@
 
 #include <QApplication>
 #include <QDBusConnection>
+#include <QDBusPendingCallWatcher>
 #include <QProcess>
 #include <QTest>
 
@@ -62,6 +63,11 @@ private:
         return {.title = title, .text = u"text"_s, .requestId = QUuid::createUuid()};
     }
 
+    static bool hasAllReplies(const DesktopMessages &messages)
+    {
+        return !messages.findChild<QDBusPendingCallWatcher *>();
+    }
+
 private Q_SLOTS:
 
     void withoutAServiceSomebodyElseTells()
@@ -96,7 +102,7 @@ private Q_SLOTS:
         QCOMPARE(desktop.shown.front().title, u"first"_s);
         QVERIFY(desktop.shown.front().actions.contains(u"default"_s));
         // The reply with the message's id must arrive before the click.
-        QTest::qWait(200);
+        QTRY_VERIFY(hasAllReplies(messages));
         Q_EMIT desktop.ActionInvoked(4711, u"default"_s);
         Q_EMIT desktop.ActionInvoked(desktop.shown.front().id, u"default"_s);
         QTRY_COMPARE(wanted.size(), std::size_t{1});
@@ -108,14 +114,14 @@ private Q_SLOTS:
             messages.tell(notice(QString::number(number)));
         QTRY_VERIFY(desktop.shown.size() == 1 && desktop.shown.front().title.contains(u"21"_s));
         QVERIFY(desktop.shown.front().text.contains(u"19"_s));
-        QTest::qWait(200);
+        QTRY_VERIFY(hasAllReplies(messages));
         Q_EMIT desktop.ActionInvoked(desktop.shown.front().id, u"default"_s);
         QTRY_COMPARE(wanted.size(), std::size_t{2});
         QVERIFY(wanted.back().isNull());
 
         messages.tell(notice(u"secret business"_s));
         QTRY_COMPARE(desktop.shown.size(), std::size_t{1});
-        QTest::qWait(200);
+        QTRY_VERIFY(hasAllReplies(messages));
         messages.withdraw();
         QTRY_VERIFY(desktop.shown.empty());
         bus.unregisterService(u"org.freedesktop.Notifications"_s);

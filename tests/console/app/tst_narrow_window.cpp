@@ -10,6 +10,7 @@
 #include "console/widgets/fact_list.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/seeded_data.h"
+#include "tests/console/support/settle.h"
 
 #include <algorithm>
 
@@ -124,7 +125,7 @@ private Q_SLOTS:
         view.resize(650, 200);
         view.show();
         QTRY_COMPARE(view.horizontalHeader()->length(), view.viewport()->width());
-        QTest::qWait(50);
+        test::settle();
         QCOMPARE(view.shownColumns(), view.wantedColumns());
     }
 

@@ -5,6 +5,7 @@
 #include "console/pages/object_page.h"
 #include "console/widgets/secret_clipboard.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/settle.h"
 
 #include <QCheckBox>
 #include <QMenu>
@@ -123,7 +124,7 @@ private Q_SLOTS:
         fixture.signIn(u"approver"_s);
         fixture.window().close();
         fixture.session().lock();
-        QTest::qWait(200);
+        test::settle(fixture.session());
         QVERIFY(!fixture.window().isVisible());
         QVERIFY(!fixture.window().loginDialog()->isVisible());
         QVERIFY(fixture.console().tray().trayIcon().toolTip().contains(u"sign in"_s));

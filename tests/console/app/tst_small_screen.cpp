@@ -8,6 +8,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/cut_texts.h"
 #include "tests/console/support/every_dialog.h"
+#include "tests/console/support/settle.h"
 
 #include <QApplication>
 #include <QFile>
@@ -30,25 +31,18 @@ int visibleRows(const console::TableView &table)
     return table.viewport()->height() / table.verticalHeader()->defaultSectionSize();
 }
 
-/// Returns texts that are still cut after loading and layout. These take a while on a busy machine.
-QStringList cutForGoodIn(QWidget *widget)
+/// Returns texts that are still cut after loading and layout.
+QStringList cutForGoodIn(ConsoleFixture &fixture, QWidget *widget)
 {
-    QStringList cut;
-    QTest::qWait(200);
-    static_cast<void>(QTest::qWaitFor(
-        [&] {
-            cut = test::cutTextsIn(*widget);
-            return cut.isEmpty();
-        },
-        3000));
-    return cut;
+    test::settle(fixture.session());
+    return test::cutTextsIn(*widget);
 }
 
-QStringList errorTextsOf(QDialog &dialog)
+QStringList errorTextsOf(ConsoleFixture &fixture, QDialog &dialog)
 {
     const QString name = dialog.objectName() + u' ' + dialog.windowTitle();
     QStringList faults;
-    const QStringList cut = cutForGoodIn(&dialog);
+    const QStringList cut = cutForGoodIn(fixture, &dialog);
     const QRect room = QGuiApplication::primaryScreen()->availableGeometry();
     const QRect taken = dialog.frameGeometry();
     if (!room.contains(taken))
@@ -76,12 +70,12 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         const test::SeededData data = test::seed(fixture.broker);
         fixture.window().askForLogin();
-        QStringList faults = cutForGoodIn(&fixture.window());
+        QStringList faults = cutForGoodIn(fixture, &fixture.window());
         fixture.signIn(u"ann"_s);
         console::NameDirectory names(fixture.session());
         for (const auto &dialog : test::everyDialog(fixture, names, data)) {
             dialog->show();
-            faults += errorTextsOf(*dialog);
+            faults += errorTextsOf(fixture, *dialog);
             dialog->hide();
         }
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
@@ -125,7 +119,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return !isScrolling(); }));
         // Some window managers make a window a little lower than wanted.
         area.resize(width, needed - 1);
-        QTest::qWait(100);
+        test::settle();
         QVERIFY(!isScrolling());
     }
 
@@ -209,7 +203,7 @@ private Q_SLOTS:
         QStringList faults;
         for (const console::PageEntry &entry : console::allPages()) {
             fixture.window().showPage(entry.info.id);
-            for (const QString &text : cutForGoodIn(&fixture.window()))
+            for (const QString &text : cutForGoodIn(fixture, &fixture.window()))
                 faults.append(entry.info.id + u": "_s + text);
             // Room next to the navigation and below the menus.
             const QSize least = fixture.window().currentPage()->minimumSizeHint();

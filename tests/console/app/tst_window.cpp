@@ -4,6 +4,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/seeded_data.h"
+#include "tests/console/support/settle.h"
 
 #include <QMenu>
 #include <QMessageBox>
@@ -135,7 +136,7 @@ private Q_SLOTS:
         window.setHasTray(true);
         window.resize(window.minimumSize());
         window.move(0, 40);
-        QTest::qWait(50);
+        test::settle();
         const int top = window.y();
         window.close();
         const auto *question = fixture.dialog<QMessageBox>();

@@ -9,6 +9,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/seeded_data.h"
+#include "tests/console/support/settle.h"
 
 #include <QMessageBox>
 #include <QTest>
@@ -59,7 +60,7 @@ private Q_SLOTS:
                     .contains(u"locked"_s));
         clickOn(dialog, u"send"_s);
         answerEmptyValues(fixture, false);
-        QTest::qWait(200);
+        test::settle(fixture.session());
         QCOMPARE(fixture.broker.count("access_requests"), 0);
         clickOn(dialog, u"send"_s);
         answerEmptyValues(fixture, true);

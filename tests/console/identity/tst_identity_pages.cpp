@@ -4,6 +4,7 @@
 #include "console/forms/plain_dialog.h"
 #include "console/pages/object_page.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/settle.h"
 
 #include <QTest>
 
@@ -76,7 +77,7 @@ private Q_SLOTS:
         QVERIFY(!ConsoleFixture::child<QPushButton>(dialog, u"endOtherSessions"_s)->isEnabled());
         dialog->reject();
         fixture.window().currentPage()->refresh();
-        QTest::qWait(100);
+        test::settle(fixture.session());
         QVERIFY(fixture.session().isSignedIn());
     }
 

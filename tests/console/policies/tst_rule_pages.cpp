@@ -8,6 +8,7 @@
 #include "console/widgets/text_block.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/proxied_fixture.h"
+#include "tests/console/support/settle.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -96,7 +97,7 @@ private Q_SLOTS:
         QVERIFY(
             ConsoleFixture::waitFor([&] { return simulator.verdict().contains(u"production"_s); }));
         // The list has room to spare, so the result hides no field once it has its place.
-        QTest::qWait(200);
+        test::settle(fixture.session());
         const auto *area = simulator.findChild<console::ReadingArea *>();
         QVERIFY(area);
         constexpr int fewPixels = 5;

@@ -132,7 +132,7 @@ private Q_SLOTS:
         const QString chosen = table.rowId(1050);
         const QSignalSpy resets(&table, &QAbstractItemModel::modelReset);
         const auto verifyStaysAt = [&](int row) {
-            QTRY_COMPARE_WITH_TIMEOUT(table.rowOf(chosen), row, 10'000);
+            QTRY_COMPARE_WITH_TIMEOUT(table.rowOf(chosen), row, 30'000);
             QCOMPARE(panel.view().currentSourceRow(), row);
             // The view may have requested one more page of 100 while scrolling.
             QVERIFY2(table.rowCount() == 1100 || table.rowCount() == 1200,
