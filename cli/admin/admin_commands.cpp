@@ -258,7 +258,8 @@ int audit(Session &session, const Invocation &given)
 {
     session.requireLogin();
     const auto filters = auditFiltersFrom(session, given);
-    return showPage(session, given, contract::pathOf(routes::auditEvents), filters,
+    return showPage(session,
+                    session.get(contract::pathOf(routes::auditEvents), pageQuery(given, filters)),
                     {{u"AT"_s, u"occurred_at"_s},
                      {u"ACTION"_s, u"action"_s},
                      {u"STATUS"_s, u"status"_s},

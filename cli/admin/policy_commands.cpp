@@ -2,7 +2,6 @@
 #include "cli/core/member_options.h"
 #include "cli/core/object_columns.h"
 #include "cli/core/object_commands.h"
-#include "cli/core/old_server.h"
 #include "cli/requests/request_view.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/policy.h"
@@ -148,8 +147,6 @@ int simulate(Session &session, const Invocation &given)
     if (!config.isEmpty())
         body.insert(u"target_provider_config"_s, config);
     session.requireLogin();
-    if (given.has(u"--for"_s))
-        requireNewServer(session, u"--for"_s);
     const auto simulated = withProjectId(session, body);
     const auto told = session.post(contract::pathOf(routes::policiesSimulate),
                                    QJsonDocument(simulated).toJson(QJsonDocument::Compact));

@@ -2,7 +2,6 @@
 #include "cli/core/member_options.h"
 #include "cli/core/object_columns.h"
 #include "cli/core/object_commands.h"
-#include "cli/core/old_server.h"
 #include "cli/core/report.h"
 #include "shared/api/project.h"
 #include "shared/contract/routes.h"
@@ -56,7 +55,6 @@ int setType(Session &session, const Invocation &given)
     if (!given.has(u"--type"_s))
         stop(u"Name the new type with --type."_s);
     session.requireLogin();
-    requireNewServer(session, u"a change of the type"_s);
     const auto environment = environmentOf(session, given);
     const QString type = given.value(u"--type"_s);
     (void)replaceObject(session, contract::pathOf(routes::environmentType, {environment.id()}),

@@ -2,7 +2,6 @@
 #include "cli/core/member_options.h"
 #include "cli/core/object_columns.h"
 #include "cli/core/object_commands.h"
-#include "cli/core/old_server.h"
 #include "cli/core/report.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/grant_end.h"
@@ -62,18 +61,13 @@ int setPermissions(Session &session, const Invocation &given)
                         u"set"_s);
 }
 
-/// Writes what --until says. Ends the command if the server knows no ends.
-void writeGrantEnd(JsonWriter &json, Session &session, const QString &until)
+void writeGrantEnd(JsonWriter &json, const Session &session, const QString &until)
 {
-    const bool isNever = until == "never"_L1;
-    const auto end = isNever ? core::Timestamp()
-                             : orStop(api::grantEndFromText(until, QDateTime::currentDateTime()));
-    const bool isOld = isOldServer(session);
-    if (isOld && !isNever)
-        stop(u"This server is too old for --until. Nothing was granted."_s, exit_codes::refused);
-    if (!isNever)
-        json.field(u"ends_at", end, codec::TimeFormat::Tn);
-    else if (!isOld)
+    if (until != "never"_L1)
+        json.field(u"ends_at", orStop(api::grantEndFromText(until, QDateTime::currentDateTime())),
+                   codec::TimeFormat::Tn);
+    // At a server without this member, no grant ends.
+    else if (session.hasFeature(u"/never_ends"_s))
         json.field(u"never_ends", true);
 }
 

@@ -2,7 +2,6 @@
 #include "cli/core/member_options.h"
 #include "cli/core/object_columns.h"
 #include "cli/core/object_commands.h"
-#include "cli/core/old_server.h"
 #include "shared/api/no_role.h"
 #include "shared/api/workflow.h"
 #include "shared/contract/routes.h"
@@ -98,15 +97,11 @@ QJsonArray groupsFrom(Session &session, const QJsonArray &texts)
 /// Applies the options to the object. Replaces the names of roles by their ids.
 QJsonObject workflowFrom(Session &session, QJsonObject object, const Invocation &given)
 {
-    static const QStringList laterMembers{groupsMember, emergencyMember, u"remind_after_seconds"_s,
-                                          u"max_access_seconds"_s};
     const bool hadEmergencyRole = object.contains(emergencyMember);
     orStop(setMembers(object, workflowMemberOptions(), given));
     for (const MemberOption &set : workflowMemberOptions()) {
         if (!given.has(set.option) || !object.contains(set.member))
             continue;
-        if (laterMembers.contains(set.member))
-            requireNewServer(session, set.option);
         const QJsonValue value = object.value(set.member);
         if (set.member == groupsMember)
             object.insert(set.member, groupsFrom(session, value.toArray()));

@@ -74,7 +74,7 @@ Proposal propose(Session &session, const Invocation &given)
     const bool hasGrants =
         source.document().grants.has_value() || source.document().groupRoles.has_value();
     auto state = ConfigState::fetch(session, hasGrants ? Grants::Read : Grants::Skip);
-    state.checkIsNewEnough(source.document());
+    state.requireFeatures(session, source.document());
     source.rename(state.named(source.document()));
     ConfigPlan plan = planOf(
         state.document(), source.document(),

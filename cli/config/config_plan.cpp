@@ -2,6 +2,8 @@
 
 #include "cli/admin/workflow_roles.h"
 #include "cli/config/config_grants.h"
+#include "shared/client/server_features.h"
+#include "shared/contract/routes.h"
 #include "shared/core/clock.h"
 #include "shared/core/timestamp_text.h"
 
@@ -194,7 +196,7 @@ public:
         planGrants(StepObject::GroupRole, m_current.groupRoles, m_wanted.groupRoles);
         if (m_wanted.groupRoles && !m_current.groupRoles && m_current.grants)
             fault(StepObject::GroupRole, {}, {},
-                  u"This server is too old for the section “group_roles”. Remove the section."_s);
+                  client::missingFeatureText(contract::pathOf(contract::routes::groupRoles)));
         // Changes that are only possible once the policies no longer refer to an object.
         m_steps.insert(m_steps.end(), m_late.begin(), m_late.end());
         planDeletions();

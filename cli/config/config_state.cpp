@@ -8,7 +8,6 @@
 #include "shared/api/object_json.h"
 #include "shared/contract/routes.h"
 #include "shared/core/timestamp_text.h"
-#include "shared/core/wording.h"
 
 namespace sb::cli {
 
@@ -72,26 +71,6 @@ std::map<QStringList, QString> environmentTypesIn(const ConfigDocument &document
                 one["type"_L1].toString();
     }
     return types;
-}
-
-/// Names something outside of workflows that servers up to version 0.2.0 cannot do, or nothing.
-QString laterFeatureIn(const ConfigDocument &wanted, const ConfigDocument &present)
-{
-    for (const auto *list : {&wanted.grants, &wanted.groupRoles, &wanted.policies}) {
-        for (const QJsonValue &one : list->value_or(QJsonArray())) {
-            if (core::timestampFromText(one["until"_L1].toString()))
-                return u"“until” in grants"_s;
-            if (one[list == &wanted.policies ? "selector"_L1 : "scope"_L1]["environment_type"_L1]
-                    .isString())
-                return u"“environment_type”"_s;
-        }
-    }
-    const auto types = environmentTypesIn(present);
-    for (const auto &[names, type] : environmentTypesIn(wanted)) {
-        if (const auto now = types.find(names); now != types.end() && now->second != type)
-            return u"a change of the type of "_s + core::quoted(names.join(u'/'));
-    }
-    return {};
 }
 
 } // namespace
@@ -171,27 +150,25 @@ ConfigDocument ConfigState::named(ConfigDocument wanted) const
     return spelledAsIn(m_document, std::move(wanted));
 }
 
-void ConfigState::checkIsNewEnough(const ConfigDocument &wanted) const
+void ConfigState::requireFeatures(const Session &session, const ConfigDocument &wanted) const
 {
-    const auto later = m_later.find(StepObject::Workflow);
-    if (later == m_later.end())
-        return;
-    QStringList unknown = later->second;
-    // These came with the same version, but answers do not always have them.
-    if (unknown.contains("remind_after_seconds"_L1)) {
-        unknown.append(u"emergency_role"_s);
-        if (const QString feature = laterFeatureIn(wanted, m_document); !feature.isEmpty())
-            stop(u"This server is too old for %1. Upgrade it."_s.arg(feature), exit_codes::refused);
-    }
     for (const QJsonValue &workflow : wanted.workflows.value_or(QJsonArray())) {
-        const QJsonObject said = withoutDefaults(StepObject::Workflow, workflow.toObject());
-        for (const QString &name : unknown) {
-            if (said.contains(name))
-                stop(
-                    u"This server is too old for %1 in the workflow %2. Upgrade it, or remove this key."_s
-                        .arg(core::quoted(name), core::quoted(workflow["name"_L1].toString())),
-                    exit_codes::refused);
+        for (const QString &key : withoutDefaults(StepObject::Workflow, workflow.toObject()).keys())
+            session.requireFeature(u'/' + key + (key.endsWith("_role"_L1) ? u"_id"_s : QString()));
+    }
+    for (const auto *list : {&wanted.grants, &wanted.groupRoles, &wanted.policies}) {
+        const QString rules = list == &wanted.policies ? u"selector"_s : u"scope"_s;
+        for (const QJsonValue &one : list->value_or(QJsonArray())) {
+            if (core::timestampFromText(one["until"_L1].toString()))
+                session.requireFeature(u"/ends_at"_s);
+            for (const QString &key : one[rules].toObject().keys())
+                session.requireFeature(u"/%1/%2"_s.arg(rules, key));
         }
+    }
+    const auto types = environmentTypesIn(m_document);
+    for (const auto &[names, type] : environmentTypesIn(wanted)) {
+        if (const auto now = types.find(names); now != types.end() && now->second != type)
+            session.requireFeature(QString::fromLatin1(routes::environmentType));
     }
 }
 

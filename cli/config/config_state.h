@@ -38,8 +38,9 @@ public:
     /// id, and accents in the server's form.
     [[nodiscard]] ConfigDocument named(ConfigDocument wanted) const;
 
-    /// Ends the command if a workflow has a setting that the server does not know.
-    void checkIsNewEnough(const ConfigDocument &wanted) const;
+    /// Ends the command if the server is too old for a part of the file. Otherwise the other parts
+    /// would be applied without it.
+    void requireFeatures(const Session &session, const ConfigDocument &wanted) const;
 
     /// Returns an empty text for an unknown object.
     [[nodiscard]] QString idOf(StepObject object, const QString &name) const;

@@ -21,16 +21,18 @@ void printHowToContinue(const client::JsonResponse &page)
         printNote(u"There are more rows. Continue with --cursor "_s + page.nextCursor);
 }
 
-int showPage(Session &session, const Invocation &given, const QString &path,
-             const client::Query &filters, const std::vector<Column> &columns,
-             const std::function<QJsonObject(QJsonObject)> &forPeople)
+client::Query pageQuery(const Invocation &given, client::Query filters)
 {
-    client::Query query = filters;
     for (const QString &name : {u"limit"_s, u"cursor"_s}) {
         if (given.has(u"--"_s + name))
-            query.emplace_back(name, given.value(u"--"_s + name));
+            filters.emplace_back(name, given.value(u"--"_s + name));
     }
-    const auto page = session.get(path, query);
+    return filters;
+}
+
+int showPage(Session &session, const client::JsonResponse &page, const std::vector<Column> &columns,
+             const std::function<QJsonObject(QJsonObject)> &forPeople)
+{
     // The list of secrets is an object with `items` and `total`.
     const bool hasTotal = page.value.isObject();
     const bool isJson = session.form() == OutputForm::Json;

@@ -14,11 +14,13 @@ namespace sb::cli {
 /// Prints on standard error how to get the next page, if there is one.
 void printHowToContinue(const client::JsonResponse &page);
 
-/// Shows one page of `path`. Prints on standard error how to get the next one. Returns the exit
-/// code.
+/// Returns the filters with what the options for paging say.
+[[nodiscard]] client::Query pageQuery(const Invocation &given, client::Query filters);
+
+/// Shows one page. Prints on standard error how to get the next one. Returns the exit code.
 /// `forPeople` adds texts to each row at a terminal.
-[[nodiscard]] int showPage(Session &session, const Invocation &given, const QString &path,
-                           const client::Query &filters, const std::vector<Column> &columns,
+[[nodiscard]] int showPage(Session &session, const client::JsonResponse &page,
+                           const std::vector<Column> &columns,
                            const std::function<QJsonObject(QJsonObject)> &forPeople = {});
 
 } // namespace sb::cli

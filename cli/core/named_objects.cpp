@@ -1,6 +1,5 @@
 #include "cli/core/named_objects.h"
 
-#include "cli/core/old_server.h"
 #include "cli/core/value_text.h"
 #include "cli/terminal/suggestion.h"
 #include "cli/terminal/terminal_text.h"
@@ -263,8 +262,6 @@ QJsonObject withProjectId(Session &session, QJsonObject rules)
     const QString nameMember = u"project"_s;
     if (rules.contains(idMember) && rules.contains(nameMember))
         stop(u"Use either project or project_id, not both."_s);
-    if (const QString type = u"environment_type"_s; rules.contains(type))
-        requireNewServer(session, type);
     if (rules.contains(nameMember))
         rules.insert(idMember, rules.take(nameMember));
     if (!rules.contains(idMember))

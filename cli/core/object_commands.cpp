@@ -117,7 +117,8 @@ Command listing(const Subject &subject, const QString &help, const std::vector<C
     Command command =
         listCommand(subject, help, columns, parts,
                     [](Session &session, const Invocation &given, const Selection &wanted) {
-                        return showPage(session, given, wanted.path, wanted.query, wanted.columns);
+                        const auto page = session.get(wanted.path, pageQuery(given, wanted.query));
+                        return showPage(session, page, wanted.columns);
                     });
     command.options = withPaging(command.options);
     return command;

@@ -97,6 +97,12 @@ public:
     /// they learn that their login has ended.
     void confirmLogin();
 
+    /// `name` is as for client::ServerFeatures::has. Most commands need neither of these,
+    /// because the error of a refused call says that the server is too old.
+    [[nodiscard]] bool hasFeature(const QString &name) const;
+    /// Ends the command if the server is too old, before the user types or anything is changed.
+    void requireFeature(const QString &name) const;
+
     /// Runs `start(context, callback)` and waits for the result. `start` may run twice.
     template <typename T, typename Start>
     [[nodiscard]] client::ApiResult<T> wait(Start &&start) const

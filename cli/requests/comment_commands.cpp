@@ -2,7 +2,6 @@
 
 #include "cli/core/command_groups.h"
 #include "cli/core/object_commands.h"
-#include "cli/core/old_server.h"
 #include "cli/core/report.h"
 #include "cli/requests/request_steps.h"
 #include "cli/terminal/local_time.h"
@@ -21,8 +20,6 @@ using namespace Qt::StringLiterals;
 namespace routes = contract::routes;
 
 namespace {
-
-const QString tooOldForComments = u"This server is too old for comments."_s;
 
 std::vector<Column> commentColumns()
 {
@@ -46,8 +43,6 @@ int listComments(Session &session, const Invocation &given)
 {
     session.requireLogin();
     const QString id = lookUpAskingRequest(session, given.argument(u"request"_s));
-    if (const auto request = requestIfVisible(session, id))
-        requireNewRequest(*request, tooOldForComments);
     if (session.form() == OutputForm::Json || !terminalWidth())
         return session.showList(session.get(contract::pathOf(routes::requestComments, {id})).value,
                                 commentColumns());
@@ -127,7 +122,6 @@ std::vector<Command> commentCommands()
              .route = routes::requestComments,
              .text = Option{u"--text"_s, u"TEXT"_s, u"Your question or answer (required)"_s},
              .withoutText = u"Give the comment with --text."_s,
-             .tooOld = tooOldForComments,
              .said = u"Commented. This is no vote."_s,
              .show = showComment,
              .find = lookUpAskingRequest}),

@@ -11,7 +11,6 @@ using namespace Qt::StringLiterals;
 std::vector<Command> emergencyCommands()
 {
     const QString missing = u"Give the %1 with --%1. Everybody who may see the request reads it."_s;
-    const QString tooOld = u"This server is too old for emergencies. Upgrade it."_s;
     Command emergency = takingStep(
         {.word = u"emergency"_s,
          .help = u"Approve a request in an emergency, without votes\n\nYou need the emergency role "
@@ -22,7 +21,6 @@ std::vector<Command> emergencyCommands()
          .route = contract::routes::requestEmergency,
          .text = Option{u"--reason"_s, u"TEXT"_s, u"Why the request cannot wait (required)"_s},
          .withoutText = missing.arg(u"reason"_s),
-         .tooOld = tooOld,
          .said = u"Approved in an emergency. One of the approvers must review it."_s,
          .before = confirmOverwrite});
     emergency.options.push_back(withoutQuestionOption());
@@ -37,7 +35,6 @@ std::vector<Command> emergencyCommands()
              .route = contract::routes::requestReview,
              .text = Option{u"--comment"_s, u"TEXT"_s, u"What you have found (required)"_s},
              .withoutText = missing.arg(u"comment"_s),
-             .tooOld = tooOld,
              .said = u"Closed the review."_s})};
 }
 

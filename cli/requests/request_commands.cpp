@@ -44,32 +44,22 @@ int listRequests(Session &session, const Invocation &given)
         if (given.has(option))
             filters.emplace_back(name, given.value(option));
     }
-    if (given.has(u"--running"_s)) {
-        filters.emplace_back(names::runningAccess, u"true"_s);
-        const auto one = session.tryGet(contract::pathOf(routes::requests),
-                                        {filters.back(), {names::limit, u"1"_s}});
-        if (!one && one.error().error.code == core::ErrorCode::InvalidQuery)
-            stop(u"This server is too old for access for some hours."_s, exit_codes::refused);
-    }
     const bool isInbox = given.has(u"--inbox"_s);
-    const bool isToReview = given.has(u"--to-review"_s);
-    if (isInbox)
-        filters.emplace_back(names::mayDecide, u"true"_s);
-    if (isInbox || isToReview) {
-        // Servers up to version 0.2.0 have no reviews, and may refuse the parameters.
-        const auto probe = session.tryGet(contract::pathOf(routes::requests),
-                                          {{names::toReview, u"true"_s}, {names::limit, u"1"_s}});
-        const bool isOld =
-            probe ? !probe->value.toArray().isEmpty() && !probe->value[0][u"emergency"].isObject()
-                  : probe.error().status == 400;
-        if (isOld && isToReview)
-            stop(u"This server is too old for emergencies. Upgrade it."_s, exit_codes::refused);
-        if (!isOld && isInbox)
-            filters.emplace_back(names::withReviews, u"true"_s);
-        if (isToReview)
-            filters.emplace_back(names::toReview, u"true"_s);
+    for (const auto &[option, name] : {std::pair(u"--running"_s, names::runningAccess),
+                                       std::pair(u"--inbox"_s, names::mayDecide),
+                                       std::pair(u"--to-review"_s, names::toReview)}) {
+        if (given.has(option))
+            filters.emplace_back(name, u"true"_s);
     }
-    return showPage(session, given, contract::pathOf(routes::requests), filters,
+    const QString path = contract::pathOf(routes::requests);
+    client::Query query = pageQuery(given, filters);
+    if (isInbox)
+        query.emplace_back(names::withReviews, u"true"_s);
+    auto page = session.tryGet(path, query);
+    // The inbox of a server without emergencies is complete without reviews.
+    if (isInbox && !page && client::isMissingFeature(page.error()))
+        page = session.tryGet(path, pageQuery(given, filters));
+    return showPage(session, session.orStop(std::move(page)),
                     isInbox ? inboxColumns() : requestListColumns(), requestForPeople);
 }
 
@@ -306,7 +296,6 @@ std::vector<Command> requestCommands()
                  u"are not revealed yet are deleted. Before the first reveal, reject or cancel the request instead."_s,
              .example = u"d68d11b5"_s,
              .route = routes::requestEndAccess,
-             .tooOld = u"This server is too old for access for some hours."_s,
              .said = u"Values that were not revealed are deleted."_s}),
         onAnyRequest(u"explain"_s, explain,
                      u"Show which policy applies to a request and who can approve it"_s),

@@ -1,7 +1,5 @@
 #include "cli/requests/request_steps.h"
 
-#include "cli/core/old_server.h"
-
 #include <QJsonDocument>
 
 namespace sb::cli {
@@ -29,11 +27,7 @@ Command takingStep(const RequestStep &step)
                     body.insert(step.text->name.sliced(2), text);
                 session.requireLogin();
                 const QString id = step.find(session, given.argument(u"request"_s));
-                const bool looksFirst = step.before || !step.tooOld.isEmpty();
-                const auto seen = looksFirst ? requestIfVisible(session, id) : std::nullopt;
-                if (seen && !step.tooOld.isEmpty())
-                    requireNewRequest(*seen, step.tooOld);
-                if (seen && step.before)
+                if (const auto seen = step.before ? requestIfVisible(session, id) : std::nullopt)
                     step.before(given, *seen);
                 const auto answer = session.post(contract::pathOf(step.route, {id}),
                                                  QJsonDocument(body).toJson(QJsonDocument::Compact),

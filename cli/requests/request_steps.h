@@ -17,8 +17,6 @@ struct RequestStep
     /// Sets the member of the body that has its name. `withoutText` is the error if it is needed.
     std::optional<Option> text = {};
     QString withoutText = {};
-    /// The error if servers up to version 0.2.0 do not have the route.
-    QString tooOld = {};
     /// Tells people the result.
     QString said = {};
     int (*show)(Session &, const QJsonValue &answer, const QString &said) = showDecided;

@@ -363,9 +363,6 @@ int requestUndo(Session &session, const Invocation &given)
 {
     session.requireLogin();
     const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
-    if (!session.call(RequestApi(session.api()).get, id).mayUndo)
-        stop(u"This server is too old to undo a change. Nothing was requested."_s,
-             exit_codes::refused);
     RequestDraft draft;
     applyOptions(session, given, draft);
     return submitUndo(session, given, id, draft);
@@ -406,10 +403,8 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
     const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
     const AccessRequest earlier = session.call(RequestApi(session.api()).get, id);
     // Otherwise people type values for nothing.
-    if (!earlier.mayCorrect)
-        stop(
-            u"This server is too old for corrections. Withdraw the request, and create a new one."_s,
-            exit_codes::refused);
+    if (!earlier.mayCorrect.has_value())
+        stop(client::missingFeatureText(u"/corrects_id"_s), exit_codes::refused);
     if (earlier.mayCorrect == false)
         stop(u"You cannot correct this request. Only its requester can, until it ends or an agent "
              u"begins. “sbctl request show” has its state."_s,
@@ -459,21 +454,13 @@ Command correctCommand(std::vector<Option> options)
         }};
 }
 
-template <typename Start> ApiResult<AccessRequest> sendRequest(Session &session, const Start &start)
-{
-    auto answer = session.waitWithRetry<AccessRequest>(start);
-    if (!answer)
-        return client::noAnswer(client::namingOldServer(answer.error()));
-    return answer;
-}
-
 } // namespace
 
 ApiResult<AccessRequest> sendPatch(Session &session, const RequestDraft &draft,
                                    const PatchValues &values)
 {
     const QString key = client::makeIdempotencyKey();
-    return sendRequest(session, [&](QObject *context, auto callback) {
+    return session.waitWithRetry<AccessRequest>([&](QObject *context, auto callback) {
         RequestApi(session.api()).submitPatch(draft, values.all(), key, context, callback);
     });
 }
@@ -482,7 +469,7 @@ ApiResult<AccessRequest> sendRead(Session &session, const RequestDraft &draft,
                                   const QStringList &keys)
 {
     const QString key = client::makeIdempotencyKey();
-    return sendRequest(session, [&](QObject *context, auto callback) {
+    return session.waitWithRetry<AccessRequest>([&](QObject *context, auto callback) {
         RequestApi(session.api()).submitRead(draft, keys, key, context, callback);
     });
 }

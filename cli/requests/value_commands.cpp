@@ -1,7 +1,6 @@
 // Values that a requester asks of others.
 #include "cli/core/command_groups.h"
 #include "cli/core/named_objects.h"
-#include "cli/core/old_server.h"
 #include "cli/core/report.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/secret_input.h"
@@ -24,21 +23,11 @@ namespace {
 const QString askedKeyOption = u"--key"_s;
 const QString enteredFileOption = u"--value-file"_s;
 const QString enteredStdinOption = u"--stdin"_s;
-const QString tooOldToAsk = u"This server is too old to ask others for a value."_s;
-
-/// The list has no other reason for a 404.
-template <typename T> T wantedOrStop(const Session &session, client::ApiResult<T> answer)
-{
-    if (!answer && answer.error().status == 404)
-        stop(tooOldToAsk, exit_codes::refused);
-    return session.orStop(std::move(answer));
-}
 
 int listWanted(Session &session, const Invocation &)
 {
     session.requireLogin();
-    const auto wanted =
-        wantedOrStop(session, session.tryGet(contract::pathOf(contract::routes::wantedValues)));
+    const auto wanted = session.get(contract::pathOf(contract::routes::wantedValues));
     return session.showList(wanted.value, {{u"REQUEST"_s, u"request_id"_s},
                                            {u"KEY"_s, u"key_name"_s},
                                            {u"SECRET"_s, u"effective_ref"_s},
@@ -54,10 +43,7 @@ int listWanted(Session &session, const Invocation &)
 /// A colleague may not see the request, so its ID is looked up among what is asked of them.
 api::WantedValue chosenWanted(Session &session, const Invocation &given)
 {
-    using Wanted = client::Page<api::WantedValue>;
-    Wanted wanted = wantedOrStop(session, session.wait<Wanted>([&](QObject *context, auto done) {
-        RequestApi(session.api()).wantedValues(context, done);
-    }));
+    auto wanted = session.call(RequestApi(session.api()).wantedValues);
     std::erase_if(wanted.items, [&](const api::WantedValue &one) {
         return !core::toText(one.requestId).startsWith(given.argument(u"request"_s).toLower()) ||
                (given.has(askedKeyOption) && one.keyName != given.value(askedKeyOption));
@@ -126,7 +112,6 @@ int createLink(Session &session, const Invocation &given)
     const RequestApi requests(session.api());
     const QUuid id(lookUpRequest(session, given.argument(u"request"_s)));
     const api::AccessRequest request = session.call(requests.get, id);
-    requireNewRequest(request.source, tooOldToAsk);
     QStringList keys;
     for (const api::AskedValue &asked : request.askedValues) {
         if (asked.isByLink() && !asked.enteredAt)

@@ -7,10 +7,8 @@
 #include "console/style/time_text.h"
 #include "console/widgets/reading_area.h"
 #include "shared/core/time_zone.h"
-#include "shared/model/permission.h"
 
 #include <QHBoxLayout>
-#include <QLocale>
 #include <QVBoxLayout>
 
 namespace sb::console {
@@ -40,8 +38,7 @@ PageInfo DashboardPage::pageInfo()
 
 DashboardPage::DashboardPage(const PageContext &context, QWidget *parent)
     : Page(pageInfo(), parent), m_session(context.session), m_zone(core::localTimeZone()),
-      m_asTables(new QCheckBox(tr("Show &tables"), this)),
-      m_note(makeLabel(TextRole::Muted, {}, this)), m_stack(new QStackedWidget(this)),
+      m_asTables(new QCheckBox(tr("Show &tables"), this)), m_stack(new QStackedWidget(this)),
       m_message(new EmptyState(this)), m_taskGrid(new QGridLayout), m_figureGrid(new QGridLayout),
       m_charts(new QWidget(this)), m_tables(new QWidget(this)),
       m_tableRow(new QBoxLayout(QBoxLayout::LeftToRight, m_tables)),
@@ -72,9 +69,6 @@ DashboardPage::DashboardPage(const PageContext &context, QWidget *parent)
     counting->setWordWrap(true);
     title->addWidget(counting);
     rows->addLayout(title);
-    m_note->setWordWrap(true);
-    m_note->hide();
-    rows->addWidget(m_note);
     m_figureGrid->setHorizontalSpacing(spacing::four);
     m_figureGrid->setVerticalSpacing(spacing::three);
     m_figureGrid->setContentsMargins(0, 0, 0, 0);
@@ -120,10 +114,7 @@ void DashboardPage::refresh()
         return;
     }
     m_pause.start();
-    if (m_isOldServer)
-        fetchPending();
-    else
-        fetchOverview();
+    fetchOverview();
 }
 
 void DashboardPage::fetchOverview()
@@ -135,10 +126,6 @@ void DashboardPage::fetchOverview()
             if (answer) {
                 fetchReviews();
                 return show(*answer);
-            }
-            if (answer.error().status == 404) {
-                m_isOldServer = true;
-                return fetchPending();
             }
             // The server may lack the data of a time zone.
             if (answer.error().status == 400 && m_zone != core::localTimeOffset()) {
@@ -156,8 +143,7 @@ void DashboardPage::fetchReviews()
     m_session.requests().list(
         {.toReview = true}, {.limit = largestPage}, context,
         m_reviewCall.ending<Requests>([this](const ApiResult<Requests> &answer) {
-            // A server without emergencies does not know the filter.
-            if (!answer && answer.error().status != 400)
+            if (!answer && !client::isMissingFeature(answer.error()))
                 return fail(answer.error());
             if (!answer || answer->items.empty())
                 return m_reviews->hide();
@@ -167,62 +153,6 @@ void DashboardPage::fetchReviews()
                                     tr("emergencies wait for their review.")),
                             tr("Show emergencies"));
         }));
-}
-
-void DashboardPage::fetchPending()
-{
-    using Requests = client::Page<api::AccessRequest>;
-    QObject *context = m_call.start();
-    m_session.requests().list({.status = api::toWord(api::RequestStatus::Pending)},
-                              {.limit = largestPage}, context,
-                              m_call.ending<Requests>([this](ApiResult<Requests> answer) {
-                                  if (!answer)
-                                      return fail(answer.error());
-                                  m_lists.pending = std::move(answer->items);
-                                  fetchRecent();
-                              }));
-}
-
-void DashboardPage::fetchRecent()
-{
-    using Requests = client::Page<api::AccessRequest>;
-    const QDate first = QDate::currentDate().addDays(1 - shownDays);
-    QObject *context = m_call.start();
-    m_session.requests().list(
-        {.since = core::Timestamp::fromSeconds(first.startOfDay().toSecsSinceEpoch())},
-        {.limit = largestPage}, context,
-        m_call.ending<Requests>([this](ApiResult<Requests> answer) {
-            if (!answer)
-                return fail(answer.error());
-            m_lists.recent = std::move(answer->items);
-            if (m_session.may(model::permissions::agentList))
-                fetchAgents();
-            else
-                showLists();
-        }));
-}
-
-void DashboardPage::fetchAgents()
-{
-    using Agents = client::Page<api::Agent>;
-    QObject *context = m_call.start();
-    m_session.agents().list({.limit = largestPage}, context,
-                            m_call.ending<Agents>([this](ApiResult<Agents> answer) {
-                                if (!answer)
-                                    return fail(answer.error());
-                                m_lists.agents = std::move(answer->items);
-                                showLists();
-                            }));
-}
-
-void DashboardPage::showLists()
-{
-    const auto isCut = [](const auto &list) { return std::ssize(list) >= largestPage; };
-    m_note->setText(tr("This server counts only the newest %1 requests. Update the server for all "
-                       "requests.")
-                        .arg(QLocale().toString(largestPage)));
-    m_note->setVisible(isCut(m_lists.recent) || isCut(m_lists.pending));
-    show(overviewFrom(m_lists, shownDays, QTimeZone::systemTimeZone(), currentTime()));
 }
 
 TaskCard *DashboardPage::task(const QString &id) const

@@ -43,12 +43,6 @@ protected:
 private:
     void fetchOverview();
     void fetchReviews();
-    /// Fetches the lists that an overview is counted from, one after the other. For servers that
-    /// have none.
-    void fetchPending();
-    void fetchRecent();
-    void fetchAgents();
-    void showLists();
     void show(const api::Overview &overview);
     void fail(const client::ApiError &error);
     /// Places cards and figures side by side if the page is wide enough.
@@ -62,13 +56,9 @@ private:
     /// Minimum pause between refreshes. A refresh requested during the pause starts after it.
     QTimer m_pause;
     bool m_isWanted = false;
-    /// The server has no overview.
-    bool m_isOldServer = false;
     /// Name of the time zone whose days the server counts.
     QString m_zone;
-    OverviewLists m_lists;
     QCheckBox *m_asTables;
-    QLabel *m_note;
     QStackedWidget *m_stack;
     EmptyState *m_message;
     QGridLayout *m_taskGrid;

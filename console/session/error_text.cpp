@@ -128,8 +128,6 @@ QString silenceText(const ApiError &error)
 
 QString refusalText(const ApiError &error)
 {
-    if (QString tooOld = tooOldText(error); !tooOld.isEmpty())
-        return tooOld;
     QString text = meaningOf(error.error.code);
     if (error.error.code == ErrorCode::NotFound)
         text = tr("Not found. It does not exist, or you are not allowed to see it.");

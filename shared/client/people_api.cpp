@@ -158,6 +158,7 @@ QString queryText(const Query &query)
 
 void PeopleApi::callWithProof(const ApiCall &call, QObject *context, HttpCallback callback) const
 {
+    callback = m_features.explaining(call, context, std::move(callback));
     if (!m_proofRequest)
         return m_channel.call(call, context, std::move(callback));
     m_channel.call(

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include <QRegularExpression>
 #include <QStringDecoder>
 
 namespace sb::client {
@@ -103,15 +102,6 @@ core::Result<NewLink> newLinkFrom(const codec::JsonNode &node)
     return NewLink{.link = std::move(*link), .url = std::move(url.value())};
 }
 
-bool isUnknownAsk(const ApiError &error)
-{
-    const auto &details = error.error.details;
-    return error.error.code == core::ErrorCode::InvalidField &&
-           std::any_of(details.begin(), details.end(), [](const core::ErrorDetail &detail) {
-               return detail.pointer.count(u'/') == 3 && detail.pointer.endsWith("/ask"_L1);
-           });
-}
-
 void writeValues(JsonWriter &json, const std::vector<PatchValue> &values)
 {
     bool hasBinary = false;
@@ -172,16 +162,6 @@ ApiCall undoCall(const QUuid &id, const UndoDraft &draft, const KeyText &key)
     return creation(contract::pathOf(routes::requestUndo, id), key, json.endObject().take());
 }
 
-/// True if the server does not know `{"remove": true}`. Version 0.2.0 points at that member.
-bool isUnknownRemoval(const ApiError &error)
-{
-    static const QRegularExpression member(u"\\A/key_values/[^/]*/remove\\z"_s);
-    const auto &details = error.error.details;
-    return std::any_of(details.begin(), details.end(), [](const core::ErrorDetail &detail) {
-        return member.match(detail.pointer).hasMatch();
-    });
-}
-
 /// A call about a request whose body has one text.
 auto callWithText(const char *route, QStringView member)
 {
@@ -193,44 +173,6 @@ auto callWithText(const char *route, QStringView member)
 }
 
 } // namespace
-
-ApiError namingServerWithoutUndo(ApiError error)
-{
-    if (error.status == 404)
-        error.error.message = u"The server does not know this change any more, or is too old to "
-                              "undo one. Nothing was requested."_s;
-    return error;
-}
-
-ApiError namingOldServer(ApiError error)
-{
-    if (isUnknownMember(error, u"access_seconds")) {
-        error.error.details.clear();
-        error.error.message =
-            u"This server is too old for access for some hours. Ask for one reveal."_s;
-        return error;
-    }
-    if (isUnknownRemoval(error)) {
-        error.error.details.clear();
-        error.error.message = u"This server is too old to remove keys. Nothing was requested."_s;
-        return error;
-    }
-    if (isUnknownAsk(error)) {
-        error.error.details.clear();
-        error.error.message =
-            u"This server is too old to ask others for a value. Nothing was requested."_s;
-        return error;
-    }
-    const bool isAboutTime = isUnknownMember(error, u"not_before");
-    if (!isAboutTime && !isUnknownMember(error, u"corrects_id"))
-        return error;
-    error.error.details.clear();
-    error.error.message =
-        isAboutTime ? u"This server is too old to write a change later. Nothing was requested."_s
-                    : u"This server is too old for corrections. Withdraw the request, and create a "
-                      "new one."_s;
-    return error;
-}
 
 RequestApi::RequestApi(const PeopleApi &people)
     : list(people,

@@ -17,14 +17,13 @@ struct RequestFilter
     QString environment = {};
     /// Only requests that the caller may decide now.
     bool mayDecide = false;
-    /// With `mayDecide`: also those whose review the caller can close. Servers up to version 0.2.0
-    /// may refuse it with 400.
+    /// With `mayDecide`: also those whose review the caller can close.
     bool withReviews = false;
     std::optional<core::Timestamp> since = {};
     std::optional<core::Timestamp> until = {};
-    /// Only the first requests of accesses that run. Servers up to version 0.2.0 refuse it.
+    /// Only the first requests of accesses that run.
     bool runningAccess = false;
-    /// Only emergencies whose review is open. Servers up to version 0.2.0 refuse it.
+    /// Only emergencies whose review is open.
     bool toReview = false;
 };
 
@@ -44,19 +43,11 @@ struct UndoDraft
     std::optional<QUuid> correctsId = {};
 };
 
-/// Returns the error of `previewUndo` for a request that the caller has just read. It says so if
-/// the server does not know the route.
-[[nodiscard]] ApiError namingServerWithoutUndo(ApiError error);
-
 struct NewLink
 {
     api::ValueLink link = {};
     core::SecretBytes url = {};
 };
-
-/// Replaces the error of a server that does not know `not_before`, `corrects_id` or `ask` with one
-/// that says so. Returns other errors as they are.
-[[nodiscard]] ApiError namingOldServer(ApiError error);
 
 class RequestApi
 {
@@ -67,7 +58,7 @@ public:
     /// Newest first.
     const Method<Page<api::AccessRequest>, RequestFilter, PageRequest> list;
     /// Returns the figures of the last days, 1 to 31. The text is a time zone with an IANA name
-    /// such as `Europe/Berlin`, or an offset such as `UTC+02:00`. Older servers return 404.
+    /// such as `Europe/Berlin`, or an offset such as `UTC+02:00`.
     const Method<api::Overview, int, QString> overview;
     /// The result includes the votes.
     const Method<api::AccessRequest, QUuid> get;
@@ -89,7 +80,7 @@ public:
     /// Returns the further look. Without keys, it has those of the named request.
     const Method<api::AccessRequest, QUuid, QStringList, KeyText> revealAgain;
     const Method<api::AccessRequest, QUuid, KeyText> endAccess;
-    /// Oldest first. Servers up to version 0.2.0 return 404.
+    /// Oldest first.
     const Method<Page<api::Comment>, QUuid> comments;
     const Method<api::Comment, QUuid, QString, KeyText> comment;
     /// The id is that of the executed change. Both fail with the reason if it cannot be undone.
@@ -99,7 +90,7 @@ public:
     const Method<api::AccessRequest, QUuid, QString, KeyText> approveInEmergency;
     /// The text is the comment.
     const Method<api::AccessRequest, QUuid, QString, KeyText> closeReview;
-    /// What others ask of the caller, oldest first. Servers up to version 0.2.0 return 404.
+    /// What others ask of the caller, oldest first.
     const Method<Page<api::WantedValue>> wantedValues;
     /// The text is the name of the key.
     const Method<void, QUuid, QString, core::SecretBytes, KeyText> enterValue;

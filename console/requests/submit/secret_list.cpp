@@ -190,8 +190,7 @@ void SecretList::takeAnswer(Entry &entry, const client::ApiResult<api::AccessReq
             client::mayHaveWorked(answer.error())
                 ? tr("It is unclear whether the request exists. You can send it again. %1")
                 : tr("No request was created. %1");
-        return entry.result->setText(
-            text.arg(problemText(client::namingOldServer(answer.error()))));
+        return entry.result->setText(text.arg(problemText(answer.error())));
     }
     entry.isCreated = true;
     entry.remove->hide();

@@ -542,7 +542,7 @@ client::PeopleCallback<api::AccessRequest> SubmitRequestDialog::answered()
             // The user must see the field with the error.
             if (isAboutPlace(answer.error()))
                 m_advanced->setChecked(true);
-            return fail(withOneMemberForKeys(client::namingOldServer(answer.error())));
+            return fail(withOneMemberForKeys(answer.error()));
         }
         Q_EMIT submitted(*answer);
         endAsSent();

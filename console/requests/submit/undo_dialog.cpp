@@ -1,7 +1,6 @@
 #include "console/requests/submit/undo_dialog.h"
 
 #include "console/requests/request_columns.h"
-#include "console/session/error_text.h"
 #include "console/style/text_style.h"
 #include "console/widgets/fact_area.h"
 #include "shared/api/change_text.h"
@@ -55,21 +54,20 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
 void UndoDialog::fetchWarnings()
 {
     QObject *context = m_preview.start();
-    m_session.requests().previewUndo(
-        m_undoneId, context,
-        m_preview.ending<api::UndoPreview>(
-            [this](const client::ApiResult<api::UndoPreview> &answer) {
-                if (!answer)
-                    return fail(withOwnMessage(client::namingServerWithoutUndo(answer.error())));
-                m_hasWarnings = true;
-                clearProblem();
-                QStringList texts;
-                for (const QString &code : answer->warnings)
-                    texts.append(model::warningText(code));
-                if (!texts.isEmpty())
-                    m_warnings->show(Tone::Bad, texts.join(u'\n'));
-                fit();
-            }));
+    m_session.requests().previewUndo(m_undoneId, context,
+                                     m_preview.ending<api::UndoPreview>(
+                                         [this](const client::ApiResult<api::UndoPreview> &answer) {
+                                             if (!answer)
+                                                 return fail(answer.error());
+                                             m_hasWarnings = true;
+                                             clearProblem();
+                                             QStringList texts;
+                                             for (const QString &code : answer->warnings)
+                                                 texts.append(model::warningText(code));
+                                             if (!texts.isEmpty())
+                                                 m_warnings->show(Tone::Bad, texts.join(u'\n'));
+                                             fit();
+                                         }));
 }
 
 void UndoDialog::send()

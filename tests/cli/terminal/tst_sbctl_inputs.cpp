@@ -43,6 +43,8 @@ ScriptedResponse oldAnswer(const ScriptedRequest &asked)
                             "grants":[{"role_id":")" +
                         workflowId + R"(","role_name":"x","permissions":["workflow.edit"],
                             "scope":{}}]})"};
+    if (path == "openapi.json")
+        return {.body = R"({"info":{"version":"0.1.0"}})"};
     if (path.startsWith("workflows/"))
         return {.body = workflow};
     if (path == "workflows")
@@ -62,6 +64,38 @@ QByteArray oldRequest()
         "required_approvals":1,"approve_count":0,"expires_at":"2026-05-04T09:30:00Z",
         "created_at":"2026-05-04T09:30:00Z","updated_at":"2026-05-04T09:30:00Z"})")
         .replace("ID", workflowId);
+}
+
+/// Refuses the first of these members or query parameters that a call has, as releases do.
+ScriptedResponse refusingNewer(const ScriptedRequest &asked)
+{
+    for (const QByteArray &name :
+         QByteArrayList{"/further_groups", "/emergency_role_id", "/remind_after_seconds",
+                        "/max_access_seconds", "/access_seconds", "/not_before", "/ends_at",
+                        "/never_ends", "/selector/environment_type", "/key_values/K/remove",
+                        "/key_values/K/ask", "running_access", "to_review", "with_reviews"}) {
+        if (asked.body.contains('"' + name.split('/').last() + '"') || asked.target.contains(name))
+            return {.status = 400,
+                    .body = R"({"error":"invalid_field","message":"unknown","errors":[
+                                {"detail":"is not known here","pointer":")" +
+                            name + "\"}]}"};
+    }
+    const QByteArray path = asked.target.mid(8).split('?').first();
+    if (path == "requests/" + workflowId)
+        return {.body = oldRequest()};
+    if (path == "requests")
+        return {.body = '[' + oldRequest() + ']'};
+    if (path == "user-roles")
+        return {.status = 201, .body = R"({"id":")" + workflowId + "\"}"};
+    if (path == "environments/" + workflowId)
+        return {.body = R"({"name":"live","id":")" + workflowId + "\"}"};
+    return path.endsWith("/roles") ? ScriptedResponse{.body = "[]"} : oldAnswer(asked);
+}
+
+qsizetype versionCalls(const ScriptedHttpServer &server)
+{
+    return std::ranges::count(server.requests(), "/api/v1/openapi.json"_ba,
+                              &ScriptedRequest::target);
 }
 
 } // namespace
@@ -106,98 +140,119 @@ private Q_SLOTS:
         QCOMPARE(changes, 2);
     }
 
-    /// Otherwise people type secrets for nothing.
-    void anOlderServerGetsNoGroups()
+    void anOlderServerGetsNoPartOfAFile_data()
     {
+        QTest::addColumn<QByteArray>("text");
+        QTest::newRow("several groups") << "workflows: [{name: w, further_groups: [{role: r}]}]"_ba;
+        QTest::newRow("emergencies") << "workflows: [{name: w, emergency_role: r}]"_ba;
+        QTest::newRow("reminders") << "workflows: [{name: w, remind_after_seconds: 4h}]"_ba;
+        QTest::newRow("rules for a type")
+            << "policies: [{name: p, workflow: standard, selector: {environment_type: prod}}]"_ba;
+        QTest::newRow("roles that end")
+            << "grants: [{users: [a@example.org], role: r, until: 2097-01-10T00:00:00Z}]"_ba;
+    }
+
+    void anOlderServerGetsNoPartOfAFile()
+    {
+        QFETCH(const QByteArray, text);
         const ScriptedHttpServer server(oldAnswer);
-        const QString file = writeFile(m_dir.path(), u"groups.yaml"_s,
-                                       "roles: [{name: security}]\nworkflows: [{name: w, "
-                                       "further_groups: [{role: security}]}]\n");
-        for (const QStringList &words : {QStringList{u"apply"_s, u"--yes"_s, u"-f"_s, file},
-                                         QStringList{u"workflow"_s, u"create"_s, u"w"_s,
-                                                     u"--further-group"_s, u"security"_s}}) {
-            const Run refused = run(server, words);
-            QVERIFY2(refused.exitCode == 1 && refused.error.contains("This server is too old"),
-                     refused.error.constData());
-        }
+        const QString file = writeFile(m_dir.path(), u"new.yaml"_s, "roles: [{name: r}]\n" + text);
+        const Run refused = run(server, {u"apply"_s, u"--yes"_s, u"-f"_s, file});
+        QVERIFY2(refused.error.contains("too old for "_ba + QTest::currentDataTag()),
+                 refused.error.constData());
+        QCOMPARE(refused.exitCode, 1);
         for (const ScriptedRequest &asked : server.requests())
             QCOMPARE(asked.method, "GET"_ba);
     }
 
-    void anOlderServerGetsNoLaterSetting()
+    void aMissingFeatureHasOneMessage_data()
     {
-        const ScriptedHttpServer server(oldAnswer);
-        const QString file =
-            writeFile(m_dir.path(), u"night.yaml"_s,
-                      "roles: [{name: oncall}]\nworkflows: [{name: w, emergency_role: oncall}]\n");
-        for (const QString &words :
-             {QString(u"apply --yes -f "_s + file), u"workflow create w --emergency-role oncall"_s,
-              u"workflow create w --remind-after 4h"_s, u"workflow create w --max-access 4h"_s,
-              u"policy simulate file a --type read --for 4h"_s, u"value list"_s,
-              u"policy create p --workflow standard --match environment_type=prod"_s,
-              u"environment set-type shop/live --type prod"_s,
-              u"grant add ana@example.org approver --until 14d"_s}) {
-            const Run refused = run(server, words.split(u' '));
-            QVERIFY2(refused.exitCode == 1 && refused.error.contains("This server is too old"),
-                     refused.error.constData());
-        }
-        for (const ScriptedRequest &asked : server.requests())
-            QCOMPARE(asked.method, "GET"_ba);
+        QTest::addColumn<QByteArray>("feature");
+        const auto row = [](const char *command, const char *feature) {
+            QTest::newRow(command) << QByteArray(feature);
+        };
+        row("workflow create w --further-group ID", "several groups of approvers");
+        row("workflow create w --emergency-role ID", "emergencies");
+        row("workflow create w --remind-after 4h", "reminders");
+        row("workflow update standard --max-access 4h", "access for some hours");
+        row("policy simulate file a --type read --for 4h", "access for some hours");
+        row("policy create p --workflow standard --match environment_type=prod",
+            "rules for a type of environment");
+        row("environment set-type ID --type prod", "changing the type of an environment");
+        row("grant add ID ID --until 14d", "roles that end");
+        row("value list", "asking others for a value");
+        row("request list --running", "access for some hours");
+        row("request list --inbox --to-review", "emergencies");
+        row("request comment ID --text Why?", "comments");
+        row("request comments ID", "comments");
+        row("request emergency ID --reason Down", "emergencies");
+        row("request review ID --comment Fine", "emergencies");
+        row("request end-access ID", "access for some hours");
+        row("request correct ID --key K", "corrections");
+        row("request undo ID", "undoing a change");
+        row("request read file a --for 4h", "access for some hours");
+        row("request patch file a --generate K --not-before 2h", "changes at a later time");
+        row("request patch file a --remove K", "removing keys");
+        row("request patch file a --ask K=ana@example.org", "asking others for a value");
     }
 
-    void anOlderServerHasNoCommentsCorrectionsOrTimes()
+    void aMissingFeatureHasOneMessage()
     {
-        const ScriptedHttpServer server([](const ScriptedRequest &asked) {
-            if (asked.method == "POST")
-                return ScriptedResponse{.status = 400,
-                                        .body = R"({"error":"invalid_field","message":"unknown",
-                    "errors":[{"pointer":"/not_before","detail":"is not known"}]})"};
-            return asked.target.endsWith("requests/" + workflowId)
-                       ? ScriptedResponse{.body = oldRequest()}
-                       : oldAnswer(asked);
-        });
-        const QString id = QString::fromLatin1(workflowId);
-        for (const auto &[words, said] :
-             {std::pair(u"comment %1 --text Why?"_s.arg(id), "too old for comments"),
-              std::pair(u"comments %1"_s.arg(id), "too old for comments"),
-              std::pair(u"emergency %1 --reason Down"_s.arg(id), "too old for emergencies"),
-              std::pair(u"review %1 --comment Fine"_s.arg(id), "too old for emergencies"),
-              std::pair(u"end-access %1"_s.arg(id), "too old for access for some hours"),
-              std::pair(u"correct %1 --key K"_s.arg(id), "too old for corrections"),
-              std::pair(u"undo %1"_s.arg(id), "too old to undo"),
-              std::pair(u"patch file a --generate K --not-before 2h"_s,
-                        "too old to write a change later")}) {
-            const Run refused = run(server, QStringList{u"request"_s} + words.split(u' '));
-            QVERIFY2(refused.exitCode == 1 && refused.error.contains(said),
-                     refused.error.constData());
-        }
-        // The change is not sent again without its time.
-        QCOMPARE(std::ranges::count(server.requests(), "POST"_ba, &ScriptedRequest::method), 1);
+        QFETCH(const QByteArray, feature);
+        const ScriptedHttpServer server(refusingNewer);
+        const Run refused = run(server, wordsOf(QTest::currentDataTag()));
+        QCOMPARE(refused.error, "sbctl: This server is too old for " + feature +
+                                    ". Upgrade it to version 0.3.0 or later.\n");
+        QCOMPARE(refused.exitCode, 1);
+        QVERIFY(versionCalls(server) <= 1);
+        // A change is not sent again without the part that the server has refused.
+        QVERIFY(std::ranges::count_if(server.requests(), [](const ScriptedRequest &asked) {
+                    return asked.method != "GET";
+                }) <= 1);
     }
 
-    /// The answers are those of version 0.2.0.
-    void anOlderServerTakesNoAccessRemovalOrAsk()
+    void theVersionDecidesWhatARefusalMeans_data()
     {
-        const ScriptedHttpServer server([](const ScriptedRequest &asked) {
-            if (asked.method != "POST")
-                return oldAnswer(asked);
-            const QByteArray member = asked.body.contains("access_seconds") ? "access_seconds"
-                                      : asked.body.contains("remove")       ? "key_values/K/remove"
-                                                                            : "key_values/K/ask";
-            return ScriptedResponse{
-                .status = 400,
-                .body =
-                    R"({"error":"invalid_field","message":"unknown","errors":[{"detail":"is not known","pointer":"/)" +
-                    member + "\"}]}"};
+        QTest::addColumn<QByteArray>("description");
+        QTest::addColumn<QByteArray>("command");
+        QTest::addColumn<int>("exitCode");
+        const QByteArray first = R"({"info":{"version":"0.1.0"}})";
+        const QByteArray second = R"({"info":{"version":"0.1.0"},"paths":{"/api/v1/dry-run":{}}})";
+        const QByteArray third = R"({"info":{"version":"0.3.0"}})";
+        const QByteArray redact = "request redact ID";
+        QTest::newRow("0.1.0 lacks it") << first << "overview"_ba << 1;
+        QTest::newRow("0.2.0 calls itself 0.1.0") << second << "overview"_ba << 5;
+        QTest::newRow("0.3.0 has it") << third << "request comments ID"_ba << 5;
+        QTest::newRow("0.3.0 lacks it") << third << redact << 1;
+        QTest::newRow("0.10.0 has it") << R"({"info":{"version":"0.10.0"}})"_ba << redact << 5;
+        QTest::newRow("a proxy hides the version") << "<html>"_ba << redact << 5;
+    }
+
+    void theVersionDecidesWhatARefusalMeans()
+    {
+        QFETCH(const QByteArray, description);
+        QFETCH(const QByteArray, command);
+        QFETCH(const int, exitCode);
+        const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
+            return asked.target.endsWith("openapi.json") ? ScriptedResponse{.body = description}
+                                                         : ScriptedResponse{.status = 404};
         });
-        for (const auto &[words, said] :
-             {std::pair(u"read file a --for 4h"_s, "too old for access for some hours"),
-              std::pair(u"patch file a --remove K"_s, "too old to remove keys"),
-              std::pair(u"patch file a --ask K=ana@example.org"_s, "too old to ask others")}) {
-            const Run refused = run(server, QStringList{u"request"_s} + words.split(u' '));
-            QVERIFY2(refused.exitCode == 1 && refused.error.contains(said),
-                     refused.error.constData());
-        }
+        const Run refused = run(server, wordsOf(command));
+        QCOMPARE(refused.exitCode, exitCode);
+        QCOMPARE(refused.error.contains("too old"), exitCode == 1);
+    }
+
+    void anOlderServerDoesWhatItCan()
+    {
+        const ScriptedHttpServer server(refusingNewer);
+        QCOMPARE(run(server, wordsOf("request list")).exitCode, 0);
+        QCOMPARE(run(server, wordsOf("request timeline ID")).exitCode, 5);
+        QCOMPARE(versionCalls(server), 0);
+        const Run inbox = run(server, wordsOf("request list --inbox"));
+        QVERIFY2(inbox.out.contains(workflowId), inbox.error.constData());
+        QVERIFY(server.requests().back().target.contains("may_decide=true"));
+        const Run granted = run(server, wordsOf("grant add ID ID --until never"));
+        QVERIFY2(granted.exitCode == 0, granted.error.constData());
     }
 
     void aCorrectedUndoAsksAboutLaterChanges()
@@ -364,6 +419,11 @@ private Q_SLOTS:
     }
 
 private:
+    static QStringList wordsOf(QByteArray command)
+    {
+        return QString::fromLatin1(command.replace("ID", workflowId)).split(u' ');
+    }
+
     static QJsonObject bodyOf(const ScriptedRequest &asked)
     {
         return QJsonDocument::fromJson(asked.body).object();

@@ -35,6 +35,11 @@ test::ScriptedResponse unknown(const QString &what, const QString &pointer,
                    code);
 }
 
+QString tooOldFor(const QString &feature)
+{
+    return u"This server is too old for %1. Upgrade it to version 0.3.0 or later."_s.arg(feature);
+}
+
 } // namespace
 
 class TestOlderServer : public QObject
@@ -52,6 +57,12 @@ private Q_SLOTS:
         m_fixture->signIn(u"admin"_s);
     }
 
+    void init()
+    {
+        m_fixture->proxy.spoil("GET /api/v1/openapi.json",
+                               {.body = R"({"info":{"version":"0.1.0"}})"});
+    }
+
     void cleanup()
     {
         m_fixture->proxy.spoilNothing();
@@ -67,13 +78,13 @@ private Q_SLOTS:
         const QByteArray call = "POST /api/v1/user-roles";
         test::typeInto(form, u"ends_at"_s, u"14d"_s);
         QCOMPARE(problemAfter(form, call, unknown(u"member"_s, u"/ends_at"_s)),
-                 u"This server is too old for roles that end. Upgrade it."_s);
+                 tooOldFor(u"roles that end"_s));
         QVERIFY(m_fixture->proxy.requests(call).back().body.contains("ends_at"));
         QCOMPARE(problemAfter(form, call, unknown(u"member"_s, u"/never_ends"_s)),
-                 u"This server is too old for roles that end. Upgrade it."_s);
+                 tooOldFor(u"roles that end"_s));
         QCOMPARE(problemAfter(form, call,
                               unknown(u"key"_s, u"/scope/environment_type"_s, u"invalid_value"_s)),
-                 u"This server is too old for policies and roles for a stage. Upgrade it."_s);
+                 tooOldFor(u"rules for a type of environment"_s));
     }
 
     void theFirstVersionHasOtherWords()
@@ -102,20 +113,19 @@ private Q_SLOTS:
         EditDialogBase *form = open(u"projects"_s, {}, u"editStage"_s);
         QCOMPARE(problemAfter(form, "PUT /api/v1/environments",
                               {.status = 404, .body = R"({"error":"not_found","message":"No."})"}),
-                 u"The environment is gone, or this server is too old to change a stage."_s);
+                 tooOldFor(u"changing the type of an environment"_s));
     }
 
     void aWorkflowNamesWhatIsTooNew()
     {
         EditDialogBase *form = open(u"workflows"_s, u"standard"_s, u"editWorkflow"_s);
         for (const auto &[member, words] :
-             {std::pair(u"/further_groups"_s, u"several groups"_s),
+             {std::pair(u"/further_groups"_s, u"several groups of approvers"_s),
               std::pair(u"/remind_after_seconds"_s, u"reminders"_s),
               std::pair(u"/emergency_role_id"_s, u"emergencies"_s),
-              std::pair(u"/max_access_seconds"_s, u"access for some hours"_s),
-              std::pair(u"/later_setting"_s, u"“Later setting”"_s)})
+              std::pair(u"/max_access_seconds"_s, u"access for some hours"_s)})
             QCOMPARE(problemAfter(form, "PUT /api/v1/workflows", unknown(u"member"_s, member)),
-                     u"This server is too old for %1. Upgrade it."_s.arg(words));
+                     tooOldFor(words));
     }
 
     void aWorkflowHasOnlyTheNewMembersThatAreUsed()
@@ -149,14 +159,14 @@ private Q_SLOTS:
                                           .targetSecretRef = u"shop/db"_s});
         form.show();
         for (const auto &[member, words] :
-             {std::pair(u"/access_seconds"_s, u"for access for some hours"_s),
-              std::pair(u"/not_before"_s, u"to write a change later"_s),
-              std::pair(u"/corrects_id"_s, u"for corrections"_s),
-              std::pair(u"/key_values/K/remove"_s, u"to remove keys"_s),
-              std::pair(u"/key_values/K/ask"_s, u"to ask others for a value"_s)}) {
+             {std::pair(u"/access_seconds"_s, u"access for some hours"_s),
+              std::pair(u"/not_before"_s, u"changes at a later time"_s),
+              std::pair(u"/corrects_id"_s, u"corrections"_s),
+              std::pair(u"/key_values/K/remove"_s, u"removing keys"_s),
+              std::pair(u"/key_values/K/ask"_s, u"asking others for a value"_s)}) {
             const QString problem =
                 problemAfter(&form, "POST /api/v1/requests", unknown(u"member"_s, member));
-            QVERIFY2(problem.startsWith(u"This server is too old "_s + words), qPrintable(problem));
+            QCOMPARE(problem, tooOldFor(words));
         }
     }
 
@@ -167,7 +177,7 @@ private Q_SLOTS:
                                  console::UndoDialog::Start::FromChange);
         form.show();
         QTRY_VERIFY(!form.problem().isEmpty());
-        QVERIFY2(form.problem().contains(u"too old to undo"_s), qPrintable(form.problem()));
+        QCOMPARE(form.problem(), tooOldFor(u"undoing a change"_s));
     }
 
     void runningAccessIsNoFilter()
@@ -181,6 +191,13 @@ private Q_SLOTS:
             return label->isVisible() &&
                    label->text().contains(u"too old for access for some hours"_s);
         }));
+    }
+
+    void theVersionWasFetchedOnce()
+    {
+        runningAccessIsNoFilter();
+        anUndoIsNamed();
+        QCOMPARE(m_fixture->proxy.requests("GET /api/v1/openapi.json").size(), 1);
     }
 
 private:

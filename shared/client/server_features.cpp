@@ -1,0 +1,184 @@
+#include "shared/client/server_features.h"
+
+#include "shared/contract/routes.h"
+
+#include <algorithm>
+#include <vector>
+
+#include <QJsonDocument>
+#include <QJsonObject>
+
+namespace sb::client {
+
+using namespace Qt::StringLiterals;
+namespace routes = contract::routes;
+
+namespace {
+
+struct Feature
+{
+    /// The first release that has it.
+    const char *version = nullptr;
+    /// Follows “too old for”.
+    const char *words = nullptr;
+    /// Its routes, JSON pointers and query parameters. `{…}` stands for any segment. A route has
+    /// its method in front if it is older with other methods.
+    std::vector<QByteArray> names = {};
+};
+
+/// Lists what users can ask for and version 0.1.0 lacks.
+const std::vector<Feature> &newerFeatures()
+{
+    using namespace routes;
+    static const std::vector<Feature> features{
+        {"0.2.0", "the overview", {overview}},
+        {"0.2.0", "roles of groups", {groupRoles, groupRole}},
+        {"0.2.0", "SCIM", {scimTokens, scimToken}},
+        {"0.2.0", "second factors", {secondFactor, userSecondFactor}},
+        {"0.2.0", "identity providers", {userIdentity}},
+        {"0.2.0", "lists of sessions", {userSessions, userSession}},
+        {"0.2.0", "tokens for agents", {agentEnrollments}},
+        {"0.2.0", "workflows that need a recent login", {"/fresh_login_seconds"}},
+        {"0.3.0", "edits of users", {"PUT "_ba + user}},
+        {"0.3.0", "revoking all tokens at once", {"DELETE "_ba + userTokens}},
+        {"0.3.0", "roles that end", {"/ends_at", "/never_ends"}},
+        {"0.3.0",
+         "rules for a type of environment",
+         {"/scope/environment_type", "/selector/environment_type"}},
+        {"0.3.0", "changing the type of an environment", {environmentType}},
+        {"0.3.0", "several groups of approvers", {"/further_groups"}},
+        {"0.3.0", "reminders", {"/remind_after_seconds"}},
+        {"0.3.0", "a time limit for revealing", {"/reveal_ttl_seconds"}},
+        {"0.3.0",
+         "emergencies",
+         {requestEmergency, requestReview, "/emergency_role_id", "to_review", "with_reviews"}},
+        {"0.3.0",
+         "access for some hours",
+         {requestEndAccess, "/access_seconds", "/max_access_seconds", "running_access"}},
+        {"0.3.0", "comments", {requestComments}},
+        {"0.3.0", "corrections", {"/corrects_id"}},
+        {"0.3.0", "changes at a later time", {"/not_before"}},
+        {"0.3.0", "undoing a change", {requestUndo}},
+        {"0.3.0", "removing keys", {"/key_values/{key}/remove"}},
+        {"0.3.0",
+         "asking others for a value",
+         {wantedValues, requestValues, requestLinks, "/key_values/{key}/ask"}},
+        {"0.4.0", "declining to enter a value", {requestDecline}},
+        {"0.4.0", "removing texts from a request", {requestRedact}},
+    };
+    return features;
+}
+
+const Feature *findFeature(const QString &name)
+{
+    const QByteArrayList segments = name.toUtf8().split('/');
+    const auto matches = [&](const QByteArray &pattern) {
+        return std::ranges::equal(pattern.split('/'), segments,
+                                  [](const QByteArray &wanted, const QByteArray &segment) {
+                                      return wanted.startsWith('{') || wanted == segment;
+                                  });
+    };
+    for (const Feature &feature : newerFeatures()) {
+        if (std::ranges::any_of(feature.names, matches))
+            return &feature;
+    }
+    return nullptr;
+}
+
+/// Returns the feature that the server may lack, to judge by its refusal, or nullptr.
+const Feature *refusedFeature(const QString &method, const QString &path, const ApiError &error)
+{
+    QStringList names;
+    if (error.status == 404 || error.status == 405)
+        names = {path, method + u' ' + path};
+    for (const core::ErrorDetail &detail : error.error.details)
+        names.append(detail.pointer);
+    for (const QString &name : names) {
+        if (const Feature *feature = findFeature(name))
+            return feature;
+    }
+    return nullptr;
+}
+
+bool lacksFeature(const QVersionNumber &server, const Feature &feature)
+{
+    return !server.isNull() &&
+           server < QVersionNumber::fromString(QLatin1StringView(feature.version));
+}
+
+core::Error errorForMissing(const Feature &feature)
+{
+    return {.code = core::ErrorCode::NotImplemented,
+            .message = u"This server is too old for %1. Upgrade it to version %2 or later."_s.arg(
+                QLatin1StringView(feature.words), QLatin1StringView(feature.version))};
+}
+
+/// Reads the version from the description of the API, which every release publishes.
+QVersionNumber versionInDescription(const HttpResponse &response)
+{
+    const QJsonDocument description = QJsonDocument::fromJson(response.text().toByteArray());
+    const auto version = QVersionNumber::fromString(description[u"info"][u"version"].toString());
+    // Release 0.2.0 calls itself 0.1.0.
+    if (version == QVersionNumber(0, 1, 0) &&
+        description[u"paths"][QLatin1StringView(routes::dryRun)].isObject())
+        return {0, 2, 0};
+    return version;
+}
+
+} // namespace
+
+void ServerFeatures::fetchVersion(QObject *context,
+                                  std::function<void(const QVersionNumber &)> callback) const
+{
+    if (const std::optional<QVersionNumber> known = *m_version)
+        return callback(*known);
+    m_channel.call(
+        {.path = contract::pathOf(routes::openApi)}, context,
+        [kept = m_version, callback = std::move(callback)](const ApiResult<HttpResponse> &result) {
+            const auto version = result ? versionInDescription(*result) : QVersionNumber();
+            if (result || !result.error().isTransient())
+                *kept = version;
+            callback(version);
+        });
+}
+
+void ServerFeatures::has(const QString &name, QObject *context,
+                         std::function<void(bool)> callback) const
+{
+    const Feature *feature = findFeature(name);
+    if (!feature)
+        return callback(true);
+    fetchVersion(context, [feature, callback = std::move(callback)](const QVersionNumber &version) {
+        callback(!lacksFeature(version, *feature));
+    });
+}
+
+HttpCallback ServerFeatures::explaining(const ApiCall &call, QObject *context,
+                                        HttpCallback callback) const
+{
+    return [*this, method = QString::fromLatin1(call.method), path = call.path.section(u'?', 0, 0),
+            context, callback = std::move(callback)](ApiResult<HttpResponse> result) {
+        const Feature *feature = result ? nullptr : refusedFeature(method, path, result.error());
+        if (!feature)
+            return callback(std::move(result));
+        fetchVersion(context, [feature, callback,
+                               refusal = result.error()](const QVersionNumber &version) mutable {
+            if (lacksFeature(version, *feature))
+                refusal.error = errorForMissing(*feature);
+            callback(noAnswer(refusal));
+        });
+    };
+}
+
+QString missingFeatureText(const QString &name)
+{
+    const Feature *feature = findFeature(name);
+    return feature ? errorForMissing(*feature).message : QString();
+}
+
+bool isMissingFeature(const ApiError &error)
+{
+    return error.error.code == core::ErrorCode::NotImplemented && error.status < 500;
+}
+
+} // namespace sb::client
